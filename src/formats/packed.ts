@@ -10,7 +10,7 @@ export function isBzip2(head: Uint8Array): boolean {
 }
 
 /** The most uniform CIBs shrink some two hundred times. */
-const mostRatio = 1_000
+export const mostRatio = 1_000
 const alwaysAllowed = 2 ** 20
 
 /** What gzip or bzip2 has packed, and other bytes as they are. Throws where they are damaged, or come to more than `limit`. */

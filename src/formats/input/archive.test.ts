@@ -16,7 +16,7 @@ import { gzipSync } from 'node:zlib'
 import fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
 import { archiveLimits, contentsOf, isArchive } from './archive.ts'
-import { bytesOf, headOf } from './files.ts'
+import { bytesOf, headOf, piecesOf } from './files.ts'
 import { isSavedInput } from './series.ts'
 import { supportKind } from './support.ts'
 
@@ -177,4 +177,46 @@ for (const program of ['zstd', 'lz4'])
 test('a skippable frame that is cut off is a gap', async () => {
   writeFileSync(at('cut.zst'), skippableFrame(0, Buffer.alloc(2 ** 20)).subarray(0, 2 ** 19))
   expect((await contentsOf([at('cut.zst')], isLog)).gaps).toEqual([expect.stringContaining('skippable frame')])
+})
+
+const smallAllowance = { ...archiveLimits, allowance: 2 ** 20 }
+const ratioGap = 'the limit of the compression ratio'
+
+test.each(['gz', 'bz2', 'xz'])('empty lines in a tar.%s end at the limit of the ratio', async ending => {
+  writeFileSync(path.join(folderWith(`empty-${ending}`), 'corosync.log'), '\n'.repeat(2 ** 20))
+  const inner = tar(`empty.tar.${ending}`, `empty-${ending}`)
+  for (const file of [inner, tar(`around-${ending}.tar.gz`, path.basename(inner))])
+    expect((await contentsOf([file], isLog, smallAllowance)).gaps.join()).toContain(ratioGap)
+})
+
+test('the file after one that reached the limit of the ratio is read', async () => {
+  writeFileSync(at('zeros.bz2'), execFileSync('bzip2', { input: Buffer.alloc(2 ** 23) }))
+  const given = [at('zeros.bz2'), tar('next.tar.gz', 'report')]
+  const { files, gaps } = await contentsOf(given, isLog, smallAllowance, { anyName: true })
+  expect(gaps).toEqual([expect.stringContaining(`zeros.bz2 was not read to its end: ${ratioGap}`)])
+  expect(files.filter(one => one.includes('next.tar.gz'))).toHaveLength(2)
+})
+
+test('each hard link counts towards the ratio', async () => {
+  writeFileSync(path.join(folderWith('many'), 'messages'), log.repeat(20))
+  for (let i = 0; i < 50; i++) linkSync(at('many/messages'), at(`many/messages.${i}`))
+  expect((await contentsOf([tar('many.tar.xz', 'many')], isLog, smallAllowance)).gaps.join()).toContain(ratioGap)
+})
+
+test('a log that repeats one line is read, whatever its ratio', async () => {
+  const packed = execFileSync('xz', ['-1'], { input: log.repeat(500) })
+  expect((log.length * 500) / packed.length).toBeGreaterThan(1_000)
+  writeFileSync(at('repeats.xz'), packed)
+  const contents = await contentsOf([at('repeats.xz')], isLog, archiveLimits, { anyName: true })
+  expect(contents).toMatchObject({ files: [at('repeats.xz')], gaps: [] })
+})
+
+test('a gzipped log on disk has the same limit', async () => {
+  writeFileSync(at('empty.log.gz'), gzipSync('\n'.repeat(2 ** 23)))
+  let bytes = 0
+  const read = async (): Promise<void> => {
+    for await (const piece of piecesOf(at('empty.log.gz'))) bytes += piece.length
+  }
+  await expect(read()).rejects.toThrow(ratioGap)
+  expect(bytes).toBeGreaterThan(0)
 })

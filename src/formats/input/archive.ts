@@ -7,6 +7,7 @@ import { createGzip } from 'node:zlib'
 import { decompressed, type Pieces, unpackerOf } from './decompressed.ts'
 import { headOf, plainHeadOf, statsOf, streamOf } from './files.ts'
 import { held } from './held.ts'
+import { costOf, RatioLimit, ratioAllowance } from './ratio.ts'
 import { supportKind } from './support.ts'
 
 export interface Limits {
@@ -15,6 +16,8 @@ export interface Limits {
   readonly nesting: number
   /** Bytes that are decompressed, wanted or not. */
   readonly unpacked: number
+  /** Bytes that are decompressed beyond the limit of the compression ratio. */
+  readonly allowance: number
   /** Bytes of the wanted members, which are kept gzipped. */
   readonly held: number
   /** Bytes of the spare members, which are kept as they are. */
@@ -25,6 +28,7 @@ export const archiveLimits: Limits = {
   entries: 1_000_000,
   nesting: 3,
   unpacked: 16 * 2 ** 30,
+  allowance: ratioAllowance,
   held: 64 * 2 ** 20,
   spare: 32 * 2 ** 20,
 }
@@ -71,7 +75,7 @@ function isTar(head: Uint8Array): boolean {
 async function isPackedAlone(file: string): Promise<boolean> {
   if (tarName.test(file) || !unpackerOf(headOf(file, 6))) return false
   let head = Buffer.alloc(0)
-  for await (const piece of decompressed(streamOf(file))) {
+  for await (const piece of decompressed(streamOf(file), new RatioLimit(ratioAllowance))) {
     head = Buffer.concat([head, piece])
     if (head.length >= 512) break
   }
@@ -143,11 +147,15 @@ class Walk {
   readonly #found = new Set<string>()
   /** The target of each link that may hide wanted content, named as in `#found`. */
   readonly #links = new Map<string, string | undefined>()
+  /** The cost of reading each held file, which every hard link to it causes again. */
+  readonly #costs = new Map<string, number>()
+  readonly #ratio: RatioLimit
 
   constructor(wanted: (name: string) => boolean, limits: Limits, keeping: Keeping) {
     this.#keeping = keeping
     this.#wanted = wanted
     this.#limits = limits
+    this.#ratio = new RatioLimit(limits.allowance)
   }
 
   async attempt(name: string, read: () => Promise<void>): Promise<void> {
@@ -177,10 +185,15 @@ class Walk {
     return tarName.test(name) || this.#wanted(name)
   }
 
+  #open(file: string): Pieces {
+    this.#ratio.credit(statSync(file).size)
+    return streamOf(file)
+  }
+
   async given(file: string): Promise<void> {
     if (isFolder(file)) await this.folder(file, '', 0)
-    else if (!(await isPackedAlone(file))) await this.tar(file, streamOf(file), 1)
-    else if (this.#keeping.anyName || this.#wanted(path.basename(file))) await this.#hold(file, streamOf(file))
+    else if (!(await isPackedAlone(file))) await this.tar(file, this.#open(file), 1)
+    else if (this.#keeping.anyName || this.#wanted(path.basename(file))) await this.#hold(file, this.#open(file))
   }
 
   async folder(root: string, within: string, depth: number): Promise<void> {
@@ -201,10 +214,10 @@ class Walk {
 
   async #file(file: string, name: string): Promise<void> {
     if (this.#needs(name)) this.#found.add(realpathSync.native(file))
-    if (tarName.test(name)) await this.tar(file, streamOf(file), 1)
+    if (tarName.test(name)) await this.tar(file, this.#open(file), 1)
     else if (this.#spares(name, 0)) this.spare?.add(file)
     else if (!this.#wanted(name) || statSync(file).size === 0) return
-    else if (unpackerOf(headOf(file, 6))) await this.#hold(file, streamOf(file))
+    else if (unpackerOf(headOf(file, 6))) await this.#hold(file, this.#open(file))
     else this.files.add(file)
   }
 
@@ -255,8 +268,11 @@ class Walk {
 
   /** The content of a hard link is stored once, under the name that comes first in the archive. */
   #hardLink(label: string, target: string): void {
-    const content = this.files.has(target) ? held.get(target) : undefined
-    if (content) {
+    const [content, cost] = [held.get(target), this.#costs.get(target)]
+    if (content && cost !== undefined) {
+      this.#ratio.charge(cost)
+      this.#spend('unpacked', cost)
+      this.#costs.set(label, cost)
       held.set(label, content)
       this.files.add(label)
       this.#found.add(label)
@@ -299,12 +315,14 @@ class Walk {
   async #hold(name: string, pieces: Pieces): Promise<void> {
     const kept: Uint8Array[] = []
     let failure: unknown
+    let cost = 0
     const plain = this.#counted(pieces)
     // What precedes damage or a limit is kept as a whole gzip stream.
     const upToFailure = async function* () {
       try {
         for await (const piece of plain) {
           if (failure) return
+          cost += costOf(piece)
           yield piece
         }
       } catch (error) {
@@ -330,13 +348,14 @@ class Walk {
     if (kept.reduce((sum, one) => sum + one.length, 0) > emptyGzip) {
       held.set(name, kept)
       this.files.add(name)
+      this.#costs.set(name, cost)
     }
     if (failure) throw failure
   }
 
   async *#counted(pieces: Pieces, hear?: (bytes: number) => void): AsyncGenerator<Uint8Array> {
     this.#spend('held', 0)
-    for await (const piece of decompressed(pieces)) {
+    for await (const piece of decompressed(pieces, this.#ratio)) {
       this.#spend('unpacked', piece.length)
       hear?.(piece.length)
       yield piece

@@ -3,6 +3,7 @@ import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { createGunzip } from 'node:zlib'
 import { isBzip2, isGzip } from '../packed.ts'
+import type { RatioLimit } from './ratio.ts'
 
 export type Pieces = AsyncIterable<Uint8Array>
 
@@ -47,8 +48,8 @@ async function firstBytes(rest: AsyncIterator<Uint8Array>): Promise<Buffer> {
   return head
 }
 
-/** What gzip, bzip2, xz, zstd or lz4 has packed, and other bytes as they are. Throws after the last good piece where they are damaged. */
-export async function* decompressed(pieces: Pieces): AsyncGenerator<Uint8Array> {
+/** What gzip, bzip2, xz, zstd or lz4 has packed, and other bytes as they are. Throws after the last good piece at damage or the limit. */
+export async function* decompressed(pieces: Pieces, limit: RatioLimit): AsyncGenerator<Uint8Array> {
   const rest = pieces[Symbol.asyncIterator]()
   const head = await firstBytes(rest)
   async function* all(): AsyncGenerator<Uint8Array> {
@@ -56,12 +57,12 @@ export async function* decompressed(pieces: Pieces): AsyncGenerator<Uint8Array> 
     yield* { [Symbol.asyncIterator]: () => rest }
   }
   const unpacker = unpackerOf(head)
-  if (unpacker) yield* through(unpacker, all())
+  if (unpacker) yield* limit.charging(through(unpacker, all()))
   else if (isGzip(head)) {
     const gunzip = createGunzip({ chunkSize: pieceBytes })
     // An error reaches the reader through `gunzip`.
     pipeline(Readable.from(all(), { objectMode: false }), gunzip).catch(() => {})
-    yield* gunzip
+    yield* limit.charging(gunzip)
   } else yield* all()
 }
 

@@ -18,6 +18,7 @@ import { constants, createGunzip, gunzipSync } from 'node:zlib'
 import { isGzip, unpacked } from '../packed.ts'
 import { pieceBytes } from './decompressed.ts'
 import { held } from './held.ts'
+import { RatioLimit, ratioAllowance } from './ratio.ts'
 
 /** A whole file or pipe, or standard input for `-`. Throws where it cannot be read, or has more than `most` bytes. */
 export function bytesOf(file: string, most: number): Uint8Array {
@@ -83,14 +84,17 @@ export function streamOf(file: string): Readable {
   return createReadStream(file, { highWaterMark: pieceBytes })
 }
 
-/** A file piece by piece, unpacked. */
+/** A file piece by piece, unpacked. Throws at the limit of the ratio, which a held member has already passed. */
 export function piecesOf(file: string): AsyncIterable<Uint8Array> {
   const member = held.get(file)
   const stream: Readable = member ? Readable.from(member) : streamOf(file)
   if (!isGzip(member?.[0] ?? headOf(file, 2))) return stream
   const unpack = createGunzip({ chunkSize: pieceBytes })
   stream.on('error', error => unpack.destroy(error))
-  return stream.pipe(unpack)
+  if (member) return stream.pipe(unpack)
+  const limit = new RatioLimit(ratioAllowance)
+  limit.credit(statsOf(file)?.size ?? 0)
+  return limit.charging(stream.pipe(unpack))
 }
 
 /**
