@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { sayFindings } from '../advise/corosync/file.ts'
+import { shellWord } from '../core/shell.ts'
 import { readBoothConf } from '../formats/booth/booth-conf.ts'
 import { makeTrialCertificates } from '../runtime/ring/tls/trial-certificates.ts'
 import { refuse } from './shared/refuse.ts'
@@ -19,7 +20,7 @@ export async function run(file: string, folder: string): Promise<number> {
     const subjects = conf.members.map(({ address, ip }) => ({ name: address, addresses: [ip ?? address], ...valid }))
     makeTrialCertificates(folder, subjects)
     for (const { role, address } of conf.members)
-      process.stdout.write(`${role} ${address}: --tls ${path.join(folder, address)}\n`)
+      process.stdout.write(`${role} ${address}: --tls ${shellWord(path.join(folder, address))}\n`)
     return 0
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException

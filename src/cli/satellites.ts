@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
+import { shellWord } from '../core/shell.ts'
 import { satellitesText } from '../report/satellites-text.ts'
 import { Refusal } from '../runtime/control/control.ts'
 import type { SatellitesReport } from '../runtime/satellites/report.ts'
@@ -105,7 +106,7 @@ async function explained(error: unknown, node: Ask, request: Question): Promise<
   const parent = parents.find(one => one.node === request.parent)
   if (!parent?.drained) throw error
   throw new Refusal(
-    `${error.message}. It takes no satellites until: muster satellites undrain ${parent.name ?? parent.node}`,
+    `${error.message}. It takes no satellites until: muster satellites undrain ${shellWord(String(parent.name ?? parent.node))}`,
   )
 }
 

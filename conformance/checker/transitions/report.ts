@@ -1,4 +1,5 @@
 import path from 'node:path'
+import { shellWord } from '../../../src/core/shell.ts'
 import { clean } from '../../../src/lang/print-diagnostic.ts'
 import type { JudgedSeries, JudgedTransition } from './judge.ts'
 
@@ -17,7 +18,9 @@ export function reportSeries({ judgement, transitions, notes }: JudgedSeries): s
       : `${judgement}: ${accepted.length} of ${transitions.length} transitions match the policy engine (actions: ${actions}, empty transitions: ${idle.size})`,
     ...notes.map(one => `  not checked: ${one}`),
     ...(differing
-      ? [`  the engine decides as Pacemaker 3 does; for its reasons: muster policy ${differing.input} --why RESOURCE`]
+      ? [
+          `  the engine decides as Pacemaker 3 does; for its reasons: muster policy ${shellWord(differing.input)} --why RESOURCE`,
+        ]
       : []),
   ]
   return lines.map(line => `${clean(line)}\n`).join('')

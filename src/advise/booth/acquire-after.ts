@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../../core/diagnostic.ts'
+import { shellWord } from '../../core/shell.ts'
 import type { BoothConf } from '../../formats/booth/booth-conf.ts'
 import { renewalOf, type TicketConf } from '../../formats/booth/tickets.ts'
 import type { PolicyInput } from '../../policy/input.ts'
@@ -66,7 +67,11 @@ export function checkMargins(
         'enable fencing, with a device for every node and on-fail=fence for stop',
       )
     if (inactive.length > 0)
-      report('warning', `the sum omits ${some(inactive)}, which would not run even with ${name}`, `muster check ${cib}`)
+      report(
+        'warning',
+        `the sum omits ${some(inactive)}, which would not run even with ${name}`,
+        `muster check ${shellWord(cib)}`,
+      )
   }
   return { margins, findings }
 }

@@ -1,4 +1,5 @@
 import { cleaned } from '../../../gen/survival/faults.ts'
+import { shellWord } from '../../core/shell.ts'
 import { setOf } from '../../core/value.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { type Edit, withSection } from '../../policy/edits/tree.ts'
@@ -66,7 +67,7 @@ export function settingDefault(name: string, value: string): CibEdit {
 }
 
 export function cleaning(name: string): Change {
-  const text = `repair ${name}, then run pcs resource cleanup ${name} (or crm resource cleanup)`
+  const text = `repair ${name}, then run pcs resource cleanup ${shellWord(name)} (or crm resource cleanup)`
   return { text, ids: [], apply: scope => ({ ...scope, start: cleaned(scope.start, setOf([name])) }) }
 }
 

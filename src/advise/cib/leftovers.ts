@@ -1,3 +1,4 @@
+import { shellWord } from '../../core/shell.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { isManual, manualEffect } from '../../policy/edits/placement.ts'
 import { type CibFinding, finding } from './finding.ts'
@@ -21,7 +22,7 @@ export function leftoverFindings({ constraints }: Subject): readonly CibFinding[
 }
 
 export function clearing(resource: string): string {
-  return `run pcs resource clear ${resource} (or crm resource clear)`
+  return `run pcs resource clear ${shellWord(resource)} (or crm resource clear)`
 }
 
 function expressionsOf({ children }: Element): readonly Element[] {

@@ -1,3 +1,4 @@
+import { shellWord } from '../../core/shell.ts'
 import { meaningOfResult } from '../../formats/agent-results.ts'
 import { type Line, type Trouble, trouble } from './trouble.ts'
 
@@ -59,7 +60,7 @@ export function failureTrouble(failure: FailedAction, healthyOn: readonly string
   const what = `The ${task} of ${resource} on ${node} ${outcome}${time ? ` at ${time}` : ''}${reason ? `: "${reason}"` : ''}.${reason ? '' : meaning}`
   const fences =
     task === 'stop' ? ' After a failed stop the node is fenced, or without fencing the resource is blocked.' : ''
-  const cleanup = `crm_resource --cleanup -r ${resource} -N ${node}`
+  const cleanup = `crm_resource --cleanup -r ${shellWord(resource)} -N ${shellWord(node)}`
   if (!ailing && healthyOn.includes(node))
     return trouble(
       'note',
@@ -79,13 +80,13 @@ export function fencingTrouble(at: Line, absent: ReadonlySet<string>): Trouble |
     /^(reboot|turning off|off|on|unfencing) of ([\w.-]+) (failed|pending|successful)(.*)/.exec(at.text) ?? []
   if (how === undefined) return undefined
   const what = action === 'on' || action === 'unfencing' ? `Unfencing of ${node}` : `Fencing (${action}) of ${node}`
-  const history = `stonith_admin --history ${node} --verbose`
+  const history = `stonith_admin --history ${shellWord(node)} --verbose`
   if (how === 'successful') return what.startsWith('Fencing') ? pastFencing(at, node, rest) : undefined
   if (how === 'pending') return trouble('error', at, `${what} is pending: recovery waits for it.`, history)
   const reason = /^ \((.*?)\):/.exec(rest)?.[1]
   const failed = `${what} failed${reason ? `: "${reason}"` : ''}.`
   if (/later attempt succeeded/.test(rest)) return trouble('note', at, `${failed} A later attempt succeeded.`)
-  const next = `${history}; stonith_admin --list ${node} names the devices that can fence it`
+  const next = `${history}; stonith_admin --list ${shellWord(node)} names the devices that can fence it`
   return absent.has(node)
     ? trouble('error', at, `${failed} Its resources are not recovered until it is fenced.`, next)
     : trouble('open', at, `${failed} It is not unclean now, but its fence device may still not work.`, next)

@@ -1,3 +1,4 @@
+import { shellWord } from '../../core/shell.ts'
 import { isInfinite, meaningOfInfinity } from '../../formats/agent-results.ts'
 import { some } from '../cib/finding.ts'
 import { edgesOf } from '../cib/linked.ts'
@@ -79,7 +80,7 @@ function ofNodes({ nodes }: View): readonly Trouble[] {
         ? ' It is online, so an action such as a stop failed there, or its fencing was requested.'
         : ''
       const meaning = `${name} is unclean: until it is fenced, what it ran is not started elsewhere.${alive}`
-      return trouble('error', at, meaning, `stonith_admin --history ${name} --verbose`)
+      return trouble('error', at, meaning, `stonith_admin --history ${shellWord(name)} --verbose`)
     }
     if (state.includes('offline'))
       return trouble('note', at, `${name} is offline.`, `systemctl status pacemaker on ${name}`)
@@ -124,7 +125,7 @@ function ofDevices({ instances, nodes }: View): readonly Trouble[] {
   const [first] = devices
   if (!first || !devices.every(one => isAiling(one) || isStopped(one))) return []
   const names = some([...new Set(devices.map(one => one.resource))])
-  const next = `stonith_admin --query ${first.resource}, and the agent's lines in the log of the fencer`
+  const next = `stonith_admin --query ${shellWord(first.resource)}, and the agent's lines in the log of the fencer`
   const unclean = [...nodes].flatMap(([name, { state }]) => (state.includes('unclean') ? name : []))
   if (unclean.length > 0 && devices.some(isAiling))
     return [
@@ -149,7 +150,7 @@ function ofBans({ bans, instances }: View): readonly Trouble[] {
       stopped ? 'error' : 'note',
       at,
       meaning,
-      `remove the cause, then crm_resource --cleanup -r ${resource} -N ${node}`,
+      `remove the cause, then crm_resource --cleanup -r ${shellWord(resource)} -N ${shellWord(node)}`,
     )
   })
 }
@@ -219,7 +220,7 @@ function ofResources(view: View): readonly Trouble[] {
   const stopped = down.filter(one => !barred.has(one.resource))
   if (stopped[0]) {
     const meaning = `Stopped, and not shown as disabled: ${some(stopped.map(one => one.resource))}. ${cause}`
-    found.push(trouble('open', stopped[0].at, meaning, `${why} ${stopped[0].resource}`))
+    found.push(trouble('open', stopped[0].at, meaning, `${why} ${shellWord(stopped[0].resource)}`))
   }
   return found
 }

@@ -165,3 +165,9 @@ test('any mixture of lines, whole or cut, is read without an exception or a gap 
   )
   fc.assert(mixed, { seed: 46, numRuns: 150 })
 })
+
+test('names from a status are quoted in the commands that are advised', () => {
+  const advice = (text: string) => troublesIn([{ file: 'status', text }]).map(one => one.next)
+  expect(advice('service vm:1;id (alpha, error)')).toEqual([expect.stringContaining("ha-manager set 'vm:1;id' --")])
+  expect(advice('service vm:1 (alpha, error)')).toEqual([expect.stringContaining('ha-manager set vm:1 --')])
+})

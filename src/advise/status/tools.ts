@@ -1,5 +1,7 @@
+import { shellWord } from '../../core/shell.ts'
 import { type Line, type Trouble, trouble } from './trouble.ts'
 
+/** `$1` stands for a group of the pattern. In `next`, `"$1"` is that group as an argument of a command. */
 type Row = readonly [pattern: RegExp, severity: Trouble['severity'], meaning: string, next?: string]
 
 const managers = 'systemctl status pve-ha-crm pve-ha-lrm watchdog-mux'
@@ -37,7 +39,7 @@ const rows: readonly Row[] = [
     /^service (\S+) \(([\w.-]+), error\)$/,
     'error',
     '$1 on $2 is in the state error: HA no longer starts or moves it.',
-    'read its failed task, remove the cause, then ha-manager set $1 --state disabled, and started',
+    'read its failed task, remove the cause, then ha-manager set "$1" --state disabled, and started',
   ],
   [
     /^service (\S+) \(([\w.-]+), fence\)$/,
@@ -87,6 +89,13 @@ export function toolTroubles(lines: readonly Line[]): readonly Trouble[] {
   return lines.flatMap(at => {
     const [pattern, severity, meaning, next] = rows.find(([one]) => one.test(at.text)) ?? []
     if (!pattern || !severity || !meaning) return []
-    return trouble(severity, at, at.text.replace(pattern, meaning), next && at.text.replace(pattern, next))
+    return trouble(severity, at, at.text.replace(pattern, meaning), next && filled(next, pattern.exec(at.text) ?? []))
+  })
+}
+
+function filled(advice: string, groups: readonly string[]): string {
+  return advice.replace(/"\$(\d)"|\$(\d)/g, (_: string, argument?: string, plain?: string): string => {
+    const group = groups[Number(argument ?? plain)] ?? ''
+    return argument === undefined ? group : shellWord(group)
   })
 }

@@ -1,5 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { shellWord } from '../../core/shell.ts'
 import { close } from '../../explore/model/close.ts'
 import { replay } from '../../explore/results/path.ts'
 import { Space } from '../../explore/world/space.ts'
@@ -109,7 +110,7 @@ async function check(targets: readonly string[], options: CheckOptions, leader: 
   }
   for (const target of targets.filter(one => !/\.mu$/i.test(one))) {
     const kind = forConform(target)
-    if (kind !== undefined) return refuse(`${target} is ${kind}: use muster conform ${target}`)
+    if (kind !== undefined) return refuse(`${target} is ${kind}: use muster conform ${shellWord(target)}`)
   }
   const sbd = targets.filter(isSbd)
   const kinds = targets.map(one => (sbd.includes(one) ? undefined : targetKind(one)))

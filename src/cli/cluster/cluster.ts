@@ -7,6 +7,7 @@ import { lawsOf } from '../../../conformance/checker/traces/laws.ts'
 import { report } from '../../../conformance/checker/traces/report.ts'
 import { loadCorosyncConf, sayFindings } from '../../advise/corosync/file.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
+import { shellWord } from '../../core/shell.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { processIs } from '../../report/status-text.ts'
 import { type ClusterRun, type ClusterOptions as RunOptions, runProcesses } from '../../runtime/cluster.ts'
@@ -160,12 +161,12 @@ function emptyFolder(wanted: string | undefined): string | undefined {
 
 function repeatCommand({ config, faults, duration, views, cib }: ClusterOptions, seed: number): string {
   const more = [
-    cib === undefined ? '' : ` --cib ${cib}`,
-    views === undefined ? '' : ` --views ${views}`,
-    faults === undefined ? '' : ` --faults ${faults}`,
+    cib === undefined ? '' : ` --cib ${shellWord(cib)}`,
+    views === undefined ? '' : ` --views ${shellWord(views)}`,
+    faults === undefined ? '' : ` --faults ${shellWord(faults)}`,
     duration === undefined ? '' : ` --duration ${duration}`,
   ]
-  return `muster cluster --config ${config} --seed ${seed}${more.join('')}`
+  return `muster cluster --config ${shellWord(config)} --seed ${seed}${more.join('')}`
 }
 
 function printResult(result: ClusterResult & { readonly kind: 'ran' }): string {

@@ -1,4 +1,5 @@
 import { loadCorosyncConf, sayFindings } from '../../advise/corosync/file.ts'
+import { shellWord } from '../../core/shell.ts'
 import { counterexampleLines, tallyText } from '../../report/cluster-simulation.ts'
 import { leftOut } from '../../runtime/control/configure.ts'
 import { ConfigurationError, type Spec } from '../../runtime/simulated/cluster/daemons.ts'
@@ -40,7 +41,7 @@ async function simulate(options: SimulateOptions): Promise<number> {
   const flags = (['config', 'cib', 'duration', 'mutant'] as const).filter(flag => options[flag] !== undefined)
   const command = [
     'muster cluster --simulate',
-    ...flags.map(flag => `--${flag} ${quoted(String(options[flag]))}`),
+    ...flags.map(flag => `--${flag} ${shellWord(String(options[flag]))}`),
   ].join(' ')
   const lines = options.json
     ? [JSON.stringify({ version: 1, kind: 'simulated', seed, ...result }, null, 2)]
@@ -80,8 +81,4 @@ async function specOf({ mutant }: SimulateOptions): Promise<Spec> {
   const found = all.find(one => one.name === mutant)
   if (!found) throw new ConfigurationError(`no mutant ${mutant}; there are ${all.map(one => one.name).join(', ')}`)
   return mutatedSpec(found)
-}
-
-function quoted(word: string): string {
-  return /^[\w./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`
 }

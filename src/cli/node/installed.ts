@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
+import { shellWord } from '../../core/shell.ts'
 import { systemFolders } from '../../runtime/control/state-folder.ts'
 import { packageRoot } from '../../specs/project.ts'
 import type { NodeOptions } from './options.ts'
@@ -16,7 +17,7 @@ export function withDefaults({ config, ...given }: Partial<NodeOptions>): NodeOp
   if (!given.corosyncIpc || given.cib !== undefined)
     return { cib: existsSync(firstCib) ? firstCib : path.join(packageRoot(), 'src/install/empty-cib.xml'), ...options }
   if (!existsSync(path.join(options.state, 'current-cib.xml'))) return options
-  const remedy = `add --cib ${options.state}/current-cib.xml to go on, or remove the folder if Pacemaker runs them now`
+  const remedy = `add --cib ${shellWord(options.state)}/current-cib.xml to go on, or remove the folder if Pacemaker runs them now`
   return {
     wrong: `--corosync-ipc runs no resources by default, but the node in ${options.state} has run some: ${remedy}`,
   }

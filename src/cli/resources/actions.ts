@@ -1,3 +1,4 @@
+import { shellWord } from '../../core/shell.ts'
 import { printVerbatim } from '../../formats/cib/verbatim.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { idOf, lineageOf, membersOf, nodeIn, unameOf } from '../../policy/edits/tree.ts'
@@ -63,7 +64,7 @@ export function restart(resource: string, on: string | undefined, timeout: numbe
     process.stderr.write(`muster resources: interrupted; the node completes the restart of ${resource}\n`)
     process.kill(process.pid, signal)
   }
-  const ifLost = `If the node has died, ${resource} may stay stopped: check on another node, and use --enable ${resource}`
+  const ifLost = `If the node has died, ${resource} may stay stopped: check on another node, and use --enable ${shellWord(resource)}`
   return {
     make: async node => {
       for (const signal of signals) process.once(signal, interrupted)

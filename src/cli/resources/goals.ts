@@ -1,3 +1,4 @@
+import { shellWord } from '../../core/shell.ts'
 import type { ResourceStatus, ResourcesStatus } from '../../runtime/resources/status.ts'
 import type { Change } from './change.ts'
 
@@ -25,7 +26,7 @@ function stateText(one: ResourceStatus, promoted?: boolean): string {
   const places = promoted ? (one.promoted ?? []) : one.on
   const role = promoted ? 'promoted' : one.failedOn ? 'FAILED' : 'active'
   const is = places.length > 0 ? `${role} on ${places.join(' ')}` : promoted ? 'not promoted' : 'stopped'
-  return `${one.name} is ${is}${one.unmanaged ? ', and unmanaged' : ` (muster policy --why ${one.name})`}`
+  return `${one.name} is ${is}${one.unmanaged ? ', and unmanaged' : ` (muster policy --why ${shellWord(one.name)})`}`
 }
 
 /** `holds` gets where a primitive is, and where it was. Disabled ones are not expected anywhere. */
@@ -67,7 +68,9 @@ export function vacated(node: string): Goal {
 export function stranded(before: ResourcesStatus, after: ResourcesStatus): readonly string[] {
   const active = new Set(before.resources.flatMap(one => (one.on.length > 0 ? one.name : [])))
   return after.resources.flatMap(({ name, on, disabled }) =>
-    active.has(name) && on.length === 0 && !disabled ? `${name} now runs nowhere (muster policy --why ${name})` : [],
+    active.has(name) && on.length === 0 && !disabled
+      ? `${name} now runs nowhere (muster policy --why ${shellWord(name)})`
+      : [],
   )
 }
 

@@ -1,3 +1,4 @@
+import { shellWord } from '../../core/shell.ts'
 import { readTruth } from '../../formats/cib/readings.ts'
 import { nodeIn, unameOf } from '../../policy/edits/tree.ts'
 import { fenceHistoryText } from '../../report/fence-history-text.ts'
@@ -113,7 +114,7 @@ async function changeOf(action: ChangeAction, options: ResourcesOptions, pairs: 
         ...cibChange({ ...edit, action, ...target }),
         unmet: (action === 'move' ? moved : banned)(target),
         warnings: stranded,
-        hint: `A location constraint remains until: muster resources --clear ${name}`,
+        hint: `A location constraint remains until: muster resources --clear ${shellWord(name)}`,
       }
     case 'clear':
       return cibChange({ ...edit, action, ...target })

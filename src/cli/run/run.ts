@@ -2,6 +2,7 @@ import { setImmediate } from 'node:timers/promises'
 import { byName, type Shapes } from '../../core/codec.ts'
 import { textOf } from '../../core/json.ts'
 import type { Named } from '../../core/machine.ts'
+import { shellWord } from '../../core/shell.ts'
 import { loadModel, type Model, type RunningNode, runNode, SetupError, simulate } from '../../runtime/index.ts'
 import { messageOf, placedMessageOf } from '../../runtime/model/errors.ts'
 import { activate, nodeOf } from '../../runtime/model/model.ts'
@@ -60,10 +61,9 @@ async function simulated(model: Model, own: AppModule, options: Options): Promis
 }
 
 function again({ name }: Model, seed: number, { spec, app, duration, operator }: Options): string {
-  const quoted = (word: string) => (/^[\w./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)
   const flags = Object.entries({ spec, app, duration: duration && duration / 1000, seed, runs: 1 })
     .filter(([, value]) => value !== undefined)
-    .map(([flag, value]) => `--${flag} ${quoted(String(value))}`)
+    .map(([flag, value]) => `--${flag} ${shellWord(String(value))}`)
   return `muster run ${name} --simulate ${operator ? '--operator ' : ''}${flags.join(' ')}`
 }
 

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { setFlagsFromString } from 'node:v8'
 import type { NodeId } from '../../core/machine.ts'
+import { shellWord } from '../../core/shell.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { headOf, piecesOf } from '../../formats/input/files.ts'
 import { held } from '../../formats/input/held.ts'
@@ -54,5 +55,6 @@ export async function tellersIn(
     keepLatest([...new Set(given.map(({ log }) => log.programs))])
   }
   const { tellers, unknown } = tellersOf(given, namesIn(conf))
-  return unknown ? `cannot determine which node wrote ${unknown.text.file}: pass ${unknown.text.file}=ID` : tellers
+  if (!unknown) return tellers
+  return `cannot determine which node wrote ${unknown.text.file}: pass ${shellWord(unknown.text.file)}=ID`
 }

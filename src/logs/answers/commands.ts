@@ -1,3 +1,4 @@
+import { shellWord } from '../../core/shell.ts'
 import { type Entry, sameHost } from '../timeline/entry.ts'
 import { pacemaker } from '../timeline/wordings/pacemaker.ts'
 import type { Evidence } from './answer.ts'
@@ -14,7 +15,7 @@ const ofPacemaker: Commands = {
   failures: '`crm_mon -1rf`',
   votes: '`corosync-quorumtool -s` and the log of corosync',
   fencingReason: '"will be fenced" in pacemaker.log of the DC',
-  devices: node => `\`stonith_admin --list ${node}\``,
+  devices: node => `\`stonith_admin --list ${shellWord(node)}\``,
 }
 
 const ofMuster: Commands = {

@@ -1,3 +1,4 @@
+import { shellWord } from '../../core/shell.ts'
 import { listed } from '../../report/check-text.ts'
 import { type Entry, sameHost } from '../timeline/entry.ts'
 import { say } from '../timeline/say.ts'
@@ -121,7 +122,7 @@ function unexplained(plan: Entry, trigger: Entry | undefined, saved: Entry | und
   if (plan.program === 'muster') return []
   return [
     ...(trigger ? [] : [`What was changed: see "aborted by" in pacemaker.log of ${plan.host}.`]),
-    `Which constraint or score decided: run \`muster policy --why ${plan.resource}\` on ${saved?.name ?? 'the pe-input file'} of ${plan.host}.`,
+    `Which constraint or score decided: run \`muster policy --why ${shellWord(plan.resource ?? 'RESOURCE')}\` on ${saved?.name ?? 'the pe-input file'} of ${plan.host}.`,
   ]
 }
 

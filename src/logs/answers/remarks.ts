@@ -1,3 +1,4 @@
+import { shellWord } from '../../core/shell.ts'
 import { isInfinite, meaningOfInfinity } from '../../formats/agent-results.ts'
 import { listed } from '../../report/check-text.ts'
 import { type Entry, type EntryKind, sameHost } from '../timeline/entry.ts'
@@ -23,7 +24,7 @@ interface Remark {
 
 const votes = (_: Entry, commands: Commands) => `Which votes are missing, and why: see ${commands.votes}.`
 export const why = ({ resource }: Entry) =>
-  `What keeps ${resource} from running: run \`muster policy CIB --why ${resource}\`.`
+  `What keeps ${resource} from running: run \`muster policy CIB --why ${shellWord(resource ?? 'RESOURCE')}\`.`
 
 /** In this order: each leaves to the next what it does not account for. */
 const known: Partial<Record<EntryKind, Remark>> = {

@@ -3,6 +3,7 @@ import { infinity } from '../../../gen/policy/scores.ts'
 import { type Pull, promoted, type Spot } from '../../../gen/policy/state.ts'
 import { agentManaged } from '../../advise/cib/agent-managed.ts'
 import { clearing } from '../../advise/cib/leftovers.ts'
+import { shellWord } from '../../core/shell.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { isManual, manualEffect, withoutConstraints } from '../../policy/edits/placement.ts'
 import { idOf, withSection } from '../../policy/edits/tree.ts'
@@ -94,7 +95,7 @@ function threshold(inquiry: Inquiry, id: number, from: number): Suspect {
     ...{ kind: 'migration-threshold' as const, ids: [name], undo: settingMeta(name, 'migration-threshold', '0') },
     text: `${name} reached its migration-threshold on ${node}${failureWords(work, id, from)}`,
   }
-  const cleanup = `Repair ${name}, then run pcs resource cleanup ${name} (or crm resource cleanup)`
+  const cleanup = `Repair ${name}, then run pcs resource cleanup ${shellWord(name)} (or crm resource cleanup)`
   if (count >= infinity)
     return {
       ...reason,

@@ -1,3 +1,4 @@
+import { shellWord } from '../../core/shell.ts'
 import { readTruth } from '../../formats/cib/readings.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { ocf } from '../exit-codes.ts'
@@ -106,7 +107,7 @@ function member({ nodes }: Scene, name: string): NodeName {
   const node = nodeNamed(nodes, name)
   if (node.kind === 'cluster') return node
   throw new WrongRequest(
-    `${name} is a remote or guest node, and has the state of its connection: use --op-inject ${name}_monitor_MILLISECONDS@NODE=CODE`,
+    `${name} is a remote or guest node, and has the state of its connection: use --op-inject ${shellWord(name)}_monitor_MILLISECONDS@NODE=CODE`,
   )
 }
 

@@ -6,6 +6,7 @@ import { optionsOf } from '../../../gen/policy/options.ts'
 import type { Host } from '../../../gen/policy/state.ts'
 import { nobody } from '../../../gen/policy/values.ts'
 import type { NodeId } from '../../core/machine.ts'
+import { shellWord } from '../../core/shell.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import { isSecretName, masked } from '../../formats/cib/secrets.ts'
 import { childrenOf, within } from '../../formats/cib/xml.ts'
@@ -147,13 +148,13 @@ export function shownAttributes(
 function restartNotes(cluster: Cluster): readonly string[] {
   const root = configurationOf(cluster)?.document.root
   return (root ? heldByRestart(root) : []).map(
-    id => `${id} is held stopped by a restart. If that restart was interrupted: --enable ${id}`,
+    id => `${id} is held stopped by a restart. If that restart was interrupted: --enable ${shellWord(id)}`,
   )
 }
 
 function fencingFailure({ name, action }: Request): string {
   if (action === 'on') return `Unfencing of ${name} failed, and is being retried; its log has the reason`
-  return `Fencing of ${name} failed on every member, and is being retried; their logs have the reason. If you have made sure that it is off: --confirm-fenced ${name}`
+  return `Fencing of ${name} failed on every member, and is being retried; their logs have the reason. If you have made sure that it is off: --confirm-fenced ${shellWord(name)}`
 }
 
 /** `young`: the cluster has just started, and waits for all its nodes. */

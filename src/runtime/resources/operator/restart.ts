@@ -1,3 +1,4 @@
+import { shellWord } from '../../../core/shell.ts'
 import type { Placement } from '../../../policy/edits/placement.ts'
 import { afterRestart, stoppedForRestart } from '../../../policy/edits/roles.ts'
 import { type Edit, nodeIn, unameOf } from '../../../policy/edits/tree.ts'
@@ -63,7 +64,7 @@ function isBack(was: ResourceStatus, now: ResourceStatus): boolean {
 
 function whyNot(resources: readonly ResourceStatus[]): string {
   const failures = resources.flatMap(({ name, failures }) => failures.map(text => `${name}: ${text}`))
-  return failures.slice(0, 5).join('; ') || `muster policy --why ${resources[0]?.name} has the reason`
+  return failures.slice(0, 5).join('; ') || `muster policy --why ${shellWord(resources[0]?.name ?? '')} has the reason`
 }
 
 /** Long enough for a membership change or two. */
@@ -82,7 +83,7 @@ async function release(around: Restarting, placement: Placement): Promise<{ read
     if (!('error' in result)) return undefined
     if (result.error.startsWith('there is no resource')) return result
     if (clock.now() >= deadline || isClosed()) {
-      const error = `the restart may leave ${resource} stopped: ${result.error}. Start it with muster resources --enable ${resource}`
+      const error = `the restart may leave ${resource} stopped: ${result.error}. Start it with muster resources --enable ${shellWord(resource)}`
       around.log(error)
       return { error }
     }
