@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto'
-import { escapeAttribute } from './escape.ts'
+import { escapeAsPacemaker } from './escape.ts'
 
 /** The MD5 by which Pacemaker remembers the parameters of an action: of one element with its attributes by name. */
 export function digestOf(parameters: ReadonlyMap<string, string>): string {
   const sorted = [...parameters].sort(([a], [b]) => (a < b ? -1 : 1))
-  const pairs = sorted.map(([name, text]) => ` ${name}="${escapeAttribute(text)}"`)
+  const pairs = sorted.map(([name, text]) => ` ${name}="${escapeAsPacemaker(text)}"`)
   return createHash('md5')
     .update(` <parameters${pairs.join('')}/>\n`)
     .digest('hex')

@@ -1,4 +1,4 @@
-import { escapeAttribute } from './escape.ts'
+import { escapeAttribute, xmlCharacters } from './escape.ts'
 import type { Element } from './xml.ts'
 
 // Trees that are written back. Comments and text are children named `#comment` and `#text`, with the attribute `text`.
@@ -23,7 +23,7 @@ export function printVerbatim(root: Element): string {
   const parts: string[] = []
   function print({ name, attributes, children }: Element, indent: string, end: string): void {
     if (name === '#text') return void parts.push(escapeAttribute(attributes.text ?? '').replaceAll('&#x0A;', '\n'))
-    if (name === '#comment') return void parts.push(`${indent}<!--${attributes.text}-->${end}`)
+    if (name === '#comment') return void parts.push(`${indent}<!--${xmlCharacters(attributes.text ?? '')}-->${end}`)
     let open = `${indent}<${name}`
     for (const key in attributes) open += ` ${key}="${escapeAttribute(attributes[key] as string)}"`
     if (children.length === 0) return void parts.push(`${open}/>${end}`)
