@@ -1,3 +1,4 @@
+import { escapeAttribute } from '../../../formats/cib/escape.ts'
 import { childrenOf, type Element, within } from '../../../formats/cib/xml.ts'
 import { idOf, membersOf } from '../../../policy/edits/tree.ts'
 import type { LocalValue } from './settings.ts'
@@ -5,20 +6,72 @@ import type { LocalValue } from './settings.ts'
 /** In an offer, this attribute of an `nvpair` replaces a value that belongs to the sender's site. */
 const marker = 'site-local'
 
+type Parameter = Pick<LocalValue, 'resource' | 'name'>
+
 /** The copy as it is sent: without this site's own values. */
 export function withheld(copy: Element, values: readonly LocalValue[]): Element {
   checkDeclared(copy, values)
-  return mapPairs(copy, (resource, pair) => {
-    if (!declared(values, resource, pair)) return pair
-    const { value: _, ...attributes } = pair.attributes
-    return { ...pair, attributes: { ...attributes, [marker]: 'true' } }
+  return mapPairs(copy, (resource, pair) => (declared(values, resource, pair) ? marked(pair, 'true') : pair))
+}
+
+function marked(pair: Element, mark: string): Element {
+  const { value: _, ...attributes } = pair.attributes
+  return { ...pair, attributes: { ...attributes, [marker]: mark } }
+}
+
+/** Those of the declarations whose parameter the copy has. */
+export function presentIn(copy: Element, values: readonly LocalValue[]): LocalValue[] {
+  const pairs = pairsByResource(copy)
+  return values.filter(({ resource, name }) => pairs.get(resource)?.some(one => one.attributes.name === name))
+}
+
+/** The parameters that an offer leaves to the receiver. */
+export function markedIn(offer: Element): Parameter[] {
+  return [...pairsByResource(offer)].flatMap(([resource, pairs]) =>
+    pairs.filter(one => marker in one.attributes).map(one => ({ resource, name: one.attributes.name ?? '' })),
+  )
+}
+
+/** Two copies without the values of these parameters, for a reply. The second marks the values that differ. */
+export function redacted(before: Element, after: Element, hidden: readonly Parameter[]): [Element, Element] {
+  const names = new Set(hidden.map(({ resource, name }) => `${resource} ${name}`))
+  const isHidden = (resource: string, pair: Element): boolean => names.has(`${resource} ${pair.attributes.name}`)
+  const values = new Map<string, string | undefined>()
+  const first = mapPairs(before, (resource, pair) => {
+    if (!isHidden(resource, pair)) return pair
+    values.set(idOf(pair), pair.attributes.value)
+    return marked(pair, 'true')
   })
+  const second = mapPairs(after, (resource, pair) => {
+    const changed = values.has(idOf(pair)) && values.get(idOf(pair)) !== pair.attributes.value
+    return isHidden(resource, pair) ? marked(pair, changed ? 'changed' : 'true') : pair
+  })
+  return [first, second]
+}
+
+/** An error message of the cluster without the values that these copies have for the parameters. */
+export function redactedText(text: string, copies: readonly Element[], hidden: readonly Parameter[]): string {
+  const values = copies.flatMap(copy => {
+    const pairs = pairsByResource(copy)
+    return hidden.flatMap(one => valuesOf(one, pairs))
+  })
+  const spellings = new Set(values.flatMap(one => [one, escapeAttribute(one), JSON.stringify(one).slice(1, -1)]))
+  spellings.delete('')
+  return [...spellings].sort((a, b) => b.length - a.length).reduce((rest, one) => rest.replaceAll(one, '***'), text)
+}
+
+function valuesOf({ resource, name }: Parameter, pairs: ReadonlyMap<string, readonly Element[]>): string[] {
+  return (pairs.get(resource) ?? []).flatMap(one => (one.attributes.name === name ? (one.attributes.value ?? []) : []))
+}
+
+function pairsByResource(configuration: Element | undefined): Map<string, Element[]> {
+  return new Map(membersOf(within(configuration, 'resources')).map(one => [idOf(one), pairsOf(one)]))
 }
 
 /** An offer with this site's values. One that only the sender declares stays as it is in `own`. */
 export function localised(offer: Element, values: readonly LocalValue[], own: Element): Element {
   checkDeclared(offer, values)
-  const current = new Map(membersOf(within(own, 'resources')).map(one => [idOf(one), pairsOf(one)]))
+  const current = pairsByResource(own)
   return mapPairs(offer, (resource, pair) => {
     const { [marker]: missing, ...attributes } = pair.attributes
     const mine = declared(values, resource, pair)

@@ -6,10 +6,10 @@ import type { Element } from '../../../formats/cib/xml.ts'
 import type { ServedHost } from '../../daemon/daemon.ts'
 import { digestOf, partsOf, sections, select, withCopy } from './copy.ts'
 import { differenceOf } from './difference.ts'
-import { localised, withheld } from './local-values.ts'
+import { localised, markedIn, presentIn, redacted, redactedText, withheld } from './local-values.ts'
 import type { Offer, Reply, VersionEntries } from './messages.ts'
 import { recordIn, withRecord } from './record.ts'
-import type { TicketSettings } from './settings.ts'
+import type { LocalValue, TicketSettings } from './settings.ts'
 import type { SiteCib } from './site-cib.ts'
 
 type Version = Decided['version']
@@ -22,6 +22,8 @@ export interface ReplicaOptions {
   readonly cib: SiteCib | undefined
   readonly owner: () => NodeId | null
   readonly settings: () => TicketSettings
+  /** Of all tickets, since a resource may depend on several. */
+  readonly localValues: () => readonly LocalValue[]
   readonly nameOf: (site: NodeId) => string
 }
 
@@ -47,7 +49,7 @@ export interface Replica {
 const mostAttempts = 8
 
 /** `ReplicatingSite` in spec/models/config-replication.mu is its model. */
-export function openReplica({ ticket, host, cib, owner, settings, nameOf }: ReplicaOptions): Replica {
+export function openReplica({ ticket, host, cib, owner, settings, localValues, nameOf }: ReplicaOptions): Replica {
   let decided: Decided | undefined
   let queue: Promise<unknown> = Promise.resolve()
   const take = (signal: Named): void => {
@@ -91,12 +93,17 @@ export function openReplica({ ticket, host, cib, owner, settings, nameOf }: Repl
     }
   }
 
+  /** This ticket's declarations come first, and must all match. */
+  function valuesFor(copy: Element): LocalValue[] {
+    return [...settings().values, ...presentIn(copy, localValues())]
+  }
+
   async function publish(commanded: boolean): Promise<Publication | Verdict> {
     const { copy, left } = select(await read(), ticket)
     const digest = digestOf(copy)
     const { outcome, version } = decide({ kind: 'Publish', owner: owner(), commanded, local: digest })
     if (outcome !== 'Proceed') return outcome as Verdict
-    return { version, digest, left, xml: printVerbatim(withheld(copy, settings().values)) }
+    return { version, digest, left, xml: printVerbatim(withheld(copy, valuesFor(copy))) }
   }
 
   /** Nothing if the CIB changed meanwhile. */
@@ -105,13 +112,20 @@ export function openReplica({ ticket, host, cib, owner, settings, nameOf }: Repl
     if (admitted.outcome !== 'Proceed') return { ...admitted, version: [] }
     const before = await read()
     const { copy: own } = select(before, ticket)
-    const copy = localised(copyIn(offer.xml), settings().values, own)
+    const received = copyIn(offer.xml)
+    const copy = localised(received, valuesFor(received), own)
+    const hidden = [...localValues(), ...markedIn(received)]
     const offered = { version: versionOf(offer.version), offered: digestOf(copy) }
     const after = withRecord(withCopy(before, ticket, copy), ticket, { ...offer, digest: offered.offered })
     const compared = decide({ kind: 'Compare', ...offered, local: digestOf(own) })
-    const lines = differenceOf(own, copy)
+    const lines = differenceOf(...redacted(own, copy, hidden))
     if (compared.outcome !== 'Proceed' || offer.dryRun) return { ...compared, lines }
-    if (!(await cluster().change(before, after, `replicate ${ticket} from ${nameOf(sender)}`))) return undefined
+    try {
+      if (!(await cluster().change(before, after, `replicate ${ticket} from ${nameOf(sender)}`))) return undefined
+    } catch (error) {
+      // The cluster may quote a value that it refuses, and the message becomes the reply.
+      throw new Error(redactedText((error as Error).message, [own, copy], hidden))
+    }
     return { ...decide({ kind: 'Stored', ...offered }), outcome: 'Written', lines }
   }
 

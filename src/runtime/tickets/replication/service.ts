@@ -11,7 +11,7 @@ import { failed, openExchange } from './exchange.ts'
 import type { Offer } from './messages.ts'
 import { openReplica, type Publication, type Replica, type Response } from './replica.ts'
 import { outcomeText, type ReplicationReport, type SiteReport, succeeded } from './report.ts'
-import { defaultSettings, type Settings, type TicketSettings } from './settings.ts'
+import { defaultSettings, type LocalValue, type Settings, type TicketSettings } from './settings.ts'
 import type { SiteCib } from './site-cib.ts'
 
 export interface ReplicationOptions {
@@ -43,10 +43,12 @@ export function replicationService(daemon: Assembly, options: ReplicationOptions
   const others = [...sites.keys()].filter(site => site !== self)
   let all = options.readSettings()
   const settingsOf = (ticket: string): TicketSettings => all.get(ticket) ?? defaultSettings
+  const localValues = (): LocalValue[] => [...all.values()].flatMap(one => one.values)
   const replicas = new Map<string, Replica>()
   for (const [ticket, owner] of owners) {
     const host = hostOf(ticket, daemon, options)
-    replicas.set(ticket, openReplica({ ticket, host, cib, owner, nameOf, settings: () => settingsOf(ticket) }))
+    const settings = (): TicketSettings => settingsOf(ticket)
+    replicas.set(ticket, openReplica({ ticket, host, cib, owner, nameOf, settings, localValues }))
   }
   const tickets = new Set(replicas.keys())
   const exchange = openExchange({ channel, clock, nameOf, tickets, receive, warn: sparing(log, clock) })
