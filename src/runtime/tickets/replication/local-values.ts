@@ -60,6 +60,20 @@ export function redactedText(text: string, copies: readonly Element[], hidden: r
   return [...spellings].sort((a, b) => b.length - a.length).reduce((rest, one) => rest.replaceAll(one, '***'), text)
 }
 
+/** A warning for each declaration that the CIB contradicts. A resource that is missing may still be replicated. */
+export function mismatchesIn(cib: Element, values: readonly LocalValue[]): string[] {
+  const pairs = pairsByResource(within(cib, 'configuration'))
+  return values.flatMap(one => {
+    if (!pairs.has(one.resource)) return []
+    const actual = valuesOf(one, pairs)
+    const subject = `${one.at}: local ${one.resource} ${one.name}`
+    if (actual.length === 0) return [`${subject} is not set in this site's CIB`]
+    return actual.every(value => value === one.value)
+      ? []
+      : [`${subject} differs from this site's CIB, whose value is used until another site replicates to this one`]
+  })
+}
+
 function valuesOf({ resource, name }: Parameter, pairs: ReadonlyMap<string, readonly Element[]>): string[] {
   return (pairs.get(resource) ?? []).flatMap(one => (one.attributes.name === name ? (one.attributes.value ?? []) : []))
 }

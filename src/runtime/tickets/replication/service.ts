@@ -8,6 +8,7 @@ import { every } from '../../host/clock.ts'
 import { sparing } from '../../host/sparing.ts'
 import type { ConfigurationChannel } from '../network.ts'
 import { failed, openExchange } from './exchange.ts'
+import { mismatchesIn } from './local-values.ts'
 import type { Offer } from './messages.ts'
 import { openReplica, type Publication, type Replica, type Response } from './replica.ts'
 import { outcomeText, type ReplicationReport, type SiteReport, succeeded } from './report.ts'
@@ -57,6 +58,18 @@ export function replicationService(daemon: Assembly, options: ReplicationOptions
   /** By ticket and site, the digest that need not be offered before `until`. */
   const offered = new Map<string, { readonly digest: number; readonly until: number }>()
   const nextRound = new Map<string, number>()
+  let nextComparison = 0
+
+  /** Compares the local values with the CIB. The member may start before its cluster, so a failed read is retried. */
+  async function warnOfMismatches(): Promise<void> {
+    nextComparison = Number.POSITIVE_INFINITY
+    if (!cib || localValues().length === 0) return
+    try {
+      for (const text of mismatchesIn(await cib.read(), localValues())) log(`warning: ${text}`)
+    } catch {
+      nextComparison = clock.now() + retryMs
+    }
+  }
 
   /** An outcome that repeats is logged once. */
   function note(subject: string, result: Omit<SiteReport, 'site'>): void {
@@ -112,6 +125,7 @@ export function replicationService(daemon: Assembly, options: ReplicationOptions
   }
 
   const cancel = every(clock, tickMs, () => {
+    if (nextComparison <= clock.now()) void warnOfMismatches()
     for (const [ticket, replica] of replicas) {
       const { send: when } = settingsOf(ticket)
       // The machine would refuse too; this spares the other sites reading their CIB.
@@ -135,6 +149,7 @@ export function replicationService(daemon: Assembly, options: ReplicationOptions
       try {
         all = options.readSettings()
         offered.clear()
+        void warnOfMismatches()
         for (const [ticket, at] of nextRound) if (Number.isFinite(at)) nextRound.delete(ticket)
         return undefined
       } catch (error) {
