@@ -20,7 +20,7 @@ function generatedFor(name: string, home: TModule, context: Context): string[] {
   if (type) return [...types(of.get(type.shape)), of.get(`shape ${name}`) as string]
   const machine = home.machines.find(one => one.name === name)
   if (machine) {
-    const parts = ['Config', 'Phase', 'State'].map(part => name + part)
+    const parts = ['Config', ...(machine.phases.length > 0 ? ['Phase'] : []), 'State'].map(part => name + part)
     return [of.get(machine) as string, ...types(...parts.map(part => (names.has(part) ? `${part}_` : part)))]
   }
   const fn = home.fns.find(one => one.name === name && isPlain(one))

@@ -52,11 +52,28 @@ describe('generated code', () => {
       return program && module && emitModule(module, program, { types })
     }
     expect(textOf('b', true)).toContain(
-      "export { type T, TShape, two, M, type MConfig, type MPhase, type MState } from './a.ts'",
+      "export { type T, TShape, two, M, type MConfig, type MState } from './a.ts'",
     )
     const load = link({ textOf, libraries: { ...libraries, immer: { produce }, 'ts-pattern': { match, P } } })
     expect(Object.keys(load('b'))).toEqual(['TShape', 'two', 'M'])
     expect(load('b').M).toBe(load('a').M)
+  })
+
+  test.each([
+    ['machine M {}', ['M', 'MConfig', 'MState']],
+    ['machine M {\n  phases A\n}', ['M', 'MConfig', 'MPhase', 'MState']],
+    ['type MState = { n: int }\nmachine M {}', ['M', 'MConfig', 'MState_']],
+  ])('passes on only the names that exist for %j', (text, names) => {
+    const { program } = check([
+      { module: 'a', file: 'a.mu', text },
+      { module: 'b', file: 'b.mu', text: 'export use a: M' },
+    ])
+    const [home = '', user = ''] = ['a', 'b'].map(name => {
+      const module = program?.modules.get(name)
+      return program && module && emitModule(module, program, { types: true })
+    })
+    expect(/^export \{ (.*) \}/m.exec(user)?.[1]?.replaceAll('type ', '').split(', ')).toEqual(names)
+    for (const name of names) expect(home).toMatch(new RegExp(`^export (?:const|interface|type) ${name}\\b`, 'm'))
   })
 
   test('names a handler after its input and phase, and carries doc comments and positions over', () => {
