@@ -79,6 +79,18 @@ test("the events in Muster's own log are kept", async () => {
   expect(Buffer.concat(kept).toString()).toBe(text)
 })
 
+test('colours change no reading, with or without the sieve', async () => {
+  const code = fc.constantFrom('\x1b[0;1;31m', '\x1b[K', '\x1b(B\x1b[m', '#033[0m', '\x1b]8;;file:///a\x07')
+  const same = fc.asyncProperty(fc.constantFrom(...recorded), code, fc.nat(200), async (all, colour, at) => {
+    const lines = all.slice(0, 200)
+    const coloured = lines.map(line => line && `${line.slice(0, at)}${colour}${line.slice(at)}`).join('\n')
+    const wanted = await readings(() => cut(lines.join('\n'), 1_000))
+    expect(await readings(() => cut(coloured, 1_000))).toEqual(wanted)
+    expect(await readings(() => sieved(cut(coloured, 1_000), 0))).toEqual(wanted)
+  })
+  await fc.assert(same, { seed: 46, numRuns: 15 })
+})
+
 test('little is left of routine lines, and of an endless one', async () => {
   const left = async (text: string) => {
     let bytes = 0

@@ -1,3 +1,4 @@
+import { mayHaveEscapes, withoutEscapes } from '../formats/ansi.ts'
 import { logLine } from '../formats/corosync-log.ts'
 import { decoded } from '../formats/input/decoded.ts'
 import type { Pieces } from '../formats/input/decompressed.ts'
@@ -40,7 +41,7 @@ export async function* sieved(pieces: Pieces, untouched = untouchedBytes): Async
 
   for await (const piece of decoded(pieces)) {
     const text = Buffer.from(piece.buffer, piece.byteOffset, piece.byteLength).toString('latin1')
-    const unusual = isDamaged(text) || mayBeLost.test(text)
+    const unusual = isDamaged(text) || mayHaveEscapes(text) || mayBeLost.test(text)
     let kept = ''
     let from = 0
     for (let end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', from)) {
@@ -87,11 +88,12 @@ const mostWriters = 10_000
 /** `from`: where the prefix ends. */
 type Test = (line: string, from: number) => boolean
 
-/** Only an `unusual` line may be damaged or tell of lost lines: that is seen much faster in a whole piece. */
+/** Only an `unusual` line may be damaged, coloured or tell of lost lines: that is seen much faster in a whole piece. */
 function uses(): (line: string, unusual: boolean) => 'some' | 'none' | 'unknown' {
   const writers = new Map<string, Test>()
   return (raw, unusual) => {
-    const line = (raw.startsWith('{') && fromJournal(raw)) || raw
+    const uncoloured = unusual ? withoutEscapes(raw) : raw
+    const line = (uncoloured.startsWith('{') && fromJournal(uncoloured)) || uncoloured
     const found = raw.length > longestLine ? null : prefix.exec(line)
     const writer = found?.[1] ?? found?.[2] ?? found?.[3]
     if (!found || writer === undefined) return 'unknown'

@@ -171,3 +171,10 @@ test('names from a status are quoted in the commands that are advised', () => {
   expect(advice('service vm:1;id (alpha, error)')).toEqual([expect.stringContaining("ha-manager set 'vm:1;id' --")])
   expect(advice('service vm:1 (alpha, error)')).toEqual([expect.stringContaining('ha-manager set vm:1 --')])
 })
+
+test('colours do not change what a status shows', () => {
+  const text = web('FAILED alpha')
+  const troubles = troublesIn([{ file: 'status', text }])
+  expect(troubles).not.toEqual([])
+  expect(troublesIn([{ file: 'status', text: text.replace(/\S+/g, '\x1b[1;31m$&\x1b(B\x1b[m') }])).toEqual(troubles)
+})

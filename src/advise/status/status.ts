@@ -1,5 +1,5 @@
-import { stripVTControlCharacters } from 'node:util'
 import type { Verdict } from '../../explore/results/report.ts'
+import { withoutEscapes } from '../../formats/ansi.ts'
 import { isMonitorXml, isXml } from '../../formats/cib/recognise.ts'
 import { statementsOf } from '../../formats/cib/text/lines.ts'
 import { monitorText } from '../../formats/cib/text/monitor-xml.ts'
@@ -16,11 +16,13 @@ const order: readonly Trouble['severity'][] = ['error', 'open', 'note']
 
 /** What the status outputs of one cluster show to be wrong, the gravest first. Never throws. */
 export function troublesIn(texts: readonly StatusText[]): readonly Trouble[] {
-  const lines = texts.flatMap(({ file, text }) =>
+  const uncoloured = texts.map(({ file, text }) => ({ file, text: withoutEscapes(text) }))
+  const lines = uncoloured.flatMap(({ file, text }) =>
     statementsOf(isMonitorXml(text) ? monitorText(text) : isXml(text) ? '' : unwrapped(text)).map(
       ({ line, indent, text: said }) => ({
         ...{ file, line, indent },
-        text: stripVTControlCharacters(said.slice(0, most.ofLine))
+        text: said
+          .slice(0, most.ofLine)
           .replace(/[\s\p{Cc}]+/gu, ' ')
           .replace(/^(?:[*+•-] |\*(?=\w))/, '')
           .replace(/^\*\*(?!\*)(.*)\*\*$/, '$1')

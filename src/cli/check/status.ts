@@ -3,7 +3,7 @@ import { statusText, troublesIn, verdictOf } from '../../advise/status/status.ts
 import type { StatusText, Trouble } from '../../advise/status/trouble.ts'
 import type { Verdict } from '../../explore/results/report.ts'
 import { isMonitorXml, looksLikeStatusPart } from '../../formats/cib/recognise.ts'
-import { textIn } from '../../formats/input/decoded.ts'
+import { outputIn } from '../../formats/input/decoded.ts'
 import { looksLikeMembership } from '../../formats/input/detect.ts'
 import { bytesOf } from '../../formats/input/files.ts'
 import { refuse } from '../shared/refuse.ts'
@@ -16,7 +16,7 @@ export function checkStatus(files: readonly string[], json: boolean): number {
   const texts: StatusText[] = []
   for (const file of files)
     try {
-      texts.push({ file, text: textIn(bytesOf(file, largestStatus)) })
+      texts.push({ file, text: outputIn(bytesOf(file, largestStatus)) })
     } catch (error) {
       return refuse(`${file} cannot be read: ${(error as Error).message}`)
     }

@@ -1,3 +1,5 @@
+import { withoutEscapes } from '../ansi.ts'
+
 /** What a text is written in, by how it begins. */
 type Encoding = 'utf-16le' | 'utf-16be' | 'bytes'
 
@@ -28,6 +30,11 @@ export async function* decoded(pieces: AsyncIterable<Uint8Array>): AsyncGenerato
 export function textIn(bytes: Uint8Array): string {
   const encoding = encodingOf(bytes)
   return new TextDecoder(encoding === 'bytes' ? 'utf-8' : encoding).decode(bytes)
+}
+
+/** The same for the output of a program, which may have colours. */
+export function outputIn(bytes: Uint8Array): string {
+  return withoutEscapes(textIn(bytes))
 }
 
 export function encodingOf(head: Uint8Array): Encoding {

@@ -1,3 +1,4 @@
+import { withoutEscapes } from '../ansi.ts'
 import { largestFile, looksLikeBooth } from '../booth/booth-conf.ts'
 import { looksLikeStatusPart, looksPosted } from '../cib/recognise.ts'
 import { logLine } from '../corosync-log.ts'
@@ -5,7 +6,7 @@ import { logTime, timeIn } from '../log-times.ts'
 import { isBzip2 } from '../packed.ts'
 import { captureHead, isCapture } from '../pcap.ts'
 import { isDaemonLine } from '../program-line.ts'
-import { encodingOf, textIn } from './decoded.ts'
+import { encodingOf, outputIn, textIn } from './decoded.ts'
 import { headOf, isPipe, plainHeadOf, statsOf } from './files.ts'
 import { plainLine } from './plain-line.ts'
 
@@ -51,7 +52,7 @@ export function notConfiguration(file: string): string | undefined {
   if (encodingOf(bytes) !== 'bytes') return 'encoded in UTF-16, which corosync does not read: save it as UTF-8'
   if (bytes.includes(13) && !bytes.includes(10) && !bytes.includes(0))
     return 'a single line to corosync: its lines end with a carriage return and no line feed'
-  const text = textIn(bytes)
+  const text = outputIn(bytes)
   if (/^\s*<(\?xml|!--|[a-z])/i.test(text))
     return /<cib[\s>]/.test(text) ? 'a CIB: use muster check, with CIBs only' : 'XML, but not a CIB'
   if (/^\{"muster":/.test(text)) return 'a trace: use muster conform'
@@ -62,7 +63,7 @@ export function notConfiguration(file: string): string | undefined {
 /** What a file is instead, if it cannot even be a damaged trace. Completes "FILE is …". */
 export function notTrace(file: string): string | undefined {
   if (isBlank(file)) return 'empty'
-  const text = peek(file, inspected.any).toString('latin1')
+  const text = withoutEscapes(peek(file, inspected.any).toString('latin1'))
   if (/^\s*(\{|$)/.test(text)) return undefined
   if (/^\s*(totem|nodelist|quorum|logging)\s*\{/m.test(text)) return 'a corosync.conf: use muster check'
   const checked = forCheck(file)
@@ -78,7 +79,7 @@ const noLog =
 
 /** Whether `muster check` would tell of a status output in a log. */
 export function hasStatus(file: string): boolean {
-  const text = textIn(peek(file, inspected.cib))
+  const text = outputIn(peek(file, inspected.cib))
   return isMembership(file) || (/^[>\s*]{0,20}(?:Current DC: |Online: \[)/m.test(text) && isCib(file))
 }
 
@@ -95,7 +96,7 @@ export function forConform(file: string): string | undefined {
   if (isPipe(file) || isCib(file)) return undefined
   const head = plainHeadOf(file, inspected.log)
   if (isCapture(head)) return 'a packet capture'
-  const text = textIn(head)
+  const text = outputIn(head)
   if (/^\{"muster":/.test(text)) return 'a trace'
   if (/^\s*\w+\s*\{\s*$/m.test(text) || looksLikeMembership(text) || isBooth(file) || !isLog(head)) return undefined
   return corosyncTag.test(text) ? 'a corosync log' : 'a log'
@@ -103,7 +104,7 @@ export function forConform(file: string): string | undefined {
 
 /** The same for `muster check`, of texts that are neither XML nor a corosync.conf. */
 function forCheck(file: string): string | undefined {
-  const text = textIn(peek(file, inspected.cib))
+  const text = outputIn(peek(file, inspected.cib))
   if (looksLikeMembership(text)) return 'a status of corosync'
   if (/^\s*<(?:pacemaker-result|crm_mon)\b|Current DC: /m.test(text)) return 'a status of Pacemaker'
   if (isMembership(file)) return 'a status'
@@ -115,7 +116,7 @@ function forCheck(file: string): string | undefined {
 
 /** Whether a file has a status or a part of one, and no cluster of Pacemaker to explore. */
 export function isMembership(file: string): boolean {
-  const text = textIn(peek(file, inspected.cib))
+  const text = outputIn(peek(file, inspected.cib))
   const part = looksLikeStatusPart(text) && (/ debug-\w+ /.test(text) || !isLog(Buffer.from(text)))
   // The command that printed it shows no cluster either.
   const output = text
@@ -164,7 +165,7 @@ function isCib(file: string): boolean {
   if (file === '-') return true
   if (isPipe(file) || isBlank(file)) return false
   const head = plainHeadOf(file, inspected.cib)
-  const text = textIn(head)
+  const text = outputIn(head)
   if (isBzip2(head) || (head.length > 0 && /\.(?:crm|pcs)$/i.test(file))) return true
   if (/^\s*<(?:\?xml[^>]*>\s*<)?!DOCTYPE cib/.test(text)) return true
   return (

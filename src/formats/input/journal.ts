@@ -1,3 +1,5 @@
+import { withoutEscapes } from '../ansi.ts'
+
 /** Fields of `journalctl -o json` that say what the other forms of the journal say. */
 interface Entry {
   readonly MESSAGE?: unknown
@@ -21,7 +23,8 @@ export function fromJournal(line: string): string | undefined {
   const time = new Date(Number(entry.__REALTIME_TIMESTAMP) / 1000)
   if (message === undefined || Number.isNaN(time.getTime())) return undefined
   const program = String(entry.SYSLOG_IDENTIFIER ?? entry._COMM ?? '-')
-  return `${time.toISOString()} ${String(entry._HOSTNAME ?? '-')} ${program}[${String(entry._PID ?? 0)}]: ${message}`
+  const text = withoutEscapes(message)
+  return `${time.toISOString()} ${String(entry._HOSTNAME ?? '-')} ${program}[${String(entry._PID ?? 0)}]: ${text}`
 }
 
 /** What is no UTF-8, or has characters that cannot be printed, is a list of bytes. */

@@ -1,11 +1,13 @@
+import { withoutEscapes } from '../ansi.ts'
 import { timeIn } from '../log-times.ts'
 import { fromJournal } from './journal.ts'
 
 const timeBehind = / {3,}(\d\d:\d\d:\d\d)\s*$/
 
-/** As it was before it went through the journal's JSON, a page in Markdown, or a web browser. */
+/** As it was before it went through a terminal, the journal's JSON, a page in Markdown, or a web browser. */
 export function plainLine(line: string): string {
-  let text = fromJournal(line) ?? line
+  const uncoloured = withoutEscapes(line)
+  let text = fromJournal(uncoloured) ?? uncoloured
   if (text.startsWith('`')) text = text.replace(/^`([^`]+)`\s*$/, '$1')
   const moved = timeBehind.exec(text)
   if (moved && timeIn(text.slice(0, moved.index)) === undefined) text = `${moved[1]} ${text.slice(0, moved.index)}`

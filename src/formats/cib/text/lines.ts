@@ -1,4 +1,4 @@
-import { stripVTControlCharacters } from 'node:util'
+import { withoutEscapes } from '../../ansi.ts'
 
 /** Line and column count from 1. */
 export interface Place {
@@ -78,7 +78,7 @@ function linesOf(text: string): readonly Line[] {
 const changes = /\b(?:create|add|set|then|prefers|avoids|primitive)\b|=/
 
 function lineOf(raw: string, at: number): Line {
-  const plain = stripVTControlCharacters(raw)
+  const plain = withoutEscapes(raw)
     .replace(/[\u00a0\u2000-\u200b\u202f\ufeff]/g, ' ')
     .replace(/[“”″]/g, '"')
     .replace(/[‘’]/g, "'")
