@@ -8,7 +8,7 @@ import { printCorosyncConf } from '../formats/print-conf.ts'
 import { controlPath } from './control/control.ts'
 import type { Status } from './control/narrate.ts'
 import { sleep } from './host/timer.ts'
-import { type NodeProcess, nodeProcess } from './processes.ts'
+import { answerOf, type NodeProcess, nodeProcess } from './processes.ts'
 import type { ResourcesStatus } from './resources/status.ts'
 import { type FaultAct, printFaults, sayAct } from './simulated/faults.ts'
 
@@ -24,6 +24,8 @@ export interface ClusterOptions {
   readonly more?: readonly string[]
   /** The nodes run the resources of this CIB, and start again when they are fenced. */
   readonly cib?: string
+  /** Milliseconds that the start of a node may take. */
+  readonly startLimit?: number
   /** What runs beside the nodes, from when they are up to when they are stopped; gives what ends it. */
   readonly beside?: (nodes: readonly Beside[]) => () => Promise<void>
   readonly progress: (line: string) => void
@@ -54,7 +56,7 @@ export interface ClusterRun {
 /** Resources are stopped before their node is. */
 const longestStops = 30_000
 
-/** Starts every node of a configuration on loopback, does to them what the acts say, and stops them. */
+/** Starts every node of a configuration on loopback, does to them what the acts say, and stops them. May reject with a `Timeout`. */
 export async function runProcesses(options: ClusterOptions): Promise<ClusterRun> {
   const { folder, progress, acts, more = [] } = options
   const conf = await onLoopback(options.conf)
@@ -70,6 +72,7 @@ export async function runProcesses(options: ClusterOptions): Promise<ClusterRun>
       ...{ id, config, cli: options.cli, folder: home(id), trace: trace(id), log: progress },
       more: [...more, ...(options.cib === undefined ? [] : ['--cib', options.cib])],
       seed: (options.seed * 1000 + id) % 2 ** 31,
+      ...(options.startLimit !== undefined && { startLimit: options.startLimit }),
       ...(options.cib !== undefined && { stopLimit: longestStops, rebooted: () => void cutAgain(id) }),
     }),
   )
@@ -85,7 +88,7 @@ export async function runProcesses(options: ClusterOptions): Promise<ClusterRun>
     await playAll(acts, { nodes, cuts, began, progress })
     const statuses = await statusesOf(nodes, cuts)
     const asked = options.cib === undefined ? undefined : nodes.find(node => node.up())
-    const resources = (await asked?.ask({ do: 'resources' })) as ResourcesStatus | undefined
+    const resources = (asked && (await answerOf(asked, { do: 'resources' }))) as ResourcesStatus | undefined
     await end?.()
     await Promise.all(nodes.map(node => node.stop()))
     return {
@@ -111,7 +114,7 @@ async function statusesOf(nodes: readonly NodeProcess[], cuts: Cuts): Promise<re
   const whole = nodes.every(node => node.up()) && cuts.groups.length + cuts.oneway.length === 0
   for (const until = performance.now() + patience; ; await sleep(100)) {
     const up = nodes.filter(node => node.up())
-    const statuses = await Promise.all(up.map(async node => (await node.ask({ do: 'status' })) as unknown as Status))
+    const statuses = (await Promise.all(up.map(node => answerOf(node, { do: 'status' })))) as unknown as Status[]
     if (!whole || isSettled(statuses, nodes.length) || performance.now() > until) return statuses
   }
 }

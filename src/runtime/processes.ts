@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import type { NodeId } from '../core/machine.ts'
 import type { Json } from '../trace/values.ts'
-import { ask, controlPath } from './control/control.ts'
+import { ask, controlPath, Refusal } from './control/control.ts'
 
 export interface ProcessOptions {
   readonly id: NodeId
@@ -15,7 +15,7 @@ export interface ProcessOptions {
   readonly seed: number
   /** More of the command line, such as `--views` and a group. */
   readonly more?: readonly string[]
-  /** Milliseconds that a start may take, where 10 s are not enough. */
+  /** Milliseconds that a start may take, where 30 s are not enough. */
   readonly startLimit?: number
   /** Milliseconds that a stop may take, where 5 s are not enough. */
   readonly stopLimit?: number
@@ -41,6 +41,19 @@ export interface NodeProcess {
   readonly ask: (request: { readonly do: string } & Record<string, Json>) => Promise<Json>
   /** How often it ended although nobody asked it to. */
   readonly surprises: () => readonly string[]
+}
+
+/** A process did not start, answer or reach a state in time. On a busy machine that is no error of Muster. */
+export class Timeout extends Error {}
+
+/** Asks a node that should be running. Rejects with a `Timeout` if it is slow, paused or still starting. */
+export async function answerOf(node: NodeProcess, request: Parameters<NodeProcess['ask']>[0]): Promise<Json> {
+  try {
+    return await node.ask(request)
+  } catch (error) {
+    if (error instanceof Refusal && error.message !== 'the node is starting') throw error
+    throw new Timeout(`node ${node.id} did not answer the request "${request.do}": ${(error as Error).message}`)
+  }
 }
 
 const usualStopLimit = 5_000
@@ -108,7 +121,7 @@ export function nodeProcess(options: ProcessOptions): NodeProcess {
         await new Promise(resolve => setTimeout(resolve, 20))
       }
     }
-    throw new Error(`node ${id} did not come up within ${startLimit} ms`)
+    throw new Timeout(`node ${id} did not start within ${startLimit / 1000} s`)
   }
 
   return {

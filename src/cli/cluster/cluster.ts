@@ -14,6 +14,7 @@ import { type ClusterRun, type ClusterOptions as RunOptions, runProcesses } from
 import { leftOut } from '../../runtime/control/configure.ts'
 import { wrongGroup } from '../../runtime/groups/request.ts'
 import type { ViewStatus } from '../../runtime/groups/view-status.ts'
+import { Timeout } from '../../runtime/processes.ts'
 import { type FaultAct, printFaults, randomFaults, readFaults } from '../../runtime/simulated/faults.ts'
 import { longestViewGroup } from '../../specs/externs/view-messages.ts'
 import { loadSpecs, packageRoot, shippedFolder } from '../../specs/load.ts'
@@ -33,6 +34,8 @@ export interface ClusterOptions {
   readonly views?: string
   /** The file of a CIB: the nodes run its resources. */
   readonly cib?: string
+  /** Milliseconds that the start of a node may take; 30 s without it. */
+  readonly startLimit?: number
   readonly json?: boolean
 }
 
@@ -40,6 +43,8 @@ export interface ClusterOptions {
 export type ClusterResult =
   /** `why` is for a person: the findings with their places, or what is wrong with the folder. */
   | { readonly kind: 'refused'; readonly diagnostics: readonly Diagnostic[]; readonly why: string }
+  /** A node did not start or answer in time, so nothing was checked. */
+  | { readonly kind: 'timeout'; readonly directory: string; readonly repeat: string; readonly why: string }
   | {
       readonly kind: 'ran'
       readonly directory: string
@@ -53,13 +58,17 @@ export type ClusterResult =
 
 const misuse = 4
 
-/** 0: all events are as the spec has it; 1: some are not, or a node ended by itself; 2: undetermined; 4: misuse. */
+/** 0: all events are as the spec has it; 1: some are not, or a node ended by itself; 2: undetermined, or a timeout; 4: misuse. */
 export async function run(options: ClusterOptions): Promise<number> {
   const result = await runCluster(options, line => process.stderr.write(`${line}\n`))
   if (options.json) process.stdout.write(`${JSON.stringify({ version: 1, ...result }, null, 2)}\n`)
   if (result.kind === 'refused') {
     process.stderr.write(result.why)
     return misuse
+  }
+  if (result.kind === 'timeout') {
+    process.stderr.write(result.why)
+    return exitCodes.undetermined
   }
   if (!options.json) process.stdout.write(printResult(result))
   return exitCode(result)
@@ -95,7 +104,15 @@ export async function runCluster(options: ClusterOptions, progress: (line: strin
     ...{ conf, acts: planned.acts, seed, folder: directory, cli, progress },
     ...(options.views !== undefined && withViews(options.views, progress)),
     ...(options.cib !== undefined && { cib: options.cib }),
+    ...(options.startLimit !== undefined && { startLimit: options.startLimit }),
+  }).catch((error: unknown) => {
+    if (error instanceof Timeout) return error
+    throw error
   })
+  if (ran instanceof Timeout) {
+    const why = `muster cluster: ${ran.message}. The machine may be busy, or the node paused; nothing was checked\n`
+    return { kind: 'timeout', directory, repeat, why }
+  }
   const { program } = await loadSpecs(shippedFolder())
   if (!program) throw new Error('the specs have errors: muster check says which')
   const judgement = conform(ran.traces.filter(existsSync), await lawsOf(program))

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../core/machine.ts'
 import type { Status } from '../../runtime/control/narrate.ts'
 import { sleep } from '../../runtime/host/timer.ts'
-import type { NodeProcess } from '../../runtime/processes.ts'
+import { answerOf, type NodeProcess, Timeout } from '../../runtime/processes.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { type Stage, setStage } from './stage.ts'
 
@@ -9,14 +9,19 @@ import { type Stage, setStage } from './stage.ts'
 export interface Told {
   readonly stage: Stage
   readonly wrong: readonly string[]
+  /** A timeout is all that went wrong. */
+  readonly timedOut: boolean
 }
 
 /** Nothing of it takes longer, on a machine that does something else besides. */
 const patience = 30_000
+/** A fenced node has to boot and start. */
+const rebootLimit = 90_000
 
 /** Plays what clusters are for: a node dies, one is cut off, a service changes sites. `fact` hears each thing as it is seen. */
 export async function play(folder: string, fact: (text: string) => void): Promise<Told> {
   const wrong: string[] = []
+  let timedOut = false
   const back = new Set<NodeId>()
   const stage = await setStage(folder, id => back.add(id))
   const { nodes, satellites, other, booth, names } = stage
@@ -30,7 +35,7 @@ export async function play(folder: string, fact: (text: string) => void): Promis
       const now = await resourcesOf(whom)
       const seconds = (performance.now() - began) / 1000
       if (now && holds(now)) return { now, took: `${seconds.toFixed(1)} s` }
-      if (seconds * 1000 > patience) throw new Error(`${what}: not within ${patience / 1000} s`)
+      if (seconds * 1000 > patience) throw new Timeout(`${what}: not within ${patience / 1000} s`)
       await sleep(100)
     }
   }
@@ -71,24 +76,27 @@ export async function play(folder: string, fact: (text: string) => void): Promis
     fact(
       `${second} is partitioned and loses quorum. The others fence it, and ${taken.took} later web runs on ${placeOf(taken.now, 'web')}`,
     )
-    while (!back.has(lost.id)) await sleep(100)
-    await Promise.all(nodes.map(node => node.ask({ do: 'heal' })))
+    for (const deadline = performance.now() + rebootLimit; !back.has(lost.id); await sleep(100))
+      if (performance.now() > deadline) throw new Timeout(`${second} did not restart within ${rebootLimit / 1000} s`)
+    await Promise.all(nodes.map(node => answerOf(node, { do: 'heal' })))
     await until('the partition heals', now => all(now, 3) && now.settled)
     fact(`the partition heals, and ${second} rejoins`)
 
     await grant(booth[0] as NodeProcess)
     const here = await until('shop starts', now => placeOf(now, 'shop') !== undefined && now.settled)
     fact(`the ticket is granted to this site: shop runs on ${placeOf(here.now, 'shop')}`)
-    await (booth[0] as NodeProcess).ask({ do: 'ticket-revoke', ticket: 'shop' })
+    await answerOf(booth[0] as NodeProcess, { do: 'ticket-revoke', ticket: 'shop' })
     await until('shop stops', now => placeOf(now, 'shop') === undefined && now.settled)
     await grant(booth[1] as NodeProcess)
     const there = await until('shop starts at the other site', now => placeOf(now, 'shop') !== undefined, [other])
     fact(`the ticket moves to the other site: shop has stopped here, and runs on ${placeOf(there.now, 'shop')}`)
   } catch (error) {
     wrong.push((error as Error).message)
+    timedOut = error instanceof Timeout
   }
   await Promise.all(everybody.map(one => one.stop()))
-  return { stage, wrong: [...wrong, ...everybody.flatMap(one => one.surprises())] }
+  const exits = everybody.flatMap(one => one.surprises())
+  return { stage, wrong: [...wrong, ...exits], timedOut: timedOut && exits.length === 0 }
 }
 
 interface Seen {
@@ -122,14 +130,14 @@ async function parentsOf(nodes: readonly NodeProcess[], count: number): Promise<
     if (parents.length === count) return Object.fromEntries(parents)
     await sleep(100)
   }
-  throw new Error('a satellite finds no parent')
+  throw new Timeout(`a satellite found no parent within ${patience / 1000} s`)
 }
 
 async function split(nodes: readonly NodeProcess[], lost: NodeProcess): Promise<void> {
   const others = nodes.filter(node => node !== lost)
   await Promise.all([
-    lost.ask({ do: 'cut', nodes: others.map(node => node.id) }),
-    ...others.map(node => node.ask({ do: 'cut', nodes: [lost.id] })),
+    answerOf(lost, { do: 'cut', nodes: others.map(node => node.id) }),
+    ...others.map(node => answerOf(node, { do: 'cut', nodes: [lost.id] })),
   ])
 }
 
@@ -142,5 +150,5 @@ async function grant(member: NodeProcess): Promise<void> {
     if (result === 'Success' || result === 'Overgrant') return
     await sleep(300)
   }
-  throw new Error('the ticket is not granted')
+  throw new Timeout(`the ticket was not granted within ${patience / 1000} s`)
 }

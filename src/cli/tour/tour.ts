@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { conform } from '../../../conformance/checker/traces/conform.ts'
@@ -8,13 +8,14 @@ import { ink } from '../../search/explore-models.ts'
 import { loadSpecs, shippedFolder } from '../../specs/load.ts'
 import { printProblems } from '../../specs/problems.ts'
 import { explored } from './models.ts'
-import type { Part } from './part.ts'
+import { exitCodeOf, type Part } from './part.ts'
 import type { Stage } from './stage.ts'
 import { play } from './story.ts'
 
 /**
  * What `npm start` does, for somebody who has never seen it: explores the shipped models, runs clusters of real processes
- * through faults, rechecks what they recorded, and says what came of it. 0 when all of it went as it should, else 1.
+ * through faults, rechecks what they recorded, and says what came of it. 0 when all of it went as it should, 2 after
+ * a timeout, else 1.
  */
 export async function run(options: { readonly json?: boolean }): Promise<number> {
   const say = (line: string) => void process.stderr.write(`${line}\n`)
@@ -32,28 +33,32 @@ export async function run(options: { readonly json?: boolean }): Promise<number>
     facts++
     say(`     ${((performance.now() - began) / 1000).toFixed(0).padStart(2)} s  ${text}`)
   }
-  const { stage, wrong } = await play(folder, fact)
+  const { stage, wrong, timedOut } = await play(folder, fact)
   const ran = `${facts} checks passed: resources failed over after a node crash and a partition`
-  parts.push({ what: 'run', good: wrong.length === 0, told: wrong.length === 0 ? ran : wrong.join('; ') })
+  const good = wrong.length === 0
+  parts.push({ what: 'run', good, told: good ? ran : wrong.join('; '), ...(timedOut && { timedOut: true }) })
   say('\n3/3  Checking every recorded step against the same specs.')
-  const judged = await rechecked(specs.program, stage, folder)
+  const judged = await rechecked(specs.program, stage, folder, timedOut)
   parts.push(judged)
   if (judged.good) rmSync(folder, { recursive: true, force: true })
   if (options.json) process.stdout.write(`${JSON.stringify({ version: 1, parts }, null, 2)}\n`)
   else process.stdout.write(summary(parts))
-  return parts.every(part => part.good) ? 0 : 1
+  return exitCodeOf(parts)
 }
 
-async function rechecked(program: TProgram, { traces }: Stage, folder: string): Promise<Part> {
+async function rechecked(program: TProgram, { traces }: Stage, folder: string, timedOut: boolean): Promise<Part> {
   const laws = await lawsOf(program)
-  const judgements = [traces.ring, traces.other, traces.booth].map(files => conform(files, laws))
-  const bad = judgements.find(one => one.judgement !== 'accepted')
+  // A process that was slow to start may have no trace yet.
+  const groups = [traces.ring, traces.other, traces.booth].map(files => (timedOut ? files.filter(existsSync) : files))
+  const judgements = groups.filter(files => files.length > 0).map(files => conform(files, laws))
+  const rejected = judgements.find(one => one.judgement === 'rejected')
+  const bad = rejected ?? judgements.find(one => one.judgement !== 'accepted')
   const sum = (of: (one: (typeof judgements)[number]) => number) => judgements.reduce((all, one) => all + of(one), 0)
   const properties = new Set(judgements.flatMap(one => one.properties))
   const told = bad
     ? `the traces in ${folder} are ${bad.judgement}: run muster conform for details`
     : `${sum(one => one.events).toLocaleString('en-GB')} recorded events of ${sum(one => one.lives)} process starts replayed: each effect and state matches the spec, and ${properties.size} properties held`
-  return { what: 'conform', good: bad === undefined, told }
+  return { what: 'conform', good: bad === undefined, told, ...(timedOut && bad && !rejected && { timedOut: true }) }
 }
 
 function summary(parts: readonly Part[]): string {
@@ -61,9 +66,10 @@ function summary(parts: readonly Part[]): string {
   const lines = parts.map(
     part => `  ${part.good ? paint.good('✓') : paint.bad('✗')} ${paint.bold(part.what.padEnd(8))} ${part.told}`,
   )
-  const all = parts.every(part => part.good)
-  const end = all
-    ? 'One spec, three uses: spec/*.mu was model-checked, run, and used to check the traces.\nNext: npx muster check PairFresh, or npx muster check with your corosync.conf or cib.xml'
-    : 'The tour failed; see the lines marked ✗.'
-  return `\n${lines.join('\n')}\n\n${end}\n`
+  const ends = [
+    'One spec, three uses: spec/*.mu was model-checked, run, and used to check the traces.\nNext: npx muster check PairFresh, or npx muster check with your corosync.conf or cib.xml',
+    'The tour failed; see the lines marked ✗.',
+    'The tour timed out; see the lines marked ✗. If the machine is busy, run it again later.',
+  ] as const
+  return `\n${lines.join('\n')}\n\n${ends[exitCodeOf(parts)]}\n`
 }

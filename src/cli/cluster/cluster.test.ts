@@ -1,0 +1,27 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { afterAll, expect, test } from 'vitest'
+import { Refusal } from '../../runtime/control/control.ts'
+import { answerOf, type NodeProcess, Timeout } from '../../runtime/processes.ts'
+import { packageRoot } from '../../specs/load.ts'
+import { printed } from '../../testing/printed.ts'
+import { run } from './cluster.ts'
+
+const directory = mkdtempSync(path.join(tmpdir(), 'muster-'))
+afterAll(() => rmSync(directory, { recursive: true }))
+
+test('a node that does not start in time ends the run with a plain message and exit 2', async () => {
+  const config = path.join(packageRoot(), 'conformance/examples/three-nodes.conf')
+  const { exit, text } = await printed(() => run({ config, directory, seed: 1, startLimit: 0 }), directory)
+  expect(text).toMatch(/^muster cluster: node \d did not start within 0 s\./m)
+  expect(exit).toBe(2)
+})
+
+test('a missing answer is a timeout, and a refusal is not', async () => {
+  const asked = (error: Error): Promise<unknown> =>
+    answerOf({ id: 1, ask: () => Promise.reject(error) } as unknown as NodeProcess, { do: 'status' })
+  await expect(asked(new Error('no answer in 5000 ms'))).rejects.toBeInstanceOf(Timeout)
+  await expect(asked(new Refusal('the node is starting'))).rejects.toBeInstanceOf(Timeout)
+  await expect(asked(new Refusal('no such request'))).rejects.toBeInstanceOf(Refusal)
+})
