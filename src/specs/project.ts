@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 
@@ -26,6 +26,20 @@ export function projectRoot(from = process.cwd()): string | undefined {
     if (hasSpecs(folder)) return isMuster(folder) ? undefined : folder
     if (folder === path.dirname(folder)) return undefined
   }
+}
+
+/**
+ * The command that starts this copy of Muster from a folder. npx finds it only in its checkout and in a project that
+ * depends on it; elsewhere npx would fetch an unrelated package.
+ */
+export function commandName(from = process.cwd(), root = packageRoot()): 'muster' | 'npx muster' {
+  const isThisCopy = (folder: string): boolean => existsSync(folder) && realpathSync(folder) === realpathSync(root)
+  for (let folder = path.resolve(from); folder !== path.dirname(folder); folder = path.dirname(folder)) {
+    if (!existsSync(path.join(folder, 'package.json'))) continue
+    const isCheckout = isThisCopy(folder) && path.basename(path.dirname(folder)) !== 'node_modules'
+    return isCheckout || isThisCopy(path.join(folder, 'node_modules', 'muster-ha')) ? 'npx muster' : 'muster'
+  }
+  return 'muster'
 }
 
 /** Not the lock files and backups of editors, such as `.#lock.mu`. */

@@ -7,6 +7,7 @@ import type { TProgram } from '../../lang/typed.ts'
 import { ink } from '../../search/explore-models.ts'
 import { loadSpecs, shippedFolder } from '../../specs/load.ts'
 import { printProblems } from '../../specs/problems.ts'
+import { commandName } from '../../specs/project.ts'
 import { explored } from './models.ts'
 import { exitCodeOf, type Part } from './part.ts'
 import type { Stage } from './stage.ts'
@@ -66,8 +67,9 @@ function summary(parts: readonly Part[]): string {
   const lines = parts.map(
     part => `  ${part.good ? paint.good('✓') : paint.bad('✗')} ${paint.bold(part.what.padEnd(8))} ${part.told}`,
   )
+  const muster = commandName()
   const ends = [
-    'One spec, three uses: spec/*.mu was model-checked, run, and used to check the traces.\nNext: npx muster check PairFresh, or npx muster check with your corosync.conf or cib.xml',
+    `One spec, three uses: spec/*.mu was model-checked, run, and used to check the traces.\nNext: ${muster} check PairFresh, or ${muster} check with your corosync.conf or cib.xml`,
     'The tour failed; see the lines marked ✗.',
     'The tour timed out; see the lines marked ✗. If the machine is busy, run it again later.',
   ] as const
