@@ -51,9 +51,7 @@ describe('generated code', () => {
       const module = program?.modules.get(name)
       return program && module && emitModule(module, program, { types })
     }
-    expect(textOf('b', true)).toContain(
-      "export { type T, TShape, two, M, type MConfig, type MState } from './a.ts'",
-    )
+    expect(textOf('b', true)).toContain("export { type T, TShape, two, M, type MConfig, type MState } from './a.ts'")
     const load = link({ textOf, libraries: { ...libraries, immer: { produce }, 'ts-pattern': { match, P } } })
     expect(Object.keys(load('b'))).toEqual(['TShape', 'two', 'M'])
     expect(load('b').M).toBe(load('a').M)

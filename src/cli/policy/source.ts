@@ -27,7 +27,8 @@ export async function cibFrom(
   if (files.length > 1) throw new WrongRequest(`expected one CIB, found ${files.join(' and ')}`)
   if (file !== undefined && state !== undefined) throw new WrongRequest(`expected one CIB, found ${file} and --state`)
   const kind = file === undefined || file === '-' ? undefined : forConform(file)
-  if (kind !== undefined) throw new WrongRequest(`${file} is ${kind}: use muster conform ${shellWord(file)}`)
+  if (file !== undefined && kind !== undefined)
+    throw new WrongRequest(`${file} is ${kind}: use muster conform ${shellWord(file)}`)
   if (file !== undefined) return { name: file === '-' ? 'standard input' : file, ...(await openCib(file)) }
   if (state !== undefined) return ofNode(state)
   if (liveCheck && (process.env.CIB_file || process.env.CIB_shadow)) return ofPacemaker()

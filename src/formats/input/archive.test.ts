@@ -164,8 +164,10 @@ for (const program of ['zstd', 'lz4'])
   test.skipIf(spawnSync(program, ['--version']).error)(`skippable frames of ${program} are skipped`, async () => {
     const packed = execFileSync(program, ['-c'], { input: log })
     const frame = fc.tuple(fc.nat(15), fc.uint8Array()).map(([variant, data]) => skippableFrame(variant, data))
-    const file = at(`skippable.${program}`)
+    let count = 0
     const property = fc.asyncProperty(fc.array(frame, { maxLength: 3 }), async frames => {
+      // What has been unpacked stays in memory under the name of its file.
+      const file = at(`skippable-${count++}.${program}`)
       writeFileSync(file, Buffer.concat([...frames, packed, ...frames, packed]))
       expect(isArchive(file)).toBe(true)
       const { files, gaps } = await contentsOf([file], isLog, archiveLimits, { anyName: true })
