@@ -95,11 +95,10 @@ function clauseDoc(ink: Ink, clause: WorldClause): Doc {
       return `timers early${budget(clause.most)}`
     case 'clocks': {
       if (clause.running) {
-        const { least, most, tells, leaving } = clause.running
+        const { least, most, signals } = clause.running
         return [
           `clocks running, every ${writeDuration(least)} .. ${writeDuration(most)}`,
-          tells ? [', tells ', identDoc(ink, tells)] : '',
-          leaving ? [', leaving by ', identDoc(ink, leaving)] : '',
+          signals.map(({ role, signal }) => [`, ${role} `, identDoc(ink, signal)]),
         ]
       }
       if (!clause.timed) return 'clocks untimed'

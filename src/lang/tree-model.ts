@@ -71,8 +71,7 @@ export type WorldClause =
       readonly running?: {
         readonly least: number
         readonly most: number
-        readonly tells?: Ident
-        readonly leaving?: Ident
+        readonly signals: readonly (TreeNode & { readonly role: 'tells' | 'leaving by'; readonly signal: Ident })[]
       }
     })
   /** `schedule { split {1}, {2, 3} heal crash 2 }`: these happen in this order, each at any time. */

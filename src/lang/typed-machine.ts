@@ -371,6 +371,8 @@ export interface TProperty {
   readonly file: string
   /** As the formatter prints it, on one line. */
   readonly text: string
+  /** The text of `span`, from which reports quote parts of the condition. */
+  readonly source?: string
   readonly condition: TExpr
   readonly goal?: TExpr
   /**

@@ -107,7 +107,7 @@ export const worldCodes: Readonly<Record<string, CodeText>> = {
   MU084: {
     title: 'name collision',
     explanation:
-      'A model identifies its properties by name, and a stack its messages and signals, whichever module declared them.',
+      'A model identifies its properties and bounds by name, and a stack its messages and signals, whichever module declared them. Two properties or bounds with one name both apply; reports add a number to the name of the earlier one.',
     wrong: counter(`${adding}\n  always few: 1.count <= 2\n  always few: 2.count <= 2`),
     right: counter(`${adding}\n  always fewLeft: 1.count <= 2\n  always fewRight: 2.count <= 2`),
   },
@@ -117,5 +117,12 @@ export const worldCodes: Readonly<Record<string, CodeText>> = {
       'No model or scenario reaches it: nothing sends its message, emits its signal, arms its timer or enters its phase. `operator S <= 0` declares that a signal is omitted on purpose.',
     wrong: counter('world {}'),
     right: counter(adding),
+  },
+  MU086: {
+    title: 'given twice',
+    explanation:
+      'One block gives two values for a clause, setting, field or name, and only one could apply. Remove one, or override it in a derived model. Lines of `operator`, `initially`, `monitors`, `fair` and `expect violated` add up instead.',
+    wrong: counter('world { operator Add at any node <= 1  crashes <= 1  crashes <= 2 }'),
+    right: counter('world { operator Add at any node <= 1  crashes <= 2 }'),
   },
 }

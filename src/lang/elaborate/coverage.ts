@@ -3,6 +3,7 @@ import type { MachineDecl, MachinePart, MonitorDecl } from '../tree.ts'
 import type { THandler, TIgnore } from '../typed.ts'
 import { didYouMean, type MachineScope, nameHint, report, type Scope, warn } from './context.ts'
 import { recordNamed } from './names.ts'
+import { firstAt } from './repeats.ts'
 
 type Part<K extends MachinePart['kind']> = Extract<MachinePart, { kind: K }>
 
@@ -38,12 +39,20 @@ export function coverage(
   for (const [name, timer] of machine.timers)
     if (!shapes.has(name)) shapes.set(name, { input: 'timer', shape: timer.shape })
   const all = phases.length > 0 ? phases : ['']
-  const taken = new Map<string, true>()
+  const taken = new Map<string, MachinePart['span']>()
   const take = (name: string, of: readonly string[], span: MachinePart['span']): void => {
     for (const phase of of.length > 0 ? of : all) {
       const id = `${name} in ${phase}`
-      if (taken.has(id)) report(scope, 'MU051', span, `\`${name}\` already has a handler${phase ? ` in ${phase}` : ''}`)
-      taken.set(id, true)
+      const first = taken.get(id)
+      if (first)
+        report(
+          scope,
+          'MU051',
+          span,
+          `\`${name}\` already has a handler${phase ? ` in ${phase}` : ''}`,
+          firstAt(scope.module.file, first),
+        )
+      else taken.set(id, span)
     }
   }
   for (const one of handlers) take(one.shape?.name ?? one.input, one.phases, one.span)
@@ -66,7 +75,7 @@ export function coverage(
         phase => !taken.has(`${name} in ${phase}`),
       )
       if (of.length === 0) continue
-      for (const phase of of) taken.set(`${name} in ${phase}`, true)
+      for (const phase of of) taken.set(`${name} in ${phase}`, part.span)
       made.push({ span: part.span, ...found, phases: phases.length > 0 ? of : [], reason: part.reason })
     }
   if (decl.kind === 'machine')

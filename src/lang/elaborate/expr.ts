@@ -1,5 +1,6 @@
 import type { Shape } from '../../core/shape.ts'
 import { foreignFunction } from '../hints/names.ts'
+import { within } from '../interpret/walk.ts'
 import type { Expr, Ident, QuantRange, Source } from '../tree.ts'
 import type { Slot, TExpr, TGenerator, TRange, Type } from '../typed.ts'
 import { builtins, callBuiltin, isBuiltin } from './builtins.ts'
@@ -8,6 +9,7 @@ import { mismatchHint } from './hints.ts'
 import { binaryExpr } from './operators.ts'
 import { elaborateMatch, elaboratePattern } from './patterns.ts'
 import { callExpr, dotExpr, nameExpr, upperExpr } from './references.ts'
+import { refuseRepeatedNames, refuseRepeats, sourceOf } from './repeats.ts'
 import {
   bool,
   duration,
@@ -121,6 +123,14 @@ export function infer(scope: Scope, expr: Expr, wanted?: Type): TExpr {
         return failed(span)
       }
       const shape = base.type
+      refuseRepeats(
+        scope,
+        expr.fields.map(({ name, value }) => ({
+          name: `the field \`${name.text}\``,
+          span: name.span,
+          value: sourceOf(scope, value),
+        })),
+      )
       const fields = expr.fields.map(field => {
         const found = shape.fields.find(one => one.name === field.name.text)
         if (!found)
@@ -186,6 +196,14 @@ export function infer(scope: Scope, expr: Expr, wanted?: Type): TExpr {
       return { kind: expr.kind, items, type: expr.kind === 'set' ? setOf(type) : listOf(type), span }
     }
     case 'map': {
+      refuseRepeats(
+        scope,
+        expr.pairs.map(({ key, value }) => ({
+          name: `the key \`${sourceOf(scope, key)}\``,
+          span: key.span,
+          value: sourceOf(scope, value),
+        })),
+      )
       const of = wanted?.kind === 'map' ? wanted : undefined
       const pairs = expr.pairs.map(pair => ({
         key: infer(scope, pair.key, of?.key),
@@ -249,8 +267,17 @@ export function infer(scope: Scope, expr: Expr, wanted?: Type): TExpr {
 export function bindRanges(scope: Scope, written: readonly QuantRange[]): { ranges: TRange[]; scope: Scope } {
   const ranges: TRange[] = []
   let inner = scope
+  let visible: Ident[] = []
   for (const range of written) {
     const source = sourceExpr(inner, range.source)
+    // `forall x in xs, x in x.items` uses the first `x` before it hides it.
+    const used = [...within(source)].flatMap(one => (one.kind === 'local' ? one.slot : []))
+    const earlier = visible.filter(({ text }) => !used.includes(inner.locals.get(text)?.slot ?? ''))
+    visible = [...earlier, ...range.names]
+    refuseRepeatedNames(
+      scope,
+      visible.filter(one => range.names.some(({ text }) => text === one.text)),
+    )
     const parts = elements(source.type)
     const pairs = source.type.kind === 'map' && range.names.length === 2
     if (pairs && parts) {
@@ -303,6 +330,7 @@ export function sourceExpr(scope: Scope, source: Source): TExpr {
 
 /** Binds the names of a `for` over what it goes through: one for sets and lists, two (or one, the key) for maps. */
 export function bindElements(scope: Scope, names: readonly Ident[], type: Type): { scope: Scope; slots: Slot[] } {
+  refuseRepeatedNames(scope, names)
   const parts = elements(type) ?? [unknown, unknown]
   if (names.length > parts.length)
     report(

@@ -3,11 +3,16 @@ import type { TFn } from '../typed.ts'
 import { bind, failed, fresh, type MachineScope, report, type Scope } from './context.ts'
 import { exprOf } from './expr.ts'
 import { resolveType } from './names.ts'
+import { refuseRepeatedNames } from './repeats.ts'
 import { elaborateBlock } from './stmt.ts'
 import { show, unknown } from './types.ts'
 
 /** A function's head; its body comes when all heads are known, since functions may call each other. */
 export function fnShell(scope: Scope, decl: FnDecl, owner: string | undefined): TFn {
+  refuseRepeatedNames(
+    scope,
+    decl.params.map(one => one.name),
+  )
   let inner = fresh(scope)
   const params = decl.params.map(param => {
     const made = bind(inner, param.name, resolveType(scope, param.type))

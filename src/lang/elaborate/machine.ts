@@ -1,5 +1,5 @@
 import type { RecordShape, Shape } from '../../core/shape.ts'
-import type { FieldDecl, MachineDecl, MachinePart, MonitorDecl, OnDecl, RoutineDecl } from '../tree.ts'
+import type { FieldDecl, Ident, MachineDecl, MachinePart, MonitorDecl, OnDecl, RoutineDecl } from '../tree.ts'
 import type { TExpr, TField, THandler, TMachine, TProperty, TRoutine, TStateField, TTimer, Type } from '../typed.ts'
 import {
   bind,
@@ -19,6 +19,7 @@ import { bodyOf, fnShell, refuseRecursion } from './functions.ts'
 import { hashOf } from './hash.ts'
 import { recordNamed, resolveType } from './names.ts'
 import { propertyOf } from './property.ts'
+import { firstAt, refuseRepeatedNames, refuseRepeats } from './repeats.ts'
 import { elaborateBlock } from './stmt.ts'
 import { bool, duration, nodeId, show, unknown } from './types.ts'
 import { phaseType } from './views.ts'
@@ -57,6 +58,13 @@ export function elaborateMachine(program: Program, module: Module, decl: Machine
   }
   const scope = fresh({ program, module, machine })
   refuseTwice(scope, [...phases, ...decl.parts.flatMap(namesOf)])
+  refuseRepeats(
+    scope,
+    parts('config').flatMap(part =>
+      part.fields.map(({ name }) => ({ name: `the setting \`${name.text}\``, span: name.span })),
+    ),
+  )
+  for (const part of decl.parts) refuseRepeatedNames(scope, boundBy(part))
   if (decl.kind === 'monitor')
     for (const part of decl.parts)
       if (['config', 'phases', 'durable', 'timer', 'require', 'ignores'].includes(part.kind))
@@ -124,13 +132,21 @@ function namesOf(part: MachinePart): { text: string; span: MachinePart['span'] }
   return part.kind === 'fn' || part.kind === 'routine' || part.kind === 'timer' ? [part.name] : []
 }
 
+/** The names that the header of a handler, routine or timer binds. */
+function boundBy(part: MachinePart): readonly Ident[] {
+  if (part.kind === 'routine' || part.kind === 'timer') return part.params.map(one => one.name)
+  if (part.kind !== 'on') return []
+  return [...part.binds.map(one => one.name), part.whole, part.from, part.at].filter(one => one !== undefined)
+}
+
 function refuseTwice(scope: Scope, names: readonly { text: string; span: MachinePart['span'] }[]): void {
-  const seen = new Set<string>()
+  const seen = new Map<string, string>()
   for (const name of names) {
-    if (seen.has(name.text)) report(scope, 'MU021', name.span, `\`${name.text}\` is declared twice in this machine`)
+    const first = seen.get(name.text)
+    if (first) report(scope, 'MU021', name.span, `\`${name.text}\` is declared twice in this machine`, first)
     if (['self', 'phase', 'config', 'armed', 'left', 'start', 'crash'].includes(name.text))
       report(scope, 'MU021', name.span, `\`${name.text}\` is reserved`)
-    seen.add(name.text)
+    if (!first) seen.set(name.text, firstAt(scope.module.file, name.span))
   }
 }
 

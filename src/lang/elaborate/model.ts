@@ -23,9 +23,10 @@ import {
 import { deadlockOf, refuseClashes } from './exploring.ts'
 import { exprOf } from './expr.ts'
 import { type Group, groupsOf } from './groups.ts'
+import { type Declared, inEffect } from './overriding.ts'
 import { propertyOf } from './property.ts'
 import { refinementOf } from './refinement.ts'
-import { refuseLeft, warnNamesakes, warnReplaced } from './sense.ts'
+import { refuseLeft, warnNamesakes } from './sense.ts'
 import { bool, unknown } from './types.ts'
 import { type Placed, scopeOf, worldOf } from './world.ts'
 
@@ -125,10 +126,11 @@ export function elaborateModel(
       ),
     }
   })
-  const within = new Map(
-    all('within')
-      .flat()
-      .map(one => [one.part.name.text, one]),
+  const bounds = all('within').flatMap((parts, level) =>
+    parts.map(({ part, module: of }) => ({
+      ...{ name: part.name.text, span: part.name.span, module: of, level, overrides: true },
+      elaborate: () => ({ name: part.name.text, condition: exprOf(scopeOf(program, of, model), part.bound, bool) }),
+    })),
   )
   const [begins] = last('begins').map(({ part, module: of }) => ({
     name: part.name.text,
@@ -138,15 +140,12 @@ export function elaborateModel(
   const [deadlock] = last('deadlock')
     .slice(-1)
     .map(({ part, module: of }) => deadlockOf(scopeOf(program, of, model), part))
-  const properties = new Map<string, TProperty>()
-  for (const monitor of monitors) for (const one of monitor.properties) properties.set(one.name, one)
-  for (const { decl: one, module: of } of chain)
-    for (const part of one.parts) {
-      if (part.kind === 'property') properties.set(part.name.text, propertyOf(scopeOf(program, of, model), part))
-      if (part.kind === 'refines' && refining)
-        properties.set(part.name.text, refinementOf(scopeOf(program, of, model), part, behaviourOf.bind(null, program)))
-    }
-  warnReplaced({ program, module }, decl)
+  const properties = inEffect(program, [
+    ...monitorProperties(program, monitors, all('monitors')),
+    ...chain.flatMap(({ decl: one, module: of }, level) =>
+      ownProperties(scopeOf.bind(null, program, of, model), one, level, refining),
+    ),
+  ])
   const made: TModel = {
     ...{
       name: decl.name.text,
@@ -157,24 +156,51 @@ export function elaborateModel(
       groups,
       monitors,
     },
-    world: worldOf(program, model, all('world').flat()),
-    properties: [...properties.values()],
+    world: worldOf(program, model, all('world')),
+    properties,
     fair: last('fair').flatMap(({ part, module: of }) => fairOf({ program, module: of }, part)),
-    bounds: [...within.values()].map(({ part, module: of }) => ({
-      name: part.name.text,
-      condition: exprOf(scopeOf(program, of, model), part.bound, bool),
-    })),
+    bounds: inEffect(program, bounds),
     ...(begins && { begins }),
     ...(deadlock && { deadlock }),
     expect: expectOf(
       program,
       last('expect'),
-      new Set([...properties.keys(), ...assertsOf(monitors), ...(deadlock ? ['deadlock'] : [])]),
+      new Set([...properties.map(one => one.name), ...assertsOf(monitors), ...(deadlock ? ['deadlock'] : [])]),
     ),
   }
   refuseLeft(scopeOf(program, module, model), made.world, decl.name.span)
   refuseClashes(scopeOf(program, module, model), made, decl.name.span)
   return made
+}
+
+/** A monitor's properties belong to the first model that names it, so only a model derived from that one overrides them. */
+function monitorProperties(
+  program: Program,
+  monitors: readonly TMachine[],
+  lines: readonly Placed<Part<'monitors'>>[][],
+): Declared<TProperty>[] {
+  return [...new Set(monitors)].flatMap(monitor => {
+    const level = lines.findIndex(parts => parts.some(({ part }) => part.names.some(one => one.text === monitor.name)))
+    const module = program.modules.get(monitor.module) as Module
+    return monitor.properties.map(one => ({
+      ...{ name: one.name, span: one.span, module, level, overrides: false },
+      elaborate: () => one,
+    }))
+  })
+}
+
+function ownProperties(fresh: () => Scope, decl: ModelDecl, level: number, refining: boolean): Declared<TProperty>[] {
+  const { program, module } = fresh()
+  return decl.parts
+    .filter(part => part.kind === 'property' || part.kind === 'refines')
+    .filter(part => refining || part.kind === 'property')
+    .map(part => ({
+      ...{ name: part.name.text, span: part.name.span, module, level, overrides: true },
+      elaborate: () =>
+        part.kind === 'property'
+          ? propertyOf(fresh(), part)
+          : refinementOf(fresh(), part, behaviourOf.bind(null, program)),
+    }))
 }
 
 /** An abstract model without what it refines in turn, which may be the one that asks. Its errors are reported where it is declared. */
@@ -235,7 +261,7 @@ export function modelScope(
   }
 }
 
-/** The settings by machine; what a machine must be given is given, and nothing twice (a later one, of a scenario, counts). */
+/** The settings by machine; each required one must be given. Those of a derived model or a scenario come later, and override. */
 function configsOf(
   group: Scope,
   stack: TStack,

@@ -1,12 +1,23 @@
 import { isPlain } from '../../core/shape.ts'
-import type { Expr, Pattern } from '../tree.ts'
+import type { Expr, Ident, Pattern } from '../tree.ts'
 import type { TArm, TExpr, TPattern, Type } from '../typed.ts'
-import { bind, didYouMean, report, type Scope } from './context.ts'
+import { bind, didYouMean, report, type Scope, warn } from './context.ts'
 import { exprOf, infer } from './expr.ts'
+import { firstAt, refuseRepeatedNames } from './repeats.ts'
 import { bool, isUnknown, join, show, unknown } from './types.ts'
 
 /** A pattern against a type, and the scope with what it binds. */
 export function elaboratePattern(scope: Scope, pattern: Pattern, type: Type): { pattern: TPattern; scope: Scope } {
+  refuseRepeatedNames(scope, namesIn(pattern))
+  return patternOf(scope, pattern, type)
+}
+
+function namesIn(pattern: Pattern): Ident[] {
+  if (pattern.kind === 'casePattern') return pattern.fields.flatMap(namesIn)
+  return pattern.kind === 'bindPattern' ? [pattern.name] : []
+}
+
+function patternOf(scope: Scope, pattern: Pattern, type: Type): { pattern: TPattern; scope: Scope } {
   switch (pattern.kind) {
     case 'bindPattern': {
       if (pattern.name.text === '_') return { pattern: { kind: 'any' }, scope }
@@ -39,7 +50,7 @@ function casePattern(
   if (type.kind === 'option') {
     if (name === 'None' && pattern.fields.length === 0) return { pattern: { kind: 'value', value: null }, scope }
     if (name === 'Some' && pattern.fields[0] && pattern.fields.length === 1) {
-      const of = elaboratePattern(scope, pattern.fields[0], type.of)
+      const of = patternOf(scope, pattern.fields[0], type.of)
       return { pattern: { kind: 'some', of: of.pattern }, scope: of.scope }
     }
     report(scope, 'MU038', pattern.span, `an option is \`None\` or \`Some(…)\``)
@@ -76,7 +87,7 @@ function casePattern(
   const fields = found.fields.map((field, i) => {
     const sub = pattern.fields[i]
     if (!sub) return { kind: 'any' } as const
-    const made = elaboratePattern(inner, sub, field.shape)
+    const made = patternOf(inner, sub, field.shape)
     inner = made.scope
     return made.pattern
   })
@@ -111,7 +122,14 @@ export function exhaustive(
   for (const [i, arm] of arms.entries()) {
     const name = headOf(arm.pattern)
     const at = written[i]?.span ?? span
-    if (all || (name !== undefined && covered.has(name))) report(scope, 'MU041', at, 'this arm is never reached')
+    const first = arms.findIndex((one, k) => k < i && !one.where && subsumes(one.pattern, arm.pattern))
+    const earlier = arms[first]
+    if (earlier) {
+      // A special case behind the general one is a warning, since released versions accepted it.
+      const repeated = all || (name !== undefined && covered.has(name)) || subsumes(arm.pattern, earlier.pattern)
+      const hint = firstAt(scope.module.file, written[first]?.span ?? span)
+      ;(repeated ? report : warn)(scope, 'MU041', at, 'this arm is never reached', hint)
+    }
     if (arm.where !== undefined) continue
     if (irrefutable(arm.pattern)) all = true
     else if (name !== undefined && deepIrrefutable(arm.pattern)) covered.add(name)
@@ -136,6 +154,15 @@ export function exhaustive(
       : `this match does not cover every ${show(type)}`,
     'an arm `_ => …` covers the rest',
   )
+}
+
+/** Whether every value that matches `later` matches `earlier` too. */
+function subsumes(earlier: TPattern, later: TPattern): boolean {
+  if (irrefutable(earlier)) return true
+  if (earlier.kind === 'value') return later.kind === 'value' && later.value === earlier.value
+  if (earlier.kind === 'some') return later.kind === 'some' && subsumes(earlier.of, later.of)
+  if (earlier.kind !== 'case' || later.kind !== 'case' || earlier.name !== later.name) return false
+  return earlier.fields.every((one, i) => subsumes(one, later.fields[i] as TPattern))
 }
 
 function irrefutable(pattern: TPattern): boolean {

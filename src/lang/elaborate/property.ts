@@ -3,6 +3,7 @@ import type { Expr, PropertyDecl } from '../tree.ts'
 import type { TExpr, TProperty } from '../typed.ts'
 import { excerpt, report, type Scope } from './context.ts'
 import { bindRanges, exprOf } from './expr.ts'
+import { sourceOf } from './repeats.ts'
 import { bool } from './types.ts'
 
 /** A property of a model or of a monitor. */
@@ -33,6 +34,7 @@ export function propertyOf(scope: Scope, part: PropertyDecl): TProperty {
     span: part.span,
     file: scope.module.file,
     text: part.each ? `${forText(scope, part.each)}: ${text}` : text,
+    source: sourceOf(scope, part),
     condition: closed(inner, part.condition, 'the property'),
     ...(goal && { goal }),
     ...(part.each && { each: ranges }),

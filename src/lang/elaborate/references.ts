@@ -8,6 +8,7 @@ import { exprOf, infer } from './expr.ts'
 import { fieldsHint, monitorHint, placeHint } from './hints.ts'
 import { inFlightExpr } from './in-flight.ts'
 import { recordNamed } from './names.ts'
+import { firstAt } from './repeats.ts'
 import { bool, duration, fits, isUnknown, nodeId, optionOf, show, unknown } from './types.ts'
 import { dotOfView, groupNamed, viewWords } from './views.ts'
 
@@ -150,6 +151,7 @@ export function argsInOrder(
   const given = new Map<string, TExpr>()
   for (const [i, arg] of args.entries()) {
     const field = arg.kind === 'arg' ? fields[i] : fields.find(one => one.name === arg.name.text)
+    const first = field && given.get(field.name)
     if (!field) {
       if (arg.kind === 'arg')
         report(
@@ -170,7 +172,8 @@ export function argsInOrder(
           ),
         )
       infer(scope, arg.value, unknown)
-    } else if (given.has(field.name)) report(scope, 'MU037', arg.span, `\`${field.name}\` is given twice`)
+    } else if (first)
+      report(scope, 'MU037', arg.span, `\`${field.name}\` is given twice`, firstAt(scope.module.file, first.span))
     else given.set(field.name, exprOf(scope, arg.value, field.shape, `\`${field.name}\``))
   }
   const { defaults } = scope.program

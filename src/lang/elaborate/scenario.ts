@@ -5,6 +5,8 @@ import { exprOf } from './expr.ts'
 import { elaborateModel, modelScope } from './model.ts'
 import { recordNamed } from './names.ts'
 import { argsInOrder } from './references.ts'
+import { refuseRepeatedSettings } from './repeats.ts'
+import { refuseTwoSides } from './schedule.ts'
 import { bool } from './types.ts'
 import { scopeOf } from './world.ts'
 
@@ -23,6 +25,7 @@ export function elaborateScenario(program: Program, module: Module, decl: Scenar
     )
     return undefined
   }
+  refuseRepeatedSettings(scope, decl.configs)
   const model = modelFor(program, symbol, decl.configs)
   const inner = scopeOf(program, module, modelScope(program, model.groups as readonly TGroup[], model.monitors))
   const last = Math.max(0, ...model.groups.map(group => group.first + group.count - 1))
@@ -125,6 +128,9 @@ export function elaborateScenario(program: Program, module: Module, decl: Scenar
             ]
           : []
       }
+      case 'split':
+        refuseTwoSides(inner, act)
+        return [act]
       default:
         return [act]
     }

@@ -10,12 +10,9 @@ export function scheduleOf(scope: Scope, clause: Extract<WorldClause, { kind: 's
     for (const id of new Set(nodesOf(act)))
       if (!scope.model?.machinesOfNode(id)) report(scope, 'MU055', act.span, `this model has no node ${id}`)
     switch (act.kind) {
-      case 'split': {
-        const named = act.groups.flat()
-        const twice = named.find((id, i) => named.indexOf(id) !== i)
-        if (twice !== undefined) report(scope, 'MU073', act.span, `node ${twice} cannot be on two sides of a split`)
+      case 'split':
+        refuseTwoSides(scope, act)
         return [act]
-      }
       case 'cut':
       case 'mend':
         if (act.from === act.to) report(scope, 'MU073', act.span, 'a node always reaches itself')
@@ -26,6 +23,12 @@ export function scheduleOf(scope: Scope, clause: Extract<WorldClause, { kind: 's
         return [act]
     }
   })
+}
+
+export function refuseTwoSides(scope: Scope, act: Extract<Scheduled, { kind: 'split' }>): void {
+  const named = act.groups.flat()
+  const twice = named.find((id, i) => named.indexOf(id) !== i)
+  if (twice !== undefined) report(scope, 'MU073', act.span, `node ${twice} cannot be on two sides of a split`)
 }
 
 function runOf(scope: Scope, act: Extract<Scheduled, { kind: 'run' }>): TScheduled[] {

@@ -1,6 +1,6 @@
 import type { Span } from '../../core/diagnostic.ts'
 import { asksLeft } from '../interpret/walk.ts'
-import type { ModelDecl, StackDecl, WorldClause } from '../tree.ts'
+import type { StackDecl, WorldClause } from '../tree.ts'
 import type { TMachine, TWorld } from '../typed.ts'
 import { report, type Scope, warn } from './context.ts'
 import { show } from './types.ts'
@@ -84,13 +84,4 @@ export function warnNamesakes(where: Where, decl: StackDecl, machines: readonly 
       warn(where, 'MU084', decl.name.span, message, 'a stack cannot tell them apart: rename one')
     }
   }
-}
-
-/** Properties are set by name, so of two with one name the first is never judged. */
-export function warnReplaced(where: Where, decl: ModelDecl): void {
-  const names = decl.parts.flatMap(part => (part.kind === 'property' || part.kind === 'refines' ? [part.name] : []))
-  const last = new Map(names.map(name => [name.text, name]))
-  for (const name of names)
-    if (last.get(name.text) !== name)
-      warn(where, 'MU084', name.span, `\`${name.text}\` is never checked: a later property has the same name`)
 }

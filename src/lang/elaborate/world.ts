@@ -30,8 +30,11 @@ export function scopeOf(program: Program, module: Module, model: ModelScope, con
   return fresh({ program, module, model, configuring })
 }
 
-/** Clauses are set by their kind (operators by their signal); a derived model's replace those of its base. */
-export function worldOf(program: Program, model: ModelScope, parts: readonly Placed<Part<'world'>>[]): TWorld {
+/**
+ * `layers` are the `world` blocks of each model, from the base on. A derived model's clauses replace those of the same kind,
+ * and its `operator` and `initially` lines those for the same signal. Within one model such lines add up.
+ */
+export function worldOf(program: Program, model: ModelScope, layers: readonly Placed<Part<'world'>>[][]): TWorld {
   const faults = {
     partitions: 0,
     crashes: 0,
@@ -42,7 +45,7 @@ export function worldOf(program: Program, model: ModelScope, parts: readonly Pla
     abandoned: 0,
     faults: Number.POSITIVE_INFINITY,
   }
-  const operators = new Map<string, TOperator>()
+  const operators = new Map<string, { readonly level: number; readonly lines: readonly TOperator[] }>()
   const written = new Map<string, { clause: WorldClause; scope: Scope }>()
   let made: Omit<TWorld, 'faults' | 'operators'> = {
     transport: 'none',
@@ -51,8 +54,9 @@ export function worldOf(program: Program, model: ModelScope, parts: readonly Pla
     timersEarly: Number.POSITIVE_INFINITY,
     schedule: [],
   }
-  let initially: (TInitially & { readonly part: Part<'world'> })[] = []
-  for (const { part, module } of parts)
+  let initially: (TInitially & { readonly level: number })[] = []
+  const parts = layers.flatMap((layer, level) => layer.map(one => ({ ...one, level })))
+  for (const { part, module, level } of parts)
     for (const clause of part.clauses) {
       const scope = scopeOf(program, module, model, true)
       written.set(clause.kind === 'faults' ? clause.fault : clause.kind, { clause, scope })
@@ -83,7 +87,10 @@ export function worldOf(program: Program, model: ModelScope, parts: readonly Pla
           break
         case 'operator': {
           const one = operatorOf(scope, clause)
-          if (one) operators.set(one.signal.name, { ...one, most: clause.most ?? Number.POSITIVE_INFINITY })
+          const before = operators.get(clause.signal.text)
+          const lines = before?.level === level ? before.lines : []
+          const most = clause.most ?? Number.POSITIVE_INFINITY
+          if (one) operators.set(clause.signal.text, { level, lines: [...lines, { ...one, most }] })
           break
         }
         case 'initially': {
@@ -93,9 +100,8 @@ export function worldOf(program: Program, model: ModelScope, parts: readonly Pla
             file: module.file,
             condition: exprOf(scopeOf(program, module, model), clause.where, bool, 'the condition'),
           }
-          // One world may give the same signal to several groups, each with its own values.
-          initially = initially.filter(other => other.part === part || other.signal.name !== clause.signal.text)
-          if (one) initially.push({ ...one, ...(where && { where }), part })
+          initially = initially.filter(other => other.level === level || other.signal.name !== clause.signal.text)
+          if (one) initially.push({ ...one, ...(where && { where }), level })
           break
         }
         case 'gone': {
@@ -112,8 +118,8 @@ export function worldOf(program: Program, model: ModelScope, parts: readonly Pla
   const world = {
     ...made,
     faults,
-    operators: [...operators.values()],
-    ...(initially.length > 0 && { initially: initially.map(({ part: _, ...one }) => one) }),
+    operators: [...operators.values()].flatMap(one => one.lines),
+    ...(initially.length > 0 && { initially: initially.map(({ level: _, ...one }) => one) }),
   }
   refuseNonsense(world, written)
   return world
@@ -161,8 +167,9 @@ export const disturbances = ['Boots', 'Dies', 'Leaves', 'Splits', 'Cuts', 'Pause
 
 function runningOf(
   scope: Scope,
-  { least, most, tells, leaving }: NonNullable<Extract<WorldClause, { kind: 'clocks' }>['running']>,
+  { least, most, signals }: NonNullable<Extract<WorldClause, { kind: 'clocks' }>['running']>,
 ): NonNullable<TWorld['running']> {
+  const [tells, leaving] = ['tells', 'leaving by'].map(role => signals.find(one => one.role === role)?.signal)
   const told = tells && tickOf(scope, tells)
   const left = leaving && wordlessOf(scope, leaving)
   return { least, most, ...(told && { tells: told }), ...(left && { leaving: left }) }

@@ -101,7 +101,9 @@ export class Run {
     }
     await this.#pass({ kind: 'wait', until: duration })
     const whole = this.sim.reach.healed() && ids.every(id => this.sim.up(id) && !this.sim.paused(id))
-    const mayBeTold = operator && world.operators.some(({ signal, most }) => this.#given(signal.name) < most)
+    const budget = (name: string) =>
+      world.operators.reduce((sum, one) => sum + (one.signal.name === name ? one.most : 0), 0)
+    const mayBeTold = operator && world.operators.some(({ signal }) => this.#given(signal.name) < budget(signal.name))
     if (whole && !mayBeTold && this.sim.clock.idle()) this.referee.atRest()
     for (const app of this.#apps.values()) app.end()
     this.sim.finish()
