@@ -6,7 +6,7 @@ import { packed, tarballName } from '../project/pack.ts'
 import { templateFiles } from '../project/template.ts'
 import { conventionsOf } from '../project/tsconfig.ts'
 import { loadModel, simulate } from '../runtime/index.ts'
-import { loadSpecs } from '../specs/load.ts'
+import { loadPortable } from '../specs/load.ts'
 import { refuse } from './shared/refuse.ts'
 
 /** Makes a project in a folder, which may exist as long as nothing in it would be overwritten. */
@@ -23,7 +23,7 @@ export async function run(folder: string): Promise<number> {
     return refuse(`cannot create ${folder}: ${(error as Error).message.trim()}`)
   }
   const spec = path.join(folder, 'spec')
-  write(path.join(folder, 'gen'), generatedFiles((await loadSpecs(spec)).program as TProgram, conventionsOf(folder)))
+  write(path.join(folder, 'gen'), generatedFiles((await loadPortable(spec)).program as TProgram, conventionsOf(folder)))
   mkdirSync(path.join(folder, 'traces'))
   await simulate(await loadModel('Lock', { spec }), {
     seed: 1,

@@ -2,7 +2,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import type { TProgram } from '../lang/typed.ts'
-import { closure, loadSpecs, machinesOf, packageRoot, type Source, type Specs } from './load.ts'
+import { closure, loadPortable, loadSpecs, machinesOf, packageRoot, type Source, type Specs } from './load.ts'
 
 /** The specs of an earlier release. A trace can only be replayed by the text that recorded it, so that text is shipped. */
 interface Release {
@@ -40,7 +40,7 @@ export async function earlierSpecs(...asked: Parameters<typeof earlierRelease>):
 
 /** Keeps the specs of a folder, by default the shipped ones, as those of a release. */
 export async function keepSpecs(name: string, folder?: string): Promise<string> {
-  const { program, sources } = await loadSpecs(folder)
+  const { program, sources } = await loadPortable(folder)
   if (!program) throw new Error('the specs have errors: run muster check for details')
   const release: Release = {
     hashes: Object.fromEntries([...machinesOf(program)].map(([machine, { hash }]) => [machine, hash])),

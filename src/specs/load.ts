@@ -4,7 +4,7 @@ import type { Diagnostic } from '../core/diagnostic.ts'
 import type { AnyMachine } from '../core/machine.ts'
 import { type Checked, checkParsed, parsedFiles, type SpecFile } from '../lang/check-parsed.ts'
 import { interpretMachine } from '../lang/interpret/machine.ts'
-import { isLibrary, libraryFiles, libraryModules, meanings } from '../lang/library.ts'
+import { libraryFiles, libraryModules, meanings } from '../lang/library.ts'
 import type { Parsed } from '../lang/parse.ts'
 import type { TMachine, TModel, TProgram } from '../lang/typed.ts'
 import { provideServices } from './externs/services.ts'
@@ -29,8 +29,16 @@ export interface Specs {
   readonly sources: readonly Source[]
 }
 
-/** Every `.mu` below a folder, in the order of their paths; files are named `spec/…` whatever the folder is called. */
-export function readSources(folder: string, label = 'spec', prefix = ''): Source[] {
+/** What diagnostics call a folder: `spec` for the project's and the shipped one, else its path from the working directory. */
+function labelOf(folder: string): string {
+  const place = path.resolve(folder)
+  if (place === shippedFolder() || (path.basename(place) === 'spec' && place === specFolder())) return 'spec'
+  const relative = path.relative('.', place) || '.'
+  return (relative.startsWith('..') ? place : relative).split(path.sep).join('/')
+}
+
+/** Every `.mu` below a folder, in the order of their paths. The names of the files begin with `label`. */
+export function readSources(folder: string, label = labelOf(folder), prefix = ''): Source[] {
   if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory())
     throw Object.assign(new Error(`${folder} is not a folder of specs`), { code: 'MUSTER_NO_SPECS' })
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
@@ -55,6 +63,11 @@ function sourceOf(place: string, module: string, file: string): Source {
 /** The specs of a folder, parsed and checked: by default those of the project, or outside of one the shipped ones. */
 export async function loadSpecs(folder = specFolder(), more: readonly Source[] = []): Promise<Specs> {
   return loaded(withLibrary([...readSources(folder), ...more], folder))
+}
+
+/** The same for generated code, which names its sources `spec/…` so that it does not depend on where it was generated. */
+export async function loadPortable(folder = specFolder()): Promise<Specs> {
+  return loaded(withLibrary(readSources(folder, 'spec'), folder))
 }
 
 /** The same of what some modules use alone, themselves given. */
@@ -199,7 +212,7 @@ export async function linkMachines(program: TProgram): Promise<(name: string) =>
   }
 }
 
-/** In a project `spec/` is the project's, so the lines of the library are named otherwise than in gen/. */
+/** Generated code names its source `spec/…`, which is another file if the machine is the library's or lies in another folder. */
 function placed(made: AnyMachine, typed: TMachine): AnyMachine {
-  return isLibrary(typed) ? { ...made, sites: typed.sites } : made
+  return made.sites[0]?.file !== typed.sites[0]?.file ? { ...made, sites: typed.sites } : made
 }

@@ -50,7 +50,9 @@ describe('a project', () => {
 
   test('is told in its own file of two machines with one name', async () => {
     const { diagnostics } = await specsOf({ 'spec/a.mu': 'use muster/sync: Sync', 'spec/b.mu': 'machine Sync {}' })
-    expect(diagnostics.filter(one => one.severity === 'error')).toMatchObject([{ code: 'MU021', file: 'spec/b.mu' }])
+    expect(diagnostics.filter(one => one.severity === 'error')).toMatchObject([
+      { code: 'MU021', file: expect.stringMatching(/\/spec\/b\.mu$/) },
+    ])
   })
 })
 

@@ -54,6 +54,20 @@ async function check(text: string, options: CheckOptions = {}, named = false, ..
 }
 
 describe('specs of one’s own', () => {
+  it('with several models in a file: a name selects that model alone', async () => {
+    const { code, said } = await check(model('Loud', '') + model('Quiet', quiet), {}, true, 'Loud')
+    expect([code, said]).toEqual([0, expect.stringMatching(/^Loud {2}holds [^\n]*\n$/)])
+  })
+  it.each([
+    ['an error', model('Wrong', 'always odd: nobody')],
+    [
+      'a counterexample',
+      `monitor Never { on crash at node { assert alive: false } }${model('Dying', 'monitors Never', 'links datagram crashes <= 1')}`,
+    ],
+  ])('are named by the path of their folder in %s', async (_, text) => {
+    const { said } = await check(text)
+    expect(said).toContain(`${path.join(folder, String(count - 1), 'own.mu')}:`)
+  })
   it('with several models in a file: a name picks the one to replay or to put away', async () => {
     const two = model('Loud', '') + model('Quiet', quiet)
     expect((await check(two, { path: '0/0' }, true)).said).toContain('exactly one model; name it after its file')

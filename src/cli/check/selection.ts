@@ -27,7 +27,8 @@ interface Asked {
 export const largest = 1_000_000
 
 /**
- * All models of these files and of these names. Without any, all that say what to expect of them; of a folder of one's own also those
+ * All models of these files and of these names; if a name is of one of the files, the named models alone. Without any,
+ * all that say what to expect of them; of a folder of one's own also those
  * that do not, but for models that others are made of: these may be no more than a beginning.
  */
 export function chosen(specs: Specs, { files, names, nightly, single }: Asked): Selection | string {
@@ -44,6 +45,7 @@ export function chosen(specs: Specs, { files, names, nightly, single }: Asked): 
     const texts = new Set(files.map(file => readFileSync(file, 'utf8')))
     const inFiles = new Set(specs.sources.filter(one => texts.has(one.text)).map(one => one.module))
     const models = [...all.values()].filter(model => inFiles.has(model.module))
+    if (named.some(model => models.includes(model))) return { models: [...new Set(named)], scenarios: [], notes: [] }
     const scenarios = modules.flatMap(([name, one]) => (inFiles.has(name) ? one.scenarios : []))
     if (files.length > 0 && models.length + names.length + scenarios.length === 0)
       return 'there is no model in these files'

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, w
 import path from 'node:path'
 import { generatedFiles, isGenerated } from '../../emit/files.ts'
 import { conventionsOf } from '../../project/tsconfig.ts'
-import { loadSpecs, packageRoot, shippedFolder, specFolder } from '../../specs/load.ts'
+import { loadPortable, loadSpecs, packageRoot, shippedFolder, specFolder } from '../../specs/load.ts'
 import { printProblems } from '../../specs/problems.ts'
 import { refuse } from '../shared/refuse.ts'
 import { misuse } from '../shared/verdict-code.ts'
@@ -36,7 +36,8 @@ export async function run(options: GenOptions): Promise<number> {
   const specs = await loadSpecs(folder)
   printProblems(specs)
   if (!specs.program) return misuse
-  const files = generatedFiles(specs.program, own ? conventionsOf(root) : undefined)
+  const { program = specs.program } = await loadPortable(folder)
+  const files = generatedFiles(program, own ? conventionsOf(root) : undefined)
   const foreign = own && [...files.keys()].map(file => path.join(out, file)).find(isHandwritten)
   if (foreign) return refuse(`${foreign} was not generated and would be overwritten; move it, or use --out`)
   return brought(out, files, options.check === true)
