@@ -1,10 +1,13 @@
 import type { Span } from '../core/diagnostic.ts'
 import type { Value } from '../core/value.ts'
-import { partsOf, partsOfStmt, routineCalledBy, statementsIn } from './interpret/walk.ts'
+import { builtinForms, expressionForms, operatorForms, type Permuted } from './forms.ts'
+import { bindsOf, partsOf, partsOfStmt, routineCalledBy, statementsIn } from './interpret/walk.ts'
 import { type Chosen, chosenBy } from './ordering.ts'
 import { Settled } from './settled.ts'
 import { namesNodes, type Telling } from './telling.ts'
+import { hasRange, isTotal } from './total.ts'
 import type {
+  TArm,
   TBlock,
   TExpr,
   TFn,
@@ -19,10 +22,9 @@ import type {
 } from './typed.ts'
 
 /**
- * Looks for whatever could tell nodes apart by their ids. What is built of comparisons for equality, of sets, maps and
- * quantifiers alone means the same whatever the nodes are called; an order of ids, a literal id of a node that may be
- * exchanged, or a loop whose rounds do not commute may not. Branches that the configuration excludes are passed over.
- * Nothing is missed; a place that is told may still be harmless.
+ * Finds the places that could distinguish nodes by their ids. A form passes only if `forms.ts` lists it as equivariant, or a
+ * rule here shows that this use of it is. Branches that the configuration excludes are skipped. A place that is reported
+ * may still be harmless.
  */
 export class Alike {
   readonly found: Telling[] = []
@@ -63,12 +65,14 @@ export class Alike {
     for (const handler of machine.handlers) if (comes(handler)) this.#block(handler.body)
   }
 
-  property(condition: TExpr, file: string): void {
+  /** `invariant`: a runtime error in it is a violation, just as the value `false`. */
+  property(condition: TExpr, file: string, invariant = false): void {
     this.#file = file
     this.#settled = new Settled(undefined)
     this.#seen = new Set()
     this.#machine = undefined
-    this.#expr(condition)
+    if (invariant) this.#invariant(condition, true)
+    else this.#expr(condition)
   }
 
   #tell(span: Span, what: string): void {
@@ -78,89 +82,151 @@ export class Alike {
   // ---------------------------------------------------------------- expressions
 
   #expr(expr: TExpr): void {
+    if (expr.kind === 'binary' && this.#skipsRight(expr)) return
+    const permuted = permutedOf(expr)
+    const parts = partsOf(expr)
+    if (permuted === 'inspected') {
+      this.#inspect(expr)
+      return
+    }
+    if (permuted === 'compares' && parts.some(one => namesNodes(one.type))) this.#tell(expr.span, 'orders nodes')
+    if (permuted === 'enumerates' && parts.some(one => inOrder(one.type)))
+      this.#tell(expr.span, expr.type.kind === 'list' ? 'sorts nodes' : 'orders nodes')
+    for (const part of parts)
+      if (permuted === 'bag') this.#unordered(part)
+      else this.#expr(part)
+  }
+
+  #skipsRight({ op, left }: Extract<TExpr, { kind: 'binary' }>): boolean {
+    return ['and', 'or', 'implies'].includes(op) && this.#settled.settled(left) === (op === 'or')
+  }
+
+  #all(exprs: readonly (TExpr | undefined)[]): void {
+    for (const one of exprs) if (one) this.#expr(one)
+  }
+
+  #inspect(expr: TExpr): void {
+    const { span } = expr
     switch (expr.kind) {
       case 'literal':
-        if (namesNodes(expr.type) && !this.#fixed(expr.value)) this.#tell(expr.span, 'names a node')
+        if (namesNodes(expr.type) && !this.#fixed(expr.value)) this.#tell(span, 'names a node')
         return
-      case 'if': {
-        const settled = this.#settled.settled(expr.condition)
-        if (settled === undefined) break
-        this.#expr(settled ? expr.then : expr.otherwise)
-        return
-      }
-      case 'binary': {
-        const left = this.#settled.settled(expr.left)
-        if ((expr.op === 'and' && left === false) || (expr.op === 'or' && left === true)) return
-        if (expr.op === 'implies' && left === false) return
-        if (['lt', 'le', 'gt', 'ge'].includes(expr.op) && namesNodes(expr.left.type))
-          this.#tell(expr.span, 'orders nodes')
-        break
-      }
-      case 'match': {
-        const arms = this.#settled.arms(expr.subject, expr.arms)
-        if (arms.length < expr.arms.length) {
-          for (const arm of arms) this.#expr(arm.value)
-          return
-        }
-        for (const arm of expr.arms) this.#pattern(arm.pattern, expr.subject.type, expr.span)
-        break
-      }
-      case 'is':
-        this.#pattern(expr.pattern, expr.subject.type, expr.span)
-        break
-      case 'builtin':
-        this.#builtin(expr)
-        return
-      case 'listOf':
-        this.#order(expr.gen, expr.span)
-        break
-      case 'mapOf':
-        // Of two values for one key the last stays.
-        if (inOrder(expr.gen.source.type) && !(expr.key.kind === 'local' && expr.gen.slots[0]?.slot === expr.key.slot))
-          this.#tell(expr.span, 'sorts nodes')
-        break
       case 'const':
-        if (namesNodes(expr.type)) this.#tell(expr.span, 'names nodes')
+        if (namesNodes(expr.type)) this.#tell(span, 'names nodes')
         return
-      case 'range':
-        if (namesNodes(expr.type)) this.#tell(expr.span, 'counts nodes')
-        break
+      case 'connected':
+        // Its operands may be numbers.
+        for (const end of [expr.a, expr.b])
+          if (namesNodes(end.type)) this.#expr(end)
+          else if (end.kind !== 'literal' || !this.#fixed(end.value)) this.#tell(end.span, 'names a node')
+        return
       case 'call':
       case 'viewCall':
         this.#fn(expr.fn)
-        break
+        this.#all(partsOf(expr))
+        return
       case 'extern':
-        if (expr.args.some(one => namesNodes(one.type))) this.#tell(expr.span, 'calls an extern function')
-        break
+        if ([expr, ...expr.args].some(one => namesNodes(one.type))) this.#tell(span, 'calls an extern function')
+        return
+      case 'if': {
+        const settled = this.#settled.settled(expr.condition)
+        this.#all(settled === undefined ? partsOf(expr) : [settled ? expr.then : expr.otherwise])
+        return
+      }
+      case 'is':
+        this.#pattern(expr.pattern, expr.subject.type, span)
+        this.#expr(expr.subject)
+        return
+      case 'match':
+        for (const arm of this.#arms(expr)) this.#expr(arm.value)
+        return
+      case 'binary':
+        this.#expr(expr.left)
+        this.#unordered(expr.right)
+        return
+      case 'builtin':
+        if (namesNodes(expr.type)) this.#tell(span, 'orders nodes')
+        // The rounding of a sum of floats depends on their order.
+        if (expr.op === 'sum' && expr.type.kind === 'float32') this.#all(expr.args)
+        else for (const arg of expr.args) this.#unordered(arg)
+        return
+      case 'quantified':
+        this.#quantified(expr)
+        return
+      case 'setOf':
+        this.#comprehension(expr.gen, expr.item)
+        return
+      case 'listOf':
+        this.#sequence(expr.gen, span)
+        this.#expr(expr.item)
+        return
+      case 'mapOf':
+        // Of two values for one key the last stays, so the order matters unless every element has its own key.
+        if (isElement(expr.key, expr.gen) && expr.gen.source.kind === 'group') this.#comprehension(expr.gen, expr.key)
+        else if (isElement(expr.key, expr.gen)) this.#all([expr.gen.source, expr.gen.where, ...expr.gen.by])
+        else this.#sequence(expr.gen, span)
+        this.#all([expr.key, expr.value])
+        return
+      default:
+        this.#tell(span, 'lists nodes in the order of their ids')
     }
-    for (const part of partsOf(expr)) this.#expr(part)
   }
 
-  #builtin(expr: Extract<TExpr, { kind: 'builtin' }>): void {
-    const { op, args, span } = expr
-    const [first] = args
-    if (['min', 'max', 'least', 'greatest'].includes(op) && namesNodes(expr.type)) this.#tell(span, 'orders nodes')
-    // The keys of a map are a set; its values, and the items of a set, are a list in the order of the ids.
-    if (['toList', 'values'].includes(op) && first && inOrder(first.type)) this.#tell(span, 'sorts nodes')
-    if (['first', 'last'].includes(op) && first && isSet(first.type) && namesNodes(first.type))
-      this.#tell(span, 'orders nodes')
-    // What does not depend on the order of a list may be asked of one in any order.
-    const free = ['size', 'min', 'max', 'sum', 'toSet'].includes(op)
-    for (const arg of args)
-      if (free) this.#unordered(arg)
-      else this.#expr(arg)
+  /** The arms that may be taken. Their patterns, guards and subject are checked here. */
+  #arms<A extends Pick<TArm, 'pattern' | 'where'>>(match: {
+    readonly subject: TExpr
+    readonly arms: readonly A[]
+    readonly span: Span
+  }): readonly A[] {
+    const { subject, span } = match
+    const arms = this.#settled.arms(subject, match.arms)
+    if (arms.length === match.arms.length) {
+      this.#expr(subject)
+      for (const arm of arms) this.#pattern(arm.pattern, subject.type, span)
+    } else if (namesNodes(subject.type) && arms.some(arm => bindsOf(arm.pattern).length > 0)) this.#expr(subject)
+    this.#all(arms.map(arm => arm.where))
+    return arms
   }
 
-  /** A list whose order does not matter. */
+  /** A quantifier stops at the first element that decides it, so whether it meets a runtime error may depend on the order. */
+  #quantified(expr: Extract<TExpr, { kind: 'quantified' }>): void {
+    const [, ...inner] = partsOf(expr)
+    if (expr.ranges.some(({ source }) => namesNodes(source.type)) && !inner.every(isTotal))
+      this.#tell(expr.span, 'may meet a runtime error, or stop before it, depending on the order of ids')
+    for (const { source } of expr.ranges) this.#unordered(source)
+    this.#expr(expr.body)
+  }
+
+  /** A condition that has to have the value `wanted`: the first element that fails is a violation, however it fails. */
+  #invariant(expr: TExpr, wanted: boolean): void {
+    if (expr.kind === 'not') this.#invariant(expr.operand, !wanted)
+    else if (expr.kind === 'quantified' && (expr.quantifier !== 'exists') === wanted) {
+      for (const { source } of expr.ranges) this.#unordered(source)
+      this.#invariant(expr.body, expr.quantifier === 'forall')
+    } else if (expr.kind === 'binary' && ['and', 'or', 'implies'].includes(expr.op)) {
+      if (expr.op === (wanted ? 'and' : 'or')) this.#invariant(expr.left, wanted)
+      else this.#expr(expr.left)
+      this.#invariant(expr.right, wanted)
+    } else this.#expr(expr)
+  }
+
+  /** A collection whose order does not matter to its user. */
   #unordered(list: TExpr): void {
-    if (list.kind === 'binary' && list.op === 'concat')
-      for (const part of [list.left, list.right]) this.#unordered(part)
-    else if (list.kind === 'listOf') for (const part of partsOf(list)) this.#expr(part)
+    if (list.kind === 'group') return
+    if (list.kind === 'listOf') this.#comprehension(list.gen, list.item)
+    else if (keepsItems(list)) for (const part of partsOf(list)) this.#unordered(part)
     else this.#expr(list)
   }
 
-  #order({ source, by }: TGenerator, span: Span): void {
-    if (by.length > 0 || inOrder(source.type)) this.#tell(span, 'sorts nodes')
+  #comprehension({ source, where, by }: TGenerator, item: TExpr): void {
+    this.#unordered(source)
+    this.#all([where, ...by, item])
+  }
+
+  /** A generator whose order shows in the result. */
+  #sequence({ source, where, by }: TGenerator, span: Span): void {
+    if (inOrder(source.type) || by.some(one => namesNodes(one.type))) this.#tell(span, 'sorts nodes')
+    this.#all([source, where, ...by])
   }
 
   #pattern(pattern: TPattern, type: Type, span: Span): void {
@@ -195,12 +261,8 @@ export class Alike {
       }
     }
     if (stmt.kind === 'match') {
-      const arms = this.#settled.arms(stmt.subject, stmt.arms)
-      if (arms.length < stmt.arms.length) {
-        for (const arm of arms) this.#block(arm.body)
-        return
-      }
-      for (const arm of stmt.arms) this.#pattern(arm.pattern, stmt.subject.type, stmt.span)
+      for (const arm of this.#arms(stmt)) this.#block(arm.body)
+      return
     }
     if (stmt.kind === 'for' && inOrder(stmt.source.type) && !this.#commutes(stmt)) {
       this.#tell(stmt.span, 'iterates over nodes in the order of their ids, and the iterations may not commute')
@@ -225,8 +287,7 @@ export class Alike {
    * something to a number or a set, and none reads what another writes.
    */
   #commutes(loop: Extract<TStmt, { kind: 'for' }>): boolean {
-    const own = new Set(loop.slots.map(one => one.slot))
-    const isOwn = (expr: TExpr) => expr.kind === 'local' && own.has(expr.slot)
+    const isOwn = (expr: TExpr) => isElement(expr, loop)
     const nameOf = (target: { slot: string } | { field: string }) =>
       'slot' in target ? `slot ${target.slot}` : `field ${target.field}`
     const written = new Set<string>()
@@ -259,6 +320,8 @@ export class Alike {
           const [step, ...rest] = stmt.path
           if (step?.kind === 'key' && isOwn(step.key)) return rest.length === 0 && !reads(stmt.value)
           const op = stmt.path.length === 0 ? gathers(stmt.target, stmt.value, reads) : undefined
+          // Terms of either sign may leave a range in one order only.
+          if (op === 'add' && hasRange(stmt.targetType) && !addsConstant(stmt.value)) return false
           const before = ops.get(nameOf(stmt.target)) ?? op
           if (op) ops.set(nameOf(stmt.target), op)
           return op !== undefined && before === op
@@ -269,6 +332,27 @@ export class Alike {
     }
     return loop.body.every(fine)
   }
+}
+
+function permutedOf(expr: TExpr): Permuted {
+  if (expr.kind === 'binary') return operatorForms[expr.op]
+  return expr.kind === 'builtin' ? builtinForms[expr.op] : expressionForms[expr.kind][0]
+}
+
+/** Whether an expression identifies the element of an iteration: the item of a set, the key of a map, or the id of a node. */
+function isElement(expr: TExpr, { slots }: Pick<TGenerator, 'slots'>): boolean {
+  const named = expr.kind === 'viewId' ? expr.base : expr
+  return named.kind === 'local' && named.slot === slots[0]?.slot
+}
+
+/** Whether a list has the items of its operands, in some order. */
+function keepsItems(list: TExpr): boolean {
+  if (list.kind === 'builtin') return ['values', 'toList', 'reverse'].includes(list.op)
+  return list.kind === 'binary' && list.op === 'concat'
+}
+
+function addsConstant(sum: TExpr): boolean {
+  return sum.kind === 'binary' && sum.right.kind === 'literal' && (sum.right.value as number) >= 0
 }
 
 /** `x := x + …`: the operator by which something is added to a number or a set, by whichever round first. */
@@ -289,8 +373,4 @@ function gathers(
 /** Sets and maps are gone through in the order of their items or keys. */
 function inOrder(type: Type): boolean {
   return (type.kind === 'set' && namesNodes(type)) || (type.kind === 'map' && namesNodes(type.key))
-}
-
-function isSet(type: Type): boolean {
-  return type.kind === 'set' || type.kind === 'map'
 }

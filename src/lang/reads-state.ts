@@ -1,10 +1,6 @@
+import { stateReadBy } from './forms.ts'
 import { expressionsOf, within } from './interpret/walk.ts'
 import type { TExpr, TFn } from './typed.ts'
-
-const stateful: ReadonlySet<TExpr['kind']> = new Set([
-  ...(['field', 'phase', 'armed', 'left', 'monitorField'] as const),
-  ...(['viewField', 'viewUp', 'viewPaused', 'healed', 'connected', 'inFlight'] as const),
-])
 
 /** Whether an expression may have another value in another state. */
 export function readsState(expr: TExpr): boolean {
@@ -12,7 +8,7 @@ export function readsState(expr: TExpr): boolean {
 }
 
 export function isStateful(expr: TExpr): boolean {
-  return stateful.has(expr.kind) || (expr.kind === 'group' && expr.group === 'alive')
+  return stateReadBy(expr) !== 'nothing'
 }
 
 /** The expressions in an expression, and in the functions that it calls. */

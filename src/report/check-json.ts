@@ -27,6 +27,7 @@ export function checkJson(
       },
       ...(report.reduced !== undefined && { reduction: { notes: notes ?? [], partial: report.reduced } }),
       ...(report.limit !== undefined && { limit: report.limit, grew: report.grew }),
+      ...(report.neverTrue && { neverTrue: report.neverTrue }),
       ...(report.growing && { growing: report.growing }),
       ...{
         vacuous: report.vacuous,

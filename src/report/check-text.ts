@@ -21,7 +21,8 @@ export function checkText(report: Report, cpuSeconds: number, ink: Ink = plain):
       ink.dim(`  ${count(report.bounded)} states are outside the model's bounds (within …) and were not expanded`),
     )
   for (const finding of report.findings) lines.push(...findingText(finding, ink))
-  for (const one of report.vacuous) lines.push(`  never reached: ${one}`)
+  for (const one of report.vacuous) lines.push(...wrapped(`  never reached: ${one}`, 4))
+  for (const one of report.neverTrue ?? []) lines.push(...wrapped(`  note: never true: ${one}`, 4).map(ink.dim))
   if (report.limit !== undefined) {
     lines.push(`  stopped at the limit of ${report.limit}.${report.grew ? ' What grew most:' : ''}`)
     for (const one of report.growing ?? []) lines.push(`    ${growthText(one)}`)

@@ -43,9 +43,9 @@ test('a property whose condition never came true said nothing', () => {
   const typo = said('always lost: forall n in nodes: n.round == 9 implies n.phase == Done')
   expect(typo).toMatchObject({
     verdict: 'vacuous',
-    vacuous: [expect.stringMatching(/^a condition of always lost \(test\.mu:\d+\)$/)],
+    vacuous: [expect.stringMatching(/^a condition of always lost \(test\.mu:\d+\): n\.round == 9$/)],
   })
   const pair = said('always two: no a, b in nodes: a.phase == Done and b.round == 9')
-  expect(pair.vacuous.length).toBe(1)
+  expect(pair).toMatchObject({ verdict: 'holds', neverTrue: [expect.stringMatching(/: b\.round == 9$/)] })
   expect(said('always fine: forall n in nodes: n.phase == Done implies n.round == 1').verdict).toBe('holds')
 })

@@ -181,7 +181,8 @@ function killedBy(was: Report, is: Report): string | undefined {
   if (fresh) return fresh.property
   if (was.verdict === 'violated' && is.verdict !== 'violated' && is.verdict !== 'incomplete')
     return `${[...failed].join(', ')} is no longer violated`
-  const unseen = is.vacuous.find(one => !was.vacuous.includes(one))
+  const unseenIn = (report: Report) => [...report.vacuous, ...(report.neverTrue ?? [])]
+  const unseen = unseenIn(is).find(one => !unseenIn(was).includes(one))
   return unseen === undefined ? undefined : `never reached: ${unseen}`
 }
 

@@ -1,12 +1,12 @@
 import type { ClosedProperty } from '../model/closed.ts'
 import { replay } from '../results/path.ts'
-import type { Finding } from '../results/report.ts'
+import type { Conclusion, Finding } from '../results/report.ts'
 import { Judge } from '../state/judge.ts'
 import type { Space } from '../world/space.ts'
 import { type Explicit, explicit } from './explicit.ts'
 import type { Run } from './graph.ts'
 import { promisesOf } from './promises.ts'
-import { stemTo, violation } from './violation.ts'
+import { isTested, stemTo, violation } from './violation.ts'
 
 /** Whether a property speaks of runs and not of states. */
 export function isLive({ temporal }: ClosedProperty): boolean {
@@ -15,33 +15,51 @@ export function isLive({ temporal }: ClosedProperty): boolean {
 
 /**
  * Judges `leadsTo`, `eventually` and `always eventually` on all runs of a model that is safe: those that are fair as the
- * model says, and that go on as long as anything is enabled. A run that leaves the model's bounds is not judged. What it
+ * model says, and that go on as long as anything is enabled. A run that leaves the model's bounds is not judged, and a
+ * property that only such runs could violate is vacuous. `safe` is the conclusion of the search for safety. What it
  * finds is a run that goes round for ever (`loop`), or ends where nothing can happen any more. `known` makes the
  * graph, where an engine can do that sooner.
  */
-export function* liveness(space: Space, known?: Generator<number, Explicit>): Generator<number, Finding[]> {
+export function* liveness(
+  space: Space,
+  safe: Conclusion,
+  known?: Generator<number, Explicit>,
+): Generator<number, Conclusion> {
   const properties = space.model.properties.filter(isLive)
-  if (properties.length === 0) return []
+  if (properties.length === 0) return safe
   const bounds = space.model.bounds.map(one => new Judge(one, space.parts))
   const graph = yield* known ?? explicit(space, bounds)
   // Without an initial state there is no run.
-  if (space.model.initial && graph.size === 1) return []
+  if (space.model.initial && graph.size === 1) return safe
   const findings: Finding[] = []
+  const vacuous = [...safe.vacuous]
   for (const property of properties) {
-    const found = yield* broken(property, graph, space)
-    if (!found) continue
-    const { edges, ...rest } = found
-    const path = edges.map(graph.action)
-    findings.push({ property: property.name, ...rest, length: path.length, path, steps: replay(space, path).steps })
+    const promises = promisesOf(property, graph, space.parts)
+    const found = yield* broken(property, promises, graph)
+    if (found) {
+      const { edges, ...rest } = found
+      const path = edges.map(graph.action)
+      findings.push({ property: property.name, ...rest, length: path.length, path, steps: replay(space, path).steps })
+    } else if (bounds.length > 0 && !isSwitchedOff(property) && Array.isArray(promises) && !isTested(graph, promises))
+      vacuous.push(`a fair behaviour within the bounds that tests ${property.temporal} ${property.name}`)
   }
-  return findings
+  if (findings.length > 0) return { ...safe, verdict: 'violated', findings }
+  return vacuous.length > safe.vacuous.length ? { ...safe, verdict: 'vacuous', vacuous } : safe
+}
+
+/** A derived model disables a property by restating it as `true`. */
+function isSwitchedOff({ text }: ClosedProperty): boolean {
+  return text === 'true'
 }
 
 type Broken = Run & Pick<Finding, 'text' | 'instance'>
 
 /** Of several instances that are broken, the one with the shortest run. */
-function* broken(property: ClosedProperty, graph: Explicit, { parts }: Space): Generator<number, Broken | undefined> {
-  const promises = promisesOf(property, graph, parts)
+function* broken(
+  property: ClosedProperty,
+  promises: ReturnType<typeof promisesOf>,
+  graph: Explicit,
+): Generator<number, Broken | undefined> {
   if ('breach' in promises) return { text: promises.breach, edges: stemTo(graph, promises.state) ?? [] }
   let best: Broken | undefined
   for (const { instance, ...promise } of promises) {

@@ -40,6 +40,21 @@ export function violation(graph: Graph, promise: Promised, nearest = false): Run
   return undefined
 }
 
+/**
+ * Whether the instances of a property, none of them violated, were put to the test: some fair run stays within the bounds
+ * and makes a goal due, or every goal that becomes due is reached before a bound is.
+ */
+export function isTested(graph: Graph, promises: readonly Promised[]): boolean {
+  const isDecided = (one: Promised) =>
+    one.kind !== 'always eventually' &&
+    !wayTo(graph, startsOf(graph, one), state => !one.goal(state), { state: graph.open })
+  if (promises.every(isDecided)) return true
+  const condition = (state: number) =>
+    promises.some(one => (one.kind === 'leadsTo' ? one.condition(state) : state === 0))
+  // Every fair run through such a state is a counterexample to an unreachable goal.
+  return violation(graph, { kind: 'leadsTo', condition, goal: () => false }) !== undefined
+}
+
 /** The states from which on the goal must not stay away for ever. */
 function startsOf(graph: Graph, promise: Promised): number[] {
   if (promise.kind === 'eventually') return promise.goal(0) ? [] : [0]

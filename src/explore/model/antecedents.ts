@@ -1,20 +1,41 @@
 import type { TExpr, TProperty } from '../../lang/typed.ts'
 
-/**
- * What has to come true somewhere for a property to have said anything: of `A implies B` that is A, of `no x: A and B` each
- * of A and B alone (a name spelled wrong is never true), of `P ~> Q` it is P; within quantifiers for some choice.
- */
-export function antecedentsOf({ temporal, condition }: Pick<TProperty, 'temporal' | 'condition'>): TExpr[] {
-  if (temporal === 'leadsTo') return [condition]
-  return temporal === 'always' ? within(condition) : []
+/** A condition that has to hold in some state for its property to be tested. */
+export interface Antecedent {
+  /** The property, as `always name`. */
+  readonly of: string
+  readonly text: string
+  /** A conjunct may be false everywhere because the invariant is true, so its absence is only a note. */
+  readonly optional: boolean
 }
 
-function within(expr: TExpr): TExpr[] {
-  if (expr.kind === 'binary' && expr.op === 'implies') return [expr.left]
+type Found = { readonly condition: TExpr; readonly part: TExpr; readonly optional: boolean }
+
+/** A of `A implies B`, P of `P ~> Q`, and each of A and B of `no x: A and B`; within quantifiers, for some choice. */
+export function antecedentsOf(property: TProperty): (Antecedent & { readonly condition: TExpr })[] {
+  const { temporal, name, condition, source, span } = property
+  const found =
+    temporal === 'leadsTo'
+      ? [{ condition, part: condition, optional: false }]
+      : temporal === 'always'
+        ? within(condition)
+        : []
+  return found.map(({ part, ...one }) => {
+    const written = source?.slice(part.span.start - span.start, part.span.end - span.start) ?? ''
+    return { ...one, of: `${temporal} ${name}`, text: written.replace(/(\s|\/\/.*)+/g, ' ') }
+  })
+}
+
+function within(expr: TExpr): Found[] {
+  if (expr.kind === 'binary' && expr.op === 'implies')
+    return [{ condition: expr.left, part: expr.left, optional: false }]
   if (expr.kind !== 'quantified' || expr.quantifier === 'exists') return []
-  const parts = expr.quantifier === 'forall' ? within(expr.body) : conjuncts(expr.body)
+  const parts =
+    expr.quantifier === 'forall'
+      ? within(expr.body)
+      : conjuncts(expr.body).map(part => ({ condition: part, part, optional: true }))
   if (expr.quantifier === 'no' && parts.length < 2) return []
-  return parts.map(body => ({ ...expr, quantifier: 'exists', body }))
+  return parts.map(one => ({ ...one, condition: { ...expr, quantifier: 'exists', body: one.condition } }))
 }
 
 function conjuncts(expr: TExpr): TExpr[] {

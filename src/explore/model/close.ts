@@ -1,8 +1,10 @@
-import type { AnyMachine, Input, Named, NodeId } from '../../core/machine.ts'
+import { type AnyMachine, Breach, type Input, type Named, type NodeId } from '../../core/machine.ts'
 import type { RecordShape } from '../../core/shape.ts'
 import { type Node, whyAwaits } from '../../core/stack.ts'
-import { List, Rec, rec, SortedSet, type Value } from '../../core/value.ts'
+import { type List, rec, type Value } from '../../core/value.ts'
+import { type StateRead, stateReadBy } from '../../lang/forms.ts'
 import { type Environment, evaluate } from '../../lang/interpret/evaluate.ts'
+import { partsOf, partsOfStmt, statementsIn } from '../../lang/interpret/walk.ts'
 import type { TExpr, TFn, TModel, TOperator, TProgram, TProperty, TScheduled, TWorld } from '../../lang/typed.ts'
 import { renumbered } from '../tables/packing.ts'
 import { antecedentsOf } from './antecedents.ts'
@@ -112,9 +114,10 @@ export function close(model: TModel, program: TProgram, machineOf: (name: string
       ...(model.deadlock ? [deadlockFree(property({ name: 'deadlock', ...model.deadlock }))] : []),
     ],
     antecedents: model.properties.flatMap(one =>
-      antecedentsOf(one).map((condition, i) =>
-        property({ ...one, name: `${one.name} ${i}`, condition, goal: undefined, temporal: 'sometimes' }),
-      ),
+      antecedentsOf(one).map(({ condition, ...antecedent }, i) => {
+        const made = property({ ...one, name: `${one.name} ${i}`, condition, goal: undefined, temporal: 'sometimes' })
+        return { ...(antecedent.optional ? unguarded(made) : made), antecedent }
+      }),
     ),
     bounds: model.bounds.map(property),
     ...(model.begins && { begins: property(model.begins) }),
@@ -129,6 +132,22 @@ function deadlockFree({ instances: _, ...valid }: ClosedProperty): ClosedPropert
     reads: { ...valid.reads, stuck: true },
     evaluate: view => view.stuck?.() !== true || valid.evaluate(view),
   }
+}
+
+/** A conjunct is evaluated without those that guard it, so a runtime error in it counts as false. */
+function unguarded({ instances, ...conjunct }: ClosedProperty): ClosedProperty {
+  const safely = <T extends Pick<ClosedProperty, 'evaluate'>>(one: T): T => ({
+    ...one,
+    evaluate: (view: View) => {
+      try {
+        return one.evaluate(view)
+      } catch (error) {
+        if (error instanceof Breach) return false
+        throw error
+      }
+    },
+  })
+  return { ...safely(conjunct), ...(instances && { instances: { ...instances, each: instances.each.map(safely) } }) }
 }
 
 function signalOf(shape: RecordShape, values: readonly unknown[]): Input & { kind: 'signal' } {
@@ -217,48 +236,34 @@ function product(lists: readonly (readonly Value[])[]): Value[][] {
 /** What an expression reads of a state, functions that it calls included. */
 export function readsOf(expr: TExpr, monitor?: string): Reads {
   const fields = new Map<string, FieldRead>()
-  let [up, network, links, monitors] = [false, false, false, monitor !== undefined]
-  let mail = false
+  const read = new Set<StateRead>(monitor === undefined ? [] : ['monitor'])
   const seen = new Set<TFn>()
-  // Within a function of a machine, a field is one of that machine's.
-  let within: string | undefined
-  const visit = (part: unknown): void => {
-    if (part === null || typeof part !== 'object') return
-    if (part instanceof Rec || part instanceof List || part instanceof SortedSet) return
-    if (Array.isArray(part)) {
-      part.forEach(visit)
-      return
-    }
-    const one = part as TExpr
+  const note = (machine: string, name: string) => fields.set(`${machine}.${name}`, { machine, name })
+  /** `machine`: the one whose function this is a part of. Elsewhere a field is a monitor's. */
+  const visit = (one: TExpr, machine: string | undefined): void => {
     const own = ownPart(one)
     if (own) {
       fields.set(`${own.machine}.${own.name} ${own.own}`, own)
       return
     }
-    if (one.kind === 'viewField') fields.set(`${one.machine}.${one.name}`, { machine: one.machine, name: one.name })
-    if (one.kind === 'viewUp' || (one.kind === 'group' && one.group === 'alive')) up = true
-    if (one.kind === 'connected') links = true
-    if (one.kind === 'inFlight') mail = true
-    if (links || one.kind === 'healed' || one.kind === 'viewPaused') network = true
-    if (within !== undefined && (one.kind === 'field' || one.kind === 'phase' || one.kind === 'armed')) {
-      const name = one.kind === 'field' ? one.name : one.kind
-      fields.set(`${within}.${name}`, { machine: within, name })
-    } else if (one.kind === 'monitorField' || one.kind === 'field') monitors = true
-    if (one.kind === 'viewCall') {
-      const outer = within
-      within = one.machine
-      visit(one.fn.body)
-      within = outer
-    }
-    if (one.kind === 'call' && !seen.has(one.fn)) {
+    const part = stateReadBy(one)
+    read.add(part === 'machine' && machine === undefined ? 'monitor' : part)
+    if (one.kind === 'viewField') note(one.machine, one.name)
+    if (part === 'machine' && machine !== undefined) note(machine, one.kind === 'field' ? one.name : one.kind)
+    if ((one.kind === 'call' || one.kind === 'viewCall') && !seen.has(one.fn)) {
       seen.add(one.fn)
-      visit(one.fn.body)
+      const { body } = one.fn
+      const exprs =
+        'expr' in body ? [body.expr] : [...statementsIn(body.block)].flatMap(stmt => partsOfStmt(stmt).exprs)
+      for (const inner of exprs) visit(inner, one.kind === 'viewCall' ? one.machine : machine)
     }
-    for (const [name, value] of Object.entries(one))
-      if (name !== 'type' && name !== 'span' && name !== 'shape' && name !== 'fn' && name !== 'slots') visit(value)
+    for (const inner of partsOf(one)) visit(inner, machine)
   }
-  visit(expr)
-  return { fields: [...fields.values()], up, network, links, monitors, mail }
+  visit(expr, undefined)
+  return {
+    ...{ fields: [...fields.values()], up: read.has('up'), network: read.has('network') || read.has('links') },
+    ...{ links: read.has('links'), monitors: read.has('monitor'), mail: read.has('mail') },
+  }
 }
 
 /** `n.field[n.id].part`: of what a node keeps by node, a part of what it has of itself. */

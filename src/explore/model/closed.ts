@@ -3,6 +3,7 @@ import type { Node } from '../../core/stack.ts'
 import type { List, Value } from '../../core/value.ts'
 import type { Temporal } from '../../lang/tree.ts'
 import type { TFair, TProgram, TWorld } from '../../lang/typed.ts'
+import type { Antecedent } from './antecedents.ts'
 
 /** A closed system, ready to be explored: what a model's text comes to once its machines are linked. */
 export interface ClosedModel {
@@ -66,6 +67,8 @@ export interface ClosedProperty {
   readonly evaluate: (view: View) => boolean
   /** The same, taken apart by the nodes that its quantifier chooses. */
   readonly instances?: Instances
+  /** Set on the antecedents of a model. */
+  readonly antecedent?: Antecedent
   /** Of a `leadsTo`, what it leads to. */
   readonly goal?: ClosedProperty
   /** Of `refines`: this model's side of the mapping. */

@@ -1,5 +1,5 @@
 import type { AnyMachine } from '../../core/machine.ts'
-import { rec, type Value } from '../../core/value.ts'
+import { rec, same, type Value } from '../../core/value.ts'
 import { Alike } from '../../lang/alike.ts'
 import { Influence } from '../../lang/influence.ts'
 import { partsOfStmt, statementsIn, within } from '../../lang/interpret/walk.ts'
@@ -48,16 +48,32 @@ export function toldApart(model: TModel, closed: ClosedModel, classes: readonly 
       const before = idle.get(machine.name)
       const none = new Set([...influence.idle].filter(field => before?.has(field) ?? true))
       idle.set(machine.name, none)
-      alike.machine(machine, config, come, none, closed.program)
+      alike.machine(machine, sharedConfig(closed, classes, i, m), come, none, closed.program)
     }
   }
   for (const monitor of model.monitors) {
     alike.machine(monitor, {})
     if (!isFlags(monitor)) alike.found.push({ ...place, what: `has a monitor that may count (${monitor.name})` })
   }
-  for (const { condition, file } of model.properties) alike.property(condition, file)
+  for (const one of model.properties) alike.property(one.condition, one.file, one.temporal === 'always')
   for (const { condition } of model.bounds) alike.property(condition, model.file)
   return { found: alike.found, chosen: alike.chosen, idle: machine => idle.get(machine.name) ?? new Set() }
+}
+
+/**
+ * The settings of a machine that a node shares with the nodes that it may be exchanged with. Only these may exclude a branch:
+ * a condition on any other setting could select nodes by id.
+ */
+export function sharedConfig(
+  { nodes }: ClosedModel,
+  classes: readonly (readonly number[])[],
+  node: number,
+  machine: number,
+): Record<string, Value> {
+  const configOf = (i: number) => nodes[i]?.contexts[machine]?.config as Record<string, Value>
+  const peers = classes.find(one => one.includes(node)) ?? []
+  const settings = Object.entries(configOf(node))
+  return Object.fromEntries(settings.filter(([name, value]) => peers.every(i => same(configOf(i)[name], value))))
 }
 
 function configKey(name: string, config: Record<string, Value>): string {

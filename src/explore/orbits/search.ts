@@ -1,6 +1,7 @@
 import type { ClosedModel, View } from '../model/closed.ts'
-import { Coverage, neverFired, neverTaken } from '../results/coverage.ts'
+import { Coverage, neverTaken } from '../results/coverage.ts'
 import { type Conclusion, type Finding, Limited, type Limits, type Progress, type Report } from '../results/report.ts'
+import { withoutViolation } from '../results/vacuity.ts'
 import { changesOf, textOf } from '../results/words.ts'
 import { rulingOf, viewOf } from '../state/judge.ts'
 import { Space } from '../world/space.ts'
@@ -300,13 +301,10 @@ class OrbitSearch {
   #conclude(): Conclusion {
     const findings = this.#findings()
     if (findings.length > 0) return { verdict: 'violated', findings, vacuous: [] }
-    const unseen = [...this.#unseen].map(({ role, verdicts }) => {
-      const { name, line, file } = verdicts.property
-      if (role === 'sometimes') return `sometimes ${name}`
-      return `a condition of always ${name.replace(/ \d+$/, '')} (${file}:${line})`
-    })
-    const vacuous = [...unseen, ...neverFired(this.#space)]
-    return { verdict: vacuous.length > 0 ? 'vacuous' : 'holds', findings, vacuous }
+    return withoutViolation(
+      this.#space,
+      [...this.#unseen].map(one => one.verdicts.property),
+    )
   }
 }
 

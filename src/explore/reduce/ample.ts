@@ -1,7 +1,7 @@
 import type { NodeId } from '../../core/machine.ts'
 import type { Value } from '../../core/value.ts'
 import { maySend, type Sending } from '../../lang/may-send.ts'
-import type { TModel } from '../../lang/typed.ts'
+import type { TModel, TWorld } from '../../lang/typed.ts'
 import type { Judge } from '../state/judge.ts'
 import type { Locals, Outcome } from '../state/locals.ts'
 import { type Parts, places } from '../state/parts.ts'
@@ -37,18 +37,8 @@ export class Ample {
     this.#parts = parts
     this.#model = model
     this.#judges = judges
-    const { world, schedule, nodes } = parts.model
-    // A soup that loses equal messages makes sending and taking depend on each other.
-    const ordered = world.transport === 'soup' && world.duplicating !== Number.POSITIVE_INFINITY
-    const linked = world.transport !== 'views'
-    this.#possible =
-      linked &&
-      !ordered &&
-      world.clocks === undefined &&
-      world.gone === undefined &&
-      schedule.length === 0 &&
-      world.timersEarly === Number.POSITIVE_INFINITY &&
-      nodes.length <= 30
+    const { world, nodes } = parts.model
+    this.#possible = nodes.length <= 30 && Object.values(independentUnder).every(allows => allows(world))
     this.#mayReach = parts.locals.map(() => [])
   }
 
@@ -130,7 +120,10 @@ export class Ample {
     const { model, world, surroundingsAt } = this.#parts
     const { left } = world.at(state[surroundingsAt] as number)
     return model.operators.some(({ operator, at }) => {
-      if (!at.includes(node) || (left[places.operators + operator] as number) <= 0) return false
+      const own = left[places.operators + operator] as number
+      if (!at.includes(node) || own === 0) return false
+      if ((left[places.faults] as number) > 0) return true
+      if (own < 0) return false
       return model.operators.some(other => other.operator === operator && other.at.some(one => one !== node))
     })
   }
@@ -140,6 +133,30 @@ export class Ample {
     if (this.#parts.monitors.some && outcome && outcome.emitted.length > 0) return false
     return !this.#judges.some(one => one.differs(state, next))
   }
+}
+
+/**
+ * For each clause of a world, whether the steps of different nodes commute under it once no fault is left. Budgets are
+ * examined state by state. The table is exhaustive, so a new clause does not compile until it is classified.
+ */
+const independentUnder: Readonly<Record<keyof TWorld, (world: TWorld) => boolean>> = {
+  // A soup merges equal messages, so sending one and consuming one depend on each other.
+  transport: ({ transport, duplicating }) =>
+    ['none', 'datagram', 'stream'].includes(transport) ||
+    (transport === 'soup' && duplicating === Number.POSITIVE_INFINITY),
+  timersEarly: world => world.timersEarly === Number.POSITIVE_INFINITY,
+  schedule: world => world.schedule.length === 0,
+  clocks: world => !world.clocks,
+  running: world => !world.running,
+  delay: world => !world.delay,
+  gone: world => !world.gone,
+  views: world => world.transport !== 'views',
+  lossy: () => true,
+  duplicating: () => true,
+  faults: () => true,
+  operators: () => true,
+  notice: () => true,
+  initially: () => true,
 }
 
 /** The kinds of action that are a node's own; with no faults left there are no others. */

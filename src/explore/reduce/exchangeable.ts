@@ -1,11 +1,11 @@
 import type { AnyMachine, NodeId } from '../../core/machine.ts'
-import { key, type Value } from '../../core/value.ts'
+import { key } from '../../core/value.ts'
 import { Alike } from '../../lang/alike.ts'
 import type { Telling } from '../../lang/telling.ts'
 import type { TModel } from '../../lang/typed.ts'
 import { readsMail } from '../model/checker-only.ts'
 import type { ClosedModel } from '../model/closed.ts'
-import { toldApart } from '../model/told-apart.ts'
+import { sharedConfig, toldApart } from '../model/told-apart.ts'
 import { classesOf } from './classes.ts'
 
 /** Which nodes of a model may be exchanged for each other without anything else becoming possible. */
@@ -45,19 +45,19 @@ function told(model: TModel, closed: ClosedModel, classes: Exchangeable['classes
   const moved = new Set(classes.flat().map(i => closed.nodes[i]?.self))
   const alike = new Alike(id => !moved.has(id as NodeId), model.world.transport === 'stream')
   const looked = new Set<string>()
-  for (const [i, node] of closed.nodes.entries()) {
+  for (const i of closed.nodes.keys()) {
     const group = model.groups.find(one => i + 1 >= one.first && i + 1 < one.first + one.count)
     for (const [m, machine] of (group?.stack.machines ?? []).entries()) {
-      const config = node.contexts[m]?.config as Record<string, Value>
-      const name = `${machine.name} ${Object.values(config).map(key).join()}`
+      const config = sharedConfig(closed, classes, i, m)
+      const name = `${machine.name} ${Object.entries(config).map(([field, value]) => `${field} ${key(value)}`)}`
       if (!looked.has(name)) alike.machine(machine, config)
       looked.add(name)
     }
   }
   for (const monitor of model.monitors) alike.machine(monitor, {})
-  for (const { condition, file } of model.properties) alike.property(condition, file)
+  for (const one of model.properties) alike.property(one.condition, one.file, one.temporal === 'always')
   for (const { condition } of model.bounds) alike.property(condition, model.file)
-  if (model.deadlock) alike.property(model.deadlock.condition, model.deadlock.file)
+  if (model.deadlock) alike.property(model.deadlock.condition, model.deadlock.file, true)
   return alike.found
 }
 

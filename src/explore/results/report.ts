@@ -53,8 +53,10 @@ export interface Report {
   readonly depth: number
   readonly bytes: number
   readonly findings: readonly Finding[]
-  /** `sometimes` properties that no state showed, and faults of the world that never came. */
+  /** `sometimes` properties and antecedents that never held, faults that never came, and liveness that was not tested. */
   readonly vacuous: readonly string[]
+  /** Conjuncts of `no x: A and B` that held in no state. They do not change the verdict. */
+  readonly neverTrue?: readonly string[]
   /** Conditions that were only ever true, only ever false, or never asked. */
   readonly oneSided: readonly OneSided[]
   /** Messages, signals and timers that a machine handles or ignores and that never came to it. */
@@ -78,7 +80,7 @@ export interface Report {
 
 /** How a search ended. */
 export type Conclusion = Pick<Report, 'verdict' | 'findings' | 'vacuous'> &
-  Partial<Pick<Report, 'limit' | 'unseen' | 'grew' | 'growing'>>
+  Partial<Pick<Report, 'neverTrue' | 'limit' | 'unseen' | 'grew' | 'growing'>>
 
 /** A search as it can be put away, to be gone on with later. */
 export interface Put {

@@ -18,10 +18,3 @@ export function askedOf(parts: Parts): Role[] {
     ...bounds.map(one => ({ judge: judge(one), wanted: true, bound: true, role: 'bound' as const })),
   ]
 }
-
-/** What a report calls a condition that no state showed. */
-export function unseenText({ role, judge }: Role): string {
-  const { name, line, file } = judge.property
-  if (role === 'sometimes') return `sometimes ${name}`
-  return `a condition of always ${name.replace(/ \d+$/, '')} (${file}:${line})`
-}

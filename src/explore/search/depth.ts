@@ -1,12 +1,13 @@
 import { liveness } from '../live/liveness.ts'
 import type { ClosedModel } from '../model/closed.ts'
 import { refined } from '../refine/refinement.ts'
-import { Coverage, neverFired, neverTaken } from '../results/coverage.ts'
+import { Coverage, neverTaken } from '../results/coverage.ts'
 import { growing } from '../results/growth.ts'
 import { withLeadIn } from '../results/lead-in.ts'
 import { type Last, pathTo, replay } from '../results/path.ts'
 import type { Conclusion, Finding, Limits, Progress, Report } from '../results/report.ts'
 import { withoutRoot } from '../results/rootless.ts'
+import { withoutViolation } from '../results/vacuity.ts'
 import { Store } from '../tables/store.ts'
 import { visit } from '../walk/deeds.ts'
 import { play, shrink } from '../walk/shrink.ts'
@@ -49,7 +50,7 @@ class DepthSearch {
   constructor(space: Space, limits: Limits) {
     this.#space = space
     this.#limits = limits
-    this.#watcher = new Watcher(space)
+    this.#watcher = new Watcher(space, space.model.antecedents)
     this.store = new Store(space.parts.width)
   }
 
@@ -78,22 +79,21 @@ class DepthSearch {
       const wrong = this.#expand(one.index, one.depth, state)
       if (wrong) return wrong
     }
-    const vacuous = [...this.#watcher.unseen.map(name => `sometimes ${name}`), ...neverFired(this.#space)]
-    const safe: Conclusion = { verdict: vacuous.length > 0 ? 'vacuous' : 'holds', findings: [], vacuous }
+    const safe = withoutViolation(this.#space, this.#watcher.neverHeld)
     const progress = () => this.#progress()
     const outcome = yield* refined(this.#space, safe, [], bytes => this.#limit(bytes), progress)
     return outcome === safe ? yield* this.#live(safe) : outcome
   }
 
   *#live(safe: Conclusion): Generator<Progress, Conclusion> {
-    const search = liveness(this.#space)
+    const search = liveness(this.#space, safe)
     let step = search.next()
     for (; !step.done; step = search.next()) {
       const limit = this.#limit()
       if (limit !== undefined) return this.#incomplete(limit)
       yield this.#progress()
     }
-    return step.value.length > 0 ? { ...safe, verdict: 'violated', findings: step.value } : safe
+    return step.value
   }
 
   #progress(): Progress {

@@ -17,7 +17,7 @@ import {
   saveCoverage,
   saveParts,
 } from '../results/checkpoint.ts'
-import { Coverage, neverFired, neverTaken } from '../results/coverage.ts'
+import { Coverage, neverTaken } from '../results/coverage.ts'
 import { type Growth, growing } from '../results/growth.ts'
 import { withLeadIn } from '../results/lead-in.ts'
 import { type Last, pathTo } from '../results/path.ts'
@@ -32,10 +32,11 @@ import {
   type Report,
 } from '../results/report.ts'
 import { withoutRoot } from '../results/rootless.ts'
+import { withoutViolation } from '../results/vacuity.ts'
 import type { SpreadEngine } from '../spread/engine.ts'
 import type { Outcome } from '../state/locals.ts'
 import { Space } from '../world/space.ts'
-import { askedOf, type Role, unseenText } from './asked.ts'
+import { askedOf, type Role } from './asked.ts'
 
 /** How a breadth-first search is run; nothing of it but `reduce` changes what is found. */
 export interface SearchOptions extends EngineOptions {
@@ -181,14 +182,14 @@ export class Search {
     const over = safe.verdict === 'violated' || safe.verdict === 'incomplete'
     if (over || !this.space.model.properties.some(isLive)) return safe
     this.space.parts.pulse = () => {}
-    const search = liveness(this.space, this.#byField && graphOf(this.#byField, this.space.model))
+    const search = liveness(this.space, safe, this.#byField && graphOf(this.#byField, this.space.model))
     for (;;) {
       const { done, value } = search.next()
       if (!done) {
         const limit = this.limit()
         if (limit !== undefined) return this.#incomplete(limit)
         yield this.progress(value)
-      } else return value.length > 0 ? { ...safe, verdict: 'violated', findings: value } : safe
+      } else return value
     }
   }
 
@@ -382,8 +383,9 @@ export class Search {
   #conclude(): Conclusion {
     const findings = this.#findings()
     if (findings.length > 0) return { verdict: 'violated', findings, vacuous: [] }
-    const unseen = [...this.#unseen].map(q => unseenText(this.asked[q] as Role))
-    const vacuous = [...unseen, ...neverFired(this.space)]
-    return { verdict: vacuous.length > 0 ? 'vacuous' : 'holds', findings, vacuous }
+    return withoutViolation(
+      this.space,
+      [...this.#unseen].map(q => (this.asked[q] as Role).judge.property),
+    )
   }
 }

@@ -1,3 +1,4 @@
+import type { ClosedProperty } from '../model/closed.ts'
 import { Judge } from '../state/judge.ts'
 import type { Space } from '../world/space.ts'
 import type { Met } from './deeds.ts'
@@ -15,12 +16,13 @@ export class Watcher {
   readonly #sometimes: readonly Judge[]
   readonly #witnessed = new Set<string>()
 
-  constructor(space: Space) {
+  /** `antecedents` are watched like `sometimes` properties. */
+  constructor(space: Space, antecedents: readonly ClosedProperty[] = []) {
     const { properties, bounds } = space.model
     const judges = (temporal: string) =>
       properties.filter(one => one.temporal === temporal).map(one => new Judge(one, space.parts))
     this.#always = judges('always')
-    this.#sometimes = judges('sometimes')
+    this.#sometimes = [...judges('sometimes'), ...antecedents.map(one => new Judge(one, space.parts))]
     this.#bounds = bounds.map(one => new Judge(one, space.parts))
   }
 
@@ -42,7 +44,9 @@ export class Watcher {
   state(state: Int32Array): Wrong | undefined {
     for (const judge of this.#sometimes) {
       const { name } = judge.property
-      if (!this.#witnessed.has(name) && judge.ruling(state) === true) this.#witnessed.add(name)
+      const ruling = !this.#witnessed.has(name) && judge.ruling(state)
+      if (typeof ruling === 'string') return { property: name, text: ruling }
+      if (ruling) this.#witnessed.add(name)
     }
     for (const judge of this.#always) {
       const ruling = judge.ruling(state)
@@ -59,7 +63,10 @@ export class Watcher {
 
   /** `sometimes` properties that no state showed. */
   get unseen(): string[] {
-    return this.#sometimes.map(one => one.property.name).filter(name => !this.#witnessed.has(name))
+    return this.neverHeld.map(one => one.name)
+  }
+  get neverHeld(): ClosedProperty[] {
+    return this.#sometimes.map(one => one.property).filter(({ name }) => !this.#witnessed.has(name))
   }
   /** What was seen in another space counts too. */
   adopt(other: Watcher): void {

@@ -55,7 +55,18 @@ export function partsOf(expr: TExpr): readonly TExpr[] {
       return [expr.subject, ...expr.arms.flatMap(arm => [...(arm.where ? [arm.where] : []), arm.value])]
     case 'connected':
       return [expr.a, expr.b]
-    default:
+    case 'literal':
+    case 'local':
+    case 'field':
+    case 'config':
+    case 'self':
+    case 'phase':
+    case 'const':
+    case 'none':
+    case 'group':
+    case 'healed':
+    case 'inFlight':
+    case 'monitorField':
       return []
   }
 }
