@@ -16,7 +16,7 @@ test('the spec of a new project passes, without a warning', async () => {
 
 test.each([
   ['links datagram', 'links datagram reboots <= 1', /FAILED {2}model Lock: violated/],
-  ['expect 3.phase == Holding', 'expect 3.phase == Idle', /FAILED {2}scenario .*\n +spec\/lock.mu:\d+/],
+  ['expect 3.phase == Holding', 'expect 3.phase == Idle', /FAILED {2}scenario .*\n +\S*spec\/lock.mu:\d+/],
   ['to `true`', 'to `size(queue) < 2`', /FAILED {2}mutant GrantsAtOnce: not caught/],
   ['change `size', 'change `length', /FAILED {2}mutant .*\n.*occurs 0 times/],
 ])('muster test fails when %s becomes %s', async (from, to, told) => {

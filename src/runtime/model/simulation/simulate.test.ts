@@ -115,6 +115,6 @@ describe("the author's code", () => {
 
   test('includes an extern function of the wrong type', async () => {
     const { found } = await simulate(await example('Feed', { externs: { shout: () => 7 } }), { seed })
-    expect(found?.why).toMatch(/^spec\/feed.mu:\d+:\d+: extern fn shout: its result: not a string/)
+    expect(found?.why).toMatch(/^\S*spec\/feed.mu:\d+:\d+: extern fn shout: its result: not a string/)
   })
 })
