@@ -60,8 +60,8 @@ export type WorldClause =
       readonly transport: 'datagram' | 'soup' | 'stream'
       readonly options: readonly LinkOption[]
     })
-  /** `partitions <= 1`, `crashes <= 1`, `reboots <= 1`, `pauses <= 1`, `cuts <= 1` (one-way); `restarts` without a number: as often as it likes. */
-  | (TreeNode & { readonly kind: 'faults'; readonly fault: Fault; readonly most?: number })
+  /** `partitions <= 1`, `kills <= 1`, `crashes <= 1`, `reboots <= 1`, `pauses <= 1`, `cuts <= 1` (one-way); `restarts` without a number: as often as it likes. */
+  | (TreeNode & { readonly kind: 'faults'; readonly fault: Fault | 'kills'; readonly most?: number })
   | (TreeNode & { readonly kind: 'timersEarly'; readonly most: number })
   | (TreeNode & {
       readonly kind: 'clocks'

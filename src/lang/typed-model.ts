@@ -60,6 +60,8 @@ export interface TWorld {
   readonly lossy: number
   readonly duplicating: number
   readonly faults: Readonly<Record<Fault, number>>
+  /** Crashes are those of a real process (`kills`). They draw on the budget `crashes`. */
+  readonly kills?: true
   /** `Infinity` when not given: timers may fire at any time. */
   readonly timersEarly: number
   /** Timed clocks: a tick in milliseconds, in which each clock gains or loses at most `drift` parts in `per` of it. */
@@ -94,6 +96,9 @@ export interface TWorld {
     readonly turns?: RecordShape
   }
 }
+/** Under `kills`, how many signals an application may give while it has yet to receive those of an earlier step. */
+export const signalsAfterKill = 2
+
 export type TScheduled = Extract<
   TAct,
   { kind: 'heal' | 'split' | 'cut' | 'mend' | 'crash' | 'restart' | 'pause' | 'resume' | 'run' }

@@ -52,6 +52,7 @@ const ofNetwork = new Set(['split', 'heal', 'cut', 'mend', 'tick'])
 /** What happened, by the kind of action; an act of the schedule is what it does. */
 function nameOf({ model }: Space, kind: number, arg: number): string {
   const name = actionKinds[kind] as string
+  if (name === 'drop') return 'lose'
   const act = name === 'scheduled' ? model.schedule[arg]?.kind : undefined
   return act === 'run' ? 'operator' : (act ?? name)
 }
@@ -96,7 +97,8 @@ class Flights {
     const taken = moves ? this.#take(node, arg, kind === 'deliverAndKeep') : undefined
     const sends = this.#fresh(moves && kind !== 'deliverAndKeep' ? { to: node, input: arg } : undefined, next)
     for (const one of sends) this.#note(one.to, one.input, at)
-    if (kind === 'crash' || kind === 'crashWithin' || kind === 'leave') this.#forget(node)
+    const { inboxAt } = this.#space.parts
+    if (['crash', 'crashWithin', 'leave'].includes(kind) && next[inboxAt + node] === 0) this.#forget(node)
     this.#state = next
     return {
       ...(taken && { takes: taken }),

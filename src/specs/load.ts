@@ -110,7 +110,7 @@ export async function loadModels(names: readonly string[], folder?: string): Pro
   return among(specFolder(), [...readSources(specFolder()), ...examples]) ?? loadSpecs()
 }
 
-function declaresModel({ text }: Source, name: string): boolean {
+export function declaresModel({ text }: Source, name: string): boolean {
   return /^\w+$/.test(name) && new RegExp(`^[ \\t]*model\\s+${name}\\b`, 'm').test(text)
 }
 

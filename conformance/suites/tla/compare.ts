@@ -40,6 +40,8 @@ export async function compareModel(
   const run = (invariants: readonly string[], counting = false) =>
     tlc(module.name, module.text, tlcConfig(module, invariants, counting))
   const theirs = run([...module.always.values()])
+  const extern = /extern fn \S+ has no body/.exec(theirs.error ?? '')
+  if (extern) return { leftOut: `not in TLA+: ${extern[0]}` }
   const counted = theirs.violated ? run([], true) : theirs
   if (theirs.late || counted.late) return { leftOut: `TLC did not end within ${patience} s` }
   // What a monitor asserts, and breaches, end Muster's search in any case: then there is no whole graph to compare.

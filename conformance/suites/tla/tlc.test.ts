@@ -24,6 +24,10 @@ describe("what TLC's output says", () => {
     })
   })
 
+  test('an invariant that is constantly false is violated without a step', () => {
+    expect(read('Error: The invariant of safe is equal to FALSE').violated).toEqual({ invariant: 'safe', steps: 0 })
+  })
+
   test('anything else that ends it is an error, also when Java never came to TLC', () => {
     expect(read(end('Error: Attempted to apply function')).error).toMatch(/^Attempted to apply function/)
     expect(read('Could not find or load main class tlc2.TLC').error).toMatch(/main class/)

@@ -57,7 +57,7 @@ export function read(text: string): TlcRun {
     generated: Number(totals?.[1] ?? 0),
     depth: number(/depth of the complete state graph search is (\d+)/),
   }
-  const invariant = /Error: Invariant (\w+) is violated/.exec(text)?.[1]
+  const invariant = /Error: (?:Invariant|The invariant of) (\w+) is (?:violated|equal to FALSE)/.exec(text)?.[1]
   if (invariant !== undefined) {
     const states = [...text.matchAll(/^State (\d+):/gm)].map(found => Number(found[1]))
     return { ...run, violated: { invariant, steps: Math.max(1, ...states) - 1 } }

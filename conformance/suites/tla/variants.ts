@@ -152,6 +152,77 @@ model Sets of Streams {
   }
 }
 
+model KilledBags of Bags {
+  world {
+    links datagram, duplicating <= 1
+    partitions <= 0
+    reboots <= 0
+    kills <= 1
+    restarts
+    operator Say(n in { 1 }) at 1 <= 1
+    operator Say(n in { 2 }) at 2 <= 1
+  }
+}
+model KilledSets of Sets {
+  world {
+    cuts <= 0
+    kills <= 2
+    restarts <= 1
+  }
+}
+
+/// Every kind of step emits signals and changes durable state, so a kill within it shows.
+message Poke
+signal Bump
+signal Bumped(count: int, first: bool)
+
+machine Bumper {
+  config { peers: set<Node> }
+  durable { count: 0..2 = 0 }
+  timer later = 1s
+  routine bump() {
+    when count < 2 else "enough"
+    count := count + 1
+    emit Bumped(count, first: true)
+    emit Bumped(count, first: false)
+  }
+  on start { if count > 0 { bump() } }
+  on Bump {
+    bump()
+    send Poke to config.peers - { self }
+    arm later
+  }
+  on Poke { bump() }
+  on later { bump() }
+}
+stack Bumpers = Bumper
+
+monitor Bumps {
+  state { seen: map<Node, int> = {} }
+  on Bumped at node { seen[node] := (get(seen, node) ?? 0) + 1 }
+}
+
+model KilledBumpers {
+  nodes 2 of Bumpers { peers: nodes }
+  world {
+    links datagram, duplicating <= 1
+    timers early <= 1
+    kills <= 2
+    operator Bump at 1 <= 2
+  }
+  monitors Bumps
+  always halves: forall n, seen in Bumps.seen: seen != 1
+}
+model KilledAlone {
+  nodes 1 of Bumpers { peers: nodes }
+  world {
+    links soup
+    kills
+    operator Bump at 1
+  }
+  monitors Bumps
+}
+
 /// A view's members count each other; the operator makes one say so again, and a timer too.
 signal Again
 

@@ -27,6 +27,7 @@ import type { Leader } from '../../search/mpi/leader.ts'
 import { onRanks } from '../../search/mpi/on-ranks.ts'
 import { drawings, summaries, wantedReport, writeReports } from '../../search/reports.ts'
 import {
+  declaresModel,
   linkMachines,
   loadFiles,
   loadModels,
@@ -148,7 +149,7 @@ async function check(targets: readonly string[], options: CheckOptions, leader: 
   const specs =
     files.length === 0
       ? await loadModels(names, options.spec)
-      : names.length === 0
+      : names.every(name => more.some(file => declaresModel(file, name)))
         ? await loadFiles(more, options.spec)
         : await specsWith(options.spec ?? specFolder(), more)
   printProblems(specs)

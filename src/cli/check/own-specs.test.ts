@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { Ajv } from 'ajv'
 import { afterAll, afterEach, describe, expect, it, vi } from 'vitest'
+import { folderWith, said as printed } from '../../specs/testing/folder.ts'
 import { type CheckOptions, run } from './check.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-own-'))
@@ -57,6 +58,10 @@ describe('specs of one’s own', () => {
   it('with several models in a file: a name selects that model alone', async () => {
     const { code, said } = await check(model('Loud', '') + model('Quiet', quiet), {}, true, 'Loud')
     expect([code, said]).toEqual([0, expect.stringMatching(/^Loud {2}holds [^\n]*\n$/)])
+  })
+  it('with a named model do not clash with the shipped specs', async () => {
+    const root = folderWith({ 'own.mu': `${counters} monitor Evs {} ${model('Loud', '')}` })
+    expect(await printed(() => run([path.join(root, 'own.mu'), 'Loud'], {}))).toMatchObject({ code: 0 })
   })
   it.each([
     ['an error', model('Wrong', 'always odd: nobody')],

@@ -11,11 +11,11 @@ function tested(text: string, more = {}) {
 }
 
 test('the spec of a new project passes, without a warning', async () => {
-  expect(await tested(lock)).toEqual({ code: 0, text: expect.stringMatching(/^(ok .*\n){3}3 passed, 0 failed\n$/) })
+  expect(await tested(lock)).toEqual({ code: 0, text: expect.stringMatching(/^(ok .*\n){4}4 passed, 0 failed\n$/) })
 })
 
 test.each([
-  ['links datagram', 'links datagram reboots <= 1', /FAILED {2}model Lock: violated/],
+  ['links datagram', 'links datagram kills <= 1', /FAILED {2}model Lock: violated/],
   ['expect 3.phase == Holding', 'expect 3.phase == Idle', /FAILED {2}scenario .*\n +\S*spec\/lock.mu:\d+/],
   ['to `true`', 'to `size(queue) < 2`', /FAILED {2}mutant GrantsAtOnce: not caught/],
   ['change `size', 'change `length', /FAILED {2}mutant .*\n.*occurs 0 times/],

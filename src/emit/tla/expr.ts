@@ -52,9 +52,8 @@ export function expr(of: TExpr, scope: Scope): Code {
     case 'call':
       return functionCall(of.fn, of.args.map(sub), scope)
     case 'extern':
-      // Nothing in a model reaches it; TLC says so where it does.
       scope.module.asksOutside = true
-      return atom('(CHOOSE outside \\in {} : TRUE)')
+      return atom(`Assert(FALSE, "extern fn ${of.name} has no body in TLA+")`)
     case 'builtin':
       return builtin(of, scope)
     case 'armed':

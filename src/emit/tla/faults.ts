@@ -20,7 +20,7 @@ function crash(features: Features): Action {
     ? ["up' = [up EXCEPT ![n] = FALSE]", installed(left, '(Alive \\ {n})')]
     : ['Down(n, node[n])']
   return action(
-    'A node crashes; messages in flight to it are lost.',
+    features.kills ? 'A node is killed between two steps.' : 'A node crashes; messages in flight to it are lost.',
     'Crash',
     '\\E n \\in Nodes :',
     ['Up(n)', ...spent.lines, ...stops],
@@ -70,7 +70,7 @@ function started(before: string, isUp: string, heard: string, features: Features
 function linkStart(features: Features, isUp: string, said: string): string {
   return [
     "/\\ node' = [node EXCEPT ![n] = r.state]",
-    ...(features.links ? [`/\\ inbox' = Posted(inbox, ${isUp}, n, r.sent)`] : []),
+    ...(features.links ? [`/\\ inbox' = Posted(inbox, ${features.kills ? 'Nodes' : isUp}, n, r.sent)`] : []),
     ...(features.monitors ? [`/\\ Listen(${said} \\o Said(n, r.said))`] : []),
   ].join('\n         ')
 }
@@ -86,7 +86,7 @@ export function faultHelpers({ model }: Setting, features: Features): string[] {
         'Down(n, state) ==',
         "  /\\ up' = [up EXCEPT ![n] = FALSE]",
         "  /\\ node' = [node EXCEPT ![n] = Kept(n, state)]",
-        ...(features.links ? ["  /\\ inbox' = [inbox EXCEPT ![n] = NoMail]"] : []),
+        ...(features.links ? [`  /\\ inbox' = ${features.kills ? 'inbox' : '[inbox EXCEPT ![n] = NoMail]'}`] : []),
         ...(features.monitors ? ['  /\\ Listen(Said(n, <<[kind |-> "crash"]>>))'] : []),
       ].join('\n'),
     )

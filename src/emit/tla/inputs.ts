@@ -1,3 +1,4 @@
+import { killActions } from './kills.ts'
 import { steppedVariables } from './links.ts'
 import { type Action, action, type Features, type Setting, spending } from './setting.ts'
 
@@ -52,7 +53,8 @@ export function inputActions(setting: Setting, features: Features, operators: re
         ),
       )
   }
-  if (world.faults.crashes > 0 && !features.views) found.push(...torn(setting, features, timers, operators))
+  if (world.kills) found.push(...killActions(setting, features, timers, operators))
+  else if (world.faults.crashes > 0 && !features.views) found.push(...torn(setting, features, timers, operators))
   return found
 }
 

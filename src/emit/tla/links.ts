@@ -60,7 +60,7 @@ function stepped(features: Features): string {
     '\\* A node has taken a step; `boxes` holds the messages in flight, less the one it received.',
     'Stepped(n, r, boxes) ==',
     "  /\\ node' = [node EXCEPT ![n] = r.state]",
-    "  /\\ inbox' = Posted(boxes, Alive, n, r.sent)",
+    `  /\\ inbox' = Posted(boxes, ${features.kills ? 'Nodes' : 'Alive'}, n, r.sent)`,
     ...(features.monitors ? ['  /\\ Listen(Said(n, r.said))'] : []),
   ].join('\n')
 }
@@ -72,7 +72,7 @@ export function steppedVariables(features: Features): string[] {
 
 function deliveries(features: Features, endless: boolean): Action[] {
   const bounds = '\\E n \\in Nodes : \\E letter \\in Choices(inbox[n]) : LET r == Receiving(n, letter) IN'
-  const arrives = 'Reaches(letter.from, n)'
+  const arrives = `${features.kills ? 'Up(n) /\\ ' : ''}Reaches(letter.from, n)`
   const primed = steppedVariables(features)
   const keep = spending('duplicating', features)
   const rest = endless ? 'inbox' : '[inbox EXCEPT ![n] = TakeOut(@, letter)]'

@@ -33,6 +33,8 @@ export interface Features {
   readonly views: boolean
   /** Nodes may be down. */
   readonly downs: boolean
+  /** Messages stay in flight while their receiver is down. */
+  readonly kills: boolean
   readonly parts: boolean
   readonly cuts: boolean
   readonly monitors: boolean
@@ -74,7 +76,7 @@ export function featuresOf({ model, nodes }: Setting): Features {
     ...(budgets.size > 0 ? ['left'] : []),
     ...(monitors ? ['monitor', 'failed'] : []),
   ]
-  return { links, views, downs, parts, cuts, monitors, budgets, variables }
+  return { links, views, downs, kills: model.world.kills === true, parts, cuts, monitors, budgets, variables }
 }
 
 /** A disjunct of `Next`, with its name. */

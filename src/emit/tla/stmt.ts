@@ -213,7 +213,7 @@ export interface Changes {
 }
 
 export function changesOf(block: TBlock, scope: Scope): Changes {
-  const work = writesWork(block)
+  const work = scope.work !== undefined && writesWork(block)
   const slots = assigned(block).filter(slot => scope.has(slot))
   return {
     open: from => {

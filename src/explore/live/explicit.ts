@@ -18,6 +18,7 @@ export interface Explicit extends Graph {
  */
 const kinds: Readonly<Partial<Record<ActionKind, FairKind>>> = {
   ...{ deliver: 'deliver', deliverAndKeep: 'deliver', timer: 'timers', operator: 'operators', restart: 'restarts' },
+  ...{ drop: 'deliver' },
   ...{ heal: 'heal', mend: 'heal', resume: 'heal', scheduled: 'operators', tick: 'timers' },
 }
 

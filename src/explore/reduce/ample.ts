@@ -154,6 +154,7 @@ const independentUnder: Readonly<Record<keyof TWorld, (world: TWorld) => boolean
   lossy: () => true,
   duplicating: () => true,
   faults: () => true,
+  kills: () => true,
   operators: () => true,
   notice: () => true,
   initially: () => true,

@@ -13,6 +13,7 @@ import type { Taken } from '../world/taken.ts'
 /** An action in an operator's words. */
 export function textOf(parts: Parts, before: Int32Array, { kind, node, arg, next }: Taken): string {
   const { nodes, operators } = parts.model
+  const { kills } = parts.model.world
   const id = nodes[node]?.self ?? node + 1
   const input = () => (parts.locals[node] as Locals).inputs.at(arg).input
   const into = entering(parts, before, next, node)
@@ -29,10 +30,13 @@ export function textOf(parts: Parts, before: Int32Array, { kind, node, arg, next
     case 'operator':
       return `node ${id}: ${operators[arg] ? inputText(operators[arg].input) : '?'}${into}`
     case 'crash':
-      return `node ${id} crashes`
+      return `node ${id} ${kills ? 'is killed' : 'crashes'}`
+    case 'drop':
+      return `${inputText(input())} to ${id} is lost, since one end is down`
     case 'leave':
       return `node ${id} shuts down as announced`
     case 'crashWithin':
+      if (kills) return `node ${id} is killed while handling ${inputText(input())}, after saving the step`
       return `node ${id} crashes while handling ${inputText(input())}: stored state survives, unsent messages are lost`
     case 'restart':
       return `node ${id} starts${into}`
@@ -112,13 +116,13 @@ function time(ms: number): string {
   return Number.isInteger(ms) ? writeDuration(ms) : `${Number(ms.toPrecision(3))}ms`
 }
 
-/** What changed between two states: node by node, field by field. Of a node that went down nothing is left to tell. */
+/** What changed between two states: node by node, field by field. Of a node that went down, only what is on disk. */
 export function changesOf(parts: Parts, before: Int32Array, after: Int32Array): string[] {
   const found: string[] = []
   for (const [i, locals] of parts.locals.entries()) {
     if (before[i] === after[i]) continue
-    const [was, is] = [locals.states.at(before[i] as number), locals.states.at(after[i] as number)]
-    if (was.up && !is.up) continue
+    const is = locals.states.at(after[i] as number)
+    const was = locals.states.at(is.up ? (before[i] as number) : locals.crashed(before[i] as number))
     const { machines } = locals.node.stack
     for (const [m, machine] of machines.entries()) {
       const prefix = `node ${locals.node.self} ${machines.length > 1 ? `${machine.name}.` : ''}`

@@ -27,7 +27,7 @@ export function visit(space: Space, state: Int32Array, see: (one: Met) => void):
     const failed = space.parts.monitors.take().map(one => one.property)
     see({
       ...{ action: at, kind, next: space.next, outcome, failed },
-      deed: () => deedOf(space, state, kind, node, arg),
+      deed: () => deedOf(space, state, kind, node, arg) + (kind === kindOf.crashWithin ? (outcome?.why ?? '') : ''),
       step: () => {
         const taken = { action: at, kind, node, arg, next: space.next }
         const why = outcome?.why === undefined ? '' : ` (${outcome.why})`

@@ -22,6 +22,7 @@ export const actionKinds = [
   'complete',
   'leave',
   'initial',
+  'drop',
 ] as const
 export type ActionKind = (typeof actionKinds)[number]
 export const kindOf = Object.fromEntries(actionKinds.map((kind, i) => [kind, i])) as Record<ActionKind, number>

@@ -2,6 +2,7 @@ import type { Locals, Outcome } from '../state/locals.ts'
 import { type Parts, places } from '../state/parts.ts'
 import { kindOf } from './actions.ts'
 import type { Components } from './components.ts'
+import { Kills } from './kills.ts'
 import type { Successor } from './successor.ts'
 
 type Tell = (kind: number, node: number, arg: number, outcome?: Outcome) => void
@@ -12,12 +13,15 @@ export class Faults {
   readonly #successor: Successor
   readonly #components: Components
   readonly #tell: Tell
+  /** Set in a world with `kills`. */
+  readonly kills: Kills | undefined
 
   constructor(parts: Parts, successor: Successor, components: Components, tell: Tell) {
     this.#parts = parts
     this.#successor = successor
     this.#components = components
     this.#tell = tell
+    this.kills = parts.model.world.kills && new Kills(parts, successor, tell)
   }
 
   /**
@@ -25,7 +29,7 @@ export class Faults {
    * saved; otherwise it is the same as a crash before the step. Worlds of views have crashes between steps only.
    */
   crashWithin(state: Int32Array, node: number, input: number, outcome: Outcome): void {
-    if (outcome.torn < 0 || this.#parts.rounds) return
+    if (outcome.torn < 0 || this.#parts.rounds || this.kills) return
     const spent = this.#spend(state, places.crashes)
     if (spent < 0) return
     this.#successor.reset()
@@ -115,6 +119,7 @@ export class Faults {
     this.#successor.set(node, outcome.next)
     this.#successor.apply(node, outcome)
     this.#installAround(told, node, arg, kind === kindOf.reboot)
+    if (kind === kindOf.restart) this.kills?.within(node, this.#parts.start[node] as number, outcome, surroundings)
   }
 
   /** A node came or went: in a world of views, those around it get a new view in the same step. */

@@ -146,6 +146,7 @@ export class Space {
     }
     if (this.model.world.gone && this.#faults.expandLeavers(state)) return
     if (this.parts.inboxes.length > 0) this.#expandLinks()
+    this.#faults.kills?.expandDrops(state)
     this.#expandTimers()
     if (this.model.operators.length > 0) this.#expandOperators()
     this.#faults.expandNodes(state)
@@ -190,10 +191,11 @@ export class Space {
     for (let node = 0; node < inboxes.length; node++) {
       const inbox = inboxes[node] as Inboxes
       const choices = inbox.choices(this.#from[inboxAt + node] as number)
+      const up = choices.length > 0 && this.#isUp(node)
       for (let i = 0; i < choices.length; i++) {
         const letter = choices[i] as number
         const input = inbox.input(letter)
-        if (inbox.arrived(letter) && this.#arrives(node, input)) this.#expandDelivery(node, letter, input)
+        if (up && inbox.arrived(letter) && this.#arrives(node, input)) this.#expandDelivery(node, letter, input)
         this.#expandLoss(node, letter, input)
       }
     }
@@ -211,6 +213,7 @@ export class Space {
       this.#successor.reset()
       if (without >= 0) this.#successor.set(at, without)
       this.#act(kindOf.deliver, node, input, index)
+      this.#faults.kills?.within(node, input, outcome, this.#from[surroundingsAt] as number, without)
     }
     if (without >= 0 && !outcome.idle) {
       const spent = world.spend(this.#from[surroundingsAt] as number, places.duplicating)
@@ -218,6 +221,7 @@ export class Space {
         this.#successor.reset()
         this.#successor.surroundings = spent
         this.#act(kindOf.deliverAndKeep, node, input, index)
+        this.#faults.kills?.within(node, input, outcome, spent)
       }
     }
     this.#faults.crashWithin(this.#from, node, input, outcome)
@@ -244,6 +248,10 @@ export class Space {
     return world.reaches(now, local.sender(input) - 1, node) || local.inputs.at(input).input.kind !== 'message'
   }
 
+  #isUp(node: number): boolean {
+    return (this.parts.locals[node] as Locals).states.at(this.#from[node] as number).up
+  }
+
   /** A paused node takes nothing: what is sent to it waits, and its timers fire late. */
   #isPaused(node: number): boolean {
     return this.#pausing && this.parts.world.isPaused(this.#from[this.parts.surroundingsAt] as number, node)
@@ -263,7 +271,7 @@ export class Space {
     }
   }
 
-  /** Something could be delivered right now. */
+  /** Something could be delivered right now, or under `kills` be lost at a node that is down. */
   #busy(): boolean {
     const { inboxes, inboxAt } = this.parts
     return inboxes.some((one, node) =>
@@ -275,7 +283,9 @@ export class Space {
 
   #waits(node: number, input: number): boolean {
     const local = this.parts.locals[node] as Locals
-    return this.model.awaits === true && local.take(this.#from[node] as number, input).waits === true
+    return (
+      this.model.awaits === true && this.#isUp(node) && local.take(this.#from[node] as number, input).waits === true
+    )
   }
 
   #expandOperators(): void {
@@ -302,6 +312,7 @@ export class Space {
     this.#successor.reset()
     this.#successor.surroundings = surroundings
     this.#act(kind, node, arg, index)
+    this.#faults.kills?.within(node, input, outcome, surroundings)
     this.#faults.crashWithin(this.#from, node, input, outcome)
   }
 

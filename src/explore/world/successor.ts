@@ -81,10 +81,10 @@ export class Successor {
     if (emitted.length > 0) this.hear(node, emitted)
   }
 
-  /** A message is under way, unless it is sent to where nothing arrives: behind a cut, or to a node that is down. */
+  /** A message is under way, unless it is sent to where nothing arrives: behind a cut, or without `kills` to a node that is down. */
   #post(from: number, to: number, input: number): void {
     const parts = this.#parts
-    if (!parts.world.reaches(this.surroundings, from, to) || !this.isUp(to)) return
+    if (!parts.world.reaches(this.surroundings, from, to) || !(this.isUp(to) || parts.model.world.kills)) return
     const at = parts.inboxAt + to
     this.set(at, (parts.inboxes[to] as Inboxes).add(this.next[at] as number, input))
   }
@@ -101,11 +101,12 @@ export class Successor {
     this.set(monitorAt, monitors.after(this.next[monitorAt] as number, what))
   }
 
-  /** A node stops, and is not paused any more; nobody receives what is under way to it. */
+  /** A node stops, and is not paused any more; without `kills`, or on a connection, what is under way to it is lost. */
   down(node: number, local: number): void {
     this.set(node, local)
     this.surroundings = this.#parts.world.pause(this.surroundings, node, false)
-    if (this.#parts.inboxes.length > 0) this.set(this.#parts.inboxAt + node, 0)
+    const { kills, transport } = this.#parts.model.world
+    if (this.#parts.inboxes.length > 0 && (!kills || transport === 'stream')) this.set(this.#parts.inboxAt + node, 0)
     this.#streams?.hangUp(node)
     this.hear(node, crashed)
   }

@@ -39,6 +39,7 @@ const refused: readonly (readonly [keyof Text, string])[] = [
   ...['partitions', 'crashes', 'restarts', 'reboots', 'pauses', 'cuts', 'faults', 'timers early'].map(
     fault => ['world', `«${fault} <= 2 »${fault} <= 1`] as const,
   ),
+  ['world', '«kills <= 1 »crashes <= 1'],
   ['world', '«crashes <= 2 } world { »crashes <= 1'],
   ['world', '«links datagram, lossy »links datagram'],
   ['world', '«links datagram »views Go, Go, Go'],

@@ -93,7 +93,7 @@ function singleClauses(clause: WorldClause): string[] {
     case 'views':
       return ['the network (`links` or `views`)']
     case 'faults':
-      return [`\`${clause.fault}\``]
+      return ['kills', 'crashes'].includes(clause.fault) ? ['`crashes` or `kills`'] : [`\`${clause.fault}\``]
     case 'timersEarly':
       return ['`timers early`']
     case 'clocks':

@@ -39,6 +39,8 @@ export function refuseNonsense(world: Omit<TWorld, 'operators'>, written: Writte
   if (running && world.faults.faults !== Number.POSITIVE_INFINITY)
     complain('faults', 'a simulation needs a separate budget for each kind of fault')
   if (world.initially && transport === 'views') complain('initially', '`initially` cannot be combined with `views`')
+  if (transport === 'views' && world.kills)
+    complain('crashes', '`kills` cannot be combined with `views`', 'use `crashes`, `restarts` and `abandoned`')
   if (transport === 'views' && world.faults.pauses > 0)
     complain('pauses', 'members of a view answer at once: none of them can be paused')
   if (transport !== 'views' && world.faults.abandoned > 0)

@@ -1,5 +1,5 @@
 import type { RecordShape } from '../../core/shape.ts'
-import type { Ident, LinkOption, ModelPart, WorldClause } from '../tree.ts'
+import type { Fault, Ident, LinkOption, ModelPart, WorldClause } from '../tree.ts'
 import type { TExpr, TInitially, TOperator, TWorld, Type } from '../typed.ts'
 import {
   didYouMean,
@@ -54,12 +54,13 @@ export function worldOf(program: Program, model: ModelScope, layers: readonly Pl
     timersEarly: Number.POSITIVE_INFINITY,
     schedule: [],
   }
+  let kills = false
   let initially: (TInitially & { readonly level: number })[] = []
   const parts = layers.flatMap((layer, level) => layer.map(one => ({ ...one, level })))
   for (const { part, module, level } of parts)
     for (const clause of part.clauses) {
       const scope = scopeOf(program, module, model, true)
-      written.set(clause.kind === 'faults' ? clause.fault : clause.kind, { clause, scope })
+      written.set(clause.kind === 'faults' ? budgetOf(clause) : clause.kind, { clause, scope })
       switch (clause.kind) {
         case 'links': {
           const { delay: _, notice: __, ...rest } = made
@@ -67,7 +68,8 @@ export function worldOf(program: Program, model: ModelScope, layers: readonly Pl
           break
         }
         case 'faults':
-          faults[clause.fault] = clause.most ?? Number.POSITIVE_INFINITY
+          faults[budgetOf(clause)] = clause.most ?? Number.POSITIVE_INFINITY
+          if (budgetOf(clause) === 'crashes') kills = clause.fault === 'kills' && clause.most !== 0
           break
         case 'timersEarly':
           made = { ...made, timersEarly: clause.most }
@@ -115,14 +117,20 @@ export function worldOf(program: Program, model: ModelScope, layers: readonly Pl
         }
       }
     }
+  if (kills && !written.has('restarts')) faults.restarts = Number.POSITIVE_INFINITY
   const world = {
     ...made,
     faults,
+    ...(kills && { kills }),
     operators: [...operators.values()].flatMap(one => one.lines),
     ...(initially.length > 0 && { initially: initially.map(({ level: _, ...one }) => one) }),
   }
   refuseNonsense(world, written)
   return world
+}
+
+function budgetOf({ fault }: Extract<WorldClause, { kind: 'faults' }>): Fault {
+  return fault === 'kills' ? 'crashes' : fault
 }
 
 function linksOf(scope: Scope, clause: Extract<WorldClause, { kind: 'links' }>): Partial<TWorld> {

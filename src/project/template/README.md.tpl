@@ -10,8 +10,8 @@ A lock service, written with Muster. The protocol is `spec/lock.mu`, the applica
 | `npx muster conform .muster/*.jsonl` | checks the traces of these nodes against the spec |
 | `npm run record` | records `traces/lock.jsonl` again, after the protocol has changed |
 
-The lock tolerates no faults yet. Add `reboots <= 1` to the world of the model, and `npx muster check Lock` shows how two
-clients come to hold it.
+The lock tolerates no faults yet. The model `LockKilled` adds `kills <= 1`, which covers a crash at any point, and
+`npx muster check LockKilled` shows how two clients come to hold the lock.
 
 Commit `gen/`, `vendor/` and `package-lock.json` with the rest: CI needs them.
 

@@ -46,6 +46,8 @@ export interface AppPorts {
   readonly now: () => number
   /** Calls with 0 keep their order, and promises settle between any two acts. */
   readonly after: (ms: number, act: () => void) => () => void
+  /** Performs the hand-overs of one step's signals, in order and after the step; by default like `after(0, …)`. */
+  readonly handOver?: (acts: readonly (() => void)[]) => void
   readonly random: Random
   /** The author's code threw, or rejected. */
   readonly failed: (thrown: unknown) => void
@@ -127,8 +129,11 @@ export function hostApp(model: Model, { self, stack }: Node, ports: AppPorts): A
     start: app => ended || call(() => app(node)),
     // Never within the step: whoever gives a signal and then waits for the answer must not have missed it.
     observe: ({ parts }) => {
-      for (const { effects } of parts)
-        for (const effect of effects) if (effect.kind === 'emit') after(0, () => tell(effect.signal))
+      const acts = parts.flatMap(({ effects }) =>
+        effects.flatMap(one => (one.kind === 'emit' ? () => tell(one.signal) : [])),
+      )
+      if (ports.handOver) ports.handOver(acts)
+      else for (const act of acts) after(0, act)
     },
     end: () => {
       ended = true

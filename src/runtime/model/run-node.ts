@@ -2,7 +2,7 @@ import { randomInt } from 'node:crypto'
 import path from 'node:path'
 import type { Named, NodeId } from '../../core/machine.ts'
 import { random } from '../../core/random.ts'
-import type { Node, NodeStep } from '../../core/stack.ts'
+import { type Node, type NodeStep, takers } from '../../core/stack.ts'
 import { rec } from '../../core/value.ts'
 import { projectRoot } from '../../specs/project.ts'
 import { createHost, type Host } from '../host/host.ts'
@@ -13,6 +13,7 @@ import { after } from '../host/timer.ts'
 import { openTrace, type TraceFile } from '../host/trace-file.ts'
 import { type App, type AppHost, type AppNode, hostApp } from './app.ts'
 import { type Migrate, openDurable } from './durable.ts'
+import { EffectQueue } from './effect-queue.ts'
 import { messageOf, SetupError } from './errors.ts'
 import { activate, type Linked, type Model, nodeOf } from './model.ts'
 import { type AddressOptions, addressText, placeNodes } from './network/addresses.ts'
@@ -57,8 +58,8 @@ export async function runNode<Of extends Model>(model: Of, options: RunOptions<N
   const network = await openNetwork({
     ...{ ...places, self, model: name, protocol, log },
     codec: world.views ? ringCodec : linked.codec,
-    deliver: (from, message) => (life.ring ?? life.host).deliver(from, message),
-    lost: peer => world.notice && life.host.hear(signalOf(world.notice, [peer])),
+    deliver: (from, message) => life.deliver(from, message),
+    lost: peer => world.notice && life.notify(signalOf(world.notice, [peer])),
   })
   try {
     life = new Life(linked, node, network, options)
@@ -85,7 +86,7 @@ function soonOrAfter(ms: number, act: () => void): () => void {
 }
 
 /** The host of a node with all that it has open, from its start to its end. */
-class Life {
+export class Life {
   readonly host: Host
   /** Under a model with views. */
   readonly ring: Host | undefined
@@ -93,6 +94,7 @@ class Life {
   readonly #model: Linked
   readonly #network: Network
   readonly #app: AppHost
+  readonly #queue = new EffectQueue(thrown => this.#fail(thrown))
   readonly #trace: TraceFile | undefined
   readonly #random = random(randomInt(2 ** 47))
   #settle: (closed: Promise<void>) => void = () => {}
@@ -110,7 +112,9 @@ class Life {
       const ring = ringNode(node.self, idsOf(model))
       this.ring = this.#hosted(ring, openDurable(path.join(folder, 'ring'), ring), {
         record: undefined,
-        observe: step => up(views, step).forEach(this.host.hear),
+        observe: step => {
+          for (const signal of up(views, step)) this.notify(signal)
+        },
       })
     }
     // Before the store, which counts a life that the trace must not lack.
@@ -125,7 +129,8 @@ class Life {
     this.#app = hostApp(model, node, {
       ...{ now, after: soonOrAfter, random: this.#random, state: this.host.state },
       hear: signal => this.#hear(signal),
-      failed: thrown => this.#end(thrown instanceof Error ? thrown : new Error(String(thrown))),
+      handOver: acts => this.#queue.handOver(acts),
+      failed: thrown => this.#fail(thrown),
     })
   }
 
@@ -136,10 +141,27 @@ class Life {
     return { ...this.#app.node, ended: this.#ended, stop: () => this.#stop() }
   }
 
+  /** False if no machine takes such a message. */
+  deliver(from: NodeId, message: Named): boolean {
+    const host = this.ring ?? this.host
+    if (takers(host.node.stack, { kind: 'message', from, message }).length === 0) return false
+    this.#queue.input(() => host.deliver(from, message))
+    return true
+  }
+
+  /** A signal that does not come from the application. */
+  notify(signal: Named): void {
+    this.#queue.input(() => this.host.hear(signal))
+  }
+
   #hosted(node: Node, { kept, save }: Store, ports: Pick<Ports, 'record' | 'observe'>): Host {
     return createHost(
       node,
-      { now, after, save, send: this.#network.send, choose: this.#random.between, ...ports },
+      {
+        ...{ now, save, choose: this.#random.between, ...ports },
+        after: (ms, fire) => after(ms, () => this.#queue.input(fire)),
+        send: (to, message) => this.#queue.send(() => this.#network.send(to, message)),
+      },
       {
         ...{ incarnation: kept.incarnation, changes: true, model: this.#model.name },
         ...(kept.state && { kept: kept.state }),
@@ -178,11 +200,16 @@ class Life {
     })
   }
 
+  #fail(thrown: unknown): void {
+    this.#end(thrown instanceof Error ? thrown : new Error(String(thrown)))
+  }
+
   #end(why?: Error): void {
     if (this.#over) return
     this.#over = true
     this.host.stop(false)
     this.ring?.stop(false)
+    this.#queue.clear()
     this.#app.end()
     this.#trace?.close()
     this.#settle(this.#network.close().then(() => why && Promise.reject(why)))

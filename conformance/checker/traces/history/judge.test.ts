@@ -223,3 +223,12 @@ model Votes {
   expect(outcome(...ring(1, 1, 2), ...ring(2, 1))).toBe('violated at a:10')
   expect(outcome(...ring(1, 1, 2).slice(0, -1))).toMatch(/^not judged/)
 })
+
+test('signals of the last step before a crash are not known to have reached the application', async () => {
+  const specs = await lamps('monitors Firsts')
+  const notesOf = (...end: object[]) => judged([[...both('start'), toggle(1), ...end, line(1, 'start')]], specs).notes
+  expect(notesOf()).toContain(
+    'whether the application of node 1 received Toggled(count: 1) of a:3, the last step before a crash',
+  )
+  expect(notesOf(line(1, 'stop')).join()).not.toContain('application')
+})

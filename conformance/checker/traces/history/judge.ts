@@ -1,8 +1,10 @@
 import { Breach } from '../../../../src/core/machine.ts'
 import { show } from '../../../../src/explore/model/difference.ts'
+import { listed } from '../../../../src/report/check-text.ts'
 import type { Coverage, Judgement, Outcome, Rejection } from '../judgement.ts'
 import { type Claim, claimsOf, type Subject } from './claims.ts'
-import { placeOf, receivedIn, rejectionAt, type Step } from './history.ts'
+import { isStart, placeOf, receivedIn, rejectionAt, type Step } from './history.ts'
+import { Moment } from './moments.ts'
 import { Observer, Untraced } from './observer.ts'
 import type { Order } from './order.ts'
 import { judgeProgress } from './progress.ts'
@@ -19,7 +21,7 @@ export function judgeHistory(subject: Subject, order: Order, before: Coverage): 
   const coverage = {
     ...{ ...before, model: subject.model.name, order: order.by, outcomes },
     properties: outcomes.filter(one => one.outcome === 'held' || one.outcome === 'violated').map(one => one.name),
-    notes: [...before.notes, ...notesOn(subject, order)],
+    notes: [...before.notes, ...notesOn(subject, order), ...unconfirmedSignals(subject)],
   }
   const [earliest] = found
     .flatMap(({ rejection }) => (rejection ? [{ rejection, events: stepsBefore(rejection, order) }] : []))
@@ -64,4 +66,26 @@ function notesOn({ model: { name, world } }: Subject, { notes, repeated: [copy] 
     all.push(`the network: the message of ${placeOf(copy)} is duplicated, which ${name} does not allow`)
   if (world.clocks) all.push('the timing of timers and messages')
   return all
+}
+
+/** A step is recorded before its signals reach the application. Monitors hear them, although a kill may have come between. */
+function unconfirmedSignals({ model, history }: Subject): string[] {
+  const heard = new Set(model.monitors.flatMap(one => one.handlers.map(({ shape }) => shape?.name)))
+  const notes: string[] = []
+  for (const [node, steps] of history) {
+    const lastStart = heard.size === 0 ? 0 : steps.findLastIndex(isStart)
+    for (
+      let moment = lastStart > 0 ? new Moment({ steps }) : undefined;
+      moment && moment.at < lastStart;
+      moment = moment.next
+    ) {
+      if (typeof moment.step.act === 'string' || !isStart(steps[moment.at + 1] as Step)) continue
+      const signals = moment.signals.filter(one => heard.has(one.kind)).map(one => show(one))
+      if (signals.length > 0)
+        notes.push(
+          `whether the application of node ${node} received ${listed(signals, 4)} of ${placeOf(moment.step)}, the last step before a crash`,
+        )
+    }
+  }
+  return notes
 }

@@ -160,12 +160,14 @@ export class RandomFaults implements FaultSource {
 
   *#faults(sim: Sim): Iterable<Required<Choice>> {
     const r = this.#r
-    const { views, running } = this.#model.world
+    const { views, running, kills, faults } = this.#model.world
     const [node, to] = [r.pick(this.#ids), r.pick(this.#ids)]
     if (sim.up(node) && !sim.paused(node)) {
       const other = running?.leaving ? 'leave' : views || running ? 'crash' : 'crashWithin'
       yield { deed: { kind: r.chance(0.6) ? 'crash' : other, node }, budget: places.crashes }
       yield { deed: { kind: 'reboot', node }, budget: places.reboots }
+      // Here only a reboot keeps the datagrams in flight to a node.
+      if (kills && faults.restarts === Infinity) yield { deed: { kind: 'reboot', node }, budget: places.crashes }
       yield { deed: { kind: 'pause', node }, budget: places.pauses }
     }
     if (node === to || !sim.reach.reaches(node, to)) return

@@ -1,0 +1,105 @@
+import { signalsAfterKill } from '../../lang/typed.ts'
+import { steppedVariables, unheard } from './links.ts'
+import { type Action, action, type Features, type Setting } from './setting.ts'
+
+/** The actions that `kills` adds to those of `crashes`. `operators` name the choices of each `operator` line. */
+export function killActions(
+  setting: Setting,
+  features: Features,
+  timers: boolean,
+  operators: readonly string[],
+): (string | Action)[] {
+  const endings = Array.from({ length: signalsAfterKill + 1 }, (_, count) =>
+    ending(setting, features, operators, count),
+  )
+  return [budgets, ...endings, killed(features), killWithin(setting, features, timers, operators), ...drop(features)]
+}
+
+const budgets = `\\* One action may draw on several budgets. \`rest\` lacks those without a limit.
+Allows(rest, what) == what \\in DOMAIN rest => rest[what] > 0
+Charged(rest, what) == IF what \\in DOMAIN rest THEN [rest EXCEPT ![what] = @ - 1] ELSE rest`
+
+/** Alternatives for each `operator` line: `then` gets the budgets that remain. */
+function byOperator(
+  setting: Setting,
+  operators: readonly string[],
+  rest: string,
+  then: (rest: string) => string,
+): string[] {
+  return setting.model.world.operators.flatMap(({ most }, i) => {
+    const budget = `"operator${i + 1}"`
+    const choice = `\\E choice \\in ${operators[i]} : n \\in choice.at /\\ ${then(`Charged(${rest}, ${budget})`)}`
+    return most > 0 ? [`\\/ Allows(${rest}, ${budget}) /\\ ${choice}`] : []
+  })
+}
+
+function ending(setting: Setting, features: Features, operators: readonly string[], count: number): string {
+  const step = 'Stepping(n, state, Waiting(TakesSignal(n, choice.signal.kind), Signal(choice.signal)))'
+  const more = (rest: string) => `LET r == ${step} IN ~r.idle /\\ Ending${count - 1}(n, r.state, ${rest})`
+  return [
+    `\\* A killed process ends in this state, or after up to ${count} more signals from its application.`,
+    `Ending${count}(n, state, rest) ==`,
+    `  \\/ node' = [node EXCEPT ![n] = Kept(n, state)]${features.budgets.size > 0 ? " /\\ left' = rest" : ''}`,
+    ...(count > 0 ? byOperator(setting, operators, 'rest', more) : []).map(line => `  ${line}`),
+  ].join('\n')
+}
+
+function killed(features: Features): string {
+  const heard = 'Listen(Said(n, SubSeq(r.said, 1, count) \\o <<[kind |-> "crash"]>>))'
+  return [
+    '\\* The step `r` is saved, and the application has received only some of its signals.',
+    'Killed(n, r, rest) ==',
+    '  /\\ r.said # <<>>',
+    '  /\\ Allows(rest, "crashes")',
+    "  /\\ up' = [up EXCEPT ![n] = FALSE]",
+    ...(features.monitors ? [`  /\\ \\E count \\in 0 .. Len(r.said) - 1 : ${heard}`] : []),
+    `  /\\ Ending${signalsAfterKill}(n, r.state, Charged(rest, "crashes"))`,
+  ].join('\n')
+}
+
+function killWithin(setting: Setting, features: Features, timers: boolean, operators: readonly string[]): Action {
+  const { duplicating, timersEarly, faults } = setting.model.world
+  const left = features.budgets.size > 0 ? 'left' : '<<>>'
+  const up = features.links ? "Up(n) /\\ inbox' = inbox" : 'Up(n)'
+  const spending = (what: string, step: string) =>
+    `Allows(${left}, "${what}") /\\ Killed(n, ${step}, Charged(${left}, "${what}"))`
+  const letter = '\\E letter \\in Choices(inbox[n]) : Reaches(letter.from, n)'
+  const taken = "inbox' = [inbox EXCEPT ![n] = TakeOut(@, letter)]"
+  const timer = '\\E machine \\in DOMAIN node[n] : \\E timer \\in node[n][machine].armed :'
+  const firing = 'Firing(n, machine, timer)'
+  const early = timersEarly !== Number.POSITIVE_INFINITY && features.links !== undefined
+  const ways = [
+    features.links &&
+      duplicating !== Number.POSITIVE_INFINITY &&
+      `\\/ Up(n) /\\ ${letter} /\\ ${taken} /\\ Killed(n, Receiving(n, letter), ${left})`,
+    features.links &&
+      duplicating > 0 &&
+      `\\/ ${up} /\\ ${letter} /\\ ${spending('duplicating', 'Receiving(n, letter)')}`,
+    timers && `\\/ ${up} /\\ ${early ? '~Busy /\\ ' : ''}${timer} Killed(n, ${firing}, ${left})`,
+    timers && early && timersEarly > 0 && `\\/ ${up} /\\ Busy /\\ ${timer} ${spending('early', firing)}`,
+    ...byOperator(setting, operators, left, rest => `${up} /\\ Killed(n, Asking(n, choice.signal), ${rest})`),
+    faults.restarts > 0 && `\\/ ~${up} /\\ ${spending('restarts', 'Starting(n, node[n])')}`,
+  ].filter(way => typeof way === 'string')
+  return action(
+    'A node is killed in the middle of a step.',
+    'KillWithin',
+    '\\E n \\in Nodes :',
+    [ways.join('\n       ') || 'FALSE'],
+    ['up', 'left', ...steppedVariables(features)],
+    features,
+  )
+}
+
+function drop(features: Features): Action[] {
+  if (!features.links) return []
+  return [
+    action(
+      'A message is lost because its sender or its receiver is down.',
+      'Drop',
+      '\\E n \\in Nodes : \\E letter \\in Choices(inbox[n]) :',
+      ['~Up(n) \\/ ~Up(letter.from)', "inbox' = [inbox EXCEPT ![n] = TakeOut(@, letter)]", ...unheard(features)],
+      ['inbox', 'failed'],
+      features,
+    ),
+  ]
+}

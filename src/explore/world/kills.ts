@@ -1,0 +1,104 @@
+import type { Named } from '../../core/machine.ts'
+import { signalsAfterKill } from '../../lang/typed.ts'
+import { show } from '../model/difference.ts'
+import type { Inboxes } from '../state/inbox.ts'
+import { type Locals, nothing, type Outcome } from '../state/locals.ts'
+import { type Parts, places } from '../state/parts.ts'
+import { kindOf } from './actions.ts'
+import type { Successor } from './successor.ts'
+
+type Tell = (kind: number, node: number, arg: number, outcome?: Outcome) => void
+
+/** The local state and the budgets with which a process ends, and the signals that its application gave last. */
+interface Ending {
+  readonly local: number
+  readonly surroundings: number
+  readonly given: readonly Named[]
+}
+
+/**
+ * The actions that `kills` adds to those of `crashes`. A running node saves a step, hands its signals to the application one
+ * by one, and then sends its messages, which may wait in the buffers of either end. A process can be killed at any point.
+ */
+export class Kills {
+  readonly #parts: Parts
+  readonly #successor: Successor
+  readonly #tell: Tell
+
+  constructor(parts: Parts, successor: Successor, tell: Tell) {
+    this.#parts = parts
+    this.#successor = successor
+    this.#tell = tell
+  }
+
+  /**
+   * The node is killed after it saved a step, before its application has received all signals. `surroundings` and `inbox` are
+   * as the step leaves them. A later kill is the whole step, a crash, and `expandDrops`.
+   */
+  within(node: number, input: number, outcome: Outcome, surroundings: number, inbox = -1): void {
+    const { world, locals, monitors, inboxAt } = this.#parts
+    const { emitted } = outcome
+    const spent = emitted.length === 0 ? -1 : world.spend(surroundings, places.crashes)
+    if (spent < 0) return
+    const endings = this.#endings(node, { local: outcome.next, surroundings: spent, given: [] })
+    for (let received = 0; received < (monitors.some ? emitted.length : 1); received++)
+      for (const { local, surroundings, given } of endings) {
+        this.#successor.reset()
+        this.#successor.surroundings = surroundings
+        if (inbox >= 0) this.#successor.set(inboxAt + node, inbox)
+        if (received > 0) this.#successor.hear(node, emitted.slice(0, received))
+        this.#successor.down(node, (locals[node] as Locals).crashed(local))
+        this.#tell(kindOf.crashWithin, node, input, { ...nothing, why: lossText(emitted.slice(received), given) })
+      }
+  }
+
+  /** The application may give signals while others wait for it. Those steps are saved too, and all their effects are lost. */
+  #endings(node: number, first: Ending): Ending[] {
+    const { model, world, locals, operated } = this.#parts
+    const endings = [first]
+    for (const { local, surroundings, given } of endings)
+      for (const [i, { operator, at, input }] of model.operators.entries()) {
+        if (given.length === signalsAfterKill || !at.includes(node)) continue
+        const spent = world.spend(surroundings, places.operators + operator)
+        const outcome = spent < 0 ? undefined : (locals[node] as Locals).take(local, operated[node]?.[i] as number)
+        if (!outcome || outcome.idle || outcome.breach !== undefined) continue
+        endings.push({ local: outcome.next, surroundings: spent, given: [...given, input.signal] })
+      }
+    return endings
+  }
+
+  /** While a node is down, each message in flight to it or from it may be lost. This draws on no budget. */
+  expandDrops(state: Int32Array): void {
+    const { inboxes, inboxAt, locals, model } = this.#parts
+    const isDown = (node: number) => !(locals[node] as Locals).states.at(state[node] as number).up
+    for (const [node, inbox] of inboxes.entries()) {
+      const local = locals[node] as Locals
+      const id = state[inboxAt + node] as number
+      const letters = inbox.contents(id)
+      const senderOf = (letter: number) => local.sender(inbox.input(letter)) - 1
+      const isMessage = (letter: number) => local.inputs.at(inbox.input(letter)).input.kind === 'message'
+      for (const [i, letter] of letters.entries()) {
+        if (!isMessage(letter)) continue
+        const sender = senderOf(letter)
+        const isNext = letters.indexOf(letter) === i && inbox.choices(id).includes(letter)
+        // A stream has no gaps: a dead receiver loses the oldest messages, and a dead sender the newest.
+        const isLast =
+          model.world.transport === 'stream'
+            ? !letters.slice(i + 1).some(one => senderOf(one) === sender && isMessage(one))
+            : isNext
+        if ((isNext && isDown(node)) || (isLast && isDown(sender))) this.#drop(node, inbox, letters, i)
+      }
+    }
+  }
+
+  #drop(node: number, inbox: Inboxes, letters: readonly number[], index: number): void {
+    this.#successor.reset()
+    this.#successor.set(this.#parts.inboxAt + node, inbox.adopt(letters.toSpliced(index, 1)))
+    this.#tell(kindOf.drop, node, inbox.input(letters[index] as number))
+  }
+}
+
+function lossText(missed: readonly Named[], given: readonly Named[]): string {
+  const list = (signals: readonly Named[]) => signals.map(one => show(one)).join(', ')
+  return `its application ${given.length > 0 ? `has given ${list(given)}, but ` : ''}misses ${list(missed)}`
+}

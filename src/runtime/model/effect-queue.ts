@@ -1,0 +1,100 @@
+type Act = () => void
+
+/** An application that answers every signal with another one would starve the network. After so many, inputs go first. */
+const mostStepsInRow = 16
+
+/**
+ * Keeps the effects of a running node in the order that `kills` models: the signals of a step reach the application, then its
+ * messages leave, and only then is the next message or timer handled. Promises settle between any two signals, but the event
+ * loop does not turn, so sockets are read no faster than steps are taken.
+ */
+export class EffectQueue {
+  #effects: Act[] = []
+  #done = 0
+  readonly #inputs: Act[] = []
+  /** The steps whose signals were queued since the queue was last empty. */
+  #steps = 0
+  #scheduled = false
+  #yielding = false
+  readonly #failed: (thrown: unknown) => void
+
+  /** `failed` gets the error of a send that had to wait. */
+  constructor(failed: (thrown: unknown) => void) {
+    this.#failed = failed
+  }
+
+  /** The signals of one step. They are never handed over within it, so that its caller can still listen for them. */
+  handOver(signals: readonly Act[]): void {
+    if (signals.length === 0) return
+    for (const one of signals) this.#effects.push(one)
+    this.#steps++
+    this.#schedule()
+  }
+
+  send(act: Act): void {
+    if (this.#done < this.#effects.length) this.#effects.push(act)
+    else act()
+  }
+
+  /** A message, a timer or a notice. */
+  input(act: Act): void {
+    if (this.#scheduled && !this.#yielding) this.#inputs.push(act)
+    else act()
+  }
+
+  clear(): void {
+    this.#effects = []
+    this.#done = 0
+    this.#inputs.length = 0
+  }
+
+  #schedule(): void {
+    if (this.#scheduled) return
+    this.#scheduled = true
+    this.#afterPromises()
+  }
+
+  #afterPromises(): void {
+    queueMicrotask(() => process.nextTick(() => this.#turn()))
+  }
+
+  #turn(): void {
+    const effect = this.#effects[this.#done]
+    if (effect && this.#steps > mostStepsInRow) {
+      this.#yield()
+      return
+    }
+    if (effect) {
+      this.#done++
+      this.#perform(effect)
+    } else {
+      this.#effects = []
+      this.#done = 0
+      this.#steps = 0
+      const input = this.#inputs.shift()
+      this.#scheduled = input !== undefined
+      input?.()
+    }
+    if (this.#scheduled) this.#afterPromises()
+  }
+
+  #perform(effect: Act): void {
+    try {
+      effect()
+    } catch (error) {
+      this.#failed(error)
+    }
+  }
+
+  #yield(): void {
+    this.#effects = this.#effects.slice(this.#done)
+    this.#done = 0
+    this.#yielding = true
+    for (const input of this.#inputs.splice(0)) input()
+    setImmediate(() => {
+      this.#yielding = false
+      this.#steps = 0
+      this.#turn()
+    })
+  }
+}
