@@ -59,6 +59,10 @@ describe('specs of one’s own', () => {
     const { code, said } = await check(model('Loud', '') + model('Quiet', quiet), {}, true, 'Loud')
     expect([code, said]).toEqual([0, expect.stringMatching(/^Loud {2}holds [^\n]*\n$/)])
   })
+  it('are refused when an operator acts at a node that does not exist', async () => {
+    const { said } = await check(model('Beyond', '').replace('at any node', 'at 7'))
+    expect(said).toContain('Beyond: `operator`: there is no node 7')
+  })
   it('with a named model do not clash with the shipped specs', async () => {
     const root = folderWith({ 'own.mu': `${counters} monitor Evs {} ${model('Loud', '')}` })
     expect(await printed(() => run([path.join(root, 'own.mu'), 'Loud'], {}))).toMatchObject({ code: 0 })

@@ -52,6 +52,8 @@ export function close(model: TModel, program: TProgram, machineOf: (name: string
     const { at, inputs } = offered(one)
     return inputs.map(input => ({ operator, at, input }))
   })
+  for (const node of new Set(operators.flatMap(one => one.at)))
+    if (!nodes[node]) refused.push(`\`operator\`: there is no node ${node + 1}`)
   const { initially } = model.world
   const choices = (initially ?? []).map(offered).flatMap(({ at, inputs }) => at.map(node => ({ node, inputs })))
   for (const { node } of choices) if (!nodes[node]) refused.push(`\`initially\`: there is no node ${node + 1}`)

@@ -1,5 +1,6 @@
 import { checksDeadlock, readsMail } from '../model/checker-only.ts'
 import type { ClosedModel } from '../model/closed.ts'
+import { hasOnlyJointLimit } from '../state/budgets.ts'
 
 /** What of the world a kernel has to know: all that is constant in a model, so that nothing else is asked in the loop. */
 export interface Features {
@@ -55,6 +56,8 @@ export function hasKernel(model: ClosedModel): boolean {
   const { world, schedule } = model
   // Kernels keep a soup as bits that properties do not see, and expand nothing while they judge.
   if (checksDeadlock(model) || (world.transport === 'soup' && readsMail(model))) return false
+  // Kernels do not count what has no budget of its own.
+  if (hasOnlyJointLimit(world)) return false
   const { pauses, crashes, reboots, restarts, partitions, cuts } = world.faults
   const dies = crashes !== 0 || reboots !== 0 || restarts !== 0
   const both = pauses !== 0 && dies

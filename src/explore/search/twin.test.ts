@@ -126,6 +126,23 @@ describe('against the naive twin', () => {
     )
   })
 
+  test.each(['soup, lossy', 'datagram'])(
+    'a joint budget limits what has no budget of its own, with %s links',
+    links => {
+      for (const world of [
+        'operator Go at any node',
+        'operator Go at any node <= 2 reboots',
+        'operator Go at any node <= 2 reboots <= 2',
+      ]) {
+        const model = closedOf(
+          ballots(2, [`links ${links}`, world, 'faults <= 2']).replace('last: int = 1', 'last: int = 3'),
+        )
+        const [reference, ...kernels] = engines.map(options => explore(model, noLimits, () => {}, [], options).distinct)
+        expect(kernels).toEqual([reference, reference])
+      }
+    },
+  )
+
   test('messages that never go away are delivered for ever', () => {
     compareWithTwin(ballots(3, ['links soup, duplicating', 'operator Go at any node', 'reboots <= 1'], oneWins))
   })

@@ -28,6 +28,14 @@ export function spent(left: readonly number[], budget: number): readonly number[
   return left.map((amount, i) => (all.includes(i) && amount > 0 ? amount - 1 : amount))
 }
 
+/** Whether some fault or operator has no limit of its own, and yet draws on `faults`. */
+export function hasOnlyJointLimit(world: TWorld): boolean {
+  const left = allowed(world)
+  return (
+    left[places.faults] !== -1 && left.some((amount, i) => amount === -1 && (shared.has(i) || i >= places.operators))
+  )
+}
+
 /** What a world may do at first. */
 export function allowed(world: TWorld): number[] {
   const { faults, lossy, duplicating, timersEarly } = world

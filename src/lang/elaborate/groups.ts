@@ -1,5 +1,6 @@
 import type { Config, Ident, ModelDecl, ModelPart } from '../tree.ts'
 import { didYouMean, type Module, type Program, report, warn } from './context.ts'
+import { refuseRepeatedGroups } from './repeats.ts'
 import type { Placed } from './world.ts'
 
 type Nodes = Extract<ModelPart, { kind: 'nodes' }>
@@ -23,6 +24,8 @@ export function groupsOf(program: Program, chain: readonly { decl: ModelDecl; mo
       warnDropped({ program, module }, decl, groups, whole)
       groups = whole
     }
+    // A base is checked where it is declared.
+    if (decl === chain.at(-1)?.decl && groups[0]) refuseRepeatedGroups({ program, module }, lines, nameOf(groups[0]))
   }
   return groups
 }

@@ -26,6 +26,7 @@ import { type Group, groupsOf } from './groups.ts'
 import { type Declared, inEffect } from './overriding.ts'
 import { propertyOf } from './property.ts'
 import { refinementOf } from './refinement.ts'
+import { refuseRepeatedNames } from './repeats.ts'
 import { refuseLeft, warnNamesakes } from './sense.ts'
 import { bool, unknown } from './types.ts'
 import { type Placed, scopeOf, worldOf } from './world.ts'
@@ -48,6 +49,7 @@ export function elaborateStack(program: Program, module: Module, decl: StackDecl
       )
     return found ? [found] : []
   })
+  refuseRepeatedNames({ program, module }, decl.machines)
   warnNamesakes({ program, module }, decl, machines)
   return { name: decl.name.text, doc: decl.doc, machines }
 }
@@ -96,6 +98,14 @@ export function elaborateModel(
     count: part.count,
     stack: stacks[i] as TStack,
   }))
+  for (const { part, module: of } of nodes)
+    if (part.group && (part.group.text === 'alive' || (part.group.text === 'nodes' && nodes.length > 1)))
+      report(
+        { program, module: of },
+        'MU021',
+        part.group.span,
+        `\`${part.group.text}\` is reserved: it ranges over all groups`,
+      )
   const monitors = last('monitors').flatMap(({ part, module: of }) =>
     part.names.flatMap(ident => {
       const symbol = of.visible.get(ident.text)

@@ -74,7 +74,6 @@ function casePattern(
     )
     return { pattern: { kind: 'any' }, scope }
   }
-  if (isPlain(type)) return { pattern: { kind: 'value', value: name }, scope }
   if (pattern.fields.length !== found.fields.length && pattern.fields.length > 0)
     report(
       scope,
@@ -83,6 +82,7 @@ function casePattern(
       `\`${name}\` has ${found.fields.length} field${found.fields.length === 1 ? '' : 's'}`,
       'use `_` for those that do not matter',
     )
+  if (isPlain(type)) return { pattern: { kind: 'value', value: name }, scope }
   let inner = scope
   const fields = found.fields.map((field, i) => {
     const sub = pattern.fields[i]

@@ -203,7 +203,7 @@ export function callExpr(scope: Scope, expr: Extract<Expr, { kind: 'call' }>): T
   )
   if ((name.text === 'armed' || name.text === 'left') && timer && args.length === 1) {
     const inner = args[0]?.value
-    const params = inner?.kind === 'call' ? argsInOrder(scope, name, timer.shape.fields, inner.args, span) : []
+    const params = argsInOrder(scope, name, timer.shape.fields, inner?.kind === 'call' ? inner.args : [], span)
     if (name.text === 'left') refuseLeftOf(scope, timer, span)
     return { kind: name.text, timer: timer.shape, args: params, type: name.text === 'armed' ? bool : duration, span }
   }

@@ -65,6 +65,8 @@ const refused: readonly (readonly [keyof Text, string])[] = [
   ['top', 'model More of Base { nodes «left: 2 nodes »left: 3 }'],
   ['top', 'model More of Base { nodes left: 2 { «pace: 1 } nodes left: 2 { »pace: 2 } }'],
   ['top', 'scenario "s" on Base with { «pace: 1, »pace: 2 } { settle }'],
+  ['top', 'model Alone { nodes «only: 1 of Running »nodes 2 }'],
+  ['top', 'stack Twice = «Runner, »Runner'],
   ['top', 'fn f(«a: int, »a: int): int = a'],
   ['top', 'fn «f(): int = 1 fn »f(): int = 2'],
   ['top', 'const «c: int = 1 const »c: int = 2'],
@@ -98,6 +100,25 @@ test.each(refused)('an error gives both positions in a %s: %s', (place, marked) 
   const second = start + marked.indexOf('»') - 1
   const errors = diagnostics.filter(one => one.severity === 'error' && one.span.start === second)
   expect(errors.map(one => one.hint)).toContainEqual(expect.stringMatching(new RegExp(`at ${first}$`)))
+})
+
+test.each(['abs(1, 2)', 'sum([1], [2])', 'size(toSet([1], [2]))', 'first([1], 2) ?? 0'])(
+  'a surplus argument is an error: %s',
+  call => {
+    expect(checked({ handler: `n := ${call}` }).diagnostics).toMatchObject([{ code: 'MU037', severity: 'error' }])
+  },
+)
+
+test.each([
+  ['a field of a case without fields', { top: 'type Lamp = On | Off  fn f(l: Lamp): bool = l is On(7)' }, 'MU038'],
+  [
+    'a timer without its argument',
+    { machine: 'timer t(i: int) = 1s on t { arm t(1) }', handler: 'if armed(t) { n := 1 }' },
+    'MU037',
+  ],
+  ['a group that `alive` would hide', { model: 'nodes alive: 1 of Running' }, 'MU021'],
+])('%s is an error', (_, text, code) => {
+  expect(checked(text).diagnostics.filter(one => one.severity === 'error')).toMatchObject([{ code }])
 })
 
 describe('what is given twice adds up', () => {

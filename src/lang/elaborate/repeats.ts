@@ -74,10 +74,6 @@ export function refuseRepeatedClauses(where: Where, { parts }: ModelDecl): void 
       where,
       optionsOf(clause).map(({ name, span }) => given(`\`${name}\``, { span })),
     )
-  refuseRepeatedGroups(
-    where,
-    parts.filter(part => part.kind === 'nodes'),
-  )
 }
 
 function singleParts({ kind }: ModelPart): string[] {
@@ -127,10 +123,17 @@ function expectation(outcome: Outcome): Given {
   return { name: 'the expected verdict', span, value: outcome.kind === 'verdict' ? outcome.verdict : outcome.kind }
 }
 
-/** Lines with `of` but no name each add a group, unless a line without `of` turns all into changes of the base's groups. */
-function refuseRepeatedGroups(where: Where, lines: readonly Extract<ModelPart, { kind: 'nodes' }>[]): void {
+/**
+ * Lines with `of` but no name each add a group, unless a line without `of` turns all into changes of the base's groups.
+ * `first` names the group that a line without name and stack changes.
+ */
+export function refuseRepeatedGroups(
+  where: Where,
+  lines: readonly Extract<ModelPart, { kind: 'nodes' }>[],
+  first: string,
+): void {
   const changing = lines.some(line => !line.stack)
-  const nameOf = (line: (typeof lines)[number]) => (line.group ?? line.stack)?.text ?? 'nodes'
+  const nameOf = (line: (typeof lines)[number]) => (line.group ?? line.stack)?.text ?? first
   const named = lines.filter(line => changing || line.group)
   refuseRepeats(
     where,
