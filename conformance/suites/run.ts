@@ -9,6 +9,7 @@ import { boothConf } from './booth/conf-suite.ts'
 import { ticketsLive } from './booth/live-suite.ts'
 import { knetCaptures } from './captures/knet-suite.ts'
 import { captures } from './captures/suite.ts'
+import { cibSchema } from './cib-schema/suite.ts'
 import { cibTexts } from './cib-texts/suite.ts'
 import { corosyncConf } from './conf/suite.ts'
 import { corosyncIpc } from './corosync-ipc/suite.ts'
@@ -85,6 +86,7 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   'simulation-mutants': simulationMutants,
   'policy-random': policyRandom,
   'cib-texts': cibTexts,
+  'cib-schema': cibSchema,
   satellites: satellitesLive,
   'satellite-resources': satelliteResources,
   resources: resourcesLive,

@@ -1,4 +1,4 @@
-import { repeatedIds } from '../../formats/cib/malformed.ts'
+import { repeatedIds } from '../../formats/cib/repeated-ids.ts'
 import type { Document } from '../../policy/document.ts'
 import { type CibFinding, finding } from './finding.ts'
 

@@ -47,6 +47,15 @@ test('with a watchdog the timers wait for a restart', async () => {
   })
 })
 
+test('with a watchdog, a reload cannot give quorum to a minority', async () => {
+  const before = `${udpu(1, 2, 3)}quorum {\nprovider: corosync_votequorum\n}\n`
+  const after = before.replace('nodeid: 1', 'nodeid: 1\nquorum_votes: 5')
+  for (const from of ['file', 'text'] as const)
+    expect(await reread(before, after, { resources: true, watchdog: true }, from)).toMatchObject({
+      refused: expect.stringContaining('--watchdog cannot be used with unequal quorum_votes'),
+    })
+})
+
 test('links come and go, link 0 too', async () => {
   expect(await reread(knet(0), knet(0, 1))).toMatchObject({ wire: { knet: { links: [{}, { link: 1 }] } }, later: [] })
   expect(await reread(knet(0, 1), knet(1))).toMatchObject({ wire: { knet: { links: [{ link: 1 }] } }, later: [] })

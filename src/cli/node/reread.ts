@@ -13,6 +13,7 @@ import { withKey } from '../../runtime/satellites/listing.ts'
 import { membersOf } from '../shared/load-cib.ts'
 import { refusedChange, refusedWiring } from './refusals.ts'
 import { satellitesOf } from './satellites.ts'
+import { unsafeForWatchdog } from './watchdog.ts'
 import { wireOf } from './wire.ts'
 
 export interface Running {
@@ -59,7 +60,10 @@ async function reread(running: Running, inForce: Loaded<Nodes>, given: string | 
   const overKnet = first.wire.knet !== undefined && spokenKnet(conf) !== undefined
   const wire = overKnet ? await rewired(running, inForce, conf) : inForce.wire
   const read = loaded({ conf, text }, await addressesOf(inForce, conf, overKnet ? wire : undefined), wire)
-  const refused = refusedChange(inForce, read, running) ?? running.objection(conf, read.nodes.addresses)
+  const refused =
+    refusedChange(inForce, read, running) ??
+    (running.watchdog ? unsafeForWatchdog(conf) : undefined) ??
+    running.objection(conf, read.nodes.addresses)
   if (refused !== undefined) return { refused }
   const satellites = running.satellites && satellitesOf(conf, running.satellites.file)
   if (satellites && 'wrong' in satellites) return { refused: satellites.wrong.join('; ') }

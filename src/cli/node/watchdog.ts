@@ -3,6 +3,15 @@ import { type WatchdogDevice, watchdogDevice } from '../../runtime/resources/wat
 import { minorityOption } from '../../runtime/resources/watchdog/service.ts'
 import type { NodeOptions } from './options.ts'
 
+/** Why a node with a watchdog must neither start with this file nor reload it. */
+export function unsafeForWatchdog(conf: CorosyncConf): string | undefined {
+  const option = minorityOption(conf)
+  return (
+    option &&
+    `${conf.file}: --watchdog cannot be used with ${option}: any partition without a majority of the nodes is reset`
+  )
+}
+
 /** The device of `--watchdog`, if there is one. */
 export function watchdogOf(
   { watchdog, cib }: NodeOptions,
@@ -10,11 +19,8 @@ export function watchdogOf(
 ): WatchdogDevice | { readonly wrong: string } | undefined {
   if (watchdog === undefined) return undefined
   if (cib === undefined) return { wrong: '--watchdog requires --cib' }
-  const option = minorityOption(conf)
-  if (option !== undefined)
-    return {
-      wrong: `${conf.file}: --watchdog cannot be used with ${option}: any partition without a majority of the nodes is reset`,
-    }
+  const wrong = unsafeForWatchdog(conf)
+  if (wrong !== undefined) return { wrong }
   try {
     return watchdogDevice(watchdog)
   } catch (error) {

@@ -15,17 +15,16 @@ import { membersIn, restarted, stranded, vacated } from './goals.ts'
 const nameIn = (live: Element, node: string): string => unameOf(nodeIn(live, node))
 
 /** Unlike `muster cib --replace` it checks no version, and keeps standby that was set by command. */
-export function replacing(cib: string): Change {
+export function replacing(cib: string, inFile: (line: string) => string): Change {
   return {
-    make: cibChange({ do: 'resources-configure', cib }, line => line, 'checked').make,
+    make: cibChange({ do: 'resources-configure', cib }, inFile, 'checked').make,
     propose: (node, live) => {
       const given = parsed(cib)
       if ('error' in given) throw new Refusal(given.error)
-      return cibChange(
-        { do: 'cib-replace', cib: printVerbatim(keepingStandby(live, given)) },
-        undefined,
-        'checked',
-      ).propose(node, live)
+      const kept = keepingStandby(live, given)
+      // Only the file's own text has the lines that the operator knows.
+      const [text, reword] = kept === given ? [cib, inFile] : [printVerbatim(kept), undefined]
+      return cibChange({ do: 'cib-replace', cib: text }, reword, 'checked').propose(node, live)
     },
   }
 }

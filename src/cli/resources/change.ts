@@ -82,14 +82,19 @@ export function wentAway(error: unknown): boolean {
   return error instanceof Unreachable && !error.message.includes(': connect ')
 }
 
+/** Puts the name of the file before a line and column. */
+export function positionedIn(file: string): (line: string) => string {
+  return line => line.replace(/^\d+:\d+: /, position => `${file === '-' ? 'standard input' : file}:${position}`)
+}
+
 /** The position is in a text that the operator has not seen. */
 function withoutPosition(line: string): string {
   return line.replace(/^\d+:\d+: /, '')
 }
 
-/** What is wrong with a CIB is said here, with its place, before anybody is asked. */
+/** Reports the mistakes that can be found without the cluster's CIB, with line and column. */
 export async function checkedCib(file: string): Promise<string> {
-  const { findings, cluster, text } = await loadCib(file, [], {}, 'exact')
+  const { findings, cluster, text } = await loadCib(file, [], { previous: 'unknown' }, 'exact')
   process.stderr.write(findings)
   if (!cluster) throw new Misuse('')
   return text

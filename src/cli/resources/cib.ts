@@ -15,6 +15,7 @@ import {
   cibChange,
   codes,
   Misuse,
+  positionedIn,
   reporting,
 } from './change.ts'
 
@@ -88,9 +89,7 @@ async function changeOf({
 }: CibOptions): Promise<Change> {
   const advice = 'Export the CIB again and repeat your edit, or use --force'
   const inFile = (file: string) => (line: string) =>
-    line.startsWith('stale version')
-      ? `${line}. ${advice}`
-      : line.replace(/^\d+:\d+: /, `${file === '-' ? 'standard input' : file}:$&`)
+    line.startsWith('stale version') ? `${line}. ${advice}` : positionedIn(file)(line)
   const common = { summary, checkAgents: !force }
   if (patch !== undefined)
     return cibChange({ do: 'cib-patch', patch: patchIn(patch), epoch: ifEpoch, force, ...common }, inFile(patch))

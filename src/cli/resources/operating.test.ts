@@ -46,7 +46,7 @@ describe('a change is refused, and changes nothing', () => {
       ],
       [creating('<primitive id="db" class="ocf"/>'), 'file.xml:3:1: <primitive> db has no type'],
       [creating(trial('web')), 'the id web is used twice'],
-      [creating('<group id="empty"/>'), 'file.xml:3:1: this group has no resource in it'],
+      [creating('<group id="empty"/>'), 'file.xml:3:1: <group> empty has no <primitive>'],
       [deleting(''), 'the patch would leave no configuration'],
     ] as const)
       await refused(`cib --patch ${patchOf(change)}`, why)

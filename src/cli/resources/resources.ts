@@ -21,6 +21,7 @@ import {
   codes,
   flagOf,
   Misuse,
+  positionedIn,
   reporting,
   timeoutMsOf,
 } from './change.ts'
@@ -148,7 +149,7 @@ async function changeOf(action: ChangeAction, options: ResourcesOptions, pairs: 
     case 'property':
       return cibChange({ ...edit, action, values: values() })
     case 'replace':
-      return replacing(await checkedCib(name))
+      return replacing(await checkedCib(name), positionedIn(name))
     case 'fence':
       return fence(name, options.off ? 'off' : 'reboot')
     case 'confirmFenced':

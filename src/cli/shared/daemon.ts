@@ -18,9 +18,14 @@ export type Log = (event: string, text: string) => void
 export function logger(self: NodeId, name: string, json: boolean): Log {
   return (event, text) => {
     const time = new Date().toISOString()
-    const line = json ? JSON.stringify({ time, node: self, event, text }) : `${time} ${name}: ${text}`
+    const line = json ? JSON.stringify({ time, node: self, event, text }) : `${time} ${name}: ${onOneLine(text)}`
     process.stderr.write(`${line}\n`)
   }
+}
+
+/** Names and reasons come from clients and agents, and must not forge log lines or steer a terminal. */
+function onOneLine(text: string): string {
+  return text.replace(/[^\P{Cc}\t]/gu, one => `\\x${one.charCodeAt(0).toString(16).padStart(2, '0')}`)
 }
 
 /** Until SIGTERM, SIGINT or `stop` over the control socket (0), until it halts (1), or until a member kills it (255). */

@@ -17,13 +17,23 @@ export class Unreachable extends Error {}
 export const patienceMs = 35_000
 
 export function nodeAt(state: string): Ask {
+  const user = process.env.CIB_user
   return async <Answer>(request: Question, timeoutMs = patienceMs) => {
     try {
+      if (user) await checkAccess(state, user)
       return (await ask(controlPath(state), request, timeoutMs)) as Answer
     } catch (error) {
       throw error instanceof Refusal ? error : new Unreachable(`${state}: ${(error as Error).message}`)
     }
   }
+}
+
+/** Rejects if the CIB's ACLs apply to the user on whose behalf this runs. A node without a CIB has none. */
+async function checkAccess(state: string, user: string): Promise<void> {
+  const request: Question = { do: 'cib-access', user }
+  await ask(controlPath(state), request, patienceMs).catch((error: Error) => {
+    if (!(error instanceof Refusal && error.message.startsWith('this node runs no resources'))) throw error
+  })
 }
 
 /** The cluster's CIB with its status. */

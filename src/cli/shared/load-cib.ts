@@ -8,7 +8,8 @@ import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { bytesOf } from '../../formats/input/files.ts'
 import { type Fidelity, xmlTextIn } from '../../formats/input/xml-text.ts'
 import { unpacked } from '../../formats/packed.ts'
-import type { Admission, Member } from '../../runtime/resources/cluster.ts'
+import type { Validation } from '../../runtime/resources/admission.ts'
+import type { Member } from '../../runtime/resources/cluster.ts'
 import { print } from '../../specs/print.ts'
 
 interface Loaded {
@@ -40,14 +41,14 @@ export async function openCib(file: string): Promise<OpenedCib> {
 export async function loadCib(
   file: string,
   members: readonly Member[],
-  admission: Admission = {},
+  validation: Validation = {},
   fidelity: Fidelity = 'lossy',
 ): Promise<LoadedCib> {
   const toolsOf = (await import('../../runtime/resources/agents/tools.ts')).installedTools()
-  const { clusterOf } = await import('../../runtime/resources/cluster.ts')
+  const { admit } = await import('../../runtime/resources/admission.ts')
   return {
     cluster: undefined,
-    ...(await loaded(file, fidelity, async text => clusterOf(text, file, members, { toolsOf, ...admission }))),
+    ...(await loaded(file, fidelity, async text => admit(text, file, members, { toolsOf, ...validation }))),
   }
 }
 

@@ -78,4 +78,11 @@ export const cibCodes: Readonly<Record<string, { readonly title: string; readonl
       'The text defines no resource of this name, but one of nearly this name. pcs and crm would reject the constraint. ' +
       'If the text is an excerpt and the name is right, add the definition of the resource.',
   },
+  CB014: {
+    title: "The CIB violates Pacemaker's schema",
+    explanation:
+      'An element or attribute is unknown, misplaced or missing, a value is invalid, an id is used twice, or a reference has no ' +
+      'target. A node refuses such a CIB at its first start, and any change that adds such a mistake. A stored CIB still loads, ' +
+      'and its mistakes do not block other changes.',
+  },
 }

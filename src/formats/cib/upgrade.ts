@@ -19,6 +19,11 @@ export function upgraded(root: Element, changed: Changed = () => {}): Element {
 const underscored =
   /^(?:cluster_recheck_interval|dc_deadtime|election_timeout|no_quorum_policy|remove_after_stop|shutdown_escalation|startup_fencing|stonith_(?:action|enabled)|stop_orphan_(?:actions|resources)|symmetric_cluster|default_action_timeout|default_resource_stickiness|is_managed_default)$/
 
+/** Cluster options that Pacemaker 2 has renamed, moved or dropped. */
+export function isRetiredOption(name: string): boolean {
+  return defaults.has(name) || successor('cluster_property_set', [name, ''])?.[0] !== name
+}
+
 type Setting = readonly [name: string, value: string]
 
 /** What a value in a set of this kind has become; nothing where it has no successor. */

@@ -1,3 +1,4 @@
+import { sanitisedId } from '../../formats/cib/schema/values.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { elementsAt } from '../elements.ts'
 import { descendants } from '../support/limitation.ts'
@@ -66,12 +67,8 @@ export function withResources(root: Element, ids: readonly string[], change: (re
 /** A valid XML id like `wanted` that the configuration does not use yet. */
 export function freshId(root: Element, wanted: string): string {
   const used = new Set(descendants(within(root, 'configuration')).map(idOf))
-  const base = validId(wanted)
+  const base = sanitisedId(wanted)
   let id = base
   for (let i = 1; used.has(id); i++) id = `${base}-${i}`
   return id
-}
-
-export function validId(text: string): string {
-  return text.replace(/[^\p{L}\w.-]/gu, '.')
 }

@@ -16,7 +16,11 @@ const refused: readonly Option[] = [
 
 /** Options of the scheduler are absent, since nodes run it; so are those for elections and files that Muster does not have. */
 const ignored: readonly Option[] = [
-  ['enable-acl', isTrue, 'the user of the node and root have full access, and all others none'],
+  [
+    'enable-acl',
+    isTrue,
+    'ACLs are not evaluated; root and hacluster have full access, and any other CIB_user has none',
+  ],
   ['batch-limit node-action-limit load-threshold', nonzero, 'a node throttles actions by its number of cores'],
   ['stonith-max-attempts fencing-max-attempts', any, 'fencing is retried until it succeeds'],
   [

@@ -31,6 +31,8 @@ export const cibVerbs = {
     name: word,
     value: nullable(value),
   },
+  /** Refused if the CIB's ACLs apply to this user. */
+  'cib-access': { user: text() },
   'cib-history': {},
   'cib-rollback': { to: epoch, ...change },
 } satisfies Verbs

@@ -39,6 +39,8 @@ export interface QuorumPorts {
   readonly tell: (client: number, line: string) => void
   /** How the node is now; `undefined` when it counts no votes. */
   readonly status: (shown: ShownRing) => QuorumStatus | undefined
+  /** Why the votes of nodes must stay as they are, if they must. */
+  readonly fixedVotes?: string | undefined
 }
 
 interface Answered {
@@ -48,7 +50,7 @@ interface Answered {
 
 const noVotequorum = { error: 'this node does not run votequorum' }
 
-export function createQuorum({ node, clock, hear, tell, status: statusOf }: QuorumPorts): Quorum {
+export function createQuorum({ node, clock, hear, tell, status: statusOf, fixedVotes }: QuorumPorts): Quorum {
   const { self, stack } = node
   const machine = stack.machines.findIndex(one => one.name === 'Votequorum')
   /** What the step that is under way has said to whoever asked. */
@@ -123,6 +125,8 @@ export function createQuorum({ node, clock, hear, tell, status: statusOf }: Quor
 
   /** What is said to no answer is done: nothing refuses it. */
   function command(signal: Named): QuorumAnswer {
+    if (fixedVotes !== undefined && signal.kind === 'SetNodeVotes')
+      return { result: 'NotSupported', reason: fixedVotes }
     return give(signal) ?? { result: 'Ok' }
   }
 

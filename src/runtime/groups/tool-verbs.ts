@@ -26,7 +26,17 @@ const args: Field<readonly string[]> = {
   accepts: (value): value is string[] => Array.isArray(value) && value.every(one => typeof one === 'string'),
 }
 
-/** A command line of one of Pacemaker's tools, with the caller's `OCF_RESOURCE_INSTANCE`, and the texts of its `CIB_file` and its input. */
+/**
+ * A command line of one of Pacemaker's tools, with the caller's `OCF_RESOURCE_INSTANCE` and `CIB_user`, and the texts of its
+ * `CIB_file` and its input.
+ */
 export const toolVerbs = {
-  tool: { tool, args, instance: optional(text()), cib: optional(text()), input: optional(text()) },
+  tool: {
+    tool,
+    args,
+    instance: optional(text()),
+    user: optional(text()),
+    cib: optional(text()),
+    input: optional(text()),
+  },
 } satisfies Verbs

@@ -142,7 +142,8 @@ function ringServices(
   const nameOf = (id: NodeId) =>
     peers.names().get(id) ?? peers.addresses().get(id) ?? peers.members().find(one => one.id === id)?.name ?? ''
   const votes = (shown: ShownRing = 'decided') => quorumStatus(node, host.state(), shown, nameOf)
-  const quorum = createQuorum({ node, clock, hear, tell, status: votes })
+  const fixedVotes = options.watchdog && '--watchdog requires equal votes'
+  const quorum = createQuorum({ node, clock, hear, tell, status: votes, fixedVotes })
   const tally = createTally()
   const metrics = () =>
     metricsText({

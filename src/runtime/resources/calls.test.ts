@@ -9,7 +9,7 @@ import { ocfEnvironment } from './agents/ocf.ts'
 import { createCalls } from './calls.ts'
 import { withEncryptedSource } from './cluster.ts'
 import { replacementOf } from './replacement.ts'
-import { cib, clusterIn, job, members, meta, trial } from './testing/cib.ts'
+import { cib, clusterIn, job, members, meta, trial, withIds } from './testing/cib.ts'
 
 const parameters = (values: Record<string, string>) => meta(values, 'instance_attributes')
 const unfenced = `<crm_config>${meta({ 'stonith-enabled': 'false' }, 'cluster_property_set')}</crm_config>`
@@ -120,7 +120,7 @@ test('after a change of agent the old one stops the resource, and the new one st
 
 test('a change restarts a resource if its start would differ on the node where it runs', () => {
   const changed = (resources: string) => {
-    const made = replacementOf(cib(resources), online(web('a'), running), members)
+    const made = replacementOf(withIds(cib(resources)), online(web('a'), running), members)
     return 'error' in made ? made : [...made.changed]
   }
   const only = (node: string) =>

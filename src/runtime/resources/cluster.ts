@@ -62,7 +62,7 @@ export function clusterOf(
 ): { readonly cluster: Cluster | undefined; readonly diagnostics: readonly Diagnostic[] } {
   const { tree } = admission
   const { root: given, diagnostics: found } = tree
-    ? cibFrom({ root: bare(tree), diagnostics: [] }, text, file)
+    ? cibFrom({ root: bare(withoutStatus(tree)), diagnostics: [] }, text, file)
     : readCib(text, file)
   if (!given) return { cluster: undefined, diagnostics: found }
   const at = findingsIn(text, file)
@@ -98,6 +98,10 @@ export function clusterOf(
   const mib = (bytes: number) => `${Math.ceil(bytes / 2 ** 20)} MiB`
   const message = `this CIB takes ${mib(size)} with what is compiled from it, and nodes take at most ${mib(largest)}`
   return refused('CB007', message)
+}
+
+function withoutStatus(root: Element): Element {
+  return { ...root, children: root.children.filter(one => one.name !== 'status') }
 }
 
 function whyNoSatellite({ id, name }: Member, members: readonly Member[], { isListed }: Admission): string | undefined {

@@ -6,7 +6,8 @@ import { bare } from '../../formats/cib/verbatim.ts'
 import type { ToolsOf } from '../../policy/support/agents.ts'
 import { limitationsOf } from '../../policy/support/limitations.ts'
 import { encryptedLike } from '../../trace/encrypted.ts'
-import { type Admission, clusterOf, entryIn, type Member } from './cluster.ts'
+import { admit, type Validation } from './admission.ts'
+import { entryIn, type Member } from './cluster.ts'
 import { configurationOf } from './configuration.ts'
 import { startParametersOf } from './operations.ts'
 import { writtenAlike } from './written-alike.ts'
@@ -25,7 +26,7 @@ export function replacementOf(
   current: Cluster,
   members: readonly Member[],
   toolsOf?: ToolsOf,
-  { tree, lenient, isListed }: Pick<Admission, 'tree' | 'isListed'> & { readonly lenient?: boolean } = {},
+  { lenient, ...validation }: Pick<Validation, 'tree' | 'isListed' | 'previous'> & { readonly lenient?: boolean } = {},
 ): Replacement | { readonly error: string } {
   const before = lenient ? configurationOf(current) : undefined
   const known = () =>
@@ -35,7 +36,7 @@ export function replacementOf(
           .concat(before.limitations)
           .map(one => one.message),
     )
-  const { cluster: plain, diagnostics } = clusterOf(text, 'CIB', members, { toolsOf, tree, known, isListed })
+  const { cluster: plain, diagnostics } = admit(text, 'CIB', members, { ...validation, toolsOf, known })
   const lines = (severity: Diagnostic['severity']) =>
     diagnostics
       .filter(one => one.severity === severity)

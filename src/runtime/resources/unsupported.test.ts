@@ -5,7 +5,7 @@ import { bench, operation } from './agents/testing/operations.ts'
 import { installedTools } from './agents/tools.ts'
 import { type Admission, clusterOf } from './cluster.ts'
 import { replacementOf } from './replacement.ts'
-import { cib, clusterIn, members, meta, trial } from './testing/cib.ts'
+import { cib, clusterIn, members, meta, trial, withIds } from './testing/cib.ts'
 import { guarded, unsupportedNotes } from './unsupported.ts'
 
 const agent = (name: string, content = '') => {
@@ -84,11 +84,12 @@ test('an agent that is not known by name goes by the tools in its code', () => {
 
 test('a replacement names every feature with its line and column', () => {
   const replaced = (text: string) => replacementOf(text, clusterIn(cib('')), members)
-  expect(replaced(cib('<bundle id="a"/>\n  <bundle id="b"/>'))).toEqual({
+  const bundle = (id: string) => `<bundle id="${id}"><podman image="web"/></bundle>`
+  expect(replaced(cib(`${bundle('a')}\n  ${bundle('b')}`))).toEqual({
     error: '4:12: a: bundles are not supported\n5:3: b: bundles are not supported',
   })
-  expect(replaced(option('enable-acl', 'true'))).toMatchObject({
-    warnings: [expect.stringMatching(/^2:50: enable-acl/)],
+  expect(replaced(withIds(option('enable-acl', 'true')))).toMatchObject({
+    warnings: [expect.stringMatching(/^2:59: enable-acl/)],
   })
 })
 

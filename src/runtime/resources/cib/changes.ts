@@ -1,6 +1,5 @@
-import { malformationsIn } from '../../../formats/cib/malformed.ts'
 import { applyPatchset } from '../../../formats/cib/patchset.ts'
-import { element, printVerbatim, readVerbatim, updating } from '../../../formats/cib/verbatim.ts'
+import { printVerbatim, readVerbatim, updating } from '../../../formats/cib/verbatim.ts'
 import { childrenOf, type Element, within } from '../../../formats/cib/xml.ts'
 
 // What patch and rollback make of an exported CIB.
@@ -19,20 +18,7 @@ export function patched(root: Element, patch: Element): Result {
   if ('error' in made) return made
   const now = within(made.root, 'configuration')
   if (!now) return { error: 'the patch would leave no configuration' }
-  return printVerbatim(now) === printVerbatim(within(root, 'configuration') as Element)
-    ? root
-    : wellFormed(root, made.root)
-}
-
-/** `next`, unless it has mistakes that `current` has not: those must not stand in the way of other changes. */
-export function wellFormed(current: Element, next: Element): Result {
-  const of = (root: Element) => malformationsIn(within(root, 'configuration') ?? element('configuration'))
-  const all = of(next)
-  const known = new Set(all.length > 0 ? of(current).map(one => one.what) : [])
-  const added = all.filter(one => !known.has(one.what)).slice(0, 10)
-  return added.length === 0
-    ? next
-    : { error: added.map(({ at, what }) => `${at.line}:${at.column}: ${what}`).join('\n') }
+  return printVerbatim(now) === printVerbatim(within(root, 'configuration') as Element) ? root : made.root
 }
 
 /** The epoch that a patchset was made for, if it says so. */

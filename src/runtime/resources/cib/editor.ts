@@ -74,13 +74,12 @@ export function createEditor(
     const others = members()
       .filter(({ id }) => !before.cluster.hosts.has(id))
       .map(one => ({ ...one, unseen: true as const }))
-    const tree = storable(result)
     const made = replacementOf(
-      printVerbatim(tree),
+      printVerbatim(storable(result)),
       cluster(),
       whole ? members() : [...hosts, ...others],
       system.installedTools?.(),
-      { tree, lenient: !whole, isListed: id => isListed(id) || before.cluster.hosts.has(id) },
+      { tree: result, previous: root, lenient: !whole, isListed: id => isListed(id) || before.cluster.hosts.has(id) },
     )
     if ('error' in made) return made
     const obstacle = whyNotRemoved(cluster(), made.cluster) ?? whyNotAdded(node, state(), made.cluster)

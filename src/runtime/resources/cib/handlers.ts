@@ -1,11 +1,12 @@
 import { diffOf } from '../../../formats/cib/patchset.ts'
-import { printVerbatim } from '../../../formats/cib/verbatim.ts'
+import { bare, printVerbatim } from '../../../formats/cib/verbatim.ts'
 import type { Element } from '../../../formats/cib/xml.ts'
 import type { Handlers } from '../../daemon/service.ts'
 import { nameIn } from '../cluster.ts'
 import type { RequestsOptions } from '../requests.ts'
 import { withStatus } from '../status-xml.ts'
-import { epochOfPatch, parsed, patched, patchSummary, rolledBack, wellFormed } from './changes.ts'
+import { accessDenied } from './access.ts'
+import { epochOfPatch, parsed, patched, patchSummary, rolledBack } from './changes.ts'
 import type { Editor, EditRequest, EditResult } from './editor.ts'
 import { epochOf, exportedAt, oldestEpoch } from './export.ts'
 import { nodeIn, type Pair, withPair } from './pairs.ts'
@@ -35,9 +36,7 @@ export function cibHandlers(editor: Editor, { node, state }: Pick<RequestsOption
     },
     'cib-replace': ({ cib, epoch, dryRun, checkAgents, summary = 'replace' }) => {
       const root = parsed(cib)
-      return 'error' in root
-        ? root
-        : submit(dryRun, { summary, epoch, checkAgents, whole: true, change: now => wellFormed(now, root) })
+      return 'error' in root ? root : submit(dryRun, { summary, epoch, checkAgents, whole: true, change: () => root })
     },
     'cib-patch': async ({ patch: text, epoch: given, force, dryRun, checkAgents, summary }) => {
       const patch = parsed(text)
@@ -56,6 +55,10 @@ export function cibHandlers(editor: Editor, { node, state }: Pick<RequestsOption
     },
     'cib-attribute': pair =>
       setPair(editor, { ...pair, node: pair.node ?? nameIn(configuration().cluster, node.self) }),
+    'cib-access': ({ user }) => {
+      const error = accessDenied(user, () => bare(editor.current()))
+      return error === undefined ? { done: true } : { error }
+    },
     'cib-history': () => historyOf(editor),
     'cib-rollback': async ({ to, epoch, dryRun, checkAgents, summary = `rollback to epoch ${to}` }) => {
       const old = exportedAt(configuration(), to)

@@ -1,3 +1,4 @@
+import { sanitisedId } from '../../../formats/cib/schema/values.ts'
 import { element, updating } from '../../../formats/cib/verbatim.ts'
 import { childrenOf, type Element, within } from '../../../formats/cib/xml.ts'
 import { isTrue } from '../../../policy/blocks.ts'
@@ -33,7 +34,7 @@ export function withPair(root: Element, pair: Pair, label: string = pair.name): 
       : ['meta_attributes', `${section}-options`]
   const isIt = (one: Element) => one.name === 'nvpair' && one.attributes.name === name
   const counts = (set: Element) =>
-    pair.set ? set.attributes.id === asId(pair.set) : !within(set, 'rule') && !set.attributes['id-ref']
+    pair.set ? set.attributes.id === sanitisedId(pair.set) : !within(set, 'rule') && !set.attributes['id-ref']
 
   function changed(holder: Element): Element {
     const sets = childrenOf(holder, kind).filter(counts)
@@ -56,7 +57,7 @@ export function withPair(root: Element, pair: Pair, label: string = pair.name): 
   }
 
   function added(holder: Element, found: Element | undefined, text: string): Element {
-    const set = found ?? element(kind, { id: pair.set ? asId(pair.set) : freeId(root, usual) })
+    const set = found ?? element(kind, { id: pair.set ? sanitisedId(pair.set) : freeId(root, usual) })
     const made = element('nvpair', { id: freeId(root, `${set.attributes.id ?? usual}-${label}`), name, value: text })
     return replacing(holder, found, { ...set, children: [...set.children, made] })
   }
@@ -102,11 +103,9 @@ function replacing(parent: Element, old: Element | undefined, now: Element): Ele
   }
 }
 
-const asId = (text: string): string => text.replace(/[^\p{L}\d_.-]/gu, '.')
-
 function freeId(root: Element, wanted: string): string {
   const has = (at: Element, id: string): boolean => at.attributes.id === id || at.children.some(one => has(one, id))
-  let id = asId(wanted)
-  for (let n = 1; has(root, id); n++) id = `${asId(wanted)}-${n}`
+  let id = sanitisedId(wanted)
+  for (let n = 1; has(root, id); n++) id = `${sanitisedId(wanted)}-${n}`
   return id
 }

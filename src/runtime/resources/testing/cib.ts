@@ -42,3 +42,12 @@ export function meta(values: Readonly<Record<string, string>>, element = 'meta_a
   const pairs = Object.entries(values).map(([name, value]) => `<nvpair name="${name}" value="${value}"/>`)
   return `<${element}>${pairs.join('')}</${element}>`
 }
+
+/** With the ids that the schema requires and tests leave out. */
+export function withIds(text: string): string {
+  let count = 0
+  return text.replace(
+    /<(?:\w+_attributes|cluster_property_set|nvpair|op|rule|expression)(?=[ >])(?! id=)/g,
+    tag => `${tag} id="id${++count}"`,
+  )
+}

@@ -1,9 +1,11 @@
+import { execFile } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
+import { packageRoot } from '../../../specs/project.ts'
 import { call } from './call.ts'
 
 /** `next` gives the connection of the next request, which the test answers or not. */
@@ -28,6 +30,15 @@ test('a tool gives up a node that hangs after a minute', async () => {
   const answer = call(file, 'crm_node', ['-n'])
   vi.advanceTimersByTime(60_000)
   expect(await answer).toMatchObject({ code: 124, stderr: expect.stringContaining('does not answer') })
+})
+
+test('so does the script that agents call', async () => {
+  const { file } = await silentNode()
+  const fastClock = `${file}.cjs`
+  writeFileSync(fastClock, 'const real = setInterval; globalThis.setInterval = (work, ms) => real(work, ms / 1000)')
+  const client = path.join(packageRoot(), 'dist/src/runtime/resources/tools/client.cjs')
+  const child = execFile(process.execPath, ['--require', fastClock, client, file, 'crm_node', '-n'])
+  expect(await once(child, 'exit')).toEqual([124, null])
 })
 
 test('a tool waits for a node that is alive, however long it takes', async () => {

@@ -20,9 +20,9 @@ const silenceMs = 30_000
 
 /** Has the node at `socket` run a tool. The node limits how long that takes; one that hangs is given up. */
 export async function call(socket: string, tool: ToolName, args: readonly string[]): Promise<Answer> {
-  const { CIB_file, CIB_shadow, OCF_RESOURCE_INSTANCE: instance } = process.env
+  const { CIB_file, CIB_shadow, CIB_user: user, OCF_RESOURCE_INSTANCE: instance } = process.env
   if (CIB_shadow) return failure(tool, exit.unimplemented, 'CIB_shadow is not supported')
-  const request = { do: 'tool', tool, args, instance }
+  const request = { do: 'tool', tool, args, instance, user }
   if (!CIB_file) return askWithInput(socket, request)
   let cib: string
   try {
@@ -83,6 +83,16 @@ function connect(file: string): ReturnType<typeof createConnection> {
   return socket
 }
 
+/** Asks a silent node whether it is alive. Resolves with the tool's output if it is not. */
+export async function probe(file: string, tool: ToolName): Promise<Output | undefined> {
+  const answer = await askOnce(file, { do: 'tool', tool, args: ['--version'] }, 'probe')
+  return answer?.code === exit.timeout ? answer : undefined
+}
+
+function timedOut(tool: ToolName): Output {
+  return failure(tool, exit.timeout, 'timed out: the node does not answer. A change may still take effect')
+}
+
 function askOnce(file: string, request: Request, role: 'call' | 'probe' = 'call'): Promise<Answer | undefined> {
   const { tool } = request
   return new Promise(resolve => {
@@ -94,9 +104,8 @@ function askOnce(file: string, request: Request, role: 'call' | 'probe' = 'call'
     }
     // No fixed limit would do, since `crm_resource --wait` may rightly take an hour.
     const timer = setInterval(async () => {
-      const hung = failure(tool, exit.timeout, 'timed out: the node does not answer. A change may still take effect')
-      const sign = role === 'probe' ? hung : await askOnce(file, { do: 'tool', tool, args: ['--version'] }, 'probe')
-      if (sign?.code === exit.timeout) end(sign)
+      const hung = role === 'probe' ? timedOut(tool) : await probe(file, tool)
+      if (hung) end(hung)
     }, silenceMs).unref()
     let text = ''
     socket.on('data', (more: string) => {

@@ -38,7 +38,7 @@ export function created(root: Element, given: Element, { scope, xpath }: Selecti
 /** Adds and overwrites attributes and children, and removes none. */
 export function modified(root: Element, given: Element, selection: Selection): Element {
   function merged(old: Element, update: Element): Element {
-    if (Object.values(update.attributes).some(value => /^[\w-]+\+[+=]/.test(value)))
+    if (Object.entries(update.attributes).some(isIncrement))
       throw new ToolError(exit.unimplemented, 'value++ and value+=N are not supported')
     const children = [...old.children]
     for (const child of update.children) {
@@ -50,6 +50,11 @@ export function modified(root: Element, given: Element, selection: Selection): E
   }
   const old = found(root, given, selection)
   return substituted(root, old, merged(old, given))
+}
+
+/** Pacemaker evaluates a value that begins with the name of its attribute, as in `epoch="epoch++"`. */
+function isIncrement([name, value]: readonly [string, string]): boolean {
+  return value.startsWith(`${name}++`) || value.startsWith(`${name}+=`)
 }
 
 /** Deletes the first match, which must have all attributes of `given`. It is no error if there is none. */

@@ -36,6 +36,7 @@ test.each([
   [['-R', '-X', '<group id="g"/>'], '<!--why--><group id="g"/>'],
   [['-C', '-o', 'resources', '-X', '<primitive id="z"/>'], `${first}<primitive id="z"/>`],
   [['-M', '-X', '<group id="g"><primitive id="b" type="t"/></group>'], first.replace('"b"', '"b" type="t"')],
+  [['-M', '-X', '<group id="g" description="C++ team"/>'], first.replace('"g"', '"g" description="C++ team"')],
   [['-D', '-o', 'resources', '--xpath', '//group/primitive[@id="b"]/..'], '<!--why-->'],
   [['-D', '--xpath', '//primitive'], first.replace('<primitive id="a"/>', '')],
   [['-D', '-X', '<primitive id="a" type="other"/>'], first],

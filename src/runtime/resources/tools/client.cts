@@ -6,7 +6,10 @@ import type { ToolName } from '../../groups/tool-verbs.ts'
 import type { Output } from './tool.ts'
 
 const [socketPath, tool, ...args] = process.argv.slice(2) as [string, ToolName, ...string[]]
-const { CIB_file, CIB_shadow, OCF_RESOURCE_INSTANCE: instance } = process.env
+const { CIB_file, CIB_shadow, CIB_user: user, OCF_RESOURCE_INSTANCE: instance } = process.env
+
+/** As in `call.ts`. */
+const silenceMs = 30_000
 
 if (CIB_file || CIB_shadow || Buffer.byteLength(socketPath) > 107) void general()
 else plain()
@@ -25,12 +28,20 @@ function plain(): void {
     if (more.endsWith('\n')) socket.destroy()
   })
   socket.on('error', () => undefined)
+  const timer = setInterval(async () => {
+    const { finish, probe } = await import('./call.ts')
+    const hung = await probe(socketPath, tool)
+    if (!hung || socket.destroyed) return
+    finish(hung)
+    process.exit()
+  }, silenceMs).unref()
   socket.on('close', () => {
+    clearInterval(timer)
     const { code, stdout, stderr, reads } = (text.endsWith('\n') ? JSON.parse(text) : {}) as Partial<Output>
     if (code === undefined || reads !== undefined) return void general()
     process.exitCode = code
     if (stdout) process.stdout.on('error', () => process.exit(1)).write(stdout)
     if (stderr) process.stderr.write(stderr)
   })
-  socket.write(`${JSON.stringify({ do: 'tool', tool, args, instance })}\n`)
+  socket.write(`${JSON.stringify({ do: 'tool', tool, args, instance, user })}\n`)
 }

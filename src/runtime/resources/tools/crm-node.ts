@@ -19,7 +19,7 @@ export const crmNode: Tool = defineTool(options, (call, target) => {
     case 'name':
       return `${self.name}\n`
     case 'quorum':
-      return `${Number(quorate)}\n`
+      return { code: quorate ? exit.ok : exit.noQuorum, stdout: `${Number(quorate)}\n`, stderr: '' }
     case 'list':
       return nodes.map(({ id, name, member }) => `${id} ${name} ${member ? 'member' : 'lost'}\n`).join('')
     case 'partition':

@@ -3,6 +3,7 @@ import { childrenOf, type Element, within } from '../../../formats/cib/xml.ts'
 import type { Json } from '../../../trace/values.ts'
 import type { Request } from '../../groups/request.ts'
 import { versionText } from '../../groups/tool-verbs.ts'
+import { accessDenied } from '../cib/access.ts'
 import type { EditRequest } from '../cib/editor.ts'
 import type { FencingEvent } from '../fence-history.ts'
 import { exit, ToolError } from './exit.ts'
@@ -82,6 +83,8 @@ export interface Invocation {
   readonly args: readonly string[]
   /** The caller's `OCF_RESOURCE_INSTANCE`. */
   readonly instance?: string | undefined
+  /** The caller's `CIB_user`. */
+  readonly user?: string | undefined
   readonly input?: string | undefined
 }
 
@@ -103,6 +106,8 @@ export function defineTool<Key extends string>(
       if (operand !== undefined) throw new ToolError(exit.usage, `Unexpected argument ${operand}`)
       if ('version' in parsed.flags) return success(`${versionText}\n`)
       if ('help' in parsed.flags) return success(helpOf(tool, Object.values(options)))
+      const denied = accessDenied(invocation.user, target.configuration)
+      if (denied !== undefined) throw new ToolError(exit.noPermission, denied)
       const result = await run({ ...invocation, ...(parsed as Parsed<Key | 'verbose'>) }, target)
       return typeof result === 'string' ? success(result) : result
     } catch (error) {

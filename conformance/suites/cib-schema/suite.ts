@@ -1,0 +1,121 @@
+import { spawnSync } from 'node:child_process'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { random } from '../../../src/core/random.ts'
+import { schemaErrors } from '../../../src/formats/cib/schema/validate.ts'
+import { everyElement } from '../../../src/formats/cib/testing/every-element.ts'
+import { printVerbatim, readVerbatim } from '../../../src/formats/cib/verbatim.ts'
+import { type Element, readXml } from '../../../src/formats/cib/xml.ts'
+import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
+import { differences } from './explained.ts'
+import { byName, type Mutant, mutate } from './mutations.ts'
+
+const suite = 'cib-schema'
+const cibadmin = '/usr/sbin/cibadmin'
+const folders = ['pacemaker-scheduler/xml', 'cibs-as-published']
+
+interface Original extends Mutant {
+  /** Of its elements. */
+  readonly names: ReadonlySet<string>
+}
+
+interface Verdicts {
+  /** Why each refuses the CIB, if it does. */
+  readonly muster: string | undefined
+  readonly pacemaker: string | undefined
+}
+
+/** Muster's validation beside that of cibadmin, on the CIBs of the corpus and on seeded mutations of them. */
+export async function cibSchema({ corpus }: SuiteOptions): Promise<SuiteResult> {
+  if (corpus === undefined || !folders.every(one => existsSync(path.join(corpus, one))))
+    return skipped(suite, 'the corpus has no CIBs')
+  if (!existsSync(cibadmin)) {
+    if (process.env.CI) throw new Error(`${suite} needs cibadmin`)
+    return skipped(suite, 'cibadmin is not installed')
+  }
+  const nightly = Boolean(process.env.MUSTER_NIGHTLY)
+  const first = Number(process.env.MUSTER_SEED ?? 1)
+  const rounds = Number(process.env.MUSTER_ROUNDS ?? (nightly ? 2000 : 150))
+  const originals = [
+    ...folders.flatMap(one => cibsIn(path.join(corpus, one))),
+    ...originalOf(everyElement, 'every-element.ts'),
+  ]
+  const donors = byName(originals.map(one => one.root))
+  // A CIB is drawn by one of its elements, so that those with ACLs or alerts get their share.
+  const holders = [...donors.keys()].map(name => originals.filter(one => one.names.has(name)))
+  const folder = mkdtempSync(path.join(tmpdir(), 'muster-schema-'))
+  const counts = new Map<string, number>()
+  const failures: { name: string; lines: string[] }[] = []
+
+  function compare({ root, what }: Mutant, kind: string): void {
+    const verdicts = verdictsOn(root, folder)
+    const outcome = agree(verdicts) ? `both ${verdicts.muster ? 'refuse' : 'accept'}` : explanationOf(root, folder)
+    if (outcome !== undefined) counts.set(`${kind}: ${outcome}`, (counts.get(`${kind}: ${outcome}`) ?? 0) + 1)
+    else
+      failures.push({ name: what, lines: Object.entries(verdicts).map(([who, why]) => `${who}: ${why ?? 'accepted'}`) })
+  }
+
+  try {
+    for (const one of nightly ? originals : []) compare(one, 'originals')
+    for (let seed = first; seed < first + rounds; seed++) {
+      const r = random(seed)
+      const original = r.pick(r.pick(holders))
+      const { root, what } = mutate(original.root, donors, r)
+      compare({ root, what: `seed ${seed}, ${original.what}, ${what}` }, 'mutants')
+    }
+  } finally {
+    rmSync(folder, { recursive: true })
+  }
+  const played = rounds + (nightly ? originals.length : 0)
+  const told = [`seeds ${first} to ${first + rounds - 1}`, ...[...counts].map(([what, n]) => `${what}: ${n}`).sort()]
+  return { suite, played, matched: played - failures.length, looks: played, failures, leftOut: [], told }
+}
+
+function cibsIn(folder: string): readonly Original[] {
+  const files = readdirSync(folder).filter(name => name.endsWith('.xml'))
+  return files.sort().flatMap(name => originalOf(readFileSync(path.join(folder, name), 'utf8'), name))
+}
+
+/** Without its status, which has no schema. */
+function originalOf(text: string, what: string): readonly Original[] {
+  const { root: whole } = readXml(text, what)
+  if (whole?.name !== 'cib') return []
+  const root = {
+    ...whole,
+    children: whole.children.map(one => (one.name === 'status' ? { ...one, children: [] } : one)),
+  }
+  return [{ root, what, names: new Set(byName([root]).keys()) }]
+}
+
+function verdictsOn(root: Element, folder: string): Verdicts {
+  const [file, text] = [path.join(folder, 'cib.xml'), printVerbatim(root)]
+  writeFileSync(file, text)
+  // With CIB_file, cibadmin validates the file and contacts no daemon.
+  const { status, stderr, error } = spawnSync(cibadmin, ['--query', '--no-children'], {
+    env: { CIB_file: file },
+    encoding: 'utf8',
+    timeout: 60_000,
+  })
+  if (error) throw error
+  const read = readVerbatim(text, file)
+  return {
+    muster: (read.root ? schemaErrors(read.root) : read.diagnostics)[0]?.message,
+    pacemaker: status === 0 ? undefined : `exit ${status}: ${stderr.split('\n')[0]}`,
+  }
+}
+
+function agree({ muster, pacemaker }: Verdicts): boolean {
+  return (muster === undefined) === (pacemaker === undefined)
+}
+
+/** Removes one documented difference after the other, and names the one after which the verdicts agree. */
+function explanationOf(given: Element, folder: string): string | undefined {
+  let root = given
+  for (const { name, without } of differences) {
+    const next = without(root)
+    if (printVerbatim(next) !== printVerbatim(root) && agree(verdictsOn(next, folder))) return name
+    root = next
+  }
+  return undefined
+}

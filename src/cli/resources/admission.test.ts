@@ -1,0 +1,106 @@
+import { writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest'
+import { controlPath } from '../../runtime/control/control.ts'
+import { type ToolName, toolNames } from '../../runtime/groups/tool-verbs.ts'
+import { type LoneNode, loneNode } from '../../runtime/resources/operator/testing/lone-node.ts'
+import { trial } from '../../runtime/resources/testing/cib.ts'
+import { call } from '../../runtime/resources/tools/call.ts'
+import { muster } from '../../testing/muster.ts'
+import { loadCib } from '../shared/load-cib.ts'
+
+const cibOf = (constraints = '', options = ''): string => `<cib epoch="9"><configuration>
+<crm_config><cluster_property_set id="o"><nvpair id="f" name="stonith-enabled" value="false"/>${options}</cluster_property_set></crm_config>
+<nodes/><resources>${trial('web')}</resources>
+<constraints>${constraints}</constraints>
+</configuration></cib>`
+const misspelt = cibOf().replaceAll('resources>', 'resource>')
+const badScore = '<rsc_location id="away" rsc="web" node="beta" score="-INFINTY"/>'
+
+afterEach(() => void vi.unstubAllEnvs())
+
+async function start(cib: string) {
+  const node: LoneNode = await loneNode(cib)
+  onTestFinished(() => node.close())
+  const typed = (line: string) => muster(...line.split(' '), '--state', node.folder)
+  return {
+    node,
+    typed,
+    exported: async () => (await typed('cib --no-status')).stdout,
+    tool: (name: ToolName, ...args: string[]) => call(controlPath(node.folder), name, args),
+    saved: (text: string): string => {
+      writeFileSync(path.join(node.folder, 'file.xml'), text)
+      return path.join(node.folder, 'file.xml')
+    },
+  }
+}
+
+test('a misspelt section is refused on every way in, and nothing stops', async () => {
+  const { node, typed, exported, tool, saved } = await start(cibOf())
+  const [before, file] = [await exported(), saved(misspelt)]
+  const why = '3:9: <resource> cannot be in <configuration>; did you mean resources?'
+  for (const line of [`resources --replace ${file}`, `cib --force --replace ${file}`])
+    for (const more of ['', ' --dry-run'])
+      expect(await typed(line + more)).toMatchObject({ status: 1, stderr: expect.stringContaining(`${file}:${why}`) })
+  expect(await tool('cibadmin', '-R', '-x', file)).toMatchObject({ code: 78, stderr: expect.stringContaining(why) })
+  expect(await loadCib(file, [])).toMatchObject({ cluster: undefined, findings: expect.stringContaining('CB014') })
+  expect((await loadCib(file, [], { stored: true })).cluster).toBeDefined()
+  expect([await exported(), node.calls]).toEqual([before, []])
+})
+
+test('cibadmin exits with 78 for whatever violates the schema', async () => {
+  const { exported, tool } = await start(cibOf('<rsc_location id="here" rsc="web" node="alpha" score="1"/>'))
+  const before = await exported()
+  const patch = `<diff format="2"><change operation="create" path="/cib/configuration/constraints">${badScore}</change></diff>`
+  for (const args of [
+    ['-C', '-o', 'resources', '-X', '<primitiv id="db"/>'],
+    ['-C', '-o', 'resources', '-X', trial('here')],
+    ['-C', '-o', 'resources', '-X', trial('y:1')],
+    ['-C', '-o', 'resources', '-X', trial('a&#10;b')],
+    ['-C', '-o', 'constraints', '-X', trial('db')],
+    ['-M', '-X', '<rsc_location id="here" score="much"/>'],
+    ['-D', '-X', '<primitive id="web"/>'],
+    ['-D', '-X', '<constraints/>'],
+    ['-P', '-X', patch],
+  ])
+    expect([args, (await tool('cibadmin', ...args)).code]).toEqual([args, 78])
+  expect(await exported()).toBe(before)
+})
+
+test('a stored CIB with a mistake can be changed and repaired, and the mistake cannot come back', async () => {
+  const { typed, exported, tool, saved } = await start(cibOf(badScore))
+  expect((await typed('resources --set web port=80')).status).toBe(0)
+  expect((await typed(`cib --replace ${saved((await exported()).replace('"80"', '"81"'))}`)).status).toBe(0)
+  expect((await tool('cibadmin', '-M', '-X', '<rsc_location id="away" score="-INFINITY"/>')).code).toBe(0)
+  expect(await typed('cib --rollback 1')).toMatchObject({ status: 1, stderr: expect.stringContaining('"-INFINTY"') })
+})
+
+test('with enable-acl, no tool or command serves another CIB_user than root or hacluster', async () => {
+  const { node, typed, tool, saved, exported } = await start(
+    cibOf('', '<nvpair id="a" name="enable-acl" value="yes"/>'),
+  )
+  const file = saved(await exported())
+  vi.stubEnv('CIB_user', 'nobody')
+  const denied = { stdout: '', stderr: expect.stringContaining('Permission denied') }
+  for (const name of toolNames) expect(await tool(name)).toMatchObject({ code: 4, ...denied })
+  expect(await tool('crm_resource', '-r', 'web', '-m', '-p', 'target-role', '-v', 'Stopped')).toMatchObject({ code: 4 })
+  for (const line of ['cib', 'resources', 'resources --set web port=1']) expect(await typed(line)).toMatchObject(denied)
+  vi.stubEnv('CIB_file', file)
+  expect(await tool('cibadmin', '-Q')).toMatchObject({ code: 4, ...denied })
+  vi.stubEnv('CIB_file', '')
+  vi.stubEnv('CIB_user', 'hacluster')
+  expect([(await tool('cibadmin', '-Q')).code, (await typed('cib')).status, node.calls]).toEqual([0, 0, []])
+})
+
+test('without enable-acl, CIB_user has no effect', async () => {
+  const { typed, tool } = await start(cibOf())
+  vi.stubEnv('CIB_user', 'nobody')
+  expect([(await tool('cibadmin', '-Q')).code, (await typed('cib')).status]).toEqual([0, 0])
+})
+
+test('crm_node -q exits with 106 without quorum', async () => {
+  const { node, tool } = await start(cibOf())
+  expect(await tool('crm_node', '-q')).toMatchObject({ code: 0, stdout: '1\n' })
+  node.setQuorum(false)
+  expect(await tool('crm_node', '-q')).toMatchObject({ code: 106, stdout: '0\n' })
+})
