@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest'
 const root = path.resolve(import.meta.dirname, '..')
 
 const language = ['core', 'lang']
-const ring = ['core', 'trace', 'formats', 'gen', 'runtime/host']
+const ring = ['os', 'core', 'trace', 'formats', 'gen', 'runtime/host']
 const groups = [...ring, 'specs', 'runtime/ring']
 const running = [...groups, 'runtime/groups', 'runtime/control', 'runtime/daemon']
 /** New services, a room for each. */
@@ -41,11 +41,12 @@ const mayImport: Record<string, readonly string[]> = {
   emit: [...language, 'explore'],
   trace: ['core'],
   formats: ['core', 'gen'],
-  client: ['formats'],
+  os: [],
+  client: ['formats', 'os'],
   policy: ['core', 'formats', 'gen'],
   logs: ['core', 'formats', 'gen', 'policy', 'advise', 'runtime/ring', 'report'],
   report: [...language, 'explore', 'trace', ...running, ...services, 'runtime/simulated'],
-  'runtime/host': ['core', 'trace'],
+  'runtime/host': ['core', 'trace', 'os'],
   'runtime/ring': ring,
   'runtime/groups': groups,
   'runtime/control': [...groups, 'runtime/groups'],

@@ -13,7 +13,7 @@ import {
   satellitesIn,
 } from '../runtime/satellites/satellites-file.ts'
 import { parentMachine, remoteStack, satelliteStack } from '../specs/stacks.ts'
-import { logger, ownOf, untilEnded } from './shared/daemon.ts'
+import { exitCodeOf, logger, ownOf, untilEnded } from './shared/daemon.ts'
 
 export interface SatelliteOptions {
   /** A corosync.conf, or a satellites file. */
@@ -67,7 +67,7 @@ export async function run(options: SatelliteOptions): Promise<number> {
     process.on('SIGHUP', reload)
     return await untilEnded(live, log).finally(() => process.off('SIGHUP', reload))
   } catch (error) {
-    return fail((error as Error).message, 1)
+    return fail((error as Error).message, exitCodeOf(error))
   }
 }
 

@@ -1,5 +1,6 @@
-import { createConnection, type Socket } from 'node:net'
+import type { Socket } from 'node:net'
 import { frameKind, headSize, Inbox, longestFrame, textFrame } from '../formats/control-frames.ts'
+import { connectTrusted } from '../os/trust.ts'
 import type { Refusal } from './events.ts'
 import { createDeliveryReader } from './incoming.ts'
 import { type Copied, createCopier, framed } from './outgoing.ts'
@@ -78,7 +79,7 @@ export function connect(path: string, onEvent: (event: object) => void): Promise
     let heard = greeted
     // All that comes is read into the same memory, and out of it at once.
     const onread = { buffer: Buffer.allocUnsafeSlow(readSize), callback: read }
-    const socket = createConnection({ path, onread }, () => socket.write(hello))
+    const socket = connectTrusted({ path, onread }, () => socket.write(hello))
     function read(size: number): boolean {
       inbox.push(onread.buffer, size)
       try {

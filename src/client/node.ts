@@ -1,5 +1,6 @@
-import { createConnection, type Socket } from 'node:net'
+import type { Socket } from 'node:net'
 import { createInterface } from 'node:readline'
+import { connectTrusted } from '../os/trust.ts'
 import { GroupError, readLine } from './connection.ts'
 
 export interface NodeOptions {
@@ -83,7 +84,7 @@ async function once<T>(path: string, asked: object): Promise<T> {
 function request(path: string, asked: object, onEvent: (line: Line, socket: Socket) => void): Promise<Answered> {
   return new Promise((resolve, reject) => {
     let answered = false
-    const socket = createConnection(path, () => socket.write(`${JSON.stringify(asked)}\n`))
+    const socket = connectTrusted({ path }, () => socket.write(`${JSON.stringify(asked)}\n`))
     const closed = new Promise<void>(done => socket.once('close', () => done()))
     void closed.then(() => reject(new GroupError('the node closed the connection')))
     const lines = createInterface({ input: socket }).on('error', reject)

@@ -1,5 +1,5 @@
-import { createConnection } from 'node:net'
 import { createInterface } from 'node:readline'
+import { connectTrusted } from '../os/trust.ts'
 import { GroupError, readLine } from './connection.ts'
 
 /** Quorum, with the ring on which it was decided. */
@@ -37,7 +37,7 @@ export function watchQuorum({ socket: path, onChange }: QuorumOptions): Promise<
   return new Promise((resolve, reject) => {
     let last: QuorumState | undefined
     let wanted = true
-    const socket = createConnection(path, () => socket.write('{"do":"watch"}\n'))
+    const socket = connectTrusted({ path }, () => socket.write('{"do":"watch"}\n'))
     const closed = new Promise<void>(done => socket.once('close', () => done()))
 
     function close(): Promise<void> {

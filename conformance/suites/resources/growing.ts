@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { chmodSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { primitive } from './cib.ts'
 import { names } from './nodes.ts'
@@ -11,6 +11,10 @@ export function growingCluster(folder: string): { readonly cib: string; readonly
   const alerted = (line: string) => lines('alerts').includes(line)
   const script = 'echo $CRM_alert_kind $CRM_alert_node $CRM_alert_rsc $CRM_alert_desc >> "$CRM_alert_recipient"'
   writeFileSync(file('alert'), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
+  // The alert agent runs as hacluster.
+  chmodSync(folder, 0o755)
+  writeFileSync(file('alerts'), '')
+  chmodSync(file('alerts'), 0o666)
   const scenes: readonly Scene[] = [
     {
       name: 'a restart succeeds and the next one fails: the dependent is told of both',

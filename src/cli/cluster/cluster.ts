@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { conform } from '../../../conformance/checker/traces/conform.ts'
@@ -9,6 +9,7 @@ import { loadCorosyncConf, sayFindings } from '../../advise/corosync/file.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import { shellWord } from '../../core/shell.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
+import { makeTrustedFolder } from '../../os/trust.ts'
 import { processIs } from '../../report/status-text.ts'
 import { type ClusterRun, type ClusterOptions as RunOptions, runProcesses } from '../../runtime/cluster.ts'
 import { leftOut } from '../../runtime/control/configure.ts'
@@ -93,10 +94,8 @@ export async function runCluster(options: ClusterOptions, progress: (line: strin
   const cib = options.cib === undefined ? undefined : await loadCib(options.cib, membersOf(conf))
   if (cib && !cib.cluster) return { kind: 'refused', diagnostics: cib.diagnostics, why: cib.findings }
   const directory = emptyFolder(options.directory)
-  if (directory === undefined) {
-    const why = `muster cluster: ${options.directory} is neither empty nor from an earlier run\n`
-    return { kind: 'refused', diagnostics: [], why }
-  }
+  if (typeof directory !== 'string')
+    return { kind: 'refused', diagnostics: [], why: `muster cluster: ${directory.wrong}\n` }
   const repeat = repeatCommand(options, seed)
   progress(`reproduce: ${repeat}`)
   const cli = path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js')
@@ -165,11 +164,15 @@ function viewLine({ group, phase, reason, view, standing }: ViewStatus): string 
 const mark = 'muster-cluster.txt'
 
 /** A folder for one run: what an earlier run left there goes, anything else stays, and then there is no run. */
-function emptyFolder(wanted: string | undefined): string | undefined {
+function emptyFolder(wanted: string | undefined): string | { readonly wrong: string } {
   const folder = wanted ?? mkdtempSync(path.join(tmpdir(), 'muster-'))
-  mkdirSync(folder, { recursive: true })
+  try {
+    makeTrustedFolder(folder)
+  } catch (error) {
+    return { wrong: (error as Error).message }
+  }
   const found = readdirSync(folder)
-  if (found.length > 0 && !found.includes(mark)) return undefined
+  if (found.length > 0 && !found.includes(mark)) return { wrong: `${wanted} is neither empty nor from an earlier run` }
   for (const name of found)
     if (/^node-[0-9]+(\.jsonl)?$/.test(name)) rmSync(path.join(folder, name), { recursive: true })
   writeFileSync(path.join(folder, mark), 'Left by muster cluster; the next run in this folder replaces it.\n')

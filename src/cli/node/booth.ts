@@ -1,9 +1,9 @@
-import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { AnyMachine, NodeId } from '../../core/machine.ts'
 import type { BoothConf } from '../../formats/booth/booth-conf.ts'
 import { readBoothKey } from '../../formats/booth/key.ts'
 import type { TicketConf } from '../../formats/booth/tickets.ts'
+import { readKeyFile } from '../../os/trust.ts'
 import { controlPath } from '../../runtime/control/control.ts'
 import { realClock } from '../../runtime/host/clock.ts'
 import { revokeAt } from '../../runtime/tickets/clients/revoke-at.ts'
@@ -11,7 +11,7 @@ import { memberMachines, ticketNode } from '../../runtime/tickets/configure.ts'
 import { findCib, findCommand } from '../../runtime/tickets/find-cib.ts'
 import { startMember } from '../../runtime/tickets/member.ts'
 import { generatedMachines } from '../../specs/load.ts'
-import { logger, ownOf, untilEnded } from '../shared/daemon.ts'
+import { exitCodeOf, logger, ownOf, untilEnded } from '../shared/daemon.ts'
 import { loadBooth } from '../shared/load-booth.ts'
 import { handlerRunner } from './booth-handler.ts'
 import { boothServices } from './booth-services.ts'
@@ -70,7 +70,7 @@ export async function run(options: NodeOptions): Promise<number> {
     return await untilEnded(member, log)
   } catch (error) {
     fail((error as Error).message)
-    return 1
+    return exitCodeOf(error)
   }
 }
 
@@ -88,7 +88,7 @@ function refusal({ file }: BoothConf, ticket: TicketConf, why: string): string {
 }
 
 function keyIn(file: string): Uint8Array {
-  const key = readBoothKey(readFileSync(file))
+  const key = readBoothKey(readKeyFile(file))
   if (!key) throw new Error(`${file}: the key of \`authfile\` needs at least 8 bytes`)
   return key
 }

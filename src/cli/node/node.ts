@@ -24,7 +24,7 @@ import { withKey } from '../../runtime/satellites/listing.ts'
 import { parentConfig } from '../../runtime/satellites/parenthood.ts'
 import { longestViewGroup } from '../../specs/externs/view-messages.ts'
 import { controllerStack, corosyncStack, parentStack, satelliteMachine } from '../../specs/stacks.ts'
-import { logger, ownOf, untilEnded } from '../shared/daemon.ts'
+import { exitCodeOf, logger, ownOf, untilEnded } from '../shared/daemon.ts'
 import { loadCib } from '../shared/load-cib.ts'
 import { optimiseForTraffic } from './engine.ts'
 import { withDefaults } from './installed.ts'
@@ -156,7 +156,7 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
     const { code, syscall, message } = error as NodeJS.ErrnoException
     return fail(
       code === 'EADDRINUSE' && syscall === 'bind' ? `${message}: is corosync running, or another node?` : message,
-      1,
+      exitCodeOf(error),
     )
   }
 }

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { MIN_KEY } from '../../formats/knet/crypto.ts'
+import { readKeyFile } from '../../os/trust.ts'
 import type { Wire } from '../../runtime/control/reload.ts'
 import { type Log, resolveKnet, spokenKnet } from '../../runtime/ring/knet/settings.ts'
 
@@ -17,6 +18,8 @@ export async function wireOf(
   const key = written !== undefined && Buffer.byteLength(written) + 1 >= MIN_KEY ? written : undefined
   if (key !== written)
     log('key', `${conf.file}: totem.key is shorter than ${MIN_KEY} bytes; ${keyfile} is read instead`)
+  // A file that holds the key is a key file.
+  if (key !== undefined) readKeyFile(conf.file)
   // Beside `key` the file is only for peers that speak udpu.
   const files = authkey ?? (key === undefined || existsSync(keyfile) ? [keyfile] : [])
   return { keyfiles: encrypted ? files : undefined, knet: knet && (await resolveKnet({ ...knet, key }, log, optional)) }

@@ -1,6 +1,7 @@
 import { networkInterfaces } from 'node:os'
 import type { NodeId } from '../../core/machine.ts'
 import { canonicalAddress } from '../../formats/addresses.ts'
+import { Untrusted } from '../../os/trust.ts'
 import { notifyReady } from './notify.ts'
 
 /** corosync too exits with 255 when it is killed. */
@@ -38,6 +39,11 @@ export async function untilEnded({ stop, ended }: Daemon, log: Log): Promise<num
   process.off('SIGINT', stop)
   if (how === 'stopped') log('stopped', 'stopped')
   return exitCodes[how]
+}
+
+/** For a daemon that could not start. An untrusted key or folder is a configuration error, which no restart repairs. */
+export function exitCodeOf(error: unknown): number {
+  return error instanceof Untrusted ? 4 : 1
 }
 
 /** Like corosync: the one whose address is one of this machine's; with several, nobody can tell. */

@@ -3,6 +3,7 @@ import { createConnection, createServer, type Server } from 'node:net'
 import path from 'node:path'
 import { isMainThread } from 'node:worker_threads'
 import type { DeliveryParts } from '../../formats/control-frames.ts'
+import { checkTrusted, connectTrusted } from '../../os/trust.ts'
 import type { Json } from '../../trace/values.ts'
 import { type Client, converse, type Served } from './conversation.ts'
 
@@ -26,6 +27,7 @@ export interface Control {
  */
 export async function openControl(path: string, served: Served): Promise<Control> {
   checkPath(path)
+  checkTrusted(path)
   if (await answers(path)) throw new Error(`${path}: a node is already running here`)
   try {
     unlinkSync(path)
@@ -63,7 +65,7 @@ export class Refusal extends Error {}
 export function ask(path: string, request: { readonly do: string }, ms = 5000): Promise<Json> {
   return new Promise((resolve, reject) => {
     checkPath(path)
-    const socket = createConnection(path)
+    const socket = connectTrusted({ path })
     let text = ''
     socket.setEncoding('utf8')
     socket.setTimeout(ms, () => socket.destroy(new Error(`no answer in ${ms} ms`)))
@@ -86,7 +88,7 @@ export function ask(path: string, request: { readonly do: string }, ms = 5000): 
 export function follow(path: string, request: { readonly do: string }, tell: (line: Json) => void): Promise<void> {
   return new Promise((resolve, reject) => {
     checkPath(path)
-    const socket = createConnection(path)
+    const socket = connectTrusted({ path })
     let rest = ''
     socket.setEncoding('utf8')
     socket.on('connect', () => socket.write(`${JSON.stringify(request)}\n`))

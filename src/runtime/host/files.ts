@@ -1,13 +1,15 @@
-import { closeSync, fsyncSync, mkdirSync, openSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs'
+import { closeSync, constants, fsyncSync, openSync, renameSync, statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { createFile, makeTrustedFolder, openTrusted, readTrustedFile } from '../../os/trust.ts'
 
 /** The file system calls behind durable state. Each throws when the system refuses. */
 export interface Files {
+  /** Throws if another user could change the folder. */
   readonly makeFolder: (folder: string) => void
   /** In bytes; `undefined` when there is no such file. */
   readonly size: (file: string) => number | undefined
   readonly read: (file: string) => string
-  /** Creates or truncates with mode 0600, writes, and calls fsync. */
+  /** Creates or replaces with mode 0600, writes, and calls fsync. */
   readonly write: (file: string, text: string) => void
   /** Writes behind what a file has, and calls fsync. Without it, a large state is written whole each time. */
   readonly append?: (file: string, text: string) => void
@@ -17,13 +19,14 @@ export interface Files {
 }
 
 export const realFiles: Files = {
-  makeFolder: folder => void mkdirSync(folder, { recursive: true }),
+  makeFolder: folder => makeTrustedFolder(folder),
   size: file => statSync(file, { throwIfNoEntry: false })?.size,
-  read: file => readFileSync(file, 'utf8'),
-  write: (file, text) => writeSynced(file, 'w', text),
-  append: (file, text) => writeSynced(file, 'a', text),
+  read: readTrustedFile,
+  write: (file, text) => writeSynced(createFile(file, 0o600), text),
+  append: (file, text) =>
+    writeSynced(openTrusted(file, constants.O_WRONLY | constants.O_APPEND | constants.O_CREAT), text),
   rename: (from, to) => renameSync(from, to),
-  syncFolder: folder => withFile(folder, 'r', fsyncSync),
+  syncFolder: folder => closing(openSync(folder, 'r'), fsyncSync),
 }
 
 /** A crash at any instant leaves the old file or the new one. */
@@ -33,16 +36,15 @@ export function replaceFile(files: Files, file: string, text: string): void {
   files.syncFolder(path.dirname(file))
 }
 
-function writeSynced(file: string, flags: string, text: string): void {
-  withFile(file, flags, handle => {
+function writeSynced(handle: number, text: string): void {
+  closing(handle, () => {
     // In whole: a disk that fills up takes a part first.
     writeFileSync(handle, text)
     fsyncSync(handle)
   })
 }
 
-function withFile(name: string, flags: string, use: (handle: number) => void): void {
-  const handle = openSync(name, flags, 0o600)
+function closing(handle: number, use: (handle: number) => void): void {
   try {
     use(handle)
   } finally {

@@ -1,5 +1,5 @@
-import { closeSync, fchmodSync, fstatSync, ftruncateSync, mkdirSync, openSync, readSync, writeSync } from 'node:fs'
-import path from 'node:path'
+import { closeSync, constants, fchmodSync, fstatSync, ftruncateSync, readSync, writeSync } from 'node:fs'
+import { makeFolderOf, openTrusted } from '../../os/trust.ts'
 import { revealing } from '../../trace/encrypted.ts'
 import { withoutKeys } from '../../trace/keys.ts'
 import { PortError } from './host.ts'
@@ -19,8 +19,8 @@ export interface TraceFile {
  */
 export function openTrace(file: string, secrets: 'hidden' | 'clear' = 'hidden'): TraceFile {
   const revealed = secrets === 'clear' ? revealing() : undefined
-  mkdirSync(path.dirname(path.resolve(file)), { recursive: true })
-  const handle = openSync(file, 'a+', 0o600)
+  makeFolderOf(file)
+  const handle = openTrusted(file, constants.O_RDWR | constants.O_APPEND | constants.O_CREAT)
   const write = (text: string) => {
     try {
       writeWhole(handle, Buffer.from(text))
@@ -47,7 +47,7 @@ export function openTrace(file: string, secrets: 'hidden' | 'clear' = 'hidden'):
   }
 }
 
-/** A file that exists keeps its mode when it is opened. Devices, pipes and other users' files are not ours to change. */
+/** A file that exists keeps its mode when it is opened. Devices, pipes and root's files are not ours to change. */
 function restrict(handle: number): void {
   const stats = fstatSync(handle)
   if (stats.isFile() && stats.uid === process.geteuid?.()) fchmodSync(handle, 0o600)

@@ -1,4 +1,5 @@
 import path from 'node:path'
+import { Untrusted } from '../../os/trust.ts'
 import { controlPath } from '../control/control.ts'
 import type { Assembly } from '../daemon/daemon.ts'
 import type { Service } from '../daemon/service.ts'
@@ -37,6 +38,8 @@ export function resourceService(
   try {
     system.writeTools?.(tools, path.resolve(control))
   } catch (error) {
+    // Agents would run whatever another user has put there.
+    if (error instanceof Untrusted) throw error
     log('agent', `agents cannot run crm_attribute and the other tools: ${(error as Error).message}`)
   }
   const nodes = path.dirname(path.resolve(folder))

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { closeSync, fstatSync, openSync, readSync } from 'node:fs'
+import { readKeyFile } from '../../os/trust.ts'
 
 /** A secret that all nodes of a cluster share. */
 export interface Authkey {
@@ -23,22 +23,11 @@ export function readAuthkeys(files: readonly string[]): Authkey[] {
 }
 
 function readAuthkey(file: string): Authkey {
-  // Opened once, so that what is checked is what is read; no more is read than a key may have.
-  const at = openSync(file, 'r')
-  try {
-    const { mode } = fstatSync(at)
-    const bytes = Buffer.alloc(most + 1)
-    const size = readSync(at, bytes, 0, most + 1, 0)
-    if ((mode & 0o077) !== 0)
-      throw new Error(
-        `${file}: users other than the owner can read or change this key (mode ${(mode & 0o777).toString(8)})`,
-      )
-    if (size < fewest) throw new Error(`${file}: ${size} bytes are too few for a key; corosync-keygen writes 256`)
-    if (size > most) throw new Error(`${file}: a key must not exceed ${most} bytes`)
-    return authkey(Uint8Array.from(bytes.subarray(0, size)))
-  } finally {
-    closeSync(at)
-  }
+  const bytes = readKeyFile(file)
+  if (bytes.length < fewest)
+    throw new Error(`${file}: ${bytes.length} bytes are too few for a key; corosync-keygen writes 256`)
+  if (bytes.length > most) throw new Error(`${file}: a key must not exceed ${most} bytes`)
+  return authkey(Uint8Array.from(bytes))
 }
 
 export function authkey(secret: Uint8Array): Authkey {

@@ -1,4 +1,5 @@
-import { closeSync, fstatSync, openSync, readlinkSync } from 'node:fs'
+import { closeSync, constants, fstatSync, readlinkSync } from 'node:fs'
+import { openTrusted } from '../../../os/trust.ts'
 import type { Log } from '../../daemon/daemon.ts'
 
 const stderr = 2
@@ -15,7 +16,7 @@ export function logFile(log: Log): () => Promise<boolean> {
       // Node has no dup2.
       const { default: koffi } = await import('koffi' as string)
       const dup2: (from: number, to: number) => number = koffi.load(null).func('int dup2(int, int)')
-      const fd = openSync(path, 'a', 0o640)
+      const fd = openTrusted(path, constants.O_WRONLY | constants.O_APPEND | constants.O_CREAT, 0o640, 'any')
       const moved = dup2(fd, stderr)
       closeSync(fd)
       if (moved < 0) throw new Error('dup2 failed')

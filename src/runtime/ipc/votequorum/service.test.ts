@@ -21,7 +21,7 @@ import { votequorumLibrary } from './service.ts'
 const stack = { name: 'Corosync', machines: [...(await generatedMachines(corosyncMachines)).values()] }
 
 /** A formed ring, with both libraries and the control socket's requests on node 1. `shown`: its status after each step. */
-function ring(ids: readonly number[]) {
+function ring(ids: readonly number[], fixedVotes?: string) {
   const nodes = clusterOf(stack, ids)
   const node = nodes[0] as Node
   const [shown, watched] = [new Set<string>(), [] as QuorumStatus[]]
@@ -38,7 +38,7 @@ function ring(ids: readonly number[]) {
   })
   const clock: Clock = { ...realClock, soon: act => void sim.clock.at(sim.clock.now(), act) }
   const quorum = createQuorum({
-    ...{ node, clock, hear: signal => sim.hear(1, signal) },
+    ...{ node, clock, fixedVotes, hear: signal => sim.hear(1, signal) },
     tell: (_, line) => watched.push(JSON.parse(line)),
     status: which => quorumStatus(node, state(), which, String),
   })
@@ -55,6 +55,16 @@ function ring(ids: readonly number[]) {
 function words(event: Request, at: number, count: number): number[] {
   return Array.from({ length: count }, (_, i) => event.u32(at + 4 * i))
 }
+
+test('votes that a watchdog relies on cannot be changed', () => {
+  const { sim, quorum } = ring([1, 2, 3], 'a watchdog')
+  expect(quorum.ask(1, { do: 'set-votes', node: 1, votes: 2 })).toEqual({
+    result: 'NotSupported',
+    reason: 'a watchdog',
+  })
+  sim.run(1000)
+  expect(quorum.ask(1, { do: 'quorum' })).toMatchObject({ totalVotes: 3 })
+})
 
 test('a node that is cut off never shows its new ring as quorate, to any client', () => {
   const { sim, quorum, client, shown, watched } = ring([1, 2, 3])

@@ -1,7 +1,8 @@
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { readdirSync, rmSync } from 'node:fs'
 import { uptime } from 'node:os'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { checkTrusted, makeTrustedFolder, readTrustedFile, writeNewFile } from '../../../os/trust.ts'
 import { lifeOf } from './lives.ts'
 
 /**
@@ -39,15 +40,15 @@ const sinceBoot = (): number => uptime() * 1000
 /** Nothing is synced, since no agent outlives the machine. A full disk keeps no action from running. */
 export function openInFlight(folder: string, log: (text: string) => void): InFlight {
   return {
-    orphans: (attempt(() => readdirSync(folder)) ?? []).flatMap(name => orphanOf(path.join(folder, name)) ?? []),
+    orphans: (attempt(() => entriesOf(folder)) ?? []).flatMap(name => orphanOf(path.join(folder, name)) ?? []),
     record: (pid, resource, task, timeout) => {
       const file = path.join(folder, String(pid))
       const life = lifeOf(pid)
       if (life.kind !== 'there') return () => undefined
       const entry: Entry = { resource, task, since: life.since, until: sinceBoot() + timeout }
       try {
-        mkdirSync(folder, { recursive: true, mode: 0o700 })
-        writeFileSync(file, JSON.stringify(entry), { mode: 0o600 })
+        makeTrustedFolder(folder, 0o700)
+        writeNewFile(file, JSON.stringify(entry), 0o600)
       } catch (error) {
         log(`cannot record that ${task} of ${resource} is running: ${(error as Error).message}`)
       }
@@ -56,9 +57,14 @@ export function openInFlight(folder: string, log: (text: string) => void): InFli
   }
 }
 
+function entriesOf(folder: string): readonly string[] {
+  checkTrusted(folder)
+  return readdirSync(folder)
+}
+
 function orphanOf(file: string): Orphan | undefined {
   const pid = Number(path.basename(file))
-  const entry = attempt((): Entry | null => JSON.parse(readFileSync(file, 'utf8')))
+  const entry = attempt((): Entry | null => JSON.parse(readTrustedFile(file)))
   const isRunning = (): boolean => {
     const life = lifeOf(pid)
     return life.kind === 'there' && life.since === entry?.since

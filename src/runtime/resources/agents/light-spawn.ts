@@ -2,6 +2,7 @@ import { EventEmitter } from 'node:events'
 import { createRequire } from 'node:module'
 import { constants } from 'node:os'
 import { isMainThread } from 'node:worker_threads'
+import { withAgentLimit } from './open-files.ts'
 
 /** What is used of a `ChildProcess`. */
 export interface Child extends Pick<EventEmitter, 'once'> {
@@ -61,11 +62,12 @@ export function spawnLightly(
   const variables = Object.entries(env).map(([name, value]) => `${name}=${value}`)
   if (!libc || !file.startsWith('/') || [file, ...args, ...variables].some(one => one.includes('\0'))) return undefined
   if (libc.init(actions) !== 0) return undefined
+  const { spawn, attributes } = libc
   const failure =
     libc.open(actions, 0, '/dev/null', 0, 0) ||
     libc.dup2(actions, output, 1) ||
     libc.dup2(actions, errors, 2) ||
-    libc.spawn(result, file, actions, libc.attributes, [file, ...args, null], [...variables, null])
+    withAgentLimit(() => spawn(result, file, actions, attributes, [file, ...args, null], [...variables, null]))
   libc.destroy(actions)
   if (failure !== 0) return undefined
   const child = new Spawned(result[0] as number)

@@ -1,4 +1,5 @@
-import { closeSync, fsyncSync, openSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs'
+import { closeSync, fsyncSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs'
+import { checkTrusted, createFile } from '../../../os/trust.ts'
 import { lifeOf, whereabouts } from './lives.ts'
 
 /** A process, so that nobody takes a later one of the same number for it. */
@@ -17,7 +18,7 @@ export function writePidFile(file: string): void {
   if (life.kind !== 'there') throw new Error(`${file}: cannot read the start time of process ${process.pid}`)
   const written: Written = { pid: process.pid, started: life.since, where: whereabouts() }
   const beside = `${file}.${process.pid}`
-  const handle = openSync(beside, 'w', 0o644)
+  const handle = createFile(beside, 0o644)
   try {
     writeFileSync(handle, `${JSON.stringify(written)}\n`)
     fsyncSync(handle)
@@ -29,6 +30,7 @@ export function writePidFile(file: string): void {
 
 /** Throws where the file is missing, damaged, or of another machine. */
 export function readPidFile(file: string): Written {
+  checkTrusted(file)
   if (statSync(file).size > largest) throw new Error(`${file} is longer than a pid file can be`)
   const found = parsed(readFileSync(file, 'utf8'))
   if (found === undefined) throw new Error(`${file} is damaged`)

@@ -1,10 +1,12 @@
 import { spawn } from 'node:child_process'
 import type { Readable, Writable } from 'node:stream'
+import type { Account } from '../../../os/accounts.ts'
 import type { ToolsOf } from '../../../policy/support/agents.ts'
 import type { Clock } from '../../host/clock.ts'
 import type { InFlight } from './in-flight.ts'
 import { keepOutput } from './kept-output.ts'
 import { type Child, spawnLightly } from './light-spawn.ts'
+import { applyAgentLimit } from './open-files.ts'
 import { openPipe } from './pipes.ts'
 import type { Found } from './places.ts'
 
@@ -15,6 +17,8 @@ export interface Program {
   readonly env: Readonly<Record<string, string>>
   /** What it reads from its standard input; without it there is none. */
   readonly input?: string
+  /** Without it, the program runs as the node's user. */
+  readonly account?: Account | undefined
 }
 
 /** What running agents asks of the operating system, which may be a simulated one. */
@@ -32,6 +36,8 @@ export interface AgentSystem {
   readonly openInFlight?: (folder: string, log: (text: string) => void) => InFlight
   readonly installedTools?: () => ToolsOf
   readonly writeTools?: (folder: string, socket: string) => void
+  /** The user for alert agents, if it is another than the node's. */
+  readonly alertAccount?: () => Account | undefined
   /** Where systemd reads overrides of units that last until the next boot. */
   readonly unitFolder?: string
 }
@@ -142,19 +148,21 @@ interface Launched {
   readonly stderr: Readable
 }
 
-function launch({ file, args, env, input }: Program): Launched | Outcome {
+function launch({ file, args, env, input, account }: Program): Launched | Outcome {
   const [out, err] = [openPipe(), openPipe()]
   try {
-    if (out && err && input === undefined) {
+    if (out && err && input === undefined && !account) {
       const child = spawnLightly(file, args, env, [out.writer, err.writer])
       if (child) return { child, stdout: out.reader, stderr: err.reader }
     }
     const stdin = input === undefined ? 'ignore' : 'pipe'
     const child = spawn(file, args, {
       env,
+      ...account,
       detached: true,
       stdio: [stdin, out?.writer ?? 'pipe', err?.writer ?? 'pipe'],
     })
+    if (child.pid !== undefined) applyAgentLimit(child.pid)
     const [stdout, stderr] = [out?.reader ?? child.stdout, err?.reader ?? child.stderr]
     if (stdout && stderr) return { child, stdin: child.stdin, stdout, stderr }
     // No file descriptors are left, not even for its output; it says so once more as an event.

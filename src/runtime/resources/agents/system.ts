@@ -1,4 +1,5 @@
 import { availableParallelism } from 'node:os'
+import { clusterAccount } from '../../../os/accounts.ts'
 import { realClock } from '../../host/clock.ts'
 import { openInFlight } from './in-flight.ts'
 import { writePidFile } from './pid-file.ts'
@@ -18,5 +19,6 @@ export const realAgents: AgentSystem = {
   openInFlight,
   installedTools,
   writeTools,
+  alertAccount: () => (process.geteuid?.() === 0 ? clusterAccount() : undefined),
   unitFolder: '/run/systemd/system',
 }

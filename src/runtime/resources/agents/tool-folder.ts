@@ -1,11 +1,12 @@
-import { accessSync, constants, mkdirSync, renameSync, writeFileSync } from 'node:fs'
+import { accessSync, constants, renameSync } from 'node:fs'
 import path from 'node:path'
+import { makeTrustedFolder, writeNewFile } from '../../../os/trust.ts'
 import { toolNames, versionText } from '../../groups/tool-verbs.ts'
 
 /** Writes a script for each of Pacemaker's tools, which asks the node at `socket`. Throws if agents could not run them. */
 export function writeTools(folder: string, socket: string): void {
   const command = commandOf('client.cjs', socket)
-  mkdirSync(folder, { recursive: true, mode: 0o700 })
+  makeTrustedFolder(folder, 0o700)
   for (const name of toolNames) writeScript(path.join(folder, name), `exec ${command} ${name} "$@"`)
   // Without a version of pacemakerd, ocf_local_nodename takes the host name for the node name.
   writeScript(
@@ -23,7 +24,7 @@ export function commandOf(program: 'client.cjs' | 'wrapper.js', ...args: readonl
 
 /** By a rename, since an agent from before a restart may be running the old one. */
 export function writeScript(file: string, code: string, mode = 0o700): void {
-  writeFileSync(`${file}.new`, `#!/bin/sh\n${code}\n`, { mode })
+  writeNewFile(`${file}.new`, `#!/bin/sh\n${code}\n`, mode)
   renameSync(`${file}.new`, file)
   // Fails on a file system that is mounted with noexec.
   accessSync(file, constants.X_OK)

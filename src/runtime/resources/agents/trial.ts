@@ -2,6 +2,7 @@ import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, statSync, 
 import { hostname, tmpdir, userInfo } from 'node:os'
 import path from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
+import { makeTrustedFolder } from '../../../os/trust.ts'
 import { isOver } from './lives.ts'
 
 /**
@@ -168,7 +169,9 @@ function stateFile(): string {
   const state = env.OCF_RESKEY_state || path.join(tmpdir(), `muster-trial-${userInfo().uid}/`)
   const folder = state.endsWith('/') || statSync(state, { throwIfNoEntry: false })?.isDirectory()
   try {
-    mkdirSync(folder ? state : path.dirname(state), { recursive: true, mode: 0o700 })
+    // Anybody can predict the default, and create it first.
+    if (!env.OCF_RESKEY_state) makeTrustedFolder(state, 0o700)
+    else mkdirSync(folder ? state : path.dirname(state), { recursive: true, mode: 0o700 })
   } catch (error) {
     throw new Failure(badArguments, `state cannot be kept: ${(error as Error).message}`)
   }

@@ -6,6 +6,7 @@ import type { NodeEntry } from '../../../../gen/policy/cib.ts'
 import { List, rec } from '../../../core/value.ts'
 import type { Document } from '../../../policy/document.ts'
 import type { Program } from '../agents/program.ts'
+import { realAgents } from '../agents/system.ts'
 import { configurationOf } from '../configuration.ts'
 import { cib, clusterIn, job, meta } from '../testing/cib.ts'
 import { alertsOf } from './configured.ts'
@@ -72,12 +73,14 @@ test('an agent gets the variables and its own attributes; what goes wrong is log
         ? { kind: 'exited', code: 0, output: 'noon\n', errors: '' }
         : { kind: 'timed out', stuck: false }
     },
+    { ...realAgents, alertAccount: () => ({ uid: 90, gid: 91 }) },
   )
   sender.send(
     [...read(`${meta({ sender: 'Me' }, 'instance_attributes')}<recipient value="you"/>`), ...read('', 'agent')],
     fenced,
   )
   await sender.close()
+  expect(ran[1]?.account).toEqual({ uid: 90, gid: 91 })
   expect(ran[1]?.env).toMatchObject({
     sender: 'Me',
     CRM_alert_kind: 'fencing',

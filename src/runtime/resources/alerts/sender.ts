@@ -56,7 +56,10 @@ export function createAlertSender(
     const env = { ...usual, ...Object.fromEntries([...alert.environment, ...variables]) }
     const { recipient = '' } = alert
     const conceal = concealing([...alert.environment, [isWebhook(recipient) ? 'webhook' : 'recipient', recipient]])
-    const outcome = await run({ file: alert.path, args: [], env }, { ...leash, conceal })
+    const outcome = await run(
+      { file: alert.path, args: [], env, account: system.alertAccount?.() },
+      { ...leash, conceal },
+    )
     const { code, reason } = endedOf(outcome, alert.path, alert.timeout, exit => exit)
     if (code !== 0) log(`${alert.id}: ${reason ?? `${alert.path} failed with ${code}`}`)
   }

@@ -1,12 +1,12 @@
 // Each module adds to the start of a process, so this one loads next to nothing.
 
+import { connectTrusted } from '../../../os/trust.ts'
 import type { ToolName } from '../../groups/tool-verbs.ts'
 import { exit } from './exit.ts'
 import type { Output } from './tool.ts'
 
 // An import would also load all that these modules export lazily.
 const { readFileSync } = process.getBuiltinModule('node:fs')
-const { createConnection } = process.getBuiltinModule('node:net')
 
 /** `absent`: no node listens at the socket. */
 export type Answer = Output & { readonly absent?: boolean }
@@ -74,11 +74,11 @@ async function ask(socket: string, request: Request): Promise<Answer> {
 }
 
 /** The address of a socket has 107 bytes, and a node may have opened its own by a relative path. */
-function connect(file: string): ReturnType<typeof createConnection> {
-  if (Buffer.byteLength(file) <= 107) return createConnection(file)
+function connect(file: string): ReturnType<typeof connectTrusted> {
+  if (Buffer.byteLength(file) <= 107) return connectTrusted({ path: file })
   const here = process.cwd()
   process.chdir(file.slice(0, file.lastIndexOf('/')))
-  const socket = createConnection(`.${file.slice(file.lastIndexOf('/'))}`)
+  const socket = connectTrusted({ path: `.${file.slice(file.lastIndexOf('/'))}` })
   process.chdir(here)
   return socket
 }
@@ -119,7 +119,7 @@ function askOnce(file: string, request: Request, role: 'call' | 'probe' = 'call'
       // VirtualDomain and Xen look for these words.
       const output = failure(
         tool,
-        code === 'EACCES' ? exit.noPermission : exit.notConnected,
+        code === 'EACCES' || code === 'EPERM' ? exit.noPermission : exit.notConnected,
         `not connected: ${message}`,
       )
       end({ ...output, absent: code === 'ENOENT' || code === 'ECONNREFUSED' })

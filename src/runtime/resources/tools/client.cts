@@ -19,7 +19,7 @@ async function general(): Promise<void> {
   finish(await call(socketPath, tool, args))
 }
 
-/** Without an output, the node has not run the call. */
+/** Without an output, the node has not run the call. It has checked the way to its socket before it wrote the calling script. */
 function plain(): void {
   const socket = process.getBuiltinModule('node:net').createConnection(socketPath).setEncoding('utf8')
   let text = ''

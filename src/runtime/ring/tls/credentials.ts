@@ -1,9 +1,9 @@
 import { constants, createPrivateKey, X509Certificate } from 'node:crypto'
-import { readFileSync } from 'node:fs'
 import { isIP } from 'node:net'
 import path from 'node:path'
 import type { SecureContextOptions, TLSSocket } from 'node:tls'
 import type { NodeId } from '../../../core/machine.ts'
+import { readKeyFile } from '../../../os/trust.ts'
 import type { LinkOptions } from './links.ts'
 
 type Members = Pick<LinkOptions, 'addresses' | 'names'>
@@ -18,7 +18,7 @@ export interface Credentials {
 export function readCredentials(options: Members & Pick<LinkOptions, 'folder' | 'self'>): Credentials {
   const read = <T>(name: string, what: string, parse: (pem: string) => T): { file: string; pem: string; parsed: T } => {
     const file = path.join(options.folder, name)
-    const pem = readFileSync(file, 'utf8')
+    const pem = readKeyFile(file, name === 'key.pem' ? 'secret' : 'public').toString()
     try {
       return { file, pem, parsed: parse(pem) }
     } catch {

@@ -1,0 +1,188 @@
+/**
+ * The checks of owner and mode for keys, state folders and sockets. A path is trusted if no other user can change what it leads
+ * to: every folder and link on the way belongs to a trusted user, and nobody else can write to those folders.
+ */
+import type { Stats } from 'node:fs'
+import type { IpcNetConnectOpts, Socket } from 'node:net'
+import { clusterAccount, isPrivateGroup } from './accounts.ts'
+
+// See accounts.ts.
+const fs = process.getBuiltinModule('node:fs')
+const net = process.getBuiltinModule('node:net')
+const path = process.getBuiltinModule('node:path')
+const { O_RDONLY, O_WRONLY, O_CREAT, O_EXCL, O_NOFOLLOW, O_NONBLOCK } = fs.constants
+
+/** Another user could read or change something that must be private. */
+export class Untrusted extends Error {
+  readonly code = 'EPERM'
+}
+
+interface Policy {
+  /** Another user who may own things on the way. */
+  readonly alsoTrusted?: number | undefined
+  /** Only the links on the way are checked. */
+  readonly anyFolder?: boolean
+  /** Missing folders are created, up to the last, with this mode. */
+  readonly create?: number
+}
+
+const [stickyBit, groupWrite, othersWrite, groupAndOthers] = [0o1000, 0o020, 0o002, 0o077]
+const mostLinks = 40
+const largestKey = 2 ** 20
+
+/** Creates a folder for state, or checks the one that exists. */
+export function makeTrustedFolder(folder: string, mode = 0o755): void {
+  const real = resolve(folder, { create: mode })
+  const stats = fs.lstatSync(real)
+  checkOwner(real, stats)
+  if (!stats.isDirectory()) throw Object.assign(new Error(`${folder} is not a folder`), { code: 'ENOTDIR' })
+  checkNotWritable(real, stats)
+}
+
+/** Creates the folder of a file for `openTrusted`, without following another user's link. */
+export function makeFolderOf(file: string): void {
+  resolve(path.dirname(file), { anyFolder: true, create: 0o755 })
+}
+
+/** Checks the way to a file or socket, and its owner if it exists. */
+export function checkTrusted(file: string): void {
+  const real = resolve(file, {})
+  const stats = fs.lstatSync(real, { throwIfNoEntry: false })
+  if (stats) checkOwner(real, stats)
+}
+
+/** Connects to a unix socket of a trusted user. As with any other failure, a refusal is the socket's `error` event. */
+export function connectTrusted(options: IpcNetConnectOpts, connected?: () => void): Socket {
+  try {
+    const real = resolve(options.path, {})
+    checkOwner(real, fs.lstatSync(real))
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException
+    const text = `connect ${code} ${options.path}${error instanceof Untrusted ? `: ${message}` : ''}`
+    return new net.Socket().destroy(Object.assign(new Error(text), { code, syscall: 'connect' }))
+  }
+  return net.createConnection(options, connected)
+}
+
+/**
+ * Reads a key that only its owner can read, or a `public` one, such as a certificate, that only its owner can change. pcs gives
+ * booth's key to hacluster, who can run anything as root through the CIB anyway.
+ */
+export function readKeyFile(file: string, kind: 'secret' | 'public' = 'secret'): Buffer {
+  const policy = { alsoTrusted: clusterAccount()?.uid }
+  // What is checked is what is read, and a FIFO must not block the daemon.
+  const handle = fs.openSync(resolve(file, policy), O_RDONLY | O_NOFOLLOW | O_NONBLOCK)
+  try {
+    const stats = fs.fstatSync(handle)
+    checkOwner(file, stats, policy)
+    if (!stats.isFile()) throw new Untrusted(`${file} is not a regular file`)
+    if (kind === 'public') checkNotWritable(file, stats)
+    else if (stats.mode & groupAndOthers)
+      throw new Untrusted(`${file}: users other than the owner can read or change this key (mode ${modeOf(stats)})`)
+    if (stats.size > largestKey) throw new Error(`${file}: ${stats.size} bytes are too many for a key`)
+    return fs.readFileSync(handle)
+  } finally {
+    fs.closeSync(handle)
+  }
+}
+
+/** Reads a file of state, unless another user can have written it. */
+export function readTrustedFile(file: string): string {
+  const handle = openTrusted(file, O_RDONLY)
+  try {
+    checkNotWritable(file, fs.fstatSync(handle))
+    return fs.readFileSync(handle, 'utf8')
+  } finally {
+    fs.closeSync(handle)
+  }
+}
+
+/** Opens a new file in a trusted folder. Whatever has its name is removed first, and not written through. */
+export function createFile(file: string, mode: number): number {
+  const open = (): number => fs.openSync(file, O_WRONLY | O_CREAT | O_EXCL, mode)
+  try {
+    return open()
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error
+    fs.unlinkSync(file)
+    return open()
+  }
+}
+
+/** Writes a file that `createFile` has opened. */
+export function writeNewFile(file: string, text: string, mode: number): void {
+  const handle = createFile(file, mode)
+  try {
+    fs.writeFileSync(handle, text)
+  } finally {
+    fs.closeSync(handle)
+  }
+}
+
+/**
+ * Opens a file, possibly in a shared folder such as /tmp or /var/log, without following another user's link. Unless `owner` is
+ * `any`, as for a log that logrotate has created, a file or FIFO of another user is refused too.
+ */
+export function openTrusted(file: string, flags: number, mode = 0o600, owner: 'trusted' | 'any' = 'trusted'): number {
+  const real = resolve(file, { anyFolder: true })
+  const isInherited = real.startsWith('/proc/')
+  const handle = fs.openSync(real, isInherited ? flags : flags | O_NOFOLLOW, mode)
+  try {
+    const stats = fs.fstatSync(handle)
+    if (owner === 'trusted' && !isInherited && !stats.isCharacterDevice()) checkOwner(file, stats)
+    return handle
+  } catch (error) {
+    fs.closeSync(handle)
+    throw error
+  }
+}
+
+/** The path without links. Its last part need not exist, and is checked only if it is a link. */
+function resolve(file: string, policy: Policy): string {
+  const rest = (path.isAbsolute(file) ? file : `${process.cwd()}/${file}`).split('/').filter(Boolean)
+  let [real, links] = ['/', 0]
+  for (let name = rest.shift(); name !== undefined; name = rest.shift()) {
+    const next = path.join(real, name)
+    // Its links, such as the target of /dev/stdout, are the kernel's.
+    if (next === '/proc' && policy.anyFolder) return path.join(next, ...rest)
+    if (policy.create !== undefined && !fs.lstatSync(next, { throwIfNoEntry: false }))
+      fs.mkdirSync(next, { mode: policy.create, recursive: true })
+    const stats = fs.lstatSync(next, { throwIfNoEntry: rest.length > 0 })
+    if (stats?.isSymbolicLink()) {
+      checkOwner(next, stats, policy)
+      if (++links > mostLinks) throw Object.assign(new Error(`${file}: too many symbolic links`), { code: 'ELOOP' })
+      const target = fs.readlinkSync(next)
+      rest.unshift(...target.split('/').filter(Boolean))
+      if (path.isAbsolute(target)) real = '/'
+      continue
+    }
+    if (stats && rest.length > 0 && !policy.anyFolder) {
+      checkOwner(next, stats, policy)
+      // In a sticky folder, others cannot replace the next part, whose owner is checked in turn.
+      if (!(stats.mode & stickyBit)) checkNotWritable(next, stats)
+    }
+    real = next
+  }
+  return real
+}
+
+/** Root and this process's user. As in git, root also trusts the user who ran sudo. In a user namespace, root is the owner of `/`. */
+function isTrusted(uid: number): boolean {
+  const own = process.geteuid?.() ?? uid
+  return uid === 0 || uid === own || (own === 0 && String(uid) === process.env.SUDO_UID) || uid === fs.statSync('/').uid
+}
+
+function checkOwner(file: string, stats: Stats, { alsoTrusted }: Policy = {}): void {
+  if (isTrusted(stats.uid) || stats.uid === alsoTrusted) return
+  const what = stats.isSymbolicLink() ? `the link ${file}` : file
+  throw new Untrusted(`${what} belongs to another user (uid ${stats.uid}): run as that user, or change its owner`)
+}
+
+function checkNotWritable(file: string, stats: Stats): void {
+  const isShared = stats.mode & othersWrite || (stats.mode & groupWrite && (stats.uid === 0 || !isPrivateGroup(stats)))
+  if (isShared) throw new Untrusted(`other users can write to ${file} (mode ${modeOf(stats)}): run chmod go-w on it`)
+}
+
+function modeOf({ mode }: Stats): string {
+  return (mode & 0o7777).toString(8)
+}
