@@ -66,6 +66,15 @@ test('a new file replaces a link, and leaves its target alone', () => {
   }
 })
 
+test.runIf(process.platform === 'linux')('an inherited descriptor can be a trace', () => {
+  const handle = fs.openSync(made('deleted', 0o600, ''), 'r+')
+  fs.rmSync(at('deleted'))
+  const trace = openTrusted(`/dev/fd/${handle}`, appending)
+  fs.writeSync(trace, 'line')
+  expect(fs.readFileSync(handle, 'utf8')).toBe('line')
+  for (const one of [trace, handle]) fs.closeSync(one)
+})
+
 test('nothing is sent to a socket that others could have replaced', async () => {
   await listening(`${made('open', 0o777)}/control`)
   await expect(once(connectTrusted({ path: at('open/control') }), 'connect')).rejects.toThrow('other users can write')
@@ -79,11 +88,14 @@ describe.runIf(process.geteuid?.() === 0)('what another user owns is refused', (
     return file
   }
 
-  test('a folder, and any folder above it, unless that user ran sudo', () => {
+  test('a folder, and any folder above it, unless that user ran sudo or is named as trusted', () => {
     expect(() => makeTrustedFolder(given(made('theirs', 0o700)))).toThrow('belongs to another user (uid 65534)')
     expect(() => makeTrustedFolder(at('theirs/state'))).toThrow(Untrusted)
-    vi.stubEnv('SUDO_UID', String(nobody))
-    makeTrustedFolder(at('theirs/state'))
+    for (const variable of ['SUDO_UID', 'MUSTER_TRUSTED_UID']) {
+      vi.stubEnv(variable, String(nobody))
+      makeTrustedFolder(at('theirs/state'))
+      vi.unstubAllEnvs()
+    }
   })
 
   test('a key, a trace and a socket', async () => {

@@ -71,7 +71,8 @@ export function connectTrusted(options: IpcNetConnectOpts, connected?: () => voi
 export function readKeyFile(file: string, kind: 'secret' | 'public' = 'secret'): Buffer {
   const policy = { alsoTrusted: clusterAccount()?.uid }
   // What is checked is what is read, and a FIFO must not block the daemon.
-  const handle = fs.openSync(resolve(file, policy), O_RDONLY | O_NOFOLLOW | O_NONBLOCK)
+  const real = resolve(file, policy)
+  const handle = fs.openSync(real, O_RDONLY | O_NONBLOCK | (isKernelLink(real) ? 0 : O_NOFOLLOW))
   try {
     const stats = fs.fstatSync(handle)
     checkOwner(file, stats, policy)
@@ -125,7 +126,7 @@ export function writeNewFile(file: string, text: string, mode: number): void {
  */
 export function openTrusted(file: string, flags: number, mode = 0o600, owner: 'trusted' | 'any' = 'trusted'): number {
   const real = resolve(file, { anyFolder: true })
-  const isInherited = real.startsWith('/proc/')
+  const isInherited = isKernelLink(real)
   const handle = fs.openSync(real, isInherited ? flags : flags | O_NOFOLLOW, mode)
   try {
     const stats = fs.fstatSync(handle)
@@ -143,11 +144,9 @@ function resolve(file: string, policy: Policy): string {
   let [real, links] = ['/', 0]
   for (let name = rest.shift(); name !== undefined; name = rest.shift()) {
     const next = path.join(real, name)
-    // Its links, such as the target of /dev/stdout, are the kernel's.
-    if (next === '/proc' && policy.anyFolder) return path.join(next, ...rest)
     if (policy.create !== undefined && !fs.lstatSync(next, { throwIfNoEntry: false }))
       fs.mkdirSync(next, { mode: policy.create, recursive: true })
-    const stats = fs.lstatSync(next, { throwIfNoEntry: rest.length > 0 })
+    const stats = (isKernelLink(next) ? fs.statSync : fs.lstatSync)(next, { throwIfNoEntry: rest.length > 0 })
     if (stats?.isSymbolicLink()) {
       checkOwner(next, stats, policy)
       if (++links > mostLinks) throw Object.assign(new Error(`${file}: too many symbolic links`), { code: 'ELOOP' })
@@ -166,16 +165,28 @@ function resolve(file: string, policy: Policy): string {
   return real
 }
 
-/** Root and this process's user. As in git, root also trusts the user who ran sudo. In a user namespace, root is the owner of `/`. */
+/** The text of these links, such as the target of /dev/stdout or the root of a container, is no path in this namespace. */
+function isKernelLink(file: string): boolean {
+  return /^\/proc\/\d+\/(?:root|cwd|fd\/\d+)$/.test(file)
+}
+
+/**
+ * Root, this process's user, and the one that MUSTER_TRUSTED_UID names. As in git, root also trusts the user who ran sudo. In a user
+ * namespace, the real root is the owner of `/`.
+ */
 function isTrusted(uid: number): boolean {
   const own = process.geteuid?.() ?? uid
-  return uid === 0 || uid === own || (own === 0 && String(uid) === process.env.SUDO_UID) || uid === fs.statSync('/').uid
+  if (uid === 0 || uid === own) return true
+  const { MUSTER_TRUSTED_UID, SUDO_UID } = process.env
+  return String(uid) === MUSTER_TRUSTED_UID || (own === 0 && String(uid) === SUDO_UID) || uid === fs.statSync('/').uid
 }
 
 function checkOwner(file: string, stats: Stats, { alsoTrusted }: Policy = {}): void {
   if (isTrusted(stats.uid) || stats.uid === alsoTrusted) return
   const what = stats.isSymbolicLink() ? `the link ${file}` : file
-  throw new Untrusted(`${what} belongs to another user (uid ${stats.uid}): run as that user, or change its owner`)
+  throw new Untrusted(
+    `${what} belongs to another user (uid ${stats.uid}): run as that user, change its owner, or set MUSTER_TRUSTED_UID`,
+  )
 }
 
 function checkNotWritable(file: string, stats: Stats): void {

@@ -51,8 +51,10 @@ export class Members {
     this.conf = this.file('booth.conf')
     for (const one of [folder, ...addresses.map(member => this.file(member))]) {
       mkdirSync(one, { recursive: true })
-      chmodSync(one, 0o777)
+      chmodSync(one, 0o1777)
     }
+    // Root asks members that run unprivileged.
+    process.env.MUSTER_TRUSTED_UID = String(nobody)
     buildShim(this.file('shim.so'))
     this.writeKey('key', Buffer.concat([key, Buffer.from('ignored')]))
     for (const [name, text] of Object.entries({ crm_ticket: crmTicket, handler, 'clock.cjs': steppedClock }))
