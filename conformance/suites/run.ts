@@ -17,6 +17,7 @@ import { explain } from './explain/suite.ts'
 import { failovers, failoversLive } from './failovers/suite.ts'
 import { findings } from './findings/suite.ts'
 import { installed } from './installed/suite.ts'
+import { listenersLive } from './listeners/suite.ts'
 import { knetLive } from './live/knet-suite.ts'
 import { live } from './live/suite.ts'
 import { logs } from './logs/suite.ts'
@@ -94,6 +95,7 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   agents,
   installed,
   'corosync-ipc': corosyncIpc,
+  listeners: listenersLive,
   runtime,
 }
 
@@ -114,6 +116,7 @@ const daemons = [
   'agents',
   'installed',
   'corosync-ipc',
+  'listeners',
 ]
 
 export interface Options {

@@ -70,7 +70,7 @@ export class Inbox {
   /** Has what was pushed written into again by whoever pushed it. */
   release(): void {
     if (this.size === 0) this.clear()
-    else if (!this.#ours) this.#move(Buffer.allocUnsafeSlow(2 * this.size))
+    else if (!this.#ours) this.moveTo(Buffer.allocUnsafeSlow(2 * this.size))
   }
 
   clear(): void {
@@ -117,13 +117,14 @@ export class Inbox {
     if (!this.#ours || this.#to + more > this.#held.length) {
       // To move less than half of it is paid for by what came since, and by what fits in then.
       const again = this.#ours && 2 * this.size <= this.#held.length && whole <= this.#held.length
-      this.#move(again ? this.#held : Buffer.allocUnsafeSlow(2 * whole))
+      this.moveTo(again ? this.#held : Buffer.allocUnsafeSlow(2 * whole))
     }
     chunk.copy(this.#held, this.#to, 0, more)
     this.#to += more
   }
 
-  #move(to: Buffer): void {
+  /** Keeps its content in this memory from now on. */
+  moveTo(to: Buffer): void {
     this.#held.copy(to, 0, this.#from, this.#to)
     this.#hold(to, 0, this.size, true)
   }

@@ -15,6 +15,7 @@ import { exitCodeOf, logger, ownOf, untilEnded } from '../shared/daemon.ts'
 import { loadBooth } from '../shared/load-booth.ts'
 import { handlerRunner } from './booth-handler.ts'
 import { boothServices } from './booth-services.ts'
+import { keepYoungGenerationSmall } from './engine.ts'
 import type { NodeOptions } from './options.ts'
 import { tlsOf } from './tls.ts'
 
@@ -22,6 +23,7 @@ const misuse = 4
 
 /** One member of a booth.conf, until it is stopped (0) or halts (1). */
 export async function run(options: NodeOptions): Promise<number> {
+  keepYoungGenerationSmall()
   const conf = await loadBooth(options.config)
   if (!conf) return misuse
   if (conf.defaults.manual && conf.tickets.length === 0) return fail(`${conf.file}: there is no ticket`)

@@ -15,12 +15,19 @@ const hasBudget = process.versions.node.startsWith('20.')
  */
 export async function loadFrugally<T>(load: () => Promise<T>): Promise<T> {
   setBudget(budgets.idle)
-  setFlagsFromString('--semi-space-growth-factor=1')
+  // V8 would let garbage grow to three times the live heap.
+  setFlagsFromString('--heap-growing-percent=50')
+  keepYoungGenerationSmall()
   try {
     return await load()
   } finally {
     setFlagsFromString('--semi-space-growth-factor=2')
   }
+}
+
+/** For a daemon that never has much to compute, such as a booth member: a flood of connections would else cost it 30 MB. */
+export function keepYoungGenerationSmall(): void {
+  setFlagsFromString('--semi-space-growth-factor=1')
 }
 
 /** A node that carries the traffic of applications or binds many satellites is not idle: there the larger budget costs a quarter more CPU a message. */

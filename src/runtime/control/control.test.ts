@@ -3,7 +3,7 @@ import { createConnection } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import fc from 'fast-check'
-import { afterAll, afterEach, describe, expect, test, vi } from 'vitest'
+import { afterAll, afterEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import type { Json } from '../../trace/values.ts'
 import { readRequest } from '../groups/request.ts'
 import { ask, type Control, follow, openControl, type Served } from './control.ts'
@@ -22,6 +22,41 @@ test('only its owner can use the socket', async () => {
   const socket = fresh()
   open.push(await openControl(socket, served()))
   expect(statSync(socket).mode & 0o777).toBe(0o600)
+})
+
+test('pipelined requests leave the event loop its turns, also when their answers are promises', async () => {
+  // Each request seems to take a millisecond.
+  let now = performance.now()
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => now)
+  onTestFinished(() => clock.mockRestore())
+  for (const answer of [{}, Promise.resolve({})]) {
+    const [socket, requests] = [fresh(), 200]
+    let [answered, inTurn, mostInTurn] = [0, 0, 0]
+    const counting = () => {
+      now++
+      answered++
+      if (inTurn++ === 0) setImmediate(() => (inTurn = 0))
+      mostInTurn = Math.max(mostInTurn, inTurn)
+      return answer
+    }
+    open.push(await openControl(socket, served(counting)))
+    createConnection(socket).resume().write('{"do":"status"}\n'.repeat(requests))
+    await vi.waitFor(() => expect(answered).toBe(requests), 10_000)
+    expect(mostInTurn).toBeLessThan(10)
+  }
+})
+
+test('large requests of several clients all arrive whole', async () => {
+  const socket = fresh()
+  open.push(
+    await openControl(
+      socket,
+      served(request => ({ cib: (request as { cib: string }).cib })),
+    ),
+  )
+  const texts = [...'abcd'].map(letter => letter.repeat(1_000_000))
+  const answers = await Promise.all(texts.map(cib => ask(socket, { do: 'cib-replace', cib } as never, 30_000)))
+  expect(answers.map((one, at) => (one as { cib: string }).cib === texts[at])).toEqual([true, true, true, true])
 })
 
 describe('a request', () => {

@@ -5,7 +5,8 @@ import { isMainThread } from 'node:worker_threads'
 import type { DeliveryParts } from '../../formats/control-frames.ts'
 import { checkTrusted, connectTrusted } from '../../os/trust.ts'
 import type { Json } from '../../trace/values.ts'
-import { type Client, converse, type Served } from './conversation.ts'
+import { type Client, converse, longestLine, type Served } from './conversation.ts'
+import { Quota } from './quota.ts'
 
 const mostClients = 64
 /** The kernel's limit for the path of a unix socket. */
@@ -35,13 +36,12 @@ export async function openControl(path: string, served: Served): Promise<Control
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error
   }
   const clients = new Map<number, Client>()
+  const quota = new Quota(longestLine)
   let last = 0
   const server = createServer(socket => {
     const number = ++last
-    clients.set(
-      number,
-      converse(socket, number, served, () => clients.delete(number)),
-    )
+    socket.on('close', () => clients.delete(number))
+    clients.set(number, converse(socket, number, served, quota))
   })
   server.maxConnections = mostClients
   await listen(server, path)

@@ -2,11 +2,12 @@ import type { Socket } from 'node:net'
 import { type DeliveryParts, FrameWriter, Inbox, longestFrame } from '../../formats/control-frames.ts'
 import type { Json } from '../../trace/values.ts'
 import { type BadRequest, type FramesRequest, type Request, readFrame, readRequest } from '../groups/request.ts'
+import { countGarbage, holdYoungGeneration } from '../host/garbage.ts'
+import { inSlice, sliceIsOver, turnHasTime } from '../host/slices.ts'
+import { type Consumer, longestTurn, type Quota } from './quota.ts'
 
 /** A CIB of 16 MiB as a JSON string; in bytes. */
-const longestLine = 24 * 2 ** 20
-/** From here on nothing more is read of a client until it has read what it was told. */
-const manyUnread = 2 ** 20
+export const longestLine = 24 * 2 ** 20
 /** A client that has left so much unread is told that it is slow; at four times as much it is dropped. In bytes. */
 const slowAt = 2 * 2 ** 20
 /** So many bytes of large messages do not count as unread. */
@@ -43,16 +44,30 @@ interface Way {
   readonly flush: () => void
 }
 
-export function converse(socket: Socket, number: number, { answer, gone }: Served, closed: () => void): Client {
+export function converse(socket: Socket, number: number, { answer, gone }: Served, quota: Quota): Client {
   const inbox = new Inbox()
   let way = inLines(inbox, write)
   let framed = false
   let slow = false
   /** Of the large messages since all was read: one alone may be longer than the limits, and several may end together. */
   let excused = 0
+  /** It waits for an answer, or for its slice. */
   let busy = false
   /** Nothing more is said or heard: it was dropped, or what it says has no end. */
   let over = false
+  const consumer: Consumer = {
+    unread: () => socket.writableLength + way.waiting(),
+    beginTurn: memory => {
+      inbox.moveTo(memory)
+      if (!busy) socket.resume()
+    },
+    evict: () =>
+      hangUp({
+        error: `a large request took more than ${longestTurn / 1000} s while others waited`,
+        offset: inbox.size,
+      }),
+  }
+  quota.add(consumer)
 
   /** Whether all is with the system already. */
   function write(what: string | Buffer): boolean {
@@ -66,8 +81,6 @@ export function converse(socket: Socket, number: number, { answer, gone }: Serve
     const waiting = socket.writableLength + way.waiting()
     if (waiting - excused > 4 * slowAt) {
       hangUp({ event: 'dropped', waiting })
-      // What waits for it is thrown away when it does not read it soon.
-      setTimeout(() => socket.destroy(), patience).unref()
       return false
     }
     // What one turn of the loop says leaves in one write: a packet of the ring may hold a hundred messages.
@@ -101,9 +114,12 @@ export function converse(socket: Socket, number: number, { answer, gone }: Serve
   function hangUp(last: Json): void {
     over = true
     inbox.clear()
+    endTurn()
     way.text(JSON.stringify(last))
     flush()
-    socket.end()
+    socket.end().resume()
+    // What waits for it is thrown away when it does not read it soon.
+    setTimeout(() => socket.destroy(), patience).unref()
   }
 
   function wait(answered: Promise<Json>): void {
@@ -114,24 +130,51 @@ export function converse(socket: Socket, number: number, { answer, gone }: Serve
       .then(said => {
         busy = false
         tell(JSON.stringify(said))
-        socket.resume()
         work()
       })
   }
 
-  /** As many requests as there are, or until the client has too much to read. */
-  function work(): void {
-    while (!over && !busy) {
-      if (socket.writableLength + way.waiting() > manyUnread) {
-        socket.pause()
+  /** Answers requests until none is left, the client has too much to read, or the ring needs a turn. */
+  function work(hasTime: () => boolean = turnHasTime): void {
+    while (!over && !busy && inbox.size > 0) {
+      if (!quota.mayAnswer(consumer)) return void socket.pause()
+      if (!hasTime()) {
+        continueLater()
         return
       }
       const request = way.next()
       if (request === undefined) break
+      endTurn()
       take(request)
     }
-    const endless = over || busy ? undefined : way.endless()
+    if (over || busy) return
+    if (inbox.size === 0) inbox.clear()
+    const endless = way.endless()
     if (endless) hangUp(endless as unknown as Json)
+    else if (quota.mayRead(consumer, inbox.size)) socket.resume()
+    else socket.pause()
+  }
+
+  function endTurn(): void {
+    if (!quota.isSending(consumer)) return
+    inbox.moveTo(Buffer.allocUnsafeSlow(inbox.size))
+    quota.endTurn(consumer)
+  }
+
+  function continueLater(): void {
+    // The traffic of applications comes in frames.
+    if (!framed) holdYoungGeneration()
+    busy = true
+    socket.pause()
+    inSlice(() => {
+      busy = false
+      let first = true
+      work(() => {
+        const hasTime = first || !sliceIsOver()
+        first = false
+        return hasTime
+      })
+    })
   }
 
   function take(request: Request | FramesRequest | BadRequest): void {
@@ -154,6 +197,7 @@ export function converse(socket: Socket, number: number, { answer, gone }: Serve
   }
 
   socket.on('data', (chunk: Buffer) => {
+    countGarbage(chunk.length)
     if (over) return
     inbox.push(chunk)
     work()
@@ -161,14 +205,13 @@ export function converse(socket: Socket, number: number, { answer, gone }: Serve
   socket.on('drain', () => {
     slow = false
     excused = 0
-    if (busy) return
-    socket.resume()
     work()
   })
   socket.on('error', () => socket.destroy())
   socket.on('close', () => {
     over = true
-    closed()
+    inbox.clear()
+    quota.remove(consumer)
     gone(number)
   })
   return {

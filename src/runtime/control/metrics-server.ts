@@ -1,6 +1,9 @@
-import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
-import { type AddressInfo, isIP, isIPv6 } from 'node:net'
+import { once } from 'node:events'
+import { createServer as createHttpServer, type IncomingMessage, type ServerResponse } from 'node:http'
+import { type AddressInfo, createServer, isIP, isIPv6, type Socket } from 'node:net'
 import { canonicalAddress } from '../../formats/addresses.ts'
+import { type Clock, realClock } from '../host/clock.ts'
+import { longestHead, onFirstRequest } from './first-request.ts'
 
 export interface Listen {
   /** An IP address. */
@@ -19,7 +22,7 @@ export interface MetricsServer {
 export type Documents = Readonly<Record<string, { readonly type: string; readonly body: () => string | undefined }>>
 
 interface Site {
-  readonly documents: ReadonlyMap<string, Documents[string]>
+  readonly documents: ReadonlyMap<string, { readonly type: string; readonly body: () => Buffer | undefined }>
   /** It listens on loopback. */
   readonly local: boolean
 }
@@ -33,11 +36,11 @@ const always = {
     "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src data:; frame-ancestors 'none'",
 }
 
-/** A scraper sends a line and a few headers; who sends more, or takes longer, is hung up on. */
-const limits = { maxHeaderSize: 8_192, headersTimeout: 5_000, requestTimeout: 5_000, keepAliveTimeout: 5_000 }
 const mostConnections = 16
-/** How long an answer may wait to be read, in milliseconds. */
-const patience = 10_000
+/** In milliseconds: for the request to arrive, and then for the answer to be read. */
+const patience = { request: 5_000, answer: 10_000 }
+/** However many clients ask, a document is computed at most once in this time. */
+const freshMs = 1000
 
 /** `[ADDRESS:]PORT`, an IPv6 address in brackets; without an address loopback. `null` when it is neither. */
 export function readListen(text: string): Listen | null {
@@ -56,39 +59,72 @@ export function isLoopback(address: string): boolean {
 
 /**
  * Answers `GET /metrics` with `text()`, in Prometheus' text format, and serves `more`; 503 while there is none. Rejects when the address
- * cannot be had. Answers go out one connection each: nothing is kept of a client.
+ * cannot be had. Each connection gets one answer.
  */
-export function openMetrics(
+export async function openMetrics(
   { address, port }: Listen,
   text: () => string | undefined,
   more: Documents = {},
+  clock: Clock = realClock,
 ): Promise<MetricsServer> {
-  const documents = new Map(Object.entries({ ...more, '/metrics': { type: 'text/plain; version=0.0.4', body: text } }))
+  const all = Object.entries({ ...more, '/metrics': { type: 'text/plain; version=0.0.4', body: text } })
+  const documents = new Map(all.map(([path, { type, body }]) => [path, { type, body: cached(body, clock) }]))
   const site = { documents, local: isLoopback(address) }
-  const server = createServer({ ...limits, keepAlive: false }, (request, response) => answer(request, response, site))
-  server.maxConnections = mostConnections
-  server.setTimeout(patience, socket => socket.destroy())
-  server.on('clientError', (_, socket) => socket.destroy())
-  return new Promise((resolve, reject) => {
-    server.once('error', reject)
-    server.listen({ host: address, port, exclusive: true }, () => {
-      server.off('error', reject)
-      server.on('error', () => undefined)
-      const bound = (server.address() as AddressInfo).port
-      resolve({
-        url: `http://${isIPv6(address) ? `[${address}]` : address}:${bound}/metrics`,
-        close: () =>
-          new Promise(done => {
-            server.close(() => done())
-            server.closeAllConnections()
-          }),
-      })
+  const http = createHttpServer({ maxHeaderSize: longestHead }, (request, response) => answer(request, response, site))
+  http.on('clientError', (_, connection) => connection.destroy())
+  /** The oldest first, each with what cancels its timeout. */
+  const sockets = new Map<Socket, () => void>()
+
+  function drop(socket: Socket): void {
+    sockets.get(socket)?.()
+    sockets.delete(socket)
+    socket.destroy()
+  }
+
+  function limit(socket: Socket, ms: number): void {
+    sockets.get(socket)?.()
+    sockets.set(
+      socket,
+      clock.after(ms, () => drop(socket)),
+    )
+  }
+
+  const server = createServer({ allowHalfOpen: true, noDelay: true }, socket => {
+    // Idle connections cannot lock a scraper out, nor cut its answer short.
+    const open = [...sockets.keys()]
+    if (open.length >= mostConnections) drop(open.find(one => one.bytesWritten === 0) ?? (open[0] as Socket))
+    limit(socket, patience.request)
+    socket.on('error', () => undefined).on('close', () => drop(socket))
+    onFirstRequest(socket, connection => {
+      limit(socket, patience.answer)
+      http.emit('connection', connection)
     })
   })
+  await once(server.listen({ host: address, port, exclusive: true }), 'listening')
+  server.on('error', () => undefined)
+  return {
+    url: `http://${isIPv6(address) ? `[${address}]` : address}:${(server.address() as AddressInfo).port}/metrics`,
+    close: () =>
+      new Promise(done => {
+        server.close(() => done())
+        for (const socket of [...sockets.keys()]) drop(socket)
+      }),
+  }
+}
+
+/** All connections share the bytes. */
+function cached(body: () => string | undefined, clock: Clock): () => Buffer | undefined {
+  let last: { readonly bytes: Buffer; readonly at: number } | undefined
+  return () => {
+    if (last && clock.now() - last.at < freshMs) return last.bytes
+    const text = body()
+    last = text === undefined ? undefined : { bytes: Buffer.from(text), at: clock.now() }
+    return last?.bytes
+  }
 }
 
 function answer(request: IncomingMessage, response: ServerResponse, { documents, local }: Site): void {
-  const say = (code: number, body: string, headers: Readonly<Record<string, string>> = {}) => {
+  const say = (code: number, body: string | Buffer, headers: Readonly<Record<string, string>> = {}) => {
     response.writeHead(code, { ...always, ...headers })
     response.end(request.method === 'HEAD' ? undefined : body)
   }

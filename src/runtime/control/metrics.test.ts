@@ -1,7 +1,7 @@
-import { once } from 'node:events'
 import { createConnection } from 'node:net'
 import fc from 'fast-check'
 import { afterEach, describe, expect, test, vi } from 'vitest'
+import { type Clock, realClock } from '../host/clock.ts'
 import { escapeLabel, type Measured, metricsText } from './metrics.ts'
 import { type MetricsServer, openMetrics, readListen } from './metrics-server.ts'
 
@@ -95,8 +95,8 @@ describe('the server', () => {
   afterEach(async () => {
     for (const one of open.splice(0)) await one.close()
   })
-  async function serve(text: () => string | undefined = () => 'up 1\n'): Promise<string> {
-    const server = await openMetrics({ address: '127.0.0.1', port: 0 }, text)
+  async function serve(text: () => string | undefined = () => 'up 1\n', clock?: Clock): Promise<string> {
+    const server = await openMetrics({ address: '127.0.0.1', port: 0 }, text, {}, clock)
     open.push(server)
     return server.url
   }
@@ -150,13 +150,31 @@ describe('the server', () => {
     const { headers } = await fetch(new URL('/', server.url))
     expect(headers.get('content-security-policy')).toContain("default-src 'none'")
   })
-  test('holds 16 connections at most, and serves again when they end', async () => {
-    const url = await serve()
-    const idle = Array.from({ length: 16 }, () => createConnection(Number(new URL(url).port), '127.0.0.1'))
-    await Promise.all(idle.map(one => once(one, 'connect')))
-    expect(await send(url, 'GET /metrics HTTP/1.0\r\n\r\n')).toBe('')
-    for (const one of idle) one.destroy()
-    await vi.waitFor(async () => expect((await fetch(url)).status).toBe(200), 10_000)
+  test('answers only the first of pipelined requests', async () => {
+    const text = vi.fn(() => 'up 1\n')
+    let now = 0
+    const url = await serve(text, { ...realClock, now: () => (now += 2000) })
+    const answers = await send(url, 'GET /metrics HTTP/1.1\r\nhost: a\r\n\r\n'.repeat(1000))
+    expect([answers.match(/^(?:HTTP|up 1)/gm), text.mock.calls.length]).toEqual([['HTTP', 'up 1'], 1])
+  })
+  test('computes a document once a second', async () => {
+    let now = 0
+    const url = await serve(() => `at ${now}`, { ...realClock, now: () => now })
+    const seen: string[] = []
+    for (; now < 2000; now += 500) seen.push(await (await fetch(url)).text())
+    expect(seen).toEqual(['at 0', 'at 0', 'at 1000', 'at 1000'])
+  })
+  test('holds 16 connections, for 5 s each until their request, and the oldest makes room for a scraper', async () => {
+    const after = vi.fn((_ms: number, _act: () => void) => () => undefined)
+    const url = await serve(undefined, { ...realClock, after })
+    const slow: Promise<string>[] = []
+    for (let count = 1; count <= 16; count++) {
+      slow.push(send(url, 'GET /met'))
+      await vi.waitFor(() => expect(after).toHaveBeenCalledTimes(count), { interval: 1, timeout: 10_000 })
+    }
+    expect([(await fetch(url)).status, await slow[0]]).toEqual([200, ''])
+    for (const [ms, expire] of after.mock.calls) if (ms === 5000) expire()
+    expect(await Promise.all(slow)).toEqual(Array(16).fill(''))
   })
   test('rejects when the address is taken', async () => {
     const url = await serve()

@@ -1,4 +1,5 @@
 import type { Clock } from '../host/clock.ts'
+import { holdYoungGeneration } from '../host/garbage.ts'
 import type { Library } from './library.ts'
 import { MalformedRequest, message, Request } from './wire.ts'
 
@@ -31,12 +32,25 @@ export const queueLimits = { client: 40 * 2 ** 20, all: 128 * 2 ** 20 } as const
 const eventOverhead = 128
 /** The libraries wait for each response, so only a faulty client has several outstanding. */
 const mostOutstanding = 16
+/** Ordinary clients ask for so many only while they start. */
+const floodOfResponses = 100
 const longestRetry = 64
 
 /** Between channels and libraries: dispatches requests, queues events, and bounds what a client can cost. */
 export function createConnections(clock: Clock, log: (event: string, text: string) => void): Connections {
   const queues = new Set<{ bytes: number; readonly drop: (reason: string) => void }>()
-  let [lastClient, queuedBytes, dropped] = [0, 0, 0]
+  let [lastClient, queuedBytes, dropped, responses] = [0, 0, 0, 0]
+
+  let lastCopy: WeakRef<Buffer> | undefined
+
+  /** The caller may use its buffer again. The members of a group get the same event one after the other, and share one copy. */
+  function copyOf(bytes: Buffer): Buffer {
+    const last = lastCopy?.deref()
+    if (last?.equals(bytes)) return last
+    const copy = Buffer.from(bytes)
+    lastCopy = new WeakRef(copy)
+    return copy
+  }
 
   function attend(library: Library, channel: Channel): Attendant {
     const queue = { bytes: 0, drop }
@@ -67,8 +81,7 @@ export function createConnections(clock: Clock, log: (event: string, text: strin
 
     function event(bytes: Buffer): void {
       if (!open || (events.length === 0 && channel.offer(bytes))) return
-      // The caller may use its buffer again.
-      if (events.push(Buffer.from(bytes)) === 1) retry(1)
+      if (events.push(copyOf(bytes)) === 1) retry(1)
       account(bytes.length + eventOverhead)
       const longest = queuedBytes > queueLimits.all ? [...queues].reduce((a, b) => (b.bytes > a.bytes ? b : a)) : queue
       if (longest !== queue || queue.bytes > queueLimits.client || queuedBytes > queueLimits.all)
@@ -85,6 +98,7 @@ export function createConnections(clock: Clock, log: (event: string, text: strin
     }
 
     function respond(bytes: Buffer): void {
+      if (++responses % floodOfResponses === 0) holdYoungGeneration()
       if (open && !channel.respond(bytes)) drop('it does not read its responses')
     }
 

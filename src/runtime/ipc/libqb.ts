@@ -39,6 +39,7 @@ const prototypes = {
   // Of libc, which libqb links.
   copy: 'void memcpy(void *, uintptr_t, size_t)',
   ioctl: 'int ioctl(int, unsigned long, void *)',
+  shutdown: 'int shutdown(int, int)',
 } as const
 
 /** The server half of libqb (qbipcs.h), without its event loop. */
@@ -63,6 +64,7 @@ export async function loadLibqb(): Promise<Libqb> {
     },
   )
   const library = open(koffi)
+  mapLargeBlocks(library)
   const functions = Object.entries(prototypes).map(([name, prototype]) => [name, library.func(prototype)])
   const dispatcher = koffi.proto('int', ['int', 'int', 'uintptr_t'])
   return {
@@ -71,6 +73,21 @@ export async function loadLibqb(): Promise<Libqb> {
       koffi.register((...given) => body(...given) ?? 0, koffi.pointer(koffi.proto('int', parameters))),
     dispatch: (callee, fd, events, data) => koffi.call(callee, dispatcher, fd, events, data),
     poll: koffi.node.poll,
+  }
+}
+
+/**
+ * libqb allocates 1 MiB for each connection, and never uses it with shared memory. Once such a block has been freed, glibc takes the
+ * next from its heap and clears it, which makes it resident. A fixed threshold keeps it mapped, and untouched.
+ */
+function mapLargeBlocks(library: ReturnType<Koffi['load']>): void {
+  const [M_TRIM_THRESHOLD, M_MMAP_THRESHOLD] = [-1, -3]
+  try {
+    const mallopt = library.func('int mallopt(int, int)')
+    mallopt(M_MMAP_THRESHOLD, 2 ** 20)
+    mallopt(M_TRIM_THRESHOLD, 4 * 2 ** 20)
+  } catch {
+    // Another C library, which maps large blocks anyway.
   }
 }
 

@@ -14,6 +14,9 @@ export const bufferSize = 2 ** 20
 
 const [POLLIN, POLLOUT, POLLHUP] = [1, 4, 16]
 const FIONREAD = 0x541b
+const SHUT_RDWR = 2
+/** Any local user can connect, and libqb waits for a handshake without limit. The oldest connection makes room for a new one. */
+const mostHandshakes = 128
 const sharedMemory = 1
 /** `multicastsOff` is the level at which libcpg returns CS_ERR_TRY_AGAIN. */
 const rates = { fast: 0, multicastsOff: 4 } as const
@@ -52,12 +55,19 @@ export function openServer(qb: Libqb, { name, admit, attend }: ServerOptions): (
     // What a client sent before it disconnected is read first.
     const events = readable ? POLLIN : status < 0 || input ? POLLHUP : 0
     qb.dispatch(watch.dispatcher, fd, events | (got.writable ? POLLOUT : 0), watch.data)
+    if (watch.data === server) limitHandshakes()
     if (requests.length > 0) {
       const all = requests
       ;[requests, filled] = [[], 0]
       client?.requests(all)
     }
     reportGone()
+  }
+
+  /** libqb closes a socket when it finds it shut down. */
+  function limitHandshakes(): void {
+    const pending = [...watches].filter(([, { data }]) => data !== server && !clients.has(data))
+    for (const [fd] of pending.slice(0, -mostHandshakes)) qb.shutdown(fd, SHUT_RDWR)
   }
 
   /** libqb has flow control for a whole server only. It changes between turns, so every client is read in each. */

@@ -1,5 +1,6 @@
 import { constants } from 'node:os'
 import type { Service } from '../daemon/service.ts'
+import { sparing } from '../host/sparing.ts'
 import { cfgLibrary } from './cfg/service.ts'
 import { cmapLibrary } from './cmap/service.ts'
 import { createConnections } from './connection.ts'
@@ -23,11 +24,13 @@ export async function serveCorosyncIpc(context: IpcContext): Promise<void> {
   const libraries = [cmap, cfgLibrary(context, cmap.store), cpgLibrary(context), quorumLibrary()]
   if (ring) libraries.push(votequorumLibrary(host, ring.quorum))
 
+  const warn = sparing(text => daemon.log('ipc', text), daemon.system.clock)
+
   function admit(uid: number, gid: number): number {
     const allowed = uid === 0 || gid === 0 || cmap.allows(uid, gid)
     if (allowed && connections.counts().connections < mostConnections) return 0
     const why = allowed ? `${mostConnections} clients are connected` : 'it is neither root nor listed in uidgid'
-    daemon.log('ipc', `refused a client with uid ${uid} and gid ${gid}: ${why}`)
+    warn(`${uid} ${allowed}`, `refused a client with uid ${uid} and gid ${gid}: ${why}`)
     return allowed ? EMFILE : EACCES
   }
 

@@ -94,8 +94,7 @@ export async function startLive(given: LiveOptions): Promise<Live> {
         events: recent?.events() ?? [],
       })
     const metrics =
-      options.metrics &&
-      (await openMetrics(options.metrics, () => host && daemon.metrics(), statusPage(overview, daemon.system.clock)))
+      options.metrics && (await openMetrics(options.metrics, () => host && daemon.metrics(), statusPage(overview)))
     if (metrics) daemon.serve([metrics])
     const transport = await openTransport(options, daemon, () => host)
     daemon.serve([transportService(transport, log)])

@@ -21,14 +21,9 @@ test('a node without a CIB shows its ring, and no empty table', () => {
   ])
 })
 
-test('many browsers cost one overview a second', () => {
-  let [now, computed] = [0, 0]
-  const overview = () => (computed++ === 0 ? undefined : overviewOf(ringOnly))
-  const body = () => statusPageOf?.body()
-  const statusPageOf = statusPage(overview, { ...realClock, now: () => now })['/overview.json']
-  expect(body()).toBeUndefined()
-  for (; now < 3000; now += 10) expect(body()).toContain('"title":"n1"')
-  expect(computed).toBe(4)
+test('the overview is served once the node has started', () => {
+  const bodies = [undefined, overviewOf(ringOnly)].map(found => statusPage(() => found)['/overview.json']?.body())
+  expect(bodies).toEqual([undefined, expect.stringContaining('"title":"n1"')])
 })
 
 test('recent events are bounded, and leave out what agents print', () => {

@@ -7,21 +7,16 @@ import type { Log } from '../daemon/daemon.ts'
 import type { Clock } from '../host/clock.ts'
 import type { LoggedEvent, Overview } from './overview.ts'
 
-/** However many browsers ask, the overview is computed at most once in this time. */
-const freshMs = 1000
 const mostEvents = 100
 const longestEvent = 500
 /** What agents print is not for whoever can reach the page. */
 const unshown = ['agent', 'alert']
 
 /** The read-only page. Its script polls, so that a browser holds no connection. */
-export function statusPage(overview: () => Overview | undefined, clock: Clock): Documents {
-  let last: { readonly at: number; readonly json: string } | undefined
+export function statusPage(overview: () => Overview | undefined): Documents {
   function current(): string | undefined {
-    if (last && clock.now() - last.at < freshMs) return last.json
     const found = overview()
-    last = found && { json: JSON.stringify(found), at: clock.now() }
-    return last?.json
+    return found && JSON.stringify(found)
   }
   return {
     '/': asset('status.html', 'text/html'),

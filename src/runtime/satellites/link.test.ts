@@ -1,10 +1,10 @@
 import type { Socket } from 'node:net'
 import { Duplex } from 'node:stream'
 import { expect, test, vi } from 'vitest'
+import { inSlice, sliceIsOver } from '../host/slices.ts'
 import { authkey } from '../ring/authkey.ts'
 import { answer, greeting, proofOfParent, provesParent, provesSatellite, readGreeting, sealedAs } from './handshake.ts'
 import { Link, longestFrame, mostUnread } from './link.ts'
-import { inSlice, sliceIsOver } from './slices.ts'
 
 const ends = { parent: 1, satellite: 101 }
 const [key, other] = [authkey(new Uint8Array(32).fill(1)), authkey(new Uint8Array(32).fill(2))]

@@ -1,8 +1,8 @@
 import type { Socket } from 'node:net'
 import { Inbox } from '../../formats/control-frames.ts'
+import { inSlice, sliceIsOver, type Urgency } from '../host/slices.ts'
 import { overhead, readCounter } from '../ring/envelope-bytes.ts'
 import type { Sealed } from './handshake.ts'
-import { inSlice, sliceIsOver, type Urgency } from './slices.ts'
 
 /** A frame is a length (4 bytes, little endian) and an encrypted message. An empty message is a heartbeat. */
 export const longestFrame = 2 * 2 ** 20

@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net'
 import type { NodeId } from '../../core/machine.ts'
+import { nextSlice } from '../host/slices.ts'
 import type { Authkey } from '../ring/authkey.ts'
 import {
   answer,
@@ -13,7 +14,6 @@ import {
   sealedAs,
   sizes,
 } from './handshake.ts'
-import { nextSlice } from './slices.ts'
 
 /** Milliseconds that a handshake may take. */
 const patience = 10_000

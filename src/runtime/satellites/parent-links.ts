@@ -2,12 +2,12 @@ import { randomBytes } from 'node:crypto'
 import { createConnection, type Socket } from 'node:net'
 import type { Named, NodeId } from '../../core/machine.ts'
 import type { SatelliteConf } from '../../formats/satellite-options.ts'
+import { inSlice } from '../host/slices.ts'
 import type { Authkey } from '../ring/authkey.ts'
 import type { Counters } from '../ring/counters.ts'
 import type { MessageCodec } from './codec.ts'
 import { type Breakage, Link } from './link.ts'
 import { meetSatellite } from './meeting.ts'
-import { inSlice } from './slices.ts'
 
 /** The connections of a parent. One is made to say `Hello`, and ends after `Release`; the machine decides both. */
 export interface ParentLinks {

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { type AddressInfo, createServer, type Socket } from 'node:net'
 import type { Named, NodeId } from '../../core/machine.ts'
+import { countGarbage } from '../host/garbage.ts'
 import type { Authkey } from '../ring/authkey.ts'
 import type { Counters } from '../ring/counters.ts'
 import type { MessageCodec } from './codec.ts'
@@ -71,7 +72,10 @@ export async function openSatelliteServer(options: SatelliteServerOptions): Prom
     strangers.add(socket)
     meet(socket)
       .catch((error: Error) => counters.count(`stranger: ${strangers.has(socket) ? error.message : 'displaced'}`))
-      .finally(() => strangers.delete(socket))
+      .finally(() => {
+        strangers.delete(socket)
+        countGarbage(socket.bytesRead)
+      })
   })
   await new Promise<void>((resolve, reject) => {
     server.once('error', reject)

@@ -1,5 +1,6 @@
 import type { TLSSocket } from 'node:tls'
 import type { NodeId } from '../../../core/machine.ts'
+import { countGarbage } from '../../host/garbage.ts'
 import { frame, frameReader, heartbeat } from '../frames.ts'
 import { type Channel, channels, largestMessage } from './links.ts'
 
@@ -35,6 +36,7 @@ export class Connection {
     this.socket.setNoDelay()
     this.socket.write(frame(Buffer.from(protocol + ownProcess)))
     this.socket.on('data', (chunk: Buffer) => {
+      countGarbage(chunk.length)
       if (this.process !== undefined) this.silent = 0
       for (const bytes of read(chunk)) if (this.socket.writable) this.#take(bytes, events)
     })

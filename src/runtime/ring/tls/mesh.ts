@@ -9,8 +9,9 @@ import { Connection, mostSilent } from './connection.ts'
 import { authenticate, type Credentials, outOfDate, readCredentials } from './credentials.ts'
 import type { Channel, LinkOptions, Links } from './links.ts'
 
-const mostSockets = 512
 const mostPerMember = 16
+/** Sockets beside those of members. OpenSSL holds about 100 kB for each. */
+const spareSockets = 64
 /** Messages that wait for a connection with one member, for one heartbeat at most. */
 const mostWaiting = 256
 const [hour, month] = [3_600_000, 30 * 86_400_000]
@@ -53,6 +54,7 @@ class Mesh implements Links {
   async start(): Promise<void> {
     const { self, addresses, beat } = this.#options
     const server = this.#server
+    const mostSockets = spareSockets + mostPerMember * (addresses.size - 1)
     server.maxConnections = mostSockets
     server.on('connection', socket => this.#track(socket as Socket))
     server.on('drop', () => this.#warn('full', `refused a connection: ${mostSockets} are open`))

@@ -20,11 +20,13 @@ const verbs = {
 } as const
 const valueSize = 128
 const attributeSize = 2 * sizes.name + valueSize
-const longest = sizes.header + attributeSize + sizes.mac
+export const longestRequest = sizes.header + attributeSize + sizes.mac
 
 /** How many bytes the request has that begins with these, as far as they tell. */
 export function lengthOf(start: Buffer): number {
-  return start.length < sizes.header ? sizes.header : Math.min(Math.max(start.readUInt32BE(24), sizes.header), longest)
+  return start.length < sizes.header
+    ? sizes.header
+    : Math.min(Math.max(start.readUInt32BE(24), sizes.header), longestRequest)
 }
 
 /** Whatever the bytes are, a request or a reason comes out. */

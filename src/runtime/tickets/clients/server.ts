@@ -2,11 +2,12 @@ import { once } from 'node:events'
 import { createServer, type Socket } from 'node:net'
 import type { NodeId } from '../../../core/machine.ts'
 import type { Service } from '../../daemon/service.ts'
+import { countGarbage } from '../../host/garbage.ts'
 import { sparing } from '../../host/sparing.ts'
 import { causeOf, encodeDatagram, encodeMessage, faultOf, noOne, stampAt } from '../wire.ts'
 import { type Origin, openGate } from './access.ts'
 import { type AnswerOptions, answering, type Client } from './answers.ts'
-import { type ClientRequest, decodeRequest, lengthOf } from './requests.ts'
+import { type ClientRequest, decodeRequest, lengthOf, longestRequest } from './requests.ts'
 
 export interface ClientOptions extends AnswerOptions {
   readonly port: number
@@ -72,8 +73,10 @@ export async function serveClients(options: ClientOptions): Promise<Service> {
       cancel()
     })
     socket.on('data', (chunk: Buffer) => {
-      if (!reading.has(socket)) return
-      bytes = Buffer.concat([bytes, chunk])
+      countGarbage(chunk.length)
+      // A connection has one request. Its end is still noticed, unless the client keeps sending.
+      if (!reading.has(socket)) return void socket.pause()
+      bytes = Buffer.concat([bytes, chunk.subarray(0, longestRequest)])
       if (bytes.length < lengthOf(bytes)) return
       reading.delete(socket)
       cancel()

@@ -1,4 +1,4 @@
-/** Milliseconds of work for satellites between two looks at the ring's sockets and timers. */
+/** Milliseconds of work for satellites and clients between two looks at the ring's sockets and timers. */
 const slice = 2
 /** Of so many slices, one serves the other queue first, so that adoptions do not starve established connections. */
 const fairness = 8
@@ -33,6 +33,8 @@ const queues: Readonly<Record<Urgency, Queue>> = { adoption: new Queue(), traffi
 let scheduled = false
 let slices = 0
 let deadline = 0
+/** For work that is done at once, in this turn of the event loop. */
+let turnDeadline: number | undefined
 
 /** Runs the task after those of its urgency, and lets the event loop turn in between: 1,000 of them must not hold up the token. */
 export function inSlice(task: Task, urgency: Urgency = 'traffic'): void {
@@ -45,6 +47,14 @@ export function inSlice(task: Task, urgency: Urgency = 'traffic'): void {
 /** Whether the running task should queue the rest of its work. */
 export function sliceIsOver(): boolean {
   return performance.now() >= deadline
+}
+
+/** Whether work may be done at once, rather than by `inSlice`. All callers share one slice in each turn of the event loop. */
+export function turnHasTime(): boolean {
+  if (turnDeadline !== undefined) return performance.now() < turnDeadline
+  turnDeadline = performance.now() + slice
+  setImmediate(() => (turnDeadline = undefined))
+  return true
 }
 
 /** `inSlice` for a handshake, which is asynchronous code. At most eight continuations follow one slice. */

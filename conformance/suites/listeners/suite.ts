@@ -1,0 +1,118 @@
+import { execFile } from 'node:child_process'
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { promisify } from 'node:util'
+import { loadLibqb } from '../../../src/runtime/ipc/libqb.ts'
+import { addNamespace, missingForNamespaces, removeNamespace } from '../../lab/namespaces.ts'
+import { cannotRun } from '../services/lab-suite.ts'
+import { type SuiteResult, skipped } from '../suite.ts'
+import { bursts, type Listener, listeners } from './layout.ts'
+import { Stage } from './stage.ts'
+
+const suite = 'listeners'
+const mostGrowthMb = 50
+const mostDescriptors = 1000
+
+interface Run {
+  readonly folder: string
+  readonly namespace: string
+  readonly burstMs: number
+  readonly seed: number
+}
+
+interface Outcome {
+  readonly name: string
+  readonly lines: readonly string[]
+  readonly told: string
+}
+
+/** No client can starve the ring, or make a daemon grow. MUSTER_LISTENERS=NAME,… selects listeners; MUSTER_BURST is in ms. */
+export async function listenersLive(): Promise<SuiteResult> {
+  const { CI, MUSTER_LISTENERS, MUSTER_NIGHTLY, MUSTER_SEED = '1' } = process.env
+  const obstacle =
+    missingForNamespaces('openssl') ??
+    (await loadLibqb().then(
+      () => undefined,
+      (error: Error) => error.message,
+    ))
+  if (obstacle !== undefined) return (CI ? cannotRun : skipped)(suite, obstacle)
+  const chosen = listeners.filter(one => MUSTER_LISTENERS?.split(',').includes(one) ?? true)
+  const folder = mkdtempSync(path.join(tmpdir(), `muster-${suite}-`))
+  // At night a burst outlasts the token timeout, the ticket's lease and the listeners' own timeouts.
+  const run = {
+    folder,
+    namespace: `mst${process.pid}load`,
+    burstMs: Number(process.env.MUSTER_BURST ?? (MUSTER_NIGHTLY ? 12_000 : 700)),
+    seed: Number(MUSTER_SEED),
+  }
+  // Memory that one listener has left free would hide the growth of the next, so at night each gets new daemons.
+  const groups = MUSTER_NIGHTLY ? chosen.map(one => [one]) : [chosen]
+  const outcomes: Outcome[] = []
+  for (const group of groups)
+    outcomes.push(...(await play(group, { ...run, folder: path.join(folder, group[0] ?? '') })))
+  const failures = outcomes.filter(one => one.lines.length > 0).map(({ name, lines }) => ({ name, lines }))
+  const told = [`seed ${run.seed}, bursts of ${run.burstMs} ms`, ...outcomes.map(one => `${one.name}: ${one.told}`)]
+  if (failures.length === 0) rmSync(folder, { recursive: true })
+  else told.push(`the logs are in ${folder}`)
+  const played = outcomes.length
+  return {
+    suite,
+    matched: played - failures.length,
+    played,
+    looks: played * bursts.length,
+    failures,
+    leftOut: [],
+    told,
+  }
+}
+
+async function play(group: readonly Listener[], run: Run): Promise<readonly Outcome[]> {
+  mkdirSync(run.folder, { recursive: true })
+  addNamespace(run.namespace)
+  const stage = new Stage(run.folder, run.namespace)
+  const outcomes: Outcome[] = []
+  try {
+    await stage.start()
+    for (const listener of group) outcomes.push(await load(stage, listener, run))
+  } catch (error) {
+    outcomes.push({ name: group[outcomes.length] ?? suite, lines: [(error as Error).message], told: 'failed' })
+  } finally {
+    await stage.stop()
+    removeNamespace(run.namespace)
+  }
+  return outcomes
+}
+
+async function load(stage: Stage, listener: Listener, { folder, namespace, burstMs, seed }: Run): Promise<Outcome> {
+  const lines: string[] = []
+  const told: string[] = []
+  const { growth, descriptors, stop } = stage.watchUsage()
+  let before = await stage.situation()
+  for (const burst of bursts) {
+    const program = [
+      process.execPath,
+      path.join(import.meta.dirname, 'load.js'),
+      folder,
+      listener,
+      burst,
+      burstMs,
+      seed,
+    ]
+    const options = { timeout: burstMs + 60_000, killSignal: 'SIGKILL' } as const
+    const { stdout } = await promisify(execFile)('ip', ['netns', 'exec', namespace, ...program.map(String)], options)
+    // The listener notices that its clients are gone.
+    await sleep(200)
+    const after = await stage.situation()
+    if (Number(stdout) === 0) lines.push(`${burst}: no request arrived`)
+    if (JSON.stringify(after) !== JSON.stringify(before))
+      lines.push(`${burst}: ${JSON.stringify(before)} became ${JSON.stringify(after)}`)
+    before = after
+    told.push(`${Number(stdout)} ${burst} (${Math.round(Math.max(...growth.values()))} MB)`)
+  }
+  stop()
+  for (const [name, mb] of growth) if (!(mb < mostGrowthMb)) lines.push(`${name} grew by ${Math.round(mb)} MB`)
+  for (const [name, count] of descriptors) if (count > mostDescriptors) lines.push(`${name} had ${count} open files`)
+  return { name: listener, lines, told: told.join(', ') }
+}

@@ -1,0 +1,100 @@
+/** Up to so many bytes of input, and of unread output, are any client's own affair. */
+const allowance = 128 * 2 ** 10
+/** From here on nothing more is read of a client until it has read its answers: one client's, and all clients' together. */
+const manyUnread = { client: 2 ** 20, all: 4 * 2 ** 20 } as const
+/** How long a client may take for a large request while another waits to send one, in milliseconds. */
+export const longestTurn = 5_000
+
+export interface Consumer {
+  /** Bytes of output that the client has not read. */
+  readonly unread: () => number
+  /** It may send a large request, into this memory, which is its own until `endTurn`. */
+  readonly beginTurn: (memory: Buffer) => void
+  /** Its turn has taken too long. */
+  readonly evict: () => void
+}
+
+/** Bounds the memory that the clients of one control socket hold together. Large requests are read one at a time. */
+export class Quota {
+  readonly #consumers = new Set<Consumer>()
+  /** The first has its turn. */
+  readonly #senders = new Set<Consumer>()
+  readonly #longestRequest: number
+  #timer: NodeJS.Timeout | undefined
+  /** One turn after the other uses it, and it is freed when none has for a while. */
+  #memory: Buffer | undefined
+  #idle: NodeJS.Timeout | undefined
+
+  constructor(longestRequest: number) {
+    this.#longestRequest = longestRequest
+  }
+
+  add(consumer: Consumer): void {
+    this.#consumers.add(consumer)
+  }
+
+  remove(consumer: Consumer): void {
+    this.#consumers.delete(consumer)
+    this.endTurn(consumer)
+  }
+
+  /** Whether the client's next request may be answered now. If not, it has unread output, so its socket will drain. */
+  mayAnswer(consumer: Consumer): boolean {
+    const own = consumer.unread()
+    if (own <= allowance) return true
+    return (
+      own <= manyUnread.client && [...this.#consumers].reduce((sum, one) => sum + one.unread(), 0) <= manyUnread.all
+    )
+  }
+
+  /** Whether more may be read of a request of which `size` bytes are there. If not, `beginTurn` follows. */
+  mayRead(consumer: Consumer, size: number): boolean {
+    if (size <= allowance) return true
+    if (!this.isSending(consumer)) {
+      this.#senders.add(consumer)
+      if (this.#senders.size === 1) this.#beginTurn()
+    }
+    this.#limitTurn()
+    return this.#first() === consumer
+  }
+
+  /** Whether the client has its turn, or waits for it. */
+  isSending(consumer: Consumer): boolean {
+    return this.#senders.has(consumer)
+  }
+
+  /** The client's request is complete. */
+  endTurn(consumer: Consumer): void {
+    const hadTurn = this.#first() === consumer
+    this.#senders.delete(consumer)
+    if (!hadTurn) return
+    clearTimeout(this.#timer)
+    this.#timer = undefined
+    this.#limitTurn()
+    this.#beginTurn()
+  }
+
+  #beginTurn(): void {
+    const consumer = this.#first()
+    clearTimeout(this.#idle)
+    if (!consumer) {
+      this.#idle = setTimeout(() => (this.#memory = undefined), longestTurn).unref()
+      return
+    }
+    // Only the pages that are written to take memory.
+    this.#memory ??= Buffer.allocUnsafeSlow(this.#longestRequest + 2 * allowance)
+    consumer.beginTurn(this.#memory)
+  }
+
+  #first(): Consumer | undefined {
+    return this.#senders.values().next().value
+  }
+
+  #limitTurn(): void {
+    if (this.#senders.size < 2) return
+    this.#timer ??= setTimeout(() => {
+      this.#timer = undefined
+      if (this.#senders.size > 1) this.#first()?.evict()
+    }, longestTurn).unref()
+  }
+}
