@@ -226,6 +226,7 @@ describe('tidy', () => {
         'src/advise/corosync/matrix-worker.ts',
         'src/specs/keep-trees.ts',
         'conformance/lab/hosts/observer.ts',
+        'conformance/suites/listeners/load.ts',
         'src/editor/build-vsix.ts',
         'src/runtime/resources/agents/trial.ts',
         'src/runtime/resources/tools/wrapper.ts',
