@@ -146,7 +146,7 @@ export const ParentWords: Machine<ParentWordsConfig, ParentWordsState, {
   kind: 'machine',
   name: 'ParentWords',
   module: 'satellite-nodes',
-  hash: '65162c555e1a686421da465e501770ca2d0f32f2c48521f14db7578156c59e81',
+  hash: '7ea65b4b904ecb4298301d2b3301c570f3b9f09d6459ccaab2bb99310652161f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -146,6 +146,7 @@ import {
   type Word,
   furthestOf,
   inParts,
+  knowsLastResort,
   parentOf,
   uncounted,
   unknown_,
@@ -596,88 +597,88 @@ function react(name: string, phase: ParentPhase): Reaction<ParentWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/parent.mu:164 */
+/** spec/satellite/parent.mu:172 */
 function onTransitional(x: ParentWork, { members: along }: Transitional): void {
   const { state } = x
-  state.alike = x.wrote(162, size(state.alike) === 0 ? along : intersect(state.alike, along))
-  state.part = x.wrote(163, first(state.alike))
-  state.ending = x.wrote(164, true)
+  state.alike = x.wrote(164, size(state.alike) === 0 ? along : intersect(state.alike, along))
+  state.part = x.wrote(165, first(state.alike))
+  state.ending = x.wrote(166, true)
 }
 
-/** spec/satellite/parent.mu:169 */
+/** spec/satellite/parent.mu:177 */
 function onStraggling(x: ParentWork, { now }: Straggling): void {
   const { state } = x
-  state.straggling = x.wrote(165, now)
+  state.straggling = x.wrote(167, now)
 }
 
-/** spec/satellite/parent.mu:170 */
+/** spec/satellite/parent.mu:178 */
 function onRegular(x: ParentWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
-  state.ring = x.wrote(166, installed)
-  state.members = x.wrote(167, all)
-  state.index = x.wrote(168, unsynchronised)
-  state.ending = x.wrote(169, false)
-  state.listed = x.wrote(170, emptyMap<NodeId, SortedSet<GroupPid>>())
-  state.older = x.wrote(171, emptySet<NodeId>())
+  state.ring = x.wrote(168, installed)
+  state.members = x.wrote(169, all)
+  state.index = x.wrote(170, unsynchronised)
+  state.ending = x.wrote(171, false)
+  state.listed = x.wrote(172, emptyMap<NodeId, SortedSet<GroupPid>>())
+  state.older = x.wrote(173, emptySet<NodeId>())
   regroup(x)
 }
 
-/** Behind the synchronisation of services, so that all know of their quorum. (spec/satellite/parent.mu:196) */
+/** Behind the synchronisation of services, so that all know of their quorum. (spec/satellite/parent.mu:204) */
 function onSyncDone(x: ParentWork, { ring: done2 }: SyncDone): void {
   const { state } = x
-  if (!x.asked(172, same(done2, state.ring))) return x.refuse(172) // of an earlier ring
-  state.round = x.wrote(173, 0)
+  if (!x.asked(174, same(done2, state.ring))) return x.refuse(174) // of an earlier ring
+  state.round = x.wrote(175, 0)
   report(x)
 }
 
-/** spec/satellite/parent.mu:216 */
+/** spec/satellite/parent.mu:224 */
 function onQuorumChanged(x: ParentWork, { quorate: now }: QuorumChanged): void {
   const { state } = x
-  if (!x.asked(174, now !== state.quorate)) return x.refuse(174) // it is as it was
-  state.quorate = x.wrote(175, now)
-  if (x.asked(176, state.offered !== null)) {
+  if (!x.asked(176, now !== state.quorate)) return x.refuse(176) // it is as it was
+  state.quorate = x.wrote(177, now)
+  if (x.asked(178, state.offered !== null)) {
     x.emit(Tell$({ kind: 'Tell', word: HasQuorum$({ kind: 'HasQuorum', quorate: now }) }))
   }
 }
 
-/** spec/satellite/parent.mu:222 */
+/** spec/satellite/parent.mu:230 */
 function onToldInWaiting(x: ParentWork, { word, from: from2 }: Told): void {
   const { state } = x
-  if (!x.asked(177, !uneven(x))) return x.refuse(177) // of an earlier ring
-  state.index = x.wrote(178, int(state.index + 1, '224:14'))
+  if (!x.asked(179, !uneven(x))) return x.refuse(179) // of an earlier ring
+  state.index = x.wrote(180, int(state.index + 1, '232:14'))
   if (word.kind === 'Brings') {
     const { ring: theirs, round: since, stance } = word
     // of an earlier round, or not waited for
-    if (!x.asked(179, same(theirs, state.ring) && since === state.round && state.source === null)) return x.refuse(179)
-    if (x.asked(180, size(state.reports) === 0)) {
+    if (!x.asked(181, same(theirs, state.ring) && since === state.round && state.source === null)) return x.refuse(181)
+    if (x.asked(182, size(state.reports) === 0)) {
       state.awaited = x.wrote(
-        181,
+        183,
         size(stance.parents) === 0 ? state.members : intersect(state.members, stance.parents),
       )
     }
-    state.reports = x.wrote(182, put(state.reports, from2, stance))
+    state.reports = x.wrote(184, put(state.reports, from2, stance))
     compareOfParent(x)
   } else if (word.kind === 'Knows') {
     const { ring: theirs2, round: since2, part: some, complete } = word
     // of an earlier round
     if (!x.asked(
-      183,
+      185,
       same(theirs2, state.ring) && since2 === state.round && state.source === from2,
-    )) return x.refuse(183)
+    )) return x.refuse(185)
     state.incoming = x.wrote(
-      184,
+      186,
       alter(some, {
         known: merge(state.incoming.known, some.known),
         prefers: merge(state.incoming.prefers, some.prefers),
       }),
     )
-    if (x.asked(185, complete)) {
-      settle(x, valueAt(state.reports, from2, '237:30'), state.incoming)
+    if (x.asked(187, complete)) {
+      settle(x, valueAt(state.reports, from2, '245:30'), state.incoming)
     }
   } else if (word.kind === 'Standing') {
     const { ring: theirs3, report: report2 } = word
     hearOlder(x, theirs3, report2, from2)
-    if (x.asked(186, state.source === null)) {
+    if (x.asked(188, state.source === null)) {
       compareOfParent(x)
     }
   } else if (word.kind === 'HasQuorum') {
@@ -688,28 +689,28 @@ function onToldInWaiting(x: ParentWork, { word, from: from2 }: Told): void {
   }
 }
 
-/** spec/satellite/parent.mu:370 */
+/** spec/satellite/parent.mu:384 */
 function onGrace(x: ParentWork): void {
   const { state } = x
   for (const s of keysOf(state.known).items) {
     show(x, s, emptySet<GroupPid>())
   }
   state.known = x.wrote(
-    187,
+    189,
     mapValues(state.known, k => alter(k, { tried: emptySet<NodeId>(), own: emptySet<GroupPid>(), gone: true })),
   )
   lapse(x)
 }
 
-/** spec/satellite/parent.mu:377 */
+/** spec/satellite/parent.mu:391 */
 function onToldInIdle(x: ParentWork, { word, from: from2 }: Told): void {
   const { state } = x
-  if (!x.asked(188, !uneven(x))) return x.refuse(188) // of an earlier ring
-  state.index = x.wrote(189, int(state.index + 1, '379:14'))
+  if (!x.asked(190, !uneven(x))) return x.refuse(190) // of an earlier ring
+  state.index = x.wrote(191, int(state.index + 1, '393:14'))
   if (word.kind === 'HasQuorum') {
     const { quorate: now } = word
     hearQuorum(x, from2, now)
-    if (x.asked(190, quorum(x))) {
+    if (x.asked(192, quorum(x))) {
       startOver(x)
     }
   } else if (word.kind === 'Regroup') {
@@ -722,12 +723,12 @@ function onToldInIdle(x: ParentWork, { word, from: from2 }: Told): void {
   }
 }
 
-/** spec/satellite/parent.mu:409 */
+/** spec/satellite/parent.mu:423 */
 function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
   const { self, state } = x
-  if (!x.asked(191, !uneven(x))) return x.refuse(191) // of an earlier ring
-  state.index = x.wrote(192, int(state.index + 1, '411:14'))
-  state.at = x.wrote(193, here(x))
+  if (!x.asked(193, !uneven(x))) return x.refuse(193) // of an earlier ring
+  state.index = x.wrote(194, int(state.index + 1, '425:14'))
+  state.at = x.wrote(195, here(x))
   matched: {
     if (word.kind === 'Says') {
       const { satellite: s, life, saying } = word
@@ -743,24 +744,24 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
     }
     if (word.kind === 'Binds') {
       const { satellite: s3, bond, arrival } = word
-      if (x.asked(194, same(whose(x, s3), Claimed$({ kind: 'Claimed', parent: from2, bond })))) {
+      if (x.asked(196, same(whose(x, s3), Claimed$({ kind: 'Claimed', parent: from2, bond })))) {
         bound(x, s3, from2, bond, arrival)
         break matched
       }
     }
     if (word.kind === 'Unbind') {
       const { satellite: s4, bond: bond2 } = word
-      if (x.asked(195, hasOfParent(x, from2, s4, bond2))) {
-        if (x.asked(196, whose(x, s4).kind === 'Held')) {
+      if (x.asked(197, hasOfParent(x, from2, s4, bond2))) {
+        if (x.asked(198, whose(x, s4).kind === 'Held')) {
           x.emit(Orphaned$({ kind: 'Orphaned', satellite: s4 }))
         }
         state.known = x.wrote(
-          197,
+          199,
           put(
             state.known,
             s4,
-            alter(valueAt(state.known, s4, '419:9'), {
-              tried: union(valueAt(state.known, s4, '419:27').tried, setOf<NodeId>([from2])),
+            alter(valueAt(state.known, s4, '433:9'), {
+              tried: union(valueAt(state.known, s4, '433:27').tried, setOf<NodeId>([from2])),
             }),
           ),
         )
@@ -771,11 +772,11 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
     }
     if (word.kind === 'Parts') {
       const { satellite: s5, bond: bond3 } = word
-      if (x.asked(198, hasOfParent(x, from2, s5, bond3))) {
+      if (x.asked(200, hasOfParent(x, from2, s5, bond3))) {
         free(x, s5)
         state.known = x.wrote(
-          199,
-          put(state.known, s5, alter(valueAt(state.known, s5, '425:21'), { tried: state.members, gone: true })),
+          201,
+          put(state.known, s5, alter(valueAt(state.known, s5, '439:21'), { tried: state.members, gone: true })),
         )
         x.emit(SatelliteLeft$({ kind: 'SatelliteLeft', satellite: s5 }))
         retryLater(x)
@@ -784,7 +785,7 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
     }
     if (word.kind === 'Overtakes') {
       const { satellite: s6, bond: bond4, reached } = word
-      if (x.asked(200, hasOfParent(x, from2, s6, bond4) && state.part === null)) {
+      if (x.asked(202, hasOfParent(x, from2, s6, bond4) && state.part === null)) {
         overtake(x, s6, reached)
         break matched
       }
@@ -801,7 +802,7 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
       for (const [s8, parents] of pairs(theirs)) {
         enlist(x, s8, parents)
       }
-      if (x.asked(201, from2 === self)) {
+      if (x.asked(203, from2 === self)) {
         revoke(x, setOf<NodeId>(theirs.keys.filter(s9 => get(state.configured, s9) === null)))
       }
       break matched
@@ -811,7 +812,7 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
       for (const s10 of satellites3.items) {
         unlist(x, s10)
       }
-      if (x.asked(202, from2 === self)) {
+      if (x.asked(204, from2 === self)) {
         revoke(x, only(satellites3, s11 => get(state.configured, s11) !== null))
       }
       break matched
@@ -824,7 +825,7 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
     if (word.kind === 'HasQuorum') {
       const { quorate: now } = word
       hearQuorum(x, from2, now)
-      if (x.asked(203, !quorum(x))) {
+      if (x.asked(205, !quorum(x))) {
         end(x)
       }
       break matched
@@ -843,21 +844,21 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
       break matched
     }
   }
-  if (x.asked(204, state.intact && !same(word, Regroup$({ kind: 'Regroup' })))) {
+  if (x.asked(206, state.intact && !same(word, Regroup$({ kind: 'Regroup' })))) {
     claim(x)
   }
 }
 
-/** spec/satellite/parent.mu:502 */
+/** spec/satellite/parent.mu:516 */
 function onStalled(x: ParentWork): void {
   const { state } = x
-  state.pending = x.wrote(205, emptySet<NodeId>())
+  state.pending = x.wrote(207, emptySet<NodeId>())
   claim(x)
 }
 
 /**
  * The next few in turn, and more for each that answered. Of many, mostly one parent tries each.
- * (spec/satellite/parent.mu:612)
+ * (spec/satellite/parent.mu:628)
  */
 function onAgain(x: ParentWork): void {
   const { config, state } = x
@@ -870,52 +871,53 @@ function onAgain(x: ParentWork): void {
   const most = Math.min(
     2000,
     int(
-      int(4 * state.found, '615:27') + int(config.retries * (thorough ? 1 : size(state.capacity)), '615:39'),
-      '615:27',
+      int(4 * state.found, '631:27') + int(config.retries * (thorough ? 1 : size(state.capacity)), '631:39'),
+      '631:27',
     ),
   )
-  state.found = x.wrote(206, 0)
-  if (!x.asked(207, size(absent) > 0)) return x.refuse(207) // all have a parent
+  state.found = x.wrote(208, 0)
+  if (!x.asked(209, size(absent) > 0)) return x.refuse(209) // all have a parent
   x.arm(again, 5000)
-  if (!x.asked(208, size(withRoom(room(x), takers(x))) !== 0)) return x.refuse(208) // no parent has room
+  // no parent has room
+  if (!x.asked(210, size(withRoom(room(x), union(takers(x), reserves(x)))) !== 0)) return x.refuse(210)
   const ahead = new List<NodeId>(
     absent.items.filter(s2 => size(absent) <= most || state.cursor === null || s2 > (state.cursor ?? s2)),
   )
-  state.cursor = x.wrote(209, size(ahead) > most ? itemAt(ahead, int(most - 1, '621:53'), '621:47') : null)
-  if (x.asked(210, size(absent) > config.retries && state.cursor === null)) {
-    state.sweep = x.wrote(211, mod(int(state.sweep + 1, '622:69'), 4, '622:68'))
+  state.cursor = x.wrote(211, size(ahead) > most ? itemAt(ahead, int(most - 1, '637:53'), '637:47') : null)
+  if (x.asked(212, size(absent) > config.retries && state.cursor === null)) {
+    state.sweep = x.wrote(213, mod(int(state.sweep + 1, '638:69'), 4, '638:68'))
   }
   x.emit(Tell$({ kind: 'Tell', word: Retry$({ kind: 'Retry', satellites: toSet(take(ahead, most)), thorough }) }))
 }
 
-/** spec/satellite/parent.mu:636 */
+/** spec/satellite/parent.mu:652 */
 function onSatellitesReloadedInActing(x: ParentWork, { satellites }: SatellitesReloaded): void {
   reread(x, satellites)
   announce(x)
 }
 
-/** spec/satellite/parent.mu:640 */
+/** spec/satellite/parent.mu:656 */
 function onSatellitesReloadedInWaiting(x: ParentWork, { satellites }: SatellitesReloaded): void {
   reread(x, satellites)
 }
 
-/** spec/satellite/parent.mu:641 */
+/** spec/satellite/parent.mu:657 */
 function onSatellitesReloadedInIdle(x: ParentWork, { satellites }: SatellitesReloaded): void {
   const { config, state } = x
   reread(x, satellites)
-  if (x.asked(212, !same(state.offered, config.parents))) {
+  if (x.asked(214, !same(state.offered, config.parents))) {
     x.emit(Tell$({ kind: 'Tell', word: Regroup$({ kind: 'Regroup' }) }))
   }
 }
 
-/** spec/satellite/parent.mu:683 */
+/** spec/satellite/parent.mu:699 */
 function onSteerSatellitesInActing(x: ParentWork, { request, steering }: SteerSatellites): void {
   const { state } = x
-  state.requests = x.wrote(213, union(state.requests, setOf<number>([request])))
+  state.requests = x.wrote(215, union(state.requests, setOf<number>([request])))
   x.emit(Tell$({ kind: 'Tell', word: Steers$({ kind: 'Steers', request, steering }) }))
 }
 
-/** spec/satellite/parent.mu:687 */
+/** spec/satellite/parent.mu:703 */
 function onSteerSatellitesInWaiting(x: ParentWork, { request }: SteerSatellites): void {
   x.emit(SatellitesSteered$({
     kind: 'SatellitesSteered',
@@ -925,7 +927,7 @@ function onSteerSatellitesInWaiting(x: ParentWork, { request }: SteerSatellites)
   }))
 }
 
-/** spec/satellite/parent.mu:692 */
+/** spec/satellite/parent.mu:708 */
 function onSteerSatellitesInIdle(x: ParentWork, { request }: SteerSatellites): void {
   x.emit(SatellitesSteered$({
     kind: 'SatellitesSteered',
@@ -935,18 +937,18 @@ function onSteerSatellitesInIdle(x: ParentWork, { request }: SteerSatellites): v
   }))
 }
 
-/** spec/satellite/parent.mu:772 */
+/** spec/satellite/parent.mu:789 */
 function onDeliverInWaiting(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
-  if (!x.asked(214, has(state.members, from2))) return x.refuse(214) // a satellite's: it was told in its place
+  if (!x.asked(216, has(state.members, from2))) return x.refuse(216) // a satellite's: it was told in its place
   hearNode(x, payload, from2)
-  if (!x.asked(215, carried(payload))) return x.refuse(215) // satellites do not hear of it
-  if (x.asked(216, uneven(x))) {
+  if (!x.asked(217, carried(payload))) return x.refuse(217) // satellites do not hear of it
+  if (x.asked(218, uneven(x))) {
     skip(x, payload, from2)
     return
   }
-  state.index = x.wrote(217, int(state.index + 1, '781:14'))
-  if (!x.asked(218, isHeard(x, payload, from2))) return x.refuse(218) // no satellite is to hear it
+  state.index = x.wrote(219, int(state.index + 1, '798:14'))
+  if (!x.asked(220, isHeard(x, payload, from2))) return x.refuse(220) // no satellite is to hear it
   record(
     x,
     Entry$({
@@ -956,74 +958,74 @@ function onDeliverInWaiting(x: ParentWork, { payload, from: from2 }: Deliver): v
   )
 }
 
-/** spec/satellite/parent.mu:785 */
+/** spec/satellite/parent.mu:802 */
 function onDeliverInActing(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
-  if (!x.asked(219, has(state.members, from2))) return x.refuse(219) // a satellite's: it was told in its place
+  if (!x.asked(221, has(state.members, from2))) return x.refuse(221) // a satellite's: it was told in its place
   hearNode(x, payload, from2)
-  if (!x.asked(220, carried(payload))) return x.refuse(220) // satellites do not hear of it
+  if (!x.asked(222, carried(payload))) return x.refuse(222) // satellites do not hear of it
   const hearers = audience(x, payload, from2)
-  if (!x.asked(221, !subset(hearers, state.members))) return x.refuse(221) // no satellite is to hear it
-  if (x.asked(222, uneven(x))) {
+  if (!x.asked(223, !subset(hearers, state.members))) return x.refuse(223) // no satellite is to hear it
+  if (x.asked(224, uneven(x))) {
     skip(x, payload, from2)
   } else {
     keep(x, Said$({ kind: 'Said', payload, from: from2, number: 0, born: null, audience: hearers }), state.open)
   }
 }
 
-/** spec/satellite/parent.mu:797 */
+/** spec/satellite/parent.mu:814 */
 function onDeliverInIdle(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
-  if (!x.asked(223, has(state.members, from2))) return x.refuse(223) // a satellite's: it was told in its place
+  if (!x.asked(225, has(state.members, from2))) return x.refuse(225) // a satellite's: it was told in its place
   hearNode(x, payload, from2)
-  if (!x.asked(224, carried(payload))) return x.refuse(224) // satellites do not hear of it
-  if (x.asked(225, !uneven(x))) {
-    state.index = x.wrote(226, int(state.index + 1, '801:32'))
+  if (!x.asked(226, carried(payload))) return x.refuse(226) // satellites do not hear of it
+  if (x.asked(227, !uneven(x))) {
+    state.index = x.wrote(228, int(state.index + 1, '818:32'))
   }
-  if (!x.asked(227, isHeard(x, payload, from2))) return x.refuse(227) // no satellite is to hear it
+  if (!x.asked(229, isHeard(x, payload, from2))) return x.refuse(229) // no satellite is to hear it
   lapse(x)
 }
 
 /**
  * In their synchronisation process groups forget whom no node lists: satellites are listed here.
- * (spec/satellite/parent.mu:830)
+ * (spec/satellite/parent.mu:847)
  */
 function onTurn(x: ParentWork, { service }: Turn): void {
   const { state } = x
-  if (!x.asked(228, service === 2)) return x.refuse(228) // another service has its turn
+  if (!x.asked(230, service === 2)) return x.refuse(230) // another service has its turn
   for (const [s, k] of pairs(state.known)) {
-    if (x.asked(229, size(k.own) !== 0)) {
+    if (x.asked(231, size(k.own) !== 0)) {
       x.emit(Deliver$({ kind: 'Deliver', payload: JoinList$({ kind: 'JoinList', processes: k.own }), from: s }))
     }
   }
 }
 
-/** spec/satellite/parent.mu:836 */
+/** spec/satellite/parent.mu:853 */
 function onActivate(x: ParentWork, { service }: Activate): void {
   const { state } = x
-  if (!x.asked(230, service === 2)) return x.refuse(230) // another service had its turn
+  if (!x.asked(232, service === 2)) return x.refuse(232) // another service had its turn
   for (const n of union(without(keysOf(state.directory.byNode), keysOf(state.known)), keysOf(state.listed)).items) {
-    state.directory = x.wrote(231, withOwn(state.directory, n, get(state.listed, n) ?? emptySet<GroupPid>()))
+    state.directory = x.wrote(233, withOwn(state.directory, n, get(state.listed, n) ?? emptySet<GroupPid>()))
   }
 }
 
-/** spec/satellite/parent.mu:921 */
+/** spec/satellite/parent.mu:938 */
 function onOwes(x: ParentWork, { debt }: Owes, peer: NodeId): void {
   const { state } = x
   // it is not being bound
-  if (!x.asked(232, get(state.sessions, peer) !== null && !has(state.open, peer))) return x.refuse(232)
-  state.sessions = x.wrote(233, put(state.sessions, peer, alter(valueAt(state.sessions, peer, '923:5'), { debt })))
-  state.stamping = x.wrote(234, union(state.stamping, setOf<NodeId>([peer])))
+  if (!x.asked(234, get(state.sessions, peer) !== null && !has(state.open, peer))) return x.refuse(234)
+  state.sessions = x.wrote(235, put(state.sessions, peer, alter(valueAt(state.sessions, peer, '940:5'), { debt })))
+  state.stamping = x.wrote(236, union(state.stamping, setOf<NodeId>([peer])))
 }
 
-/** spec/satellite/parent.mu:926 */
+/** spec/satellite/parent.mu:943 */
 function onWelcome(x: ParentWork, { bond, life, last: last2, own }: Welcome, peer: NodeId): void {
   const { state } = x
   const session = get(state.sessions, peer)
   matched: {
     if (session !== null) {
-      if (x.asked(235, same(session.bond, bond))) {
-        state.sessions = x.wrote(236, put(state.sessions, peer, alter(session, { life, last: last2, debt: null })))
+      if (x.asked(237, same(session.bond, bond))) {
+        state.sessions = x.wrote(238, put(state.sessions, peer, alter(session, { life, last: last2, debt: null })))
         const arrival = Arrival$({ life, own, resumes: last2 !== null, debt: session.debt })
         x.emit(Tell$({ kind: 'Tell', word: Binds$({ kind: 'Binds', satellite: peer, bond, arrival }) }))
         break matched
@@ -1036,14 +1038,14 @@ function onWelcome(x: ParentWork, { bond, life, last: last2, own }: Welcome, pee
   }
 }
 
-/** spec/satellite/parent.mu:936 */
+/** spec/satellite/parent.mu:953 */
 function onUp(x: ParentWork, { saying }: Up, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(237, carried(saying.payload))) return x.refuse(237) // it is not for satellites to say
+  if (!x.asked(239, carried(saying.payload))) return x.refuse(239) // it is not for satellites to say
   const session = get(state.sessions, peer)
   matched: {
     if (session !== null) {
-      if (x.asked(238, session.life > 0)) {
+      if (x.asked(240, session.life > 0)) {
         x.emit(Tell$({ kind: 'Tell', word: Says$({ kind: 'Says', satellite: peer, life: session.life, saying }) }))
         break matched
       }
@@ -1055,7 +1057,7 @@ function onUp(x: ParentWork, { saying }: Up, peer: NodeId): void {
   }
 }
 
-/** spec/satellite/parent.mu:943 */
+/** spec/satellite/parent.mu:960 */
 function onLeaving(x: ParentWork, peer: NodeId): void {
   const { state } = x
   const session = get(state.sessions, peer)
@@ -1066,35 +1068,35 @@ function onLeaving(x: ParentWork, peer: NodeId): void {
   }
 }
 
-/** spec/satellite/parent.mu:949 */
+/** spec/satellite/parent.mu:966 */
 function onTaken(x: ParentWork, { bond }: Taken, peer: NodeId): void {
   const { state } = x
   // of an earlier bond
   if (!x.asked(
-    239,
-    get(state.sessions, peer) === null || same(valueAt(state.sessions, peer, '950:41').bond, bond),
-  )) return x.refuse(239)
+    241,
+    get(state.sessions, peer) === null || same(valueAt(state.sessions, peer, '967:41').bond, bond),
+  )) return x.refuse(241)
   x.send(Release$({ kind: 'Release' }), peer)
   lose(x, peer)
 }
 
-/** spec/satellite/parent.mu:954 */
+/** spec/satellite/parent.mu:971 */
 function onLost(x: ParentWork, { peer }: Lost): void {
   lose(x, peer)
 }
 
-/** spec/satellite/parent.mu:955 */
+/** spec/satellite/parent.mu:972 */
 function onAhead(x: ParentWork, { bond, reached }: Ahead, peer: NodeId): void {
   const { state } = x
   // of an earlier bond
   if (!x.asked(
-    240,
-    get(state.sessions, peer) !== null && same(valueAt(state.sessions, peer, '956:45').bond, bond),
-  )) return x.refuse(240)
+    242,
+    get(state.sessions, peer) !== null && same(valueAt(state.sessions, peer, '973:45').bond, bond),
+  )) return x.refuse(242)
   x.emit(Tell$({ kind: 'Tell', word: Overtakes$({ kind: 'Overtakes', satellite: peer, bond, reached }) }))
 }
 
-/** spec/satellite/parent.mu:180 */
+/** spec/satellite/parent.mu:188 */
 function regroup(x: ParentWork): void {
   const { state } = x
   x.become(0, 'Waiting')
@@ -1111,7 +1113,7 @@ function regroup(x: ParentWork): void {
   abandonRequests(x)
 }
 
-/** spec/satellite/parent.mu:201 */
+/** spec/satellite/parent.mu:209 */
 function report(x: ParentWork): void {
   const { config, self, state } = x
   state.offered = x.wrote(8, config.parents)
@@ -1121,7 +1123,7 @@ function report(x: ParentWork): void {
     at: state.at,
     intact: state.intact,
     heard: state.came,
-    keeps: state.open,
+    keeps: union(state.open, setOf<NodeId>([self])),
     capacity: most,
     parents: keysOf(config.parents),
     lead: state.lead,
@@ -1129,7 +1131,7 @@ function report(x: ParentWork): void {
   x.emit(Tell$({ kind: 'Tell', word: Brings$({ kind: 'Brings', ring: state.ring, round: state.round, stance }) }))
 }
 
-/** Who knows the latest place tells what goes on. (spec/satellite/parent.mu:249) */
+/** Who knows the latest place tells what goes on. (spec/satellite/parent.mu:257) */
 function compareOfParent(x: ParentWork): void {
   const { self, state } = x
   // not all have said where they stand
@@ -1141,11 +1143,11 @@ function compareOfParent(x: ParentWork): void {
   if (x.asked(
     10,
     subset(without(state.members, state.older), keysOf(state.reports)) &&
-      state.reports.values.every(one => one.intact && same(one.at, valueAt(state.reports, best, '252:100').at)),
+      state.reports.values.every(one => one.intact && same(one.at, valueAt(state.reports, best, '260:100').at)),
   )) {
     settle(
       x,
-      valueAt(state.reports, best, '253:14'),
+      valueAt(state.reports, best, '261:14'),
       Knowledge$({ known: state.known, prefers: state.prefers, drained: state.drained }),
     )
   } else {
@@ -1154,8 +1156,8 @@ function compareOfParent(x: ParentWork): void {
     const parts = inParts(keysOf(state.known))
     for (const i of indices(parts).items) {
       const some = Knowledge$({
-        known: keepKeys(state.known, itemAt(parts, i, '259:45')),
-        prefers: keepKeys(state.prefers, itemAt(parts, i, '259:74')),
+        known: keepKeys(state.known, itemAt(parts, i, '267:45')),
+        prefers: keepKeys(state.prefers, itemAt(parts, i, '267:74')),
         drained: state.drained,
       })
       x.emit(Tell$({
@@ -1165,14 +1167,14 @@ function compareOfParent(x: ParentWork): void {
           ring: state.ring,
           round: state.round,
           part: some,
-          complete: int(i + 1, '260:73') === size(parts),
+          complete: int(i + 1, '268:73') === size(parts),
         }),
       }))
     }
   }
 }
 
-/** spec/satellite/parent.mu:265 */
+/** spec/satellite/parent.mu:273 */
 function settle(x: ParentWork, best: Stance, all: Knowledge): void {
   const { state } = x
   if (x.asked(13, state.index < 0)) {
@@ -1185,7 +1187,7 @@ function settle(x: ParentWork, best: Stance, all: Knowledge): void {
   if (x.asked(18, quorum(x))) {
     state.lead = x.wrote(
       19,
-      max(union(setOf<number>(state.reports.values.map(stance => stance.lead)), setOf<number>([state.lead])), '271:27'),
+      max(union(setOf<number>(state.reports.values.map(stance => stance.lead)), setOf<number>([state.lead])), '279:27'),
     )
   }
   if (x.asked(20, !same(best.at, state.at) || !same(best.heard, state.came))) {
@@ -1216,19 +1218,19 @@ function settle(x: ParentWork, best: Stance, all: Knowledge): void {
   }
 }
 
-/** spec/satellite/parent.mu:298 */
+/** spec/satellite/parent.mu:306 */
 function hearQuorum(x: ParentWork, from2: NodeId, now: boolean): void {
   const { state } = x
   if (!x.asked(27, has(keysOf(state.reports), from2))) return // of an earlier round
   state.reports = x.wrote(
     28,
-    put(state.reports, from2, alter(valueAt(state.reports, from2, '300:5'), { quorate: now })),
+    put(state.reports, from2, alter(valueAt(state.reports, from2, '308:5'), { quorate: now })),
   )
 }
 
 /**
  * It hears its own report back from us, without quorum, and so releases its satellites and claims none.
- * (spec/satellite/parent.mu:304)
+ * (spec/satellite/parent.mu:312)
  */
 function hearOlder(x: ParentWork, theirs: Ring, report2: Report, from2: NodeId): void {
   const { state } = x
@@ -1255,7 +1257,7 @@ function hearOlder(x: ParentWork, theirs: Ring, report2: Report, from2: NodeId):
   x.emit(OlderParent$({ kind: 'OlderParent', node: from2 }))
 }
 
-/** spec/satellite/parent.mu:314 */
+/** spec/satellite/parent.mu:322 */
 function begin(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
   const { self, state } = x
   x.become(32, 'Acting')
@@ -1299,7 +1301,7 @@ function begin(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
     const it = k.whose
     if (it.kind === 'Held') {
       const { parent, bond } = it
-      state.load = x.wrote(40, put(state.load, parent, int(valueAt(state.load, parent, '337:27') + 1, '337:27')))
+      state.load = x.wrote(40, put(state.load, parent, int(valueAt(state.load, parent, '345:27') + 1, '345:27')))
       if (x.asked(41, parent === self && !has(state.open, s4))) {
         x.emit(Tell$({ kind: 'Tell', word: Unbind$({ kind: 'Unbind', satellite: s4, bond }) }))
       }
@@ -1312,8 +1314,8 @@ function begin(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
     matched: {
       if (it2.kind === 'Claimed') {
         const { parent: parent2 } = it2
-        if (x.asked(42, size(valueAt(state.known, s5, '347:34').tried) === 0 && !has(state.members, s5))) {
-          placeBy(x, s5, concat(valueAt(state.prefers, s5, '347:90'), List.of<NodeId>(parent2)))
+        if (x.asked(42, size(valueAt(state.known, s5, '355:34').tried) === 0 && !has(state.members, s5))) {
+          placeBy(x, s5, concat(valueAt(state.prefers, s5, '355:90'), List.of<NodeId>(parent2)))
           break matched
         }
       }
@@ -1332,37 +1334,44 @@ function begin(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
       }
     }
   }
+  if (x.asked(45, size(reserves(x)) !== 0)) {
+    for (const [s7, k4] of pairs(state.known)) {
+      if (x.asked(46, k4.whose.kind === 'Held' && has(state.drained, parentOf(k4.whose) ?? self))) {
+        moveOn(x, s7)
+      }
+    }
+  }
   claim(x)
   announce(x)
 }
 
 /**
  * Satellites go to where quorum is. Quorum may be back at once: only then are they gone to this partition, as lost nodes are.
- * (spec/satellite/parent.mu:362)
+ * (spec/satellite/parent.mu:376)
  */
 function end(x: ParentWork): void {
   const { state } = x
-  x.become(45, 'Idle')
-  state.intact = x.wrote(46, false)
+  x.become(47, 'Idle')
+  state.intact = x.wrote(48, false)
   for (const s of union(keysOf(state.sessions), state.parting).items) {
     release(x, s)
   }
-  state.known = x.wrote(47, mapValues(state.known, k => alter(k, { whose: Nobodys$({ kind: 'Nobodys' }) })))
+  state.known = x.wrote(49, mapValues(state.known, k => alter(k, { whose: Nobodys$({ kind: 'Nobodys' }) })))
   abandonRequests(x)
   x.arm(grace, 10000)
 }
 
-/** spec/satellite/parent.mu:391 */
+/** spec/satellite/parent.mu:405 */
 function startOver(x: ParentWork): void {
   regroup(x)
   report(x)
 }
 
-/** Process groups on this node learn which processes a satellite has. (spec/satellite/parent.mu:397) */
+/** Process groups on this node learn which processes a satellite has. (spec/satellite/parent.mu:411) */
 function show(x: ParentWork, satellite: NodeId, now: SortedSet<GroupPid>): void {
   const { state } = x
   const was = ownIn(state.directory, satellite)
-  if (!x.asked(48, !same(was, now))) return // they know
+  if (!x.asked(50, !same(was, now))) return // they know
   for (const p of without(was, now).items) {
     x.emit(Deliver$({
       kind: 'Deliver',
@@ -1377,108 +1386,108 @@ function show(x: ParentWork, satellite: NodeId, now: SortedSet<GroupPid>): void 
       from: satellite,
     }))
   }
-  state.directory = x.wrote(49, withOwn(state.directory, satellite, now))
+  state.directory = x.wrote(51, withOwn(state.directory, satellite, now))
 }
 
-/** spec/satellite/parent.mu:457 */
+/** spec/satellite/parent.mu:471 */
 function give(x: ParentWork, satellite: NodeId, now: Whose): void {
   const { self, state } = x
-  const p = parentOf(valueAt(state.known, satellite, '458:20').whose)
+  const p = parentOf(valueAt(state.known, satellite, '472:20').whose)
   if (p !== null) {
-    state.load = x.wrote(50, put(state.load, p, int(valueAt(state.load, p, '459:29') - 1, '459:29')))
+    state.load = x.wrote(52, put(state.load, p, int(valueAt(state.load, p, '473:29') - 1, '473:29')))
   } else {
     // it was nobody's
   }
   const p2 = parentOf(now)
   if (p2 !== null) {
-    state.load = x.wrote(51, put(state.load, p2, int(valueAt(state.load, p2, '463:29') + 1, '463:29')))
+    state.load = x.wrote(53, put(state.load, p2, int(valueAt(state.load, p2, '477:29') + 1, '477:29')))
   } else {
     // it is nobody's
   }
   state.known = x.wrote(
-    52,
-    put(state.known, satellite, alter(valueAt(state.known, satellite, '466:5'), { whose: now })),
+    54,
+    put(state.known, satellite, alter(valueAt(state.known, satellite, '480:5'), { whose: now })),
   )
-  if (x.asked(53, same(now, Due$({ kind: 'Due', parent: self })))) {
-    state.queue = x.wrote(54, append(state.queue, satellite))
+  if (x.asked(55, same(now, Due$({ kind: 'Due', parent: self })))) {
+    state.queue = x.wrote(56, append(state.queue, satellite))
   }
 }
 
 /**
  * With a parent that has not tried yet. If there is none, the satellite is lost.
- * (spec/satellite/parent.mu:471)
+ * (spec/satellite/parent.mu:485)
  */
 function place(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  placeBy(x, satellite, valueAt(state.prefers, satellite, '471:55'))
+  placeBy(x, satellite, valueAt(state.prefers, satellite, '485:55'))
 }
 
-/** spec/satellite/parent.mu:472 */
+/** spec/satellite/parent.mu:486 */
 function placeBy(x: ParentWork, satellite: NodeId, preferred: List<NodeId>): void {
   const { state } = x
   give(x, satellite, Nobodys$({ kind: 'Nobodys' }))
-  if (x.asked(55, has(state.members, satellite))) {
+  if (x.asked(57, has(state.members, satellite))) {
     x.emit(SatelliteIdTaken$({ kind: 'SatelliteIdTaken', satellite }))
     return
   }
-  const parent = choice(room(x), without(takers(x), valueAt(state.known, satellite, '478:37').tried), preferred)
+  const parent = nextParent(x, valueAt(state.known, satellite, '492:22').tried, preferred)
   if (parent !== null) {
     give(x, satellite, Due$({ kind: 'Due', parent }))
   } else {
-    if (x.asked(56, !valueAt(state.known, satellite, '481:16').gone)) {
+    if (x.asked(58, !valueAt(state.known, satellite, '495:16').gone)) {
       x.emit(SatelliteLost$({ kind: 'SatelliteLost', satellite }))
     }
     dismiss(x, satellite)
     state.known = x.wrote(
-      57,
-      put(state.known, satellite, alter(valueAt(state.known, satellite, '483:9'), { gone: true })),
+      59,
+      put(state.known, satellite, alter(valueAt(state.known, satellite, '497:9'), { gone: true })),
     )
     retryLater(x)
   }
 }
 
-/** The next batch, once half of the window is free. (spec/satellite/parent.mu:490) */
+/** The next batch, once half of the window is free. (spec/satellite/parent.mu:504) */
 function claim(x: ParentWork): void {
   const { config, self, state } = x
-  if (!x.asked(58, size(state.queue) > 0)) return // none is due to us
-  if (x.asked(59, 2 * size(state.pending) <= config.window)) {
-    const most = int(config.window - size(state.pending), '493:18')
+  if (!x.asked(60, size(state.queue) > 0)) return // none is due to us
+  if (x.asked(61, 2 * size(state.pending) <= config.window)) {
+    const most = int(config.window - size(state.pending), '507:18')
     const batch = setOf<NodeId>(
       take(state.queue, most).items.filter(s => same(whose(x, s), Due$({ kind: 'Due', parent: self }))),
     )
-    state.queue = x.wrote(60, drop(state.queue, most))
-    state.pending = x.wrote(61, union(state.pending, batch))
+    state.queue = x.wrote(62, drop(state.queue, most))
+    state.pending = x.wrote(63, union(state.pending, batch))
     x.emit(Tell$({ kind: 'Tell', word: Claim$({ kind: 'Claim', satellites: batch }) }))
     x.cancel(stalled)
   }
-  if (x.asked(62, size(state.queue) > 0 && !has(state.armed, stalled))) {
+  if (x.asked(64, size(state.queue) > 0 && !has(state.armed, stalled))) {
     x.arm(stalled, 1000)
   }
 }
 
-/** spec/satellite/parent.mu:508 */
+/** spec/satellite/parent.mu:522 */
 function claimed(x: ParentWork, satellite: NodeId, from2: NodeId): void {
   const { self, state } = x
   // it is not due to that parent
-  if (!x.asked(63, same(whose(x, satellite), Due$({ kind: 'Due', parent: from2 })))) return
+  if (!x.asked(65, same(whose(x, satellite), Due$({ kind: 'Due', parent: from2 })))) return
   state.known = x.wrote(
-    64,
+    66,
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, '510:5'), {
+      alter(valueAt(state.known, satellite, '524:5'), {
         whose: Claimed$({ kind: 'Claimed', parent: from2, bond: here(x) }),
       }),
     ),
   )
-  if (!x.asked(65, from2 === self)) return // it is another's
+  if (!x.asked(67, from2 === self)) return // it is another's
   x.cancel(stalled)
-  if (x.asked(66, get(state.configured, satellite) === null)) {
+  if (x.asked(68, get(state.configured, satellite) === null)) {
     x.emit(Tell$({ kind: 'Tell', word: Unbind$({ kind: 'Unbind', satellite, bond: here(x) }) }))
   } else {
-    state.parting = x.wrote(67, without(state.parting, setOf<NodeId>([satellite])))
+    state.parting = x.wrote(69, without(state.parting, setOf<NodeId>([satellite])))
     state.sessions = x.wrote(
-      68,
+      70,
       put(state.sessions, satellite, Session$({ bond: here(x), life: 0, last: null, debt: null })),
     )
     x.send(Hello$({ kind: 'Hello', bond: here(x) }), satellite)
@@ -1487,37 +1496,37 @@ function claimed(x: ParentWork, satellite: NodeId, from2: NodeId): void {
 
 /**
  * This ring has quorum and has delivered no later claim, so what the satellite has reached is of rings that are no more.
- * (spec/satellite/parent.mu:523)
+ * (spec/satellite/parent.mu:537)
  */
 function overtake(x: ParentWork, satellite: NodeId, reached: Place): void {
   const { state } = x
-  if (x.asked(69, !earlier(reached, here(x)))) {
-    state.lead = x.wrote(70, int(int(reached.ring.seq + 1, '524:47') - state.ring.seq, '524:47'))
+  if (x.asked(71, !earlier(reached, here(x)))) {
+    state.lead = x.wrote(72, int(int(reached.ring.seq + 1, '538:47') - state.ring.seq, '538:47'))
   }
-  state.at = x.wrote(71, here(x))
-  if (x.asked(72, get(state.sessions, satellite) !== null)) {
+  state.at = x.wrote(73, here(x))
+  if (x.asked(74, get(state.sessions, satellite) !== null)) {
     release(x, satellite)
   }
   settled(x, satellite)
   place(x, satellite)
 }
 
-/** A claim has come to its end, one way or the other. (spec/satellite/parent.mu:532) */
+/** A claim has come to its end, one way or the other. (spec/satellite/parent.mu:546) */
 function settled(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  if (x.asked(73, has(state.pending, satellite))) {
+  if (x.asked(75, has(state.pending, satellite))) {
     x.cancel(stalled)
   }
-  state.pending = x.wrote(74, without(state.pending, setOf<NodeId>([satellite])))
-  if (x.asked(75, has(state.parting, satellite))) {
+  state.pending = x.wrote(76, without(state.pending, setOf<NodeId>([satellite])))
+  if (x.asked(77, has(state.parting, satellite))) {
     release(x, satellite)
   }
 }
 
-/** spec/satellite/parent.mu:538 */
+/** spec/satellite/parent.mu:552 */
 function bound(x: ParentWork, satellite: NodeId, parent: NodeId, bond: Place, arrival: Arrival): void {
   const { self, state } = x
-  const prior = valueAt(state.known, satellite, '539:17')
+  const prior = valueAt(state.known, satellite, '553:17')
   let born: Place | null = null as Place | null
   let back: number = arrival.resumes ? uncounted : 0
   let changes: List<Saying> = List.of<Saying>()
@@ -1534,18 +1543,18 @@ function bound(x: ParentWork, satellite: NodeId, parent: NodeId, bond: Place, ar
   const told: number = anew || doubt ? back : prior.told
   let own: SortedSet<GroupPid> = arrival.own
   for (const change of changes.items) {
-    if (x.asked(76, change.number <= told)) {
+    if (x.asked(78, change.number <= told)) {
       own = changed(own, change.payload)
     }
   }
-  if (x.asked(77, anew || doubt || prior.gone)) {
+  if (x.asked(79, anew || doubt || prior.gone)) {
     dismiss(x, satellite)
     for (const p of own.items) {
       tell(x, satellite, ProcJoin$({ kind: 'ProcJoin', group: p.group, pid: p.pid }), 0)
     }
   }
   state.known = x.wrote(
-    78,
+    80,
     put(
       state.known,
       satellite,
@@ -1554,7 +1563,7 @@ function bound(x: ParentWork, satellite: NodeId, parent: NodeId, bond: Place, ar
         tried: emptySet<NodeId>(),
         life: arrival.life,
         told,
-        own: valueAt(state.known, satellite, '568:12').own,
+        own: valueAt(state.known, satellite, '582:12').own,
         gone: false,
         born,
       }),
@@ -1563,46 +1572,46 @@ function bound(x: ParentWork, satellite: NodeId, parent: NodeId, bond: Place, ar
   x.emit(Adopted$({ kind: 'Adopted', satellite, parent }))
   settled(x, satellite)
   const missed = doubt || prior.gone && size(union(own, arrival.own)) !== 0
-  if (x.asked(79, parent === self && get(state.sessions, satellite) !== null)) {
+  if (x.asked(81, parent === self && get(state.sessions, satellite) !== null)) {
     resume(x, satellite, missed)
   }
-  if (x.asked(80, prior.gone && self === min(keysOf(state.reports), '577:31'))) {
-    if (x.asked(81, state.found === 0)) {
+  if (x.asked(82, prior.gone && self === min(keysOf(state.reports), '591:31'))) {
+    if (x.asked(83, state.found === 0)) {
       x.arm(again, 250)
     }
-    state.found = x.wrote(82, int(state.found + 1, '579:16'))
+    state.found = x.wrote(84, int(state.found + 1, '593:16'))
   }
-  if (x.asked(83, has(state.drained, parent))) {
-    moveOn(x, satellite)
+  if (x.asked(85, has(state.drained, parent))) {
+    moveOnAmong(x, satellite, size(reserves(x)) === 0 ? takers(x) : without(takers(x), prior.tried))
   }
 }
 
-/** Sent again to a new parent, it may come twice. (spec/satellite/parent.mu:585) */
+/** Sent again to a new parent, it may come twice. (spec/satellite/parent.mu:601) */
 function hearSaying(x: ParentWork, satellite: NodeId, life: number, saying: Saying): void {
   const { state } = x
   const k = get(state.known, satellite) ?? unknown_()
-  if (!x.asked(84, k.life === life && !k.gone)) return // of another life, or of one that is gone
+  if (!x.asked(86, k.life === life && !k.gone)) return // of another life, or of one that is gone
   // it was told already
-  if (!x.asked(85, saying.number === int(k.told + 1, '588:27') || k.told === uncounted)) return
+  if (!x.asked(87, saying.number === int(k.told + 1, '604:27') || k.told === uncounted)) return
   state.known = x.wrote(
-    86,
-    put(state.known, satellite, alter(valueAt(state.known, satellite, '589:5'), { told: saying.number })),
+    88,
+    put(state.known, satellite, alter(valueAt(state.known, satellite, '605:5'), { told: saying.number })),
   )
   tell(x, satellite, saying.payload, saying.number)
 }
 
-/** spec/satellite/parent.mu:593 */
+/** spec/satellite/parent.mu:609 */
 function dismiss(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  for (const p of valueAt(state.known, satellite, '594:14').own.items) {
+  for (const p of valueAt(state.known, satellite, '610:14').own.items) {
     tell(x, satellite, ProcLeave$({ kind: 'ProcLeave', group: p.group, pid: p.pid, reason: 'NodeDown' }), 0)
   }
 }
 
-/** It is to have no parent. (spec/satellite/parent.mu:598) */
+/** It is to have no parent. (spec/satellite/parent.mu:614) */
 function free(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  if (x.asked(87, get(state.sessions, satellite) !== null)) {
+  if (x.asked(89, get(state.sessions, satellite) !== null)) {
     release(x, satellite)
   }
   settled(x, satellite)
@@ -1610,92 +1619,94 @@ function free(x: ParentWork, satellite: NodeId): void {
   dismiss(x, satellite)
 }
 
-/** spec/satellite/parent.mu:607 */
+/** spec/satellite/parent.mu:623 */
 function retryLater(x: ParentWork): void {
   const { self, state } = x
-  if (x.asked(88, self === min(keysOf(state.reports), '608:16') && !has(state.armed, again))) {
+  if (x.asked(90, self === min(keysOf(state.reports), '624:16') && !has(state.armed, again))) {
     x.arm(again, 5000)
   }
 }
 
-/** spec/satellite/parent.mu:627 */
+/** spec/satellite/parent.mu:643 */
 function retry(x: ParentWork, satellite: NodeId, thorough: boolean): void {
   const { state } = x
   // it has a parent, or is not listed
   if (!x.asked(
-    89,
+    91,
     get(state.known, satellite) !== null && same(whose(x, satellite), Nobodys$({ kind: 'Nobodys' })),
   )) return
-  const best = choice(room(x), takers(x), valueAt(state.prefers, satellite, '629:41'))
+  const best = nextParent(x, emptySet<NodeId>(), valueAt(state.prefers, satellite, '645:31'))
   state.known = x.wrote(
-    90,
+    92,
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, '630:5'), { tried: only(takers(x), p => !thorough && p !== best) }),
+      alter(valueAt(state.known, satellite, '646:5'), {
+        tried: only(union(takers(x), reserves(x)), p => !thorough && p !== best),
+      }),
     ),
   )
   place(x, satellite)
 }
 
-/** spec/satellite/parent.mu:645 */
+/** spec/satellite/parent.mu:661 */
 function reread(x: ParentWork, satellites: SortedMap<NodeId, List<NodeId>>): void {
   const { state } = x
-  state.unlisted = x.wrote(91, without(union(state.unlisted, keysOf(state.configured)), keysOf(satellites)))
-  state.configured = x.wrote(92, satellites)
+  state.unlisted = x.wrote(93, without(union(state.unlisted, keysOf(state.configured)), keysOf(satellites)))
+  state.configured = x.wrote(94, satellites)
 }
 
 /**
  * Only a reload removes a satellite: a parent that starts with an old file takes none from the others.
- * (spec/satellite/parent.mu:651)
+ * (spec/satellite/parent.mu:667)
  */
 function announce(x: ParentWork): void {
   const { config, state } = x
-  state.unlisted = x.wrote(93, intersect(state.unlisted, keysOf(state.known)))
+  state.unlisted = x.wrote(95, intersect(state.unlisted, keysOf(state.known)))
   const added = setOf<NodeId>(
     pairs(state.configured).filter(([s, parents]) => !same(get(state.prefers, s), parents)).map(([s, parents]) => s),
   )
   for (const some of inParts(added).items) {
-    if (x.asked(94, size(some) !== 0)) {
+    if (x.asked(96, size(some) !== 0)) {
       x.emit(Tell$({ kind: 'Tell', word: Lists$({ kind: 'Lists', prefers: keepKeys(state.configured, some) }) }))
     }
   }
-  if (x.asked(95, size(state.unlisted) !== 0)) {
+  if (x.asked(97, size(state.unlisted) !== 0)) {
     x.emit(Tell$({ kind: 'Tell', word: Unlists$({ kind: 'Unlists', satellites: state.unlisted }) }))
   }
-  if (x.asked(96, !same(state.offered, config.parents))) {
+  if (x.asked(98, !same(state.offered, config.parents))) {
     x.emit(Tell$({ kind: 'Tell', word: Regroup$({ kind: 'Regroup' }) }))
   }
 }
 
-/** Another reload came while our word about these was on its way. (spec/satellite/parent.mu:662) */
+/** Another reload came while our word about these was on its way. (spec/satellite/parent.mu:678) */
 function revoke(x: ParentWork, satellites: SortedSet<NodeId>): void {
   const { state } = x
-  if (!x.asked(97, size(satellites) !== 0)) return // our word still holds
-  state.unlisted = x.wrote(98, without(union(state.unlisted, satellites), keysOf(state.configured)))
+  if (!x.asked(99, size(satellites) !== 0)) return // our word still holds
+  state.unlisted = x.wrote(100, without(union(state.unlisted, satellites), keysOf(state.configured)))
   announce(x)
 }
 
-/** spec/satellite/parent.mu:668 */
+/** spec/satellite/parent.mu:684 */
 function enlist(x: ParentWork, satellite: NodeId, parents: List<NodeId>): void {
   const { state } = x
-  state.prefers = x.wrote(99, put(state.prefers, satellite, parents))
-  if (!x.asked(100, get(state.known, satellite) === null)) return // it is known
-  state.known = x.wrote(101, put(state.known, satellite, unknown_()))
+  state.prefers = x.wrote(101, put(state.prefers, satellite, parents))
+  if (!x.asked(102, get(state.known, satellite) === null)) return // it is known
+  state.known = x.wrote(103, put(state.known, satellite, unknown_()))
   place(x, satellite)
 }
 
-/** spec/satellite/parent.mu:675 */
+/** spec/satellite/parent.mu:691 */
 function unlist(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  if (!x.asked(102, get(state.known, satellite) !== null)) return // another parent said so first
+  if (!x.asked(104, get(state.known, satellite) !== null)) return // another parent said so first
   free(x, satellite)
-  state.known = x.wrote(103, dropKeys(state.known, setOf<NodeId>([satellite])))
-  state.prefers = x.wrote(104, dropKeys(state.prefers, setOf<NodeId>([satellite])))
-  state.unlisted = x.wrote(105, without(state.unlisted, setOf<NodeId>([satellite])))
+  state.known = x.wrote(105, dropKeys(state.known, setOf<NodeId>([satellite])))
+  state.prefers = x.wrote(106, dropKeys(state.prefers, setOf<NodeId>([satellite])))
+  state.unlisted = x.wrote(107, without(state.unlisted, setOf<NodeId>([satellite])))
 }
 
-/** spec/satellite/parent.mu:697 */
+/** spec/satellite/parent.mu:713 */
 function abandonRequests(x: ParentWork): void {
   const { state } = x
   for (const request of state.requests.items) {
@@ -1706,47 +1717,47 @@ function abandonRequests(x: ParentWork): void {
       refusal: 'the ring has changed: try again',
     }))
   }
-  state.requests = x.wrote(106, emptySet<number>())
+  state.requests = x.wrote(108, emptySet<number>())
 }
 
-/** spec/satellite/parent.mu:704 */
+/** spec/satellite/parent.mu:720 */
 function steer(x: ParentWork, request: number, steering: Steering, from2: NodeId): void {
   const { self, state } = x
   const was = state.known
   let refusal: string | null = objection(steering, state.known, room(x), state.drained, keysOf(state.reports))
-  if (x.asked(107, refusal === null)) {
+  if (x.asked(109, refusal === null)) {
     if (steering.kind === 'MoveSatellite') {
       const { satellite: s, parent } = steering
-      if (x.asked(108, parentOf(whose(x, s)) !== parent)) {
+      if (x.asked(110, parentOf(whose(x, s)) !== parent)) {
         move(x, s, parent)
       }
     } else if (steering.kind === 'DrainParent') {
       const { parent: parent2 } = steering
-      state.drained = x.wrote(109, union(state.drained, setOf<NodeId>([parent2])))
+      state.drained = x.wrote(111, union(state.drained, setOf<NodeId>([parent2])))
       for (const [s2, k] of pairs(state.known)) {
-        if (x.asked(110, parentOf(k.whose) === parent2)) {
+        if (x.asked(112, parentOf(k.whose) === parent2)) {
           moveOn(x, s2)
         }
       }
-      if (x.asked(111, state.known.values.some(k2 => k2.whose.kind === 'Held' && parentOf(k2.whose) === parent2))) {
+      if (x.asked(113, state.known.values.some(k2 => k2.whose.kind === 'Held' && parentOf(k2.whose) === parent2))) {
         refusal = 'the other parents have no room for all of its satellites'
       }
     } else if (steering.kind === 'UndrainParent') {
       const { parent: parent3 } = steering
-      state.drained = x.wrote(112, without(state.drained, setOf<NodeId>([parent3])))
+      state.drained = x.wrote(114, without(state.drained, setOf<NodeId>([parent3])))
     } else {
       for (const s4 of keysOf(state.known).items) {
         moveOn(x, s4)
       }
     }
   }
-  if (!x.asked(113, from2 === self && has(state.requests, request))) return // another node was asked
-  state.requests = x.wrote(114, without(state.requests, setOf<number>([request])))
+  if (!x.asked(115, from2 === self && has(state.requests, request))) return // another node was asked
+  state.requests = x.wrote(116, without(state.requests, setOf<number>([request])))
   x.emit(SatellitesSteered$({
     kind: 'SatellitesSteered',
     request,
     moving: setOf<NodeId>(
-      pairs(state.known).filter(([s5, k3]) => !same(k3.whose, valueAt(was, s5, '725:84').whose)).map(([s5, k3]) => s5),
+      pairs(state.known).filter(([s5, k3]) => !same(k3.whose, valueAt(was, s5, '741:84').whose)).map(([s5, k3]) => s5),
     ),
     refusal,
   }))
@@ -1754,14 +1765,19 @@ function steer(x: ParentWork, request: number, steering: Steering, from2: NodeId
 
 /**
  * To a better parent, if there is one. Who is being claimed is looked at when it is bound.
- * (spec/satellite/parent.mu:729)
+ * (spec/satellite/parent.mu:745)
  */
 function moveOn(x: ParentWork, satellite: NodeId): void {
+  moveOnAmong(x, satellite, takers(x))
+}
+
+/** spec/satellite/parent.mu:746 */
+function moveOnAmong(x: ParentWork, satellite: NodeId, parents: SortedSet<NodeId>): void {
   const { state } = x
-  if (!x.asked(115, whose(x, satellite).kind !== 'Claimed')) return // it is being claimed
+  if (!x.asked(117, whose(x, satellite).kind !== 'Claimed')) return // it is being claimed
   const holder = parentOf(whose(x, satellite))
   if (holder !== null) {
-    const parent = better(room(x), takers(x), valueAt(state.prefers, satellite, '732:54'), holder)
+    const parent = better(room(x), parents, valueAt(state.prefers, satellite, '749:53'), holder)
     if (parent !== null) {
       move(x, satellite, parent)
     } else {
@@ -1772,22 +1788,22 @@ function moveOn(x: ParentWork, satellite: NodeId): void {
   }
 }
 
-/** spec/satellite/parent.mu:740 */
+/** spec/satellite/parent.mu:757 */
 function move(x: ParentWork, satellite: NodeId, parent: NodeId): void {
   const { state } = x
-  if (x.asked(116, get(state.sessions, satellite) !== null)) {
+  if (x.asked(118, get(state.sessions, satellite) !== null)) {
     close(x, satellite)
-    state.parting = x.wrote(117, union(state.parting, setOf<NodeId>([satellite])))
+    state.parting = x.wrote(119, union(state.parting, setOf<NodeId>([satellite])))
   }
   give(x, satellite, Due$({ kind: 'Due', parent }))
 }
 
-/** What a satellite says is said in its name, here and to satellites. (spec/satellite/parent.mu:751) */
+/** What a satellite says is said in its name, here and to satellites. (spec/satellite/parent.mu:768) */
 function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: number): void {
   const { state } = x
-  const was = valueAt(state.known, satellite, '752:15').own
+  const was = valueAt(state.known, satellite, '769:15').own
   const own = changed(was, payload)
-  if (x.asked(118, isChange(payload) && !subset(groupsOf(own), groupsOf(was)))) {
+  if (x.asked(120, isChange(payload) && !subset(groupsOf(own), groupsOf(was)))) {
     keep(
       x,
       Introduced$({
@@ -1800,9 +1816,9 @@ function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: numbe
       state.open,
     )
   }
-  state.known = x.wrote(119, put(state.known, satellite, alter(valueAt(state.known, satellite, '757:5'), { own })))
-  state.directory = x.wrote(120, withOwn(state.directory, satellite, own))
-  const life = number2 > 0 ? valueAt(state.known, satellite, '759:35').born : null
+  state.known = x.wrote(121, put(state.known, satellite, alter(valueAt(state.known, satellite, '774:5'), { own })))
+  state.directory = x.wrote(122, withOwn(state.directory, satellite, own))
+  const life = number2 > 0 ? valueAt(state.known, satellite, '776:35').born : null
   keep(
     x,
     Said$({
@@ -1818,106 +1834,106 @@ function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: numbe
   if (life !== null) {
     const stamp = Stamp$({ born: life, number: number2 })
     // it was delivered here on another ring
-    if (!x.asked(121, !isRepeated(get(state.delivered, satellite), stamp, payload))) return
-    state.delivered = x.wrote(122, put(state.delivered, satellite, furthest(get(state.delivered, satellite), stamp)))
+    if (!x.asked(123, !isRepeated(get(state.delivered, satellite), stamp, payload))) return
+    state.delivered = x.wrote(124, put(state.delivered, satellite, furthest(get(state.delivered, satellite), stamp)))
   } else {
     // parents say it for the satellite, or that is of an earlier version
   }
   x.emit(Deliver$({ kind: 'Deliver', payload, from: satellite }))
 }
 
-/** It has no place, so satellites are told that they have missed something. (spec/satellite/parent.mu:807) */
+/** It has no place, so satellites are told that they have missed something. (spec/satellite/parent.mu:824) */
 function skip(x: ParentWork, payload: Payload, from2: NodeId): void {
   const { state } = x
-  if (!x.asked(123, isHeard(x, payload, from2))) return // no satellite is to hear it
+  if (!x.asked(125, isHeard(x, payload, from2))) return // no satellite is to hear it
   forget(x)
-  state.dropped = x.wrote(124, alter(here(x), { index: int(state.index + 1, '810:37') }))
-  if (x.asked(125, state.phase === 'Acting')) {
+  state.dropped = x.wrote(126, alter(here(x), { index: int(state.index + 1, '827:37') }))
+  if (x.asked(127, state.phase === 'Acting')) {
     for (const s of intersect(state.open, audience(x, payload, from2)).items) {
       snapshot(x, s, true)
     }
   }
 }
 
-/** spec/satellite/parent.mu:815 */
+/** spec/satellite/parent.mu:832 */
 function lapse(x: ParentWork): void {
   const { state } = x
   forget(x)
-  state.lapsed = x.wrote(126, here(x))
+  state.lapsed = x.wrote(128, here(x))
 }
 
-/** spec/satellite/parent.mu:820 */
+/** spec/satellite/parent.mu:837 */
 function hearNode(x: ParentWork, payload: Payload, from2: NodeId): void {
   const { state } = x
   if (payload.kind === 'JoinList') {
     const { processes: theirs } = payload
-    state.listed = x.wrote(127, put(state.listed, from2, theirs))
+    state.listed = x.wrote(129, put(state.listed, from2, theirs))
   } else {
-    if (x.asked(128, isChange(payload))) {
-      state.directory = x.wrote(129, withOwn(state.directory, from2, changed(ownIn(state.directory, from2), payload)))
+    if (x.asked(130, isChange(payload))) {
+      state.directory = x.wrote(131, withOwn(state.directory, from2, changed(ownIn(state.directory, from2), payload)))
     }
   }
 }
 
-/** At a place of its own, and handed to those who are there now. (spec/satellite/parent.mu:851) */
+/** At a place of its own, and handed to those who are there now. (spec/satellite/parent.mu:868) */
 function keep(x: ParentWork, what: News, now: SortedSet<NodeId>): void {
   const { config, state } = x
-  state.index = x.wrote(130, int(state.index + 1, '852:14'))
-  state.at = x.wrote(131, here(x))
+  state.index = x.wrote(132, int(state.index + 1, '869:14'))
+  state.at = x.wrote(133, here(x))
   const entry = Entry$({ place: state.at, news: what })
   record(x, entry)
   hand(x, entry, now)
   // all have a place that is still kept
-  if (!x.asked(132, state.unmarked >= config.mark || int(4 * state.unmarkedWeight, '857:37') >= config.weight)) return
+  if (!x.asked(134, state.unmarked >= config.mark || int(4 * state.unmarkedWeight, '874:37') >= config.weight)) return
   x.send(Mark$({ kind: 'Mark', place: state.at }), now)
-  state.unmarked = x.wrote(133, 0)
-  state.unmarkedWeight = x.wrote(134, 0)
+  state.unmarked = x.wrote(135, 0)
+  state.unmarkedWeight = x.wrote(136, 0)
 }
 
-/** spec/satellite/parent.mu:862 */
+/** spec/satellite/parent.mu:879 */
 function record(x: ParentWork, entry: Entry): void {
   const { config, state } = x
   const bytes = weightOf(entry.news)
-  state.news = x.wrote(135, append(state.news, entry))
-  state.weight = x.wrote(136, int(state.weight + bytes, '865:15'))
-  state.unmarked = x.wrote(137, int(state.unmarked + 1, '866:17'))
-  state.unmarkedWeight = x.wrote(138, int(state.unmarkedWeight + bytes, '867:23'))
-  if (x.asked(139, size(state.news) > config.history || state.weight > config.weight)) {
+  state.news = x.wrote(137, append(state.news, entry))
+  state.weight = x.wrote(138, int(state.weight + bytes, '882:15'))
+  state.unmarked = x.wrote(139, int(state.unmarked + 1, '883:17'))
+  state.unmarkedWeight = x.wrote(140, int(state.unmarkedWeight + bytes, '884:23'))
+  if (x.asked(141, size(state.news) > config.history || state.weight > config.weight)) {
     trim(x)
   }
 }
 
-/** By a sixteenth more than is needed, so that most messages cost no trimming. (spec/satellite/parent.mu:871) */
+/** By a sixteenth more than is needed, so that most messages cost no trimming. (spec/satellite/parent.mu:888) */
 function trim(x: ParentWork): void {
   const { config, state } = x
-  const most = int(config.history - div(config.history, 16, '872:33'), '872:16')
-  const heaviest = int(config.weight - div(config.weight, 16, '873:36'), '873:20')
+  const most = int(config.history - div(config.history, 16, '889:33'), '889:16')
+  const heaviest = int(config.weight - div(config.weight, 16, '890:36'), '890:20')
   let rest: number = state.weight
   let old: number = 0
   for (let turn = 0; x.asked(
-    140,
-    int(old + 1, '876:11') < size(state.news) && (int(size(state.news) - old, '876:37') > most || rest > heaviest),
+    142,
+    int(old + 1, '893:11') < size(state.news) && (int(size(state.news) - old, '893:37') > most || rest > heaviest),
   ); turn++) {
-    round(turn, 100000, '876:5')
-    rest = int(rest - weightOf(itemAt(state.news, old, '877:31').news), '877:15')
-    old = int(old + 1, '878:14')
+    round(turn, 100000, '893:5')
+    rest = int(rest - weightOf(itemAt(state.news, old, '894:31').news), '894:15')
+    old = int(old + 1, '895:14')
   }
-  if (!x.asked(141, old > 0)) return // the latest is always kept
-  state.weight = x.wrote(142, rest)
-  state.dropped = x.wrote(143, itemAt(state.news, int(old - 1, '882:21'), '882:16').place)
-  state.news = x.wrote(144, drop(state.news, old))
+  if (!x.asked(143, old > 0)) return // the latest is always kept
+  state.weight = x.wrote(144, rest)
+  state.dropped = x.wrote(145, itemAt(state.news, int(old - 1, '899:21'), '899:16').place)
+  state.news = x.wrote(146, drop(state.news, old))
 }
 
-/** spec/satellite/parent.mu:885 */
+/** spec/satellite/parent.mu:902 */
 function forget(x: ParentWork): void {
   const { state } = x
-  state.news = x.wrote(145, List.of<Entry>())
-  state.weight = x.wrote(146, 0)
-  state.unmarked = x.wrote(147, 0)
-  state.unmarkedWeight = x.wrote(148, 0)
+  state.news = x.wrote(147, List.of<Entry>())
+  state.weight = x.wrote(148, 0)
+  state.unmarked = x.wrote(149, 0)
+  state.unmarkedWeight = x.wrote(150, 0)
 }
 
-/** spec/satellite/parent.mu:892 */
+/** spec/satellite/parent.mu:909 */
 function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
   const { state } = x
   const it = entry.news
@@ -1926,7 +1942,7 @@ function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
     let there: SortedSet<NodeId> = size(all) < size(whom) ? intersect(all, whom) : intersect(whom, all)
     matched: {
       if (life !== null) {
-        if (x.asked(149, meets(there, state.stamping))) {
+        if (x.asked(151, meets(there, state.stamping))) {
           x.send(
             Relayed$({
               kind: 'Relayed',
@@ -1946,7 +1962,7 @@ function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
         break matched
       }
     }
-    if (x.asked(150, size(there) !== 0)) {
+    if (x.asked(152, size(there) !== 0)) {
       x.send(Down$({ kind: 'Down', place: entry.place, payload, from: from2, number: number2 }), there)
     }
   } else if (it.kind === 'Installed') {
@@ -1967,7 +1983,7 @@ function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
     }
   } else {
     const { satellite, ring: theirs2, members: all3, processes } = it
-    if (x.asked(151, has(whom, satellite))) {
+    if (x.asked(153, has(whom, satellite))) {
       x.send(
         Roster$({ kind: 'Roster', place: entry.place, ring: theirs2, members: all3, processes, told: 0, gap: false }),
         satellite,
@@ -1976,10 +1992,10 @@ function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
   }
 }
 
-/** spec/satellite/parent.mu:960 */
+/** spec/satellite/parent.mu:977 */
 function lose(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  state.parting = x.wrote(152, without(state.parting, setOf<NodeId>([satellite])))
+  state.parting = x.wrote(154, without(state.parting, setOf<NodeId>([satellite])))
   const session = get(state.sessions, satellite)
   if (session === null) {
     // it is not ours
@@ -1989,53 +2005,53 @@ function lose(x: ParentWork, satellite: NodeId): void {
   }
 }
 
-/** spec/satellite/parent.mu:970 */
+/** spec/satellite/parent.mu:987 */
 function release(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   close(x, satellite)
-  state.parting = x.wrote(153, without(state.parting, setOf<NodeId>([satellite])))
+  state.parting = x.wrote(155, without(state.parting, setOf<NodeId>([satellite])))
   x.send(Release$({ kind: 'Release' }), satellite)
 }
 
-/** spec/satellite/parent.mu:975 */
+/** spec/satellite/parent.mu:992 */
 function close(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  if (x.asked(154, has(state.open, satellite))) {
+  if (x.asked(156, has(state.open, satellite))) {
     x.emit(Unlinked$({ kind: 'Unlinked', satellite }))
   }
-  state.sessions = x.wrote(155, dropKeys(state.sessions, setOf<NodeId>([satellite])))
-  state.open = x.wrote(156, without(state.open, setOf<NodeId>([satellite])))
-  state.stamping = x.wrote(157, without(state.stamping, setOf<NodeId>([satellite])))
+  state.sessions = x.wrote(157, dropKeys(state.sessions, setOf<NodeId>([satellite])))
+  state.open = x.wrote(158, without(state.open, setOf<NodeId>([satellite])))
+  state.stamping = x.wrote(159, without(state.stamping, setOf<NodeId>([satellite])))
 }
 
 /**
  * What it has not heard yet, if that is all still here; else how things are now, and that something is missing.
- * (spec/satellite/parent.mu:983)
+ * (spec/satellite/parent.mu:1000)
  */
 function resume(x: ParentWork, satellite: NodeId, missed: boolean): void {
   const { state } = x
-  const last2 = valueAt(state.sessions, satellite, '984:16').last
+  const last2 = valueAt(state.sessions, satellite, '1001:16').last
   const had = countUpTo(state.news, last2 ?? state.at)
-  if (x.asked(158, !missed && had > 0 && same(itemAt(state.news, int(had - 1, '986:45'), '986:40').place, last2))) {
+  if (x.asked(160, !missed && had > 0 && same(itemAt(state.news, int(had - 1, '1003:45'), '1003:40').place, last2))) {
     for (const entry of drop(state.news, had).items) {
-      if (x.asked(159, isFor(entry.news, satellite))) {
+      if (x.asked(161, isFor(entry.news, satellite))) {
         hand(x, entry, setOf<NodeId>([satellite]))
       }
     }
-    if (x.asked(160, state.lead > 0)) {
+    if (x.asked(162, state.lead > 0)) {
       snapshot(x, satellite, false)
     }
   } else {
     snapshot(x, satellite, last2 !== null)
   }
-  state.open = x.wrote(161, union(state.open, setOf<NodeId>([satellite])))
+  state.open = x.wrote(163, union(state.open, setOf<NodeId>([satellite])))
   x.emit(Linked$({ kind: 'Linked', satellite }))
 }
 
-/** spec/satellite/parent.mu:998 */
+/** spec/satellite/parent.mu:1015 */
 function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
   const { state } = x
-  const processes = processesIn(state.directory, groupsOf(valueAt(state.known, satellite, '999:53').own))
+  const processes = processesIn(state.directory, groupsOf(valueAt(state.known, satellite, '1016:53').own))
   x.send(
     Roster$({
       kind: 'Roster',
@@ -2043,7 +2059,7 @@ function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
       ring: state.ring,
       members: state.members,
       processes,
-      told: valueAt(state.known, satellite, '1000:70').told,
+      told: valueAt(state.known, satellite, '1017:70').told,
       gap,
     }),
     satellite,
@@ -2089,11 +2105,29 @@ function takers({ state }: ParentReading): SortedSet<NodeId> {
   return without(keysOf(state.capacity), state.drained)
 }
 
-/** spec/satellite/parent.mu:290 */
+/**
+ * Drained parents adopt a satellite that no other parent reaches or has room for: it would otherwise be lost, and maybe fenced.
+ * All parents have to decide alike, so that needs all of them to know the rule.
+ * (spec/satellite/parent.mu:163)
+ */
+function reserves({ state }: ParentReading): SortedSet<NodeId> {
+  return size(state.drained) !== 0 && pairs(state.reports).every(([p, stance]) => knowsLastResort(p, stance))
+    ? intersect(keysOf(state.capacity), state.drained)
+    : emptySet<NodeId>()
+}
+
+/** spec/satellite/parent.mu:165 */
+function nextParent(x: ParentReading, tried: SortedSet<NodeId>, preferred: List<NodeId>): NodeId | null {
+  const parent = choice(room(x), without(takers(x), tried), preferred)
+  if (parent === null) return choice(room(x), without(reserves(x), tried), preferred)
+  return parent
+}
+
+/** spec/satellite/parent.mu:298 */
 function kept({ state }: ParentReading, satellite: NodeId, was: Whose): Whose {
   if (was.kind === 'Held') {
     const { parent } = was
-    if (has(keysOf(state.reports), parent) && has(valueAt(state.reports, parent, '291:68').keeps, satellite)) {
+    if (has(keysOf(state.reports), parent) && has(valueAt(state.reports, parent, '299:68').keeps, satellite)) {
       return was
     }
   }
@@ -2102,12 +2136,12 @@ function kept({ state }: ParentReading, satellite: NodeId, was: Whose): Whose {
   }
 }
 
-/** All members see at the same place whether they have quorum. (spec/satellite/parent.mu:296) */
+/** All members see at the same place whether they have quorum. (spec/satellite/parent.mu:304) */
 function quorum({ state }: ParentReading): boolean {
   return state.reports.values.every(stance => stance.quorate)
 }
 
-/** spec/satellite/parent.mu:451 */
+/** spec/satellite/parent.mu:465 */
 function hasOfParent(x: ParentReading, parent: NodeId, satellite: NodeId, bond: Place): boolean {
   return has(
     setOf<Whose>([Claimed$({ kind: 'Claimed', parent, bond }), Held$({ kind: 'Held', parent, bond })]),
@@ -2115,14 +2149,14 @@ function hasOfParent(x: ParentReading, parent: NodeId, satellite: NodeId, bond: 
   )
 }
 
-/** Those with a process in its group, and whoever sent it. (spec/satellite/parent.mu:844) */
+/** Those with a process in its group, and whoever sent it. (spec/satellite/parent.mu:861) */
 function audience({ state }: ParentReading, payload: Payload, from2: NodeId): SortedSet<NodeId> {
   const group = groupOf(payload)
   if (group === null) return keysOf(state.known)
   return union(nodesIn(state.directory, group), setOf<NodeId>([from2]))
 }
 
-/** spec/satellite/parent.mu:848 */
+/** spec/satellite/parent.mu:865 */
 function isHeard(x: ParentReading, payload: Payload, from2: NodeId): boolean {
   const { state } = x
   return carried(payload) && !subset(audience(x, payload, from2), state.members)
@@ -2154,247 +2188,249 @@ const settings: Settings<ParentConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 181, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 182, column: 5, text: 'came := if earlier(latest(), lapsed ?? latest()) then lapsed ?? at else latest()', field: 'came' },
-  /* 2 */ { kind: 'assign', file, line: 183, column: 5, text: 'round := index', field: 'round' },
-  /* 3 */ { kind: 'assign', file, line: 184, column: 5, text: 'offered := None', field: 'offered' },
-  /* 4 */ { kind: 'assign', file, line: 185, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 5 */ { kind: 'assign', file, line: 186, column: 5, text: 'awaited := {}', field: 'awaited' },
-  /* 6 */ { kind: 'assign', file, line: 187, column: 5, text: 'source := None', field: 'source' },
-  /* 7 */ { kind: 'assign', file, line: 188, column: 5, text: 'incoming := nothing', field: 'incoming' },
-  /* 8 */ { kind: 'assign', file, line: 202, column: 5, text: 'offered := Some(config.parents)', field: 'offered' },
-  /* 9 */ { kind: 'when', file, line: 250, column: 10, text: 'reports != {} and awaited - older subset keys(reports)', reason: 'not all have said where they stand' },
-  /* 10 */ { kind: 'if', file, line: 252, column: 8, text: 'members - older subset keys(reports) and forall _, one in reports: one.intact and one.at == reports[best].at' },
-  /* 11 */ { kind: 'assign', file, line: 255, column: 7, text: 'source := Some(best)', field: 'source' },
-  /* 12 */ { kind: 'when', file, line: 256, column: 12, text: 'best == self', reason: 'another one knows best' },
-  /* 13 */ { kind: 'if', file, line: 266, column: 8, text: 'index < 0' },
-  /* 14 */ { kind: 'assign', file, line: 266, column: 20, text: 'index := 0', field: 'index' },
-  /* 15 */ { kind: 'if', file, line: 267, column: 8, text: 'not ending' },
-  /* 16 */ { kind: 'assign', file, line: 268, column: 7, text: 'alike := {}', field: 'alike' },
-  /* 17 */ { kind: 'assign', file, line: 269, column: 7, text: 'part := None', field: 'part' },
-  /* 18 */ { kind: 'if', file, line: 271, column: 8, text: 'quorum()' },
-  /* 19 */ { kind: 'assign', file, line: 271, column: 19, text: 'lead := max({ stance.lead for _, stance in reports } + { lead })', field: 'lead' },
-  /* 20 */ { kind: 'if', file, line: 273, column: 8, text: 'best.at != at or best.heard != came' },
-  /* 21 */ { kind: 'assign', file, line: 275, column: 7, text: 'dropped := here()', field: 'dropped' },
-  /* 22 */ { kind: 'if', file, line: 281, column: 10, text: 'theirs.told > ours.told or theirs.born != ours.born' },
-  /* 23 */ { kind: 'assign', file, line: 284, column: 5, text: 'known := { s: k with { whose: kept(s, k.whose), tried: if k.gone then k.tried else {} } for s, k in all.known }', field: 'known' },
-  /* 24 */ { kind: 'assign', file, line: 285, column: 5, text: 'prefers := all.prefers', field: 'prefers' },
-  /* 25 */ { kind: 'assign', file, line: 286, column: 5, text: 'drained := all.drained & members', field: 'drained' },
-  /* 26 */ { kind: 'if', file, line: 287, column: 8, text: 'quorum()' },
-  /* 27 */ { kind: 'when', file, line: 299, column: 10, text: 'from in keys(reports)', reason: 'of an earlier round' },
-  /* 28 */ { kind: 'assign', file, line: 300, column: 5, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 29 */ { kind: 'when', file, line: 305, column: 10, text: 'theirs == ring and report.at.index >= 0', reason: 'of an earlier ring, or an answer like ours' },
-  /* 30 */ { kind: 'if', file, line: 306, column: 8, text: 'older == {}' },
-  /* 31 */ { kind: 'assign', file, line: 310, column: 5, text: 'older := older + { from }', field: 'older' },
-  /* 32 */ { kind: 'assign', file, line: 315, column: 5, text: 'become Acting', field: 'phase' },
-  /* 33 */ { kind: 'assign', file, line: 319, column: 5, text: 'intact := true', field: 'intact' },
-  /* 34 */ { kind: 'assign', file, line: 320, column: 5, text: 'lapsed := None', field: 'lapsed' },
-  /* 35 */ { kind: 'assign', file, line: 321, column: 5, text: 'capacity := { p: stance.capacity for p, stance in reports where stance.capacity > 0 }', field: 'capacity' },
-  /* 36 */ { kind: 'assign', file, line: 322, column: 5, text: 'load := { p: 0 for p, _ in reports }', field: 'load' },
-  /* 37 */ { kind: 'if', file, line: 324, column: 10, text: 'whose(s) != Held(parent: self, bond: session.bond)' },
-  /* 38 */ { kind: 'if', file, line: 327, column: 8, text: 'whole' },
-  /* 39 */ { kind: 'if', file, line: 331, column: 8, text: 'not whole' },
-  /* 40 */ { kind: 'assign', file, line: 337, column: 11, text: 'load[parent] := load[parent] + 1', field: 'load' },
-  /* 41 */ { kind: 'if', file, line: 339, column: 14, text: 'parent == self and s not in open' },
-  /* 42 */ { kind: 'where', file, line: 347, column: 34, text: 'known[s].tried == {} and s not in members' },
-  /* 43 */ { kind: 'if', file, line: 352, column: 10, text: 'k.whose == Nobodys' },
-  /* 44 */ { kind: 'if', file, line: 354, column: 12, text: 'k.tried == {}' },
-  /* 45 */ { kind: 'assign', file, line: 363, column: 5, text: 'become Idle', field: 'phase' },
-  /* 46 */ { kind: 'assign', file, line: 364, column: 5, text: 'intact := false', field: 'intact' },
-  /* 47 */ { kind: 'assign', file, line: 366, column: 5, text: 'known := { s: k with { whose: Nobodys } for s, k in known }', field: 'known' },
-  /* 48 */ { kind: 'when', file, line: 399, column: 10, text: 'was != now', reason: 'they know' },
-  /* 49 */ { kind: 'assign', file, line: 404, column: 5, text: 'directory := withOwn(directory, satellite, now)', field: 'directory' },
-  /* 50 */ { kind: 'assign', file, line: 459, column: 18, text: 'load[p] := load[p] - 1', field: 'load' },
-  /* 51 */ { kind: 'assign', file, line: 463, column: 18, text: 'load[p] := load[p] + 1', field: 'load' },
-  /* 52 */ { kind: 'assign', file, line: 466, column: 5, text: 'known[satellite].whose := now', field: 'known' },
-  /* 53 */ { kind: 'if', file, line: 467, column: 8, text: 'now == Due(self)' },
-  /* 54 */ { kind: 'assign', file, line: 467, column: 27, text: 'queue := append(queue, satellite)', field: 'queue' },
-  /* 55 */ { kind: 'if', file, line: 474, column: 8, text: 'satellite in members' },
-  /* 56 */ { kind: 'if', file, line: 481, column: 12, text: 'not known[satellite].gone' },
-  /* 57 */ { kind: 'assign', file, line: 483, column: 9, text: 'known[satellite].gone := true', field: 'known' },
-  /* 58 */ { kind: 'when', file, line: 491, column: 10, text: 'size(queue) > 0', reason: 'none is due to us' },
-  /* 59 */ { kind: 'if', file, line: 492, column: 8, text: '2 * size(pending) <= config.window' },
-  /* 60 */ { kind: 'assign', file, line: 495, column: 7, text: 'queue := drop(queue, most)', field: 'queue' },
-  /* 61 */ { kind: 'assign', file, line: 496, column: 7, text: 'pending := pending + batch', field: 'pending' },
-  /* 62 */ { kind: 'if', file, line: 500, column: 8, text: 'size(queue) > 0 and not armed(stalled)' },
-  /* 63 */ { kind: 'when', file, line: 509, column: 10, text: 'whose(satellite) == Due(from)', reason: 'it is not due to that parent' },
-  /* 64 */ { kind: 'assign', file, line: 510, column: 5, text: 'known[satellite].whose := Claimed(parent: from, bond: here())', field: 'known' },
-  /* 65 */ { kind: 'when', file, line: 511, column: 10, text: 'from == self', reason: 'it is another\'s' },
-  /* 66 */ { kind: 'if', file, line: 513, column: 8, text: 'get(configured, satellite) == None' },
-  /* 67 */ { kind: 'assign', file, line: 516, column: 7, text: 'parting := parting - { satellite }', field: 'parting' },
-  /* 68 */ { kind: 'assign', file, line: 517, column: 7, text: 'sessions[satellite] := Session(bond: here(), life: 0, last: None, debt: None)', field: 'sessions' },
-  /* 69 */ { kind: 'if', file, line: 524, column: 8, text: 'not earlier(reached, here())' },
-  /* 70 */ { kind: 'assign', file, line: 524, column: 39, text: 'lead := reached.ring.seq + 1 - ring.seq', field: 'lead' },
-  /* 71 */ { kind: 'assign', file, line: 525, column: 5, text: 'at := here()', field: 'at' },
-  /* 72 */ { kind: 'if', file, line: 526, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 73 */ { kind: 'if', file, line: 533, column: 8, text: 'satellite in pending' },
-  /* 74 */ { kind: 'assign', file, line: 534, column: 5, text: 'pending := pending - { satellite }', field: 'pending' },
-  /* 75 */ { kind: 'if', file, line: 535, column: 8, text: 'satellite in parting' },
-  /* 76 */ { kind: 'if', file, line: 557, column: 10, text: 'change.number <= told' },
-  /* 77 */ { kind: 'if', file, line: 559, column: 8, text: 'anew or doubt or prior.gone' },
-  /* 78 */ { kind: 'assign', file, line: 563, column: 5, text: 'known[satellite] := Known( Held(parent, bond), tried: {}, life: arrival.life, told: told, own: known[satellite].own, gone: false, born: born )', field: 'known' },
-  /* 79 */ { kind: 'if', file, line: 576, column: 8, text: 'parent == self and get(sessions, satellite) is Some(_)' },
-  /* 80 */ { kind: 'if', file, line: 577, column: 8, text: 'prior.gone and self == min(keys(reports))' },
-  /* 81 */ { kind: 'if', file, line: 578, column: 10, text: 'found == 0' },
-  /* 82 */ { kind: 'assign', file, line: 579, column: 7, text: 'found := found + 1', field: 'found' },
-  /* 83 */ { kind: 'if', file, line: 581, column: 8, text: 'parent in drained' },
-  /* 84 */ { kind: 'when', file, line: 587, column: 10, text: 'k.life == life and not k.gone', reason: 'of another life, or of one that is gone' },
-  /* 85 */ { kind: 'when', file, line: 588, column: 10, text: 'saying.number == k.told + 1 or k.told == uncounted', reason: 'it was told already' },
-  /* 86 */ { kind: 'assign', file, line: 589, column: 5, text: 'known[satellite].told := saying.number', field: 'known' },
-  /* 87 */ { kind: 'if', file, line: 599, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 88 */ { kind: 'if', file, line: 608, column: 8, text: 'self == min(keys(reports)) and not armed(again)' },
-  /* 89 */ { kind: 'when', file, line: 628, column: 10, text: 'get(known, satellite) is Some(_) and whose(satellite) == Nobodys', reason: 'it has a parent, or is not listed' },
-  /* 90 */ { kind: 'assign', file, line: 630, column: 5, text: 'known[satellite].tried := { p for p in takers() where not thorough and Some(p) != best }', field: 'known' },
-  /* 91 */ { kind: 'assign', file, line: 646, column: 5, text: 'unlisted := unlisted + keys(configured) - keys(satellites)', field: 'unlisted' },
-  /* 92 */ { kind: 'assign', file, line: 647, column: 5, text: 'configured := satellites', field: 'configured' },
-  /* 93 */ { kind: 'assign', file, line: 652, column: 5, text: 'unlisted := unlisted & keys(known)', field: 'unlisted' },
-  /* 94 */ { kind: 'if', file, line: 655, column: 10, text: 'some != {}' },
-  /* 95 */ { kind: 'if', file, line: 657, column: 8, text: 'unlisted != {}' },
-  /* 96 */ { kind: 'if', file, line: 658, column: 8, text: 'offered != Some(config.parents)' },
-  /* 97 */ { kind: 'when', file, line: 663, column: 10, text: 'satellites != {}', reason: 'our word still holds' },
-  /* 98 */ { kind: 'assign', file, line: 664, column: 5, text: 'unlisted := unlisted + satellites - keys(configured)', field: 'unlisted' },
-  /* 99 */ { kind: 'assign', file, line: 669, column: 5, text: 'prefers[satellite] := parents', field: 'prefers' },
-  /* 100 */ { kind: 'when', file, line: 670, column: 10, text: 'get(known, satellite) == None', reason: 'it is known' },
-  /* 101 */ { kind: 'assign', file, line: 671, column: 5, text: 'known[satellite] := unknown()', field: 'known' },
-  /* 102 */ { kind: 'when', file, line: 676, column: 10, text: 'get(known, satellite) is Some(_)', reason: 'another parent said so first' },
-  /* 103 */ { kind: 'assign', file, line: 678, column: 5, text: 'known := known - { satellite }', field: 'known' },
-  /* 104 */ { kind: 'assign', file, line: 679, column: 5, text: 'prefers := prefers - { satellite }', field: 'prefers' },
-  /* 105 */ { kind: 'assign', file, line: 680, column: 5, text: 'unlisted := unlisted - { satellite }', field: 'unlisted' },
-  /* 106 */ { kind: 'assign', file, line: 701, column: 5, text: 'requests := {}', field: 'requests' },
-  /* 107 */ { kind: 'if', file, line: 707, column: 8, text: 'refusal == None' },
-  /* 108 */ { kind: 'if', file, line: 709, column: 40, text: 'parentOf(whose(s)) != Some(parent)' },
-  /* 109 */ { kind: 'assign', file, line: 711, column: 11, text: 'drained := drained + { parent }', field: 'drained' },
-  /* 110 */ { kind: 'if', file, line: 713, column: 16, text: 'parentOf(k.whose) == Some(parent)' },
-  /* 111 */ { kind: 'if', file, line: 715, column: 14, text: 'exists s, k in known: k.whose is Held(_, _) and parentOf(k.whose) == Some(parent)' },
-  /* 112 */ { kind: 'assign', file, line: 719, column: 34, text: 'drained := drained - { parent }', field: 'drained' },
-  /* 113 */ { kind: 'when', file, line: 723, column: 10, text: 'from == self and request in requests', reason: 'another node was asked' },
-  /* 114 */ { kind: 'assign', file, line: 724, column: 5, text: 'requests := requests - { request }', field: 'requests' },
-  /* 115 */ { kind: 'when', file, line: 730, column: 10, text: 'not whose(satellite) is Claimed(_, _)', reason: 'it is being claimed' },
-  /* 116 */ { kind: 'if', file, line: 741, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 117 */ { kind: 'assign', file, line: 743, column: 7, text: 'parting := parting + { satellite }', field: 'parting' },
-  /* 118 */ { kind: 'if', file, line: 754, column: 8, text: 'isChange(payload) and not groupsOf(own) subset groupsOf(was)' },
-  /* 119 */ { kind: 'assign', file, line: 757, column: 5, text: 'known[satellite].own := own', field: 'known' },
-  /* 120 */ { kind: 'assign', file, line: 758, column: 5, text: 'directory := withOwn(directory, satellite, own)', field: 'directory' },
-  /* 121 */ { kind: 'when', file, line: 764, column: 14, text: 'not isRepeated(get(delivered, satellite), stamp, payload)', reason: 'it was delivered here on another ring' },
-  /* 122 */ { kind: 'assign', file, line: 765, column: 9, text: 'delivered[satellite] := furthest(get(delivered, satellite), stamp)', field: 'delivered' },
-  /* 123 */ { kind: 'when', file, line: 808, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
-  /* 124 */ { kind: 'assign', file, line: 810, column: 5, text: 'dropped := here() with { index: index + 1 }', field: 'dropped' },
-  /* 125 */ { kind: 'if', file, line: 811, column: 8, text: 'phase == Acting' },
-  /* 126 */ { kind: 'assign', file, line: 817, column: 5, text: 'lapsed := Some(here())', field: 'lapsed' },
-  /* 127 */ { kind: 'assign', file, line: 822, column: 27, text: 'listed[from] := theirs', field: 'listed' },
-  /* 128 */ { kind: 'if', file, line: 823, column: 15, text: 'isChange(payload)' },
-  /* 129 */ { kind: 'assign', file, line: 824, column: 9, text: 'directory := withOwn(directory, from, changed(ownIn(directory, from), payload))', field: 'directory' },
-  /* 130 */ { kind: 'assign', file, line: 852, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 131 */ { kind: 'assign', file, line: 853, column: 5, text: 'at := here()', field: 'at' },
-  /* 132 */ { kind: 'when', file, line: 857, column: 10, text: 'unmarked >= config.mark or 4 * unmarkedWeight >= config.weight', reason: 'all have a place that is still kept' },
-  /* 133 */ { kind: 'assign', file, line: 859, column: 5, text: 'unmarked := 0', field: 'unmarked' },
-  /* 134 */ { kind: 'assign', file, line: 860, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
-  /* 135 */ { kind: 'assign', file, line: 864, column: 5, text: 'news := append(news, entry)', field: 'news' },
-  /* 136 */ { kind: 'assign', file, line: 865, column: 5, text: 'weight := weight + bytes', field: 'weight' },
-  /* 137 */ { kind: 'assign', file, line: 866, column: 5, text: 'unmarked := unmarked + 1', field: 'unmarked' },
-  /* 138 */ { kind: 'assign', file, line: 867, column: 5, text: 'unmarkedWeight := unmarkedWeight + bytes', field: 'unmarkedWeight' },
-  /* 139 */ { kind: 'if', file, line: 868, column: 8, text: 'size(news) > config.history or weight > config.weight' },
-  /* 140 */ { kind: 'while', file, line: 876, column: 11, text: 'old + 1 < size(news) and (size(news) - old > most or rest > heaviest)' },
-  /* 141 */ { kind: 'when', file, line: 880, column: 10, text: 'old > 0', reason: 'the latest is always kept' },
-  /* 142 */ { kind: 'assign', file, line: 881, column: 5, text: 'weight := rest', field: 'weight' },
-  /* 143 */ { kind: 'assign', file, line: 882, column: 5, text: 'dropped := news[old - 1].place', field: 'dropped' },
-  /* 144 */ { kind: 'assign', file, line: 883, column: 5, text: 'news := drop(news, old)', field: 'news' },
-  /* 145 */ { kind: 'assign', file, line: 886, column: 5, text: 'news := []', field: 'news' },
-  /* 146 */ { kind: 'assign', file, line: 887, column: 5, text: 'weight := 0', field: 'weight' },
-  /* 147 */ { kind: 'assign', file, line: 888, column: 5, text: 'unmarked := 0', field: 'unmarked' },
-  /* 148 */ { kind: 'assign', file, line: 889, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
-  /* 149 */ { kind: 'where', file, line: 897, column: 28, text: 'there meets stamping' },
-  /* 150 */ { kind: 'if', file, line: 903, column: 12, text: 'there != {}' },
-  /* 151 */ { kind: 'if', file, line: 913, column: 59, text: 'satellite in whom' },
-  /* 152 */ { kind: 'assign', file, line: 961, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
-  /* 153 */ { kind: 'assign', file, line: 972, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
-  /* 154 */ { kind: 'if', file, line: 976, column: 8, text: 'satellite in open' },
-  /* 155 */ { kind: 'assign', file, line: 977, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
-  /* 156 */ { kind: 'assign', file, line: 978, column: 5, text: 'open := open - { satellite }', field: 'open' },
-  /* 157 */ { kind: 'assign', file, line: 979, column: 5, text: 'stamping := stamping - { satellite }', field: 'stamping' },
-  /* 158 */ { kind: 'if', file, line: 986, column: 8, text: 'not missed and had > 0 and Some(news[had - 1].place) == last' },
-  /* 159 */ { kind: 'if', file, line: 988, column: 12, text: 'isFor(entry.news, satellite)' },
-  /* 160 */ { kind: 'if', file, line: 991, column: 10, text: 'lead > 0' },
-  /* 161 */ { kind: 'assign', file, line: 995, column: 5, text: 'open := open + { satellite }', field: 'open' },
-  /* 162 */ { kind: 'assign', file, line: 165, column: 5, text: 'alike := if alike == {} then along else alike & along', field: 'alike' },
-  /* 163 */ { kind: 'assign', file, line: 166, column: 5, text: 'part := first(alike)', field: 'part' },
-  /* 164 */ { kind: 'assign', file, line: 167, column: 5, text: 'ending := true', field: 'ending' },
-  /* 165 */ { kind: 'assign', file, line: 169, column: 24, text: 'straggling := now', field: 'straggling' },
-  /* 166 */ { kind: 'assign', file, line: 171, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 167 */ { kind: 'assign', file, line: 172, column: 5, text: 'members := all', field: 'members' },
-  /* 168 */ { kind: 'assign', file, line: 173, column: 5, text: 'index := unsynchronised', field: 'index' },
-  /* 169 */ { kind: 'assign', file, line: 174, column: 5, text: 'ending := false', field: 'ending' },
-  /* 170 */ { kind: 'assign', file, line: 175, column: 5, text: 'listed := {}', field: 'listed' },
-  /* 171 */ { kind: 'assign', file, line: 176, column: 5, text: 'older := {}', field: 'older' },
-  /* 172 */ { kind: 'when', file, line: 197, column: 10, text: 'done == ring', reason: 'of an earlier ring' },
-  /* 173 */ { kind: 'assign', file, line: 198, column: 5, text: 'round := 0', field: 'round' },
-  /* 174 */ { kind: 'when', file, line: 217, column: 10, text: 'now != quorate', reason: 'it is as it was' },
-  /* 175 */ { kind: 'assign', file, line: 218, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 176 */ { kind: 'if', file, line: 219, column: 8, text: 'offered is Some(_)' },
-  /* 177 */ { kind: 'when', file, line: 223, column: 10, text: 'not uneven()', reason: 'of an earlier ring' },
-  /* 178 */ { kind: 'assign', file, line: 224, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 179 */ { kind: 'when', file, line: 227, column: 14, text: 'theirs == ring and since == round and source == None', reason: 'of an earlier round, or not waited for' },
-  /* 180 */ { kind: 'if', file, line: 228, column: 12, text: 'reports == {}' },
-  /* 181 */ { kind: 'assign', file, line: 229, column: 11, text: 'awaited := if stance.parents == {} then members else members & stance.parents', field: 'awaited' },
-  /* 182 */ { kind: 'assign', file, line: 231, column: 9, text: 'reports[from] := stance', field: 'reports' },
-  /* 183 */ { kind: 'when', file, line: 235, column: 14, text: 'theirs == ring and since == round and source == Some(from)', reason: 'of an earlier round' },
-  /* 184 */ { kind: 'assign', file, line: 236, column: 9, text: 'incoming := some with { known: incoming.known + some.known, prefers: incoming.prefers + some.prefers }', field: 'incoming' },
-  /* 185 */ { kind: 'if', file, line: 237, column: 12, text: 'complete' },
-  /* 186 */ { kind: 'if', file, line: 241, column: 12, text: 'source == None' },
-  /* 187 */ { kind: 'assign', file, line: 372, column: 5, text: 'known := { s: k with { tried: {}, own: {}, gone: true } for s, k in known }', field: 'known' },
-  /* 188 */ { kind: 'when', file, line: 378, column: 10, text: 'not uneven()', reason: 'of an earlier ring' },
-  /* 189 */ { kind: 'assign', file, line: 379, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 190 */ { kind: 'if', file, line: 384, column: 12, text: 'quorum()' },
-  /* 191 */ { kind: 'when', file, line: 410, column: 10, text: 'not uneven()', reason: 'of an earlier ring' },
-  /* 192 */ { kind: 'assign', file, line: 411, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 193 */ { kind: 'assign', file, line: 412, column: 5, text: 'at := here()', field: 'at' },
-  /* 194 */ { kind: 'where', file, line: 416, column: 37, text: 'whose(s) == Claimed(parent: from, bond: bond)' },
-  /* 195 */ { kind: 'where', file, line: 417, column: 29, text: 'has(from, s, bond)' },
-  /* 196 */ { kind: 'if', file, line: 418, column: 12, text: 'whose(s) is Held(_, _)' },
-  /* 197 */ { kind: 'assign', file, line: 419, column: 9, text: 'known[s].tried := known[s].tried + { from }', field: 'known' },
-  /* 198 */ { kind: 'where', file, line: 423, column: 28, text: 'has(from, s, bond)' },
-  /* 199 */ { kind: 'assign', file, line: 425, column: 9, text: 'known[s] := known[s] with { tried: members, gone: true }', field: 'known' },
-  /* 200 */ { kind: 'where', file, line: 429, column: 41, text: 'has(from, s, bond) and part == None' },
-  /* 201 */ { kind: 'if', file, line: 433, column: 12, text: 'from == self' },
-  /* 202 */ { kind: 'if', file, line: 437, column: 12, text: 'from == self' },
-  /* 203 */ { kind: 'if', file, line: 442, column: 12, text: 'not quorum()' },
-  /* 204 */ { kind: 'if', file, line: 448, column: 8, text: 'intact and word != Regroup' },
-  /* 205 */ { kind: 'assign', file, line: 503, column: 5, text: 'pending := {}', field: 'pending' },
-  /* 206 */ { kind: 'assign', file, line: 616, column: 5, text: 'found := 0', field: 'found' },
-  /* 207 */ { kind: 'when', file, line: 617, column: 10, text: 'size(absent) > 0', reason: 'all have a parent' },
-  /* 208 */ { kind: 'when', file, line: 619, column: 10, text: 'withRoom(room(), takers()) != {}', reason: 'no parent has room' },
-  /* 209 */ { kind: 'assign', file, line: 621, column: 5, text: 'cursor := if size(ahead) > most then Some(ahead[most - 1]) else None', field: 'cursor' },
-  /* 210 */ { kind: 'if', file, line: 622, column: 8, text: 'size(absent) > config.retries and cursor == None' },
-  /* 211 */ { kind: 'assign', file, line: 622, column: 59, text: 'sweep := (sweep + 1) mod 4', field: 'sweep' },
-  /* 212 */ { kind: 'if', file, line: 643, column: 8, text: 'offered != Some(config.parents)' },
-  /* 213 */ { kind: 'assign', file, line: 684, column: 5, text: 'requests := requests + { request }', field: 'requests' },
-  /* 214 */ { kind: 'when', file, line: 773, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 215 */ { kind: 'when', file, line: 775, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
-  /* 216 */ { kind: 'if', file, line: 776, column: 8, text: 'uneven()' },
-  /* 217 */ { kind: 'assign', file, line: 781, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 218 */ { kind: 'when', file, line: 782, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
-  /* 219 */ { kind: 'when', file, line: 786, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 220 */ { kind: 'when', file, line: 788, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
-  /* 221 */ { kind: 'when', file, line: 790, column: 10, text: 'not hearers subset members', reason: 'no satellite is to hear it' },
-  /* 222 */ { kind: 'if', file, line: 791, column: 8, text: 'uneven()' },
-  /* 223 */ { kind: 'when', file, line: 798, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 224 */ { kind: 'when', file, line: 800, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
-  /* 225 */ { kind: 'if', file, line: 801, column: 8, text: 'not uneven()' },
-  /* 226 */ { kind: 'assign', file, line: 801, column: 23, text: 'index := index + 1', field: 'index' },
-  /* 227 */ { kind: 'when', file, line: 803, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
-  /* 228 */ { kind: 'when', file, line: 831, column: 10, text: 'service == 2', reason: 'another service has its turn' },
-  /* 229 */ { kind: 'if', file, line: 833, column: 10, text: 'k.own != {}' },
-  /* 230 */ { kind: 'when', file, line: 837, column: 10, text: 'service == 2', reason: 'another service had its turn' },
-  /* 231 */ { kind: 'assign', file, line: 840, column: 24, text: 'directory := withOwn(directory, n, get(listed, n) ?? {})', field: 'directory' },
-  /* 232 */ { kind: 'when', file, line: 922, column: 10, text: 'get(sessions, peer) is Some(_) and peer not in open', reason: 'it is not being bound' },
-  /* 233 */ { kind: 'assign', file, line: 923, column: 5, text: 'sessions[peer].debt := Some(debt)', field: 'sessions' },
-  /* 234 */ { kind: 'assign', file, line: 924, column: 5, text: 'stamping := stamping + { peer }', field: 'stamping' },
-  /* 235 */ { kind: 'where', file, line: 928, column: 27, text: 'session.bond == bond' },
-  /* 236 */ { kind: 'assign', file, line: 929, column: 9, text: 'sessions[peer] := session with { life: life, last: last, debt: None }', field: 'sessions' },
-  /* 237 */ { kind: 'when', file, line: 937, column: 10, text: 'carried(saying.payload)', reason: 'it is not for satellites to say' },
-  /* 238 */ { kind: 'where', file, line: 939, column: 27, text: 'session.life > 0' },
-  /* 239 */ { kind: 'when', file, line: 950, column: 10, text: 'get(sessions, peer) == None or sessions[peer].bond == bond', reason: 'of an earlier bond' },
-  /* 240 */ { kind: 'when', file, line: 956, column: 10, text: 'get(sessions, peer) is Some(_) and sessions[peer].bond == bond', reason: 'of an earlier bond' },
+  /* 0 */ { kind: 'assign', file, line: 189, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 190, column: 5, text: 'came := if earlier(latest(), lapsed ?? latest()) then lapsed ?? at else latest()', field: 'came' },
+  /* 2 */ { kind: 'assign', file, line: 191, column: 5, text: 'round := index', field: 'round' },
+  /* 3 */ { kind: 'assign', file, line: 192, column: 5, text: 'offered := None', field: 'offered' },
+  /* 4 */ { kind: 'assign', file, line: 193, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 5 */ { kind: 'assign', file, line: 194, column: 5, text: 'awaited := {}', field: 'awaited' },
+  /* 6 */ { kind: 'assign', file, line: 195, column: 5, text: 'source := None', field: 'source' },
+  /* 7 */ { kind: 'assign', file, line: 196, column: 5, text: 'incoming := nothing', field: 'incoming' },
+  /* 8 */ { kind: 'assign', file, line: 210, column: 5, text: 'offered := Some(config.parents)', field: 'offered' },
+  /* 9 */ { kind: 'when', file, line: 258, column: 10, text: 'reports != {} and awaited - older subset keys(reports)', reason: 'not all have said where they stand' },
+  /* 10 */ { kind: 'if', file, line: 260, column: 8, text: 'members - older subset keys(reports) and forall _, one in reports: one.intact and one.at == reports[best].at' },
+  /* 11 */ { kind: 'assign', file, line: 263, column: 7, text: 'source := Some(best)', field: 'source' },
+  /* 12 */ { kind: 'when', file, line: 264, column: 12, text: 'best == self', reason: 'another one knows best' },
+  /* 13 */ { kind: 'if', file, line: 274, column: 8, text: 'index < 0' },
+  /* 14 */ { kind: 'assign', file, line: 274, column: 20, text: 'index := 0', field: 'index' },
+  /* 15 */ { kind: 'if', file, line: 275, column: 8, text: 'not ending' },
+  /* 16 */ { kind: 'assign', file, line: 276, column: 7, text: 'alike := {}', field: 'alike' },
+  /* 17 */ { kind: 'assign', file, line: 277, column: 7, text: 'part := None', field: 'part' },
+  /* 18 */ { kind: 'if', file, line: 279, column: 8, text: 'quorum()' },
+  /* 19 */ { kind: 'assign', file, line: 279, column: 19, text: 'lead := max({ stance.lead for _, stance in reports } + { lead })', field: 'lead' },
+  /* 20 */ { kind: 'if', file, line: 281, column: 8, text: 'best.at != at or best.heard != came' },
+  /* 21 */ { kind: 'assign', file, line: 283, column: 7, text: 'dropped := here()', field: 'dropped' },
+  /* 22 */ { kind: 'if', file, line: 289, column: 10, text: 'theirs.told > ours.told or theirs.born != ours.born' },
+  /* 23 */ { kind: 'assign', file, line: 292, column: 5, text: 'known := { s: k with { whose: kept(s, k.whose), tried: if k.gone then k.tried else {} } for s, k in all.known }', field: 'known' },
+  /* 24 */ { kind: 'assign', file, line: 293, column: 5, text: 'prefers := all.prefers', field: 'prefers' },
+  /* 25 */ { kind: 'assign', file, line: 294, column: 5, text: 'drained := all.drained & members', field: 'drained' },
+  /* 26 */ { kind: 'if', file, line: 295, column: 8, text: 'quorum()' },
+  /* 27 */ { kind: 'when', file, line: 307, column: 10, text: 'from in keys(reports)', reason: 'of an earlier round' },
+  /* 28 */ { kind: 'assign', file, line: 308, column: 5, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 29 */ { kind: 'when', file, line: 313, column: 10, text: 'theirs == ring and report.at.index >= 0', reason: 'of an earlier ring, or an answer like ours' },
+  /* 30 */ { kind: 'if', file, line: 314, column: 8, text: 'older == {}' },
+  /* 31 */ { kind: 'assign', file, line: 318, column: 5, text: 'older := older + { from }', field: 'older' },
+  /* 32 */ { kind: 'assign', file, line: 323, column: 5, text: 'become Acting', field: 'phase' },
+  /* 33 */ { kind: 'assign', file, line: 327, column: 5, text: 'intact := true', field: 'intact' },
+  /* 34 */ { kind: 'assign', file, line: 328, column: 5, text: 'lapsed := None', field: 'lapsed' },
+  /* 35 */ { kind: 'assign', file, line: 329, column: 5, text: 'capacity := { p: stance.capacity for p, stance in reports where stance.capacity > 0 }', field: 'capacity' },
+  /* 36 */ { kind: 'assign', file, line: 330, column: 5, text: 'load := { p: 0 for p, _ in reports }', field: 'load' },
+  /* 37 */ { kind: 'if', file, line: 332, column: 10, text: 'whose(s) != Held(parent: self, bond: session.bond)' },
+  /* 38 */ { kind: 'if', file, line: 335, column: 8, text: 'whole' },
+  /* 39 */ { kind: 'if', file, line: 339, column: 8, text: 'not whole' },
+  /* 40 */ { kind: 'assign', file, line: 345, column: 11, text: 'load[parent] := load[parent] + 1', field: 'load' },
+  /* 41 */ { kind: 'if', file, line: 347, column: 14, text: 'parent == self and s not in open' },
+  /* 42 */ { kind: 'where', file, line: 355, column: 34, text: 'known[s].tried == {} and s not in members' },
+  /* 43 */ { kind: 'if', file, line: 360, column: 10, text: 'k.whose == Nobodys' },
+  /* 44 */ { kind: 'if', file, line: 362, column: 12, text: 'k.tried == {}' },
+  /* 45 */ { kind: 'if', file, line: 366, column: 8, text: 'reserves() != {}' },
+  /* 46 */ { kind: 'if', file, line: 368, column: 12, text: 'k.whose is Held(_, _) and parentOf(k.whose) ?? self in drained' },
+  /* 47 */ { kind: 'assign', file, line: 377, column: 5, text: 'become Idle', field: 'phase' },
+  /* 48 */ { kind: 'assign', file, line: 378, column: 5, text: 'intact := false', field: 'intact' },
+  /* 49 */ { kind: 'assign', file, line: 380, column: 5, text: 'known := { s: k with { whose: Nobodys } for s, k in known }', field: 'known' },
+  /* 50 */ { kind: 'when', file, line: 413, column: 10, text: 'was != now', reason: 'they know' },
+  /* 51 */ { kind: 'assign', file, line: 418, column: 5, text: 'directory := withOwn(directory, satellite, now)', field: 'directory' },
+  /* 52 */ { kind: 'assign', file, line: 473, column: 18, text: 'load[p] := load[p] - 1', field: 'load' },
+  /* 53 */ { kind: 'assign', file, line: 477, column: 18, text: 'load[p] := load[p] + 1', field: 'load' },
+  /* 54 */ { kind: 'assign', file, line: 480, column: 5, text: 'known[satellite].whose := now', field: 'known' },
+  /* 55 */ { kind: 'if', file, line: 481, column: 8, text: 'now == Due(self)' },
+  /* 56 */ { kind: 'assign', file, line: 481, column: 27, text: 'queue := append(queue, satellite)', field: 'queue' },
+  /* 57 */ { kind: 'if', file, line: 488, column: 8, text: 'satellite in members' },
+  /* 58 */ { kind: 'if', file, line: 495, column: 12, text: 'not known[satellite].gone' },
+  /* 59 */ { kind: 'assign', file, line: 497, column: 9, text: 'known[satellite].gone := true', field: 'known' },
+  /* 60 */ { kind: 'when', file, line: 505, column: 10, text: 'size(queue) > 0', reason: 'none is due to us' },
+  /* 61 */ { kind: 'if', file, line: 506, column: 8, text: '2 * size(pending) <= config.window' },
+  /* 62 */ { kind: 'assign', file, line: 509, column: 7, text: 'queue := drop(queue, most)', field: 'queue' },
+  /* 63 */ { kind: 'assign', file, line: 510, column: 7, text: 'pending := pending + batch', field: 'pending' },
+  /* 64 */ { kind: 'if', file, line: 514, column: 8, text: 'size(queue) > 0 and not armed(stalled)' },
+  /* 65 */ { kind: 'when', file, line: 523, column: 10, text: 'whose(satellite) == Due(from)', reason: 'it is not due to that parent' },
+  /* 66 */ { kind: 'assign', file, line: 524, column: 5, text: 'known[satellite].whose := Claimed(parent: from, bond: here())', field: 'known' },
+  /* 67 */ { kind: 'when', file, line: 525, column: 10, text: 'from == self', reason: 'it is another\'s' },
+  /* 68 */ { kind: 'if', file, line: 527, column: 8, text: 'get(configured, satellite) == None' },
+  /* 69 */ { kind: 'assign', file, line: 530, column: 7, text: 'parting := parting - { satellite }', field: 'parting' },
+  /* 70 */ { kind: 'assign', file, line: 531, column: 7, text: 'sessions[satellite] := Session(bond: here(), life: 0, last: None, debt: None)', field: 'sessions' },
+  /* 71 */ { kind: 'if', file, line: 538, column: 8, text: 'not earlier(reached, here())' },
+  /* 72 */ { kind: 'assign', file, line: 538, column: 39, text: 'lead := reached.ring.seq + 1 - ring.seq', field: 'lead' },
+  /* 73 */ { kind: 'assign', file, line: 539, column: 5, text: 'at := here()', field: 'at' },
+  /* 74 */ { kind: 'if', file, line: 540, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 75 */ { kind: 'if', file, line: 547, column: 8, text: 'satellite in pending' },
+  /* 76 */ { kind: 'assign', file, line: 548, column: 5, text: 'pending := pending - { satellite }', field: 'pending' },
+  /* 77 */ { kind: 'if', file, line: 549, column: 8, text: 'satellite in parting' },
+  /* 78 */ { kind: 'if', file, line: 571, column: 10, text: 'change.number <= told' },
+  /* 79 */ { kind: 'if', file, line: 573, column: 8, text: 'anew or doubt or prior.gone' },
+  /* 80 */ { kind: 'assign', file, line: 577, column: 5, text: 'known[satellite] := Known( Held(parent, bond), tried: {}, life: arrival.life, told: told, own: known[satellite].own, gone: false, born: born )', field: 'known' },
+  /* 81 */ { kind: 'if', file, line: 590, column: 8, text: 'parent == self and get(sessions, satellite) is Some(_)' },
+  /* 82 */ { kind: 'if', file, line: 591, column: 8, text: 'prior.gone and self == min(keys(reports))' },
+  /* 83 */ { kind: 'if', file, line: 592, column: 10, text: 'found == 0' },
+  /* 84 */ { kind: 'assign', file, line: 593, column: 7, text: 'found := found + 1', field: 'found' },
+  /* 85 */ { kind: 'if', file, line: 595, column: 8, text: 'parent in drained' },
+  /* 86 */ { kind: 'when', file, line: 603, column: 10, text: 'k.life == life and not k.gone', reason: 'of another life, or of one that is gone' },
+  /* 87 */ { kind: 'when', file, line: 604, column: 10, text: 'saying.number == k.told + 1 or k.told == uncounted', reason: 'it was told already' },
+  /* 88 */ { kind: 'assign', file, line: 605, column: 5, text: 'known[satellite].told := saying.number', field: 'known' },
+  /* 89 */ { kind: 'if', file, line: 615, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 90 */ { kind: 'if', file, line: 624, column: 8, text: 'self == min(keys(reports)) and not armed(again)' },
+  /* 91 */ { kind: 'when', file, line: 644, column: 10, text: 'get(known, satellite) is Some(_) and whose(satellite) == Nobodys', reason: 'it has a parent, or is not listed' },
+  /* 92 */ { kind: 'assign', file, line: 646, column: 5, text: 'known[satellite].tried := { p for p in takers() + reserves() where not thorough and Some(p) != best }', field: 'known' },
+  /* 93 */ { kind: 'assign', file, line: 662, column: 5, text: 'unlisted := unlisted + keys(configured) - keys(satellites)', field: 'unlisted' },
+  /* 94 */ { kind: 'assign', file, line: 663, column: 5, text: 'configured := satellites', field: 'configured' },
+  /* 95 */ { kind: 'assign', file, line: 668, column: 5, text: 'unlisted := unlisted & keys(known)', field: 'unlisted' },
+  /* 96 */ { kind: 'if', file, line: 671, column: 10, text: 'some != {}' },
+  /* 97 */ { kind: 'if', file, line: 673, column: 8, text: 'unlisted != {}' },
+  /* 98 */ { kind: 'if', file, line: 674, column: 8, text: 'offered != Some(config.parents)' },
+  /* 99 */ { kind: 'when', file, line: 679, column: 10, text: 'satellites != {}', reason: 'our word still holds' },
+  /* 100 */ { kind: 'assign', file, line: 680, column: 5, text: 'unlisted := unlisted + satellites - keys(configured)', field: 'unlisted' },
+  /* 101 */ { kind: 'assign', file, line: 685, column: 5, text: 'prefers[satellite] := parents', field: 'prefers' },
+  /* 102 */ { kind: 'when', file, line: 686, column: 10, text: 'get(known, satellite) == None', reason: 'it is known' },
+  /* 103 */ { kind: 'assign', file, line: 687, column: 5, text: 'known[satellite] := unknown()', field: 'known' },
+  /* 104 */ { kind: 'when', file, line: 692, column: 10, text: 'get(known, satellite) is Some(_)', reason: 'another parent said so first' },
+  /* 105 */ { kind: 'assign', file, line: 694, column: 5, text: 'known := known - { satellite }', field: 'known' },
+  /* 106 */ { kind: 'assign', file, line: 695, column: 5, text: 'prefers := prefers - { satellite }', field: 'prefers' },
+  /* 107 */ { kind: 'assign', file, line: 696, column: 5, text: 'unlisted := unlisted - { satellite }', field: 'unlisted' },
+  /* 108 */ { kind: 'assign', file, line: 717, column: 5, text: 'requests := {}', field: 'requests' },
+  /* 109 */ { kind: 'if', file, line: 723, column: 8, text: 'refusal == None' },
+  /* 110 */ { kind: 'if', file, line: 725, column: 40, text: 'parentOf(whose(s)) != Some(parent)' },
+  /* 111 */ { kind: 'assign', file, line: 727, column: 11, text: 'drained := drained + { parent }', field: 'drained' },
+  /* 112 */ { kind: 'if', file, line: 729, column: 16, text: 'parentOf(k.whose) == Some(parent)' },
+  /* 113 */ { kind: 'if', file, line: 731, column: 14, text: 'exists s, k in known: k.whose is Held(_, _) and parentOf(k.whose) == Some(parent)' },
+  /* 114 */ { kind: 'assign', file, line: 735, column: 34, text: 'drained := drained - { parent }', field: 'drained' },
+  /* 115 */ { kind: 'when', file, line: 739, column: 10, text: 'from == self and request in requests', reason: 'another node was asked' },
+  /* 116 */ { kind: 'assign', file, line: 740, column: 5, text: 'requests := requests - { request }', field: 'requests' },
+  /* 117 */ { kind: 'when', file, line: 747, column: 10, text: 'not whose(satellite) is Claimed(_, _)', reason: 'it is being claimed' },
+  /* 118 */ { kind: 'if', file, line: 758, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 119 */ { kind: 'assign', file, line: 760, column: 7, text: 'parting := parting + { satellite }', field: 'parting' },
+  /* 120 */ { kind: 'if', file, line: 771, column: 8, text: 'isChange(payload) and not groupsOf(own) subset groupsOf(was)' },
+  /* 121 */ { kind: 'assign', file, line: 774, column: 5, text: 'known[satellite].own := own', field: 'known' },
+  /* 122 */ { kind: 'assign', file, line: 775, column: 5, text: 'directory := withOwn(directory, satellite, own)', field: 'directory' },
+  /* 123 */ { kind: 'when', file, line: 781, column: 14, text: 'not isRepeated(get(delivered, satellite), stamp, payload)', reason: 'it was delivered here on another ring' },
+  /* 124 */ { kind: 'assign', file, line: 782, column: 9, text: 'delivered[satellite] := furthest(get(delivered, satellite), stamp)', field: 'delivered' },
+  /* 125 */ { kind: 'when', file, line: 825, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
+  /* 126 */ { kind: 'assign', file, line: 827, column: 5, text: 'dropped := here() with { index: index + 1 }', field: 'dropped' },
+  /* 127 */ { kind: 'if', file, line: 828, column: 8, text: 'phase == Acting' },
+  /* 128 */ { kind: 'assign', file, line: 834, column: 5, text: 'lapsed := Some(here())', field: 'lapsed' },
+  /* 129 */ { kind: 'assign', file, line: 839, column: 27, text: 'listed[from] := theirs', field: 'listed' },
+  /* 130 */ { kind: 'if', file, line: 840, column: 15, text: 'isChange(payload)' },
+  /* 131 */ { kind: 'assign', file, line: 841, column: 9, text: 'directory := withOwn(directory, from, changed(ownIn(directory, from), payload))', field: 'directory' },
+  /* 132 */ { kind: 'assign', file, line: 869, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 133 */ { kind: 'assign', file, line: 870, column: 5, text: 'at := here()', field: 'at' },
+  /* 134 */ { kind: 'when', file, line: 874, column: 10, text: 'unmarked >= config.mark or 4 * unmarkedWeight >= config.weight', reason: 'all have a place that is still kept' },
+  /* 135 */ { kind: 'assign', file, line: 876, column: 5, text: 'unmarked := 0', field: 'unmarked' },
+  /* 136 */ { kind: 'assign', file, line: 877, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
+  /* 137 */ { kind: 'assign', file, line: 881, column: 5, text: 'news := append(news, entry)', field: 'news' },
+  /* 138 */ { kind: 'assign', file, line: 882, column: 5, text: 'weight := weight + bytes', field: 'weight' },
+  /* 139 */ { kind: 'assign', file, line: 883, column: 5, text: 'unmarked := unmarked + 1', field: 'unmarked' },
+  /* 140 */ { kind: 'assign', file, line: 884, column: 5, text: 'unmarkedWeight := unmarkedWeight + bytes', field: 'unmarkedWeight' },
+  /* 141 */ { kind: 'if', file, line: 885, column: 8, text: 'size(news) > config.history or weight > config.weight' },
+  /* 142 */ { kind: 'while', file, line: 893, column: 11, text: 'old + 1 < size(news) and (size(news) - old > most or rest > heaviest)' },
+  /* 143 */ { kind: 'when', file, line: 897, column: 10, text: 'old > 0', reason: 'the latest is always kept' },
+  /* 144 */ { kind: 'assign', file, line: 898, column: 5, text: 'weight := rest', field: 'weight' },
+  /* 145 */ { kind: 'assign', file, line: 899, column: 5, text: 'dropped := news[old - 1].place', field: 'dropped' },
+  /* 146 */ { kind: 'assign', file, line: 900, column: 5, text: 'news := drop(news, old)', field: 'news' },
+  /* 147 */ { kind: 'assign', file, line: 903, column: 5, text: 'news := []', field: 'news' },
+  /* 148 */ { kind: 'assign', file, line: 904, column: 5, text: 'weight := 0', field: 'weight' },
+  /* 149 */ { kind: 'assign', file, line: 905, column: 5, text: 'unmarked := 0', field: 'unmarked' },
+  /* 150 */ { kind: 'assign', file, line: 906, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
+  /* 151 */ { kind: 'where', file, line: 914, column: 28, text: 'there meets stamping' },
+  /* 152 */ { kind: 'if', file, line: 920, column: 12, text: 'there != {}' },
+  /* 153 */ { kind: 'if', file, line: 930, column: 59, text: 'satellite in whom' },
+  /* 154 */ { kind: 'assign', file, line: 978, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
+  /* 155 */ { kind: 'assign', file, line: 989, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
+  /* 156 */ { kind: 'if', file, line: 993, column: 8, text: 'satellite in open' },
+  /* 157 */ { kind: 'assign', file, line: 994, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
+  /* 158 */ { kind: 'assign', file, line: 995, column: 5, text: 'open := open - { satellite }', field: 'open' },
+  /* 159 */ { kind: 'assign', file, line: 996, column: 5, text: 'stamping := stamping - { satellite }', field: 'stamping' },
+  /* 160 */ { kind: 'if', file, line: 1003, column: 8, text: 'not missed and had > 0 and Some(news[had - 1].place) == last' },
+  /* 161 */ { kind: 'if', file, line: 1005, column: 12, text: 'isFor(entry.news, satellite)' },
+  /* 162 */ { kind: 'if', file, line: 1008, column: 10, text: 'lead > 0' },
+  /* 163 */ { kind: 'assign', file, line: 1012, column: 5, text: 'open := open + { satellite }', field: 'open' },
+  /* 164 */ { kind: 'assign', file, line: 173, column: 5, text: 'alike := if alike == {} then along else alike & along', field: 'alike' },
+  /* 165 */ { kind: 'assign', file, line: 174, column: 5, text: 'part := first(alike)', field: 'part' },
+  /* 166 */ { kind: 'assign', file, line: 175, column: 5, text: 'ending := true', field: 'ending' },
+  /* 167 */ { kind: 'assign', file, line: 177, column: 24, text: 'straggling := now', field: 'straggling' },
+  /* 168 */ { kind: 'assign', file, line: 179, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 169 */ { kind: 'assign', file, line: 180, column: 5, text: 'members := all', field: 'members' },
+  /* 170 */ { kind: 'assign', file, line: 181, column: 5, text: 'index := unsynchronised', field: 'index' },
+  /* 171 */ { kind: 'assign', file, line: 182, column: 5, text: 'ending := false', field: 'ending' },
+  /* 172 */ { kind: 'assign', file, line: 183, column: 5, text: 'listed := {}', field: 'listed' },
+  /* 173 */ { kind: 'assign', file, line: 184, column: 5, text: 'older := {}', field: 'older' },
+  /* 174 */ { kind: 'when', file, line: 205, column: 10, text: 'done == ring', reason: 'of an earlier ring' },
+  /* 175 */ { kind: 'assign', file, line: 206, column: 5, text: 'round := 0', field: 'round' },
+  /* 176 */ { kind: 'when', file, line: 225, column: 10, text: 'now != quorate', reason: 'it is as it was' },
+  /* 177 */ { kind: 'assign', file, line: 226, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 178 */ { kind: 'if', file, line: 227, column: 8, text: 'offered is Some(_)' },
+  /* 179 */ { kind: 'when', file, line: 231, column: 10, text: 'not uneven()', reason: 'of an earlier ring' },
+  /* 180 */ { kind: 'assign', file, line: 232, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 181 */ { kind: 'when', file, line: 235, column: 14, text: 'theirs == ring and since == round and source == None', reason: 'of an earlier round, or not waited for' },
+  /* 182 */ { kind: 'if', file, line: 236, column: 12, text: 'reports == {}' },
+  /* 183 */ { kind: 'assign', file, line: 237, column: 11, text: 'awaited := if stance.parents == {} then members else members & stance.parents', field: 'awaited' },
+  /* 184 */ { kind: 'assign', file, line: 239, column: 9, text: 'reports[from] := stance', field: 'reports' },
+  /* 185 */ { kind: 'when', file, line: 243, column: 14, text: 'theirs == ring and since == round and source == Some(from)', reason: 'of an earlier round' },
+  /* 186 */ { kind: 'assign', file, line: 244, column: 9, text: 'incoming := some with { known: incoming.known + some.known, prefers: incoming.prefers + some.prefers }', field: 'incoming' },
+  /* 187 */ { kind: 'if', file, line: 245, column: 12, text: 'complete' },
+  /* 188 */ { kind: 'if', file, line: 249, column: 12, text: 'source == None' },
+  /* 189 */ { kind: 'assign', file, line: 386, column: 5, text: 'known := { s: k with { tried: {}, own: {}, gone: true } for s, k in known }', field: 'known' },
+  /* 190 */ { kind: 'when', file, line: 392, column: 10, text: 'not uneven()', reason: 'of an earlier ring' },
+  /* 191 */ { kind: 'assign', file, line: 393, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 192 */ { kind: 'if', file, line: 398, column: 12, text: 'quorum()' },
+  /* 193 */ { kind: 'when', file, line: 424, column: 10, text: 'not uneven()', reason: 'of an earlier ring' },
+  /* 194 */ { kind: 'assign', file, line: 425, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 195 */ { kind: 'assign', file, line: 426, column: 5, text: 'at := here()', field: 'at' },
+  /* 196 */ { kind: 'where', file, line: 430, column: 37, text: 'whose(s) == Claimed(parent: from, bond: bond)' },
+  /* 197 */ { kind: 'where', file, line: 431, column: 29, text: 'has(from, s, bond)' },
+  /* 198 */ { kind: 'if', file, line: 432, column: 12, text: 'whose(s) is Held(_, _)' },
+  /* 199 */ { kind: 'assign', file, line: 433, column: 9, text: 'known[s].tried := known[s].tried + { from }', field: 'known' },
+  /* 200 */ { kind: 'where', file, line: 437, column: 28, text: 'has(from, s, bond)' },
+  /* 201 */ { kind: 'assign', file, line: 439, column: 9, text: 'known[s] := known[s] with { tried: members, gone: true }', field: 'known' },
+  /* 202 */ { kind: 'where', file, line: 443, column: 41, text: 'has(from, s, bond) and part == None' },
+  /* 203 */ { kind: 'if', file, line: 447, column: 12, text: 'from == self' },
+  /* 204 */ { kind: 'if', file, line: 451, column: 12, text: 'from == self' },
+  /* 205 */ { kind: 'if', file, line: 456, column: 12, text: 'not quorum()' },
+  /* 206 */ { kind: 'if', file, line: 462, column: 8, text: 'intact and word != Regroup' },
+  /* 207 */ { kind: 'assign', file, line: 517, column: 5, text: 'pending := {}', field: 'pending' },
+  /* 208 */ { kind: 'assign', file, line: 632, column: 5, text: 'found := 0', field: 'found' },
+  /* 209 */ { kind: 'when', file, line: 633, column: 10, text: 'size(absent) > 0', reason: 'all have a parent' },
+  /* 210 */ { kind: 'when', file, line: 635, column: 10, text: 'withRoom(room(), takers() + reserves()) != {}', reason: 'no parent has room' },
+  /* 211 */ { kind: 'assign', file, line: 637, column: 5, text: 'cursor := if size(ahead) > most then Some(ahead[most - 1]) else None', field: 'cursor' },
+  /* 212 */ { kind: 'if', file, line: 638, column: 8, text: 'size(absent) > config.retries and cursor == None' },
+  /* 213 */ { kind: 'assign', file, line: 638, column: 59, text: 'sweep := (sweep + 1) mod 4', field: 'sweep' },
+  /* 214 */ { kind: 'if', file, line: 659, column: 8, text: 'offered != Some(config.parents)' },
+  /* 215 */ { kind: 'assign', file, line: 700, column: 5, text: 'requests := requests + { request }', field: 'requests' },
+  /* 216 */ { kind: 'when', file, line: 790, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
+  /* 217 */ { kind: 'when', file, line: 792, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
+  /* 218 */ { kind: 'if', file, line: 793, column: 8, text: 'uneven()' },
+  /* 219 */ { kind: 'assign', file, line: 798, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 220 */ { kind: 'when', file, line: 799, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
+  /* 221 */ { kind: 'when', file, line: 803, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
+  /* 222 */ { kind: 'when', file, line: 805, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
+  /* 223 */ { kind: 'when', file, line: 807, column: 10, text: 'not hearers subset members', reason: 'no satellite is to hear it' },
+  /* 224 */ { kind: 'if', file, line: 808, column: 8, text: 'uneven()' },
+  /* 225 */ { kind: 'when', file, line: 815, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
+  /* 226 */ { kind: 'when', file, line: 817, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
+  /* 227 */ { kind: 'if', file, line: 818, column: 8, text: 'not uneven()' },
+  /* 228 */ { kind: 'assign', file, line: 818, column: 23, text: 'index := index + 1', field: 'index' },
+  /* 229 */ { kind: 'when', file, line: 820, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
+  /* 230 */ { kind: 'when', file, line: 848, column: 10, text: 'service == 2', reason: 'another service has its turn' },
+  /* 231 */ { kind: 'if', file, line: 850, column: 10, text: 'k.own != {}' },
+  /* 232 */ { kind: 'when', file, line: 854, column: 10, text: 'service == 2', reason: 'another service had its turn' },
+  /* 233 */ { kind: 'assign', file, line: 857, column: 24, text: 'directory := withOwn(directory, n, get(listed, n) ?? {})', field: 'directory' },
+  /* 234 */ { kind: 'when', file, line: 939, column: 10, text: 'get(sessions, peer) is Some(_) and peer not in open', reason: 'it is not being bound' },
+  /* 235 */ { kind: 'assign', file, line: 940, column: 5, text: 'sessions[peer].debt := Some(debt)', field: 'sessions' },
+  /* 236 */ { kind: 'assign', file, line: 941, column: 5, text: 'stamping := stamping + { peer }', field: 'stamping' },
+  /* 237 */ { kind: 'where', file, line: 945, column: 27, text: 'session.bond == bond' },
+  /* 238 */ { kind: 'assign', file, line: 946, column: 9, text: 'sessions[peer] := session with { life: life, last: last, debt: None }', field: 'sessions' },
+  /* 239 */ { kind: 'when', file, line: 954, column: 10, text: 'carried(saying.payload)', reason: 'it is not for satellites to say' },
+  /* 240 */ { kind: 'where', file, line: 956, column: 27, text: 'session.life > 0' },
+  /* 241 */ { kind: 'when', file, line: 967, column: 10, text: 'get(sessions, peer) == None or sessions[peer].bond == bond', reason: 'of an earlier bond' },
+  /* 242 */ { kind: 'when', file, line: 973, column: 10, text: 'get(sessions, peer) is Some(_) and sessions[peer].bond == bond', reason: 'of an earlier bond' },
 ]
 
 const rules: Rules<ParentConfig, ParentState> = {
@@ -2506,7 +2542,7 @@ export const Parent: Machine<ParentConfig, ParentState, {
   kind: 'machine',
   name: 'Parent',
   module: 'satellite/parent',
-  hash: '103772fb7385db80c59ab31b30b72aa1981abdeaea1a4e90aede2d1da98ab19a',
+  hash: '4aa465adbbe1394131f0031589de7ff6a016734f154dd675509a2d74240a000a',
   config: settings.fields,
   phases: ['Waiting', 'Acting', 'Idle'],
   state: rules.state,

@@ -1,7 +1,7 @@
 // Written by `npm run gen` from spec/satellite/words.mu. Do not edit.
 
 import type { NodeId } from '../../src/core/machine.ts'
-import { alter, drop, emptySet, keysOf, pairs, size, take, toList, toSet } from '../../src/core/ops.ts'
+import { alter, drop, emptySet, has, keysOf, pairs, size, take, toList, toSet } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, same } from '../../src/core/value.ts'
@@ -71,7 +71,7 @@ export type Stance = Rec & {
   readonly lead: number
 }
 
-/** What a parent of the earlier protocol brings. (spec/satellite/words.mu:40) */
+/** What a parent of the earlier protocol brings. (spec/satellite/words.mu:44) */
 export type Report = Rec & {
   readonly quorate: boolean
   readonly at: Place
@@ -80,7 +80,7 @@ export type Report = Rec & {
   readonly known: SortedMap<NodeId, Reported>
 }
 
-/** spec/satellite/words.mu:41 */
+/** spec/satellite/words.mu:45 */
 export type Reported = Rec & {
   readonly whose: Whose
   readonly tried: SortedSet<NodeId>
@@ -92,7 +92,7 @@ export type Reported = Rec & {
 
 /**
  * What a satellite said of itself. It `resumes` if it has had a roster in this life.
- * (spec/satellite/words.mu:44)
+ * (spec/satellite/words.mu:48)
  */
 export type Arrival = Rec & {
   readonly life: number
@@ -103,7 +103,7 @@ export type Arrival = Rec & {
 
 /**
  * A parent of the earlier protocol reads `Standing`, and never acts on a ring on which one of those denies quorum.
- * (spec/satellite/words.mu:47)
+ * (spec/satellite/words.mu:51)
  */
 export type Word =
   | Rec & { readonly kind: 'Standing'; readonly ring: Ring; readonly report: Report }
@@ -128,10 +128,10 @@ export type Word =
   | Rec & { readonly kind: 'Steers'; readonly request: number; readonly steering: Steering }
   | Rec & { readonly kind: 'Overtakes'; readonly satellite: NodeId; readonly bond: Place; readonly reached: Place }
 
-/** Down: say this to all nodes of the ring, ourselves included. Up: one said it. (spec/satellite/words.mu:65) */
+/** Down: say this to all nodes of the ring, ourselves included. Up: one said it. (spec/satellite/words.mu:69) */
 export type Tell = Rec & { readonly kind: 'Tell'; readonly word: Word }
 
-/** spec/satellite/words.mu:66 */
+/** spec/satellite/words.mu:70 */
 export type Told = Rec & { readonly kind: 'Told'; readonly word: Word; readonly from: NodeId }
 
 export const WhoseShape: EnumShape = {
@@ -321,12 +321,20 @@ export const uncounted: number = -1
 /** So many satellites go into one word, which has to fit into a message of the ring. */
 export const perWord: number = 250
 
-/** Without the lead, which one side of a partition may have raised alone. (spec/satellite/words.mu:35) */
-export function onRing(stance: Stance): Place {
-  return alter(stance.at, { ring: alter(stance.at.ring, { seq: int(stance.at.ring.seq - stance.lead, '37:62') }) })
+/**
+ * A parent lists its own id in `keeps` to show that it lets drained parents adopt as a last resort. Earlier releases do not, ignore
+ * that id, and could not read a report with a further field. (spec/satellite/words.mu:36)
+ */
+export function knowsLastResort(parent: NodeId, stance: Stance): boolean {
+  return has(stance.keeps, parent)
 }
 
-/** spec/satellite/words.mu:68 */
+/** Without the lead, which one side of a partition may have raised alone. (spec/satellite/words.mu:39) */
+export function onRing(stance: Stance): Place {
+  return alter(stance.at, { ring: alter(stance.at.ring, { seq: int(stance.at.ring.seq - stance.lead, '41:62') }) })
+}
+
+/** spec/satellite/words.mu:72 */
 export function unknown_(): Known {
   return Known$({
     whose: Nobodys$({ kind: 'Nobodys' }),
@@ -339,7 +347,7 @@ export function unknown_(): Known {
   })
 }
 
-/** spec/satellite/words.mu:70 */
+/** spec/satellite/words.mu:74 */
 export function parentOf(whose: Whose): NodeId | null {
   if (whose.kind === 'Nobodys') return null
   if (whose.kind === 'Due') {
@@ -356,12 +364,12 @@ export function parentOf(whose: Whose): NodeId | null {
 
 /**
  * Who knows the latest place; of several the first, since they may have parted there.
- * (spec/satellite/words.mu:78)
+ * (spec/satellite/words.mu:82)
  */
 export function furthestOf(reports: SortedMap<NodeId, Stance>): NodeId {
-  let best: NodeId = min(keysOf(reports), '79:14')
+  let best: NodeId = min(keysOf(reports), '83:14')
   for (const [n, theirs] of pairs(reports)) {
-    const ours = valueAt(reports, best, '81:16')
+    const ours = valueAt(reports, best, '85:16')
     if (earlier(onRing(ours), onRing(theirs)) || same(ours.at, theirs.at) && earlier(ours.heard, theirs.heard)) {
       best = n
     }
@@ -369,12 +377,12 @@ export function furthestOf(reports: SortedMap<NodeId, Stance>): NodeId {
   return best
 }
 
-/** At least one part, perhaps empty. (spec/satellite/words.mu:93) */
+/** At least one part, perhaps empty. (spec/satellite/words.mu:97) */
 export function inParts(satellites: SortedSet<NodeId>): List<SortedSet<NodeId>> {
   const all = toList(satellites)
   return new List<SortedSet<NodeId>>(
-    range(0, div(Math.max(0, size(all) - 1), perWord, '95:71'), '95:65').items.map(
-      i => toSet(take(drop(all, int(i * perWord, '95:32')), perWord))
+    range(0, div(Math.max(0, size(all) - 1), perWord, '99:71'), '99:65').items.map(
+      i => toSet(take(drop(all, int(i * perWord, '99:32')), perWord))
     ),
   )
 }

@@ -139,6 +139,20 @@ model SatellitesDrained of SatelliteFleetRules {
   expect holds, distinct 83_142
 }
 
+/// One parent is drained, and the other dies. The drained one adopts the satellites, so that none of them counts as lost.
+model SatellitesLastResort of SatelliteFleetRules {
+  world {
+    schedule {
+      run AskDrain at 1
+      crash 2
+    }
+  }
+  always stays: Presence.departed == {}
+  always eventually adopted: 2.up or size(1.open) == 2
+  sometimes moved: 1.drained == { 1 } and not 2.up and size(1.open) == 2
+  expect holds, distinct 5_993
+}
+
 /// Somebody dies. A satellite leaves its group only if it is the one.
 model SatellitesGrouped of SatelliteFleetRules {
   world { crashes <= 1 }

@@ -5,7 +5,7 @@ use satellite/parent: Parent
 use cluster/remote-nodes: RemoteNodes
 use models/satellite-noted: RemoteNoted
 use models/satellite: SatellitesAdopted, SatellitesRestart, SatellitesRetold
-use models/satellite-fleet: SatellitesMoved, SatellitesDrained, SatellitesGrouped, SatellitesFull
+use models/satellite-fleet: SatellitesMoved, SatellitesDrained, SatellitesGrouped, SatellitesFull, SatellitesLastResort
 use models/satellite-fleet: SatellitesMerged, SatellitesStraggle, SatellitesLeave, SatellitesStrange, SatellitesAdmitted
 use models/satellite-fleet: SatellitesReturn, SatellitesReloads, SatellitesRelisted
 use models/satellite-rings: SatellitesAmnesia, SatellitesRecur, SatellitesRivals, SatellitesAmnesiaCut
@@ -251,4 +251,10 @@ mutant BackUnnoted of RemoteNodes on RemoteNoted {
 mutant HidesLapse of Parent on SatellitesLapse {
   change `lapsed := Some(here())` to ``
   caught by unbroken
+}
+
+/// A drained parent adopts no satellite, even if no other parent is left.
+mutant DrainsForGood of Parent on SatellitesLastResort {
+  change `reserves() - tried` to `takers() - tried`
+  caught by stays
 }

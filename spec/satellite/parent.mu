@@ -37,7 +37,7 @@ use satellite/news: groupOf, carried, weightOf, countUpTo, isFor
 use satellite/placement: Room, unlimited, withRoom, choice, better
 use satellite/steering: objection
 use satellite/words: Whose, Known, Knowledge, Stance, Report, Arrival, Tell, Told
-use satellite/words: uncounted, unknown, parentOf, furthestOf, inParts
+use satellite/words: knowsLastResort, uncounted, unknown, parentOf, furthestOf, inParts
 
 /// A connection to a satellite that we claimed, and what it said of itself.
 type Session = { bond: Place, life: int, last: Place?, debt: Debt? }
@@ -158,6 +158,14 @@ machine Parent {
   fn whose(satellite: Node): Whose = (get(known, satellite) ?? unknown()).whose
   fn room(): Room = Room(load: load, capacity: capacity)
   fn takers(): set<Node> = keys(capacity) - drained
+  /// Drained parents adopt a satellite that no other parent reaches or has room for: it would otherwise be lost, and maybe fenced.
+  /// All parents have to decide alike, so that needs all of them to know the rule.
+  fn reserves(): set<Node> =
+    if drained != {} and forall p, stance in reports: knowsLastResort(p, stance) then keys(capacity) & drained else {}
+  fn nextParent(tried: set<Node>, preferred: list<Node>): Node? = match choice(room(), takers() - tried, preferred) {
+    None => choice(room(), reserves() - tried, preferred)
+    Some(parent) => Some(parent)
+  }
 
   // ---------------------------------------------------------------- a new ring
 
@@ -206,7 +214,7 @@ machine Parent {
       at: at,
       intact: intact,
       heard: came,
-      keeps: open,
+      keeps: open + { self },
       capacity: most,
       parents: keys(config.parents),
       lead: lead
@@ -354,6 +362,12 @@ machine Parent {
         if k.tried == {} { place(s) } else { retryLater() }
       }
     }
+    // Another parent may be back for those that a drained one has adopted.
+    if reserves() != {} {
+      for s, k in known {
+        if k.whose is Held(_, _) and parentOf(k.whose) ?? self in drained { moveOn(s) }
+      }
+    }
     claim()
     announce()
   }
@@ -475,7 +489,7 @@ machine Parent {
       emit SatelliteIdTaken(satellite)
       return
     }
-    match choice(room(), takers() - known[satellite].tried, preferred) {
+    match nextParent(known[satellite].tried, preferred) {
       Some(parent) => give(satellite, Due(parent))
       None => {
         if not known[satellite].gone { emit SatelliteLost(satellite) }
@@ -578,7 +592,9 @@ machine Parent {
       if found == 0 { arm again for 250ms }
       found := found + 1
     }
-    if parent in drained { moveOn(satellite) }
+    if parent in drained {
+      moveOnAmong(satellite, if reserves() == {} then takers() else takers() - prior.tried)
+    }
   }
 
   /// Sent again to a new parent, it may come twice.
@@ -616,7 +632,7 @@ machine Parent {
     found := 0
     when size(absent) > 0 else "all have a parent"
     arm again
-    when withRoom(room(), takers()) != {} else "no parent has room"
+    when withRoom(room(), takers() + reserves()) != {} else "no parent has room"
     let ahead = [s for s in absent where size(absent) <= most or cursor == None or s > cursor ?? s]
     cursor := if size(ahead) > most then Some(ahead[most - 1]) else None
     if size(absent) > config.retries and cursor == None { sweep := (sweep + 1) mod 4 }
@@ -626,8 +642,8 @@ machine Parent {
 
   routine retry(satellite: Node, thorough: bool) {
     when get(known, satellite) is Some(_) and whose(satellite) == Nobodys else "it has a parent, or is not listed"
-    let best = choice(room(), takers(), prefers[satellite])
-    known[satellite].tried := { p for p in takers() where not thorough and Some(p) != best }
+    let best = nextParent({}, prefers[satellite])
+    known[satellite].tried := { p for p in takers() + reserves() where not thorough and Some(p) != best }
     place(satellite)
   }
 
@@ -726,10 +742,11 @@ machine Parent {
   }
 
   /// To a better parent, if there is one. Who is being claimed is looked at when it is bound.
-  routine moveOn(satellite: Node) {
+  routine moveOn(satellite: Node) { moveOnAmong(satellite, takers()) }
+  routine moveOnAmong(satellite: Node, parents: set<Node>) {
     when not whose(satellite) is Claimed(_, _) else "it is being claimed"
     match parentOf(whose(satellite)) {
-      Some(holder) => match better(room(), takers(), prefers[satellite], holder) {
+      Some(holder) => match better(room(), parents, prefers[satellite], holder) {
         Some(parent) => move(satellite, parent)
         None => ignore "it is best where it is"
       }

@@ -31,6 +31,10 @@ type Stance = {
   lead: int
 }
 
+/// A parent lists its own id in `keeps` to show that it lets drained parents adopt as a last resort. Earlier releases do not, ignore
+/// that id, and could not read a report with a further field.
+fn knowsLastResort(parent: Node, stance: Stance): bool = parent in stance.keeps
+
 /// Without the lead, which one side of a partition may have raised alone.
 fn onRing(
   stance: Stance
