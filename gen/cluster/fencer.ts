@@ -88,15 +88,21 @@ export type Rejoined = Rec & { readonly kind: 'Rejoined'; readonly node: NodeId;
 export type Reappeared = Rec & { readonly kind: 'Reappeared'; readonly node: NodeId }
 
 /**
- * To the host: read what the CIB's text and the agents' metadata say about this target. And back.
+ * The devices have switched off a node that had come back meanwhile. That proves nothing, but the node is probably down.
  * (spec/cluster/fencer.mu:19)
+ */
+export type SwitchedOffLate = Rec & { readonly kind: 'SwitchedOffLate'; readonly node: NodeId }
+
+/**
+ * To the host: read what the CIB's text and the agents' metadata say about this target. And back.
+ * (spec/cluster/fencer.mu:21)
  */
 export type Survey = Rec & { readonly kind: 'Survey'; readonly node: NodeId }
 
-/** spec/cluster/fencer.mu:20 */
+/** spec/cluster/fencer.mu:22 */
 export type Surveyed = Rec & { readonly kind: 'Surveyed'; readonly node: NodeId; readonly topology: Topology }
 
-/** To the host: call this device. And back. (spec/cluster/fencer.mu:22) */
+/** To the host: call this device. And back. (spec/cluster/fencer.mu:24) */
 export type Shoot = Rec & {
   readonly kind: 'Shoot'
   readonly device: string
@@ -106,7 +112,7 @@ export type Shoot = Rec & {
   readonly timeout: number
 }
 
-/** spec/cluster/fencer.mu:23 */
+/** spec/cluster/fencer.mu:25 */
 export type Shot = Rec & {
   readonly kind: 'Shot'
   readonly device: string
@@ -116,19 +122,19 @@ export type Shot = Rec & {
 
 /**
  * From the watchdogs: nodes that reset themselves, which is the last level. Wait for that, on this ring. And back.
- * (spec/cluster/fencer.mu:25)
+ * (spec/cluster/fencer.mu:27)
  */
 export type SelfFencing = Rec & { readonly kind: 'SelfFencing'; readonly nodes: SortedSet<NodeId> }
 
-/** spec/cluster/fencer.mu:26 */
+/** spec/cluster/fencer.mu:28 */
 export type AwaitReset = Rec & { readonly kind: 'AwaitReset'; readonly node: NodeId }
 
-/** spec/cluster/fencer.mu:27 */
+/** spec/cluster/fencer.mu:29 */
 export type ResetOver = Rec & { readonly kind: 'ResetOver'; readonly node: NodeId; readonly done: boolean }
 
 /**
  * The first of `calls` is under way. `void`: the node may have run something since this began, so its result proves nothing.
- * `revivable`: unless it turns out not to have lost its power yet. (spec/cluster/fencer.mu:34)
+ * `revivable`: unless it turns out not to have lost its power yet. (spec/cluster/fencer.mu:36)
  */
 export type Attempt = Rec & {
   readonly request: Request
@@ -188,6 +194,13 @@ export const RejoinedShape: RecordShape = {
 export const ReappearedShape: RecordShape = {
   kind: 'record',
   name: 'Reappeared',
+  tag: true,
+  fields: [{ name: 'node', shape: { kind: 'node' } }],
+}
+
+export const SwitchedOffLateShape: RecordShape = {
+  kind: 'record',
+  name: 'SwitchedOffLate',
   tag: true,
   fields: [{ name: 'node', shape: { kind: 'node' } }],
 }
@@ -269,6 +282,7 @@ const delay$ = maker<Delay>('kind', 'node')
 const Survey$ = maker<Survey>('kind', 'node')
 const Attempt$ = maker<Attempt>('request', 'calls', 'fallbacks', 'void', 'revivable')
 const FencingOver$ = maker<FencingOver>('kind', 'node', 'action', 'done', 'succeeded')
+const SwitchedOffLate$ = maker<SwitchedOffLate>('kind', 'node')
 const AwaitReset$ = maker<AwaitReset>('kind', 'node')
 const Shot$ = maker<Shot>('kind', 'device', 'node', 'done')
 const Shoot$ = maker<Shoot>('kind', 'device', 'node', 'name', 'action', 'timeout')
@@ -333,7 +347,7 @@ function react(name: string): Reaction<FencerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/fencer.mu:46 */
+/** spec/cluster/fencer.mu:48 */
 function onRegular(x: FencerWork, { members }: Regular): void {
   const { state } = x
   for (const node of keysOf(state.wanted).items) {
@@ -344,7 +358,7 @@ function onRegular(x: FencerWork, { members }: Regular): void {
     if (x.asked(14, has(members, node2) || !subset(members, state.heard))) {
       state.attempts = x.wrote(
         15,
-        put(state.attempts, node2, alter(valueAt(state.attempts, node2, '51:56'), { void: true })),
+        put(state.attempts, node2, alter(valueAt(state.attempts, node2, '53:56'), { void: true })),
       )
     }
   }
@@ -353,7 +367,7 @@ function onRegular(x: FencerWork, { members }: Regular): void {
 
 /**
  * The daemon that was to be fenced still runs, so a reboot that succeeds comes after all that it has done.
- * (spec/cluster/fencer.mu:57)
+ * (spec/cluster/fencer.mu:59)
  */
 function onRejoined(x: FencerWork, { node, restarted }: Rejoined): void {
   const { state } = x
@@ -363,55 +377,55 @@ function onRejoined(x: FencerWork, { node, restarted }: Rejoined): void {
     put(
       state.attempts,
       node,
-      alter(valueAt(state.attempts, node, '59:5'), {
-        revivable: valueAt(state.attempts, node, '59:33').revivable && !restarted,
+      alter(valueAt(state.attempts, node, '61:5'), {
+        revivable: valueAt(state.attempts, node, '61:33').revivable && !restarted,
       }),
     ),
   )
   if (x.asked(
     19,
-    valueAt(state.attempts, node, '60:8').revivable &&
-      itemAt(valueAt(state.attempts, node, '60:37').calls, 0, '60:37').action === 'reboot',
+    valueAt(state.attempts, node, '62:8').revivable &&
+      itemAt(valueAt(state.attempts, node, '62:37').calls, 0, '62:37').action === 'reboot',
   )) {
     state.attempts = x.wrote(
       20,
-      put(state.attempts, node, alter(valueAt(state.attempts, node, '61:7'), { void: false })),
+      put(state.attempts, node, alter(valueAt(state.attempts, node, '63:7'), { void: false })),
     )
   }
 }
 
-/** spec/cluster/fencer.mu:65 */
+/** spec/cluster/fencer.mu:67 */
 function onReappeared(x: FencerWork, { node }: Reappeared): void {
   const { state } = x
   if (!x.asked(21, has(keysOf(state.attempts), node))) return x.refuse(21) // nobody fences it
-  state.attempts = x.wrote(22, put(state.attempts, node, alter(valueAt(state.attempts, node, '67:5'), { void: true })))
+  state.attempts = x.wrote(22, put(state.attempts, node, alter(valueAt(state.attempts, node, '69:5'), { void: true })))
 }
 
-/** spec/cluster/fencer.mu:70 */
+/** spec/cluster/fencer.mu:72 */
 function onFencingWanted(x: FencerWork, { node, request }: FencingWanted): void {
   const { state } = x
   state.wanted = x.wrote(23, put(state.wanted, node, request))
   begin(x, node)
 }
 
-/** spec/cluster/fencer.mu:74 */
+/** spec/cluster/fencer.mu:76 */
 function onFencingWithdrawn(x: FencerWork, { node }: FencingWithdrawn): void {
   const { state } = x
   x.cancel(delayTimer(node))
   state.wanted = x.wrote(24, dropKeys(state.wanted, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/fencer.mu:88 */
+/** spec/cluster/fencer.mu:90 */
 function onDelay(x: FencerWork, { node }: Delay): void {
   x.emit(Survey$({ kind: 'Survey', node }))
 }
 
-/** spec/cluster/fencer.mu:90 */
+/** spec/cluster/fencer.mu:92 */
 function onSurveyed(x: FencerWork, { node, topology }: Surveyed): void {
   const { state } = x
   // a new ring came in between
   if (!x.asked(25, has(keysOf(state.wanted), node) && !has(keysOf(state.attempts), node))) return x.refuse(25)
-  const request = valueAt(state.wanted, node, '92:19')
+  const request = valueAt(state.wanted, node, '94:19')
   const levels = new List<List<Call>>(
     levelsOf(topology, request.action).items.map(l => concat(queriesOf(l), callsOf(l, request.action))),
   )
@@ -432,77 +446,81 @@ function onSurveyed(x: FencerWork, { node, topology }: Surveyed): void {
   nextLevel(x, node)
 }
 
-/** spec/cluster/fencer.mu:125 */
+/** spec/cluster/fencer.mu:127 */
 function onSelfFencing(x: FencerWork, { nodes }: SelfFencing): void {
   const { state } = x
   state.selfFencing = x.wrote(27, nodes)
 }
 
-/** spec/cluster/fencer.mu:126 */
+/** spec/cluster/fencer.mu:128 */
 function onResetOver(x: FencerWork, { node, done: done2 }: ResetOver): void {
   const { state } = x
   // it was withdrawn
   if (!x.asked(
     28,
-    has(keysOf(state.wanted), node) && valueAt(state.wanted, node, '127:35').action !== 'on',
+    has(keysOf(state.wanted), node) && valueAt(state.wanted, node, '129:35').action !== 'on',
   )) return x.refuse(28)
   x.emit(FencingOver$({
     kind: 'FencingOver',
     node,
-    action: valueAt(state.wanted, node, '128:36').action,
+    action: valueAt(state.wanted, node, '130:36').action,
     done: done2,
     succeeded: done2 ? setOf<Call>([selfReset]) : emptySet<Call>(),
   }))
   state.wanted = x.wrote(29, dropKeys(state.wanted, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/fencer.mu:148 */
+/** spec/cluster/fencer.mu:150 */
 function onShot(x: FencerWork, { device, node, done: done2 }: Shot): void {
   const { state } = x
   // nobody called it
   if (!x.asked(
     30,
     has(keysOf(state.attempts), node) &&
-      itemAt(valueAt(state.attempts, node, '149:37').calls, 0, '149:37').device === device,
+      itemAt(valueAt(state.attempts, node, '151:37').calls, 0, '151:37').device === device,
   )) return x.refuse(30)
-  const attempt = valueAt(state.attempts, node, '150:19')
+  const attempt = valueAt(state.attempts, node, '152:19')
   if (x.asked(31, done2)) {
     state.attempts = x.wrote(
       32,
       put(
         state.attempts,
         node,
-        alter(valueAt(state.attempts, node, '151:15'), {
-          request: alter(valueAt(state.attempts, node, '151:15').request, {
-            succeeded: union(attempt.request.succeeded, setOf<Call>([itemAt(attempt.calls, 0, '151:81')])),
+        alter(valueAt(state.attempts, node, '153:15'), {
+          request: alter(valueAt(state.attempts, node, '153:15').request, {
+            succeeded: union(attempt.request.succeeded, setOf<Call>([itemAt(attempt.calls, 0, '153:81')])),
           }),
         }),
       ),
     )
   }
-  if (x.asked(33, done2 || !itemAt(attempt.calls, 0, '152:20').required)) {
-    call(x, node, new List<Call>(drop(attempt.calls, 1).items.filter(c => !(attempt.void && c.required))))
+  const last2 = itemAt(attempt.calls, 0, '154:16').required && !drop(attempt.calls, 1).items.some(c => c.required)
+  if (x.asked(33, done2 && last2 && attempt.void && attempt.request.action !== 'on')) {
+    x.emit(SwitchedOffLate$({ kind: 'SwitchedOffLate', node }))
+  }
+  if (x.asked(34, done2 || !itemAt(attempt.calls, 0, '158:20').required)) {
+    call(x, node, new List<Call>(drop(attempt.calls, 1).items.filter(c2 => !(attempt.void && c2.required))))
   } else {
     nextLevel(x, node)
   }
 }
 
-/** spec/cluster/fencer.mu:79 */
+/** spec/cluster/fencer.mu:81 */
 function begin(x: FencerWork, node: NodeId): void {
   const { state } = x
   if (!x.asked(0, has(keysOf(state.wanted), node))) return // nobody wants it any more
   if (!x.asked(1, !has(keysOf(state.attempts), node))) return // one attempt at a time
-  if (x.asked(2, valueAt(state.wanted, node, '82:8').delay > 0)) {
-    x.arm(delayTimer(node), delay(int(valueAt(state.wanted, node, '83:27').delay * 1, '83:27'), '83:7'))
+  if (x.asked(2, valueAt(state.wanted, node, '84:8').delay > 0)) {
+    x.arm(delayTimer(node), delay(int(valueAt(state.wanted, node, '85:27').delay * 1, '85:27'), '85:7'))
   } else {
     x.emit(Survey$({ kind: 'Survey', node }))
   }
 }
 
-/** spec/cluster/fencer.mu:104 */
+/** spec/cluster/fencer.mu:106 */
 function nextLevel(x: FencerWork, node: NodeId): void {
   const { state } = x
-  const attempt = valueAt(state.attempts, node, '105:19')
+  const attempt = valueAt(state.attempts, node, '107:19')
   const level = first(attempt.fallbacks)
   matched: {
     if (level !== null) {
@@ -512,7 +530,7 @@ function nextLevel(x: FencerWork, node: NodeId): void {
           put(
             state.attempts,
             node,
-            alter(valueAt(state.attempts, node, '108:9'), { fallbacks: drop(attempt.fallbacks, 1) }),
+            alter(valueAt(state.attempts, node, '110:9'), { fallbacks: drop(attempt.fallbacks, 1) }),
           ),
         )
         call(x, node, new List<Call>(level.items.filter(c => !has(attempt.request.succeeded, c))))
@@ -536,11 +554,11 @@ function nextLevel(x: FencerWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/fencer.mu:132 */
+/** spec/cluster/fencer.mu:134 */
 function call(x: FencerWork, node: NodeId, calls: List<Call>): void {
   const { state } = x
-  state.attempts = x.wrote(7, put(state.attempts, node, alter(valueAt(state.attempts, node, '133:5'), { calls })))
-  const request = valueAt(state.attempts, node, '134:19').request
+  state.attempts = x.wrote(7, put(state.attempts, node, alter(valueAt(state.attempts, node, '135:5'), { calls })))
+  const request = valueAt(state.attempts, node, '136:19').request
   const c = first(calls)
   matched: {
     if (c === null) {
@@ -564,14 +582,14 @@ function call(x: FencerWork, node: NodeId, calls: List<Call>): void {
       }))
       break matched
     }
-    unmatched('135:5')
+    unmatched('137:5')
   }
 }
 
-/** spec/cluster/fencer.mu:160 */
+/** spec/cluster/fencer.mu:166 */
 function finish(x: FencerWork, node: NodeId, done2: boolean): void {
   const { state } = x
-  const attempt = valueAt(state.attempts, node, '161:19')
+  const attempt = valueAt(state.attempts, node, '167:19')
   const answers = isWanted(x, node) && !attempt.void
   if (x.asked(9, answers || done2 && !attempt.void)) {
     x.emit(FencingOver$({
@@ -592,13 +610,13 @@ function finish(x: FencerWork, node: NodeId, done2: boolean): void {
 
 /**
  * A node that the operator switches off is lost before the device answers. It must not be rebooted for that.
- * (spec/cluster/fencer.mu:119)
+ * (spec/cluster/fencer.mu:121)
  */
 function isWanted({ state }: FencerReading, node: NodeId): boolean {
-  const action = valueAt(state.attempts, node, '120:18').request.action
+  const action = valueAt(state.attempts, node, '122:18').request.action
   return has(keysOf(state.wanted), node) &&
-    (valueAt(state.wanted, node, '122:33').action === action ||
-      action === 'off' && valueAt(state.wanted, node, '122:86').action === 'reboot')
+    (valueAt(state.wanted, node, '124:33').action === action ||
+      action === 'off' && valueAt(state.wanted, node, '124:86').action === 'reboot')
 }
 
 const settings: Settings<FencerConfig> = {
@@ -608,40 +626,41 @@ const settings: Settings<FencerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 80, column: 10, text: 'node in keys(wanted)', reason: 'nobody wants it any more' },
-  /* 1 */ { kind: 'when', file, line: 81, column: 10, text: 'node not in keys(attempts)', reason: 'one attempt at a time' },
-  /* 2 */ { kind: 'if', file, line: 82, column: 8, text: 'wanted[node].delay > 0' },
-  /* 3 */ { kind: 'where', file, line: 107, column: 25, text: 'isWanted(node) and not attempt.void' },
-  /* 4 */ { kind: 'assign', file, line: 108, column: 9, text: 'attempts[node].fallbacks := drop(attempt.fallbacks, 1)', field: 'attempts' },
-  /* 5 */ { kind: 'where', file, line: 111, column: 18, text: 'isWanted(node) and not attempt.void and attempt.request.action != "on" and node in selfFencing' },
-  /* 6 */ { kind: 'assign', file, line: 112, column: 9, text: 'attempts := attempts - { node }', field: 'attempts' },
-  /* 7 */ { kind: 'assign', file, line: 133, column: 5, text: 'attempts[node].calls := calls', field: 'attempts' },
-  /* 8 */ { kind: 'where', file, line: 137, column: 21, text: 'c.device in request.barred' },
-  /* 9 */ { kind: 'if', file, line: 163, column: 8, text: 'answers or done and not attempt.void' },
-  /* 10 */ { kind: 'assign', file, line: 166, column: 5, text: 'attempts := attempts - { node }', field: 'attempts' },
-  /* 11 */ { kind: 'if', file, line: 167, column: 8, text: 'answers' },
-  /* 12 */ { kind: 'assign', file, line: 167, column: 18, text: 'wanted := wanted - { node }', field: 'wanted' },
-  /* 13 */ { kind: 'assign', file, line: 48, column: 5, text: 'wanted := {}', field: 'wanted' },
-  /* 14 */ { kind: 'if', file, line: 51, column: 10, text: 'node in members or not members subset heard' },
-  /* 15 */ { kind: 'assign', file, line: 51, column: 56, text: 'attempts[node].void := true', field: 'attempts' },
-  /* 16 */ { kind: 'assign', file, line: 53, column: 5, text: 'heard := members', field: 'heard' },
-  /* 17 */ { kind: 'when', file, line: 58, column: 10, text: 'node in keys(attempts)', reason: 'nobody fences it' },
-  /* 18 */ { kind: 'assign', file, line: 59, column: 5, text: 'attempts[node].revivable := attempts[node].revivable and not restarted', field: 'attempts' },
-  /* 19 */ { kind: 'if', file, line: 60, column: 8, text: 'attempts[node].revivable and attempts[node].calls[0].action == "reboot"' },
-  /* 20 */ { kind: 'assign', file, line: 61, column: 7, text: 'attempts[node].void := false', field: 'attempts' },
-  /* 21 */ { kind: 'when', file, line: 66, column: 10, text: 'node in keys(attempts)', reason: 'nobody fences it' },
-  /* 22 */ { kind: 'assign', file, line: 67, column: 5, text: 'attempts[node].void := true', field: 'attempts' },
-  /* 23 */ { kind: 'assign', file, line: 71, column: 5, text: 'wanted[node] := request', field: 'wanted' },
-  /* 24 */ { kind: 'assign', file, line: 76, column: 5, text: 'wanted := wanted - { node }', field: 'wanted' },
-  /* 25 */ { kind: 'when', file, line: 91, column: 10, text: 'node in keys(wanted) and node not in keys(attempts)', reason: 'a new ring came in between' },
-  /* 26 */ { kind: 'assign', file, line: 94, column: 5, text: 'attempts[node] := Attempt( request: request, calls: [], fallbacks: levels, void: false, revivable: no d in topology.devices: d.unfences )', field: 'attempts' },
-  /* 27 */ { kind: 'assign', file, line: 125, column: 27, text: 'selfFencing := nodes', field: 'selfFencing' },
-  /* 28 */ { kind: 'when', file, line: 127, column: 10, text: 'node in keys(wanted) and wanted[node].action != "on"', reason: 'it was withdrawn' },
-  /* 29 */ { kind: 'assign', file, line: 129, column: 5, text: 'wanted := wanted - { node }', field: 'wanted' },
-  /* 30 */ { kind: 'when', file, line: 149, column: 10, text: 'node in keys(attempts) and attempts[node].calls[0].device == device', reason: 'nobody called it' },
-  /* 31 */ { kind: 'if', file, line: 151, column: 8, text: 'done' },
-  /* 32 */ { kind: 'assign', file, line: 151, column: 15, text: 'attempts[node].request.succeeded := attempt.request.succeeded + { attempt.calls[0] }', field: 'attempts' },
-  /* 33 */ { kind: 'if', file, line: 152, column: 8, text: 'done or not attempt.calls[0].required' },
+  /* 0 */ { kind: 'when', file, line: 82, column: 10, text: 'node in keys(wanted)', reason: 'nobody wants it any more' },
+  /* 1 */ { kind: 'when', file, line: 83, column: 10, text: 'node not in keys(attempts)', reason: 'one attempt at a time' },
+  /* 2 */ { kind: 'if', file, line: 84, column: 8, text: 'wanted[node].delay > 0' },
+  /* 3 */ { kind: 'where', file, line: 109, column: 25, text: 'isWanted(node) and not attempt.void' },
+  /* 4 */ { kind: 'assign', file, line: 110, column: 9, text: 'attempts[node].fallbacks := drop(attempt.fallbacks, 1)', field: 'attempts' },
+  /* 5 */ { kind: 'where', file, line: 113, column: 18, text: 'isWanted(node) and not attempt.void and attempt.request.action != "on" and node in selfFencing' },
+  /* 6 */ { kind: 'assign', file, line: 114, column: 9, text: 'attempts := attempts - { node }', field: 'attempts' },
+  /* 7 */ { kind: 'assign', file, line: 135, column: 5, text: 'attempts[node].calls := calls', field: 'attempts' },
+  /* 8 */ { kind: 'where', file, line: 139, column: 21, text: 'c.device in request.barred' },
+  /* 9 */ { kind: 'if', file, line: 169, column: 8, text: 'answers or done and not attempt.void' },
+  /* 10 */ { kind: 'assign', file, line: 172, column: 5, text: 'attempts := attempts - { node }', field: 'attempts' },
+  /* 11 */ { kind: 'if', file, line: 173, column: 8, text: 'answers' },
+  /* 12 */ { kind: 'assign', file, line: 173, column: 18, text: 'wanted := wanted - { node }', field: 'wanted' },
+  /* 13 */ { kind: 'assign', file, line: 50, column: 5, text: 'wanted := {}', field: 'wanted' },
+  /* 14 */ { kind: 'if', file, line: 53, column: 10, text: 'node in members or not members subset heard' },
+  /* 15 */ { kind: 'assign', file, line: 53, column: 56, text: 'attempts[node].void := true', field: 'attempts' },
+  /* 16 */ { kind: 'assign', file, line: 55, column: 5, text: 'heard := members', field: 'heard' },
+  /* 17 */ { kind: 'when', file, line: 60, column: 10, text: 'node in keys(attempts)', reason: 'nobody fences it' },
+  /* 18 */ { kind: 'assign', file, line: 61, column: 5, text: 'attempts[node].revivable := attempts[node].revivable and not restarted', field: 'attempts' },
+  /* 19 */ { kind: 'if', file, line: 62, column: 8, text: 'attempts[node].revivable and attempts[node].calls[0].action == "reboot"' },
+  /* 20 */ { kind: 'assign', file, line: 63, column: 7, text: 'attempts[node].void := false', field: 'attempts' },
+  /* 21 */ { kind: 'when', file, line: 68, column: 10, text: 'node in keys(attempts)', reason: 'nobody fences it' },
+  /* 22 */ { kind: 'assign', file, line: 69, column: 5, text: 'attempts[node].void := true', field: 'attempts' },
+  /* 23 */ { kind: 'assign', file, line: 73, column: 5, text: 'wanted[node] := request', field: 'wanted' },
+  /* 24 */ { kind: 'assign', file, line: 78, column: 5, text: 'wanted := wanted - { node }', field: 'wanted' },
+  /* 25 */ { kind: 'when', file, line: 93, column: 10, text: 'node in keys(wanted) and node not in keys(attempts)', reason: 'a new ring came in between' },
+  /* 26 */ { kind: 'assign', file, line: 96, column: 5, text: 'attempts[node] := Attempt( request: request, calls: [], fallbacks: levels, void: false, revivable: no d in topology.devices: d.unfences )', field: 'attempts' },
+  /* 27 */ { kind: 'assign', file, line: 127, column: 27, text: 'selfFencing := nodes', field: 'selfFencing' },
+  /* 28 */ { kind: 'when', file, line: 129, column: 10, text: 'node in keys(wanted) and wanted[node].action != "on"', reason: 'it was withdrawn' },
+  /* 29 */ { kind: 'assign', file, line: 131, column: 5, text: 'wanted := wanted - { node }', field: 'wanted' },
+  /* 30 */ { kind: 'when', file, line: 151, column: 10, text: 'node in keys(attempts) and attempts[node].calls[0].device == device', reason: 'nobody called it' },
+  /* 31 */ { kind: 'if', file, line: 153, column: 8, text: 'done' },
+  /* 32 */ { kind: 'assign', file, line: 153, column: 15, text: 'attempts[node].request.succeeded := attempt.request.succeeded + { attempt.calls[0] }', field: 'attempts' },
+  /* 33 */ { kind: 'if', file, line: 155, column: 8, text: 'done and last and attempt.void and attempt.request.action != "on"' },
+  /* 34 */ { kind: 'if', file, line: 158, column: 8, text: 'done or not attempt.calls[0].required' },
 ]
 
 const rules: Rules<FencerConfig, FencerState> = {
@@ -656,16 +675,16 @@ const rules: Rules<FencerConfig, FencerState> = {
   draft: (before, write) => produce<FencerState, Open<FencerState>>(before, write),
 }
 
-/** spec/cluster/fencer.mu:36 */
+/** spec/cluster/fencer.mu:38 */
 export const Fencer: Machine<FencerConfig, FencerState, {
   hears: Regular | Rejoined | Reappeared | FencingWanted | FencingWithdrawn | Surveyed | SelfFencing | ResetOver | Shot,
-  emits: Survey | AwaitReset | Shot | Shoot | FencingOver,
+  emits: Survey | AwaitReset | Shot | Shoot | FencingOver | SwitchedOffLate,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'e0338dc8b7fb7e17a719db4a1aff76faea71b3d7a435d32e3f49a61808291956',
+  hash: 'e95c11264b01d105b99f9e3ee51bb30e2249538228bbe21c262ef5a3926affa7',
   config: settings.fields,
   phases: [],
   state: rules.state,
@@ -683,7 +702,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
     ShotShape,
   ],
   sends: [],
-  emits: [SurveyShape, AwaitResetShape, ShotShape, ShootShape, FencingOverShape],
+  emits: [SurveyShape, AwaitResetShape, ShotShape, ShootShape, FencingOverShape, SwitchedOffLateShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

@@ -68,6 +68,7 @@ import {
   SynchronizedShape,
   satellitesOf,
 } from '../cluster.ts'
+import { type SwitchedOffLate, SwitchedOffLateShape } from '../cluster/fencer.ts'
 import { type Job, JobShape } from '../cluster/outcomes.ts'
 import { type Notice, NoticeShape, noticesOn } from '../cluster/recovery.ts'
 import {
@@ -104,7 +105,7 @@ const { delay, int, min, valueAt } = partialOps(file)
 
 /**
  * To the host of the parent: add the agent's parameters. And back, in the same order.
- * (spec/cluster/remote-nodes.mu:34)
+ * (spec/cluster/remote-nodes.mu:35)
  */
 export type Prepare = Rec & {
   readonly kind: 'Prepare'
@@ -114,7 +115,7 @@ export type Prepare = Rec & {
   readonly notice: Notice | null
 }
 
-/** spec/cluster/remote-nodes.mu:35 */
+/** spec/cluster/remote-nodes.mu:36 */
 export type Prepared = Rec & {
   readonly kind: 'Prepared'
   readonly satellite: NodeId
@@ -124,10 +125,10 @@ export type Prepared = Rec & {
   readonly call: string
 }
 
-/** For the log. (spec/cluster/remote-nodes.mu:37) */
+/** For the log. (spec/cluster/remote-nodes.mu:38) */
 export type GraceExpired = Rec & { readonly kind: 'GraceExpired'; readonly satellites: SortedSet<NodeId> }
 
-/** spec/cluster/remote-nodes.mu:39 */
+/** spec/cluster/remote-nodes.mu:40 */
 export type Liaison = Rec & { readonly parent: NodeId; readonly serial: number; readonly reported: boolean }
 
 export const PrepareShape: RecordShape = {
@@ -175,6 +176,7 @@ export const LiaisonShape: RecordShape = {
 
 const patience$ = maker<Named>('kind')
 const lull$ = maker<Named>('kind')
+const suspicion$ = maker<Named>('kind')
 const Ring$ = maker<Ring>('rep', 'seq')
 const Misses$ = maker<CibWord>('kind', 'ring', 'satellites', 'vetted')
 const Announce$ = maker<Announce>('kind', 'word')
@@ -251,6 +253,10 @@ export interface RemoteNodesState {
   readonly broken: SortedSet<NodeId>
   readonly announcing: boolean
   readonly notices: SortedMap<NodeId, SortedMap<Job, Notice>>
+  /**
+   * Satellites that reconnected while this node was fencing them, and that the device has switched off all the same.
+   */
+  readonly switchedOff: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
 }
 
@@ -262,6 +268,9 @@ const patience: Named = patience$({ kind: 'patience' })
 
 /** Most satellites are back sooner, and each that returns costs another transition. */
 const lull: Named = lull$({ kind: 'lull' })
+
+/** Longer than a parent takes to notice that a satellite has fallen silent. */
+const suspicion: Named = suspicion$({ kind: 'suspicion' })
 
 /** The state before `start`. */
 function fresh({ self }: RemoteNodesGiven): RemoteNodesState {
@@ -293,6 +302,7 @@ function fresh({ self }: RemoteNodesGiven): RemoteNodesState {
     broken: emptySet<NodeId>(),
     announcing: false,
     notices: emptyMap<NodeId, SortedMap<Job, Notice>>(),
+    switchedOff: emptySet<NodeId>(),
     armed: emptySet(),
   }
 }
@@ -327,6 +337,7 @@ function copy(state: RemoteNodesState): Open<RemoteNodesState> {
     broken: state.broken,
     announcing: state.announcing,
     notices: state.notices,
+    switchedOff: state.switchedOff,
     armed: state.armed,
   }
 }
@@ -403,6 +414,10 @@ function settle(state: Open<RemoteNodesState>, first: RemoteNodesState): boolean
     state.notices = first.notices
     settled = true
   }
+  if (phase !== 'Tracking' && !same(state.switchedOff, first.switchedOff)) {
+    state.switchedOff = first.switchedOff
+    settled = true
+  }
   return settled
 }
 
@@ -432,6 +447,14 @@ function react(name: string, phase: RemoteNodesPhase): Reaction<RemoteNodesWork>
       .with('Tracking', () => (x, { body, from }) => onRender(x, body as Render, from))
       .with('Dormant', () => ignoring('the next tenure begins with all of its state'))
       .exhaustive())
+    .with('SwitchedOffLate', () => match<RemoteNodesPhase, Reaction<RemoteNodesWork>>(phase)
+      .with('Tracking', () => (x, { body }) => onSwitchedOffLate(x, body as SwitchedOffLate))
+      .with('Dormant', () => ignoring('the next ring gives every satellite a grace period'))
+      .exhaustive())
+    .with('suspicion', () => match<RemoteNodesPhase, Reaction<RemoteNodesWork>>(phase)
+      .with('Tracking', () => x => onSuspicion(x))
+      .with('Dormant', () => ignoring('a new ring came in between'))
+      .exhaustive())
     .with('lull', () => match<RemoteNodesPhase, Reaction<RemoteNodesWork>>(phase)
       .with('Tracking', () => x => onLull(x))
       .with('Dormant', () => ignoring('a new ring came in between'))
@@ -452,71 +475,71 @@ function react(name: string, phase: RemoteNodesPhase): Reaction<RemoteNodesWork>
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/remote-nodes.mu:90 */
+/** spec/cluster/remote-nodes.mu:95 */
 function onCibLoaded(x: RemoteNodesWork, { stored }: CibLoaded): void {
   const { state } = x
   if (stored !== null) {
-    state.defined = x.wrote(44, stored.current.defined)
+    state.defined = x.wrote(46, stored.current.defined)
   } else {
     x.ignore('nothing has changed yet')
   }
 }
 
-/** spec/cluster/remote-nodes.mu:96 */
+/** spec/cluster/remote-nodes.mu:101 */
 function onSaveCib(x: RemoteNodesWork, { stored }: SaveCib): void {
   const { state } = x
-  state.defined = x.wrote(45, stored.current.defined)
-  state.vetted = x.wrote(46, emptySet<NodeId>())
+  state.defined = x.wrote(47, stored.current.defined)
+  state.vetted = x.wrote(48, emptySet<NodeId>())
   // all members store it before they say what they miss
-  if (!x.asked(47, state.phase === 'Tracking')) return x.refuse(47)
-  state.revised = x.wrote(48, true)
+  if (!x.asked(49, state.phase === 'Tracking')) return x.refuse(49)
+  state.revised = x.wrote(50, true)
 }
 
-/** spec/cluster/remote-nodes.mu:102 */
+/** spec/cluster/remote-nodes.mu:107 */
 function onRemotesSettled(x: RemoteNodesWork, { nodes }: RemotesSettled): void {
   const { state } = x
-  state.vetted = x.wrote(49, union(state.vetted, nodes))
+  state.vetted = x.wrote(51, union(state.vetted, nodes))
 }
 
-/** spec/cluster/remote-nodes.mu:106 */
+/** spec/cluster/remote-nodes.mu:111 */
 function onTransitional(x: RemoteNodesWork): void {
   suspend(x, emptySet<NodeId>())
 }
 
-/** spec/cluster/remote-nodes.mu:107 */
+/** spec/cluster/remote-nodes.mu:112 */
 function onRegular(x: RemoteNodesWork, { ring, members }: Regular): void {
   const { state } = x
   suspend(x, members)
-  state.current = x.wrote(50, ring)
+  state.current = x.wrote(52, ring)
 }
 
-/** spec/cluster/remote-nodes.mu:121 */
+/** spec/cluster/remote-nodes.mu:127 */
 function onSynchronized(x: RemoteNodesWork, { cluster }: Synchronized): void {
   const { state } = x
   // there is nothing to agree on
-  if (!x.asked(51, size(satellitesOf(cluster)) !== 0 && size(state.peers) !== 0)) return x.refuse(51)
+  if (!x.asked(53, size(satellitesOf(cluster)) !== 0 && size(state.peers) !== 0)) return x.refuse(53)
   x.emit(Announce$({
     kind: 'Announce',
     word: Misses$({ kind: 'Misses', ring: state.current, satellites: state.overdue, vetted: state.vetted }),
   }))
 }
 
-/** spec/cluster/remote-nodes.mu:125 */
+/** spec/cluster/remote-nodes.mu:131 */
 function onAnnouncedInDormant(x: RemoteNodesWork, { word, from: from2 }: Announced): void {
   const { state } = x
   matched: {
     if (word.kind === 'Misses') {
       const { ring, satellites, vetted: theirs } = word
-      if (x.asked(52, same(ring, state.current) && has(state.peers, from2))) {
-        state.vouched = x.wrote(53, union(state.vouched, theirs))
-        if (x.asked(54, satellites !== null)) {
+      if (x.asked(54, same(ring, state.current) && has(state.peers, from2))) {
+        state.vouched = x.wrote(55, union(state.vouched, theirs))
+        if (x.asked(56, satellites !== null)) {
           state.agreed = x.wrote(
-            55,
+            57,
             intersect(state.agreed ?? satellites ?? emptySet<NodeId>(), satellites ?? emptySet<NodeId>()),
           )
         }
-        state.capable = x.wrote(56, union(state.capable, setOf<NodeId>([from2])))
-        if (x.asked(57, same(state.capable, state.peers))) {
+        state.capable = x.wrote(58, union(state.capable, setOf<NodeId>([from2])))
+        if (x.asked(59, same(state.capable, state.peers))) {
           x.emit(AllKnowSatellites$({ kind: 'AllKnowSatellites' }))
         }
         break matched
@@ -529,107 +552,107 @@ function onAnnouncedInDormant(x: RemoteNodesWork, { word, from: from2 }: Announc
   }
 }
 
-/** spec/cluster/remote-nodes.mu:137 */
+/** spec/cluster/remote-nodes.mu:143 */
 function onExpecting(x: RemoteNodesWork, { satellites, unclean, acting, wait, redefined }: Expecting): void {
   const { state } = x
-  if (x.asked(58, state.phase === 'Dormant')) {
-    x.become(59, 'Tracking')
-    state.overdue = x.wrote(60, state.agreed)
-    state.vetted = x.wrote(61, state.vouched)
-    if (x.asked(62, !same(state.capable, state.peers))) {
+  if (x.asked(60, state.phase === 'Dormant')) {
+    x.become(61, 'Tracking')
+    state.overdue = x.wrote(62, state.agreed)
+    state.vetted = x.wrote(63, state.vouched)
+    if (x.asked(64, !same(state.capable, state.peers))) {
       beginRound(x)
     }
   }
   const added = without(satellites, state.listed)
-  state.listed = x.wrote(63, satellites)
-  state.acts = x.wrote(64, acting)
-  state.grace = x.wrote(65, wait)
-  if (x.asked(66, state.acts || state.overdue !== null)) {
-    state.overdue = x.wrote(67, intersect(state.overdue ?? emptySet<NodeId>(), unclean))
+  state.listed = x.wrote(65, satellites)
+  state.acts = x.wrote(66, acting)
+  state.grace = x.wrote(67, wait)
+  if (x.asked(68, state.acts || state.overdue !== null)) {
+    state.overdue = x.wrote(69, intersect(state.overdue ?? emptySet<NodeId>(), unclean))
   }
   for (const s of (redefined ? keysOf(state.liaisons) : without(keysOf(state.liaisons), state.listed)).items) {
     endTenure(x, s)
   }
   state.awaited = x.wrote(
-    68,
+    70,
     union(
       intersect(state.awaited, state.listed),
       without(intersect(added, unclean), state.overdue ?? emptySet<NodeId>()),
     ),
   )
-  state.gained = x.wrote(69, intersect(union(state.gained, intersect(added, state.linked)), state.listed))
+  state.gained = x.wrote(71, intersect(union(state.gained, intersect(added, state.linked)), state.listed))
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:159 */
+/** spec/cluster/remote-nodes.mu:165 */
 function onLinked(x: RemoteNodesWork, { satellite }: Linked): void {
   const { state } = x
-  state.linked = x.wrote(70, union(state.linked, setOf<NodeId>([satellite])))
-  if (!x.asked(71, state.phase === 'Tracking')) return x.refuse(71) // the next ring hears of it
-  state.gained = x.wrote(72, union(state.gained, intersect(setOf<NodeId>([satellite]), state.listed)))
+  state.linked = x.wrote(72, union(state.linked, setOf<NodeId>([satellite])))
+  if (!x.asked(73, state.phase === 'Tracking')) return x.refuse(73) // the next ring hears of it
+  state.gained = x.wrote(74, union(state.gained, intersect(setOf<NodeId>([satellite]), state.listed)))
   announce(x)
 }
 
-/** spec/cluster/remote-nodes.mu:165 */
+/** spec/cluster/remote-nodes.mu:171 */
 function onUnlinked(x: RemoteNodesWork, { satellite }: Unlinked): void {
   const { state } = x
-  state.linked = x.wrote(73, without(state.linked, setOf<NodeId>([satellite])))
-  if (!x.asked(74, state.phase === 'Tracking')) return x.refuse(74) // the next ring does not hear of it
-  state.gained = x.wrote(75, without(state.gained, setOf<NodeId>([satellite])))
-  state.broken = x.wrote(76, union(state.broken, intersect(setOf<NodeId>([satellite]), state.listed)))
+  state.linked = x.wrote(75, without(state.linked, setOf<NodeId>([satellite])))
+  if (!x.asked(76, state.phase === 'Tracking')) return x.refuse(76) // the next ring does not hear of it
+  state.gained = x.wrote(77, without(state.gained, setOf<NodeId>([satellite])))
+  state.broken = x.wrote(78, union(state.broken, intersect(setOf<NodeId>([satellite]), state.listed)))
   announce(x)
 }
 
-/** spec/cluster/remote-nodes.mu:180 */
+/** spec/cluster/remote-nodes.mu:186 */
 function onRender(x: RemoteNodesWork, { tenure, account }: Render, satellite: NodeId): void {
   const { self } = x
-  if (!x.asked(77, isHeld(x, satellite, tenure, self))) return x.refuse(77) // of an earlier tenure
+  if (!x.asked(79, isHeld(x, satellite, tenure, self))) return x.refuse(79) // of an earlier tenure
   x.emit(Announce$({ kind: 'Announce', word: Relays$({ kind: 'Relays', satellite, tenure, account }) }))
 }
 
-/** spec/cluster/remote-nodes.mu:194 */
+/** spec/cluster/remote-nodes.mu:200 */
 function onAnnouncedInTracking(x: RemoteNodesWork, { word, from: from2 }: Announced): void {
   const { state } = x
   matched: {
     if (word.kind === 'Connects') {
       const { ring, gained: more, broken: fewer } = word
-      if (x.asked(78, same(ring, state.current))) {
+      if (x.asked(80, same(ring, state.current))) {
         connect(x, from2, intersect(more, state.listed), fewer)
         break matched
       }
     }
     if (word.kind === 'Relays') {
       const { satellite, tenure, account } = word
-      if (x.asked(79, isHeld(x, satellite, tenure, from2))) {
+      if (x.asked(81, isHeld(x, satellite, tenure, from2))) {
         hear(x, satellite, account)
         break matched
       }
     }
     if (word.kind === 'Noted') {
       const { ring: ring2 } = word
-      if (x.asked(80, same(ring2, state.current))) {
-        state.silent = x.wrote(81, without(state.silent, setOf<NodeId>([from2])))
-        state.capable = x.wrote(82, union(state.capable, setOf<NodeId>([from2])))
-        if (x.asked(83, size(state.silent) === 0)) {
-          state.noting = x.wrote(84, emptySet<NodeId>())
+      if (x.asked(82, same(ring2, state.current))) {
+        state.silent = x.wrote(83, without(state.silent, setOf<NodeId>([from2])))
+        state.capable = x.wrote(84, union(state.capable, setOf<NodeId>([from2])))
+        if (x.asked(85, size(state.silent) === 0)) {
+          state.noting = x.wrote(86, emptySet<NodeId>())
         }
         break matched
       }
     }
     if (word.kind === 'GoesOn') {
       const { ring: ring3 } = word
-      if (x.asked(85, same(ring3, state.current) && state.lulling)) {
-        state.lulling = x.wrote(86, false)
-        state.excused = x.wrote(87, state.awaited)
+      if (x.asked(87, same(ring3, state.current) && state.lulling)) {
+        state.lulling = x.wrote(88, false)
+        state.excused = x.wrote(89, state.awaited)
         break matched
       }
     }
     if (word.kind === 'GivesUp') {
       const { ring: ring4, satellites } = word
-      if (x.asked(88, same(ring4, state.current) && state.acts && meets(satellites, state.timed))) {
+      if (x.asked(90, same(ring4, state.current) && state.acts && meets(satellites, state.timed))) {
         x.emit(GraceExpired$({ kind: 'GraceExpired', satellites: intersect(satellites, state.timed) }))
-        state.overdue = x.wrote(89, union(state.overdue ?? emptySet<NodeId>(), intersect(satellites, state.timed)))
-        state.awaited = x.wrote(90, without(state.awaited, intersect(satellites, state.timed)))
+        state.overdue = x.wrote(91, union(state.overdue ?? emptySet<NodeId>(), intersect(satellites, state.timed)))
+        state.awaited = x.wrote(92, without(state.awaited, intersect(satellites, state.timed)))
         break matched
       }
     }
@@ -641,48 +664,63 @@ function onAnnouncedInTracking(x: RemoteNodesWork, { word, from: from2 }: Announ
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:294 */
+/** spec/cluster/remote-nodes.mu:301 */
+function onSwitchedOffLate(x: RemoteNodesWork, { node }: SwitchedOffLate): void {
+  const { state } = x
+  if (!x.asked(93, has(state.listed, node))) return x.refuse(93) // it is no satellite
+  state.switchedOff = x.wrote(94, union(state.switchedOff, setOf<NodeId>([node])))
+  x.arm(suspicion, 30000)
+  skipGrace(x)
+}
+
+/** spec/cluster/remote-nodes.mu:308 */
+function onSuspicion(x: RemoteNodesWork): void {
+  const { state } = x
+  state.switchedOff = x.wrote(95, emptySet<NodeId>())
+}
+
+/** spec/cluster/remote-nodes.mu:318 */
 function onLull(x: RemoteNodesWork): void {
   const { self, state } = x
-  if (!x.asked(91, self === min(state.peers, '295:18'))) return x.refuse(91) // the first member says it
+  if (!x.asked(96, self === min(state.peers, '319:18'))) return x.refuse(96) // the first member says it
   x.emit(Announce$({ kind: 'Announce', word: GoesOn$({ kind: 'GoesOn', ring: state.current }) }))
 }
 
-/** spec/cluster/remote-nodes.mu:299 */
+/** spec/cluster/remote-nodes.mu:323 */
 function onPatience(x: RemoteNodesWork): void {
   const { self, state } = x
-  if (!x.asked(92, self === min(state.peers, '300:18'))) return x.refuse(92) // the first member says it
+  if (!x.asked(97, self === min(state.peers, '324:18'))) return x.refuse(97) // the first member says it
   x.emit(Announce$({
     kind: 'Announce',
     word: GivesUp$({ kind: 'GivesUp', ring: state.current, satellites: state.timed }),
   }))
 }
 
-/** spec/cluster/remote-nodes.mu:307 */
+/** spec/cluster/remote-nodes.mu:331 */
 function onPlanned(x: RemoteNodesWork, { transition, cluster }: Planned): void {
   const { state } = x
-  state.notices = x.wrote(93, mapValues(keepKeys(cluster.hosts, state.linked), h => noticesOn(transition, h)))
+  state.notices = x.wrote(98, mapValues(keepKeys(cluster.hosts, state.linked), h => noticesOn(transition, h)))
 }
 
-/** spec/cluster/remote-nodes.mu:312 */
+/** spec/cluster/remote-nodes.mu:336 */
 function onDirected(x: RemoteNodesWork, { node, directive }: Directed): void {
   const { state } = x
   const spared = same(directive, Dismiss$({ kind: 'Dismiss' })) && (has(state.unnoted, node) || has(state.noting, node))
-  if (x.asked(94, isParentOf(x, node) && valueAt(state.liaisons, node, '315:29').reported && !spared)) {
+  if (x.asked(99, isParentOf(x, node) && valueAt(state.liaisons, node, '339:29').reported && !spared)) {
     const notice = directive.kind === 'BeginJob'
       ? get(get(state.notices, node) ?? emptyMap<Job, Notice>(), directive.job)
       : null
-    const tenure = Tenure$({ ring: state.current, serial: valueAt(state.liaisons, node, '320:50').serial })
+    const tenure = Tenure$({ ring: state.current, serial: valueAt(state.liaisons, node, '344:50').serial })
     x.emit(Prepare$({ kind: 'Prepare', satellite: node, tenure, directive, notice }))
   }
-  if (!x.asked(95, same(directive, Dismiss$({ kind: 'Dismiss' })))) return x.refuse(95) // its tenure goes on
-  state.liaisons = x.wrote(96, dropKeys(state.liaisons, setOf<NodeId>([node])))
-  state.gained = x.wrote(97, union(state.gained, intersect(setOf<NodeId>([node]), state.linked)))
-  state.awaited = x.wrote(98, without(state.awaited, setOf<NodeId>([node])))
+  if (!x.asked(100, same(directive, Dismiss$({ kind: 'Dismiss' })))) return x.refuse(100) // its tenure goes on
+  state.liaisons = x.wrote(101, dropKeys(state.liaisons, setOf<NodeId>([node])))
+  state.gained = x.wrote(102, union(state.gained, intersect(setOf<NodeId>([node]), state.linked)))
+  state.awaited = x.wrote(103, without(state.awaited, setOf<NodeId>([node])))
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:331 */
+/** spec/cluster/remote-nodes.mu:355 */
 function onPrepared(x: RemoteNodesWork, { satellite, tenure, directive, notice, call }: Prepared): void {
   const { state } = x
   x.send(
@@ -691,7 +729,7 @@ function onPrepared(x: RemoteNodesWork, { satellite, tenure, directive, notice, 
   )
 }
 
-/** spec/cluster/remote-nodes.mu:111 */
+/** spec/cluster/remote-nodes.mu:116 */
 function suspend(x: RemoteNodesWork, members: SortedSet<NodeId>): void {
   const { state } = x
   x.become(0, 'Dormant')
@@ -701,9 +739,10 @@ function suspend(x: RemoteNodesWork, members: SortedSet<NodeId>): void {
   state.vouched = x.wrote(4, emptySet<NodeId>())
   x.cancel(patience)
   x.cancel(lull)
+  x.cancel(suspicion)
 }
 
-/** spec/cluster/remote-nodes.mu:172 */
+/** spec/cluster/remote-nodes.mu:178 */
 function announce(x: RemoteNodesWork): void {
   const { state } = x
   // the next announcement has it
@@ -717,15 +756,15 @@ function announce(x: RemoteNodesWork): void {
   state.broken = x.wrote(8, emptySet<NodeId>())
 }
 
-/** spec/cluster/remote-nodes.mu:217 */
+/** spec/cluster/remote-nodes.mu:223 */
 function connect(x: RemoteNodesWork, parent: NodeId, more: SortedSet<NodeId>, fewer: SortedSet<NodeId>): void {
   const { self, state } = x
   for (const s of intersect(fewer, keysOf(state.liaisons)).items) {
-    if (x.asked(9, valueAt(state.liaisons, s, '219:10').parent === parent)) {
+    if (x.asked(9, valueAt(state.liaisons, s, '225:10').parent === parent)) {
       endTenure(x, s)
     }
   }
-  state.serial = x.wrote(10, int(state.serial + 1, '221:15'))
+  state.serial = x.wrote(10, int(state.serial + 1, '227:15'))
   for (const s2 of more.items) {
     if (x.asked(11, has(keysOf(state.liaisons), s2))) {
       forgetState(x, s2)
@@ -745,15 +784,15 @@ function connect(x: RemoteNodesWork, parent: NodeId, more: SortedSet<NodeId>, fe
   )
 }
 
-/** spec/cluster/remote-nodes.mu:232 */
+/** spec/cluster/remote-nodes.mu:238 */
 function forgetState(x: RemoteNodesWork, satellite: NodeId): void {
   const { state } = x
-  if (!x.asked(16, valueAt(state.liaisons, satellite, '233:10').reported)) return // nothing was known
+  if (!x.asked(16, valueAt(state.liaisons, satellite, '239:10').reported)) return // nothing was known
   state.awaited = x.wrote(17, union(state.awaited, setOf<NodeId>([satellite])))
   x.emit(RemoteLost$({ kind: 'RemoteLost', node: satellite }))
 }
 
-/** Whoever has a connection begins the next one. (spec/cluster/remote-nodes.mu:238) */
+/** Whoever has a connection begins the next one. (spec/cluster/remote-nodes.mu:244) */
 function endTenure(x: RemoteNodesWork, satellite: NodeId): void {
   const { state } = x
   forgetState(x, satellite)
@@ -761,16 +800,16 @@ function endTenure(x: RemoteNodesWork, satellite: NodeId): void {
   state.gained = x.wrote(19, union(state.gained, intersect(setOf<NodeId>([satellite]), state.linked)))
 }
 
-/** spec/cluster/remote-nodes.mu:244 */
+/** spec/cluster/remote-nodes.mu:250 */
 function hear(x: RemoteNodesWork, satellite: NodeId, account: Account): void {
   const { state } = x
   matched: {
     if (account.kind === 'WholeState') {
       const { own } = account
-      if (x.asked(20, !valueAt(state.liaisons, satellite, '246:33').reported)) {
+      if (x.asked(20, !valueAt(state.liaisons, satellite, '252:33').reported)) {
         state.liaisons = x.wrote(
           21,
-          put(state.liaisons, satellite, alter(valueAt(state.liaisons, satellite, '247:9'), { reported: true })),
+          put(state.liaisons, satellite, alter(valueAt(state.liaisons, satellite, '253:9'), { reported: true })),
         )
         state.unnoted = x.wrote(22, union(state.unnoted, setOf<NodeId>([satellite])))
         state.awaited = x.wrote(23, without(state.awaited, setOf<NodeId>([satellite])))
@@ -779,7 +818,7 @@ function hear(x: RemoteNodesWork, satellite: NodeId, account: Account): void {
           state.excused = x.wrote(26, emptySet<NodeId>())
         }
         if (x.asked(27, has(state.timed, satellite))) {
-          x.arm(patience, delay(state.grace, '254:33'))
+          x.arm(patience, delay(state.grace, '260:33'))
         }
         x.emit(RemoteFound$({ kind: 'RemoteFound', node: satellite, own }))
         break matched
@@ -787,13 +826,13 @@ function hear(x: RemoteNodesWork, satellite: NodeId, account: Account): void {
     }
     if (account.kind === 'JobResult') {
       const { job, ending } = account
-      if (x.asked(28, valueAt(state.liaisons, satellite, '257:36').reported)) {
+      if (x.asked(28, valueAt(state.liaisons, satellite, '263:36').reported)) {
         x.emit(RemoteRan$({ kind: 'RemoteRan', node: satellite, job, ending }))
         break matched
       }
     }
     if (account.kind === 'ShutdownWanted') {
-      if (x.asked(29, valueAt(state.liaisons, satellite, '262:28').reported)) {
+      if (x.asked(29, valueAt(state.liaisons, satellite, '268:28').reported)) {
         x.emit(RemoteRetires$({ kind: 'RemoteRetires', node: satellite }))
         break matched
       }
@@ -805,7 +844,7 @@ function hear(x: RemoteNodesWork, satellite: NodeId, account: Account): void {
   }
 }
 
-/** spec/cluster/remote-nodes.mu:267 */
+/** spec/cluster/remote-nodes.mu:273 */
 function beginRound(x: RemoteNodesWork): void {
   const { state } = x
   state.noting = x.wrote(30, state.unnoted)
@@ -816,7 +855,7 @@ function beginRound(x: RemoteNodesWork): void {
   x.emit(Announce$({ kind: 'Announce', word: Noted$({ kind: 'Noted', ring: state.current }) }))
 }
 
-/** spec/cluster/remote-nodes.mu:276 */
+/** spec/cluster/remote-nodes.mu:282 */
 function review(x: RemoteNodesWork): void {
   const { state } = x
   announce(x)
@@ -829,8 +868,9 @@ function review(x: RemoteNodesWork): void {
   }
   if (x.asked(37, state.acts && size(state.timed) === 0 && size(state.awaited) !== 0)) {
     state.timed = x.wrote(38, state.awaited)
-    x.arm(patience, delay(state.grace, '283:7'))
+    x.arm(patience, delay(state.grace, '289:7'))
   }
+  skipGrace(x)
   const missing = state.acts ? state.awaited : emptySet<NodeId>()
   state.excused = x.wrote(39, intersect(intersect(state.excused, missing), state.vetted))
   const excusable = !same(missing, state.excused) && subset(missing, state.vetted)
@@ -846,16 +886,28 @@ function review(x: RemoteNodesWork): void {
   }
 }
 
-/** spec/cluster/remote-nodes.mu:186 */
+/**
+ * A satellite that was switched off will not find another parent, so its fencing is repeated at once.
+ * (spec/cluster/remote-nodes.mu:311)
+ */
+function skipGrace(x: RemoteNodesWork): void {
+  const { state } = x
+  const lost = without(intersect(state.switchedOff, state.timed), keysOf(state.liaisons))
+  if (!x.asked(44, size(lost) !== 0)) return // none of them is missing
+  state.switchedOff = x.wrote(45, without(state.switchedOff, lost))
+  x.emit(Announce$({ kind: 'Announce', word: GivesUp$({ kind: 'GivesUp', ring: state.current, satellites: lost }) }))
+}
+
+/** spec/cluster/remote-nodes.mu:192 */
 function isHeld({ state }: RemoteNodesReading, satellite: NodeId, tenure: Tenure, parent: NodeId): boolean {
   const l = get(state.liaisons, satellite)
   if (l !== null) return l.parent === parent && same(tenure, Tenure$({ ring: state.current, serial: l.serial }))
   return false
 }
 
-/** spec/cluster/remote-nodes.mu:190 */
+/** spec/cluster/remote-nodes.mu:196 */
 function isParentOf({ self, state }: RemoteNodesReading, satellite: NodeId): boolean {
-  return has(keysOf(state.liaisons), satellite) && valueAt(state.liaisons, satellite, '190:74').parent === self
+  return has(keysOf(state.liaisons), satellite) && valueAt(state.liaisons, satellite, '196:74').parent === self
 }
 
 const settings: Settings<RemoteNodesConfig> = {
@@ -865,105 +917,110 @@ const settings: Settings<RemoteNodesConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 112, column: 5, text: 'become Dormant', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 113, column: 5, text: 'peers := members', field: 'peers' },
-  /* 2 */ { kind: 'assign', file, line: 114, column: 5, text: 'capable := {}', field: 'capable' },
-  /* 3 */ { kind: 'assign', file, line: 115, column: 5, text: 'agreed := None', field: 'agreed' },
-  /* 4 */ { kind: 'assign', file, line: 116, column: 5, text: 'vouched := {}', field: 'vouched' },
-  /* 5 */ { kind: 'when', file, line: 173, column: 10, text: 'not announcing and gained + broken != {}', reason: 'the next announcement has it' },
-  /* 6 */ { kind: 'assign', file, line: 175, column: 5, text: 'announcing := true', field: 'announcing' },
-  /* 7 */ { kind: 'assign', file, line: 176, column: 5, text: 'gained := {}', field: 'gained' },
-  /* 8 */ { kind: 'assign', file, line: 177, column: 5, text: 'broken := {}', field: 'broken' },
-  /* 9 */ { kind: 'if', file, line: 219, column: 10, text: 'liaisons[s].parent == parent' },
-  /* 10 */ { kind: 'assign', file, line: 221, column: 5, text: 'serial := serial + 1', field: 'serial' },
-  /* 11 */ { kind: 'if', file, line: 223, column: 10, text: 's in keys(liaisons)' },
-  /* 12 */ { kind: 'assign', file, line: 224, column: 7, text: 'liaisons[s] := Liaison(parent: parent, serial: serial, reported: false)', field: 'liaisons' },
-  /* 13 */ { kind: 'when', file, line: 226, column: 10, text: 'parent == self', reason: 'another node enquires' },
-  /* 14 */ { kind: 'assign', file, line: 227, column: 5, text: 'announcing := false', field: 'announcing' },
-  /* 15 */ { kind: 'assign', file, line: 228, column: 5, text: 'gained := gained - more & fewer', field: 'gained' },
-  /* 16 */ { kind: 'when', file, line: 233, column: 10, text: 'liaisons[satellite].reported', reason: 'nothing was known' },
-  /* 17 */ { kind: 'assign', file, line: 234, column: 5, text: 'awaited := awaited + { satellite }', field: 'awaited' },
-  /* 18 */ { kind: 'assign', file, line: 240, column: 5, text: 'liaisons := liaisons - { satellite }', field: 'liaisons' },
-  /* 19 */ { kind: 'assign', file, line: 241, column: 5, text: 'gained := gained + { satellite } & linked', field: 'gained' },
-  /* 20 */ { kind: 'where', file, line: 246, column: 29, text: 'not liaisons[satellite].reported' },
-  /* 21 */ { kind: 'assign', file, line: 247, column: 9, text: 'liaisons[satellite].reported := true', field: 'liaisons' },
-  /* 22 */ { kind: 'assign', file, line: 248, column: 9, text: 'unnoted := unnoted + { satellite }', field: 'unnoted' },
-  /* 23 */ { kind: 'assign', file, line: 249, column: 9, text: 'awaited := awaited - { satellite }', field: 'awaited' },
-  /* 24 */ { kind: 'assign', file, line: 250, column: 9, text: 'overdue := Some((overdue ?? {}) - { satellite })', field: 'overdue' },
-  /* 25 */ { kind: 'if', file, line: 252, column: 12, text: 'satellite in excused' },
-  /* 26 */ { kind: 'assign', file, line: 252, column: 35, text: 'excused := {}', field: 'excused' },
-  /* 27 */ { kind: 'if', file, line: 254, column: 12, text: 'satellite in timed' },
-  /* 28 */ { kind: 'where', file, line: 257, column: 36, text: 'liaisons[satellite].reported' },
-  /* 29 */ { kind: 'where', file, line: 262, column: 28, text: 'liaisons[satellite].reported' },
-  /* 30 */ { kind: 'assign', file, line: 268, column: 5, text: 'noting := unnoted', field: 'noting' },
-  /* 31 */ { kind: 'assign', file, line: 269, column: 5, text: 'unnoted := {}', field: 'unnoted' },
-  /* 32 */ { kind: 'assign', file, line: 270, column: 5, text: 'silent := peers', field: 'silent' },
-  /* 33 */ { kind: 'assign', file, line: 271, column: 5, text: 'revised := false', field: 'revised' },
-  /* 34 */ { kind: 'if', file, line: 278, column: 8, text: 'silent == {} and (unnoted != {} or revised)' },
-  /* 35 */ { kind: 'assign', file, line: 279, column: 5, text: 'timed := if acts then timed & awaited else {}', field: 'timed' },
-  /* 36 */ { kind: 'if', file, line: 280, column: 8, text: 'timed == {}' },
-  /* 37 */ { kind: 'if', file, line: 281, column: 8, text: 'acts and timed == {} and awaited != {}' },
-  /* 38 */ { kind: 'assign', file, line: 282, column: 7, text: 'timed := awaited', field: 'timed' },
-  /* 39 */ { kind: 'assign', file, line: 286, column: 5, text: 'excused := excused & missing & vetted', field: 'excused' },
-  /* 40 */ { kind: 'if', file, line: 288, column: 8, text: 'excusable and not lulling' },
-  /* 41 */ { kind: 'if', file, line: 289, column: 8, text: 'lulling and not excusable' },
-  /* 42 */ { kind: 'assign', file, line: 290, column: 5, text: 'lulling := excusable', field: 'lulling' },
-  /* 43 */ { kind: 'if', file, line: 291, column: 8, text: 'silent == {} and missing == excused' },
-  /* 44 */ { kind: 'assign', file, line: 92, column: 18, text: 'defined := s.current.defined', field: 'defined' },
-  /* 45 */ { kind: 'assign', file, line: 97, column: 5, text: 'defined := stored.current.defined', field: 'defined' },
-  /* 46 */ { kind: 'assign', file, line: 98, column: 5, text: 'vetted := {}', field: 'vetted' },
-  /* 47 */ { kind: 'when', file, line: 99, column: 10, text: 'phase == Tracking', reason: 'all members store it before they say what they miss' },
-  /* 48 */ { kind: 'assign', file, line: 100, column: 5, text: 'revised := true', field: 'revised' },
-  /* 49 */ { kind: 'assign', file, line: 102, column: 30, text: 'vetted := vetted + nodes', field: 'vetted' },
-  /* 50 */ { kind: 'assign', file, line: 109, column: 5, text: 'current := ring', field: 'current' },
-  /* 51 */ { kind: 'when', file, line: 122, column: 10, text: 'satellitesOf(cluster) != {} and peers != {}', reason: 'there is nothing to agree on' },
-  /* 52 */ { kind: 'where', file, line: 127, column: 46, text: 'ring == current and from in peers' },
-  /* 53 */ { kind: 'assign', file, line: 128, column: 9, text: 'vouched := vouched + theirs', field: 'vouched' },
-  /* 54 */ { kind: 'if', file, line: 129, column: 12, text: 'satellites != None' },
-  /* 55 */ { kind: 'assign', file, line: 129, column: 33, text: 'agreed := Some((agreed ?? satellites ?? {}) & (satellites ?? {}))', field: 'agreed' },
-  /* 56 */ { kind: 'assign', file, line: 130, column: 9, text: 'capable := capable + { from }', field: 'capable' },
-  /* 57 */ { kind: 'if', file, line: 131, column: 12, text: 'capable == peers' },
-  /* 58 */ { kind: 'if', file, line: 138, column: 8, text: 'phase == Dormant' },
-  /* 59 */ { kind: 'assign', file, line: 139, column: 7, text: 'become Tracking', field: 'phase' },
-  /* 60 */ { kind: 'assign', file, line: 140, column: 7, text: 'overdue := agreed', field: 'overdue' },
-  /* 61 */ { kind: 'assign', file, line: 141, column: 7, text: 'vetted := vouched', field: 'vetted' },
-  /* 62 */ { kind: 'if', file, line: 143, column: 10, text: 'capable != peers' },
-  /* 63 */ { kind: 'assign', file, line: 146, column: 5, text: 'listed := satellites', field: 'listed' },
-  /* 64 */ { kind: 'assign', file, line: 147, column: 5, text: 'acts := acting', field: 'acts' },
-  /* 65 */ { kind: 'assign', file, line: 148, column: 5, text: 'grace := wait', field: 'grace' },
-  /* 66 */ { kind: 'if', file, line: 149, column: 8, text: 'acts or overdue != None' },
-  /* 67 */ { kind: 'assign', file, line: 149, column: 34, text: 'overdue := Some((overdue ?? {}) & unclean)', field: 'overdue' },
-  /* 68 */ { kind: 'assign', file, line: 152, column: 5, text: 'awaited := awaited & listed + (added & unclean - (overdue ?? {}))', field: 'awaited' },
-  /* 69 */ { kind: 'assign', file, line: 153, column: 5, text: 'gained := (gained + added & linked) & listed', field: 'gained' },
-  /* 70 */ { kind: 'assign', file, line: 160, column: 5, text: 'linked := linked + { satellite }', field: 'linked' },
-  /* 71 */ { kind: 'when', file, line: 161, column: 10, text: 'phase == Tracking', reason: 'the next ring hears of it' },
-  /* 72 */ { kind: 'assign', file, line: 162, column: 5, text: 'gained := gained + { satellite } & listed', field: 'gained' },
-  /* 73 */ { kind: 'assign', file, line: 166, column: 5, text: 'linked := linked - { satellite }', field: 'linked' },
-  /* 74 */ { kind: 'when', file, line: 167, column: 10, text: 'phase == Tracking', reason: 'the next ring does not hear of it' },
-  /* 75 */ { kind: 'assign', file, line: 168, column: 5, text: 'gained := gained - { satellite }', field: 'gained' },
-  /* 76 */ { kind: 'assign', file, line: 169, column: 5, text: 'broken := broken + { satellite } & listed', field: 'broken' },
-  /* 77 */ { kind: 'when', file, line: 181, column: 10, text: 'isHeld(satellite, tenure, self)', reason: 'of an earlier tenure' },
-  /* 78 */ { kind: 'where', file, line: 196, column: 41, text: 'ring == current' },
-  /* 79 */ { kind: 'where', file, line: 197, column: 48, text: 'isHeld(satellite, tenure, from)' },
-  /* 80 */ { kind: 'where', file, line: 198, column: 25, text: 'ring == current' },
-  /* 81 */ { kind: 'assign', file, line: 199, column: 9, text: 'silent := silent - { from }', field: 'silent' },
-  /* 82 */ { kind: 'assign', file, line: 200, column: 9, text: 'capable := capable + { from }', field: 'capable' },
-  /* 83 */ { kind: 'if', file, line: 201, column: 12, text: 'silent == {}' },
-  /* 84 */ { kind: 'assign', file, line: 201, column: 27, text: 'noting := {}', field: 'noting' },
-  /* 85 */ { kind: 'where', file, line: 203, column: 26, text: 'ring == current and lulling' },
-  /* 86 */ { kind: 'assign', file, line: 204, column: 9, text: 'lulling := false', field: 'lulling' },
-  /* 87 */ { kind: 'assign', file, line: 205, column: 9, text: 'excused := awaited', field: 'excused' },
-  /* 88 */ { kind: 'where', file, line: 207, column: 39, text: 'ring == current and acts and satellites meets timed' },
-  /* 89 */ { kind: 'assign', file, line: 209, column: 9, text: 'overdue := Some((overdue ?? {}) + satellites & timed)', field: 'overdue' },
-  /* 90 */ { kind: 'assign', file, line: 210, column: 9, text: 'awaited := awaited - satellites & timed', field: 'awaited' },
-  /* 91 */ { kind: 'when', file, line: 295, column: 10, text: 'self == min(peers)', reason: 'the first member says it' },
-  /* 92 */ { kind: 'when', file, line: 300, column: 10, text: 'self == min(peers)', reason: 'the first member says it' },
-  /* 93 */ { kind: 'assign', file, line: 310, column: 19, text: 'notices := { s: noticesOn(transition, h) for s, h in cluster.hosts & linked }', field: 'notices' },
-  /* 94 */ { kind: 'if', file, line: 315, column: 8, text: 'isParentOf(node) and liaisons[node].reported and not spared' },
-  /* 95 */ { kind: 'when', file, line: 323, column: 10, text: 'directive == Dismiss', reason: 'its tenure goes on' },
-  /* 96 */ { kind: 'assign', file, line: 324, column: 5, text: 'liaisons := liaisons - { node }', field: 'liaisons' },
-  /* 97 */ { kind: 'assign', file, line: 325, column: 5, text: 'gained := gained + { node } & linked', field: 'gained' },
-  /* 98 */ { kind: 'assign', file, line: 326, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
+  /* 0 */ { kind: 'assign', file, line: 117, column: 5, text: 'become Dormant', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 118, column: 5, text: 'peers := members', field: 'peers' },
+  /* 2 */ { kind: 'assign', file, line: 119, column: 5, text: 'capable := {}', field: 'capable' },
+  /* 3 */ { kind: 'assign', file, line: 120, column: 5, text: 'agreed := None', field: 'agreed' },
+  /* 4 */ { kind: 'assign', file, line: 121, column: 5, text: 'vouched := {}', field: 'vouched' },
+  /* 5 */ { kind: 'when', file, line: 179, column: 10, text: 'not announcing and gained + broken != {}', reason: 'the next announcement has it' },
+  /* 6 */ { kind: 'assign', file, line: 181, column: 5, text: 'announcing := true', field: 'announcing' },
+  /* 7 */ { kind: 'assign', file, line: 182, column: 5, text: 'gained := {}', field: 'gained' },
+  /* 8 */ { kind: 'assign', file, line: 183, column: 5, text: 'broken := {}', field: 'broken' },
+  /* 9 */ { kind: 'if', file, line: 225, column: 10, text: 'liaisons[s].parent == parent' },
+  /* 10 */ { kind: 'assign', file, line: 227, column: 5, text: 'serial := serial + 1', field: 'serial' },
+  /* 11 */ { kind: 'if', file, line: 229, column: 10, text: 's in keys(liaisons)' },
+  /* 12 */ { kind: 'assign', file, line: 230, column: 7, text: 'liaisons[s] := Liaison(parent: parent, serial: serial, reported: false)', field: 'liaisons' },
+  /* 13 */ { kind: 'when', file, line: 232, column: 10, text: 'parent == self', reason: 'another node enquires' },
+  /* 14 */ { kind: 'assign', file, line: 233, column: 5, text: 'announcing := false', field: 'announcing' },
+  /* 15 */ { kind: 'assign', file, line: 234, column: 5, text: 'gained := gained - more & fewer', field: 'gained' },
+  /* 16 */ { kind: 'when', file, line: 239, column: 10, text: 'liaisons[satellite].reported', reason: 'nothing was known' },
+  /* 17 */ { kind: 'assign', file, line: 240, column: 5, text: 'awaited := awaited + { satellite }', field: 'awaited' },
+  /* 18 */ { kind: 'assign', file, line: 246, column: 5, text: 'liaisons := liaisons - { satellite }', field: 'liaisons' },
+  /* 19 */ { kind: 'assign', file, line: 247, column: 5, text: 'gained := gained + { satellite } & linked', field: 'gained' },
+  /* 20 */ { kind: 'where', file, line: 252, column: 29, text: 'not liaisons[satellite].reported' },
+  /* 21 */ { kind: 'assign', file, line: 253, column: 9, text: 'liaisons[satellite].reported := true', field: 'liaisons' },
+  /* 22 */ { kind: 'assign', file, line: 254, column: 9, text: 'unnoted := unnoted + { satellite }', field: 'unnoted' },
+  /* 23 */ { kind: 'assign', file, line: 255, column: 9, text: 'awaited := awaited - { satellite }', field: 'awaited' },
+  /* 24 */ { kind: 'assign', file, line: 256, column: 9, text: 'overdue := Some((overdue ?? {}) - { satellite })', field: 'overdue' },
+  /* 25 */ { kind: 'if', file, line: 258, column: 12, text: 'satellite in excused' },
+  /* 26 */ { kind: 'assign', file, line: 258, column: 35, text: 'excused := {}', field: 'excused' },
+  /* 27 */ { kind: 'if', file, line: 260, column: 12, text: 'satellite in timed' },
+  /* 28 */ { kind: 'where', file, line: 263, column: 36, text: 'liaisons[satellite].reported' },
+  /* 29 */ { kind: 'where', file, line: 268, column: 28, text: 'liaisons[satellite].reported' },
+  /* 30 */ { kind: 'assign', file, line: 274, column: 5, text: 'noting := unnoted', field: 'noting' },
+  /* 31 */ { kind: 'assign', file, line: 275, column: 5, text: 'unnoted := {}', field: 'unnoted' },
+  /* 32 */ { kind: 'assign', file, line: 276, column: 5, text: 'silent := peers', field: 'silent' },
+  /* 33 */ { kind: 'assign', file, line: 277, column: 5, text: 'revised := false', field: 'revised' },
+  /* 34 */ { kind: 'if', file, line: 284, column: 8, text: 'silent == {} and (unnoted != {} or revised)' },
+  /* 35 */ { kind: 'assign', file, line: 285, column: 5, text: 'timed := if acts then timed & awaited else {}', field: 'timed' },
+  /* 36 */ { kind: 'if', file, line: 286, column: 8, text: 'timed == {}' },
+  /* 37 */ { kind: 'if', file, line: 287, column: 8, text: 'acts and timed == {} and awaited != {}' },
+  /* 38 */ { kind: 'assign', file, line: 288, column: 7, text: 'timed := awaited', field: 'timed' },
+  /* 39 */ { kind: 'assign', file, line: 293, column: 5, text: 'excused := excused & missing & vetted', field: 'excused' },
+  /* 40 */ { kind: 'if', file, line: 295, column: 8, text: 'excusable and not lulling' },
+  /* 41 */ { kind: 'if', file, line: 296, column: 8, text: 'lulling and not excusable' },
+  /* 42 */ { kind: 'assign', file, line: 297, column: 5, text: 'lulling := excusable', field: 'lulling' },
+  /* 43 */ { kind: 'if', file, line: 298, column: 8, text: 'silent == {} and missing == excused' },
+  /* 44 */ { kind: 'when', file, line: 313, column: 10, text: 'lost != {}', reason: 'none of them is missing' },
+  /* 45 */ { kind: 'assign', file, line: 314, column: 5, text: 'switchedOff := switchedOff - lost', field: 'switchedOff' },
+  /* 46 */ { kind: 'assign', file, line: 97, column: 18, text: 'defined := s.current.defined', field: 'defined' },
+  /* 47 */ { kind: 'assign', file, line: 102, column: 5, text: 'defined := stored.current.defined', field: 'defined' },
+  /* 48 */ { kind: 'assign', file, line: 103, column: 5, text: 'vetted := {}', field: 'vetted' },
+  /* 49 */ { kind: 'when', file, line: 104, column: 10, text: 'phase == Tracking', reason: 'all members store it before they say what they miss' },
+  /* 50 */ { kind: 'assign', file, line: 105, column: 5, text: 'revised := true', field: 'revised' },
+  /* 51 */ { kind: 'assign', file, line: 107, column: 30, text: 'vetted := vetted + nodes', field: 'vetted' },
+  /* 52 */ { kind: 'assign', file, line: 114, column: 5, text: 'current := ring', field: 'current' },
+  /* 53 */ { kind: 'when', file, line: 128, column: 10, text: 'satellitesOf(cluster) != {} and peers != {}', reason: 'there is nothing to agree on' },
+  /* 54 */ { kind: 'where', file, line: 133, column: 46, text: 'ring == current and from in peers' },
+  /* 55 */ { kind: 'assign', file, line: 134, column: 9, text: 'vouched := vouched + theirs', field: 'vouched' },
+  /* 56 */ { kind: 'if', file, line: 135, column: 12, text: 'satellites != None' },
+  /* 57 */ { kind: 'assign', file, line: 135, column: 33, text: 'agreed := Some((agreed ?? satellites ?? {}) & (satellites ?? {}))', field: 'agreed' },
+  /* 58 */ { kind: 'assign', file, line: 136, column: 9, text: 'capable := capable + { from }', field: 'capable' },
+  /* 59 */ { kind: 'if', file, line: 137, column: 12, text: 'capable == peers' },
+  /* 60 */ { kind: 'if', file, line: 144, column: 8, text: 'phase == Dormant' },
+  /* 61 */ { kind: 'assign', file, line: 145, column: 7, text: 'become Tracking', field: 'phase' },
+  /* 62 */ { kind: 'assign', file, line: 146, column: 7, text: 'overdue := agreed', field: 'overdue' },
+  /* 63 */ { kind: 'assign', file, line: 147, column: 7, text: 'vetted := vouched', field: 'vetted' },
+  /* 64 */ { kind: 'if', file, line: 149, column: 10, text: 'capable != peers' },
+  /* 65 */ { kind: 'assign', file, line: 152, column: 5, text: 'listed := satellites', field: 'listed' },
+  /* 66 */ { kind: 'assign', file, line: 153, column: 5, text: 'acts := acting', field: 'acts' },
+  /* 67 */ { kind: 'assign', file, line: 154, column: 5, text: 'grace := wait', field: 'grace' },
+  /* 68 */ { kind: 'if', file, line: 155, column: 8, text: 'acts or overdue != None' },
+  /* 69 */ { kind: 'assign', file, line: 155, column: 34, text: 'overdue := Some((overdue ?? {}) & unclean)', field: 'overdue' },
+  /* 70 */ { kind: 'assign', file, line: 158, column: 5, text: 'awaited := awaited & listed + (added & unclean - (overdue ?? {}))', field: 'awaited' },
+  /* 71 */ { kind: 'assign', file, line: 159, column: 5, text: 'gained := (gained + added & linked) & listed', field: 'gained' },
+  /* 72 */ { kind: 'assign', file, line: 166, column: 5, text: 'linked := linked + { satellite }', field: 'linked' },
+  /* 73 */ { kind: 'when', file, line: 167, column: 10, text: 'phase == Tracking', reason: 'the next ring hears of it' },
+  /* 74 */ { kind: 'assign', file, line: 168, column: 5, text: 'gained := gained + { satellite } & listed', field: 'gained' },
+  /* 75 */ { kind: 'assign', file, line: 172, column: 5, text: 'linked := linked - { satellite }', field: 'linked' },
+  /* 76 */ { kind: 'when', file, line: 173, column: 10, text: 'phase == Tracking', reason: 'the next ring does not hear of it' },
+  /* 77 */ { kind: 'assign', file, line: 174, column: 5, text: 'gained := gained - { satellite }', field: 'gained' },
+  /* 78 */ { kind: 'assign', file, line: 175, column: 5, text: 'broken := broken + { satellite } & listed', field: 'broken' },
+  /* 79 */ { kind: 'when', file, line: 187, column: 10, text: 'isHeld(satellite, tenure, self)', reason: 'of an earlier tenure' },
+  /* 80 */ { kind: 'where', file, line: 202, column: 41, text: 'ring == current' },
+  /* 81 */ { kind: 'where', file, line: 203, column: 48, text: 'isHeld(satellite, tenure, from)' },
+  /* 82 */ { kind: 'where', file, line: 204, column: 25, text: 'ring == current' },
+  /* 83 */ { kind: 'assign', file, line: 205, column: 9, text: 'silent := silent - { from }', field: 'silent' },
+  /* 84 */ { kind: 'assign', file, line: 206, column: 9, text: 'capable := capable + { from }', field: 'capable' },
+  /* 85 */ { kind: 'if', file, line: 207, column: 12, text: 'silent == {}' },
+  /* 86 */ { kind: 'assign', file, line: 207, column: 27, text: 'noting := {}', field: 'noting' },
+  /* 87 */ { kind: 'where', file, line: 209, column: 26, text: 'ring == current and lulling' },
+  /* 88 */ { kind: 'assign', file, line: 210, column: 9, text: 'lulling := false', field: 'lulling' },
+  /* 89 */ { kind: 'assign', file, line: 211, column: 9, text: 'excused := awaited', field: 'excused' },
+  /* 90 */ { kind: 'where', file, line: 213, column: 39, text: 'ring == current and acts and satellites meets timed' },
+  /* 91 */ { kind: 'assign', file, line: 215, column: 9, text: 'overdue := Some((overdue ?? {}) + satellites & timed)', field: 'overdue' },
+  /* 92 */ { kind: 'assign', file, line: 216, column: 9, text: 'awaited := awaited - satellites & timed', field: 'awaited' },
+  /* 93 */ { kind: 'when', file, line: 302, column: 10, text: 'node in listed', reason: 'it is no satellite' },
+  /* 94 */ { kind: 'assign', file, line: 303, column: 5, text: 'switchedOff := switchedOff + { node }', field: 'switchedOff' },
+  /* 95 */ { kind: 'assign', file, line: 308, column: 30, text: 'switchedOff := {}', field: 'switchedOff' },
+  /* 96 */ { kind: 'when', file, line: 319, column: 10, text: 'self == min(peers)', reason: 'the first member says it' },
+  /* 97 */ { kind: 'when', file, line: 324, column: 10, text: 'self == min(peers)', reason: 'the first member says it' },
+  /* 98 */ { kind: 'assign', file, line: 334, column: 19, text: 'notices := { s: noticesOn(transition, h) for s, h in cluster.hosts & linked }', field: 'notices' },
+  /* 99 */ { kind: 'if', file, line: 339, column: 8, text: 'isParentOf(node) and liaisons[node].reported and not spared' },
+  /* 100 */ { kind: 'when', file, line: 347, column: 10, text: 'directive == Dismiss', reason: 'its tenure goes on' },
+  /* 101 */ { kind: 'assign', file, line: 348, column: 5, text: 'liaisons := liaisons - { node }', field: 'liaisons' },
+  /* 102 */ { kind: 'assign', file, line: 349, column: 5, text: 'gained := gained + { node } & linked', field: 'gained' },
+  /* 103 */ { kind: 'assign', file, line: 350, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
 ]
 
 const rules: Rules<RemoteNodesConfig, RemoteNodesState> = {
@@ -1004,13 +1061,14 @@ const rules: Rules<RemoteNodesConfig, RemoteNodesState> = {
       durable: false,
       phases: ['Tracking'],
     },
+    { name: 'switchedOff', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Tracking'] },
   ],
   fresh,
   react,
   draft: (before, write) => produce<RemoteNodesState, Open<RemoteNodesState>>(before, write),
 }
 
-/** spec/cluster/remote-nodes.mu:41 */
+/** spec/cluster/remote-nodes.mu:42 */
 export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   hears: CibLoaded
     | SaveCib
@@ -1022,6 +1080,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
     | Expecting
     | Linked
     | Unlinked
+    | SwitchedOffLate
     | Planned
     | Directed
     | Prepared,
@@ -1040,13 +1099,14 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '1969b7102a337104b5b1e8555288dee9694b3224b0457cd51c5206f629d73b43',
+  hash: '9c8f0e3917cd249fff28325f8eecfeb3a358f40d7e455ede6ea8400cf4ee136b',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,
   timers: [
     { kind: 'record', name: 'patience', tag: true, fields: [] },
     { kind: 'record', name: 'lull', tag: true, fields: [] },
+    { kind: 'record', name: 'suspicion', tag: true, fields: [] },
   ],
   receives: [RenderShape],
   hears: [
@@ -1060,6 +1120,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
     ExpectingShape,
     LinkedShape,
     UnlinkedShape,
+    SwitchedOffLateShape,
     PlannedShape,
     DirectedShape,
     PreparedShape,

@@ -15,6 +15,8 @@ signal FencingOver(node: Node, action: text, done: bool, succeeded: set<Call>)
 signal Rejoined(node: Node, restarted: bool)
 /// A satellite has reported its state, and may soon run something.
 signal Reappeared(node: Node)
+/// The devices have switched off a node that had come back meanwhile. That proves nothing, but the node is probably down.
+signal SwitchedOffLate(node: Node)
 /// To the host: read what the CIB's text and the agents' metadata say about this target. And back.
 signal Survey(node: Node)
 signal Surveyed(node: Node, topology: Topology)
@@ -149,6 +151,10 @@ machine Fencer {
     when node in keys(attempts) and attempts[node].calls[0].device == device else "nobody called it"
     let attempt = attempts[node]
     if done { attempts[node].request.succeeded := attempt.request.succeeded + { attempt.calls[0] } }
+    let last = attempt.calls[0].required and no c in drop(attempt.calls, 1): c.required
+    if done and last and attempt.void and attempt.request.action != "on" {
+      emit SwitchedOffLate(node)
+    }
     if done or not attempt.calls[0].required {
       // A void attempt only switches on again.
       call(node, [c for c in drop(attempt.calls, 1) where not (attempt.void and c.required)])

@@ -24,6 +24,7 @@ use cluster: Announce,
   RemotesSettled,
   Proceed,
   satellitesOf
+use cluster/fencer: SwitchedOffLate
 use cluster/outcomes: Job
 use cluster/recovery: Notice, noticesOn
 use cluster/remote-messages: Tenure, Directive, Account, Enquire, Direct, Render
@@ -82,10 +83,14 @@ machine RemoteNodes {
     broken: set<Node> = {}
     announcing: bool = false
     notices: map<Node, map<Job, Notice>> = {}
+    /// Satellites that reconnected while this node was fencing them, and that the device has switched off all the same.
+    switchedOff: set<Node> = {}
   }
   timer patience = 20s
   /// Most satellites are back sooner, and each that returns costs another transition.
   timer lull = 2s
+  /// Longer than a parent takes to notice that a satellite has fallen silent.
+  timer suspicion = 30s
 
   on CibLoaded(stored) {
     match stored {
@@ -116,6 +121,7 @@ machine RemoteNodes {
     vouched := {}
     cancel patience
     cancel lull
+    cancel suspicion
   }
 
   on Synchronized(cluster) {
@@ -282,6 +288,7 @@ machine RemoteNodes {
       timed := awaited
       arm patience for grace
     }
+    skipGrace()
     let missing = if acts then awaited else {}
     excused := excused & missing & vetted
     let excusable = missing != excused and missing subset vetted
@@ -289,6 +296,23 @@ machine RemoteNodes {
     if lulling and not excusable { cancel lull }
     lulling := excusable
     if silent == {} and missing == excused { emit Proceed(without: missing) }
+  }
+
+  on SwitchedOffLate(node) in Tracking {
+    when node in listed else "it is no satellite"
+    switchedOff := switchedOff + { node }
+    arm suspicion
+    skipGrace()
+  }
+  ignore SwitchedOffLate in Dormant because "the next ring gives every satellite a grace period"
+  on suspicion in Tracking { switchedOff := {} }
+
+  /// A satellite that was switched off will not find another parent, so its fencing is repeated at once.
+  routine skipGrace() {
+    let lost = switchedOff & timed - keys(liaisons)
+    when lost != {} else "none of them is missing"
+    switchedOff := switchedOff - lost
+    emit Announce(word: GivesUp(ring: current, satellites: lost))
   }
 
   on lull in Tracking {
@@ -300,7 +324,7 @@ machine RemoteNodes {
     when self == min(peers) else "the first member says it"
     emit Announce(word: GivesUp(ring: current, satellites: timed))
   }
-  ignore patience, lull in Dormant because "a new ring came in between"
+  ignore patience, lull, suspicion in Dormant because "a new ring came in between"
 
   // ---------------------------------------------------------------- the transition
 

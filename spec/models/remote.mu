@@ -62,7 +62,7 @@ model RemoteLoss of RemoteRules {
     operator Reconnect at satellite <= 1
   }
   sometimes moves: exists m in members: m.Trials.active
-  expect holds, distinct 28_840
+  expect holds, distinct 29_145
 }
 
 /// It is out of reach when a member dies, whose resource is banned from it.
@@ -126,7 +126,7 @@ model RemoteReturns of RemoteRules {
   }
   within tenures: forall m in members: m.serial <= 5
   sometimes back: OnSatellite.starts == 2
-  expect holds, distinct 2_926
+  expect holds, distinct 2_971
 }
 
 /// Its daemon is killed and restarts.

@@ -3,6 +3,7 @@
 use cluster: Controller
 use cluster/fencer: Fencer
 use cluster/remote-executor: RemoteExecutor
+use models/remote-fencing: RemoteFencedAgain
 use cluster/remote-nodes: RemoteNodes
 use models/remote: RemoteInFlight, RemoteLeaves, RemoteLoss, RemoteOrphaned, RemoteReturns, RemoteUnrelated
 
@@ -52,4 +53,10 @@ mutant RemoteFencedLate of Fencer on RemoteReturns {
 mutant RemoteLeavesAtOnce of RemoteExecutor on RemoteLeaves {
   change `render(ShutdownWanted)` to `leave()`
   caught by unfenced
+}
+
+/// A satellite that was switched off after it had reconnected gets another grace period.
+mutant GrantsSecondGrace of RemoteNodes on RemoteFencedAgain {
+  change `switchedOff := switchedOff + { node }` to ``
+  caught by prompt
 }
