@@ -74,6 +74,11 @@ export function afterRestart(root: Element, { resource: id, node }: Placement): 
   return withResources(free, ids, one => ({ ...one, children: one.children.filter(set => !isRestartSet(set)) }))
 }
 
+/** A resource as it is configured, without what a restart has added to it or its members. */
+export function withoutRestartHolds(resource: Element): Element {
+  return { ...resource, children: resource.children.filter(one => !isRestartSet(one)).map(withoutRestartHolds) }
+}
+
 /** The outermost resources that are between the two halves of a restart. */
 export function heldByRestart(root: Element): readonly string[] {
   const held = (parent: Element | undefined): string[] =>

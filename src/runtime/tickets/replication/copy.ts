@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import { element, isElement, updating } from '../../../formats/cib/verbatim.ts'
 import { type Element, within } from '../../../formats/cib/xml.ts'
+import { withoutRestartHolds } from '../../../policy/edits/roles.ts'
 import { idOf, membersOf } from '../../../policy/edits/tree.ts'
 
 // A copy is a `configuration` element with only what depends on one ticket. Functions throw what an operator has to repair.
@@ -13,8 +14,16 @@ export interface Selection {
   readonly left: readonly string[]
 }
 
-/** The resources that cannot run without the ticket, and the constraints and tags that concern only them. */
+/**
+ * The resources that cannot run without the ticket, and the constraints and tags that concern only them. A restart stops a resource by
+ * a temporary change, which stays at its site: after a failover it would keep the service down.
+ */
 export function select(cib: Element, ticket: string): Selection {
+  const { copy, left } = selectAsWritten(cib, ticket)
+  return { copy: withoutRestartHolds(copy), left }
+}
+
+function selectAsWritten(cib: Element, ticket: string): Selection {
   const section = (name: string): Element[] => within(cib, 'configuration', name)?.children.filter(isElement) ?? []
   const [resources = [], constraints = [], tags = []] = sections.map(section)
   const named = resolver(resources, tags)
@@ -51,7 +60,7 @@ export function partsOf(copy: Element): Element[] {
 
 /** The CIB with `offered` in place of its own copy. Whatever else it has stays, and stays in its order. */
 export function withCopy(cib: Element, ticket: string, offered: Element): Element {
-  const own = new Set(partsOf(select(cib, ticket).copy))
+  const own = new Set(partsOf(selectAsWritten(cib, ticket).copy))
   const configuration = within(cib, 'configuration') ?? element('configuration')
   const rest = partsOf(configuration).filter(one => !own.has(one))
   // Only these sections have ids that others refer to; a node's id may equal any.
@@ -74,7 +83,7 @@ export function withCopy(cib: Element, ticket: string, offered: Element): Elemen
   }
   const result = offered.children.reduce((root, section) => withSection(root, own, section), cib)
   // Otherwise a sender could add what runs here without the ticket, or take over what belongs to this site.
-  if (digestOf(select(result, ticket).copy) !== digestOf(offered))
+  if (digestOf(selectAsWritten(result, ticket).copy) !== digestOf(offered))
     throw new Error(`at the receiver, other resources or constraints would depend on ${ticket} than those of the offer`)
   return result
 }

@@ -3,6 +3,7 @@ import type { Named, NodeId } from '../../../core/machine.ts'
 import { mapOf, rec } from '../../../core/value.ts'
 import { isElement, printVerbatim, readVerbatim } from '../../../formats/cib/verbatim.ts'
 import type { Element } from '../../../formats/cib/xml.ts'
+import { withoutRestartHolds } from '../../../policy/edits/roles.ts'
 import type { ServedHost } from '../../daemon/daemon.ts'
 import { digestOf, partsOf, sections, select, withCopy } from './copy.ts'
 import { differenceOf } from './difference.ts'
@@ -112,7 +113,8 @@ export function openReplica({ ticket, host, cib, owner, settings, localValues, n
     if (admitted.outcome !== 'Proceed') return { ...admitted, version: [] }
     const before = await read()
     const { copy: own } = select(before, ticket)
-    const received = copyIn(offer.xml)
+    // A sender of an earlier release includes the holds of its restarts.
+    const received = withoutRestartHolds(copyIn(offer.xml))
     const copy = localised(received, valuesFor(received), own)
     const hidden = [...localValues(), ...markedIn(received)]
     const offered = { version: versionOf(offer.version), offered: digestOf(copy) }

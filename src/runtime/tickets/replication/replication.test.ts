@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { printVerbatim, readVerbatim } from '../../../formats/cib/verbatim.ts'
 import type { Element } from '../../../formats/cib/xml.ts'
+import { withoutRestartHolds } from '../../../policy/edits/roles.ts'
 import { idOf } from '../../../policy/edits/tree.ts'
 import { seed, usually } from '../../../testing/random.ts'
 import { digestOf, partsOf, select, withCopy } from './copy.ts'
@@ -27,6 +28,15 @@ const needs = (id: string, ticket = 'shop'): string => `<rsc_ticket id="${id}-ne
 const copyOf = (root: Element): Element => select(root, 'shop').copy
 const idsOf = (root: Element): string[] => partsOf(copyOf(root)).map(idOf)
 const [a, b, c] = ['a', 'b', 'c'].map(id => primitive(id)) as [string, string, string]
+
+test('the temporary stop of a restart is no part of the copy, and a copy still replaces the resource', () => {
+  const hold =
+    '<meta_attributes id="cli-restart-a"><nvpair id="h" name="target-role" value="Stopped"/></meta_attributes>'
+  const held = cib(`<group id="g">${a.replace('</primitive>', `${hold}$&`)}</group>`, needs('g'))
+  expect(digestOf(copyOf(held))).toBe(digestOf(copyOf(cib(`<group id="g">${a}</group>`, needs('g')))))
+  const changed = withCopy(held, 'shop', copyOf(cib(`<group id="g">${a}${b}</group>`, needs('g'))))
+  expect([idsOf(changed), withoutRestartHolds(changed)]).toEqual([['g', 'g-needs'], changed])
+})
 
 describe('what depends on a ticket', () => {
   test.each([
