@@ -242,7 +242,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: '67be15a6255b7a61819f8e9c41806d33171dbc47c43d391ba7ea12fa285bba95',
+  hash: '41f57b3417ccf161e575839ffee2e2eb445ec6772f6e0b8f4249f9190d83847a',
   config: settings.fields,
   phases: [],
   state: rules.state,

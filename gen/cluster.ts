@@ -3415,7 +3415,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: 'dd2f37b37ca0f1e666fb3f9ddc40c7768a866697613f4422e3e8870cf42c583e',
+  hash: '5e0fdcc435c9084dfe9a0cfaffef8e9e14636abcefa3841a0a6a79b5cf06c6e0',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

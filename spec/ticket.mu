@@ -12,6 +12,8 @@
 ///
 /// Elections only choose who asks for a lease, so bids cannot endanger it. A floating member is a resource of its site's cluster. It
 /// starts without stored state on whichever node it runs, and renews the lease that it finds in the cluster.
+///
+/// `ticket/convergence` states what holds once faults end. `ticket/cib-writer` decides when the resources of a site have stopped.
 
 use ticket/bids: Offer, outbids, reclaims, wouldTake
 
@@ -26,8 +28,9 @@ type Keeping = Booth | Registry
 /// `Revoking`: the revoke is stored, and completes when the resources have stopped.
 type Result = Success | More | Pending | Overgrant | Idle | Redirect(owner: Node) | NoSite | Revoking
 /// `AllStopped`: the ticket is revoked in the CIB, and nothing that depends on it is active. `Unobserved`: it is revoked, and the
-/// resources cannot be observed. `NodeShutDown`: the cluster node beside this member was shut down, so no report will come.
-type SiteStatus = AllStopped | Unobserved | NodeShutDown
+/// resources cannot be observed. `NodeShutDown`: the cluster node beside this member was shut down, so no report will come, and the end
+/// of the lease stops whatever other nodes run. `LeftRunning`: it was shut down and left resources active that nothing will stop.
+type SiteStatus = AllStopped | Unobserved | NodeShutDown | LeftRunning
 /// Why an operator's request is refused. `NoTaker`: no other site answers and bids.
 type Obstacle = NoBid | NoQuorum | HandlerFailed | PrerequisiteFailed(name: text) | NoTaker
 /// What only the owner can do.
@@ -38,7 +41,8 @@ type Progress = Accepted | Completed | NotOwner | Unwanted
 message AskStatus
 /// `vacant`: the ticket has lost its owner, and is not revoked.
 message MyIndex(leader: Node?, term: int, validFor: duration, vacant: bool = false)
-message RequestVote(term: int, reason: Reason)
+/// `lastOwned` is the sender's variable of that name. Only members of a registry send it.
+message RequestVote(term: int, reason: Reason, lastOwned: int? = None)
 /// For nobody: an owner gives the ticket away.
 message VoteFor(leader: Node?, term: int, offer: Offer? = None)
 /// `round` says which heartbeat is acknowledged. boothd has none, and says 0.
@@ -66,12 +70,14 @@ signal HandedOver
 /// The member is asked to exit, and does so after `MayExit`.
 signal ShutDown
 signal MayExit
-/// Into the CIB of this site: whether it may run what depends on the ticket.
-signal WriteTicket(granted: bool, owner: Node?, term: int, validFor: duration)
+/// Into the CIB of this site: whether it may run what depends on the ticket. `awaited`: `SiteReported` is to follow this revocation.
+signal WriteTicket(granted: bool, owner: Node?, term: int, validFor: duration, awaited: bool = false)
 /// To the site: put the ticket in standby with this lease, and revoke it once the resources have stopped.
 signal DrainTicket(term: int, validFor: duration)
 /// The answer to the latest revocation or `DrainTicket`.
 signal SiteReported(status: SiteStatus)
+/// Every node of the site has been shut down for as long as a lease lasts, and nothing is active there.
+signal SiteUnavailable
 /// At a start, the CIB has the ticket granted: by boothd, or by a member with another state folder.
 signal GrantFound(term: int, validFor: duration)
 /// To a floating member, once: what its predecessor left in the cluster, and at most how long the grant there lasts.
@@ -84,7 +90,8 @@ signal Elected(term: int, voters: set<Node>)
 signal Standing(offer: Offer?, value: int, willing: bool, principal: bool, obstacle: Obstacle? = None)
 /// To `Candidacy`, before an election; `byOperator` for a grant.
 signal Consult(byOperator: bool)
-signal Consulted(obstacle: Obstacle?)
+/// `available`: the cluster of this site answers and could run resources, whatever else stands in the way.
+signal Consulted(obstacle: Obstacle?, available: bool = true)
 signal Renewing
 /// To `Forwarder`.
 signal Delegate(command: Command, owners: set<Node>, term: int)
@@ -141,6 +148,9 @@ machine Ticket {
     term: int = 0
     /// An operator took it back: nobody is to take it over.
     revoked: bool = false
+    /// The latest term that is known to have had an owner. With `revoked`, it is the term that the revoke ended. Failed elections raise
+    /// `term` but not this, so it tells whether a revoke came before or after a grant.
+    lastOwned: int = -1
     /// What the CIB says.
     granted: bool = false
     /// Resources that depend on the ticket may be active at this site.
@@ -166,6 +176,8 @@ machine Ticket {
     blanks: set<Node> = {}
     /// An operator vouches that no other site owns the ticket.
     forced: bool = false
+    /// `active` comes from before the start. The machine may have rebooted since, and then there is nothing left to protect.
+    unverified: bool = false
     /// A shutdown waits for the resources to stop.
     leaving: bool = false
     retired: bool = false
@@ -202,6 +214,8 @@ machine Ticket {
     takers: map<Node, int> = {}
     /// The sites that want it back, and since which round.
     claims: map<Node, int> = {}
+    /// For operators: the sites that have not answered, and that the grant waits for because one of them may still own the ticket.
+    unanswered: set<Node> = {}
   }
   /// The owner's lease, as this member knows it; the owner's own.
   timer expires = config.expire
@@ -238,6 +252,8 @@ machine Ticket {
   fn strict(): bool = config.keeps == Registry
   fn isBlank(): bool = strict() and not complete
   fn isSite(): bool = self in config.sites
+  /// Whether the ownership of this term is known to have ended.
+  fn isOver(theirs: int): bool = if revoked then theirs <= lastOwned else theirs < committed
   /// It neither votes, acknowledges nor stands.
   fn isSilent(): bool = config.floating and not (resumed and principal)
   fn precedes(
@@ -254,6 +270,7 @@ machine Ticket {
     if strict() and leader == Some(self) { vacant := true }
     if isBlank() { arm amnesia }
     if granted or isBlank() and config.reports { active := true }
+    unverified := strict() and active and config.assisted
     if strict() and active { arm hold }
     if granted and not strict() { arm inherited } else if active { write(false) }
     // How long ago it was given back nobody remembers.
@@ -272,6 +289,7 @@ machine Ticket {
   routine forget() {
     leader := None
     term := 0
+    lastOwned := -1
     revoked := false
     granted := false
     active := false
@@ -290,6 +308,7 @@ machine Ticket {
     revoked := wasRevoked
     revoking := wasRevoking
     vacant := inUse and not revoked
+    if inUse or revoked { lastOwned := last }
     if revoked {
       term := last
       committed := last
@@ -393,10 +412,11 @@ machine Ticket {
   routine write(now: bool) {
     when self in config.sites else "an arbitrator has no CIB"
     granted := now
-    emit WriteTicket(granted: now, owner: leader, term: term, validFor: left(expires))
+    emit WriteTicket(granted: now, owner: leader, term: term, validFor: left(expires), awaited: active and not now)
     cancel inherited
     if now {
       active := true
+      unverified := false
       cancel grace
       cancel hold
     } else if not config.reports {
@@ -414,8 +434,14 @@ machine Ticket {
       AllStopped => active := false
       Unobserved => allowForStop()
       NodeShutDown => exit()
+      LeftRunning => ignore "the owner keeps the ticket until a node is back"
     }
+    if status in { AllStopped, LeftRunning } { unverified := false }
     handOver()
+  }
+  on SiteUnavailable {
+    when strict() and mayRelease() else "no other site would take it"
+    release()
   }
   on grace {
     active := false
@@ -430,6 +456,7 @@ machine Ticket {
       leader := Some(self)
       term := max(term, theirs)
       committed := term
+      lastOwned := max(lastOwned, theirs)
       arm again
     }
     when phase != Leader else "the next renewal replaces it"
@@ -468,7 +495,7 @@ machine Ticket {
       skipTo(theirs)
       arm again
     }
-    when validFor > 0s and theirs >= committed else "it knows nothing of an owner"
+    when validFor > 0s and not isOver(theirs) else "it knows nothing of an owner"
     when not armed(expires) else "there is a lease here"
     match owner {
       None => ignore "nobody owns it"
@@ -490,9 +517,10 @@ machine Ticket {
     if source == owner { cancel damping }
     revoked := false
     term := theirs
+    lastOwned := max(lastOwned, theirs)
     arm expires for promised
     if granted { write(false) }
-    if strict() { committed := min(committed, theirs) }
+    committed := min(committed, theirs)
     endRevoke(Redirect(owner))
     exit()
   }
@@ -571,12 +599,14 @@ machine Ticket {
   /// A former owner whose resources may still be active takes the ticket back whatever it bids, to release it when they have stopped.
   fn isStopping(): bool = strict() and active and reason == Reacquire
 
-  on Consulted(obstacle) {
+  /// A member that has restarted without its cluster could neither run the service nor ever release the ticket. It lets the lease
+  /// expire, as if it had stayed down.
+  on Consulted(obstacle, available) {
     when consulting else "it is decided"
     consulting := false
     match obstacle {
       None => campaign(reason)
-      Some(_) where isStopping() => campaign(reason)
+      Some(_) where isStopping() and (available or not unverified) => campaign(reason)
       Some(one) => {
         if reason == Admin {
           emit Declined(obstacle: one)
@@ -584,6 +614,7 @@ machine Ticket {
           cancel commit
           reason := TicketLost
         }
+        if strict() and phase == Init and leader == Some(self) { leader := None }
         if vacant or phase == Follower and not revoked { arm again }
       }
     }
@@ -593,7 +624,7 @@ machine Ticket {
   routine campaign(why: Reason) {
     consulting := false
     if committed >= term { term := term + 1 }
-    term := max(term, spent + 1)
+    term := max(term, spent + 1, lastOwned + 1)
     become Candidate
     leader := None
     votedFor := Some(self)
@@ -601,7 +632,7 @@ machine Ticket {
     reason := why
     cancel delay
     cancel expires
-    send RequestVote(term, reason: why) to others()
+    send RequestVote(term, reason: why, lastOwned: if strict() then Some(lastOwned) else None) to others()
     arm again
   }
 
@@ -611,15 +642,18 @@ machine Ticket {
     if strict() { committed := term }
   }
 
-  on RequestVote(term: theirs, reason: why) from peer {
+  on RequestVote(term: theirs, reason: why, lastOwned: theirOwned) from peer {
     when not isSilent() else "another partition may act for this site"
     let owned = armed(expires) and leader != Some(peer)
     // A ticket that was given away may still look valid.
     let givenAway = why == StepDown and leader != Some(self) and not strict()
-    // A former owner that was down has missed the revoke.
-    let outdated = why == TicketLost or strict() and why == Reacquire and theirs <= committed
+    if revoked and theirOwned ?? -1 > lastOwned { learnOfGrant(theirOwned ?? -1) }
+    // The candidate has missed the revoke. Without `lastOwned`, a former owner may also know of a later grant.
+    let outdated =
+      if theirOwned is Some(_) then why != Admin
+      else why == TicketLost or strict() and why == Reacquire and theirs <= committed
     if revoked and outdated {
-      reject(YouOutdated, peer)
+      send Rejected(result: YouOutdated, leader: None, term: if strict() then lastOwned else term, validFor: 0s) to peer
     } else if owned and not givenAway {
       reject(TermStillValid, peer)
     } else if theirs < term or strict() and armed(expires) and theirs <= pledged {
@@ -627,6 +661,14 @@ machine Ticket {
     } else if not armed(hold) {
       vote(peer, theirs)
     }
+  }
+
+  /// This member has missed a grant that followed the revoke.
+  routine learnOfGrant(owned: int) {
+    revoked := false
+    vacant := true
+    lastOwned := owned
+    if asked == Some(OfRevoke) { asked := None }
   }
 
   routine reject(
@@ -704,6 +746,7 @@ machine Ticket {
   on Rejected(result, leader: owner, term: theirs, validFor) from peer in Candidate {
     match owner {
       _ where strict() and result == TermOutdated and theirs < term => ignore "it answers an earlier request"
+      None where strict() and result == YouOutdated and theirs < lastOwned => ignore "it was granted again since"
       Some(one) where one == self => {
         when strict() and result == TermOutdated and theirs >= term else "it takes us for the owner, and will see"
         skipTo(theirs)
@@ -712,12 +755,14 @@ machine Ticket {
       Some(one) where strict()
         and reason == StepDown
         and former == Some(one) => ignore "it has not heard of the release yet"
+      Some(_) where revoked and isOver(theirs) and result == TermStillValid => ignore "it has missed the revoke"
       // Who rejects for the last moment of a lease is not asked again within the same moment.
       Some(one) => follow(one, theirs, max(validFor, if strict() then config.recheck else config.timeout), peer)
       None => if result == YouOutdated {
         become Init
         settle(None)
         revoked := true
+        lastOwned := max(lastOwned, theirs)
         skipTo(theirs)
         if granted { write(false) }
         handOver()
@@ -730,7 +775,16 @@ machine Ticket {
       }
     }
   }
-  ignore Rejected in Init, Follower, Leader because "nothing was asked"
+  /// The peer drops the heartbeats of this term, since its own elections or a restart have taken it further. A confirmed owner holds
+  /// the only lease, so it can continue in a later term without an election.
+  on Rejected(result, term: theirs) in Leader {
+    when strict() and confirmed and result == TermOutdated and theirs >= term else "it answers an earlier request"
+    when left(expires) > 0s else "the lease is over"
+    skipTo(theirs + 1)
+    lastOwned := term
+    beat()
+  }
+  ignore Rejected in Init, Follower because "nothing was asked"
 
   // ---------------------------------------------------------------- the owner
 
@@ -746,6 +800,7 @@ machine Ticket {
     forced := vouched
     revoked := false
     committed := term
+    lastOwned := term
     if not safe { arm commit for waits }
     arm expires for if strict() then config.expire - 2 * config.expire div config.drift else config.expire
     beat()
@@ -776,7 +831,7 @@ machine Ticket {
         send Heartbeat(term, validFor: valid, round: round) to whom
       }
       OfUpdate => send Update(term, validFor: left(expires)) to whom
-      OfRevoke => send Revoke(term, drained: strict()) to whom
+      OfRevoke => send Revoke(term: if strict() then lastOwned else term, drained: strict()) to whom
     }
   }
 
@@ -791,14 +846,16 @@ machine Ticket {
     if phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round {
       weigh(rival, peer)
     }
-    when asked == Some(request) and (theirs == term or strict() and request == OfRevoke and theirs > term)
+    when asked == Some(request) and (theirs == term or strict() and request == OfRevoke and theirs >= lastOwned)
       else "nobody waits for it"
     when request != OfHeartbeat or owner == Some(self) and theirRound == round else "it is for another heartbeat"
     when request != OfHeartbeat or not strict() or left(pledge) > 0s and left(expires) > 0s else "the lease is over"
     acked := acked + { peer }
     if blank and strict() and not confirmed { blanks := blanks + { peer } }
+    unanswered := unanswered - { peer }
     if config.sites subset acked { cancel commit }
     if request == OfHeartbeat and isMajority(acked) {
+      unanswered := if isSoleOwner() and not armed(commit) then {} else config.sites - acked
       if isSoleOwner() { confirm() } else if armed(commit) { emit Answered(result: Pending) }
     } else if request == OfUpdate and not granted {
       commitTicket()
@@ -847,6 +904,7 @@ machine Ticket {
     when not revoking and not leaving and not releasing and not retired else "it is being handed over"
     when not strict() or left(expires) > 0s else "the lease is over"
     if not granted { emit Answered(result: Success) }
+    unanswered := {}
     write(true)
   }
 
@@ -861,8 +919,9 @@ machine Ticket {
   on Heartbeat(term: theirs, validFor, round: theirRound) from peer {
     when not isSilent() else "another partition may act for this site"
     let other = leader is Some(_) and leader != Some(peer)
-    when theirs > committed or theirs == committed and not revoked else "its term is over"
-    if phase == Leader or strict() and other and armed(expires) {
+    if isOver(theirs) {
+      if strict() { reject(TermOutdated, peer) }
+    } else if phase == Leader or strict() and other and armed(expires) {
       reject(TermStillValid, peer)
     } else if other and theirs < term {
       reject(TermOutdated, peer)
@@ -874,7 +933,7 @@ machine Ticket {
 
   on Update(term: theirs, validFor) from peer {
     when not isSilent() else "another partition may act for this site"
-    when theirs > committed or theirs == committed and not revoked else "its term is over"
+    when not isOver(theirs) else "its term is over"
     if leader is Some(_) and leader != Some(peer) {
       reject(TermStillValid, peer)
     } else {
@@ -898,7 +957,7 @@ machine Ticket {
   on Revoke(term: theirs, drained) from peer in Init, Follower {
     when not isSilent() else "another partition may act for this site"
     // Whoever has no owner, and knows of none since, may take a revoke from any site.
-    let unowned = strict() and leader == None and theirs >= committed
+    let unowned = strict() and leader == None and theirs >= lastOwned
     when revoked or leader == Some(peer) or unowned else "it is not granted there"
     when revoked or not strict() or unowned or theirs >= max(term, pledged) else "it was granted again since"
     if not revoked {
@@ -906,13 +965,17 @@ machine Ticket {
       if strict() and not drained { arm stopping }
       if revoking { handOver() }
     }
-    if strict() { skipTo(theirs) }
+    if strict() {
+      skipTo(theirs)
+      lastOwned := max(lastOwned, theirs)
+    }
     acknowledge(OfRevoke, 0, peer)
   }
   ignore Revoke in Candidate, Leader because "it is not granted there"
 
   routine free(last: int) {
     committed := last
+    lastOwned := last
     become Init
     settle(None)
     revoked := true
@@ -925,7 +988,8 @@ machine Ticket {
     if leader == Some(self) {
       elect(Reacquire)
     } else if asked == None and (vacant or revoking) {
-      elect(TicketLost)
+      // A former owner whose cluster was not ready asks for its own ticket as long as its resources may be active.
+      elect(if reason == Reacquire and armed(hold) then Reacquire else TicketLost)
     } else if config.floating and committed < 0 {
       send AskStatus to others()
       arm again for config.renewalFreq

@@ -621,7 +621,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '82b9bfa70146ccccb5e2f34b1432e63be004fa81e5ed37cf699febfa1cb953fb',
+  hash: '6c13170dbe83665b078e86bedf74f1b71f21ec3da900763c34773b988bf35645',
   config: settings.fields,
   phases: ['Collecting', 'Sharing'],
   state: rules.state,

@@ -413,7 +413,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '22a5134d1aa9c15cff41b3e54ae43d2035882c04cff404315f261d92518a0c00',
+  hash: 'b00066588c597cca17814bccc96726948e995d4d19ff97060d727f98cb782813',
   config: settings.fields,
   phases: [],
   state: rules.state,

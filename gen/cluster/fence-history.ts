@@ -366,7 +366,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '3eb479285eb4f6c1524c1e444b4903929103890b4e4dec40e9ca128e77ec1cb9',
+  hash: '13d3fe0be7bd83527b4332f763a5d842c730890e83a3cde3183624dffa1722e0',
   config: settings.fields,
   phases: [],
   state: rules.state,

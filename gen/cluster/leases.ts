@@ -382,7 +382,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '69c3a803420d9f47f7362936879514123c1ea9f3524214b19e5b24a123854fdd',
+  hash: 'af0fec9bdd241a05a8f7cc5b3ce1d810317ec9b7cadec734964447cc37945055',
   config: settings.fields,
   phases: [],
   state: rules.state,

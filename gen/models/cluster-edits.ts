@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'models/cluster-edits',
-  hash: '86201dc43d890f7923f18f225d94a932add1ff8c77a9e88d6d8e4c50f457f81d',
+  hash: 'fe476e4d43102614d33a58a12a6b805e1c80b3593b1013872940dcd6a66124c3',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -212,7 +212,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'models/cluster-ring',
-  hash: '342d106af418e6b61c421841dd38d607bb2687f9a9ab118acf517f666e7ef2dc',
+  hash: '7750fbe97b85f1979bad1f242cdca34dea26eec8edb5e3ca6cbec6c157477966',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -141,7 +141,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'models/cluster-words',
-  hash: 'eed5619146fc83936ce7aa3d183d4ffc38734398e56a7190bc933a7e847c3bea',
+  hash: '9b16b1fc445add26cab2b2638471fd041547c0733ce99c747231d652a981cfc8',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'models/fence-history',
-  hash: 'ebebbd8a33c945c3a90928775b0c27fffaa26fb389f6575027189b47d20633b6',
+  hash: 'a9b42f44a3b014597b08e9cbf7189a4447d588e63968b7788707a1492d1236b6',
   config: settings.fields,
   phases: [],
   state: rules.state,

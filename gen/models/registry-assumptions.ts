@@ -54,7 +54,7 @@ export const DeliverShape: RecordShape = {
 }
 
 const Ack$ = maker<Ack>('kind', 'request', 'leader', 'term', 'round', 'blank', 'offer')
-const Partition$ = maker<Partition>('members', 'configured', 'quorate', 'fencing')
+const Partition$ = maker<Partition>('members', 'configured', 'quorate', 'fencing', 'needsQuorum')
 const PartitionIs$ = maker<PartitionIs>('kind', 'partition')
 const Multicast$ = maker<Multicast>('kind', 'payload')
 
@@ -123,7 +123,7 @@ export const Forger: Machine<ForgerConfig, ForgerState, { hears: Replay, emits: 
   kind: 'machine',
   name: 'Forger',
   module: 'models/registry-assumptions',
-  hash: 'c97b22b4178ba0f069588d1e44917c1387c46f4771b70ae7154495884d34c7b2',
+  hash: '11696f43b5e3209e3a0bec0b9dd166bd1340e4398df8a2cccbdf3670640951da',
   config: settingsOfForger.fields,
   phases: [],
   state: rulesOfForger.state,
@@ -185,7 +185,13 @@ function onRegular(x: SiteNodeWork, { members: now }: Regular): void {
   state.members = x.wrote(0, now)
   x.emit(PartitionIs$({
     kind: 'PartitionIs',
-    partition: Partition$({ members: now, configured: config.configured, quorate: true, fencing: config.fencing }),
+    partition: Partition$({
+      members: now,
+      configured: config.configured,
+      quorate: true,
+      fencing: config.fencing,
+      needsQuorum: true,
+    }),
   }))
   if (x.asked(1, false)) {
     x.emit(Multicast$({ kind: 'Multicast', payload: 0 }))
@@ -234,7 +240,7 @@ export const SiteNode: Machine<SiteNodeConfig, SiteNodeState, {
   kind: 'machine',
   name: 'SiteNode',
   module: 'models/registry-assumptions',
-  hash: 'fb9c6310692f746287888aafa82d48a6367a9cdb9696ef0f0628d558db1a35ca',
+  hash: '037b6cb494319348d386f952fe7781a07bdaed8a74898ace9fe3740788cf1a3c',
   config: settingsOfSiteNode.fields,
   phases: [],
   state: rulesOfSiteNode.state,

@@ -24,8 +24,6 @@ import {
   ElectedShape,
   type GrantTicket,
   GrantTicketShape,
-  type Resume,
-  ResumeShape,
   type RevokeCompleted,
   RevokeCompletedShape,
   type Standing,
@@ -38,13 +36,16 @@ import {
   type HandlerEnded,
   HandlerEndedShape,
   type Partition,
-  type PartitionIs,
-  PartitionIsShape,
-  type Restore,
-  RestoreShape,
   type RunHandler,
   RunHandlerShape,
 } from '../ticket/candidacy.ts'
+import {
+  type ClusterGrant,
+  type ClusterSurvey,
+  type StoredSettings,
+  type TakeOver,
+  TakeOverShape,
+} from '../ticket/survey.ts'
 
 /**
  * The ticket registry with bids, checked by where the service runs. As in `sites`, nodes 1 to 3 are the members, and 4 and 5 the
@@ -56,7 +57,7 @@ const { int } = partialOps(file)
 
 /**
  * A `before-acquire-handler` that passes until `Break`. It takes no time, or hangs.
- * (spec/models/registry.mu:43)
+ * (spec/models/registry.mu:45)
  */
 export type Break = Rec & { readonly kind: 'Break'; readonly hangs: boolean }
 
@@ -68,12 +69,21 @@ export const BreakShape: RecordShape = {
 }
 
 const Bid$ = maker<Bid>('value', 'failback')
-const Partition$ = maker<Partition>('members', 'configured', 'quorate', 'fencing')
+const Partition$ = maker<Partition>('members', 'configured', 'quorate', 'fencing', 'needsQuorum')
 const HandlerEnded$ = maker<HandlerEnded>('kind', 'run', 'passed')
 const CibSurvey$ = maker<CibSurvey>('kind')
-const PartitionIs$ = maker<PartitionIs>('kind', 'partition')
-const Restore$ = maker<Restore>('kind', 'bid', 'attributes')
-const Resume$ = maker<Resume>('kind', 'term', 'revoked', 'revoking', 'validFor', 'inUse')
+const ClusterGrant$ = maker<ClusterGrant>('remaining')
+const ClusterSurvey$ = maker<ClusterSurvey>('partition', 'grant')
+const StoredSettings$ = maker<StoredSettings>(
+  'bid',
+  'attributes',
+  'revoked',
+  'revoking',
+  'inUse',
+  'lastOwned',
+  'granted',
+)
+const TakeOver$ = maker<TakeOver>('kind', 'survey', 'settings')
 const GrantTicket$ = maker<GrantTicket>('kind', 'immediate')
 const waited$ = maker<Named>('kind')
 
@@ -90,6 +100,7 @@ export const lesser: Partition | null = Partition$({
   configured: setOf<NodeId>([1, 2]),
   quorate: true,
   fencing: false,
+  needsQuorum: true,
 })
 
 export const whole: Partition | null = Partition$({
@@ -97,6 +108,7 @@ export const whole: Partition | null = Partition$({
   configured: setOf<NodeId>([1]),
   quorate: true,
   fencing: true,
+  needsQuorum: true,
 })
 
 export interface OwnershipConfig {}
@@ -152,7 +164,7 @@ function reactOfOwnership(name: string): Reaction<OwnershipWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/registry.mu:21 */
+/** spec/models/registry.mu:23 */
 function onElected(x: OwnershipWork, { term, voters }: Elected, node: NodeId): void {
   const { state } = x
   x.assert(0, 'electedByMajority', size(voters) >= 2)
@@ -160,11 +172,11 @@ function onElected(x: OwnershipWork, { term, voters }: Elected, node: NodeId): v
   x.assert(2, 'arbitratorNeverOwns', node !== 3)
   state.winners = x.wrote(
     3,
-    merge(keepPairs(state.winners, (t, n) => t >= int(term - 1, '25:54')), mapOf<number, NodeId>([[term, node]])),
+    merge(keepPairs(state.winners, (t, n) => t >= int(term - 1, '27:54')), mapOf<number, NodeId>([[term, node]])),
   )
 }
 
-/** spec/models/registry.mu:27 */
+/** spec/models/registry.mu:29 */
 function onStanding(x: OwnershipWork, { willing }: Standing, node: NodeId): void {
   const { state } = x
   state.unwilling = x.wrote(
@@ -173,7 +185,7 @@ function onStanding(x: OwnershipWork, { willing }: Standing, node: NodeId): void
   )
 }
 
-/** spec/models/registry.mu:30 */
+/** spec/models/registry.mu:32 */
 function onWriteTicket(x: OwnershipWork, { granted, term }: WriteTicket, node: NodeId): void {
   const { state } = x
   if (!x.asked(5, granted)) return x.refuse(5) // it is revoked there
@@ -183,19 +195,19 @@ function onWriteTicket(x: OwnershipWork, { granted, term }: WriteTicket, node: N
   state.latest = x.wrote(9, term)
 }
 
-/** spec/models/registry.mu:37 */
+/** spec/models/registry.mu:39 */
 function onCrash(x: OwnershipWork, node: NodeId): void {
   const { state } = x
   state.restarted = x.wrote(10, union(state.restarted, setOf<NodeId>([node])))
 }
 
-/** spec/models/registry.mu:38 */
+/** spec/models/registry.mu:40 */
 function onRevokeCompleted(x: OwnershipWork, node: NodeId): void {
   const { state } = x
   state.revoked = x.wrote(11, true)
 }
 
-/** spec/models/registry.mu:39 */
+/** spec/models/registry.mu:41 */
 function onGrantTicket(x: OwnershipWork, node: NodeId): void {
   const { state } = x
   state.revoked = x.wrote(12, false)
@@ -208,19 +220,19 @@ const settingsOfOwnership: Settings<OwnershipConfig> = {
 }
 
 const sitesOfOwnership: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 22, column: 31, text: 'size(voters) >= 2' },
-  /* 1 */ { kind: 'assert', file, line: 23, column: 30, text: 'get(winners, term) ?? node == node' },
-  /* 2 */ { kind: 'assert', file, line: 24, column: 33, text: 'node != 3' },
-  /* 3 */ { kind: 'assign', file, line: 25, column: 5, text: 'winners := { t: n for t, n in winners where t >= term - 1 } + { term: node }', field: 'winners' },
-  /* 4 */ { kind: 'assign', file, line: 28, column: 5, text: 'unwilling := if willing then unwilling - { node } else unwilling + { node }', field: 'unwilling' },
-  /* 5 */ { kind: 'when', file, line: 31, column: 10, text: 'granted', reason: 'it is revoked there' },
-  /* 6 */ { kind: 'assert', file, line: 32, column: 32, text: 'term >= latest' },
-  /* 7 */ { kind: 'assert', file, line: 33, column: 28, text: 'node not in unwilling' },
-  /* 8 */ { kind: 'assert', file, line: 34, column: 26, text: 'not revoked' },
-  /* 9 */ { kind: 'assign', file, line: 35, column: 5, text: 'latest := term', field: 'latest' },
-  /* 10 */ { kind: 'assign', file, line: 37, column: 22, text: 'restarted := restarted + { node }', field: 'restarted' },
-  /* 11 */ { kind: 'assign', file, line: 38, column: 32, text: 'revoked := true', field: 'revoked' },
-  /* 12 */ { kind: 'assign', file, line: 39, column: 28, text: 'revoked := false', field: 'revoked' },
+  /* 0 */ { kind: 'assert', file, line: 24, column: 31, text: 'size(voters) >= 2' },
+  /* 1 */ { kind: 'assert', file, line: 25, column: 30, text: 'get(winners, term) ?? node == node' },
+  /* 2 */ { kind: 'assert', file, line: 26, column: 33, text: 'node != 3' },
+  /* 3 */ { kind: 'assign', file, line: 27, column: 5, text: 'winners := { t: n for t, n in winners where t >= term - 1 } + { term: node }', field: 'winners' },
+  /* 4 */ { kind: 'assign', file, line: 30, column: 5, text: 'unwilling := if willing then unwilling - { node } else unwilling + { node }', field: 'unwilling' },
+  /* 5 */ { kind: 'when', file, line: 33, column: 10, text: 'granted', reason: 'it is revoked there' },
+  /* 6 */ { kind: 'assert', file, line: 34, column: 32, text: 'term >= latest' },
+  /* 7 */ { kind: 'assert', file, line: 35, column: 28, text: 'node not in unwilling' },
+  /* 8 */ { kind: 'assert', file, line: 36, column: 26, text: 'not revoked' },
+  /* 9 */ { kind: 'assign', file, line: 37, column: 5, text: 'latest := term', field: 'latest' },
+  /* 10 */ { kind: 'assign', file, line: 39, column: 22, text: 'restarted := restarted + { node }', field: 'restarted' },
+  /* 11 */ { kind: 'assign', file, line: 40, column: 32, text: 'revoked := true', field: 'revoked' },
+  /* 12 */ { kind: 'assign', file, line: 41, column: 28, text: 'revoked := false', field: 'revoked' },
 ]
 
 const rulesOfOwnership: Rules<OwnershipConfig, OwnershipState> = {
@@ -236,12 +248,12 @@ const rulesOfOwnership: Rules<OwnershipConfig, OwnershipState> = {
   draft: (before, write) => produce<OwnershipState, Open<OwnershipState>>(before, write),
 }
 
-/** spec/models/registry.mu:12 */
+/** spec/models/registry.mu:14 */
 export const Ownership: Machine<OwnershipConfig, OwnershipState> = {
   kind: 'monitor',
   name: 'Ownership',
   module: 'models/registry',
-  hash: '1895910d02c27947cd3befbbd1aec7c8f06417b456aa379a5cd1b227dfd50164',
+  hash: '8952de2fabbe712f876778f651d33cc6d75030fc0529a7a85a3a6b1de13204e6',
   config: settingsOfOwnership.fields,
   phases: [],
   state: rulesOfOwnership.state,
@@ -304,14 +316,14 @@ function reactOfHandler(name: string): Reaction<HandlerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/registry.mu:50 */
+/** spec/models/registry.mu:52 */
 function onBreak(x: HandlerWork, { hangs }: Break): void {
   const { state } = x
   state.broken = x.wrote(0, true)
   state.hanging = x.wrote(1, hangs)
 }
 
-/** spec/models/registry.mu:54 */
+/** spec/models/registry.mu:56 */
 function onRunHandler(x: HandlerWork, { run }: RunHandler): void {
   const { state } = x
   if (x.asked(2, !state.hanging)) {
@@ -326,9 +338,9 @@ const settingsOfHandler: Settings<HandlerConfig> = {
 }
 
 const sitesOfHandler: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 51, column: 5, text: 'broken := true', field: 'broken' },
-  /* 1 */ { kind: 'assign', file, line: 52, column: 5, text: 'hanging := hangs', field: 'hanging' },
-  /* 2 */ { kind: 'if', file, line: 55, column: 8, text: 'not hanging' },
+  /* 0 */ { kind: 'assign', file, line: 53, column: 5, text: 'broken := true', field: 'broken' },
+  /* 1 */ { kind: 'assign', file, line: 54, column: 5, text: 'hanging := hangs', field: 'hanging' },
+  /* 2 */ { kind: 'if', file, line: 57, column: 8, text: 'not hanging' },
 ]
 
 const rulesOfHandler: Rules<HandlerConfig, HandlerState> = {
@@ -341,7 +353,7 @@ const rulesOfHandler: Rules<HandlerConfig, HandlerState> = {
   draft: (before, write) => produce<HandlerState, Open<HandlerState>>(before, write),
 }
 
-/** spec/models/registry.mu:45 */
+/** spec/models/registry.mu:47 */
 export const Handler: Machine<HandlerConfig, HandlerState, {
   hears: Break | RunHandler,
   emits: HandlerEnded,
@@ -350,7 +362,7 @@ export const Handler: Machine<HandlerConfig, HandlerState, {
   kind: 'machine',
   name: 'Handler',
   module: 'models/registry',
-  hash: '9e82eea0115ae4129d1b87d0d9dcc1248fc53ed4b8fa230bac00f2ddce671270',
+  hash: 'd376eac78ba7b821551d3ba64c5561feaeed40216488f89055e6bf4d6aa974c5',
   config: settingsOfHandler.fields,
   phases: [],
   state: rulesOfHandler.state,
@@ -405,32 +417,34 @@ function reactOfSuccessor(name: string): Reaction<SuccessorWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/registry.mu:68 */
+/** spec/models/registry.mu:70 */
 function onStart(x: SuccessorWork): void {
   const { config } = x
   x.send(CibSurvey$({ kind: 'CibSurvey' }), config.cluster)
 }
 
-/** spec/models/registry.mu:69 */
+/** spec/models/registry.mu:71 */
 function onCibSurveyed(x: SuccessorWork, { granted: has2 }: CibSurveyed, cluster: NodeId): void {
   const { config, state } = x
-  x.emit(PartitionIs$({
-    kind: 'PartitionIs',
-    partition: Partition$({
-      members: setOf<NodeId>([1]),
-      configured: setOf<NodeId>([1]),
-      quorate: true,
-      fencing: true,
+  const partition = Partition$({
+    members: setOf<NodeId>([1]),
+    configured: setOf<NodeId>([1]),
+    quorate: true,
+    fencing: true,
+    needsQuorum: true,
+  })
+  x.emit(TakeOver$({
+    kind: 'TakeOver',
+    survey: ClusterSurvey$({ partition, grant: has2 ? ClusterGrant$({ remaining: null }) : null }),
+    settings: StoredSettings$({
+      bid: config.bid,
+      attributes: emptyMap<string, string>(),
+      revoked: null,
+      revoking: false,
+      inUse: false,
+      lastOwned: null,
+      granted: false,
     }),
-  }))
-  x.emit(Restore$({ kind: 'Restore', bid: config.bid, attributes: emptyMap<string, string>() }))
-  x.emit(Resume$({
-    kind: 'Resume',
-    term: 0,
-    revoked: false,
-    revoking: false,
-    validFor: has2 ? 3600000 : 0,
-    inUse: false,
   }))
   if (x.asked(0, !state.begun)) {
     x.emit(GrantTicket$({ kind: 'GrantTicket', immediate: true }))
@@ -448,8 +462,8 @@ const settingsOfSuccessor: Settings<SuccessorConfig> = {
 }
 
 const sitesOfSuccessor: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 73, column: 8, text: 'not begun' },
-  /* 1 */ { kind: 'assign', file, line: 74, column: 5, text: 'begun := true', field: 'begun' },
+  /* 0 */ { kind: 'if', file, line: 85, column: 8, text: 'not begun' },
+  /* 1 */ { kind: 'assign', file, line: 86, column: 5, text: 'begun := true', field: 'begun' },
 ]
 
 const rulesOfSuccessor: Rules<SuccessorConfig, SuccessorState> = {
@@ -461,19 +475,16 @@ const rulesOfSuccessor: Rules<SuccessorConfig, SuccessorState> = {
   draft: (before, write) => produce<SuccessorState, Open<SuccessorState>>(before, write),
 }
 
-/**
- * What src/runtime/tickets/site.ts does at the start of a floating member, in a site with fencing.
- * (spec/models/registry.mu:60)
- */
+/** Reads the cluster at the start of a floating member, in a site with fencing. (spec/models/registry.mu:62) */
 export const Successor: Machine<SuccessorConfig, SuccessorState, {
   hears: never,
-  emits: PartitionIs | Restore | Resume | GrantTicket,
+  emits: TakeOver | GrantTicket,
   messages: CibSurveyed | CibSurvey,
 }> = {
   kind: 'machine',
   name: 'Successor',
   module: 'models/registry',
-  hash: 'b90daec594a100969353109325ba2917b19e6cdf523f876679b6774343e5eb66',
+  hash: 'd68aaf2578918534daabdaf2d7ab498cb169a1cd62ce64b9252de2312fd715c9',
   config: settingsOfSuccessor.fields,
   phases: [],
   state: rulesOfSuccessor.state,
@@ -481,7 +492,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   receives: [CibSurveyedShape],
   hears: [],
   sends: [CibSurveyShape],
-  emits: [PartitionIsShape, RestoreShape, ResumeShape, GrantTicketShape],
+  emits: [TakeOverShape, GrantTicketShape],
   sites: sitesOfSuccessor,
   rules: rulesOfSuccessor,
   configure: (self, given) => configure(settingsOfSuccessor, self, given),
@@ -529,20 +540,20 @@ function reactOfStopwatch(name: string): Reaction<StopwatchWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/registry.mu:84 */
+/** spec/models/registry.mu:96 */
 function onGrantTicketOfStopwatch(x: StopwatchWork, { immediate }: GrantTicket): void {
   if (x.asked(0, !immediate)) {
     x.arm(waited, 5000)
   }
 }
 
-/** spec/models/registry.mu:87 */
+/** spec/models/registry.mu:99 */
 function onWriteTicketOfStopwatch(x: StopwatchWork, { granted }: WriteTicket): void {
   const { state } = x
   state.early = x.wrote(1, state.early || granted && has(state.armed, waited))
 }
 
-/** spec/models/registry.mu:88 */
+/** spec/models/registry.mu:100 */
 function onWaited(x: StopwatchWork): void {
   x.ignore('it only measures the time')
 }
@@ -554,8 +565,8 @@ const settingsOfStopwatch: Settings<StopwatchConfig> = {
 }
 
 const sitesOfStopwatch: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 85, column: 8, text: 'not immediate' },
-  /* 1 */ { kind: 'assign', file, line: 87, column: 29, text: 'early := early or granted and armed(waited)', field: 'early' },
+  /* 0 */ { kind: 'if', file, line: 97, column: 8, text: 'not immediate' },
+  /* 1 */ { kind: 'assign', file, line: 99, column: 29, text: 'early := early or granted and armed(waited)', field: 'early' },
 ]
 
 const rulesOfStopwatch: Rules<StopwatchConfig, StopwatchState> = {
@@ -567,7 +578,7 @@ const rulesOfStopwatch: Rules<StopwatchConfig, StopwatchState> = {
   draft: (before, write) => produce<StopwatchState, Open<StopwatchState>>(before, write),
 }
 
-/** Notes a grant that is written within 5 s of an operator's asking for it. (spec/models/registry.mu:79) */
+/** Notes a grant that is written within 5 s of an operator's asking for it. (spec/models/registry.mu:91) */
 export const Stopwatch: Machine<StopwatchConfig, StopwatchState, {
   hears: GrantTicket | WriteTicket,
   emits: never,
@@ -576,7 +587,7 @@ export const Stopwatch: Machine<StopwatchConfig, StopwatchState, {
   kind: 'machine',
   name: 'Stopwatch',
   module: 'models/registry',
-  hash: 'fffa2643edf6f6b31b2845c0d11142aaf96dad30ff14f5e7c1ec18e5e76a074c',
+  hash: 'fd58d2e8a36394a568b177eef029f384fe1fe614f920d17b60adea6eb6007af4',
   config: settingsOfStopwatch.fields,
   phases: [],
   state: rulesOfStopwatch.state,

@@ -17,7 +17,17 @@ import {
 } from '../../src/core/reduce.ts'
 import { type SortedSet, maker } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
-import { type Ask, AskShape, type Order, type TicketStopped, TicketStoppedShape } from '../cluster.ts'
+import {
+  type Answer,
+  AnswerShape,
+  type Ask,
+  AskShape,
+  type Order,
+  OrderShape,
+  type TicketStopped,
+  TicketStoppedShape,
+} from '../cluster.ts'
+import { answersStopped, entryAfter, ticketOrder } from '../cluster/ticket-requests.ts'
 import { type CibStopped, CibStoppedShape, type CibWrite, CibWriteShape } from '../models/sites.ts'
 
 /** The two sites of `sites`, with the real controller stack on the one node of site 1. Node 6 is its ring. */
@@ -25,16 +35,17 @@ import { type CibStopped, CibStoppedShape, type CibWrite, CibWriteShape } from '
 const file = 'spec/models/sites-controller.mu'
 const { int } = partialOps(file)
 
-const SetTicket$ = maker<Order>('kind', 'ticket', 'granted', 'standby')
 const Ask$ = maker<Ask>('kind', 'id', 'order')
-const LeaseTicket$ = maker<Order>('kind', 'ticket', 'validFor', 'standby')
-const CibStopped$ = maker<CibStopped>('kind', 'grants')
+const CibStopped$ = maker<CibStopped>('kind', 'call', 'stopped')
 
 export interface TicketRequestsConfig {}
 
 export interface TicketRequestsState {
-  readonly grants: number
   readonly requests: number
+  /** The call that waits for its order, and that order. */
+  readonly call: number
+  readonly order: Order | null
+  readonly vacant: boolean
   readonly armed: SortedSet<Named>
 }
 
@@ -45,8 +56,10 @@ type TicketRequestsWork = Work<TicketRequestsConfig, TicketRequestsState>
 /** The state before `start`. */
 function fresh(): TicketRequestsState {
   return {
-    grants: 0,
     requests: 0,
+    call: 0,
+    order: null,
+    vacant: false,
     armed: emptySet(),
   }
 }
@@ -54,8 +67,10 @@ function fresh(): TicketRequestsState {
 /** A state to write to. */
 function copy(state: TicketRequestsState): Open<TicketRequestsState> {
   return {
-    grants: state.grants,
     requests: state.requests,
+    call: state.call,
+    order: state.order,
+    vacant: state.vacant,
     armed: state.armed,
   }
 }
@@ -66,33 +81,49 @@ function react(name: string): Reaction<TicketRequestsWork> {
     .with('start', () => () => {})
     .with('CibWrite', () => (x, { body, from }) => onCibWrite(x, body as CibWrite, from))
     .with('TicketStopped', () => x => onTicketStopped(x))
+    .with('Answer', () => (x, { body }) => onAnswer(x, body as Answer))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/sites-controller.mu:20 */
-function onCibWrite(x: TicketRequestsWork, { wish, validFor, grants: theirs }: CibWrite, member: NodeId): void {
+/** spec/models/sites-controller.mu:24 */
+function onCibWrite(x: TicketRequestsWork, { wish, validFor, call: theirs }: CibWrite, member: NodeId): void {
   const { state } = x
-  state.grants = x.wrote(0, theirs)
-  state.requests = x.wrote(1, int(state.requests + 1, '22:17'))
-  if (x.asked(2, wish === 'Stop' || validFor === 0)) {
-    x.emit(Ask$({
-      kind: 'Ask',
-      id: state.requests,
-      order: SetTicket$({ kind: 'SetTicket', ticket: 'shop', granted: false, standby: false }),
-    }))
-  } else {
-    x.emit(Ask$({
-      kind: 'Ask',
-      id: state.requests,
-      order: LeaseTicket$({ kind: 'LeaseTicket', ticket: 'shop', validFor, standby: wish === 'Standby' }),
-    }))
+  const next = ticketOrder('shop', wish !== 'Stop', wish === 'Standby', validFor)
+  state.call = x.wrote(0, theirs)
+  state.order = x.wrote(1, next)
+  state.requests = x.wrote(2, int(state.requests + 1, '28:17'))
+  if (x.asked(3, entryAfter(next) === false)) {
+    state.vacant = x.wrote(4, false)
   }
+  x.emit(Ask$({ kind: 'Ask', id: state.requests, order: next }))
 }
 
-/** spec/models/sites-controller.mu:29 */
+/** spec/models/sites-controller.mu:32 */
 function onTicketStopped(x: TicketRequestsWork): void {
   const { state } = x
-  x.send(CibStopped$({ kind: 'CibStopped', grants: state.grants }), 1)
+  state.vacant = x.wrote(5, true)
+}
+
+/** spec/models/sites-controller.mu:33 */
+function onAnswer(x: TicketRequestsWork, { id, done: done2 }: Answer): void {
+  const { state } = x
+  const it = state.order
+  matched: {
+    if (it !== null) {
+      if (x.asked(6, done2 && id === state.requests)) {
+        x.send(
+          CibStopped$({ kind: 'CibStopped', call: state.call, stopped: answersStopped(it, state.vacant) ?? false }),
+          1,
+        )
+        state.order = x.wrote(7, null)
+        break matched
+      }
+    }
+    {
+      x.ignore('the member times out')
+      break matched
+    }
+  }
 }
 
 const settings: Settings<TicketRequestsConfig> = {
@@ -102,37 +133,44 @@ const settings: Settings<TicketRequestsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 21, column: 5, text: 'grants := theirs', field: 'grants' },
-  /* 1 */ { kind: 'assign', file, line: 22, column: 5, text: 'requests := requests + 1', field: 'requests' },
-  /* 2 */ { kind: 'if', file, line: 23, column: 8, text: 'wish is Stop or validFor == 0s' },
+  /* 0 */ { kind: 'assign', file, line: 26, column: 5, text: 'call := theirs', field: 'call' },
+  /* 1 */ { kind: 'assign', file, line: 27, column: 5, text: 'order := Some(next)', field: 'order' },
+  /* 2 */ { kind: 'assign', file, line: 28, column: 5, text: 'requests := requests + 1', field: 'requests' },
+  /* 3 */ { kind: 'if', file, line: 29, column: 8, text: 'entryAfter(next) == Some(false)' },
+  /* 4 */ { kind: 'assign', file, line: 29, column: 42, text: 'vacant := false', field: 'vacant' },
+  /* 5 */ { kind: 'assign', file, line: 32, column: 22, text: 'vacant := true', field: 'vacant' },
+  /* 6 */ { kind: 'where', file, line: 35, column: 22, text: 'done and id == requests' },
+  /* 7 */ { kind: 'assign', file, line: 37, column: 9, text: 'order := None', field: 'order' },
 ]
 
 const rules: Rules<TicketRequestsConfig, TicketRequestsState> = {
   state: [
-    { name: 'grants', shape: { kind: 'int' }, durable: false },
     { name: 'requests', shape: { kind: 'int' }, durable: false },
+    { name: 'call', shape: { kind: 'int' }, durable: false },
+    { name: 'order', shape: { kind: 'option', of: OrderShape }, durable: false },
+    { name: 'vacant', shape: { kind: 'bool' }, durable: false },
   ],
   fresh,
   react,
   draft: (before, write) => produce<TicketRequestsState, Open<TicketRequestsState>>(before, write),
 }
 
-/** The request `resources-ticket` on a node's control socket. (spec/models/sites-controller.mu:15) */
+/** The request `resources-ticket` on a node's control socket. (spec/models/sites-controller.mu:16) */
 export const TicketRequests: Machine<TicketRequestsConfig, TicketRequestsState, {
-  hears: TicketStopped,
+  hears: TicketStopped | Answer,
   emits: Ask,
   messages: CibWrite | CibStopped,
 }> = {
   kind: 'machine',
   name: 'TicketRequests',
   module: 'models/sites-controller',
-  hash: '981c3f25ad2dd5c0852ee42025e9fd7343c23b066b573ede069768de23e9072a',
+  hash: 'b9ebffe1506a1e4131869613552a25e9e3a6c90c33bb5af799222198e0f422ac',
   config: settings.fields,
   phases: [],
   state: rules.state,
   timers: [],
   receives: [CibWriteShape],
-  hears: [TicketStoppedShape],
+  hears: [TicketStoppedShape, AnswerShape],
   sends: [CibStoppedShape],
   emits: [AskShape],
   sites,

@@ -27,18 +27,15 @@ import {
   type PoweredOff,
   PoweredOffShape,
 } from '../promises.ts'
+import { type GrantTicket, GrantTicketShape, type MayExit, MayExitShape } from '../ticket.ts'
 import {
-  type DrainTicket,
-  DrainTicketShape,
-  type GrantTicket,
-  GrantTicketShape,
-  type MayExit,
-  MayExitShape,
-  type SiteReported,
-  SiteReportedShape,
-  type WriteTicket,
-  WriteTicketShape,
-} from '../ticket.ts'
+  type CibWritten,
+  CibWrittenShape,
+  type Shutdown,
+  type WriteCib,
+  WriteCibShape,
+  type WriteOutcome,
+} from '../ticket/cib-writer.ts'
 
 /**
  * Two sites and an arbitrator, checked by where the service runs. Nodes 1 to 3 are the members; 4 and 5 are the clusters of sites 1
@@ -46,36 +43,51 @@ import {
  */
 
 const file = 'spec/models/sites.mu'
-const { delay, int } = partialOps(file)
+const { delay, int, mod } = partialOps(file)
 
-/** spec/models/sites.mu:8 */
+/** spec/models/sites.mu:9 */
 export type Wish = 'Run' | 'Standby' | 'Stop'
 
 /**
- * `grants` counts the grants that have ended, and so tells the answer to this request from that to an earlier one.
- * (spec/models/sites.mu:10)
+ * A call to the cluster's node, and its answer. `call` changes after each timeout, and so tells a late answer from the present one.
+ * (spec/models/sites.mu:11)
  */
 export type CibWrite = Rec & {
   readonly kind: 'CibWrite'
   readonly wish: Wish
   readonly validFor: number
-  readonly grants: number
+  readonly call: number
 }
 
-/** spec/models/sites.mu:11 */
-export type CibStopped = Rec & { readonly kind: 'CibStopped'; readonly grants: number }
-
 /** spec/models/sites.mu:12 */
-export type CibSurvey = Rec & { readonly kind: 'CibSurvey' }
+export type CibStopped = Rec & { readonly kind: 'CibStopped'; readonly call: number; readonly stopped: boolean }
 
-/** spec/models/sites.mu:13 */
-export type CibSurveyed = Rec & { readonly kind: 'CibSurveyed'; readonly granted: boolean }
-
-/** spec/models/sites.mu:14 */
-export type PowerFails = Rec & { readonly kind: 'PowerFails' }
+/** The node has shut down, and has recorded whether it left the service running. (spec/models/sites.mu:14) */
+export type CibClosed = Rec & { readonly kind: 'CibClosed'; readonly call: number; readonly running: boolean }
 
 /** spec/models/sites.mu:15 */
+export type CibSurvey = Rec & { readonly kind: 'CibSurvey' }
+
+/** spec/models/sites.mu:16 */
+export type CibSurveyed = Rec & { readonly kind: 'CibSurveyed'; readonly granted: boolean; readonly up: boolean }
+
+/** spec/models/sites.mu:17 */
+export type PowerFails = Rec & { readonly kind: 'PowerFails' }
+
+/** spec/models/sites.mu:18 */
 export type ProcessEnds = Rec & { readonly kind: 'ProcessEnds' }
+
+/**
+ * At a cluster: maintenance mode begins or ends; its node is shut down; it is started again.
+ * (spec/models/sites.mu:20)
+ */
+export type Maintain = Rec & { readonly kind: 'Maintain'; readonly on: boolean }
+
+/** spec/models/sites.mu:21 */
+export type StopNode = Rec & { readonly kind: 'StopNode' }
+
+/** spec/models/sites.mu:22 */
+export type StartNode = Rec & { readonly kind: 'StartNode' }
 
 export const WishShape: EnumShape = {
   kind: 'enum',
@@ -90,7 +102,7 @@ export const CibWriteShape: RecordShape = {
   fields: [
     { name: 'wish', shape: WishShape },
     { name: 'validFor', shape: { kind: 'duration' } },
-    { name: 'grants', shape: { kind: 'int' } },
+    { name: 'call', shape: { kind: 'int' } },
   ],
 }
 
@@ -98,7 +110,14 @@ export const CibStoppedShape: RecordShape = {
   kind: 'record',
   name: 'CibStopped',
   tag: true,
-  fields: [{ name: 'grants', shape: { kind: 'int' } }],
+  fields: [{ name: 'call', shape: { kind: 'int' } }, { name: 'stopped', shape: { kind: 'bool' } }],
+}
+
+export const CibClosedShape: RecordShape = {
+  kind: 'record',
+  name: 'CibClosed',
+  tag: true,
+  fields: [{ name: 'call', shape: { kind: 'int' } }, { name: 'running', shape: { kind: 'bool' } }],
 }
 
 export const CibSurveyShape: RecordShape = { kind: 'record', name: 'CibSurvey', tag: true, fields: [] }
@@ -107,36 +126,56 @@ export const CibSurveyedShape: RecordShape = {
   kind: 'record',
   name: 'CibSurveyed',
   tag: true,
-  fields: [{ name: 'granted', shape: { kind: 'bool' } }],
+  fields: [{ name: 'granted', shape: { kind: 'bool' } }, { name: 'up', shape: { kind: 'bool' } }],
 }
 
 export const PowerFailsShape: RecordShape = { kind: 'record', name: 'PowerFails', tag: true, fields: [] }
 
 export const ProcessEndsShape: RecordShape = { kind: 'record', name: 'ProcessEnds', tag: true, fields: [] }
 
-const lease$ = maker<Named>('kind')
-const repeat$ = maker<Named>('kind')
-const SiteReported$ = maker<SiteReported>('kind', 'status')
+export const MaintainShape: RecordShape = {
+  kind: 'record',
+  name: 'Maintain',
+  tag: true,
+  fields: [{ name: 'on', shape: { kind: 'bool' } }],
+}
+
+export const StopNodeShape: RecordShape = { kind: 'record', name: 'StopNode', tag: true, fields: [] }
+
+export const StartNodeShape: RecordShape = { kind: 'record', name: 'StartNode', tag: true, fields: [] }
+
+const unanswered$ = maker<Named>('kind')
+const NodeWrote$ = maker<WriteOutcome>('kind', 'stopped')
+const CibWritten$ = maker<CibWritten>('kind', 'outcome')
+const CibWrite$ = maker<CibWrite>('kind', 'wish', 'validFor', 'call')
+const Shutdown$ = maker<Shutdown>('activeHere', 'activeElsewhere', 'lastNode', 'rebooted')
+const NoSocket$ = maker<WriteOutcome>('kind', 'shutdown')
+const WriteFailed$ = maker<WriteOutcome>('kind')
 const ProcessEnds$ = maker<ProcessEnds>('kind')
-const CibWrite$ = maker<CibWrite>('kind', 'wish', 'validFor', 'grants')
+const lease$ = maker<Named>('kind')
 const stopped$ = maker<Named>('kind')
 const fenced$ = maker<Named>('kind')
-const CibSurveyed$ = maker<CibSurveyed>('kind', 'granted')
+const CibClosed$ = maker<CibClosed>('kind', 'call', 'running')
+const CibStopped$ = maker<CibStopped>('kind', 'call', 'stopped')
+const CibSurveyed$ = maker<CibSurveyed>('kind', 'granted', 'up')
 const Deactivated$ = maker<Deactivated>('kind', 'role')
 const Activated$ = maker<Activated>('kind', 'role', 'most')
-const CibStopped$ = maker<CibStopped>('kind', 'grants')
 const PoweredOff$ = maker<PoweredOff>('kind', 'machine')
 const GrantTicket$ = maker<GrantTicket>('kind', 'immediate')
 
 export interface CibWriterConfig {
   readonly cluster: NodeId
-  readonly period: number
+  readonly timeout: number
 }
 
 export interface CibWriterState {
-  readonly wish: Wish
-  readonly stopped: boolean
-  readonly grants: number
+  readonly begun: boolean
+  readonly call: number
+  /**
+   * The ticket is revoked and nothing is active. Further revocations change nothing, and are answered here to save states.
+   */
+  readonly vacant: boolean
+  readonly revoking: boolean
   readonly armed: SortedSet<Named>
 }
 
@@ -144,16 +183,15 @@ type CibWriterGiven = Given<CibWriterConfig>
 type CibWriterReading = Reading<CibWriterConfig, CibWriterState>
 type CibWriterWork = Work<CibWriterConfig, CibWriterState>
 
-const lease: Named = lease$({ kind: 'lease' })
-
-const repeat: Named = repeat$({ kind: 'repeat' })
+const unanswered: Named = unanswered$({ kind: 'unanswered' })
 
 /** The state before `start`. */
 function freshOfCibWriter(): CibWriterState {
   return {
-    wish: 'Stop',
-    stopped: false,
-    grants: 0,
+    begun: false,
+    call: 0,
+    vacant: false,
+    revoking: false,
     armed: emptySet(),
   }
 }
@@ -161,9 +199,10 @@ function freshOfCibWriter(): CibWriterState {
 /** A state to write to. */
 function copyOfCibWriter(state: CibWriterState): Open<CibWriterState> {
   return {
-    wish: state.wish,
-    stopped: state.stopped,
-    grants: state.grants,
+    begun: state.begun,
+    call: state.call,
+    vacant: state.vacant,
+    revoking: state.revoking,
     armed: state.armed,
   }
 }
@@ -171,147 +210,141 @@ function copyOfCibWriter(state: CibWriterState): Open<CibWriterState> {
 /** Which handler takes an input of this name, or why none does. */
 function reactOfCibWriter(name: string): Reaction<CibWriterWork> {
   return match<string, Reaction<CibWriterWork>>(name)
-    .with('start', () => () => {})
-    .with('WriteTicket', () => (x, { body }) => onWriteTicket(x, body as WriteTicket))
-    .with('DrainTicket', () => (x, { body }) => onDrainTicket(x, body as DrainTicket))
-    .with('repeat', () => x => onRepeat(x))
-    .with('lease', () => x => onLease(x))
+    .with('start', () => x => onStart(x))
+    .with('WriteCib', () => (x, { body }) => onWriteCib(x, body as WriteCib))
     .with('CibStopped', () => (x, { body, from }) => onCibStopped(x, body as CibStopped, from))
+    .with('CibClosed', () => (x, { body, from }) => onCibClosed(x, body as CibClosed, from))
+    .with('unanswered', () => x => onUnanswered(x))
     .with('MayExit', () => x => onMayExit(x))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/sites.mu:31 */
-function onWriteTicket(x: CibWriterWork, { granted, validFor }: WriteTicket): void {
+/** Nothing runs when the sites are first set up. (spec/models/sites.mu:42) */
+function onStart(x: CibWriterWork): void {
   const { state } = x
-  if (!x.asked(5, granted || !state.stopped)) return x.refuse(5) // the cluster knows
-  begin(x, granted ? 'Run' : 'Stop', validFor)
+  state.vacant = x.wrote(1, !state.begun)
+  state.begun = x.wrote(2, true)
 }
 
-/** spec/models/sites.mu:35 */
-function onDrainTicket(x: CibWriterWork, { validFor }: DrainTicket): void {
-  begin(x, 'Standby', validFor)
+/** spec/models/sites.mu:46 */
+function onWriteCib(x: CibWriterWork, { entry, validFor }: WriteCib): void {
+  const { config, state } = x
+  state.revoking = x.wrote(3, entry === 'Revoked')
+  state.vacant = x.wrote(4, state.vacant && state.revoking)
+  if (x.asked(5, state.vacant)) {
+    x.emit(CibWritten$({ kind: 'CibWritten', outcome: NodeWrote$({ kind: 'NodeWrote', stopped: true }) }))
+  } else {
+    const wish: Wish = (state.revoking ? 'Stop' : entry === 'Granted' ? 'Run' : 'Standby') as Wish
+    x.send(
+      CibWrite$({ kind: 'CibWrite', wish, validFor: state.revoking ? 0 : validFor, call: state.call }),
+      config.cluster,
+    )
+    x.arm(unanswered, config.timeout)
+  }
 }
 
-/** spec/models/sites.mu:47 */
-function onRepeat(x: CibWriterWork): void {
-  write(x)
-}
-
-/** spec/models/sites.mu:48 */
-function onLease(x: CibWriterWork): void {
-  x.ignore('it only measures the time')
-}
-
-/** spec/models/sites.mu:49 */
-function onCibStopped(x: CibWriterWork, { grants: theirs }: CibStopped, cluster: NodeId): void {
+/** spec/models/sites.mu:57 */
+function onCibStopped(x: CibWriterWork, { call: theirs, stopped: stopped2 }: CibStopped, cluster: NodeId): void {
   const { state } = x
-  // it answers an earlier request
-  if (!x.asked(6, state.wish !== 'Run' && theirs === state.grants)) return x.refuse(6)
-  state.stopped = x.wrote(7, true)
-  x.cancel(repeat)
-  x.cancel(lease)
-  x.emit(SiteReported$({ kind: 'SiteReported', status: 'AllStopped' }))
+  // the call has timed out
+  if (!x.asked(6, theirs === state.call && has(state.armed, unanswered))) return x.refuse(6)
+  state.vacant = x.wrote(7, state.revoking && stopped2)
+  answer(x, NodeWrote$({ kind: 'NodeWrote', stopped: stopped2 }))
 }
 
-/** spec/models/sites.mu:56 */
+/** spec/models/sites.mu:62 */
+function onCibClosed(x: CibWriterWork, { call: theirs, running }: CibClosed, cluster: NodeId): void {
+  const { state } = x
+  // the call has timed out
+  if (!x.asked(8, theirs === state.call && has(state.armed, unanswered))) return x.refuse(8)
+  answer(
+    x,
+    NoSocket$({
+      kind: 'NoSocket',
+      shutdown: Shutdown$({ activeHere: running, activeElsewhere: false, lastNode: true, rebooted: false }),
+    }),
+  )
+}
+
+/** spec/models/sites.mu:66 */
+function onUnanswered(x: CibWriterWork): void {
+  const { state } = x
+  state.call = x.wrote(9, mod(int(state.call + 1, '67:14'), 2, '67:13'))
+  answer(x, WriteFailed$({ kind: 'WriteFailed' }))
+}
+
+/** spec/models/sites.mu:75 */
 function onMayExit(x: CibWriterWork): void {
   x.emit(ProcessEnds$({ kind: 'ProcessEnds' }))
 }
 
-/** spec/models/sites.mu:36 */
-function begin(x: CibWriterWork, next: Wish, validFor: number): void {
+/** spec/models/sites.mu:70 */
+function answer(x: CibWriterWork, outcome: WriteOutcome): void {
   const { state } = x
-  if (x.asked(0, state.wish === 'Run' && next !== 'Run')) {
-    state.grants = x.wrote(1, int(state.grants + 1, '37:48'))
-  }
-  state.wish = x.wrote(2, next)
-  state.stopped = x.wrote(3, false)
-  if (x.asked(4, next === 'Stop')) {
-    x.cancel(lease)
-  } else {
-    x.arm(lease, delay(validFor, '40:45'))
-  }
-  write(x)
-}
-
-/** spec/models/sites.mu:43 */
-function write(x: CibWriterWork): void {
-  const { config, state } = x
-  x.send(
-    CibWrite$({
-      kind: 'CibWrite',
-      wish: state.wish,
-      validFor: x.left('spec/models/sites.mu:44:35', lease),
-      grants: state.grants,
-    }),
-    config.cluster,
-  )
-  x.arm(repeat, config.period)
+  x.cancel(unanswered)
+  state.revoking = x.wrote(0, false)
+  x.emit(CibWritten$({ kind: 'CibWritten', outcome }))
 }
 
 const settingsOfCibWriter: Settings<CibWriterConfig> = {
   fields: [
     { name: 'cluster', shape: { kind: 'node' }, optional: false },
-    { name: 'period', shape: { kind: 'duration' }, optional: true },
+    { name: 'timeout', shape: { kind: 'duration' }, optional: true },
   ],
   defaults: {
-    period: () => 2000,
+    timeout: () => 1000,
   },
   requires: [],
 }
 
 const sitesOfCibWriter: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 37, column: 8, text: 'wish == Run and next != Run' },
-  /* 1 */ { kind: 'assign', file, line: 37, column: 38, text: 'grants := grants + 1', field: 'grants' },
-  /* 2 */ { kind: 'assign', file, line: 38, column: 5, text: 'wish := next', field: 'wish' },
-  /* 3 */ { kind: 'assign', file, line: 39, column: 5, text: 'stopped := false', field: 'stopped' },
-  /* 4 */ { kind: 'if', file, line: 40, column: 8, text: 'next == Stop' },
-  /* 5 */ { kind: 'when', file, line: 32, column: 10, text: 'granted or not stopped', reason: 'the cluster knows' },
-  /* 6 */ { kind: 'when', file, line: 50, column: 10, text: 'wish != Run and theirs == grants', reason: 'it answers an earlier request' },
-  /* 7 */ { kind: 'assign', file, line: 51, column: 5, text: 'stopped := true', field: 'stopped' },
+  /* 0 */ { kind: 'assign', file, line: 72, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 1 */ { kind: 'assign', file, line: 43, column: 5, text: 'vacant := not begun', field: 'vacant' },
+  /* 2 */ { kind: 'assign', file, line: 44, column: 5, text: 'begun := true', field: 'begun' },
+  /* 3 */ { kind: 'assign', file, line: 47, column: 5, text: 'revoking := entry is Revoked', field: 'revoking' },
+  /* 4 */ { kind: 'assign', file, line: 48, column: 5, text: 'vacant := vacant and revoking', field: 'vacant' },
+  /* 5 */ { kind: 'if', file, line: 49, column: 8, text: 'vacant' },
+  /* 6 */ { kind: 'when', file, line: 58, column: 10, text: 'theirs == call and armed(unanswered)', reason: 'the call has timed out' },
+  /* 7 */ { kind: 'assign', file, line: 59, column: 5, text: 'vacant := revoking and stopped', field: 'vacant' },
+  /* 8 */ { kind: 'when', file, line: 63, column: 10, text: 'theirs == call and armed(unanswered)', reason: 'the call has timed out' },
+  /* 9 */ { kind: 'assign', file, line: 67, column: 5, text: 'call := (call + 1) mod 2', field: 'call' },
 ]
 
 const rulesOfCibWriter: Rules<CibWriterConfig, CibWriterState> = {
   state: [
-    { name: 'wish', shape: WishShape, durable: false },
-    { name: 'stopped', shape: { kind: 'bool' }, durable: false },
-    { name: 'grants', shape: { kind: 'int' }, durable: false },
+    { name: 'begun', shape: { kind: 'bool' }, durable: true },
+    { name: 'call', shape: { kind: 'int' }, durable: false },
+    { name: 'vacant', shape: { kind: 'bool' }, durable: false },
+    { name: 'revoking', shape: { kind: 'bool' }, durable: false },
   ],
   fresh: freshOfCibWriter,
   react: reactOfCibWriter,
   draft: (before, write) => produce<CibWriterState, Open<CibWriterState>>(before, write),
 }
 
-/**
- * What src/runtime/tickets/cib.ts does: it repeats the latest write, a revocation until the resources have stopped.
- * (spec/models/sites.mu:18)
- */
+/** The control socket between `TicketWriter` and the cluster. (spec/models/sites.mu:25) */
 export const CibWriter: Machine<CibWriterConfig, CibWriterState, {
-  hears: WriteTicket | DrainTicket | MayExit,
-  emits: SiteReported | ProcessEnds,
-  messages: CibStopped | CibWrite,
+  hears: WriteCib | MayExit,
+  emits: CibWritten | ProcessEnds,
+  messages: CibStopped | CibClosed | CibWrite,
 }> = {
   kind: 'machine',
   name: 'CibWriter',
   module: 'models/sites',
-  hash: '357c21916ea213a4b1802334a5cd80d6408838ba12b6398dd1913415707a6734',
+  hash: '061917368b02eb768cf6576022761ca69b28751cb6e81ee3a8d0c18a3bb184ca',
   config: settingsOfCibWriter.fields,
   phases: [],
   state: rulesOfCibWriter.state,
-  timers: [
-    { kind: 'record', name: 'lease', tag: true, fields: [] },
-    { kind: 'record', name: 'repeat', tag: true, fields: [] },
-  ],
-  receives: [CibStoppedShape],
-  hears: [WriteTicketShape, DrainTicketShape, MayExitShape],
+  timers: [{ kind: 'record', name: 'unanswered', tag: true, fields: [] }],
+  receives: [CibStoppedShape, CibClosedShape],
+  hears: [WriteCibShape, MayExitShape],
   sends: [CibWriteShape],
-  emits: [SiteReportedShape, ProcessEndsShape],
+  emits: [CibWrittenShape, ProcessEndsShape],
   sites: sitesOfCibWriter,
   rules: rulesOfCibWriter,
   configure: (self, given) => configure(settingsOfCibWriter, self, given),
   initial: (context, kept) => firstState(rulesOfCibWriter, context, kept),
-  step: (context, state, input, watch, left) => takeStep(rulesOfCibWriter, context, state, input, watch, left),
+  step: (context, state, input, watch) => takeStep(rulesOfCibWriter, context, state, input, watch),
   quick: quickStep(rulesOfCibWriter, copyOfCibWriter),
 }
 
@@ -327,8 +360,10 @@ export interface SiteClusterConfig {
 
 export interface SiteClusterState {
   readonly running: boolean
+  readonly maintenance: boolean
   readonly wish: Wish
-  readonly grants: number
+  /** The node is shutting down, or has. It stays in the model to play its missing socket. */
+  readonly leaving: boolean
   readonly armed: SortedSet<Named>
 }
 
@@ -336,7 +371,7 @@ type SiteClusterGiven = Given<SiteClusterConfig>
 type SiteClusterReading = Reading<SiteClusterConfig, SiteClusterState>
 type SiteClusterWork = Work<SiteClusterConfig, SiteClusterState>
 
-const leaseTimer: Named = lease$({ kind: 'lease' })
+const lease: Named = lease$({ kind: 'lease' })
 
 const stopped: Named = stopped$({ kind: 'stopped' })
 
@@ -346,8 +381,9 @@ const fenced: Named = fenced$({ kind: 'fenced' })
 function freshOfSiteCluster(): SiteClusterState {
   return {
     running: false,
+    maintenance: false,
     wish: 'Stop',
-    grants: 0,
+    leaving: false,
     armed: emptySet(),
   }
 }
@@ -356,8 +392,9 @@ function freshOfSiteCluster(): SiteClusterState {
 function copyOfSiteCluster(state: SiteClusterState): Open<SiteClusterState> {
   return {
     running: state.running,
+    maintenance: state.maintenance,
     wish: state.wish,
-    grants: state.grants,
+    leaving: state.leaving,
     armed: state.armed,
   }
 }
@@ -365,92 +402,128 @@ function copyOfSiteCluster(state: SiteClusterState): Open<SiteClusterState> {
 /** Which handler takes an input of this name, or why none does. */
 function reactOfSiteCluster(name: string): Reaction<SiteClusterWork> {
   return match<string, Reaction<SiteClusterWork>>(name)
-    .with('start', () => x => onStart(x))
+    .with('start', () => x => onStartOfSiteCluster(x))
     .with('CibWrite', () => (x, { body, from }) => onCibWrite(x, body as CibWrite, from))
     .with('CibSurvey', () => (x, { from }) => onCibSurvey(x, from))
-    .with('lease', () => x => onLeaseOfSiteCluster(x))
+    .with('lease', () => x => onLease(x))
     .with('stopped', () => x => onStopped(x))
+    .with('Maintain', () => (x, { body }) => onMaintain(x, body as Maintain))
+    .with('StopNode', () => x => onStopNode(x))
+    .with('StartNode', () => x => onStartNode(x))
     .with('fenced', () => x => onFenced(x))
     .with('PowerFails', () => x => onPowerFails(x))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/sites.mu:81 */
-function onStart(x: SiteClusterWork): void {
+/** spec/models/sites.mu:104 */
+function onStartOfSiteCluster(x: SiteClusterWork): void {
   act(x)
 }
 
-/** spec/models/sites.mu:82 */
-function onCibWrite(x: SiteClusterWork, { wish: next, validFor, grants: theirs }: CibWrite, member: NodeId): void {
+/** spec/models/sites.mu:105 */
+function onCibWrite(x: SiteClusterWork, { wish: next, validFor, call }: CibWrite, member: NodeId): void {
   const { config, state } = x
-  state.grants = x.wrote(7, theirs)
-  state.wish = x.wrote(8, validFor > 0 ? next : 'Stop')
-  if (x.asked(9, state.wish === 'Stop')) {
-    x.cancel(leaseTimer)
+  if (x.asked(8, hasLeft(x))) {
+    x.send(CibClosed$({ kind: 'CibClosed', call, running: state.running }), member)
   } else {
-    x.arm(leaseTimer, delay(int(validFor + config.lag, '85:59'), '85:45'))
+    state.wish = x.wrote(9, validFor > 0 ? next : 'Stop')
+    if (x.asked(10, state.wish === 'Stop')) {
+      x.cancel(lease)
+    } else {
+      x.arm(lease, delay(int(validFor + config.lag, '110:61'), '110:47'))
+    }
+    act(x)
+    x.send(CibStopped$({ kind: 'CibStopped', call, stopped: state.wish !== 'Run' && !state.running }), member)
   }
-  act(x)
 }
 
-/** spec/models/sites.mu:88 */
+/** spec/models/sites.mu:115 */
 function onCibSurvey(x: SiteClusterWork, member: NodeId): void {
   const { state } = x
-  x.send(CibSurveyed$({ kind: 'CibSurveyed', granted: state.wish !== 'Stop' }), member)
+  x.send(CibSurveyed$({ kind: 'CibSurveyed', granted: state.wish !== 'Stop', up: !hasLeft(x) }), member)
 }
 
-/** spec/models/sites.mu:89 */
-function onLeaseOfSiteCluster(x: SiteClusterWork): void {
+/** spec/models/sites.mu:116 */
+function onLease(x: SiteClusterWork): void {
   const { state } = x
-  state.wish = x.wrote(10, 'Stop')
+  state.wish = x.wrote(11, 'Stop')
   act(x)
 }
 
-/** spec/models/sites.mu:104 */
+/** spec/models/sites.mu:130 */
 function onStopped(x: SiteClusterWork): void {
   const { state } = x
-  state.running = x.wrote(11, false)
+  state.running = x.wrote(12, false)
   x.cancel(fenced)
   x.emit(Deactivated$({ kind: 'Deactivated', role: web }))
   act(x)
 }
 
-/** spec/models/sites.mu:110 */
+/** spec/models/sites.mu:136 */
+function onMaintain(x: SiteClusterWork, { on: enabled }: Maintain): void {
+  const { state } = x
+  if (!x.asked(13, !hasLeft(x))) return x.refuse(13) // no node takes the command
+  state.maintenance = x.wrote(14, enabled)
+  act(x)
+}
+
+/** spec/models/sites.mu:141 */
+function onStopNode(x: SiteClusterWork): void {
+  const { state } = x
+  state.leaving = x.wrote(15, true)
+  act(x)
+}
+
+/** spec/models/sites.mu:145 */
+function onStartNode(x: SiteClusterWork): void {
+  const { state } = x
+  if (!x.asked(16, hasLeft(x))) return x.refuse(16) // it is still shutting down
+  state.leaving = x.wrote(17, false)
+  state.wish = x.wrote(18, 'Stop')
+  x.cancel(lease)
+  act(x)
+}
+
+/** spec/models/sites.mu:152 */
 function onFenced(x: SiteClusterWork): void {
   powerOff(x)
 }
 
-/** spec/models/sites.mu:111 */
+/** spec/models/sites.mu:153 */
 function onPowerFails(x: SiteClusterWork): void {
   powerOff(x)
 }
 
-/** spec/models/sites.mu:93 */
+/** spec/models/sites.mu:120 */
 function act(x: SiteClusterWork): void {
   const { config, state } = x
-  if (x.asked(0, state.wish === 'Run')) {
-    if (x.asked(1, !state.running)) {
+  if (!x.asked(0, !state.maintenance)) return // the service is unmanaged
+  if (x.asked(1, state.wish === 'Run' && !state.leaving)) {
+    if (x.asked(2, !state.running)) {
       x.emit(Activated$({ kind: 'Activated', role: web, most: 1 }))
     }
-    state.running = x.wrote(2, true)
-  } else if (x.asked(3, state.running)) {
-    if (x.asked(4, !has(state.armed, stopped))) {
+    state.running = x.wrote(3, true)
+  } else if (x.asked(4, state.running)) {
+    if (x.asked(5, !has(state.armed, stopped))) {
       x.arm(stopped, 0, config.stop)
     }
-    if (x.asked(5, state.wish === 'Stop' && config.fences && !has(state.armed, fenced))) {
+    if (x.asked(6, state.wish === 'Stop' && config.fences && !has(state.armed, fenced))) {
       x.arm(fenced, 1000)
     }
-  } else {
-    x.send(CibStopped$({ kind: 'CibStopped', grants: state.grants }), config.member)
   }
 }
 
-/** spec/models/sites.mu:112 */
+/** spec/models/sites.mu:154 */
 function powerOff(x: SiteClusterWork): void {
   const { self, state } = x
-  state.running = x.wrote(6, false)
+  state.running = x.wrote(7, false)
   x.emit(PoweredOff$({ kind: 'PoweredOff', machine: self }))
   x.emit(ProcessEnds$({ kind: 'ProcessEnds' }))
+}
+
+/** spec/models/sites.mu:102 */
+function hasLeft({ state }: SiteClusterReading): boolean {
+  return state.leaving && (state.maintenance || !state.running)
 }
 
 const settingsOfSiteCluster: Settings<SiteClusterConfig> = {
@@ -469,25 +542,33 @@ const settingsOfSiteCluster: Settings<SiteClusterConfig> = {
 }
 
 const sitesOfSiteCluster: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 94, column: 8, text: 'wish == Run' },
-  /* 1 */ { kind: 'if', file, line: 95, column: 10, text: 'not running' },
-  /* 2 */ { kind: 'assign', file, line: 96, column: 7, text: 'running := true', field: 'running' },
-  /* 3 */ { kind: 'if', file, line: 97, column: 15, text: 'running' },
-  /* 4 */ { kind: 'if', file, line: 98, column: 10, text: 'not armed(stopped)' },
-  /* 5 */ { kind: 'if', file, line: 99, column: 10, text: 'wish == Stop and config.fences and not armed(fenced)' },
-  /* 6 */ { kind: 'assign', file, line: 113, column: 5, text: 'running := false', field: 'running' },
-  /* 7 */ { kind: 'assign', file, line: 83, column: 5, text: 'grants := theirs', field: 'grants' },
-  /* 8 */ { kind: 'assign', file, line: 84, column: 5, text: 'wish := if validFor > 0s then next else Stop', field: 'wish' },
-  /* 9 */ { kind: 'if', file, line: 85, column: 8, text: 'wish == Stop' },
-  /* 10 */ { kind: 'assign', file, line: 90, column: 5, text: 'wish := Stop', field: 'wish' },
-  /* 11 */ { kind: 'assign', file, line: 105, column: 5, text: 'running := false', field: 'running' },
+  /* 0 */ { kind: 'when', file, line: 121, column: 10, text: 'not maintenance', reason: 'the service is unmanaged' },
+  /* 1 */ { kind: 'if', file, line: 122, column: 8, text: 'wish == Run and not leaving' },
+  /* 2 */ { kind: 'if', file, line: 123, column: 10, text: 'not running' },
+  /* 3 */ { kind: 'assign', file, line: 124, column: 7, text: 'running := true', field: 'running' },
+  /* 4 */ { kind: 'if', file, line: 125, column: 15, text: 'running' },
+  /* 5 */ { kind: 'if', file, line: 126, column: 10, text: 'not armed(stopped)' },
+  /* 6 */ { kind: 'if', file, line: 127, column: 10, text: 'wish == Stop and config.fences and not armed(fenced)' },
+  /* 7 */ { kind: 'assign', file, line: 155, column: 5, text: 'running := false', field: 'running' },
+  /* 8 */ { kind: 'if', file, line: 106, column: 8, text: 'hasLeft()' },
+  /* 9 */ { kind: 'assign', file, line: 109, column: 7, text: 'wish := if validFor > 0s then next else Stop', field: 'wish' },
+  /* 10 */ { kind: 'if', file, line: 110, column: 10, text: 'wish == Stop' },
+  /* 11 */ { kind: 'assign', file, line: 117, column: 5, text: 'wish := Stop', field: 'wish' },
+  /* 12 */ { kind: 'assign', file, line: 131, column: 5, text: 'running := false', field: 'running' },
+  /* 13 */ { kind: 'when', file, line: 137, column: 10, text: 'not hasLeft()', reason: 'no node takes the command' },
+  /* 14 */ { kind: 'assign', file, line: 138, column: 5, text: 'maintenance := enabled', field: 'maintenance' },
+  /* 15 */ { kind: 'assign', file, line: 142, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 16 */ { kind: 'when', file, line: 146, column: 10, text: 'hasLeft()', reason: 'it is still shutting down' },
+  /* 17 */ { kind: 'assign', file, line: 147, column: 5, text: 'leaving := false', field: 'leaving' },
+  /* 18 */ { kind: 'assign', file, line: 148, column: 5, text: 'wish := Stop', field: 'wish' },
 ]
 
 const rulesOfSiteCluster: Rules<SiteClusterConfig, SiteClusterState> = {
   state: [
     { name: 'running', shape: { kind: 'bool' }, durable: true },
+    { name: 'maintenance', shape: { kind: 'bool' }, durable: true },
     { name: 'wish', shape: WishShape, durable: false },
-    { name: 'grants', shape: { kind: 'int' }, durable: false },
+    { name: 'leaving', shape: { kind: 'bool' }, durable: false },
   ],
   fresh: freshOfSiteCluster,
   react: reactOfSiteCluster,
@@ -496,17 +577,17 @@ const rulesOfSiteCluster: Rules<SiteClusterConfig, SiteClusterState> = {
 
 /**
  * A cluster with one service. A crash is that of its daemon: the service keeps running.
- * (spec/models/sites.mu:60)
+ * (spec/models/sites.mu:79)
  */
 export const SiteCluster: Machine<SiteClusterConfig, SiteClusterState, {
-  hears: PowerFails,
+  hears: Maintain | StopNode | StartNode | PowerFails,
   emits: Activated | PoweredOff | ProcessEnds | Deactivated,
-  messages: CibWrite | CibSurvey | CibStopped | CibSurveyed,
+  messages: CibWrite | CibSurvey | CibClosed | CibStopped | CibSurveyed,
 }> = {
   kind: 'machine',
   name: 'SiteCluster',
   module: 'models/sites',
-  hash: 'ab4e95f7ff9d0722195906a16c0160871e7da93abeac3e5b175fd45f764646fc',
+  hash: 'e501da0e4c3ceed2ec97a612c0ad10d1f669dfb7e05b153adf46ac707c6ce097',
   config: settingsOfSiteCluster.fields,
   phases: [],
   state: rulesOfSiteCluster.state,
@@ -516,8 +597,8 @@ export const SiteCluster: Machine<SiteClusterConfig, SiteClusterState, {
     { kind: 'record', name: 'fenced', tag: true, fields: [] },
   ],
   receives: [CibWriteShape, CibSurveyShape],
-  hears: [PowerFailsShape],
-  sends: [CibStoppedShape, CibSurveyedShape],
+  hears: [MaintainShape, StopNodeShape, StartNodeShape, PowerFailsShape],
+  sends: [CibClosedShape, CibStoppedShape, CibSurveyedShape],
   emits: [ActivatedShape, PoweredOffShape, ProcessEndsShape, DeactivatedShape],
   sites: sitesOfSiteCluster,
   rules: rulesOfSiteCluster,
@@ -529,6 +610,8 @@ export const SiteCluster: Machine<SiteClusterConfig, SiteClusterState, {
 
 export interface FirstGrantConfig {
   readonly grants: boolean
+  /** The one site that grants, where several have this machine. */
+  readonly at: NodeId | null
 }
 
 export interface FirstGrantState {
@@ -563,10 +646,10 @@ function reactOfFirstGrant(name: string): Reaction<FirstGrantWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/sites.mu:127 */
+/** spec/models/sites.mu:171 */
 function onStartOfFirstGrant(x: FirstGrantWork): void {
-  const { config, state } = x
-  if (x.asked(0, config.grants && !state.done)) {
+  const { config, self, state } = x
+  if (x.asked(0, config.grants && (config.at ?? self) === self && !state.done)) {
     x.emit(GrantTicket$({ kind: 'GrantTicket', immediate: true }))
   }
   state.done = x.wrote(1, true)
@@ -575,16 +658,18 @@ function onStartOfFirstGrant(x: FirstGrantWork): void {
 const settingsOfFirstGrant: Settings<FirstGrantConfig> = {
   fields: [
     { name: 'grants', shape: { kind: 'bool' }, optional: true },
+    { name: 'at', shape: { kind: 'option', of: { kind: 'node' } }, optional: true },
   ],
   defaults: {
     grants: () => true,
+    at: () => null,
   },
   requires: [],
 }
 
 const sitesOfFirstGrant: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 128, column: 8, text: 'config.grants and not done' },
-  /* 1 */ { kind: 'assign', file, line: 129, column: 5, text: 'done := true', field: 'done' },
+  /* 0 */ { kind: 'if', file, line: 172, column: 8, text: 'config.grants and config.at ?? self == self and not done' },
+  /* 1 */ { kind: 'assign', file, line: 175, column: 5, text: 'done := true', field: 'done' },
 ]
 
 const rulesOfFirstGrant: Rules<FirstGrantConfig, FirstGrantState> = {
@@ -596,7 +681,7 @@ const rulesOfFirstGrant: Rules<FirstGrantConfig, FirstGrantState> = {
   draft: (before, write) => produce<FirstGrantState, Open<FirstGrantState>>(before, write),
 }
 
-/** Grants the ticket once, when the sites are first set up. (spec/models/sites.mu:120) */
+/** Grants the ticket once, when the sites are first set up. (spec/models/sites.mu:162) */
 export const FirstGrant: Machine<FirstGrantConfig, FirstGrantState, {
   hears: never,
   emits: GrantTicket,
@@ -605,7 +690,7 @@ export const FirstGrant: Machine<FirstGrantConfig, FirstGrantState, {
   kind: 'machine',
   name: 'FirstGrant',
   module: 'models/sites',
-  hash: 'e9eccb5d82dd532e4f3b0ea27869b437759b445e78d5f869dc506d295924b691',
+  hash: '3cae59103f6bded334c783cac6881a7f38a9612dc5e727ffb120643665d94d9a',
   config: settingsOfFirstGrant.fields,
   phases: [],
   state: rulesOfFirstGrant.state,

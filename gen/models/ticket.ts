@@ -83,7 +83,7 @@ export const Operator: Machine<OperatorConfig, OperatorState, { hears: never, em
   kind: 'machine',
   name: 'Operator',
   module: 'models/ticket',
-  hash: '605bbebf4868e0b10a778ac2c6eb876a9252a21e64cd2748c7f7562d6ee3eedc',
+  hash: '676cfb6978df88b73dc47acc35e146bdcc52d0b1cf0029255fc8d03bf0659d6a',
   config: settings.fields,
   phases: [],
   state: rules.state,

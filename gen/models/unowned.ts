@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'models/unowned',
-  hash: 'f8983a4c8ae29d0208334a124078cea880834ea22e025bd0b54a35dc7235bb45',
+  hash: 'ed72acaf494fc39c2716de9b82fff51c89a0aa44e8e616d6eaff2fdca28fdfbe',
   config: settings.fields,
   phases: [],
   state: rules.state,

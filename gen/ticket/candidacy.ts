@@ -49,38 +49,45 @@ export type Prerequisite = Rec & {
 
 /**
  * The partition of the cluster node beside this member. `configured`: all nodes of the site. `fencing`: `stonith-enabled`.
- * (spec/ticket/candidacy.mu:10)
+ * `needsQuorum`: `no-quorum-policy` is not `ignore`. (spec/ticket/candidacy.mu:11)
  */
 export type Partition = Rec & {
   readonly members: SortedSet<NodeId>
   readonly configured: SortedSet<NodeId>
   readonly quorate: boolean
   readonly fencing: boolean
+  readonly needsQuorum: boolean
 }
 
-/** spec/ticket/candidacy.mu:12 */
+/** spec/ticket/candidacy.mu:13 */
 export type SetBid = Rec & { readonly kind: 'SetBid'; readonly bid: Bid | null }
 
-/** spec/ticket/candidacy.mu:13 */
+/** spec/ticket/candidacy.mu:14 */
 export type SetAttribute = Rec & { readonly kind: 'SetAttribute'; readonly name: string; readonly value: string | null }
 
-/** To a floating member, at its start: what its predecessor left in the cluster. (spec/ticket/candidacy.mu:15) */
+/** To a floating member, at its start: what its predecessor left in the cluster. (spec/ticket/candidacy.mu:16) */
 export type Restore = Rec & {
   readonly kind: 'Restore'
   readonly bid: Bid | null
   readonly attributes: SortedMap<string, string>
 }
 
-/** Again and again; `None` if the node does not answer. (spec/ticket/candidacy.mu:17) */
+/** To the host, before an election: ask the cluster now. (spec/ticket/candidacy.mu:18) */
+export type SurveyCluster = Rec & { readonly kind: 'SurveyCluster' }
+
+/**
+ * The answer. It also comes regularly while the site bids, its member floats or its cluster is `unavailable`. `None` if the node
+ * does not answer. (spec/ticket/candidacy.mu:21)
+ */
 export type PartitionIs = Rec & { readonly kind: 'PartitionIs'; readonly partition: Partition | null }
 
-/** `run` tells the result from that of an earlier run. (spec/ticket/candidacy.mu:19) */
+/** `run` tells the result from that of an earlier run. (spec/ticket/candidacy.mu:23) */
 export type RunHandler = Rec & { readonly kind: 'RunHandler'; readonly run: number }
 
-/** spec/ticket/candidacy.mu:20 */
+/** spec/ticket/candidacy.mu:24 */
 export type KillHandler = Rec & { readonly kind: 'KillHandler' }
 
-/** spec/ticket/candidacy.mu:21 */
+/** spec/ticket/candidacy.mu:25 */
 export type HandlerEnded = Rec & { readonly kind: 'HandlerEnded'; readonly run: number; readonly passed: boolean }
 
 export const PrerequisiteShape: RecordShape = {
@@ -104,6 +111,7 @@ export const PartitionShape: RecordShape = {
     { name: 'configured', shape: { kind: 'set', of: { kind: 'node' } } },
     { name: 'quorate', shape: { kind: 'bool' } },
     { name: 'fencing', shape: { kind: 'bool' } },
+    { name: 'needsQuorum', shape: { kind: 'bool' } },
   ],
 }
 
@@ -134,6 +142,8 @@ export const RestoreShape: RecordShape = {
   ],
 }
 
+export const SurveyClusterShape: RecordShape = { kind: 'record', name: 'SurveyCluster', tag: true, fields: [] }
+
 export const PartitionIsShape: RecordShape = {
   kind: 'record',
   name: 'PartitionIs',
@@ -161,11 +171,12 @@ const deadline$ = maker<Named>('kind')
 const recent$ = maker<Named>('kind')
 const probe$ = maker<Named>('kind')
 const report$ = maker<Named>('kind')
-const Consulted$ = maker<Consulted>('kind', 'obstacle')
+const SurveyCluster$ = maker<SurveyCluster>('kind')
 const KillHandler$ = maker<KillHandler>('kind')
 const NoQuorum$ = maker<Obstacle>('kind')
 const HandlerFailed$ = maker<Obstacle>('kind')
 const Standing$ = maker<Standing>('kind', 'offer', 'value', 'willing', 'principal', 'obstacle')
+const Consulted$ = maker<Consulted>('kind', 'obstacle', 'available')
 const RunHandler$ = maker<RunHandler>('kind', 'run')
 const Bid$ = maker<Bid>('value', 'failback')
 const NoBid$ = maker<Obstacle>('kind')
@@ -175,15 +186,20 @@ const Offer$ = maker<Offer>('value', 'failback', 'nodes')
 /**
  * Whether this partition may act for its site. With fencing the cluster starts its member once only. Without, it takes more than half
  * of the nodes, or half with the lowest id: no two partitions have that, whatever their quorum options.
- * (spec/ticket/candidacy.mu:25)
+ * (spec/ticket/candidacy.mu:29)
  */
 export function isPrincipal(p: Partition): boolean {
   const share = 2 * size(intersect(p.members, p.configured)) - size(p.configured)
   return p.fencing ||
-    p.quorate && (share > 0 || share === 0 && p.members.items.some(n => n === min(p.configured, '27:94')))
+    p.quorate && (share > 0 || share === 0 && p.members.items.some(n => n === min(p.configured, '31:94')))
 }
 
-/** A missing attribute equals no value. (spec/ticket/candidacy.mu:31) */
+/** spec/ticket/candidacy.mu:34 */
+export function canRun(p: Partition): boolean {
+  return p.quorate || !p.needsQuorum
+}
+
+/** A missing attribute equals no value. (spec/ticket/candidacy.mu:37) */
 export function unmet(
   prerequisites: List<Prerequisite>,
   attributes: SortedMap<string, string>,
@@ -205,7 +221,7 @@ export interface CandidacyConfig {
   readonly renewalFreq: number
   /** Elections within this time share a run of the handler. */
   readonly fresh: number
-  /** Whether `PartitionIs` comes while the site bids or its member floats, and for how long each counts. */
+  /** Whether the cluster can be surveyed, and for how long each `PartitionIs` counts. */
   readonly watches: boolean
   readonly reportLife: number
   readonly floating: boolean
@@ -225,6 +241,10 @@ export interface CandidacyState {
   /** The last result of the handler. */
   readonly passed: boolean | null
   readonly run: number
+  /** The last survey found no cluster that could run resources. */
+  readonly unavailable: boolean
+  /** `Consult` waits for a survey. */
+  readonly surveying: boolean
   /** `Consult` waits for the handler. */
   readonly waiting: boolean
   readonly armed: SortedSet<Named>
@@ -252,6 +272,8 @@ function fresh({ config }: CandidacyGiven): CandidacyState {
     fencing: false,
     passed: null,
     run: 0,
+    unavailable: false,
+    surveying: false,
     waiting: false,
     armed: emptySet(),
   }
@@ -267,6 +289,8 @@ function copy(state: CandidacyState): Open<CandidacyState> {
     fencing: state.fencing,
     passed: state.passed,
     run: state.run,
+    unavailable: state.unavailable,
+    surveying: state.surveying,
     waiting: state.waiting,
     armed: state.armed,
   }
@@ -290,33 +314,33 @@ function react(name: string): Reaction<CandidacyWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/candidacy.mu:121 */
+/** spec/ticket/candidacy.mu:134 */
 function onStart(x: CandidacyWork): void {
   const { config } = x
-  if (!x.asked(11, !config.floating)) return x.refuse(11) // what it has stored may be outdated
+  if (!x.asked(15, !config.floating)) return x.refuse(15) // what it has stored may be outdated
   changed(x)
 }
 
-/** spec/ticket/candidacy.mu:125 */
+/** spec/ticket/candidacy.mu:138 */
 function onRestore(x: CandidacyWork, { bid: stored, attributes: all }: Restore): void {
   const { state } = x
-  state.bid = x.wrote(12, stored)
-  state.attributes = x.wrote(13, all)
+  state.bid = x.wrote(16, stored)
+  state.attributes = x.wrote(17, all)
   changed(x)
 }
 
-/** spec/ticket/candidacy.mu:130 */
+/** spec/ticket/candidacy.mu:143 */
 function onSetBid(x: CandidacyWork, { bid: next }: SetBid): void {
   const { state } = x
-  state.bid = x.wrote(14, next)
+  state.bid = x.wrote(18, next)
   changed(x)
 }
 
-/** spec/ticket/candidacy.mu:134 */
+/** spec/ticket/candidacy.mu:147 */
 function onSetAttribute(x: CandidacyWork, { name: name2, value }: SetAttribute): void {
   const { state } = x
   state.attributes = x.wrote(
-    15,
+    19,
     value !== null
       ? merge(state.attributes, mapOf<string, string>([[name2, value]]))
       : dropKeys(state.attributes, setOf<string>([name2])),
@@ -324,64 +348,77 @@ function onSetAttribute(x: CandidacyWork, { name: name2, value }: SetAttribute):
   publish(x)
 }
 
-/** spec/ticket/candidacy.mu:146 */
+/** spec/ticket/candidacy.mu:159 */
 function onPartitionIs(x: CandidacyWork, { partition: now }: PartitionIs): void {
-  observe(x, now)
+  const { state } = x
+  if (now !== null) {
+    observe(x, now, !canRun(now))
+  } else {
+    observe(x, now, true)
+  }
+  if (!x.asked(20, state.surveying)) return x.refuse(20) // no election waits
+  state.surveying = x.wrote(21, false)
+  consult(x, false)
 }
 
-/** spec/ticket/candidacy.mu:147 */
+/** spec/ticket/candidacy.mu:168 */
 function onReport(x: CandidacyWork): void {
-  observe(x, null)
+  const { state } = x
+  observe(x, null, state.unavailable)
 }
 
-/** spec/ticket/candidacy.mu:165 */
+/**
+ * A site without a cluster must not win an election, whether it bids or not: the service would run nowhere.
+ * (spec/ticket/candidacy.mu:188)
+ */
 function onConsult(x: CandidacyWork, { byOperator }: Consult): void {
   const { config, state } = x
-  if (x.asked(16, obstacle(x, byOperator) !== null || !config.handler)) {
-    x.emit(Consulted$({ kind: 'Consulted', obstacle: obstacle(x, byOperator) }))
-  } else if (x.asked(17, has(state.armed, recent) && !byOperator)) {
-    answer(x)
+  state.surveying = x.wrote(
+    22,
+    config.watches && !byOperator && !config.floating && (state.bid === null || state.partition === null),
+  )
+  if (x.asked(23, state.surveying)) {
+    x.emit(SurveyCluster$({ kind: 'SurveyCluster' }))
   } else {
-    state.waiting = x.wrote(18, true)
-    runHandler(x)
+    consult(x, byOperator)
   }
 }
 
 /**
  * The renewal does not wait for it: an owner whose handler fails or hangs releases the ticket cleanly.
- * (spec/ticket/candidacy.mu:180)
+ * (spec/ticket/candidacy.mu:207)
  */
 function onRenewing(x: CandidacyWork): void {
   runHandler(x)
 }
 
-/** A site that could not take the ticket must not ask for a fail-back. (spec/ticket/candidacy.mu:182) */
+/** A site that could not take the ticket must not ask for a fail-back. (spec/ticket/candidacy.mu:209) */
 function onProbe(x: CandidacyWork): void {
-  if (x.asked(19, bidValue(x) > 0)) {
+  if (x.asked(24, bidValue(x) > 0)) {
     runHandler(x)
   }
 }
 
-/** spec/ticket/candidacy.mu:192 */
+/** spec/ticket/candidacy.mu:219 */
 function onHandlerEnded(x: CandidacyWork, { run: which, passed: now }: HandlerEnded): void {
   const { state } = x
-  if (!x.asked(20, which === state.run && has(state.armed, deadline))) return x.refuse(20) // it was killed
+  if (!x.asked(25, which === state.run && has(state.armed, deadline))) return x.refuse(25) // it was killed
   x.cancel(deadline)
   conclude(x, now)
 }
 
-/** spec/ticket/candidacy.mu:197 */
+/** spec/ticket/candidacy.mu:224 */
 function onDeadline(x: CandidacyWork): void {
   x.emit(KillHandler$({ kind: 'KillHandler' }))
   conclude(x, false)
 }
 
-/** spec/ticket/candidacy.mu:209 */
+/** spec/ticket/candidacy.mu:236 */
 function onRecent(x: CandidacyWork): void {
   x.ignore('it only measures the time')
 }
 
-/** spec/ticket/candidacy.mu:109 */
+/** spec/ticket/candidacy.mu:122 */
 function publish(x: CandidacyWork): void {
   const { state } = x
   x.emit(Standing$({
@@ -396,7 +433,7 @@ function publish(x: CandidacyWork): void {
   }))
 }
 
-/** spec/ticket/candidacy.mu:141 */
+/** spec/ticket/candidacy.mu:154 */
 function changed(x: CandidacyWork): void {
   publish(x)
   if (x.asked(0, bidValue(x) > 0)) {
@@ -404,8 +441,8 @@ function changed(x: CandidacyWork): void {
   }
 }
 
-/** spec/ticket/candidacy.mu:148 */
-function observe(x: CandidacyWork, now: Partition | null): void {
+/** spec/ticket/candidacy.mu:169 */
+function observe(x: CandidacyWork, now: Partition | null, down: boolean): void {
   const { config, state } = x
   const before2 = state.principal
   if (now !== null) {
@@ -415,61 +452,83 @@ function observe(x: CandidacyWork, now: Partition | null): void {
   } else {
     state.principal = x.wrote(3, !config.floating || state.fencing)
   }
-  if (!x.asked(4, !same(now, state.partition) || state.principal !== before2)) return // nothing has changed
+  // nothing has changed
+  if (!x.asked(4, !same(now, state.partition) || state.principal !== before2 || down !== state.unavailable)) return
   state.partition = x.wrote(5, now)
+  state.unavailable = x.wrote(6, down)
   publish(x)
 }
 
-/** spec/ticket/candidacy.mu:175 */
+/** spec/ticket/candidacy.mu:192 */
+function consult(x: CandidacyWork, byOperator: boolean): void {
+  const { config, state } = x
+  if (x.asked(7, obstacle(x, byOperator) !== null || !config.handler)) {
+    x.emit(Consulted$({ kind: 'Consulted', obstacle: obstacle(x, byOperator), available: isAvailable(x) }))
+  } else if (x.asked(8, has(state.armed, recent) && !byOperator)) {
+    answer(x)
+  } else {
+    state.waiting = x.wrote(9, true)
+    runHandler(x)
+  }
+}
+
+/** spec/ticket/candidacy.mu:202 */
 function answer(x: CandidacyWork): void {
   const { state } = x
   x.emit(Consulted$({
     kind: 'Consulted',
     obstacle: state.passed ?? false ? null : HandlerFailed$({ kind: 'HandlerFailed' }),
+    available: true,
   }))
 }
 
-/** spec/ticket/candidacy.mu:186 */
+/** spec/ticket/candidacy.mu:213 */
 function runHandler(x: CandidacyWork): void {
   const { config, state } = x
-  if (!x.asked(6, config.handler && !has(state.armed, deadline))) return // there is none, or it is running
-  state.run = x.wrote(7, mod(int(state.run + 1, '188:13'), config.runs, '188:12'))
+  if (!x.asked(10, config.handler && !has(state.armed, deadline))) return // there is none, or it is running
+  state.run = x.wrote(11, mod(int(state.run + 1, '215:13'), config.runs, '215:12'))
   x.arm(deadline, config.renewalFreq)
   x.emit(RunHandler$({ kind: 'RunHandler', run: state.run }))
 }
 
-/** spec/ticket/candidacy.mu:201 */
+/** spec/ticket/candidacy.mu:228 */
 function conclude(x: CandidacyWork, now: boolean): void {
   const { config, state } = x
-  state.passed = x.wrote(8, now)
+  state.passed = x.wrote(12, now)
   x.arm(recent, config.fresh)
   x.arm(probe, config.renewalFreq)
   publish(x)
-  if (x.asked(9, state.waiting)) {
+  if (x.asked(13, state.waiting)) {
     answer(x)
   }
-  state.waiting = x.wrote(10, false)
+  state.waiting = x.wrote(14, false)
 }
 
-/** spec/ticket/candidacy.mu:80 */
+/** spec/ticket/candidacy.mu:90 */
 function bidValue({ state }: CandidacyReading): number {
   return (state.bid ?? Bid$({ value: 0, failback: false })).value
 }
 
-/** spec/ticket/candidacy.mu:81 */
+/** spec/ticket/candidacy.mu:91 */
 function isWithdrawn(x: CandidacyReading): boolean {
   const { state } = x
   return state.bid !== null && bidValue(x) === 0
 }
 
-/** spec/ticket/candidacy.mu:82 */
-function isServing({ config, state }: CandidacyReading): boolean {
-  const p = state.partition
-  if (p !== null) return p.quorate
-  return !config.watches || state.bid === null && !config.floating
+/** Whether the site is surveyed all the time, and not only before elections. (spec/ticket/candidacy.mu:93) */
+function isWatched({ config, state }: CandidacyReading): boolean {
+  return state.bid !== null || config.floating
 }
 
-/** What stands in the way, apart from the handler. (spec/ticket/candidacy.mu:88) */
+/** spec/ticket/candidacy.mu:94 */
+function isAvailable(x: CandidacyReading): boolean {
+  const { config, state } = x
+  const p = state.partition
+  if (p !== null) return canRun(p)
+  return !config.watches || !isWatched(x) && !state.unavailable
+}
+
+/** What stands in the way, apart from the handler. (spec/ticket/candidacy.mu:100) */
 function obstacle(x: CandidacyReading, byOperator: boolean): Obstacle | null {
   const { config, state } = x
   const name2 = unmet(config.prerequisites, state.attributes, byOperator)
@@ -479,7 +538,7 @@ function obstacle(x: CandidacyReading, byOperator: boolean): Obstacle | null {
     }
   }
   {
-    if (!isServing(x)) {
+    if (!isAvailable(x) && (isWatched(x) || !byOperator)) {
       return NoQuorum$({ kind: 'NoQuorum' })
     }
   }
@@ -489,10 +548,10 @@ function obstacle(x: CandidacyReading, byOperator: boolean): Obstacle | null {
   if (name2 === null) {
     return null
   }
-  return unmatched('88:46')
+  return unmatched('100:46')
 }
 
-/** spec/ticket/candidacy.mu:95 */
+/** spec/ticket/candidacy.mu:108 */
 function offer(x: CandidacyReading): Offer | null {
   const { config, state } = x
   const b = state.bid
@@ -531,27 +590,32 @@ const settings: Settings<CandidacyConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 143, column: 8, text: 'bidValue() > 0' },
-  /* 1 */ { kind: 'assign', file, line: 153, column: 9, text: 'fencing := p.fencing', field: 'fencing' },
-  /* 2 */ { kind: 'assign', file, line: 154, column: 9, text: 'principal := not config.floating or isPrincipal(p)', field: 'principal' },
-  /* 3 */ { kind: 'assign', file, line: 156, column: 15, text: 'principal := not config.floating or fencing', field: 'principal' },
-  /* 4 */ { kind: 'when', file, line: 158, column: 10, text: 'now != partition or principal != before', reason: 'nothing has changed' },
-  /* 5 */ { kind: 'assign', file, line: 159, column: 5, text: 'partition := now', field: 'partition' },
-  /* 6 */ { kind: 'when', file, line: 187, column: 10, text: 'config.handler and not armed(deadline)', reason: 'there is none, or it is running' },
-  /* 7 */ { kind: 'assign', file, line: 188, column: 5, text: 'run := (run + 1) mod config.runs', field: 'run' },
-  /* 8 */ { kind: 'assign', file, line: 202, column: 5, text: 'passed := Some(now)', field: 'passed' },
-  /* 9 */ { kind: 'if', file, line: 206, column: 8, text: 'waiting' },
-  /* 10 */ { kind: 'assign', file, line: 207, column: 5, text: 'waiting := false', field: 'waiting' },
-  /* 11 */ { kind: 'when', file, line: 122, column: 10, text: 'not config.floating', reason: 'what it has stored may be outdated' },
-  /* 12 */ { kind: 'assign', file, line: 126, column: 5, text: 'bid := stored', field: 'bid' },
-  /* 13 */ { kind: 'assign', file, line: 127, column: 5, text: 'attributes := all', field: 'attributes' },
-  /* 14 */ { kind: 'assign', file, line: 131, column: 5, text: 'bid := next', field: 'bid' },
-  /* 15 */ { kind: 'assign', file, line: 135, column: 5, text: 'attributes := match value { Some(text) => attributes + { name: text } None => attributes - { name } }', field: 'attributes' },
-  /* 16 */ { kind: 'if', file, line: 166, column: 8, text: 'obstacle(byOperator) is Some(_) or not config.handler' },
-  /* 17 */ { kind: 'if', file, line: 168, column: 15, text: 'armed(recent) and not byOperator' },
-  /* 18 */ { kind: 'assign', file, line: 171, column: 7, text: 'waiting := true', field: 'waiting' },
-  /* 19 */ { kind: 'if', file, line: 183, column: 8, text: 'bidValue() > 0' },
-  /* 20 */ { kind: 'when', file, line: 193, column: 10, text: 'which == run and armed(deadline)', reason: 'it was killed' },
+  /* 0 */ { kind: 'if', file, line: 156, column: 8, text: 'bidValue() > 0' },
+  /* 1 */ { kind: 'assign', file, line: 174, column: 9, text: 'fencing := p.fencing', field: 'fencing' },
+  /* 2 */ { kind: 'assign', file, line: 175, column: 9, text: 'principal := not config.floating or isPrincipal(p)', field: 'principal' },
+  /* 3 */ { kind: 'assign', file, line: 177, column: 15, text: 'principal := not config.floating or fencing', field: 'principal' },
+  /* 4 */ { kind: 'when', file, line: 179, column: 10, text: 'now != partition or principal != before or down != unavailable', reason: 'nothing has changed' },
+  /* 5 */ { kind: 'assign', file, line: 180, column: 5, text: 'partition := now', field: 'partition' },
+  /* 6 */ { kind: 'assign', file, line: 181, column: 5, text: 'unavailable := down', field: 'unavailable' },
+  /* 7 */ { kind: 'if', file, line: 193, column: 8, text: 'obstacle(byOperator) is Some(_) or not config.handler' },
+  /* 8 */ { kind: 'if', file, line: 195, column: 15, text: 'armed(recent) and not byOperator' },
+  /* 9 */ { kind: 'assign', file, line: 198, column: 7, text: 'waiting := true', field: 'waiting' },
+  /* 10 */ { kind: 'when', file, line: 214, column: 10, text: 'config.handler and not armed(deadline)', reason: 'there is none, or it is running' },
+  /* 11 */ { kind: 'assign', file, line: 215, column: 5, text: 'run := (run + 1) mod config.runs', field: 'run' },
+  /* 12 */ { kind: 'assign', file, line: 229, column: 5, text: 'passed := Some(now)', field: 'passed' },
+  /* 13 */ { kind: 'if', file, line: 233, column: 8, text: 'waiting' },
+  /* 14 */ { kind: 'assign', file, line: 234, column: 5, text: 'waiting := false', field: 'waiting' },
+  /* 15 */ { kind: 'when', file, line: 135, column: 10, text: 'not config.floating', reason: 'what it has stored may be outdated' },
+  /* 16 */ { kind: 'assign', file, line: 139, column: 5, text: 'bid := stored', field: 'bid' },
+  /* 17 */ { kind: 'assign', file, line: 140, column: 5, text: 'attributes := all', field: 'attributes' },
+  /* 18 */ { kind: 'assign', file, line: 144, column: 5, text: 'bid := next', field: 'bid' },
+  /* 19 */ { kind: 'assign', file, line: 148, column: 5, text: 'attributes := match value { Some(text) => attributes + { name: text } None => attributes - { name } }', field: 'attributes' },
+  /* 20 */ { kind: 'when', file, line: 164, column: 10, text: 'surveying', reason: 'no election waits' },
+  /* 21 */ { kind: 'assign', file, line: 165, column: 5, text: 'surveying := false', field: 'surveying' },
+  /* 22 */ { kind: 'assign', file, line: 189, column: 5, text: 'surveying := config.watches and not byOperator and not config.floating and (bid == None or partition == None)', field: 'surveying' },
+  /* 23 */ { kind: 'if', file, line: 190, column: 8, text: 'surveying' },
+  /* 24 */ { kind: 'if', file, line: 210, column: 8, text: 'bidValue() > 0' },
+  /* 25 */ { kind: 'when', file, line: 220, column: 10, text: 'which == run and armed(deadline)', reason: 'it was killed' },
 ]
 
 const rules: Rules<CandidacyConfig, CandidacyState> = {
@@ -563,6 +627,8 @@ const rules: Rules<CandidacyConfig, CandidacyState> = {
     { name: 'fencing', shape: { kind: 'bool' }, durable: false },
     { name: 'passed', shape: { kind: 'option', of: { kind: 'bool' } }, durable: false },
     { name: 'run', shape: { kind: 'int' }, durable: false },
+    { name: 'unavailable', shape: { kind: 'bool' }, durable: false },
+    { name: 'surveying', shape: { kind: 'bool' }, durable: false },
     { name: 'waiting', shape: { kind: 'bool' }, durable: false },
   ],
   fresh,
@@ -570,16 +636,16 @@ const rules: Rules<CandidacyConfig, CandidacyState> = {
   draft: (before, write) => produce<CandidacyState, Open<CandidacyState>>(before, write),
 }
 
-/** spec/ticket/candidacy.mu:43 */
+/** spec/ticket/candidacy.mu:49 */
 export const Candidacy: Machine<CandidacyConfig, CandidacyState, {
   hears: Restore | SetBid | SetAttribute | PartitionIs | Consult | Renewing | HandlerEnded,
-  emits: Standing | Consulted | RunHandler | KillHandler,
+  emits: Standing | Consulted | RunHandler | SurveyCluster | KillHandler,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Candidacy',
   module: 'ticket/candidacy',
-  hash: '4ca4a3ef9a000f04ab210bdc76e09f19f0eb4aba5c4e8046c48598eee2d8ed6e',
+  hash: 'aaa399d70706fe01d70cef03dfa5355d5ec08d685dd29138f47cc8be84d6664e',
   config: settings.fields,
   phases: [],
   state: rules.state,
@@ -600,7 +666,7 @@ export const Candidacy: Machine<CandidacyConfig, CandidacyState, {
     HandlerEndedShape,
   ],
   sends: [],
-  emits: [StandingShape, ConsultedShape, RunHandlerShape, KillHandlerShape],
+  emits: [StandingShape, ConsultedShape, RunHandlerShape, SurveyClusterShape, KillHandlerShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

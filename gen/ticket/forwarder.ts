@@ -72,6 +72,8 @@ export interface ForwarderConfig {
   readonly timeout: number
   /** boothd never answers. */
   readonly retries: number
+  /** How often an owner that has accepted the command is asked whether it has completed. */
+  readonly follow: number
 }
 
 export interface ForwarderState {
@@ -112,49 +114,49 @@ function react(name: string): Reaction<ForwarderWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/forwarder.mu:18 */
+/** spec/ticket/forwarder.mu:20 */
 function onDelegate(x: ForwarderWork, { command, owners, term }: Delegate): void {
   ask(x, command, Errand$({ owners, term, silences: 0 }))
 }
 
-/** spec/ticket/forwarder.mu:27 */
+/** spec/ticket/forwarder.mu:29 */
 function onPoll(x: ForwarderWork, { command }: Poll): void {
   const { config, state } = x
-  const errand = valueAt(state.errands, command, '28:18')
-  if (x.asked(2, errand.silences <= int(config.retries - 1, '29:27'))) {
-    ask(x, command, alter(errand, { silences: int(errand.silences + 1, '30:44') }))
+  const errand = valueAt(state.errands, command, '30:18')
+  if (x.asked(2, errand.silences <= int(config.retries - 1, '31:27'))) {
+    ask(x, command, alter(errand, { silences: int(errand.silences + 1, '32:44') }))
   } else {
     finish(x, command)
-    x.emit(Answered$({ kind: 'Answered', result: Redirect$({ kind: 'Redirect', owner: min(errand.owners, '33:38') }) }))
+    x.emit(Answered$({ kind: 'Answered', result: Redirect$({ kind: 'Redirect', owner: min(errand.owners, '35:38') }) }))
   }
 }
 
-/** spec/ticket/forwarder.mu:37 */
+/** spec/ticket/forwarder.mu:39 */
 function onForwarded(x: ForwarderWork, { command, progress }: Forwarded, peer: NodeId): void {
   const { config, state } = x
   // nobody waits for it
   if (!x.asked(
     3,
-    has(keysOf(state.errands), command) && has(valueAt(state.errands, command, '38:47').owners, peer),
+    has(keysOf(state.errands), command) && has(valueAt(state.errands, command, '40:47').owners, peer),
   )) return x.refuse(3)
   matched: {
     if (progress === 'Accepted') {
       state.errands = x.wrote(
         4,
-        put(state.errands, command, alter(valueAt(state.errands, command, '41:9'), { silences: -1 })),
+        put(state.errands, command, alter(valueAt(state.errands, command, '43:9'), { silences: -1 })),
       )
-      x.arm(poll(command), delay(Math.min(config.timeout, 500), '42:9'))
+      x.arm(poll(command), delay(Math.min(config.timeout, config.follow), '44:9'))
       break matched
     }
     if (progress === 'NotOwner') {
-      if (x.asked(5, !same(valueAt(state.errands, command, '44:22').owners, setOf<NodeId>([peer])))) {
+      if (x.asked(5, !same(valueAt(state.errands, command, '46:22').owners, setOf<NodeId>([peer])))) {
         state.errands = x.wrote(
           6,
           put(
             state.errands,
             command,
-            alter(valueAt(state.errands, command, '45:24'), {
-              owners: without(valueAt(state.errands, command, '45:51').owners, setOf<NodeId>([peer])),
+            alter(valueAt(state.errands, command, '47:24'), {
+              owners: without(valueAt(state.errands, command, '47:51').owners, setOf<NodeId>([peer])),
             }),
           ),
         )
@@ -180,11 +182,11 @@ function onForwarded(x: ForwarderWork, { command, progress }: Forwarded, peer: N
       }
       break matched
     }
-    unmatched('39:5')
+    unmatched('41:5')
   }
 }
 
-/** spec/ticket/forwarder.mu:21 */
+/** spec/ticket/forwarder.mu:23 */
 function ask(x: ForwarderWork, command: Command, errand: Errand): void {
   const { config, state } = x
   state.errands = x.wrote(0, put(state.errands, command, errand))
@@ -192,7 +194,7 @@ function ask(x: ForwarderWork, command: Command, errand: Errand): void {
   x.arm(poll(command), config.timeout)
 }
 
-/** spec/ticket/forwarder.mu:61 */
+/** spec/ticket/forwarder.mu:63 */
 function finish(x: ForwarderWork, command: Command): void {
   const { state } = x
   state.errands = x.wrote(1, dropKeys(state.errands, setOf<Command>([command])))
@@ -203,23 +205,25 @@ const settings: Settings<ForwarderConfig> = {
   fields: [
     { name: 'timeout', shape: { kind: 'duration' }, optional: true },
     { name: 'retries', shape: { kind: 'int' }, optional: true },
+    { name: 'follow', shape: { kind: 'duration' }, optional: true },
   ],
   defaults: {
     timeout: () => 5000,
     retries: () => 10,
+    follow: () => 500,
   },
   requires: [],
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 22, column: 5, text: 'errands[command] := errand', field: 'errands' },
-  /* 1 */ { kind: 'assign', file, line: 62, column: 5, text: 'errands := errands - { command }', field: 'errands' },
-  /* 2 */ { kind: 'if', file, line: 29, column: 8, text: 'errand.silences <= config.retries - 1' },
-  /* 3 */ { kind: 'when', file, line: 38, column: 10, text: 'command in keys(errands) and peer in errands[command].owners', reason: 'nobody waits for it' },
-  /* 4 */ { kind: 'assign', file, line: 41, column: 9, text: 'errands[command].silences := -1', field: 'errands' },
-  /* 5 */ { kind: 'where', file, line: 44, column: 22, text: 'errands[command].owners != { peer }' },
-  /* 6 */ { kind: 'assign', file, line: 45, column: 24, text: 'errands[command].owners := errands[command].owners - { peer }', field: 'errands' },
-  /* 7 */ { kind: 'if', file, line: 56, column: 12, text: 'command == ToRevoke' },
+  /* 0 */ { kind: 'assign', file, line: 24, column: 5, text: 'errands[command] := errand', field: 'errands' },
+  /* 1 */ { kind: 'assign', file, line: 64, column: 5, text: 'errands := errands - { command }', field: 'errands' },
+  /* 2 */ { kind: 'if', file, line: 31, column: 8, text: 'errand.silences <= config.retries - 1' },
+  /* 3 */ { kind: 'when', file, line: 40, column: 10, text: 'command in keys(errands) and peer in errands[command].owners', reason: 'nobody waits for it' },
+  /* 4 */ { kind: 'assign', file, line: 43, column: 9, text: 'errands[command].silences := -1', field: 'errands' },
+  /* 5 */ { kind: 'where', file, line: 46, column: 22, text: 'errands[command].owners != { peer }' },
+  /* 6 */ { kind: 'assign', file, line: 47, column: 24, text: 'errands[command].owners := errands[command].owners - { peer }', field: 'errands' },
+  /* 7 */ { kind: 'if', file, line: 58, column: 12, text: 'command == ToRevoke' },
 ]
 
 const rules: Rules<ForwarderConfig, ForwarderState> = {
@@ -240,7 +244,7 @@ export const Forwarder: Machine<ForwarderConfig, ForwarderState, {
   kind: 'machine',
   name: 'Forwarder',
   module: 'ticket/forwarder',
-  hash: '12d5a1ef4d4afc95715f1f13de560474bddf26cb9e7d624b51061178c10a2a8b',
+  hash: '54b4d650a6bfe50d20a4bce4bcabea1850758bd2e024f91d36a40539dbb28d66',
   config: settings.fields,
   phases: [],
   state: rules.state,

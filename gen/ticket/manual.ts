@@ -100,6 +100,7 @@ export const SeveralOwnersShape: RecordShape = {
 
 const again$ = maker<Named>('kind')
 const renew$ = maker<Named>('kind')
+const silence$ = maker<Named>('kind')
 const AskStatus$ = maker<AskStatus>('kind')
 const MayExit$ = maker<MayExit>('kind')
 const Renewing$ = maker<Renewing>('kind')
@@ -118,7 +119,7 @@ const Idle$ = maker<Result>('kind')
 const Delegate$ = maker<Delegate>('kind', 'command', 'owners', 'term')
 const Revoke$ = maker<Revoke>('kind', 'term', 'drained')
 const Forwarded$ = maker<Forwarded>('kind', 'command', 'progress')
-const WriteTicket$ = maker<WriteTicket>('kind', 'granted', 'owner', 'term', 'validFor')
+const WriteTicket$ = maker<WriteTicket>('kind', 'granted', 'owner', 'term', 'validFor', 'awaited')
 const SeveralOwners$ = maker<SeveralOwners>('kind', 'owners')
 const Heartbeat$ = maker<Heartbeat>('kind', 'term', 'validFor', 'round')
 const DrainTicket$ = maker<DrainTicket>('kind', 'term', 'validFor')
@@ -159,6 +160,9 @@ const again: Named = again$({ kind: 'again' })
 
 /** As often as boothd, at least. */
 const renew: Named = renew$({ kind: 'renew' })
+
+/** A revoke is repeated only `retries` times, so a member asks an owner whose heartbeats have stopped. */
+const silence: Named = silence$({ kind: 'silence' })
 
 /** The state before `start`. */
 function fresh(): ManualTicketState {
@@ -202,6 +206,7 @@ function react(name: string): Reaction<ManualTicketWork> {
     .with('Ack', () => (x, { body, from }) => onAck(x, body as Ack, from))
     .with('Rejected', () => (x, { body, from }) => onRejected(x, body as Rejected, from))
     .with('AskStatus', () => (x, { from }) => onAskStatus(x, from))
+    .with('silence', () => x => onSilence(x))
     .with('MyIndex', () => (x, { body, from }) => onMyIndex(x, body as MyIndex, from))
     .with('Heartbeat', () => (x, { body, from }) => onHeartbeat(x, body as Heartbeat, from))
     .with('Update', () => (x, { body, from }) => onUpdate(x, body as Update, from))
@@ -215,94 +220,106 @@ function react(name: string): Reaction<ManualTicketWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/manual.mu:49 */
+/** spec/ticket/manual.mu:51 */
 function onStart(x: ManualTicketWork): void {
-  const { config, state } = x
-  if (x.asked(16, config.floating)) {
-    state.owners = x.wrote(17, emptySet<NodeId>())
-    state.revoking = x.wrote(18, false)
+  const { config, self, state } = x
+  if (x.asked(17, config.floating)) {
+    state.owners = x.wrote(18, emptySet<NodeId>())
+    state.revoking = x.wrote(19, false)
   }
-  if (x.asked(19, granted(x))) {
+  if (x.asked(20, granted(x))) {
     serve(x)
   }
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
+  if (x.asked(21, size(without(state.owners, setOf<NodeId>([self]))) !== 0)) {
+    x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '45:19'), '58:34'))
+  }
 }
 
-/** spec/ticket/manual.mu:57 */
+/** spec/ticket/manual.mu:60 */
 function onGrantFound(x: ManualTicketWork, { term: theirs }: GrantFound): void {
   const { state } = x
-  if (!x.asked(20, !granted(x))) return x.refuse(20) // it knows
-  state.term = x.wrote(21, Math.max(state.term, theirs))
+  if (!x.asked(22, !granted(x))) return x.refuse(22) // it knows
+  state.term = x.wrote(23, Math.max(state.term, theirs))
   acquire(x)
 }
 
-/** spec/ticket/manual.mu:62 */
+/** spec/ticket/manual.mu:65 */
 function onResume(x: ManualTicketWork, { revoking: wasRevoking, validFor }: Resume): void {
   const { state } = x
-  if (!x.asked(22, validFor > 0)) return x.refuse(22) // the site does not have it
-  state.revoking = x.wrote(23, wasRevoking)
+  if (!x.asked(24, validFor > 0)) return x.refuse(24) // the site does not have it
+  state.revoking = x.wrote(25, wasRevoking)
   acquire(x)
 }
 
-/** spec/ticket/manual.mu:67 */
+/** spec/ticket/manual.mu:70 */
 function onShutDown(x: ManualTicketWork): void {
   x.emit(MayExit$({ kind: 'MayExit' }))
 }
 
-/** spec/ticket/manual.mu:92 */
+/** spec/ticket/manual.mu:96 */
 function onRenew(x: ManualTicketWork): void {
   x.emit(Renewing$({ kind: 'Renewing' }))
   beat(x)
 }
 
-/** spec/ticket/manual.mu:102 */
+/** spec/ticket/manual.mu:106 */
 function onAgain(x: ManualTicketWork): void {
   const { config, state } = x
-  state.retry = x.wrote(24, int(state.retry + 1, '103:14'))
-  if (x.asked(25, state.retry <= config.retries)) {
+  state.retry = x.wrote(26, int(state.retry + 1, '107:14'))
+  if (x.asked(27, state.retry <= config.retries)) {
     repeat(x)
   }
 }
 
-/** spec/ticket/manual.mu:114 */
+/** spec/ticket/manual.mu:118 */
 function onAck(x: ManualTicketWork, { request }: Ack, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(26, state.asked === request)) return x.refuse(26) // nobody waits for it
-  state.acked = x.wrote(27, union(state.acked, setOf<NodeId>([peer])))
-  if (x.asked(28, same(state.acked, others(x)))) {
+  if (!x.asked(28, state.asked === request)) return x.refuse(28) // nobody waits for it
+  state.acked = x.wrote(29, union(state.acked, setOf<NodeId>([peer])))
+  if (x.asked(30, same(state.acked, others(x)))) {
     x.cancel(again)
   }
 }
 
-/** spec/ticket/manual.mu:119 */
+/** spec/ticket/manual.mu:123 */
 function onRejected(x: ManualTicketWork, { leader: owner }: Rejected, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(29, granted(x) && owner === peer)) return x.refuse(29) // it is about no second owner
+  if (!x.asked(31, granted(x) && owner === peer)) return x.refuse(31) // it is about no second owner
   note(x, peer)
-  state.acked = x.wrote(30, union(state.acked, setOf<NodeId>([peer])))
+  state.acked = x.wrote(32, union(state.acked, setOf<NodeId>([peer])))
 }
 
-/** spec/ticket/manual.mu:127 */
+/** spec/ticket/manual.mu:131 */
 function onAskStatus(x: ManualTicketWork, peer: NodeId): void {
   const { state } = x
   x.send(MyIndex$({ kind: 'MyIndex', leader: leader(x), term: state.term, validFor: 0, vacant: false }), peer)
 }
 
-/** Only a site's word about itself counts. (spec/ticket/manual.mu:129) */
+/** spec/ticket/manual.mu:132 */
+function onSilence(x: ManualTicketWork): void {
+  const { config, self, state } = x
+  // no other site is believed to own it
+  if (!x.asked(33, size(without(state.owners, setOf<NodeId>([self]))) !== 0)) return x.refuse(33)
+  x.send(AskStatus$({ kind: 'AskStatus' }), without(state.owners, setOf<NodeId>([self])))
+  x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '45:19'), '135:5'))
+}
+
+/** Only a site's word about itself counts. (spec/ticket/manual.mu:138) */
 function onMyIndex(x: ManualTicketWork, { leader: owner, term: theirs }: MyIndex, peer: NodeId): void {
   const { state } = x
-  if (x.asked(31, owner === peer)) {
+  if (x.asked(34, owner === peer)) {
     follow(x, peer, theirs)
   } else {
-    state.owners = x.wrote(32, without(state.owners, setOf<NodeId>([peer])))
+    state.owners = x.wrote(35, without(state.owners, setOf<NodeId>([peer])))
   }
 }
 
-/** spec/ticket/manual.mu:140 */
+/** spec/ticket/manual.mu:149 */
 function onHeartbeat(x: ManualTicketWork, { term: theirs }: Heartbeat, peer: NodeId): void {
   const { self, state } = x
   follow(x, peer, theirs)
-  if (x.asked(33, granted(x))) {
+  if (x.asked(36, granted(x))) {
     x.send(Rejected$({ kind: 'Rejected', result: 'TermStillValid', leader: self, term: state.term, validFor: 0 }), peer)
   } else {
     x.send(
@@ -312,7 +329,7 @@ function onHeartbeat(x: ManualTicketWork, { term: theirs }: Heartbeat, peer: Nod
   }
 }
 
-/** spec/ticket/manual.mu:148 */
+/** spec/ticket/manual.mu:157 */
 function onUpdate(x: ManualTicketWork, { term: theirs }: Update, peer: NodeId): void {
   follow(x, peer, theirs)
   x.send(
@@ -321,44 +338,44 @@ function onUpdate(x: ManualTicketWork, { term: theirs }: Update, peer: NodeId): 
   )
 }
 
-/** spec/ticket/manual.mu:152 */
+/** spec/ticket/manual.mu:161 */
 function onRevoke(x: ManualTicketWork, { term: theirs }: Revoke, peer: NodeId): void {
   const { state } = x
   const known = has(state.owners, peer)
-  state.owners = x.wrote(34, without(state.owners, setOf<NodeId>([peer])))
+  state.owners = x.wrote(37, without(state.owners, setOf<NodeId>([peer])))
   x.send(
     Ack$({ kind: 'Ack', request: 'OfRevoke', leader: leader(x), term: theirs, round: 0, blank: false, offer: null }),
     peer,
   )
-  if (x.asked(35, granted(x))) {
+  if (x.asked(38, granted(x))) {
     beat(x)
-  } else if (x.asked(36, known)) {
+  } else if (x.asked(39, known)) {
     write(x)
   }
 }
 
-/** spec/ticket/manual.mu:161 */
+/** spec/ticket/manual.mu:170 */
 function onGrantTicket(x: ManualTicketWork, { immediate }: GrantTicket): void {
   const { config, self, state } = x
-  if (x.asked(37, !has(config.sites, self))) {
+  if (x.asked(40, !has(config.sites, self))) {
     x.emit(Answered$({ kind: 'Answered', result: NoSite$({ kind: 'NoSite' }) }))
-  } else if (x.asked(38, granted(x) && !state.revoking)) {
+  } else if (x.asked(41, granted(x) && !state.revoking)) {
     x.emit(Answered$({ kind: 'Answered', result: Success$({ kind: 'Success' }) }))
-  } else if (x.asked(39, state.revoking || size(state.owners) !== 0 && !immediate)) {
+  } else if (x.asked(42, state.revoking || size(state.owners) !== 0 && !immediate)) {
     x.emit(Answered$({ kind: 'Answered', result: Overgrant$({ kind: 'Overgrant' }) }))
-  } else if (x.asked(40, !state.principal)) {
+  } else if (x.asked(43, !state.principal)) {
     x.emit(Declined$({ kind: 'Declined', obstacle: NoQuorum$({ kind: 'NoQuorum' }) }))
   } else {
-    state.consulting = x.wrote(41, true)
+    state.consulting = x.wrote(44, true)
     x.emit(Consult$({ kind: 'Consult', byOperator: true }))
   }
 }
 
-/** spec/ticket/manual.mu:175 */
+/** spec/ticket/manual.mu:184 */
 function onConsulted(x: ManualTicketWork, { obstacle }: Consulted): void {
   const { state } = x
-  if (!x.asked(42, state.consulting)) return x.refuse(42) // no grant waits
-  state.consulting = x.wrote(43, false)
+  if (!x.asked(45, state.consulting)) return x.refuse(45) // no grant waits
+  state.consulting = x.wrote(46, false)
   if (obstacle !== null) {
     x.emit(Declined$({ kind: 'Declined', obstacle }))
   } else {
@@ -367,68 +384,68 @@ function onConsulted(x: ManualTicketWork, { obstacle }: Consulted): void {
   }
 }
 
-/** Like boothd, an owner whose handler fails gives the ticket up. (spec/ticket/manual.mu:188) */
+/** Like boothd, an owner whose handler fails gives the ticket up. (spec/ticket/manual.mu:197) */
 function onStanding(x: ManualTicketWork, { willing, principal: acts }: Standing): void {
   const { state } = x
   const changed = acts !== state.principal
-  state.principal = x.wrote(44, acts)
-  if (!x.asked(45, granted(x))) return x.refuse(45) // it has nothing to give up
-  if (x.asked(46, !willing)) {
+  state.principal = x.wrote(47, acts)
+  if (!x.asked(48, granted(x))) return x.refuse(48) // it has nothing to give up
+  if (x.asked(49, !willing)) {
     revoke(x)
-  } else if (x.asked(47, changed && !state.revoking)) {
+  } else if (x.asked(50, changed && !state.revoking)) {
     write(x)
   }
 }
 
-/** spec/ticket/manual.mu:195 */
+/** spec/ticket/manual.mu:204 */
 function onRevokeTicket(x: ManualTicketWork): void {
   const { state } = x
-  if (x.asked(48, granted(x))) {
+  if (x.asked(51, granted(x))) {
     revoke(x)
-    if (x.asked(49, state.revoking)) {
+    if (x.asked(52, state.revoking)) {
       x.emit(Answered$({ kind: 'Answered', result: Revoking$({ kind: 'Revoking' }) }))
     }
-  } else if (x.asked(50, size(state.owners) === 0)) {
+  } else if (x.asked(53, size(state.owners) === 0)) {
     x.emit(Answered$({ kind: 'Answered', result: Idle$({ kind: 'Idle' }) }))
   } else {
     x.emit(Delegate$({
       kind: 'Delegate',
       command: 'ToRevoke',
-      owners: setOf<NodeId>([min(state.owners, '202:50')]),
+      owners: setOf<NodeId>([min(state.owners, '211:50')]),
       term: state.term,
     }))
   }
 }
 
-/** spec/ticket/manual.mu:205 */
+/** spec/ticket/manual.mu:214 */
 function onForward(x: ManualTicketWork, { command }: Forward, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(51, command === 'ToRevoke')) return x.refuse(51) // a manual ticket is not handed over
-  if (x.asked(52, granted(x))) {
+  if (!x.asked(54, command === 'ToRevoke')) return x.refuse(54) // a manual ticket is not handed over
+  if (x.asked(55, granted(x))) {
     revoke(x)
   }
-  if (x.asked(53, !granted(x))) {
+  if (x.asked(56, !granted(x))) {
     x.send(Revoke$({ kind: 'Revoke', term: state.term, drained: true }), peer)
   }
   x.send(Forwarded$({ kind: 'Forwarded', command, progress: granted(x) ? 'Accepted' : 'Completed' }), peer)
 }
 
-/** spec/ticket/manual.mu:219 */
+/** spec/ticket/manual.mu:228 */
 function onSiteReported(x: ManualTicketWork, { status }: SiteReported): void {
   const { state } = x
   // no revoke waits, or nothing is known
-  if (!x.asked(54, state.revoking && status !== 'NodeShutDown')) return x.refuse(54)
+  if (!x.asked(57, state.revoking && (status === 'AllStopped' || status === 'Unobserved'))) return x.refuse(57)
   stopped(x)
 }
 
-/** spec/ticket/manual.mu:69 */
+/** spec/ticket/manual.mu:72 */
 function acquire(x: ManualTicketWork): void {
   const { self } = x
   note(x, self)
   serve(x)
 }
 
-/** spec/ticket/manual.mu:73 */
+/** spec/ticket/manual.mu:76 */
 function serve(x: ManualTicketWork): void {
   const { state } = x
   if (x.asked(0, state.revoking)) {
@@ -439,7 +456,7 @@ function serve(x: ManualTicketWork): void {
   beat(x)
 }
 
-/** spec/ticket/manual.mu:77 */
+/** spec/ticket/manual.mu:80 */
 function write(x: ManualTicketWork): void {
   const { config, self, state } = x
   if (!x.asked(1, has(config.sites, self))) return // an arbitrator has no CIB
@@ -449,38 +466,42 @@ function write(x: ManualTicketWork): void {
     owner: leader(x),
     term: state.term,
     validFor: 0,
+    awaited: false,
   }))
 }
 
-/** spec/ticket/manual.mu:81 */
+/** spec/ticket/manual.mu:84 */
 function note(x: ManualTicketWork, owner: NodeId): void {
-  const { state } = x
+  const { config, self, state } = x
   state.owners = x.wrote(2, union(state.owners, setOf<NodeId>([owner])))
-  if (x.asked(3, size(state.owners) > 1)) {
+  if (x.asked(3, owner !== self && (size(state.owners) === 1 || !has(state.armed, silence)))) {
+    x.arm(silence, delay(int(2 * Math.min(config.renewalFreq, 60000), '45:19'), '86:70'))
+  }
+  if (x.asked(4, size(state.owners) > 1)) {
     x.emit(SeveralOwners$({ kind: 'SeveralOwners', owners: state.owners }))
   }
 }
 
-/** spec/ticket/manual.mu:88 */
+/** spec/ticket/manual.mu:92 */
 function beat(x: ManualTicketWork): void {
   const { config } = x
-  x.arm(renew, delay(Math.min(config.renewalFreq, 60000), '89:5'))
+  x.arm(renew, delay(Math.min(config.renewalFreq, 60000), '93:5'))
   ask(x, 'OfHeartbeat')
 }
 
-/** spec/ticket/manual.mu:96 */
+/** spec/ticket/manual.mu:100 */
 function ask(x: ManualTicketWork, what: Request): void {
   const { state } = x
-  state.asked = x.wrote(4, what)
-  state.acked = x.wrote(5, emptySet<NodeId>())
-  state.retry = x.wrote(6, 0)
+  state.asked = x.wrote(5, what)
+  state.acked = x.wrote(6, emptySet<NodeId>())
+  state.retry = x.wrote(7, 0)
   repeat(x)
 }
 
-/** spec/ticket/manual.mu:106 */
+/** spec/ticket/manual.mu:110 */
 function repeat(x: ManualTicketWork): void {
   const { config, state } = x
-  if (x.asked(7, state.asked === 'OfRevoke')) {
+  if (x.asked(8, state.asked === 'OfRevoke')) {
     x.send(Revoke$({ kind: 'Revoke', term: state.term, drained: true }), without(others(x), state.acked))
   } else {
     x.send(Heartbeat$({ kind: 'Heartbeat', term: state.term, validFor: 0, round: 0 }), without(others(x), state.acked))
@@ -488,60 +509,60 @@ function repeat(x: ManualTicketWork): void {
   x.arm(again, config.timeout)
 }
 
-/** spec/ticket/manual.mu:132 */
+/** spec/ticket/manual.mu:141 */
 function follow(x: ManualTicketWork, owner: NodeId, theirs: number): void {
   const { self, state } = x
   const known = has(state.owners, owner)
   note(x, owner)
-  state.term = x.wrote(8, Math.max(state.term, theirs))
-  if (x.asked(9, !known && !granted(x))) {
+  state.term = x.wrote(9, Math.max(state.term, theirs))
+  if (x.asked(10, !known && !granted(x))) {
     write(x)
   }
-  if (x.asked(10, size(state.owners) > 1)) {
+  if (x.asked(11, size(state.owners) > 1)) {
     x.send(AskStatus$({ kind: 'AskStatus' }), without(state.owners, setOf<NodeId>([owner, self])))
   }
 }
 
-/** spec/ticket/manual.mu:211 */
+/** spec/ticket/manual.mu:220 */
 function revoke(x: ManualTicketWork): void {
   const { state } = x
-  if (!x.asked(11, !state.revoking)) return // it is under way
-  state.revoking = x.wrote(12, true)
+  if (!x.asked(12, !state.revoking)) return // it is under way
+  state.revoking = x.wrote(13, true)
   drain(x)
 }
 
-/** spec/ticket/manual.mu:216 */
+/** spec/ticket/manual.mu:225 */
 function drain(x: ManualTicketWork): void {
   const { config, state } = x
-  if (x.asked(13, config.reports)) {
+  if (x.asked(14, config.reports)) {
     x.emit(DrainTicket$({ kind: 'DrainTicket', term: state.term, validFor: 0 }))
   } else {
     stopped(x)
   }
 }
 
-/** spec/ticket/manual.mu:223 */
+/** spec/ticket/manual.mu:232 */
 function stopped(x: ManualTicketWork): void {
   const { self, state } = x
-  state.revoking = x.wrote(14, false)
-  state.owners = x.wrote(15, without(state.owners, setOf<NodeId>([self])))
+  state.revoking = x.wrote(15, false)
+  state.owners = x.wrote(16, without(state.owners, setOf<NodeId>([self])))
   x.cancel(renew)
   write(x)
   ask(x, 'OfRevoke')
   x.emit(RevokeCompleted$({ kind: 'RevokeCompleted' }))
 }
 
-/** spec/ticket/manual.mu:45 */
+/** spec/ticket/manual.mu:47 */
 function others({ config, self }: ManualTicketGiven): SortedSet<NodeId> {
   return without(union(config.sites, config.arbitrators), setOf<NodeId>([self]))
 }
 
-/** spec/ticket/manual.mu:46 */
+/** spec/ticket/manual.mu:48 */
 function granted({ self, state }: ManualTicketReading): boolean {
   return has(state.owners, self)
 }
 
-/** spec/ticket/manual.mu:47 */
+/** spec/ticket/manual.mu:49 */
 function leader(x: ManualTicketReading): NodeId | null {
   const { self, state } = x
   return granted(x) ? self : first(toList(state.owners))
@@ -580,61 +601,64 @@ const settings: Settings<ManualTicketConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 74, column: 8, text: 'revoking' },
-  /* 1 */ { kind: 'when', file, line: 78, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
-  /* 2 */ { kind: 'assign', file, line: 82, column: 5, text: 'owners := owners + { owner }', field: 'owners' },
-  /* 3 */ { kind: 'if', file, line: 83, column: 8, text: 'size(owners) > 1' },
-  /* 4 */ { kind: 'assign', file, line: 97, column: 5, text: 'asked := Some(what)', field: 'asked' },
-  /* 5 */ { kind: 'assign', file, line: 98, column: 5, text: 'acked := {}', field: 'acked' },
-  /* 6 */ { kind: 'assign', file, line: 99, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 7 */ { kind: 'if', file, line: 107, column: 8, text: 'asked == Some(OfRevoke)' },
-  /* 8 */ { kind: 'assign', file, line: 135, column: 5, text: 'term := max(term, theirs)', field: 'term' },
-  /* 9 */ { kind: 'if', file, line: 136, column: 8, text: 'not known and not granted()' },
-  /* 10 */ { kind: 'if', file, line: 138, column: 8, text: 'size(owners) > 1' },
-  /* 11 */ { kind: 'when', file, line: 212, column: 10, text: 'not revoking', reason: 'it is under way' },
-  /* 12 */ { kind: 'assign', file, line: 213, column: 5, text: 'revoking := true', field: 'revoking' },
-  /* 13 */ { kind: 'if', file, line: 217, column: 8, text: 'config.reports' },
-  /* 14 */ { kind: 'assign', file, line: 224, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 15 */ { kind: 'assign', file, line: 225, column: 5, text: 'owners := owners - { self }', field: 'owners' },
-  /* 16 */ { kind: 'if', file, line: 50, column: 8, text: 'config.floating' },
-  /* 17 */ { kind: 'assign', file, line: 51, column: 7, text: 'owners := {}', field: 'owners' },
-  /* 18 */ { kind: 'assign', file, line: 52, column: 7, text: 'revoking := false', field: 'revoking' },
-  /* 19 */ { kind: 'if', file, line: 54, column: 8, text: 'granted()' },
-  /* 20 */ { kind: 'when', file, line: 58, column: 10, text: 'not granted()', reason: 'it knows' },
-  /* 21 */ { kind: 'assign', file, line: 59, column: 5, text: 'term := max(term, theirs)', field: 'term' },
-  /* 22 */ { kind: 'when', file, line: 63, column: 10, text: 'validFor > 0s', reason: 'the site does not have it' },
-  /* 23 */ { kind: 'assign', file, line: 64, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
-  /* 24 */ { kind: 'assign', file, line: 103, column: 5, text: 'retry := retry + 1', field: 'retry' },
-  /* 25 */ { kind: 'if', file, line: 104, column: 8, text: 'retry <= config.retries' },
-  /* 26 */ { kind: 'when', file, line: 115, column: 10, text: 'asked == Some(request)', reason: 'nobody waits for it' },
-  /* 27 */ { kind: 'assign', file, line: 116, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 28 */ { kind: 'if', file, line: 117, column: 8, text: 'acked == others()' },
-  /* 29 */ { kind: 'when', file, line: 120, column: 10, text: 'granted() and owner == Some(peer)', reason: 'it is about no second owner' },
-  /* 30 */ { kind: 'assign', file, line: 122, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 31 */ { kind: 'if', file, line: 130, column: 8, text: 'owner == Some(peer)' },
-  /* 32 */ { kind: 'assign', file, line: 130, column: 60, text: 'owners := owners - { peer }', field: 'owners' },
-  /* 33 */ { kind: 'if', file, line: 142, column: 8, text: 'granted()' },
-  /* 34 */ { kind: 'assign', file, line: 154, column: 5, text: 'owners := owners - { peer }', field: 'owners' },
-  /* 35 */ { kind: 'if', file, line: 156, column: 8, text: 'granted()' },
-  /* 36 */ { kind: 'if', file, line: 156, column: 37, text: 'known' },
-  /* 37 */ { kind: 'if', file, line: 162, column: 8, text: 'not self in config.sites' },
-  /* 38 */ { kind: 'if', file, line: 164, column: 15, text: 'granted() and not revoking' },
-  /* 39 */ { kind: 'if', file, line: 166, column: 15, text: 'revoking or owners != {} and not immediate' },
-  /* 40 */ { kind: 'if', file, line: 168, column: 15, text: 'not principal' },
-  /* 41 */ { kind: 'assign', file, line: 171, column: 7, text: 'consulting := true', field: 'consulting' },
-  /* 42 */ { kind: 'when', file, line: 176, column: 10, text: 'consulting', reason: 'no grant waits' },
-  /* 43 */ { kind: 'assign', file, line: 177, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 44 */ { kind: 'assign', file, line: 190, column: 5, text: 'principal := acts', field: 'principal' },
-  /* 45 */ { kind: 'when', file, line: 191, column: 10, text: 'granted()', reason: 'it has nothing to give up' },
-  /* 46 */ { kind: 'if', file, line: 192, column: 8, text: 'not willing' },
-  /* 47 */ { kind: 'if', file, line: 192, column: 41, text: 'changed and not revoking' },
-  /* 48 */ { kind: 'if', file, line: 196, column: 8, text: 'granted()' },
-  /* 49 */ { kind: 'if', file, line: 198, column: 10, text: 'revoking' },
-  /* 50 */ { kind: 'if', file, line: 199, column: 15, text: 'owners == {}' },
-  /* 51 */ { kind: 'when', file, line: 206, column: 10, text: 'command == ToRevoke', reason: 'a manual ticket is not handed over' },
-  /* 52 */ { kind: 'if', file, line: 207, column: 8, text: 'granted()' },
-  /* 53 */ { kind: 'if', file, line: 208, column: 8, text: 'not granted()' },
-  /* 54 */ { kind: 'when', file, line: 220, column: 10, text: 'revoking and status != NodeShutDown', reason: 'no revoke waits, or nothing is known' },
+  /* 0 */ { kind: 'if', file, line: 77, column: 8, text: 'revoking' },
+  /* 1 */ { kind: 'when', file, line: 81, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
+  /* 2 */ { kind: 'assign', file, line: 85, column: 5, text: 'owners := owners + { owner }', field: 'owners' },
+  /* 3 */ { kind: 'if', file, line: 86, column: 8, text: 'owner != self and (size(owners) == 1 or not armed(silence))' },
+  /* 4 */ { kind: 'if', file, line: 87, column: 8, text: 'size(owners) > 1' },
+  /* 5 */ { kind: 'assign', file, line: 101, column: 5, text: 'asked := Some(what)', field: 'asked' },
+  /* 6 */ { kind: 'assign', file, line: 102, column: 5, text: 'acked := {}', field: 'acked' },
+  /* 7 */ { kind: 'assign', file, line: 103, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 8 */ { kind: 'if', file, line: 111, column: 8, text: 'asked == Some(OfRevoke)' },
+  /* 9 */ { kind: 'assign', file, line: 144, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 10 */ { kind: 'if', file, line: 145, column: 8, text: 'not known and not granted()' },
+  /* 11 */ { kind: 'if', file, line: 147, column: 8, text: 'size(owners) > 1' },
+  /* 12 */ { kind: 'when', file, line: 221, column: 10, text: 'not revoking', reason: 'it is under way' },
+  /* 13 */ { kind: 'assign', file, line: 222, column: 5, text: 'revoking := true', field: 'revoking' },
+  /* 14 */ { kind: 'if', file, line: 226, column: 8, text: 'config.reports' },
+  /* 15 */ { kind: 'assign', file, line: 233, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 16 */ { kind: 'assign', file, line: 234, column: 5, text: 'owners := owners - { self }', field: 'owners' },
+  /* 17 */ { kind: 'if', file, line: 52, column: 8, text: 'config.floating' },
+  /* 18 */ { kind: 'assign', file, line: 53, column: 7, text: 'owners := {}', field: 'owners' },
+  /* 19 */ { kind: 'assign', file, line: 54, column: 7, text: 'revoking := false', field: 'revoking' },
+  /* 20 */ { kind: 'if', file, line: 56, column: 8, text: 'granted()' },
+  /* 21 */ { kind: 'if', file, line: 58, column: 8, text: 'owners - { self } != {}' },
+  /* 22 */ { kind: 'when', file, line: 61, column: 10, text: 'not granted()', reason: 'it knows' },
+  /* 23 */ { kind: 'assign', file, line: 62, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 24 */ { kind: 'when', file, line: 66, column: 10, text: 'validFor > 0s', reason: 'the site does not have it' },
+  /* 25 */ { kind: 'assign', file, line: 67, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
+  /* 26 */ { kind: 'assign', file, line: 107, column: 5, text: 'retry := retry + 1', field: 'retry' },
+  /* 27 */ { kind: 'if', file, line: 108, column: 8, text: 'retry <= config.retries' },
+  /* 28 */ { kind: 'when', file, line: 119, column: 10, text: 'asked == Some(request)', reason: 'nobody waits for it' },
+  /* 29 */ { kind: 'assign', file, line: 120, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 30 */ { kind: 'if', file, line: 121, column: 8, text: 'acked == others()' },
+  /* 31 */ { kind: 'when', file, line: 124, column: 10, text: 'granted() and owner == Some(peer)', reason: 'it is about no second owner' },
+  /* 32 */ { kind: 'assign', file, line: 126, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 33 */ { kind: 'when', file, line: 133, column: 10, text: 'owners - { self } != {}', reason: 'no other site is believed to own it' },
+  /* 34 */ { kind: 'if', file, line: 139, column: 8, text: 'owner == Some(peer)' },
+  /* 35 */ { kind: 'assign', file, line: 139, column: 60, text: 'owners := owners - { peer }', field: 'owners' },
+  /* 36 */ { kind: 'if', file, line: 151, column: 8, text: 'granted()' },
+  /* 37 */ { kind: 'assign', file, line: 163, column: 5, text: 'owners := owners - { peer }', field: 'owners' },
+  /* 38 */ { kind: 'if', file, line: 165, column: 8, text: 'granted()' },
+  /* 39 */ { kind: 'if', file, line: 165, column: 37, text: 'known' },
+  /* 40 */ { kind: 'if', file, line: 171, column: 8, text: 'not self in config.sites' },
+  /* 41 */ { kind: 'if', file, line: 173, column: 15, text: 'granted() and not revoking' },
+  /* 42 */ { kind: 'if', file, line: 175, column: 15, text: 'revoking or owners != {} and not immediate' },
+  /* 43 */ { kind: 'if', file, line: 177, column: 15, text: 'not principal' },
+  /* 44 */ { kind: 'assign', file, line: 180, column: 7, text: 'consulting := true', field: 'consulting' },
+  /* 45 */ { kind: 'when', file, line: 185, column: 10, text: 'consulting', reason: 'no grant waits' },
+  /* 46 */ { kind: 'assign', file, line: 186, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 47 */ { kind: 'assign', file, line: 199, column: 5, text: 'principal := acts', field: 'principal' },
+  /* 48 */ { kind: 'when', file, line: 200, column: 10, text: 'granted()', reason: 'it has nothing to give up' },
+  /* 49 */ { kind: 'if', file, line: 201, column: 8, text: 'not willing' },
+  /* 50 */ { kind: 'if', file, line: 201, column: 41, text: 'changed and not revoking' },
+  /* 51 */ { kind: 'if', file, line: 205, column: 8, text: 'granted()' },
+  /* 52 */ { kind: 'if', file, line: 207, column: 10, text: 'revoking' },
+  /* 53 */ { kind: 'if', file, line: 208, column: 15, text: 'owners == {}' },
+  /* 54 */ { kind: 'when', file, line: 215, column: 10, text: 'command == ToRevoke', reason: 'a manual ticket is not handed over' },
+  /* 55 */ { kind: 'if', file, line: 216, column: 8, text: 'granted()' },
+  /* 56 */ { kind: 'if', file, line: 217, column: 8, text: 'not granted()' },
+  /* 57 */ { kind: 'when', file, line: 229, column: 10, text: 'revoking and (status == AllStopped or status == Unobserved)', reason: 'no revoke waits, or nothing is known' },
 ]
 
 const rules: Rules<ManualTicketConfig, ManualTicketState> = {
@@ -671,13 +695,14 @@ export const ManualTicket: Machine<ManualTicketConfig, ManualTicketState, {
   kind: 'machine',
   name: 'ManualTicket',
   module: 'ticket/manual',
-  hash: '0a5bff30ba0a4b9bb98e4c9851cd5b0d1720f02a45312074ddedb782dfd38e7b',
+  hash: 'f5294fcf264d6c45e17a4b7ab82567d5802fe9531125b5d7a5dc979801698191',
   config: settings.fields,
   phases: [],
   state: rules.state,
   timers: [
     { kind: 'record', name: 'again', tag: true, fields: [] },
     { kind: 'record', name: 'renew', tag: true, fields: [] },
+    { kind: 'record', name: 'silence', tag: true, fields: [] },
   ],
   receives: [
     AckShape,

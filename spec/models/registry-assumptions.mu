@@ -55,14 +55,14 @@ model TicketForged of TicketRegistry {
 /// The arbitrator forgets its promise at a restart, and does not know that it has: it is a boothd, or has an old state folder.
 model SitesForgetful of SitesArbitratorWiped {
   nodes arbitrator: 1 { keeps: Booth }
-  expect violated once in 25 steps
+  expect violated once in 28 steps
 }
 
 /// Only the owner's booth.conf has an `acquire-after` that covers its stop.
 model SitesOtherTimes of SitesCut {
   nodes first: 1 { Ticket { acquireAfter: 5s } }
   nodes here: 1 { stop: 4s }
-  expect violated once in 21 steps
+  expect violated once in 27 steps
 }
 
 /// The arbitrator is being replaced, and only the owner's booth.conf has the new one.
@@ -85,7 +85,7 @@ model SitesOtherMembers of SitesCut {
       split { 1, 4, 6 }, { 2, 3, 5 }
     }
   }
-  expect violated once in 29 steps
+  expect violated once in 31 steps
 }
 
 signal Multicast(payload: int)

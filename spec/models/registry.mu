@@ -1,10 +1,12 @@
 /// The ticket registry with bids, checked by where the service runs. As in `sites`, nodes 1 to 3 are the members, and 4 and 5 the
 /// clusters of sites 1 and 2. Site 1 bids 2, and site 2 bids 1.
 
-use ticket: Ticket, GrantTicket, RevokeTicket, ReleaseTicket, RevokeCompleted, Elected, WriteTicket, Standing, Resume
+use ticket: Ticket, GrantTicket, RevokeTicket, ReleaseTicket, RevokeCompleted, Elected, WriteTicket, Standing
 use ticket/bids: Bid
-use ticket/candidacy: Candidacy, Partition, SetBid, Restore, PartitionIs, RunHandler, HandlerEnded
+use ticket/candidacy: Candidacy, Partition, SetBid, PartitionIs, RunHandler, HandlerEnded
+use ticket/cib-writer: TicketWriter
 use ticket/forwarder: Forwarder
+use ticket/survey: SiteSurvey, ClusterSurvey, ClusterGrant, StoredSettings, TakeOver
 use models/ticket: TicketRegistry
 use promises: ActiveOnce
 use models/sites: CibWriter, CibSurvey, CibSurveyed, Site, ProcessEnds, FirstGrant
@@ -56,7 +58,7 @@ machine Handler {
   }
 }
 
-/// What src/runtime/tickets/site.ts does at the start of a floating member, in a site with fencing.
+/// Reads the cluster at the start of a floating member, in a site with fencing.
 machine Successor {
   config {
     cluster: Node
@@ -67,9 +69,19 @@ machine Successor {
   }
   on start { send CibSurvey to config.cluster }
   on CibSurveyed(granted: has) from cluster {
-    emit PartitionIs(partition: Some(Partition(members: { 1 }, configured: { 1 }, quorate: true, fencing: true)))
-    emit Restore(bid: Some(config.bid), attributes: {})
-    emit Resume(term: 0, revoked: false, revoking: false, validFor: if has then 1h else 0s)
+    let partition = Partition(members: { 1 }, configured: { 1 }, quorate: true, fencing: true)
+    emit TakeOver(
+      survey: ClusterSurvey(partition, grant: if has then Some(ClusterGrant(remaining: None)) else None),
+      settings: StoredSettings(
+        Some(config.bid),
+        {},
+        revoked: None,
+        revoking: false,
+        inUse: false,
+        lastOwned: None,
+        granted: false
+      )
+    )
     if not begun { emit GrantTicket(immediate: true) }
     begun := true
   }
@@ -88,8 +100,8 @@ machine Stopwatch {
   on waited { ignore "it only measures the time" }
 }
 
-stack Bidder = Ticket, Candidacy, Forwarder, CibWriter, Handler, FirstGrant, Stopwatch
-stack FloatingBidder = Ticket, Candidacy, Forwarder, CibWriter, Successor
+stack Bidder = Ticket, Candidacy, Forwarder, TicketWriter, CibWriter, Handler, FirstGrant, Stopwatch
+stack FloatingBidder = Ticket, Candidacy, Forwarder, TicketWriter, CibWriter, SiteSurvey, Successor
 stack Voter = Ticket, Candidacy, Forwarder
 
 const high: Bid = Bid(value: 2, failback: false)
@@ -114,7 +126,8 @@ model RegistryElects {
       reports: true
     },
     Candidacy { initial: Some(high), renewalFreq: 2s, fresh: 1s, runs: 2 },
-    Forwarder { timeout: 1s, retries: 0 },
+    Forwarder { timeout: 1s, retries: 0, follow: 1s },
+    TicketWriter { enabled: true, retry: 1s, nodeRefresh: 2s },
     CibWriter { cluster: 4 },
     FirstGrant { grants: false }
   }
@@ -134,7 +147,8 @@ model RegistryElects {
       reports: true
     },
     Candidacy { initial: Some(low), renewalFreq: 2s, fresh: 1s, runs: 2 },
-    Forwarder { timeout: 1s, retries: 0 },
+    Forwarder { timeout: 1s, retries: 0, follow: 1s },
+    TicketWriter { enabled: true, retry: 1s, nodeRefresh: 2s },
     CibWriter { cluster: 5 },
     FirstGrant { grants: false }
   }
@@ -152,7 +166,7 @@ model RegistryElects {
       rounds: 2,
       assisted: true
     },
-    Forwarder { timeout: 1s, retries: 0 }
+    Forwarder { timeout: 1s, retries: 0, follow: 1s }
   }
   nodes here: 1 of Site { member: 1 }
   nodes there: 1 of Site { member: 2 }
@@ -168,12 +182,12 @@ model RegistryElects {
       and ((no n in there: n.running) or no m in first: m.Ticket.granted and m.up)
   always highestWins: no n in there: n.running
   always eventually served: exists n in here: n.running
-  expect holds, distinct 12_754
+  expect holds, distinct 7_675
 }
 /// Of equal bids, the first site's wins.
 model RegistryTie of RegistryElects {
   nodes second: 1 { Candidacy { initial: Some(high) } }
-  expect holds, distinct 12_754
+  expect holds, distinct 7_675
 }
 
 /// The higher bid is withdrawn at any moment, during its election too.
@@ -186,7 +200,7 @@ model RegistryWithdrawsEarly of RegistryElects {
   always highestWins: true
   always eventually served: true
   within unserved: (no n in here: n.running) and no n in there: n.running
-  expect holds, distinct 54_950
+  expect holds, distinct 40_070
 }
 /// Nobody bids, and an operator grants the ticket while the other site is down.
 model RegistryGrantWaits of RegistryElects {
@@ -201,7 +215,7 @@ model RegistryGrantWaits of RegistryElects {
   always waits: no m in first: m.early
   always eventually served: true
   sometimes runs: exists n in here: n.running
-  expect holds, distinct 16_200
+  expect holds, distinct 1_560
 }
 
 /// The service runs at site 1, whose value becomes 0. Its stop may outlast `expire` and `acquire-after` together.
@@ -219,7 +233,7 @@ model RegistryWithdraws of RegistryElects {
   always eventually served: true
   leadsTo relinquished: exists m in first: m.Candidacy.bid == withdrawn ~> exists n in there: n.running
   sometimes moves: exists n in there: n.running
-  expect holds, distinct 38_416
+  expect holds, distinct 48_696
 }
 /// Its lease may end meanwhile, since the site is cut off.
 model RegistryWithdrawsCut of RegistryWithdraws {
@@ -234,7 +248,7 @@ model RegistryWithdrawsCut of RegistryWithdraws {
   always ownsWhileStopping: true
   within unmoved: no n in there: n.running
   leadsTo relinquished: exists m in first: m.Candidacy.bid == withdrawn ~> exists n in there: n.running
-  expect holds, distinct 58_574
+  expect holds, distinct 63_113
 }
 /// Its member restarts meanwhile, and the stop outlasts the search.
 model RegistryWithdrawsRestarts of RegistryWithdraws {
@@ -246,7 +260,7 @@ model RegistryWithdrawsRestarts of RegistryWithdraws {
     Ownership.restarted subset { 1 } and (Ownership.restarted == {} or exists m in first: m.Candidacy.bid == withdrawn)
   within stopping: exists n in here: n.running
   sometimes moves: Ownership.restarted == { 1 } and exists m in first: m.Ticket.phase == Leader
-  expect holds, distinct 19_834
+  expect holds, distinct 49_057
 }
 /// Both sites bid 0: nobody gets the ticket.
 model RegistryNoBids of RegistryWithdraws {
@@ -254,7 +268,7 @@ model RegistryNoBids of RegistryWithdraws {
   always unwanted: no n in there: n.running
   leadsTo relinquished: exists m in first: m.Candidacy.bid == withdrawn ~> no m in first: m.Ticket.granted
   sometimes moves: no m in first: m.Ticket.granted
-  expect holds, distinct 3_340
+  expect holds, distinct 4_932
 }
 
 const reclaiming: Bid? = Some(Bid(value: 3, failback: true))
@@ -267,7 +281,7 @@ model RegistryFailsBack of RegistryWithdraws {
     }
   }
   leadsTo relinquished: exists m in second: m.Candidacy.bid == reclaiming ~> exists n in there: n.running
-  expect holds, distinct 18_852
+  expect holds, distinct 52_464
 }
 /// Without it, the ticket stays.
 model RegistryStays of RegistryFailsBack {
@@ -279,7 +293,7 @@ model RegistryStays of RegistryFailsBack {
   always stays: forall n in here: n.running
   leadsTo relinquished: true ~> true
   sometimes moves: exists m in second: m.Candidacy.bidValue == 3
-  expect holds, distinct 3_306
+  expect holds, distinct 5_600
 }
 /// An operator at the arbitrator moves it to the lower bidder.
 model RegistryReleases of RegistryFailsBack {
@@ -289,7 +303,7 @@ model RegistryReleases of RegistryFailsBack {
     }
   }
   leadsTo relinquished: exists m in first: m.releasing ~> exists n in there: n.running
-  expect holds, distinct 99_308
+  expect holds, distinct 271_254
 }
 /// The owner's handler fails or hangs.
 model RegistryHandlerFails of RegistryFailsBack {
@@ -299,7 +313,7 @@ model RegistryHandlerFails of RegistryFailsBack {
     operator Break(hangs in { true, false }) at first <= 1
   }
   leadsTo relinquished: exists m in first: m.broken ~> exists n in there: n.running
-  expect holds, distinct 152_836
+  expect holds, distinct 662_371
 }
 
 /// A revoke at the other site, which bids on.
@@ -312,7 +326,7 @@ model RegistryRevokes of RegistryFailsBack {
   leadsTo relinquished: exists m in second: m.errands != {} ~> Ownership.revoked
   always revokedIsStopped: Ownership.revoked implies no n in here: n.running
   sometimes moves: Ownership.revoked
-  expect holds, distinct 7_094
+  expect holds, distinct 14_154
 }
 /// The owner is cut off at any moment of its revoke.
 model RegistryRevokesCut of RegistryRevokes {
@@ -324,7 +338,7 @@ model RegistryRevokesCut of RegistryRevokes {
   }
   always ownsWhileStopping: true
   leadsTo relinquished: true ~> true
-  expect holds, distinct 4_250
+  expect holds, distinct 8_591
 }
 
 /// The owner is cut off.
@@ -340,16 +354,21 @@ model RegistryIsolated of RegistryFailsBack {
       m.Ticket.granted
         implies (exists n in second: n.Ticket.leader == Some(1)) or exists n in arbitrator: n.Ticket.leader == Some(1)
   leadsTo relinquished: not healed ~> (no m in first: m.Ticket.granted) and exists n in there: n.running
-  expect holds, distinct 2_580
+  expect holds, distinct 5_662
 }
 /// The owner is cut off, while clocks gain or lose up to a quarter. Timers as short as a tick may fire at once here, so those
 /// of elections are longer.
 model RegistryDrift of RegistryFailsBack {
   nodes first: 1 {
     Ticket { drift: 4, rounds: 9, timeout: 9s, renewalFreq: 1s, acquireAfter: 4s },
-    CibWriter { period: 30s }
+    TicketWriter { nodeRefresh: 30s, retry: 30s },
+    CibWriter { timeout: 30s }
   }
-  nodes second: 1 { Ticket { drift: 4, timeout: 9s, acquireAfter: 4s }, CibWriter { period: 30s } }
+  nodes second: 1 {
+    Ticket { drift: 4, timeout: 9s, acquireAfter: 4s },
+    TicketWriter { nodeRefresh: 30s, retry: 30s },
+    CibWriter { timeout: 30s }
+  }
   nodes arbitrator: 1 { Ticket { drift: 4, timeout: 9s, acquireAfter: 4s } }
   world {
     clocks timed, tick 1s, drift 1 in 4
@@ -364,7 +383,7 @@ model RegistryDrift of RegistryFailsBack {
   within early:
     (forall m in first: m.Ticket.term <= 1 and (m.Ticket.phase != Leader or m.Ticket.term == 0))
       and forall m in second: m.Ticket.term <= 1
-  expect holds, distinct 347_418
+  expect holds, distinct 1_339_131
 }
 
 /// The owner's member floats, and moves to another node.
@@ -386,6 +405,7 @@ model RegistryMoves of RegistryFailsBack {
       floating: true
     },
     Candidacy { floating: true, reportLife: 0s },
+    TicketWriter { enabled: true, retry: 1s, nodeRefresh: 2s },
     CibWriter { cluster: 4 },
     Successor { cluster: 4, bid: high }
   }
@@ -398,7 +418,7 @@ model RegistryMoves of RegistryFailsBack {
   always stays: Ownership.restarted subset { 1 } implies forall n in here: n.running
   leadsTo relinquished: true ~> true
   sometimes moves: exists m in first: m.Ticket.granted and m.Ticket.phase == Candidate
-  expect holds, distinct 283_588
+  expect holds, distinct 335_171
 }
 
 const lesser: Partition? = Some(Partition(members: { 2 }, configured: { 1, 2 }, quorate: true, fencing: false))
@@ -420,7 +440,7 @@ model RegistrySplits of RegistryMoves {
     exists m in first: m.Candidacy.principal
     ~> (exists n in here: n.running) or (exists n in there: n.running) or no m in first: m.Candidacy.principal
   sometimes moves: exists n in there: n.running
-  expect holds, distinct 345_239
+  expect holds, distinct 758_383
 }
 
 /// The owner is heard, and hears nothing. booth never fails over then.
@@ -436,5 +456,5 @@ model RegistryDeafOwner of TicketRegistry {
   within early: true
   within unmoved: no n in others: n.granted
   leadsTo failsOver: not connected(1, 2) and not connected(1, 3) ~> exists n in others: n.granted
-  expect holds, distinct 968
+  expect holds, distinct 996
 }

@@ -1,11 +1,12 @@
 /// The two sites of `sites`, with the real controller stack on the one node of site 1. Node 6 is its ring.
 
-use cluster: Controller, Ask, TicketStopped
+use cluster: Controller, Answer, Ask, Order, TicketStopped
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
 use cluster/replication: Replicator
+use cluster/ticket-requests: ticketOrder, entryAfter, answersStopped
 use ticket: ShutDown
 use models/cluster-cibs: sized, ticketed
 use models/cluster-world: RoomPort, FragileDisk, Trials, Rooms
@@ -14,19 +15,30 @@ use models/sites: SitesKill, CibWrite, CibStopped, ProcessEnds
 /// The request `resources-ticket` on a node's control socket.
 machine TicketRequests {
   state {
-    grants: int = 0
     requests: int = 0
+    /// The call that waits for its order, and that order.
+    call: int = 0
+    order: Order? = None
+    vacant: bool = false
   }
-  on CibWrite(wish, validFor, grants: theirs) from member {
-    grants := theirs
+  on CibWrite(wish, validFor, call: theirs) from member {
+    let next = ticketOrder("shop", not wish is Stop, wish is Standby, Some(validFor))
+    call := theirs
+    order := Some(next)
     requests := requests + 1
-    if wish is Stop or validFor == 0s {
-      emit Ask(id: requests, order: SetTicket(ticket: "shop", granted: false, standby: false))
-    } else {
-      emit Ask(id: requests, order: LeaseTicket(ticket: "shop", validFor: validFor, standby: wish is Standby))
+    if entryAfter(next) == Some(false) { vacant := false }
+    emit Ask(id: requests, order: next)
+  }
+  on TicketStopped { vacant := true }
+  on Answer(id, done) {
+    match order {
+      Some(it) where done and id == requests => {
+        send CibStopped(call, stopped: answersStopped(it, Some(vacant)) ?? false) to 1
+        order := None
+      }
+      _ => ignore "the member times out"
     }
   }
-  on TicketStopped { send CibStopped(grants) to 1 }
 }
 
 stack ControlledSite = RoomPort,
@@ -58,5 +70,5 @@ model SitesController of SitesKill {
   begins granted: (forall n in here: n.doing is Some(_)) and forall n in first: n.granted and n.asked == None
   sometimes runs: exists n in here: n.active
   within renewals: forall n in here: n.requests <= 7
-  expect holds, distinct 60_716
+  expect holds, distinct 43_105
 }

@@ -1,57 +1,76 @@
 /// Two sites and an arbitrator, checked by where the service runs. Nodes 1 to 3 are the members; 4 and 5 are the clusters of sites 1
 /// and 2, and fail separately from them. A search begins with the service running at site 1, and ends when site 2 has started it.
 
-use ticket: Ticket, RevokeTicket, ShutDown, MayExit, WriteTicket, DrainTicket, SiteReported, GrantTicket
+use ticket: Ticket, RevokeTicket, ShutDown, MayExit, GrantTicket
+use ticket/cib-writer: TicketWriter, WriteCib, CibWritten, WriteOutcome, Shutdown
 use promises: ActiveOnce, Activated, Deactivated, PoweredOff
 use models/cluster-world: web
 
 type Wish = Run | Standby | Stop
-/// `grants` counts the grants that have ended, and so tells the answer to this request from that to an earlier one.
-message CibWrite(wish: Wish, validFor: duration, grants: int)
-message CibStopped(grants: int)
+/// A call to the cluster's node, and its answer. `call` changes after each timeout, and so tells a late answer from the present one.
+message CibWrite(wish: Wish, validFor: duration, call: int)
+message CibStopped(call: int, stopped: bool = true)
+/// The node has shut down, and has recorded whether it left the service running.
+message CibClosed(call: int, running: bool)
 message CibSurvey
-message CibSurveyed(granted: bool)
+message CibSurveyed(granted: bool, up: bool = true)
 signal PowerFails
 signal ProcessEnds
+/// At a cluster: maintenance mode begins or ends; its node is shut down; it is started again.
+signal Maintain(on: bool)
+signal StopNode
+signal StartNode
 
-/// What src/runtime/tickets/cib.ts does: it repeats the latest write, a revocation until the resources have stopped.
+/// The control socket between `TicketWriter` and the cluster.
 machine CibWriter {
   config {
     cluster: Node
-    period: duration = 2s
+    timeout: duration = 1s
+  }
+  durable {
+    begun: bool = false
   }
   state {
-    wish: Wish = Stop
-    stopped: bool = false
-    grants: int = 0
+    call: int = 0
+    /// The ticket is revoked and nothing is active. Further revocations change nothing, and are answered here to save states.
+    vacant: bool = false
+    revoking: bool = false
   }
-  timer lease = 1s
-  timer repeat = config.period
+  timer unanswered = config.timeout
 
-  on WriteTicket(granted, validFor) {
-    when granted or not stopped else "the cluster knows"
-    begin(if granted then Run else Stop, validFor)
+  /// Nothing runs when the sites are first set up.
+  on start {
+    vacant := not begun
+    begun := true
   }
-  on DrainTicket(validFor) { begin(Standby, validFor) }
-  routine begin(next: Wish, validFor: duration) {
-    if wish == Run and next != Run { grants := grants + 1 }
-    wish := next
-    stopped := false
-    if next == Stop { cancel lease } else { arm lease for validFor }
-    write()
+  on WriteCib(entry, validFor) {
+    revoking := entry is Revoked
+    vacant := vacant and revoking
+    if vacant {
+      emit CibWritten(outcome: NodeWrote(true))
+    } else {
+      let wish: Wish = if revoking then Stop else if entry is Granted then Run else Standby
+      send CibWrite(wish, validFor: if revoking then 0s else validFor, call: call) to config.cluster
+      arm unanswered
+    }
   }
-  routine write() {
-    send CibWrite(wish, validFor: left(lease), grants: grants) to config.cluster
-    arm repeat
+  on CibStopped(call: theirs, stopped) from cluster {
+    when theirs == call and armed(unanswered) else "the call has timed out"
+    vacant := revoking and stopped
+    answer(NodeWrote(stopped))
   }
-  on repeat { write() }
-  on lease { ignore "it only measures the time" }
-  on CibStopped(grants: theirs) from cluster {
-    when wish != Run and theirs == grants else "it answers an earlier request"
-    stopped := true
-    cancel repeat
-    cancel lease
-    emit SiteReported(status: AllStopped)
+  on CibClosed(call: theirs, running) from cluster {
+    when theirs == call and armed(unanswered) else "the call has timed out"
+    answer(NoSocket(Some(Shutdown(activeHere: running, activeElsewhere: false, lastNode: true, rebooted: false))))
+  }
+  on unanswered {
+    call := (call + 1) mod 2
+    answer(WriteFailed)
+  }
+  routine answer(outcome: WriteOutcome) {
+    cancel unanswered
+    revoking := false
+    emit CibWritten(outcome)
   }
   on MayExit { emit ProcessEnds }
 }
@@ -69,42 +88,65 @@ machine SiteCluster {
   }
   durable {
     running: bool = false
+    maintenance: bool = false
   }
   state {
     wish: Wish = Stop
-    grants: int = 0
+    /// The node is shutting down, or has. It stays in the model to play its missing socket.
+    leaving: bool = false
   }
   timer lease = 1s
   timer stopped = 0s .. config.stop
   timer fenced = 1s
 
+  fn hasLeft(): bool = leaving and (maintenance or not running)
+
   on start { act() }
-  on CibWrite(wish: next, validFor, grants: theirs) from member {
-    grants := theirs
-    wish := if validFor > 0s then next else Stop
-    if wish == Stop { cancel lease } else { arm lease for validFor + config.lag }
-    act()
+  on CibWrite(wish: next, validFor, call) from member {
+    if hasLeft() {
+      send CibClosed(call, running: running) to member
+    } else {
+      wish := if validFor > 0s then next else Stop
+      if wish == Stop { cancel lease } else { arm lease for validFor + config.lag }
+      act()
+      send CibStopped(call, stopped: wish != Run and not running) to member
+    }
   }
-  on CibSurvey from member { send CibSurveyed(granted: wish != Stop) to member }
+  on CibSurvey from member { send CibSurveyed(granted: wish != Stop, up: not hasLeft()) to member }
   on lease {
     wish := Stop
     act()
   }
   routine act() {
-    if wish == Run {
+    when not maintenance else "the service is unmanaged"
+    if wish == Run and not leaving {
       if not running { emit Activated(role: web, most: 1) }
       running := true
     } else if running {
       if not armed(stopped) { arm stopped }
       if wish == Stop and config.fences and not armed(fenced) { arm fenced }
-    } else {
-      send CibStopped(grants) to config.member
     }
   }
   on stopped {
     running := false
     cancel fenced
     emit Deactivated(role: web)
+    act()
+  }
+  on Maintain(on: enabled) {
+    when not hasLeft() else "no node takes the command"
+    maintenance := enabled
+    act()
+  }
+  on StopNode {
+    leaving := true
+    act()
+  }
+  on StartNode {
+    when hasLeft() else "it is still shutting down"
+    leaving := false
+    wish := Stop
+    cancel lease
     act()
   }
   on fenced { powerOff() }
@@ -120,18 +162,22 @@ machine SiteCluster {
 machine FirstGrant {
   config {
     grants: bool = true
+    /// The one site that grants, where several have this machine.
+    at: Node? = None
   }
   durable {
     done: bool = false
   }
   on start {
-    if config.grants and not done { emit GrantTicket(immediate: true) }
+    if config.grants and config.at ?? self == self and not done {
+      emit GrantTicket(immediate: true)
+    }
     done := true
   }
 }
 
-stack FirstMember = Ticket, CibWriter, FirstGrant
-stack SecondMember = Ticket, CibWriter
+stack FirstMember = Ticket, TicketWriter, CibWriter, FirstGrant
+stack SecondMember = Ticket, TicketWriter, CibWriter
 stack Arbitrator = Ticket
 stack Site = SiteCluster
 
@@ -151,6 +197,7 @@ model SitesKill {
       rounds: 2,
       reports: true
     },
+    TicketWriter { enabled: true, retry: 1s, nodeRefresh: 2s },
     CibWriter { cluster: 4 }
   }
   nodes second: 1 of SecondMember {
@@ -167,6 +214,7 @@ model SitesKill {
       rounds: 2,
       reports: true
     },
+    TicketWriter { enabled: true, retry: 1s, nodeRefresh: 2s },
     CibWriter { cluster: 5 }
   }
   nodes arbitrator: 1 of Arbitrator {
@@ -196,10 +244,11 @@ model SitesKill {
   sometimes moves: exists n in there: n.running
   within unmoved: no n in there: n.running
   within early: (forall n in first: n.term <= 1) and forall n in second: n.term <= 1
-  expect holds, distinct 14_513
+  expect holds, distinct 24_163
 }
 /// It is paused for any time.
 model SitesPause of SitesKill {
+  nodes first: 1 { TicketWriter { nodeRefresh: 3s, retry: 2s }, CibWriter { timeout: 30s } }
   world {
     schedule {
       pause 1
@@ -207,7 +256,7 @@ model SitesPause of SitesKill {
     }
   }
   within early: (forall n in first: n.term == 0) and forall n in second: n.term <= 1
-  expect holds, distinct 488_384
+  expect holds, distinct 488_930
 }
 /// It gets SIGTERM, and the stop may outlast `expire` and `acquire-after` together.
 model SitesShutdown of SitesKill {
@@ -218,7 +267,7 @@ model SitesShutdown of SitesKill {
       run ShutDown at 1
     }
   }
-  expect holds, distinct 3_080
+  expect holds, distinct 4_660
 }
 /// The ticket is revoked, and granted to the other site with `--immediate`.
 model SitesRevoke of SitesKill {
@@ -230,7 +279,7 @@ model SitesRevoke of SitesKill {
     }
   }
   always revokedIsStopped: no m in first, n in here: m.revoked and n.running
-  expect holds, distinct 47_600
+  expect holds, distinct 44_651
 }
 /// The same while CIB writes fail: the cluster's daemon is dead for any time, and its service runs on.
 model SitesWriteFails of SitesRevoke {
@@ -243,7 +292,7 @@ model SitesWriteFails of SitesRevoke {
       run GrantTicket(immediate: true) at 2
     }
   }
-  expect holds, distinct 23_890
+  expect holds, distinct 85_813
 }
 /// The site loses power, and its cluster boots without the member.
 model SitesReboot of SitesKill {
@@ -255,7 +304,7 @@ model SitesReboot of SitesKill {
       restart 4
     }
   }
-  expect holds, distinct 546
+  expect holds, distinct 1_311
 }
 /// The site is cut off.
 model SitesCut of SitesKill {
@@ -264,7 +313,7 @@ model SitesCut of SitesKill {
       split { 1, 4 }, { 2, 3, 5 }
     }
   }
-  expect holds, distinct 2_244
+  expect holds, distinct 4_536
 }
 /// The other site misses renewals; then the owner loses the arbitrator, and reaches the other site again.
 model SitesRegroup of SitesKill {
@@ -275,7 +324,7 @@ model SitesRegroup of SitesKill {
       mend 1 to 2
     }
   }
-  expect holds, distinct 10_086
+  expect holds, distinct 16_504
 }
 /// The same, and the owner's member loses its state folder.
 model SitesOwnerWiped of SitesKill {
@@ -289,7 +338,7 @@ model SitesOwnerWiped of SitesKill {
       restart 1
     }
   }
-  expect holds, distinct 6_468
+  expect holds, distinct 8_319
 }
 /// The arbitrator loses its state folder while the sites do not reach each other.
 model SitesArbitratorWiped of SitesKill {
@@ -302,7 +351,7 @@ model SitesArbitratorWiped of SitesKill {
     }
   }
   within early: (forall n in first: n.term <= 1) and forall n in second: n.term <= 2
-  expect holds, distinct 160_124
+  expect holds, distinct 268_917
 }
 /// The other site's member loses its state folder, and nobody else knows the lease.
 model SitesFollowerWiped of SitesKill {
@@ -316,12 +365,12 @@ model SitesFollowerWiped of SitesKill {
       run GrantTicket(immediate: false) at 2
     }
   }
-  expect holds, distinct 104_214
+  expect holds, distinct 224_014
 }
 /// A stop may outlast `acquire-after`: a site that is cut off cannot ask for more time.
 model SitesSlowStop of SitesCut {
   nodes here: 1 { stop: 8s }
-  expect violated once in 21 steps
+  expect violated once in 27 steps
 }
 /// `loss-policy=fence` covers that.
 model SitesSlowStopFenced of SitesCut {
@@ -332,7 +381,7 @@ model SitesSlowStopFenced of SitesCut {
       split { 1, 4 }, { 2, 3, 5 }
     }
   }
-  expect holds, distinct 3_284
+  expect holds, distinct 7_288
 }
 /// The member and the only cluster daemon of a site die, and the machine stays up: nothing is left to stop the service.
 model SitesOrphaned of SitesKill {

@@ -131,7 +131,7 @@ model TicketRegistry of TicketLostUpdate {
     drift: 1_000,
     rounds: 2
   }
-  expect holds, distinct 322_570
+  expect holds, distinct 356_982
 }
 /// A member dies and is back at once. Renewals are few, so that much depends on each.
 model TicketRegistryReboot of TicketRegistry {
@@ -169,7 +169,7 @@ model TicketRegistryReboot of TicketRegistry {
     }
   }
   within early: forall n in nodes: n.term <= 1 and (n.granted implies n.id == 1)
-  expect holds, distinct 19_756
+  expect holds, distinct 19_616
 }
 /// Clocks that gain or lose up to a quarter. Timers that are as short as a tick may fire at once here, so those of elections are longer.
 model TicketRegistryDrift of TicketRegistry {
@@ -209,7 +209,7 @@ model TicketRegistryDrift of TicketRegistry {
     }
   }
   within early: forall n in nodes: n.term <= 1 and n.round <= 2 and (n.granted implies n.id == 1)
-  expect holds, distinct 370_442
+  expect holds, distinct 372_243
 }
 /// Clocks that are worse than stated.
 model TicketRegistryLoose of TicketRegistryDrift {

@@ -34,7 +34,7 @@ mutant ReleasesAtOnce of Ticket on RegistryWithdraws {
 
 /// After a restart, a site that bids 0 leaves the ticket to expire while its resources still stop.
 mutant AbandonsRelease of Ticket on RegistryWithdrawsRestarts {
-  change `Some(_) where isStopping() => campaign(reason)` to ``
+  change `Some(_) where isStopping() and` to `Some(_) where false and`
   caught by runsAlone
 }
 

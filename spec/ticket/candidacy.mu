@@ -7,13 +7,17 @@ use ticket/bids: Bid, Offer
 /// An `attr-prereq`. It applies to grants by an operator, or else to elections.
 type Prerequisite = { byOperator: bool, name: text, equal: bool, value: text }
 /// The partition of the cluster node beside this member. `configured`: all nodes of the site. `fencing`: `stonith-enabled`.
-type Partition = { members: set<Node>, configured: set<Node>, quorate: bool, fencing: bool }
+/// `needsQuorum`: `no-quorum-policy` is not `ignore`.
+type Partition = { members: set<Node>, configured: set<Node>, quorate: bool, fencing: bool, needsQuorum: bool = true }
 
 signal SetBid(bid: Bid?)
 signal SetAttribute(name: text, value: text?)
 /// To a floating member, at its start: what its predecessor left in the cluster.
 signal Restore(bid: Bid?, attributes: map<text, text>)
-/// Again and again; `None` if the node does not answer.
+/// To the host, before an election: ask the cluster now.
+signal SurveyCluster
+/// The answer. It also comes regularly while the site bids, its member floats or its cluster is `unavailable`. `None` if the node
+/// does not answer.
 signal PartitionIs(partition: Partition?)
 /// `run` tells the result from that of an earlier run.
 signal RunHandler(run: int)
@@ -26,6 +30,8 @@ fn isPrincipal(p: Partition): bool {
   let share = 2 * size(p.members & p.configured) - size(p.configured)
   return p.fencing or p.quorate and (share > 0 or share == 0 and exists n in p.members: n == min(p.configured))
 }
+
+fn canRun(p: Partition): bool = p.quorate or not p.needsQuorum
 
 /// A missing attribute equals no value.
 fn unmet(
@@ -48,7 +54,7 @@ machine Candidacy {
     renewalFreq: duration = 300s
     /// Elections within this time share a run of the handler.
     fresh: duration = 55s
-    /// Whether `PartitionIs` comes while the site bids or its member floats, and for how long each counts.
+    /// Whether the cluster can be surveyed, and for how long each `PartitionIs` counts.
     watches: bool = false
     reportLife: duration = 15s
     floating: bool = false
@@ -69,6 +75,10 @@ machine Candidacy {
     /// The last result of the handler.
     passed: bool? = None
     run: int = 0
+    /// The last survey found no cluster that could run resources.
+    unavailable: bool = false
+    /// `Consult` waits for a survey.
+    surveying: bool = false
     /// `Consult` waits for the handler.
     waiting: bool = false
   }
@@ -79,15 +89,18 @@ machine Candidacy {
 
   fn bidValue(): int = (bid ?? Bid(value: 0, failback: false)).value
   fn isWithdrawn(): bool = bid is Some(_) and bidValue() == 0
-  fn isServing(): bool = match partition {
-    Some(p) => p.quorate
-    None => not config.watches or bid == None and not config.floating
+  /// Whether the site is surveyed all the time, and not only before elections.
+  fn isWatched(): bool = bid is Some(_) or config.floating
+  fn isAvailable(): bool = match partition {
+    Some(p) => canRun(p)
+    None => not config.watches or not isWatched() and not unavailable
   }
 
   /// What stands in the way, apart from the handler.
   fn obstacle(byOperator: bool): Obstacle? = match unmet(config.prerequisites, attributes, byOperator) {
     _ where isWithdrawn() => Some(NoBid)
-    _ where not isServing() => Some(NoQuorum)
+    // An operator may grant a ticket before the cluster has started.
+    _ where not isAvailable() and (isWatched() or not byOperator) => Some(NoQuorum)
     Some(name) => Some(PrerequisiteFailed(name))
     None => None
   }
@@ -143,9 +156,17 @@ machine Candidacy {
     if bidValue() > 0 { runHandler() }
   }
 
-  on PartitionIs(partition: now) { observe(now) }
-  on report { observe(None) }
-  routine observe(now: Partition?) {
+  on PartitionIs(partition: now) {
+    match now {
+      Some(p) => observe(now, not canRun(p))
+      None => observe(now, true)
+    }
+    when surveying else "no election waits"
+    surveying := false
+    consult(false)
+  }
+  on report { observe(None, unavailable) }
+  routine observe(now: Partition?, down: bool) {
     let before = principal
     match now {
       Some(p) => {
@@ -155,16 +176,22 @@ machine Candidacy {
       }
       None => principal := not config.floating or fencing
     }
-    when now != partition or principal != before else "nothing has changed"
+    when now != partition or principal != before or down != unavailable else "nothing has changed"
     partition := now
+    unavailable := down
     publish()
   }
 
   // ---------------------------------------------------------------- the handler
 
+  /// A site without a cluster must not win an election, whether it bids or not: the service would run nowhere.
   on Consult(byOperator) {
+    surveying := config.watches and not byOperator and not config.floating and (bid == None or partition == None)
+    if surveying { emit SurveyCluster } else { consult(byOperator) }
+  }
+  routine consult(byOperator: bool) {
     if obstacle(byOperator) is Some(_) or not config.handler {
-      emit Consulted(obstacle: obstacle(byOperator))
+      emit Consulted(obstacle: obstacle(byOperator), available: isAvailable())
     } else if armed(recent) and not byOperator {
       answer()
     } else {

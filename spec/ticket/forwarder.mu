@@ -9,6 +9,8 @@ machine Forwarder {
     timeout: duration = 5s
     /// boothd never answers.
     retries: int = 10
+    /// How often an owner that has accepted the command is asked whether it has completed.
+    follow: duration = 500ms
   }
   state {
     errands: map<Command, Errand> = {}
@@ -39,7 +41,7 @@ machine Forwarder {
     match progress {
       Accepted => {
         errands[command].silences := -1
-        arm poll(command) for min(config.timeout, 500ms)
+        arm poll(command) for min(config.timeout, config.follow)
       }
       NotOwner where errands[command].owners
         != { peer } => errands[command].owners := errands[command].owners - { peer }

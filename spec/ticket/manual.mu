@@ -41,6 +41,8 @@ machine ManualTicket {
   timer again = config.timeout
   /// As often as boothd, at least.
   timer renew = min(config.renewalFreq, 60s)
+  /// A revoke is repeated only `retries` times, so a member asks an owner whose heartbeats have stopped.
+  timer silence = 2 * min(config.renewalFreq, 60s)
 
   fn others(): set<Node> = config.sites + config.arbitrators - { self }
   fn granted(): bool = self in owners
@@ -53,6 +55,7 @@ machine ManualTicket {
     }
     if granted() { serve() }
     send AskStatus to others()
+    if owners - { self } != {} { arm silence }
   }
   on GrantFound(term: theirs) {
     when not granted() else "it knows"
@@ -76,10 +79,11 @@ machine ManualTicket {
   }
   routine write() {
     when self in config.sites else "an arbitrator has no CIB"
-    emit WriteTicket(granted: granted() and principal, owner: leader(), term: term, validFor: 0s)
+    emit WriteTicket(granted: granted() and principal, owner: leader(), term: term, validFor: 0s, awaited: false)
   }
   routine note(owner: Node) {
     owners := owners + { owner }
+    if owner != self and (size(owners) == 1 or not armed(silence)) { arm silence }
     if size(owners) > 1 { emit SeveralOwners(owners) }
   }
 
@@ -125,6 +129,11 @@ machine ManualTicket {
   // ---------------------------------------------------------------- the others
 
   on AskStatus from peer { send MyIndex(leader: leader(), term: term, validFor: 0s) to peer }
+  on silence {
+    when owners - { self } != {} else "no other site is believed to own it"
+    send AskStatus to owners - { self }
+    arm silence
+  }
   /// Only a site's word about itself counts.
   on MyIndex(leader: owner, term: theirs) from peer {
     if owner == Some(peer) { follow(peer, theirs) } else { owners := owners - { peer } }
@@ -217,7 +226,7 @@ machine ManualTicket {
     if config.reports { emit DrainTicket(term, validFor: 0s) } else { stopped() }
   }
   on SiteReported(status) {
-    when revoking and status != NodeShutDown else "no revoke waits, or nothing is known"
+    when revoking and (status == AllStopped or status == Unobserved) else "no revoke waits, or nothing is known"
     stopped()
   }
   routine stopped() {

@@ -2,8 +2,10 @@
 
 use ticket: Ticket
 use ticket/candidacy: Candidacy
+use ticket/cib-writer: TicketWriter
 use ticket/forwarder: Forwarder
 use ticket/manual: ManualTicket
+use ticket/survey: SiteSurvey
 
-stack TicketMember = Ticket, Candidacy, Forwarder
-stack ManualMember = ManualTicket, Candidacy, Forwarder
+stack TicketMember = Ticket, Candidacy, Forwarder, TicketWriter, SiteSurvey
+stack ManualMember = ManualTicket, Candidacy, Forwarder, TicketWriter, SiteSurvey

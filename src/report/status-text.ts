@@ -32,7 +32,18 @@ function memberRows({
 }
 
 export function printOwner(status: TicketStatus): string {
-  const { leader, term, releasing, manual, revoked, otherOwners = [], bid, obstacle } = status
+  const {
+    leader,
+    term,
+    releasing,
+    manual,
+    revoked,
+    otherOwners = [],
+    bid,
+    obstacle,
+    awaitedSites = [],
+    nodeDown,
+  } = status
   return [
     `${leader ?? 'nobody'}, term ${term}`,
     manual && ', manual',
@@ -40,7 +51,8 @@ export function printOwner(status: TicketStatus): string {
     releasing && ', waiting for its resources to stop',
     otherOwners.length > 0 && `; ALSO GRANTED TO ${otherOwners.join(' and ')}`,
     bid && bid.value > 0 && `; this site bids ${bid.value}${bid.failback ? ' with fail-back' : ''}`,
-    obstacle && `; ${obstacle}`,
+    awaitedSites.length > 0 && `; not granted yet: waiting for ${awaitedSites.join(' and ')}, which may still own it`,
+    (nodeDown ?? obstacle) && `; ${nodeDown ?? obstacle}`,
   ]
     .filter(Boolean)
     .join('')

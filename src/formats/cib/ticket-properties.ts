@@ -1,7 +1,19 @@
+import { updating } from './verbatim.ts'
 import { childrenOf, type Element, within } from './xml.ts'
 
 /** The set of cluster properties in which a floating ticket member keeps its settings. */
 export const propertySet = 'muster-tickets'
+
+/** An operator's file knows nothing of those settings, and a member that is down could not write them again. */
+export function keepingTicketSettings(current: Element, given: Element): Element {
+  const settingsIn = (root: Element): Element | undefined =>
+    childrenOf(within(root, 'configuration', 'crm_config'), 'cluster_property_set').find(
+      one => one.attributes.id === propertySet,
+    )
+  const settings = settingsIn(current)
+  if (!settings || settingsIn(given) || !within(given, 'configuration', 'crm_config')) return given
+  return updating(given, ['configuration', 'crm_config'], all => ({ ...all, children: [...all.children, settings] }))
+}
 
 export function propertiesIn(root: Element | undefined): Record<string, string> {
   const sets = childrenOf(within(root, 'configuration', 'crm_config'), 'cluster_property_set')

@@ -1,4 +1,11 @@
 import type { Stale } from '../../../gen/cluster/replication.ts'
+import {
+  answersStopped,
+  entryAfter,
+  isInEffect,
+  type TicketSituation,
+  ticketOrder,
+} from '../../../gen/cluster/ticket-requests.ts'
 import { type Answer, type ControllerState, satellitesOf } from '../../../gen/cluster.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
@@ -44,7 +51,7 @@ export function createRequests({ node, state, members }: RequestsOptions, around
   const { cluster, hear, system } = around
   const waiting = new Map<number, (done: boolean | 'stale') => void>()
   /** By ticket, the last request that was done, and on which ring. */
-  const ticketsDone = new Map<string, string>()
+  const ticketsDone = new Map<string, TicketSituation>()
   let count = 0
   const controller = () => machineState(node, state(), 'Controller') as ControllerState
   const nodes = () => membersFor(members(), controller())
@@ -74,23 +81,23 @@ export function createRequests({ node, state, members }: RequestsOptions, around
     return id === undefined ? { error: `there is no node ${name}` } : then(id)
   }
 
-  /** A member repeats its request every second, which is news only on a new ring. */
-  async function setTicket({ ticket, granted: asked, until, standby = false }: TicketRequest): Promise<Json> {
-    const validFor = until === undefined ? undefined : Math.floor(until - system.clock.now())
-    const granted = asked && (validFor === undefined || validFor > 0)
-    const situation = () => {
+  async function setTicket({ ticket, granted, until, standby = false }: TicketRequest): Promise<Json> {
+    const validFor = until === undefined ? null : Math.floor(until - system.clock.now())
+    const wanted = ticketOrder(ticket, granted, standby, validFor)
+    const situation = (): TicketSituation => {
       const { ring, phase, quorate } = controller()
-      return JSON.stringify([granted, until, standby, ring.seq, phase, quorate, cluster().cib.tickets.get(ticket)])
+      const entries = { wanted: entryAfter(wanted), entry: cluster().cib.tickets.get(ticket) ?? null }
+      return rec({ ...entries, until: until ?? null, ring: ring.seq, acting: phase === 'Acting', quorate })
     }
-    if (ticketsDone.get(ticket) !== situation()) {
+    if (!isInEffect(situation(), ticketsDone.get(ticket) ?? null)) {
       ticketsDone.delete(ticket)
-      const result = await (granted && validFor !== undefined
-        ? order('LeaseTicket', { ticket, validFor, standby })
-        : order('SetTicket', { ticket, granted, standby }))
+      const { kind, ...fields } = wanted
+      const result = await order(kind, fields)
       if ('error' in result) return result
-      if (cluster().cib.tickets.has(ticket) === granted) ticketsDone.set(ticket, situation())
+      ticketsDone.set(ticket, situation())
     }
-    return granted && !standby ? { done: true } : { done: true, stopped: controller().vacant.get(ticket) === true }
+    const stopped = answersStopped(wanted, controller().vacant.get(ticket) ?? null)
+    return stopped === null ? { done: true } : { done: true, stopped }
   }
 
   /** These verbs answer without the epoch. */

@@ -18,6 +18,7 @@ import { attributeRequests } from './attributes.ts'
 import { cibHandlers } from './cib/handlers.ts'
 import { configurationOf } from './configuration.ts'
 import { currentCib } from './current-cib.ts'
+import { departureRecorder } from './departure.ts'
 import { fenceRequests } from './fence-requests.ts'
 import { fencing } from './fencing.ts'
 import { inheritance } from './inherited.ts'
@@ -66,7 +67,8 @@ export function createResources(options: ResourcesOptions): Resources {
   const { node, state, hear, executor, log, system = { ...realSystem, ...realAgents } } = options
   const { clock } = system
   const alerts = createAlertSender(text => log('alert', text), system.spawn, system)
-  const cluster = (): Cluster => (machineState(node, state(), 'Controller') as ControllerState).replica.cluster
+  const controller = (): ControllerState => machineState(node, state(), 'Controller') as ControllerState
+  const cluster = (): Cluster => controller().replica.cluster
   const here = () => cluster().hosts.get(node.self) ?? -1
   const around = { cluster, here, executor: guarded(executor, cluster), hear, log, system }
   const inherited = inheritance(options.folder, around)
@@ -108,6 +110,7 @@ export function createResources(options: ResourcesOptions): Resources {
       running,
       dispatching(around),
       currentCib(options.folder, around),
+      departureRecorder(options.folder, controller, around),
       revisionLog(options.folder, around),
       fencing(around),
       manual,

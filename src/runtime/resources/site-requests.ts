@@ -14,11 +14,13 @@ export function siteRequests({ node, state, members }: RequestsOptions): Handler
       if (!controller) return { error: 'this node runs no resources' }
       const { cluster } = controller.replica
       const decided = quorumReport(node, state())?.verdict ?? controller
+      const { fencing, policy } = optionsOf(cluster.cib)
       const partition = {
         members: decided.members.items,
         configured: members().map(one => one.id),
         quorate: decided.quorate,
-        fencing: optionsOf(cluster.cib).fencing,
+        fencing,
+        needsQuorum: policy !== 'Ignore',
       }
       // The nodes time the lease themselves.
       const grants = Object.fromEntries([...cluster.cib.tickets].map(([ticket]) => [ticket, null]))

@@ -1,80 +1,68 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { setImmediate } from 'node:timers/promises'
+import fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
+import { rec, setOf } from '../../core/value.ts'
 import { controlPath, openControl } from '../control/control.ts'
-import { type Clock, realClock } from '../host/clock.ts'
-import { type Cib, type Grant, openWriter, type Written } from './cib.ts'
-import { dependentsStopped } from './dependents.ts'
+import { realSystem } from '../daemon/system.ts'
+import { realClock } from '../host/clock.ts'
+import { byRenaming, installWrappers } from '../resources/tools/installation.ts'
+import type { Grant } from './cib.ts'
+import { departureFile, printDeparture, readShutdown } from './departure-record.ts'
 import { findCib } from './find-cib.ts'
+import { hasStopped } from './pacemaker-status.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-tickets-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 const options = { name: 'geo', expiring: false, clock: realClock }
+const stoppedNode = { answer: () => ({ stopped: true }), gone: () => undefined }
 
 function grant(state: Grant['state'], until = 100): Grant {
   return { state, owner: 1, term: 3, expires: 1_000, until, awaited: state !== 'granted' }
 }
 
-/** Writes and reports in their order, with a CIB that gives these answers and a clock that ticks at each retry. */
-async function played(first: Grant, answers: (Written | Error)[], meanwhile?: Grant): Promise<string[]> {
-  const seen: string[] = []
-  const timers = new Set<() => void>()
-  let now = 0
-  const after: Clock['after'] = (_, fire) => {
-    timers.add(fire)
-    return () => timers.delete(fire)
-  }
-  const write: Cib['write'] = async (_, { state }) => {
-    if (seen.push(state) === 1 && meanwhile) writer.write(meanwhile)
-    const answer = answers.shift() ?? 'Active'
-    if (answer instanceof Error) throw answer
-    return answer
-  }
-  const writer = openWriter('shop', {
-    cib: () => ({ write, repeats: 1 }),
-    clock: { ...realClock, now: () => now, after },
-    log: () => undefined,
-    found: () => undefined,
-    report: status => seen.push(status),
-  })
-  writer.write(first)
-  for (let i = 0; i < 3; i++) {
-    await setImmediate()
-    now++
-    for (const fire of [...timers]) fire()
-  }
-  await writer.close()
-  return seen
-}
-
-test('a revocation is repeated until it succeeds and the resources have stopped', async () => {
-  const seen = await played(grant('revoked'), [new Error('no quorum'), 'Active', 'AllStopped'])
-  expect(seen).toEqual(['revoked', 'revoked', 'revoked', 'AllStopped'])
-})
-
-test('a handover revokes after the stop, and reports after the revocation', async () => {
-  const seen = await played(grant('standby'), ['Active', 'AllStopped', 'AllStopped'])
-  expect(seen).toEqual(['standby', 'standby', 'revoked', 'AllStopped'])
-})
-
-test('a grant is repeated, but not beyond its lease', async () => {
-  expect(await played(grant('granted', 3), [])).toEqual(['granted', 'granted', 'granted', 'revoked'])
-})
-
-test('an answer from before a grant is not reported', async () => {
-  expect(await played(grant('revoked'), ['AllStopped'], grant('granted'))).not.toContain('AllStopped')
-})
-
 test('a state folder may be created after the member starts', async () => {
   const home = path.join(folder, 'late')
   const cib = findCib(home, options)
-  expect(await cib().write('shop', grant('revoked'))).toBe('NodeShutDown')
+  expect(await cib().write('shop', grant('revoked'))).toMatchObject({ kind: 'NoSocket', shutdown: null })
   mkdirSync(home)
-  const control = await openControl(controlPath(home), { answer: () => ({ stopped: true }), gone: () => undefined })
-  expect(await cib().write('shop', grant('revoked'))).toBe('AllStopped')
+  const control = await openControl(controlPath(home), stoppedNode)
+  expect(await cib().write('shop', grant('revoked'))).toMatchObject({ kind: 'NodeWrote', stopped: true })
   await control.close()
+})
+
+test("Muster's own crm_ticket stands for its node", async () => {
+  const [tools, home] = ['tools', "node's state"].map(name => path.join(folder, name))
+  for (const one of [tools, home]) mkdirSync(one)
+  installWrappers(tools, controlPath(home), byRenaming)
+  const control = await openControl(controlPath(home), stoppedNode)
+  const outcome = await findCib(path.join(tools, 'crm_ticket'), options)().write('shop', grant('revoked'))
+  await control.close()
+  expect(outcome).toMatchObject({ kind: 'NodeWrote' })
+})
+
+test('the record of a shutdown is read as it was written, and anything else counts as no record', () => {
+  const home = mkdtempSync(path.join(folder, 'departed-'))
+  const read = (text, boot = 'first') => {
+    writeFileSync(path.join(home, departureFile), text)
+    return readShutdown(home, 'shop', { files: realSystem.files, bootId: () => boot })
+  }
+  const text = printDeparture(
+    rec({ activeHere: setOf(['shop']), activeElsewhere: setOf(['mail']), lastNode: true }),
+    'first',
+  )
+  expect(read(text)).toEqual(rec({ activeHere: true, activeElsewhere: false, lastNode: true, rebooted: false }))
+  expect([read(text, 'second').rebooted, read(text, '').rebooted]).toEqual([true, false])
+  const damaged = fc.oneof(
+    fc.json(),
+    fc.string(),
+    fc.nat(text.length - 2).map(length => text.slice(0, length)),
+  )
+  fc.assert(
+    fc.property(damaged, one => read(one) === null),
+    { seed: 53, numRuns: 100 },
+  )
 })
 
 test('a command is run as boothd runs crm_ticket', async () => {
@@ -107,5 +95,5 @@ test.each([
     <status><node_state id="1" uname="a" in_ccm="${online}" crmd="online" join="member" expected="member"><lrm id="1">
       <lrm_resources><lrm_resource ${agent}><lrm_rsc_op id="db_last_0" operation="${task}" call-id="2" rc-code="${code}"
         op-status="0" interval="0" transition-key="1:1:0:${'x'.repeat(36)}"/></lrm_resource></lrm_resources></lrm></node_state></status></cib>`
-  expect(dependentsStopped(xml, 'shop', 1e12)).toBe(stopped)
+  expect(hasStopped(xml, 'shop', 1e12)).toBe(stopped)
 })

@@ -22,6 +22,7 @@ const messages = fc.oneof(
     kind: fc.constant('RequestVote'),
     term,
     reason: fc.constantFrom('Admin', 'TicketLost', 'Reacquire', 'StepDown'),
+    lastOwned: fc.option(fc.integer({ min: -1 })),
   }),
   fc.record({ kind: fc.constant('VoteFor'), leader, term, offer }),
   fc.record({ kind: fc.constant('Heartbeat'), term, validFor, round: fc.nat() }),

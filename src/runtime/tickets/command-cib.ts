@@ -1,4 +1,5 @@
 import { execFile } from 'node:child_process'
+import { rec } from '../../core/value.ts'
 import { limits, readXml } from '../../formats/cib/xml.ts'
 import type { Cib, Grant } from './cib.ts'
 
@@ -31,7 +32,7 @@ export function commandCib(command: string, name: string): Cib {
     },
     write: async (ticket, grant) => {
       await outputOf(command, ['-t', ticket, grant.state === 'granted' ? '-g' : '-r', ...attributesOf(grant, name)])
-      return 'Unobserved'
+      return rec({ kind: 'CommandWrote' as const })
     },
   }
 }

@@ -16,7 +16,14 @@ export interface Mode {
 }
 
 /** The machines of the stacks in `spec/ticket/members.mu`. */
-export const memberMachines: readonly string[] = ['Ticket', 'ManualTicket', 'Candidacy', 'Forwarder']
+export const memberMachines: readonly string[] = [
+  'Ticket',
+  'ManualTicket',
+  'Candidacy',
+  'Forwarder',
+  'TicketWriter',
+  'SiteSurvey',
+]
 
 /** Milliseconds between two looks at the site's cluster. */
 export const surveyMs = 2000
@@ -58,10 +65,17 @@ export function ticketNode(
           },
         }),
     Candidacy: {
-      ...{ prerequisites, handler: ticket.handler.length > 0, renewalFreq, fresh: timeout * (retries + 1) },
-      ...{ watches, floating, reportLife: 3 * surveyMs },
+      prerequisites,
+      handler: ticket.handler.length > 0,
+      renewalFreq,
+      fresh: timeout * (retries + 1),
+      watches: watches && keeps === 'Registry',
+      floating,
+      reportLife: 3 * surveyMs,
     },
     Forwarder: { timeout, retries: keeps === 'Registry' ? retries : 0 },
+    TicketWriter: { enabled: reports, reads: !floating, leased: !manual, patience: expire },
+    SiteSurvey: { manual, searches: manual && watches && !floating },
   }
   const machines = Object.keys(configs).map(machineOf)
   const made = machines.map(machine => machine.configure(self, configs[machine.name] ?? {}))

@@ -1,6 +1,7 @@
-import { accessSync, constants, statSync } from 'node:fs'
+import { accessSync, constants, existsSync, readFileSync, realpathSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { realSystem } from '../daemon/system.ts'
+import { isWrapper, originalOf } from '../resources/tools/installation.ts'
 import type { Cib } from './cib.ts'
 import { commandCib } from './command-cib.ts'
 import { nodeCib } from './node-cib.ts'
@@ -14,12 +15,25 @@ export function findCib(target: string, options: PacemakerOptions): () => Cib {
     const found = statSync(target, { throwIfNoEntry: false })
     const command = found?.isDirectory() ? undefined : target.includes('/') ? found && target : findCommand(target)
     if (command === undefined) return node
+    const socket = nodeBehind(command)
+    if (socket !== undefined) return nodeCib(path.dirname(socket), realSystem, socket)
     const beside = (name: string): boolean => isExecutable(path.join(path.dirname(command), name))
     if (path.basename(command) !== 'crm_ticket' || !['cibadmin', 'crmadmin'].every(beside))
       return commandCib(command, options.name)
     pacemaker ??= pacemakerCib(path.resolve(command), options)
     return pacemaker
   }
+}
+
+/**
+ * After `muster tools --install`, `crm_ticket` is a wrapper that cannot write a lease. This is the socket of its node, unless that node
+ * is not running and the wrapper hands calls to Pacemaker's own program.
+ */
+function nodeBehind(command: string): string | undefined {
+  const file = realpathSync(command)
+  if (process.env.CIB_file || !isWrapper(file)) return undefined
+  const socket = /wrapper\.js' '((?:[^']|'\\'')*)' /.exec(readFileSync(file, 'utf8'))?.[1]?.replaceAll("'\\''", "'")
+  return socket !== undefined && (existsSync(socket) || !existsSync(originalOf(file))) ? socket : undefined
 }
 
 /** In `PATH`. */

@@ -2,12 +2,12 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { outbids } from '../../../gen/ticket/bids.ts'
 import type { Named } from '../../core/machine.ts'
-import { rec } from '../../core/value.ts'
+import { rec, setOf } from '../../core/value.ts'
 import { type BoothConf, readBoothConf } from '../../formats/booth/booth-conf.ts'
 import { generatedMachines } from '../../specs/load.ts'
 import { createHost } from '../host/host.ts'
 import { memberMachines, ticketNode } from './configure.ts'
-import { surveyOf } from './pacemaker-survey.ts'
+import { surveyOf } from './pacemaker-status.ts'
 import { printSettings, readSettings } from './settings.ts'
 import { viewOf } from './view.ts'
 
@@ -42,7 +42,7 @@ function member(place: number, keys = '') {
   }
   const host = createHost(made.node, ports, { incarnation: 0, changes: false, onHalt: idle })
   host.start()
-  return { host, sent, first: ids[0] as number, hear: (signal: object) => host.hear(rec(signal) as Named) }
+  return { host, sent, ids, first: ids[0] as number, hear: (signal: object) => host.hear(rec(signal) as Named) }
 }
 
 test.each([
@@ -66,6 +66,32 @@ test.each([
   hear({ kind: 'SetAttribute', name: 'state', value: value ?? null })
   hear({ kind: 'GrantTicket', immediate: true })
   expect(sent.includes('RequestVote')).toBe(stands)
+})
+
+/** The first site after an election that only the arbitrator has answered. */
+function elected(blank: boolean) {
+  const site = member(0)
+  const { host, hear, ids, first } = site
+  hear({ kind: 'GrantTicket', immediate: !blank })
+  host.deliver(ids[2], rec({ kind: 'VoteFor', leader: first, term: 0, offer: null }))
+  host.fire('Ticket', rec({ kind: 'again' }))
+  host.deliver(
+    ids[2],
+    rec({ kind: 'Ack', request: 'OfHeartbeat', leader: first, term: 0, round: 1, blank, offer: null }),
+  )
+  return site
+}
+
+test('an owner continues in a later term when a member has stored its term as revoked', () => {
+  const { host, ids, sent } = elected(false)
+  sent.length = 0
+  host.deliver(ids[1], rec({ kind: 'Rejected', result: 'TermOutdated', leader: null, term: 4, validFor: 0 }))
+  expect([viewOf(host).term, viewOf(host).granted, sent]).toEqual([5, true, ['Heartbeat', 'Heartbeat']])
+})
+
+test('a grant that waits names the site that has not answered', () => {
+  const { host, ids } = elected(true)
+  expect([viewOf(host).granted, viewOf(host).unanswered]).toEqual([false, [ids[1]]])
 })
 
 test('of two sites with bids above 0 exactly one outbids the other: by value, nodes, then position', () => {
@@ -96,7 +122,7 @@ test('the settings of a floating member are read as they were written', () => {
 })
 
 test('any other value of a field is refused by name', () => {
-  const field = fc.constantFrom('bid', 'attributes', 'revoked', 'revoking', 'inUse', 'granted')
+  const field = fc.constantFrom('bid', 'attributes', 'revoked', 'revoking', 'inUse', 'lastOwned', 'granted')
   const wrong = fc.oneof(fc.string(), fc.constantFrom(null, -1, 0.5, false, [1], { value: -1, failback: true }))
   fc.assert(
     fc.property(field, wrong, (name, value) => {
@@ -114,8 +140,14 @@ test("Pacemaker's CIB gives the partition, and what is left of each grant", () =
     <status><node_state id="1" in_ccm="true"/><node_state id="2" in_ccm="1700000000"/><node_state id="3" in_ccm="false"/>
       <tickets><ticket_state id="a" granted="true" expires="12"/><ticket_state id="b" granted="true"/>
         <ticket_state id="c" granted="false" expires="12"/></tickets></status></cib>`
-  expect(surveyOf(xml, 10_000)).toEqual({
-    partition: { members: [1, 2], configured: [1, 2, 3], quorate: true, fencing: false },
+  expect(surveyOf(xml, 10_000, false)).toEqual({
+    partition: rec({
+      members: setOf([1, 2]),
+      configured: setOf([1, 2, 3]),
+      quorate: true,
+      fencing: false,
+      needsQuorum: true,
+    }),
     grants: { a: 2000, b: 0 },
     properties: { 'ticket-a': '{}' },
   })

@@ -103,7 +103,11 @@ function upgraded(stored: Stored, { stack }: Node): Stored | string {
   if (manual !== 'ManualTicket' in stored)
     return 'the `mode` of its ticket has changed. With the ticket revoked, remove the folder of this file'
   const all = { Candidacy: { bid: null, attributes: [] }, ...stored }
-  return manual
-    ? all
-    : { ...all, Ticket: { active: false, revoking: false, vacant: false, complete: true, ...stored.Ticket } }
+  if (manual) return all
+  const { leader = null, revoked, vacant, term = 0 } = stored.Ticket ?? {}
+  const lastOwned = leader !== null || revoked || vacant ? term : -1
+  return {
+    ...all,
+    Ticket: { active: false, revoking: false, vacant: false, complete: true, lastOwned, ...stored.Ticket },
+  }
 }

@@ -14,10 +14,12 @@ const refusals = { TermOutdated: 'TOdt', TermStillValid: 'TVld', YouOutdated: 'O
 const forwarded = { ToRevoke: 'Revk', ToRelease: 'Rels' } as const
 const progresses = { Accepted: 'More', Completed: 'Done', NotOwner: 'Redr', Unwanted: 'NoTk' } as const
 /**
- * Muster's own fields go where boothd does not look: this as the reason of an Ack; `drained` and `vacant` in the options. An offer,
+ * Muster's own fields go where boothd does not look: this as the reason of an Ack; `drained`, `vacant` and `lastOwned` in the options. An offer,
  * which only members of a registry send, has its value in place of the validity, and `B003` or `F003` (fail-back) with its nodes as the result.
  */
 const blank = 'Blnk'
+/** Added to `lastOwned`, which begins at -1, since 0 means that it is absent. */
+const ownedOffset = 2
 
 type Fields = Named & Readonly<Record<string, string | number | boolean | null | undefined>>
 
@@ -40,6 +42,7 @@ export function toDatagram(message: Named, self: NodeId, ticket: string, fractio
       result: `${offer.failback ? 'F' : 'B'}${String(Math.min(999, offer.nodes)).padStart(3, '0')}`,
       validFor: offer.value,
     }),
+    ...(typeof said.lastOwned === 'number' && { options: Math.min(noOne, said.lastOwned + ownedOffset) }),
     ...(said.command !== undefined && { request: forwarded[said.command as keyof typeof forwarded] }),
     ...(said.progress !== undefined && { result: progresses[said.progress as keyof typeof progresses] }),
   }
@@ -50,7 +53,7 @@ export function toDatagram(message: Named, self: NodeId, ticket: string, fractio
     options: Number(said.round ?? said.drained ?? said.vacant ?? 0),
     reason: kind === 'Revoke' ? 'Admn' : said.blank ? blank : (reasons[said.reason as keyof typeof reasons] ?? ''),
     result: refusals[said.result as keyof typeof refusals] ?? '',
-    term: Number(said.term ?? 0),
+    term: Math.min(noOne, Math.max(0, Number(said.term ?? 0))),
     validFor: fractions ? valid : Math.floor(valid / 1000),
     ...own,
   }
@@ -80,8 +83,10 @@ export function fromDatagram(
       return rec({ kind: 'AskStatus' })
     case 'MyIndex':
       return rec({ kind: 'MyIndex', leader, term, validFor, vacant: options === 1 })
-    case 'RequestVote':
-      return rec({ kind: 'RequestVote', term, reason: keyOf(reasons, reason) ?? 'Reacquire' })
+    case 'RequestVote': {
+      const lastOwned = options === 0 ? null : options - ownedOffset
+      return rec({ kind: 'RequestVote', term, reason: keyOf(reasons, reason) ?? 'Reacquire', lastOwned })
+    }
     case 'VoteFor':
       return rec({ kind: 'VoteFor', leader, term, offer })
     case 'Heartbeat':

@@ -4,6 +4,7 @@ import type { NodeStep } from '../../core/stack.ts'
 import type { Log } from '../daemon/daemon.ts'
 import type { Host } from '../host/host.ts'
 import type { Grant } from './cib.ts'
+import { absenceTexts } from './cib-calls.ts'
 import { viewOf } from './view.ts'
 
 /** Logs what happens to one ticket, and why. */
@@ -21,7 +22,7 @@ export interface Narration {
 export function narration(host: Host, nameOf: (id: NodeId) => string, log: Log): Narration {
   let handlerFailure: string | undefined
   let obstacle: string | null = null
-  let [rivals, written] = ['', '']
+  let [rivals, written, awaited, kept] = ['', '', '', '']
 
   function obstacleText(one: Obstacle): string {
     switch (one.kind) {
@@ -41,17 +42,38 @@ export function narration(host: Host, nameOf: (id: NodeId) => string, log: Log):
   }
 
   function releaseCause(): string {
-    const { revoking, leaving, candidacy } = viewOf(host)
+    const { revoking, leaving, candidacy, writer } = viewOf(host)
     if (revoking) return 'to revoke it'
     if (leaving) return 'to shut down (a second SIGTERM exits without a handover)'
+    if (writer.absence === 'SiteDown') return 'to release it, since its cluster has been shut down for a whole lease'
     if (candidacy.bid?.value === 0) return 'to release it, since this site bids 0'
     return candidacy.passed === false ? 'to release it, since its handler failed' : 'to release it to another site'
+  }
+
+  /** Says what a grant or a shutdown waits for. */
+  function logWaiting(): void {
+    const { unanswered, leaving, writer } = viewOf(host)
+    const sites = unanswered.map(nameOf).join(' and ')
+    if (sites !== '' && sites !== awaited)
+      log(
+        'ticket',
+        `the grant waits for ${sites}, which may still own the ticket: until that member answers, or for expire + acquire-after`,
+      )
+    awaited = sites
+    const cause = leaving && writer.absence ? absenceTexts[writer.absence] : ''
+    if (cause !== '' && cause !== kept)
+      log(
+        'ticket',
+        `this member keeps the ticket and does not exit: ${cause}. Start the node again. After a second SIGTERM, another site may start them too`,
+      )
+    kept = cause
   }
 
   return {
     obstacleText,
     obstacle: () => obstacle,
     observe: ({ parts }) => {
+      logWaiting()
       const signals = parts.flatMap(({ effects }) => effects.flatMap(one => (one.kind === 'emit' ? [one.signal] : [])))
       const standing = signals.findLast((one): one is Standing => one.kind === 'Standing')
       if (!standing) return

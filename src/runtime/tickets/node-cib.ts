@@ -1,30 +1,51 @@
+import { rec, setOf } from '../../core/value.ts'
 import { propertySet } from '../../formats/cib/ticket-properties.ts'
 import { controlPath } from '../control/control.ts'
 import type { System } from '../daemon/system.ts'
 import type { Cib, Survey } from './cib.ts'
+import { readShutdown } from './departure-record.ts'
+
+/** The answer to `resources-site`. Nodes of earlier releases leave out `needsQuorum`. */
+type SiteAnswer = Omit<Survey, 'partition'> & {
+  readonly partition: {
+    readonly members: readonly number[]
+    readonly configured: readonly number[]
+    readonly quorate: boolean
+    readonly fencing: boolean
+    readonly needsQuorum?: boolean
+  }
+}
 
 const timeoutMs = 20_000
 
 /** A Muster cluster, reached through its node on this machine whose state is in `folder`. */
-export function nodeCib(folder: string, { ask }: Pick<System, 'ask'>): Cib {
+export function nodeCib(
+  folder: string,
+  system: Pick<System, 'ask' | 'files' | 'bootId'>,
+  control: string = controlPath(folder),
+): Cib {
+  const { ask } = system
   return {
-    repeats: 1_000,
-    survey: () => ask(controlPath(folder), { do: 'resources-site' }) as Promise<Survey>,
+    survey: async () => {
+      const { partition, ...rest } = (await ask(control, { do: 'resources-site' })) as SiteAnswer
+      const { members, configured, quorate, fencing, needsQuorum = true } = partition
+      const nodes = { members: setOf(members), configured: setOf(configured) }
+      return { ...rest, partition: rec({ ...nodes, quorate, fencing, needsQuorum }) }
+    },
     store: (name, value) => {
       const request = { do: 'cib-attribute', section: 'crm_config', set: propertySet, name, value }
-      return ask(controlPath(folder), request, timeoutMs)
+      return ask(control, request, timeoutMs)
     },
     write: async (ticket, { state, until }) => {
       const lease =
         state === 'revoked' ? { granted: false } : { granted: true, ...(Number.isFinite(until) && { until }) }
       const request = { do: 'resources-ticket', ticket, ...lease, ...(state === 'standby' && { standby: true }) }
       try {
-        const { stopped } = (await ask(controlPath(folder), request, timeoutMs)) as { readonly stopped?: boolean }
-        return stopped === true ? 'AllStopped' : 'Active'
+        const { stopped } = (await ask(control, request, timeoutMs)) as { readonly stopped?: boolean }
+        return rec({ kind: 'NodeWrote' as const, stopped: stopped === true })
       } catch (error) {
-        // A node that is killed leaves its socket behind, and maybe its resources.
-        if ((error as NodeJS.ErrnoException).code === 'ENOENT') return 'NodeShutDown'
-        throw error
+        if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error
+        return rec({ kind: 'NoSocket' as const, shutdown: readShutdown(folder, ticket, system) })
       }
     },
   }

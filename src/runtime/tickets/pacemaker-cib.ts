@@ -1,10 +1,11 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import path from 'node:path'
+import { statusIsComplete } from '../../../gen/ticket/cib-writer.ts'
+import { rec } from '../../core/value.ts'
 import { propertySet } from '../../formats/cib/ticket-properties.ts'
 import type { Clock } from '../host/clock.ts'
 import type { Cib, Grant } from './cib.ts'
 import { attributesOf, commandCib, marker, outputOf, queryTicket } from './command-cib.ts'
-import { surveyOf } from './pacemaker-survey.ts'
 
 export interface PacemakerOptions {
   /** Of the booth configuration. */
@@ -48,17 +49,20 @@ export function pacemakerCib(command: string, { name, expiring, clock }: Pacemak
     }
   }
 
-  /** A start in flight need not be in the CIB. With `CIB_file` there is no controller. */
-  async function idle(): Promise<boolean> {
-    if (process.env.CIB_file) return true
+  const inFile = Boolean(process.env.CIB_file)
+  // The scheduler is loaded only by a site that needs it.
+  const status = () => import('./pacemaker-status.ts')
+
+  /** The state of the DC's controller, such as S_IDLE. With `CIB_file` there is none. */
+  async function dcState(): Promise<string | null> {
+    if (inFile) return null
     const coordinator = (await tool('crmadmin', '--dc_lookup', '--timeout', '2000')).trim().split(/\s/).at(-1) ?? ''
-    return (await tool('crmadmin', '--status', coordinator)).includes('S_IDLE')
+    return /\bS_[A-Z_]+\b/.exec(await tool('crmadmin', '--status', coordinator))?.[0] ?? ''
   }
 
   return {
     ...commandCib(command, name),
-    repeats: 5_000,
-    survey: async () => surveyOf(await tool('cibadmin', '--query'), clock.wall()),
+    survey: async () => (await status()).surveyOf(await tool('cibadmin', '--query'), clock.wall(), inFile),
     store: (property, value) =>
       tool('crm_attribute', '--type', 'crm_config', '--set-name', propertySet, '--name', property, '--update', value),
     write: async (ticket, grant) => {
@@ -70,10 +74,10 @@ export function pacemakerCib(command: string, { name, expiring, clock }: Pacemak
       if (flags.length > 0 || before.expires !== String(grant.expires))
         await outputOf(command, ['-t', ticket, ...flags, ...attributesOf(grant, name)])
       dismiss(ticket, grant)
-      if (!grant.awaited || !(await idle())) return 'Active'
-      // The scheduler is loaded only by a site that needs it.
-      const { dependentsStopped } = await import('./dependents.ts')
-      return dependentsStopped(await tool('cibadmin', '--query'), ticket, clock.wall()) ? 'AllStopped' : 'Active'
+      const state = grant.awaited ? await dcState() : ''
+      const stopped =
+        statusIsComplete(state) && (await status()).hasStopped(await tool('cibadmin', '--query'), ticket, clock.wall())
+      return rec({ kind: 'PacemakerWrote' as const, dcState: state, stopped })
     },
   }
 }

@@ -8,6 +8,8 @@ export interface Settings {
   readonly revoked?: number
   readonly revoking?: true
   readonly inUse?: true
+  /** With `inUse`, the latest term that had an owner. */
+  readonly lastOwned?: number
   /** Of a manual ticket, which a restart of the cluster must not end. */
   readonly granted?: true
 }
@@ -20,14 +22,15 @@ export function propertyOf(ticket: string): string {
 }
 
 export function printSettings(view: TicketView): string {
-  const { candidacy, manual, granted, revoked, revoking, term, owners, vacant, phase } = view
+  const { candidacy, manual, granted, revoked, revoking, lastOwned, owners, vacant, phase } = view
   const { bid, attributes } = candidacy
   const settings: Settings = {
     ...(bid && { bid: { value: bid.value, failback: bid.failback } }),
     ...(attributes.size > 0 && { attributes: [...attributes] }),
-    ...(revoked && { revoked: term }),
+    ...(revoked && { revoked: Math.max(0, lastOwned) }),
     ...(revoking && { revoking }),
     ...(!manual && !revoked && (owners.length > 0 || vacant || phase === 'Candidate') && { inUse: true }),
+    ...(!revoked && lastOwned >= 0 && { lastOwned }),
     ...(manual && granted && { granted }),
   }
   return JSON.stringify(settings)
@@ -37,7 +40,7 @@ export function printSettings(view: TicketView): string {
 export function readSettings(text = '{}'): Settings {
   const read: unknown = JSON.parse(text)
   if (typeof read !== 'object' || read === null || Array.isArray(read)) throw new Error('expected a JSON object')
-  const { bid, attributes, revoked, revoking, inUse, granted } = read as Record<keyof Settings, never>
+  const { bid, attributes, revoked, revoking, inUse, lastOwned, granted } = read as Record<keyof Settings, never>
   const isCount = (value: unknown): boolean =>
     Number.isInteger(value) && Number(value) >= 0 && Number(value) <= largestBid
   const isPair = (pair: unknown): boolean =>
@@ -49,6 +52,7 @@ export function readSettings(text = '{}'): Settings {
     revoked: revoked !== undefined && !isCount(revoked),
     revoking: revoking !== undefined && revoking !== true,
     inUse: inUse !== undefined && inUse !== true,
+    lastOwned: lastOwned !== undefined && !isCount(lastOwned),
     granted: granted !== undefined && granted !== true,
   }).find(([, is]) => is)
   if (wrong) throw new Error(`its field ${wrong[0]} is not valid`)

@@ -1,5 +1,5 @@
-import type { Partition } from '../../../gen/ticket/candidacy.ts'
-import { mapOf, rec, setOf } from '../../core/value.ts'
+import type { ClusterSurvey, TakeOver } from '../../../gen/ticket/survey.ts'
+import { mapOf, rec } from '../../core/value.ts'
 import type { Assembly, ServedHost } from '../daemon/daemon.ts'
 import { every } from '../host/clock.ts'
 import type { Cib, Survey } from './cib.ts'
@@ -15,7 +15,7 @@ export interface Site {
 }
 
 /**
- * Tells the machines the partition of the local node, while a bid or a floating member needs it. A floating member takes its settings
+ * Surveys the cluster for the machine `SiteSurvey`, while the member needs that. A floating member takes its settings
  * from the cluster, so this rejects if it cannot read them.
  */
 export async function watchSite(daemon: Assembly, cib: () => Cib, floating: boolean): Promise<Site> {
@@ -31,27 +31,26 @@ export async function watchSite(daemon: Assembly, cib: () => Cib, floating: bool
   let [queue, queued]: [Promise<string | undefined>, boolean] = [Promise.resolve(undefined), false]
   let failure: string | undefined
 
-  function tell(found: Survey | undefined, to: Iterable<ServedHost>): void {
-    const partition = found ? partitionOf(found) : null
-    for (const host of to) host.hear(rec({ kind: 'PartitionIs', partition }))
+  function tell(found: Survey | undefined): void {
+    for (const [ticket, host] of hosts)
+      host.hear(rec({ kind: 'ClusterSurveyed', survey: found ? surveyFor(ticket, found) : null }))
   }
 
   async function look(): Promise<string | undefined> {
     queued = false
-    if (!floating && (!cib().survey || [...hosts.values()].every(one => viewOf(one).candidacy.bid === null)))
-      return undefined
+    if (!floating && ![...hosts.values()].some(needsSurvey)) return undefined
     let found: Survey | undefined
     let why: string | undefined
     try {
       found = await survey()
-      tell(found, hosts.values())
+      tell(found)
       for (const [ticket, host] of floating ? hosts : []) {
         const [name, view] = [propertyOf(ticket), viewOf(host)]
         const text = printSettings(view)
         if (view.candidacy.principal && text !== (found.properties[name] ?? '{}')) await cib().store?.(name, text)
       }
     } catch (error) {
-      if (!found) tell(undefined, hosts.values())
+      if (!found) tell(undefined)
       why = (error as Error).message
     }
     if (why !== failure) daemon.log('site', why ? `the cluster does not answer: ${why}` : 'the cluster answers again')
@@ -65,21 +64,6 @@ export async function watchSite(daemon: Assembly, cib: () => Cib, floating: bool
     return queue
   }
 
-  function resume(ticket: string, host: ServedHost, found: Survey, settings: Settings): void {
-    const { bid, attributes = [], revoked, revoking = false, inUse = false, granted } = settings
-    const left = Object.hasOwn(found.grants, ticket) ? (found.grants[ticket] ?? longest) : undefined
-    const validFor = viewOf(host).manual ? (granted || left !== undefined ? longest : 0) : (left ?? 0)
-    tell(found, [host])
-    host.hear(
-      rec({
-        kind: 'Restore',
-        bid: bid ? rec({ value: bid.value, failback: bid.failback }) : null,
-        attributes: mapOf(attributes),
-      }),
-    )
-    host.hear(rec({ kind: 'Resume', term: revoked ?? 0, revoked: revoked !== undefined, revoking, validFor, inUse }))
-  }
-
   daemon.serve([
     { close: every(clock, surveyMs, () => void refresh()), shutdown: hurried => Promise.race([hurried, refresh()]) },
   ])
@@ -87,13 +71,14 @@ export async function watchSite(daemon: Assembly, cib: () => Cib, floating: bool
     refresh,
     attach: (ticket, host) => {
       hosts.set(ticket, host)
+      host.serve([{ hears: kind => (kind === 'SurveyCluster' ? () => void refresh() : undefined) }])
       if (!first) return
       const settings = settingsIn(first, ticket)
       let stored: string | undefined
       const observe = (): void => {
         const before = stored
         stored = printSettings(viewOf(host))
-        if (before === undefined) resume(ticket, host, first, settings)
+        if (before === undefined) host.hear(takeOver(ticket, first, settings))
         else if (stored !== before) clock.soon(() => void refresh())
       }
       host.serve([{ observe }])
@@ -101,12 +86,39 @@ export async function watchSite(daemon: Assembly, cib: () => Cib, floating: bool
   }
 }
 
-function partitionOf({ partition: { members, configured, quorate, fencing } }: Survey): Partition {
-  return rec({ members: setOf(members), configured: setOf(configured), quorate, fencing })
+function needsSurvey(host: ServedHost): boolean {
+  const { candidacy, survey } = viewOf(host)
+  const { watches } = host.node.contexts[1]?.config as { readonly watches?: boolean }
+  return (
+    survey.searching || (watches === true && (candidacy.bid !== null || candidacy.surveying || candidacy.unavailable))
+  )
 }
 
-/** For a grant whose end the cluster does not tell. The spec shortens it to `expire`. */
-const longest = 2 ** 31
+function surveyFor(ticket: string, { partition, grants }: Survey): ClusterSurvey {
+  return rec({ partition, grant: Object.hasOwn(grants, ticket) ? rec({ remaining: grants[ticket] ?? null }) : null })
+}
+
+function takeOver(ticket: string, found: Survey, stored: Settings): TakeOver {
+  const {
+    bid,
+    attributes = [],
+    revoked = null,
+    revoking = false,
+    inUse = false,
+    lastOwned = null,
+    granted = false,
+  } = stored
+  const settings = rec({
+    bid: bid ? rec({ value: bid.value, failback: bid.failback }) : null,
+    attributes: mapOf(attributes),
+    revoked,
+    revoking,
+    inUse,
+    lastOwned,
+    granted,
+  })
+  return rec({ kind: 'TakeOver', survey: surveyFor(ticket, found), settings })
+}
 
 function settingsIn({ properties }: Survey, ticket: string): Settings {
   try {

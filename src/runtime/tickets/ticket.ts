@@ -4,8 +4,8 @@ import type { Answered, Declined, DrainTicket, WriteTicket } from '../../../gen/
 import type { Named, NodeId } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import type { Assembly, ServedHost } from '../daemon/daemon.ts'
-import { type Cib, type Grant, openWriter } from './cib.ts'
-import { surveyMs } from './configure.ts'
+import type { Cib } from './cib.ts'
+import { absenceTexts, cibCalls } from './cib-calls.ts'
 import { narration } from './narration.ts'
 import type { Site } from './site.ts'
 import { type TicketView, viewOf } from './view.ts'
@@ -54,6 +54,10 @@ export type TicketStatus = {
   readonly bid: Bid | null
   /** Why this site would not take the ticket in an election. */
   readonly obstacle: string | null
+  /** The sites that have not answered, and that a grant here waits for. */
+  readonly awaitedSites: readonly string[]
+  /** At the owner: why its cluster node cannot be reached, if that has no control socket. */
+  readonly nodeDown: string | null
 }
 
 /** A `Result` or an `Obstacle` of the spec, or `Released`, `Releasing`, or `NotStored` with its `cause`. */
@@ -93,39 +97,14 @@ export function serveTicket(
   const waiting = new Set<(answer?: Answer) => void>()
   let exit: (() => void) | undefined
   let running: AbortController | undefined
-  let cancelSearch: (() => void) | undefined
-  let closed = false
+  let mayExit = false
   // A host takes no signal before its first step, which waits for the member's other services.
   let begin = (): void => undefined
   const ready = new Promise<void>(resolve => (begin = resolve))
-  const writer =
-    options.cib &&
-    openWriter(ticket, {
-      cib: options.cib,
-      clock,
-      ready,
-      log: text => log('cib', text),
-      report: status => host.hear(rec({ kind: 'SiteReported', status })),
-      ...(!options.floating && {
-        found: ({ term, expires }) =>
-          host.hear(
-            rec({ kind: 'GrantFound', term, validFor: Math.max(0, Math.floor(expires * 1000 - clock.wall())) }),
-          ),
-      }),
-    })
 
   function endOf(timer: string): number | null {
     const left = view().manual ? undefined : host.left(0, rec({ kind: timer }))
     return left === undefined ? null : Math.floor(clock.wall() + left)
-  }
-
-  function write(wanted: Grant['state'], { term, validFor }: DrainTicket | WriteTicket): void {
-    const { owners, active, manual } = view()
-    story.write(wanted, term)
-    const until = manual ? Number.POSITIVE_INFINITY : Math.floor(host.stepTime() + validFor)
-    const expires = manual ? 0 : Math.floor((clock.wall() + until - clock.now()) / 1000)
-    const awaited = active && wanted !== 'granted'
-    writer?.write({ state: wanted, owner: owners[0] ?? null, term, expires, until, awaited })
   }
 
   async function runHandler({ run }: RunSignal): Promise<void> {
@@ -141,8 +120,8 @@ export function serveTicket(
   }
 
   const handlers: Readonly<Record<string, (signal: never) => void>> = {
-    WriteTicket: (signal: WriteTicket) => write(signal.granted ? 'granted' : 'revoked', signal),
-    DrainTicket: (signal: DrainTicket) => write('standby', signal),
+    WriteTicket: (signal: WriteTicket) => story.write(signal.granted ? 'granted' : 'revoked', signal.term),
+    DrainTicket: (signal: DrainTicket) => story.write('standby', signal.term),
     Answered: ({ result }: Answered) =>
       answer({ result: result.kind, ...(result.kind === 'Redirect' && { owner: nameOf(result.owner) }) }),
     Declined: ({ obstacle }: Declined) => answer({ result: obstacle.kind, cause: story.obstacleText(obstacle) }),
@@ -151,7 +130,7 @@ export function serveTicket(
     SeveralOwners: ({ owners }: SeveralOwners) => story.severalOwners(owners.items),
     RunHandler: (signal: RunSignal) => void runHandler(signal),
     KillHandler: () => running?.abort(),
-    MayExit: () => exit?.(),
+    MayExit: () => (mayExit = true),
   }
   host.serve([
     {
@@ -159,33 +138,21 @@ export function serveTicket(
       observe: step => {
         begin()
         story.observe(step)
+        // The last revocation has to reach the CIB, which `close` then waits for.
+        if (mayExit && !view().writer.pending) exit?.()
       },
       close: () => {
         begin()
         for (const take of waiting) take()
-        closed = true
-        cancelSearch?.()
         running?.abort()
-        return writer?.close()
       },
     },
   ])
+  if (options.cib) host.serve([cibCalls(ticket, host, { cib: options.cib, clock, log: text => log('cib', text) })])
   options.site?.attach(ticket, host)
   void ready
     .then(importAttributes)
     .catch((error: Error) => log('cib', `its attributes cannot be read: ${error.message}`))
-
-  if (host.node.stack.name === 'ManualMember' && !options.floating) void ready.then(findManualGrant)
-
-  /** It never expires, so a member that has lost its state has to find it, however long its node is down. */
-  async function findManualGrant(): Promise<void> {
-    const cib = options.cib?.()
-    if (closed || !cib?.survey || cib.read) return
-    const found = await cib.survey().catch(() => undefined)
-    if (!found?.partition.quorate) cancelSearch = clock.after(surveyMs, findManualGrant)
-    else if (Object.hasOwn(found.grants, ticket)) host.hear(rec({ kind: 'GrantFound', term: 0, validFor: 0 }))
-    if (closed) cancelSearch?.()
-  }
 
   async function importAttributes(): Promise<void> {
     for (const [name, value] of (await options.cib?.().attributes?.(ticket))?.slice(0, mostAttributes) ?? [])
@@ -209,30 +176,57 @@ export function serveTicket(
 
   async function set(signal: Named): Promise<Answer> {
     host.hear(signal)
+    return stored()
+  }
+
+  /** A floating member keeps its settings in the cluster, so a change succeeds only once it is there. */
+  async function stored(): Promise<Answer> {
     const cause = await options.site?.refresh()
     return options.floating && cause !== undefined ? { result: 'NotStored', cause } : { result: 'Success' }
   }
 
+  /** A successor would otherwise go by the command before this one. */
+  const whenStored = (given: Answer): Answer | Promise<Answer> =>
+    given.result === 'Success' && options.floating ? stored() : given
+
   function status(): TicketStatus {
-    const { owners, term, granted, phase, revoking, leaving, releasing, manual, revoked, candidacy } = view()
+    const {
+      owners,
+      term,
+      granted,
+      phase,
+      revoking,
+      leaving,
+      releasing,
+      manual,
+      revoked,
+      candidacy,
+      writer,
+      unanswered,
+    } = view()
     const [leader = null, ...otherOwners] = owners.map(nameOf)
     const { bid } = candidacy
     return {
       ...{ ticket, leader, term, granted, state: phase, releasing: revoking || leaving || releasing, manual, revoked },
       ...{ expires: endOf('expires'), pendingUntil: phase === 'Leader' && !granted ? endOf('commit') : null },
-      ...{ committed: granted && (writer?.isGranted() ?? true), otherOwners, obstacle: story.obstacle() },
+      ...{ committed: granted && (!options.cib || writer.committed), otherOwners, obstacle: story.obstacle() },
       bid: bid && { value: bid.value, failback: bid.failback },
+      awaitedSites: unanswered.map(nameOf),
+      nodeDown: phase === 'Leader' && writer.absence ? absenceTexts[writer.absence] : null,
     }
   }
 
   const granting = ['Success', 'Pending', 'Overgrant', 'NoSite', 'Revoking', ...obstacles]
   return {
     status,
-    grant: immediate => operate(rec({ kind: 'GrantTicket', immediate }), granting, 'More', options.patience),
+    grant: immediate =>
+      operate(rec({ kind: 'GrantTicket', immediate }), granting, 'More', options.patience).then(whenStored),
     revoke: async () => {
       const final = ['Revoked', 'Idle', 'Redirect', 'NoQuorum']
       const given = await operate(rec({ kind: 'RevokeTicket' }), final, 'Revoking', revokeMs)
-      return given.result === 'Revoked' ? { result: 'Success' } : given
+      if (given.result !== 'Revoked') return given
+      // A majority knows of any other revoke.
+      return view().manual ? whenStored({ result: 'Success' }) : { result: 'Success' }
     },
     release: () =>
       operate(rec({ kind: 'ReleaseTicket' }), ['Released', 'Idle', 'Redirect', 'NoTaker'], 'Releasing', revokeMs),

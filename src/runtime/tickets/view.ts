@@ -1,5 +1,7 @@
 import type { CandidacyState } from '../../../gen/ticket/candidacy.ts'
+import type { TicketWriterState } from '../../../gen/ticket/cib-writer.ts'
 import type { ManualTicketState } from '../../../gen/ticket/manual.ts'
+import type { SiteSurveyState } from '../../../gen/ticket/survey.ts'
 import type { TicketState } from '../../../gen/ticket.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { Host } from '../host/host.ts'
@@ -20,31 +22,43 @@ export interface TicketView {
   readonly revoking: boolean
   readonly leaving: boolean
   readonly releasing: boolean
+  /** The latest term with an owner, or -1. */
+  readonly lastOwned: number
+  /** The sites whose answer a grant waits for. */
+  readonly unanswered: readonly NodeId[]
   readonly candidacy: CandidacyState
+  readonly writer: TicketWriterState
+  readonly survey: SiteSurveyState
 }
 
+/** In the order of the stacks in `spec/ticket/members.mu`. */
+type MemberState = readonly [unknown, CandidacyState, unknown, TicketWriterState, SiteSurveyState]
+
 export function viewOf({ node, state }: Pick<Host, 'node' | 'state'>): TicketView {
-  const candidacy = state()[1] as CandidacyState
+  const [, candidacy, , writer, survey] = state() as unknown as MemberState
   if (node.stack.machines[0]?.name === 'Ticket') {
     const ticket = state()[0] as TicketState
-    return { ...ticket, manual: false, owners: ticket.leader === null ? [] : [ticket.leader], candidacy }
+    const owners = ticket.leader === null ? [] : [ticket.leader]
+    return { ...ticket, manual: false, owners, unanswered: ticket.unanswered.items, candidacy, writer, survey }
   }
   const { owners, term, revoking } = state()[0] as ManualTicketState
   const granted = owners.has(node.self)
   return {
-    ...{
-      manual: true,
-      term,
-      granted,
-      revoking,
-      active: revoking,
-      vacant: false,
-      revoked: false,
-      leaving: false,
-      releasing: false,
-    },
+    manual: true,
+    term,
+    granted,
+    revoking,
+    active: revoking,
+    vacant: false,
+    revoked: false,
+    leaving: false,
+    releasing: false,
+    lastOwned: -1,
+    unanswered: [],
     owners: owners.items.toSorted((a, b) => Number(b === node.self) - Number(a === node.self)),
     phase: granted ? 'Leader' : owners.size > 0 ? 'Follower' : 'Init',
     candidacy,
+    writer,
+    survey,
   }
 }

@@ -27,7 +27,8 @@ export async function runOcf(operation: Operation, places: Places, leash: Leash)
   const env = {
     ...ocfEnvironment(operation, places.path, existsSync(path.join(root, 'lib/heartbeat')) ? root : usualRoot),
     ...(places.tools && { HA_SBIN_DIR: places.tools, PATH: `${places.tools}:${places.path}` }),
-    ...(program === own && {
+    // A link or a copy of one of Muster's agents, as pcs needs it, hides the built-in one.
+    ...((own !== undefined || type === 'TicketMember') && {
       MUSTER_LIFE: thisLife(),
       MUSTER_NODE: process.execPath,
       MUSTER_STATE: places.state ?? '',

@@ -1,4 +1,5 @@
 import { sanitisedId } from '../../../formats/cib/schema/values.ts'
+import { keepingTicketSettings } from '../../../formats/cib/ticket-properties.ts'
 import { element, updating } from '../../../formats/cib/verbatim.ts'
 import { childrenOf, type Element, within } from '../../../formats/cib/xml.ts'
 import { isTrue } from '../../../policy/blocks.ts'
@@ -75,9 +76,12 @@ export function withStandby(root: Element, node: string, on: boolean): Element {
   return on ? withPair(without, { ...pair, value: 'on' }, byCommand) : without
 }
 
-/** `muster resources --replace` takes files that know nothing of the cluster's state, and so keeps standby that was set by command. */
+/**
+ * `muster resources --replace` takes files that know nothing of the cluster's state, and so keeps standby that was set by command,
+ * and the settings of a floating ticket member.
+ */
 export function keepingStandby(current: Element, given: Element): Element {
-  let root = given
+  let root = keepingTicketSettings(current, given)
   for (const node of childrenOf(within(current, 'configuration', 'nodes'), 'node')) {
     const { id = '', uname = id } = node.attributes
     if (!standbyOf(node)?.attributes.id?.includes(byCommand) || standbyOf(nodeIn(root, uname))) continue

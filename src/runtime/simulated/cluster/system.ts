@@ -24,6 +24,7 @@ export function systemOf(world: World, process: Process, peers: ReadonlyMap<Node
   return {
     clock,
     files: filesOf(world, process),
+    bootId: () => String(process.machine.bootedAt),
     openUdp,
     openLinks: linksOver(openUdp),
     openControl: async (_, served) => {

@@ -29,6 +29,8 @@ export interface ReplicationOptions {
   readonly readSettings: () => Settings
   readonly folder: string
   readonly trace: string | undefined
+  /** Tells this state folder from an earlier one of the same site. Without it, a random one is drawn. */
+  readonly nonce?: string
 }
 
 const tickMs = 1000
@@ -173,8 +175,8 @@ async function published(replica: Replica, commanded: boolean): Promise<Publicat
 }
 
 function hostOf(ticket: string, daemon: Assembly, options: ReplicationOptions): ServedHost {
-  const { machine, self, sites, folder, trace } = options
-  const made = machine.configure(self, { sites: setOf(sites.keys()), nonce: randomBytes(8).toString('hex') })
+  const { machine, self, sites, folder, trace, nonce = randomBytes(8).toString('hex') } = options
+  const made = machine.configure(self, { sites: setOf(sites.keys()), nonce })
   if ('refused' in made) throw new Error(made.refused.join('; '))
   const node = { stack: { name: 'Replicas', machines: [machine] }, self, contexts: [{ self, config: made.config }] }
   // No ticket has a dot in its name.

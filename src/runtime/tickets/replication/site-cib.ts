@@ -22,12 +22,15 @@ export function siteCib(target: string, { ask }: Pick<System, 'ask'>): SiteCib {
   const current = (): SiteCib => {
     const found = statSync(target, { throwIfNoEntry: false })
     const command = found?.isDirectory() ? undefined : target.includes('/') ? found && target : findCommand(target)
-    return command === undefined ? ofNode(controlPath(target), ask) : ofPacemaker(path.resolve(command, '../cibadmin'))
+    return command === undefined
+      ? nodeSiteCib(controlPath(target), ask)
+      : ofPacemaker(path.resolve(command, '../cibadmin'))
   }
   return { read: () => current().read(), change: (...all) => current().change(...all) }
 }
 
-function ofNode(control: string, ask: System['ask']): SiteCib {
+/** The configuration of the Muster cluster whose node has this control socket. */
+export function nodeSiteCib(control: string, ask: System['ask']): SiteCib {
   return {
     read: async () => treeOf(((await ask(control, { do: 'cib' }, timeoutMs)) as { readonly xml: string }).xml),
     change: async (before, after, summary) => {

@@ -1,0 +1,613 @@
+// Written by `npm run gen` from spec/ticket/cib-writer.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
+import { alter, emptySet, has } from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import { quickStep } from '../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../src/core/reduce.ts'
+import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
+import { type Rec, type SortedSet, maker } from '../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import {
+  type DrainTicket,
+  DrainTicketShape,
+  type SiteReported,
+  SiteReportedShape,
+  type SiteStatus,
+  type SiteUnavailable,
+  SiteUnavailableShape,
+  type WriteTicket,
+  WriteTicketShape,
+} from '../ticket.ts'
+
+/**
+ * Keeps the CIB of a site at the latest request of `Ticket` or `ManualTicket`, and decides when the resources of the ticket have stopped.
+ *
+ * The host makes one call at a time, and reports what it saw. A write is repeated until it succeeds. A grant is also repeated
+ * afterwards, because a cluster that restarts forgets it, but never beyond its lease. A handover has two writes: standby stops the
+ * resources without the loss policy, and the revocation follows when they have stopped.
+ */
+
+const file = 'spec/ticket/cib-writer.mu'
+const { delay, unmatched } = partialOps(file)
+
+/** spec/ticket/cib-writer.mu:9 */
+export type TicketEntry = 'Granted' | 'Standby' | 'Revoked'
+
+/**
+ * What a Muster node recorded about one ticket when it shut down cleanly; `cluster/departure` computes it. `rebooted`: the machine
+ * has booted since then. (spec/ticket/cib-writer.mu:13)
+ */
+export type Shutdown = Rec & {
+  readonly activeHere: boolean
+  readonly activeElsewhere: boolean
+  readonly lastNode: boolean
+  readonly rebooted: boolean
+}
+
+/** spec/ticket/cib-writer.mu:15 */
+export type WriteOutcome =
+  | Rec & { readonly kind: 'WriteFailed' }
+  | Rec & { readonly kind: 'NoSocket'; readonly shutdown: Shutdown | null }
+  | Rec & { readonly kind: 'NodeWrote'; readonly stopped: boolean }
+  | Rec & { readonly kind: 'PacemakerWrote'; readonly dcState: string | null; readonly stopped: boolean }
+  | Rec & { readonly kind: 'CommandWrote' }
+
+/** Why the node beside this member has no socket. (spec/ticket/cib-writer.mu:27) */
+export type NodeAbsence = 'ExitedUncleanly' | 'LeftActive' | 'LeftOthers' | 'SiteDown' | 'NeverReached'
+
+/**
+ * To the host at the start: look for a grant in the CIB, and report it with `GrantFound`. Then `CibRead` follows.
+ * (spec/ticket/cib-writer.mu:40)
+ */
+export type ReadCib = Rec & { readonly kind: 'ReadCib' }
+
+/** spec/ticket/cib-writer.mu:41 */
+export type CibRead = Rec & { readonly kind: 'CibRead' }
+
+/**
+ * To the host. `repeated`: the lease is that of the previous call. `observe`: find out whether the resources have stopped.
+ * (spec/ticket/cib-writer.mu:43)
+ */
+export type WriteCib = Rec & {
+  readonly kind: 'WriteCib'
+  readonly entry: TicketEntry
+  readonly owner: NodeId | null
+  readonly term: number
+  readonly validFor: number
+  readonly repeated: boolean
+  readonly observe: boolean
+}
+
+/** spec/ticket/cib-writer.mu:44 */
+export type CibWritten = Rec & { readonly kind: 'CibWritten'; readonly outcome: WriteOutcome }
+
+/**
+ * `validFor` is used only for a revocation, where it describes the lease of another site.
+ * (spec/ticket/cib-writer.mu:47)
+ */
+export type WriteRequest = Rec & {
+  readonly entry: TicketEntry
+  readonly owner: NodeId | null
+  readonly term: number
+  readonly validFor: number
+  readonly awaited: boolean
+}
+
+export const TicketEntryShape: EnumShape = {
+  kind: 'enum',
+  name: 'TicketEntry',
+  cases: [{ name: 'Granted', fields: [] }, { name: 'Standby', fields: [] }, { name: 'Revoked', fields: [] }],
+}
+
+export const ShutdownShape: RecordShape = {
+  kind: 'record',
+  name: 'Shutdown',
+  tag: false,
+  fields: [
+    { name: 'activeHere', shape: { kind: 'bool' } },
+    { name: 'activeElsewhere', shape: { kind: 'bool' } },
+    { name: 'lastNode', shape: { kind: 'bool' } },
+    { name: 'rebooted', shape: { kind: 'bool' } },
+  ],
+}
+
+export const WriteOutcomeShape: EnumShape = {
+  kind: 'enum',
+  name: 'WriteOutcome',
+  cases: [
+    { name: 'WriteFailed', fields: [] },
+    { name: 'NoSocket', fields: [{ name: 'shutdown', shape: { kind: 'option', of: ShutdownShape } }] },
+    { name: 'NodeWrote', fields: [{ name: 'stopped', shape: { kind: 'bool' } }] },
+    {
+      name: 'PacemakerWrote',
+      fields: [
+        { name: 'dcState', shape: { kind: 'option', of: { kind: 'text' } } },
+        { name: 'stopped', shape: { kind: 'bool' } },
+      ],
+    },
+    { name: 'CommandWrote', fields: [] },
+  ],
+}
+
+export const NodeAbsenceShape: EnumShape = {
+  kind: 'enum',
+  name: 'NodeAbsence',
+  cases: [
+    { name: 'ExitedUncleanly', fields: [] },
+    { name: 'LeftActive', fields: [] },
+    { name: 'LeftOthers', fields: [] },
+    { name: 'SiteDown', fields: [] },
+    { name: 'NeverReached', fields: [] },
+  ],
+}
+
+export const ReadCibShape: RecordShape = { kind: 'record', name: 'ReadCib', tag: true, fields: [] }
+
+export const CibReadShape: RecordShape = { kind: 'record', name: 'CibRead', tag: true, fields: [] }
+
+export const WriteCibShape: RecordShape = {
+  kind: 'record',
+  name: 'WriteCib',
+  tag: true,
+  fields: [
+    { name: 'entry', shape: TicketEntryShape },
+    { name: 'owner', shape: { kind: 'option', of: { kind: 'node' } } },
+    { name: 'term', shape: { kind: 'int' } },
+    { name: 'validFor', shape: { kind: 'duration' } },
+    { name: 'repeated', shape: { kind: 'bool' } },
+    { name: 'observe', shape: { kind: 'bool' } },
+  ],
+}
+
+export const CibWrittenShape: RecordShape = {
+  kind: 'record',
+  name: 'CibWritten',
+  tag: true,
+  fields: [{ name: 'outcome', shape: WriteOutcomeShape }],
+}
+
+export const WriteRequestShape: RecordShape = {
+  kind: 'record',
+  name: 'WriteRequest',
+  tag: false,
+  fields: [
+    { name: 'entry', shape: TicketEntryShape },
+    { name: 'owner', shape: { kind: 'option', of: { kind: 'node' } } },
+    { name: 'term', shape: { kind: 'int' } },
+    { name: 'validFor', shape: { kind: 'duration' } },
+    { name: 'awaited', shape: { kind: 'bool' } },
+  ],
+}
+
+const lease$ = maker<Named>('kind')
+const repeat$ = maker<Named>('kind')
+const unavailable$ = maker<Named>('kind')
+const ReadCib$ = maker<ReadCib>('kind')
+const SiteUnavailable$ = maker<SiteUnavailable>('kind')
+const WriteRequest$ = maker<WriteRequest>('entry', 'owner', 'term', 'validFor', 'awaited')
+const WriteCib$ = maker<WriteCib>('kind', 'entry', 'owner', 'term', 'validFor', 'repeated', 'observe')
+const SiteReported$ = maker<SiteReported>('kind', 'status')
+
+/**
+ * Pacemaker's CIB need not show a start that is in flight, so its status counts only while the DC is idle. A file has no controller.
+ * (spec/ticket/cib-writer.mu:50)
+ */
+export function statusIsComplete(dcState: string | null): boolean {
+  return (dcState ?? 'S_IDLE') === 'S_IDLE'
+}
+
+/** spec/ticket/cib-writer.mu:52 */
+export function absenceBy(shutdown: Shutdown | null, reached: boolean): NodeAbsence {
+  if (shutdown === null) {
+    return reached ? 'ExitedUncleanly' : 'NeverReached'
+  }
+  if (shutdown !== null) {
+    if (shutdown.activeElsewhere || shutdown.activeHere && !shutdown.rebooted) {
+      return 'LeftActive'
+    }
+  }
+  if (shutdown !== null) {
+    return shutdown.lastNode ? 'SiteDown' : 'LeftOthers'
+  }
+  return unmatched('52:65')
+}
+
+/** spec/ticket/cib-writer.mu:58 */
+export function statusWithoutNode(absence: NodeAbsence): SiteStatus | null {
+  if (absence === 'ExitedUncleanly') return null
+  if (absence === 'LeftActive') return 'LeftRunning'
+  if (absence === 'SiteDown') return 'AllStopped'
+  return 'NodeShutDown'
+}
+
+export interface TicketWriterConfig {
+  /** Whether the member has a CIB. */
+  readonly enabled: boolean
+  /** Whether to look for a grant before the first write. */
+  readonly reads: boolean
+  /** A manual ticket has no lease. */
+  readonly leased: boolean
+  readonly retry: number
+  /** How often a grant is repeated to a Muster node, and to Pacemaker. */
+  readonly nodeRefresh: number
+  readonly pacemakerRefresh: number
+  /** How long an owner waits for a site that is shut down. */
+  readonly patience: number
+}
+
+export interface TicketWriterState {
+  /** The latest request, until nothing is left to do for it. */
+  readonly wanted: WriteRequest | null
+  /** `wanted` has not been passed to the host yet. */
+  readonly pending: boolean
+  readonly reading: boolean
+  /** The call in progress, and whether it is followed by a report. */
+  readonly calling: TicketEntry | null
+  readonly reporting: boolean
+  /** Whether the last write that succeeded was a grant. */
+  readonly committed: boolean
+  /** Whether the cluster has answered since this member started. */
+  readonly reached: boolean
+  readonly absence: NodeAbsence | null
+  readonly armed: SortedSet<Named>
+}
+
+type TicketWriterGiven = Given<TicketWriterConfig>
+type TicketWriterReading = Reading<TicketWriterConfig, TicketWriterState>
+type TicketWriterWork = Work<TicketWriterConfig, TicketWriterState>
+
+const lease: Named = lease$({ kind: 'lease' })
+
+const repeat: Named = repeat$({ kind: 'repeat' })
+
+const unavailable: Named = unavailable$({ kind: 'unavailable' })
+
+/** The state before `start`. */
+function fresh(): TicketWriterState {
+  return {
+    wanted: null,
+    pending: false,
+    reading: false,
+    calling: null,
+    reporting: false,
+    committed: false,
+    reached: false,
+    absence: null,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copy(state: TicketWriterState): Open<TicketWriterState> {
+  return {
+    wanted: state.wanted,
+    pending: state.pending,
+    reading: state.reading,
+    calling: state.calling,
+    reporting: state.reporting,
+    committed: state.committed,
+    reached: state.reached,
+    absence: state.absence,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function react(name: string): Reaction<TicketWriterWork> {
+  return match<string, Reaction<TicketWriterWork>>(name)
+    .with('start', () => x => onStart(x))
+    .with('CibRead', () => x => onCibRead(x))
+    .with('WriteTicket', () => (x, { body }) => onWriteTicket(x, body as WriteTicket))
+    .with('DrainTicket', () => (x, { body }) => onDrainTicket(x, body as DrainTicket))
+    .with('repeat', () => x => onRepeat(x))
+    .with('lease', () => x => onLease(x))
+    .with('CibWritten', () => (x, { body }) => onCibWritten(x, body as CibWritten))
+    .with('unavailable', () => x => onUnavailable(x))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/ticket/cib-writer.mu:99 */
+function onStart(x: TicketWriterWork): void {
+  const { config, state } = x
+  if (!x.asked(20, config.enabled && config.reads)) return x.refuse(20) // no grant can be found
+  state.reading = x.wrote(21, true)
+  x.emit(ReadCib$({ kind: 'ReadCib' }))
+}
+
+/** spec/ticket/cib-writer.mu:104 */
+function onCibRead(x: TicketWriterWork): void {
+  const { state } = x
+  state.reading = x.wrote(22, false)
+  call(x)
+}
+
+/** spec/ticket/cib-writer.mu:109 */
+function onWriteTicket(x: TicketWriterWork, { granted, owner, term, validFor, awaited }: WriteTicket): void {
+  const { state } = x
+  if (x.asked(23, granted)) {
+    state.reporting = x.wrote(24, false)
+  }
+  request(x, granted ? 'Granted' : 'Revoked', owner, term, validFor, awaited)
+}
+
+/** spec/ticket/cib-writer.mu:114 */
+function onDrainTicket(x: TicketWriterWork, { term, validFor }: DrainTicket): void {
+  const { self } = x
+  request(x, 'Standby', self, term, validFor, true)
+}
+
+/** spec/ticket/cib-writer.mu:139 */
+function onRepeat(x: TicketWriterWork): void {
+  call(x)
+}
+
+/** spec/ticket/cib-writer.mu:140 */
+function onLease(x: TicketWriterWork): void {
+  x.ignore('it only measures the time')
+}
+
+/** spec/ticket/cib-writer.mu:142 */
+function onCibWritten(x: TicketWriterWork, { outcome }: CibWritten): void {
+  const { config, state } = x
+  if (!x.asked(25, state.calling !== null)) return x.refuse(25) // no call is in progress
+  const entry = state.calling ?? 'Revoked'
+  const reports = state.reporting
+  state.calling = x.wrote(26, null)
+  state.reporting = x.wrote(27, false)
+  noteAbsence(x, outcome)
+  if (outcome.kind === 'WriteFailed') {
+    x.arm(repeat, config.retry)
+  } else if (outcome.kind === 'NoSocket') {
+    const { shutdown } = outcome
+    report(x, reports, statusWithoutNode(absenceBy(shutdown, state.reached)))
+    x.arm(repeat, config.retry)
+  } else if (outcome.kind === 'NodeWrote') {
+    const { stopped } = outcome
+    written(x, entry, reports, stopped ? 'AllStopped' : null, config.nodeRefresh)
+  } else if (outcome.kind === 'PacemakerWrote') {
+    const { dcState, stopped: stopped2 } = outcome
+    const status: SiteStatus | null = (statusIsComplete(dcState) && stopped2 ? 'AllStopped' : null) as SiteStatus | null
+    written(x, entry, reports, status, config.pacemakerRefresh)
+  } else {
+    written(x, entry, reports, 'Unobserved', null)
+  }
+  if (x.asked(28, state.pending)) {
+    call(x)
+  }
+}
+
+/** spec/ticket/cib-writer.mu:206 */
+function onUnavailable(x: TicketWriterWork): void {
+  x.emit(SiteUnavailable$({ kind: 'SiteUnavailable' }))
+}
+
+/** spec/ticket/cib-writer.mu:116 */
+function request(
+  x: TicketWriterWork,
+  entry: TicketEntry,
+  owner: NodeId | null,
+  term: number,
+  validFor: number,
+  awaited: boolean,
+): void {
+  const { config, state } = x
+  if (!x.asked(0, config.enabled)) return // there is no CIB
+  state.wanted = x.wrote(
+    1,
+    WriteRequest$({ entry, owner, term, validFor: entry === 'Revoked' ? validFor : 0, awaited }),
+  )
+  state.pending = x.wrote(2, true)
+  if (x.asked(3, entry !== 'Revoked' && config.leased)) {
+    x.arm(lease, delay(validFor, '120:45'))
+  } else {
+    x.cancel(lease)
+  }
+  call(x)
+}
+
+/** spec/ticket/cib-writer.mu:124 */
+function call(x: TicketWriterWork): void {
+  const { config, state } = x
+  if (!x.asked(4, state.calling === null && !state.reading)) return // one call at a time
+  const it = state.wanted
+  if (it === null) {
+    // the CIB is up to date
+  } else {
+    const validFor: number = it.entry === 'Revoked' ? it.validFor : x.left('spec/ticket/cib-writer.mu:129:69', lease)
+    const entry: TicketEntry = (config.leased && validFor === 0 ? 'Revoked' : it.entry) as TicketEntry
+    x.emit(WriteCib$({
+      kind: 'WriteCib',
+      entry,
+      owner: it.owner,
+      term: it.term,
+      validFor,
+      repeated: !state.pending,
+      observe: it.awaited,
+    }))
+    state.calling = x.wrote(5, entry)
+    state.reporting = x.wrote(6, it.awaited)
+    state.pending = x.wrote(7, false)
+    x.cancel(repeat)
+  }
+}
+
+/** spec/ticket/cib-writer.mu:170 */
+function written(
+  x: TicketWriterWork,
+  entry: TicketEntry,
+  reports: boolean,
+  status: SiteStatus | null,
+  refresh: number | null,
+): void {
+  const { config, state } = x
+  state.reached = x.wrote(8, true)
+  state.committed = x.wrote(9, entry === 'Granted')
+  const revokes = entry === 'Standby' && status === 'AllStopped'
+  report(x, reports && !revokes, status)
+  if (!x.asked(10, !state.pending)) return // a later request follows at once
+  const it = state.wanted
+  matched: {
+    if (it !== null) {
+      if (x.asked(11, revokes)) {
+        state.wanted = x.wrote(12, alter(it, { entry: 'Revoked' }))
+        x.cancel(lease)
+        call(x)
+        break matched
+      }
+    }
+    if (it !== null) {
+      if (x.asked(13, it.entry === 'Granted' && refresh !== null)) {
+        x.arm(repeat, delay(refresh ?? 0, '182:65'))
+        break matched
+      }
+    }
+    if (it !== null) {
+      if (x.asked(14, it.awaited && status === null)) {
+        x.arm(repeat, config.retry)
+        break matched
+      }
+    }
+    {
+      state.wanted = x.wrote(15, null)
+      break matched
+    }
+  }
+}
+
+/** spec/ticket/cib-writer.mu:188 */
+function report(x: TicketWriterWork, due: boolean, status: SiteStatus | null): void {
+  matched: {
+    if (status !== null) {
+      if (x.asked(16, due)) {
+        x.emit(SiteReported$({ kind: 'SiteReported', status }))
+        break matched
+      }
+    }
+    {
+      // nobody waits for the resources, or they may be active
+      break matched
+    }
+  }
+}
+
+/** spec/ticket/cib-writer.mu:195 */
+function noteAbsence(x: TicketWriterWork, outcome: WriteOutcome): void {
+  const { config, state } = x
+  state.absence = x.wrote(17, outcome.kind === 'NoSocket' ? absenceBy(outcome.shutdown, state.reached) : null)
+  if (x.asked(18, state.absence !== 'SiteDown')) {
+    x.cancel(unavailable)
+  } else if (x.asked(19, !has(state.armed, unavailable))) {
+    x.arm(unavailable, config.patience)
+  }
+}
+
+const settings: Settings<TicketWriterConfig> = {
+  fields: [
+    { name: 'enabled', shape: { kind: 'bool' }, optional: true },
+    { name: 'reads', shape: { kind: 'bool' }, optional: true },
+    { name: 'leased', shape: { kind: 'bool' }, optional: true },
+    { name: 'retry', shape: { kind: 'duration' }, optional: true },
+    { name: 'nodeRefresh', shape: { kind: 'duration' }, optional: true },
+    { name: 'pacemakerRefresh', shape: { kind: 'duration' }, optional: true },
+    { name: 'patience', shape: { kind: 'duration' }, optional: true },
+  ],
+  defaults: {
+    enabled: () => false,
+    reads: () => false,
+    leased: () => true,
+    retry: () => 500,
+    nodeRefresh: () => 1000,
+    pacemakerRefresh: () => 5000,
+    patience: () => 600000,
+  },
+  requires: [],
+}
+
+const sites: readonly Site[] = [
+  /* 0 */ { kind: 'when', file, line: 117, column: 10, text: 'config.enabled', reason: 'there is no CIB' },
+  /* 1 */ { kind: 'assign', file, line: 118, column: 5, text: 'wanted := Some(WriteRequest(entry, owner, term, if entry == Revoked then validFor else 0s, awaited))', field: 'wanted' },
+  /* 2 */ { kind: 'assign', file, line: 119, column: 5, text: 'pending := true', field: 'pending' },
+  /* 3 */ { kind: 'if', file, line: 120, column: 8, text: 'entry != Revoked and config.leased' },
+  /* 4 */ { kind: 'when', file, line: 125, column: 10, text: 'calling == None and not reading', reason: 'one call at a time' },
+  /* 5 */ { kind: 'assign', file, line: 132, column: 9, text: 'calling := Some(entry)', field: 'calling' },
+  /* 6 */ { kind: 'assign', file, line: 133, column: 9, text: 'reporting := it.awaited', field: 'reporting' },
+  /* 7 */ { kind: 'assign', file, line: 134, column: 9, text: 'pending := false', field: 'pending' },
+  /* 8 */ { kind: 'assign', file, line: 171, column: 5, text: 'reached := true', field: 'reached' },
+  /* 9 */ { kind: 'assign', file, line: 172, column: 5, text: 'committed := entry == Granted', field: 'committed' },
+  /* 10 */ { kind: 'when', file, line: 175, column: 10, text: 'not pending', reason: 'a later request follows at once' },
+  /* 11 */ { kind: 'where', file, line: 177, column: 22, text: 'revokes' },
+  /* 12 */ { kind: 'assign', file, line: 178, column: 9, text: 'wanted := Some(it with { entry: Revoked })', field: 'wanted' },
+  /* 13 */ { kind: 'where', file, line: 182, column: 22, text: 'it.entry == Granted and refresh != None' },
+  /* 14 */ { kind: 'where', file, line: 183, column: 22, text: 'it.awaited and status == None' },
+  /* 15 */ { kind: 'assign', file, line: 184, column: 12, text: 'wanted := None', field: 'wanted' },
+  /* 16 */ { kind: 'where', file, line: 190, column: 22, text: 'due' },
+  /* 17 */ { kind: 'assign', file, line: 196, column: 5, text: 'absence := match outcome { NoSocket(shutdown) => Some(absenceBy(shutdown, reached)) _ => None }', field: 'absence' },
+  /* 18 */ { kind: 'if', file, line: 200, column: 8, text: 'absence != Some(SiteDown)' },
+  /* 19 */ { kind: 'if', file, line: 202, column: 15, text: 'not armed(unavailable)' },
+  /* 20 */ { kind: 'when', file, line: 100, column: 10, text: 'config.enabled and config.reads', reason: 'no grant can be found' },
+  /* 21 */ { kind: 'assign', file, line: 101, column: 5, text: 'reading := true', field: 'reading' },
+  /* 22 */ { kind: 'assign', file, line: 105, column: 5, text: 'reading := false', field: 'reading' },
+  /* 23 */ { kind: 'if', file, line: 111, column: 8, text: 'granted' },
+  /* 24 */ { kind: 'assign', file, line: 111, column: 18, text: 'reporting := false', field: 'reporting' },
+  /* 25 */ { kind: 'when', file, line: 143, column: 10, text: 'calling != None', reason: 'no call is in progress' },
+  /* 26 */ { kind: 'assign', file, line: 146, column: 5, text: 'calling := None', field: 'calling' },
+  /* 27 */ { kind: 'assign', file, line: 147, column: 5, text: 'reporting := false', field: 'reporting' },
+  /* 28 */ { kind: 'if', file, line: 167, column: 8, text: 'pending' },
+]
+
+const rules: Rules<TicketWriterConfig, TicketWriterState> = {
+  state: [
+    { name: 'wanted', shape: { kind: 'option', of: WriteRequestShape }, durable: false },
+    { name: 'pending', shape: { kind: 'bool' }, durable: false },
+    { name: 'reading', shape: { kind: 'bool' }, durable: false },
+    { name: 'calling', shape: { kind: 'option', of: TicketEntryShape }, durable: false },
+    { name: 'reporting', shape: { kind: 'bool' }, durable: false },
+    { name: 'committed', shape: { kind: 'bool' }, durable: false },
+    { name: 'reached', shape: { kind: 'bool' }, durable: false },
+    { name: 'absence', shape: { kind: 'option', of: NodeAbsenceShape }, durable: false },
+  ],
+  fresh,
+  react,
+  draft: (before, write) => produce<TicketWriterState, Open<TicketWriterState>>(before, write),
+}
+
+/** spec/ticket/cib-writer.mu:65 */
+export const TicketWriter: Machine<TicketWriterConfig, TicketWriterState, {
+  hears: CibRead | WriteTicket | DrainTicket | CibWritten,
+  emits: WriteCib | SiteReported | ReadCib | SiteUnavailable,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'TicketWriter',
+  module: 'ticket/cib-writer',
+  hash: '638d99968988c6ee4832aad7e03e5f7ff17d90aa5bdb8f7658917d2ffc95f745',
+  config: settings.fields,
+  phases: [],
+  state: rules.state,
+  timers: [
+    { kind: 'record', name: 'lease', tag: true, fields: [] },
+    { kind: 'record', name: 'repeat', tag: true, fields: [] },
+    { kind: 'record', name: 'unavailable', tag: true, fields: [] },
+  ],
+  receives: [],
+  hears: [CibReadShape, WriteTicketShape, DrainTicketShape, CibWrittenShape],
+  sends: [],
+  emits: [WriteCibShape, SiteReportedShape, ReadCibShape, SiteUnavailableShape],
+  sites,
+  rules,
+  configure: (self, given) => configure(settings, self, given),
+  initial: (context, kept) => firstState(rules, context, kept),
+  step: (context, state, input, watch, left) => takeStep(rules, context, state, input, watch, left),
+  quick: quickStep(rules, copy),
+}

@@ -1,0 +1,36 @@
+/// What a node that shuts down cleanly leaves behind, for the ticket member on its machine. That member can no longer ask the cluster,
+/// and must not let a lease expire while resources stay active that depend on it.
+
+use cluster/peers: isOnline
+use cluster/steps: decided
+use cluster/ticket-loss: dependencies, dependents, mayHave
+use policy/cib: Cib, Ticket
+use policy/state: Work
+
+/// `activeHere`: tickets with resources that may be active on this machine. `activeElsewhere`: tickets with resources that may be active
+/// on another node, and that the end of the lease would not stop. `lastNode`: no other node is online.
+type Departure = { activeHere: set<text>, activeElsewhere: set<text>, lastNode: bool }
+
+/// `host` is this node in `cib`, which has it as departed. `unprobed` are resources that an earlier daemon may have left active.
+fn departureOf(cib: Cib, host: int, unprobed: set<text>): Departure {
+  let others = [cib.nodes[h] for h in indices(cib.nodes) where h != host]
+  var departure = Departure(activeHere: {}, activeElsewhere: {}, lastNode: no node in others: isOnline(node))
+  if dependencies(cib) == [] { return departure }
+  let work = decided(cib).work
+  for t in dependencies(cib) {
+    let names = dependents(cib, t)
+    if names meets unprobed or mayHave(cib.nodes[host], names) {
+      departure.activeHere := departure.activeHere + { t.ticket }
+    }
+    if exists node in others: mayHave(node, names) and not (isOnline(node) and stopsOnLoss(work, t, names)) {
+      departure.activeElsewhere := departure.activeElsewhere + { t.ticket }
+    }
+  }
+  return departure
+}
+
+fn stopsOnLoss(
+  work: Work,
+  t: Ticket,
+  names: set<text>
+): bool = t.loss != "freeze" and no r in work.resources: r.name in names and (not r.managed or r.blocked)

@@ -1,0 +1,207 @@
+/// Keeps the CIB of a site at the latest request of `Ticket` or `ManualTicket`, and decides when the resources of the ticket have stopped.
+///
+/// The host makes one call at a time, and reports what it saw. A write is repeated until it succeeds. A grant is also repeated
+/// afterwards, because a cluster that restarts forgets it, but never beyond its lease. A handover has two writes: standby stops the
+/// resources without the loss policy, and the revocation follows when they have stopped.
+
+use ticket: WriteTicket, DrainTicket, SiteReported, SiteStatus, SiteUnavailable
+
+type TicketEntry = Granted | Standby | Revoked
+
+/// What a Muster node recorded about one ticket when it shut down cleanly; `cluster/departure` computes it. `rebooted`: the machine
+/// has booted since then.
+type Shutdown = { activeHere: bool, activeElsewhere: bool, lastNode: bool, rebooted: bool }
+
+type WriteOutcome =
+  | WriteFailed
+  // The Muster node has no control socket. It also removes that when it halts, or exits at a second SIGTERM; then there is no record.
+  | NoSocket(shutdown: Shutdown?)
+  // `stopped` is `vacated` of `cluster/ticket-loss`.
+  | NodeWrote(stopped: bool)
+  // `dcState` is absent if the tools work on a `CIB_file`. `stopped` is `dependentsStopped` of `ticket/pacemaker`, from a later query.
+  | PacemakerWrote(dcState: text?, stopped: bool)
+  // Any other command, which says nothing about resources.
+  | CommandWrote
+
+/// Why the node beside this member has no socket.
+type NodeAbsence =
+  // It exited uncleanly, and its resources may still run.
+  | ExitedUncleanly
+  // It shut down while resources of the ticket were unmanaged, so the end of the lease does not stop them.
+  | LeftActive
+  // Other nodes remain, which stop the resources when the lease ends.
+  | LeftOthers
+  // It was the last node of the site, and nothing is active.
+  | SiteDown
+  // This member has never reached it.
+  | NeverReached
+
+/// To the host at the start: look for a grant in the CIB, and report it with `GrantFound`. Then `CibRead` follows.
+signal ReadCib
+signal CibRead
+/// To the host. `repeated`: the lease is that of the previous call. `observe`: find out whether the resources have stopped.
+signal WriteCib(entry: TicketEntry, owner: Node?, term: int, validFor: duration, repeated: bool, observe: bool)
+signal CibWritten(outcome: WriteOutcome)
+
+/// `validFor` is used only for a revocation, where it describes the lease of another site.
+type WriteRequest = { entry: TicketEntry, owner: Node?, term: int, validFor: duration, awaited: bool }
+
+/// Pacemaker's CIB need not show a start that is in flight, so its status counts only while the DC is idle. A file has no controller.
+fn statusIsComplete(dcState: text?): bool = dcState ?? "S_IDLE" == "S_IDLE"
+
+fn absenceBy(shutdown: Shutdown?, reached: bool): NodeAbsence = match shutdown {
+  None => if reached then ExitedUncleanly else NeverReached
+  Some(s) where s.activeElsewhere or s.activeHere and not s.rebooted => LeftActive
+  Some(s) => if s.lastNode then SiteDown else LeftOthers
+}
+
+fn statusWithoutNode(absence: NodeAbsence): SiteStatus? = match absence {
+  ExitedUncleanly => None
+  LeftActive => Some(LeftRunning)
+  SiteDown => Some(AllStopped)
+  _ => Some(NodeShutDown)
+}
+
+machine TicketWriter {
+  config {
+    /// Whether the member has a CIB.
+    enabled: bool = false
+    /// Whether to look for a grant before the first write.
+    reads: bool = false
+    /// A manual ticket has no lease.
+    leased: bool = true
+    retry: duration = 500ms
+    /// How often a grant is repeated to a Muster node, and to Pacemaker.
+    nodeRefresh: duration = 1s
+    pacemakerRefresh: duration = 5s
+    /// How long an owner waits for a site that is shut down.
+    patience: duration = 600s
+  }
+  state {
+    /// The latest request, until nothing is left to do for it.
+    wanted: WriteRequest? = None
+    /// `wanted` has not been passed to the host yet.
+    pending: bool = false
+    reading: bool = false
+    /// The call in progress, and whether it is followed by a report.
+    calling: TicketEntry? = None
+    reporting: bool = false
+    /// Whether the last write that succeeded was a grant.
+    committed: bool = false
+    /// Whether the cluster has answered since this member started.
+    reached: bool = false
+    absence: NodeAbsence? = None
+  }
+  timer lease = 1s
+  timer repeat = config.retry
+  timer unavailable = config.patience
+
+  on start {
+    when config.enabled and config.reads else "no grant can be found"
+    reading := true
+    emit ReadCib
+  }
+  on CibRead {
+    reading := false
+    call()
+  }
+
+  on WriteTicket(granted, owner, term, validFor, awaited) {
+    // The resources may start again, so the answer to the call in progress is outdated.
+    if granted { reporting := false }
+    request(if granted then Granted else Revoked, owner, term, validFor, awaited)
+  }
+  on DrainTicket(term, validFor) { request(Standby, Some(self), term, validFor, true) }
+
+  routine request(entry: TicketEntry, owner: Node?, term: int, validFor: duration, awaited: bool) {
+    when config.enabled else "there is no CIB"
+    wanted := Some(WriteRequest(entry, owner, term, if entry == Revoked then validFor else 0s, awaited))
+    pending := true
+    if entry != Revoked and config.leased { arm lease for validFor } else { cancel lease }
+    call()
+  }
+
+  routine call() {
+    when calling == None and not reading else "one call at a time"
+    match wanted {
+      None => ignore "the CIB is up to date"
+      Some(it) => {
+        let validFor = if it.entry == Revoked then it.validFor else left(lease)
+        let entry = if config.leased and validFor == 0s then Revoked else it.entry
+        emit WriteCib(entry, it.owner, it.term, validFor, not pending, it.awaited)
+        calling := Some(entry)
+        reporting := it.awaited
+        pending := false
+        cancel repeat
+      }
+    }
+  }
+  on repeat { call() }
+  on lease { ignore "it only measures the time" }
+
+  on CibWritten(outcome) {
+    when calling != None else "no call is in progress"
+    let entry = calling ?? Revoked
+    let reports = reporting
+    calling := None
+    reporting := false
+    noteAbsence(outcome)
+    match outcome {
+      WriteFailed => arm repeat
+      NoSocket(shutdown) => {
+        report(reports, statusWithoutNode(absenceBy(shutdown, reached)))
+        arm repeat
+      }
+      NodeWrote(stopped) => written(
+        entry,
+        reports,
+        if stopped then Some(AllStopped) else None,
+        Some(config.nodeRefresh)
+      )
+      PacemakerWrote(dcState, stopped) => {
+        let status = if statusIsComplete(dcState) and stopped then Some(AllStopped) else None
+        written(entry, reports, status, Some(config.pacemakerRefresh))
+      }
+      CommandWrote => written(entry, reports, Some(Unobserved), None)
+    }
+    if pending { call() }
+  }
+
+  routine written(entry: TicketEntry, reports: bool, status: SiteStatus?, refresh: duration?) {
+    reached := true
+    committed := entry == Granted
+    let revokes = entry == Standby and status == Some(AllStopped)
+    report(reports and not revokes, status)
+    when not pending else "a later request follows at once"
+    match wanted {
+      Some(it) where revokes => {
+        wanted := Some(it with { entry: Revoked })
+        cancel lease
+        call()
+      }
+      Some(it) where it.entry == Granted and refresh != None => arm repeat for refresh ?? 0s
+      Some(it) where it.awaited and status == None => arm repeat
+      _ => wanted := None
+    }
+  }
+
+  routine report(due: bool, status: SiteStatus?) {
+    match status {
+      Some(it) where due => emit SiteReported(status: it)
+      _ => ignore "nobody waits for the resources, or they may be active"
+    }
+  }
+
+  routine noteAbsence(outcome: WriteOutcome) {
+    absence := match outcome {
+      NoSocket(shutdown) => Some(absenceBy(shutdown, reached))
+      _ => None
+    }
+    if absence != Some(SiteDown) {
+      cancel unavailable
+    } else if not armed(unavailable) {
+      arm unavailable
+    }
+  }
+  on unavailable { emit SiteUnavailable }
+}

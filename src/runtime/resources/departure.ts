@@ -1,0 +1,39 @@
+import path from 'node:path'
+import { departureOf } from '../../../gen/cluster/departure.ts'
+import type { ControllerState } from '../../../gen/cluster.ts'
+import { setOf } from '../../core/value.ts'
+import type { Listener } from '../groups/listeners.ts'
+import { replaceFile } from '../host/files.ts'
+import { departureFile, printDeparture } from '../tickets/departure-record.ts'
+import type { Surroundings } from './surroundings.ts'
+
+/**
+ * Records what a clean shutdown leaves behind, for the ticket member on this machine. Without the record, that member assumes that
+ * resources are active, so a failure to write it is safe. The record of the last shutdown is set aside before anything can start.
+ */
+export function departureRecorder(folder: string, controller: () => ControllerState, around: Surroundings): Listener {
+  const { system, here, log } = around
+  const file = path.join(folder, departureFile)
+  if (system.files.size(file) !== undefined) {
+    // A rename needs no free space. The node's first stored state syncs the folder.
+    system.files.rename(file, `${file}.old`)
+  }
+
+  function record(): void {
+    const { replica, inherited } = controller()
+    const unprobed = setOf([...inherited].map(([job]) => job.name))
+    const departure = departureOf(replica.cluster.cib, here(), unprobed)
+    for (const ticket of departure.activeHere)
+      log(
+        'ticket',
+        `resources of ticket ${JSON.stringify(ticket)} stay active: its member must keep running, or another site starts them too`,
+      )
+    try {
+      replaceFile(system.files, file, printDeparture(departure, system.bootId()))
+    } catch (error) {
+      log('leaving', `cannot write ${file}: ${(error as Error).message}`)
+    }
+  }
+
+  return { hears: kind => (kind === 'Departing' ? record : undefined) }
+}
