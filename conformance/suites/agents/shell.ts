@@ -9,6 +9,11 @@ const configuration: Configuration = {
   prefers: { old: 2, both: 3 },
 }
 
+/** Gives a host a writable /usr/sbin of its own, in which Pacemaker's programs are not hidden, and a package database for it. */
+export const ownPrograms: string = `mkdir /run/programs; mount --bind /usr/sbin /run/programs
+  cp -a /run/programs /run/sbin; mount --bind /run/sbin /usr/sbin
+  mkdir -p /var/lib/dpkg/updates /var/lib/dpkg/info; : >/var/lib/dpkg/status`
+
 /** An operator at op1, who types commands of pcs or crmsh. */
 export class Shell {
   commands = 0
@@ -25,10 +30,7 @@ export class Shell {
     await c.active('upper', c.last)
     await c.first.shell('mkdir /var/log/crmsh')
     if (c.stack.kind !== 'muster') return
-    // A writable /usr/sbin of the host's own, in which Pacemaker's programs are not hidden, and a package database for it.
-    await c.first.shell(`mkdir /run/programs; mount --bind /usr/sbin /run/programs
-      cp -a /run/programs /run/sbin; mount --bind /run/sbin /usr/sbin
-      mkdir -p /var/lib/dpkg/updates /var/lib/dpkg/info; : >/var/lib/dpkg/status`)
+    await c.first.shell(ownPrograms)
     await this.#muster('--install')
     await this.run('dpkg-divert --list', /local diversion of \/usr\/sbin\/cibadmin/)
   }

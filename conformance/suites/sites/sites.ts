@@ -19,6 +19,8 @@ export interface Layout {
   readonly lossPolicy?: 'stop' | 'fence'
   /** Its member is a cluster resource, at a floating address. */
   readonly floating?: boolean
+  /** The first CIB lacks that resource. */
+  readonly memberByHand?: boolean
   readonly fencing?: boolean
   readonly manual?: boolean
   /** Of both sites, in place of the one with `shop`. */
@@ -74,15 +76,19 @@ export class Sites {
     this.lab.write('booth.conf', [...members, 'ticket = "shop"', ...times, ''].join('\n'))
   }
 
-  /** Until `shop` runs at the first site. */
-  async setUp(): Promise<void> {
-    const agent = 'src/install/ocf/TicketMember'
+  get memberAgent(): string {
+    return path.resolve(this.#checkout, 'src/install/ocf/TicketMember')
+  }
+
+  /** Until `shop` runs at the first site. `configure` is called when the clusters run, before any member does. */
+  async setUp(configure?: () => Promise<void>): Promise<void> {
     mkdirSync(path.join(this.lab.folder, 'ocf/muster'))
     if (this.#layout.stack === 'pacemaker')
-      symlinkSync(path.resolve(this.#checkout, agent), path.join(this.lab.folder, 'ocf/muster/TicketMember'))
+      symlinkSync(this.memberAgent, path.join(this.lab.folder, 'ocf/muster/TicketMember'))
     for (const host of this.lab.hosts) await this.boot(host)
     await this.startClusters()
     await this.until('both clusters run', () => this.lab.active('other').length === 2)
+    await configure?.()
     for (const host of [...(this.#layout.floating ? [] : [this.a]), this.b, this.arbitrator])
       await this.startMember(host)
     await this.until('the first site has a member', () => this.status(this.member))
@@ -219,7 +225,9 @@ export class Sites {
   }
 }
 
-function siteCib(site: readonly Host[], { lossPolicy = 'stop', floating, fencing = site.length > 1 }: Layout): string {
+function siteCib(site: readonly Host[], layout: Layout): string {
+  const { lossPolicy = 'stop', fencing = site.length > 1 } = layout
+  const floating = layout.floating && !layout.memberByHand
   const operations = [monitor, { name: 'start', timeout: '90s' }, { name: 'stop', timeout: '90s' }]
   const member = group(
     'ticket',

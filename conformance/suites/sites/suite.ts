@@ -10,7 +10,18 @@ import { Sites } from './sites.ts'
 
 const suite = 'sites'
 /** What runs on every change. */
-const telling = ['member_moves', 'documented', 'bids', 'shutdown', 'pause', 'reboot', 'node_dies', 'cut_while_busy']
+const telling = [
+  'member_moves',
+  'documented',
+  'bids',
+  'shutdown',
+  'pause',
+  'reboot',
+  'node_dies',
+  'cut_while_busy',
+  'member_by_pcs',
+  'shutdown_in_maintenance',
+]
 
 interface Outcome {
   readonly name: string
@@ -22,7 +33,7 @@ interface Outcome {
 /** A service that depends on a ticket, at two sites under faults, watched by an observer outside both. */
 export async function sites(): Promise<SuiteResult> {
   const { MUSTER_NIGHTLY, MUSTER_SITES, MUSTER_LABS, MUSTER_KEEP } = process.env
-  const missing = missingForNamespaces('nft', 'corosync', 'pacemakerd', 'crm_ticket', 'redis-server', 'openssl')
+  const missing = missingForNamespaces('nft', 'corosync', 'pacemakerd', 'crm_ticket', 'redis-server', 'openssl', 'pcs')
   if (missing !== undefined) return skipped(suite, missing)
   const names = MUSTER_SITES?.split(',') ?? (MUSTER_NIGHTLY ? Object.keys(scenarios) : telling)
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-sites-'))

@@ -21,7 +21,7 @@ const needed = 12_000
 export function watchAssumptions(world: World): Assumptions {
   const { booth } = world.setup
   const ticket = booth?.conf.tickets[0]
-  if (!booth || !ticket) return { sample: () => undefined, excuses: () => false }
+  if (!booth || !ticket || booth.manual) return { sample: () => undefined, excuses: () => false }
   const { now } = world.clock
   const records = world.machines.map(() => ({
     hinderedAt: 0,
@@ -36,6 +36,10 @@ export function watchAssumptions(world: World): Assumptions {
   const disturb = ({ site }: Machine): void => {
     for (const one of site?.machines ?? []) recordOf(one).hinderedAt = now()
   }
+
+  /** A member that exits at its first SIGTERM answers for what its own machine still runs, also without a node there. */
+  const hasDependent = (machine: Machine): boolean =>
+    [...booth.dependents.keys()].some(one => machine.resources.has(one))
 
   function canRenew(site: Site): boolean {
     const member = memberOf(site.machines[0] as Machine)
@@ -61,7 +65,8 @@ export function watchAssumptions(world: World): Assumptions {
     started: ({ machine, unit }) => (unit === 'node' ? disturb(machine) : handedOver.delete(machine)),
     exited: ({ machine, unit, exit }) => {
       if (unit === 'node') disturb(machine)
-      else if (exit === 'stopped' && !booth.floating && runs(machine, 'node')) handedOver.add(machine)
+      else if (exit === 'stopped' && !booth.floating && (runs(machine, 'node') || hasDependent(machine)))
+        handedOver.add(machine)
     },
   })
   return {

@@ -18,6 +18,7 @@ import { nodeCib } from '../../tickets/node-cib.ts'
 import type { RunHandler } from '../../tickets/ticket.ts'
 import { agentsOf } from './agents.ts'
 import { type Connections, createConnections } from './connections.ts'
+import { simulatedReplication } from './replication.ts'
 import { parentConfigOf, startSimulatedSatellite, withSatellites } from './satellites.ts'
 import type { Unit } from './schedule.ts'
 import { bothSupplies, memberResource, type Setup } from './setup.ts'
@@ -189,7 +190,7 @@ function forgetUnrecorded({ disk, definitions }: Machine): void {
 
 function boothMember(world: World, spec: Spec, machine: Machine): Start {
   const conf = world.setup.booth?.conf as BoothConf
-  const { floating: floats, tls } = world.setup.booth as NonNullable<Setup['booth']>
+  const { floating: floats, tls, replicated } = world.setup.booth as NonNullable<Setup['booth']>
   const floating = floats && machine.site !== undefined
   const machines = world.machines.filter(one => (one.site?.machines[0] ?? one) === one)
   const listed = machine.site?.machines[0] ?? machine
@@ -210,6 +211,7 @@ function boothMember(world: World, spec: Spec, machine: Machine): Start {
     ]),
   )
   const { fractions, maxtimeskew } = conf
+  const sites = new Map([...addresses].filter(([id]) => peers.get(id)?.site))
   return process => {
     const options = optionsOf(world, process, peers)
     return startMember({
@@ -217,6 +219,7 @@ function boothMember(world: World, spec: Spec, machine: Machine): Start {
       ...{ port: 9929, patience: 3000, registry: true, isSite: Boolean(machine.site) },
       ...{ floating, handler: handlerOf(world, listed, options.system.clock) },
       ...(tls && { tls: { folder: '', port: 9930, beat: 1000 } }),
+      ...(replicated && machine.site && { services: [simulatedReplication(spec, machine, self, sites)] }),
       ...(machine.site && { cib: () => nodeCib(folders.node, options.system) }),
     })
   }

@@ -1,7 +1,8 @@
 import type { Random } from '../../../core/random.ts'
 import { type CibFacts, edits } from './cib.ts'
+import { drawDrains, drawSiteFaults } from './draw-site-faults.ts'
 import { type Fault, isDaemonFault, type Kind, kinds, type Trigger, triggers } from './schedule.ts'
-import { arbitrator, namesIn, type Setup, satelliteName } from './setup.ts'
+import { arbitrator, namesIn, replica, type Setup, satelliteName } from './setup.ts'
 
 /** Kinds that matter to each other. A swarm is most of one of these, and a random subset of all kinds. */
 const mixes: readonly (readonly Kind[])[] = [
@@ -57,7 +58,15 @@ export function drawSchedule(r: Random, setup: Setup, facts: readonly CibFacts[]
   faults.push(...drawRegistry(r.fork(1), setup, duration))
   faults.push(...drawSatellites(r.fork(2), setup, duration))
   faults.push(...drawOnRemotes(r.fork(3), setup, main, duration))
-  return faults.sort((a, b) => a.at - b.at)
+  faults.push(...drawSiteFaults(r.fork(4), setup, duration), ...drawDrains(r.fork(5), setup, duration))
+  return faults.filter(one => !changesCopy(setup, one)).sort((a, b) => a.at - b.at)
+}
+
+/** The checks of the operator's changes follow each site's own CIB, so replicated resources are changed only by `edit`. */
+function changesCopy({ booth }: Setup, { kind, subject }: Fault): boolean {
+  return (
+    booth?.replicated === true && ['replace', 'maintenance'].includes(kind) && ['shop', replica].includes(subject ?? '')
+  )
 }
 
 /** What happens to the resources of satellites. */

@@ -17,7 +17,7 @@ import {
 type Dependents = NonNullable<Setup['booth']>['dependents']
 
 /** A floating member needs a lease that outlasts its move. */
-const boothConf = (floating: boolean, handler: boolean): string => `site = 10.0.1.1
+const boothConf = (floating: boolean, handler: boolean, manual: boolean): string => `site = 10.0.1.1
 site = 10.0.2.1
 arbitrator = 10.0.3.1
 ticket = shop
@@ -27,6 +27,7 @@ ticket = shop
   retries = 3
   acquire-after = 20
 ${handler ? 'before-acquire-handler = simulated' : ''}
+${manual ? 'mode = manual' : ''}
 `
 
 /** A random topology with random CIBs. */
@@ -38,7 +39,9 @@ export function drawSetup(r: Random): Setup {
   )
   const registry = r.fork(1)
   const has = (share: number): boolean => geo && registry.chance(share)
-  const [floating, tls, bids, handler, unowned] = [has(0.4), has(0.3), has(0.5), has(0.25), has(0.3)]
+  const [floating, secure, bidding, checking, unowned] = [has(0.4), has(0.3), has(0.5), has(0.25), has(0.3)]
+  const [manual, replicated] = [has(0.12), has(0.2)]
+  const [tls, bids, handler] = [secure || replicated, bidding && !manual, checking && !manual]
   const sizes = geo ? [r.pick([1, 2, 3, 3]), r.pick([1, 1, 2])] : [r.pick([1, 2, 2, 2, 3, 3, 3, 3, 3, 4, 5])]
   const satellites = geo ? undefined : drawSatellites(r.fork(6), dependents.size > 0)
   const remotes = Array.from({ length: satellites?.remotes ?? 0 }, (_, i) => satelliteName(i))
@@ -48,20 +51,20 @@ export function drawSetup(r: Random): Setup {
       r,
       names,
       drawConf(r, names, i + 1, geo),
-      { geo, dependents, lossPolicy, floating, unowned },
+      { geo, dependents, lossPolicy, floating, unowned, ...(replicated && { shared: r.fork(7) }) },
       remotes,
     )
   })
-  const conf = geo ? readBoothConf(boothConf(floating, handler), 'booth.conf').conf : undefined
-  const features = Object.entries({ floating, tls, bids, handler, unowned, satellites }).flatMap(([name, on]) =>
-    on ? [name] : [],
+  const conf = geo ? readBoothConf(boothConf(floating, handler, manual), 'booth.conf').conf : undefined
+  const features = Object.entries({ floating, tls, bids, handler, unowned, manual, replicated, satellites }).flatMap(
+    ([name, on]) => (on ? [name] : []),
   )
   const summary = [...sites.map(one => one.summary), ...(features.length > 0 ? [features.join(', ')] : [])].join('; ')
   return {
     sites,
     summary,
     ...(satellites && { satellites }),
-    ...(conf && { booth: { conf, dependents, lossPolicy, floating, tls, bids } }),
+    ...(conf && { booth: { conf, dependents, lossPolicy, floating, tls, bids, manual, replicated } }),
   }
 }
 
@@ -104,6 +107,8 @@ interface Ticketing {
   readonly lossPolicy: string
   readonly floating: boolean
   readonly unowned: boolean
+  /** With replication, both sites draw the resources of the ticket from this, so that they begin with equal copies. */
+  readonly shared?: Random
 }
 
 function drawSite(
@@ -118,7 +123,10 @@ function drawSite(
     i < ring.length ? { id: i + 1 } : { id: firstSatellite + i - ring.length, type: 'remote' }
   const fencing = drawFencing(r, names, ring)
   const transientScores = r.chance(0.6) && remotes.length === 0
-  const resources = drawResources(r, names.length, ticketing, transientScores)
+  const drawn = drawResources(r, names.length, ticketing, transientScores)
+  const isDependent = (one: Tag): boolean => String(one.attributes.id).startsWith('shop')
+  const copy = ticketing.shared && drawResources(ticketing.shared.fork(0), 3, ticketing, false).filter(isDependent)
+  const resources = copy ? [...drawn.filter(one => !isDependent(one)), ...copy] : drawn
   const ids = resources.map(one => String(one.attributes.id))
   const best = r.pick([1, 9])
   const scores = (name: string): Tag =>
@@ -228,8 +236,8 @@ function drawConstraints(r: Random, names: readonly string[], ids: readonly stri
   }
   for (const [id, role] of ticketing.dependents) {
     const subject = role === 'Promoted' ? { rsc: `${id}-clone`, 'rsc-role': role } : { rsc: id }
-    add('rsc_ticket', { ...subject, ticket: 'shop', 'loss-policy': ticketing.lossPolicy })
+    add('rsc_ticket', { id: `needs-${id}`, ...subject, ticket: 'shop', 'loss-policy': ticketing.lossPolicy })
   }
-  if (ticketing.unowned) add('rsc_ticket', { rsc: replica, ticket: 'not.shop' })
+  if (ticketing.unowned) add('rsc_ticket', { id: `needs-${replica}`, rsc: replica, ticket: 'not.shop' })
   return all
 }

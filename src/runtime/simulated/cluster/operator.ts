@@ -19,6 +19,8 @@ export interface Operator {
   /** Whether a member confirmed a grant, and no revoke has been sent since that grant was. */
   readonly granted: () => boolean
   readonly waiting: () => boolean
+  /** Whether a restart of a resource was sent to this site. */
+  readonly restartedAt: (site: Site) => boolean
 }
 
 interface Replacement extends Version {
@@ -33,6 +35,9 @@ export function createOperator(world: World): Operator {
     (site): Replacement => ({ site, serial: 0, maintenance: false, sent: -1, acknowledged: -1 }),
   )
   const standbys: { readonly machine: Machine; readonly on: boolean; readonly alone: boolean; done: boolean }[] = []
+  const restarted = new Set<Site | undefined>()
+  /** Where a manual ticket may be granted. */
+  let manualOwner: Machine | undefined
   let [revokedAt, grantedAt, grantSentAt, open] = [-1, -1, -1, 0]
 
   async function ask(machine: Machine, unit: Unit, what: string, asked: object): Promise<Json | undefined> {
@@ -64,21 +69,33 @@ export function createOperator(world: World): Operator {
     if (await ask(machine, 'node', `change ${next.serial} of the CIB`, asked)) next.acknowledged = clock.now()
   }
 
-  async function setTicket(machine: Machine, kind: 'grant' | 'revoke', ticket: string): Promise<void> {
-    if (!world.setup.booth)
-      return void ask(machine, 'node', kind, { do: 'resources-ticket', ticket, granted: kind === 'grant' })
+  /** Only the operator keeps a manual ticket from two sites. This one grants it elsewhere only after a successful revoke at the owner. */
+  async function setManualTicket(machine: Machine, kind: 'grant' | 'revoke', ticket: string): Promise<void> {
+    const at = manualOwner ?? machine
+    if (kind === 'grant') manualOwner = at
+    const sent = clock.now()
+    if ((await setTicket(at, kind, ticket)) && kind === 'revoke' && grantSentAt < sent) manualOwner = undefined
+  }
+
+  /** Resolves with whether a member answered that it succeeded. */
+  async function setTicket(machine: Machine, kind: 'grant' | 'revoke', ticket: string): Promise<boolean> {
+    if (!world.setup.booth) {
+      void ask(machine, 'node', kind, { do: 'resources-ticket', ticket, granted: kind === 'grant' })
+      return false
+    }
     const sent = clock.now()
     if (kind === 'revoke') revokedAt = sent
     else grantSentAt = sent
     const owner = world.sites.find(site => ticketAt(site)?.granted)?.machines[0]
     const answer = await ask(machine, 'booth', kind, { do: `ticket-${kind}`, ticket })
-    if ((answer as { result?: string } | undefined)?.result !== 'Success') return
+    if ((answer as { result?: string } | undefined)?.result !== 'Success') return false
     if (kind === 'grant') grantedAt = sent
     // A grant may overtake the answer to a forwarded revoke.
     else if (grantSentAt < sent)
       for (const [resource, role] of world.setup.booth.dependents)
         for (const { name } of holdersOf(owner?.site ?? (machine.site as Site), resource, role === 'Promoted'))
           violate(world, 'revokedIsStopped', `the revoke has succeeded, and ${name} still has ${resource}`)
+    return true
   }
 
   async function standby(machine: Machine, on: boolean): Promise<void> {
@@ -109,7 +126,14 @@ export function createOperator(world: World): Operator {
         return void confirmFenced(machine)
       case 'grant':
       case 'revoke':
-        return void setTicket(machine, kind, subject)
+        return void (world.setup.booth?.manual ? setManualTicket : setTicket)(machine, kind, subject)
+      case 'restart':
+        restarted.add(machine.site)
+        return void ask(machine, 'node', kind, { do: 'resources-restart', resource: subject, timeout: 30_000 })
+      case 'edit': {
+        const values = { note: String(Math.floor(clock.now())) }
+        return void ask(machine, 'node', kind, { do: 'resources-edit', action: 'meta', resource: subject, values })
+      }
       case 'bid':
         return void ask(machine, 'booth', kind, {
           do: 'ticket-bid',
@@ -145,5 +169,6 @@ export function createOperator(world: World): Operator {
     },
     granted: () => grantedAt > revokedAt,
     waiting: () => open > 0,
+    restartedAt: site => restarted.has(site),
   }
 }

@@ -11,9 +11,17 @@ import { type Machine, type Site, violate, type World } from './world.ts'
 
 type Activity = ActiveOnceState['active']
 
-export const monitors = ['ActiveOnce', 'GrantsApart', 'ChangesKept', 'FencedIsOff', 'FreshScores', 'QuorumOfItsRing']
+export const monitors = [
+  'ActiveOnce',
+  'GrantsApart',
+  'TicketConverges',
+  'ChangesKept',
+  'FencedIsOff',
+  'FreshScores',
+  'QuorumOfItsRing',
+]
 
-/** Feeds the monitors of `spec/promises.mu` and `spec/quorum-laws.mu` with what happens on the machines. */
+/** Feeds the monitors of `spec/promises.mu`, `spec/ticket/convergence.mu` and `spec/quorum-laws.mu` with what happens on the machines. */
 export interface Oracle {
   /** `text` describes the violation, should there be one. */
   readonly tell: (signal: Named, text: () => string) => void
@@ -28,7 +36,7 @@ export interface Oracle {
 /** `excuses`: whether the assumptions no longer require this machine to have stopped what depends on the ticket. */
 export function createOracle(world: World, spec: Spec, excuses: (machine: Machine) => boolean): Oracle {
   const named = monitors.map(name => ({ name }))
-  const [everywhere, ofSite] = [watchers(named.slice(0, 2), spec), named.slice(2)]
+  const [everywhere, ofSite] = [watchers(named.slice(0, 3), spec), named.slice(3)]
   const local = new Map(world.sites.map(site => [site, watchers(ofSite, spec)]))
   const heard = new Set(ofSite.flatMap(({ name }) => spec(name).hears.map(one => one.name)))
   const intersecting = new Set(world.sites.filter(hasMajorityQuorum))

@@ -67,8 +67,11 @@ interface Compared extends Demand {
 /** `owed`: some site has to own the ticket once everything is repaired. */
 function demands(world: World, sites: readonly Site[], owed: boolean): Compared[] {
   const repaired = world.faults.size === 0
-  const actual = sites.find(site => ticketAt(site)?.granted)
-  const owner = repaired ? rightfulOwner(sites, actual, owed) : actual
+  const manual = world.setup.booth?.manual === true
+  // A manual grant has no lease, and so stays in a cluster whose member is down.
+  const hasGrant = (site: Site): boolean => site.machines.some(one => clusterAt(one)?.cib.tickets.has('shop'))
+  const actual = sites.find(site => ticketAt(site)?.granted ?? (manual && hasGrant(site)))
+  const owner = repaired && !(manual && actual) ? rightfulOwner(sites, actual, owed) : actual
   return sites.flatMap(site =>
     runnableIn(site, world.setup.booth && (site === owner ? site.tickets : [])).flatMap(demand => {
       const { resource, promoted } = demand

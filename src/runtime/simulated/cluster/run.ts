@@ -1,10 +1,12 @@
 import { watchAssumptions } from './assumptions.ts'
 import type { CibFacts } from './cib.ts'
+import { watchConvergence } from './convergence.ts'
 import { type Spec, supervisor } from './daemons.ts'
 import { inject, whenDue } from './inject.ts'
 import { createOperator } from './operator.ts'
 import { createOracle } from './oracle.ts'
 import { hasRecovered } from './recovery.ts'
+import { checkRestartHolds } from './replication.ts'
 import { runSatelliteClients } from './satellite-clients.ts'
 import type { Fault } from './schedule.ts'
 import type { Setup } from './setup.ts'
@@ -47,6 +49,7 @@ export async function runSchedule(
   const assumptions = watchAssumptions(world)
   const oracle = createOracle(world, spec, assumptions.excuses)
   const operator = createOperator(world)
+  const convergence = watchConvergence(world, oracle, operator)
   const clients = runSatelliteClients(world, spec)
   observe?.(world)
   const supervise = supervisor(world, spec)
@@ -58,6 +61,7 @@ export async function runSchedule(
       clock.at(clock.now(), supervise)
       steps += await advance(world, clock.now() + tick)
       assumptions.sample()
+      convergence.sample()
     }
   }
   async function recover(): Promise<void> {
@@ -67,9 +71,13 @@ export async function runSchedule(
       [...one.agents].filter(agent => agent.hinders).map(agent => agent.timeout),
     )
     left += Math.max(0, ...late)
-    for (; !world.violation && !hasRecovered(world, oracle, operator, left <= 0); left -= 4 * tick) await pass(4 * tick)
-    for (let left = satelliteTime; !world.violation && world.faults.size === 0 && clients.amiss(); left -= tick) {
-      if (left <= 0) violate(world, 'satellitesRecover', clients.amiss() as string)
+    const isOver = (): boolean =>
+      hasRecovered(world, oracle, operator, left <= 0) && convergence.hasConverged(left <= 0)
+    for (; !world.violation && !isOver(); left -= 4 * tick) await pass(4 * tick)
+    checkRestartHolds(world, operator)
+    const amiss = world.faults.size === 0 ? clients.amiss : clients.orphan
+    for (let left = satelliteTime; !world.violation && amiss(); left -= tick) {
+      if (left <= 0) violate(world, 'satellitesRecover', amiss() as string)
       await pass(tick)
     }
   }

@@ -3,9 +3,10 @@ import type { QuorumForwarded } from '../../../../gen/satellite/satellite.ts'
 import type { Named } from '../../../core/machine.ts'
 import { rec } from '../../../core/value.ts'
 import { watchers } from '../sim-monitors.ts'
+import { isQuorate } from './beliefs.ts'
 import type { Spec } from './daemons.ts'
 import { whenRunning } from './system.ts'
-import { type Machine, type Process, violate, type World } from './world.ts'
+import { type Machine, type Process, runs, violate, type World } from './world.ts'
 
 export const satelliteMonitors = ['Bonds']
 
@@ -13,6 +14,8 @@ export const satelliteMonitors = ['Bonds']
 export interface SatelliteClients {
   /** What is still amiss, once all faults are over. */
   readonly amiss: () => string | undefined
+  /** A satellite without a parent, although it runs and a parent has quorum. Drains are no excuse. */
+  readonly orphan: () => string | undefined
 }
 
 interface Client {
@@ -34,7 +37,7 @@ const mostUnheard = 2
 
 export function runSatelliteClients(world: World, spec: Spec): SatelliteClients {
   const { clock, satellites, setup } = world
-  if (!setup.satellites) return { amiss: () => undefined }
+  if (!setup.satellites) return { amiss: () => undefined, orphan: () => undefined }
   const { groupSize, speakEvery } = setup.satellites
   const machines = [...satellites, ...(world.sites[0]?.machines ?? [])]
   const groups = Math.ceil(satellites.length / groupSize)
@@ -123,5 +126,13 @@ export function runSatelliteClients(world: World, spec: Spec): SatelliteClients 
     }
     return undefined
   }
-  return { amiss }
+
+  function orphan(): string | undefined {
+    if (!world.sites[0]?.machines.some(one => runs(one, 'node') && isQuorate(one))) return undefined
+    const found = satellites.find(
+      one => runs(one, 'node') && !clients.get(one.processes.get('node') as Process)?.quorate,
+    )
+    return found && `${found.name} has no parent with quorum`
+  }
+  return { amiss, orphan }
 }

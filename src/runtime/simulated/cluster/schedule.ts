@@ -18,8 +18,10 @@ export const kinds = [
 ] as const
 /** Drawn apart, for the setups that have bids or a handler. */
 export const registryKinds = ['bid', 'release', 'handler-fails', 'handler-hangs'] as const
+/** Drawn apart, for the setups with replication: `resources --restart` and `--meta` of the ticket's resource. */
+export const replicationKinds = ['restart', 'edit'] as const
 export const satelliteKinds = ['move-satellites'] as const
-export type Kind = (typeof kinds | typeof registryKinds | typeof satelliteKinds)[number]
+export type Kind = (typeof kinds | typeof registryKinds | typeof replicationKinds | typeof satelliteKinds)[number]
 
 /** Signals of a daemon that a fault can wait for. Drawn times alone hardly ever hit the milliseconds after one. */
 export const triggers = {

@@ -15,6 +15,10 @@ export interface Setup {
     readonly tls: boolean
     /** Operators bid and release. */
     readonly bids: boolean
+    /** The ticket has `mode = manual`. */
+    readonly manual: boolean
+    /** The owner sends each change of the ticket's resources to the other site. */
+    readonly replicated: boolean
   }
   /** Of the first site. */
   readonly satellites?: SatellitesSetup

@@ -4,7 +4,7 @@ import { type CorosyncConf, readCorosyncConf } from '../../../formats/corosync-c
 import { replaceFile } from '../../host/files.ts'
 import { createDisk } from './disk.ts'
 import { type Run, runSchedule } from './run.ts'
-import { type Fault, kinds, registryKinds, satelliteKinds } from './schedule.ts'
+import { type Fault, kinds, registryKinds, replicationKinds, satelliteKinds } from './schedule.ts'
 import type { Setup } from './setup.ts'
 import { counterexample, drawTrial } from './simulate.ts'
 import { shippedSpec } from './spec.ts'
@@ -82,7 +82,7 @@ test('a schedule is shrunk to the fault that matters', async () => {
 test('seeds draw every size of cluster and every kind of fault', () => {
   const trials = Array.from({ length: 150 }, (_, seed) => drawTrial({ spec }, seed))
   expect(new Set(trials.flatMap(one => one.faults.map(fault => fault.kind)))).toEqual(
-    new Set([...kinds, ...registryKinds, ...satelliteKinds]),
+    new Set([...kinds, ...registryKinds, ...replicationKinds, ...satelliteKinds]),
   )
   expect(new Set(trials.map(one => one.setup.sites[0]?.conf.nodes.length))).toEqual(new Set([1, 2, 3, 4, 5]))
   expect(new Set(trials.map(one => one.setup.sites.length))).toEqual(new Set([1, 2]))

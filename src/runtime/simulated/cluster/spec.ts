@@ -16,7 +16,13 @@ import { satelliteMonitors } from './satellite-clients.ts'
 
 /** The generated machines, which live nodes run too. */
 export async function shippedSpec(): Promise<Spec> {
-  const machines = await generatedMachines([...memberMachines, ...monitors, ...remoteMachines, ...satelliteMonitors])
+  const machines = await generatedMachines([
+    ...memberMachines,
+    'ConfigReplica',
+    ...monitors,
+    ...remoteMachines,
+    ...satelliteMonitors,
+  ])
   for (const one of (await controllerStack(true)).machines) machines.set(one.name, one)
   return name => machines.get(name) as AnyMachine
 }

@@ -1,0 +1,109 @@
+import { symlinkSync } from 'node:fs'
+import path from 'node:path'
+import type { Host } from '../../lab/hosts/host.ts'
+import { ownPrograms } from '../agents/shell.ts'
+import type { Scenario } from './scenario.ts'
+import { floatingAddress, type Sites, takeover } from './sites.ts'
+
+async function stop(sites: Sites, host: Host, daemon: string): Promise<void> {
+  await host.signal(daemon, 'TERM')
+  await sites.until(`${daemon} on ${host.name} has exited`, () => !host.runs(daemon))
+}
+
+async function maintenance(sites: Sites, value: 'on' | 'off'): Promise<void> {
+  const change = () => sites.a.run(...sites.cli, 'resources', '--state', '/var/lib/muster', '--maintenance', value)
+  await sites.until(`maintenance is ${value}`, async () => (await change()).ok)
+}
+
+/** The owner's member gets SIGTERM while its node is down in maintenance mode. */
+async function shutdownInMaintenance(sites: Sites): Promise<void> {
+  const { a } = sites
+  await maintenance(sites, 'on')
+  await sites.stays(takeover, async () => {
+    await stop(sites, a, 'muster')
+    await a.signal('member', 'TERM')
+  })
+  sites.expect(
+    'the member says why it stays',
+    a.runs('member') && /left resources/.test((await sites.status(a))?.nodeDown ?? ''),
+  )
+  await sites.stackOf(a).start(a)
+  await maintenance(sites, 'off')
+  await sites.runsAt([sites.b])
+}
+
+/** The steps for two sites under "Upgrading" in the manual, with pauses longer than a lease. */
+async function upgradeSteps(sites: Sites): Promise<void> {
+  const { a, b, arbitrator } = sites
+  await sites.stays(3, async () => {
+    await stop(sites, b, 'member')
+    await maintenance(sites, 'on')
+    await stop(sites, a, 'muster')
+    await a.signal('member', 'TERM')
+    await sites.until('the member waits', async () => (await sites.status(a))?.releasing)
+    await stop(sites, a, 'member')
+    await stop(sites, arbitrator, 'member')
+    await sites.stays(takeover)
+    await sites.startMember(arbitrator)
+    await sites.stackOf(a).start(a)
+    await sites.startMember(a)
+    await sites.until('the cluster has the ticket again', async () => (await sites.status(a))?.committed)
+    await maintenance(sites, 'off')
+    await sites.startMember(b)
+  })
+  await a.powerOff()
+  await sites.runsAt([b])
+}
+
+async function missedRevoke(sites: Sites): Promise<void> {
+  const { a, b } = sites
+  await b.signal('member', 'KILL')
+  await sites.succeeds(a, 'revoke')
+  await sites.startMember(b)
+  await sites.until('the other site knows of the revoke', async () => (await sites.status(b))?.revoked)
+  await sites.succeeds(a, 'grant')
+  await sites.until('the other site follows the owner', async () => (await sites.status(b))?.leader)
+  await a.powerOff()
+  await sites.runsAt([b])
+}
+
+async function rebootWithoutNode(sites: Sites): Promise<void> {
+  await sites.a.powerOff()
+  await sites.boot(sites.a)
+  await sites.startMember(sites.a)
+  await sites.runsAt([sites.b])
+}
+
+async function clusterShutDown(sites: Sites): Promise<void> {
+  await stop(sites, sites.a, 'muster')
+  await sites.runsAt([sites.b])
+}
+
+/** The member is created as the manual says: the agent is linked, Muster's tools are installed, and pcs adds the group. */
+async function memberByPcs(sites: Sites): Promise<void> {
+  const { a, lab } = sites
+  const commands = [
+    `pcs resource create site-address ocf:heartbeat:IPaddr2 ip=${floatingAddress} --group ticket`,
+    'pcs resource create site-member ocf:muster:TicketMember config=/run/lab/booth.conf --group ticket',
+  ]
+  await sites.setUp(async () => {
+    symlinkSync(sites.memberAgent, path.join(lab.folder, 'ocf/muster/TicketMember'))
+    await a.shell(ownPrograms)
+    await a.shell('"$@"', ...sites.cli, 'tools', '--install')
+    for (const line of commands) {
+      const { ok, output } = await a.run('bash', '-c', `cd /run; ${line} </dev/null`)
+      sites.expect(`${line} succeeds: ${output}`, ok)
+    }
+  })
+}
+
+/** Sites whose member is there while their cluster is not, and the reverse. */
+export const outageScenarios: Readonly<Record<string, Scenario>> = {
+  shutdown_in_maintenance: { play: shutdownInMaintenance },
+  upgrade_steps: { play: upgradeSteps },
+  missed_revoke: { play: missedRevoke },
+  reboot_without_node: { play: rebootWithoutNode },
+  cluster_shut_down: { play: clusterShutDown },
+  member_by_pcs: { play: memberByPcs, floating: true, memberByHand: true, bare: true },
+  pacemaker_reboot_without_node: { play: rebootWithoutNode, stack: 'pacemaker' },
+}

@@ -1,0 +1,51 @@
+import type { NodeId } from '../../../core/machine.ts'
+import { readVerbatim } from '../../../formats/cib/verbatim.ts'
+import type { Element } from '../../../formats/cib/xml.ts'
+import { heldByRestart } from '../../../policy/edits/roles.ts'
+import { decrypted } from '../../../trace/encrypted.ts'
+import { controlPath } from '../../control/control.ts'
+import type { Service } from '../../daemon/service.ts'
+import type { Member } from '../../tickets/member.ts'
+import type { ConfigurationChannel } from '../../tickets/network.ts'
+import { replicationService } from '../../tickets/replication/service.ts'
+import { nodeSiteCib } from '../../tickets/replication/site-cib.ts'
+import { viewOf } from '../../tickets/view.ts'
+import { clusterAt } from './beliefs.ts'
+import type { Spec } from './daemons.ts'
+import type { Operator } from './operator.ts'
+import { folders, type Machine, runs, violate, type World } from './world.ts'
+
+/** The replication of a site's member, which accepts copies and sends each change. */
+export function simulatedReplication(
+  spec: Spec,
+  machine: Machine,
+  self: NodeId,
+  sites: ReadonlyMap<NodeId, string>,
+): (member: Member) => readonly Service[] {
+  return ({ daemon, configuration, hosts }) => [
+    replicationService(daemon, {
+      machine: spec('ConfigReplica'),
+      self,
+      sites,
+      channel: configuration as ConfigurationChannel,
+      owners: new Map([...hosts].map(([ticket, host]) => [ticket, () => viewOf(host).owners[0] ?? null])),
+      cib: nodeSiteCib(controlPath(folders.node), daemon.system.ask),
+      readSettings: () => new Map([['shop', { accept: true, send: 'on-change', values: [] }]]),
+      folder: folders.booth,
+      trace: undefined,
+      nonce: String(machine.r.next()),
+    }),
+  ]
+}
+
+/** A restart stops its resource by a change of the CIB, which must not reach another site. */
+export function checkRestartHolds(world: World, operator: Operator): void {
+  for (const site of world.setup.booth?.replicated ? world.sites : []) {
+    const machine = site.machines.find(one => runs(one, 'node'))
+    const source = machine && clusterAt(machine)?.source
+    if (source === undefined || operator.restartedAt(site)) continue
+    const [held] = heldByRestart(readVerbatim(decrypted(source), 'CIB').root as Element)
+    if (held !== undefined)
+      violate(world, 'holdStaysAtSite', `${machine?.name} keeps ${held} stopped for a restart at another site`)
+  }
+}

@@ -1,0 +1,84 @@
+import { expect, test } from 'vitest'
+import { runSchedule } from './run.ts'
+import { drawTrial } from './simulate.ts'
+import { shippedSpec } from './spec.ts'
+
+const spec = await shippedSpec()
+
+/** Plays these faults on the first drawn setup that fits. The first site gets the ticket. */
+async function play(fits, ...faults) {
+  let seed = 1
+  while (!fits(drawTrial({ spec }, seed).setup)) seed++
+  const trial = drawTrial({ spec }, seed)
+  const grant = trial.setup.booth ? [{ at: 3000, kind: 'grant', on: ['a1'], subject: 'shop', ms: 0 }] : []
+  const lines = []
+  const { violation, excused } = await runSchedule(trial, [...grant, ...faults], line => lines.push(line))
+  expect([violation, excused]).toEqual([undefined, 0])
+  return lines.join('\n')
+}
+
+const sites =
+  (wanted = {}, nodes = 1) =>
+  ({ booth, sites }) =>
+    booth?.dependents.get('shop') === 'Started' &&
+    booth.lossPolicy === 'stop' &&
+    sites[0].conf.nodes.length === nodes &&
+    Object.entries({ floating: false, manual: false, replicated: false, ...wanted }).every(([k, v]) => booth[k] === v)
+const command = (at, kind, on) => ({ at, kind, on: [on], subject: 'shop', ms: 0 })
+const signal = (at, kind, unit, on, ms?) => ({ at, kind, unit, on: [on], ...(ms && { ms }) })
+const failsOver = /a1: \[shop is active\].*b\d: \[shop is active\]/s
+
+test('a site that missed a revoke takes over after the next grant', async () => {
+  const missed = [signal(10_000, 'kill', 'booth', 'b1', 5000), command(11_000, 'revoke', 'a1')]
+  const log = await play(sites(), ...missed, command(60_000, 'grant', 'a1'), {
+    at: 70_000,
+    kind: 'power-off',
+    on: ['a1'],
+  })
+  expect(log).toMatch(failsOver)
+})
+
+test.each([[1], [3]])(
+  'after a shutdown of one of %i nodes in maintenance mode, the member keeps the ticket',
+  async nodes => {
+    const maintenance = { at: 10_000, kind: 'maintenance', action: 'cluster', on: ['a1'], ms: 80_000 }
+    const stops = [signal(12_000, 'sigterm', 'node', 'a1', 70_000), signal(20_000, 'sigterm', 'booth', 'a1', 70_000)]
+    const log = await play(sites({}, nodes), maintenance, ...stops)
+    expect(log).toMatch(
+      /keeps the ticket and does not exit: .* left resources .* active.*end of maintenance.*a1: \[booth exits\]/s,
+    )
+  },
+)
+
+test('an owner that boots without its node lets the other site take over', async () => {
+  const reboot = { at: 10_000, kind: 'power-off', on: ['a1'], ms: 1000 }
+  const log = await play(sites(), reboot, signal(10_001, 'kill', 'node', 'a1'))
+  expect(log).toMatch(/stands in no election.*b\d: \[shop is active\].*end of kill node/s)
+})
+
+test('an owner whose cluster stays shut down releases the ticket, and keeps it through a short restart', async () => {
+  expect(await play(sites(), signal(10_000, 'sigterm', 'node', 'a1'))).toMatch(failsOver)
+  expect(await play(sites(), signal(10_000, 'sigterm', 'node', 'a1', 3000))).not.toMatch(failsOver)
+})
+
+test('a failover during a restart starts the replicated resource', async () => {
+  const slow = { at: 10_000, kind: 'agent-slow', action: 'stop', on: ['a1'], ms: 20_000 }
+  const dies = { at: 19_000, kind: 'power-off', on: ['a1'] }
+  const log = await play(sites({ replicated: true }), slow, command(15_000, 'restart', 'a1'), dies)
+  expect(log).toMatch(failsOver)
+})
+
+test('a replacement of the CIB keeps the manual grant of a floating member that is down', async () => {
+  const maintenance = { at: 10_000, kind: 'maintenance', action: 'cluster', on: ['a1'], ms: 20_000 }
+  const restarts = ['booth', 'node'].map(unit => signal(12_000, 'sigterm', unit, 'a1', 5000))
+  const log = await play(sites({ floating: true, manual: true }), maintenance, ...restarts)
+  expect(log).toMatch(/end of maintenance.*a1 booth: shop: granted here/s)
+})
+
+test('drained parents adopt the satellites when the last other parent dies', async () => {
+  const fits = ({ satellites, sites }) => satellites?.remotes > 0 && sites[0].conf.nodes.length === 3
+  const drains = ['a1', 'a2'].map(name => ({ at: 10_000, kind: 'move-satellites', action: 'drain', on: [name] }))
+  const log = await play(fits, ...drains, signal(15_000, 'kill', 'node', 'a3'))
+  expect(log).toMatch(/schedule: kill.*adopted satellite 1001/s)
+  expect(log).not.toMatch(/s\d: \[is off\]/)
+})
