@@ -129,6 +129,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   CibWriter: () => import('./models/sites.ts').then(one => one.CibWriter),
   SiteCluster: () => import('./models/sites.ts').then(one => one.SiteCluster),
   FirstGrant: () => import('./models/sites.ts').then(one => one.FirstGrant),
+  BoothdUpdates: () => import('./models/ticket-convergence.ts').then(one => one.BoothdUpdates),
   Operator: () => import('./models/ticket.ts').then(one => one.Operator),
   TwoAgents: () => import('./models/unowned.ts').then(one => one.TwoAgents),
   Sequencer: () => import('./models/view-filter-apart.ts').then(one => one.Sequencer),

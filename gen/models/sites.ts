@@ -424,7 +424,7 @@ function onStartOfSiteCluster(x: SiteClusterWork): void {
 function onCibWrite(x: SiteClusterWork, { wish: next, validFor, call }: CibWrite, member: NodeId): void {
   const { config, state } = x
   if (x.asked(8, hasLeft(x))) {
-    x.send(CibClosed$({ kind: 'CibClosed', call, running: state.running }), member)
+    x.send(CibClosed$({ kind: 'CibClosed', call, running: state.running }), config.member)
   } else {
     state.wish = x.wrote(9, validFor > 0 ? next : 'Stop')
     if (x.asked(10, state.wish === 'Stop')) {
@@ -587,7 +587,7 @@ export const SiteCluster: Machine<SiteClusterConfig, SiteClusterState, {
   kind: 'machine',
   name: 'SiteCluster',
   module: 'models/sites',
-  hash: 'e501da0e4c3ceed2ec97a612c0ad10d1f669dfb7e05b153adf46ac707c6ce097',
+  hash: '6d7ff1b8f45cf8a50487dfbd7680bec416e0cf9b2e90a82c5f9675b3c7de5515',
   config: settingsOfSiteCluster.fields,
   phases: [],
   state: rulesOfSiteCluster.state,

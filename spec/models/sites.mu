@@ -104,7 +104,7 @@ machine SiteCluster {
   on start { act() }
   on CibWrite(wish: next, validFor, call) from member {
     if hasLeft() {
-      send CibClosed(call, running: running) to member
+      send CibClosed(call, running: running) to config.member
     } else {
       wish := if validFor > 0s then next else Stop
       if wish == Stop { cancel lease } else { arm lease for validFor + config.lag }

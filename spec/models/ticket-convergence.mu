@@ -1,7 +1,7 @@
 /// Members that miss a grant or a revoke, checked against `ticket/convergence`. Nodes 1 and 2 are sites, and 3 is the arbitrator. Site 1
 /// owns the ticket when a search begins. Each event of a schedule happens at any time.
 
-use ticket: Ticket, GrantTicket, RevokeTicket
+use ticket: Ticket, GrantTicket, RevokeTicket, Renewing, Update
 use ticket/convergence: TicketUse, agreeOnOwner, isServed
 use ticket/manual: ManualTicket
 use ticket/candidacy: Candidacy
@@ -83,7 +83,12 @@ model ConvergesAfterRestart of ConvergenceRules {
   expect holds, distinct 35_058
 }
 
-stack ManualOnce = ManualTicket, Candidacy, Forwarder, FirstGrant
+/// An owner that is a boothd also sends an update at each renewal.
+machine BoothdUpdates {
+  on Renewing { send Update(term: 0, validFor: 0s) to { 1, 2, 3 } - { self } }
+}
+
+stack ManualOnce = ManualTicket, Candidacy, Forwarder, FirstGrant, BoothdUpdates
 
 /// A manual ticket is revoked while the other site is cut off.
 model ConvergesManual {
@@ -103,7 +108,7 @@ model ConvergesManual {
   begins granted: forall n in nodes: n.owners == { 1 }
   fair weak deliver, timers
   always eventually agreed: not healed or agreeOnOwner({ n.leader for n in alive })
-  expect holds, distinct 329
+  expect holds, distinct 413
 }
 
 /// A member is killed and restarts, at any point of a revoke and of the next grant at either site.

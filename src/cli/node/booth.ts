@@ -6,6 +6,7 @@ import type { TicketConf } from '../../formats/booth/tickets.ts'
 import { readKeyFile } from '../../os/trust.ts'
 import { controlPath } from '../../runtime/control/control.ts'
 import { realClock } from '../../runtime/host/clock.ts'
+import { nodeBehind } from '../../runtime/resources/tools/installation.ts'
 import { revokeAt } from '../../runtime/tickets/clients/revoke-at.ts'
 import { memberMachines, ticketNode } from '../../runtime/tickets/configure.ts'
 import { findCib, findCommand } from '../../runtime/tickets/find-cib.ts'
@@ -37,7 +38,8 @@ export async function run(options: NodeOptions): Promise<number> {
   const command = role === 'site' ? (options.cib ?? findCommand('crm_ticket')) : undefined
   const { registry = false, floating = false } = options
   const { fractions, maxtimeskew, tickets, file, name = path.parse(file).name } = conf
-  const cib = command === undefined ? undefined : findCib(command, { name, expiring: registry, clock: realClock })
+  const cib =
+    command === undefined ? undefined : findCib(command, { name, expiring: registry, clock: realClock, nodeBehind })
   if (floating && !(registry && cib)) return fail("--floating needs --registry, and a site's cluster")
   const keeps = registry ? 'Registry' : 'Booth'
   const mode = { keeps, reports: cib !== undefined, watches: cib?.().survey !== undefined, floating } as const

@@ -4,7 +4,7 @@ import type { ControllerState } from '../../../gen/cluster.ts'
 import { setOf } from '../../core/value.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { replaceFile } from '../host/files.ts'
-import { departureFile, printDeparture } from '../tickets/departure-record.ts'
+import { departureFile, printDeparture } from '../daemon/departure-record.ts'
 import type { Surroundings } from './surroundings.ts'
 
 /**

@@ -7,15 +7,15 @@ import { rec, setOf } from '../../core/value.ts'
 import { controlPath, openControl } from '../control/control.ts'
 import { realSystem } from '../daemon/system.ts'
 import { realClock } from '../host/clock.ts'
-import { byRenaming, installWrappers } from '../resources/tools/installation.ts'
+import { byRenaming, installWrappers, nodeBehind } from '../resources/tools/installation.ts'
 import type { Grant } from './cib.ts'
-import { departureFile, printDeparture, readShutdown } from './departure-record.ts'
+import { departureFile, printDeparture, readShutdown } from '../daemon/departure-record.ts'
 import { findCib } from './find-cib.ts'
 import { hasStopped } from './pacemaker-status.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-tickets-'))
 afterAll(() => rmSync(folder, { recursive: true }))
-const options = { name: 'geo', expiring: false, clock: realClock }
+const options = { name: 'geo', expiring: false, clock: realClock, nodeBehind }
 const stoppedNode = { answer: () => ({ stopped: true }), gone: () => undefined }
 
 function grant(state: Grant['state'], until = 100): Grant {

@@ -38,7 +38,9 @@ export async function watchSite(daemon: Assembly, cib: () => Cib, floating: bool
 
   async function look(): Promise<string | undefined> {
     queued = false
-    if (!floating && ![...hosts.values()].some(needsSurvey)) return undefined
+    // An election waits for its answer, even if `--cib` has meanwhile become a command that gives none.
+    const asked = [...hosts.values()].some(one => viewOf(one).candidacy.surveying)
+    if (!floating && !(cib().survey && [...hosts.values()].some(needsSurvey)) && !asked) return undefined
     let found: Survey | undefined
     let why: string | undefined
     try {
@@ -88,10 +90,7 @@ export async function watchSite(daemon: Assembly, cib: () => Cib, floating: bool
 
 function needsSurvey(host: ServedHost): boolean {
   const { candidacy, survey } = viewOf(host)
-  const { watches } = host.node.contexts[1]?.config as { readonly watches?: boolean }
-  return (
-    survey.searching || (watches === true && (candidacy.bid !== null || candidacy.surveying || candidacy.unavailable))
-  )
+  return survey.searching || candidacy.bid !== null || candidacy.unavailable
 }
 
 function surveyFor(ticket: string, { partition, grants }: Survey): ClusterSurvey {

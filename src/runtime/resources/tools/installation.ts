@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { existsSync, lstatSync, readFileSync, renameSync, rmSync } from 'node:fs'
+import { existsSync, lstatSync, readFileSync, realpathSync, renameSync, rmSync } from 'node:fs'
 import path from 'node:path'
 import { toolNames } from '../../groups/tool-verbs.ts'
 import { commandOf, quoted, writeScript } from '../agents/tool-folder.ts'
@@ -23,6 +23,17 @@ export function originalOf(file: string): string {
 export function isWrapper(file: string): boolean {
   const found = lstatSync(file, { throwIfNoEntry: false })
   return found?.isFile() === true && found.size < 65_536 && readFileSync(file, 'latin1').includes(`\n${mark}\n`)
+}
+
+/**
+ * After `muster tools --install`, `crm_ticket` is a wrapper that cannot write a lease. This is the socket of its node, unless that node
+ * is not running and the wrapper hands calls to Pacemaker's own program.
+ */
+export function nodeBehind(command: string): string | undefined {
+  const file = realpathSync(command)
+  if (process.env.CIB_file || !isWrapper(file)) return undefined
+  const socket = /wrapper\.js' '((?:[^']|'\\'')*)' /.exec(readFileSync(file, 'utf8'))?.[1]?.replaceAll("'\\''", "'")
+  return socket !== undefined && (existsSync(socket) || !existsSync(originalOf(file))) ? socket : undefined
 }
 
 /** Can be repeated, also after an interruption. */

@@ -219,7 +219,8 @@ function boothMember(world: World, spec: Spec, machine: Machine): Start {
       ...{ port: 9929, patience: 3000, registry: true, isSite: Boolean(machine.site) },
       ...{ floating, handler: handlerOf(world, listed, options.system.clock) },
       ...(tls && { tls: { folder: '', port: 9930, beat: 1000 } }),
-      ...(replicated && machine.site && { services: [simulatedReplication(spec, machine, self, sites)] }),
+      ...(replicated &&
+        machine.site && { services: [simulatedReplication(spec('ConfigReplica'), machine, self, sites)] }),
       ...(machine.site && { cib: () => nodeCib(folders.node, options.system) }),
     })
   }

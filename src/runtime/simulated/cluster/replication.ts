@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../core/machine.ts'
+import type { AnyMachine, NodeId } from '../../../core/machine.ts'
 import { readVerbatim } from '../../../formats/cib/verbatim.ts'
 import type { Element } from '../../../formats/cib/xml.ts'
 import { heldByRestart } from '../../../policy/edits/roles.ts'
@@ -11,20 +11,18 @@ import { replicationService } from '../../tickets/replication/service.ts'
 import { nodeSiteCib } from '../../tickets/replication/site-cib.ts'
 import { viewOf } from '../../tickets/view.ts'
 import { clusterAt } from './beliefs.ts'
-import type { Spec } from './daemons.ts'
-import type { Operator } from './operator.ts'
-import { folders, type Machine, runs, violate, type World } from './world.ts'
+import { folders, type Machine, runs, type Site, violate, type World } from './world.ts'
 
 /** The replication of a site's member, which accepts copies and sends each change. */
 export function simulatedReplication(
-  spec: Spec,
+  replica: AnyMachine,
   machine: Machine,
   self: NodeId,
   sites: ReadonlyMap<NodeId, string>,
 ): (member: Member) => readonly Service[] {
   return ({ daemon, configuration, hosts }) => [
     replicationService(daemon, {
-      machine: spec('ConfigReplica'),
+      machine: replica,
       self,
       sites,
       channel: configuration as ConfigurationChannel,
@@ -39,11 +37,11 @@ export function simulatedReplication(
 }
 
 /** A restart stops its resource by a change of the CIB, which must not reach another site. */
-export function checkRestartHolds(world: World, operator: Operator): void {
+export function checkRestartHolds(world: World, restartedAt: (site: Site) => boolean): void {
   for (const site of world.setup.booth?.replicated ? world.sites : []) {
     const machine = site.machines.find(one => runs(one, 'node'))
     const source = machine && clusterAt(machine)?.source
-    if (source === undefined || operator.restartedAt(site)) continue
+    if (source === undefined || restartedAt(site)) continue
     const [held] = heldByRestart(readVerbatim(decrypted(source), 'CIB').root as Element)
     if (held !== undefined)
       violate(world, 'holdStaysAtSite', `${machine?.name} keeps ${held} stopped for a restart at another site`)

@@ -74,7 +74,7 @@ export async function runSchedule(
     const isOver = (): boolean =>
       hasRecovered(world, oracle, operator, left <= 0) && convergence.hasConverged(left <= 0)
     for (; !world.violation && !isOver(); left -= 4 * tick) await pass(4 * tick)
-    checkRestartHolds(world, operator)
+    checkRestartHolds(world, operator.restartedAt)
     const amiss = world.faults.size === 0 ? clients.amiss : clients.orphan
     for (let left = satelliteTime; !world.violation && amiss(); left -= tick) {
       if (left <= 0) violate(world, 'satellitesRecover', amiss() as string)

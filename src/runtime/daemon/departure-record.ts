@@ -2,7 +2,7 @@ import path from 'node:path'
 import type { Departure } from '../../../gen/cluster/departure.ts'
 import type { Shutdown } from '../../../gen/ticket/cib-writer.ts'
 import { rec } from '../../core/value.ts'
-import type { System } from '../daemon/system.ts'
+import type { System } from './system.ts'
 
 /** In a node's state folder, from its clean shutdown until its next start. */
 export const departureFile = 'departure.json'
