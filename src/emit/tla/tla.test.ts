@@ -218,6 +218,14 @@ describe('a model as a TLA+ module', () => {
     )
   })
 
+  test('a function may have an `ignore` in a loop', () => {
+    const counting =
+      'fn count(n: int): int { var sum = 0  for i in 1 .. n { if i == 2 { ignore "skipped" } else { sum := sum + 1 } }  return sum }'
+    expect(moduleOf(`${counting}\n${machine('on Go(n) { emit Gone(n: count(n)) }')}`).text).toContain(
+      'RECURSIVE each(_, _)',
+    )
+  })
+
   test('ways that meet again share what follows, with what they changed', () => {
     const module = moduleOf(
       machine(`  state { sum: int = 0 }
