@@ -2,9 +2,9 @@ import path from 'node:path'
 import { departureOf } from '../../../gen/cluster/departure.ts'
 import type { ControllerState } from '../../../gen/cluster.ts'
 import { setOf } from '../../core/value.ts'
+import { departureFile, printDeparture } from '../daemon/departure-record.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { replaceFile } from '../host/files.ts'
-import { departureFile, printDeparture } from '../daemon/departure-record.ts'
 import type { Surroundings } from './surroundings.ts'
 
 /**

@@ -1,9 +1,9 @@
 import { rec, setOf } from '../../core/value.ts'
 import { propertySet } from '../../formats/cib/ticket-properties.ts'
 import { controlPath } from '../control/control.ts'
+import { readShutdown } from '../daemon/departure-record.ts'
 import type { System } from '../daemon/system.ts'
 import type { Cib, Survey } from './cib.ts'
-import { readShutdown } from '../daemon/departure-record.ts'
 
 /** The answer to `resources-site`. Nodes of earlier releases leave out `needsQuorum`. */
 type SiteAnswer = Omit<Survey, 'partition'> & {
