@@ -120,7 +120,7 @@ export function refusal(closed: ClosedModel, refused: readonly string[]): ModelR
 /** The search over nodes without names, where this model allows it. Loaded when it is asked for: most searches are others. */
 async function orbitsOf(model: TModel, closed: ClosedModel) {
   const [{ likenessOf }, { exploringOrbits }] = await Promise.all([
-    import('../explore/orbits/likeness.ts'),
+    import('../explore/orbits/symmetry.ts'),
     import('../explore/orbits/search.ts'),
   ])
   const { likeness } = likenessOf(model, closed)

@@ -1,6 +1,6 @@
 import { close } from '../../explore/model/close.ts'
 import { proving } from '../../explore/modular/proof.ts'
-import { likenessOf } from '../../explore/orbits/likeness.ts'
+import { likenessOf } from '../../explore/orbits/symmetry.ts'
 import { drive, enough, interruptible } from '../../search/drive.ts'
 import type { Watch } from '../../search/watch.ts'
 import { linkedConf } from './linked.ts'

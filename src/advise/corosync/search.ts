@@ -1,6 +1,6 @@
 import type { AnyMachine } from '../../core/machine.ts'
 import { close } from '../../explore/model/close.ts'
-import { likenessOf } from '../../explore/orbits/likeness.ts'
+import { likenessOf } from '../../explore/orbits/symmetry.ts'
 import { NotAlike } from '../../explore/orbits/payloads.ts'
 import { wayOf } from '../../explore/orbits/search.ts'
 import { exchangeable } from '../../explore/reduce/exchangeable.ts'

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { thorough, usually } from '../../testing/random.ts'
-import { likenessOf } from '../orbits/likeness.ts'
+import { likenessOf } from '../orbits/symmetry.ts'
 import { noLimits } from '../results/report.ts'
 import { explore } from '../search/search.ts'
 import { closedOf, modelOf } from '../testing/closed-of.ts'

@@ -1,5 +1,5 @@
-import { type Before, type Crowd, type Group, isBefore } from './crowd.ts'
-import { single } from './regroup.ts'
+import { type Before, type Crowd, type Group, isBefore } from './counter-state.ts'
+import { single } from './counter-updates.ts'
 import type { Templates } from './templates.ts'
 
 /** A crowd in which it is known who of a ring comes first in the order of ids. */

@@ -12,7 +12,7 @@ import { renumbered } from '../tables/packing.ts'
 import { closedOf, modelOf } from '../testing/closed-of.ts'
 import { type Voters, votersChoices, votersText } from '../testing/voters.ts'
 import { Space } from '../world/space.ts'
-import { likenessOf } from './likeness.ts'
+import { likenessOf } from './symmetry.ts'
 import { NotAlike } from './payloads.ts'
 import { exploringOrbits, wayOf } from './search.ts'
 

@@ -3,7 +3,7 @@ import type { RecordShape } from '../../core/shape.ts'
 import { key, type Value } from '../../core/value.ts'
 import { renamed } from '../reduce/renaming.ts'
 import { Interner } from '../tables/pairs.ts'
-import { named } from './marks.ts'
+import { named } from './signatures.ts'
 
 /** A payload as its sender says it, which names nobody but itself. */
 interface Payload {

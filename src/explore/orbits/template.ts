@@ -1,5 +1,5 @@
 import type { Outcome } from '../state/locals.ts'
-import type { Hole } from './guards.ts'
+import type { Hole } from './abstract-set.ts'
 
 /**
  * The local state of any node of a role, whatever the others are called: it stands as the state of the role's first node, and

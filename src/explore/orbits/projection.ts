@@ -3,7 +3,7 @@ import type { Shape } from '../../core/shape.ts'
 import { key, type SortedMap, type Value } from '../../core/value.ts'
 import { namesNodes } from '../../lang/telling.ts'
 import type { FieldRead } from '../model/closed.ts'
-import { marksOf, textOf } from './marks.ts'
+import { marksOf, textOf } from './signatures.ts'
 import type { Templates } from './templates.ts'
 
 /** What a node says, in fields that somebody reads: a text without names, and by bucket what that says of those in it. */

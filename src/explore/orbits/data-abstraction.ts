@@ -1,7 +1,7 @@
 import type { AnyMachine, MachineState, NodeId } from '../../core/machine.ts'
 import { alter } from '../../core/ops.ts'
 import { key, type Rec, SortedMap, SortedSet, type Value } from '../../core/value.ts'
-import { Guard, type Held, type Hole, heldIn, type Part } from './guards.ts'
+import { Guard, type Held, type Hole, heldIn, type Part } from './abstract-set.ts'
 
 type Place = Pick<Hole, 'part' | 'node'>
 

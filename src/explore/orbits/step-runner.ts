@@ -3,10 +3,10 @@ import { key } from '../../core/value.ts'
 import { type Rename, renamedRec, renamedState } from '../reduce/renaming.ts'
 import { type LocalInput, type Locals, nothing, type Outcome } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
-import { type Forgetting, forAll } from './forgetting.ts'
-import type { Hole, Part } from './guards.ts'
-import { type Choices, cellsOf, namingBy, type Ordering, ordersOf, Unordered } from './order.ts'
-import { costs, type Pulse } from './pulse.ts'
+import { type Forgetting, forAll } from './data-abstraction.ts'
+import type { Hole, Part } from './abstract-set.ts'
+import { type Choices, cellsOf, namingBy, type Ordering, ordersOf, Unordered } from './id-order.ts'
+import { costs, type Pulse } from './work.ts'
 
 /** A local state of one node, and what is known around it. Nodes by index, but in `ask` and what is chosen. */
 export interface From {

@@ -6,7 +6,7 @@ import { isLive } from '../live/liveness.ts'
 import type { ClosedModel } from '../model/closed.ts'
 import { toldApart } from '../model/told-apart.ts'
 import { classesOf } from '../reduce/classes.ts'
-import type { Ordering } from './order.ts'
+import type { Ordering } from './id-order.ts'
 
 /** Which nodes of a world of views are alike, or why that says nothing: `telling`. */
 export function likenessOf(

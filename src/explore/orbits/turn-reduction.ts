@@ -1,5 +1,5 @@
 import { equalNumbers } from '../tables/packing.ts'
-import type { Course } from './course.ts'
+import type { Course } from './ring-state.ts'
 import type { Move } from './template.ts'
 import type { Templates } from './templates.ts'
 

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { Before, Crowd } from './crowd.ts'
-import { type Needless, needed } from './known-order.ts'
-import { isWithin, knownOf } from './less-known.ts'
+import type { Before, Crowd } from './counter-state.ts'
+import { type Needless, needed } from './id-order-reduction.ts'
+import { isWithin, knownOf } from './id-order-subsumption.ts'
 
 type Pair = readonly [number, number]
 

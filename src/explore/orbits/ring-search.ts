@@ -1,13 +1,13 @@
 import { roundLimit } from '../../core/views.ts'
 import { type RingOrder, turn } from '../state/views/order-text.ts'
 import { equalNumbers } from '../tables/packing.ts'
-import { beforeTurn, type Course, canonical, nameOf, type Part, speakersFor } from './course.ts'
-import type { CourseSteps, Next } from './course-steps.ts'
-import { Hearing, type Word } from './hearing.ts'
-import type { Outlooks } from './outlooks.ts'
-import { costs, type Pulse } from './pulse.ts'
+import { beforeTurn, type Course, canonical, nameOf, type Part, speakersFor } from './ring-state.ts'
+import type { CourseSteps, Next } from './ring-steps.ts'
+import { Hearing, type Word } from './delivery-orders.ts'
+import type { Outlooks } from './bisimulation.ts'
+import { costs, type Pulse } from './work.ts'
 import type { Templates } from './templates.ts'
-import { Turns } from './turns.ts'
+import { Turns } from './turn-reduction.ts'
 
 /** What a ring comes to. */
 export interface Way {

@@ -20,8 +20,8 @@ import {
 import { delivered, installed, turnOf, type ViewShapes } from '../state/views/view-inputs.ts'
 import { type ActionKind, actionKinds } from '../world/actions.ts'
 import { crashed } from '../world/successor.ts'
-import type { Deed } from './moves.ts'
-import type { Rung } from './regroup.ts'
+import type { Deed } from './successors.ts'
+import type { Rung } from './counter-updates.ts'
 
 /** A deed with each node by the one name that it has all along. */
 export interface NamedDeed extends Omit<Deed, 'blocksOf'> {

@@ -1,5 +1,5 @@
 import { key } from '../../core/value.ts'
-import { decided } from './order.ts'
+import { decided } from './id-order.ts'
 import type { Move } from './template.ts'
 
 interface Step {

@@ -1,8 +1,8 @@
 import { type RingOrder, renamedOrder } from '../state/views/order-text.ts'
 import { packed } from '../tables/packing.ts'
-import { splitOff } from './course.ts'
-import type { Way } from './courses.ts'
-import { arranged, type Crowd, drawn, type Group, inOrder, likeKind, merged, written } from './crowd.ts'
+import { splitOff } from './ring-state.ts'
+import type { Way } from './ring-search.ts'
+import { arranged, type Crowd, drawn, type Group, inOrder, likeKind, merged, written } from './counter-state.ts'
 import type { Move } from './template.ts'
 import type { Templates } from './templates.ts'
 

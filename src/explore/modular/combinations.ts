@@ -1,10 +1,10 @@
 import type { ClosedModel } from '../model/closed.ts'
-import type { Orbit } from '../orbits/moves.ts'
+import type { Orbit } from '../orbits/successors.ts'
 import { anywhere } from '../orbits/splits.ts'
 import type { Templates } from '../orbits/templates.ts'
-import type { Seen, Verdicts } from '../orbits/verdicts.ts'
+import type { Seen, Verdicts } from '../orbits/property-cache.ts'
 import { type Counts, choices, partitions, shares } from './counts.ts'
-import { type Ended, Unproved } from './seats.ts'
+import { type Ended, Unproved } from './thread-modular-states.ts'
 
 /** Nodes that a property cannot tell apart: those of one component, by one of them, or those that are down. */
 type Variant = Ended

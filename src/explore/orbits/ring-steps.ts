@@ -1,5 +1,5 @@
 import { turn } from '../state/views/order-text.ts'
-import { apart, type Course, type Part } from './course.ts'
+import { apart, type Course, type Part } from './ring-state.ts'
 import type { Move } from './template.ts'
 import type { Templates } from './templates.ts'
 

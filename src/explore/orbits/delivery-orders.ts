@@ -1,7 +1,7 @@
 import { equalNumbers, packed } from '../tables/packing.ts'
 import { Interner } from '../tables/pairs.ts'
-import type { Outlooks } from './outlooks.ts'
-import type { Pulse } from './pulse.ts'
+import type { Outlooks } from './bisimulation.ts'
+import type { Pulse } from './work.ts'
 import type { Move } from './template.ts'
 import type { Templates } from './templates.ts'
 

@@ -11,8 +11,8 @@ import {
   setOf,
   type Value,
 } from '../../core/value.ts'
-import { Anew, Forgetting, forAll, forgetful, holesIn } from './forgetting.ts'
-import type { Hole } from './guards.ts'
+import { Anew, Forgetting, forAll, forgetful, holesIn } from './data-abstraction.ts'
+import type { Hole } from './abstract-set.ts'
 
 type Notes = SortedMap<number, Rec & { readonly moods: SortedSet<Value> }>
 

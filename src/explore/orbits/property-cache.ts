@@ -2,9 +2,9 @@ import type { ClosedProperty, View } from '../model/closed.ts'
 import { type Ruling, rulingOf } from '../state/judge.ts'
 import { packed } from '../tables/packing.ts'
 import { Interner } from '../tables/pairs.ts'
-import { arranged, inOrder, merged, written } from './crowd.ts'
-import type { Orbit } from './moves.ts'
-import { sketchOf } from './sketches.ts'
+import { arranged, inOrder, merged, written } from './counter-state.ts'
+import type { Orbit } from './successors.ts'
+import { sketchOf } from './projection.ts'
 import type { Templates } from './templates.ts'
 
 /** A template as a property sees it. */

@@ -1,12 +1,12 @@
 import type { ClosedModel } from '../model/closed.ts'
 import { places, spent, staysSo } from '../state/budgets.ts'
-import type { Assembly } from './assembly.ts'
-import type { Way } from './courses.ts'
-import type { Crowd, Group } from './crowd.ts'
+import type { Assembly } from './ring-outcomes.ts'
+import type { Way } from './ring-search.ts'
+import type { Crowd, Group } from './counter-state.ts'
 import { ledBy } from './leaders.ts'
-import { Unordered } from './order.ts'
-import { apply, type Made, type Rung, rested, some, standing, subOf } from './regroup.ts'
-import type { Standing, Standings } from './standings.ts'
+import { Unordered } from './id-order.ts'
+import { apply, type Made, type Rung, rested, some, standing, subOf } from './counter-updates.ts'
+import type { Standing, Standings } from './ring-status.ts'
 import type { Templates } from './templates.ts'
 
 /**

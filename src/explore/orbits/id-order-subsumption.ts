@@ -1,4 +1,4 @@
-import { arranged, type Crowd, inOrder, merged } from './crowd.ts'
+import { arranged, type Crowd, inOrder, merged } from './counter-state.ts'
 
 /** What is known of the order of ids: by node and node a bit, whether the second comes before the first. */
 export interface Known {

@@ -1,7 +1,7 @@
 import type { RingOrder } from '../state/views/order-text.ts'
 import { equalNumbers, packed } from '../tables/packing.ts'
-import { arranged, type Group, merged, written } from './crowd.ts'
-import { itsTurn, type Speakers, type Word } from './hearing.ts'
+import { arranged, type Group, merged, written } from './counter-state.ts'
+import { itsTurn, type Speakers, type Word } from './delivery-orders.ts'
 
 /** Members of a ring on its way. `block` is the group of the ring's beginning that they were in, and `who` their places in it. */
 export interface Part extends Group {

@@ -1,9 +1,9 @@
 import { full, type Mode, over, own } from '../state/views/modes.ts'
 import { halt } from '../state/views/order-text.ts'
 import { packed } from '../tables/packing.ts'
-import { type Course, canonical, nameOf, type Part } from './course.ts'
-import type { CourseSteps } from './course-steps.ts'
-import { costs, type Pulse } from './pulse.ts'
+import { type Course, canonical, nameOf, type Part } from './ring-state.ts'
+import type { CourseSteps } from './ring-steps.ts'
+import { costs, type Pulse } from './work.ts'
 
 /** A ring that is given up, on its way: by each of the parts that its members go on in, what these still take. */
 interface Ending extends Course {

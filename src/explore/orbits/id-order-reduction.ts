@@ -1,4 +1,4 @@
-import { type Before, type Crowd, likeKind, together } from './crowd.ts'
+import { type Before, type Crowd, likeKind, together } from './counter-state.ts'
 
 /** What made no difference of what was known of the order of ids: the nodes of the one group come before those of the other. */
 export interface Needless {
