@@ -119,12 +119,12 @@ export function refusal(closed: ClosedModel, refused: readonly string[]): ModelR
 
 /** The search over nodes without names, where this model allows it. Loaded when it is asked for: most searches are others. */
 async function orbitsOf(model: TModel, closed: ClosedModel) {
-  const [{ likenessOf }, { exploringOrbits }] = await Promise.all([
+  const [{ symmetryOf }, { exploringOrbits }] = await Promise.all([
     import('../explore/orbits/symmetry.ts'),
     import('../explore/orbits/search.ts'),
   ])
-  const { likeness } = likenessOf(model, closed)
-  return likeness && ((limits: Limits, wanted: readonly string[]) => exploringOrbits(closed, limits, wanted, likeness))
+  const { symmetry } = symmetryOf(model, closed)
+  return symmetry && ((limits: Limits, wanted: readonly string[]) => exploringOrbits(closed, limits, wanted, symmetry))
 }
 
 /** The reduction that is asked for, as far as the model allows it. */

@@ -1,10 +1,10 @@
 import type { AnyMachine } from '../../core/machine.ts'
 import { close, environment } from '../../explore/model/close.ts'
 import type { ClosedModel } from '../../explore/model/closed.ts'
-import { likenessOf } from '../../explore/orbits/symmetry.ts'
-import { NotAlike } from '../../explore/orbits/payloads.ts'
-import { answersOn, type PlayedWay } from '../../explore/orbits/counterexample.ts'
-import { exploringOrbits, wayOf } from '../../explore/orbits/search.ts'
+import { type ConcreteTrace, conditionValuesOn } from '../../explore/orbits/counterexample.ts'
+import { NotSymmetric } from '../../explore/orbits/payloads.ts'
+import { exploringOrbits, traceOf } from '../../explore/orbits/search.ts'
+import { symmetryOf } from '../../explore/orbits/symmetry.ts'
 import { noLimits, type Report } from '../../explore/results/report.ts'
 import { viewOf } from '../../explore/state/judge.ts'
 import type { Parts } from '../../explore/state/parts.ts'
@@ -108,9 +108,9 @@ async function exploredWith(nodes: number, quorum: QuorumConf, limits: ExploreLi
   const model = models.at(-1) as TModel
   const closed = close(model, program, machineOf)
   if (closed.refused.length > 0) return undefined
-  const { likeness } = likenessOf(model, closed)
+  const { symmetry } = symmetryOf(model, closed)
   const made = { program, closed, ids, reports: [] as Report[] }
-  if (!likeness) return unlike(made, 'its nodes are not symmetric')
+  if (!symmetry) return unlike(made, 'its nodes are not symmetric')
   const interrupt = interruptible()
   const within = {
     ...noLimits,
@@ -120,11 +120,11 @@ async function exploredWith(nodes: number, quorum: QuorumConf, limits: ExploreLi
   try {
     // A view that disagrees, if only until all its timers have fired, ends a way: two views that act are looked for beyond it, too.
     for (let wanted = surprising; wanted.length > 0; wanted = beyond(wanted, made.reports.at(-1)))
-      made.reports.push(await drive(exploringOrbits(closed, within, wanted, likeness, 'sorts'), () => {}))
+      made.reports.push(await drive(exploringOrbits(closed, within, wanted, symmetry, 'patterns'), () => {}))
     const limit = made.reports.find(one => one.limit !== undefined)?.limit
     return limit === undefined ? made : { ...made, stopped: `stopped at ${limit}` }
   } catch (error) {
-    if (!(error instanceof NotAlike)) throw error
+    if (!(error instanceof NotSymmetric)) throw error
     return unlike(made, error.message)
   } finally {
     interrupt.release()
@@ -140,7 +140,7 @@ function beyond(wanted: readonly string[], report: Report | undefined): string[]
 function surprisesOf({ reports, closed, program, ids }: Made, usual: Made | undefined): Surprise[] {
   const findings = reports.flatMap(one => one.findings).filter(one => surprising.includes(one.property))
   return findings.flatMap(finding => {
-    const way = wayOf(finding)
+    const way = traceOf(finding)
     if (!way) return []
     const schedule = scenes(way, ids, program)
     return [
@@ -158,12 +158,12 @@ function surprisesOf({ reports, closed, program, ids }: Made, usual: Made | unde
 }
 
 /** The conditions that some node answered on this way as no node ever does usually; what stands in for the world has none. */
-function unusual(way: PlayedWay, usual: Report | undefined): CauseLine[] {
+function unusual(way: ConcreteTrace, usual: Report | undefined): CauseLine[] {
   const machines = new Map<string, AnyMachine>()
   for (const { stack } of way.parts.model.nodes)
     for (const one of stack.machines) if (!one.module.startsWith('models/')) machines.set(one.name, one)
   const found = new Map<string, CauseLine>()
-  for (const of of answersOn(way))
+  for (const of of conditionValuesOn(way))
     for (const [name, answers] of of) {
       const [machine = '', at = '0'] = name.split(' ')
       const site = machines.get(machine)?.sites[Number(at)]
@@ -180,7 +180,7 @@ function unusual(way: PlayedWay, usual: Report | undefined): CauseLine[] {
 }
 
 /** What holds of some node in the end and of none usually at first: functions of its machines without parameters. */
-function holding({ parts, first, steps }: PlayedWay, program: TProgram, usual: ClosedModel): CauseLine[] {
+function holding({ parts, first, steps }: ConcreteTrace, program: TProgram, usual: ClosedModel): CauseLine[] {
   const last = steps.at(-1)?.next ?? first
   const space = new Space(usual, () => {})
   space.begin()

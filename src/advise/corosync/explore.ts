@@ -1,4 +1,4 @@
-import { NotAlike } from '../../explore/orbits/payloads.ts'
+import { NotSymmetric } from '../../explore/orbits/payloads.ts'
 import { interrupted } from '../../search/drive.ts'
 import { fewOf, isLimited, isManyNodes, many, toldOfFew } from './few.ts'
 import type { ConfFinding, Explored } from './finding.ts'
@@ -168,7 +168,7 @@ async function withOneGivenUp(conf: Voters, limits: ExploreLimits): Promise<Resu
   try {
     return await searchConf(conf, { ...within, late, leaving: true })
   } catch (error) {
-    if (error instanceof NotAlike) return undefined
+    if (error instanceof NotSymmetric) return undefined
     throw error
   }
 }
@@ -199,7 +199,7 @@ async function asMuchAsCanBe(
     try {
       return { scope, result: await searchConf(conf, { ...limits, ...scope }) }
     } catch (error) {
-      if (!(error instanceof NotAlike)) throw error
+      if (!(error instanceof NotSymmetric)) throw error
     }
   const scope = { ...wanted, late: false }
   return { scope, result: await searchConf(conf, { ...limits, ...scope }) }

@@ -1,6 +1,6 @@
 import { close } from '../../explore/model/close.ts'
-import { proving } from '../../explore/modular/proof.ts'
-import { likenessOf } from '../../explore/orbits/symmetry.ts'
+import { proveInvariants } from '../../explore/modular/proof.ts'
+import { symmetryOf } from '../../explore/orbits/symmetry.ts'
 import { drive, enough, interruptible } from '../../search/drive.ts'
 import type { Watch } from '../../search/watch.ts'
 import { linkedConf } from './linked.ts'
@@ -59,11 +59,11 @@ async function proofWithin(
   const model = models.at(-1)
   const closed = model && close(model, program, machineOf)
   if (!model || !closed || closed.refused.length > 0) return none
-  const { likeness } = likenessOf(model, closed)
-  if (!likeness) return none
+  const { symmetry } = symmetryOf(model, closed)
+  if (!symmetry) return none
   const interrupt = interruptible()
   const own = enough(interrupt, maxSeconds)
-  const search = proving(model, closed, likeness, { work, enough: () => watch?.over() || own() })
+  const search = proveInvariants(model, closed, symmetry, { work, enough: () => watch?.over() || own() })
   const proved = await drive(search, () => watch?.tell(() => 'looking for a proof for any number of faults'))
   interrupt.release()
   const used = process.cpuUsage(before)

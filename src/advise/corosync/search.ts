@@ -1,8 +1,8 @@
 import type { AnyMachine } from '../../core/machine.ts'
 import { close } from '../../explore/model/close.ts'
-import { likenessOf } from '../../explore/orbits/symmetry.ts'
-import { NotAlike } from '../../explore/orbits/payloads.ts'
-import { wayOf } from '../../explore/orbits/search.ts'
+import { NotSymmetric } from '../../explore/orbits/payloads.ts'
+import { traceOf } from '../../explore/orbits/search.ts'
+import { symmetryOf } from '../../explore/orbits/symmetry.ts'
 import { exchangeable } from '../../explore/reduce/exchangeable.ts'
 import type { Finding, Verdict } from '../../explore/results/report.ts'
 import type { TModel, TProgram, TProperty } from '../../lang/typed.ts'
@@ -140,15 +140,16 @@ async function resultOf(
   const few = closed.nodes.length <= mostLate
   // Of few nodes every order of words and turns can be looked at, with their names.
   const manageable = () => {
-    if (!few || nameless) return likenessOf(model, closed).likeness !== undefined
+    if (!few || nameless) return symmetryOf(model, closed).symmetry !== undefined
     const { abandoned } = model.world.faults
     return abandoned === 0 || closed.nodes.length < mostLate || exchangeable(model, closed).classes.length > 0
   }
-  if ((late || nameless) && closed.refused.length === 0 && !manageable()) throw new NotAlike('nodes are not symmetric')
+  if ((late || nameless) && closed.refused.length === 0 && !manageable())
+    throw new NotSymmetric('nodes are not symmetric')
   try {
     return await exploreModel(heardIn(model, search, limits), program, machineOf, limits, wanted)
   } catch (error) {
-    if ((late && !few) || nameless || !(error instanceof NotAlike)) throw error
+    if ((late && !few) || nameless || !(error instanceof NotSymmetric)) throw error
     const named = { ...limits, orbits: false }
     return await exploreModel(heardIn(model, search, named), program, machineOf, named, wanted)
   }
@@ -159,7 +160,7 @@ function heardIn(model: TModel, { program, machineOf, ids, reasons }: Search, { 
   const { views } = model.world
   if (ids.length <= mostHeard || !views || model.world.faults.abandoned > 0) return model
   const closed = close(model, program, machineOf)
-  if (closed.refused.length > 0 || (orbits && likenessOf(model, closed).likeness)) return model
+  if (closed.refused.length > 0 || (orbits && symmetryOf(model, closed).symmetry)) return model
   reasons.add(`above ${mostHeard} nodes only one delivery order of nodeinfo messages was explored`)
   return { ...model, world: { ...model.world, views: { ...views, anyOrder: false } } }
 }
@@ -168,7 +169,7 @@ function heardIn(model: TModel, { program, machineOf, ids, reasons }: Search, { 
 function note({ found, program, machineOf, ids }: Search, finding: Finding, model: TModel): void {
   const known = found.get(finding.property)
   if (known && known.schedule.length <= finding.length) return
-  const way = wayOf(finding) ?? wayAlong(close(model, program, machineOf), finding.path)
+  const way = traceOf(finding) ?? wayAlong(close(model, program, machineOf), finding.path)
   const schedule = scenes(way, ids, program)
   const property = model.properties.find(one => one.name === finding.property)
   found.set(finding.property, {

@@ -4,7 +4,7 @@ import type { List, SortedMap, SortedSet, Value } from '../../core/value.ts'
 import { environment } from '../../explore/model/close.ts'
 import type { ClosedModel } from '../../explore/model/closed.ts'
 import { show } from '../../explore/model/difference.ts'
-import type { PlayedWay } from '../../explore/orbits/counterexample.ts'
+import type { ConcreteTrace } from '../../explore/orbits/counterexample.ts'
 import { viewOf } from '../../explore/state/judge.ts'
 import type { Parts } from '../../explore/state/parts.ts'
 import { actionKinds, Space } from '../../explore/world/space.ts'
@@ -14,7 +14,7 @@ import type { TExpr, TProgram } from '../../lang/typed.ts'
 import type { NodeStatus, Scene } from './finding.ts'
 
 /** What a schedule does, step by step, with the node ids of the configuration. */
-export function scenes({ parts, first, steps }: PlayedWay, ids: readonly NodeId[], program: TProgram): Scene[] {
+export function scenes({ parts, first, steps }: ConcreteTrace, ids: readonly NodeId[], program: TProgram): Scene[] {
   const status = statusOf(program)
   const booted = new Set<number>()
   return steps.map((taken, action) => {
@@ -28,7 +28,7 @@ export function scenes({ parts, first, steps }: PlayedWay, ids: readonly NodeId[
 }
 
 /** The way of a path of action indices. */
-export function wayAlong(model: ClosedModel, path: readonly number[]): PlayedWay {
+export function wayAlong(model: ClosedModel, path: readonly number[]): ConcreteTrace {
   const space = new Space(model, () => {})
   space.begin()
   const first = space.next.slice()

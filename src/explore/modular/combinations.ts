@@ -1,16 +1,16 @@
 import type { ClosedModel } from '../model/closed.ts'
-import type { Orbit } from '../orbits/successors.ts'
+import type { ObservedTemplate, PropertyCache } from '../orbits/property-cache.ts'
 import { anywhere } from '../orbits/splits.ts'
+import type { Orbit } from '../orbits/successors.ts'
 import type { Templates } from '../orbits/templates.ts'
-import type { Seen, Verdicts } from '../orbits/property-cache.ts'
-import { type Counts, choices, partitions, shares } from './counts.ts'
-import { type Ended, Unproved } from './thread-modular-states.ts'
+import { type Counts, compositions, countsUpTo, partitions } from './counts.ts'
+import { type CompletedState, Unproved } from './thread-modular-states.ts'
 
 /** Nodes that a property cannot tell apart: those of one component, by one of them, or those that are down. */
-type Variant = Ended
+type Variant = CompletedState
 
 /** Nodes of one role together. */
-interface Some {
+interface PlacedNode {
   readonly role: number
   readonly variant: Variant
   /** The component; `anywhere` of who is down. */
@@ -21,92 +21,97 @@ interface Some {
  * All global states that nodes can be put together to when no ring is open: any components of the network, in each of which
  * every node is something that it may be in a ring of just those members.
  */
-export class Arrangements {
+export class Combinations {
   readonly #templates: Templates
-  readonly #ended: readonly Ended[]
+  readonly #completed: readonly CompletedState[]
   readonly #down: readonly number[]
-  readonly #left: readonly number[]
+  readonly #budgets: readonly number[]
 
-  constructor(templates: Templates, ended: Iterable<Ended>, down: Iterable<number>, left: readonly number[]) {
+  constructor(
+    templates: Templates,
+    completed: Iterable<CompletedState>,
+    down: Iterable<number>,
+    budgets: readonly number[],
+  ) {
     this.#templates = templates
-    this.#ended = [...ended]
+    this.#completed = [...completed]
     this.#down = [...down]
-    this.#left = left
+    this.#budgets = budgets
   }
 
   /** As far as this property can tell them apart. Throws `Unproved` when there are too many, or a node says too much of others. */
-  *seenBy(verdicts: Verdicts, monitors: readonly number[], { nodes }: ClosedModel): Generator<Orbit> {
+  *statesFor(cache: PropertyCache, monitors: readonly number[], { nodes }: ClosedModel): Generator<Orbit> {
     const { roles } = this.#templates
-    const { reads } = verdicts.property
+    const { reads } = cache.property
     if (reads.links) throw new Unproved('it depends on connectivity')
-    const inRings = this.#variants(verdicts, this.#ended)
+    const inRings = this.#variants(cache, this.#completed)
     const down = this.#variants(
-      verdicts,
-      this.#down.map(kind => ({ kind, members: this.#templates.at(kind).buckets.map(() => 0) })),
+      cache,
+      this.#down.map(template => ({ template, members: this.#templates.at(template).buckets.map(() => 0) })),
     )
     let count = 0
-    for (const up of choices(roles.map(one => one.length)))
+    for (const up of countsUpTo(roles.map(role => role.length)))
       for (const blocks of partitions(up)) {
-        const away = up.map((one, role) => (roles[role] as Counts).length - one)
-        const groups = [
+        const downCounts = up.map((one, role) => (roles[role] as Counts).length - one)
+        const components = [
           ...blocks.map((members, block) => ({ members, block, variants: inRings })),
-          { members: away, block: anywhere, variants: down },
+          { members: downCounts, block: anywhere, variants: down },
         ]
-        for (const all of picks(groups)) {
+        for (const placed of assignments(components)) {
           count += monitors.length
-          if (count > mostStates) throw new Unproved('there are too many combinations of node states')
+          if (count > maxStates) throw new Unproved('there are too many combinations of node states')
           // Where all who are up are together, it is for those who are down to tell whether the network is whole.
-          const isEither = reads.network && blocks.length < 2 && all.some(one => one.block === anywhere)
+          const needsBoth = reads.network && blocks.length < 2 && placed.some(node => node.block === anywhere)
           for (const monitor of monitors)
-            for (const apart of isEither ? [false, true] : [false]) yield this.#orbit(all, monitor, apart)
+            for (const apart of needsBoth ? [false, true] : [false]) yield this.#orbit(placed, monitor, apart)
         }
       }
     if (count === 0 && nodes.length > 0) throw new Unproved('nothing was found')
   }
 
   /** One of all that a property cannot tell apart, by role and members of the ring. */
-  #variants(verdicts: Verdicts, all: readonly Ended[]): ReadonlyMap<string, readonly Variant[]> {
+  #variants(cache: PropertyCache, states: readonly CompletedState[]): ReadonlyMap<string, readonly Variant[]> {
     const found = new Map<string, Map<string, Variant>>()
-    for (const one of all) {
-      const { role } = this.#templates.at(one.kind)
-      const members = this.#membersOf(one)
-      const place = `${role}: ${members}`
-      const known = found.get(place) ?? new Map<string, Variant>()
-      found.set(place, known)
-      const name = `${verdicts.see(one.kind).kind} ${this.#saysOf(verdicts.see(one.kind), one)}`
-      if (!known.has(name)) known.set(name, one)
+    for (const state of states) {
+      const { role } = this.#templates.at(state.template)
+      const members = this.#membersOf(state)
+      const ringKey = `${role}: ${members}`
+      const variants = found.get(ringKey) ?? new Map<string, Variant>()
+      found.set(ringKey, variants)
+      const key = `${cache.observe(state.template).id} ${this.#peerSignatures(cache.observe(state.template), state)}`
+      if (!variants.has(key)) variants.set(key, state)
     }
-    return new Map([...found].map(([place, variants]) => [place, [...variants.values()]]))
+    return new Map([...found].map(([ringKey, variants]) => [ringKey, [...variants.values()]]))
   }
 
   /** By role, the members of the ring of such a node. */
-  #membersOf({ kind, members }: Ended): Counts {
-    const { role: own, buckets } = this.#templates.at(kind)
+  #membersOf({ template, members }: CompletedState): Counts {
+    const { role: own, buckets } = this.#templates.at(template)
     return this.#templates.roles.map((_, role) =>
       members.reduce((sum, count, b) => sum + (this.#roleOf(buckets, b) === role ? count : 0), role === own ? 1 : 0),
     )
   }
 
   /** What it says of members and of others, by role: one thing of each, so that it does not matter who is who. */
-  #saysOf({ marks }: Seen, { kind, members }: Ended): string {
-    const { buckets } = this.#templates.at(kind)
-    const said = new Map<string, number>()
-    for (const [b, all] of buckets.entries()) {
+  #peerSignatures({ signatures }: ObservedTemplate, { template, members }: CompletedState): string {
+    const { buckets } = this.#templates.at(template)
+    const bySide = new Map<string, number>()
+    for (const [b, bucket] of buckets.entries()) {
       if (b === 0) continue
       const count = members[b] as number
-      for (const [who, some] of [
+      for (const [side, size] of [
         ['in', count],
-        ['out', all.length - count],
+        ['out', bucket.length - count],
       ] as const) {
-        if (some === 0) continue
-        const name = `${who} ${this.#roleOf(buckets, b)}`
-        const known = said.get(name)
-        if (known !== undefined && known !== marks[b])
+        if (size === 0) continue
+        const key = `${side} ${this.#roleOf(buckets, b)}`
+        const previous = bySide.get(key)
+        if (previous !== undefined && previous !== signatures[b])
           throw new Unproved("a node's state distinguishes between its peers")
-        said.set(name, marks[b] as number)
+        bySide.set(key, signatures[b] as number)
       }
     }
-    return [...said].sort(([a], [b]) => (a < b ? -1 : 1)).join()
+    return [...bySide].sort(([a], [b]) => (a < b ? -1 : 1)).join()
   }
 
   #roleOf(buckets: readonly Counts[], bucket: number): number {
@@ -114,47 +119,51 @@ export class Arrangements {
   }
 
   /** `apart`: somebody who is down is in another component than who is up. */
-  #orbit(all: readonly Some[], monitors: number, apart: boolean): Orbit {
+  #orbit(placed: readonly PlacedNode[], monitors: number, apart: boolean): Orbit {
     const next = this.#templates.roles.map(() => 0)
-    const nodes = all.map(({ role }) => {
-      const place = next[role] as number
-      next[role] = place + 1
-      return (this.#templates.roles[role] as Counts)[place] as number
+    const nodes = placed.map(({ role }) => {
+      const index = next[role] as number
+      next[role] = index + 1
+      return (this.#templates.roles[role] as Counts)[index] as number
     })
-    const lost = apart ? all.findIndex(one => one.block === anywhere) : -1
-    const groups = all.map(({ variant, block }, i) => ({
-      ...{ kind: variant.kind, open: 0, who: [nodes[i] as number] },
-      block: i === lost ? all.length : block,
+    const separated = apart ? placed.findIndex(node => node.block === anywhere) : -1
+    const groups = placed.map(({ variant, block }, i) => ({
+      ...{ template: variant.template, status: 0, nodes: [nodes[i] as number] },
+      block: i === separated ? placed.length : block,
     }))
-    return { crowd: { groups, of: all.map((_, i) => this.#bucketsOf(all, i)) }, monitors, left: this.#left }
+    return {
+      counters: { groups, relation: placed.map((_, i) => this.#bucketsOf(placed, i)) },
+      monitors,
+      budgets: this.#budgets,
+    }
   }
 
   /** In which bucket of one of them each other is. */
-  #bucketsOf(all: readonly Some[], at: number): readonly number[] {
-    const { variant, block } = all[at] as Some
-    const { buckets } = this.#templates.at(variant.kind)
+  #bucketsOf(placed: readonly PlacedNode[], at: number): readonly number[] {
+    const { variant, block } = placed[at] as PlacedNode
+    const { buckets } = this.#templates.at(variant.template)
     const inside = [...variant.members]
     const outside = buckets.map((one, b) => (b === 0 ? 0 : one.length - (inside[b] as number)))
-    return all.map((other, i) => {
+    return placed.map((other, i) => {
       if (i === at) return -1
-      const left = other.block === block && block !== anywhere ? inside : outside
-      const bucket = left.findIndex((count, b) => count > 0 && this.#roleOf(buckets, b) === other.role)
-      left[bucket] = (left[bucket] as number) - 1
+      const available = other.block === block && block !== anywhere ? inside : outside
+      const bucket = available.findIndex((count, b) => count > 0 && this.#roleOf(buckets, b) === other.role)
+      available[bucket] = (available[bucket] as number) - 1
       return bucket
     })
   }
 }
 
-const mostStates = 50_000
+const maxStates = 50_000
 
-interface Place {
+interface Component {
   readonly members: Counts
   readonly block: number
   readonly variants: ReadonlyMap<string, readonly Variant[]>
 }
 
 /** Every choice of what the nodes of these places are; of nodes of one role in one place it does not matter which is which. */
-function* picks([first, ...others]: readonly Place[]): Generator<readonly Some[]> {
+function* assignments([first, ...others]: readonly Component[]): Generator<readonly PlacedNode[]> {
   if (!first) {
     yield []
     return
@@ -164,18 +173,20 @@ function* picks([first, ...others]: readonly Place[]): Generator<readonly Some[]
   const ofRoles = roles.map(({ role, count }) => {
     // Who is down is in a ring with nobody.
     const ring = block === anywhere ? members.map((_, other) => (other === role ? 1 : 0)) : members
-    const all = variants.get(`${role}: ${ring}`) ?? []
-    return [...shares(count, all.length)].map(counts =>
-      counts.flatMap((many, v) => Array<Some>(many).fill({ role, block, variant: all[v] as Variant })),
+    const candidates = variants.get(`${role}: ${ring}`) ?? []
+    return [...compositions(count, candidates.length)].map(counts =>
+      counts.flatMap((many, v) => Array<PlacedNode>(many).fill({ role, block, variant: candidates[v] as Variant })),
     )
   })
-  for (const own of combined(ofRoles)) for (const rest of picks(others)) yield [...own, ...rest]
+  for (const own of product(ofRoles)) for (const rest of assignments(others)) yield [...own, ...rest]
 }
 
-function* combined([first, ...others]: readonly (readonly (readonly Some[])[])[]): Generator<readonly Some[]> {
+function* product(
+  [first, ...others]: readonly (readonly (readonly PlacedNode[])[])[],
+): Generator<readonly PlacedNode[]> {
   if (!first) {
     yield []
     return
   }
-  for (const one of first) for (const rest of combined(others)) yield [...one, ...rest]
+  for (const choice of first) for (const rest of product(others)) yield [...choice, ...rest]
 }

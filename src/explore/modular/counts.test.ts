@@ -1,24 +1,24 @@
 import { describe, expect, it } from 'vitest'
-import { choices, partitions, shares } from './counts.ts'
+import { compositions, countsUpTo, partitions } from './counts.ts'
 
 describe('counts', () => {
-  it('are parted into components, each way once', () => {
+  it('are partitioned into components, each partition once', () => {
     const sizes = Array.from({ length: 11 }, (_, n) => [...partitions([n])].length)
     // OEIS A000041, and A002774 for two sorts.
     expect(sizes).toEqual([1, 1, 2, 3, 5, 7, 11, 15, 22, 30, 42])
     expect([1, 2, 3, 4].map(n => [...partitions([n, n])].length)).toEqual([2, 9, 31, 109])
   })
 
-  it('are chosen and shared in every way', () => {
-    expect([...choices([1, 2])]).toHaveLength(6)
-    expect([...choices([])]).toEqual([[]])
-    expect([...shares(3, 2)]).toEqual([
+  it('are enumerated up to limits, and as compositions of a sum', () => {
+    expect([...countsUpTo([1, 2])]).toHaveLength(6)
+    expect([...countsUpTo([])]).toEqual([[]])
+    expect([...compositions(3, 2)]).toEqual([
       [0, 3],
       [1, 2],
       [2, 1],
       [3, 0],
     ])
-    expect([...shares(0, 0)]).toEqual([[]])
-    expect([...shares(1, 0)]).toEqual([])
+    expect([...compositions(0, 0)]).toEqual([[]])
+    expect([...compositions(1, 0)]).toEqual([])
   })
 })

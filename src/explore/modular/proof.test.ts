@@ -1,25 +1,25 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { thorough, usually } from '../../testing/random.ts'
-import { likenessOf } from '../orbits/symmetry.ts'
+import { symmetryOf } from '../orbits/symmetry.ts'
 import { noLimits } from '../results/report.ts'
 import { explore } from '../search/search.ts'
 import { closedOf, modelOf } from '../testing/closed-of.ts'
 import { type Voters, votersChoices, votersText } from '../testing/voters.ts'
-import { proving } from './proof.ts'
+import { proveInvariants } from './proof.ts'
 
 function provedOf(source: string): readonly string[] {
   const { model, closed } = modelOf(source)
-  const { likeness } = likenessOf(model, closed)
-  if (!likeness) return []
-  const search = proving(model, closed, likeness, { work: 200_000, enough: () => false })
+  const { symmetry } = symmetryOf(model, closed)
+  if (!symmetry) return []
+  const search = proveInvariants(model, closed, symmetry, { work: 200_000, enough: () => false })
   let last = search.next()
   while (!last.done) last = search.next()
   return last.value
 }
 
-describe('a proof without histories', () => {
-  it('proves nothing that a search finds violated, rings that are given up included', () => {
+describe('the thread-modular proof', () => {
+  it('proves no invariant that a search finds violated, even with interrupted membership changes', () => {
     const proved: Record<string, number> = {}
     const world = fc.constantFrom(
       'partitions <= 2 restarts',
@@ -37,7 +37,7 @@ describe('a proof without histories', () => {
         if (names.length === 0) return
         let asked = 0
         const limits = { ...noLimits, states: usually(1_000), enough: () => ++asked > usually(100) && 'effort' }
-        const found = explore(closedOf(source), limits, () => {}, names).findings.map(one => one.property)
+        const found = explore(closedOf(source), limits, () => {}, names).findings.map(finding => finding.property)
         expect(found.filter(one => names.includes(one) || one === 'breach')).toEqual([])
         for (const name of names) proved[name] = (proved[name] ?? 0) + 1
       }),

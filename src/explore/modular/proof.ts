@@ -3,44 +3,44 @@ import { overwrittenBy } from '../../lang/overwritten.ts'
 import type { TModel } from '../../lang/typed.ts'
 import { isLive } from '../live/liveness.ts'
 import type { ClosedModel } from '../model/closed.ts'
-import { Anew, Forgetting } from '../orbits/data-abstraction.ts'
-import type { Likeness } from '../orbits/symmetry.ts'
-import { NamedStates } from '../orbits/concrete-states.ts'
-import { Choices } from '../orbits/id-order.ts'
-import { NotAlike } from '../orbits/payloads.ts'
+import { ConcreteStates } from '../orbits/concrete-states.ts'
+import { AbstractionRefined, DataAbstraction } from '../orbits/data-abstraction.ts'
+import { IdChoices } from '../orbits/id-order.ts'
+import { NotSymmetric } from '../orbits/payloads.ts'
+import { PropertyCache } from '../orbits/property-cache.ts'
+import type { Symmetry } from '../orbits/symmetry.ts'
 import { Templates } from '../orbits/templates.ts'
-import { Verdicts } from '../orbits/property-cache.ts'
 import { Coverage } from '../results/coverage.ts'
 import { Limited, type Limits } from '../results/report.ts'
 import { allowed } from '../state/budgets.ts'
 import { Space } from '../world/space.ts'
-import { Arrangements } from './combinations.ts'
-import { Seats, Unproved } from './thread-modular-states.ts'
+import { Combinations } from './combinations.ts'
+import { ThreadModularStates, Unproved } from './thread-modular-states.ts'
 
-type Within = Pick<Limits, 'work' | 'enough'>
+type ProofLimits = Pick<Limits, 'work' | 'enough'>
 
 /**
  * Proves `always` properties of a world of views without looking at any history: a property is proved when it holds in every global
  * state that can be put together of what each node may come to by itself (`Seats`). That is more than there are, so what is not
  * proved may hold all the same; where it does not, the search finds how. The budgets of the world do not matter. Gives names.
  */
-export function* proving(
+export function* proveInvariants(
   model: TModel,
   closed: ClosedModel,
-  likeness: Likeness,
-  limits: Within,
+  symmetry: Symmetry,
+  limits: ProofLimits,
 ): Generator<void, readonly string[]> {
   const { world, operators } = closed
   if (operators.length > 0 || world.gone) return []
   // What is asked in the middle of rings again and again is still less than to know it.
-  const forgetting = new Forgetting(Number.POSITIVE_INFINITY)
+  const abstraction = new DataAbstraction(Number.POSITIVE_INFINITY)
   const effort = { spent: 0 }
   for (;;)
     try {
-      return yield* attempt(model, closed, likeness, limits, forgetting, effort)
+      return yield* attempt(model, closed, symmetry, limits, abstraction, effort)
     } catch (error) {
-      if (error instanceof Anew) continue
-      if (error instanceof Unproved || error instanceof NotAlike || error instanceof Limited) return []
+      if (error instanceof AbstractionRefined) continue
+      if (error instanceof Unproved || error instanceof NotSymmetric || error instanceof Limited) return []
       throw error
     }
 }
@@ -48,53 +48,53 @@ export function* proving(
 function* attempt(
   model: TModel,
   closed: ClosedModel,
-  likeness: Likeness,
-  { work = Number.POSITIVE_INFINITY, enough }: Within,
-  forgetting: Forgetting,
+  symmetry: Symmetry,
+  { work = Number.POSITIVE_INFINITY, enough }: ProofLimits,
+  abstraction: DataAbstraction,
   effort: { spent: number },
 ): Generator<void, readonly string[]> {
   const { views } = closed.world
   if (!views) throw new Unproved('it has no views')
-  const pulse = (cost: number) => {
+  const charge = (cost: number) => {
     effort.spent += cost
     if (effort.spent > work) throw new Limited(`${work} units of work`)
   }
-  const choices = new Choices(new Set(closed.nodes.flatMap(node => node.stack.machines)), likeness.ordering)
-  const { parts } = new Space(closed, choices.between(new Coverage(closed).sites))
-  const templates = new Templates(parts, views, likeness, forgetting, choices, pulse)
-  const seats = new Seats(templates, parts, overwrittenAt(model, closed, likeness))
-  const settle = () => forgetting.settle(isNews => templates.holdWith(isNews))
-  for (const _ of seats.fill()) {
-    pulse(1)
+  const choices = new IdChoices(new Set(closed.nodes.flatMap(node => node.stack.machines)), symmetry.idOrderUse)
+  const { parts } = new Space(closed, choices.intercept(new Coverage(closed).sites))
+  const templates = new Templates(parts, views, symmetry, abstraction, choices, charge)
+  const localStates = new ThreadModularStates(templates, parts, deadVariableReset(model, closed, symmetry))
+  const recheck = () => abstraction.recheck(hasGrown => templates.stepsUnchanged(hasGrown))
+  for (const _ of localStates.computeFixpoint()) {
+    charge(1)
     // At once, while there are few steps to take again.
-    if (forgetting.isUnsettled) settle()
-    yield* paused(enough)
+    if (abstraction.needsRecheck) recheck()
+    yield* yieldAndCheckLimit(enough)
   }
-  settle()
+  recheck()
 
-  const arrangements = new Arrangements(templates, seats.ended, seats.down, allowed(closed.world))
-  const named = new NamedStates(parts, templates, forgetting)
-  const monitors = seats.monitors()
+  const combinations = new Combinations(templates, localStates.completed, localStates.down, allowed(closed.world))
+  const concrete = new ConcreteStates(parts, templates, abstraction)
+  const monitors = localStates.monitors()
   const proved: string[] = []
   for (const property of closed.properties) {
     if (property.temporal !== 'always' || isLive(property)) continue
-    const verdicts = new Verdicts(property, templates)
+    const cache = new PropertyCache(property, templates)
     try {
-      for (const state of arrangements.seenBy(verdicts, property.reads.monitors ? monitors : [0], closed)) {
-        pulse(1)
-        yield* paused(enough)
-        if (verdicts.ruling(state, () => named.viewOf(state)) !== true) throw new Unproved('it may be violated')
+      for (const state of combinations.statesFor(cache, property.reads.monitors ? monitors : [0], closed)) {
+        charge(1)
+        yield* yieldAndCheckLimit(enough)
+        if (cache.evaluate(state, () => concrete.viewOf(state)) !== true) throw new Unproved('it may be violated')
       }
       proved.push(property.name)
     } catch (error) {
       if (!(error instanceof Unproved)) throw error
     }
   }
-  settle()
+  recheck()
   return proved
 }
 
-function* paused(enough: Limits['enough']): Generator<void> {
+function* yieldAndCheckLimit(enough: Limits['enough']): Generator<void> {
   yield
   const limit = enough()
   if (limit) throw new Limited(limit)
@@ -104,24 +104,24 @@ function* paused(enough: Limits['enough']): Generator<void> {
  * Nodes that are about to install a view, without what its handler writes before it reads it. Only where nothing comes between:
  * in a stack of one machine, without phases.
  */
-function overwrittenAt(
+function deadVariableReset(
   model: TModel,
   closed: ClosedModel,
-  { roles }: Likeness,
+  { roles }: Symmetry,
 ): (state: readonly MachineState[], role: number) => readonly MachineState[] {
   const signal = closed.world.views?.installed.name
-  const written = roles.map(([first = 0]) => {
+  const resets = roles.map(([first = 0]) => {
     const node = closed.nodes[first]
     const [machine, ...others] = node?.stack.machines ?? []
-    const text = model.groups.flatMap(one => one.stack.machines).find(one => one.name === machine?.name)
-    const [handler, ...more] = text?.handlers.filter(one => one.shape?.name === signal) ?? []
-    if (!machine || !text || !handler || others.length + more.length + text.phases.length > 0) return {}
-    return asAtFirst(machine, node?.contexts[0], overwrittenBy(text, handler))
+    const definition = model.groups.flatMap(group => group.stack.machines).find(one => one.name === machine?.name)
+    const [handler, ...more] = definition?.handlers.filter(handler => handler.shape?.name === signal) ?? []
+    if (!machine || !definition || !handler || others.length + more.length + definition.phases.length > 0) return {}
+    return initialValues(machine, node?.contexts[0], overwrittenBy(definition, handler))
   })
-  return ([own, ...others], role) => [Object.freeze({ ...own, ...written[role] }) as MachineState, ...others]
+  return ([own, ...others], role) => [Object.freeze({ ...own, ...resets[role] }) as MachineState, ...others]
 }
 
-function asAtFirst(machine: AnyMachine, context: unknown, fields: ReadonlySet<string>): Record<string, unknown> {
-  const first = machine.initial(context as never) as unknown as Record<string, unknown>
-  return Object.fromEntries([...fields].map(name => [name, first[name]]))
+function initialValues(machine: AnyMachine, context: unknown, fields: ReadonlySet<string>): Record<string, unknown> {
+  const initial = machine.initial(context as never) as unknown as Record<string, unknown>
+  return Object.fromEntries([...fields].map(name => [name, initial[name]]))
 }

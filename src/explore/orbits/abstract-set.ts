@@ -2,58 +2,63 @@ import type { NodeId } from '../../core/machine.ts'
 import { type Rec, SortedSet, type Value } from '../../core/value.ts'
 
 /** Stands in a state for a set that was forgotten: it answers what all its values answer alike, and else calls `look`, which throws. */
-export class Guard {
-  readonly hole: Hole
-  readonly values: readonly Held[]
+export class AbstractSet {
+  readonly slot: AbstractSlot
+  readonly values: readonly EnumSet[]
   /** What machines find in its place. */
-  readonly shown: SortedSet<Value>
-  readonly #look: (guard: Guard) => never
-  readonly #asked: () => void
+  readonly proxy: SortedSet<Value>
+  readonly #onAmbiguous: (abstractSet: AbstractSet) => never
+  readonly #onQuery: () => void
 
   /** `asked` is called for each question, `look` for those that have several answers. */
-  constructor(hole: Hole, values: readonly Held[], look: (guard: Guard) => never, asked = () => {}) {
-    this.hole = hole
+  constructor(
+    slot: AbstractSlot,
+    values: readonly EnumSet[],
+    onAmbiguous: (abstractSet: AbstractSet) => never,
+    onQuery = () => {},
+  ) {
+    this.slot = slot
     this.values = values
-    this.#look = look
-    this.#asked = asked
-    this.shown = setOf(this)
+    this.#onAmbiguous = onAmbiguous
+    this.#onQuery = onQuery
+    this.proxy = proxyOf(this)
   }
 
-  alike<T>(ask: (value: Held) => T): T {
-    this.#asked()
-    const answers = new Set(this.values.map(ask))
+  query<T>(question: (value: EnumSet) => T): T {
+    this.#onQuery()
+    const answers = new Set(this.values.map(question))
     const [only] = answers
-    return answers.size === 1 ? (only as T) : this.look()
+    return answers.size === 1 ? (only as T) : this.ambiguous()
   }
 
-  look(): never {
-    this.#asked()
-    return this.#look(this)
+  ambiguous(): never {
+    this.#onQuery()
+    return this.#onAmbiguous(this)
   }
 }
 
 /** What stands in the places of sets. */
-const guards = new WeakMap<object, Guard>()
+const byProxy = new WeakMap<object, AbstractSet>()
 
 /** What a record has in the place of a part. */
-export function heldIn(entry: Rec, { part }: Part): Held | Guard {
-  const held = (entry as Rec & Readonly<Record<string, Held>>)[part] as Held
-  return guards.get(held) ?? held
+export function storedIn(entry: Rec, { field }: AbstractedField): EnumSet | AbstractSet {
+  const stored = (entry as Rec & Readonly<Record<string, EnumSet>>)[field] as EnumSet
+  return byProxy.get(stored) ?? stored
 }
 
-function setOf(guard: Guard): SortedSet<Value> {
-  const look = () => guard.look()
-  const made = new Proxy(new SortedSet<Value>([]), {
+function proxyOf(abstractSet: AbstractSet): SortedSet<Value> {
+  const ambiguous = () => abstractSet.ambiguous()
+  const proxy = new Proxy(new SortedSet<Value>([]), {
     get: (_, name) => {
-      if (name === 'has') return (item: Value) => guard.alike(one => one.has(item))
-      return name === 'size' ? guard.alike(one => one.size) : look()
+      if (name === 'has') return (item: Value) => abstractSet.query(value => value.has(item))
+      return name === 'size' ? abstractSet.query(value => value.size) : ambiguous()
     },
-    has: look,
-    ownKeys: look,
-    getOwnPropertyDescriptor: look,
+    has: ambiguous,
+    ownKeys: ambiguous,
+    getOwnPropertyDescriptor: ambiguous,
   })
-  guards.set(made, guard)
-  return made
+  byProxy.set(proxy, abstractSet)
+  return proxy
 }
 
 /**
@@ -61,20 +66,20 @@ function setOf(guard: Guard): SortedSet<Value> {
  * part. It is forgotten, as long as the search finds it to make no difference. In the middle of a ring (`meanwhile`) more
  * makes a difference than between two; what is forgotten in the one is not what is forgotten in the other, and is refuted by itself.
  */
-export interface Part {
+export interface AbstractedField {
   readonly machine: number
+  readonly variable: string
   readonly field: string
-  readonly part: string
   /** Of the part, whatever the stack. */
   readonly name: string
 }
 
-export type Held = SortedSet<Value>
+export type EnumSet = SortedSet<Value>
 
 /** Something forgotten in a local state. */
-export interface Hole {
-  readonly part: Part
+export interface AbstractSlot {
+  readonly field: AbstractedField
   readonly node: NodeId
   /** What stands there. */
-  readonly held: Held
+  readonly stored: EnumSet
 }

@@ -2,22 +2,22 @@ import type { FieldRead } from '../model/closed.ts'
 import type { Monitors } from '../state/monitors.ts'
 import { equalNumbers, packed } from '../tables/packing.ts'
 import { Interner } from '../tables/pairs.ts'
-import { arranged, type Crowd, inOrder, merged, written } from './counter-state.ts'
-import { NotAlike } from './payloads.ts'
-import { sketchOf } from './projection.ts'
-import type { Move } from './template.ts'
+import { type CounterState, canonicalOrder, encode, mergeGroups, permuted } from './counter-state.ts'
+import { NotSymmetric } from './payloads.ts'
+import { projectionOf } from './projection.ts'
+import type { LocalStep } from './template.ts'
 import type { Templates } from './templates.ts'
 
 /** What is still to be seen of a node; and of those in each of its template's buckets, what that says of them. */
-export interface Outlook {
+export interface BisimulationClass {
   readonly id: number
-  readonly marks: readonly number[]
+  readonly signatures: readonly number[]
 }
 
 /** What a timer comes to, and what that says of each bucket. */
-interface After {
+interface TimerEffect {
   readonly text: string
-  readonly marks: readonly number[]
+  readonly signatures: readonly number[]
 }
 
 /**
@@ -25,13 +25,13 @@ interface After {
  * heard any more, so that much of what nodes know of each other makes no difference: states of one outlook are one, by the first
  * of them. (They are bisimilar: properties see the same of them, and each step of one has its like of the other.)
  */
-export class Outlooks {
+export class Bisimulation {
   readonly #templates: Templates
   readonly #reads: readonly FieldRead[]
   readonly #monitors: Monitors
   readonly #texts = new Interner<true>()
-  readonly #known = new Map<number, Outlook | undefined>()
-  readonly #begun = new Set<number>()
+  readonly #cache = new Map<number, BisimulationClass | undefined>()
+  readonly #inProgress = new Set<number>()
 
   /** `reads`: of all properties. */
   constructor(templates: Templates, reads: readonly FieldRead[], monitors: Monitors) {
@@ -41,93 +41,109 @@ export class Outlooks {
   }
 
   /** Of a template; `undefined` where it may have more to say, or leave, or has timers without end. */
-  of(kind: number): Outlook | undefined {
-    if (this.#known.has(kind)) return this.#known.get(kind)
-    if (this.#begun.has(kind)) return undefined
-    this.#begun.add(kind)
-    const made = this.#made(kind)
-    this.#begun.delete(kind)
-    this.#known.set(kind, made)
-    return made
+  classOf(template: number): BisimulationClass | undefined {
+    if (this.#cache.has(template)) return this.#cache.get(template)
+    if (this.#inProgress.has(template)) return undefined
+    this.#inProgress.add(template)
+    const result = this.#compute(template)
+    this.#inProgress.delete(template)
+    this.#cache.set(template, result)
+    return result
   }
 
   /** A name for all crowds that nothing to come tells apart; `undefined` where that is not known. */
-  nameOf({ groups, of }: Crowd): string | undefined {
-    const outlooks: Outlook[] = []
-    for (const { kind, open } of groups) {
-      const one = open === 0 ? this.of(kind) : undefined
-      if (!one) return undefined
-      outlooks.push(one)
+  keyOf({ groups, relation }: CounterState): string | undefined {
+    const classes: BisimulationClass[] = []
+    for (const { template, status } of groups) {
+      const found = status === 0 ? this.classOf(template) : undefined
+      if (!found) return undefined
+      classes.push(found)
     }
-    const seen = groups.map(({ who }, i) => ({ kind: (outlooks[i] as Outlook).id, block: 0, open: 0, who }))
-    const marks = of.map((row, i) => row.map(b => (b < 0 ? b : ((outlooks[i] as Outlook).marks[b] as number))))
-    const one = merged(seen, marks)
-    return packed(written(inOrder(one, arranged(one))))
+    const quotient = groups.map(({ nodes }, i) => ({
+      template: (classes[i] as BisimulationClass).id,
+      block: 0,
+      status: 0,
+      nodes,
+    }))
+    const signatures = relation.map((row, i) =>
+      row.map(b => (b < 0 ? b : ((classes[i] as BisimulationClass).signatures[b] as number))),
+    )
+    const merged = mergeGroups(quotient, signatures)
+    return packed(encode(permuted(merged, canonicalOrder(merged))))
   }
 
-  #made(kind: number): Outlook | undefined {
-    const { next, to } = this.#templates.rested(kind)
-    if (next !== kind) {
-      const rested = this.of(next)
-      return rested && { id: rested.id, marks: to.map(b => rested.marks[b] as number) }
+  #compute(template: number): BisimulationClass | undefined {
+    const { next, to } = this.#templates.betweenRings(template)
+    if (next !== template) {
+      const target = this.classOf(next)
+      return target && { id: target.id, signatures: to.map(b => target.signatures[b] as number) }
     }
-    const { role, local, up, leaves } = this.#templates.at(kind)
+    const { role, local, up, leaves } = this.#templates.at(template)
     if (leaves || !up) return undefined
-    const { text, marks: seen } = sketchOf(this.#templates, kind, this.#reads)
+    const { text, signatures: observed } = projectionOf(this.#templates, template, this.#reads)
     const texts = [`${role}`, text]
-    const marks = seen.map(one => [one])
+    const signatures = observed.map(one => [one])
     for (const input of this.#templates.locals(role).states.at(local).timers) {
-      const after = this.#after(kind, input)
-      if (!after) return undefined
-      texts.push(`${input} ${after.text}`)
-      for (const [b, mark] of after.marks.entries()) marks[b]?.push(`${mark}`)
+      const effect = this.#timerEffect(template, input)
+      if (!effect) return undefined
+      texts.push(`${input} ${effect.text}`)
+      for (const [b, signature] of effect.signatures.entries()) signatures[b]?.push(`${signature}`)
     }
     return {
       id: this.#texts.id(texts.join('|'), () => true),
-      marks: marks.map(one => this.#texts.id(one.join('|'), () => true)),
+      signatures: signatures.map(one => this.#texts.id(one.join('|'), () => true)),
     }
   }
 
   /** What comes of a timer, whoever comes first in the order of ids. */
-  #after(kind: number, input: number): After | undefined {
-    const move = tried(() => this.#templates.take(kind, input))
-    if (move) return this.#afterMove(move)
-    const [one, ...others] = this.#templates.at(kind).buckets.map((_, first) => this.#afterLed(kind, first, input))
-    return one && others.every(other => other && alike(one, other)) ? one : undefined
+  #timerEffect(template: number, input: number): TimerEffect | undefined {
+    const step = ifSymmetric(() => this.#templates.take(template, input))
+    if (step) return this.#stepEffect(step)
+    const [effect, ...others] = this.#templates.at(template).buckets.map((_, leader) =>
+      this.#timerEffectWithLeader(template, leader, input),
+    )
+    return effect && others.every(other => other && sameEffect(effect, other)) ? effect : undefined
   }
 
-  #afterLed(kind: number, first: number, input: number): After | undefined {
-    const { next, rest, meant } = this.#templates.follow(kind, first)
-    const move = tried(() => this.#templates.take(next, input))
-    const one = move && this.#afterMove(move)
-    if (!one) return undefined
-    const mark = (b: number) => (b < 0 ? b : (one.marks[b] as number))
-    const [marks, leads] = [[...rest].map(mark), mark(meant[first] as number)]
-    const others = marks[first] as number
-    return others < 0 || others === leads ? { ...one, marks: marks.with(first, leads) } : undefined
+  #timerEffectWithLeader(template: number, leader: number, input: number): TimerEffect | undefined {
+    const { next, unnamed, named } = this.#templates.withLeader(template, leader)
+    const step = ifSymmetric(() => this.#templates.take(next, input))
+    const effect = step && this.#stepEffect(step)
+    if (!effect) return undefined
+    const signatureOf = (b: number) => (b < 0 ? b : (effect.signatures[b] as number))
+    const [signatures, ofLeader] = [[...unnamed].map(signatureOf), signatureOf(named[leader] as number)]
+    const ofOthers = signatures[leader] as number
+    return ofOthers < 0 || ofOthers === ofLeader
+      ? { ...effect, signatures: signatures.with(leader, ofLeader) }
+      : undefined
   }
 
-  #afterMove({ outcome, said, next, rest }: Move): After | undefined {
-    if (said.length > 0) return undefined
+  #stepEffect({ outcome, sent, next, unnamed }: LocalStep): TimerEffect | undefined {
+    if (sent.length > 0) return undefined
     const { breach, unhandled, idle, emitted } = outcome
     if (breach !== undefined || unhandled || idle)
-      return { text: `${breach} ${unhandled} ${idle}`, marks: [...rest].map(() => 0) }
-    const then = this.of(next)
-    const heard = this.#monitors.heardId(this.#templates.selfOf(next), emitted)
-    return then && { text: `${then.id} ${heard}`, marks: [...rest].map(b => (b < 0 ? b : (then.marks[b] as number))) }
+      return { text: `${breach} ${unhandled} ${idle}`, signatures: [...unnamed].map(() => 0) }
+    const target = this.classOf(next)
+    const emission = this.#monitors.heardId(this.#templates.selfOf(next), emitted)
+    return (
+      target && {
+        text: `${target.id} ${emission}`,
+        signatures: [...unnamed].map(b => (b < 0 ? b : (target.signatures[b] as number))),
+      }
+    )
   }
 }
 
 /** `undefined` where nodes are not alike. */
-function tried<T>(make: () => T): T | undefined {
+function ifSymmetric<T>(compute: () => T): T | undefined {
   try {
-    return make()
+    return compute()
   } catch (error) {
-    if (error instanceof NotAlike) return undefined
+    if (error instanceof NotSymmetric) return undefined
     throw error
   }
 }
 
-function alike(a: After, b: After): boolean {
-  return a.text === b.text && equalNumbers(a.marks, b.marks)
+function sameEffect(a: TimerEffect, b: TimerEffect): boolean {
+  return a.text === b.text && equalNumbers(a.signatures, b.signatures)
 }

@@ -4,99 +4,108 @@ import { mix } from '../tables/packing.ts'
  */
 export interface Group {
   /** Of `Templates`, or another number for what they have in common. */
-  readonly kind: number
+  readonly template: number
   readonly block: number
   /** Of `Standings`. */
-  readonly open: number
+  readonly status: number
   /** Its nodes, by whatever names they have where the group is. */
-  readonly who: readonly number[]
+  readonly nodes: readonly number[]
 }
 
 /** Groups, and for each two of them in which bucket of the template of the first the second is; -1 where there is nobody. */
-export interface Crowd {
+export interface CounterState {
   readonly groups: readonly Group[]
-  readonly of: readonly (readonly number[])[]
+  readonly relation: readonly (readonly number[])[]
   /** What is known of the order of ids; not there while that is nothing. */
-  readonly before?: Before | undefined
+  readonly idOrder?: IdOrder | undefined
 }
 
 /** By group, whether the nodes of each other one are known to come before its own in the order of ids; with all that follows from it. */
-export type Before = readonly (readonly boolean[])[]
+export type IdOrder = readonly (readonly boolean[])[]
 
 /** The same of groups each of which is one from before, or a part of it. */
-export function drawn(before: Before | undefined, from: readonly number[]): Before | undefined {
-  return before && from.map(i => from.map(j => (before[i] as readonly boolean[])[j] as boolean))
+export function inheritOrder(idOrder: IdOrder | undefined, from: readonly number[]): IdOrder | undefined {
+  return idOrder && from.map(i => from.map(j => (idOrder[i] as readonly boolean[])[j] as boolean))
 }
 
-export function isBefore({ before }: Crowd, first: number, second: number): boolean {
-  return before?.[second]?.[first] ?? false
+export function isBefore({ idOrder }: CounterState, first: number, second: number): boolean {
+  return idOrder?.[second]?.[first] ?? false
 }
 
-interface Merged<G extends Group> {
+interface CounterStateOf<G extends Group> {
   readonly groups: readonly G[]
-  readonly of: readonly (readonly number[])[]
-  readonly before: Before | undefined
+  readonly relation: readonly (readonly number[])[]
+  readonly idOrder: IdOrder | undefined
 }
 
 /** One group for each group, and those together of which nothing tells the nodes apart. */
-export function merged<G extends Group>(
+export function mergeGroups<G extends Group>(
   groups: readonly G[],
-  of: readonly (readonly number[])[],
-  alike: (a: G, b: G) => boolean = likeKind,
-  before?: Before,
-): Merged<G> {
+  relation: readonly (readonly number[])[],
+  haveSameLabel: (a: G, b: G) => boolean = sameLabel,
+  idOrder?: IdOrder,
+): CounterStateOf<G> {
   const n = groups.length
   /** By group, the first that it is one with. */
   const firstOf: number[] = []
-  let some = false
+  let anyMerged = false
   for (let j = 0; j < n; j++) {
     let first = j
     for (let i = 0; i < j && first === j; i++)
-      if (firstOf[i] === i && alike(groups[i] as G, groups[j] as G) && together(i, j, groups, of))
-        if (!before || aside(i, j, before)) first = i
+      if (
+        firstOf[i] === i && haveSameLabel(groups[i] as G, groups[j] as G) && areInterchangeable(i, j, groups, relation)
+      )
+        if (!idOrder || sameConstraints(i, j, idOrder)) first = i
     firstOf.push(first)
-    some ||= first !== j
+    anyMerged ||= first !== j
   }
-  if (!some) return { groups, of, before }
+  if (!anyMerged) return { groups, relation, idOrder }
   const firsts = firstOf.filter((first, i) => first === i)
   return {
     groups: firsts.map(i => {
-      const all = groups.filter((_, j) => firstOf[j] === i)
-      return all.length === 1 ? (groups[i] as G) : { ...(groups[i] as G), who: all.flatMap(one => one.who) }
+      const members = groups.filter((_, j) => firstOf[j] === i)
+      return members.length === 1
+        ? (groups[i] as G)
+        : { ...(groups[i] as G), nodes: members.flatMap(group => group.nodes) }
     }),
-    of: firsts.map(i => {
-      const row = of[i] as readonly number[]
+    relation: firsts.map(i => {
+      const row = relation[i] as readonly number[]
       // What they say of each other is what one says of another.
       const other = firstOf.findIndex((first, j) => first === i && j !== i)
       return firsts.map(j => (i === j && other >= 0 ? row[other] : row[j]) as number)
     }),
-    before: drawn(before, firsts),
+    idOrder: inheritOrder(idOrder, firsts),
   }
 }
 
-export function likeKind(a: Group, b: Group): boolean {
-  return a.kind === b.kind && a.block === b.block && a.open === b.open
+export function sameLabel(a: Group, b: Group): boolean {
+  return a.template === b.template && a.block === b.block && a.status === b.status
 }
 
 /** Whether an exchange of two nodes of the one group and the other changes nothing, the order of ids aside. */
-export function together(i: number, j: number, groups: readonly Group[], of: readonly (readonly number[])[]): boolean {
-  const [mine, theirs] = [of[i] as readonly number[], of[j] as readonly number[]]
-  const inner = mine[j] as number
-  if (theirs[i] !== inner) return false
-  if ((groups[i] as Group).who.length > 1 && mine[i] !== inner) return false
-  if ((groups[j] as Group).who.length > 1 && theirs[j] !== inner) return false
+export function areInterchangeable(
+  i: number,
+  j: number,
+  groups: readonly Group[],
+  relation: readonly (readonly number[])[],
+): boolean {
+  const [rowI, rowJ] = [relation[i] as readonly number[], relation[j] as readonly number[]]
+  const inner = rowI[j] as number
+  if (rowJ[i] !== inner) return false
+  if ((groups[i] as Group).nodes.length > 1 && rowI[i] !== inner) return false
+  if ((groups[j] as Group).nodes.length > 1 && rowJ[j] !== inner) return false
   for (let k = 0; k < groups.length; k++) {
     if (k === i || k === j) continue
-    const row = of[k] as readonly number[]
-    if (mine[k] !== theirs[k] || row[i] !== row[j]) return false
+    const row = relation[k] as readonly number[]
+    if (rowI[k] !== rowJ[k] || row[i] !== row[j]) return false
   }
   return true
 }
 
 /** Nothing is known of the order of two groups, and the same of each of them and any other. */
-function aside(i: number, j: number, before: Before): boolean {
-  const [mine, theirs] = [before[i] as readonly boolean[], before[j] as readonly boolean[]]
-  return before.every((row, k) => row[i] === row[j] && mine[k] === theirs[k])
+function sameConstraints(i: number, j: number, idOrder: IdOrder): boolean {
+  const [rowI, rowJ] = [idOrder[i] as readonly boolean[], idOrder[j] as readonly boolean[]]
+  return idOrder.every((row, k) => row[i] === row[j] && rowI[k] === rowJ[k])
 }
 
 /**
@@ -104,28 +113,28 @@ function aside(i: number, j: number, before: Before): boolean {
  * other, and who is in a block with whom. Of groups that nothing tells apart so far one goes first, whichever: nearly always
  * they may be exchanged, and if not, a crowd has two orders, and nothing is lost.
  */
-export function arranged({ groups, of, before }: Crowd): readonly number[] {
+export function canonicalOrder({ groups, relation, idOrder }: CounterState): readonly number[] {
   const n = groups.length
   const colours = new Int32Array(n)
   for (let i = 0; i < n; i++) {
-    const { kind, who, open } = groups[i] as Group
-    colours[i] = mix(kind, who.length + 64 * open)
+    const { template, nodes, status } = groups[i] as Group
+    colours[i] = mix(template, nodes.length + 64 * status)
   }
-  let order = sorted(colours)
-  let tie = tieIn(order, colours)
+  let order = sortedByColour(colours)
+  let tie = firstTie(order, colours)
   if (tie < 0) return order
-  const ties = tiesOf(groups, of, before)
+  const edges = edgeColours(groups, relation, idOrder)
   for (;;) {
-    refine(colours, ties)
-    order = sorted(colours)
-    tie = tieIn(order, colours)
+    refineColours(colours, edges)
+    order = sortedByColour(colours)
+    tie = firstTie(order, colours)
     if (tie < 0) return order
     const first = order[tie] as number
     colours[first] = mix(colours[first] as number, 0x5bd1e995)
   }
 }
 
-function sorted(colours: Int32Array): number[] {
+function sortedByColour(colours: Int32Array): number[] {
   const order: number[] = []
   for (let i = 0; i < colours.length; i++) {
     const colour = colours[i] as number
@@ -137,46 +146,56 @@ function sorted(colours: Int32Array): number[] {
 }
 
 /** The first place in the order whose group has the colour of the next one; -1 when all differ. */
-function tieIn(order: readonly number[], colours: Int32Array): number {
+function firstTie(order: readonly number[], colours: Int32Array): number {
   for (let i = 0; i + 1 < order.length; i++)
     if (colours[order[i] as number] === colours[order[i + 1] as number]) return i
   return -1
 }
 
 /** For each two groups, row by row, what they are to each other. */
-function tiesOf(groups: readonly Group[], of: Crowd['of'], before: Before | undefined): Int32Array {
+function edgeColours(
+  groups: readonly Group[],
+  relation: CounterState['relation'],
+  idOrder: IdOrder | undefined,
+): Int32Array {
   const n = groups.length
-  const made = new Int32Array(n * n)
+  const result = new Int32Array(n * n)
   for (let i = 0; i < n; i++)
     for (let j = 0; j < n; j++) {
-      const same = (groups[i] as Group).block === (groups[j] as Group).block ? 1 : 0
-      const talk = mix((of[i] as readonly number[])[j] as number, (of[j] as readonly number[])[i] as number)
-      const known = before ? rankOf(before, i, j) : 0
-      made[i * n + j] = mix(talk, same + 2 * known)
+      const sameBlock = (groups[i] as Group).block === (groups[j] as Group).block ? 1 : 0
+      const buckets = mix(
+        (relation[i] as readonly number[])[j] as number,
+        (relation[j] as readonly number[])[i] as number,
+      )
+      const ordered = idOrder ? orderColour(idOrder, i, j) : 0
+      result[i * n + j] = mix(buckets, sameBlock + 2 * ordered)
     }
-  return made
+  return result
 }
 
-function rankOf(before: Before, i: number, j: number): number {
-  if (before[i]?.[j]) return 1
-  return before[j]?.[i] ? 2 : 0
+function orderColour(idOrder: IdOrder, i: number, j: number): number {
+  if (idOrder[i]?.[j]) return 1
+  return idOrder[j]?.[i] ? 2 : 0
 }
 
-function refine(colours: Int32Array, ties: Int32Array): void {
+function refineColours(colours: Int32Array, edges: Int32Array): void {
   const n = colours.length
   const next = new Int32Array(n)
   for (let round = 0; round < 3; round++) {
     for (let i = 0; i < n; i++) {
       let sum = 0
-      for (let j = 0; j < n; j++) if (i !== j) sum = (sum + mix(ties[i * n + j] as number, colours[j] as number)) | 0
-      next[i] = mix(mix(colours[i] as number, ties[i * n + i] as number), sum)
+      for (let j = 0; j < n; j++) if (i !== j) sum = (sum + mix(edges[i * n + j] as number, colours[j] as number)) | 0
+      next[i] = mix(mix(colours[i] as number, edges[i * n + i] as number), sum)
     }
     colours.set(next)
   }
 }
 
 /** The same crowd with its groups in this order, and blocks (but those below 0) numbered in the order of first sight. */
-export function inOrder<G extends Group>({ groups, of, before }: Merged<G>, order: readonly number[]): Merged<G> {
+export function permuted<G extends Group>(
+  { groups, relation, idOrder }: CounterStateOf<G>,
+  order: readonly number[],
+): CounterStateOf<G> {
   const blocks = new Map<number, number>()
   return {
     groups: order.map(i => {
@@ -186,48 +205,53 @@ export function inOrder<G extends Group>({ groups, of, before }: Merged<G>, orde
       blocks.set(group.block, block)
       return { ...group, block }
     }),
-    of: order.map(i => order.map(j => (of[i] as readonly number[])[j] as number)),
-    before: drawn(before, order),
+    relation: order.map(i => order.map(j => (relation[i] as readonly number[])[j] as number)),
+    idOrder: inheritOrder(idOrder, order),
   }
 }
 
 /** Numbers that say all of a crowd but the names of its nodes. */
-export function written({ groups, of, before }: Crowd): number[] {
+export function encode({ groups, relation, idOrder }: CounterState): number[] {
   const numbers = [groups.length]
-  for (const { kind, block, open, who } of groups) numbers.push(kind, block, open, who.length)
-  for (const row of of) for (const bucket of row) numbers.push(bucket)
-  for (const row of before ?? []) {
-    const known = row.flatMap((is, j) => (is ? [j] : []))
-    numbers.push(known.length, ...known)
+  for (const { template, block, status, nodes } of groups) numbers.push(template, block, status, nodes.length)
+  for (const row of relation) for (const bucket of row) numbers.push(bucket)
+  for (const row of idOrder ?? []) {
+    const earlier = row.flatMap((isEarlier, j) => (isEarlier ? [j] : []))
+    numbers.push(earlier.length, ...earlier)
   }
   return numbers
 }
 
 /** The crowd that these numbers, from a place on, say; `who` gives the nodes their names, group by group. */
-export function readCrowd(
+export function decode(
   numbers: ArrayLike<number>,
   at: number,
-  who: (kind: number, count: number) => readonly number[],
-): Crowd {
+  assignNodes: (template: number, count: number) => readonly number[],
+): CounterState {
   const n = numbers[at] as number
   const groups: Group[] = []
   for (let i = 0; i < n; i++) {
     const from = at + 1 + 4 * i
-    const [kind, count] = [numbers[from] as number, numbers[from + 3] as number]
-    groups.push({ kind, block: numbers[from + 1] as number, open: numbers[from + 2] as number, who: who(kind, count) })
+    const [template, count] = [numbers[from] as number, numbers[from + 3] as number]
+    groups.push({
+      template,
+      block: numbers[from + 1] as number,
+      status: numbers[from + 2] as number,
+      nodes: assignNodes(template, count),
+    })
   }
   const from = at + 1 + 4 * n
-  const of = groups.map((_, i) => groups.map((__, j) => numbers[from + n * i + j] as number))
-  return { groups, of, before: readBefore(numbers, from + n * n, n) }
+  const relation = groups.map((_, i) => groups.map((__, j) => numbers[from + n * i + j] as number))
+  return { groups, relation, idOrder: decodeIdOrder(numbers, from + n * n, n) }
 }
 
-function readBefore(numbers: ArrayLike<number>, from: number, n: number): Before | undefined {
+function decodeIdOrder(numbers: ArrayLike<number>, from: number, n: number): IdOrder | undefined {
   if (from >= numbers.length) return undefined
-  const made = Array.from({ length: n }, () => Array<boolean>(n).fill(false))
+  const result = Array.from({ length: n }, () => Array<boolean>(n).fill(false))
   let at = from
-  for (const row of made) {
+  for (const row of result) {
     const count = numbers[at++] as number
     for (let k = 0; k < count; k++) row[numbers[at++] as number] = true
   }
-  return made
+  return result
 }

@@ -1,175 +1,194 @@
 import { type RingOrder, renamedOrder } from '../state/views/order-text.ts'
 import { packed } from '../tables/packing.ts'
+import {
+  type CounterState,
+  canonicalOrder,
+  encode,
+  type Group,
+  inheritOrder,
+  mergeGroups,
+  permuted,
+  sameLabel,
+} from './counter-state.ts'
+import type { RingOutcome } from './ring-search.ts'
 import { splitOff } from './ring-state.ts'
-import type { Way } from './ring-search.ts'
-import { arranged, type Crowd, drawn, type Group, inOrder, likeKind, merged, written } from './counter-state.ts'
-import type { Move } from './template.ts'
+import type { LocalStep } from './template.ts'
 import type { Templates } from './templates.ts'
 
 /** What happened in a ring. */
-export interface Rung {
+export interface RingEvent {
   /**
    * `formed`: the members installed their view and heard each other; `opened`: they installed it; `heard`: after that, or
    * when one of them spoke; `givenUp`: they go on in `parts`.
    */
-  readonly what: 'formed' | 'opened' | 'heard' | 'givenUp'
+  readonly kind: 'formed' | 'opened' | 'delivered' | 'interrupted'
   readonly members: readonly number[]
   readonly order: RingOrder
   /** Of the members of a ring that is open, those that have not installed the view. */
   readonly absent?: readonly number[]
-  readonly parts?: readonly (readonly number[])[]
+  readonly components?: readonly (readonly number[])[]
 }
 
 /** The same of nodes with other names. */
-export function renamedRung({ what, members, order, absent, parts }: Rung, to: (node: number) => number): Rung {
-  const all = (nodes: readonly number[]) => nodes.map(to).sort((a, b) => a - b)
+export function renamedEvent(
+  { kind, members, order, absent, components }: RingEvent,
+  to: (node: number) => number,
+): RingEvent {
+  const renamed = (nodes: readonly number[]) => nodes.map(to).sort((a, b) => a - b)
   return {
-    ...{ what, members: all(members), order: renamedOrder(order, to) },
-    ...(absent && { absent: all(absent) }),
-    ...(parts && { parts: parts.map(all) }),
+    ...{ kind, members: renamed(members), order: renamedOrder(order, to) },
+    ...(absent && { absent: renamed(absent) }),
+    ...(components && { components: components.map(renamed) }),
   }
 }
 
 /** Nodes and rings while a successor is made. */
-export interface Made {
-  readonly crowd: Crowd
+export interface Draft {
+  readonly counters: CounterState
   readonly monitors: number
-  readonly rings: readonly Rung[]
+  readonly events: readonly RingEvent[]
   /** Of each budget. */
-  readonly left: readonly number[]
+  readonly budgets: readonly number[]
   readonly breach?: string
 }
 
-export function blocksByNode({ groups }: Crowd): number[] {
+export function blocksByNode({ groups }: CounterState): number[] {
   const blocks: number[] = []
-  for (const { who, block } of groups) for (const one of who) blocks[one] = block
+  for (const { nodes, block } of groups) for (const node of nodes) blocks[node] = block
   return blocks
 }
 
 /** The crowd with one node of a group in a group of its own, which is at `at`. */
-export function single(crowd: Crowd, g: number): { crowd: Crowd; node: number; at: number } {
-  return { node: (crowd.groups[g] as Group).who[0] as number, ...some(crowd, g, 1) }
+export function isolateNode(counters: CounterState, g: number): { counters: CounterState; node: number; at: number } {
+  return { node: (counters.groups[g] as Group).nodes[0] as number, ...splitGroup(counters, g, 1) }
 }
 
 /** The same with so many of its first. */
-export function some(crowd: Crowd, g: number, count: number): { crowd: Crowd; at: number } {
-  if ((crowd.groups[g] as Group).who.length === count) return { crowd, at: g }
-  const made = splitOff(crowd.groups, crowd.of, g, count)
-  const from = made.groups.map((_, i) => (i < crowd.groups.length ? i : g))
-  return { crowd: { ...made, before: drawn(crowd.before, from) }, at: crowd.groups.length }
+export function splitGroup(counters: CounterState, g: number, count: number): { counters: CounterState; at: number } {
+  if ((counters.groups[g] as Group).nodes.length === count) return { counters, at: g }
+  const split = splitOff(counters.groups, counters.relation, g, count)
+  const from = split.groups.map((_, i) => (i < counters.groups.length ? i : g))
+  return { counters: { ...split, idOrder: inheritOrder(counters.idOrder, from) }, at: counters.groups.length }
 }
 
-export function groupOf({ groups }: Crowd, node: number): number {
-  return groups.findIndex(one => one.who.includes(node))
+export function groupOf({ groups }: CounterState, node: number): number {
+  return groups.findIndex(group => group.nodes.includes(node))
 }
 
 /** The crowd after a step of all of a group. */
-export function moved({ groups, of, before }: Crowd, at: number, { next, rest }: Move): Crowd {
+export function afterStep(
+  { groups, relation, idOrder }: CounterState,
+  at: number,
+  { next, unnamed }: LocalStep,
+): CounterState {
   const group = groups[at] as Group
-  const row = (of[at] as readonly number[]).map(b => (b < 0 ? b : (rest[b] as number)))
-  return { groups: groups.with(at, { ...group, kind: next }), of: of.with(at, row), before }
+  const row = (relation[at] as readonly number[]).map(b => (b < 0 ? b : (unnamed[b] as number)))
+  return { groups: groups.with(at, { ...group, template: next }), relation: relation.with(at, row), idOrder }
 }
 
 /** The crowd with another standing of some groups. */
-export function standing({ groups, of, before }: Crowd, open: (group: Group, at: number) => number): Crowd {
-  return { groups: groups.map((one, i) => ({ ...one, open: open(one, i) })), of, before }
+export function withStatuses(
+  { groups, relation, idOrder }: CounterState,
+  status: (group: Group, at: number) => number,
+): CounterState {
+  return { groups: groups.map((one, i) => ({ ...one, status: status(one, i) })), relation, idOrder }
 }
 
 /** As nodes are between rings: without what they do not need of the others. */
-export function rested(templates: Templates, crowd: Crowd): Crowd {
-  const groups = [...crowd.groups]
-  const of = [...crowd.of]
-  for (const [g, group] of crowd.groups.entries()) {
-    const { next, to } = templates.rested(group.kind)
-    if (next === group.kind) continue
-    groups[g] = { ...group, kind: next }
-    of[g] = (of[g] as readonly number[]).map(b => (b < 0 ? b : (to[b] as number)))
+export function betweenRings(templates: Templates, counters: CounterState): CounterState {
+  const groups = [...counters.groups]
+  const relation = [...counters.relation]
+  for (const [g, group] of counters.groups.entries()) {
+    const { next, to } = templates.betweenRings(group.template)
+    if (next === group.template) continue
+    groups[g] = { ...group, template: next }
+    relation[g] = (relation[g] as readonly number[]).map(b => (b < 0 ? b : (to[b] as number)))
   }
-  return { groups, of, before: crowd.before }
+  return { groups, relation, idOrder: counters.idOrder }
 }
 
 /** Of ways that come to the same, but for names of nodes and what happened in rings, the first. */
-export function unlike(ways: readonly Made[]): readonly Made[] {
-  if (ways.length < 2) return ways
-  const found = new Map<string, Made>()
-  for (const way of ways) {
-    const { groups, of, before } = way.crowd
-    const all = merged(groups, of, likeKind, before)
-    const name = packed([way.monitors, ...way.left, ...written(inOrder(all, arranged(all)))])
-    const known = `${name} ${way.breach}`
-    if (!found.has(known)) found.set(known, way)
+export function distinctDrafts(drafts: readonly Draft[]): readonly Draft[] {
+  if (drafts.length < 2) return drafts
+  const found = new Map<string, Draft>()
+  for (const draft of drafts) {
+    const { groups, relation, idOrder } = draft.counters
+    const merged = mergeGroups(groups, relation, sameLabel, idOrder)
+    const stateKey = packed([draft.monitors, ...draft.budgets, ...encode(permuted(merged, canonicalOrder(merged)))])
+    const key = `${stateKey} ${draft.breach}`
+    if (!found.has(key)) found.set(key, draft)
   }
   return [...found.values()]
 }
 
 /** The crowd with one group in another block. */
-export function within({ groups, of, before }: Crowd, at: number, block: number): Crowd {
-  return { groups: groups.with(at, { ...(groups[at] as Group), block }), of, before }
+export function inBlock({ groups, relation, idOrder }: CounterState, at: number, block: number): CounterState {
+  return { groups: groups.with(at, { ...(groups[at] as Group), block }), relation, idOrder }
 }
 
 /**
  * Some groups as a crowd of their own, without the order of ids, in an order that depends on them alone, so that rings that are
  * alike are one; with where each is. `blockOf` says what their blocks are there.
  */
-export function subOf(
-  { groups, of }: Crowd,
+export function restrictTo(
+  { groups, relation }: CounterState,
   members: readonly number[],
   blockOf: (group: number) => number = () => 0,
-): { crowd: Crowd; indices: readonly number[] } {
-  const inner = members.map(i => members.map(j => (of[i] as readonly number[])[j] as number))
-  const placed = members.map(i => {
-    const { kind, open, who } = groups[i] as Group
-    return { kind, block: blockOf(i), open, who }
+): { counters: CounterState; indices: readonly number[] } {
+  const inner = members.map(i => members.map(j => (relation[i] as readonly number[])[j] as number))
+  const selected = members.map(i => {
+    const { template, status, nodes } = groups[i] as Group
+    return { template, block: blockOf(i), status, nodes }
   })
-  const order = arranged({ groups: placed, of: inner })
+  const order = canonicalOrder({ groups: selected, relation: inner })
   const indices = order.map(i => members[i] as number)
   return {
     indices,
-    crowd: {
-      groups: order.map(i => placed[i] as Group),
-      of: indices.map(i => indices.map(j => (of[i] as readonly number[])[j] as number)),
+    counters: {
+      groups: order.map(i => selected[i] as Group),
+      relation: indices.map(i => indices.map(j => (relation[i] as readonly number[])[j] as number)),
     },
   }
 }
 
 /** What a ring of these groups came to, among the others; `rung` says more of what happened there. */
-export function apply(
-  { crowd, rings, left }: Made,
+export function applyOutcome(
+  { counters, events, budgets }: Draft,
   ring: readonly number[],
-  way: Way,
-  rung: Pick<Rung, 'what' | 'absent' | 'parts'>,
-): Made {
-  const names = ring.flatMap(i => (crowd.groups[i] as Group).who)
-  const order = renamedOrder(way.order, place => names[place] as number)
-  const all = { monitors: way.monitors, rings: [...rings, { ...rung, members: names, order }], left }
-  if (way.breach !== undefined) return { ...all, crowd, breach: way.breach }
+  outcome: RingOutcome,
+  event: Pick<RingEvent, 'kind' | 'absent' | 'components'>,
+): Draft {
+  const ringNodes = ring.flatMap(i => (counters.groups[i] as Group).nodes)
+  const order = renamedOrder(outcome.order, position => ringNodes[position] as number)
+  const common = { monitors: outcome.monitors, events: [...events, { ...event, members: ringNodes, order }], budgets }
+  if (outcome.breach !== undefined) return { ...common, counters, breach: outcome.breach }
   const others: number[] = []
-  for (let i = 0; i < crowd.groups.length; i++) if (!ring.includes(i)) others.push(i)
-  const from = way.parts.map(part => ring[part.block] as number)
+  for (let i = 0; i < counters.groups.length; i++) if (!ring.includes(i)) others.push(i)
+  const from = outcome.groups.map(group => ring[group.block] as number)
   const groups = [
-    ...others.map(i => crowd.groups[i] as Group),
-    ...way.parts.map(({ kind, who, open }, p) => ({
-      kind,
-      block: (crowd.groups[from[p] as number] as Group).block,
-      open,
-      who: who.map(place => names[place] as number),
+    ...others.map(i => counters.groups[i] as Group),
+    ...outcome.groups.map(({ template, nodes, status }, p) => ({
+      template,
+      block: (counters.groups[from[p] as number] as Group).block,
+      status,
+      nodes: nodes.map(position => ringNodes[position] as number),
     })),
   ]
-  const of: number[][] = []
+  const relation: number[][] = []
   for (const i of others) {
-    const row = crowd.of[i] as readonly number[]
-    const made: number[] = []
-    for (const j of others) made.push(row[j] as number)
-    for (const j of from) made.push(row[j] as number)
-    of.push(made)
+    const row = counters.relation[i] as readonly number[]
+    const nextRow: number[] = []
+    for (const j of others) nextRow.push(row[j] as number)
+    for (const j of from) nextRow.push(row[j] as number)
+    relation.push(nextRow)
   }
-  for (const [p, { out }] of way.parts.entries()) {
-    const row = crowd.of[from[p] as number] as readonly number[]
-    const made: number[] = []
-    for (const j of others) made.push(out[row[j] as number] as number)
-    for (const bucket of way.of[p] as readonly number[]) made.push(bucket)
-    of.push(made)
+  for (const [p, { outsiders }] of outcome.groups.entries()) {
+    const row = counters.relation[from[p] as number] as readonly number[]
+    const nextRow: number[] = []
+    for (const j of others) nextRow.push(outsiders[row[j] as number] as number)
+    for (const bucket of outcome.relation[p] as readonly number[]) nextRow.push(bucket)
+    relation.push(nextRow)
   }
-  const before = drawn(crowd.before, [...others, ...from])
-  return { ...all, crowd: { groups, of, before } }
+  const idOrder = inheritOrder(counters.idOrder, [...others, ...from])
+  return { ...common, counters: { groups, relation, idOrder } }
 }

@@ -4,72 +4,75 @@ import { renumbered } from '../tables/packing.ts'
 import { actionKinds } from '../world/actions.ts'
 import type { Taken } from '../world/taken.ts'
 import { isBefore } from './counter-state.ts'
-import type { Orbits } from './state-store.ts'
-import type { Needless } from './id-order-reduction.ts'
-import type { Deed, Orbit } from './successors.ts'
-import { type NamedDeed, Player } from './replayer.ts'
-import { renamedRung } from './counter-updates.ts'
+import { renamedEvent } from './counter-updates.ts'
+import type { DroppedConstraint } from './id-order-reduction.ts'
+import { type ConcreteAction, Replayer } from './replayer.ts'
 import { anywhere } from './splits.ts'
+import type { StateStore } from './state-store.ts'
+import type { Action, Orbit } from './successors.ts'
 
 /** A way through a model, node by node. */
-export interface PlayedWay {
+export interface ConcreteTrace {
   readonly parts: Parts
   /** Of a search over nodes without names, what was done, and which node stands for each. */
-  readonly deeds?: readonly NamedDeed[]
-  readonly roleFirst?: (node: number) => number
+  readonly actions?: readonly ConcreteAction[]
+  readonly firstOfRole?: (node: number) => number
   /** In every ring that was heard out all was heard. */
-  readonly whole?: boolean
+  readonly allDelivered?: boolean
   readonly first: Int32Array
   /** `action` counts nothing here; a breach has no state after it. */
   readonly steps: readonly Taken[]
 }
 
 /** A deed, and what the state after it no longer knows of the order of ids. */
-interface Done {
-  readonly deed: NamedDeed
-  readonly needless: readonly Needless[]
+interface PathStep {
+  readonly action: ConcreteAction
+  readonly dropped: readonly DroppedConstraint[]
 }
 
 /** The deeds from the first state to one, with each node by one name all along; with `last`, on by one more action. */
-export function deedsTo(orbits: Orbits, index: number, last?: number): NamedDeed[] {
+export function actionsTo(store: StateStore, index: number, last?: number): ConcreteAction[] {
   const chain: number[] = []
-  for (let at = index; at >= 0; at = orbits.parent(at)) chain.push(at)
+  for (let at = index; at >= 0; at = store.parent(at)) chain.push(at)
   chain.reverse()
-  const actions = [...chain.map(at => orbits.action(at)), ...(last === undefined ? [] : [last])]
-  const done: Done[] = []
-  let names: readonly number[] = orbits.templates.roleOf.map((_, i) => i)
+  const actionIndices = [...chain.map(at => store.action(at)), ...(last === undefined ? [] : [last])]
+  const path: PathStep[] = []
+  let names: readonly number[] = store.templates.roleOf.map((_, i) => i)
   let order = names
-  for (const [i, wanted] of actions.entries()) {
+  for (const [i, wanted] of actionIndices.entries()) {
     let count = 0
-    const note = (deed: Deed, next: Orbit) => {
+    const record = (action: Action, next: Orbit) => {
       if (count++ !== wanted) return
-      const needless: Needless[] = []
-      const after = orbits.canonical(next, one =>
-        needless.push({ first: named(one.first, names), second: named(one.second, names) }),
+      const dropped: DroppedConstraint[] = []
+      const after = store.canonical(next, constraint =>
+        dropped.push({ first: lookUp(constraint.first, names), second: lookUp(constraint.second, names) }),
       )
-      done.push({ deed: renamedDeed(deed, names), needless })
-      order = orderIn(after, names)
-      names = namesAfter(orbits, after, names)
+      path.push({ action: renamedAction(action, names), dropped })
+      order = linearExtension(after, names)
+      names = namesAfter(store, after, names)
     }
-    if (i === 0) orbits.begin(note)
-    else for (const _ of orbits.moves.expand(orbits.at(chain[i - 1] as number), (deed, next) => note(deed, next)));
+    if (i === 0) store.begin(record)
+    else for (const _ of store.successors.expand(store.at(chain[i - 1] as number), record));
   }
-  return placed(inOrderOfIds(done, order, orbits.templates.ordering?.op === 'max'))
+  return placeDownNodes(assignIds(path, order, store.templates.idOrderUse?.op === 'max'))
 }
 
-function named(nodes: readonly number[], names: readonly number[]): number[] {
-  return nodes.map(one => names[one] as number)
+function lookUp(nodes: readonly number[], names: readonly number[]): number[] {
+  return nodes.map(node => names[node] as number)
 }
 
 /** An order of all nodes that goes with what is known of it in a state. */
-function orderIn({ crowd }: Orbit, names: readonly number[]): number[] {
-  const before = names.map((): number[] => [])
-  for (const [i, { who }] of crowd.groups.entries())
-    for (const [j, other] of crowd.groups.entries())
-      if (isBefore(crowd, j, i)) for (const one of named(who, names)) before[one]?.push(...named(other.who, names))
+function linearExtension({ counters }: Orbit, names: readonly number[]): number[] {
+  const predecessors = names.map((): number[] => [])
+  for (const [i, { nodes }] of counters.groups.entries())
+    for (const [j, other] of counters.groups.entries())
+      if (isBefore(counters, j, i))
+        for (const node of lookUp(nodes, names)) predecessors[node]?.push(...lookUp(other.nodes, names))
   const order: number[] = []
   while (order.length < names.length) {
-    const next = before.findIndex((all, i) => !order.includes(i) && all.every(one => order.includes(one)))
+    const next = predecessors.findIndex((earlier, i) =>
+      !order.includes(i) && earlier.every(node => order.includes(node)),
+    )
     if (next < 0) throw new RangeError('the order of nodes is cyclic')
     order.push(next)
   }
@@ -80,146 +83,157 @@ function orderIn({ crowd }: Orbit, names: readonly number[]): number[] {
  * The deeds with nodes by their places in an order of ids: in the end, this one. Before that, who was known to come first, until
  * it made no difference, is called by those of the names that come first.
  */
-function inOrderOfIds(done: readonly Done[], order: readonly number[], reverse: boolean): NamedDeed[] {
-  const made: NamedDeed[] = []
-  const places: number[] = []
-  for (const [place, node] of order.entries()) places[node] = reverse ? order.length - 1 - place : place
-  for (const { deed, needless } of [...done].reverse()) {
-    for (const { first, second } of [...needless].reverse()) {
-      const both = named([...first, ...second], places).sort((a, b) => (reverse ? b - a : a - b))
-      for (const [i, node] of [...first, ...second].entries()) places[node] = both[i] as number
+function assignIds(path: readonly PathStep[], order: readonly number[], reverse: boolean): ConcreteAction[] {
+  const result: ConcreteAction[] = []
+  const ranks: number[] = []
+  for (const [rank, node] of order.entries()) ranks[node] = reverse ? order.length - 1 - rank : rank
+  for (const { action, dropped } of [...path].reverse()) {
+    for (const { first, second } of [...dropped].reverse()) {
+      const both = lookUp([...first, ...second], ranks).sort((a, b) => (reverse ? b - a : a - b))
+      for (const [i, node] of [...first, ...second].entries()) ranks[node] = both[i] as number
     }
-    made.push(reordered(deed, [...places]))
+    result.push(withRanks(action, [...ranks]))
   }
-  return made.reverse()
+  return result.reverse()
 }
 
-function reordered({ blocks, beside, ...deed }: NamedDeed, ranks: readonly number[]): NamedDeed {
-  const to = (one: number) => ranks[one] as number
+function withRanks({ blocks, neighbour, ...action }: ConcreteAction, ranks: readonly number[]): ConcreteAction {
+  const rankOf = (node: number) => ranks[node] as number
   return {
-    ...deed,
-    node: to(deed.node),
+    ...action,
+    node: rankOf(action.node),
     ...(blocks && { blocks: blocks.map((_, i) => blocks[ranks.indexOf(i)] as number) }),
-    ...(beside !== undefined && { beside: to(beside) }),
-    rings: deed.rings.map(one => renamedRung(one, to)),
+    ...(neighbour !== undefined && { neighbour: rankOf(neighbour) }),
+    events: action.events.map(event => renamedEvent(event, rankOf)),
   }
 }
 
 /** Puts those who are down, and may be anywhere, where they start later. */
-function placed(deeds: readonly NamedDeed[]): NamedDeed[] {
-  const beside = new Map<number, number>()
+function placeDownNodes(actions: readonly ConcreteAction[]): ConcreteAction[] {
+  const neighbours = new Map<number, number>()
   const blockOf = (node: number, blocks: readonly number[]): number => {
     const seen = new Set<number>()
-    for (let at: number | undefined = node; at !== undefined && !seen.has(at); at = beside.get(at)) {
+    for (let at: number | undefined = node; at !== undefined && !seen.has(at); at = neighbours.get(at)) {
       if (blocks[at] !== anywhere) return blocks[at] as number
       seen.add(at)
     }
     return blocks.find(block => block !== anywhere) ?? 0
   }
-  const made: NamedDeed[] = []
-  for (const deed of [...deeds].reverse()) {
-    const { blocks, node, beside: other } = deed
+  const result: ConcreteAction[] = []
+  for (const action of [...actions].reverse()) {
+    const { blocks, node, neighbour: other } = action
     if (!blocks) {
-      if (actionKinds[deed.kind] === 'restart' && other !== undefined) beside.set(node, other)
-      made.push(deed)
+      if (actionKinds[action.kind] === 'restart' && other !== undefined) neighbours.set(node, other)
+      result.push(action)
       continue
     }
-    const all = blocks.map((_, i) => blockOf(i, blocks))
-    made.push({ ...deed, blocks: renumbered(all) })
+    const resolved = blocks.map((_, i) => blockOf(i, blocks))
+    result.push({ ...action, blocks: renumbered(resolved) })
     // Before everything was divided anew, or was whole again, who was down may have been elsewhere.
-    if (other === undefined) beside.clear()
+    if (other === undefined) neighbours.clear()
     else
-      for (const [i, block] of blocks.entries()) if (block === Math.max(...blocks) && i !== other) beside.set(i, other)
+      for (const [i, block] of blocks.entries())
+        if (block === Math.max(...blocks) && i !== other) neighbours.set(i, other)
   }
-  return made.reverse()
+  return result.reverse()
 }
 
-function renamedDeed({ kind, node, arg, blocksOf, beside, rings }: Deed, names: readonly number[]): NamedDeed {
-  const to = (one: number) => names[one] as number
+function renamedAction(
+  { kind, node, arg, blocksOf, neighbour, events }: Action,
+  names: readonly number[],
+): ConcreteAction {
+  const to = (index: number) => names[index] as number
   const blocks = blocksOf?.()
   const moved: number[] = []
   for (const [i, block] of (blocks ?? []).entries()) moved[to(i)] = block
   return {
     ...{ kind, node: to(node), arg, ...(blocks && { blocks: moved }) },
-    ...(beside !== undefined && { beside: to(beside) }),
-    rings: rings.map(one => renamedRung(one, to)),
+    ...(neighbour !== undefined && { neighbour: to(neighbour) }),
+    events: events.map(event => renamedEvent(event, to)),
   }
 }
 
 /** The names of the nodes of a state once it is kept. Those of a group may be exchanged. */
-function namesAfter({ templates }: Orbits, state: Orbit, names: readonly number[]): number[] {
+function namesAfter({ templates }: StateStore, state: Orbit, names: readonly number[]): number[] {
   const { roles } = templates
   const next = roles.map(() => 0)
-  const made: number[] = []
-  for (const { kind, who } of state.crowd.groups) {
-    const { role } = templates.at(kind)
-    for (const name of named(who, names).sort((a, b) => a - b)) {
-      made[(roles[role] as readonly number[])[next[role] as number] as number] = name
+  const result: number[] = []
+  for (const { template, nodes } of state.counters.groups) {
+    const { role } = templates.at(template)
+    for (const name of lookUp(nodes, names).sort((a, b) => a - b)) {
+      result[(roles[role] as readonly number[])[next[role] as number] as number] = name
       next[role] = (next[role] as number) + 1
     }
   }
-  return made
+  return result
 }
 
 /** Does deeds one by one with every node for itself and nothing left out. */
-export function played(parts: Parts, deeds: readonly NamedDeed[], roleFirst: (node: number) => number): PlayedWay {
-  const player = new Player(parts, roleFirst)
-  const [begin, ...rest] = deeds
-  player.begin(begin?.rings ?? [])
-  const first = player.state.slice()
-  const steps = rest.map((deed, action) => {
-    const { arg, why, breach } = player.play(deed)
+export function replay(
+  parts: Parts,
+  actions: readonly ConcreteAction[],
+  firstOfRole: (node: number) => number,
+): ConcreteTrace {
+  const replayer = new Replayer(parts, firstOfRole)
+  const [initial, ...rest] = actions
+  replayer.begin(initial?.events ?? [])
+  const first = replayer.state.slice()
+  const steps = rest.map((action, index) => {
+    const { arg, why, breach } = replayer.play(action)
     return {
-      ...{ action, kind: deed.kind, node: deed.node, arg, next: player.state.slice() },
+      ...{ action: index, kind: action.kind, node: action.node, arg, next: replayer.state.slice() },
       ...(why.length > 0 && { why: why.join('; ') }),
       ...(breach !== undefined && { breach }),
     }
   })
-  return { parts, first, steps, deeds, roleFirst, whole: player.whole }
+  return { parts, first, steps, actions, firstOfRole, allDelivered: replayer.allDelivered }
 }
 
 /**
  * The same, with rings in which all speak first and are heard in the order of ids wherever the way still leads there: what is told of
  * an order is then what matters.
  */
-export function plainest(
+export function replaySimplified(
   parts: Parts,
-  deeds: readonly NamedDeed[],
-  roleFirst: (node: number) => number,
-  leads: (way: PlayedWay) => boolean,
-): PlayedWay {
-  let best = played(parts, deeds, roleFirst)
-  if (best.steps.every(one => one.why === undefined)) return best
-  let now = deeds
-  for (const [d, { rings }] of deeds.entries())
-    for (const [r, ring] of rings.entries()) {
-      if (ring.what !== 'formed' && ring.what !== 'heard') continue
-      const one = now[d] as NamedDeed
-      const tried = now.with(d, { ...one, rings: one.rings.with(r, { ...ring, order: plain(ring.order) }) })
-      const way = played(parts, tried, roleFirst)
-      if (!way.whole || !leads(way)) continue
-      now = tried
-      best = way
+  actions: readonly ConcreteAction[],
+  firstOfRole: (node: number) => number,
+  violates: (trace: ConcreteTrace) => boolean,
+): ConcreteTrace {
+  let best = replay(parts, actions, firstOfRole)
+  if (best.steps.every(step => step.why === undefined)) return best
+  let current = actions
+  for (const [d, { events }] of actions.entries())
+    for (const [r, event] of events.entries()) {
+      if (event.kind !== 'formed' && event.kind !== 'delivered') continue
+      const action = current[d] as ConcreteAction
+      const candidate = current.with(d, {
+        ...action,
+        events: action.events.with(r, { ...event, order: plain(event.order) }),
+      })
+      const trace = replay(parts, candidate, firstOfRole)
+      if (!trace.allDelivered || !violates(trace)) continue
+      current = candidate
+      best = trace
     }
   return best
 }
 
 /** What the machines of each node were asked and wrote on a way: by node, then site. */
-export type Answers = readonly ReadonlyMap<string, ReadonlySet<boolean>>[]
+export type ConditionValues = readonly ReadonlyMap<string, ReadonlySet<boolean>>[]
 
 /** Goes a way once more and listens. */
-export function answersOn({ parts, deeds, roleFirst }: PlayedWay): Answers {
-  const heard = parts.locals.map(() => new Map<string, Set<boolean>>())
-  if (!deeds || !roleFirst) return heard
-  let player: Player | undefined
+export function conditionValuesOn({ parts, actions, firstOfRole }: ConcreteTrace): ConditionValues {
+  const values = parts.locals.map(() => new Map<string, Set<boolean>>())
+  if (!actions || !firstOfRole) return values
+  let replayer: Replayer | undefined
   const fresh = new Parts(parts.model, (machine, site, held) => {
-    const of = heard[player?.node ?? 0] as Map<string, Set<boolean>>
+    const ofNode = values[replayer?.node ?? 0] as Map<string, Set<boolean>>
     const name = `${machine} ${site}`
-    if (held !== undefined) of.set(name, (of.get(name) ?? new Set()).add(held))
+    if (held !== undefined) ofNode.set(name, (ofNode.get(name) ?? new Set()).add(held))
   })
-  player = new Player(fresh, roleFirst, parts)
-  const [begin, ...rest] = deeds
-  player.begin(begin?.rings ?? [])
-  for (const deed of rest) player.play(deed)
-  return heard
+  replayer = new Replayer(fresh, firstOfRole, parts)
+  const [initial, ...rest] = actions
+  replayer.begin(initial?.events ?? [])
+  for (const action of rest) replayer.play(action)
+  return values
 }

@@ -11,8 +11,8 @@ import {
   setOf,
   type Value,
 } from '../../core/value.ts'
-import { Anew, Forgetting, forAll, forgetful, holesIn } from './data-abstraction.ts'
-import type { Hole } from './abstract-set.ts'
+import type { AbstractSlot } from './abstract-set.ts'
+import { AbstractionRefined, abstractState, DataAbstraction, forAllValues, slotsIn } from './data-abstraction.ts'
 
 type Notes = SortedMap<number, Rec & { readonly moods: SortedSet<Value> }>
 
@@ -27,24 +27,24 @@ const machine = {
 } as unknown as AnyMachine
 
 const state = (moods: Readonly<Record<number, readonly string[]>>): readonly MachineState[] => {
-  const notes = mapOf(Object.entries(moods).map(([node, all]) => [Number(node), rec({ moods: setOf(all) })]))
+  const notes = mapOf(Object.entries(moods).map(([node, names]) => [Number(node), rec({ moods: setOf(names) })]))
   return [{ notes, count: 0 } as unknown as MachineState]
 }
 const notesOf = ([one]: readonly MachineState[]) => (one as unknown as { readonly notes: Notes }).notes
-const moodsOf = (all: readonly MachineState[], node: number) => notesOf(all).get(node)?.moods as SortedSet<Value>
+const moodsOf = (states: readonly MachineState[], node: number) => notesOf(states).get(node)?.moods as SortedSet<Value>
 
 /** A state of node 1 in which what 2 and 3 said is forgotten; each was calm, or calm and cross. */
-function forgetfulState() {
-  const forgetting = new Forgetting()
-  const told = state({ 1: ['Calm'], 2: ['Calm'], 3: ['Calm', 'Cross'] })
+function abstractedState() {
+  const abstraction = new DataAbstraction()
+  const concrete = state({ 1: ['Calm'], 2: ['Calm'], 3: ['Calm', 'Cross'] })
   for (;;)
     try {
-      const parts = forgetting.partsOf([machine])
-      const forgot = forgetful(forgetting, parts, told, 1, false)
-      forgetting.settle(() => false)
-      return { forgetting, parts, forgot }
+      const fields = abstraction.fieldsOf([machine])
+      const abstracted = abstractState(abstraction, fields, concrete, 1, false)
+      abstraction.recheck(() => false)
+      return { abstraction, fields, abstracted }
     } catch (error) {
-      if (!(error instanceof Anew)) throw error
+      if (!(error instanceof AbstractionRefined)) throw error
     }
 }
 
@@ -54,22 +54,22 @@ const always =
   () =>
     one
 
-describe('what is forgotten of others', () => {
-  it('is learnt before it is forgotten, and nothing is forgotten of oneself', () => {
-    const { forgetting, parts, forgot } = forgetfulState()
-    expect(holesIn(parts, forgot).map(hole => hole.node)).toEqual([2, 3])
-    expect(moodsOf(forgot, 1).items).toEqual(['Calm'])
-    const values = forgetting.valuesOf(holesIn(parts, forgot)[0] as Hole)
+describe('the abstraction of data about peers', () => {
+  it('records each value that it abstracts, and leaves the entry of the node itself concrete', () => {
+    const { abstraction, fields, abstracted } = abstractedState()
+    expect(slotsIn(fields, abstracted).map(slot => slot.node)).toEqual([2, 3])
+    expect(moodsOf(abstracted, 1).items).toEqual(['Calm'])
+    const values = abstraction.valuesOf(slotsIn(fields, abstracted)[0] as AbstractSlot)
     expect(values.map(one => (one as SortedSet<Value>).items)).toEqual([['Calm'], ['Calm', 'Cross']])
-    expect(forgetting.isUnsettled).toBe(false)
-    forgetful(forgetting, parts, state({ 1: [], 2: [] }), 1, false)
-    expect(() => forgetting.settle(() => false)).toThrow(Anew)
+    expect(abstraction.needsRecheck).toBe(false)
+    abstractState(abstraction, fields, state({ 1: [], 2: [] }), 1, false)
+    expect(() => abstraction.recheck(() => false)).toThrow(AbstractionRefined)
   })
 
-  it('is one thing where all values answer alike, and several where they do not', () => {
-    const { forgetting, parts, forgot } = forgetfulState()
+  it('splits cases only for a query whose answer differs between the possible values', () => {
+    const { abstraction, fields, abstracted } = abstractedState()
     const asked = <T>(ask: (moods: SortedSet<Value>) => T) => [
-      ...forAll(forgetting, parts, forgot, 1, shown => always(ask(moodsOf(shown, 2)))).all,
+      ...forAllValues(abstraction, fields, abstracted, 1, input => always(ask(moodsOf(input, 2)))).results,
     ]
     expect(asked(moods => moods.has('Calm'))).toEqual([true])
     expect(asked(moods => moods.has('Cross')).sort()).toEqual([false, true])
@@ -78,101 +78,105 @@ describe('what is forgotten of others', () => {
     expect(asked(moods => [...moods].length).sort()).toEqual([1, 2])
   })
 
-  it('is kept in the middle of rings when it made a difference again and again', () => {
-    const { forgetting, parts, forgot } = forgetfulState()
-    const ask = (forgot: readonly MachineState[]) =>
-      forAll(forgetting, parts, forgot, 1, shown => always(moodsOf(shown, 2).has('Cross')))
-    for (let times = 0; times < 2_000; times++) ask(forgot)
-    const told = { 1: [], 2: ['Calm'] }
-    for (const moods of [told, { ...told, 2: ['Calm', 'Cross'] }]) forgetful(forgetting, parts, state(moods), 1, true)
-    forgetting.settle(() => true)
-    const meanwhile = forgetful(forgetting, parts, state(told), 1, true)
+  it('keeps a field concrete within rings after too many case splits', () => {
+    const { abstraction, fields, abstracted } = abstractedState()
+    const ask = (abstracted: readonly MachineState[]) =>
+      forAllValues(abstraction, fields, abstracted, 1, input => always(moodsOf(input, 2).has('Cross')))
+    for (let times = 0; times < 2_000; times++) ask(abstracted)
+    const concrete = { 1: [], 2: ['Calm'] }
+    for (const moods of [concrete, { ...concrete, 2: ['Calm', 'Cross'] }])
+      abstractState(abstraction, fields, state(moods), 1, true)
+    abstraction.recheck(() => true)
+    const midRing = abstractState(abstraction, fields, state(concrete), 1, true)
     let times = 0
     expect(() => {
-      for (; times < 10_000; times++) ask(meanwhile)
-    }).toThrow(Anew)
+      for (; times < 10_000; times++) ask(midRing)
+    }).toThrow(AbstractionRefined)
     expect(times).toBe(999)
-    expect(forgetful(forgetting, parts, state(told), 1, true)).toEqual(state(told))
-    expect(forgetful(forgetting, parts, state(told), 1, false)).not.toEqual(state(told))
+    expect(abstractState(abstraction, fields, state(concrete), 1, true)).toEqual(state(concrete))
+    expect(abstractState(abstraction, fields, state(concrete), 1, false)).not.toEqual(state(concrete))
   })
 
-  it('stays forgotten where it was not asked for, and where nothing came of asking', () => {
-    const { forgetting, parts, forgot } = forgetfulState()
-    const nodes = (all: readonly MachineState[]) => holesIn(parts, all).map(hole => hole.node)
-    const inVain = forAll(forgetting, parts, forgot, 1, shown => {
-      moodsOf(shown, 3).has('Cross')
-      return whole => whole(shown)
+  it('keeps a slot abstract if it is not read, or if all its values give one result', () => {
+    const { abstraction, fields, abstracted } = abstractedState()
+    const nodes = (states: readonly MachineState[]) => slotsIn(fields, states).map(slot => slot.node)
+    const irrelevant = forAllValues(abstraction, fields, abstracted, 1, input => {
+      moodsOf(input, 3).has('Cross')
+      return restore => restore(input)
     })
-    expect(inVain.all.map(nodes)).toEqual([[2, 3]])
-    const { all: ends, looked } = forAll(forgetting, parts, forgot, 1, shown => {
-      const count = moodsOf(shown, 3).has('Cross') ? 1 : 0
-      return whole => whole([{ ...shown[0], count } as unknown as MachineState])
+    expect(irrelevant.results.map(nodes)).toEqual([[2, 3]])
+    const { results: ends, splitOn } = forAllValues(abstraction, fields, abstracted, 1, input => {
+      const count = moodsOf(input, 3).has('Cross') ? 1 : 0
+      return restore => restore([{ ...input[0], count } as unknown as MachineState])
     })
     expect(ends.map(nodes)).toEqual([[2], [2]])
     expect(ends.map(end => moodsOf(end, 3).size).sort()).toEqual([1, 2])
-    expect(looked.map(hole => hole.node)).toEqual([3])
+    expect(splitOn.map(slot => slot.node)).toEqual([3])
   })
 
-  it('is like another set where it may be that one', () => {
-    const { forgetting, parts, forgot } = forgetfulState()
-    const isLike = (moods: readonly string[]) => (shown: readonly MachineState[]) => {
-      const [entry, other] = [notesOf(shown).get(2), rec({ moods: setOf(moods) })]
+  it('compares equal to a set only in the case where it has that value', () => {
+    const { abstraction, fields, abstracted } = abstractedState()
+    const isLike = (moods: readonly string[]) => (input: readonly MachineState[]) => {
+      const [entry, other] = [notesOf(input).get(2), rec({ moods: setOf(moods) })]
       return always(`${same(entry, other)} ${same(other, entry)} ${compare(entry, other) === 0}`)
     }
-    const like = (moods: readonly string[]) => [...forAll(forgetting, parts, forgot, 1, isLike(moods)).all].sort()
+    const like = (moods: readonly string[]) =>
+      [...forAllValues(abstraction, fields, abstracted, 1, isLike(moods)).results].sort()
     expect(like(['Calm'])).toEqual(['false false false', 'true true true'])
     expect(like(['Cross'])).toEqual(['false false false'])
   })
 
-  it('is kept from then on once it makes a difference, or has too many values', () => {
-    const { forgetting, parts, forgot } = forgetfulState()
-    expect(() => moodsOf(forgetting.shown(parts, forgot, 1), 2).has('Calm')).not.toThrow()
-    expect(() => moodsOf(forgetting.shown(parts, forgot, 1), 2).has('Cross')).toThrow(Anew)
-    expect(forgetting.partsOf([machine])).toEqual([])
+  it('is refined when a property depends on a field, or the field has too many values', () => {
+    const { abstraction, fields, abstracted } = abstractedState()
+    expect(() => moodsOf(abstraction.forProperties(fields, abstracted, 1), 2).has('Calm')).not.toThrow()
+    expect(() => moodsOf(abstraction.forProperties(fields, abstracted, 1), 2).has('Cross')).toThrow(AbstractionRefined)
+    expect(abstraction.fieldsOf([machine])).toEqual([])
 
-    const other = new Forgetting()
-    const [part] = other.partsOf([machine])
-    if (!part) throw new Error('there is one')
-    for (let i = 0; i < 9; i++) other.forgot(part, setOf([`${i}`]), false)
-    expect(() => other.settle(() => true)).toThrow(Anew)
-    expect(other.partsOf([machine])).toEqual([])
+    const other = new DataAbstraction()
+    const [field] = other.fieldsOf([machine])
+    if (!field) throw new Error('the machine has an abstracted field')
+    for (let i = 0; i < 9; i++) other.abstractValue(field, setOf([`${i}`]), false)
+    expect(() => other.recheck(() => true)).toThrow(AbstractionRefined)
+    expect(other.fieldsOf([machine])).toEqual([])
   })
 
-  it('need not begin anew where all steps come to the same, unless a property asked for it', () => {
+  it('needs no restart for a new value that changes no step, unless a property has read the field', () => {
     const learning = () => {
-      const { forgetting, parts, forgot } = forgetfulState()
+      const { abstraction, fields, abstracted } = abstractedState()
       return {
-        ...{ forgetting, parts, forgot },
-        learn: () => forgetful(forgetting, parts, state({ 1: [], 2: [] }), 1, false),
+        ...{ abstraction, fields, abstracted },
+        learn: () => abstractState(abstraction, fields, state({ 1: [], 2: [] }), 1, false),
       }
     }
-    const { forgetting, forgot, parts, learn } = learning()
+    const { abstraction, abstracted, fields, learn } = learning()
     learn()
     const asked: boolean[] = []
-    forgetting.settle(isNews => {
-      asked.push(isNews(holesIn(parts, forgot)[0] as Hole))
+    abstraction.recheck(hasGrown => {
+      asked.push(hasGrown(slotsIn(fields, abstracted)[0] as AbstractSlot))
       // Looking at it may teach more: it is asked again.
-      if (asked.length === 1) forgetful(forgetting, parts, state({ 1: [], 2: ['Cross'] }), 1, false)
+      if (asked.length === 1) abstractState(abstraction, fields, state({ 1: [], 2: ['Cross'] }), 1, false)
       return true
     })
     expect(asked).toEqual([true, true])
-    expect(forgetting.isUnsettled).toBe(false)
+    expect(abstraction.needsRecheck).toBe(false)
 
     const other = learning()
-    moodsOf(other.forgetting.shown(other.parts, other.forgot, 1), 2).has('Calm')
+    moodsOf(other.abstraction.forProperties(other.fields, other.abstracted, 1), 2).has('Calm')
     other.learn()
-    expect(() => other.forgetting.settle(() => true)).toThrow(Anew)
+    expect(() => other.abstraction.recheck(() => true)).toThrow(AbstractionRefined)
   })
 
-  it('is forgotten in the middle of a ring under another name, which between two rings it loses, or is known again', () => {
-    const { forgetting, parts } = forgetfulState()
-    const rest = forgetful(forgetting, parts, state({ 1: [], 2: ['Calm'] }), 1, false)
-    const meanwhile = forgetful(forgetting, parts, state({ 1: [], 2: ['Calm'] }), 1, true)
-    expect(moodsOf(meanwhile, 2)).not.toBe(moodsOf(rest, 2))
-    expect(forgetful(forgetting, parts, meanwhile, 1, true)).toEqual(meanwhile)
-    expect(forgetful(forgetting, parts, meanwhile, 1, false)).toEqual(rest)
-    expect(() => forgetting.refute(holesIn(parts, rest))).toThrow(Anew)
-    expect(() => forgetful(forgetting, parts, meanwhile, 1, false)).toThrow(Anew)
-    expect(forgetful(forgetting, parts, state({ 1: [], 2: ['Calm'] }), 1, true)).toEqual(state({ 1: [], 2: ['Calm'] }))
+  it('converts the mid-ring placeholder between rings, and is refined if the field is concrete there', () => {
+    const { abstraction, fields } = abstractedState()
+    const betweenRings = abstractState(abstraction, fields, state({ 1: [], 2: ['Calm'] }), 1, false)
+    const midRing = abstractState(abstraction, fields, state({ 1: [], 2: ['Calm'] }), 1, true)
+    expect(moodsOf(midRing, 2)).not.toBe(moodsOf(betweenRings, 2))
+    expect(abstractState(abstraction, fields, midRing, 1, true)).toEqual(midRing)
+    expect(abstractState(abstraction, fields, midRing, 1, false)).toEqual(betweenRings)
+    expect(() => abstraction.refine(slotsIn(fields, betweenRings))).toThrow(AbstractionRefined)
+    expect(() => abstractState(abstraction, fields, midRing, 1, false)).toThrow(AbstractionRefined)
+    expect(
+      abstractState(abstraction, fields, state({ 1: [], 2: ['Calm'] }), 1, true),
+    ).toEqual(state({ 1: [], 2: ['Calm'] }))
   })
 })

@@ -1,15 +1,15 @@
 import { equalNumbers, packed } from '../tables/packing.ts'
 import { Interner } from '../tables/pairs.ts'
-import type { Outlooks } from './bisimulation.ts'
-import type { Pulse } from './work.ts'
-import type { Move } from './template.ts'
+import type { Bisimulation } from './bisimulation.ts'
+import type { LocalStep } from './template.ts'
 import type { Templates } from './templates.ts'
+import type { ChargeWork } from './work.ts'
 
 /** In the queue of who hears: not a payload, but its turn to speak; behind it stands what it may say then. */
-export const itsTurn = -1
+export const ownTurn = -1
 
 /** Members of a ring who are still to be heard with the same: so many of a bucket of whoever hears them. */
-export interface Speakers {
+export interface Senders {
   readonly bucket: number
   /** Payloads, oldest first; one of `Hearing.options` stands for any of these sequences of payloads. */
   readonly queue: readonly number[]
@@ -17,24 +17,24 @@ export interface Speakers {
 }
 
 /** Payloads, in a row. */
-export type Word = readonly number[]
+export type Sequence = readonly number[]
 
 /** What comes of a speaker being heard, the bucket in which it is then, and what it is to be heard with next. */
-interface Next {
-  readonly move: Move
+interface Delivery {
+  readonly step: LocalStep
   readonly to: number
-  readonly more: Word
+  readonly remaining: Sequence
 }
 
 /** What somebody comes to who has heard them all. */
-export interface Settled {
-  readonly kind: number
+export interface ConfluentResult {
+  readonly template: number
   /** By bucket before, where those of it are who said nothing; -1 for nobody. */
-  readonly silent: readonly number[]
+  readonly silentBuckets: readonly number[]
   /** By the speakers that were given, where they are. */
-  readonly spoke: readonly number[]
+  readonly senderBuckets: readonly number[]
   /** What monitors that had heard nothing come to; of `Hearing.emissions`. */
-  readonly told: number
+  readonly monitors: number
 }
 
 /**
@@ -43,218 +43,238 @@ export interface Settled {
  * going through all orders of what one member hears, which are few, since who is alike is one to it; they are shared by all
  * rings in which a member like it hears the same. Where members have turns to speak, an order also says when its own turn comes.
  */
-export class Hearing {
+export class DeliveryOrders {
   readonly #templates: Templates
-  readonly #pulse: Pulse
-  readonly #outlooks: Outlooks | undefined
-  readonly #known = new Map<string, Settled | undefined>()
-  readonly #said = new Map<string, number | undefined>()
-  readonly #options = new Interner<readonly Word[]>()
-  readonly #emissions = new Map<number, readonly Move[]>()
-  #asked = 0
+  readonly #charge: ChargeWork
+  readonly #bisimulation: Bisimulation | undefined
+  readonly #results = new Map<string, ConfluentResult | undefined>()
+  readonly #turnSequences = new Map<string, number | undefined>()
+  readonly #alternatives = new Interner<readonly Sequence[]>()
+  readonly #emittingSteps = new Map<number, readonly LocalStep[]>()
+  #misses = 0
 
   /** `outlooks`: of a ring that lasts, where members that come to the same of these are one. */
-  constructor(templates: Templates, pulse: Pulse, outlooks?: Outlooks) {
+  constructor(templates: Templates, charge: ChargeWork, bisimulation?: Bisimulation) {
     this.#templates = templates
-    this.#pulse = pulse
-    this.#outlooks = outlooks
+    this.#charge = charge
+    this.#bisimulation = bisimulation
   }
 
   /** Of the steps on the way, enough to tell monitors to which neither order nor number matters. */
-  emissions(told: number): readonly Move[] {
-    return this.#emissions.get(told) ?? []
+  emittingSteps(monitors: number): readonly LocalStep[] {
+    return this.#emittingSteps.get(monitors) ?? []
   }
 
   /**
    * Where hearing all of these leads, when every order leads there, with the same emissions; `undefined` when orders differ,
    * when somebody has something to say to what it hears, or breaches. No two of the speakers are of one bucket with one queue.
    */
-  settled(kind: number, speakers: readonly Speakers[]): Settled | undefined {
-    const order = [...speakers.keys()].sort((a, b) => byText(speakers[a] as Speakers, speakers[b] as Speakers))
-    const sorted = order.map(i => speakers[i] as Speakers)
-    const found = this.#remembered(kind, sorted)
-    if (!found) return undefined
-    const spoke: number[] = []
-    for (const [i, at] of order.entries()) spoke[at] = found.spoke[i] as number
-    return { ...found, spoke }
+  confluentResult(template: number, senders: readonly Senders[]): ConfluentResult | undefined {
+    const order = [...senders.keys()].sort((a, b) => compareSenders(senders[a] as Senders, senders[b] as Senders))
+    const sorted = order.map(i => senders[i] as Senders)
+    const result = this.#cachedResult(template, sorted)
+    if (!result) return undefined
+    const senderBuckets: number[] = []
+    for (const [i, at] of order.entries()) senderBuckets[at] = result.senderBuckets[i] as number
+    return { ...result, senderBuckets }
   }
 
   /** What stands for any of these in the queue of a speaker. */
-  options(words: readonly Word[]): number {
-    const sorted = [...new Map(words.map(one => [packed(one), one]))].sort(([a], [b]) => (a < b ? -1 : 1))
-    const all = sorted.map(([, one]) => one)
-    return -2 - this.#options.id(sorted.map(([name]) => `${name.length} ${name}`).join(), () => all)
+  alternatives(sequences: readonly Sequence[]): number {
+    const sorted = [
+      ...new Map(sequences.map(sequence => [packed(sequence), sequence])),
+    ].sort(([a], [b]) => (a < b ? -1 : 1))
+    const unique = sorted.map(([, sequence]) => sequence)
+    return -2 - this.#alternatives.id(sorted.map(([key]) => `${key.length} ${key}`).join(), () => unique)
   }
 
   /** The one word that it can only be. */
-  only([first = 0]: Word): Word | undefined {
-    const [word, ...others] = first < 0 ? this.#options.at(-2 - first) : []
-    return others.length > 0 ? undefined : word
+  onlySequence([first = 0]: Sequence): Sequence | undefined {
+    const [sequence, ...others] = first < 0 ? this.#alternatives.at(-2 - first) : []
+    return others.length > 0 ? undefined : sequence
   }
 
   /** All that somebody may say in its turn, whatever it has heard of the speakers by then; of `options`. As above `undefined`. */
-  words(kind: number, speakers: readonly Speakers[]): number | undefined {
-    const name = named(kind, speakers)
-    if (this.#said.has(name)) return this.#said.get(name)
-    if (this.#asked++ % 256 === 255) this.#pulse(1)
-    const made = this.#wordsIn(kind, speakers)
-    this.#said.set(name, made)
-    return made
+  turnSequences(template: number, senders: readonly Senders[]): number | undefined {
+    const key = keyOf(template, senders)
+    if (this.#turnSequences.has(key)) return this.#turnSequences.get(key)
+    if (this.#misses++ % 256 === 255) this.#charge(1)
+    const result = this.#computeTurnSequences(template, senders)
+    this.#turnSequences.set(key, result)
+    return result
   }
 
-  #wordsIn(kind: number, speakers: readonly Speakers[]): number | undefined {
-    const turn = this.#templates.turn(kind)
+  #computeTurnSequences(template: number, senders: readonly Senders[]): number | undefined {
+    const turn = this.#templates.turn(template)
     if (!turn || turn.outcome.breach !== undefined) return undefined
-    const found = [turn.said]
-    for (const first of speakers.keys()) {
-      const next = this.#next(kind, speakers[first] as Speakers)
-      if (!next) return undefined
-      for (const one of next) {
-        const later = this.words(one.move.next, leftAfter(one, speakers, first).sort(byText))
+    const sequences = [turn.sent]
+    for (const first of senders.keys()) {
+      const deliveries = this.#deliveries(template, senders[first] as Senders)
+      if (!deliveries) return undefined
+      for (const delivery of deliveries) {
+        const later = this.turnSequences(
+          delivery.step.next,
+          sendersAfter(delivery, senders, first).sort(compareSenders),
+        )
         if (later === undefined) return undefined
-        found.push(...this.#options.at(-2 - later))
+        sequences.push(...this.#alternatives.at(-2 - later))
       }
     }
-    return this.options(found)
+    return this.alternatives(sequences)
   }
 
-  #remembered(kind: number, speakers: readonly Speakers[]): Settled | undefined {
-    const name = named(kind, speakers)
-    if (this.#known.has(name)) return this.#known.get(name)
-    if (this.#asked++ % 256 === 255) this.#pulse(1)
-    const made = this.#settle(kind, speakers)
-    this.#known.set(name, made)
-    return made
+  #cachedResult(template: number, senders: readonly Senders[]): ConfluentResult | undefined {
+    const key = keyOf(template, senders)
+    if (this.#results.has(key)) return this.#results.get(key)
+    if (this.#misses++ % 256 === 255) this.#charge(1)
+    const result = this.#computeResult(template, senders)
+    this.#results.set(key, result)
+    return result
   }
 
-  #settle(kind: number, speakers: readonly Speakers[]): Settled | undefined {
-    const { buckets } = this.#templates.at(kind)
-    const silent = buckets.map((members, b) => {
-      const speak = speakers.reduce((sum, one) => sum + (one.bucket === b ? one.count : 0), 0)
-      return members.length > speak ? b : -1
+  #computeResult(template: number, senders: readonly Senders[]): ConfluentResult | undefined {
+    const { buckets } = this.#templates.at(template)
+    const silentBuckets = buckets.map((members, b) => {
+      const sending = senders.reduce((sum, sender) => sum + (sender.bucket === b ? sender.count : 0), 0)
+      return members.length > sending ? b : -1
     })
-    if (speakers.length === 0) return { ...this.#rested(kind), spoke: [], told: 0 }
-    let found: Settled | undefined
-    for (const first of speakers.keys()) {
-      const next = this.#next(kind, speakers[first] as Speakers)
-      if (!next) return undefined
-      for (const heard of next) {
-        const one = this.#after(heard, speakers, first, silent)
-        if (!one || (found && !this.#equal(found, one))) return undefined
-        found ??= one
+    if (senders.length === 0) return { ...this.#atRingEnd(template), senderBuckets: [], monitors: 0 }
+    let found: ConfluentResult | undefined
+    for (const first of senders.keys()) {
+      const deliveries = this.#deliveries(template, senders[first] as Senders)
+      if (!deliveries) return undefined
+      for (const delivery of deliveries) {
+        const result = this.#resultAfter(delivery, senders, first, silentBuckets)
+        if (!result || (found && !this.#sameResult(found, result))) return undefined
+        found ??= result
       }
     }
     return found
   }
 
   /** At the end of the ring, without what is forgotten. */
-  #rested(kind: number): Pick<Settled, 'kind' | 'silent'> {
-    const { next, to } = this.#templates.rested(kind)
-    return { kind: next, silent: to }
+  #atRingEnd(template: number): Pick<ConfluentResult, 'template' | 'silentBuckets'> {
+    const { next, to } = this.#templates.betweenRings(template)
+    return { template: next, silentBuckets: to }
   }
 
   /** What may come of a speaker being heard; `undefined` when it is answered, or something breaches. */
-  #next(kind: number, speaker: Speakers): readonly Next[] | undefined {
-    const [first = 0, ...rest] = speaker.queue
-    if (first === itsTurn) return this.#atItsTurn(kind, speaker.bucket, rest[0] as number)
-    const words = first < 0 ? this.#options.at(-2 - first) : [[first]]
-    const found: Next[] = []
-    for (const [payload, ...behind] of words) {
+  #deliveries(template: number, sender: Senders): readonly Delivery[] | undefined {
+    const [first = 0, ...tail] = sender.queue
+    if (first === ownTurn) return this.#takeTurn(template, sender.bucket, tail[0] as number)
+    const sequences = first < 0 ? this.#alternatives.at(-2 - first) : [[first]]
+    const deliveries: Delivery[] = []
+    for (const [payload, ...following] of sequences) {
       if (payload === undefined) return undefined
-      for (const move of this.#templates.hear(kind, speaker.bucket, payload)) {
-        if (move.outcome.breach !== undefined || move.said.length > 0) return undefined
-        found.push({ move, to: move.meant[speaker.bucket] as number, more: [...behind, ...rest] })
+      for (const step of this.#templates.deliverAll(template, sender.bucket, payload)) {
+        if (step.outcome.breach !== undefined || step.sent.length > 0) return undefined
+        deliveries.push({ step, to: step.named[sender.bucket] as number, remaining: [...following, ...tail] })
       }
     }
-    return found
+    return deliveries
   }
 
-  #atItsTurn(kind: number, bucket: number, options: number): readonly Next[] | undefined {
-    const move = this.#templates.turn(kind)
-    if (!move || move.outcome.breach !== undefined) return undefined
-    if (!this.#options.at(-2 - options).some(word => equalNumbers(word, move.said))) return undefined
-    return [{ move, to: move.rest[bucket] as number, more: move.said }]
+  #takeTurn(template: number, bucket: number, alternatives: number): readonly Delivery[] | undefined {
+    const step = this.#templates.turn(template)
+    if (!step || step.outcome.breach !== undefined) return undefined
+    if (!this.#alternatives.at(-2 - alternatives).some(sequence => equalNumbers(sequence, step.sent))) return undefined
+    return [{ step, to: step.unnamed[bucket] as number, remaining: step.sent }]
   }
 
   /** The end when one of these is heard first, in the buckets from before. */
-  #after(next: Next, speakers: readonly Speakers[], first: number, silent: readonly number[]): Settled | undefined {
-    const { move, to: then, more } = next
-    const left = leftAfter(next, speakers, first)
-    const rest = this.settled(move.next, left)
-    if (!rest) return undefined
-    const at = (to: number, words: Word) =>
-      words.length === 0
-        ? (rest.silent[to] as number)
-        : (rest.spoke[left.findIndex(one => one.bucket === to && equalNumbers(one.queue, words))] as number)
-    const spoke: number[] = []
-    for (const [i, one] of speakers.entries()) {
-      const stayed = i !== first || one.count > 1 ? at(stayedIn(move, one.bucket), one.queue) : undefined
-      const now = i === first ? at(then, more) : stayed
+  #resultAfter(
+    delivery: Delivery,
+    senders: readonly Senders[],
+    first: number,
+    silentBuckets: readonly number[],
+  ): ConfluentResult | undefined {
+    const { step, to: senderBucket, remaining } = delivery
+    const pending = sendersAfter(delivery, senders, first)
+    const result = this.confluentResult(step.next, pending)
+    if (!result) return undefined
+    const finalBucket = (to: number, queue: Sequence) =>
+      queue.length === 0
+        ? (result.silentBuckets[to] as number)
+        : (result.senderBuckets[
+            pending.findIndex(sender => sender.bucket === to && equalNumbers(sender.queue, queue))
+          ] as number)
+    const senderBuckets: number[] = []
+    for (const [i, sender] of senders.entries()) {
+      const othersEnd =
+        i !== first || sender.count > 1 ? finalBucket(bucketAfter(step, sender.bucket), sender.queue) : undefined
+      const end = i === first ? finalBucket(senderBucket, remaining) : othersEnd
       // Of those who said the same, one is no other than the others in the end.
-      if (now === undefined || (stayed !== undefined && !this.#same(rest.kind, stayed, rest.kind, now)))
+      if (
+        end === undefined ||
+        (othersEnd !== undefined && !this.#equivalent(result.template, othersEnd, result.template, end))
+      )
         return undefined
-      spoke.push(now)
+      senderBuckets.push(end)
     }
     return {
-      kind: rest.kind,
-      silent: silent.map(b => (b < 0 ? b : (rest.silent[move.rest[b] as number] as number))),
-      spoke,
-      told: this.#with(rest.told, move),
+      template: result.template,
+      silentBuckets: silentBuckets.map(b => (b < 0 ? b : (result.silentBuckets[step.unnamed[b] as number] as number))),
+      senderBuckets,
+      monitors: this.#recordEmission(result.monitors, step),
     }
   }
 
-  #equal(a: Settled, b: Settled): boolean {
-    if (a.told !== b.told || !this.#same(a.kind, 0, b.kind, 0)) return false
-    const alike = (one: number, i: number, other: readonly number[]) =>
-      this.#same(a.kind, one, b.kind, other[i] as number)
-    return a.silent.every((one, i) => alike(one, i, b.silent)) && a.spoke.every((one, i) => alike(one, i, b.spoke))
+  #sameResult(a: ConfluentResult, b: ConfluentResult): boolean {
+    if (a.monitors !== b.monitors || !this.#equivalent(a.template, 0, b.template, 0)) return false
+    const sameBucket = (bucket: number, i: number, other: readonly number[]) =>
+      this.#equivalent(a.template, bucket, b.template, other[i] as number)
+    return (
+      a.silentBuckets.every((bucket, i) => sameBucket(bucket, i, b.silentBuckets)) &&
+      a.senderBuckets.every((bucket, i) => sameBucket(bucket, i, b.senderBuckets))
+    )
   }
 
   /** Whether buckets of two ends are no different, nor these ends themselves. */
-  #same(a: number, bucket: number, b: number, other: number): boolean {
+  #equivalent(a: number, bucket: number, b: number, other: number): boolean {
     if (a === b && bucket === other) return true
-    const [mine, theirs] = [this.#outlooks?.of(a), this.#outlooks?.of(b)]
+    const [classA, classB] = [this.#bisimulation?.classOf(a), this.#bisimulation?.classOf(b)]
     // Below 0 is nobody, whose mark is `undefined`.
-    return mine !== undefined && mine.id === theirs?.id && mine.marks[bucket] === theirs.marks[other]
+    return classA !== undefined && classA.id === classB?.id && classA.signatures[bucket] === classB.signatures[other]
   }
 
-  #with(told: number, move: Move): number {
-    const after = this.#templates.told(told, move)
-    if (after !== told && !this.#emissions.has(after)) this.#emissions.set(after, [...this.emissions(told), move])
+  #recordEmission(monitors: number, step: LocalStep): number {
+    const after = this.#templates.monitorsAfter(monitors, step)
+    if (after !== monitors && !this.#emittingSteps.has(after))
+      this.#emittingSteps.set(after, [...this.emittingSteps(monitors), step])
     return after
   }
 }
 
 /** Who is still to be heard when one of these has been. */
-function leftAfter({ move, to, more }: Next, speakers: readonly Speakers[], first: number): Speakers[] {
-  const left: Speakers[] = []
-  const add = (bucket: number, queue: Word, count: number) => {
+function sendersAfter({ step, to, remaining }: Delivery, senders: readonly Senders[], first: number): Senders[] {
+  const pending: Senders[] = []
+  const add = (bucket: number, queue: Sequence, count: number) => {
     if (count === 0 || queue.length === 0) return
-    const same = left.findIndex(one => one.bucket === bucket && equalNumbers(one.queue, queue))
-    if (same < 0) left.push({ bucket, queue, count })
-    else left[same] = { bucket, queue, count: (left[same] as Speakers).count + count }
+    const index = pending.findIndex(sender => sender.bucket === bucket && equalNumbers(sender.queue, queue))
+    if (index < 0) pending.push({ bucket, queue, count })
+    else pending[index] = { bucket, queue, count: (pending[index] as Senders).count + count }
   }
-  for (const [i, one] of speakers.entries())
-    add(stayedIn(move, one.bucket), one.queue, one.count - (i === first ? 1 : 0))
-  add(to, more, 1)
-  return left
+  for (const [i, sender] of senders.entries())
+    add(bucketAfter(step, sender.bucket), sender.queue, sender.count - (i === first ? 1 : 0))
+  add(to, remaining, 1)
+  return pending
 }
 
 /** The bucket of those who were not heard; the one who hears is in its own, whomever it hears. */
-function stayedIn({ rest }: Move, bucket: number): number {
-  return bucket === 0 ? 0 : (rest[bucket] as number)
+function bucketAfter({ unnamed }: LocalStep, bucket: number): number {
+  return bucket === 0 ? 0 : (unnamed[bucket] as number)
 }
 
-function named(kind: number, speakers: readonly Speakers[]): string {
-  const numbers = [kind]
-  for (const { bucket, count, queue } of speakers) {
+function keyOf(template: number, senders: readonly Senders[]): string {
+  const numbers = [template]
+  for (const { bucket, count, queue } of senders) {
     numbers.push(bucket, count, queue.length)
-    for (const one of queue) numbers.push(one)
+    for (const payload of queue) numbers.push(payload)
   }
   return packed(numbers)
 }
 
-function byText(a: Speakers, b: Speakers): number {
+function compareSenders(a: Senders, b: Senders): number {
   if (a.bucket !== b.bucket) return a.bucket - b.bucket
   const [x, y] = [packed(a.queue), packed(b.queue)]
   return x < y ? -1 : x > y ? 1 : 0

@@ -1,7 +1,7 @@
-import { type Before, type Crowd, likeKind, together } from './counter-state.ts'
+import { areInterchangeable, type CounterState, type IdOrder, sameLabel } from './counter-state.ts'
 
 /** What made no difference of what was known of the order of ids: the nodes of the one group come before those of the other. */
-export interface Needless {
+export interface DroppedConstraint {
   readonly first: readonly number[]
   readonly second: readonly number[]
 }
@@ -12,36 +12,41 @@ export interface Needless {
  * others says nothing, and is told when it was known: whatever order there is, those of their places that come first may be
  * given to the ones.
  */
-export function needed({ groups, of, before }: Crowd, tell?: (one: Needless) => void): Before | undefined {
-  if (!before) return undefined
-  const who = groups.map(one => one.who)
-  const isKnown = (first: number, second: number) => before[second]?.[first] as boolean
-  const alike = groups.flatMap((one, j) =>
+export function reduceIdOrder(
+  { groups, relation, idOrder }: CounterState,
+  onDropped?: (constraint: DroppedConstraint) => void,
+): IdOrder | undefined {
+  if (!idOrder) return undefined
+  const nodes = groups.map(group => group.nodes)
+  const precedes = (first: number, second: number) => idOrder[second]?.[first] as boolean
+  const symmetricPairs = groups.flatMap((group, j) =>
     groups
       .slice(0, j)
-      .flatMap((other, i) => (likeKind(other, one) && together(i, j, groups, of) ? [[i, j] as const] : [])),
+      .flatMap((other, i) =>
+        sameLabel(other, group) && areInterchangeable(i, j, groups, relation) ? [[i, j] as const] : [],
+      ),
   )
   /** By group, another one that it is one with; itself when there is none. */
-  const one = groups.map((_, i) => i)
-  const standAlike = (i: number, j: number) =>
-    one.every(
-      (end, k) =>
-        k === i || k === j || end !== k || (isKnown(i, k) === isKnown(j, k) && isKnown(k, i) === isKnown(k, j)),
+  const mergedInto = groups.map((_, i) => i)
+  const sameConstraints = (i: number, j: number) =>
+    mergedInto.every(
+      (target, k) =>
+        k === i || k === j || target !== k || (precedes(i, k) === precedes(j, k) && precedes(k, i) === precedes(k, j)),
     )
-  for (let some = alike.length > 0; some; ) {
-    some = false
-    for (const [i, j] of alike) {
-      if (one[i] !== i || one[j] !== j || !standAlike(i, j)) continue
-      const [mine, theirs] = [who[i] as readonly number[], who[j] as readonly number[]]
-      if (isKnown(i, j)) tell?.({ first: mine, second: theirs })
-      if (isKnown(j, i)) tell?.({ first: theirs, second: mine })
-      who[i] = [...mine, ...theirs]
-      one[j] = i
-      some = true
+  for (let changed = symmetricPairs.length > 0; changed; ) {
+    changed = false
+    for (const [i, j] of symmetricPairs) {
+      if (mergedInto[i] !== i || mergedInto[j] !== j || !sameConstraints(i, j)) continue
+      const [nodesI, nodesJ] = [nodes[i] as readonly number[], nodes[j] as readonly number[]]
+      if (precedes(i, j)) onDropped?.({ first: nodesI, second: nodesJ })
+      if (precedes(j, i)) onDropped?.({ first: nodesJ, second: nodesI })
+      nodes[i] = [...nodesI, ...nodesJ]
+      mergedInto[j] = i
+      changed = true
     }
   }
-  const last = (i: number): number => (one[i] === i ? i : last(one[i] as number))
-  const ends = groups.map((_, i) => last(i))
-  const made = ends.map(i => ends.map(j => i !== j && isKnown(j, i)))
-  return made.some(row => row.includes(true)) ? made : undefined
+  const rootOf = (i: number): number => (mergedInto[i] === i ? i : rootOf(mergedInto[i] as number))
+  const roots = groups.map((_, i) => rootOf(i))
+  const result = roots.map(i => roots.map(j => i !== j && precedes(j, i)))
+  return result.some(row => row.includes(true)) ? result : undefined
 }

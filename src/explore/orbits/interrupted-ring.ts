@@ -1,12 +1,12 @@
 import { full, type Mode, over, own } from '../state/views/modes.ts'
 import { halt } from '../state/views/order-text.ts'
 import { packed } from '../tables/packing.ts'
-import { type Course, canonical, nameOf, type Part } from './ring-state.ts'
-import type { CourseSteps } from './ring-steps.ts'
-import { costs, type Pulse } from './work.ts'
+import { canonical, keyOf, type RingGroup, type RingState } from './ring-state.ts'
+import type { RingSteps } from './ring-steps.ts'
+import { type ChargeWork, costs } from './work.ts'
 
 /** A ring that is given up, on its way: by each of the parts that its members go on in, what these still take. */
-interface Ending extends Course {
+interface InterruptedState extends RingState {
   readonly modes: readonly Mode[]
 }
 
@@ -17,82 +17,87 @@ interface Ending extends Course {
  * one part got the same, parts different ends of one order, as `RingOrders.abandoned` has it. `mostCourses`: with more of
  * them, `undefined`.
  */
-export function endings(
-  begun: Course,
-  partOf: readonly number[],
-  steps: CourseSteps,
-  pulse: Pulse,
-  mostCourses: number,
-): readonly (Course | { readonly breach: string; readonly course: Course })[] | undefined {
-  const parts = Math.max(-1, ...partOf) + 1
-  const part = (one: Part) => partOf[one.block] as number
-  const start: Ending = { ...canonical(begun), modes: Array<Mode>(parts).fill(full) }
-  const seen = new Set([nameIn(start)])
+export function interruptedOutcomes(
+  initial: RingState,
+  componentOfBlock: readonly number[],
+  steps: RingSteps,
+  charge: ChargeWork,
+  maxRingStates: number,
+): readonly (RingState | { readonly breach: string; readonly state: RingState })[] | undefined {
+  const components = Math.max(-1, ...componentOfBlock) + 1
+  const componentOf = (group: RingGroup) => componentOfBlock[group.block] as number
+  const start: InterruptedState = { ...canonical(initial), modes: Array<Mode>(components).fill(full) }
+  const seen = new Set([keyWithModes(start)])
   const queue = [start]
-  const ends = new Map<string, Course | { readonly breach: string; readonly course: Course }>()
+  const outcomes = new Map<string, RingState | { readonly breach: string; readonly state: RingState }>()
   let cost = 0
   for (let at = 0; at < queue.length; at++) {
-    const course = queue[at] as Ending
-    if (at > mostCourses) return undefined
-    cost += course.groups.length ** 2
+    const state = queue[at] as InterruptedState
+    if (at > maxRingStates) return undefined
+    cost += state.groups.length ** 2
     if (at % 64 === 63) {
-      pulse(Math.round(cost * costs.pair))
+      charge(Math.round(cost * costs.pair))
       cost = 0
     }
-    if (course.modes.every(mode => mode === over)) {
+    if (state.modes.every(mode => mode === over)) {
       // Who went down says nothing any more, and who had no turn said nothing.
-      const groups = course.groups.map(one => ({ ...one, mute: false, queue: part(one) < 0 ? [] : one.queue }))
-      const end = canonical({ ...course, groups })
-      const name = nameOf(end)
-      if (!ends.has(name)) ends.set(name, end)
+      const groups = state.groups.map(group => ({
+        ...group,
+        awaitsTurn: false,
+        queue: componentOf(group) < 0 ? [] : group.queue,
+      }))
+      const outcome = canonical({ ...state, groups })
+      const key = keyOf(outcome)
+      if (!outcomes.has(key)) outcomes.set(key, outcome)
       continue
     }
-    for (const next of nextOf(course, part, steps)) {
+    for (const next of successorsOf(state, componentOf, steps)) {
       if ('breach' in next) {
-        if (!ends.has(next.breach)) ends.set(next.breach, { breach: next.breach, course })
+        if (!outcomes.has(next.breach)) outcomes.set(next.breach, { breach: next.breach, state })
         continue
       }
-      const made = { ...canonical(next), modes: next.modes }
-      const name = nameIn(made)
-      if (seen.has(name)) continue
-      seen.add(name)
-      queue.push(made)
+      const successor = { ...canonical(next), modes: next.modes }
+      const key = keyWithModes(successor)
+      if (seen.has(key)) continue
+      seen.add(key)
+      queue.push(successor)
     }
   }
-  return [...ends.values()]
+  return [...outcomes.values()]
 }
 
-function* nextOf(
-  course: Ending,
-  part: (one: Part) => number,
-  steps: CourseSteps,
-): Generator<Ending | { readonly breach: string }> {
-  const { groups, modes } = course
-  const told = (next: Course | string) => (typeof next === 'string' ? { breach: next } : { ...next, modes })
-  const modeOf = (one: Part) => modes[part(one)]
+function* successorsOf(
+  state: InterruptedState,
+  componentOf: (group: RingGroup) => number,
+  steps: RingSteps,
+): Generator<InterruptedState | { readonly breach: string }> {
+  const { groups, modes } = state
+  const withModes = (next: RingState | string) => (typeof next === 'string' ? { breach: next } : { ...next, modes })
+  const modeOf = (group: RingGroup) => modes[componentOf(group)]
   // Turns come first: of the ways to one end the plainest is told.
-  for (const [i, one] of groups.entries())
-    if (one.mute && modeOf(one) === full) yield told(steps.speaks(course, i).next)
-  const some = modes.includes(full)
+  for (const [i, group] of groups.entries())
+    if (group.awaitsTurn && modeOf(group) === full) yield withModes(steps.takeTurn(state, i).next)
+  const anyFull = modes.includes(full)
   // Parts that only take what their own members said have nothing to do with each other: one after another.
-  const only = some ? -1 : modes.findIndex(mode => mode !== over)
-  for (const [i, one] of groups.entries()) {
+  const active = anyFull ? -1 : modes.findIndex(mode => mode !== over)
+  for (const [i, group] of groups.entries()) {
     // What a part did not get of its own members was never sent; and of who went down only that is told which somebody gets.
-    if (one.queue.length === 0 || modeOf(one) === over || (!some && part(one) !== only)) continue
-    const takes = (other: Part) => modeOf(other) === full || (modeOf(other) === own && part(other) === part(one))
-    yield told(steps.deliver(course, i, takes))
+    if (group.queue.length === 0 || modeOf(group) === over || (!anyFull && componentOf(group) !== active)) continue
+    const receives = (other: RingGroup) =>
+      modeOf(other) === full || (modeOf(other) === own && componentOf(other) === componentOf(group))
+    yield withModes(steps.deliver(state, i, receives))
   }
-  for (const [p, mode] of modes.entries()) {
-    if (mode === over || (!some && p !== only)) continue
-    const first = groups.find(one => part(one) === p) as Part
+  for (const [component, mode] of modes.entries()) {
+    if (mode === over || (!anyFull && component !== active)) continue
+    const first = groups.find(group => componentOf(group) === component) as RingGroup
     yield {
-      ...course,
-      modes: modes.with(p, (mode + 1) as Mode),
-      order: [...course.order, halt(first.who[0] as number)],
+      ...state,
+      modes: modes.with(component, (mode + 1) as Mode),
+      order: [...state.order, halt(first.nodes[0] as number)],
     }
   }
 }
 
-function nameIn(course: Ending): string {
-  return `${nameOf(course)} ${packed(course.modes)}`
+function keyWithModes(state: InterruptedState): string {
+  return `${keyOf(state)} ${packed(state.modes)}`
 }

@@ -12,37 +12,38 @@ import { renumbered } from '../tables/packing.ts'
 import { closedOf, modelOf } from '../testing/closed-of.ts'
 import { type Voters, votersChoices, votersText } from '../testing/voters.ts'
 import { Space } from '../world/space.ts'
-import { likenessOf } from './symmetry.ts'
-import { NotAlike } from './payloads.ts'
-import { exploringOrbits, wayOf } from './search.ts'
+import { NotSymmetric } from './payloads.ts'
+import { exploringOrbits, traceOf } from './search.ts'
+import { symmetryOf } from './symmetry.ts'
 
 const plain = { timer: 'none', notes: 'none', chooses: 'none', early: false, turns: false, greets: false } as const
 
 /** `undefined` where it comes out on the way that nodes are not alike. */
 function orbitsOf(source: string): Report | undefined {
   const { model, closed } = modelOf(source)
-  const { likeness, telling } = likenessOf(model, closed)
-  if (!likeness) throw new Error(telling.map(one => one.what).join())
-  const wanted = closed.properties.filter(one => one.temporal === 'always').map(one => one.name)
-  const search = exploringOrbits(closed, noLimits, wanted, likeness)
+  const { symmetry, obstacles } = symmetryOf(model, closed)
+  if (!symmetry) throw new Error(obstacles.map(obstacle => obstacle.what).join())
+  const wanted = closed.properties.filter(property => property.temporal === 'always').map(one => one.name)
+  const search = exploringOrbits(closed, noLimits, wanted, symmetry)
   try {
     for (;;) {
       const { done, value } = search.next()
       if (done) return value
     }
   } catch (error) {
-    if (!(error instanceof NotAlike)) throw error
+    if (!(error instanceof NotSymmetric)) throw error
     return undefined
   }
 }
 
 const most = ({ turns, greets }: Voters) => (turns ? (greets ? 2 : 3) : 4) - (thorough ? 0 : 1)
 
-const lengths = (report: Report) => Object.fromEntries(report.findings.map(one => [one.property, one.length]))
+const lengths = (report: Report) =>
+  Object.fromEntries(report.findings.map(finding => [finding.property, finding.length]))
 
-describe('a search over nodes without names', () => {
+describe('the search with counter abstraction', () => {
   it.each(thorough ? (['none', 'min', 'max'] as const) : (['min'] as const))(
-    'finds what the full search finds, by as short a way (%s)',
+    'finds the violations of the full search, with equally short counterexamples (%s)',
     chooses => {
       fc.assert(
         fc.property(votersChoices, given => {
@@ -51,7 +52,7 @@ describe('a search over nodes without names', () => {
           const special = choice.special && choice.nodes > 2 && choice.chooses === 'none'
           const source = votersText({ ...choice, special })
           const closed = closedOf(source)
-          const wanted = closed.properties.filter(one => one.temporal === 'always').map(one => one.name)
+          const wanted = closed.properties.filter(property => property.temporal === 'always').map(one => one.name)
           const full = explore(closed, { ...noLimits, states: usually(2_000) }, () => {}, wanted)
           fc.pre(full.limit === undefined)
           const orbits = orbitsOf(source)
@@ -64,7 +65,7 @@ describe('a search over nodes without names', () => {
   )
 
   it.each(thorough ? (['reveals', 'tells'] as const) : (['tells'] as const))(
-    'keeps apart what timers tell apart in a ring that lasts (%s)',
+    'does not merge states of a final ring that timers distinguish (%s)',
     timer => {
       const choice: Voters = {
         ...{ ...plain, timer, nodes: timer === 'tells' ? 3 : 2, world: 'partitions <= 1 restarts', first: false },
@@ -79,13 +80,13 @@ describe('a search over nodes without names', () => {
       }
       const source = votersText(choice)
       const closed = closedOf(source)
-      const wanted = closed.properties.filter(one => one.temporal === 'always').map(one => one.name)
+      const wanted = closed.properties.filter(property => property.temporal === 'always').map(one => one.name)
       const full = explore(closed, noLimits, () => {}, wanted)
       compare(choice, closed, full, orbitsOf(source) as Report)
     },
   )
 
-  it('finds the same where rings are given up', () => {
+  it('agrees with the full search on interrupted membership changes', () => {
     let compared = 0
     const world = fc.record({ given: votersChoices, abandoned: fc.integer({ min: 1, max: 2 }), chosen: fc.boolean() })
     fc.assert(
@@ -96,7 +97,7 @@ describe('a search over nodes without names', () => {
         const choice = { ...given, nodes, chooses, special: given.special && nodes > 2 && chooses === 'none' }
         const source = votersText({ ...choice, world: `${choice.world} abandoned <= ${abandoned}` })
         const closed = closedOf(source)
-        const wanted = closed.properties.filter(one => one.temporal === 'always').map(one => one.name)
+        const wanted = closed.properties.filter(property => property.temporal === 'always').map(one => one.name)
         let asked = 0
         const limits = { ...noLimits, states: usually(1_000), enough: () => ++asked > usually(100) && 'effort' }
         const full = explore(closed, limits, () => {}, wanted)
@@ -110,7 +111,7 @@ describe('a search over nodes without names', () => {
     expect(compared).toBeGreaterThan(0)
   })
 
-  it('has just the states that no exchange of nodes makes one', () => {
+  it('stores exactly one state for each orbit', () => {
     fc.assert(
       fc.property(votersChoices, given => {
         // Nothing that is left out but names: nobody goes down, no budget is spent, no field is idle, nothing is forgotten.
@@ -119,13 +120,13 @@ describe('a search over nodes without names', () => {
         const wanted = { ...noLimits, states: usually(2_000) }
         const full = explore(closedOf(source), wanted, () => {}, ['never'])
         if (full.limit !== undefined) return
-        expect(orbitsIn(closedOf(source))).toBe(everything(source))
+        expect(countOrbitsNaively(closedOf(source))).toBe(storedStates(source))
       }),
       { numRuns: usually(3) },
     )
   })
 
-  it('forgets of others what makes no difference, and nothing else', () => {
+  it('abstracts data about peers only where it affects no result', () => {
     const choice = {
       ...({ nodes: 3, world: 'partitions', forgets: true, first: false, votes: 'size', timer: 'none' } as const),
       ...({
@@ -140,7 +141,7 @@ describe('a search over nodes without names', () => {
     }
     const counts = (['compared', 'asked', 'shown'] as const).map(notes => {
       const source = votersText({ ...choice, notes })
-      return { notes, kept: everything(source), all: orbitsIn(closedOf(source)) }
+      return { notes, kept: storedStates(source), all: countOrbitsNaively(closedOf(source)) }
     })
     expect(counts).toEqual([
       { notes: 'compared', kept: 3, all: 7 },
@@ -149,7 +150,7 @@ describe('a search over nodes without names', () => {
     ])
   })
 
-  it('gives up where it stays open which of several nodes was chosen', () => {
+  it('refuses a model in which a choice by id stays open after the ring', () => {
     const source = votersText({
       ...{ ...plain, nodes: 3, world: 'partitions <= 1', forgets: true, first: false, votes: 'size' },
       ...{ answers: false, durable: false, special: false, chooses: 'min', early: true, turns: false, greets: false },
@@ -159,7 +160,7 @@ describe('a search over nodes without names', () => {
     expect(orbitsOf(source.replace('size(said) >= 2', 'size(said) == 2'))).toBeUndefined()
   })
 
-  it('says why nodes are not alike', () => {
+  it('reports why nodes are not symmetric', () => {
     const choice = {
       nodes: 3,
       world: 'partitions <= 1',
@@ -171,7 +172,7 @@ describe('a search over nodes without names', () => {
     const source = votersText({ ...choice, answers: false, durable: false, special: false })
     const why = (one: string) => {
       const { model, closed } = modelOf(one)
-      return likenessOf(model, closed).telling.map(telling => telling.what)
+      return symmetryOf(model, closed).obstacles.map(obstacle => obstacle.what)
     }
     expect(why(source)).toEqual([])
     expect(why(source.replace(', any order', ''))).toEqual([expect.stringContaining('order of their ids')])
@@ -180,17 +181,17 @@ describe('a search over nodes without names', () => {
     expect(why(source.replace('once := true', 'once := not once'))).toEqual([expect.stringContaining('may count')])
   })
 
-  it('stops in the middle of a state when it is told to', () => {
+  it('stops at a limit while it expands a state', () => {
     const { model, closed } = modelOf(
       votersText({
         ...{ nodes: 4, world: 'partitions <= 2 restarts', forgets: false, first: true, votes: 'sum', ...plain },
         ...{ answers: true, durable: false, special: false },
       }),
     )
-    const { likeness } = likenessOf(model, closed)
-    if (!likeness) throw new Error('they are alike')
+    const { symmetry } = symmetryOf(model, closed)
+    if (!symmetry) throw new Error('the nodes should be symmetric')
     const end = (limit: Partial<Limits>) => {
-      const search = exploringOrbits(closed, { ...noLimits, ...limit }, ['never'], likeness)
+      const search = exploringOrbits(closed, { ...noLimits, ...limit }, ['never'], symmetry)
       let last = search.next()
       while (!last.done) last = search.next()
       return last.value
@@ -203,7 +204,7 @@ describe('a search over nodes without names', () => {
     expect(end({ work: 80 }).distinct).toBeGreaterThan(short.distinct)
   })
 
-  it('tells what it found up to any limit', () => {
+  it('reports its findings at every state limit', () => {
     const { model, closed } = modelOf(
       votersText({
         ...{ nodes: 3, world: 'partitions <= 1 operator Add at any node <= 1 faults <= 1 abandoned <= 1', ...plain },
@@ -218,11 +219,11 @@ describe('a search over nodes without names', () => {
         },
       }),
     )
-    const { likeness } = likenessOf(model, closed)
-    if (!likeness) throw new Error('they are alike')
-    const wanted = closed.properties.filter(one => one.temporal === 'always').map(one => one.name)
+    const { symmetry } = symmetryOf(model, closed)
+    if (!symmetry) throw new Error('the nodes should be symmetric')
+    const wanted = closed.properties.filter(property => property.temporal === 'always').map(one => one.name)
     const counts = Array.from({ length: 12 }, (_, i) => {
-      const search = exploringOrbits(closed, { ...noLimits, states: i + 1 }, wanted, likeness, 'sorts')
+      const search = exploringOrbits(closed, { ...noLimits, states: i + 1 }, wanted, symmetry, 'patterns')
       let last = search.next()
       while (!last.done) last = search.next()
       return last.value.findings.length
@@ -252,22 +253,22 @@ function compare(choice: Voters, closed: ClosedModel, full: Report, orbits: Repo
 
 /** The way of a finding, with every node for itself, ends where the property is violated. */
 function violates(closed: ClosedModel, property: string, finding: Report['findings'][number]): void {
-  const way = wayOf(finding)
-  const last = way?.steps.at(-1)
-  if (!way || !last || last.breach !== undefined) return
+  const trace = traceOf(finding)
+  const last = trace?.steps.at(-1)
+  if (!trace || !last || last.breach !== undefined) return
   const one = closed.properties.find(({ name }) => name === property)
-  if (one) expect(one.evaluate(viewOf(way.parts, last.next))).toBe(false)
+  if (one) expect(one.evaluate(viewOf(trace.parts, last.next))).toBe(false)
 }
 
 /** How many states there are when all that differ by an exchange of nodes are one, looked for in the plainest way. */
-function orbitsIn(closed: ClosedModel): number {
+function countOrbitsNaively(closed: ClosedModel): number {
   const space = new Space(closed, () => {})
   const { parts } = space
   const nodes = [...closed.nodes.keys()]
   const orders = permutations(nodes)
-  const nameOf = (state: Int32Array) =>
+  const keyOf = (state: Int32Array) =>
     orders
-      .map(way => {
+      .map(permutation => {
         const locals = nodes.map(i => {
           const { up, state: own } = parts.locals[i]?.states.at(state[i] as number) ?? { up: false, state: [] }
           const machines = closed.nodes[i]?.stack.machines ?? []
@@ -276,38 +277,41 @@ function orbitsIn(closed: ClosedModel): number {
             renamedState(
               machine,
               { ...(own[m] as MachineState), ring: null } as never,
-              id => (way[id - 1] as number) + 1,
+              id => (permutation[id - 1] as number) + 1,
             ),
           )
-          return [way[i] as number, `${up} ${renamed.map(one => key({ ...one, ring: 0 } as never)).join()}`] as const
+          return [
+            permutation[i] as number,
+            `${up} ${renamed.map(one => key({ ...one, ring: 0 } as never)).join()}`,
+          ] as const
         })
         const blocks: number[] = []
         const { blocks: of } = parts.world.at(state[parts.surroundingsAt] as number)
-        for (const i of nodes) blocks[way[i] as number] = of[i] as number
+        for (const i of nodes) blocks[permutation[i] as number] = of[i] as number
         const all = locals.sort(([a], [b]) => a - b).map(([, one]) => one)
         return `${all.join(';')} ${renumbered(blocks)} ${state[parts.monitorAt]}`
       })
       .sort()[0] as string
   const seen = new Set<string>()
-  const names = new Set<string>()
+  const keys = new Set<string>()
   const open: Int32Array[] = []
   const add = (state: Int32Array) => {
     if (seen.has(state.join())) return
     seen.add(state.join())
-    names.add(nameOf(state))
+    keys.add(keyOf(state))
     open.push(state.slice())
   }
   space.begin()
   add(space.next)
   for (let state = open.pop(); state; state = open.pop()) space.expand(state, () => add(space.next))
-  return names.size
+  return keys.size
 }
 
-function everything(source: string): number {
+function storedStates(source: string): number {
   const { model, closed } = modelOf(source)
-  const { likeness } = likenessOf(model, closed)
-  if (!likeness) throw new Error('they are alike')
-  const search = exploringOrbits(closed, noLimits, ['never'], likeness)
+  const { symmetry } = symmetryOf(model, closed)
+  if (!symmetry) throw new Error('the nodes should be symmetric')
+  const search = exploringOrbits(closed, noLimits, ['never'], symmetry)
   let last = search.next()
   while (!last.done) last = search.next()
   return last.value.distinct

@@ -20,76 +20,76 @@ import {
 import { delivered, installed, turnOf, type ViewShapes } from '../state/views/view-inputs.ts'
 import { type ActionKind, actionKinds } from '../world/actions.ts'
 import { crashed } from '../world/successor.ts'
-import type { Deed } from './successors.ts'
-import type { Rung } from './counter-updates.ts'
+import type { RingEvent } from './counter-updates.ts'
+import type { Action } from './successors.ts'
 
 /** A deed with each node by the one name that it has all along. */
-export interface NamedDeed extends Omit<Deed, 'blocksOf'> {
+export interface ConcreteAction extends Omit<Action, 'blocksOf'> {
   readonly blocks?: readonly number[]
 }
 
 /** A view that was installed and not heard out: its members, and which of them have not installed it. */
-type Opened = Pick<OpenRing, 'members' | 'there'>
+type InstalledRing = Pick<OpenRing, 'members' | 'there'>
 
 /** Does deeds, with every node for itself and nothing left out. */
-export class Player {
+export class Replayer {
   state: Int32Array
   /** In every ring that was heard out all was heard, as far as deeds were done. */
-  whole = true
+  allDelivered = true
   /** Who took the last step, or takes one. */
   node = 0
   readonly #parts: Parts
   /** Where the inputs of deeds are known by their numbers. */
-  readonly #numbered: Parts
-  readonly #roleFirst: (node: number) => number
+  readonly #inputSource: Parts
+  readonly #firstOfRole: (node: number) => number
   #breach: string | undefined
   #blocks: readonly number[]
   /** By node, what it is still to say. */
   #queues: (readonly Value[])[]
-  #open: readonly Opened[] = []
+  #open: readonly InstalledRing[] = []
 
-  constructor(parts: Parts, roleFirst: (node: number) => number, numbered = parts) {
+  constructor(parts: Parts, firstOfRole: (node: number) => number, inputSource = parts) {
     this.#parts = parts
-    this.#numbered = numbered
-    this.#roleFirst = roleFirst
+    this.#inputSource = inputSource
+    this.#firstOfRole = firstOfRole
     this.state = new Int32Array(parts.width)
     for (const [i, local] of parts.locals.entries()) this.state[i] = local.down()
     this.#queues = parts.locals.map(() => [])
     this.#blocks = parts.locals.map(() => 0)
-    this.#surround()
+    this.#storeSurroundings()
   }
 
-  begin(rings: readonly Rung[]): void {
+  begin(events: readonly RingEvent[]): void {
     if (this.#parts.model.world.faults.restarts > 0) return
     for (const node of this.#parts.locals.keys()) this.#take(node, this.#parts.start[node] as number)
-    for (const ring of rings) this.#plainest(ring)
+    for (const event of events) this.#playSimplest(event)
   }
 
   /** Says what happened in the rings. `arg` is the deed's as `Taken` has it. */
-  play({ kind, node, arg, blocks, rings }: NamedDeed): { arg: number; why: readonly string[]; breach?: string } {
+  play({ kind, node, arg, blocks, events }: ConcreteAction): { arg: number; why: readonly string[]; breach?: string } {
     const parts = this.#parts
     const local = parts.locals[node] as Locals
     this.#breach = undefined
     let input = arg
-    const ended = rings.filter(one => one.what === 'givenUp').map(one => this.#giveUp(one))
-    const action = actionKinds[kind] as ActionKind
-    switch (action) {
+    const interruptions = events.filter(event => event.kind === 'interrupted').map(one => this.#interrupt(one))
+    const actionKind = actionKinds[kind] as ActionKind
+    switch (actionKind) {
       case 'timer': {
-        const of = this.#numbered.locals[this.#roleFirst(node)] as Locals
-        input = local.input(of.inputs.at(arg))
-        this.#give(node, this.#take(node, input))
+        const source = this.#inputSource.locals[this.#firstOfRole(node)] as Locals
+        input = local.input(source.inputs.at(arg))
+        this.#enqueue(node, this.#take(node, input))
         break
       }
       case 'operator':
-        this.#give(node, this.#take(node, (parts.operated[node] as readonly number[])[arg] as number))
+        this.#enqueue(node, this.#take(node, (parts.operated[node] as readonly number[])[arg] as number))
         break
       case 'crash':
       case 'leave':
       case 'reboot':
         this.state[node] = local.crashed(this.state[node] as number)
         this.#queues[node] = []
-        this.#hear(node, crashed)
-        if (action === 'reboot') this.#take(node, parts.start[node] as number)
+        this.#notifyMonitors(node, crashed)
+        if (actionKind === 'reboot') this.#take(node, parts.start[node] as number)
         break
       case 'restart':
         this.#take(node, parts.start[node] as number)
@@ -100,62 +100,62 @@ export class Player {
       default:
         this.#blocks = blocks ?? []
     }
-    const why = rings.filter(one => one.what !== 'givenUp').map(one => this.#ring(one))
-    this.#surround()
+    const why = events.filter(event => event.kind !== 'interrupted').map(one => this.#playEvent(one))
+    this.#storeSurroundings()
     return {
-      ...{ arg: input, why: [...ended, ...why].flatMap(one => one ?? []) },
+      ...{ arg: input, why: [...interruptions, ...why].flatMap(one => one ?? []) },
       ...(this.#breach !== undefined && { breach: this.#breach }),
     }
   }
 
-  #ring(ring: Rung): string | undefined {
-    if (ring.what === 'opened') return this.#opened(ring)
-    const order = this.#plainest(ring)
-    this.whole &&= ring.members.every(one => this.#queues[one]?.length === 0)
-    this.#open = this.#open.filter(one => !one.members.some(member => ring.members.includes(member)))
-    return orderText(order, one => this.#id(one))
+  #playEvent(event: RingEvent): string | undefined {
+    if (event.kind === 'opened') return this.#playOpened(event)
+    const order = this.#playSimplest(event)
+    this.allDelivered &&= event.members.every(member => this.#queues[member]?.length === 0)
+    this.#open = this.#open.filter(ring => !ring.members.some(member => event.members.includes(member)))
+    return orderText(order, node => this.#id(node))
   }
 
   /** The order of the ids will do where it leads to the same; else who speaks late may do so before. */
-  #plainest(ring: Rung): RingOrder {
+  #playSimplest(event: RingEvent): RingOrder {
     const [before, queues] = [this.state.slice(), [...this.#queues]]
-    const again = () => {
+    const reset = () => {
       this.state = before.slice()
       this.#queues = [...queues]
     }
-    this.#heardOut(ring)
-    if (this.#breach !== undefined) return ring.order
-    const [wanted, left] = [this.state, this.#queues]
-    for (const order of [plain(ring.order), [...ring.order.filter(isTurn), ...heardIn(ring.order)]]) {
-      again()
-      const heard = this.#heardOut({ ...ring, order })
-      if (heard && this.#breach === undefined && wanted.every((one, i) => one === this.state[i])) return order
+    this.#deliverInOrder(event)
+    if (this.#breach !== undefined) return event.order
+    const [wanted, wantedQueues] = [this.state, this.#queues]
+    for (const order of [plain(event.order), [...event.order.filter(isTurn), ...heardIn(event.order)]]) {
+      reset()
+      const isFeasible = this.#deliverInOrder({ ...event, order })
+      if (isFeasible && this.#breach === undefined && wanted.every((one, i) => one === this.state[i])) return order
       this.#breach = undefined
     }
     this.state = wanted
-    this.#queues = left
-    return ring.order
+    this.#queues = wantedQueues
+    return event.order
   }
 
   /**
    * The members install their view, unless they have it; then all hear each other in this order. False when somebody has nothing to
    * say when it is heard: what answers another comes after that.
    */
-  #heardOut({ what, members, order }: Rung): boolean {
+  #deliverInOrder({ kind, members, order }: RingEvent): boolean {
     const { views } = this.#parts.model.world
     if (!views) return true
-    if (what === 'formed') this.#install(views, members, members)
-    for (const one of order) {
+    if (kind === 'formed') this.#install(views, members, members)
+    for (const entry of order) {
       if (this.#breach !== undefined) return true
-      if (isTurn(one)) this.#speak(views, turn(one))
-      else if (!this.#deliver(views, one, members)) return false
+      if (isTurn(entry)) this.#takeTurn(views, turn(entry))
+      else if (!this.#deliver(views, entry, members)) return false
     }
     return true
   }
 
-  #opened({ members, absent = [] }: Rung): string {
+  #playOpened({ members, absent = [] }: RingEvent): string {
     const { views } = this.#parts.model.world
-    const there = members.map(one => !absent.includes(one))
+    const there = members.map(member => !absent.includes(member))
     if (views)
       this.#install(
         views,
@@ -163,40 +163,40 @@ export class Player {
         members.filter((_, i) => there[i]),
       )
     this.#open = [...this.#open, { members, there }]
-    return openText(members, absent, one => this.#id(one))
+    return openText(members, absent, node => this.#id(node))
   }
 
-  #giveUp({ members, order, parts = [] }: Rung): string {
+  #interrupt({ members, order, components = [] }: RingEvent): string {
     const { views } = this.#parts.model.world
-    const partOf = (node: number) => parts.findIndex(one => one.includes(node))
-    const modes: Mode[] = parts.map(() => full)
-    for (const one of order) {
+    const componentOf = (node: number) => components.findIndex(one => one.includes(node))
+    const modes: Mode[] = components.map(() => full)
+    for (const entry of order) {
       if (this.#breach !== undefined || !views) break
-      if (isTurn(one)) this.#speak(views, turn(one))
-      else if (halted(one) >= 0) {
-        const part = partOf(halted(one))
-        modes[part] = Math.min(over, (modes[part] as number) + 1) as Mode
+      if (isTurn(entry)) this.#takeTurn(views, turn(entry))
+      else if (halted(entry) >= 0) {
+        const component = componentOf(halted(entry))
+        modes[component] = Math.min(over, (modes[component] as number) + 1) as Mode
       } else {
-        const takes = (to: number) => {
-          const mode = modes[partOf(to)]
-          return mode === full || (mode === own && partOf(to) === partOf(one))
+        const receives = (to: number) => {
+          const mode = modes[componentOf(to)]
+          return mode === full || (mode === own && componentOf(to) === componentOf(entry))
         }
-        this.#deliver(views, one, members.filter(takes))
+        this.#deliver(views, entry, members.filter(receives))
       }
     }
-    for (const one of members) if (partOf(one) < 0) this.#queues[one] = []
-    this.#open = this.#open.filter(one => !one.members.some(member => members.includes(member)))
-    return brokenText(members, order, one => this.#id(one))
+    for (const member of members) if (componentOf(member) < 0) this.#queues[member] = []
+    this.#open = this.#open.filter(ring => !ring.members.some(member => members.includes(member)))
+    return brokenText(members, order, node => this.#id(node))
   }
 
   #install(views: ViewShapes, members: readonly number[], there: readonly number[]): void {
-    const ids = members.map(one => this.#id(one))
-    for (const node of there) this.#give(node, this.#signal(node, installed(views.installed, ids)))
+    const ids = members.map(node => this.#id(node))
+    for (const node of there) this.#enqueue(node, this.#signal(node, installed(views.installed, ids)))
   }
 
-  #speak(views: ViewShapes, node: number): void {
+  #takeTurn(views: ViewShapes, node: number): void {
     const signal = turnOf(views, this.#node(node))
-    if (signal) this.#give(node, this.#signal(node, signal))
+    if (signal) this.#enqueue(node, this.#signal(node, signal))
   }
 
   /** False where there is nothing to deliver. */
@@ -204,13 +204,13 @@ export class Player {
     const [payload, ...rest] = this.#queues[from] as readonly Value[]
     if (payload === undefined) return false
     this.#queues[from] = rest
-    for (const node of to) this.#give(node, this.#signal(node, delivered(views.deliver, payload, this.#id(from))))
+    for (const node of to) this.#enqueue(node, this.#signal(node, delivered(views.deliver, payload, this.#id(from))))
     return true
   }
 
-  #give(node: number, { signals }: Outcome): void {
-    const said = this.#parts.orders?.said(signals) ?? []
-    if (said.length > 0) this.#queues[node] = [...(this.#queues[node] as readonly Value[]), ...said]
+  #enqueue(node: number, { signals }: Outcome): void {
+    const sent = this.#parts.orders?.said(signals) ?? []
+    if (sent.length > 0) this.#queues[node] = [...(this.#queues[node] as readonly Value[]), ...sent]
   }
 
   #signal(node: number, signal: Named): Outcome {
@@ -222,27 +222,27 @@ export class Player {
     const outcome = (this.#parts.locals[node] as Locals).take(this.state[node] as number, input)
     this.#breach ??= outcome.breach
     this.state[node] = outcome.next
-    this.#hear(node, outcome.emitted)
+    this.#notifyMonitors(node, outcome.emitted)
     return outcome
   }
 
-  #hear(node: number, signals: readonly Named[]): void {
+  #notifyMonitors(node: number, signals: readonly Named[]): void {
     const { monitors, monitorAt } = this.#parts
     if (monitors.some && signals.length > 0)
       this.state[monitorAt] = monitors.hear(this.state[monitorAt] as number, this.#id(node), signals)
   }
 
-  #openByLowest(): readonly Opened[] {
+  #openByLowest(): readonly InstalledRing[] {
     return [...this.#open].sort(({ members: [a = 0] }, { members: [b = 0] }) => a - b)
   }
 
   /** What there is of the world besides nodes and budgets. */
-  #surround(): void {
+  #storeSurroundings(): void {
     const { world, surroundingsAt, model } = this.#parts
     const { views } = model.world
     const open = this.#openByLowest().map(({ members, there }) => ({
-      ...{ members, there, pending: members.map(one => this.#queues[one] as readonly Value[]) },
-      mute: members.map((one, i) => there[i] === true && !!views && turnOf(views, this.#node(one)) !== undefined),
+      ...{ members, there, pending: members.map(member => this.#queues[member] as readonly Value[]) },
+      mute: members.map((member, i) => there[i] === true && !!views && turnOf(views, this.#node(member)) !== undefined),
     }))
     this.state[surroundingsAt] = world.id({
       ...{ blocks: this.#blocks, cuts: [], left: allowed(model.world), paused: [], done: 0, open },

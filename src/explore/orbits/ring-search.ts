@@ -1,175 +1,178 @@
 import { roundLimit } from '../../core/views.ts'
 import { type RingOrder, turn } from '../state/views/order-text.ts'
 import { equalNumbers } from '../tables/packing.ts'
-import { beforeTurn, type Course, canonical, nameOf, type Part, speakersFor } from './ring-state.ts'
-import type { CourseSteps, Next } from './ring-steps.ts'
-import { Hearing, type Word } from './delivery-orders.ts'
-import type { Outlooks } from './bisimulation.ts'
-import { costs, type Pulse } from './work.ts'
+import type { Bisimulation } from './bisimulation.ts'
+import { DeliveryOrders, type Sequence } from './delivery-orders.ts'
+import { allSenders, canonical, keyOf, type RingGroup, type RingState, sendersBeforeTurn } from './ring-state.ts'
+import type { RingSteps, RingSuccessor } from './ring-steps.ts'
 import type { Templates } from './templates.ts'
-import { Turns } from './turn-reduction.ts'
+import { TurnReduction } from './turn-reduction.ts'
+import { type ChargeWork, costs } from './work.ts'
 
 /** What a ring comes to. */
-export interface Way {
-  readonly parts: readonly Part[]
-  readonly of: readonly (readonly number[])[]
+export interface RingOutcome {
+  readonly groups: readonly RingGroup[]
+  readonly relation: readonly (readonly number[])[]
   readonly monitors: number
   /** By places. */
   readonly order: RingOrder
   readonly breach?: string
 }
 
-export const mostCourses = 20 * roundLimit
+export const maxRingStates = 20 * roundLimit
 
 /** All that a ring on its way may come to; those of one outlook are one, where it lasts. */
-export class Courses {
+export class RingSearch {
   readonly #templates: Templates
-  readonly #pulse: Pulse
-  readonly #hearing: Hearing
-  readonly #turns: Turns
-  readonly #steps: CourseSteps
-  readonly #outlooks: Outlooks | undefined
+  readonly #charge: ChargeWork
+  readonly #orders: DeliveryOrders
+  readonly #turns: TurnReduction
+  readonly #steps: RingSteps
+  readonly #bisimulation: Bisimulation | undefined
 
-  constructor(templates: Templates, steps: CourseSteps, pulse: Pulse, outlooks?: Outlooks) {
+  constructor(templates: Templates, steps: RingSteps, charge: ChargeWork, bisimulation?: Bisimulation) {
     this.#templates = templates
     this.#steps = steps
-    this.#turns = new Turns(templates)
-    this.#pulse = pulse
-    this.#outlooks = outlooks
-    this.#hearing = new Hearing(templates, pulse, outlooks)
+    this.#turns = new TurnReduction(templates)
+    this.#charge = charge
+    this.#bisimulation = bisimulation
+    this.#orders = new DeliveryOrders(templates, charge, bisimulation)
   }
 
   /** From where members have installed their view and are still to be heard. */
-  ends(begun: Course): readonly Way[] {
-    return this.#inAnyOrder(begun) ?? this.#settled(begun)
+  outcomes(initial: RingState): readonly RingOutcome[] {
+    return this.#ifConfluent(initial) ?? this.#searchAll(initial)
   }
 
   /** The one end there is when no member cares in which order it hears the others. */
-  #inAnyOrder(begun: Course): readonly Way[] | undefined {
-    const course = this.#ahead(begun)
-    return course.groups.every(one => one.done) ? [ended(course)] : undefined
+  #ifConfluent(initial: RingState): readonly RingOutcome[] | undefined {
+    const state = this.#resolveConfluent(initial)
+    return state.groups.every(group => group.resolved) ? [outcomeOf(state)] : undefined
   }
 
   /** Each member to whom the order of the rest does not matter is what it comes to. Only where nobody will answer anything. */
-  #ahead(course: Course): Course {
-    const { groups, of, monitors } = course
-    const words = this.#words(course)
-    if (!words) return course
-    let heard = monitors
-    const table = [...of]
-    const order = [...course.order]
-    const ends = groups.map((part, i) => {
-      if (part.done) return undefined
-      const { speakers, others } = speakersFor(course, i, words)
-      const end = this.#hearing.settled(part.kind, speakers)
-      return end && { ...end, others }
+  #resolveConfluent(state: RingState): RingState {
+    const { groups, relation, monitors } = state
+    const sequences = this.#pendingSequences(state)
+    if (!sequences) return state
+    let monitorState = monitors
+    const nextRelation = [...relation]
+    const order = [...state.order]
+    const results = groups.map((group, i) => {
+      if (group.resolved) return undefined
+      const { senders, senderIndex } = allSenders(state, i, sequences)
+      const result = this.#orders.confluentResult(group.template, senders)
+      return result && { ...result, senderIndex }
     })
-    const all = groups.every((part, i) => part.done || ends[i])
-    const parts = groups.map((part, i) => {
-      const end = ends[i]
-      if (!end) return part
+    const allResolved = groups.every((group, i) => group.resolved || results[i])
+    const nextGroups = groups.map((group, i) => {
+      const result = results[i]
+      if (!result) return group
       // What it says may make no difference to itself, and one to others: where nobody cares it has its turn now.
-      const last = part.mute ? this.#hearing.only((words[i] as Word).slice(-1)) : []
-      const said = last ?? (all ? (this.#templates.turn(part.kind)?.said ?? []) : undefined)
-      if (!said) return part
-      for (const move of this.#hearing.emissions(end.told)) heard = this.#templates.told(heard, move)
-      table[i] = (of[i] as readonly number[]).map((b, j) => {
-        const place = end.others[j] as number
-        return b < 0 ? b : ((place < 0 ? end.silent[b] : end.spoke[place]) as number)
+      const turnSequence = group.awaitsTurn ? this.#orders.onlySequence((sequences[i] as Sequence).slice(-1)) : []
+      const sent = turnSequence ?? (allResolved ? (this.#templates.turn(group.template)?.sent ?? []) : undefined)
+      if (!sent) return group
+      for (const step of this.#orders.emittingSteps(result.monitors))
+        monitorState = this.#templates.monitorsAfter(monitorState, step)
+      nextRelation[i] = (relation[i] as readonly number[]).map((b, j) => {
+        const index = result.senderIndex[j] as number
+        return b < 0 ? b : ((index < 0 ? result.silentBuckets[b] : result.senderBuckets[index]) as number)
       })
-      const out = part.out.map(b => (b < 0 ? b : (end.silent[b] as number)))
-      if (part.mute) order.push(...part.who.map(turn))
+      const outsiders = group.outsiders.map(b => (b < 0 ? b : (result.silentBuckets[b] as number)))
+      if (group.awaitsTurn) order.push(...group.nodes.map(turn))
       return {
-        ...part,
-        kind: end.kind,
-        queue: [...part.queue, ...said],
-        mute: false,
-        out,
-        done: true,
+        ...group,
+        template: result.template,
+        queue: [...group.queue, ...sent],
+        awaitsTurn: false,
+        outsiders,
+        resolved: true,
       }
     })
-    return { groups: parts, of: table, monitors: heard, order }
+    return { groups: nextGroups, relation: nextRelation, monitors: monitorState, order }
   }
 
   /** By group, what each of it is still to be heard with, where nobody will answer anything. */
-  #words(course: Course): readonly Word[] | undefined {
-    const { groups } = course
-    let words: readonly Word[] = groups.map(({ kind, queue, mute }) =>
-      mute ? [...queue, this.#hearing.options([this.#templates.turn(kind)?.said ?? []])] : queue,
+  #pendingSequences(state: RingState): readonly Sequence[] | undefined {
+    const { groups } = state
+    let sequences: readonly Sequence[] = groups.map(({ template, queue, awaitsTurn }) =>
+      awaitsTurn ? [...queue, this.#orders.alternatives([this.#templates.turn(template)?.sent ?? []])] : queue,
     )
     // What somebody says in its turn depends on what it has heard, and that on what others say in theirs.
     for (;;) {
-      const now: Word[] = []
-      for (const [i, { kind, queue, mute }] of groups.entries()) {
-        const found = mute ? this.#hearing.words(kind, beforeTurn(course, i, words).speakers) : undefined
-        if (mute && found === undefined) return undefined
-        now.push(found === undefined ? queue : [...queue, found])
+      const next: Sequence[] = []
+      for (const [i, { template, queue, awaitsTurn }] of groups.entries()) {
+        const alternatives = awaitsTurn
+          ? this.#orders.turnSequences(template, sendersBeforeTurn(state, i, sequences).senders)
+          : undefined
+        if (awaitsTurn && alternatives === undefined) return undefined
+        next.push(alternatives === undefined ? queue : [...queue, alternatives])
       }
-      if (now.every((one, i) => equalNumbers(one, words[i] as Word))) return words
-      words = now
+      if (next.every((sequence, i) => equalNumbers(sequence, sequences[i] as Sequence))) return sequences
+      sequences = next
     }
   }
 
-  #settled(begun: Course): readonly Way[] {
-    return this.#explored(begun, true) ?? (this.#explored(begun, false) as readonly Way[])
+  #searchAll(initial: RingState): readonly RingOutcome[] {
+    return this.#search(initial, true) ?? (this.#search(initial, false) as readonly RingOutcome[])
   }
 
   /** All ends there are. `undefined` when those who are through with the ring were said to be `ahead`, and somebody has an answer. */
-  #explored(begun: Course, ahead: boolean): readonly Way[] | undefined {
-    const settle = (course: Course) => canonical(ahead ? this.#ahead(course) : course)
-    const start = settle(begun)
-    const seen = new Set([nameOf(start)])
+  #search(initial: RingState, resolveEarly: boolean): readonly RingOutcome[] | undefined {
+    const normalise = (state: RingState) => canonical(resolveEarly ? this.#resolveConfluent(state) : state)
+    const start = normalise(initial)
+    const seen = new Set([keyOf(start)])
     const queue = [start]
-    const ends = new Map<string, Way>()
+    const outcomes = new Map<string, RingOutcome>()
     let cost = 0
-    const end = (way: Way) => {
-      const name = way.breach ?? this.#endName(way)
-      if (!ends.has(name)) ends.set(name, way)
+    const addOutcome = (outcome: RingOutcome) => {
+      const key = outcome.breach ?? this.#outcomeKey(outcome)
+      if (!outcomes.has(key)) outcomes.set(key, outcome)
     }
     for (let at = 0; at < queue.length; at++) {
-      const course = queue[at] as Course
-      if (at > mostCourses) return [{ ...endless, monitors: course.monitors }]
-      cost += course.groups.length ** 2
+      const state = queue[at] as RingState
+      if (at > maxRingStates) return [{ ...tooManyStates, monitors: state.monitors }]
+      cost += state.groups.length ** 2
       if (at % 64 === 63) {
-        this.#pulse(Math.round(cost * costs.pair))
+        this.#charge(Math.round(cost * costs.pair))
         cost = 0
       }
-      const isThrough = (one: Part) => one.queue.length === 0 && !one.mute
-      if (course.groups.every(one => one.done) || course.groups.every(isThrough)) {
-        end(ended(course))
+      const isDrained = (group: RingGroup) => group.queue.length === 0 && !group.awaitsTurn
+      if (state.groups.every(group => group.resolved) || state.groups.every(isDrained)) {
+        addOutcome(outcomeOf(state))
         continue
       }
-      for (const next of this.#next(course)) {
+      for (const next of this.#successors(state)) {
         if (typeof next === 'string') {
-          end({ ...course, parts: course.groups, breach: next })
+          addOutcome({ ...state, breach: next })
           continue
         }
-        if (ahead && next.answered) return undefined
-        const made = settle(next)
-        const name = nameOf(made)
-        if (seen.has(name)) continue
-        seen.add(name)
-        queue.push(made)
+        if (resolveEarly && next.replied) return undefined
+        const successor = normalise(next)
+        const key = keyOf(successor)
+        if (seen.has(key)) continue
+        seen.add(key)
+        queue.push(successor)
       }
     }
-    return [...ends.values()]
+    return [...outcomes.values()]
   }
 
-  #endName({ parts: groups, of, monitors, order }: Way): string {
-    const outlook = this.#outlooks?.nameOf({ groups, of })
-    return outlook === undefined ? nameOf({ groups, of, monitors, order }) : `${monitors} ${outlook}`
+  #outcomeKey({ groups, relation, monitors, order }: RingOutcome): string {
+    const classKey = this.#bisimulation?.keyOf({ groups, relation })
+    return classKey === undefined ? keyOf({ groups, relation, monitors, order }) : `${monitors} ${classKey}`
   }
 
   /** What can happen next, or a breach. */
-  *#next(course: Course): Generator<Next | string> {
+  *#successors(state: RingState): Generator<RingSuccessor | string> {
     // Turns come first: of the ways to one end the plainest is told.
-    for (const [i, { mute }] of course.groups.entries())
-      if (mute && this.#turns.matters(course, i)) yield this.#steps.speaks(course, i).next
-    for (const [i, { queue, mute }] of course.groups.entries())
-      if (queue.length > 0) yield this.#steps.deliver(course, i)
-      else if (mute) {
-        const { next, sender } = this.#steps.speaks(course, i)
-        yield typeof next === 'string' || (next.groups[sender] as Part).queue.length === 0
+    for (const [i, { awaitsTurn }] of state.groups.entries())
+      if (awaitsTurn && this.#turns.isDependent(state, i)) yield this.#steps.takeTurn(state, i).next
+    for (const [i, { queue, awaitsTurn }] of state.groups.entries())
+      if (queue.length > 0) yield this.#steps.deliver(state, i)
+      else if (awaitsTurn) {
+        const { next, sender } = this.#steps.takeTurn(state, i)
+        yield typeof next === 'string' || (next.groups[sender] as RingGroup).queue.length === 0
           ? next
           : this.#steps.deliver(next, sender)
       }
@@ -177,11 +180,16 @@ export class Courses {
 }
 
 /** Of a course in which nobody cares for the order of the rest: they are heard as they come. */
-function ended(course: Course): Way {
-  const order = course.groups.flatMap(({ who, queue }) => who.flatMap(place => queue.map(() => place)))
-  const heard = course.groups.map(part => ({ ...part, queue: [], done: true }))
-  const { groups, of, monitors } = canonical({ ...course, groups: heard })
-  return { parts: groups, of, monitors, order: [...course.order, ...order] }
+function outcomeOf(state: RingState): RingOutcome {
+  const order = state.groups.flatMap(({ nodes, queue }) => nodes.flatMap(position => queue.map(() => position)))
+  const drained = state.groups.map(group => ({ ...group, queue: [], resolved: true }))
+  const { groups, relation, monitors } = canonical({ ...state, groups: drained })
+  return { groups, relation, monitors, order: [...state.order, ...order] }
 }
 
-export const endless = { parts: [], of: [], order: [], breach: 'a ring has too many interleavings to explore' }
+export const tooManyStates = {
+  groups: [],
+  relation: [],
+  order: [],
+  breach: 'a ring has too many interleavings to explore',
+}

@@ -1,15 +1,15 @@
 import { turn } from '../state/views/order-text.ts'
-import { apart, type Course, type Part } from './ring-state.ts'
-import type { Move } from './template.ts'
+import { isolateFirst, type RingGroup, type RingState } from './ring-state.ts'
+import type { LocalStep } from './template.ts'
 import type { Templates } from './templates.ts'
 
 /** `answered`: somebody said something to what it heard. */
-export interface Next extends Course {
-  readonly answered: boolean
+export interface RingSuccessor extends RingState {
+  readonly replied: boolean
 }
 
 /** What can happen in a ring on its way: a member has its turn to speak, or is heard. */
-export class CourseSteps {
+export class RingSteps {
   readonly #templates: Templates
 
   constructor(templates: Templates) {
@@ -17,66 +17,76 @@ export class CourseSteps {
   }
 
   /** The first of a group has its turn, and is then a group of its own, the `sender`; or a breach. */
-  speaks(course: Course, index: number): { readonly next: Next | string; readonly sender: number } {
-    const { groups, of, sender } = apart(course, index)
-    const part = groups[sender] as Part
-    const move = this.#templates.turn(part.kind) as Move
-    const { next, rest, said, outcome } = move
+  takeTurn(state: RingState, index: number): { readonly next: RingSuccessor | string; readonly sender: number } {
+    const { groups, relation, sender } = isolateFirst(state, index)
+    const group = groups[sender] as RingGroup
+    const step = this.#templates.turn(group.template) as LocalStep
+    const { next, unnamed, sent, outcome } = step
     if (outcome.breach !== undefined) return { next: outcome.breach, sender }
-    const stay = (b: number) => (b < 0 ? b : (rest[b] as number))
-    const made = {
+    const shifted = (b: number) => (b < 0 ? b : (unnamed[b] as number))
+    const successor = {
       groups: groups.with(sender, {
-        ...part,
-        kind: next,
-        queue: [...part.queue, ...said],
-        mute: false,
-        out: part.out.map(stay),
+        ...group,
+        template: next,
+        queue: [...group.queue, ...sent],
+        awaitsTurn: false,
+        outsiders: group.outsiders.map(shifted),
       }),
-      of: of.with(sender, (of[sender] as readonly number[]).map(stay)),
-      monitors: this.#templates.told(course.monitors, move),
-      order: [...course.order, turn(part.who[0] as number)],
-      answered: false,
+      relation: relation.with(sender, (relation[sender] as readonly number[]).map(shifted)),
+      monitors: this.#templates.monitorsAfter(state.monitors, step),
+      order: [...state.order, turn(group.nodes[0] as number)],
+      replied: false,
     }
-    return { next: made, sender }
+    return { next: successor, sender }
   }
 
   /** The first of a group is heard with the first that it has to say, by all who take it; or a breach. */
-  deliver(course: Course, index: number, takes: (part: Part) => boolean = notDone): Next | string {
-    let answered = false
-    const { groups, of, sender } = apart(course, index)
-    const { queue, who } = groups[sender] as Part
+  deliver(
+    state: RingState,
+    index: number,
+    receives: (group: RingGroup) => boolean = isUnresolved,
+  ): RingSuccessor | string {
+    let replied = false
+    const { groups, relation, sender } = isolateFirst(state, index)
+    const { queue, nodes } = groups[sender] as RingGroup
     const payload = queue[0] as number
-    let monitors = course.monitors
-    const parts: Part[] = []
-    const table: number[][] = []
-    for (const [i, part] of groups.entries()) {
-      const row = of[i] as readonly number[]
+    let monitors = state.monitors
+    const nextGroups: RingGroup[] = []
+    const nextRelation: number[][] = []
+    for (const [i, group] of groups.entries()) {
+      const row = relation[i] as readonly number[]
       const bucket = i === sender ? 0 : (row[sender] as number)
-      if (!takes(part)) {
-        parts.push(i === sender ? { ...part, queue: part.queue.slice(1) } : part)
-        table.push([...row])
+      if (!receives(group)) {
+        nextGroups.push(i === sender ? { ...group, queue: group.queue.slice(1) } : group)
+        nextRelation.push([...row])
         continue
       }
-      const move = this.#templates.heard(part.kind, bucket, payload)
-      const { next, rest, meant, outcome, said } = move
+      const step = this.#templates.deliver(group.template, bucket, payload)
+      const { next, unnamed, named, outcome, sent } = step
       if (outcome.breach !== undefined) return outcome.breach
-      monitors = this.#templates.told(monitors, move)
-      answered ||= said.length > 0
-      const left = i === sender ? part.queue.slice(1) : part.queue
-      parts.push({
-        ...part,
-        kind: next,
-        queue: said.length > 0 ? [...left, ...said] : left,
-        out: part.out.map(b => (b < 0 ? b : (rest[b] as number))),
+      monitors = this.#templates.monitorsAfter(monitors, step)
+      replied ||= sent.length > 0
+      const remaining = i === sender ? group.queue.slice(1) : group.queue
+      nextGroups.push({
+        ...group,
+        template: next,
+        queue: sent.length > 0 ? [...remaining, ...sent] : remaining,
+        outsiders: group.outsiders.map(b => (b < 0 ? b : (unnamed[b] as number))),
       })
-      table.push(
-        row.map((b, j) => (b < 0 ? b : j === sender && i !== sender ? (meant[b] as number) : (rest[b] as number))),
+      nextRelation.push(
+        row.map((b, j) => (b < 0 ? b : j === sender && i !== sender ? (named[b] as number) : (unnamed[b] as number))),
       )
     }
-    return { groups: parts, of: table, monitors, order: [...course.order, who[0] as number], answered }
+    return {
+      groups: nextGroups,
+      relation: nextRelation,
+      monitors,
+      order: [...state.order, nodes[0] as number],
+      replied,
+    }
   }
 }
 
-function notDone({ done }: Part): boolean {
-  return !done
+function isUnresolved({ resolved }: RingGroup): boolean {
+  return !resolved
 }

@@ -5,26 +5,26 @@ import { withoutViolation } from '../results/vacuity.ts'
 import { changesOf, textOf } from '../results/words.ts'
 import { rulingOf, viewOf } from '../state/judge.ts'
 import { Space } from '../world/space.ts'
-import { type Orbit, Orbits } from './state-store.ts'
-import { Anew, Forgetting } from './data-abstraction.ts'
-import type { Likeness } from './symmetry.ts'
-import { NamedStates } from './concrete-states.ts'
-import { Choices } from './id-order.ts'
-import { deedsTo, type PlayedWay, plainest, played } from './counterexample.ts'
-import { Verdicts } from './property-cache.ts'
+import { ConcreteStates } from './concrete-states.ts'
+import { actionsTo, type ConcreteTrace, replay, replaySimplified } from './counterexample.ts'
+import { AbstractionRefined, DataAbstraction } from './data-abstraction.ts'
+import { IdChoices } from './id-order.ts'
+import { PropertyCache } from './property-cache.ts'
+import { type Orbit, StateStore } from './state-store.ts'
+import type { Symmetry } from './symmetry.ts'
 
-const ways = new WeakMap<Finding, PlayedWay>()
+const traces = new WeakMap<Finding, ConcreteTrace>()
 
 /** Of a finding of `exploringOrbits`, which has no path of action indices, the way there node by node. */
-export function wayOf(finding: Finding): PlayedWay | undefined {
-  return ways.get(finding)
+export function traceOf(finding: Finding): ConcreteTrace | undefined {
+  return traces.get(finding)
 }
 
 /**
  * `shortest`: of each property one way to violate it. `sorts`: of each wanted property, and each sort of ways (`sortOf`), a
  * shortest one; ways do not go on from where a wanted property is violated.
  */
-export type Find = 'shortest' | 'sorts'
+export type SearchMode = 'shortest' | 'patterns'
 
 type Role = 'always' | 'sometimes' | 'antecedent' | 'bound'
 
@@ -33,12 +33,12 @@ interface Effort {
   spent: number
 }
 
-interface Asked {
-  readonly verdicts: Verdicts
+interface Check {
+  readonly cache: PropertyCache
   readonly role: Role
 }
 
-interface Found {
+interface Violation {
   readonly property: string
   readonly text: string
   /** The state it is in, or that before the action. */
@@ -55,16 +55,16 @@ export function* exploringOrbits(
   model: ClosedModel,
   limits: Limits,
   wanted: readonly string[],
-  likeness: Likeness,
-  find: Find = 'shortest',
+  symmetry: Symmetry,
+  mode: SearchMode = 'shortest',
 ): Generator<Progress, Report> {
-  const forgetting = new Forgetting()
+  const abstraction = new DataAbstraction()
   const effort = { spent: 0 }
   for (;;)
     try {
-      return yield* attempt(model, limits, wanted, likeness, forgetting, effort, find)
+      return yield* attempt(model, limits, wanted, symmetry, abstraction, effort, mode)
     } catch (error) {
-      if (!(error instanceof Anew)) throw error
+      if (!(error instanceof AbstractionRefined)) throw error
     }
 }
 
@@ -72,19 +72,19 @@ function* attempt(
   model: ClosedModel,
   limits: Limits,
   wanted: readonly string[],
-  likeness: Likeness,
-  forgetting: Forgetting,
+  symmetry: Symmetry,
+  abstraction: DataAbstraction,
   effort: Effort,
-  find: Find,
+  mode: SearchMode,
 ): Generator<Progress, Report> {
   const coverage = new Coverage(model)
-  const choices = new Choices(new Set(model.nodes.flatMap(node => node.stack.machines)), likeness.ordering)
-  const space = new Space(model, choices.between(coverage.sites))
-  const search = new OrbitSearch(space, limits, wanted, likeness, forgetting, choices, effort, find)
+  const choices = new IdChoices(new Set(model.nodes.flatMap(node => node.stack.machines)), symmetry.idOrderUse)
+  const space = new Space(model, choices.intercept(coverage.sites))
+  const search = new OrbitSearch(space, limits, wanted, symmetry, abstraction, choices, effort, mode)
   const outcome = yield* search.run()
-  const { orbits, generated, depth, bounded } = search
+  const { store, generated, depth, bounded } = search
   return {
-    ...{ model: model.name, distinct: orbits.count, generated, depth, bytes: orbits.bytes, bounded },
+    ...{ model: model.name, distinct: store.count, generated, depth, bytes: store.bytes, bounded },
     ...outcome,
     oneSided: coverage.oneSided(),
     coverage: coverage.counts,
@@ -95,58 +95,58 @@ function* attempt(
 }
 
 class OrbitSearch {
-  readonly orbits: Orbits
+  readonly store: StateStore
   generated = 0
   depth = 1
   bounded = 0
   readonly #space: Space
   readonly #limits: Limits
   readonly #wanted: readonly string[]
-  readonly #named: NamedStates
-  #asked: Asked[]
-  readonly #unseen: Set<Asked>
-  readonly #forgetting: Forgetting
-  #found = new Map<string, Found>()
+  readonly #concrete: ConcreteStates
+  #checks: Check[]
+  readonly #unseen: Set<Check>
+  readonly #abstraction: DataAbstraction
+  #violations = new Map<string, Violation>()
   /** What was found before this level. */
-  #before = new Map<string, Found>()
-  readonly #ended = new Set<number>()
-  readonly #find: Find
+  #violationsBeforeLevel = new Map<string, Violation>()
+  readonly #pruned = new Set<number>()
+  readonly #mode: SearchMode
   /** The first state of the level that is being made. */
-  #level = 0
+  #levelStart = 0
   readonly #effort: Effort
   /** All limits have been looked at for the last time. */
-  #isOver = false
+  #limitsOff = false
 
   constructor(
     space: Space,
     limits: Limits,
     wanted: readonly string[],
-    likeness: Likeness,
-    forgetting: Forgetting,
-    choices: Choices,
+    symmetry: Symmetry,
+    abstraction: DataAbstraction,
+    choices: IdChoices,
     effort: Effort,
-    find: Find,
+    mode: SearchMode,
   ) {
-    this.#find = find
+    this.#mode = mode
     this.#effort = effort
     this.#space = space
     this.#limits = limits
     this.#wanted = wanted
-    this.orbits = new Orbits(space.parts, likeness, forgetting, choices, cost => this.#pulse(cost))
-    this.#forgetting = forgetting
-    this.#named = new NamedStates(space.parts, this.orbits.templates, forgetting)
+    this.store = new StateStore(space.parts, symmetry, abstraction, choices, cost => this.#charge(cost))
+    this.#abstraction = abstraction
+    this.#concrete = new ConcreteStates(space.parts, this.store.templates, abstraction)
     const { properties, antecedents, bounds } = space.model
-    const asked = (role: Role) => (property: (typeof properties)[number]) => ({
-      verdicts: new Verdicts(property, this.orbits.templates),
+    const checkAs = (role: Role) => (property: (typeof properties)[number]) => ({
+      cache: new PropertyCache(property, this.store.templates),
       role,
     })
-    this.#asked = [
-      ...properties.filter(one => one.temporal === 'always').map(asked('always')),
-      ...properties.filter(one => one.temporal === 'sometimes').map(asked('sometimes')),
-      ...antecedents.map(asked('antecedent')),
-      ...bounds.map(asked('bound')),
+    this.#checks = [
+      ...properties.filter(one => one.temporal === 'always').map(checkAs('always')),
+      ...properties.filter(one => one.temporal === 'sometimes').map(checkAs('sometimes')),
+      ...antecedents.map(checkAs('antecedent')),
+      ...bounds.map(checkAs('bound')),
     ]
-    this.#unseen = new Set(this.#asked.filter(({ role }) => role === 'sometimes' || role === 'antecedent'))
+    this.#unseen = new Set(this.#checks.filter(({ role }) => role === 'sometimes' || role === 'antecedent'))
   }
 
   *run(): Generator<Progress, Conclusion> {
@@ -155,36 +155,39 @@ class OrbitSearch {
     } catch (error) {
       if (!(error instanceof Limited)) throw error
       // What was learnt in this level may make a difference to what was found in it.
-      if (this.#forgetting.isUnsettled) this.#found = this.#before
+      if (this.#abstraction.needsRecheck) this.#violations = this.#violationsBeforeLevel
       return this.#incomplete(error.message)
     }
   }
 
   *#levels(): Generator<Progress, Conclusion> {
-    const { orbits } = this
+    const { store } = this
     let count = 0
-    orbits.begin((_deed, next, stopped) => this.#met(-1, count++, next, stopped))
-    for (let from = 0, to = orbits.count; from < to; from = to, to = orbits.count) {
-      if (this.#find === 'shortest' && this.#found.size > 0 && this.#wanted.every(one => this.#found.has(one))) break
+    store.begin((_action, next, stopped) => this.#visit(-1, count++, next, stopped))
+    for (let from = 0, to = store.count; from < to; from = to, to = store.count) {
+      if (
+        this.#mode === 'shortest' && this.#violations.size > 0 && this.#wanted.every(name => this.#violations.has(name))
+      )
+        break
       if (this.depth >= this.#limits.depth) return this.#incomplete(`depth ${this.#limits.depth}`)
-      this.#level = to
-      this.#before = new Map(this.#found)
+      this.#levelStart = to
+      this.#violationsBeforeLevel = new Map(this.#violations)
       for (let parent = from; parent < to; parent++) {
-        if (orbits.isCovered(parent) || this.#ended.has(parent)) continue
-        let action = 0
-        const expansion = orbits.moves.expand(orbits.at(parent), (deed, next, stopped) => {
-          this.#space.fired[deed.kind] = (this.#space.fired[deed.kind] as number) + 1
-          this.#met(parent, action++, next, stopped, deed.kind)
+        if (store.isSubsumed(parent) || this.#pruned.has(parent)) continue
+        let actionIndex = 0
+        const expansion = store.successors.expand(store.at(parent), (action, next, stopped) => {
+          this.#space.fired[action.kind] = (this.#space.fired[action.kind] as number) + 1
+          this.#visit(parent, actionIndex++, next, stopped, action.kind)
         })
-        for (const _ of expansion) if (this.#pulse(1)) yield this.#progress(parent)
+        for (const _ of expansion) if (this.#charge(1)) yield this.#progress(parent)
       }
-      this.#forgetting.settle(isNews => orbits.templates.holdWith(isNews))
-      if (orbits.count > to) this.depth++
+      this.#abstraction.recheck(hasGrown => store.templates.stepsUnchanged(hasGrown))
+      if (store.count > to) this.depth++
     }
     return this.#conclude()
   }
 
-  #met(
+  #visit(
     parent: number,
     action: number,
     next: Orbit,
@@ -195,123 +198,130 @@ class OrbitSearch {
     if (stopped) {
       const property = stopped.unhandled ? 'unhandled' : 'breach'
       const text = stopped.breach ?? 'no machine of the stack handles this input'
-      this.#note({ property, text, index: parent, action })
+      this.#record({ property, text, index: parent, action })
       return
     }
-    const { count } = this.orbits
-    const sort = this.#find === 'sorts' ? sortOf(this.orbits, parent, kind) : ''
-    if (this.orbits.add(next, parent, action, this.#level, kind, sort) === count) this.#judge(count)
+    const { count } = this.store
+    const pattern = this.#mode === 'patterns' ? patternOf(this.store, parent, kind) : ''
+    if (this.store.add(next, parent, action, this.#levelStart, kind, pattern) === count) this.#check(count)
   }
 
-  #judge(index: number): void {
-    const state = this.orbits.at(index)
-    if (this.orbits.moves.isOpen(state)) return
+  #check(index: number): void {
+    const state = this.store.at(index)
+    if (this.store.successors.isOpen(state)) return
     let view: View | undefined
-    const seen = () => {
-      view ??= this.#named.viewOf(state)
+    const lazyView = () => {
+      view ??= this.#concrete.viewOf(state)
       return view
     }
-    for (const one of this.#asked) {
-      const { verdicts, role } = one
-      const ruling = verdicts.ruling(state, seen)
-      const { name, text } = verdicts.property
-      if (ruling === (role === 'always' || role === 'bound')) continue
-      if (typeof ruling === 'string') this.#note({ property: name, text: ruling, index })
-      else if (role === 'always') this.#note({ property: name, text, index })
-      if (role === 'always' && this.#find === 'sorts') {
-        if (this.#wanted.includes(name)) this.#ended.add(index)
+    for (const check of this.#checks) {
+      const { cache, role } = check
+      const value = cache.evaluate(state, lazyView)
+      const { name, text } = cache.property
+      if (value === (role === 'always' || role === 'bound')) continue
+      if (typeof value === 'string') this.#record({ property: name, text: value, index })
+      else if (role === 'always') this.#record({ property: name, text, index })
+      if (role === 'always' && this.#mode === 'patterns') {
+        if (this.#wanted.includes(name)) this.#pruned.add(index)
         continue
       }
       if (role === 'bound') {
-        if (!this.#ended.has(index)) this.bounded++
-        this.#ended.add(index)
+        if (!this.#pruned.has(index)) this.bounded++
+        this.#pruned.add(index)
         continue
       }
-      this.#asked = this.#asked.filter(other => other !== one)
-      this.#unseen.delete(one)
+      this.#checks = this.#checks.filter(other => other !== check)
+      this.#unseen.delete(check)
     }
   }
 
-  #note(found: Found): void {
-    const name = this.#find === 'sorts' ? `${found.property} ${sortOf(this.orbits, found.index)}` : found.property
-    if (!this.#found.has(name)) this.#found.set(name, found)
+  #record(violation: Violation): void {
+    const name =
+      this.#mode === 'patterns' ? `${violation.property} ${patternOf(this.store, violation.index)}` : violation.property
+    if (!this.#violations.has(name)) this.#violations.set(name, violation)
   }
 
   /** Looks at the limits, and throws when one is reached; gives whether it looked at all of them. */
-  #pulse(cost: number): boolean {
-    if (this.#isOver) return false
+  #charge(cost: number): boolean {
+    if (this.#limitsOff) return false
     const { states, bytes, work = Number.POSITIVE_INFINITY, enough } = this.#limits
-    if (this.orbits.count >= states) throw new Limited(`${states} states`)
+    if (this.store.count >= states) throw new Limited(`${states} states`)
     if (this.#effort.spent >= work) throw new Limited(`${work} units of work`)
     const before = this.#effort.spent
     this.#effort.spent += cost
     if (Math.floor(before / 16) === Math.floor(this.#effort.spent / 16)) return false
-    if (this.orbits.bytes >= bytes) throw new Limited(`${Math.round(bytes / 2 ** 20)} MB`)
+    if (this.store.bytes >= bytes) throw new Limited(`${Math.round(bytes / 2 ** 20)} MB`)
     const limit = enough()
     if (limit) throw new Limited(limit)
     return true
   }
 
   #progress(parent: number): Progress {
-    const { count, bytes } = this.orbits
+    const { count, bytes } = this.store
     return { depth: this.depth, distinct: count, generated: this.generated, frontier: count - parent, bytes }
   }
 
   #findings(): Finding[] {
     // The way to a state is looked for among all that its parents come to, also where a limit ended that in the middle.
-    this.#isOver = true
+    this.#limitsOff = true
     const { parts } = this.#space
-    const { templates } = this.orbits
-    return [...this.#found.values()].map(({ property, text, index, action }) => {
-      const deeds = deedsTo(this.orbits, index, action)
-      const roleFirst = (node: number) => templates.first(templates.roleOf[node] as number)
-      const leads = (one: PlayedWay) => this.#leads(property, one)
-      const way = this.#find === 'shortest' ? plainest(parts, deeds, roleFirst, leads) : played(parts, deeds, roleFirst)
-      if (!leads(way)) throw new Error(`the counterexample to ${property} does not replay`)
-      const steps = way.steps.map((one, i) => {
-        const before = way.steps[i - 1]?.next ?? way.first
-        const said = `${textOf(parts, before, one)}${one.why === undefined ? '' : ` (${one.why})`}`
+    const { templates } = this.store
+    return [...this.#violations.values()].map(({ property, text, index, action }) => {
+      const actions = actionsTo(this.store, index, action)
+      const firstOfRole = (node: number) => templates.firstNode(templates.roleOf[node] as number)
+      const violates = (candidate: ConcreteTrace) => this.#violates(property, candidate)
+      const trace =
+        this.#mode === 'shortest'
+          ? replaySimplified(parts, actions, firstOfRole, violates)
+          : replay(parts, actions, firstOfRole)
+      if (!violates(trace)) throw new Error(`the counterexample to ${property} does not replay`)
+      const steps = trace.steps.map((step, i) => {
+        const before = trace.steps[i - 1]?.next ?? trace.first
+        const description = `${textOf(parts, before, step)}${step.why === undefined ? '' : ` (${step.why})`}`
         return {
-          ...{ action: i, text: one.breach === undefined ? said : `${said}: ${one.breach}` },
-          changes: one.breach === undefined ? changesOf(parts, before, one.next) : [],
+          ...{ action: i, text: step.breach === undefined ? description : `${description}: ${step.breach}` },
+          changes: step.breach === undefined ? changesOf(parts, before, step.next) : [],
         }
       })
       const finding = { property, text, length: steps.length, path: [], steps }
-      ways.set(finding, way)
+      traces.set(finding, trace)
       return finding
     })
   }
 
   /** Nodes with names, nothing left out: what is shown violates what it is said to, or the search without names is wrong. */
-  #leads(property: string, { parts, first, steps }: PlayedWay): boolean {
-    const asked = this.#space.model.properties.find(one => one.name === property && one.temporal === 'always')
+  #violates(property: string, { parts, first, steps }: ConcreteTrace): boolean {
+    const invariant = this.#space.model.properties.find(one => one.name === property && one.temporal === 'always')
     const last = steps.at(-1)
-    return asked
-      ? rulingOf(() => asked.evaluate(viewOf(parts, last?.next ?? first))) !== true
+    return invariant
+      ? rulingOf(() => invariant.evaluate(viewOf(parts, last?.next ?? first))) !== true
       : last?.breach !== undefined || property === 'unhandled'
   }
 
   #incomplete(limit: string): Conclusion {
     const findings = this.#findings()
     const grew = this.#space.parts.sizes().slice(0, 3)
-    const unseen = [...this.#unseen].filter(one => one.role === 'sometimes').map(one => one.verdicts.property.name)
+    const unseen = [...this.#unseen].filter(one => one.role === 'sometimes').map(one => one.cache.property.name)
     return { verdict: findings.length > 0 ? 'violated' : 'incomplete', findings, vacuous: [], limit, unseen, grew }
   }
 
   #conclude(): Conclusion {
     const findings = this.#findings()
     if (findings.length > 0) return { verdict: 'violated', findings, vacuous: [] }
-    return withoutViolation(
-      this.#space,
-      [...this.#unseen].map(one => one.verdicts.property),
-    )
+    const unseen = [...this.#unseen].map(({ role, cache }) => {
+      const { name, line, file } = cache.property
+      if (role === 'sometimes') return `sometimes ${name}`
+      return `a condition of always ${name.replace(/ \d+$/, '')} (${file}:${line})`
+    })
+    const vacuous = [...unseen, ...neverFired(this.#space)]
+    return { verdict: vacuous.length > 0 ? 'vacuous' : 'holds', findings, vacuous }
   }
 }
 
 /** What happens on the way to a state, and on by an action of a kind; of several of a kind in a row one. */
-function sortOf(orbits: Orbits, index: number, last?: number): string {
+function patternOf(store: StateStore, index: number, last?: number): string {
   const kinds = last === undefined ? [] : [last]
-  for (let at = index; at >= 0; at = orbits.parent(at))
-    if (kinds.at(-1) !== orbits.kind(at)) kinds.push(orbits.kind(at))
+  for (let at = index; at >= 0; at = store.parent(at))
+    if (kinds.at(-1) !== store.actionKind(at)) kinds.push(store.actionKind(at))
   return `${kinds}`
 }

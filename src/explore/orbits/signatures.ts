@@ -5,90 +5,100 @@ import { namesNodes } from '../../lang/telling.ts'
 import { sketched } from '../reduce/renaming.ts'
 
 /** Told what a value says of a node, without naming any. */
-type Mark = (node: NodeId, what: string) => void
+type VisitFact = (node: NodeId, fact: string) => void
 
 /**
  * What the state of a machine says of each node. Two nodes of which it says the same may be exchanged in it, and it stays as
  * it was: what is said of nodes one by one is all that is said. Where values speak of several nodes at once, a mark has
  * the node's own id, and nothing is the same.
  */
-export function marksOf(machine: AnyMachine, state: MachineState, only: Only, mark: Mark): void {
-  const all = state as unknown as Record<string, Value>
-  for (const { name, shape } of machine.state) if (only(name)) marks(shape, all[name] as Value, name, mark)
-  if (!only('armed')) return
+export function visitSignatures(
+  machine: AnyMachine,
+  state: MachineState,
+  includes: FieldFilter,
+  visit: VisitFact,
+): void {
+  const record = state as unknown as Record<string, Value>
+  for (const { name, shape } of machine.state) if (includes(name)) visitFacts(shape, record[name] as Value, name, visit)
+  if (!includes('armed')) return
   for (const timer of state.armed) {
     const fields = machine.timers.find(one => one.name === timer.kind)?.fields ?? []
     for (const { name, shape } of fields)
-      marks(shape, (timer as unknown as Record<string, Value>)[name] as Value, `${timer.kind} ${key(timer)}`, mark)
+      visitFacts(
+        shape,
+        (timer as unknown as Record<string, Value>)[name] as Value,
+        `${timer.kind} ${key(timer)}`,
+        visit,
+      )
   }
 }
 
 /** What a state says, without saying of whom: with the marks of each node, all there is to it but for names. */
-export function textOf(machine: AnyMachine, state: MachineState, only: Only, self: NodeId): string {
-  const all = state as unknown as Record<string, Value>
-  const as = (node: NodeId) => (node === self ? 'self' : 'other')
+export function anonymousText(machine: AnyMachine, state: MachineState, includes: FieldFilter, self: NodeId): string {
+  const record = state as unknown as Record<string, Value>
+  const anonymise = (node: NodeId) => (node === self ? 'self' : 'other')
   const fields = machine.state
-    .filter(({ name }) => only(name))
+    .filter(({ name }) => includes(name))
     .map(({ name, shape }) => {
-      const value = all[name] as Value
-      return single(shape) ? sketched(shape, value, as) : key(value)
+      const value = record[name] as Value
+      return isSeparable(shape) ? sketched(shape, value, anonymise) : key(value)
     })
-  const timers = only('armed') ? [...state.armed].map(key).join() : ''
-  return `${only('phase') ? (state.phase ?? '') : ''} ${fields.join()} ${timers}`
+  const timers = includes('armed') ? [...state.armed].map(key).join() : ''
+  return `${includes('phase') ? (state.phase ?? '') : ''} ${fields.join()} ${timers}`
 }
 
-export type Only = (field: string) => boolean
+export type FieldFilter = (field: string) => boolean
 
-function marks(shape: Shape, value: Value, way: string, mark: Mark): void {
+function visitFacts(shape: Shape, value: Value, path: string, visit: VisitFact): void {
   if (!namesNodes(shape)) return
-  if (!single(shape)) {
-    named(shape, value, node => mark(node, `${way} #${node}`))
+  if (!isSeparable(shape)) {
+    visitNodes(shape, value, node => visit(node, `${path} #${node}`))
     return
   }
   switch (shape.kind) {
     case 'node':
-      mark(value as NodeId, way)
+      visit(value as NodeId, path)
       return
     case 'option':
-      if (value !== null) marks(shape.of, value, way, mark)
+      if (value !== null) visitFacts(shape.of, value, path, visit)
       return
     case 'set':
-      for (const one of value as SortedSet<NodeId>) mark(one, way)
+      for (const item of value as SortedSet<NodeId>) visit(item, path)
       return
     case 'list':
-      for (const [i, one] of (value as List<Value>).items.entries()) marks(shape.of, one, `${way} ${i}`, mark)
+      for (const [i, item] of (value as List<Value>).items.entries()) visitFacts(shape.of, item, `${path} ${i}`, visit)
       return
     case 'map': {
       const { keys, values } = value as SortedMap<NodeId, Value>
-      for (const [i, node] of keys.entries()) mark(node, `${way} ${key(values[i] as Value)}`)
+      for (const [i, node] of keys.entries()) visit(node, `${path} ${key(values[i] as Value)}`)
       return
     }
     case 'record':
     case 'enum':
       for (const field of fieldsOf(shape, value))
-        marks(
+        visitFacts(
           field.shape,
           (value as unknown as Record<string, Value>)[field.name] as Value,
-          `${way} ${field.name}`,
-          mark,
+          `${path} ${field.name}`,
+          visit,
         )
   }
 }
 
-const singles = new WeakMap<Shape, boolean>()
+const separableShapes = new WeakMap<Shape, boolean>()
 
 /** Whether a value of this shape says something of each node by itself. */
-function single(shape: Shape): boolean {
-  const known = singles.get(shape)
-  if (known !== undefined) return known
-  const made = isSingle(shape, [])
-  singles.set(shape, made)
-  return made
+function isSeparable(shape: Shape): boolean {
+  const cached = separableShapes.get(shape)
+  if (cached !== undefined) return cached
+  const result = computeSeparable(shape, [])
+  separableShapes.set(shape, result)
+  return result
 }
 
-function isSingle(shape: Shape, within: readonly Shape[]): boolean {
-  if (within.includes(shape)) return false
-  const inner = (one: Shape) => isSingle(one, [...within, shape])
+function computeSeparable(shape: Shape, ancestors: readonly Shape[]): boolean {
+  if (ancestors.includes(shape)) return false
+  const inner = (one: Shape) => computeSeparable(one, [...ancestors, shape])
   switch (shape.kind) {
     case 'option':
     case 'list':
@@ -100,43 +110,43 @@ function isSingle(shape: Shape, within: readonly Shape[]): boolean {
     case 'record':
       return !namesNodes(shape) || shape.fields.every(field => inner(field.shape))
     case 'enum':
-      return !namesNodes(shape) || shape.cases.every(one => one.fields.every(field => inner(field.shape)))
+      return !namesNodes(shape) || shape.cases.every(variant => variant.fields.every(field => inner(field.shape)))
     default:
       return true
   }
 }
 
 /** Every node that a value names. */
-export function named(shape: Shape, value: Value, tell: (node: NodeId) => void): void {
+export function visitNodes(shape: Shape, value: Value, visit: (node: NodeId) => void): void {
   if (!namesNodes(shape)) return
   switch (shape.kind) {
     case 'node':
-      tell(value as NodeId)
+      visit(value as NodeId)
       return
     case 'option':
-      if (value !== null) named(shape.of, value, tell)
+      if (value !== null) visitNodes(shape.of, value, visit)
       return
     case 'list':
     case 'set':
-      for (const one of (value as List<Value> | SortedSet<Value>).items) named(shape.of, one, tell)
+      for (const item of (value as List<Value> | SortedSet<Value>).items) visitNodes(shape.of, item, visit)
       return
     case 'map': {
       const { keys, values } = value as SortedMap<Value, Value>
-      for (const [i, one] of keys.entries()) {
-        named(shape.key, one, tell)
-        named(shape.of, values[i] as Value, tell)
+      for (const [i, item] of keys.entries()) {
+        visitNodes(shape.key, item, visit)
+        visitNodes(shape.of, values[i] as Value, visit)
       }
       return
     }
     case 'record':
     case 'enum':
       for (const field of fieldsOf(shape, value))
-        named(field.shape, (value as unknown as Record<string, Value>)[field.name] as Value, tell)
+        visitNodes(field.shape, (value as unknown as Record<string, Value>)[field.name] as Value, visit)
   }
 }
 
 function fieldsOf(shape: Extract<Shape, { kind: 'record' | 'enum' }>, value: Value): readonly Field[] {
   if (shape.kind === 'record') return shape.fields
   const { kind } = value as Rec & { readonly kind?: string }
-  return shape.cases.find(one => one.name === kind)?.fields ?? []
+  return shape.cases.find(variant => variant.name === kind)?.fields ?? []
 }

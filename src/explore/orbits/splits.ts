@@ -24,7 +24,7 @@ export interface Split {
 
 /** The blocks there are. */
 export function blocksOf(groups: readonly Pick<Divisible, 'block'>[]): number[] {
-  const found = new Set(groups.map(one => one.block).filter(block => block !== anywhere))
+  const found = new Set(groups.map(group => group.block).filter(block => block !== anywhere))
   return found.size === 0 ? [0] : [...found].sort((a, b) => a - b)
 }
 
@@ -33,27 +33,32 @@ export function blocksOf(groups: readonly Pick<Divisible, 'block'>[]): number[] 
  * two blocks, or one of the present blocks into two.
  */
 export function* splits(groups: readonly Divisible[]): Generator<Split> {
-  const downs = groups.flatMap((one, g) => (one.up ? [] : [g]))
-  for (const counts of halves(groups.map(one => (one.up ? one.count : 0)))) {
-    const left = counts.some(one => one > 0)
-    const stayed = groups.some((one, g) => one.up && one.count > (counts[g] as number))
-    const sides = [...(stayed ? [] : [0]), ...(left ? [] : [1])]
-    for (const witnesses of chosen(groups, downs, sides)) yield { counts, stay: () => 0, leave: 1, witnesses }
+  const downGroups = groups.flatMap((group, g) => (group.up ? [] : [g]))
+  for (const counts of bipartitions(groups.map(group => (group.up ? group.count : 0)))) {
+    const anyLeave = counts.some(count => count > 0)
+    const anyStay = groups.some((group, g) => group.up && group.count > (counts[g] as number))
+    const sides = [...(anyStay ? [] : [0]), ...(anyLeave ? [] : [1])]
+    for (const witnesses of witnessChoices(groups, downGroups, sides))
+      yield { counts, stay: () => 0, leave: 1, witnesses }
   }
   const blocks = blocksOf(groups)
   if (blocks.length === 1) return
   const leave = Math.max(...blocks) + 1
-  const free = groups.flatMap((one, g) => (one.block === anywhere ? [g] : []))
+  const free = groups.flatMap((group, g) => (group.block === anywhere ? [g] : []))
   for (const block of blocks)
-    for (const counts of halves(groups.map(one => (one.block === block ? one.count : 0)))) {
-      const sides = counts.some(one => one > 0) ? [] : [leave]
-      for (const witnesses of chosen(groups, free, sides))
+    for (const counts of bipartitions(groups.map(group => (group.block === block ? group.count : 0)))) {
+      const sides = counts.some(count => count > 0) ? [] : [leave]
+      for (const witnesses of witnessChoices(groups, free, sides))
         yield { counts, stay: one => one, leave, divides: block, witnesses }
     }
 }
 
 /** One of these groups for each of the sides. */
-function chosen(groups: readonly Divisible[], from: readonly number[], sides: readonly number[]): Split['witnesses'][] {
+function witnessChoices(
+  groups: readonly Divisible[],
+  from: readonly number[],
+  sides: readonly number[],
+): Split['witnesses'][] {
   const [first, second] = sides
   if (first === undefined) return [[]]
   if (second === undefined) return from.map(group => [{ group, block: first }])
@@ -71,13 +76,13 @@ function chosen(groups: readonly Divisible[], from: readonly number[], sides: re
 }
 
 /** So many of each, perhaps of none; of a way and the one with the sides exchanged, the lesser. */
-function* halves(most: readonly number[]): Generator<number[]> {
-  const counts = most.map(() => 0)
+function* bipartitions(sizes: readonly number[]): Generator<number[]> {
+  const counts = sizes.map(() => 0)
   for (;;) {
-    const where = counts.findIndex((one, i) => one !== (most[i] as number) - one)
-    if (where < 0 || 2 * (counts[where] as number) < (most[where] as number)) yield [...counts]
+    const firstUnequal = counts.findIndex((count, i) => count !== (sizes[i] as number) - count)
+    if (firstUnequal < 0 || 2 * (counts[firstUnequal] as number) < (sizes[firstUnequal] as number)) yield [...counts]
     let at = counts.length - 1
-    while (at >= 0 && counts[at] === most[at]) counts[at--] = 0
+    while (at >= 0 && counts[at] === sizes[at]) counts[at--] = 0
     if (at < 0) return
     counts[at] = (counts[at] as number) + 1
   }

@@ -1,43 +1,43 @@
 import { key } from '../../core/value.ts'
-import { decided } from './id-order.ts'
-import type { Move } from './template.ts'
+import { ifOrderDecided } from './id-order.ts'
+import type { LocalStep } from './template.ts'
 
-interface Step {
+interface LoggedStep {
   /** The template it is from. */
   readonly from: number
-  readonly make: () => readonly Move[]
-  readonly made: readonly Move[]
+  readonly compute: () => readonly LocalStep[]
+  readonly results: readonly LocalStep[]
 }
 
 /** Steps from where something is forgotten: they are taken again when it is known that this may be more. */
-export class Retaken {
-  readonly #steps: Step[] = []
+export class StepLog {
+  readonly #steps: LoggedStep[] = []
 
-  add(step: Step): void {
+  add(step: LoggedStep): void {
     this.#steps.push(step)
   }
 
   /** Whether all steps from these templates come to what they came to before. */
-  hold(concerns: (from: number) => boolean): boolean {
+  unchanged(isAffected: (from: number) => boolean): boolean {
     // Steps may be added meanwhile, and have seen it all.
-    const steps = this.#steps.filter(one => concerns(one.from))
-    return steps.every(({ make, made }) => {
-      const now = decided(make)
-      return now !== undefined && textOf(now) === textOf(made)
+    const steps = this.#steps.filter(step => isAffected(step.from))
+    return steps.every(({ compute, results }) => {
+      const now = ifOrderDecided(compute)
+      return now !== undefined && textOf(now) === textOf(results)
     })
   }
 }
 
-function textOf(moves: readonly Move[]): string {
-  return moves.map(moveText).join('\n')
+function textOf(steps: readonly LocalStep[]): string {
+  return steps.map(stepText).join('\n')
 }
 
 /** Each move once. */
-export function distinct(moves: readonly Move[]): readonly Move[] {
-  if (moves.length < 2) return moves
-  return [...new Map(moves.map(one => [moveText(one), one])).values()]
+export function distinctSteps(steps: readonly LocalStep[]): readonly LocalStep[] {
+  if (steps.length < 2) return steps
+  return [...new Map(steps.map(step => [stepText(step), step])).values()]
 }
 
-function moveText({ next, rest, meant, said, outcome }: Move): string {
-  return `${next} ${rest} ${meant} ${said} ${outcome.emitted.map(key)} ${outcome.breach}`
+function stepText({ next, unnamed, named, sent, outcome }: LocalStep): string {
+  return `${next} ${unnamed} ${named} ${sent} ${outcome.emitted.map(key)} ${outcome.breach}`
 }

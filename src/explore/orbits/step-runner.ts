@@ -3,25 +3,25 @@ import { key } from '../../core/value.ts'
 import { type Rename, renamedRec, renamedState } from '../reduce/renaming.ts'
 import { type LocalInput, type Locals, nothing, type Outcome } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
-import { type Forgetting, forAll } from './data-abstraction.ts'
-import type { Hole, Part } from './abstract-set.ts'
-import { type Choices, cellsOf, namingBy, type Ordering, ordersOf, Unordered } from './id-order.ts'
-import { costs, type Pulse } from './work.ts'
+import type { AbstractedField, AbstractSlot } from './abstract-set.ts'
+import { type DataAbstraction, forAllValues } from './data-abstraction.ts'
+import { cellsOf, type IdChoices, type IdOrderUse, OrderUndecided, permutationsOf, renamingBy } from './id-order.ts'
+import { type ChargeWork, costs } from './work.ts'
 
 /** A local state of one node, and what is known around it. Nodes by index, but in `ask` and what is chosen. */
-export interface From {
+export interface StepSource {
   readonly local: number
-  readonly holes: readonly Hole[]
+  readonly slots: readonly AbstractSlot[]
   readonly buckets: readonly (readonly number[])[]
   /** The bucket of the one who comes first; -1 while that is open. */
   readonly leader: number
 }
 
 /** The machines of a node, what of it is forgotten, and what of it has no meaning. */
-export interface Of {
+export interface NodeContext {
   readonly node: number
-  readonly parts: readonly Part[]
-  readonly masked: Masked
+  readonly fields: readonly AbstractedField[]
+  readonly masked: Mask
 }
 
 /** Everything that a step comes to, for whatever is forgotten, and the nodes that it chose by their ids on the way. */
@@ -31,33 +31,39 @@ interface Run {
 }
 
 type Cell = readonly number[]
-type Ask = (to: Rename) => LocalInput
-type Masked = (machine: number, state: MachineState) => MachineState
+type InputUnder = (to: Rename) => LocalInput
+type Mask = (machine: number, state: MachineState) => MachineState
 
 /** The steps of the machines, also under other names of the nodes than those that a state has. */
-export class Steps {
+export class StepRunner {
   readonly #parts: Parts
-  readonly #forgetting: Forgetting
-  readonly #choices: Choices
-  readonly #ordering: Ordering | undefined
+  readonly #abstraction: DataAbstraction
+  readonly #choices: IdChoices
+  readonly #idOrderUse: IdOrderUse | undefined
   /** By node and outcome. */
   readonly #chosen: (readonly NodeId[])[][]
-  readonly #looked: Hole[] = []
-  readonly #pulse: Pulse
-  #taken = 0
+  readonly #splitOn: AbstractSlot[] = []
+  readonly #charge: ChargeWork
+  #stepCount = 0
 
-  constructor(parts: Parts, forgetting: Forgetting, choices: Choices, ordering: Ordering | undefined, pulse: Pulse) {
-    this.#pulse = pulse
-    this.#ordering = ordering
+  constructor(
+    parts: Parts,
+    abstraction: DataAbstraction,
+    choices: IdChoices,
+    idOrderUse: IdOrderUse | undefined,
+    charge: ChargeWork,
+  ) {
+    this.#charge = charge
+    this.#idOrderUse = idOrderUse
     this.#parts = parts
-    this.#forgetting = forgetting
+    this.#abstraction = abstraction
     this.#choices = choices
     this.#chosen = parts.locals.map(() => [])
   }
 
   /** What is forgotten that was looked at since this was asked last, and made a difference. */
-  looked(): readonly Hole[] {
-    return this.#looked.splice(0)
+  takeSplitOn(): readonly AbstractSlot[] {
+    return this.#splitOn.splice(0)
   }
 
   /**
@@ -65,98 +71,116 @@ export class Steps {
    * chosen, and it is open who comes first in the ring. Where the first is not among those of whom one is chosen, it stays open
    * who is (`isOpen`), and the step is taken for each of them until another choice comes over it.
    */
-  all(of: Of, from: From, ask: Ask, isMeant: (node: number) => boolean): readonly Outcome[] {
-    if (this.#taken++ % 8 === 7) this.#pulse(8 * costs.step)
-    if (!this.#ordering || !this.isOpen(of.node, from.local)) return this.#all(of, from, ask, isMeant)
-    const guesses = from.buckets.flatMap(([one = -1], b) => (b === from.leader ? [] : [one + 1]))
+  outcomes(
+    context: NodeContext,
+    from: StepSource,
+    inputUnder: InputUnder,
+    isNamed: (node: number) => boolean,
+  ): readonly Outcome[] {
+    if (this.#stepCount++ % 8 === 7) this.#charge(8 * costs.step)
+    if (!this.#idOrderUse || !this.hasOpenChoice(context.node, from.local))
+      return this.#outcomesByOrder(context, from, inputUnder, isNamed)
+    const guesses = from.buckets.flatMap(([node = -1], b) => (b === from.leader ? [] : [node + 1]))
     return guesses.flatMap(guess => {
-      const local = this.#with(of.node, from.local, guess)
-      const outcomes = this.#all(of, { ...from, local }, ask, isMeant)
-      return outcomes.map(one => (this.#chosenIn(of.node, one.next) === guess ? this.#opened(of, one) : one))
+      const local = this.#withChosen(context.node, from.local, guess)
+      const outcomes = this.#outcomesByOrder(context, { ...from, local }, inputUnder, isNamed)
+      return outcomes.map(outcome =>
+        this.#chosenIn(context.node, outcome.next) === guess ? this.#withOpenChoice(context, outcome) : outcome,
+      )
     })
   }
 
   /** Somebody was chosen who is not the first of all, and it does not matter who, as long as nobody asks. */
-  isOpen(node: number, local: number): boolean {
-    return this.#chosenIn(node, local) === open
+  hasOpenChoice(node: number, local: number): boolean {
+    return this.#chosenIn(node, local) === openChoice
   }
 
-  #all(of: Of, from: From, ask: Ask, isMeant: (node: number) => boolean): readonly Outcome[] {
+  #outcomesByOrder(
+    context: NodeContext,
+    from: StepSource,
+    inputUnder: InputUnder,
+    isNamed: (node: number) => boolean,
+  ): readonly Outcome[] {
     const { buckets, leader } = from
-    const ordering = this.#ordering
-    if (!ordering) return this.#run(of, from, ask).outcomes
-    const [self = [], ...others] = cellsOf(buckets, isMeant)
-    const run = (cells: readonly Cell[]) => this.#run(of, from, ask, namingBy(cells, ordering.op))
+    const idOrderUse = this.#idOrderUse
+    if (!idOrderUse) return this.#run(context, from, inputUnder).outcomes
+    const [self = [], ...others] = cellsOf(buckets, isNamed)
+    const run = (cells: readonly Cell[]) => this.#run(context, from, inputUnder, renamingBy(cells, idOrderUse.op))
     if (leader < 0) {
-      const plain = this.#run(of, from, ask)
-      if (plain.chosen.length === 0) return plain.outcomes
+      const unrenamed = this.#run(context, from, inputUnder)
+      if (unrenamed.chosen.length === 0) return unrenamed.outcomes
       // The last of all nodes is only chosen where there is no other.
-      const alone = run([...others, self])
-      if (alone.chosen.some(one => one - 1 !== self[0])) throw new Unordered()
-      return alone.outcomes
+      const selfLast = run([...others, self])
+      if (selfLast.chosen.some(id => id - 1 !== self[0])) throw new OrderUndecided()
+      return selfLast.outcomes
     }
     const first = (buckets[leader] as readonly number[])[0] as number
     const rest = [self, ...others].filter(cell => cell[0] !== first)
-    const lead = run([[first], ...rest])
-    if (lead.chosen.every(one => one - 1 === first)) return lead.outcomes
-    const runs = everyChoice(rest, lead, cells => run([[first], ...cells]))
+    const leaderFirst = run([[first], ...rest])
+    if (leaderFirst.chosen.every(id => id - 1 === first)) return leaderFirst.outcomes
+    const runs = everyChoice(rest, leaderFirst, cells => run([[first], ...cells]))
     return runs.flatMap(({ outcomes, chosen }) =>
-      chosen.at(-1) === first + 1 ? outcomes : outcomes.map(one => this.#opened(of, one)),
+      chosen.at(-1) === first + 1 ? outcomes : outcomes.map(outcome => this.#withOpenChoice(context, outcome)),
     )
   }
 
-  #opened({ node }: Of, outcome: Outcome): Outcome {
-    return { ...outcome, next: this.#with(node, outcome.next, open) }
+  #withOpenChoice({ node }: NodeContext, outcome: Outcome): Outcome {
+    return { ...outcome, next: this.#withChosen(node, outcome.next, openChoice) }
   }
 
   /** With `naming` it happens under those names; what comes of it has the names of before again. */
-  #run({ node, parts, masked }: Of, { local, holes }: From, ask: Ask, naming: Rename = same): Run {
+  #run(
+    { node, fields, masked }: NodeContext,
+    { local, slots }: StepSource,
+    inputUnder: InputUnder,
+    renaming: Rename = identity,
+  ): Run {
     const own = this.#parts.locals[node] as Locals
     const from = own.states.at(local)
-    const place = naming(node + 1) - 1
-    const locals = this.#parts.locals[place] as Locals
-    const state = naming === same ? from.state : this.#renamed(own, from.state, naming)
-    const back = naming === same ? same : inverse(naming, this.#parts.n)
-    if (holes.length === 0) {
-      const start = naming === same ? local : locals.adopt({ ...from, state })
-      const index = this.#index(place, locals, start, locals.input(ask(naming)))
+    const renamedNode = renaming(node + 1) - 1
+    const locals = this.#parts.locals[renamedNode] as Locals
+    const state = renaming === identity ? from.state : this.#renamed(own, from.state, renaming)
+    const back = renaming === identity ? identity : inverse(renaming, this.#parts.n)
+    if (slots.length === 0) {
+      const start = renaming === identity ? local : locals.adopt({ ...from, state })
+      const index = this.#index(renamedNode, locals, start, locals.input(inputUnder(renaming)))
       const outcome = locals.outcomes[index] as Outcome
-      const chosen = this.#chosen[place]?.[index] ?? []
-      if (naming === same) return { outcomes: [outcome], chosen }
-      const made = locals.states.at(outcome.next)
-      const next = own.adopt({ ...made, state: this.#renamed(own, made.state, back) })
+      const chosen = this.#chosen[renamedNode]?.[index] ?? []
+      if (renaming === identity) return { outcomes: [outcome], chosen }
+      const after = locals.states.at(outcome.next)
+      const next = own.adopt({ ...after, state: this.#renamed(own, after.state, back) })
       return {
-        outcomes: [this.#said(own, { ...outcome, next }, back)],
+        outcomes: [this.#renamedSignals(own, { ...outcome, next }, back)],
         chosen: chosen.map(back),
       }
     }
-    const input = locals.inputs.at(locals.input(ask(naming)))
+    const input = locals.inputs.at(locals.input(inputUnder(renaming)))
     const { machines } = own.node.stack
     this.#choices.take()
-    const { all: outcomes, looked } = forAll(
-      this.#forgetting,
-      parts,
+    const { results: outcomes, splitOn } = forAllValues(
+      this.#abstraction,
+      fields,
       state,
       locals.node.self,
-      shown => {
+      proxied => {
         try {
-          const step = locals.step({ state: shown, left: [] }, input)
+          const step = locals.step({ state: proxied, left: [] }, input)
           const next = machines.map((_, m) => masked(m, step.state[m] as MachineState))
           const emitted = step.parts.flatMap(part =>
-            part.effects.flatMap(one => (one.kind === 'emit' ? [one.signal] : [])),
+            part.effects.flatMap(effect => (effect.kind === 'emit' ? [effect.signal] : [])),
           )
           const signals = step.effects.flatMap(({ effect }) => (effect.kind === 'emit' ? [effect.signal] : []))
           // Whatever else has got hold of something forgotten is asked for its key.
           emitted.forEach(key)
-          return whole => {
-            const known = whole(next)
+          return restore => {
+            const restored = restore(next)
             const adopted = own.adopt({
               up: true,
               leaves: from.leaves || locals.goesAfter(signals),
-              state: naming === same ? known : this.#renamed(own, known, back),
+              state: renaming === identity ? restored : this.#renamed(own, restored, back),
               left: [],
             })
-            return this.#said(own, { ...nothing, next: adopted, signals, emitted }, back)
+            return this.#renamedSignals(own, { ...nothing, next: adopted, signals, emitted }, back)
           }
         } catch (error) {
           if (!(error instanceof Breach)) throw error
@@ -164,54 +188,55 @@ export class Steps {
           return () => ({ ...nothing, next: local, breach })
         }
       },
-      outcomeName,
+      outcomeKey,
     )
-    this.#looked.push(...looked)
+    this.#splitOn.push(...splitOn)
     return { outcomes, chosen: this.#choices.take().map(back) }
   }
 
-  #index(place: number, locals: Locals, local: number, input: number): number {
+  #index(node: number, locals: Locals, local: number, input: number): number {
     const before = locals.outcomes.length
     this.#choices.take()
     const index = locals.index(local, input)
     const chosen = this.#choices.take()
-    if (index >= before && chosen.length > 0) (this.#chosen[place] as (readonly NodeId[])[])[index] = chosen
+    if (index >= before && chosen.length > 0) (this.#chosen[node] as (readonly NodeId[])[])[index] = chosen
     return index
   }
 
   #chosenIn(node: number, local: number): NodeId | undefined {
     const { machines, at } = this.#chooser(node)
     const state = (this.#parts.locals[node] as Locals).states.at(local).state[at]
-    return machines[at] && (state as unknown as Record<string, NodeId>)[this.#ordering?.field ?? '']
+    return machines[at] && (state as unknown as Record<string, NodeId>)[this.#idOrderUse?.field ?? '']
   }
 
   /** The local state in which somebody else was chosen. */
-  #with(node: number, local: number, chosen: NodeId): number {
+  #withChosen(node: number, local: number, chosen: NodeId): number {
     const locals = this.#parts.locals[node] as Locals
-    const one = locals.states.at(local)
+    const current = locals.states.at(local)
     const { at } = this.#chooser(node)
-    const changed = { ...(one.state[at] as MachineState), [this.#ordering?.field ?? '']: chosen }
-    return locals.adopt({ ...one, state: one.state.with(at, Object.freeze(changed)) })
+    const changed = { ...(current.state[at] as MachineState), [this.#idOrderUse?.field ?? '']: chosen }
+    return locals.adopt({ ...current, state: current.state.with(at, Object.freeze(changed)) })
   }
 
   #chooser(node: number): { readonly machines: readonly AnyMachine[]; readonly at: number } {
     const { machines } = (this.#parts.locals[node] as Locals).node.stack
-    return { machines, at: machines.findIndex(one => one.name === this.#ordering?.machine) }
+    return { machines, at: machines.findIndex(machine => machine.name === this.#idOrderUse?.machine) }
   }
 
   #renamed({ node }: Locals, state: readonly MachineState[], to: Rename): readonly MachineState[] {
     return node.stack.machines.map((machine, m) => renamedState(machine, state[m] as MachineState, to))
   }
 
-  #said({ node }: Locals, outcome: Outcome, to: Rename): Outcome {
-    if (to === same || outcome.emitted.length === 0) return outcome
-    const shapes = node.stack.machines.flatMap(one => one.emits)
-    const renamed = (one: Named) => renamedRec(shapes.find(shape => shape.name === one.kind)?.fields ?? [], one, to)
+  #renamedSignals({ node }: Locals, outcome: Outcome, to: Rename): Outcome {
+    if (to === identity || outcome.emitted.length === 0) return outcome
+    const shapes = node.stack.machines.flatMap(machine => machine.emits)
+    const renamed = (signal: Named) =>
+      renamedRec(shapes.find(shape => shape.name === signal.kind)?.fields ?? [], signal, to)
     return { ...outcome, signals: outcome.signals.map(renamed), emitted: outcome.emitted.map(renamed) }
   }
 }
 
-function outcomeName({ next, breach, signals, emitted }: Outcome): string {
+function outcomeKey({ next, breach, signals, emitted }: Outcome): string {
   return `${next} ${breach} ${signals.map(key).join()} ${emitted.map(key).join()}`
 }
 
@@ -219,19 +244,19 @@ function outcomeName({ next, breach, signals, emitted }: Outcome): string {
 function everyChoice(cells: readonly Cell[], first: Run, run: (cells: readonly Cell[]) => Run): readonly Run[] {
   const runs: Run[] = []
   const seen: Cell[] = []
-  for (let one = first; one.chosen.length === 1; ) {
-    const cell = cells.find(all => all.includes((one.chosen[0] as NodeId) - 1))
-    runs.push(one)
+  for (let current = first; current.chosen.length === 1; ) {
+    const cell = cells.find(candidate => candidate.includes((current.chosen[0] as NodeId) - 1))
+    runs.push(current)
     if (!cell || seen.includes(cell)) return runs
     seen.push(cell)
-    one = run([...cells.filter(other => !seen.includes(other)), ...seen])
+    current = run([...cells.filter(other => !seen.includes(other)), ...seen])
   }
-  return ordersOf(cells).map(run)
+  return permutationsOf(cells).map(run)
 }
 
-const same: Rename = node => node
+const identity: Rename = node => node
 /** Stands for a node that was chosen, it is open which; no node has this id. */
-const open: NodeId = 0
+const openChoice: NodeId = 0
 
 function inverse(to: Rename, n: number): Rename {
   const back = new Map<NodeId, NodeId>()

@@ -4,26 +4,37 @@ import type { Outcome } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
 import { kindOf } from '../world/actions.ts'
 import { crashed } from '../world/successor.ts'
-import type { Assembly } from './ring-outcomes.ts'
-import { type Crowd, drawn, type Group } from './counter-state.ts'
-import { Formation } from './membership.ts'
-import { ledBy } from './leaders.ts'
-import { decided, Unordered } from './id-order.ts'
-import { apply, blocksByNode, groupOf, type Made, moved, type Rung, single, subOf, unlike, within } from './counter-updates.ts'
+import { type CounterState, type Group, inheritOrder } from './counter-state.ts'
+import {
+  afterStep,
+  applyOutcome,
+  blocksByNode,
+  type Draft,
+  distinctDrafts,
+  groupOf,
+  inBlock,
+  isolateNode,
+  type RingEvent,
+  restrictTo,
+} from './counter-updates.ts'
+import { ifOrderDecided, OrderUndecided } from './id-order.ts'
+import { leaderChoices } from './leaders.ts'
+import { MembershipChanges } from './membership.ts'
+import type { RingOutcomes } from './ring-outcomes.ts'
+import type { RingStatuses } from './ring-status.ts'
 import { anywhere, blocksOf, type Split, splits } from './splits.ts'
-import type { Standings } from './ring-status.ts'
 import type { Templates } from './templates.ts'
 
 /** A global state of nodes that are alike: who is the same as whom, instead of who is who. */
 export interface Orbit {
-  readonly crowd: Crowd
+  readonly counters: CounterState
   readonly monitors: number
   /** What is left of each budget. */
-  readonly left: readonly number[]
+  readonly budgets: readonly number[]
 }
 
 /** What was done, by the names that the nodes have in the state before. */
-export interface Deed {
+export interface Action {
   readonly kind: number
   readonly node: number
   /** A timer's or an operator's input, by its number at the role's first node. */
@@ -31,328 +42,358 @@ export interface Deed {
   /** Of a change of the network: the block of each node afterwards, or `anywhere`. */
   readonly blocksOf?: () => readonly number[]
   /** Somebody else of the block in which a node starts, or which a split divides; not there when that is everybody's. */
-  readonly beside?: number
+  readonly neighbour?: number
   /** What happened in rings, in order; those that are given up come before their members change. */
-  readonly rings: readonly Rung[]
+  readonly events: readonly RingEvent[]
 }
 
-type Doing = Omit<Deed, 'rings'>
+type PendingAction = Omit<Action, 'events'>
 
-export type Tell = (deed: Deed, next: Orbit, stopped?: Pick<Outcome, 'breach' | 'unhandled'>) => void
+export type Visit = (action: Action, next: Orbit, stopped?: Pick<Outcome, 'breach' | 'unhandled'>) => void
 
 /** The enabled actions of a state, one of those that differ by an exchange of nodes alone. */
-export class Moves {
+export class Successors {
   readonly #parts: Parts
   readonly #model: ClosedModel
   readonly #templates: Templates
-  readonly #assembly: Assembly
-  readonly #formation: Formation
+  readonly #ringOutcomes: RingOutcomes
+  readonly #membership: MembershipChanges
 
-  constructor(parts: Parts, templates: Templates, assembly: Assembly, standings: Standings) {
+  constructor(parts: Parts, templates: Templates, ringOutcomes: RingOutcomes, statuses: RingStatuses) {
     this.#parts = parts
     this.#model = parts.model
     this.#templates = templates
-    this.#assembly = assembly
-    this.#formation = new Formation(templates, assembly, standings, parts.model)
+    this.#ringOutcomes = ringOutcomes
+    this.#membership = new MembershipChanges(templates, ringOutcomes, statuses, parts.model)
   }
 
   /** The first states: every node is down, or, in a world without restarts, all have started and heard each other. */
-  begin(left: readonly number[], tell: Tell): void {
+  begin(budgets: readonly number[], visit: Visit): void {
     const { roles } = this.#templates
-    const downAtFirst = this.#model.world.faults.restarts > 0
-    const block = downAtFirst ? anywhere : 0
-    const groups = roles.map((who, role) => ({ kind: this.#templates.down(role), block, open: 0, who }))
-    const crowd: Crowd = { groups, of: groups.map((one, i) => groups.map((_, j) => this.#around(one, roles, i, j))) }
-    const deed = { kind: -1, node: 0, arg: 0 }
-    if (downAtFirst) {
-      tell({ ...deed, rings: [] }, { crowd, monitors: 0, left })
+    const startDown = this.#model.world.faults.restarts > 0
+    const block = startDown ? anywhere : 0
+    const groups = roles.map((nodes, role) => ({ template: this.#templates.down(role), block, status: 0, nodes }))
+    const counters: CounterState = {
+      groups,
+      relation: groups.map((group, i) => groups.map((_, j) => this.#initialBucket(group, roles, i, j))),
+    }
+    const action = { kind: -1, node: 0, arg: 0 }
+    if (startDown) {
+      visit({ ...action, events: [] }, { counters, monitors: 0, budgets })
       return
     }
-    let made: Made = { crowd, monitors: 0, rings: [], left }
-    for (const [g, { kind }] of groups.entries()) {
-      const move = this.#templates.take(kind, this.#start(kind))
-      if (move.outcome.breach !== undefined) made = { ...made, breach: move.outcome.breach }
-      made = { ...made, crowd: moved(made.crowd, g, move), monitors: this.#templates.told(made.monitors, move) }
+    let draft: Draft = { counters, monitors: 0, events: [], budgets }
+    for (const [g, { template }] of groups.entries()) {
+      const step = this.#templates.take(template, this.#startInput(template))
+      if (step.outcome.breach !== undefined) draft = { ...draft, breach: step.outcome.breach }
+      draft = {
+        ...draft,
+        counters: afterStep(draft.counters, g, step),
+        monitors: this.#templates.monitorsAfter(draft.monitors, step),
+      }
     }
-    for (const one of this.#formation.formed(made, 0)) this.#end(tell, deed, one)
+    for (const formed of this.#membership.formCompletely(draft, 0)) this.#emit(visit, action, formed)
   }
 
   /** Some ring is open: nothing is judged. */
-  isOpen({ crowd }: Orbit): boolean {
-    return crowd.groups.some(one => this.#formation.isOpen(one))
+  isOpen({ counters }: Orbit): boolean {
+    return counters.groups.some(group => this.#membership.isOpen(group))
   }
 
   /** All nodes are in one ring, which nothing that is left changes. */
-  lasts(state: Orbit): boolean {
-    return this.#formation.lasts(state)
+  isFinal(state: Orbit): boolean {
+    return this.#membership.isFinal(state)
   }
 
   /** Told of each enabled action with the state after it, in the names of the state before. Yields now and then. */
-  *expand(state: Orbit, tell: Tell): Generator<void> {
-    const { groups } = state.crowd
-    const leavers = [...groups.keys()].filter(g => this.#templates.at((groups[g] as Group).kind).leaves)
+  *expand(state: Orbit, visit: Visit): Generator<void> {
+    const { groups } = state.counters
+    const leavers = [...groups.keys()].filter(g => this.#templates.at((groups[g] as Group).template).leaves)
     if (leavers.length > 0) {
-      for (const g of leavers) this.#down(state, g, kindOf.leave, state.left, tell)
+      for (const g of leavers) this.#goDown(state, g, kindOf.leave, state.budgets, visit)
       return
     }
-    for (const [g, group] of groups.entries()) this.#timers(state, g, group, tell)
+    for (const [g, group] of groups.entries()) this.#timers(state, g, group, visit)
     yield
     if (this.#model.operators.length > 0)
-      for (const [g, group] of groups.entries()) this.#operators(state, g, group, tell)
+      for (const [g, group] of groups.entries()) this.#operators(state, g, group, visit)
     yield
     for (const [g, group] of groups.entries()) {
-      this.#faults(state, g, group, tell)
+      this.#faults(state, g, group, visit)
       yield
     }
-    yield* this.#network(state, tell)
-    this.#completions(state, tell)
+    yield* this.#network(state, visit)
+    this.#completions(state, visit)
   }
 
-  #timers(state: Orbit, g: number, { kind }: Group, tell: Tell): void {
-    const { role, local, up } = this.#templates.at(kind)
+  #timers(state: Orbit, g: number, { template }: Group, visit: Visit): void {
+    const { role, local, up } = this.#templates.at(template)
     if (!up) return
     for (const input of this.#templates.locals(role).states.at(local).timers)
-      this.#step(state, g, input, { kind: kindOf.timer, node: 0, arg: input }, state.left, tell)
+      this.#step(state, g, input, { kind: kindOf.timer, node: 0, arg: input }, state.budgets, visit)
   }
 
-  #operators(state: Orbit, g: number, { kind }: Group, tell: Tell): void {
-    const { role, up } = this.#templates.at(kind)
+  #operators(state: Orbit, g: number, { template }: Group, visit: Visit): void {
+    const { role, up } = this.#templates.at(template)
     if (!up) return
-    const first = this.#templates.first(role)
+    const first = this.#templates.firstNode(role)
     for (const [i, { operator, at }] of this.#model.operators.entries()) {
-      const left = spent(state.left, places.operators + operator)
-      if (!left || !at.includes(first)) continue
+      const budgets = spent(state.budgets, places.operators + operator)
+      if (!budgets || !at.includes(first)) continue
       const input = (this.#parts.operated[first] as readonly number[])[i] as number
-      this.#step(state, g, input, { kind: kindOf.operator, node: 0, arg: i }, left, tell)
+      this.#step(state, g, input, { kind: kindOf.operator, node: 0, arg: i }, budgets, visit)
     }
   }
 
   /** One node of a group takes an input of its own, and what it says is heard in its component. */
-  #step(state: Orbit, g: number, input: number, deed: Doing, left: readonly number[], tell: Tell): void {
-    if (this.#stepped(state, g, input, deed, left, tell)) return
-    const { crowd } = state
-    for (const led of ledBy(this.#templates, crowd, this.#formation.members(crowd, (crowd.groups[g] as Group).block)))
-      for (const [i, from] of led.from.entries())
-        if (from === g && !this.#stepped({ ...state, crowd: led.crowd }, i, input, deed, left, tell))
-          throw new Unordered()
+  #step(state: Orbit, g: number, input: number, action: PendingAction, budgets: readonly number[], visit: Visit): void {
+    if (this.#tryStep(state, g, input, action, budgets, visit)) return
+    const { counters } = state
+    const members = this.#membership.members(counters, (counters.groups[g] as Group).block)
+    for (const choice of leaderChoices(this.#templates, counters, members))
+      for (const [i, from] of choice.from.entries())
+        if (from === g && !this.#tryStep({ ...state, counters: choice.counters }, i, input, action, budgets, visit))
+          throw new OrderUndecided()
   }
 
   /** False where it depends on who comes first in the ring, which is open. */
-  #stepped(state: Orbit, g: number, input: number, deed: Doing, left: readonly number[], tell: Tell): boolean {
-    const move = decided(() => this.#templates.take((state.crowd.groups[g] as Group).kind, input))
-    if (!move) return false
-    if (move.outcome.idle && !move.outcome.unhandled) return true
-    const { crowd, node, at } = single(state.crowd, g)
-    const done = { ...deed, node }
-    if (move.outcome.breach !== undefined || move.outcome.unhandled) {
-      tell({ ...done, rings: [] }, { ...state, left }, move.outcome)
+  #tryStep(
+    state: Orbit,
+    g: number,
+    input: number,
+    action: PendingAction,
+    budgets: readonly number[],
+    visit: Visit,
+  ): boolean {
+    const step = ifOrderDecided(() => this.#templates.take((state.counters.groups[g] as Group).template, input))
+    if (!step) return false
+    if (step.outcome.idle && !step.outcome.unhandled) return true
+    const { counters, node, at } = isolateNode(state.counters, g)
+    const taken = { ...action, node }
+    if (step.outcome.breach !== undefined || step.outcome.unhandled) {
+      visit({ ...taken, events: [] }, { ...state, budgets }, step.outcome)
       return true
     }
-    const monitors = this.#templates.told(state.monitors, move)
-    const isOpen = this.#formation.isOpen(crowd.groups[at] as Group)
-    if (move.said.length === 0 || isOpen) {
-      const after = moved(crowd, at, move)
-      const said = isOpen ? this.#formation.saying(after, at, move.said) : after
-      this.#end(tell, done, { crowd: said, monitors, rings: [], left })
+    const monitors = this.#templates.monitorsAfter(state.monitors, step)
+    const isOpen = this.#membership.isOpen(counters.groups[at] as Group)
+    if (step.sent.length === 0 || isOpen) {
+      const after = afterStep(counters, at, step)
+      const queued = isOpen ? this.#membership.enqueue(after, at, step.sent) : after
+      this.#emit(visit, taken, { counters: queued, monitors, events: [], budgets })
       return true
     }
-    const members = this.#formation.members(crowd, (crowd.groups[at] as Group).block)
-    const ring = subOf(crowd, members)
-    const ways = this.#assembly.speak(ring.crowd, ring.indices.indexOf(at), move, input, monitors)
-    if (!ways) return false
-    for (const way of ways) {
-      this.#end(tell, done, apply({ crowd, monitors, rings: [], left }, ring.indices, way, { what: 'heard' }))
+    const members = this.#membership.members(counters, (counters.groups[at] as Group).block)
+    const ring = restrictTo(counters, members)
+    const outcomes = this.#ringOutcomes.multicast(ring.counters, ring.indices.indexOf(at), step, input, monitors)
+    if (!outcomes) return false
+    for (const outcome of outcomes) {
+      this.#emit(
+        visit,
+        taken,
+        applyOutcome({ counters, monitors, events: [], budgets }, ring.indices, outcome, { kind: 'delivered' }),
+      )
     }
     return true
   }
 
-  #faults(state: Orbit, g: number, { kind }: Group, tell: Tell): void {
-    const { up } = this.#templates.at(kind)
-    const crash = up ? spent(state.left, places.crashes) : undefined
-    const reboot = up ? spent(state.left, places.reboots) : undefined
-    const restart = up ? undefined : spent(state.left, places.restarts)
-    if (crash) this.#down(state, g, kindOf.crash, crash, tell)
-    if (reboot) this.#down(state, g, kindOf.reboot, reboot, tell)
+  #faults(state: Orbit, g: number, { template }: Group, visit: Visit): void {
+    const { up } = this.#templates.at(template)
+    const crash = up ? spent(state.budgets, places.crashes) : undefined
+    const reboot = up ? spent(state.budgets, places.reboots) : undefined
+    const restart = up ? undefined : spent(state.budgets, places.restarts)
+    if (crash) this.#goDown(state, g, kindOf.crash, crash, visit)
+    if (reboot) this.#goDown(state, g, kindOf.reboot, reboot, visit)
     if (!restart) return
-    const { crowd, node, at } = single(state.crowd, g)
-    const { block } = crowd.groups[at] as Group
-    for (const where of block === anywhere ? blocksOf(state.crowd.groups) : [block]) {
-      const beside = state.crowd.groups.find(one => one.block === where)?.who.find(one => one !== node)
-      const made = { crowd: within(crowd, at, where), monitors: state.monitors, rings: [], left: restart }
-      const deed = { node, arg: 0, kind: kindOf.restart, ...(beside !== undefined && { beside }) }
-      for (const one of this.#givenUp(made, where)) this.#ring(deed, this.#started(one, node), where, tell)
+    const { counters, node, at } = isolateNode(state.counters, g)
+    const { block } = counters.groups[at] as Group
+    for (const target of block === anywhere ? blocksOf(state.counters.groups) : [block]) {
+      const neighbour = state.counters.groups.find(group => group.block === target)?.nodes.find(one => one !== node)
+      const draft = { counters: inBlock(counters, at, target), monitors: state.monitors, events: [], budgets: restart }
+      const action = { node, arg: 0, kind: kindOf.restart, ...(neighbour !== undefined && { neighbour }) }
+      for (const ready of this.#interruptOpenRing(draft, target))
+        this.#formRing(action, this.#started(ready, node), target, visit)
     }
   }
 
   /** One of a group goes down, by itself or not, and comes back at once where it reboots. */
-  #down(state: Orbit, g: number, kind: number, left: readonly number[], tell: Tell): void {
-    const { crowd, node, at } = single(state.crowd, g)
-    const { block, kind: before } = crowd.groups[at] as Group
+  #goDown(state: Orbit, g: number, kind: number, budgets: readonly number[], visit: Visit): void {
+    const { counters, node, at } = isolateNode(state.counters, g)
+    const { block, template } = counters.groups[at] as Group
     const reboots = kind === kindOf.reboot
-    const to = !reboots && blocksOf(state.crowd.groups).length === 1 ? anywhere : block
+    const nextBlock = !reboots && blocksOf(state.counters.groups).length === 1 ? anywhere : block
     const { monitors } = this.#parts
-    const heard = monitors.some
-      ? monitors.hear(state.monitors, this.#templates.selfOf(before), crashed)
+    const monitorState = monitors.some
+      ? monitors.hear(state.monitors, this.#templates.selfOf(template), crashed)
       : state.monitors
-    for (const one of this.#givenUp({ crowd, monitors: heard, rings: [], left }, block, at)) {
-      const where = groupOf(one.crowd, node)
-      const move = this.#templates.crashed((one.crowd.groups[where] as Group).kind)
-      const made = { ...one, crowd: moved(within(one.crowd, where, to), where, move) }
-      this.#ring({ node, arg: 0, kind }, reboots ? this.#started(made, node) : made, block, tell)
+    for (const ready of this.#interruptOpenRing({ counters, monitors: monitorState, events: [], budgets }, block, at)) {
+      const index = groupOf(ready.counters, node)
+      const step = this.#templates.crashed((ready.counters.groups[index] as Group).template)
+      const draft = { ...ready, counters: afterStep(inBlock(ready.counters, index, nextBlock), index, step) }
+      this.#formRing({ node, arg: 0, kind }, reboots ? this.#started(draft, node) : draft, block, visit)
     }
   }
 
   /** The ring that is open in a block is given up, if there is one: its members go on together, but for one group that is down. */
-  #givenUp(made: Made, block: number, down = -1): readonly Made[] {
-    const { groups } = made.crowd
-    if (this.#model.world.faults.abandoned === 0) return [made]
-    const members = this.#formation.members(made.crowd, block).filter(i => this.#formation.isOpen(groups[i] as Group))
-    return members.length === 0 ? [made] : this.#formation.giveUp(made, members, i => (i === down ? -1 : 0))
+  #interruptOpenRing(draft: Draft, block: number, down = -1): readonly Draft[] {
+    const { groups } = draft.counters
+    if (this.#model.world.faults.abandoned === 0) return [draft]
+    const members = this.#membership.members(draft.counters, block).filter(i =>
+      this.#membership.isOpen(groups[i] as Group),
+    )
+    return members.length === 0 ? [draft] : this.#membership.interrupt(draft, members, i => (i === down ? -1 : 0))
   }
 
   /** Who is up in this block has a new ring, since somebody came or went. */
-  #ring(deed: Doing, made: Made, where: number, tell: Tell): void {
-    const ways = made.breach === undefined ? this.#formation.form(made, where) : [made]
-    for (const one of ways) this.#end(tell, deed, one)
+  #formRing(action: PendingAction, draft: Draft, block: number, visit: Visit): void {
+    const successors = draft.breach === undefined ? this.#membership.form(draft, block) : [draft]
+    for (const successor of successors) this.#emit(visit, action, successor)
   }
 
-  #started(made: Made, node: number): Made {
-    const at = groupOf(made.crowd, node)
-    const { kind } = made.crowd.groups[at] as Group
-    const move = this.#templates.take(kind, this.#start(kind))
-    if (move.outcome.breach !== undefined) return { ...made, breach: move.outcome.breach }
-    return { ...made, crowd: moved(made.crowd, at, move), monitors: this.#templates.told(made.monitors, move) }
+  #started(draft: Draft, node: number): Draft {
+    const at = groupOf(draft.counters, node)
+    const { template } = draft.counters.groups[at] as Group
+    const step = this.#templates.take(template, this.#startInput(template))
+    if (step.outcome.breach !== undefined) return { ...draft, breach: step.outcome.breach }
+    return {
+      ...draft,
+      counters: afterStep(draft.counters, at, step),
+      monitors: this.#templates.monitorsAfter(draft.monitors, step),
+    }
   }
 
-  *#network(state: Orbit, tell: Tell): Generator<void> {
+  *#network(state: Orbit, visit: Visit): Generator<void> {
     const { n } = this.#parts
     if (n === 1 || this.#model.world.faults.partitions === 0) return
-    const { groups } = state.crowd
-    const left = spent(state.left, places.partitions)
-    if (left) {
-      const all = groups.map(one => ({
-        ...{ block: one.block, count: one.who.length, up: this.#templates.at(one.kind).up },
+    const { groups } = state.counters
+    const budgets = spent(state.budgets, places.partitions)
+    if (budgets) {
+      const divisible = groups.map(group => ({
+        ...{ block: group.block, count: group.nodes.length, up: this.#templates.at(group.template).up },
       }))
-      for (const split of splits(all)) {
+      for (const split of splits(divisible)) {
         const { divides } = split
-        const beside = groups.find(one => one.block === divides)?.who[0]
-        const deed = { kind: kindOf.split, ...(beside !== undefined && { beside }) }
-        this.#connected(state, this.#divided(state.crowd, split), deed, left, tell)
+        const neighbour = groups.find(group => group.block === divides)?.nodes[0]
+        const action = { kind: kindOf.split, ...(neighbour !== undefined && { neighbour }) }
+        this.#changeNetwork(state, this.#divided(state.counters, split), action, budgets, visit)
         yield
       }
     }
     if (blocksOf(groups).length > 1) {
-      const whole = groups.map(one => ({ ...one, block: this.#templates.at(one.kind).up ? 0 : anywhere }))
-      this.#connected(state, { ...state.crowd, groups: whole }, { kind: kindOf.heal }, state.left, tell)
+      const healed = groups.map(group => ({ ...group, block: this.#templates.at(group.template).up ? 0 : anywhere }))
+      this.#changeNetwork(state, { ...state.counters, groups: healed }, { kind: kindOf.heal }, state.budgets, visit)
     }
   }
 
   /** The crowd with so many of each group, from the first, in other blocks. Who is down goes anywhere with everybody. */
-  #divided(crowd: Crowd, { counts, stay, leave, divides, witnesses }: Split): Crowd {
+  #divided(counters: CounterState, { counts, stay, leave, divides, witnesses }: Split): CounterState {
     const groups: Group[] = []
     /** Of which group each is a part; those who leave a group in which others stay come after all. */
     const from: number[] = []
     const leaving: Group[] = []
-    const left: number[] = []
-    for (const [g, group] of crowd.groups.entries()) {
-      const { who, block, kind } = group
+    const leavingFrom: number[] = []
+    for (const [g, group] of counters.groups.entries()) {
+      const { nodes, block, template } = group
       const count = counts[g] as number
-      const free = block === anywhere || (divides === undefined && !this.#templates.at(kind).up)
-      const part = count > 0 && count < who.length
-      const to = free ? anywhere : count === who.length ? leave : stay(block)
-      groups.push({ ...group, block: to, ...(part && { who: who.slice(count) }) })
+      const free = block === anywhere || (divides === undefined && !this.#templates.at(template).up)
+      const isDivided = count > 0 && count < nodes.length
+      const to = free ? anywhere : count === nodes.length ? leave : stay(block)
+      groups.push({ ...group, block: to, ...(isDivided && { nodes: nodes.slice(count) }) })
       from.push(g)
-      if (!part) continue
-      leaving.push({ ...group, block: leave, who: who.slice(0, count) })
-      left.push(g)
+      if (!isDivided) continue
+      leaving.push({ ...group, block: leave, nodes: nodes.slice(0, count) })
+      leavingFrom.push(g)
     }
     groups.push(...leaving)
-    from.push(...left)
-    const of = from.map((a, i) => {
-      const row = crowd.of[a] as readonly number[]
-      return from.map((b, j) => (i === j && (groups[i] as Group).who.length < 2 ? -1 : (row[b] as number)))
+    from.push(...leavingFrom)
+    const relation = from.map((a, i) => {
+      const row = counters.relation[a] as readonly number[]
+      return from.map((b, j) => (i === j && (groups[i] as Group).nodes.length < 2 ? -1 : (row[b] as number)))
     })
-    let all: Crowd = { groups, of, before: drawn(crowd.before, from) }
+    let result: CounterState = { groups, relation, idOrder: inheritOrder(counters.idOrder, from) }
     for (const { group, block } of witnesses) {
-      const one = single(all, group)
-      all = within(one.crowd, one.at, block)
+      const isolated = isolateNode(result, group)
+      result = inBlock(isolated.counters, isolated.at, block)
     }
-    return all
+    return result
   }
 
   /** The network is now another: components that were not there before install their views. */
-  #connected(
-    before: Orbit,
-    crowd: Crowd,
-    deed: Pick<Deed, 'kind' | 'beside'>,
-    left: readonly number[],
-    tell: Tell,
+  #changeNetwork(
+    previous: Orbit,
+    counters: CounterState,
+    action: Pick<Action, 'kind' | 'neighbour'>,
+    budgets: readonly number[],
+    visit: Visit,
   ): void {
     const blockOf: number[] = []
-    for (const { who, block } of before.crowd.groups) for (const one of who) blockOf[one] = block
-    const ups = (all: Crowd, block: number) =>
-      this.#formation.members(all, block).reduce((sum, i) => sum + (all.groups[i] as Group).who.length, 0)
+    for (const { nodes, block } of previous.counters.groups) for (const node of nodes) blockOf[node] = block
+    const countUp = (within: CounterState, block: number) =>
+      this.#membership.members(within, block).reduce((sum, i) => sum + (within.groups[i] as Group).nodes.length, 0)
     const changed: number[] = []
-    const same = new Set<number>()
-    for (const block of blocksOf(crowd.groups)) {
-      const members = this.#formation.members(crowd, block)
+    const unchanged = new Set<number>()
+    for (const block of blocksOf(counters.groups)) {
+      const members = this.#membership.members(counters, block)
       if (members.length === 0) continue
       // All of a group were in one block.
-      const [only, ...others] = members.map(i => blockOf[(crowd.groups[i] as Group).who[0] as number] as number)
-      const together = others.every(one => one === only)
-      if (together && ups(before.crowd, only as number) === ups(crowd, block)) same.add(only as number)
+      const [only, ...others] = members.map(i => blockOf[(counters.groups[i] as Group).nodes[0] as number] as number)
+      const fromOneBlock = others.every(one => one === only)
+      if (fromOneBlock && countUp(previous.counters, only as number) === countUp(counters, block))
+        unchanged.add(only as number)
       else changed.push(block)
     }
-    let ways: readonly Made[] = [{ crowd, monitors: before.monitors, rings: [], left }]
-    const then = (make: (way: Made) => readonly Made[]) => {
-      ways = ways.flatMap(way => (way.breach === undefined ? make(way) : [way]))
+    let drafts: readonly Draft[] = [{ counters, monitors: previous.monitors, events: [], budgets }]
+    const extend = (compute: (draft: Draft) => readonly Draft[]) => {
+      drafts = drafts.flatMap(draft => (draft.breach === undefined ? compute(draft) : [draft]))
     }
-    const open = this.isOpen(before) ? blocksOf(before.crowd.groups) : []
-    for (const old of open) {
-      if (same.has(old)) continue
-      then(way => {
-        const { groups } = way.crowd
+    const oldBlocks = this.isOpen(previous) ? blocksOf(previous.counters.groups) : []
+    for (const old of oldBlocks) {
+      if (unchanged.has(old)) continue
+      extend(draft => {
+        const { groups } = draft.counters
         const ring = [...groups.keys()].filter(i => {
-          const one = groups[i] as Group
-          return blockOf[one.who[0] as number] === old && this.#formation.isOpen(one)
+          const group = groups[i] as Group
+          return blockOf[group.nodes[0] as number] === old && this.#membership.isOpen(group)
         })
-        return ring.length === 0 ? [way] : this.#formation.giveUp(way, ring, i => (groups[i] as Group).block)
+        return ring.length === 0 ? [draft] : this.#membership.interrupt(draft, ring, i => (groups[i] as Group).block)
       })
     }
     for (const block of changed) {
       // Each of them has many ends of its own; the last ones are told apart when they are added.
-      ways = unlike(ways)
-      then(way => this.#formation.form(way, block))
+      drafts = distinctDrafts(drafts)
+      extend(draft => this.#membership.form(draft, block))
     }
-    const done = { ...deed, node: 0, arg: 0, blocksOf: () => blocksByNode(crowd) }
-    for (const one of ways) this.#end(tell, done, one)
+    const taken = { ...action, node: 0, arg: 0, blocksOf: () => blocksByNode(counters) }
+    for (const draft of drafts) this.#emit(visit, taken, draft)
   }
 
   /** What the members of open rings said is heard by all of them, where they all have installed the view. */
-  #completions(state: Orbit, tell: Tell): void {
+  #completions(state: Orbit, visit: Visit): void {
     if (!this.isOpen(state)) return
-    const { crowd, monitors, left } = state
-    for (const block of blocksOf(crowd.groups)) {
-      const members = this.#formation.members(crowd, block).map(i => crowd.groups[i] as Group)
-      const whole = members.every(one => ['member', 'mute'].includes(this.#formation.standingOf(one).ring))
-      if (members.length === 0 || !whole) continue
-      const deed = { kind: kindOf.complete, node: members[0]?.who[0] as number, arg: 0 }
-      for (const one of this.#formation.heard({ crowd, monitors, rings: [], left }, block)) this.#end(tell, deed, one)
+    const { counters, monitors, budgets } = state
+    for (const block of blocksOf(counters.groups)) {
+      const members = this.#membership.members(counters, block).map(i => counters.groups[i] as Group)
+      const allInstalled = members.every(member =>
+        ['member', 'awaitsTurn'].includes(this.#membership.statusOf(member).phase),
+      )
+      if (members.length === 0 || !allInstalled) continue
+      const action = { kind: kindOf.complete, node: members[0]?.nodes[0] as number, arg: 0 }
+      for (const draft of this.#membership.complete({ counters, monitors, events: [], budgets }, block))
+        this.#emit(visit, action, draft)
     }
   }
 
-  #end(tell: Tell, deed: Doing, { crowd, monitors, rings, left, breach }: Made): void {
-    tell({ ...deed, rings }, { crowd, monitors, left }, breach === undefined ? undefined : { breach })
+  #emit(visit: Visit, action: PendingAction, { counters, monitors, events, budgets, breach }: Draft): void {
+    visit({ ...action, events }, { counters, monitors, budgets }, breach === undefined ? undefined : { breach })
   }
 
-  #start(kind: number): number {
-    return this.#parts.start[this.#templates.first(this.#templates.at(kind).role)] as number
+  #startInput(template: number): number {
+    return this.#parts.start[this.#templates.firstNode(this.#templates.at(template).role)] as number
   }
 
   /** In which bucket of the first of a role those of another are, when it has just come to be. */
-  #around({ kind }: Group, roles: readonly (readonly number[])[], i: number, j: number): number {
-    const others = (roles[j] as readonly number[]).filter(one => one !== this.#templates.first(i))
-    const { buckets } = this.#templates.at(kind)
+  #initialBucket({ template }: Group, roles: readonly (readonly number[])[], i: number, j: number): number {
+    const others = (roles[j] as readonly number[]).filter(one => one !== this.#templates.firstNode(i))
+    const { buckets } = this.#templates.at(template)
     if (others.length === 0) return -1
     return buckets.findIndex((bucket, b) => b > 0 && bucket.includes(others[0] as number))
   }

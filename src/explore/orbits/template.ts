@@ -1,5 +1,5 @@
 import type { Outcome } from '../state/locals.ts'
-import type { Hole } from './abstract-set.ts'
+import type { AbstractSlot } from './abstract-set.ts'
 
 /**
  * The local state of any node of a role, whatever the others are called: it stands as the state of the role's first node, and
@@ -15,33 +15,33 @@ export interface Template {
   /** By bucket, its nodes (indices), ascending, all of one role. */
   readonly buckets: readonly (readonly number[])[]
   /** What it no longer knows of others. */
-  readonly holes: readonly Hole[]
+  readonly slots: readonly AbstractSlot[]
   /** The bucket of the one who comes first in the ring; -1 while that is open, and between rings. */
   readonly leader: number
 }
 
 /** The template without what is forgotten between rings, and where its buckets are in that. */
-export interface Rested {
+export interface Remapping {
   readonly next: number
   readonly to: readonly number[]
 }
 
 /** Another template, and where in its buckets who was in the buckets of the one before is now. */
-export interface Shift {
+export interface BucketShift {
   readonly next: number
   /** By bucket before: those that were not meant, and those that were; -1 for nobody. */
-  readonly rest: Int8Array
-  readonly meant: Int8Array
+  readonly unnamed: Int8Array
+  readonly named: Int8Array
 }
 
 /** What a step comes to; its input means those whom it names. */
-export interface Move extends Shift {
+export interface LocalStep extends BucketShift {
   readonly outcome: Outcome
   /** Payloads to all, by their ids in `Templates`. */
-  readonly said: readonly number[]
+  readonly sent: readonly number[]
 }
 
 /** Each once, ascending. */
-export function inOrder(nodes: readonly number[]): readonly number[] {
+export function sortedUnique(nodes: readonly number[]): readonly number[] {
   return [...new Set(nodes)].sort((a, b) => a - b)
 }
