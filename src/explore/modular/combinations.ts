@@ -1,7 +1,7 @@
 import type { ClosedModel } from '../model/closed.ts'
+import type { Orbit } from '../orbits/orbit.ts'
 import type { ObservedTemplate, PropertyCache } from '../orbits/property-cache.ts'
 import { anywhere } from '../orbits/splits.ts'
-import type { Orbit } from '../orbits/successors.ts'
 import type { Templates } from '../orbits/templates.ts'
 import { type Counts, compositions, countsUpTo, partitions } from './counts.ts'
 import { type CompletedState, Unproved } from './thread-modular-states.ts'

@@ -6,8 +6,8 @@ import type { Locals } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
 import { packed, renumbered } from '../tables/packing.ts'
 import type { DataAbstraction } from './data-abstraction.ts'
+import type { Orbit } from './orbit.ts'
 import { anywhere, blocksOf } from './splits.ts'
-import type { Orbit } from './successors.ts'
 import type { Templates } from './templates.ts'
 
 /** States with their nodes by name, for who can only look at such: properties. What influences nothing is as it was at first. */

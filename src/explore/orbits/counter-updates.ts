@@ -12,6 +12,7 @@ import {
 } from './counter-state.ts'
 import type { RingOutcome } from './ring-search.ts'
 import { splitOff } from './ring-state.ts'
+import { anywhere, type Split } from './splits.ts'
 import type { LocalStep } from './template.ts'
 import type { Templates } from './templates.ts'
 
@@ -191,4 +192,41 @@ export function applyOutcome(
   }
   const idOrder = inheritOrder(counters.idOrder, [...others, ...from])
   return { ...common, counters: { groups, relation, idOrder } }
+}
+
+/** The crowd with so many of each group, from the first, in other blocks. Who is down goes anywhere with everybody. */
+export function applySplit(
+  templates: Templates,
+  counters: CounterState,
+  { counts, stay, leave, divides, witnesses }: Split,
+): CounterState {
+  const groups: Group[] = []
+  /** Of which group each is a part; those who leave a group in which others stay come after all. */
+  const from: number[] = []
+  const leaving: Group[] = []
+  const leavingFrom: number[] = []
+  for (const [g, group] of counters.groups.entries()) {
+    const { nodes, block, template } = group
+    const count = counts[g] as number
+    const free = block === anywhere || (divides === undefined && !templates.at(template).up)
+    const isDivided = count > 0 && count < nodes.length
+    const to = free ? anywhere : count === nodes.length ? leave : stay(block)
+    groups.push({ ...group, block: to, ...(isDivided && { nodes: nodes.slice(count) }) })
+    from.push(g)
+    if (!isDivided) continue
+    leaving.push({ ...group, block: leave, nodes: nodes.slice(0, count) })
+    leavingFrom.push(g)
+  }
+  groups.push(...leaving)
+  from.push(...leavingFrom)
+  const relation = from.map((a, i) => {
+    const row = counters.relation[a] as readonly number[]
+    return from.map((b, j) => (i === j && (groups[i] as Group).nodes.length < 2 ? -1 : (row[b] as number)))
+  })
+  let result: CounterState = { groups, relation, idOrder: inheritOrder(counters.idOrder, from) }
+  for (const { group, block } of witnesses) {
+    const isolated = isolateNode(result, group)
+    result = inBlock(isolated.counters, isolated.at, block)
+  }
+  return result
 }

@@ -6,10 +6,10 @@ import type { Taken } from '../world/taken.ts'
 import { isBefore } from './counter-state.ts'
 import { renamedEvent } from './counter-updates.ts'
 import type { DroppedConstraint } from './id-order-reduction.ts'
+import type { Action, Orbit } from './orbit.ts'
 import { type ConcreteAction, Replayer } from './replayer.ts'
 import { anywhere } from './splits.ts'
 import type { StateStore } from './state-store.ts'
-import type { Action, Orbit } from './successors.ts'
 
 /** A way through a model, node by node. */
 export interface ConcreteTrace {

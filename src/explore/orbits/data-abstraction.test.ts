@@ -12,7 +12,8 @@ import {
   type Value,
 } from '../../core/value.ts'
 import type { AbstractSlot } from './abstract-set.ts'
-import { AbstractionRefined, abstractState, DataAbstraction, forAllValues, slotsIn } from './data-abstraction.ts'
+import { forAllValues } from './case-split.ts'
+import { AbstractionRefined, abstractState, DataAbstraction, slotsIn } from './data-abstraction.ts'
 
 type Notes = SortedMap<number, Rec & { readonly moods: SortedSet<Value> }>
 

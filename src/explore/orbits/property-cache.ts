@@ -3,8 +3,8 @@ import { type Ruling, rulingOf } from '../state/judge.ts'
 import { packed } from '../tables/packing.ts'
 import { Interner } from '../tables/pairs.ts'
 import { canonicalOrder, encode, mergeGroups, permuted } from './counter-state.ts'
+import type { Orbit } from './orbit.ts'
 import { projectionOf } from './projection.ts'
-import type { Orbit } from './successors.ts'
 import type { Templates } from './templates.ts'
 
 /** A template as a property sees it. */

@@ -21,7 +21,7 @@ import { delivered, installed, turnOf, type ViewShapes } from '../state/views/vi
 import { type ActionKind, actionKinds } from '../world/actions.ts'
 import { crashed } from '../world/successor.ts'
 import type { RingEvent } from './counter-updates.ts'
-import type { Action } from './successors.ts'
+import type { Action } from './orbit.ts'
 
 /** A deed with each node by the one name that it has all along. */
 export interface ConcreteAction extends Omit<Action, 'blocksOf'> {

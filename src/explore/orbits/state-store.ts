@@ -8,9 +8,10 @@ import type { DataAbstraction } from './data-abstraction.ts'
 import type { IdChoices } from './id-order.ts'
 import { type DroppedConstraint, reduceIdOrder } from './id-order-reduction.ts'
 import { isImpliedBy, type OrderConstraints, separateIdOrder } from './id-order-subsumption.ts'
+import type { Orbit, Visit } from './orbit.ts'
 import { RingOutcomes } from './ring-outcomes.ts'
 import { RingStatuses } from './ring-status.ts'
-import { type Action, type Orbit, Successors, type Visit } from './successors.ts'
+import { Successors } from './successors.ts'
 import type { Symmetry } from './symmetry.ts'
 import { Templates } from './templates.ts'
 import type { ChargeWork } from './work.ts'
@@ -151,5 +152,3 @@ export class StateStore {
 function dominates(a: readonly number[], b: readonly number[]): boolean {
   return a.every((amount, i) => amount < 0 || ((b[i] as number) >= 0 && amount >= (b[i] as number)))
 }
-
-export type { Action, Orbit }

@@ -1,55 +1,29 @@
 import type { ClosedModel } from '../model/closed.ts'
 import { places, spent } from '../state/budgets.ts'
-import type { Outcome } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
 import { kindOf } from '../world/actions.ts'
 import { crashed } from '../world/successor.ts'
-import { type CounterState, type Group, inheritOrder } from './counter-state.ts'
+import type { CounterState, Group } from './counter-state.ts'
 import {
   afterStep,
   applyOutcome,
+  applySplit,
   blocksByNode,
   type Draft,
   distinctDrafts,
   groupOf,
   inBlock,
   isolateNode,
-  type RingEvent,
   restrictTo,
 } from './counter-updates.ts'
 import { ifOrderDecided, OrderUndecided } from './id-order.ts'
 import { leaderChoices } from './leaders.ts'
 import { MembershipChanges } from './membership.ts'
+import type { Action, Orbit, PendingAction, Visit } from './orbit.ts'
 import type { RingOutcomes } from './ring-outcomes.ts'
 import type { RingStatuses } from './ring-status.ts'
-import { anywhere, blocksOf, type Split, splits } from './splits.ts'
+import { anywhere, blocksOf, splits } from './splits.ts'
 import type { Templates } from './templates.ts'
-
-/** A global state of nodes that are alike: who is the same as whom, instead of who is who. */
-export interface Orbit {
-  readonly counters: CounterState
-  readonly monitors: number
-  /** What is left of each budget. */
-  readonly budgets: readonly number[]
-}
-
-/** What was done, by the names that the nodes have in the state before. */
-export interface Action {
-  readonly kind: number
-  readonly node: number
-  /** A timer's or an operator's input, by its number at the role's first node. */
-  readonly arg: number
-  /** Of a change of the network: the block of each node afterwards, or `anywhere`. */
-  readonly blocksOf?: () => readonly number[]
-  /** Somebody else of the block in which a node starts, or which a split divides; not there when that is everybody's. */
-  readonly neighbour?: number
-  /** What happened in rings, in order; those that are given up come before their members change. */
-  readonly events: readonly RingEvent[]
-}
-
-type PendingAction = Omit<Action, 'events'>
-
-export type Visit = (action: Action, next: Orbit, stopped?: Pick<Outcome, 'breach' | 'unhandled'>) => void
 
 /** The enabled actions of a state, one of those that differ by an exchange of nodes alone. */
 export class Successors {
@@ -274,7 +248,7 @@ export class Successors {
         const { divides } = split
         const neighbour = groups.find(group => group.block === divides)?.nodes[0]
         const action = { kind: kindOf.split, ...(neighbour !== undefined && { neighbour }) }
-        this.#changeNetwork(state, this.#divided(state.counters, split), action, budgets, visit)
+        this.#changeNetwork(state, applySplit(this.#templates, state.counters, split), action, budgets, visit)
         yield
       }
     }
@@ -282,39 +256,6 @@ export class Successors {
       const healed = groups.map(group => ({ ...group, block: this.#templates.at(group.template).up ? 0 : anywhere }))
       this.#changeNetwork(state, { ...state.counters, groups: healed }, { kind: kindOf.heal }, state.budgets, visit)
     }
-  }
-
-  /** The crowd with so many of each group, from the first, in other blocks. Who is down goes anywhere with everybody. */
-  #divided(counters: CounterState, { counts, stay, leave, divides, witnesses }: Split): CounterState {
-    const groups: Group[] = []
-    /** Of which group each is a part; those who leave a group in which others stay come after all. */
-    const from: number[] = []
-    const leaving: Group[] = []
-    const leavingFrom: number[] = []
-    for (const [g, group] of counters.groups.entries()) {
-      const { nodes, block, template } = group
-      const count = counts[g] as number
-      const free = block === anywhere || (divides === undefined && !this.#templates.at(template).up)
-      const isDivided = count > 0 && count < nodes.length
-      const to = free ? anywhere : count === nodes.length ? leave : stay(block)
-      groups.push({ ...group, block: to, ...(isDivided && { nodes: nodes.slice(count) }) })
-      from.push(g)
-      if (!isDivided) continue
-      leaving.push({ ...group, block: leave, nodes: nodes.slice(0, count) })
-      leavingFrom.push(g)
-    }
-    groups.push(...leaving)
-    from.push(...leavingFrom)
-    const relation = from.map((a, i) => {
-      const row = counters.relation[a] as readonly number[]
-      return from.map((b, j) => (i === j && (groups[i] as Group).nodes.length < 2 ? -1 : (row[b] as number)))
-    })
-    let result: CounterState = { groups, relation, idOrder: inheritOrder(counters.idOrder, from) }
-    for (const { group, block } of witnesses) {
-      const isolated = isolateNode(result, group)
-      result = inBlock(isolated.counters, isolated.at, block)
-    }
-    return result
   }
 
   /** The network is now another: components that were not there before install their views. */

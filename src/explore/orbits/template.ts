@@ -40,8 +40,3 @@ export interface LocalStep extends BucketShift {
   /** Payloads to all, by their ids in `Templates`. */
   readonly sent: readonly number[]
 }
-
-/** Each once, ascending. */
-export function sortedUnique(nodes: readonly number[]): readonly number[] {
-  return [...new Set(nodes)].sort((a, b) => a - b)
-}

@@ -1,20 +1,19 @@
 import type { MachineState, NodeId } from '../../core/machine.ts'
-import { type Rename, renamedState } from '../reduce/renaming.ts'
+import type { Rename } from '../reduce/renaming.ts'
 import { type LocalInput, type Locals, nothing, type Outcome } from '../state/locals.ts'
 import { Masks } from '../state/masks.ts'
 import type { Parts } from '../state/parts.ts'
 import { delivered, installed, turnOf, type ViewShapes } from '../state/views/view-inputs.ts'
 import { equalNumbers } from '../tables/packing.ts'
 import type { AbstractedField, AbstractSlot } from './abstract-set.ts'
-import { bucketsOf } from './buckets.ts'
-import { abstractState, type DataAbstraction, slotsIn } from './data-abstraction.ts'
+import { abstractState, type DataAbstraction } from './data-abstraction.ts'
 import { type IdChoices, OrderUndecided } from './id-order.ts'
 import { NotSymmetric, Payloads, rejectNodeArguments } from './payloads.ts'
-import { visitSignatures } from './signatures.ts'
 import { distinctSteps, StepLog } from './step-log.ts'
 import { type NodeContext, StepRunner } from './step-runner.ts'
 import type { Symmetry } from './symmetry.ts'
-import { type BucketShift, type LocalStep, type Remapping, sortedUnique, type Template } from './template.ts'
+import type { BucketShift, LocalStep, Remapping, Template } from './template.ts'
+import { TemplateTable } from './template-table.ts'
 import type { ChargeWork } from './work.ts'
 
 /** Every local state that was met, without names, and the memory of all steps. */
@@ -26,10 +25,7 @@ export class Templates {
   /** By role, what a turn is to its first node; -1 for nothing. */
   readonly #turnInputs: readonly number[]
   readonly #masks: Masks
-  readonly #all: Template[] = []
-  /** By role, the template of a normal local state; and what any local state comes to: the template, and who is where. */
-  readonly #ids: readonly Map<number, number>[]
-  readonly #canonical: readonly Map<number, { readonly id: number; readonly bucketOf: Int8Array }>[]
+  readonly #table: TemplateTable
   readonly #payloads: Payloads
   readonly #steps = new Map<number, readonly LocalStep[]>()
   /** Of the same names, those that are `Unordered`. */
@@ -76,16 +72,15 @@ export class Templates {
         .fieldsOf(this.locals(role).node.stack.machines)
         .filter(({ machine, variable }) => this.#masks.counts(role, machine, variable)),
     )
-    this.#ids = roles.map(() => new Map())
-    this.#canonical = roles.map(() => new Map())
+    this.#table = new TemplateTable(parts, roles, this.#masks, this.#abstractedFields)
   }
 
   get size(): number {
-    return this.#all.length
+    return this.#table.size
   }
 
   at(id: number): Template {
-    return this.#all[id] as Template
+    return this.#table.at(id)
   }
 
   locals(role: number): Locals {
@@ -99,7 +94,7 @@ export class Templates {
 
   /** The template of a node that has not started. */
   down(role: number): number {
-    return this.#canonicalise(role, this.locals(role).down(), -1).id
+    return this.#table.canonicalise(role, this.locals(role).down(), -1).id
   }
 
   // ---------------------------------------------------------------- steps
@@ -225,7 +220,7 @@ export class Templates {
     if (cached) return cached
     const { role, local, buckets } = this.at(id)
     const leader = (buckets[bucket] as readonly number[])[0] as number
-    const { id: next, bucketOf } = this.#canonicalise(role, local, leader)
+    const { id: next, bucketOf } = this.#table.canonicalise(role, local, leader)
     const result = { next, ...this.#shift(id, bucketOf, node => node === leader) }
     this.#withLeader.set(key, result)
     return result
@@ -262,7 +257,7 @@ export class Templates {
     const { role, local, buckets } = this.at(id)
     if (this.#runner.hasOpenChoice(this.firstNode(role), local))
       throw new NotSymmetric('a choice among several nodes is undetermined')
-    const { id: next, bucketOf } = this.#canonicalise(role, this.#abstracted(role, local, false), -1)
+    const { id: next, bucketOf } = this.#table.canonicalise(role, this.#abstracted(role, local, false), -1)
     return { next, to: buckets.map(([first]) => bucketOf[first as number] as number) }
   }
 
@@ -271,7 +266,7 @@ export class Templates {
     const { role, local, buckets } = this.at(id)
     const locals = this.locals(role)
     const current = locals.states.at(local)
-    const { id: next, bucketOf } = this.#canonicalise(
+    const { id: next, bucketOf } = this.#table.canonicalise(
       role,
       locals.adopt({ ...current, state: change(current.state) }),
       -1,
@@ -308,7 +303,7 @@ export class Templates {
     const { role, local, buckets, leader } = this.at(id)
     const stopped = outcome.breach !== undefined || outcome.unhandled
     const [first = -1] = buckets[leader] ?? []
-    const { id: next, bucketOf } = this.#canonicalise(
+    const { id: next, bucketOf } = this.#table.canonicalise(
       role,
       stopped ? local : this.#abstracted(role, outcome.next, true),
       first,
@@ -329,76 +324,6 @@ export class Templates {
         to[b] = now
       }
     return { unnamed, named }
-  }
-
-  // ---------------------------------------------------------------- without names
-
-  /** The template of a local state of the role's first node, with whom comes first in the ring, and which of its buckets each node is in. */
-  #canonicalise(role: number, local: number, leader: number): { readonly id: number; readonly bucketOf: Int8Array } {
-    const key = (leader + 1) * 2 ** 26 + local
-    const cached = this.#canonical[role]?.get(key)
-    if (cached) return cached
-    const locals = this.locals(role)
-    const machines = locals.node.stack.machines
-    const { state, ...rest } = locals.states.at(local)
-    const masked = machines.map((_, m) => this.#masks.masked(role, m, state[m] as MachineState))
-    const signatures: string[] = Array(this.#parts.n).fill('')
-    for (const [m, machine] of machines.entries())
-      visitSignatures(
-        machine,
-        masked[m] as MachineState,
-        () => true,
-        (node, fact) => {
-          if (node >= 1 && node <= signatures.length) signatures[node - 1] += `;${m} ${fact}`
-        },
-      )
-    if (leader >= 0) signatures[leader] += ';!'
-    const self = this.firstNode(role)
-    const bucketsByRole = this.roles.map(members => bucketsOf(members, self, signatures))
-    // Everybody has the place in their role that the order of the marks gives.
-    const renaming = [...signatures.keys()]
-    for (const [r, buckets] of bucketsByRole.entries()) {
-      const places = (this.roles[r] as readonly number[]).filter(node => node !== self)
-      for (const [i, node] of buckets.flat().entries()) renaming[node] = places[i] as number
-    }
-    const to = (id: NodeId) => (renaming[id - 1] ?? id - 1) + 1
-    const isIdentity = renaming.every((place, i) => place === i)
-    const canonical = isIdentity
-      ? masked
-      : machines.map((machine, m) => renamedState(machine, masked[m] as MachineState, to))
-    const at = locals.adopt({ ...rest, state: canonical })
-    const placed = (node: number) => (node < 0 ? node : (renaming[node] as number))
-    const buckets = [[self], ...bucketsByRole.flatMap(ofRole => ofRole.map(bucket => bucket.map(placed)))]
-    const id = this.#idOf(role, at, placed(leader), buckets)
-    const bucketOf = new Int8Array(this.#parts.n)
-    for (const [b, members] of this.at(id).buckets.entries())
-      for (const node of members) bucketOf[renaming.indexOf(node)] = b
-    const result = { id, bucketOf }
-    this.#canonical[role]?.set(key, result)
-    return result
-  }
-
-  #idOf(role: number, local: number, leader: number, buckets: readonly (readonly number[])[]): number {
-    const key = (leader + 1) * 2 ** 26 + local
-    const cached = this.#ids[role]?.get(key)
-    if (cached !== undefined) return cached
-    const id = this.#all.length
-    const sorted = buckets.map(sortedUnique)
-    const { up, leaves, state } = this.locals(role).states.at(local)
-    this.#all.push({
-      ...{
-        id,
-        role,
-        local,
-        up,
-        leaves,
-        buckets: sorted,
-        slots: slotsIn(this.#abstractedFields[role] as readonly AbstractedField[], state),
-      },
-      leader: sorted.findIndex(bucket => bucket.includes(leader)),
-    })
-    this.#ids[role]?.set(key, id)
-    return id
   }
 }
 
