@@ -6,20 +6,22 @@ import type { Templates } from '../orbits/templates.ts'
 import { type Counts, compositions, countsUpTo, partitions } from './counts.ts'
 import { type CompletedState, Unproved } from './thread-modular-states.ts'
 
-/** Nodes that a property cannot tell apart: those of one component, by one of them, or those that are down. */
+/** One representative of the local states that a property cannot distinguish. */
 type Variant = CompletedState
 
-/** Nodes of one role together. */
+/** One node of a combination. */
 interface PlacedNode {
   readonly role: number
   readonly variant: Variant
-  /** The component; `anywhere` of who is down. */
+  /** The node's block, or `anywhere` if it is down. */
   readonly block: number
 }
 
 /**
- * All global states that nodes can be put together to when no ring is open: any components of the network, in each of which
- * every node is something that it may be in a ring of just those members.
+ * Combines local states into global states without an open ring. It takes every subset of nodes that are up and every
+ * partition of them into blocks, and gives each node any state that it can have after a complete ring with as many
+ * members of each role as its block has. The nodes choose independently, so this is a superset of the reachable states
+ * in which properties are evaluated.
  */
 export class Combinations {
   readonly #templates: Templates
@@ -39,7 +41,11 @@ export class Combinations {
     this.#budgets = budgets
   }
 
-  /** As far as this property can tell them apart. Throws `Unproved` when there are too many, or a node says too much of others. */
+  /**
+   * Yields the combinations, up to differences that the property cannot observe, with each of the monitor states.
+   * Throws `Unproved` if there are too many, or if the property reads individual links or can distinguish more about
+   * peers than their role and membership.
+   */
   *statesFor(cache: PropertyCache, monitors: readonly number[], { nodes }: ClosedModel): Generator<Orbit> {
     const { roles } = this.#templates
     const { reads } = cache.property
@@ -60,7 +66,7 @@ export class Combinations {
         for (const placed of assignments(components)) {
           count += monitors.length
           if (count > maxStates) throw new Unproved('there are too many combinations of node states')
-          // Where all who are up are together, it is for those who are down to tell whether the network is whole.
+          // If all running nodes are in one block, a node that is down decides whether the network is partitioned.
           const needsBoth = reads.network && blocks.length < 2 && placed.some(node => node.block === anywhere)
           for (const monitor of monitors)
             for (const apart of needsBoth ? [false, true] : [false]) yield this.#orbit(placed, monitor, apart)
@@ -69,7 +75,10 @@ export class Combinations {
     if (count === 0 && nodes.length > 0) throw new Unproved('nothing was found')
   }
 
-  /** One of all that a property cannot tell apart, by role and members of the ring. */
+  /**
+   * Indexes states by role and by the members of their ring, and keeps one of those that the property cannot
+   * distinguish.
+   */
   #variants(cache: PropertyCache, states: readonly CompletedState[]): ReadonlyMap<string, readonly Variant[]> {
     const found = new Map<string, Map<string, Variant>>()
     for (const state of states) {
@@ -84,7 +93,7 @@ export class Combinations {
     return new Map([...found].map(([ringKey, variants]) => [ringKey, [...variants.values()]]))
   }
 
-  /** By role, the members of the ring of such a node. */
+  /** Counts the members of a node's ring by role, including the node itself. */
   #membersOf({ template, members }: CompletedState): Counts {
     const { role: own, buckets } = this.#templates.at(template)
     return this.#templates.roles.map((_, role) =>
@@ -92,7 +101,11 @@ export class Combinations {
     )
   }
 
-  /** What it says of members and of others, by role: one thing of each, so that it does not matter who is who. */
+  /**
+   * Describes the signatures that the property sees for the members and the non-members of each role. Each of these
+   * sets must have one signature, because `#bucketsOf` assigns peers to buckets arbitrarily. Throws `Unproved`
+   * otherwise.
+   */
   #peerSignatures({ signatures }: ObservedTemplate, { template, members }: CompletedState): string {
     const { buckets } = this.#templates.at(template)
     const bySide = new Map<string, number>()
@@ -118,7 +131,7 @@ export class Combinations {
     return this.#templates.roleOf[buckets[bucket]?.[0] as number] as number
   }
 
-  /** `apart`: somebody who is down is in another component than who is up. */
+  /** Builds a state with one group for each node. With `apart`, one node that is down gets a block of its own. */
   #orbit(placed: readonly PlacedNode[], monitors: number, apart: boolean): Orbit {
     const next = this.#templates.roles.map(() => 0)
     const nodes = placed.map(({ role }) => {
@@ -138,7 +151,10 @@ export class Combinations {
     }
   }
 
-  /** In which bucket of one of them each other is. */
+  /**
+   * Returns the row of `relation` for the node at index `at`. Each peer takes a free place in a bucket of its role: a
+   * member's place if it is in the same block, and a non-member's otherwise.
+   */
   #bucketsOf(placed: readonly PlacedNode[], at: number): readonly number[] {
     const { variant, block } = placed[at] as PlacedNode
     const { buckets } = this.#templates.at(variant.template)
@@ -162,7 +178,7 @@ interface Component {
   readonly variants: ReadonlyMap<string, readonly Variant[]>
 }
 
-/** Every choice of what the nodes of these places are; of nodes of one role in one place it does not matter which is which. */
+/** Yields every assignment of variants to the nodes of these components, as a multiset for each role and component. */
 function* assignments([first, ...others]: readonly Component[]): Generator<readonly PlacedNode[]> {
   if (!first) {
     yield []
@@ -171,7 +187,7 @@ function* assignments([first, ...others]: readonly Component[]): Generator<reado
   const { members, block, variants } = first
   const roles = members.flatMap((count, role) => (count > 0 ? [{ role, count }] : []))
   const ofRoles = roles.map(({ role, count }) => {
-    // Who is down is in a ring with nobody.
+    // A node that is down is indexed as if it were alone in a ring.
     const ring = block === anywhere ? members.map((_, other) => (other === role ? 1 : 0)) : members
     const candidates = variants.get(`${role}: ${ring}`) ?? []
     return [...compositions(count, candidates.length)].map(counts =>

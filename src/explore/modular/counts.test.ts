@@ -4,7 +4,7 @@ import { compositions, countsUpTo, partitions } from './counts.ts'
 describe('counts', () => {
   it('are partitioned into components, each partition once', () => {
     const sizes = Array.from({ length: 11 }, (_, n) => [...partitions([n])].length)
-    // OEIS A000041, and A002774 for two sorts.
+    // The expected counts are OEIS A000041 for one role, and A002774 for two.
     expect(sizes).toEqual([1, 1, 2, 3, 5, 7, 11, 15, 22, 30, 42])
     expect([1, 2, 3, 4].map(n => [...partitions([n, n])].length)).toEqual([2, 9, 31, 109])
   })

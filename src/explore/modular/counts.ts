@@ -1,7 +1,7 @@
-/** How many of each. */
+/** A vector of counts, such as the number of nodes of each role. */
 export type Counts = readonly number[]
 
-/** Every way to give so many to so many. */
+/** Yields every way to write `count` as an ordered sum of `parts` non-negative numbers. */
 export function* compositions(count: number, parts: number): Generator<Counts> {
   if (parts === 0) {
     if (count === 0) yield []
@@ -15,7 +15,7 @@ export function* compositions(count: number, parts: number): Generator<Counts> {
     for (const rest of compositions(count - first, parts - 1)) yield [first, ...rest]
 }
 
-/** Every choice of so many of each at most. */
+/** Yields every vector between zero and `limits`, inclusive. */
 export function* countsUpTo(limits: Counts): Generator<Counts> {
   let current: Counts = limits.map(() => 0)
   for (;;) {
@@ -26,7 +26,10 @@ export function* countsUpTo(limits: Counts): Generator<Counts> {
   }
 }
 
-/** Every way to part so many into components, each once; none is larger than the one before it. */
+/**
+ * Yields every partition of a vector into non-zero vectors exactly once, with the parts in lexicographically
+ * non-increasing order.
+ */
 export function* partitions(counts: Counts, largest: Counts = counts): Generator<readonly Counts[]> {
   if (counts.every(count => count === 0)) {
     yield []

@@ -1,3 +1,19 @@
+/*
+ * Proves invariants of a model with `views` for any number of faults, by thread-modular analysis (Flanagan and Qadeer,
+ * "Thread-modular model checking", SPIN 2003):
+ * 1. Compute to a fixpoint the local states that one node can reach under any views, any crashes, and any messages that
+ *    some node can send.
+ * 2. Combine these local states into global states, over every partition of the nodes.
+ * 3. Evaluate each invariant on all combinations.
+ *
+ * The combinations are a superset of the reachable states, whatever the fault budgets are, so the method is sound. It
+ * is incomplete, because it forgets how the states of different nodes are correlated: an invariant that is not proved
+ * may still hold.
+ *
+ * Read this file, then `thread-modular-states` (step 1), then `combinations` and `counts` (step 2). Local steps, the
+ * data abstraction and the evaluation of properties come from `../orbits`, whose `search.ts` defines the terms.
+ */
+
 import type { AnyMachine, MachineState } from '../../core/machine.ts'
 import { overwrittenBy } from '../../lang/overwritten.ts'
 import type { TModel } from '../../lang/typed.ts'
@@ -20,9 +36,8 @@ import { ThreadModularStates, Unproved } from './thread-modular-states.ts'
 type ProofLimits = Pick<Limits, 'work' | 'enough'>
 
 /**
- * Proves `always` properties of a world of views without looking at any history: a property is proved when it holds in every global
- * state that can be put together of what each node may come to by itself (`Seats`). That is more than there are, so what is not
- * proved may hold all the same; where it does not, the search finds how. The budgets of the world do not matter. Gives names.
+ * Returns the names of the `always` properties that it proves. It proves none if the model has operators or nodes that
+ * leave, if a step may fail, or if a limit is reached. The analysis restarts whenever the data abstraction is refined.
  */
 export function* proveInvariants(
   model: TModel,
@@ -32,7 +47,7 @@ export function* proveInvariants(
 ): Generator<void, readonly string[]> {
   const { world, operators } = closed
   if (operators.length > 0 || world.gone) return []
-  // What is asked in the middle of rings again and again is still less than to know it.
+  // Case splits within rings are not limited here, because they cost less than keeping the values concrete.
   const abstraction = new DataAbstraction(Number.POSITIVE_INFINITY)
   const effort = { spent: 0 }
   for (;;)
@@ -66,7 +81,7 @@ function* attempt(
   const recheck = () => abstraction.recheck(hasGrown => templates.stepsUnchanged(hasGrown))
   for (const _ of localStates.computeFixpoint()) {
     charge(1)
-    // At once, while there are few steps to take again.
+    // An early recheck is cheap, because few steps are logged yet.
     if (abstraction.needsRecheck) recheck()
     yield* yieldAndCheckLimit(enough)
   }
@@ -101,8 +116,9 @@ function* yieldAndCheckLimit(enough: Limits['enough']): Generator<void> {
 }
 
 /**
- * Nodes that are about to install a view, without what its handler writes before it reads it. Only where nothing comes between:
- * in a stack of one machine, without phases.
+ * Returns a function that resets the variables that are dead before a view is installed, because its handler writes
+ * them before reading them. That merges states between rings. It applies only to a stack of one machine without phases
+ * and with one handler for the view, where no other code can read them first.
  */
 function deadVariableReset(
   model: TModel,

@@ -6,27 +6,36 @@ import { packed } from '../tables/packing.ts'
 import { crashed } from '../world/successor.ts'
 import { type Counts, countsUpTo } from './counts.ts'
 
-/** One node in a ring that it has installed; of the others only what it may still hear of them, by buckets of its template. */
+/**
+ * The local state of one node in an installed ring, with the messages that it may still receive. The other members are
+ * only counted, by the buckets of its template.
+ */
 interface LocalState {
   readonly template: number
-  /** How many members are still to be heard to the end of what they say in this ring, and how many have been. */
+  /**
+   * `fresh` counts the members whose last regular message of this ring is still to come, and `heard` those whose last
+   * has been delivered.
+   */
   readonly fresh: readonly number[]
   readonly heard: readonly number[]
-  /** What it said in this ring itself and has not heard yet, oldest first. */
+  /** The payloads that the node sent on installation or in its turn and has not received yet, oldest first. */
   readonly own: readonly number[]
-  /** Its turn to speak is still to come. */
+  /** The node has not taken its turn yet. */
   readonly awaitsTurn: boolean
 }
 
-/** A node when its ring is complete: its template, and how many members of the ring are in each of its buckets. */
+/** A node after a complete ring: its template, and the number of other members in each of its buckets. */
 export interface CompletedState {
   readonly template: number
   readonly members: readonly number[]
 }
 
 /**
- * `stale`: from a ring that was given up, heard before what the same node says in this one; `last`: what a member says in a ring
- * last; `extra`: said at any other time.
+ * Says when a message can be delivered. Regular messages are those sent on installation or in a turn.
+ * - `stale`: before the sender's last regular message. This covers its earlier regular messages, and any left over from
+ *   an interrupted ring.
+ * - `last`: as the sender's last regular message of a ring.
+ * - `extra`: at any time. This covers replies and messages sent by timers.
  */
 type MessageKind = 'stale' | 'last' | 'extra'
 interface Message {
@@ -35,16 +44,16 @@ interface Message {
   readonly kind: MessageKind
 }
 
-/** The abstraction cannot tell whether something goes wrong, or it does. */
+/** Thrown when the analysis cannot rule out a violation. The violation may be real or spurious. */
 export class Unproved extends Error {}
 
 /**
- * Everything that one node may come to, whatever happens around it: views of any members, one after another, complete or given up
- * at any moment, with crashes and starts without end. What the others say is not looked at together with it: each may say
- * whatever some node was found to say. So there are no global states, and no histories that could be too long or too many.
+ * Computes an over-approximation of the local states of each role. The environment of a node may install any view,
+ * interrupt a ring at any moment, crash and restart the node without limit, and deliver any message that some node of
+ * the sender's role was found to send. Local states and messages grow together to a fixpoint.
  *
- * This is a thread-modular analysis (Flanagan and Qadeer, "Thread-modular model checking", SPIN 2003), a Cartesian abstraction:
- * no local state is missed, and some are found that no history has.
+ * This is a Cartesian abstraction, which builds no global state. By induction over a concrete run, each of its messages
+ * and local states is found. Some of those found occur in no run.
  */
 export class ThreadModularStates {
   readonly #templates: Templates
@@ -53,17 +62,17 @@ export class ThreadModularStates {
   readonly #states: LocalState[] = []
   readonly #keys = new Set<string>()
   readonly #messages: Message[] = []
-  /** By seat, how many of the words it was told. */
+  /** For each local state, the number of entries of `#messages` that have been applied to it. */
   readonly #delivered: number[] = []
-  /** Templates of nodes that are about to install a view, and of nodes that are down. */
+  /** The templates of nodes that are about to install a view. */
   readonly #betweenRings = new Set<number>()
   readonly #down = new Set<number>()
   readonly #completed = new Map<string, CompletedState>()
-  /** Roles whose nodes may say nothing in a ring. */
+  /** The roles whose nodes may send no message in their turn or, without turns, on installation. */
   readonly #silent = new Set<number>()
   readonly #emissions = new Set<number>()
 
-  /** `overwritten`: a local state without what it does not matter for the next view. */
+  /** `resetDead` resets the variables that the next view overwrites without reading them. */
   constructor(
     templates: Templates,
     parts: Parts,
@@ -74,17 +83,20 @@ export class ThreadModularStates {
     this.#resetDead = resetDead
   }
 
-  /** What nodes may be when no ring is open. */
+  /** The states that a node can have after a complete ring. */
   get completed(): Iterable<CompletedState> {
     return this.#completed.values()
   }
 
-  /** Templates of nodes that are down. */
+  /** The templates of nodes that are down. */
   get down(): Iterable<number> {
     return this.#down
   }
 
-  /** All states that monitors may come to. */
+  /**
+   * Returns the states that the monitors can reach on any sequence of the emissions found and of crashes. Throws
+   * `Unproved` if a monitor may fail, or if there are too many states.
+   */
   monitors(): readonly number[] {
     const { monitors } = this.#parts
     if (!monitors.some) return [0]
@@ -100,7 +112,10 @@ export class ThreadModularStates {
     return [...reached]
   }
 
-  /** Finds them all; yields now and then. Throws `Unproved` where something may breach. */
+  /**
+   * Computes the fixpoint, and yields regularly so that the caller can check its limits. Throws `Unproved` if a step
+   * may fail.
+   */
   *computeFixpoint(): Generator<void> {
     for (const role of this.#templates.roles.keys()) this.#addDown(this.#templates.down(role))
     let installed = 0
@@ -124,8 +139,9 @@ export class ThreadModularStates {
     }
   }
 
-  // ---------------------------------------------------------------- between two rings
+  // ---------------------------------------------------------------- between rings
 
+  /** Adds the template of a node that is down, and starts the node. */
   #addDown(template: number): void {
     if (this.#down.has(template)) return
     this.#down.add(template)
@@ -136,7 +152,7 @@ export class ThreadModularStates {
     this.#leaveRing(step.next)
   }
 
-  /** The next view may come, or a crash. */
+  /** Ends a node's ring in its current state. Next it either crashes or installs another view. */
   #leaveRing(template: number): void {
     const { next } = this.#templates.betweenRings(template)
     this.#addDown(this.#templates.crashed(next).next)
@@ -144,7 +160,7 @@ export class ThreadModularStates {
     this.#betweenRings.add(this.#templates.mapped(next, state => this.#resetDead(state, role)).next)
   }
 
-  /** Any view that it may be in, whoever of its members comes first in the order of ids. */
+  /** Installs every view that contains the node, with every possible leader. */
   #installViews(before: number): void {
     const { buckets } = this.#templates.at(before)
     const views = countsUpTo(buckets.map((bucket, b) => (b === 0 ? 0 : bucket.length)))
@@ -159,7 +175,10 @@ export class ThreadModularStates {
     }
   }
 
-  /** Nothing is kept of who came first in other rings. */
+  /**
+   * Returns the template and the counts of a view for each possible leader. The choice ignores the leaders of earlier
+   * rings, which over-approximates a fixed order of ids.
+   */
   #leaderChoices(template: number, counts: Counts): readonly { readonly template: number; readonly counts: Counts }[] {
     if (!this.#templates.idOrderUse) return [{ template, counts }]
     return counts.flatMap((size, leader) => {
@@ -173,9 +192,9 @@ export class ThreadModularStates {
     })
   }
 
-  // ---------------------------------------------------------------- in a ring
+  // ---------------------------------------------------------------- within a ring
 
-  /** What needs nobody else: its turn, its own words, its timers. */
+  /** Takes the steps that need no peer: the turn, the delivery of the node's own next message, and the timers. */
   #localSteps(state: LocalState): void {
     const { template, own, awaitsTurn } = state
     if (awaitsTurn) {
@@ -192,6 +211,7 @@ export class ThreadModularStates {
       this.#react(state, this.#templates.take(template, input))
   }
 
+  /** Delivers a message from every sender that its role and kind allow, including the node itself. */
   #deliver(state: LocalState, { role, payload, kind }: Message): void {
     const { role: ownRole, buckets } = this.#templates.at(state.template)
     const maySend = state.awaitsTurn || state.own.length > 0 || this.#silent.has(role)
@@ -205,7 +225,7 @@ export class ThreadModularStates {
     }
   }
 
-  /** One of a bucket is heard, and then is among these. */
+  /** Delivers a payload from a member of `bucket`, and moves that member from the counts `from` to the counts `to`. */
   #deliverFrom(
     state: LocalState,
     bucket: number,
@@ -222,7 +242,7 @@ export class ThreadModularStates {
       this.#react(without, step, { bucket: step.named[bucket] as number, to })
   }
 
-  /** What it says to something that it hears, or when a timer ends, may come at any time. */
+  /** Takes a step for a delivery or a timer. Its messages may arrive at any time, in this ring or a later one. */
   #react(state: LocalState, step: LocalStep, sender?: Sender): void {
     const { role } = this.#templates.at(state.template)
     for (const payload of step.sent)
@@ -239,6 +259,7 @@ export class ThreadModularStates {
     this.#add({ ...state, ...now, template: step.next })
   }
 
+  /** Adds a local state. Its ring may be interrupted here, and is complete if no regular message is outstanding. */
   #add(state: LocalState): void {
     const { template, fresh, heard, own, awaitsTurn } = state
     const key = packed([template, awaitsTurn ? 1 : 0, own.length, ...own, ...fresh, ...heard])
@@ -253,7 +274,10 @@ export class ThreadModularStates {
     this.#completed.set(packed([next, ...members]), { template: next, members })
   }
 
-  /** What somebody brings to a new ring; `whole`: with this it has said all. */
+  /**
+   * Adds the regular messages of a step. `isComplete` means that the node sends no further regular message in this
+   * ring.
+   */
   #announce(template: number, sent: readonly number[], isComplete: boolean): void {
     const { role } = this.#templates.at(template)
     for (const payload of sent) this.#addMessage({ role, payload, kind: 'stale' })
@@ -261,7 +285,7 @@ export class ThreadModularStates {
     const last = sent.at(-1)
     if (last === undefined && !this.#silent.has(role)) {
       this.#silent.add(role)
-      // What all seats were told may mean more now.
+      // `#deliver` allows more for a silent role, so all messages must be applied again.
       this.#delivered.fill(0)
     }
     this.#addMessage({ role, payload: last ?? silence, kind: 'last' })
@@ -284,13 +308,13 @@ export class ThreadModularStates {
   }
 }
 
-/** Who was heard last: where it is now. */
+/** The sender of the message that a step received: its new bucket, and the counts that it joins. */
 interface Sender {
   readonly bucket: number
   readonly to: 'fresh' | 'heard'
 }
 
-/** Of somebody who says nothing in a ring. */
+/** The pseudo-payload that ends the regular messages of a member that sends none. Its delivery runs no step. */
 const silence = -1
 
 const maxMonitorStates = 64

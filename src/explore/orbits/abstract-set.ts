@@ -1,16 +1,19 @@
 import type { NodeId } from '../../core/machine.ts'
 import { type Rec, SortedSet, type Value } from '../../core/value.ts'
 
-/** Stands in a state for a set that was forgotten: it answers what all its values answer alike, and else calls `look`, which throws. */
+/**
+ * Stands in for an abstracted set while a step or a property runs. It answers a query if all possible values of the set
+ * give the same answer, and otherwise calls `onAmbiguous`, which throws.
+ */
 export class AbstractSet {
   readonly slot: AbstractSlot
   readonly values: readonly EnumSet[]
-  /** What machines find in its place. */
+  /** The object that machines and properties read in place of the set. */
   readonly proxy: SortedSet<Value>
   readonly #onAmbiguous: (abstractSet: AbstractSet) => never
   readonly #onQuery: () => void
 
-  /** `asked` is called for each question, `look` for those that have several answers. */
+  /** `onQuery` is called for every query, and `onAmbiguous` for a query that the possible values do not agree on. */
   constructor(
     slot: AbstractSlot,
     values: readonly EnumSet[],
@@ -37,15 +40,16 @@ export class AbstractSet {
   }
 }
 
-/** What stands in the places of sets. */
+/** Maps each proxy to its abstract set. */
 const byProxy = new WeakMap<object, AbstractSet>()
 
-/** What a record has in the place of a part. */
+/** Returns the value of an abstracted field in a record, or the abstract set if the value is a proxy. */
 export function storedIn(entry: Rec, { field }: AbstractedField): EnumSet | AbstractSet {
   const stored = (entry as Rec & Readonly<Record<string, EnumSet>>)[field] as EnumSet
   return byProxy.get(stored) ?? stored
 }
 
+/** Builds a set that answers `has` and `size` through `query`, and treats every other access as ambiguous. */
 function proxyOf(abstractSet: AbstractSet): SortedSet<Value> {
   const ambiguous = () => abstractSet.ambiguous()
   const proxy = new Proxy(new SortedSet<Value>([]), {
@@ -62,24 +66,23 @@ function proxyOf(abstractSet: AbstractSet): SortedSet<Value> {
 }
 
 /**
- * What a machine keeps of every other node, as a set in a record in a map by node: flags of others that it heard last, for the most
- * part. It is forgotten, as long as the search finds it to make no difference. In the middle of a ring (`meanwhile`) more
- * makes a difference than between two; what is forgotten in the one is not what is forgotten in the other, and is refuted by itself.
+ * A candidate for data abstraction: `variable` of the machine at index `machine` maps nodes to records, and `field` of
+ * these records is a set of enum cases. Typically it holds the flags that a peer sent last.
  */
 export interface AbstractedField {
   readonly machine: number
   readonly variable: string
   readonly field: string
-  /** Of the part, whatever the stack. */
+  /** The qualified name `Machine.variable.field`, which is the same in every stack. */
   readonly name: string
 }
 
 export type EnumSet = SortedSet<Value>
 
-/** Something forgotten in a local state. */
+/** A place in a local state that holds a placeholder: one abstracted field in the record of one peer. */
 export interface AbstractSlot {
   readonly field: AbstractedField
   readonly node: NodeId
-  /** What stands there. */
+  /** The placeholder, which says whether the value was abstracted within a ring or between rings. */
   readonly stored: EnumSet
 }

@@ -8,22 +8,28 @@ import { projectionOf } from './projection.ts'
 import type { LocalStep } from './template.ts'
 import type { Templates } from './templates.ts'
 
-/** What is still to be seen of a node; and of those in each of its template's buckets, what that says of them. */
+/**
+ * The class of a template. `signatures` holds, for each bucket, an id of all that properties can observe about its
+ * nodes now or after any timers.
+ */
 export interface BisimulationClass {
   readonly id: number
   readonly signatures: readonly number[]
 }
 
-/** What a timer comes to, and what that says of each bucket. */
+/** The observable effect of a timer: a text for its target class and emissions, and a signature for each bucket. */
 interface TimerEffect {
   readonly text: string
   readonly signatures: readonly number[]
 }
 
 /**
- * What is still to come in a ring of all nodes that lasts, as far as properties see it. There only timers end, and nothing is
- * heard any more, so that much of what nodes know of each other makes no difference: states of one outlook are one, by the first
- * of them. (They are bisimilar: properties see the same of them, and each step of one has its like of the other.)
+ * Computes bisimulation classes of local states in a final ring. There only timers fire. If none of them sends a
+ * message, the nodes no longer interact, and most of their data about peers is never read again.
+ *
+ * The class of a template consists of its projection on the variables that properties read and, for each timer, the
+ * emitted signals and the class of the target. Templates of one class therefore look the same to all properties, and
+ * match each other's steps. The recursion handles only acyclic behaviour; a template without a class is never merged.
  */
 export class Bisimulation {
   readonly #templates: Templates
@@ -33,14 +39,17 @@ export class Bisimulation {
   readonly #cache = new Map<number, BisimulationClass | undefined>()
   readonly #inProgress = new Set<number>()
 
-  /** `reads`: of all properties. */
+  /** `reads` lists the variables that any property reads. */
   constructor(templates: Templates, reads: readonly FieldRead[], monitors: Monitors) {
     this.#templates = templates
     this.#reads = reads
     this.#monitors = monitors
   }
 
-  /** Of a template; `undefined` where it may have more to say, or leave, or has timers without end. */
+  /**
+   * Returns the class of a template. Returns `undefined` if the node is down, or if its timers can send a message, make
+   * it leave, run in a cycle, or have an effect that depends on the leader.
+   */
   classOf(template: number): BisimulationClass | undefined {
     if (this.#cache.has(template)) return this.#cache.get(template)
     if (this.#inProgress.has(template)) return undefined
@@ -51,7 +60,7 @@ export class Bisimulation {
     return result
   }
 
-  /** A name for all crowds that nothing to come tells apart; `undefined` where that is not known. */
+  /** Returns a key that only bisimilar states share, or `undefined` if a group has no class or a ring status. */
   keyOf({ groups, relation }: CounterState): string | undefined {
     const classes: BisimulationClass[] = []
     for (const { template, status } of groups) {
@@ -95,7 +104,7 @@ export class Bisimulation {
     }
   }
 
-  /** What comes of a timer, whoever comes first in the order of ids. */
+  /** Returns the effect of a timer. If the step needs the leader, all possible leaders must give the same effect. */
   #timerEffect(template: number, input: number): TimerEffect | undefined {
     const step = ifSymmetric(() => this.#templates.take(template, input))
     if (step) return this.#stepEffect(step)
@@ -134,7 +143,7 @@ export class Bisimulation {
   }
 }
 
-/** `undefined` where nodes are not alike. */
+/** Returns the result of `compute`, or `undefined` if it throws `NotSymmetric`, which includes `OrderUndecided`. */
 function ifSymmetric<T>(compute: () => T): T | undefined {
   try {
     return compute()

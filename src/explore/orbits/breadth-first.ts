@@ -15,20 +15,28 @@ import type { Symmetry } from './symmetry.ts'
 
 const traces = new WeakMap<Finding, ConcreteTrace>()
 
-/** Of a finding of `exploringOrbits`, which has no path of action indices, the way there node by node. */
+/**
+ * Returns the replayed counterexample of a finding of `exploringOrbits`. Such a finding has an empty `path`, because
+ * the action indices of this search mean nothing to the full search.
+ */
 export function traceOf(finding: Finding): ConcreteTrace | undefined {
   return traces.get(finding)
 }
 
 /**
- * `shortest`: of each property one way to violate it. `sorts`: of each wanted property, and each sort of ways (`sortOf`), a
- * shortest one; ways do not go on from where a wanted property is violated.
+ * `shortest` finds one shortest counterexample for each property. `patterns` keeps checking a violated invariant, and
+ * reports the first counterexample that it meets for each pattern of actions (see `patternOf`). It does not expand a
+ * state that violates a wanted invariant.
  */
 export type SearchMode = 'shortest' | 'patterns'
 
+/**
+ * `always` is an invariant and `sometimes` a reachability goal. An `antecedent` is a condition within an invariant,
+ * which is vacuous unless some state satisfies the condition. States outside a `bound` are not expanded.
+ */
 type Role = 'always' | 'sometimes' | 'antecedent' | 'bound'
 
-/** How often the search has looked at its limits, since it first began. */
+/** The units of work that were spent, summed over all restarts. */
 export interface Effort {
   spent: number
 }
@@ -41,11 +49,12 @@ interface Check {
 interface Violation {
   readonly property: string
   readonly text: string
-  /** The state it is in, or that before the action. */
+  /** The number of the violating state or, if `action` is set, of the state in which that action fails. */
   readonly index: number
   readonly action?: number
 }
 
+/** One breadth-first search over orbits, level by level, which checks each new state as it is stored. */
 export class OrbitSearch {
   readonly store: StateStore
   generated = 0
@@ -56,17 +65,19 @@ export class OrbitSearch {
   readonly #wanted: readonly string[]
   readonly #concrete: ConcreteStates
   #checks: Check[]
+  /** The reachability goals and antecedents that no state has satisfied yet. */
   readonly #unseen: Set<Check>
   readonly #abstraction: DataAbstraction
   #violations = new Map<string, Violation>()
-  /** What was found before this level. */
+  /** The violations that were known when the current level began. */
   #violationsBeforeLevel = new Map<string, Violation>()
+  /** The states that are stored but not expanded. */
   readonly #pruned = new Set<number>()
   readonly #mode: SearchMode
-  /** The first state of the level that is being made. */
+  /** The number of the first state in the level that is being generated. */
   #levelStart = 0
   readonly #effort: Effort
-  /** All limits have been looked at for the last time. */
+  /** The search has ended, and `#charge` no longer checks the limits. */
   #limitsOff = false
 
   constructor(
@@ -106,7 +117,7 @@ export class OrbitSearch {
       return yield* this.#levels()
     } catch (error) {
       if (!(error instanceof Limited)) throw error
-      // What was learnt in this level may make a difference to what was found in it.
+      // The steps of this level were not rechecked against new abstract values, so its violations are discarded.
       if (this.#abstraction.needsRecheck) this.#violations = this.#violationsBeforeLevel
       return this.#incomplete(error.message)
     }
@@ -139,6 +150,7 @@ export class OrbitSearch {
     return this.#conclude()
   }
 
+  /** Stores and checks a successor, or records the failure of the action that should have led to it. */
   #visit(
     parent: number,
     action: number,
@@ -158,6 +170,7 @@ export class OrbitSearch {
     if (this.store.add(next, parent, action, this.#levelStart, kind, pattern) === count) this.#check(count)
   }
 
+  /** Evaluates the remaining checks in a new state. Properties are not evaluated while a ring is open. */
   #check(index: number): void {
     const state = this.store.at(index)
     if (this.store.successors.isOpen(state)) return
@@ -193,7 +206,10 @@ export class OrbitSearch {
     if (!this.#violations.has(name)) this.#violations.set(name, violation)
   }
 
-  /** Looks at the limits, and throws when one is reached; gives whether it looked at all of them. */
+  /**
+   * Charges work, and throws `Limited` at a limit. Memory and the caller's limit are checked only once in 16 units; the
+   * result says whether this call checked them.
+   */
   #charge(cost: number): boolean {
     if (this.#limitsOff) return false
     const { states, bytes, work = Number.POSITIVE_INFINITY, enough } = this.#limits
@@ -213,8 +229,9 @@ export class OrbitSearch {
     return { depth: this.depth, distinct: count, generated: this.generated, frontier: count - parent, bytes }
   }
 
+  /** Turns each violation into a replayed counterexample. Throws if the replay does not confirm the violation. */
   #findings(): Finding[] {
-    // The way to a state is looked for among all that its parents come to, also where a limit ended that in the middle.
+    // Rebuilding a path expands its states again, and a limit must not interrupt that.
     this.#limitsOff = true
     const { parts } = this.#space
     const { templates } = this.store
@@ -241,7 +258,10 @@ export class OrbitSearch {
     })
   }
 
-  /** Nodes with names, nothing left out: what is shown violates what it is said to, or the search without names is wrong. */
+  /**
+   * Checks that a concrete trace violates the property: its last state falsifies the invariant, or its last step is a
+   * breach. An unhandled input is accepted without a check.
+   */
   #violates(property: string, { parts, first, steps }: ConcreteTrace): boolean {
     const invariant = this.#space.model.properties.find(one => one.name === property && one.temporal === 'always')
     const last = steps.at(-1)
@@ -270,7 +290,10 @@ export class OrbitSearch {
   }
 }
 
-/** What happens on the way to a state, and on by an action of a kind; of several of a kind in a row one. */
+/**
+ * Returns the pattern of the path to a state, optionally extended by an action of kind `last`: the kinds of its actions
+ * from last to first, with consecutive repetitions collapsed.
+ */
 function patternOf(store: StateStore, index: number, last?: number): string {
   const kinds = last === undefined ? [] : [last]
   for (let at = index; at >= 0; at = store.parent(at))

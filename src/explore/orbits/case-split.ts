@@ -3,7 +3,7 @@ import { key } from '../../core/value.ts'
 import { type AbstractedField, AbstractSet, type AbstractSlot, type EnumSet } from './abstract-set.ts'
 import { type DataAbstraction, isPlaceholder, type Location, replaceFields } from './data-abstraction.ts'
 
-/** Something forgotten was looked at in a way that its possible values answer differently. */
+/** Aborts a run that asked an abstract set a query on which its possible values disagree. */
 class CaseSplit extends Error {
   readonly abstractSet: AbstractSet
   constructor(abstractSet: AbstractSet) {
@@ -12,14 +12,18 @@ class CaseSplit extends Error {
   }
 }
 
-/** From a state, what puts back into a state after it what is not known of it. */
+/** Puts the placeholders back into the state after a step, wherever the step left the abstracted values unchanged. */
 type Restore = (after: readonly MachineState[]) => readonly MachineState[]
 
 /**
- * All that something comes to in which something is forgotten, for whatever it was: `run` is given the state with a guard for each
- * that is known to be one of several, and is run again for each of these only where it asks what tells them apart. What it gives is
- * told how to put back what the outcome still does not know; every other value in that must have been seen to by `run`. What was
- * asked for in vain, since every value comes to the same (by `name`) and stays where it was, is still not known.
+ * Evaluates a step for all values of the placeholders in `state`, by lazy case splitting. `run` first sees an
+ * `AbstractSet` for each placeholder with several values. When it asks an ambiguous query, it is aborted and repeated
+ * for each value of that slot. `run` returns a function that builds the result, given a `Restore`. The caller must
+ * itself force any abstract set that escapes elsewhere than into the restored state.
+ *
+ * If all cases give the same result (compared by `resultKey`) once the placeholders are restored, the splits were
+ * irrelevant and that one result is returned. Otherwise each case has a result, in which the assumed values stay
+ * concrete, and `splitOn` lists the slots that were split.
  */
 export function forAllValues<T>(
   abstraction: DataAbstraction,
@@ -37,7 +41,7 @@ export function forAllValues<T>(
     throw new CaseSplit(abstractSet)
   }
   for (let assumed = pending.pop(); assumed; assumed = pending.pop()) {
-    /** What is known to be one thing, and what stood for it. */
+    /** The slots that get a concrete value in this run, because their domain has one value or the case assumes one. */
     const onlyValues = new Map<string, { readonly value: EnumSet; readonly placeholder: EnumSet }>()
     const assumedValues = new Map<string, { readonly value: EnumSet; readonly placeholder: EnumSet }>()
     const input = replaceFields(fields, state, self, (location, stored) => {
@@ -56,7 +60,7 @@ export function forAllValues<T>(
       after =>
         replaceFields(fields, after, self, (location, stored) => {
           if (stored instanceof AbstractSet) {
-            // Elsewhere than where it was it has to be known.
+            // A set that was copied into another field cannot stay abstract, so this query forces a case split.
             const sameField = stored.slot.field.name === location.field.name
             return sameField ? stored.slot.stored : stored.query((value: EnumSet) => value)
           }

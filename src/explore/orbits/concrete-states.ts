@@ -10,11 +10,14 @@ import type { Orbit } from './orbit.ts'
 import { anywhere, blocksOf } from './splits.ts'
 import type { Templates } from './templates.ts'
 
-/** States with their nodes by name, for who can only look at such: properties. What influences nothing is as it was at first. */
+/**
+ * Builds one concrete state of an orbit, so that properties can be evaluated on it. Any member of the orbit will do,
+ * because properties are symmetric. Variables outside the cone of influence have their initial values.
+ */
 export class ConcreteStates {
   readonly #parts: Parts
   readonly #templates: Templates
-  /** What is forgotten is refuted where a property looks at it. */
+  /** Replaces placeholders by abstract sets, which refine the abstraction if a property depends on their value. */
   readonly #forProperties: Shown
   readonly #locals = new Map<string, number>()
   readonly #proxied = new WeakMap<readonly MachineState[], readonly MachineState[]>()
@@ -59,7 +62,9 @@ export class ConcreteStates {
     return result
   }
 
-  /** One node's local state, with the others by name: by node, in which of the template's buckets it is. */
+  /**
+   * Instantiates a template as a local state of `node`. `bucketOf` gives the template's bucket for every other node.
+   */
   #localOf(template: number, node: number, bucketOf: readonly number[]): number {
     const key = packed([template, node, ...bucketOf])
     const cached = this.#locals.get(key)

@@ -1,29 +1,37 @@
 import { mix } from '../tables/packing.ts'
 /**
- * Nodes of one kind together: of one template, in one block of the network, and of whom everybody says the same.
+ * A set of interchangeable nodes: they have the same template, block and ring status, and every other node has them in
+ * one bucket. Only the size of the set is part of the state's encoding.
  */
 export interface Group {
-  /** Of `Templates`, or another number for what they have in common. */
+  /** An id of `Templates`. Code that builds a quotient of a state puts the id of an equivalence class here. */
   readonly template: number
   readonly block: number
-  /** Of `Standings`. */
+  /** An id of `RingStatuses`. */
   readonly status: number
-  /** Its nodes, by whatever names they have where the group is. */
+  /** The indices of the nodes. They are meaningful only within this state, because storing a state renumbers them. */
   readonly nodes: readonly number[]
 }
 
-/** Groups, and for each two of them in which bucket of the template of the first the second is; -1 where there is nobody. */
+/**
+ * The nodes of a global state under counter abstraction. Local states refer to peers, so counts alone are not enough:
+ * `relation[i][j]` is the bucket in which a node of group `i` has the nodes of group `j`. The diagonal describes the
+ * other nodes of the same group, and is -1 for a group of one node.
+ */
 export interface CounterState {
   readonly groups: readonly Group[]
   readonly relation: readonly (readonly number[])[]
-  /** What is known of the order of ids; not there while that is nothing. */
+  /** The constraints on the order of node ids. The field is absent while there are none. */
   readonly idOrder?: IdOrder | undefined
 }
 
-/** By group, whether the nodes of each other one are known to come before its own in the order of ids; with all that follows from it. */
+/**
+ * A strict partial order on groups, transitively closed. `idOrder[i][j]` means that the nodes of group `j` precede
+ * those of group `i`.
+ */
 export type IdOrder = readonly (readonly boolean[])[]
 
-/** The same of groups each of which is one from before, or a part of it. */
+/** Carries an order over to new groups, where new group `i` is all or part of old group `from[i]`. */
 export function inheritOrder(idOrder: IdOrder | undefined, from: readonly number[]): IdOrder | undefined {
   return idOrder && from.map(i => from.map(j => (idOrder[i] as readonly boolean[])[j] as boolean))
 }
@@ -38,7 +46,7 @@ interface CounterStateOf<G extends Group> {
   readonly idOrder: IdOrder | undefined
 }
 
-/** One group for each group, and those together of which nothing tells the nodes apart. */
+/** Merges all groups whose nodes are interchangeable and equally constrained by `idOrder`. */
 export function mergeGroups<G extends Group>(
   groups: readonly G[],
   relation: readonly (readonly number[])[],
@@ -46,7 +54,7 @@ export function mergeGroups<G extends Group>(
   idOrder?: IdOrder,
 ): CounterStateOf<G> {
   const n = groups.length
-  /** By group, the first that it is one with. */
+  /** Maps each group to the first group of the set that it is merged with. */
   const firstOf: number[] = []
   let anyMerged = false
   for (let j = 0; j < n; j++) {
@@ -70,7 +78,7 @@ export function mergeGroups<G extends Group>(
     }),
     relation: firsts.map(i => {
       const row = relation[i] as readonly number[]
-      // What they say of each other is what one says of another.
+      // The diagonal of a merged group is the relation between any two of its parts.
       const other = firstOf.findIndex((first, j) => first === i && j !== i)
       return firsts.map(j => (i === j && other >= 0 ? row[other] : row[j]) as number)
     }),
@@ -82,7 +90,7 @@ export function sameLabel(a: Group, b: Group): boolean {
   return a.template === b.template && a.block === b.block && a.status === b.status
 }
 
-/** Whether an exchange of two nodes of the one group and the other changes nothing, the order of ids aside. */
+/** Tests whether swapping a node of group `i` with one of group `j` leaves `relation` unchanged. */
 export function areInterchangeable(
   i: number,
   j: number,
@@ -102,16 +110,17 @@ export function areInterchangeable(
   return true
 }
 
-/** Nothing is known of the order of two groups, and the same of each of them and any other. */
+/** Tests whether two groups are unordered with respect to each other, and ordered equally against every other group. */
 function sameConstraints(i: number, j: number, idOrder: IdOrder): boolean {
   const [rowI, rowJ] = [idOrder[i] as readonly boolean[], idOrder[j] as readonly boolean[]]
   return idOrder.every((row, k) => row[i] === row[j] && rowI[k] === rowJ[k])
 }
 
 /**
- * An order of the groups that does not depend on the order in which they are given: by what each is, how they speak of each
- * other, and who is in a block with whom. Of groups that nothing tells apart so far one goes first, whichever: nearly always
- * they may be exchanged, and if not, a crowd has two orders, and nothing is lost.
+ * Returns a permutation of the groups that nearly always is independent of their given order. This is canonical
+ * labelling of a graph by colour refinement and individualisation, without backtracking: when refinement leaves a tie,
+ * the first tied group gets a new colour. If the tied groups were not symmetric, one orbit may be stored under several
+ * encodings. That costs states but is sound, because the result always is a permutation of the same state.
  */
 export function canonicalOrder({ groups, relation, idOrder }: CounterState): readonly number[] {
   const n = groups.length
@@ -145,14 +154,14 @@ function sortedByColour(colours: Int32Array): number[] {
   return order
 }
 
-/** The first place in the order whose group has the colour of the next one; -1 when all differ. */
+/** Returns the first position in `order` whose group has the same colour as the next, or -1 if all colours differ. */
 function firstTie(order: readonly number[], colours: Int32Array): number {
   for (let i = 0; i + 1 < order.length; i++)
     if (colours[order[i] as number] === colours[order[i + 1] as number]) return i
   return -1
 }
 
-/** For each two groups, row by row, what they are to each other. */
+/** Colours each ordered pair of groups, row by row, with a hash of their buckets, shared block and id order. */
 function edgeColours(
   groups: readonly Group[],
   relation: CounterState['relation'],
@@ -178,6 +187,7 @@ function orderColour(idOrder: IdOrder, i: number, j: number): number {
   return idOrder[j]?.[i] ? 2 : 0
 }
 
+/** Runs three rounds of colour refinement: each colour is hashed with the multiset of its neighbours' colours. */
 function refineColours(colours: Int32Array, edges: Int32Array): void {
   const n = colours.length
   const next = new Int32Array(n)
@@ -191,7 +201,7 @@ function refineColours(colours: Int32Array, edges: Int32Array): void {
   }
 }
 
-/** The same crowd with its groups in this order, and blocks (but those below 0) numbered in the order of first sight. */
+/** Reorders the groups, and renumbers the non-negative blocks in the order of their first occurrence. */
 export function permuted<G extends Group>(
   { groups, relation, idOrder }: CounterStateOf<G>,
   order: readonly number[],
@@ -210,7 +220,7 @@ export function permuted<G extends Group>(
   }
 }
 
-/** Numbers that say all of a crowd but the names of its nodes. */
+/** Encodes a state as numbers. The encoding has the size of each group but not its nodes. */
 export function encode({ groups, relation, idOrder }: CounterState): number[] {
   const numbers = [groups.length]
   for (const { template, block, status, nodes } of groups) numbers.push(template, block, status, nodes.length)
@@ -222,7 +232,7 @@ export function encode({ groups, relation, idOrder }: CounterState): number[] {
   return numbers
 }
 
-/** The crowd that these numbers, from a place on, say; `who` gives the nodes their names, group by group. */
+/** Decodes the result of `encode`, starting at index `at`. `assignNodes` supplies the nodes of each group in turn. */
 export function decode(
   numbers: ArrayLike<number>,
   at: number,

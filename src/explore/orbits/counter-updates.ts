@@ -16,21 +16,22 @@ import { anywhere, type Split } from './splits.ts'
 import type { LocalStep } from './template.ts'
 import type { Templates } from './templates.ts'
 
-/** What happened in a ring. */
+/** A record of what happened in one ring during an action, from which a counterexample is replayed. */
 export interface RingEvent {
   /**
-   * `formed`: the members installed their view and heard each other; `opened`: they installed it; `heard`: after that, or
-   * when one of them spoke; `givenUp`: they go on in `parts`.
+   * `formed`: the members installed the view, and all messages were delivered. `opened`: they only installed it.
+   * `delivered`: the messages of an open ring, or of one member's step, were delivered. `interrupted`: the ring ended
+   * early, and its members continue in `components`.
    */
   readonly kind: 'formed' | 'opened' | 'delivered' | 'interrupted'
   readonly members: readonly number[]
   readonly order: RingOrder
-  /** Of the members of a ring that is open, those that have not installed the view. */
+  /** The members of an opened ring that have not installed the view. */
   readonly absent?: readonly number[]
   readonly components?: readonly (readonly number[])[]
 }
 
-/** The same of nodes with other names. */
+/** Renames the nodes of an event. */
 export function renamedEvent(
   { kind, members, order, absent, components }: RingEvent,
   to: (node: number) => number,
@@ -43,12 +44,12 @@ export function renamedEvent(
   }
 }
 
-/** Nodes and rings while a successor is made. */
+/** A successor state under construction, with the ring events so far. */
 export interface Draft {
   readonly counters: CounterState
   readonly monitors: number
   readonly events: readonly RingEvent[]
-  /** Of each budget. */
+  /** The remaining amount of each budget. */
   readonly budgets: readonly number[]
   readonly breach?: string
 }
@@ -59,12 +60,12 @@ export function blocksByNode({ groups }: CounterState): number[] {
   return blocks
 }
 
-/** The crowd with one node of a group in a group of its own, which is at `at`. */
+/** Splits the first node of group `g` off into a group of its own, whose index is `at`. */
 export function isolateNode(counters: CounterState, g: number): { counters: CounterState; node: number; at: number } {
   return { node: (counters.groups[g] as Group).nodes[0] as number, ...splitGroup(counters, g, 1) }
 }
 
-/** The same with so many of its first. */
+/** Splits the first `count` nodes of group `g` off into a group of their own, whose index is `at`. */
 export function splitGroup(counters: CounterState, g: number, count: number): { counters: CounterState; at: number } {
   if ((counters.groups[g] as Group).nodes.length === count) return { counters, at: g }
   const split = splitOff(counters.groups, counters.relation, g, count)
@@ -76,7 +77,7 @@ export function groupOf({ groups }: CounterState, node: number): number {
   return groups.findIndex(group => group.nodes.includes(node))
 }
 
-/** The crowd after a step of all of a group. */
+/** Applies a local step that names no peer to all nodes of the group at index `at`. */
 export function afterStep(
   { groups, relation, idOrder }: CounterState,
   at: number,
@@ -87,7 +88,7 @@ export function afterStep(
   return { groups: groups.with(at, { ...group, template: next }), relation: relation.with(at, row), idOrder }
 }
 
-/** The crowd with another standing of some groups. */
+/** Replaces the ring status of each group. */
 export function withStatuses(
   { groups, relation, idOrder }: CounterState,
   status: (group: Group, at: number) => number,
@@ -95,7 +96,7 @@ export function withStatuses(
   return { groups: groups.map((one, i) => ({ ...one, status: status(one, i) })), relation, idOrder }
 }
 
-/** As nodes are between rings: without what they do not need of the others. */
+/** Abstracts every group as between rings; see `Templates.betweenRings`. */
 export function betweenRings(templates: Templates, counters: CounterState): CounterState {
   const groups = [...counters.groups]
   const relation = [...counters.relation]
@@ -108,7 +109,7 @@ export function betweenRings(templates: Templates, counters: CounterState): Coun
   return { groups, relation, idOrder: counters.idOrder }
 }
 
-/** Of ways that come to the same, but for names of nodes and what happened in rings, the first. */
+/** Keeps the first of each set of drafts that are equal up to symmetry and ring events. */
 export function distinctDrafts(drafts: readonly Draft[]): readonly Draft[] {
   if (drafts.length < 2) return drafts
   const found = new Map<string, Draft>()
@@ -122,14 +123,14 @@ export function distinctDrafts(drafts: readonly Draft[]): readonly Draft[] {
   return [...found.values()]
 }
 
-/** The crowd with one group in another block. */
+/** Moves the group at index `at` to another block. */
 export function inBlock({ groups, relation, idOrder }: CounterState, at: number, block: number): CounterState {
   return { groups: groups.with(at, { ...(groups[at] as Group), block }), relation, idOrder }
 }
 
 /**
- * Some groups as a crowd of their own, without the order of ids, in an order that depends on them alone, so that rings that are
- * alike are one; with where each is. `blockOf` says what their blocks are there.
+ * Restricts a state to the groups in `members`, and drops the id order. The groups are sorted canonically, so that
+ * equal rings share a cache entry. `indices` gives their indices in the original state, and `blockOf` their new blocks.
  */
 export function restrictTo(
   { groups, relation }: CounterState,
@@ -152,7 +153,10 @@ export function restrictTo(
   }
 }
 
-/** What a ring of these groups came to, among the others; `rung` says more of what happened there. */
+/**
+ * Replaces the groups at the indices `ring` by the groups of an outcome, and records the event. Nodes outside the ring
+ * have taken no step, so they keep their buckets for the members. The members' buckets for them follow `outsiders`.
+ */
 export function applyOutcome(
   { counters, events, budgets }: Draft,
   ring: readonly number[],
@@ -194,14 +198,14 @@ export function applyOutcome(
   return { ...common, counters: { groups, relation, idOrder } }
 }
 
-/** The crowd with so many of each group, from the first, in other blocks. Who is down goes anywhere with everybody. */
+/** Applies a split to a state. If it repartitions all nodes, those that are down are placed `anywhere`. */
 export function applySplit(
   templates: Templates,
   counters: CounterState,
   { counts, stay, leave, divides, witnesses }: Split,
 ): CounterState {
   const groups: Group[] = []
-  /** Of which group each is a part; those who leave a group in which others stay come after all. */
+  /** Maps each new group to its original. The leaving part of a divided group is appended after all others. */
   const from: number[] = []
   const leaving: Group[] = []
   const leavingFrom: number[] = []

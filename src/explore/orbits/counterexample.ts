@@ -11,26 +11,37 @@ import { type ConcreteAction, Replayer } from './replayer.ts'
 import { anywhere } from './splits.ts'
 import type { StateStore } from './state-store.ts'
 
-/** A way through a model, node by node. */
+/** A run of the model on concrete nodes. */
 export interface ConcreteTrace {
   readonly parts: Parts
-  /** Of a search over nodes without names, what was done, and which node stands for each. */
+  /**
+   * The actions of the run, if the orbit search found it. `firstOfRole` then maps a node to the first node of its role.
+   */
   readonly actions?: readonly ConcreteAction[]
   readonly firstOfRole?: (node: number) => number
-  /** In every ring that was heard out all was heard. */
+  /** Every completed ring delivered all messages of its members. */
   readonly allDelivered?: boolean
   readonly first: Int32Array
-  /** `action` counts nothing here; a breach has no state after it. */
+  /**
+   * The field `action` of a step is not an index of an enabled action here. A step with a breach has no valid next
+   * state.
+   */
   readonly steps: readonly Taken[]
 }
 
-/** A deed, and what the state after it no longer knows of the order of ids. */
+/** An action on a path, with the constraints on the id order that were dropped from its target state. */
 interface PathStep {
   readonly action: ConcreteAction
   readonly dropped: readonly DroppedConstraint[]
 }
 
-/** The deeds from the first state to one, with each node by one name all along; with `last`, on by one more action. */
+/**
+ * Returns the concrete actions from an initial state to the state `index`, followed by its action `last` if given. The
+ * first action only holds the ring events of the initial state.
+ *
+ * The store keeps only the index of each action, so every state on the path is expanded again. Storing a state
+ * renumbers its nodes; `names` maps the indices of the current state to those of the initial one.
+ */
 export function actionsTo(store: StateStore, index: number, last?: number): ConcreteAction[] {
   const chain: number[] = []
   for (let at = index; at >= 0; at = store.parent(at)) chain.push(at)
@@ -61,7 +72,7 @@ function lookUp(nodes: readonly number[], names: readonly number[]): number[] {
   return nodes.map(node => names[node] as number)
 }
 
-/** An order of all nodes that goes with what is known of it in a state. */
+/** Returns a total order of the nodes that satisfies the constraints of a state, by topological sorting. */
 function linearExtension({ counters }: Orbit, names: readonly number[]): number[] {
   const predecessors = names.map((): number[] => [])
   for (const [i, { nodes }] of counters.groups.entries())
@@ -80,8 +91,9 @@ function linearExtension({ counters }: Orbit, names: readonly number[]): number[
 }
 
 /**
- * The deeds with nodes by their places in an order of ids: in the end, this one. Before that, who was known to come first, until
- * it made no difference, is called by those of the names that come first.
+ * Renames the nodes of a path by their ranks in the id order. `order` holds for the last state. The path is walked
+ * backwards, and wherever a constraint was dropped, its interchangeable nodes swap ranks so that it holds again.
+ * `reverse` is set if the machines choose the highest id.
  */
 function assignIds(path: readonly PathStep[], order: readonly number[], reverse: boolean): ConcreteAction[] {
   const result: ConcreteAction[] = []
@@ -108,7 +120,10 @@ function withRanks({ blocks, neighbour, ...action }: ConcreteAction, ranks: read
   }
 }
 
-/** Puts those who are down, and may be anywhere, where they start later. */
+/**
+ * Resolves `anywhere` in each change of the network. The path is walked backwards, and a node that is down is put into
+ * the block of the neighbour beside which it is needed later.
+ */
 function placeDownNodes(actions: readonly ConcreteAction[]): ConcreteAction[] {
   const neighbours = new Map<number, number>()
   const blockOf = (node: number, blocks: readonly number[]): number => {
@@ -129,7 +144,7 @@ function placeDownNodes(actions: readonly ConcreteAction[]): ConcreteAction[] {
     }
     const resolved = blocks.map((_, i) => blockOf(i, blocks))
     result.push({ ...action, blocks: renumbered(resolved) })
-    // Before everything was divided anew, or was whole again, who was down may have been elsewhere.
+    // A healing or a repartition of all nodes frees the nodes that are down, so later neighbours no longer bind them.
     if (other === undefined) neighbours.clear()
     else
       for (const [i, block] of blocks.entries())
@@ -153,7 +168,10 @@ function renamedAction(
   }
 }
 
-/** The names of the nodes of a state once it is kept. Those of a group may be exchanged. */
+/**
+ * Returns `names` for a state as the store decodes it, which numbers the nodes of each role consecutively through the
+ * groups. The nodes of a group are interchangeable, so they are taken in ascending order.
+ */
 function namesAfter({ templates }: StateStore, state: Orbit, names: readonly number[]): number[] {
   const { roles } = templates
   const next = roles.map(() => 0)
@@ -168,7 +186,7 @@ function namesAfter({ templates }: StateStore, state: Orbit, names: readonly num
   return result
 }
 
-/** Does deeds one by one with every node for itself and nothing left out. */
+/** Executes the actions on concrete nodes, and returns the trace. */
 export function replay(
   parts: Parts,
   actions: readonly ConcreteAction[],
@@ -190,8 +208,9 @@ export function replay(
 }
 
 /**
- * The same, with rings in which all speak first and are heard in the order of ids wherever the way still leads there: what is told of
- * an order is then what matters.
+ * Replays the actions, and simplifies the rings greedily. A ring gets the default order, in which all turns come first
+ * and messages follow in the order of ids, if the trace still `violates` the property. The counterexample then mentions
+ * only orders that it needs.
  */
 export function replaySimplified(
   parts: Parts,
@@ -218,10 +237,10 @@ export function replaySimplified(
   return best
 }
 
-/** What the machines of each node were asked and wrote on a way: by node, then site. */
+/** For each node, maps a condition, keyed by machine and site, to the truth values that it had on a trace. */
 export type ConditionValues = readonly ReadonlyMap<string, ReadonlySet<boolean>>[]
 
-/** Goes a way once more and listens. */
+/** Replays a trace with empty step caches, so that every condition is evaluated again, and records the values. */
 export function conditionValuesOn({ parts, actions, firstOfRole }: ConcreteTrace): ConditionValues {
   const values = parts.locals.map(() => new Map<string, Set<boolean>>())
   if (!actions || !firstOfRole) return values

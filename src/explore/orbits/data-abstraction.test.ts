@@ -34,7 +34,10 @@ const state = (moods: Readonly<Record<number, readonly string[]>>): readonly Mac
 const notesOf = ([one]: readonly MachineState[]) => (one as unknown as { readonly notes: Notes }).notes
 const moodsOf = (states: readonly MachineState[], node: number) => notesOf(states).get(node)?.moods as SortedSet<Value>
 
-/** A state of node 1 in which what 2 and 3 said is forgotten; each was calm, or calm and cross. */
+/**
+ * Returns a state of node 1 in which the moods of nodes 2 and 3 are abstracted. Their domain is {Calm} and {Calm,
+ * Cross}.
+ */
 function abstractedState() {
   const abstraction = new DataAbstraction()
   const concrete = state({ 1: ['Calm'], 2: ['Calm'], 3: ['Calm', 'Cross'] })
@@ -49,7 +52,7 @@ function abstractedState() {
     }
 }
 
-/** Of a run whose outcome is no state: nothing is put back. */
+/** Wraps a result that is not a state, and so has no placeholders to restore. */
 const always =
   <T>(one: T) =>
   () =>
@@ -154,7 +157,7 @@ describe('the abstraction of data about peers', () => {
     const asked: boolean[] = []
     abstraction.recheck(hasGrown => {
       asked.push(hasGrown(slotsIn(fields, abstracted)[0] as AbstractSlot))
-      // Looking at it may teach more: it is asked again.
+      // A recheck may grow a domain again, which causes a second round.
       if (asked.length === 1) abstractState(abstraction, fields, state({ 1: [], 2: ['Cross'] }), 1, false)
       return true
     })

@@ -5,35 +5,41 @@ import { type AbstractedField, AbstractSet, type AbstractSlot, type EnumSet, sto
 
 export type Location = Pick<AbstractSlot, 'field' | 'node'>
 
-/** What was found out in vain so far is no longer true: the search begins anew, and knows more. */
+/** Thrown when the abstraction proves too coarse. The search restarts with the refined abstraction. */
 export class AbstractionRefined extends Error {}
 
 /**
- * What is forgotten of others, and which values it had. A part stays forgotten while all that a node does with it comes to the
- * same for each of these values; what is refuted is remembered from then on. When there are more values than were known, all steps are
- * taken again from where they may stand, and where something else comes of one the search begins anew. Values and what is
- * refuted only ever grow, so it does that a few times at most.
+ * Abstracts the flags that a node stores about its peers (`AbstractedField`). A placeholder replaces each such set, and
+ * stands for any value in its domain: the values that were replaced in that field so far. A field has two domains, one
+ * within rings and one between rings, because old flags matter more often within a ring. The two are refined
+ * separately.
+ *
+ * The abstraction is sound because a step from an abstract state is evaluated for every value of the domain
+ * (`forAllValues`). If the value changes a result that must be unique, `refine` makes the domain concrete and restarts
+ * the search. When a domain grows, `recheck` repeats the cached steps, and restarts the search if a result changes.
+ * This object survives restarts. Domains are bounded, and both they and the set of concrete domains only grow, so the
+ * restarts terminate.
  */
 export class DataAbstraction {
   readonly #keptConcrete = new Set<string>()
   readonly #values = new Map<string, Map<string, EnumSet>>()
-  /** How often a step in the middle of a ring came to several things. */
+  /** Counts, for each field, the case splits within rings that gave several results. */
   readonly #caseSplits = new Map<string, number>()
-  /** Of what more values were learnt since the search settled, and a word about the first. */
+  /** The domains that have grown since the last recheck, each with a description of a new value. */
   readonly #grown = new Map<string, string>()
-  /** Of what properties asked. */
+  /** The domains that a property has queried. */
   readonly #readByProperties = new Set<string>()
-  /** Something is not forgotten any more, since it may be too much. */
+  /** A domain has exceeded `maxValues` and was made concrete, so the next recheck must restart the search. */
   #overflowed = false
   #isRechecking = false
   readonly #maxCaseSplits: number
 
-  /** `mostAsked`: what is asked for more often in the middle of rings is kept there; see `parted`. */
+  /** A field becomes concrete within rings after `maxCaseSplits` case splits there; see `countCaseSplits`. */
   constructor(maxCaseSplits = 1_000) {
     this.#maxCaseSplits = maxCaseSplits
   }
 
-  /** The parts of a stack that are forgotten. */
+  /** Returns the fields of a stack that are still abstracted. */
   fieldsOf(machines: readonly AnyMachine[]): AbstractedField[] {
     return machines.flatMap((definition, machine) =>
       definition.state.flatMap(({ name: variable, shape }) => {
@@ -49,12 +55,15 @@ export class DataAbstraction {
     )
   }
 
-  /** What it may have been that stands here as forgotten. */
+  /** Returns the domain of a slot: the values that its placeholder may stand for. */
   valuesOf(slot: Pick<AbstractSlot, 'field' | 'stored'>): readonly EnumSet[] {
     return [...(this.#values.get(domainOf(slot))?.values() ?? [])]
   }
 
-  /** A value as forgotten, or itself where it is not. What was not known to be forgotten so far is learnt: see `settle`. */
+  /**
+   * Returns the placeholder for a value and adds the value to the domain, which may call for a `recheck`. Returns the
+   * value itself if the domain is concrete.
+   */
   abstractValue(field: AbstractedField, value: EnumSet, midRing: boolean): EnumSet {
     const stored = midRing ? midRingPlaceholder : betweenRingsPlaceholder
     if (this.#keptConcrete.has(domainOf({ field, stored }))) return value
@@ -62,10 +71,13 @@ export class DataAbstraction {
     return stored
   }
 
-  /** What was forgotten meanwhile, as it would be forgotten between rings; what is forgotten otherwise, as it is. */
+  /**
+   * At the end of a ring, converts a mid-ring placeholder to the one between rings, whose domain gains its values. Any
+   * other placeholder is returned unchanged.
+   */
   convertPlaceholder(field: AbstractedField, stored: EnumSet, midRing: boolean): EnumSet {
     if (midRing || !isMidRing(stored)) return stored
-    // Between rings it would be known under two names.
+    // The value is needed between rings, so it must not be lost within a ring either.
     if (this.#keptConcrete.has(domainOf({ field, stored: betweenRingsPlaceholder }))) this.refine([{ field, stored }])
     this.#addValues({ field, stored: betweenRingsPlaceholder }, this.valuesOf({ field, stored }))
     return betweenRingsPlaceholder
@@ -85,21 +97,22 @@ export class DataAbstraction {
     this.#overflowed = true
   }
 
-  /** Whether something was learnt, so that what was found out since may not be true. */
+  /** Tests whether a domain has grown without a completed recheck, so that cached steps may be invalid. */
   get needsRecheck(): boolean {
     return this.#grown.size > 0 || this.#isRechecking
   }
 
   /**
-   * When something was learnt: `holds` tells whether all steps come to the same with it, given what asks whether a hole has
-   * more values than before. Throws `Anew` when they do not.
+   * Validates the cached steps after domains have grown. `stepsUnchanged` repeats the steps from states with a slot
+   * that satisfies `hasGrown`, and may grow domains further. Throws `AbstractionRefined` if a step has changed, a
+   * domain has overflowed, or a property has queried a grown domain.
    */
   recheck(stepsUnchanged: (hasGrown: (slot: AbstractSlot) => boolean) => boolean): void {
     while (this.#grown.size > 0) {
       const [reason = ''] = this.#grown.values()
       const grown = new Set(this.#grown.keys())
       this.#grown.clear()
-      // A limit may end it here.
+      // If a limit interrupts the recheck, this flag keeps `needsRecheck` true.
       this.#isRechecking = true
       const isValid =
         !this.#overflowed &&
@@ -111,7 +124,10 @@ export class DataAbstraction {
     }
   }
 
-  /** The state with what refutes it when it is looked at in the place of what is forgotten. */
+  /**
+   * Prepares a local state for evaluating properties. Each placeholder becomes an `AbstractSet` that refines the
+   * abstraction on an ambiguous query.
+   */
   forProperties(
     fields: readonly AbstractedField[],
     state: readonly MachineState[],
@@ -126,7 +142,11 @@ export class DataAbstraction {
     })
   }
 
-  /** A step came to several things. Throws `Anew` when that happens too often in the middle of rings: there it is then kept. */
+  /**
+   * Records that a step gave several results, depending on these slots. Too many such splits within rings make the
+   * field concrete there and throw `AbstractionRefined`. This is a heuristic for speed; soundness does not depend on
+   * it.
+   */
   countCaseSplits(slots: readonly AbstractSlot[]): void {
     for (const slot of slots) {
       if (!isMidRing(slot.stored)) continue
@@ -136,7 +156,7 @@ export class DataAbstraction {
     }
   }
 
-  /** These make a difference. Throws `Anew`. */
+  /** Makes the domains of these slots concrete, and throws `AbstractionRefined`. */
   refine(slots: readonly Pick<AbstractSlot, 'field' | 'stored'>[]): never {
     this.#grown.clear()
     this.#overflowed = false
@@ -150,7 +170,7 @@ export class DataAbstraction {
 
 const maxValues = 8
 
-/** Stands for a set that was forgotten; no case of an enum has this name. */
+/** The two placeholders. They cannot be real values, because no enum case is called `?`. */
 const betweenRingsPlaceholder = new SortedSet<Value>(['?'])
 const midRingPlaceholder = new SortedSet<Value>(['?', '??'])
 
@@ -162,12 +182,12 @@ function isMidRing(stored: EnumSet): boolean {
   return stored.size === midRingPlaceholder.size
 }
 
-/** What is learnt of together, and refuted. */
+/** Returns the key of a slot's domain. The size of the placeholder distinguishes the two domains of a field. */
 function domainOf({ field: { name }, stored }: Pick<AbstractSlot, 'field' | 'stored'>): string {
   return `${name} in ${stored.size}`
 }
 
-/** What the state of a stack has forgotten. */
+/** Returns all slots of a local state that hold a placeholder. */
 export function slotsIn(fields: readonly AbstractedField[], state: readonly MachineState[]): AbstractSlot[] {
   return fields.flatMap(field => {
     const { keys, values } = mapOf(field, state)
@@ -180,7 +200,10 @@ export function slotsIn(fields: readonly AbstractedField[], state: readonly Mach
 
 type Replacer = (location: Location, stored: EnumSet | AbstractSet) => EnumSet | AbstractSet | undefined
 
-/** The state with each of these parts of records of other nodes as asked; `undefined` leaves it. */
+/**
+ * Applies `replacer` to the abstracted fields in the record of each peer. The node's own record is never touched, and a
+ * result of `undefined` keeps the value.
+ */
 export function replaceFields(
   fields: readonly AbstractedField[],
   state: readonly MachineState[],
@@ -217,7 +240,7 @@ export function replaceFields(
 
 const groupedFields = new WeakMap<readonly AbstractedField[], readonly (readonly AbstractedField[])[]>()
 
-/** The parts of each field together. */
+/** Groups the fields by the state variable that contains them. */
 function groupByVariable(fields: readonly AbstractedField[]): readonly (readonly AbstractedField[])[] {
   const cached = groupedFields.get(fields)
   if (cached) return cached
@@ -229,7 +252,7 @@ function groupByVariable(fields: readonly AbstractedField[]): readonly (readonly
   return result
 }
 
-/** All this forgotten, between two rings or `meanwhile`; what it was is learnt. */
+/** Replaces each abstracted field of each peer by a placeholder, and adds the replaced values to the domains. */
 export function abstractState(
   abstraction: DataAbstraction,
   fields: readonly AbstractedField[],

@@ -5,43 +5,51 @@ import type { LocalStep } from './template.ts'
 import type { Templates } from './templates.ts'
 import type { ChargeWork } from './work.ts'
 
-/** In the queue of who hears: not a payload, but its turn to speak; behind it stands what it may say then. */
+/** Marks the receiver's own turn in a queue. The next entry holds the alternatives for what it sends in that turn. */
 export const ownTurn = -1
 
-/** Members of a ring who are still to be heard with the same: so many of a bucket of whoever hears them. */
+/** `count` members that are in the same bucket of the receiver and have the same pending messages. */
 export interface Senders {
   readonly bucket: number
-  /** Payloads, oldest first; one of `Hearing.options` stands for any of these sequences of payloads. */
+  /**
+   * Payload ids, oldest first. An entry below -1 comes from `DeliveryOrders.alternatives`, and stands for any one of
+   * several sequences.
+   */
   readonly queue: readonly number[]
   readonly count: number
 }
 
-/** Payloads, in a row. */
+/** A sequence of payload ids. */
 export type Sequence = readonly number[]
 
-/** What comes of a speaker being heard, the bucket in which it is then, and what it is to be heard with next. */
+/** One step of the receiver, with the sender's bucket after it and the sender's remaining queue. */
 interface Delivery {
   readonly step: LocalStep
   readonly to: number
   readonly remaining: Sequence
 }
 
-/** What somebody comes to who has heard them all. */
+/** The state of a member after all pending messages, which is the same for every delivery order. */
 export interface ConfluentResult {
   readonly template: number
-  /** By bucket before, where those of it are who said nothing; -1 for nobody. */
+  /** Maps each initial bucket to the final bucket of its nodes that sent nothing, or to -1. */
   readonly silentBuckets: readonly number[]
-  /** By the speakers that were given, where they are. */
+  /** The final bucket of each entry of the given senders. */
   readonly senderBuckets: readonly number[]
-  /** What monitors that had heard nothing come to; of `Hearing.emissions`. */
+  /**
+   * The state that the monitors reach from their initial state on this member's emissions. It is a key of
+   * `DeliveryOrders.emittingSteps`.
+   */
   readonly monitors: number
 }
 
 /**
- * One member of a ring, and what it comes to by hearing the others. In most rings that is the same in whatever order they
- * are heard, and then no order of the ring has to be looked at: each member's end is one of its own. This is found out by
- * going through all orders of what one member hears, which are few, since who is alike is one to it; they are shared by all
- * rings in which a member like it hears the same. Where members have turns to speak, an order also says when its own turn comes.
+ * Tests one member of a ring for confluence: whether all orders of its pending messages, and of its own turn, lead to
+ * the same local state and have the same effect on the monitors.
+ *
+ * Each total order of the ring induces one of these orders at each member. So if all members are confluent and none
+ * replies, the ring has one outcome, and no interleaving of the whole ring needs to be explored. The test is cheap,
+ * because senders with equal bucket and queue are only counted, and its memoised results are shared between rings.
  */
 export class DeliveryOrders {
   readonly #templates: Templates
@@ -53,21 +61,24 @@ export class DeliveryOrders {
   readonly #emittingSteps = new Map<number, readonly LocalStep[]>()
   #misses = 0
 
-  /** `outlooks`: of a ring that lasts, where members that come to the same of these are one. */
+  /** With a `bisimulation`, which is for final rings only, bisimilar results count as equal. */
   constructor(templates: Templates, charge: ChargeWork, bisimulation?: Bisimulation) {
     this.#templates = templates
     this.#charge = charge
     this.#bisimulation = bisimulation
   }
 
-  /** Of the steps on the way, enough to tell monitors to which neither order nor number matters. */
+  /**
+   * Returns steps whose emissions take the monitors from their initial state to `monitors`. Applying them to another
+   * monitor state is exact, because `symmetryOf` admits only monitors that ignore the order and number of signals.
+   */
   emittingSteps(monitors: number): readonly LocalStep[] {
     return this.#emittingSteps.get(monitors) ?? []
   }
 
   /**
-   * Where hearing all of these leads, when every order leads there, with the same emissions; `undefined` when orders differ,
-   * when somebody has something to say to what it hears, or breaches. No two of the speakers are of one bucket with one queue.
+   * Returns the result that all delivery orders share. Returns `undefined` if two orders differ, or if the member may
+   * reply or fail, or a sender's turn may send nothing. No two entries of `senders` may have the same bucket and queue.
    */
   confluentResult(template: number, senders: readonly Senders[]): ConfluentResult | undefined {
     const order = [...senders.keys()].sort((a, b) => compareSenders(senders[a] as Senders, senders[b] as Senders))
@@ -79,7 +90,7 @@ export class DeliveryOrders {
     return { ...result, senderBuckets }
   }
 
-  /** What stands for any of these in the queue of a speaker. */
+  /** Interns a set of sequences, and returns the queue entry that stands for any one of them. */
   alternatives(sequences: readonly Sequence[]): number {
     const sorted = [
       ...new Map(sequences.map(sequence => [packed(sequence), sequence])),
@@ -88,13 +99,16 @@ export class DeliveryOrders {
     return -2 - this.#alternatives.id(sorted.map(([key]) => `${key.length} ${key}`).join(), () => unique)
   }
 
-  /** The one word that it can only be. */
+  /** Returns the sequence that an entry of `alternatives` stands for, or `undefined` if it stands for several. */
   onlySequence([first = 0]: Sequence): Sequence | undefined {
     const [sequence, ...others] = first < 0 ? this.#alternatives.at(-2 - first) : []
     return others.length > 0 ? undefined : sequence
   }
 
-  /** All that somebody may say in its turn, whatever it has heard of the speakers by then; of `options`. As above `undefined`. */
+  /**
+   * Returns, as an entry of `alternatives`, every sequence that a member may send in its turn after receiving any part
+   * of the senders' messages. Returns `undefined` if it may reply or fail, or a sender's turn may send nothing.
+   */
   turnSequences(template: number, senders: readonly Senders[]): number | undefined {
     const key = keyOf(template, senders)
     if (this.#turnSequences.has(key)) return this.#turnSequences.get(key)
@@ -152,13 +166,16 @@ export class DeliveryOrders {
     return found
   }
 
-  /** At the end of the ring, without what is forgotten. */
+  /** Abstracts a template as at the end of a ring, so that results which differ only in abstracted data are equal. */
   #atRingEnd(template: number): Pick<ConfluentResult, 'template' | 'silentBuckets'> {
     const { next, to } = this.#templates.betweenRings(template)
     return { template: next, silentBuckets: to }
   }
 
-  /** What may come of a speaker being heard; `undefined` when it is answered, or something breaches. */
+  /**
+   * Returns the possible steps for the first entry of a sender's queue. Returns `undefined` if the receiver replies or
+   * fails, or if one of the alternatives is empty.
+   */
   #deliveries(template: number, sender: Senders): readonly Delivery[] | undefined {
     const [first = 0, ...tail] = sender.queue
     if (first === ownTurn) return this.#takeTurn(template, sender.bucket, tail[0] as number)
@@ -181,7 +198,10 @@ export class DeliveryOrders {
     return [{ step, to: step.unnamed[bucket] as number, remaining: step.sent }]
   }
 
-  /** The end when one of these is heard first, in the buckets from before. */
+  /**
+   * Returns the result if `delivery`, from the entry `first` of `senders`, happens first. The result is indexed by the
+   * buckets and senders before that delivery.
+   */
   #resultAfter(
     delivery: Delivery,
     senders: readonly Senders[],
@@ -203,7 +223,7 @@ export class DeliveryOrders {
       const othersEnd =
         i !== first || sender.count > 1 ? finalBucket(bucketAfter(step, sender.bucket), sender.queue) : undefined
       const end = i === first ? finalBucket(senderBucket, remaining) : othersEnd
-      // Of those who said the same, one is no other than the others in the end.
+      // The senders of one entry must end in equivalent buckets, or else it matters which of them came first.
       if (
         end === undefined ||
         (othersEnd !== undefined && !this.#equivalent(result.template, othersEnd, result.template, end))
@@ -229,11 +249,11 @@ export class DeliveryOrders {
     )
   }
 
-  /** Whether buckets of two ends are no different, nor these ends themselves. */
+  /** Tests whether `bucket` of template `a` and `other` of template `b` are equal or, in a final ring, bisimilar. */
   #equivalent(a: number, bucket: number, b: number, other: number): boolean {
     if (a === b && bucket === other) return true
     const [classA, classB] = [this.#bisimulation?.classOf(a), this.#bisimulation?.classOf(b)]
-    // Below 0 is nobody, whose mark is `undefined`.
+    // A negative bucket has no nodes, and its signature is `undefined`.
     return classA !== undefined && classA.id === classB?.id && classA.signatures[bucket] === classB.signatures[other]
   }
 
@@ -245,7 +265,7 @@ export class DeliveryOrders {
   }
 }
 
-/** Who is still to be heard when one of these has been. */
+/** Returns the senders that remain after one node of the entry `first` has had a message delivered. */
 function sendersAfter({ step, to, remaining }: Delivery, senders: readonly Senders[], first: number): Senders[] {
   const pending: Senders[] = []
   const add = (bucket: number, queue: Sequence, count: number) => {
@@ -260,7 +280,7 @@ function sendersAfter({ step, to, remaining }: Delivery, senders: readonly Sende
   return pending
 }
 
-/** The bucket of those who were not heard; the one who hears is in its own, whomever it hears. */
+/** Returns the new bucket of senders that a step did not name. The receiver itself always stays in bucket 0. */
 function bucketAfter({ unnamed }: LocalStep, bucket: number): number {
   return bucket === 0 ? 0 : (unnamed[bucket] as number)
 }

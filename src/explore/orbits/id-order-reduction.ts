@@ -1,16 +1,18 @@
 import { areInterchangeable, type CounterState, type IdOrder, sameLabel } from './counter-state.ts'
 
-/** What made no difference of what was known of the order of ids: the nodes of the one group come before those of the other. */
+/** A constraint that was dropped from the id order: the nodes in `first` preceded those in `second`. */
 export interface DroppedConstraint {
   readonly first: readonly number[]
   readonly second: readonly number[]
 }
 
 /**
- * What is known of the order of ids, as far as it makes a difference. Where nodes of two groups may be exchanged, the order
- * aside, and all that is known of the ones and a third group is known of the others, too, then that the ones come before the
- * others says nothing, and is told when it was known: whatever order there is, those of their places that come first may be
- * given to the ones.
+ * Removes redundant constraints from the id order, and returns `undefined` if none remain.
+ *
+ * A constraint between two groups is redundant if their nodes are interchangeable apart from the order, and both are
+ * ordered equally against all other groups. In any total order, the nodes of the two groups can be permuted among their
+ * positions so that the constraint holds, and this permutation is a symmetry of the state. `onDropped` receives each
+ * such constraint, so that a counterexample can apply the permutation.
  */
 export function reduceIdOrder(
   { groups, relation, idOrder }: CounterState,
@@ -26,7 +28,7 @@ export function reduceIdOrder(
         sameLabel(other, group) && areInterchangeable(i, j, groups, relation) ? [[i, j] as const] : [],
       ),
   )
-  /** By group, another one that it is one with; itself when there is none. */
+  /** Maps each group to the group that it was merged into, or to itself. */
   const mergedInto = groups.map((_, i) => i)
   const sameConstraints = (i: number, j: number) =>
     mergedInto.every(

@@ -1,17 +1,20 @@
 import { type CounterState, canonicalOrder, mergeGroups, permuted } from './counter-state.ts'
 
-/** What is known of the order of ids: by node and node a bit, whether the second comes before the first. */
+/** The id order as a bit matrix over nodes. The bit in row `a` and column `b` means that `b` precedes `a`. */
 export interface OrderConstraints {
   readonly bits: Int32Array
-  /** How many of them are set. */
+  /** The number of bits that are set. */
   readonly count: number
 }
 
-/** A crowd without what is known of the order of ids, and that. Nodes are counted in the order of its groups. */
+/**
+ * A state, separated into its canonical form without the id order and the constraints of that order. The constraints
+ * number the nodes consecutively through the groups of `shape`.
+ */
 export interface SeparatedState {
   readonly shape: CounterState
   readonly constraints: OrderConstraints
-  /** By node, the first of those that nothing tells apart but the order. */
+  /** Maps each node to the first node of its group in `shape`. Only the id order distinguishes nodes of one class. */
   readonly classOf: readonly number[]
 }
 
@@ -40,7 +43,7 @@ export function separateIdOrder({ groups, relation, idOrder }: CounterState): Se
   return { shape, constraints: constraintsOf(classOf.length, pairs), classOf }
 }
 
-/** Of each pair, that the second node comes before the first. */
+/** Builds the matrix from pairs `[later, earlier]`. */
 export function constraintsOf(nodes: number, pairs: readonly (readonly [number, number])[]): OrderConstraints {
   const words = (nodes + 31) >>> 5
   const bits = new Int32Array(nodes * words)
@@ -55,14 +58,15 @@ function isSet({ bits }: OrderConstraints, nodes: number, later: number, earlier
 }
 
 /**
- * Whether all that is known of one order is known of another under some exchange of nodes of one class: then whatever comes of
- * the other comes of the one as well. Says no when that takes more than so many tries to see.
+ * Tests whether some permutation within the classes maps every constraint of `weaker` to one of `stronger`. A state
+ * with the weaker constraints then has all the behaviours of the other. The backtracking search gives up after
+ * `maxTries` and returns false, which is safe: it only loses a subsumption.
  */
 export function isImpliedBy(weaker: OrderConstraints, stronger: OrderConstraints, classOf: readonly number[]): boolean {
   if (weaker.count === 0) return true
   if (weaker.count > stronger.count) return false
   const n = classOf.length
-  /** Who is known to come before or after somebody; wherever the others go, they fit. */
+  /** Only nodes that occur in a constraint need an image. */
   const constrained = [...classOf.keys()].filter(a =>
     classOf.some((_, b) => isSet(weaker, n, a, b) || isSet(weaker, n, b, a)),
   )

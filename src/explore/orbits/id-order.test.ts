@@ -6,14 +6,14 @@ import { constraintsOf, isImpliedBy } from './id-order-subsumption.ts'
 
 type Pair = readonly [number, number]
 
-/** Nodes of kinds that nothing but their kind, and what is known of their order, tells apart. */
+/** Nodes that differ only in their templates and in the constraints on their order. */
 interface Case {
   readonly templates: readonly number[]
-  /** Later and earlier, with all that follows. */
+  /** The constraints `[later, earlier]`, transitively closed. */
   readonly pairs: readonly Pair[]
 }
 
-/** What follows from pairs of which none says the opposite. */
+/** Returns the transitive closure of acyclic constraints. */
 function transitiveClosure(n: number, pairs: readonly Pair[]): Pair[] {
   const rows = Array.from({ length: n }, () => Array<boolean>(n).fill(false))
   for (const [later, earlier] of pairs) (rows[later] as boolean[])[earlier] = true
@@ -65,12 +65,12 @@ function ordersWith(n: number, pairs: readonly Pair[]): number[][] {
   )
 }
 
-/** What can be told of the orders that go with what is known: which kinds come in which order. */
+/** Returns the sequences of templates over all total orders that satisfy the constraints. */
 function templateSequences(templates: readonly number[], pairs: readonly Pair[]): Set<string> {
   return new Set(ordersWith(templates.length, pairs).map(order => `${order.map(one => templates[one])}`))
 }
 
-/** The order in which what was needless holds again: of the places of both, the first are given to the first. */
+/** Permutes a total order so that the dropped constraints hold again, as `assignIds` does for a counterexample. */
 function restoreDropped(order: readonly number[], dropped: readonly DroppedConstraint[]): number[] {
   const result = [...order]
   for (const { first, second } of [...dropped].reverse()) {

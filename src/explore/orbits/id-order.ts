@@ -3,21 +3,27 @@ import type { Rename } from '../reduce/renaming.ts'
 import type { Sites } from '../state/sites.ts'
 import { NotSymmetric } from './payloads.ts'
 
-/** The one thing that machines do with the order of ids: in one field the first of several is put down, to be compared. */
+/**
+ * The only supported use of the order of ids: a machine assigns the `min` or `max` of a set of nodes to one field. In
+ * this folder, a node comes "first" if `op` prefers it.
+ */
 export interface IdOrderUse {
   readonly op: 'min' | 'max'
   readonly machine: string
   readonly field: string
 }
 
-/** What is chosen depends on an order of nodes that nobody decided yet. */
+/**
+ * Thrown when a step chooses a node by its id while the leader of the ring is undecided. Callers catch it and repeat
+ * the step for each possible leader.
+ */
 export class OrderUndecided extends NotSymmetric {
   constructor() {
     super('a node is chosen by an undetermined order')
   }
 }
 
-/** What is made, unless that is `Unordered`. */
+/** Returns the result of `compute`, or `undefined` if it throws `OrderUndecided`. */
 export function ifOrderDecided<T>(compute: () => T): T | undefined {
   try {
     return compute()
@@ -27,7 +33,7 @@ export function ifOrderDecided<T>(compute: () => T): T | undefined {
   }
 }
 
-/** The nodes that were chosen by their ids, while steps run. */
+/** Records the nodes that steps choose by id, by watching the assignments to the field of `IdOrderUse`. */
 export class IdChoices {
   #chosen: NodeId[] = []
   readonly #idOrderUse: IdOrderUse | undefined
@@ -41,7 +47,7 @@ export class IdChoices {
           if (kind === 'assign' && field === idOrderUse.field) this.#sites.add(i)
   }
 
-  /** Told of all sites, and passes them on. */
+  /** Wraps an observer of sites, so that it also records the choices. */
   intercept(sites: Sites): Sites {
     const { machine: chooser } = this.#idOrderUse ?? {}
     if (chooser === undefined) return sites
@@ -51,7 +57,7 @@ export class IdChoices {
     }
   }
 
-  /** Those since it was asked last. */
+  /** Returns the nodes that were chosen since the last call. */
   take(): readonly NodeId[] {
     const chosen = this.#chosen
     if (chosen.length > 0) this.#chosen = []
@@ -59,7 +65,10 @@ export class IdChoices {
   }
 }
 
-/** The nodes (indices) in parts that nothing tells apart: by what is said of them, and whether an input means them. */
+/**
+ * Splits each bucket into the nodes that an input names and the others. A step cannot distinguish the nodes of one such
+ * cell, except by their ids.
+ */
 export function cellsOf(
   buckets: readonly (readonly number[])[],
   isNamed: (node: number) => boolean,
@@ -69,7 +78,7 @@ export function cellsOf(
   )
 }
 
-/** Names by which the nodes come in the order of these cells. */
+/** Returns a renaming of ids under which the nodes come in the order of these cells. */
 export function renamingBy(cells: readonly (readonly number[])[], op: IdOrderUse['op']): Rename {
   const nodes = cells.flat()
   const ids = new Map(nodes.map((node, i) => [node + 1, op === 'min' ? i + 1 : nodes.length - i]))
@@ -78,7 +87,7 @@ export function renamingBy(cells: readonly (readonly number[])[], op: IdOrderUse
 
 const maxCells = 7
 
-/** All orders of cells. Throws `NotAlike` where they are too many. */
+/** Returns all permutations of the cells. Throws `NotSymmetric` if there are too many. */
 export function permutationsOf<T>(cells: readonly T[]): T[][] {
   if (cells.length > maxCells) throw new NotSymmetric('too many orders of nodes')
   if (cells.length < 2) return [[...cells]]

@@ -5,17 +5,20 @@ import { canonical, keyOf, type RingGroup, type RingState } from './ring-state.t
 import type { RingSteps } from './ring-steps.ts'
 import { type ChargeWork, costs } from './work.ts'
 
-/** A ring that is given up, on its way: by each of the parts that its members go on in, what these still take. */
+/**
+ * A ring during its interruption. `modes` says, for each component that continues, which messages it still receives.
+ */
 interface InterruptedState extends RingState {
   readonly modes: readonly Mode[]
 }
 
 /**
- * What a ring that is given up may come to, with what is left to say to each of its members; or a breach.
+ * Returns all outcomes of an interrupted ring, with the undelivered messages in the queues, and all breaches on the
+ * way. Returns `undefined` if there are more than `maxRingStates` states.
  *
- * `partOf`: by group of the ring's beginning, in which part it goes on, counted from 0; -1 for who went down. Members of
- * one part got the same, parts different ends of one order, as `RingOrders.abandoned` has it. `mostCourses`: with more of
- * them, `undefined`.
+ * `componentOfBlock` maps each initial group of the ring to the component in which it continues, numbered from 0, or to
+ * -1 if it went down. As in `RingOrders.abandoned`, each component receives a prefix of one total order (mode `full`),
+ * then only messages of its own members (`own`), then nothing (`over`).
  */
 export function interruptedOutcomes(
   initial: RingState,
@@ -40,7 +43,7 @@ export function interruptedOutcomes(
       cost = 0
     }
     if (state.modes.every(mode => mode === over)) {
-      // Who went down says nothing any more, and who had no turn said nothing.
+      // The queue of a node that went down is lost, and a turn that was not taken lapses.
       const groups = state.groups.map(group => ({
         ...group,
         awaitsTurn: false,
@@ -74,14 +77,15 @@ function* successorsOf(
   const { groups, modes } = state
   const withModes = (next: RingState | string) => (typeof next === 'string' ? { breach: next } : { ...next, modes })
   const modeOf = (group: RingGroup) => modes[componentOf(group)]
-  // Turns come first: of the ways to one end the plainest is told.
+  // Turns come first, because the first order found for an outcome is the one that a counterexample shows.
   for (const [i, group] of groups.entries())
     if (group.awaitsTurn && modeOf(group) === full) yield withModes(steps.takeTurn(state, i).next)
   const anyFull = modes.includes(full)
-  // Parts that only take what their own members said have nothing to do with each other: one after another.
+  // Components that receive only their own messages are independent, so they are run one after another.
   const active = anyFull ? -1 : modes.findIndex(mode => mode !== over)
   for (const [i, group] of groups.entries()) {
-    // What a part did not get of its own members was never sent; and of who went down only that is told which somebody gets.
+    // A message that the sender's own component no longer receives counts as not sent. A message of a node that went
+    // down is delivered only while some component receives the total order.
     if (group.queue.length === 0 || modeOf(group) === over || (!anyFull && componentOf(group) !== active)) continue
     const receives = (other: RingGroup) =>
       modeOf(other) === full || (modeOf(other) === own && componentOf(other) === componentOf(group))

@@ -2,19 +2,22 @@ import { type CounterState, type Group, type IdOrder, isBefore } from './counter
 import { isolateNode } from './counter-updates.ts'
 import type { Templates } from './templates.ts'
 
-/** A crowd in which it is known who of a ring comes first in the order of ids. */
+/** A state in which the leader of a ring is decided. */
 export interface LeaderChoice {
   readonly counters: CounterState
-  /** By group, the one of the crowd before that it is a part of. */
+  /** Maps each group to the group of the original state that it is all or part of. */
   readonly from: readonly number[]
-  /** The groups of the ring. */
+  /** The indices of the ring's groups in the new state. */
   readonly members: readonly number[]
 }
 
 /**
- * Everybody who may come first among the members of a ring, as far as is known, one of those that nothing tells apart; that
- * the others of the ring, and whoever comes after one of them, come after it is known from then on. So an order of all nodes
- * is decided only as far as somebody has asked for it: in the end any order of ids that goes with all answers will do.
+ * Yields one state for each group of a ring that can contain the leader, which is each group that no other member
+ * precedes. The leader is split off, and the id order records that it precedes the other members.
+ *
+ * This decides the order of ids lazily. It is sound because all nodes are symmetric: the choices cover every total
+ * order that extends the constraints so far, and any total order that extends the final constraints gives a concrete
+ * run.
  */
 export function* leaderChoices(
   templates: Templates,
@@ -31,7 +34,7 @@ export function* leaderChoices(
   }
 }
 
-/** All that is known when this one is known to come first in a ring. */
+/** Adds to the id order that the leader precedes the other members of the ring, and closes it transitively. */
 function orderWithLeader(counters: CounterState, leader: number, ring: readonly number[]): IdOrder {
   const all = [...counters.groups.keys()]
   const upToLeader = all.map(i => i === leader || isBefore(counters, i, leader))
@@ -41,6 +44,7 @@ function orderWithLeader(counters: CounterState, leader: number, ring: readonly 
   return all.map(i => all.map(j => isBefore(counters, j, i) || ((afterLeader[i] && upToLeader[j]) ?? false)))
 }
 
+/** Records the leader in the template of each member, where it gets a bucket of its own. */
 function markLeader(
   templates: Templates,
   counters: CounterState,

@@ -18,8 +18,8 @@ import type { RingStatus, RingStatuses } from './ring-status.ts'
 import type { Templates } from './templates.ts'
 
 /**
- * Views of nodes that are alike, as `Rings` has them of nodes with names: each way that a change of membership may go. A
- * component has one open ring at most, which is given up when the component becomes another.
+ * Applies membership changes to counter states, as `Rings` does for concrete states. Each operation returns all
+ * possible results. A block has at most one open ring, which is interrupted when the members of the block change.
  */
 export class MembershipChanges {
   readonly #templates: Templates
@@ -34,14 +34,14 @@ export class MembershipChanges {
     this.#statuses = statuses
   }
 
-  /** All nodes are together, and nothing is left that could change that. */
+  /** Tests whether all nodes are up in one block, and no remaining budget allows a fault or a command. */
   isFinal({ counters: { groups }, budgets }: Pick<Draft, 'counters' | 'budgets'>): boolean {
     const block = groups[0]?.block
     if (!groups.every(group => group.block === block && this.#templates.at(group.template).up)) return false
     return staysSo(this.#model.world, budgets)
   }
 
-  /** The groups of a block that are up. */
+  /** Returns the indices of the groups that are up in a block. */
   members({ groups }: CounterState, block: number): number[] {
     const indices: number[] = []
     for (let i = 0; i < groups.length; i++) {
@@ -51,7 +51,7 @@ export class MembershipChanges {
     return indices
   }
 
-  /** How the nodes of a group stand to an open ring. */
+  /** Returns the status of a group with respect to an open ring. */
   statusOf({ status }: Group): RingStatus {
     return this.#statuses.at(status)
   }
@@ -60,7 +60,7 @@ export class MembershipChanges {
     return this.statusOf(group).phase !== 'none'
   }
 
-  /** The crowd when nodes of a group, whose ring is open, have more to say in it. */
+  /** Appends messages to the queue of the group at index `at`, whose ring is open. */
   enqueue(counters: CounterState, at: number, sent: readonly number[]): CounterState {
     return withStatuses(counters, (group, i) => {
       if (i !== at) return group.status
@@ -69,7 +69,10 @@ export class MembershipChanges {
     })
   }
 
-  /** Those of a block that are up install their view, and hear each other, or may be given up before that. */
+  /**
+   * Forms a ring of the nodes that are up in a block. The results are the completed rings and, if the `abandoned`
+   * budget allows it, the rings that stay open so that a later action can interrupt them.
+   */
   form(draft: Draft, block: number): readonly Draft[] {
     const budgets = spent(draft.budgets, places.abandoned)
     const completed = this.formCompletely(draft, block)
@@ -81,7 +84,10 @@ export class MembershipChanges {
     ]
   }
 
-  /** In a ring that lasts: all have installed the view, so that it ends, and something may happen before that. */
+  /**
+   * Tests whether leaving a final ring open adds behaviour. That requires that all members have installed the view,
+   * since the ring could never complete otherwise, and that some member can fire a timer or leave before it completes.
+   */
   #canActWhileOpen({ counters: { groups } }: Draft): boolean {
     if (groups.some(group => this.statusOf(group).phase === 'absent')) return false
     return groups.some(({ template }) => {
@@ -90,7 +96,7 @@ export class MembershipChanges {
     })
   }
 
-  /** They hear each other. */
+  /** Forms a ring and delivers all its messages. */
   formCompletely(draft: Draft, block: number): readonly Draft[] {
     const members = this.members(draft.counters, block)
     if (members.length === 0) return [draft]
@@ -101,7 +107,7 @@ export class MembershipChanges {
     })
   }
 
-  /** They have installed it before, all of them, and hear each other now. */
+  /** Delivers all messages of an open ring whose members have all installed the view. */
   complete(draft: Draft, block: number): readonly Draft[] {
     return this.#withLeaderIfNeeded(draft, this.members(draft.counters, block), (counters, ring) => {
       const { counters: subState, indices } = restrictTo(counters, ring)
@@ -110,7 +116,7 @@ export class MembershipChanges {
     })
   }
 
-  /** Nobody hears anything yet, and some have not installed the view. */
+  /** Opens a ring without delivering a message, once for each non-empty subset of members that installs the view. */
   #leaveOpen(draft: Draft, block: number): readonly Draft[] {
     const members = this.members(draft.counters, block)
     return [...installationSubsets(draft.counters, members)].flatMap(({ counters: divided, present, missing }) =>
@@ -130,14 +136,15 @@ export class MembershipChanges {
   }
 
   /**
-   * An open ring is given up, that of these groups: `partOf` says which of them go on together, by a number from 0; below 0, who
-   * went down. They are then as between rings, with what they still have to say.
+   * Interrupts the open ring of the groups in `ring`. `componentOfGroup` numbers the sets of groups that continue
+   * together, and is negative for a group that went down. Afterwards the groups are between rings, and keep their
+   * undelivered messages.
    */
   interrupt(draft: Draft, ring: readonly number[], componentOfGroup: (group: number) => number): readonly Draft[] {
     const successors = this.#withLeaderIfNeeded(draft, ring, (counters, members, from) => {
       const isAbsent = (i: number) => this.statusOf(counters.groups[i] as Group).phase === 'absent'
       const component = (i: number) => componentOfGroup(from(i))
-      // Who has not installed the view has no part in it.
+      // A member that has not installed the view takes no part in the ring's deliveries.
       const withoutAbsent = withStatuses(counters, (group, i) => {
         if (!members.includes(i) || !isAbsent(i)) return group.status
         return component(i) < 0 ? 0 : this.#statuses.id('none', this.statusOf(group).queue)
@@ -159,6 +166,7 @@ export class MembershipChanges {
     return successors.map(successor => ({ ...successor, counters: betweenRings(this.#templates, successor.counters) }))
   }
 
+  /** Embeds each outcome of a ring in the global state. `indices` are the ring's groups in that state. */
   #applied(
     draft: Draft,
     indices: readonly number[],
@@ -168,7 +176,10 @@ export class MembershipChanges {
     return outcomes?.map(outcome => applyOutcome(draft, indices, outcome, event))
   }
 
-  /** What comes of a ring; where that depends on who of it comes first, for each who may. `from`: of each group, which it was. */
+  /**
+   * Runs `compute` on a ring. If it returns `undefined` because it needs the leader, it is run once for each possible
+   * leader. Choosing a leader may split a group, so `from` maps each group index back to the original one.
+   */
   #withLeaderIfNeeded(
     { counters }: Draft,
     members: readonly number[],
@@ -192,12 +203,12 @@ const identity = (group: number) => group
 
 interface Installation {
   readonly counters: CounterState
-  /** Groups of those who do something, and of those who do not. */
+  /** The groups that install the view. `missing` holds those that do not. */
   readonly present: readonly number[]
   readonly missing: readonly number[]
 }
 
-/** Each choice of some of these groups' nodes, at least one, one of those that differ by an exchange alone. */
+/** Yields each non-empty subset of the nodes of these groups, up to symmetry, splitting groups as needed. */
 function* installationSubsets(counters: CounterState, members: readonly number[]): Generator<Installation> {
   let subsets: readonly Installation[] = [{ counters, present: [], missing: [] }]
   for (const g of members) {

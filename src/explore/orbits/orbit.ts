@@ -2,28 +2,34 @@ import type { Outcome } from '../state/locals.ts'
 import type { CounterState } from './counter-state.ts'
 import type { RingEvent } from './counter-updates.ts'
 
-/** A global state of nodes that are alike: who is the same as whom, instead of who is who. */
+/**
+ * A global state of the search. It stands for all concrete states that differ only by a permutation of symmetric nodes.
+ */
 export interface Orbit {
   readonly counters: CounterState
   readonly monitors: number
-  /** What is left of each budget. */
+  /** The remaining amount of each budget, or -1 if it is unlimited. */
   readonly budgets: readonly number[]
 }
 
-/** What was done, by the names that the nodes have in the state before. */
+/** The label of a transition. It refers to nodes by their indices in the source state. */
 export interface Action {
   readonly kind: number
   readonly node: number
-  /** A timer's or an operator's input, by its number at the role's first node. */
+  /** For a timer, its input id at the first node of the role. For a command, its index in the model's operators. */
   readonly arg: number
-  /** Of a change of the network: the block of each node afterwards, or `anywhere`. */
+  /** For a change of the network, returns the new block of each node, or `anywhere`. */
   readonly blocksOf?: () => readonly number[]
-  /** Somebody else of the block in which a node starts, or which a split divides; not there when that is everybody's. */
+  /**
+   * Another node of the block in which a node starts, or a node of the block that a split divides. It is absent if
+   * there is no such node, or if the split repartitions all nodes.
+   */
   readonly neighbour?: number
-  /** What happened in rings, in order; those that are given up come before their members change. */
+  /** The ring events that the action caused, in order. Interruptions precede the rings that replace them. */
   readonly events: readonly RingEvent[]
 }
 
 export type PendingAction = Omit<Action, 'events'>
 
+/** Receives a transition. If `stopped` is set, the action failed and `next` must not be explored. */
 export type Visit = (action: Action, next: Orbit, stopped?: Pick<Outcome, 'breach' | 'unhandled'>) => void

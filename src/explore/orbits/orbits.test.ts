@@ -18,7 +18,7 @@ import { symmetryOf } from './symmetry.ts'
 
 const plain = { timer: 'none', notes: 'none', chooses: 'none', early: false, turns: false, greets: false } as const
 
-/** `undefined` where it comes out on the way that nodes are not alike. */
+/** Returns the report of the orbit search, or `undefined` if the search finds that the nodes are not symmetric. */
 function orbitsOf(source: string): Report | undefined {
   const { model, closed } = modelOf(source)
   const { symmetry, obstacles } = symmetryOf(model, closed)
@@ -47,7 +47,7 @@ describe('the search with counter abstraction', () => {
     chooses => {
       fc.assert(
         fc.property(votersChoices, given => {
-          // Turns to speak have many more orders, of which the full search looks at each.
+          // Turns multiply the orders that the full search must explore, so such models get fewer nodes.
           const choice = { ...given, chooses, nodes: Math.max(2, Math.min(most(given), given.nodes)) }
           const special = choice.special && choice.nodes > 2 && choice.chooses === 'none'
           const source = votersText({ ...choice, special })
@@ -114,7 +114,8 @@ describe('the search with counter abstraction', () => {
   it('stores exactly one state for each orbit', () => {
     fc.assert(
       fc.property(votersChoices, given => {
-        // Nothing that is left out but names: nobody goes down, no budget is spent, no field is idle, nothing is forgotten.
+        // Only symmetry reduces this model: it has no crashes, no finite budget, no idle variable and no abstracted
+        // field.
         const choice = { ...given, nodes: Math.min(3, given.nodes), world: 'partitions', ...plain }
         const source = votersText({ ...choice, first: true, special: false })
         const wanted = { ...noLimits, states: usually(2_000) }
@@ -156,7 +157,7 @@ describe('the search with counter abstraction', () => {
       ...{ answers: false, durable: false, special: false, chooses: 'min', early: true, turns: false, greets: false },
     })
     expect(orbitsOf(source)).toMatchObject({ verdict: expect.any(String) })
-    // Of the first two of three, and never again.
+    // The choice is made once, among the first two of three nodes, and is never overwritten.
     expect(orbitsOf(source.replace('size(said) >= 2', 'size(said) == 2'))).toBeUndefined()
   })
 
@@ -232,9 +233,9 @@ describe('the search with counter abstraction', () => {
   })
 })
 
-/** Both of one model: the full search with all names, and that without them. */
+/** Compares the reports of the full search and the orbit search for one model. */
 function compare(choice: Voters, closed: ClosedModel, full: Report, orbits: Report): void {
-  // Without boots the first ring has formed before the search: the full one knows one order of its words, this all.
+  // Without restarts, the full search tries one delivery order for the first ring, while the orbit search tries all.
   const formed = !choice.world.includes('restarts')
   const found = Object.keys(formed ? lengths(full) : lengths(orbits))
   expect(Object.keys(lengths(orbits))).toEqual(expect.arrayContaining(found))
@@ -246,12 +247,12 @@ function compare(choice: Voters, closed: ClosedModel, full: Report, orbits: Repo
   expect(orbits.vacuous.filter(one => one.startsWith('sometimes'))).toEqual(
     full.vacuous.filter(one => one.startsWith('sometimes')),
   )
-  // What was learnt of an order of ids tells states apart that are one with all ids.
+  // Constraints on the id order can distinguish states that are equal with concrete ids.
   if (choice.chooses === 'none') expect(orbits.distinct).toBeLessThanOrEqual(full.distinct)
   for (const finding of orbits.findings) violates(closed, finding.property, finding)
 }
 
-/** The way of a finding, with every node for itself, ends where the property is violated. */
+/** Checks that the concrete trace of a finding ends in a state that violates the property. */
 function violates(closed: ClosedModel, property: string, finding: Report['findings'][number]): void {
   const trace = traceOf(finding)
   const last = trace?.steps.at(-1)
@@ -260,7 +261,7 @@ function violates(closed: ClosedModel, property: string, finding: Report['findin
   if (one) expect(one.evaluate(viewOf(trace.parts, last.next))).toBe(false)
 }
 
-/** How many states there are when all that differ by an exchange of nodes are one, looked for in the plainest way. */
+/** Counts the orbits by brute force: it canonicalises each state of the full search over all permutations. */
 function countOrbitsNaively(closed: ClosedModel): number {
   const space = new Space(closed, () => {})
   const { parts } = space
@@ -273,7 +274,7 @@ function countOrbitsNaively(closed: ClosedModel): number {
           const { up, state: own } = parts.locals[i]?.states.at(state[i] as number) ?? { up: false, state: [] }
           const machines = closed.nodes[i]?.stack.machines ?? []
           const renamed = machines.map((machine, m) =>
-            // The representative of a ring has no meaning.
+            // The representative of a ring influences nothing in this model.
             renamedState(
               machine,
               { ...(own[m] as MachineState), ring: null } as never,

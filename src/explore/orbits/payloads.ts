@@ -5,30 +5,33 @@ import { renamed } from '../reduce/renaming.ts'
 import { Interner } from '../tables/pairs.ts'
 import { visitNodes } from './signatures.ts'
 
-/** A payload as its sender says it, which names nobody but itself. */
+/** A payload as the first node of `role` sends it. It names no node except its sender. */
 interface Payload {
   readonly role: number
   readonly value: Value
-  /** By the node that it comes from, as the one who hears it calls that. */
+  /** Caches the payload as renamed for each sender. */
   readonly bySender: Map<NodeId, Value>
 }
 
-/** Something that a world of nodes that are alike cannot do: the full search can. */
+/** Thrown when the search finds that counter abstraction does not apply to a model. The full search still does. */
 export class NotSymmetric extends Error {}
 
-/** What nodes say to all, by small ids, whoever says it. */
+/** Interns multicast payloads, so that symmetric senders share one id. */
 export class Payloads {
   readonly #multicast: RecordShape
   readonly #selfOf: (role: number) => NodeId
   readonly #interned = new Interner<Payload>()
 
-  /** `selfOf`: the node that stands for a role. */
+  /** `selfOf` returns the id of the first node of a role. */
   constructor(multicast: RecordShape, selfOf: (role: number) => NodeId) {
     this.#multicast = multicast
     this.#selfOf = selfOf
   }
 
-  /** The payload that a signal of the node that stands for a role has for all, if any. */
+  /**
+   * Returns the payload id of a multicast by the first node of a role, as a list of one. The list is empty for any
+   * other signal. Throws `NotSymmetric` if the payload names another node.
+   */
   sentBy(role: number, signal: Named): number[] {
     if (signal.kind !== this.#multicast.name) return []
     const value = (signal as Named & { payload: Value }).payload
@@ -41,7 +44,7 @@ export class Payloads {
     return [this.#interned.id(`${role} ${key(value)}`, () => ({ role, value, bySender: new Map() }))]
   }
 
-  /** As this node of its role would have said it. */
+  /** Returns the payload as `sender` would have sent it. */
   from(id: number, sender: NodeId): Value {
     const { role, value, bySender } = this.#interned.at(id)
     const cached = bySender.get(sender)
@@ -54,7 +57,7 @@ export class Payloads {
   }
 }
 
-/** An operator's input that names a node tells it from the others. Throws `NotAlike`. */
+/** Throws `NotSymmetric` if an operator's command names a node, because that distinguishes the node from its role. */
 export function rejectNodeArguments(machines: readonly AnyMachine[], signal: Named): void {
   const shape = machines.flatMap(machine => machine.hears).find(one => one.name === signal.kind)
   for (const field of shape?.fields ?? [])

@@ -6,7 +6,10 @@ import type { FieldRead } from '../model/closed.ts'
 import { anonymousText, visitSignatures } from './signatures.ts'
 import type { Templates } from './templates.ts'
 
-/** What a node says, in fields that somebody reads: a text without names, and by bucket what that says of those in it. */
+/**
+ * Projects a template on the variables in `reads`. The result is a text for their values, and a signature for each
+ * bucket with the facts that they hold about its nodes.
+ */
 export function projectionOf(
   templates: Templates,
   template: number,
@@ -31,6 +34,7 @@ function readsWholeField(machine: AnyMachine, { machine: owner, name, own }: Fie
   return owner === machine.name && !(own !== undefined && recordFieldShape(machine, name, own))
 }
 
+/** Describes the reads that concern only one field of the node's own record in a map of records. */
 function ownEntries(machine: AnyMachine, state: MachineState, self: NodeId, reads: readonly FieldRead[]): string[] {
   return reads.flatMap(({ machine: owner, name, own }) => {
     if (owner !== machine.name || own === undefined || !recordFieldShape(machine, name, own)) return []
@@ -40,7 +44,10 @@ function ownEntries(machine: AnyMachine, state: MachineState, self: NodeId, read
   })
 }
 
-/** Of a field by node: this part of what it has of each, unless that names nodes. */
+/**
+ * Returns the shape of `part` in the records of a variable that maps nodes to records. Returns `undefined` if the
+ * variable has another shape, or the part can name a node.
+ */
 function recordFieldShape({ state }: AnyMachine, field: string, part: string): Shape | undefined {
   const shape = state.find(one => one.name === field)?.shape
   if (shape?.kind !== 'map' || shape.key.kind !== 'node' || shape.of.kind !== 'record') return undefined

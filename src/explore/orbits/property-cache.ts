@@ -7,14 +7,17 @@ import type { Orbit } from './orbit.ts'
 import { projectionOf } from './projection.ts'
 import type { Templates } from './templates.ts'
 
-/** A template as a property sees it. */
+/** A template, projected on the variables that one property reads. Equal projections have the same `id`. */
 export interface ObservedTemplate {
   readonly id: number
-  /** By bucket, what it says of those in it. */
+  /** For each bucket, an id of the facts that these variables hold about its nodes. */
   readonly signatures: readonly number[]
 }
 
-/** The value of one property in every state, remembered on just what it reads, without names. */
+/**
+ * Caches the value of one property. The key is the canonical form of the state's projection on all that the property
+ * reads, so states with equal keys have the same value.
+ */
 export class PropertyCache {
   readonly property: ClosedProperty
   readonly #templates: Templates
@@ -27,7 +30,9 @@ export class PropertyCache {
     this.#templates = templates
   }
 
-  /** `seen`: the state as properties see it, for where nothing is remembered of one like it. */
+  /**
+   * Returns the value of the property in a state. `view` builds the concrete state, and is called only on a cache miss.
+   */
   evaluate(state: Orbit, view: () => View): Ruling {
     const { reads } = this.property
     const { groups, relation } = state.counters

@@ -23,28 +23,28 @@ import { crashed } from '../world/successor.ts'
 import type { RingEvent } from './counter-updates.ts'
 import type { Action } from './orbit.ts'
 
-/** A deed with each node by the one name that it has all along. */
+/** An action that refers to each node by an index that is fixed for the whole trace. */
 export interface ConcreteAction extends Omit<Action, 'blocksOf'> {
   readonly blocks?: readonly number[]
 }
 
-/** A view that was installed and not heard out: its members, and which of them have not installed it. */
+/** An open ring: its members, and for each whether it has installed the view. */
 type InstalledRing = Pick<OpenRing, 'members' | 'there'>
 
-/** Does deeds, with every node for itself and nothing left out. */
+/** Executes actions on concrete nodes, without any reduction. */
 export class Replayer {
   state: Int32Array
-  /** In every ring that was heard out all was heard, as far as deeds were done. */
+  /** Stays true while every completed ring has left the queues of its members empty. */
   allDelivered = true
-  /** Who took the last step, or takes one. */
+  /** The node that is taking a step, or took the last one. */
   node = 0
   readonly #parts: Parts
-  /** Where the inputs of deeds are known by their numbers. */
+  /** The tables to which the timer inputs of the actions refer. */
   readonly #inputSource: Parts
   readonly #firstOfRole: (node: number) => number
   #breach: string | undefined
   #blocks: readonly number[]
-  /** By node, what it is still to say. */
+  /** The undelivered messages of each node, oldest first. */
   #queues: (readonly Value[])[]
   #open: readonly InstalledRing[] = []
 
@@ -65,7 +65,7 @@ export class Replayer {
     for (const event of events) this.#playSimplest(event)
   }
 
-  /** Says what happened in the rings. `arg` is the deed's as `Taken` has it. */
+  /** Executes an action. Returns its `arg` as `Taken` defines it, and in `why` the descriptions of its ring events. */
   play({ kind, node, arg, blocks, events }: ConcreteAction): { arg: number; why: readonly string[]; breach?: string } {
     const parts = this.#parts
     const local = parts.locals[node] as Locals
@@ -116,7 +116,10 @@ export class Replayer {
     return orderText(order, node => this.#id(node))
   }
 
-  /** The order of the ids will do where it leads to the same; else who speaks late may do so before. */
+  /**
+   * Executes a ring event, and returns the simplest order that reaches the same state. It tries the order of ids, then
+   * the given deliveries with all turns first, and falls back to the given order.
+   */
   #playSimplest(event: RingEvent): RingOrder {
     const [before, queues] = [this.state.slice(), [...this.#queues]]
     const reset = () => {
@@ -138,8 +141,8 @@ export class Replayer {
   }
 
   /**
-   * The members install their view, unless they have it; then all hear each other in this order. False when somebody has nothing to
-   * say when it is heard: what answers another comes after that.
+   * Installs the view if the ring is new, and executes its turns and deliveries in the event's order. Returns false if
+   * the order is infeasible, because it delivers a message that has not been sent yet.
    */
   #deliverInOrder({ kind, members, order }: RingEvent): boolean {
     const { views } = this.#parts.model.world
@@ -199,7 +202,7 @@ export class Replayer {
     if (signal) this.#enqueue(node, this.#signal(node, signal))
   }
 
-  /** False where there is nothing to deliver. */
+  /** Delivers the oldest message of `from`. Returns false if its queue is empty. */
   #deliver(views: ViewShapes, from: number, to: readonly number[]): boolean {
     const [payload, ...rest] = this.#queues[from] as readonly Value[]
     if (payload === undefined) return false
@@ -236,7 +239,7 @@ export class Replayer {
     return [...this.#open].sort(({ members: [a = 0] }, { members: [b = 0] }) => a - b)
   }
 
-  /** What there is of the world besides nodes and budgets. */
+  /** Writes the blocks and the open rings into the state. The replay does not track budgets. */
   #storeSurroundings(): void {
     const { world, surroundingsAt, model } = this.#parts
     const { views } = model.world

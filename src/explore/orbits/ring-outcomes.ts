@@ -12,14 +12,17 @@ import type { Templates } from './templates.ts'
 import { type ChargeWork, costs } from './work.ts'
 
 /**
- * Rings of nodes that are alike: every order in which what their members say can be delivered, and in which they have their
- * turns to speak. Orders that differ by an exchange of members are one, and those that come to the same go on as one from there.
+ * Computes and caches the outcomes of a ring: the states in which its members can end, over all orders of deliveries
+ * and turns. Each method takes only the groups of the ring. Nodes are identified by their position, counted through
+ * these groups, so equal rings in different global states share a cache entry.
+ *
+ * A method returns `undefined` if the outcomes depend on the leader of the ring and the leader is undecided.
  */
 export class RingOutcomes {
   readonly #templates: Templates
   readonly #charge: ChargeWork
   readonly #search: RingSearch
-  /** Of rings that last. */
+  /** The search for final rings, which merges bisimilar outcomes. */
   readonly #finalSearch: RingSearch
   readonly #steps: RingSteps
   readonly #statuses: RingStatuses
@@ -37,9 +40,8 @@ export class RingOutcomes {
   }
 
   /**
-   * The members install their view and hear each other, with what they still had to say before. Places are counted in the
-   * order of the groups. `undefined`: it depends on who of them comes first in the order of ids, which is open. `lasts`: all
-   * nodes are members, and stay so; then of what comes to one outlook there is one.
+   * The members install the view, and all messages are delivered, including those left over from an interrupted ring.
+   * If the ring `isFinal`, bisimilar outcomes are merged.
    */
   form(members: CounterState, monitors: number, isFinal: boolean): readonly RingOutcome[] | undefined {
     return this.#cached(members, [monitors, 0, Number(isFinal)], ring => {
@@ -48,7 +50,7 @@ export class RingOutcomes {
     })
   }
 
-  /** The members install their view, but for those that are `absent` by group, and nothing is heard yet. */
+  /** The members install the view, except for the groups marked in `absent`. No message is delivered yet. */
   open(members: CounterState, absent: readonly boolean[], monitors: number): readonly RingOutcome[] | undefined {
     const flags = absent.map(isAbsent => (isAbsent ? 1 : 0))
     return this.#cached(members, [monitors, 1, ...flags], ring => {
@@ -62,7 +64,7 @@ export class RingOutcomes {
     })
   }
 
-  /** The members of a ring that was open hear each other. */
+  /** Delivers all messages of an open ring. */
   complete(members: CounterState, monitors: number, isFinal: boolean): readonly RingOutcome[] | undefined {
     return this.#cached(members, [monitors, 2, Number(isFinal)], ring =>
       this.#outcomes(this.#resumed(ring, monitors), isFinal),
@@ -70,8 +72,8 @@ export class RingOutcomes {
   }
 
   /**
-   * The ring that these had installed is given up: those of one `block` go on together, and who is in a block below 0 went
-   * down. What is left to say to each of them stands by it afterwards.
+   * Interrupts an open ring. Groups with the same `block` continue together, and a negative block marks a group that
+   * went down. The status of each resulting group holds the messages that it must send again in its next ring.
    */
   interrupt(members: CounterState, monitors: number): readonly RingOutcome[] | undefined {
     const blocks = members.groups.map(group => group.block)
@@ -96,7 +98,10 @@ export class RingOutcomes {
     })
   }
 
-  /** One of a group takes a step of its own, and what it says is delivered to all members; it is the group's first. */
+  /**
+   * The single node of group `sender` takes `step`, and its messages are delivered to all members. `input` is the input
+   * of that step, and identifies it in the cache.
+   */
   multicast(
     members: CounterState,
     sender: number,
@@ -117,6 +122,7 @@ export class RingOutcomes {
     })
   }
 
+  /** Memoises `compute`. `request` holds the monitor state, a number for the operation, and its arguments. */
   #cached(
     members: CounterState,
     request: readonly number[],
@@ -137,10 +143,10 @@ export class RingOutcomes {
 
   #outcomes(initial: RingState, isFinal: boolean): readonly RingOutcome[] {
     if (!isFinal) return this.#search.outcomes(initial)
-    // Nobody is outside.
+    // A final ring contains all nodes, so there are no outsiders to track.
     const groups = initial.groups.map(group => ({ ...group, outsiders: [] }))
     const outcomes = this.#finalSearch.outcomes({ ...initial, groups })
-    // Where somebody may yet say something, or leave, what the others know makes a difference after all.
+    // Merging is sound only if no member will send or leave later. Otherwise the ring is searched again without it.
     const allClassified = outcomes.every(
       ({ breach, groups: after }) =>
         breach !== undefined || after.every(group => this.#bisimulation.classOf(group.template)),
@@ -148,7 +154,7 @@ export class RingOutcomes {
     return allClassified ? outcomes : this.#search.outcomes(initial)
   }
 
-  /** An open ring, as it stands. */
+  /** Rebuilds the state of an open ring from the statuses of its groups. */
   #resumed({ groups, relation }: CounterState, monitors: number): RingState {
     const ringGroups = groups.map((group, i) => {
       const { phase, queue } = this.#statuses.at(group.status)
@@ -165,10 +171,12 @@ export class RingOutcomes {
     return { groups: ringGroups, relation, monitors, order: [] }
   }
 
+  /** Returns the initial `outsiders` of a group, which map each bucket to itself. */
   #ownBuckets(template: number): Pick<RingGroup, 'outsiders'> {
     return { outsiders: this.#templates.at(template).buckets.map((_, b) => b) }
   }
 
+  /** Installs the view at each group that is not absent. Returns the message of a breach if one occurs. */
   #afterInstall(ring: CounterState, monitors: number, absent: readonly boolean[] = []): RingState | string {
     const groups: RingGroup[] = []
     const relation: number[][] = []

@@ -9,19 +9,24 @@ import type { Templates } from './templates.ts'
 import { TurnReduction } from './turn-reduction.ts'
 import { type ChargeWork, costs } from './work.ts'
 
-/** What a ring comes to. */
+/** The state of a ring after its last delivery, or a breach on the way there. */
 export interface RingOutcome {
   readonly groups: readonly RingGroup[]
   readonly relation: readonly (readonly number[])[]
   readonly monitors: number
-  /** By places. */
+  /** One order of turns and deliveries that leads to this outcome, with nodes given by their positions in the ring. */
   readonly order: RingOrder
   readonly breach?: string
 }
 
+/** The limit on the states of one ring. Members that reply to each other without end would exceed any limit. */
 export const maxRingStates = 20 * roundLimit
 
-/** All that a ring on its way may come to; those of one outlook are one, where it lasts. */
+/**
+ * Finds all outcomes of a ring. It first tests each member alone for confluence (`DeliveryOrders`); if all are
+ * confluent, the ring has one outcome. Otherwise it searches the interleavings of turns and deliveries breadth-first,
+ * up to symmetry. With a `bisimulation`, it keeps one outcome of each class.
+ */
 export class RingSearch {
   readonly #templates: Templates
   readonly #charge: ChargeWork
@@ -39,18 +44,22 @@ export class RingSearch {
     this.#orders = new DeliveryOrders(templates, charge, bisimulation)
   }
 
-  /** From where members have installed their view and are still to be heard. */
+  /** Returns the outcomes of a ring whose members have installed the view. */
   outcomes(initial: RingState): readonly RingOutcome[] {
     return this.#ifConfluent(initial) ?? this.#searchAll(initial)
   }
 
-  /** The one end there is when no member cares in which order it hears the others. */
+  /** Returns the only outcome if every member is confluent, and otherwise `undefined`. */
   #ifConfluent(initial: RingState): readonly RingOutcome[] | undefined {
     const state = this.#resolveConfluent(initial)
     return state.groups.every(group => group.resolved) ? [outcomeOf(state)] : undefined
   }
 
-  /** Each member to whom the order of the rest does not matter is what it comes to. Only where nobody will answer anything. */
+  /**
+   * Advances each confluent group to its result and marks it as resolved. Its queue stays, for the other groups to
+   * receive. This is sound only while no member replies to a delivery, because a reply is a message that the confluence
+   * test did not consider; `#search` checks that.
+   */
   #resolveConfluent(state: RingState): RingState {
     const { groups, relation, monitors } = state
     const sequences = this.#pendingSequences(state)
@@ -68,7 +77,8 @@ export class RingSearch {
     const nextGroups = groups.map((group, i) => {
       const result = results[i]
       if (!result) return group
-      // What it says may make no difference to itself, and one to others: where nobody cares it has its turn now.
+      // The messages of a pending turn may vary with the order and matter to other members. The group is resolved only
+      // if they do not vary, or if all groups are confluent.
       const turnSequence = group.awaitsTurn ? this.#orders.onlySequence((sequences[i] as Sequence).slice(-1)) : []
       const sent = turnSequence ?? (allResolved ? (this.#templates.turn(group.template)?.sent ?? []) : undefined)
       if (!sent) return group
@@ -92,13 +102,16 @@ export class RingSearch {
     return { groups: nextGroups, relation: nextRelation, monitors: monitorState, order }
   }
 
-  /** By group, what each of it is still to be heard with, where nobody will answer anything. */
+  /**
+   * Returns the pending messages of each group: its queue, then the alternatives for what it sends in a pending turn.
+   * Returns `undefined` if a reply, a breach or a peer's empty turn may precede such a turn.
+   */
   #pendingSequences(state: RingState): readonly Sequence[] | undefined {
     const { groups } = state
     let sequences: readonly Sequence[] = groups.map(({ template, queue, awaitsTurn }) =>
       awaitsTurn ? [...queue, this.#orders.alternatives([this.#templates.turn(template)?.sent ?? []])] : queue,
     )
-    // What somebody says in its turn depends on what it has heard, and that on what others say in theirs.
+    // A turn depends on the messages received before it, which depend on other turns. This iterates to a fixpoint.
     for (;;) {
       const next: Sequence[] = []
       for (const [i, { template, queue, awaitsTurn }] of groups.entries()) {
@@ -117,7 +130,10 @@ export class RingSearch {
     return this.#search(initial, true) ?? (this.#search(initial, false) as readonly RingOutcome[])
   }
 
-  /** All ends there are. `undefined` when those who are through with the ring were said to be `ahead`, and somebody has an answer. */
+  /**
+   * Searches the interleavings breadth-first. With `resolveEarly`, confluent groups are resolved in every state, and
+   * the search returns `undefined` as soon as a member replies, because that invalidates the shortcut.
+   */
   #search(initial: RingState, resolveEarly: boolean): readonly RingOutcome[] | undefined {
     const normalise = (state: RingState) => canonical(resolveEarly ? this.#resolveConfluent(state) : state)
     const start = normalise(initial)
@@ -163,9 +179,12 @@ export class RingSearch {
     return classKey === undefined ? keyOf({ groups, relation, monitors, order }) : `${monitors} ${classKey}`
   }
 
-  /** What can happen next, or a breach. */
+  /**
+   * Yields the successors of a ring state, or the message of a breach in place of one. A turn is a step of its own only
+   * if it is dependent (`TurnReduction`). Otherwise it is fused with the delivery of its first message.
+   */
   *#successors(state: RingState): Generator<RingSuccessor | string> {
-    // Turns come first: of the ways to one end the plainest is told.
+    // Turns come first, because the first order found for an outcome is the one that a counterexample shows.
     for (const [i, { awaitsTurn }] of state.groups.entries())
       if (awaitsTurn && this.#turns.isDependent(state, i)) yield this.#steps.takeTurn(state, i).next
     for (const [i, { queue, awaitsTurn }] of state.groups.entries())
@@ -179,7 +198,7 @@ export class RingSearch {
   }
 }
 
-/** Of a course in which nobody cares for the order of the rest: they are heard as they come. */
+/** Completes a ring state in which the remaining order is irrelevant, by listing the queued messages group by group. */
 function outcomeOf(state: RingState): RingOutcome {
   const order = state.groups.flatMap(({ nodes, queue }) => nodes.flatMap(position => queue.map(() => position)))
   const drained = state.groups.map(group => ({ ...group, queue: [], resolved: true }))

@@ -3,19 +3,28 @@ import { equalNumbers, packed } from '../tables/packing.ts'
 import { canonicalOrder, encode, type Group, mergeGroups } from './counter-state.ts'
 import { ownTurn, type Senders, type Sequence } from './delivery-orders.ts'
 
-/** Members of a ring on its way. `block` is the group of the ring's beginning that they were in, and `who` their places in it. */
+/**
+ * A group of members during the deliveries of a ring. Here `block` is the index of the group that they belonged to when
+ * the deliveries began, and `nodes` holds their positions in the ring.
+ */
 export interface RingGroup extends Group {
-  /** What each of them is still to be heard with, oldest first. */
+  /** The payloads that each of these nodes has multicast and that are not delivered yet, oldest first. */
   readonly queue: readonly number[]
-  /** Their turn to speak is still to come. */
+  /** These nodes have not taken their turn yet. */
   readonly awaitsTurn: boolean
-  /** By bucket of the template at the beginning, where those of it who are not in the ring are now; -1 for nobody. */
+  /** Maps each bucket of the initial template to the bucket that its nodes outside the ring are in now, or to -1. */
   readonly outsiders: readonly number[]
-  /** It does not matter to them any more in which order they hear the rest: they are already what they come to. */
+  /**
+   * All remaining delivery orders give these nodes the same result, and `template` already is that result. Later
+   * deliveries skip the group.
+   */
   readonly resolved: boolean
 }
 
-/** A ring between its installation and the last delivery. */
+/**
+ * A ring between its installation and its last delivery. `relation` is as in `CounterState`, and `order` lists the
+ * turns and deliveries so far.
+ */
 export interface RingState {
   readonly groups: readonly RingGroup[]
   readonly relation: readonly (readonly number[])[]
@@ -23,7 +32,10 @@ export interface RingState {
   readonly order: RingOrder
 }
 
-/** These among the speakers, at the place that is given back; -1 for those with nothing to say. */
+/**
+ * Adds an entry to `senders`, merging it with one of equal bucket and queue. Returns its index, or -1 if its queue is
+ * empty.
+ */
 function addSenders(senders: Senders[], entry: Senders): number {
   if (entry.queue.length === 0) return -1
   const index = senders.findIndex(({ bucket, queue }) => bucket === entry.bucket && equalNumbers(queue, entry.queue))
@@ -36,8 +48,8 @@ function addSenders(senders: Senders[], entry: Senders): number {
 type RingGroups = Pick<RingState, 'groups' | 'relation'>
 
 /**
- * Which others a member of a group is still to hear, by the classes that it knows them by; and the place of each group among these.
- * By group, `words` are what each of it is heard with.
+ * Returns the peers from which a node of group `index` has yet to receive, counted by bucket and queue. `sequences`
+ * holds the pending messages of each group. `senderIndex` maps each group to its entry in `senders`, or to -1.
  */
 export function peerSenders(
   { groups, relation }: RingGroups,
@@ -54,8 +66,8 @@ export function peerSenders(
 }
 
 /**
- * The same with what it says itself; and its turn where that is to come, before or after it is heard with what it has said
- * already.
+ * Extends `peerSenders` with the node's own messages. If its turn is pending, the turn is a separate sender, so it may
+ * come before or after the delivery of the messages that the node has already queued.
  */
 export function allSenders(
   state: RingGroups,
@@ -69,7 +81,7 @@ export function allSenders(
   return found
 }
 
-/** Whom a member of a group may have heard before its turn to speak. */
+/** Returns the senders whose messages a node can receive before its turn: its peers, and its own queue. */
 export function sendersBeforeTurn(
   state: RingGroups,
   index: number,
@@ -80,7 +92,7 @@ export function sendersBeforeTurn(
   return found
 }
 
-/** The course with the first of a group in a group of its own. */
+/** Splits the first node of a group off into a group of its own, whose index is `sender`. */
 export function isolateFirst(
   { groups, relation }: RingState,
   index: number,
@@ -91,7 +103,7 @@ export function isolateFirst(
   return { ...split, sender: groups.length }
 }
 
-/** The first so many of a group become one of their own, the last of all groups. */
+/** Moves the first `count` nodes of a group into a new group, which is appended to the others. */
 export function splitOff<G extends Group>(
   groups: readonly G[],
   relation: readonly (readonly number[])[],
@@ -112,6 +124,7 @@ export function splitOff<G extends Group>(
   }
 }
 
+/** Merges interchangeable groups and sorts the groups, so that symmetric ring states get the same key. */
 export function canonical({ groups, relation, monitors, order }: RingState): RingState {
   const merged = mergeGroups(groups, relation, (a, b) => {
     if (a.template !== b.template || a.block !== b.block || a.resolved !== b.resolved || a.awaitsTurn !== b.awaitsTurn)
@@ -127,7 +140,10 @@ export function canonical({ groups, relation, monitors, order }: RingState): Rin
   }
 }
 
-/** What tells the groups of a course apart besides their templates goes into the colour. */
+/**
+ * Hashes the ring-specific fields of a group into its `template`, so that `canonicalOrder` takes them into account. A
+ * collision can only make the order less canonical, because `keyOf` uses the real fields.
+ */
 function coloured(group: RingGroup): Group {
   let colour = group.template
   for (const value of [group.block, flagsOf(group), ...group.queue, -1, ...group.outsiders])
@@ -139,6 +155,7 @@ function flagsOf({ resolved, awaitsTurn }: RingGroup): number {
   return (resolved ? 1 : 0) + (awaitsTurn ? 2 : 0)
 }
 
+/** Returns the key of a ring state in a visited set. It omits the positions of the nodes and the order so far. */
 export function keyOf({ groups, relation, monitors }: RingState): string {
   const details = groups.flatMap(group => [flagsOf(group), group.queue.length, ...group.queue, ...group.outsiders])
   return packed([monitors, ...encode({ groups, relation }), ...details])

@@ -1,17 +1,20 @@
 import { packed } from '../tables/packing.ts'
 import { Interner } from '../tables/pairs.ts'
 
-/** How a node stands to a view that its component has installed, whose members have not heard all yet. */
+/** The status of a node with respect to an open ring, with its undelivered messages. */
 export interface RingStatus {
-  /** `absent`: it is a member and has not installed the view; `mute`: its turn to speak is still to come. */
+  /**
+   * `none`: the node is in no open ring. `member`: it has installed the view. `awaitsTurn`: it has installed the view,
+   * and its turn is pending. `absent`: it belongs to the ring, but has not installed the view.
+   */
   readonly phase: 'none' | 'member' | 'awaitsTurn' | 'absent'
-  /** What it is still to say to all, oldest first: payloads by their ids in `Templates`. */
+  /** The ids of the payloads that the node has multicast and that are not delivered yet, oldest first. */
   readonly queue: readonly number[]
 }
 
 const phases = ['none', 'member', 'awaitsTurn', 'absent'] as const
 
-/** Every standing by a small id; 0 where there is nothing to tell. */
+/** Interns ring statuses. Id 0 means no open ring and an empty queue. */
 export class RingStatuses {
   readonly #interned = new Interner<RingStatus>()
 

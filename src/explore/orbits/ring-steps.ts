@@ -3,12 +3,12 @@ import { isolateFirst, type RingGroup, type RingState } from './ring-state.ts'
 import type { LocalStep } from './template.ts'
 import type { Templates } from './templates.ts'
 
-/** `answered`: somebody said something to what it heard. */
+/** The state after one step in a ring. `replied` is set if a member multicast in response to a delivery. */
 export interface RingSuccessor extends RingState {
   readonly replied: boolean
 }
 
-/** What can happen in a ring on its way: a member has its turn to speak, or is heard. */
+/** The two transitions within a ring: a member takes its turn, or a message is delivered. */
 export class RingSteps {
   readonly #templates: Templates
 
@@ -16,7 +16,10 @@ export class RingSteps {
     this.#templates = templates
   }
 
-  /** The first of a group has its turn, and is then a group of its own, the `sender`; or a breach. */
+  /**
+   * The first node of a group takes its turn. It is split off into a group of its own, whose index is `sender`. `next`
+   * is the message of a breach if the step fails.
+   */
   takeTurn(state: RingState, index: number): { readonly next: RingSuccessor | string; readonly sender: number } {
     const { groups, relation, sender } = isolateFirst(state, index)
     const group = groups[sender] as RingGroup
@@ -40,7 +43,10 @@ export class RingSteps {
     return { next: successor, sender }
   }
 
-  /** The first of a group is heard with the first that it has to say, by all who take it; or a breach. */
+  /**
+   * Delivers the oldest queued message of the first node of a group to all groups that satisfy `receives`. Returns the
+   * message of a breach if a receiver fails.
+   */
   deliver(
     state: RingState,
     index: number,

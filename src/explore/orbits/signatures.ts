@@ -4,13 +4,13 @@ import { key, type List, type Rec, type SortedMap, type SortedSet, type Value } 
 import { namesNodes } from '../../lang/telling.ts'
 import { sketched } from '../reduce/renaming.ts'
 
-/** Told what a value says of a node, without naming any. */
+/** Receives one fact that a state holds about a node. The fact names no node, unless its value is not separable. */
 type VisitFact = (node: NodeId, fact: string) => void
 
 /**
- * What the state of a machine says of each node. Two nodes of which it says the same may be exchanged in it, and it stays as
- * it was: what is said of nodes one by one is all that is said. Where values speak of several nodes at once, a mark has
- * the node's own id, and nothing is the same.
+ * Visits every fact that the included variables of a machine hold about a node. The facts about one node form its
+ * signature, and swapping two nodes with equal signatures leaves the state unchanged. A value that is not separable
+ * puts each node's own id into its fact, so such nodes never have equal signatures.
  */
 export function visitSignatures(
   machine: AnyMachine,
@@ -33,7 +33,10 @@ export function visitSignatures(
   }
 }
 
-/** What a state says, without saying of whom: with the marks of each node, all there is to it but for names. */
+/**
+ * Describes the included variables with nodes reduced to `self` and `other`, where their shape is separable. Together
+ * with the signatures, this text determines the variables up to a renaming of nodes.
+ */
 export function anonymousText(machine: AnyMachine, state: MachineState, includes: FieldFilter, self: NodeId): string {
   const record = state as unknown as Record<string, Value>
   const anonymise = (node: NodeId) => (node === self ? 'self' : 'other')
@@ -87,7 +90,10 @@ function visitFacts(shape: Shape, value: Value, path: string, visit: VisitFact):
 
 const separableShapes = new WeakMap<Shape, boolean>()
 
-/** Whether a value of this shape says something of each node by itself. */
+/**
+ * Tests whether a value of this shape decomposes into facts about single nodes. A set of nodes does; a map from nodes
+ * to nodes does not.
+ */
 function isSeparable(shape: Shape): boolean {
   const cached = separableShapes.get(shape)
   if (cached !== undefined) return cached
@@ -116,7 +122,7 @@ function computeSeparable(shape: Shape, ancestors: readonly Shape[]): boolean {
   }
 }
 
-/** Every node that a value names. */
+/** Visits every node that occurs in a value. */
 export function visitNodes(shape: Shape, value: Value, visit: (node: NodeId) => void): void {
   if (!namesNodes(shape)) return
   switch (shape.kind) {

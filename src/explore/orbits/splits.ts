@@ -1,36 +1,43 @@
 /**
- * Where a node is that is down, and that may be anywhere: nobody sees on which side of a split it is before it starts, so its
- * block is chosen then. One that went down in one of several blocks stays there until everything is divided anew.
+ * The block of a node that is down and may be in any block. Its block has no effect until it starts, so the choice is
+ * delayed until then. A node that goes down in a partitioned network keeps its block until the network heals or all
+ * nodes are repartitioned.
  */
 export const anywhere = -1
 
-/** A group as far as a split concerns it. */
+/** The properties of a group that matter to a split. */
 export interface Divisible {
   readonly block: number
   readonly count: number
   readonly up: boolean
 }
 
-/** A way to divide groups: so many of each leave for block `leave`; those of a block who stay are in `stay` of it. */
+/**
+ * A split of the network. `counts[g]` nodes of group `g` move to block `leave`, and the others to `stay` of their
+ * block.
+ */
 export interface Split {
   readonly counts: readonly number[]
   readonly stay: (block: number) => number
   readonly leave: number
-  /** The block that is divided; without it, everybody. */
+  /** The block that is divided. If it is absent, all nodes are repartitioned into two blocks. */
   readonly divides?: number
-  /** On a side on which nobody is up, somebody is down: one of this group, in this block from now on. */
+  /**
+   * Neither side of a split may be empty. For each side that would be, one node of `group`, which is down, is fixed in
+   * `block`.
+   */
   readonly witnesses: readonly { readonly group: number; readonly block: number }[]
 }
 
-/** The blocks there are. */
+/** Returns the blocks in ascending order, or block 0 if all nodes are `anywhere`. */
 export function blocksOf(groups: readonly Pick<Divisible, 'block'>[]): number[] {
   const found = new Set(groups.map(group => group.block).filter(block => block !== anywhere))
   return found.size === 0 ? [0] : [...found].sort((a, b) => a - b)
 }
 
 /**
- * All ways to split anew, one of those that differ by an exchange of nodes within a group or of the two sides: everybody into
- * two blocks, or one of the present blocks into two.
+ * Yields all splits, up to symmetry within groups and the exchange of the two sides. A split divides either all nodes
+ * or one existing block into two.
  */
 export function* splits(groups: readonly Divisible[]): Generator<Split> {
   const downGroups = groups.flatMap((group, g) => (group.up ? [] : [g]))
@@ -53,7 +60,7 @@ export function* splits(groups: readonly Divisible[]): Generator<Split> {
     }
 }
 
-/** One of these groups for each of the sides. */
+/** Returns all ways to pick one node for each of the empty `sides`, from the groups in `from`. */
 function witnessChoices(
   groups: readonly Divisible[],
   from: readonly number[],
@@ -75,7 +82,10 @@ function witnessChoices(
   )
 }
 
-/** So many of each, perhaps of none; of a way and the one with the sides exchanged, the lesser. */
+/**
+ * Yields each vector of counts up to `sizes`, including zeros. Of a vector and its complement, it yields only the
+ * lexicographically smaller.
+ */
 function* bipartitions(sizes: readonly number[]): Generator<number[]> {
   const counts = sizes.map(() => 0)
   for (;;) {

@@ -17,8 +17,11 @@ import { Templates } from './templates.ts'
 import type { ChargeWork } from './work.ts'
 
 /**
- * States by number, each once for all those that differ by names of nodes, that know no less of an order of ids, and that have no
- * more left of any budget.
+ * The visited set of the search, with the parent and action of each state. States are numbered in order of insertion.
+ *
+ * A state is not added if a stored state subsumes it: the two are equal up to symmetry, except that the stored one has
+ * at least as much of every budget and no additional constraint on the id order. The stored state can then simulate
+ * every run of the new one, and it is no deeper, so shortest counterexamples are preserved.
  */
 export class StateStore {
   readonly templates: Templates
@@ -26,15 +29,18 @@ export class StateStore {
   readonly #parts: Parts
   readonly #bisimulation: Bisimulation
   readonly #encodings: string[] = []
-  /** By state, what is known of the order of its nodes. */
+  /** The constraints on the id order, for each state. */
   readonly #constraints: OrderConstraints[] = []
   readonly #budgets: (readonly number[])[] = []
   readonly #parents: number[] = []
   readonly #actions: number[] = []
   readonly #actionKinds: number[] = []
-  /** By all of a state but what is known of an order, and is left. */
+  /**
+   * The states, indexed by their encoding without the id order and the budgets. These are the candidates for
+   * subsumption.
+   */
   readonly #byShape = new Map<string, number[]>()
-  /** States whose ring lasts by what is still to come of them. */
+  /** The states with a final ring, indexed by pattern, monitor state and bisimulation class. */
   readonly #byBisimulationClass = new Map<string, number>()
   readonly #subsumed = new Set<number>()
   #characters = 0
@@ -56,7 +62,7 @@ export class StateStore {
     return this.#encodings.length
   }
 
-  /** What it holds, in bytes; an estimate. */
+  /** An estimate of the memory in use. */
   get bytes(): number {
     return 2 * this.#characters + 160 * this.count + 400 * this.templates.size + this.#parts.bytes
   }
@@ -65,7 +71,9 @@ export class StateStore {
     this.successors.begin(allowed(this.#parts.model.world), visit)
   }
 
-  /** Another state stands for this one, with no less of any budget and as short a way. */
+  /**
+   * Tests whether a state that was added later to the same level subsumes this one, so that it need not be expanded.
+   */
   isSubsumed(index: number): boolean {
     return this.#subsumed.has(index)
   }
@@ -85,19 +93,20 @@ export class StateStore {
   parent(index: number): number {
     return this.#parents[index] as number
   }
-  /** Which of its parent's actions led here first. */
+  /** Returns the index, among the actions of the parent, of the action that first reached a state. */
   action(index: number): number {
     return this.#actions[index] as number
   }
 
-  /** What kind of action that was; -1 of the first states. */
+  /** Returns the kind of that action, or -1 for an initial state. */
   actionKind(index: number): number {
     return this.#actionKinds[index] as number
   }
 
   /**
-   * The number of a state, which is added when none stands for it; `level` is the first of those with as short a way. States whose
-   * ring lasts stand for each other by what is still to come of them, unless their `sort` is another.
+   * Returns the number of a stored state that stands for `state`, and adds it if there is none. `levelStart` is the
+   * number of the first state at the same depth. A state with a final ring is also represented by a bisimilar state
+   * with the same `pattern`.
    */
   add(state: Orbit, parent: number, action: number, levelStart: number, actionKind: number, pattern = ''): number {
     const { counters } = this.canonical(state)
@@ -112,7 +121,7 @@ export class StateStore {
     return index
   }
 
-  /** The same for one that is canonical, and of which nothing is known but itself. */
+  /** Adds a canonical state unless it is subsumed, and marks the states of its own level that it subsumes. */
   #addCanonical(state: Orbit, parent: number, action: number, levelStart: number, actionKind: number): number {
     const { counters } = state
     const { shape, constraints, classOf } = separateIdOrder(counters)
@@ -140,7 +149,10 @@ export class StateStore {
     return index
   }
 
-  /** The state that stands for this one; its nodes keep their names. Told of what it no longer knows of their order. */
+  /**
+   * Returns the canonical representative of a state. The nodes keep their indices, so a caller can follow them.
+   * `onDropped` receives each redundant constraint that is removed from the id order.
+   */
   canonical(state: Orbit, onDropped?: (constraint: DroppedConstraint) => void): Orbit {
     const { groups, relation } = betweenRings(this.templates, state.counters)
     const idOrder = reduceIdOrder({ groups, relation, idOrder: state.counters.idOrder }, onDropped)
@@ -149,6 +161,7 @@ export class StateStore {
   }
 }
 
+/** Tests whether `a` has at least as much of every budget as `b`. A negative amount means unlimited. */
 function dominates(a: readonly number[], b: readonly number[]): boolean {
   return a.every((amount, i) => amount < 0 || ((b[i] as number) >= 0 && amount >= (b[i] as number)))
 }

@@ -3,13 +3,13 @@ import { ifOrderDecided } from './id-order.ts'
 import type { LocalStep } from './template.ts'
 
 interface LoggedStep {
-  /** The template it is from. */
+  /** The id of the source template. */
   readonly from: number
   readonly compute: () => readonly LocalStep[]
   readonly results: readonly LocalStep[]
 }
 
-/** Steps from where something is forgotten: they are taken again when it is known that this may be more. */
+/** Logs the steps from templates with placeholders, so that they can be repeated when a domain grows. */
 export class StepLog {
   readonly #steps: LoggedStep[] = []
 
@@ -17,9 +17,9 @@ export class StepLog {
     this.#steps.push(step)
   }
 
-  /** Whether all steps from these templates come to what they came to before. */
+  /** Repeats the steps from the affected templates, and tests whether all give their logged results. */
   unchanged(isAffected: (from: number) => boolean): boolean {
-    // Steps may be added meanwhile, and have seen it all.
+    // Steps that are logged during this loop already use the grown domains, and need no repetition.
     const steps = this.#steps.filter(step => isAffected(step.from))
     return steps.every(({ compute, results }) => {
       const now = ifOrderDecided(compute)
@@ -32,7 +32,7 @@ function textOf(steps: readonly LocalStep[]): string {
   return steps.map(stepText).join('\n')
 }
 
-/** Each move once. */
+/** Removes duplicate steps. */
 export function distinctSteps(steps: readonly LocalStep[]): readonly LocalStep[] {
   if (steps.length < 2) return steps
   return [...new Map(steps.map(step => [stepText(step), step])).values()]

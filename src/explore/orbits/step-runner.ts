@@ -9,23 +9,23 @@ import type { DataAbstraction } from './data-abstraction.ts'
 import { cellsOf, type IdChoices, type IdOrderUse, OrderUndecided, permutationsOf, renamingBy } from './id-order.ts'
 import { type ChargeWork, costs } from './work.ts'
 
-/** A local state of one node, and what is known around it. Nodes by index, but in `ask` and what is chosen. */
+/** The source of a step: a local state with its slots and buckets, as in `Template`. */
 export interface StepSource {
   readonly local: number
   readonly slots: readonly AbstractSlot[]
   readonly buckets: readonly (readonly number[])[]
-  /** The bucket of the one who comes first; -1 while that is open. */
+  /** The bucket of the leader, or -1 while the leader is undecided. */
   readonly leader: number
 }
 
-/** The machines of a node, what of it is forgotten, and what of it has no meaning. */
+/** The node that takes a step, with its abstracted fields. `masked` resets variables outside the cone of influence. */
 export interface NodeContext {
   readonly node: number
   readonly fields: readonly AbstractedField[]
   readonly masked: Mask
 }
 
-/** Everything that a step comes to, for whatever is forgotten, and the nodes that it chose by their ids on the way. */
+/** The outcomes of a step under one order of ids, for all values of the placeholders, and the ids that it chose. */
 interface Run {
   readonly outcomes: readonly Outcome[]
   readonly chosen: readonly NodeId[]
@@ -35,13 +35,16 @@ type Cell = readonly number[]
 type InputUnder = (to: Rename) => LocalInput
 type Mask = (machine: number, state: MachineState) => MachineState
 
-/** The steps of the machines, also under other names of the nodes than those that a state has. */
+/**
+ * Runs the machines of a node on one input. To try another order of ids, it renames the nodes in the state and the
+ * input, runs the step, and renames the result back.
+ */
 export class StepRunner {
   readonly #parts: Parts
   readonly #abstraction: DataAbstraction
   readonly #choices: IdChoices
   readonly #idOrderUse: IdOrderUse | undefined
-  /** By node and outcome. */
+  /** The ids that each cached step chose, by node and index of the outcome. A cache hit does not run the step again. */
   readonly #chosen: (readonly NodeId[])[][]
   readonly #splitOn: AbstractSlot[] = []
   readonly #charge: ChargeWork
@@ -62,15 +65,17 @@ export class StepRunner {
     this.#chosen = parts.locals.map(() => [])
   }
 
-  /** What is forgotten that was looked at since this was asked last, and made a difference. */
+  /** Returns the slots whose values changed a result since the last call. */
   takeSplitOn(): readonly AbstractSlot[] {
     return this.#splitOn.splice(0)
   }
 
   /**
-   * All that an input comes to, for whatever is forgotten, in every order of the nodes. Throws `Unordered` where somebody is
-   * chosen, and it is open who comes first in the ring. Where the first is not among those of whom one is chosen, it stays open
-   * who is (`isOpen`), and the step is taken for each of them until another choice comes over it.
+   * Returns all outcomes of an input, for all values of the placeholders and all orders of ids in which the leader
+   * comes first. Throws `OrderUndecided` if the step chooses among several nodes and the leader is undecided.
+   *
+   * If the step chooses from a set without the leader, the chosen node is replaced by `openChoice`. Later steps are
+   * then run once for each bucket that it could be in, until another choice overwrites it.
    */
   outcomes(
     context: NodeContext,
@@ -91,11 +96,12 @@ export class StepRunner {
     })
   }
 
-  /** Somebody was chosen who is not the first of all, and it does not matter who, as long as nobody asks. */
+  /** Tests whether the chosen node of a local state is `openChoice`. */
   hasOpenChoice(node: number, local: number): boolean {
     return this.#chosenIn(node, local) === openChoice
   }
 
+  /** Runs a step under as many orders of ids as can change its outcome. */
   #outcomesByOrder(
     context: NodeContext,
     from: StepSource,
@@ -110,7 +116,7 @@ export class StepRunner {
     if (leader < 0) {
       const unrenamed = this.#run(context, from, inputUnder)
       if (unrenamed.chosen.length === 0) return unrenamed.outcomes
-      // The last of all nodes is only chosen where there is no other.
+      // If the node chooses itself even when it comes last, it was the only candidate, and the order is irrelevant.
       const selfLast = run([...others, self])
       if (selfLast.chosen.some(id => id - 1 !== self[0])) throw new OrderUndecided()
       return selfLast.outcomes
@@ -129,7 +135,10 @@ export class StepRunner {
     return { ...outcome, next: this.#withChosen(node, outcome.next, openChoice) }
   }
 
-  /** With `naming` it happens under those names; what comes of it has the names of before again. */
+  /**
+   * Runs a step under a renaming of the nodes, and renames its outcomes back. A state without placeholders uses the
+   * step cache of `Locals`; any other is evaluated by case splitting.
+   */
   #run(
     { node, fields, masked }: NodeContext,
     { local, slots }: StepSource,
@@ -171,7 +180,7 @@ export class StepRunner {
             part.effects.flatMap(effect => (effect.kind === 'emit' ? [effect.signal] : [])),
           )
           const signals = step.effects.flatMap(({ effect }) => (effect.kind === 'emit' ? [effect.signal] : []))
-          // Whatever else has got hold of something forgotten is asked for its key.
+          // Computing the keys forces a case split on any abstract set that has escaped into a signal.
           emitted.forEach(key)
           return restore => {
             const restored = restore(next)
@@ -210,7 +219,7 @@ export class StepRunner {
     return machines[at] && (state as unknown as Record<string, NodeId>)[this.#idOrderUse?.field ?? '']
   }
 
-  /** The local state in which somebody else was chosen. */
+  /** Returns the local state with another value for the chosen node. */
   #withChosen(node: number, local: number, chosen: NodeId): number {
     const locals = this.#parts.locals[node] as Locals
     const current = locals.states.at(local)
@@ -241,7 +250,10 @@ function outcomeKey({ next, breach, signals, emitted }: Outcome): string {
   return `${next} ${breach} ${signals.map(key).join()} ${emitted.map(key).join()}`
 }
 
-/** Runs with each cell before all others of those of which one is chosen; with all orders, where more than one is. */
+/**
+ * Returns runs in which each cell with a candidate is chosen once: the chosen cell is moved to the end until a choice
+ * repeats. If a run does not choose exactly once, all permutations of the cells are run instead.
+ */
 function everyChoice(cells: readonly Cell[], first: Run, run: (cells: readonly Cell[]) => Run): readonly Run[] {
   const runs: Run[] = []
   const seen: Cell[] = []
@@ -256,7 +268,7 @@ function everyChoice(cells: readonly Cell[], first: Run, run: (cells: readonly C
 }
 
 const identity: Rename = node => node
-/** Stands for a node that was chosen, it is open which; no node has this id. */
+/** Stands for a chosen node that is not the leader and is otherwise unknown. No node has this id. */
 const openChoice: NodeId = 0
 
 function inverse(to: Rename, n: number): Rename {

@@ -25,7 +25,10 @@ import type { RingStatuses } from './ring-status.ts'
 import { anywhere, blocksOf, splits } from './splits.ts'
 import type { Templates } from './templates.ts'
 
-/** The enabled actions of a state, one of those that differ by an exchange of nodes alone. */
+/**
+ * The transition relation on orbits. One node of each group acts for the whole group, which is sound because the
+ * actions of the others lead to symmetric states.
+ */
 export class Successors {
   readonly #parts: Parts
   readonly #model: ClosedModel
@@ -41,7 +44,10 @@ export class Successors {
     this.#membership = new MembershipChanges(templates, ringOutcomes, statuses, parts.model)
   }
 
-  /** The first states: every node is down, or, in a world without restarts, all have started and heard each other. */
+  /**
+   * Visits the initial states. With `restarts`, all nodes are down. Without, all have started and completed their first
+   * ring, and each outcome of that ring is an initial state.
+   */
   begin(budgets: readonly number[], visit: Visit): void {
     const { roles } = this.#templates
     const startDown = this.#model.world.faults.restarts > 0
@@ -69,17 +75,20 @@ export class Successors {
     for (const formed of this.#membership.formCompletely(draft, 0)) this.#emit(visit, action, formed)
   }
 
-  /** Some ring is open: nothing is judged. */
+  /** Tests whether some ring is open. Properties are not evaluated in such a state. */
   isOpen({ counters }: Orbit): boolean {
     return counters.groups.some(group => this.#membership.isOpen(group))
   }
 
-  /** All nodes are in one ring, which nothing that is left changes. */
+  /** Tests whether all nodes are in one ring that no remaining fault or command can change. */
   isFinal(state: Orbit): boolean {
     return this.#membership.isFinal(state)
   }
 
-  /** Told of each enabled action with the state after it, in the names of the state before. Yields now and then. */
+  /**
+   * Visits each enabled action with its successor, in a deterministic order. A node that has announced that it leaves
+   * does so before anything else happens. The generator yields regularly, so that the caller can check its limits.
+   */
   *expand(state: Orbit, visit: Visit): Generator<void> {
     const { groups } = state.counters
     const leavers = [...groups.keys()].filter(g => this.#templates.at((groups[g] as Group).template).leaves)
@@ -119,7 +128,10 @@ export class Successors {
     }
   }
 
-  /** One node of a group takes an input of its own, and what it says is heard in its component. */
+  /**
+   * One node of group `g` takes a timer or a command. Its messages are delivered in its ring, or queued if the ring is
+   * open. If the result depends on the leader, the step is taken for each possible leader.
+   */
   #step(state: Orbit, g: number, input: number, action: PendingAction, budgets: readonly number[], visit: Visit): void {
     if (this.#tryStep(state, g, input, action, budgets, visit)) return
     const { counters } = state
@@ -130,7 +142,7 @@ export class Successors {
           throw new OrderUndecided()
   }
 
-  /** False where it depends on who comes first in the ring, which is open. */
+  /** Visits the successors of a step and returns true, or returns false if they depend on an undecided leader. */
   #tryStep(
     state: Orbit,
     g: number,
@@ -170,6 +182,7 @@ export class Successors {
     return true
   }
 
+  /** Visits the crash and the reboot of a node that is up, or the start of one that is down in each possible block. */
   #faults(state: Orbit, g: number, { template }: Group, visit: Visit): void {
     const { up } = this.#templates.at(template)
     const crash = up ? spent(state.budgets, places.crashes) : undefined
@@ -189,7 +202,7 @@ export class Successors {
     }
   }
 
-  /** One of a group goes down, by itself or not, and comes back at once where it reboots. */
+  /** One node of group `g` crashes, leaves or reboots, and the nodes that are then up in its block form a new ring. */
   #goDown(state: Orbit, g: number, kind: number, budgets: readonly number[], visit: Visit): void {
     const { counters, node, at } = isolateNode(state.counters, g)
     const { block, template } = counters.groups[at] as Group
@@ -207,7 +220,7 @@ export class Successors {
     }
   }
 
-  /** The ring that is open in a block is given up, if there is one: its members go on together, but for one group that is down. */
+  /** Interrupts the open ring of a block, if it has one. Its members continue together, except for the group `down`. */
   #interruptOpenRing(draft: Draft, block: number, down = -1): readonly Draft[] {
     const { groups } = draft.counters
     if (this.#model.world.faults.abandoned === 0) return [draft]
@@ -217,7 +230,7 @@ export class Successors {
     return members.length === 0 ? [draft] : this.#membership.interrupt(draft, members, i => (i === down ? -1 : 0))
   }
 
-  /** Who is up in this block has a new ring, since somebody came or went. */
+  /** Forms the new ring of a block after a node has started or gone down, and visits the results. */
   #formRing(action: PendingAction, draft: Draft, block: number, visit: Visit): void {
     const successors = draft.breach === undefined ? this.#membership.form(draft, block) : [draft]
     for (const successor of successors) this.#emit(visit, action, successor)
@@ -235,6 +248,7 @@ export class Successors {
     }
   }
 
+  /** Visits every split of the network and, if it is partitioned, its healing. */
   *#network(state: Orbit, visit: Visit): Generator<void> {
     const { n } = this.#parts
     if (n === 1 || this.#model.world.faults.partitions === 0) return
@@ -258,7 +272,10 @@ export class Successors {
     }
   }
 
-  /** The network is now another: components that were not there before install their views. */
+  /**
+   * Changes the blocks to those of `counters`. Open rings whose members change are interrupted, and each block with new
+   * members forms a ring.
+   */
   #changeNetwork(
     previous: Orbit,
     counters: CounterState,
@@ -275,7 +292,7 @@ export class Successors {
     for (const block of blocksOf(counters.groups)) {
       const members = this.#membership.members(counters, block)
       if (members.length === 0) continue
-      // All of a group were in one block.
+      // All nodes of a new group come from one old block, so its first node identifies that block.
       const [only, ...others] = members.map(i => blockOf[(counters.groups[i] as Group).nodes[0] as number] as number)
       const fromOneBlock = others.every(one => one === only)
       if (fromOneBlock && countUp(previous.counters, only as number) === countUp(counters, block))
@@ -299,7 +316,7 @@ export class Successors {
       })
     }
     for (const block of changed) {
-      // Each of them has many ends of its own; the last ones are told apart when they are added.
+      // Outcomes multiply across blocks, so duplicates are removed before each ring. The store removes the last ones.
       drafts = distinctDrafts(drafts)
       extend(draft => this.#membership.form(draft, block))
     }
@@ -307,7 +324,7 @@ export class Successors {
     for (const draft of drafts) this.#emit(visit, taken, draft)
   }
 
-  /** What the members of open rings said is heard by all of them, where they all have installed the view. */
+  /** Completes each open ring whose members have all installed the view. */
   #completions(state: Orbit, visit: Visit): void {
     if (!this.isOpen(state)) return
     const { counters, monitors, budgets } = state
@@ -331,7 +348,9 @@ export class Successors {
     return this.#parts.start[this.#templates.firstNode(this.#templates.at(template).role)] as number
   }
 
-  /** In which bucket of the first of a role those of another are, when it has just come to be. */
+  /**
+   * Returns the bucket in which a node of role `i` initially has the other nodes of role `j`, or -1 if there are none.
+   */
   #initialBucket({ template }: Group, roles: readonly (readonly number[])[], i: number, j: number): number {
     const others = (roles[j] as readonly number[]).filter(one => one !== this.#templates.firstNode(i))
     const { buckets } = this.#templates.at(template)

@@ -8,7 +8,10 @@ import { toldApart } from '../model/told-apart.ts'
 import { classesOf } from '../reduce/classes.ts'
 import type { IdOrderUse } from './id-order.ts'
 
-/** Which nodes of a world of views are alike, or why that says nothing: `telling`. */
+/**
+ * Decides statically whether counter abstraction applies to a model. Returns its symmetry, or the `obstacles` that rule
+ * it out. Some asymmetries show only during the search, which then throws `NotSymmetric`.
+ */
 export function symmetryOf(
   model: TModel,
   closed: ClosedModel,
@@ -37,8 +40,8 @@ export function symmetryOf(
 }
 
 /**
- * What is done with the order of ids, where that is no more than choosing the first of several, or the last. All nodes are
- * alike then: any order of them will do.
+ * Checks that the machines use the order of ids in one way only: they assign the lowest (or highest) of a set of nodes
+ * to one field, and only test that field. All nodes must then form one role, so that any assignment of ids is possible.
  */
 function idOrderUseOf(
   machines: readonly TMachine[],
@@ -59,11 +62,11 @@ function idOrderUseOf(
     : { idOrderUse: { op: first.op, machine: first.machine, field: first.field }, obstacles }
 }
 
-/** Nodes that are alike, and what of their machines makes no difference. */
+/** The symmetry of a model. `idle` returns the variables of a machine that are outside the cone of influence. */
 export interface Symmetry {
-  /** Every node is in one, by index. */
+  /** A partition of the node indices into classes of interchangeable nodes. */
   readonly roles: readonly (readonly number[])[]
   readonly idle: (machine: AnyMachine) => ReadonlySet<string>
-  /** What their machines do with the order of ids, if anything; then all nodes are in one role. */
+  /** How the machines use the order of ids, if they do. All nodes are then in one role. */
   readonly idOrderUse?: IdOrderUse
 }

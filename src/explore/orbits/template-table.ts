@@ -8,13 +8,16 @@ import { slotsIn } from './data-abstraction.ts'
 import { visitSignatures } from './signatures.ts'
 import type { Template } from './template.ts'
 
+/** Interns templates: it maps each local state to its canonical form under the renaming of peers. */
 export class TemplateTable {
   readonly #parts: Parts
   readonly #roles: readonly (readonly number[])[]
   readonly #masks: Masks
   readonly #abstractedFields: readonly (readonly AbstractedField[])[]
   readonly #all: Template[] = []
-  /** By role, the template of a normal local state; and what any local state comes to: the template, and who is where. */
+  /**
+   * For each role, `#ids` maps a canonical local state and leader to its template. `#canonical` caches `canonicalise`.
+   */
   readonly #ids: readonly Map<number, number>[]
   readonly #canonical: readonly Map<number, { readonly id: number; readonly bucketOf: Int8Array }>[]
 
@@ -40,7 +43,13 @@ export class TemplateTable {
     return this.#all[id] as Template
   }
 
-  /** The template of a local state of the role's first node, with whom comes first in the ring, and which of its buckets each node is in. */
+  /**
+   * Returns the template of a local state of the role's first node, and the bucket in it of each node of that state.
+   * `leader` is a node index, or -1.
+   *
+   * Variables outside the cone of influence are reset, and the peers of each role are renamed in the order of their
+   * signatures. Peers with equal signatures are interchangeable, so the result does not depend on how ties are broken.
+   */
   canonicalise(role: number, local: number, leader: number): { readonly id: number; readonly bucketOf: Int8Array } {
     const key = (leader + 1) * 2 ** 26 + local
     const cached = this.#canonical[role]?.get(key)
@@ -62,7 +71,7 @@ export class TemplateTable {
     if (leader >= 0) signatures[leader] += ';!'
     const self = this.#firstNode(role)
     const bucketsByRole = this.#roles.map(members => bucketsOf(members, self, signatures))
-    // Everybody has the place in their role that the order of the marks gives.
+    // The peers of each role take the indices of that role in the order of their signatures.
     const renaming = [...signatures.keys()]
     for (const [r, buckets] of bucketsByRole.entries()) {
       const places = (this.#roles[r] as readonly number[]).filter(node => node !== self)
@@ -117,7 +126,7 @@ export class TemplateTable {
   }
 }
 
-/** The nodes of a role other than one by what is said of them, in the order of what that is. */
+/** Partitions the nodes of a role, except `self`, by signature. The buckets are sorted by signature. */
 function bucketsOf(members: readonly number[], self: number, signatures: readonly string[]): number[][] {
   const bySignature = new Map<string, number[]>()
   for (const node of members) {
@@ -130,7 +139,7 @@ function bucketsOf(members: readonly number[], self: number, signatures: readonl
   return [...bySignature].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, nodes]) => nodes)
 }
 
-/** Each once, ascending. */
+/** Sorts nodes in ascending order, and removes duplicates. */
 function sortedUnique(nodes: readonly number[]): readonly number[] {
   return [...new Set(nodes)].sort((a, b) => a - b)
 }

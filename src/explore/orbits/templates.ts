@@ -16,27 +16,30 @@ import type { BucketShift, LocalStep, Remapping, Template } from './template.ts'
 import { TemplateTable } from './template-table.ts'
 import type { ChargeWork } from './work.ts'
 
-/** Every local state that was met, without names, and the memory of all steps. */
+/**
+ * The local transition system on templates, which is built on demand and cached. A step is computed once for the first
+ * node of a role and one node of each bucket; by symmetry it holds for all of them.
+ */
 export class Templates {
   readonly roles: readonly (readonly number[])[]
   readonly roleOf: readonly number[]
   readonly #parts: Parts
   readonly #views: ViewShapes
-  /** By role, what a turn is to its first node; -1 for nothing. */
+  /** The input id of a turn for each role, or -1 if the role has no turns. */
   readonly #turnInputs: readonly number[]
   readonly #masks: Masks
   readonly #table: TemplateTable
   readonly #payloads: Payloads
   readonly #steps = new Map<number, readonly LocalStep[]>()
-  /** Of the same names, those that are `Unordered`. */
+  /** The keys, as in `#steps`, of the steps that threw `OrderUndecided`. */
   readonly #undecided = new Set<number>()
   readonly #installs = new Map<string, LocalStep>()
-  /** Whether a bucket of a step that was just taken has gone to several, who was meant and who was not apart. */
+  /** Set by `#shift` when the named nodes of a bucket, or its unnamed nodes, end in different buckets. */
   #isTorn = false
-  /** Of what comes to several things, what made the difference. */
+  /** For a step with several results, the slots whose values caused the difference. */
   readonly #splitOn = new WeakMap<readonly LocalStep[], readonly AbstractSlot[]>()
   readonly #abstraction: DataAbstraction
-  /** By role, what is forgotten. */
+  /** The abstracted fields of each role, within the cone of influence. */
   readonly #abstractedFields: readonly (readonly AbstractedField[])[]
   readonly #betweenRings: Remapping[] = []
   readonly #log = new StepLog()
@@ -87,19 +90,22 @@ export class Templates {
     return this.#parts.locals[this.firstNode(role)] as Locals
   }
 
-  /** The node that stands for a role. */
+  /** Returns the index of the node that stands for a role. */
   firstNode(role: number): number {
     return (this.roles[role] as readonly number[])[0] as number
   }
 
-  /** The template of a node that has not started. */
+  /** Returns the template of a node that has never started. */
   down(role: number): number {
     return this.#table.canonicalise(role, this.locals(role).down(), -1).id
   }
 
   // ---------------------------------------------------------------- steps
 
-  /** `start`, a timer, or an operator's input: an input of the role's first node that names nobody. */
+  /**
+   * Takes an input that names no node: the start, a timer, a turn or a command. `input` is its id at the role's first
+   * node.
+   */
   take(id: number, input: number): LocalStep {
     return this.#cachedSingle(id, 0, input, () => {
       const locals = this.locals(this.at(id).role)
@@ -109,7 +115,7 @@ export class Templates {
     })
   }
 
-  /** Its turn to speak in a new ring; `undefined` where nodes of its role have none. */
+  /** Takes the node's turn. Returns `undefined` if its role has no turns. */
   turn(id: number): LocalStep | undefined {
     const input = this.#turnInputs[this.at(id).role] as number
     return input < 0 ? undefined : this.take(id, input)
@@ -124,8 +130,8 @@ export class Templates {
   }
 
   /**
-   * A payload arrives from a node of this bucket, or from the node itself: all that this may come to, for whatever is
-   * forgotten; and the only thing, where nothing is.
+   * Delivers a payload from a node of `bucket`, which is 0 for the node itself. There are several results if they
+   * depend on an abstracted value or on a choice by id.
    */
   deliverAll(id: number, bucket: number, payload: number): readonly LocalStep[] {
     return this.#cached(id, bucket + 2, payload, () => {
@@ -139,12 +145,12 @@ export class Templates {
     })
   }
 
-  /** The same where nothing is forgotten. */
+  /** Like `deliverAll`, for callers that need a unique result; see `#single`. */
   deliver(id: number, bucket: number, payload: number): LocalStep {
     return this.#single(this.deliverAll(id, bucket, payload))
   }
 
-  /** A view is installed: so many of each bucket are in it, and the node itself. */
+  /** Installs a view that contains the node itself and `counts[b]` nodes of each other bucket `b`. */
   install(id: number, counts: readonly number[]): LocalStep {
     const key = `${id} ${counts}`
     const cached = this.#installs.get(key)
@@ -161,11 +167,15 @@ export class Templates {
     return step
   }
 
-  /** Where nothing that is forgotten may make a difference. */
+  /** Returns the unique result of a cached step. */
   #cachedSingle(id: number, category: number, input: number, compute: () => readonly LocalStep[]): LocalStep {
     return this.#single(this.#cached(id, category, input, compute))
   }
 
+  /**
+   * Returns the only result of a step. Several results refine the abstraction if a case split caused them, and
+   * otherwise throw `NotSymmetric`.
+   */
   #single(steps: readonly LocalStep[]): LocalStep {
     if (steps.length > 1) {
       const splitOn = this.#splitOn.get(steps) ?? []
@@ -175,23 +185,26 @@ export class Templates {
     return steps[0] as LocalStep
   }
 
-  /** What monitors come to that hear what a step emits. */
+  /** Returns the state of the monitors after the signals that a step emits. */
   monitorsAfter(before: number, { outcome: { emitted }, next }: LocalStep): number {
     const { monitors } = this.#parts
     return emitted.length === 0 || !monitors.some ? before : monitors.hear(before, this.selfOf(next), emitted)
   }
 
-  /** The id of the node that stands for a template. */
+  /** Returns the id of the node in whose terms a template is stored. */
   selfOf(id: number): NodeId {
     return this.firstNode(this.at(id).role) + 1
   }
 
-  /** What is forgotten by a node. */
+  /** Returns the abstracted fields of a node. */
   abstractedFieldsOf(node: number): readonly AbstractedField[] {
     return this.#abstractedFields[this.roleOf[node] as number] as readonly AbstractedField[]
   }
 
-  /** All that an input comes to, for whatever is forgotten, in every order of the nodes. Throws `Unordered`. */
+  /**
+   * Computes all distinct results of an input; see `StepRunner.outcomes`. `inputUnder` builds the input under a
+   * renaming of ids, and `isNamed` selects the nodes that it names.
+   */
   #run(id: number, inputUnder: (to: Rename) => LocalInput, isNamed: (node: number) => boolean): readonly LocalStep[] {
     const template = this.at(id)
     this.#runner.takeSplitOn()
@@ -199,7 +212,8 @@ export class Templates {
     const outcomes = this.#runner.outcomes(this.#contextOf(template.role), template, inputUnder, isNamed)
     const steps = distinctSteps(outcomes.map(outcome => this.#toStep(id, outcome, isNamed)))
     const splitOn = this.#runner.takeSplitOn()
-    // Of nodes that were alike, what is forgotten may have been one thing of one and another of another: no move says that.
+    // A `LocalStep` cannot express that equivalent nodes end in different buckets. If a case split may have caused
+    // that, refinement removes it.
     if (this.#isTorn) {
       if (splitOn.length > 0) this.#abstraction.refine(splitOn)
       throw new NotSymmetric('a step distinguishes nodes that it does not refer to')
@@ -213,7 +227,7 @@ export class Templates {
     return { node: this.firstNode(role), fields: this.#abstractedFields[role] as readonly AbstractedField[], masked }
   }
 
-  /** Somebody of this bucket comes first in the ring. */
+  /** Makes one node of `bucket` the leader. That node is the named one of the result. */
   withLeader(id: number, bucket: number): BucketShift {
     const key = id * 64 + bucket
     const cached = this.#withLeader.get(key)
@@ -232,7 +246,10 @@ export class Templates {
     return results
   }
 
-  /** Whether all steps come to the same now that these holes may be more than before. */
+  /**
+   * Tests whether all cached steps and abstractions still hold after domains have grown. An affected step that threw
+   * `OrderUndecided` has no result to compare, and counts as changed.
+   */
   stepsUnchanged(hasGrown: (slot: AbstractSlot) => boolean): boolean {
     const isAffected = (id: number) => this.at(id).slots.some(hasGrown)
     if ([...this.#undecided].some(key => isAffected(templateInKey(key))) || !this.#log.unchanged(isAffected))
@@ -244,7 +261,11 @@ export class Templates {
     })
   }
 
-  /** Between two rings: what nobody needs of the others is forgotten. Throws `Anew` when it has a new value. */
+  /**
+   * Abstracts a template at the end of a ring: it drops the leader, and uses the placeholders for between rings. Throws
+   * `AbstractionRefined` if that needs a value that was abstracted within the ring, and `NotSymmetric` if a choice by
+   * id is still open.
+   */
   betweenRings(id: number): Remapping {
     const cached = this.#betweenRings[id]
     if (cached) return cached
@@ -261,7 +282,7 @@ export class Templates {
     return { next, to: buckets.map(([first]) => bucketOf[first as number] as number) }
   }
 
-  /** The template of what `change` makes of a local state, and where the buckets are in that. */
+  /** Applies `change` to the state of a template, and drops the leader. `change` must not split a bucket. */
   mapped(id: number, change: (state: readonly MachineState[]) => readonly MachineState[]): Remapping {
     const { role, local, buckets } = this.at(id)
     const locals = this.locals(role)
@@ -274,7 +295,7 @@ export class Templates {
     return { next, to: buckets.map(([first]) => bucketOf[first as number] as number) }
   }
 
-  /** The local state without what is forgotten. */
+  /** Returns the local state with placeholders in its abstracted fields. */
   #abstracted(role: number, local: number, midRing: boolean): number {
     const fields = this.#abstractedFields[role] as readonly AbstractedField[]
     if (fields.length === 0) return local
@@ -284,6 +305,7 @@ export class Templates {
     return abstracted === current.state ? local : locals.adopt({ ...current, state: abstracted })
   }
 
+  /** Caches a step. `category` is 0 for `take`, 1 for a crash, and the sender's bucket plus 2 for a delivery. */
   #cached(id: number, category: number, input: number, compute: () => readonly LocalStep[]): readonly LocalStep[] {
     const key = (id * 64 + category) * maxInputs + input
     const cached = this.#steps.get(key)
@@ -299,6 +321,7 @@ export class Templates {
     }
   }
 
+  /** Abstracts and canonicalises the target of an outcome. A step that fails leaves the local state unchanged. */
   #toStep(id: number, outcome: Outcome, isNamed: (node: number) => boolean): LocalStep {
     const { role, local, buckets, leader } = this.at(id)
     const stopped = outcome.breach !== undefined || outcome.unhandled
@@ -312,7 +335,7 @@ export class Templates {
     return { next, ...this.#shift(id, bucketOf, isNamed), outcome, sent }
   }
 
-  /** By bucket, where those of it are now. */
+  /** Computes the new bucket of the named and the unnamed nodes of each old bucket. */
   #shift(id: number, bucketOf: Int8Array, isNamed: (node: number) => boolean): Pick<BucketShift, 'unnamed' | 'named'> {
     const { buckets } = this.at(id)
     const unnamed = new Int8Array(buckets.length).fill(-1)
@@ -331,7 +354,7 @@ const namesNoNode = () => false
 
 const maxInputs = 2 ** 20
 
-/** The template in the name of a step. */
+/** Extracts the template from a key of `#steps`. */
 function templateInKey(key: number): number {
   return Math.floor(key / maxInputs / 64)
 }

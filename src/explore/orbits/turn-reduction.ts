@@ -4,9 +4,9 @@ import type { LocalStep } from './template.ts'
 import type { Templates } from './templates.ts'
 
 /**
- * When members need their turns to speak. A turn that comes to the same before and behind something that is heard is put off behind
- * it: so each comes right before its member's first word is heard, or before something that would change what it says, or
- * what it comes to. Every end is still reached.
+ * A partial-order reduction for turns. A turn that commutes with every delivery that can come next is postponed. So a
+ * turn is taken only just before the delivery of its first message, or before a delivery that does not commute with it.
+ * Any other order can be rearranged into this form by swapping commuting steps, so no outcome is lost.
  */
 export class TurnReduction {
   readonly #templates: Templates
@@ -16,11 +16,11 @@ export class TurnReduction {
     this.#templates = templates
   }
 
-  /** Whether something that may be heard next makes a difference to the turn of a group. */
+  /** Tests whether some message that can be delivered next does not commute with the turn of group `index`. */
   isDependent({ groups, relation }: RingState, index: number): boolean {
     const { template, nodes, queue } = groups[index] as RingState['groups'][number]
     const [own] = queue
-    // What it said before its turn it hears as well.
+    // The node also receives the messages that it queued before its turn.
     if (own !== undefined && !this.#commutes(template, 0, own)) return true
     return groups.some((other, j) => {
       if (j === index && nodes.length === 1) return false
@@ -45,6 +45,10 @@ export class TurnReduction {
     return result
   }
 
+  /**
+   * Tests whether a turn and a delivery give the same template, buckets, messages and monitor state in both orders. A
+   * reply or a breach counts as dependent.
+   */
   #compare(template: number, bucket: number, payload: number): boolean {
     const [turnFirst, deliveryFirst] = [
       this.#templates.turn(template),
@@ -54,7 +58,7 @@ export class TurnReduction {
     const deliverySecond = this.#templates.deliver(turnFirst.next, turnFirst.unnamed[bucket] as number, payload)
     const turnSecond = this.#templates.turn(deliveryFirst.next)
     if (!turnSecond || repliesOrFails(deliverySecond) || turnSecond.outcome.breach !== undefined) return false
-    // To monitors neither order nor number matters.
+    // The monitors ignore the order and number of signals, so it suffices to compare from their initial state.
     const monitorsOf = (steps: readonly LocalStep[]) =>
       steps.reduce((before, step) => this.#templates.monitorsAfter(before, step), 0)
     const through = (b: number, by: Int8Array) => (b < 0 ? b : (by[b] as number))

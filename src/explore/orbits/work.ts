@@ -1,8 +1,11 @@
 /**
- * Called now and then with what was done since, in units of some 20 microseconds of today's processors: limits of work are so the
- * same everywhere. May throw.
+ * Reports the work done since the last call, and may throw at a limit. A unit is about 20 microseconds on a current
+ * processor. Work is counted rather than timed, so that a limit stops a search at the same point on every machine.
  */
 export type ChargeWork = (cost: number) => void
 
-/** What parts of a search cost, in these units: a course for each pair of groups; to go on by one action from a state is one. */
+/**
+ * The costs, in units of work, of a pair of groups in a ring state, of an uncached local step, and of an uncached ring.
+ * The search also charges one unit each time `Successors.expand` yields.
+ */
 export const costs = { pair: 0.15, step: 5, ring: 10 } as const
