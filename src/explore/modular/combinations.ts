@@ -141,7 +141,9 @@ export class Combinations {
     })
     const separated = apart ? placed.findIndex(node => node.block === anywhere) : -1
     const groups = placed.map(({ variant, block }, i) => ({
-      ...{ template: variant.template, status: 0, nodes: [nodes[i] as number] },
+      template: variant.template,
+      status: 0,
+      nodes: [nodes[i] as number],
       block: i === separated ? placed.length : block,
     }))
     return {

@@ -248,7 +248,8 @@ export class OrbitSearch {
         const before = trace.steps[i - 1]?.next ?? trace.first
         const description = `${textOf(parts, before, step)}${step.why === undefined ? '' : ` (${step.why})`}`
         return {
-          ...{ action: i, text: step.breach === undefined ? description : `${description}: ${step.breach}` },
+          action: i,
+          text: step.breach === undefined ? description : `${description}: ${step.breach}`,
           changes: step.breach === undefined ? changesOf(parts, before, step.next) : [],
         }
       })

@@ -57,7 +57,12 @@ export class ConcreteStates {
     }
     result[parts.monitorAt] = monitors
     result[parts.surroundingsAt] = parts.world.id({
-      ...{ blocks: renumbered(blocks), cuts: [], left: budgets, paused: [], done: 0, open: [] },
+      blocks: renumbered(blocks),
+      cuts: [],
+      left: budgets,
+      paused: [],
+      done: 0,
+      open: [],
     })
     return result
   }

@@ -38,7 +38,9 @@ export function renamedEvent(
 ): RingEvent {
   const renamed = (nodes: readonly number[]) => nodes.map(to).sort((a, b) => a - b)
   return {
-    ...{ kind, members: renamed(members), order: renamedOrder(order, to) },
+    kind,
+    members: renamed(members),
+    order: renamedOrder(order, to),
     ...(absent && { absent: renamed(absent) }),
     ...(components && { components: components.map(renamed) }),
   }

@@ -162,7 +162,10 @@ function renamedAction(
   const moved: number[] = []
   for (const [i, block] of (blocks ?? []).entries()) moved[to(i)] = block
   return {
-    ...{ kind, node: to(node), arg, ...(blocks && { blocks: moved }) },
+    kind,
+    node: to(node),
+    arg,
+    ...(blocks && { blocks: moved }),
     ...(neighbour !== undefined && { neighbour: to(neighbour) }),
     events: events.map(event => renamedEvent(event, to)),
   }
@@ -199,7 +202,11 @@ export function replay(
   const steps = rest.map((action, index) => {
     const { arg, why, breach } = replayer.play(action)
     return {
-      ...{ action: index, kind: action.kind, node: action.node, arg, next: replayer.state.slice() },
+      action: index,
+      kind: action.kind,
+      node: action.node,
+      arg,
+      next: replayer.state.slice(),
       ...(why.length > 0 && { why: why.join('; ') }),
       ...(breach !== undefined && { breach }),
     }

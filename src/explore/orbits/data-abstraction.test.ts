@@ -148,7 +148,9 @@ describe('the abstraction of data about peers', () => {
     const learning = () => {
       const { abstraction, fields, abstracted } = abstractedState()
       return {
-        ...{ abstraction, fields, abstracted },
+        abstraction,
+        fields,
+        abstracted,
         learn: () => abstractState(abstraction, fields, state({ 1: [], 2: [] }), 1, false),
       }
     }

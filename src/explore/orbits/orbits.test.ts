@@ -68,15 +68,17 @@ describe('the search with counter abstraction', () => {
     'does not merge states of a final ring that timers distinguish (%s)',
     timer => {
       const choice: Voters = {
-        ...{ ...plain, timer, nodes: timer === 'tells' ? 3 : 2, world: 'partitions <= 1 restarts', first: false },
-        ...{
-          votes: 'most',
-          forgets: timer === 'tells',
-          notes: timer === 'tells' ? 'asked' : 'none',
-          answers: false,
-          durable: false,
-          special: false,
-        },
+        ...plain,
+        timer,
+        nodes: timer === 'tells' ? 3 : 2,
+        world: 'partitions <= 1 restarts',
+        first: false,
+        votes: 'most',
+        forgets: timer === 'tells',
+        notes: timer === 'tells' ? 'asked' : 'none',
+        answers: false,
+        durable: false,
+        special: false,
       }
       const source = votersText(choice)
       const closed = closedOf(source)
@@ -129,17 +131,20 @@ describe('the search with counter abstraction', () => {
 
   it('abstracts data about peers only where it affects no result', () => {
     const choice = {
-      ...({ nodes: 3, world: 'partitions', forgets: true, first: false, votes: 'size', timer: 'none' } as const),
-      ...({
-        answers: false,
-        durable: false,
-        special: false,
-        chooses: 'none',
-        early: false,
-        turns: false,
-        greets: false,
-      } as const),
-    }
+      nodes: 3,
+      world: 'partitions',
+      forgets: true,
+      first: false,
+      votes: 'size',
+      timer: 'none',
+      answers: false,
+      durable: false,
+      special: false,
+      chooses: 'none',
+      early: false,
+      turns: false,
+      greets: false,
+    } as const
     const counts = (['compared', 'asked', 'shown'] as const).map(notes => {
       const source = votersText({ ...choice, notes })
       return { notes, kept: storedStates(source), all: countOrbitsNaively(closedOf(source)) }
@@ -153,8 +158,19 @@ describe('the search with counter abstraction', () => {
 
   it('refuses a model in which a choice by id stays open after the ring', () => {
     const source = votersText({
-      ...{ ...plain, nodes: 3, world: 'partitions <= 1', forgets: true, first: false, votes: 'size' },
-      ...{ answers: false, durable: false, special: false, chooses: 'min', early: true, turns: false, greets: false },
+      ...plain,
+      nodes: 3,
+      world: 'partitions <= 1',
+      forgets: true,
+      first: false,
+      votes: 'size',
+      answers: false,
+      durable: false,
+      special: false,
+      chooses: 'min',
+      early: true,
+      turns: false,
+      greets: false,
     })
     expect(orbitsOf(source)).toMatchObject({ verdict: expect.any(String) })
     // The choice is made once, among the first two of three nodes, and is never overwritten.
@@ -185,8 +201,15 @@ describe('the search with counter abstraction', () => {
   it('stops at a limit while it expands a state', () => {
     const { model, closed } = modelOf(
       votersText({
-        ...{ nodes: 4, world: 'partitions <= 2 restarts', forgets: false, first: true, votes: 'sum', ...plain },
-        ...{ answers: true, durable: false, special: false },
+        nodes: 4,
+        world: 'partitions <= 2 restarts',
+        forgets: false,
+        first: true,
+        votes: 'sum',
+        ...plain,
+        answers: true,
+        durable: false,
+        special: false,
       }),
     )
     const { symmetry } = symmetryOf(model, closed)
@@ -208,16 +231,16 @@ describe('the search with counter abstraction', () => {
   it('reports its findings at every state limit', () => {
     const { model, closed } = modelOf(
       votersText({
-        ...{ nodes: 3, world: 'partitions <= 1 operator Add at any node <= 1 faults <= 1 abandoned <= 1', ...plain },
-        ...{
-          forgets: true,
-          first: false,
-          votes: 'size',
-          answers: false,
-          durable: true,
-          special: false,
-          notes: 'shown',
-        },
+        nodes: 3,
+        world: 'partitions <= 1 operator Add at any node <= 1 faults <= 1 abandoned <= 1',
+        ...plain,
+        forgets: true,
+        first: false,
+        votes: 'size',
+        answers: false,
+        durable: true,
+        special: false,
+        notes: 'shown',
       }),
     )
     const { symmetry } = symmetryOf(model, closed)

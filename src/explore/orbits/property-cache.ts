@@ -38,12 +38,10 @@ export class PropertyCache {
     const { groups, relation } = state.counters
     const observed = groups.map(group => this.observe(group.template))
     const projected = groups.map((group, g) => ({
-      ...{
-        template: (observed[g] as ObservedTemplate).id,
-        nodes: group.nodes,
-        block: reads.network ? group.block : 0,
-        status: 0,
-      },
+      template: (observed[g] as ObservedTemplate).id,
+      nodes: group.nodes,
+      block: reads.network ? group.block : 0,
+      status: 0,
     }))
     const signatures = relation.map((row, i) =>
       row.map(b => (b < 0 ? b : ((observed[i] as ObservedTemplate).signatures[b] as number))),

@@ -103,7 +103,8 @@ export class Replayer {
     const why = events.filter(event => event.kind !== 'interrupted').map(one => this.#playEvent(one))
     this.#storeSurroundings()
     return {
-      ...{ arg: input, why: [...interruptions, ...why].flatMap(one => one ?? []) },
+      arg: input,
+      why: [...interruptions, ...why].flatMap(one => one ?? []),
       ...(this.#breach !== undefined && { breach: this.#breach }),
     }
   }
@@ -244,11 +245,18 @@ export class Replayer {
     const { world, surroundingsAt, model } = this.#parts
     const { views } = model.world
     const open = this.#openByLowest().map(({ members, there }) => ({
-      ...{ members, there, pending: members.map(member => this.#queues[member] as readonly Value[]) },
+      members,
+      there,
+      pending: members.map(member => this.#queues[member] as readonly Value[]),
       mute: members.map((member, i) => there[i] === true && !!views && turnOf(views, this.#node(member)) !== undefined),
     }))
     this.state[surroundingsAt] = world.id({
-      ...{ blocks: this.#blocks, cuts: [], left: allowed(model.world), paused: [], done: 0, open },
+      blocks: this.#blocks,
+      cuts: [],
+      left: allowed(model.world),
+      paused: [],
+      done: 0,
+      open,
     })
   }
 

@@ -112,7 +112,11 @@ export class RingOutcomes {
     const queue = (i: number) => (i === sender ? step.sent : [])
     return this.#cached(members, [monitors, 4, sender, input], ring => {
       const groups = ring.groups.map((group, i) => ({
-        ...{ ...group, block: i, queue: queue(i), awaitsTurn: false, resolved: false },
+        ...group,
+        block: i,
+        queue: queue(i),
+        awaitsTurn: false,
+        resolved: false,
         ...(i === sender ? { template: step.next, outsiders: [...step.unnamed] } : this.#ownBuckets(group.template)),
       }))
       const relation = ring.relation.map((row, i) =>
@@ -208,8 +212,14 @@ export class RingOutcomes {
       monitorState = this.#templates.monitorsAfter(monitorState, step)
       const awaitsTurn = this.#templates.turn(step.next) !== undefined
       groups.push({
-        ...{ ...group, template: step.next, status: 0, block: i, awaitsTurn, resolved: false },
-        ...{ queue: [...queue, ...step.sent], outsiders: [...step.unnamed] },
+        ...group,
+        template: step.next,
+        status: 0,
+        block: i,
+        awaitsTurn,
+        resolved: false,
+        queue: [...queue, ...step.sent],
+        outsiders: [...step.unnamed],
       })
       relation.push(row.map(b => (b < 0 ? b : (step.named[b] as number))))
     }

@@ -90,7 +90,12 @@ function* attempt(
   const outcome = yield* search.run()
   const { store, generated, depth, bounded } = search
   return {
-    ...{ model: model.name, distinct: store.count, generated, depth, bytes: store.bytes, bounded },
+    model: model.name,
+    distinct: store.count,
+    generated,
+    depth,
+    bytes: store.bytes,
+    bounded,
     ...outcome,
     oneSided: coverage.oneSided(),
     coverage: coverage.counts,

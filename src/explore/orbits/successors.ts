@@ -256,7 +256,9 @@ export class Successors {
     const budgets = spent(state.budgets, places.partitions)
     if (budgets) {
       const divisible = groups.map(group => ({
-        ...{ block: group.block, count: group.nodes.length, up: this.#templates.at(group.template).up },
+        block: group.block,
+        count: group.nodes.length,
+        up: this.#templates.at(group.template).up,
       }))
       for (const split of splits(divisible)) {
         const { divides } = split

@@ -102,15 +102,13 @@ export class TemplateTable {
     const sorted = buckets.map(sortedUnique)
     const { up, leaves, state } = this.#locals(role).states.at(local)
     this.#all.push({
-      ...{
-        id,
-        role,
-        local,
-        up,
-        leaves,
-        buckets: sorted,
-        slots: slotsIn(this.#abstractedFields[role] as readonly AbstractedField[], state),
-      },
+      id,
+      role,
+      local,
+      up,
+      leaves,
+      buckets: sorted,
+      slots: slotsIn(this.#abstractedFields[role] as readonly AbstractedField[], state),
       leader: sorted.findIndex(bucket => bucket.includes(leader)),
     })
     this.#ids[role]?.set(key, id)
