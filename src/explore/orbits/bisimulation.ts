@@ -12,7 +12,7 @@ import type { Templates } from './templates.ts'
  * The class of a template. `signatures` holds, for each bucket, an id of all that properties can observe about its
  * nodes now or after any timers.
  */
-export interface BisimulationClass {
+interface BisimulationClass {
   readonly id: number
   readonly signatures: readonly number[]
 }

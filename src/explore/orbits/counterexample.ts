@@ -245,7 +245,7 @@ export function replaySimplified(
 }
 
 /** For each node, maps a condition, keyed by machine and site, to the truth values that it had on a trace. */
-export type ConditionValues = readonly ReadonlyMap<string, ReadonlySet<boolean>>[]
+type ConditionValues = readonly ReadonlyMap<string, ReadonlySet<boolean>>[]
 
 /** Replays a trace with empty step caches, so that every condition is evaluated again, and records the values. */
 export function conditionValuesOn({ parts, actions, firstOfRole }: ConcreteTrace): ConditionValues {

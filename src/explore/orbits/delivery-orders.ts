@@ -30,7 +30,7 @@ interface Delivery {
 }
 
 /** The state of a member after all pending messages, which is the same for every delivery order. */
-export interface ConfluentResult {
+interface ConfluentResult {
   readonly template: number
   /** Maps each initial bucket to the final bucket of its nodes that sent nothing, or to -1. */
   readonly silentBuckets: readonly number[]

@@ -11,7 +11,7 @@ export interface OrderConstraints {
  * A state, separated into its canonical form without the id order and the constraints of that order. The constraints
  * number the nodes consecutively through the groups of `shape`.
  */
-export interface SeparatedState {
+interface SeparatedState {
   readonly shape: CounterState
   readonly constraints: OrderConstraints
   /** Maps each node to the first node of its group in `shape`. Only the id order distinguishes nodes of one class. */

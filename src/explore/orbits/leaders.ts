@@ -3,7 +3,7 @@ import { isolateNode } from './counter-updates.ts'
 import type { Templates } from './templates.ts'
 
 /** A state in which the leader of a ring is decided. */
-export interface LeaderChoice {
+interface LeaderChoice {
   readonly counters: CounterState
   /** Maps each group to the group of the original state that it is all or part of. */
   readonly from: readonly number[]

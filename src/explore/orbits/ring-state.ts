@@ -51,7 +51,7 @@ type RingGroups = Pick<RingState, 'groups' | 'relation'>
  * Returns the peers from which a node of group `index` has yet to receive, counted by bucket and queue. `sequences`
  * holds the pending messages of each group. `senderIndex` maps each group to its entry in `senders`, or to -1.
  */
-export function peerSenders(
+function peerSenders(
   { groups, relation }: RingGroups,
   index: number,
   sequences: readonly Sequence[],

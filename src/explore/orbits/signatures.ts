@@ -50,7 +50,7 @@ export function anonymousText(machine: AnyMachine, state: MachineState, includes
   return `${includes('phase') ? (state.phase ?? '') : ''} ${fields.join()} ${timers}`
 }
 
-export type FieldFilter = (field: string) => boolean
+type FieldFilter = (field: string) => boolean
 
 function visitFacts(shape: Shape, value: Value, path: string, visit: VisitFact): void {
   if (!namesNodes(shape)) return

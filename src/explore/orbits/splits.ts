@@ -6,7 +6,7 @@
 export const anywhere = -1
 
 /** The properties of a group that matter to a split. */
-export interface Divisible {
+interface Divisible {
   readonly block: number
   readonly count: number
   readonly up: boolean

@@ -10,7 +10,7 @@ import { cellsOf, type IdChoices, type IdOrderUse, OrderUndecided, permutationsO
 import { type ChargeWork, costs } from './work.ts'
 
 /** The source of a step: a local state with its slots and buckets, as in `Template`. */
-export interface StepSource {
+interface StepSource {
   readonly local: number
   readonly slots: readonly AbstractSlot[]
   readonly buckets: readonly (readonly number[])[]
