@@ -199,9 +199,9 @@ function* assignments([first, ...others]: readonly Component[]): Generator<reado
   for (const own of product(ofRoles)) for (const rest of assignments(others)) yield [...own, ...rest]
 }
 
-function* product(
-  [first, ...others]: readonly (readonly (readonly PlacedNode[])[])[],
-): Generator<readonly PlacedNode[]> {
+function* product([first, ...others]: readonly (readonly (readonly PlacedNode[])[])[]): Generator<
+  readonly PlacedNode[]
+> {
   if (!first) {
     yield []
     return

@@ -108,9 +108,9 @@ export class Bisimulation {
   #timerEffect(template: number, input: number): TimerEffect | undefined {
     const step = ifSymmetric(() => this.#templates.take(template, input))
     if (step) return this.#stepEffect(step)
-    const [effect, ...others] = this.#templates.at(template).buckets.map((_, leader) =>
-      this.#timerEffectWithLeader(template, leader, input),
-    )
+    const [effect, ...others] = this.#templates
+      .at(template)
+      .buckets.map((_, leader) => this.#timerEffectWithLeader(template, leader, input))
     return effect && others.every(other => other && sameEffect(effect, other)) ? effect : undefined
   }
 

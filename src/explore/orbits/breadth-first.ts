@@ -129,7 +129,9 @@ export class OrbitSearch {
     store.begin((_action, next, stopped) => this.#visit(-1, count++, next, stopped))
     for (let from = 0, to = store.count; from < to; from = to, to = store.count) {
       if (
-        this.#mode === 'shortest' && this.#violations.size > 0 && this.#wanted.every(name => this.#violations.has(name))
+        this.#mode === 'shortest' &&
+        this.#violations.size > 0 &&
+        this.#wanted.every(name => this.#violations.has(name))
       )
         break
       if (this.depth >= this.#limits.depth) return this.#incomplete(`depth ${this.#limits.depth}`)

@@ -61,7 +61,9 @@ export function mergeGroups<G extends Group>(
     let first = j
     for (let i = 0; i < j && first === j; i++)
       if (
-        firstOf[i] === i && haveSameLabel(groups[i] as G, groups[j] as G) && areInterchangeable(i, j, groups, relation)
+        firstOf[i] === i &&
+        haveSameLabel(groups[i] as G, groups[j] as G) &&
+        areInterchangeable(i, j, groups, relation)
       )
         if (!idOrder || sameConstraints(i, j, idOrder)) first = i
     firstOf.push(first)

@@ -81,8 +81,8 @@ function linearExtension({ counters }: Orbit, names: readonly number[]): number[
         for (const node of lookUp(nodes, names)) predecessors[node]?.push(...lookUp(other.nodes, names))
   const order: number[] = []
   while (order.length < names.length) {
-    const next = predecessors.findIndex((earlier, i) =>
-      !order.includes(i) && earlier.every(node => order.includes(node)),
+    const next = predecessors.findIndex(
+      (earlier, i) => !order.includes(i) && earlier.every(node => order.includes(node)),
     )
     if (next < 0) throw new RangeError('the order of nodes is cyclic')
     order.push(next)

@@ -181,8 +181,8 @@ describe('the abstraction of data about peers', () => {
     expect(abstractState(abstraction, fields, midRing, 1, false)).toEqual(betweenRings)
     expect(() => abstraction.refine(slotsIn(fields, betweenRings))).toThrow(AbstractionRefined)
     expect(() => abstractState(abstraction, fields, midRing, 1, false)).toThrow(AbstractionRefined)
-    expect(
-      abstractState(abstraction, fields, state({ 1: [], 2: ['Calm'] }), 1, true),
-    ).toEqual(state({ 1: [], 2: ['Calm'] }))
+    expect(abstractState(abstraction, fields, state({ 1: [], 2: ['Calm'] }), 1, true)).toEqual(
+      state({ 1: [], 2: ['Calm'] }),
+    )
   })
 })

@@ -92,9 +92,9 @@ export class DeliveryOrders {
 
   /** Interns a set of sequences, and returns the queue entry that stands for any one of them. */
   alternatives(sequences: readonly Sequence[]): number {
-    const sorted = [
-      ...new Map(sequences.map(sequence => [packed(sequence), sequence])),
-    ].sort(([a], [b]) => (a < b ? -1 : 1))
+    const sorted = [...new Map(sequences.map(sequence => [packed(sequence), sequence]))].sort(([a], [b]) =>
+      a < b ? -1 : 1,
+    )
     const unique = sorted.map(([, sequence]) => sequence)
     return -2 - this.#alternatives.id(sorted.map(([key]) => `${key.length} ${key}`).join(), () => unique)
   }

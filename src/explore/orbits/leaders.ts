@@ -38,8 +38,8 @@ export function* leaderChoices(
 function orderWithLeader(counters: CounterState, leader: number, ring: readonly number[]): IdOrder {
   const all = [...counters.groups.keys()]
   const upToLeader = all.map(i => i === leader || isBefore(counters, i, leader))
-  const afterLeader = all.map(i =>
-    i !== leader && ring.some(m => m !== leader && (m === i || isBefore(counters, m, i))),
+  const afterLeader = all.map(
+    i => i !== leader && ring.some(m => m !== leader && (m === i || isBefore(counters, m, i))),
   )
   return all.map(i => all.map(j => isBefore(counters, j, i) || ((afterLeader[i] && upToLeader[j]) ?? false)))
 }

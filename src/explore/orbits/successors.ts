@@ -224,9 +224,9 @@ export class Successors {
   #interruptOpenRing(draft: Draft, block: number, down = -1): readonly Draft[] {
     const { groups } = draft.counters
     if (this.#model.world.faults.abandoned === 0) return [draft]
-    const members = this.#membership.members(draft.counters, block).filter(i =>
-      this.#membership.isOpen(groups[i] as Group),
-    )
+    const members = this.#membership
+      .members(draft.counters, block)
+      .filter(i => this.#membership.isOpen(groups[i] as Group))
     return members.length === 0 ? [draft] : this.#membership.interrupt(draft, members, i => (i === down ? -1 : 0))
   }
 

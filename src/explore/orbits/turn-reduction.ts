@@ -26,8 +26,7 @@ export class TurnReduction {
       if (j === index && nodes.length === 1) return false
       const [payload] = other.awaitsTurn && other.queue.length === 0 ? this.#sentInTurn(other.template) : other.queue
       return (
-        payload !== undefined &&
-        !this.#commutes(template, (relation[index] as readonly number[])[j] as number, payload)
+        payload !== undefined && !this.#commutes(template, (relation[index] as readonly number[])[j] as number, payload)
       )
     })
   }
@@ -67,8 +66,9 @@ export class TurnReduction {
       equalNumbers(turnFirst.sent, turnSecond.sent) &&
       through(turnFirst.unnamed[bucket] as number, deliverySecond.named) ===
         through(deliveryFirst.named[bucket] as number, turnSecond.unnamed) &&
-      deliveryFirst.unnamed.every((to, b) =>
-        through(to, turnSecond.unnamed) === through(turnFirst.unnamed[b] as number, deliverySecond.unnamed) || to < 0,
+      deliveryFirst.unnamed.every(
+        (to, b) =>
+          through(to, turnSecond.unnamed) === through(turnFirst.unnamed[b] as number, deliverySecond.unnamed) || to < 0,
       ) &&
       monitorsOf([turnFirst, deliverySecond]) === monitorsOf([deliveryFirst, turnSecond])
     )
