@@ -1,6 +1,6 @@
 import type { View } from '../model/closed.ts'
-import { neverFired } from '../results/coverage.ts'
 import { type Conclusion, type Finding, Limited, type Limits, type Progress } from '../results/report.ts'
+import { withoutViolation } from '../results/vacuity.ts'
 import { changesOf, textOf } from '../results/words.ts'
 import { rulingOf, viewOf } from '../state/judge.ts'
 import type { Space } from '../world/space.ts'
@@ -283,13 +283,10 @@ export class OrbitSearch {
   #conclude(): Conclusion {
     const findings = this.#findings()
     if (findings.length > 0) return { verdict: 'violated', findings, vacuous: [] }
-    const unseen = [...this.#unseen].map(({ role, cache }) => {
-      const { name, line, file } = cache.property
-      if (role === 'sometimes') return `sometimes ${name}`
-      return `a condition of always ${name.replace(/ \d+$/, '')} (${file}:${line})`
-    })
-    const vacuous = [...unseen, ...neverFired(this.#space)]
-    return { verdict: vacuous.length > 0 ? 'vacuous' : 'holds', findings, vacuous }
+    return withoutViolation(
+      this.#space,
+      [...this.#unseen].map(one => one.cache.property),
+    )
   }
 }
 
