@@ -68,8 +68,8 @@ interface Compared extends Demand {
 function demands(world: World, sites: readonly Site[], owed: boolean): Compared[] {
   const repaired = world.faults.size === 0
   const manual = world.setup.booth?.manual === true
-  // A manual grant has no lease, and so stays in a cluster whose member is down.
-  const hasGrant = (site: Site): boolean => site.machines.some(one => clusterAt(one)?.cib.tickets.has('shop'))
+  // A manual grant has no lease, and so stays in a cluster whose member is down. With `true` it is on standby.
+  const hasGrant = (site: Site): boolean => site.machines.some(one => clusterAt(one)?.cib.tickets.get('shop') === false)
   const actual = sites.find(site => ticketAt(site)?.granted ?? (manual && hasGrant(site)))
   const owner = repaired && !(manual && actual) ? rightfulOwner(sites, actual, owed) : actual
   return sites.flatMap(site =>
