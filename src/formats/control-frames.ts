@@ -77,6 +77,11 @@ export class Inbox {
     this.#hold(nothing, 0, 0, false)
   }
 
+  /** Its first bytes as text, which stay in it. */
+  peek(most: number): string {
+    return this.#held.toString('utf8', this.#from, Math.min(this.#to, this.#from + most))
+  }
+
   /** The next line, without its newline; `undefined` as long as none is there, or none of at most `longest` bytes. */
   line(longest: number): string | undefined {
     const found = this.#held.subarray(this.#searched, this.#to).indexOf(0x0a)

@@ -22,12 +22,13 @@ export async function streamBurst(target: Target, burst: Burst, ms: number, r: R
     const one = make()
     return Buffer.concat(Array(Math.ceil(Math.min(pipeline.requests, pipeline.bytes / one.length))).fill(one))
   })
+  const unfinished = Buffer.concat([request().subarray(0, 8), endless.subarray(0, longestJunk / 4)])
   let reached = 0
 
   function malformed(): Buffer {
     const damaged = Buffer.from(request())
     damaged[r.between(0, damaged.length - 1)] = r.between(0, 255)
-    return r.pick([damaged, junk.subarray(0, 2 ** r.between(4, 23)), endless, Buffer.alloc(65_536, '\n')])
+    return r.pick([damaged, unfinished, junk.subarray(0, 2 ** r.between(4, 23)), endless, Buffer.alloc(65_536, '\n')])
   }
 
   const behaviours: Readonly<Record<Burst, (socket: Socket, client: number) => void>> = {

@@ -6,6 +6,7 @@ import type { TicketConf } from '../../formats/booth/tickets.ts'
 import { readKeyFile } from '../../os/trust.ts'
 import { controlPath } from '../../runtime/control/control.ts'
 import { realClock } from '../../runtime/host/clock.ts'
+import { setHeapPolicy } from '../../runtime/host/garbage.ts'
 import { nodeBehind } from '../../runtime/resources/tools/installation.ts'
 import { revokeAt } from '../../runtime/tickets/clients/revoke-at.ts'
 import { memberMachines, ticketNode } from '../../runtime/tickets/configure.ts'
@@ -16,7 +17,6 @@ import { exitCodeOf, logger, ownOf, untilEnded } from '../shared/daemon.ts'
 import { loadBooth } from '../shared/load-booth.ts'
 import { handlerRunner } from './booth-handler.ts'
 import { boothServices } from './booth-services.ts'
-import { keepYoungGenerationSmall } from './engine.ts'
 import type { NodeOptions } from './options.ts'
 import { tlsOf } from './tls.ts'
 
@@ -24,7 +24,8 @@ const misuse = 4
 
 /** One member of a booth.conf, until it is stopped (0) or halts (1). */
 export async function run(options: NodeOptions): Promise<number> {
-  keepYoungGenerationSmall()
+  // A member never has much to compute.
+  setHeapPolicy('frugal')
   const conf = await loadBooth(options.config)
   if (!conf) return misuse
   if (conf.defaults.manual && conf.tickets.length === 0) return fail(`${conf.file}: there is no ticket`)

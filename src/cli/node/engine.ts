@@ -2,6 +2,7 @@ import { setFlagsFromString } from 'node:v8'
 import type { Expecting } from '../../../gen/cluster.ts'
 import type { Named } from '../../core/machine.ts'
 import type { Service } from '../../runtime/daemon/service.ts'
+import { setHeapPolicy } from '../../runtime/host/garbage.ts'
 
 /** What a function must have run before V8 optimises it, in bytes of its code. */
 const budgets = { usual: 67_584, idle: 8 * 67_584 } as const
@@ -15,19 +16,12 @@ const hasBudget = process.versions.node.startsWith('20.')
  */
 export async function loadFrugally<T>(load: () => Promise<T>): Promise<T> {
   setBudget(budgets.idle)
-  // V8 would let garbage grow to three times the live heap.
-  setFlagsFromString('--heap-growing-percent=50')
-  keepYoungGenerationSmall()
+  setFlagsFromString('--semi-space-growth-factor=1')
   try {
     return await load()
   } finally {
-    setFlagsFromString('--semi-space-growth-factor=2')
+    setHeapPolicy('usual')
   }
-}
-
-/** For a daemon that never has much to compute, such as a booth member: a flood of connections would else cost it 30 MB. */
-export function keepYoungGenerationSmall(): void {
-  setFlagsFromString('--semi-space-growth-factor=1')
 }
 
 /** A node that carries the traffic of applications or binds many satellites is not idle: there the larger budget costs a quarter more CPU a message. */

@@ -46,6 +46,16 @@ test('pipelined requests leave the event loop its turns, also when their answers
   }
 })
 
+test('a long line that is no object gets one error, and the next request is answered', async () => {
+  const socket = fresh()
+  open.push(await openControl(socket, served()))
+  let heard = ''
+  createConnection(socket)
+    .on('data', more => (heard += more))
+    .write(`${'a'.repeat(1_000_000)}{"do":"stop"}\n{"do":"status"}\n`)
+  await vi.waitFor(() => expect(heard).toBe('{"error":"a request must be an object","offset":0}\n{}\n'), 10_000)
+})
+
 test('large requests of several clients all arrive whole', async () => {
   const socket = fresh()
   open.push(

@@ -5,6 +5,7 @@ import { isMainThread } from 'node:worker_threads'
 import type { DeliveryParts } from '../../formats/control-frames.ts'
 import { checkTrusted, connectTrusted } from '../../os/trust.ts'
 import type { Json } from '../../trace/values.ts'
+import { countRequest } from '../host/garbage.ts'
 import { type Client, converse, longestLine, type Served } from './conversation.ts'
 import { Quota } from './quota.ts'
 
@@ -39,6 +40,7 @@ export async function openControl(path: string, served: Served): Promise<Control
   const quota = new Quota(longestLine)
   let last = 0
   const server = createServer(socket => {
+    countRequest()
     const number = ++last
     socket.on('close', () => clients.delete(number))
     clients.set(number, converse(socket, number, served, quota))

@@ -2,12 +2,14 @@ import type { Socket } from 'node:net'
 import { type DeliveryParts, FrameWriter, Inbox, longestFrame } from '../../formats/control-frames.ts'
 import type { Json } from '../../trace/values.ts'
 import { type BadRequest, type FramesRequest, type Request, readFrame, readRequest } from '../groups/request.ts'
-import { countGarbage, holdYoungGeneration } from '../host/garbage.ts'
+import { countGarbage, noteFlood } from '../host/garbage.ts'
 import { inSlice, sliceIsOver, turnHasTime } from '../host/slices.ts'
 import { type Consumer, longestTurn, type Quota } from './quota.ts'
 
 /** A CIB of 16 MiB as a JSON string; in bytes. */
 export const longestLine = 24 * 2 ** 20
+/** Longer lines, and longer frames, are large requests: the clients take turns in sending them. */
+const [shortLine, shortFrame] = [32 * 2 ** 10, 128 * 2 ** 10]
 /** A client that has left so much unread is told that it is slow; at four times as much it is dropped. In bytes. */
 const slowAt = 2 * 2 ** 20
 /** So many bytes of large messages do not count as unread. */
@@ -151,7 +153,7 @@ export function converse(socket: Socket, number: number, { answer, gone }: Serve
     if (inbox.size === 0) inbox.clear()
     const endless = way.endless()
     if (endless) hangUp(endless as unknown as Json)
-    else if (quota.mayRead(consumer, inbox.size)) socket.resume()
+    else if (inbox.size <= (framed ? shortFrame : shortLine) || quota.mayRead(consumer)) socket.resume()
     else socket.pause()
   }
 
@@ -163,7 +165,7 @@ export function converse(socket: Socket, number: number, { answer, gone }: Serve
 
   function continueLater(): void {
     // The traffic of applications comes in frames.
-    if (!framed) holdYoungGeneration()
+    if (!framed) noteFlood()
     busy = true
     socket.pause()
     inSlice(() => {
@@ -226,16 +228,28 @@ export function converse(socket: Socket, number: number, { answer, gone }: Serve
 
 function inLines(inbox: Inbox, write: (lines: string) => void): Way {
   let said = ''
+  /** A long line that does not begin like an object is not kept until its end. */
+  let skipped: { readonly answer: BadRequest; bytes: number } | undefined
   const text = (line: string) => {
     said += `${line}\n`
   }
   return {
     next: () => {
       const line = inbox.line(longestLine)
-      return line === undefined ? undefined : readRequest(line)
+      if (line !== undefined) {
+        const request = skipped?.answer ?? readRequest(line)
+        skipped = undefined
+        return request
+      }
+      if (!skipped && inbox.size > shortLine && /^\s*[^\s{]/.test(inbox.peek(64)))
+        skipped = { answer: { error: 'a request must be an object', offset: 0 }, bytes: 0 }
+      if (!skipped) return undefined
+      skipped.bytes += inbox.size
+      inbox.clear()
+      return undefined
     },
     endless: () =>
-      inbox.size > longestLine
+      inbox.size + (skipped?.bytes ?? 0) > longestLine
         ? { error: `a line is longer than ${longestLine} bytes`, offset: longestLine }
         : undefined,
     waiting: () => said.length,

@@ -3,6 +3,7 @@ import { createServer as createHttpServer, type IncomingMessage, type ServerResp
 import { type AddressInfo, createServer, isIP, isIPv6, type Socket } from 'node:net'
 import { canonicalAddress } from '../../formats/addresses.ts'
 import { type Clock, realClock } from '../host/clock.ts'
+import { countRequest } from '../host/garbage.ts'
 import { longestHead, onFirstRequest } from './first-request.ts'
 
 export interface Listen {
@@ -90,6 +91,7 @@ export async function openMetrics(
   }
 
   const server = createServer({ allowHalfOpen: true, noDelay: true }, socket => {
+    countRequest()
     // Idle connections cannot lock a scraper out, nor cut its answer short.
     const open = [...sockets.keys()]
     if (open.length >= mostConnections) drop(open.find(one => one.bytesWritten === 0) ?? (open[0] as Socket))

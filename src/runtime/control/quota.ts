@@ -1,7 +1,9 @@
-/** Up to so many bytes of input, and of unread output, are any client's own affair. */
+/** Up to so many bytes of unread output are any client's own affair. */
 const allowance = 128 * 2 ** 10
 /** From here on nothing more is read of a client until it has read its answers: one client's, and all clients' together. */
 const manyUnread = { client: 2 ** 20, all: 4 * 2 ** 20 } as const
+/** Bytes that may have been read beyond the longest request before it is refused. */
+const overshoot = 256 * 2 ** 10
 /** How long a client may take for a large request while another waits to send one, in milliseconds. */
 export const longestTurn = 5_000
 
@@ -47,9 +49,8 @@ export class Quota {
     )
   }
 
-  /** Whether more may be read of a request of which `size` bytes are there. If not, `beginTurn` follows. */
-  mayRead(consumer: Consumer, size: number): boolean {
-    if (size <= allowance) return true
+  /** Whether more may be read of the client's large request. If not, `beginTurn` follows. */
+  mayRead(consumer: Consumer): boolean {
     if (!this.isSending(consumer)) {
       this.#senders.add(consumer)
       if (this.#senders.size === 1) this.#beginTurn()
@@ -82,7 +83,7 @@ export class Quota {
       return
     }
     // Only the pages that are written to take memory.
-    this.#memory ??= Buffer.allocUnsafeSlow(this.#longestRequest + 2 * allowance)
+    this.#memory ??= Buffer.allocUnsafeSlow(this.#longestRequest + overshoot)
     consumer.beginTurn(this.#memory)
   }
 

@@ -1,13 +1,47 @@
+// V8 trades memory for speed when it allocates much. The cluster's own work is worth that, and a flood of clients is not.
+
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 
+/** By what factor the young generation grows, and by how many percent garbage may exceed the live heap. V8's own are 2 and 300. */
+const policies = { usual: { factor: 2, percent: 50 }, frugal: { factor: 1, percent: 10 } } as const
 const collectAfter = 4 * 2 ** 20
+const flood = { requests: 50, ms: 1000 } as const
+const calmMs = 10_000
+
+let policy: keyof typeof policies = 'usual'
+let calm: NodeJS.Timeout | undefined
+let requests = { count: 0, since: 0 }
 let uncollected = 0
 let collect: ((options: { readonly type: 'minor' }) => void) | undefined
 
+/** Sets how the heap grows while there is no flood. */
+export function setHeapPolicy(name: keyof typeof policies): void {
+  policy = name
+  apply(calm ? 'frugal' : name)
+}
+
+/** Keeps the heap small for the next seconds. */
+export function noteFlood(): void {
+  if (calm) return void calm.refresh()
+  apply('frugal')
+  calm = setTimeout(() => {
+    calm = undefined
+    apply(policy)
+  }, calmMs).unref()
+}
+
+/** Counts a client's query or connection, to notice a flood of them. */
+export function countRequest(): void {
+  if (++requests.count < flood.requests) return
+  const now = performance.now()
+  if (now - requests.since < flood.ms) noteFlood()
+  requests = { count: 0, since: now }
+}
+
 /**
- * Counts the bytes of short-lived buffers, such as those that Node allocates for each read of a socket. V8 frees them only when
- * 32 MiB have piled up, so a flood would grow a daemon by more than that. A minor collection takes about a millisecond.
+ * Counts the bytes of short-lived buffers, such as those that Node allocates for each read of a socket. V8 would free them only when
+ * 32 MiB have piled up.
  */
 export function countGarbage(bytes: number): void {
   uncollected += bytes
@@ -20,18 +54,7 @@ export function countGarbage(bytes: number): void {
   collect?.({ type: 'minor' })
 }
 
-const calmMs = 10_000
-let calm: NodeJS.Timeout | undefined
-
-/**
- * Keeps V8's young generation at its size for the next seconds. V8 would enlarge it by up to 30 MB to serve a flood of queries
- * faster, which only the cluster's own work is worth.
- */
-export function holdYoungGeneration(): void {
-  if (calm) return void calm.refresh()
-  setFlagsFromString('--semi-space-growth-factor=1')
-  calm = setTimeout(() => {
-    calm = undefined
-    setFlagsFromString('--semi-space-growth-factor=2')
-  }, calmMs).unref()
+function apply(name: keyof typeof policies): void {
+  setFlagsFromString(`--semi-space-growth-factor=${policies[name].factor}`)
+  setFlagsFromString(`--heap-growing-percent=${policies[name].percent}`)
 }

@@ -1,5 +1,5 @@
 import type { Clock } from '../host/clock.ts'
-import { holdYoungGeneration } from '../host/garbage.ts'
+import { countRequest } from '../host/garbage.ts'
 import type { Library } from './library.ts'
 import { MalformedRequest, message, Request } from './wire.ts'
 
@@ -32,14 +32,12 @@ export const queueLimits = { client: 40 * 2 ** 20, all: 128 * 2 ** 20 } as const
 const eventOverhead = 128
 /** The libraries wait for each response, so only a faulty client has several outstanding. */
 const mostOutstanding = 16
-/** Ordinary clients ask for so many only while they start. */
-const floodOfResponses = 100
 const longestRetry = 64
 
 /** Between channels and libraries: dispatches requests, queues events, and bounds what a client can cost. */
 export function createConnections(clock: Clock, log: (event: string, text: string) => void): Connections {
   const queues = new Set<{ bytes: number; readonly drop: (reason: string) => void }>()
-  let [lastClient, queuedBytes, dropped, responses] = [0, 0, 0, 0]
+  let [lastClient, queuedBytes, dropped] = [0, 0, 0]
 
   let lastCopy: WeakRef<Buffer> | undefined
 
@@ -98,7 +96,7 @@ export function createConnections(clock: Clock, log: (event: string, text: strin
     }
 
     function respond(bytes: Buffer): void {
-      if (++responses % floodOfResponses === 0) holdYoungGeneration()
+      countRequest()
       if (open && !channel.respond(bytes)) drop('it does not read its responses')
     }
 

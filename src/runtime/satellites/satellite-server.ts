@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { type AddressInfo, createServer, type Socket } from 'node:net'
 import type { Named, NodeId } from '../../core/machine.ts'
-import { countGarbage } from '../host/garbage.ts'
+import { countGarbage, countRequest } from '../host/garbage.ts'
 import type { Authkey } from '../ring/authkey.ts'
 import type { Counters } from '../ring/counters.ts'
 import type { MessageCodec } from './codec.ts'
@@ -66,6 +66,7 @@ export async function openSatelliteServer(options: SatelliteServerOptions): Prom
   }
 
   const server = createServer(socket => {
+    countRequest()
     socket.on('error', () => undefined)
     const [oldest] = strangers.size < mostStrangers ? [] : strangers
     if (oldest && strangers.delete(oldest)) oldest.destroy()
