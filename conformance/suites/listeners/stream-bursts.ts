@@ -13,7 +13,6 @@ const datagramsPerMs = 10
 
 /** Loads a listener for `ms`, and resolves with the number of connections that got an answer or were ended by it. */
 export async function streamBurst(target: Target, burst: Burst, ms: number, r: Random): Promise<number> {
-  const end = performance.now() + ms
   const open = new Set<Socket>()
   const junk = Buffer.from(Uint32Array.from({ length: longestJunk / 4 }, r.next).buffer)
   const endless = Buffer.alloc(longestJunk, 'a')
@@ -23,6 +22,7 @@ export async function streamBurst(target: Target, burst: Burst, ms: number, r: R
     return Buffer.concat(Array(Math.ceil(Math.min(pipeline.requests, pipeline.bytes / one.length))).fill(one))
   })
   const unfinished = Buffer.concat([request().subarray(0, 8), endless.subarray(0, longestJunk / 4)])
+  const end = performance.now() + ms
   let reached = 0
 
   function malformed(): Buffer {
