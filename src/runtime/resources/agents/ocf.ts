@@ -5,7 +5,7 @@ import { thisLife } from './lives.ts'
 import { codes, type Ended, type Operation, undegraded } from './operation.ts'
 import type { Found, Places } from './places.ts'
 import { type Leash, runProgram } from './program.ts'
-import { shippedAgent } from './shipped.ts'
+import { mainProgram, shippedAgent } from './shipped.ts'
 
 /** Where agents find the functions that they share, unless their own root has some. */
 const usualRoot = '/usr/lib/ocf'
@@ -30,6 +30,7 @@ export async function runOcf(operation: Operation, places: Places, leash: Leash)
     // A link or a copy of one of Muster's agents, as pcs needs it, hides the built-in one.
     ...((own !== undefined || type === 'TicketMember') && {
       MUSTER_LIFE: thisLife(),
+      MUSTER_MAIN: mainProgram,
       MUSTER_NODE: process.execPath,
       MUSTER_STATE: places.state ?? '',
     }),

@@ -8,6 +8,8 @@ const fence = 'fence-muster'
 const member = fileURLToPath(
   new URL(`../../../../${import.meta.url.endsWith('.js') ? '../' : ''}src/install/ocf/TicketMember`, import.meta.url),
 )
+/** The compiled `muster` command, which a copy of that script cannot find by itself. */
+export const mainProgram = path.join(member, '../../../../dist/src/cli/main.js')
 
 /** What runs an agent of Muster, or nothing when the name is another's. */
 export function shippedAgent(standard: string, provider: string, type: string): readonly string[] | undefined {
