@@ -53,7 +53,10 @@ test("a satellite's status has its uptime and parent, and no votes", async () =>
 })
 
 test.each([
-  [true, 'muster satellites: refused. It takes no satellites until: muster satellites undrain op1\n'],
+  [
+    true,
+    'muster satellites: refused. It adopts satellites only as a last resort until: muster satellites undrain op1\n',
+  ],
   [false, 'muster satellites: refused\n'],
 ])('a refused drain says whether the parent stays drained: %s', async (drained, expected) => {
   const state = stateFolder()

@@ -106,7 +106,7 @@ async function explained(error: unknown, node: Ask, request: Question): Promise<
   const parent = parents.find(one => one.node === request.parent)
   if (!parent?.drained) throw error
   throw new Refusal(
-    `${error.message}. It takes no satellites until: muster satellites undrain ${shellWord(String(parent.name ?? parent.node))}`,
+    `${error.message}. It adopts satellites only as a last resort until: muster satellites undrain ${shellWord(String(parent.name ?? parent.node))}`,
   )
 }
 
