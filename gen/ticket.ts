@@ -108,16 +108,20 @@ export type Progress = 'Accepted' | 'Completed' | 'NotOwner' | 'Unwanted'
 /** `validFor` is what is left of the owner's lease, as far as the sender knows. (spec/ticket.mu:41) */
 export type AskStatus = Rec & { readonly kind: 'AskStatus' }
 
-/** `vacant`: the ticket has lost its owner, and is not revoked. (spec/ticket.mu:43) */
+/**
+ * `vacant`: the ticket has lost its owner, and is not revoked. `lastOwned` is the sender's variable of that name; a member that
+ * `inquires` sends it for such a ticket. (spec/ticket.mu:44)
+ */
 export type MyIndex = Rec & {
   readonly kind: 'MyIndex'
   readonly leader: NodeId | null
   readonly term: number
   readonly validFor: number
   readonly vacant: boolean
+  readonly lastOwned: number | null
 }
 
-/** `lastOwned` is the sender's variable of that name. Only members of a registry send it. (spec/ticket.mu:45) */
+/** `lastOwned` is the sender's variable of that name. Only members of a registry send it. (spec/ticket.mu:46) */
 export type RequestVote = Rec & {
   readonly kind: 'RequestVote'
   readonly term: number
@@ -125,7 +129,7 @@ export type RequestVote = Rec & {
   readonly lastOwned: number | null
 }
 
-/** For nobody: an owner gives the ticket away. (spec/ticket.mu:47) */
+/** For nobody: an owner gives the ticket away. (spec/ticket.mu:48) */
 export type VoteFor = Rec & {
   readonly kind: 'VoteFor'
   readonly leader: NodeId | null
@@ -133,7 +137,7 @@ export type VoteFor = Rec & {
   readonly offer: Offer | null
 }
 
-/** `round` says which heartbeat is acknowledged. boothd has none, and says 0. (spec/ticket.mu:49) */
+/** `round` says which heartbeat is acknowledged. boothd has none, and says 0. (spec/ticket.mu:50) */
 export type Heartbeat = Rec & {
   readonly kind: 'Heartbeat'
   readonly term: number
@@ -141,18 +145,18 @@ export type Heartbeat = Rec & {
   readonly round: number
 }
 
-/** spec/ticket.mu:50 */
+/** spec/ticket.mu:51 */
 export type Update = Rec & { readonly kind: 'Update'; readonly term: number; readonly validFor: number }
 
 /**
  * `drained`: the resources of the sender's site have stopped. boothd does not wait for that.
- * (spec/ticket.mu:52)
+ * (spec/ticket.mu:53)
  */
 export type Revoke = Rec & { readonly kind: 'Revoke'; readonly term: number; readonly drained: boolean }
 
 /**
  * `blank`: the sender started without stored state, and may have forgotten a lease that it promised to another site.
- * (spec/ticket.mu:54)
+ * (spec/ticket.mu:55)
  */
 export type Ack = Rec & {
   readonly kind: 'Ack'
@@ -164,7 +168,7 @@ export type Ack = Rec & {
   readonly offer: Offer | null
 }
 
-/** spec/ticket.mu:55 */
+/** spec/ticket.mu:56 */
 export type Rejected = Rec & {
   readonly kind: 'Rejected'
   readonly result: Refusal
@@ -173,42 +177,42 @@ export type Rejected = Rec & {
   readonly validFor: number
 }
 
-/** An operator's command for the owner of this term. boothd does not know it. (spec/ticket.mu:57) */
+/** An operator's command for the owner of this term. boothd does not know it. (spec/ticket.mu:58) */
 export type Forward = Rec & { readonly kind: 'Forward'; readonly command: Command; readonly term: number }
 
-/** spec/ticket.mu:58 */
+/** spec/ticket.mu:59 */
 export type Forwarded = Rec & { readonly kind: 'Forwarded'; readonly command: Command; readonly progress: Progress }
 
-/** `immediate`: although a site that does not answer may own it. (spec/ticket.mu:61) */
+/** `immediate`: although a site that does not answer may own it. (spec/ticket.mu:62) */
 export type GrantTicket = Rec & { readonly kind: 'GrantTicket'; readonly immediate: boolean }
 
-/** spec/ticket.mu:62 */
+/** spec/ticket.mu:63 */
 export type RevokeTicket = Rec & { readonly kind: 'RevokeTicket' }
 
-/** Stop the resources, and let another site take over. (spec/ticket.mu:64) */
+/** Stop the resources, and let another site take over. (spec/ticket.mu:65) */
 export type ReleaseTicket = Rec & { readonly kind: 'ReleaseTicket' }
 
-/** spec/ticket.mu:65 */
+/** spec/ticket.mu:66 */
 export type Answered = Rec & { readonly kind: 'Answered'; readonly result: Result }
 
-/** spec/ticket.mu:66 */
+/** spec/ticket.mu:67 */
 export type Declined = Rec & { readonly kind: 'Declined'; readonly obstacle: Obstacle }
 
-/** The end of a revoke and of a release, also at a member that forwarded it. (spec/ticket.mu:68) */
+/** The end of a revoke and of a release, also at a member that forwarded it. (spec/ticket.mu:69) */
 export type RevokeCompleted = Rec & { readonly kind: 'RevokeCompleted' }
 
-/** spec/ticket.mu:69 */
+/** spec/ticket.mu:70 */
 export type HandedOver = Rec & { readonly kind: 'HandedOver' }
 
-/** The member is asked to exit, and does so after `MayExit`. (spec/ticket.mu:71) */
+/** The member is asked to exit, and does so after `MayExit`. (spec/ticket.mu:72) */
 export type ShutDown = Rec & { readonly kind: 'ShutDown' }
 
-/** spec/ticket.mu:72 */
+/** spec/ticket.mu:73 */
 export type MayExit = Rec & { readonly kind: 'MayExit' }
 
 /**
  * Into the CIB of this site: whether it may run what depends on the ticket. `awaited`: `SiteReported` is to follow this revocation.
- * (spec/ticket.mu:74)
+ * (spec/ticket.mu:75)
  */
 export type WriteTicket = Rec & {
   readonly kind: 'WriteTicket'
@@ -221,29 +225,29 @@ export type WriteTicket = Rec & {
 
 /**
  * To the site: put the ticket in standby with this lease, and revoke it once the resources have stopped.
- * (spec/ticket.mu:76)
+ * (spec/ticket.mu:77)
  */
 export type DrainTicket = Rec & { readonly kind: 'DrainTicket'; readonly term: number; readonly validFor: number }
 
-/** The answer to the latest revocation or `DrainTicket`. (spec/ticket.mu:78) */
+/** The answer to the latest revocation or `DrainTicket`. (spec/ticket.mu:79) */
 export type SiteReported = Rec & { readonly kind: 'SiteReported'; readonly status: SiteStatus }
 
 /**
  * Every node of the site has been shut down for as long as a lease lasts, and nothing is active there.
- * (spec/ticket.mu:80)
+ * (spec/ticket.mu:81)
  */
 export type SiteUnavailable = Rec & { readonly kind: 'SiteUnavailable' }
 
 /**
  * At a start, the CIB has the ticket granted: by boothd, or by a member with another state folder.
- * (spec/ticket.mu:82)
+ * (spec/ticket.mu:83)
  */
 export type GrantFound = Rec & { readonly kind: 'GrantFound'; readonly term: number; readonly validFor: number }
 
 /**
  * To a floating member, once: what its predecessor left in the cluster, and at most how long the grant there lasts.
  * `inUse`: the ticket had an owner, or was waiting for one. No other member may remember that.
- * (spec/ticket.mu:85)
+ * (spec/ticket.mu:86)
  */
 export type Resume = Rec & {
   readonly kind: 'Resume'
@@ -254,12 +258,12 @@ export type Resume = Rec & {
   readonly inUse: boolean
 }
 
-/** spec/ticket.mu:86 */
+/** spec/ticket.mu:87 */
 export type Elected = Rec & { readonly kind: 'Elected'; readonly term: number; readonly voters: SortedSet<NodeId> }
 
 /**
  * From `Candidacy`. Not `willing`: an owner releases the ticket. Not `principal`: another partition may act for this site.
- * `obstacle` is for operators. (spec/ticket.mu:90)
+ * `obstacle` is for operators. (spec/ticket.mu:91)
  */
 export type Standing = Rec & {
   readonly kind: 'Standing'
@@ -270,12 +274,12 @@ export type Standing = Rec & {
   readonly obstacle: Obstacle | null
 }
 
-/** To `Candidacy`, before an election; `byOperator` for a grant. (spec/ticket.mu:92) */
+/** To `Candidacy`, before an election; `byOperator` for a grant. (spec/ticket.mu:93) */
 export type Consult = Rec & { readonly kind: 'Consult'; readonly byOperator: boolean }
 
 /**
  * `available`: the cluster of this site answers and could run resources, whatever else stands in the way.
- * (spec/ticket.mu:94)
+ * (spec/ticket.mu:95)
  */
 export type Consulted = Rec & {
   readonly kind: 'Consulted'
@@ -283,10 +287,10 @@ export type Consulted = Rec & {
   readonly available: boolean
 }
 
-/** spec/ticket.mu:95 */
+/** spec/ticket.mu:96 */
 export type Renewing = Rec & { readonly kind: 'Renewing' }
 
-/** To `Forwarder`. (spec/ticket.mu:97) */
+/** To `Forwarder`. (spec/ticket.mu:98) */
 export type Delegate = Rec & {
   readonly kind: 'Delegate'
   readonly command: Command
@@ -393,6 +397,7 @@ export const MyIndexShape: RecordShape = {
     { name: 'term', shape: { kind: 'int' } },
     { name: 'validFor', shape: { kind: 'duration' } },
     { name: 'vacant', shape: { kind: 'bool' } },
+    { name: 'lastOwned', shape: { kind: 'option', of: { kind: 'int' } } },
   ],
 }
 
@@ -630,8 +635,9 @@ const inherited$ = maker<Named>('kind')
 const abstain$ = maker<Named>('kind')
 const announce$ = maker<Named>('kind')
 const damping$ = maker<Named>('kind')
+const inquiry$ = maker<Named>('kind')
 const AskStatus$ = maker<AskStatus>('kind')
-const MyIndex$ = maker<MyIndex>('kind', 'leader', 'term', 'validFor', 'vacant')
+const MyIndex$ = maker<MyIndex>('kind', 'leader', 'term', 'validFor', 'vacant', 'lastOwned')
 const Declined$ = maker<Declined>('kind', 'obstacle')
 const Rejected$ = maker<Rejected>('kind', 'result', 'leader', 'term', 'validFor')
 const Renewing$ = maker<Renewing>('kind')
@@ -666,20 +672,20 @@ const SiteStatus$AllStopped$LeftRunning = setOf<SiteStatus>(['AllStopped', 'Left
 
 /**
  * Whether a datagram that its key vouches for is recent enough; all in seconds. boothd also takes an old one that is newer than
- * the last it saw, and so believes a captured one after a restart. (spec/ticket.mu:101)
+ * the last it saw, and so believes a captured one after a restart. (spec/ticket.mu:102)
  */
 export function recent(sent: number, now: number, maxtimeskew: number): boolean {
-  return Math.max(int(sent - now, '101:62'), int(now - sent, '101:74')) <= maxtimeskew
+  return Math.max(int(sent - now, '102:62'), int(now - sent, '102:74')) <= maxtimeskew
 }
 
-/** How often an owner renews its lease: half way, unless that is said. (spec/ticket.mu:104) */
+/** How often an owner renews its lease: half way, unless that is said. (spec/ticket.mu:105) */
 export function renewalOf(said: number, expire: number): number {
-  return said > 0 ? said : div(expire, 2, '104:88')
+  return said > 0 ? said : div(expire, 2, '105:88')
 }
 
-/** boothd starts only if all tries to reach a member end before the next renewal. (spec/ticket.mu:107) */
+/** boothd starts only if all tries to reach a member end before the next renewal. (spec/ticket.mu:108) */
 export function triesFit(timeout: number, retries: number, renewal: number): boolean {
-  return int(timeout * int(retries + 1, '107:84'), '107:73') < renewal
+  return int(timeout * int(retries + 1, '108:84'), '108:73') < renewal
 }
 
 export type TicketPhase = 'Init' | 'Follower' | 'Candidate' | 'Leader'
@@ -704,6 +710,10 @@ export interface TicketConfig {
   /** Whether the stack has `Candidacy` and `Forwarder`. */
   readonly assisted: boolean
   readonly floating: boolean
+  /**
+   * For `Registry`: a site that knows of no owner keeps asking whether it has missed a grant. Daemons always do; models of safety leave it out.
+   */
+  readonly inquires: boolean
   /** The position of each site in booth.conf. Without it, the lower id wins a tie. */
   readonly positions: SortedMap<NodeId, number>
   /** For reports about traces. */
@@ -841,6 +851,9 @@ const announce: Named = announce$({ kind: 'announce' })
 
 /** A fail-back that brought the ticket back here is not tried again until then. */
 const damping: Named = damping$({ kind: 'damping' })
+
+/** The next `AskStatus` of a site that knows of no owner. */
+const inquiry: Named = inquiry$({ kind: 'inquiry' })
 
 /** The state before `start`. */
 function fresh(): TicketState {
@@ -990,6 +1003,7 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
       .with('Init', 'Follower', () => (x, { body, from }) => onMyIndex(x, body as MyIndex, from))
       .with('Candidate', 'Leader', () => ignoring('it comes too late'))
       .exhaustive())
+    .with('inquiry', () => x => onInquiry(x))
     .with('expires', () => match<TicketPhase, Reaction<TicketWork>>(phase)
       .with('Follower', () => x => onExpiresInFollower(x))
       .with('Leader', () => x => onExpiresInLeader(x))
@@ -1053,143 +1067,144 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket.mu:266 */
+/** spec/ticket.mu:271 */
 function onStart(x: TicketWork): void {
   const { config, self, state } = x
-  if (x.asked(154, config.volatile || config.floating)) {
+  if (x.asked(155, config.volatile || config.floating)) {
     forget(x)
   }
-  if (!x.asked(155, !config.floating)) return x.refuse(155) // it waits for what the cluster knows
-  if (x.asked(156, state.leader !== null || state.revoked || state.vacant && !isSite(x))) {
-    state.committed = x.wrote(157, state.term)
+  if (!x.asked(156, !config.floating)) return x.refuse(156) // it waits for what the cluster knows
+  if (x.asked(157, state.leader !== null || state.revoked || state.vacant && !isSite(x))) {
+    state.committed = x.wrote(158, state.term)
   }
-  if (x.asked(158, strict(x) && state.leader === self)) {
-    state.vacant = x.wrote(159, true)
+  if (x.asked(159, strict(x) && state.leader === self)) {
+    state.vacant = x.wrote(160, true)
   }
-  if (x.asked(160, isBlank(x))) {
-    x.arm(amnesia, delay(int(config.expire + config.acquireAfter, '240:19'), '271:20'))
+  if (x.asked(161, isBlank(x))) {
+    x.arm(amnesia, delay(int(config.expire + config.acquireAfter, '243:19'), '276:20'))
   }
-  if (x.asked(161, state.granted || isBlank(x) && config.reports)) {
-    state.active = x.wrote(162, true)
+  if (x.asked(162, state.granted || isBlank(x) && config.reports)) {
+    state.active = x.wrote(163, true)
   }
-  state.unverified = x.wrote(163, strict(x) && state.active && config.assisted)
-  if (x.asked(164, strict(x) && state.active)) {
-    x.arm(hold, delay(int(config.expire + config.acquireAfter, '236:16'), '274:30'))
+  state.unverified = x.wrote(164, strict(x) && state.active && config.assisted)
+  if (x.asked(165, strict(x) && state.active)) {
+    x.arm(hold, delay(int(config.expire + config.acquireAfter, '239:16'), '279:30'))
   }
-  if (x.asked(165, state.granted && !strict(x))) {
+  if (x.asked(166, state.granted && !strict(x))) {
     x.arm(inherited, config.expire)
-  } else if (x.asked(166, state.active)) {
+  } else if (x.asked(167, state.active)) {
     write(x, false)
   }
-  if (x.asked(167, strict(x) && state.revoked)) {
+  if (x.asked(168, strict(x) && state.revoked)) {
     x.arm(stopping, config.acquireAfter)
   }
-  if (x.asked(168, state.leader !== null && state.leader !== self)) {
-    x.become(169, 'Follower')
-    if (x.asked(170, strict(x))) {
-      state.pledged = x.wrote(171, state.term)
+  if (x.asked(169, state.leader !== null && state.leader !== self)) {
+    x.become(170, 'Follower')
+    if (x.asked(171, strict(x))) {
+      state.pledged = x.wrote(172, state.term)
     }
-    x.arm(expires, delay(strict(x) ? int(config.expire + config.acquireAfter, '282:40') : config.expire, '282:7'))
+    x.arm(expires, delay(strict(x) ? int(config.expire + config.acquireAfter, '287:40') : config.expire, '287:7'))
   } else {
     x.arm(again, config.timeout)
+    inquireLater(x)
   }
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
 }
 
-/** spec/ticket.mu:301 */
+/** spec/ticket.mu:307 */
 function onAmnesia(x: TicketWork): void {
   const { state } = x
-  state.complete = x.wrote(172, true)
+  state.complete = x.wrote(173, true)
 }
 
-/** spec/ticket.mu:305 */
+/** spec/ticket.mu:311 */
 function onResume(
   x: TicketWork,
   { term: last2, revoked: wasRevoked, revoking: wasRevoking, validFor, inUse }: Resume,
 ): void {
   const { config, state } = x
-  if (!x.asked(173, config.floating && !state.resumed)) return x.refuse(173) // it has its own state
-  state.resumed = x.wrote(174, true)
-  state.revoked = x.wrote(175, wasRevoked)
-  state.revoking = x.wrote(176, wasRevoking)
-  state.vacant = x.wrote(177, inUse && !state.revoked)
-  if (x.asked(178, inUse || state.revoked)) {
-    state.lastOwned = x.wrote(179, last2)
+  if (!x.asked(174, config.floating && !state.resumed)) return x.refuse(174) // it has its own state
+  state.resumed = x.wrote(175, true)
+  state.revoked = x.wrote(176, wasRevoked)
+  state.revoking = x.wrote(177, wasRevoking)
+  state.vacant = x.wrote(178, inUse && !state.revoked)
+  if (x.asked(179, inUse || state.revoked)) {
+    state.lastOwned = x.wrote(180, last2)
   }
-  if (x.asked(180, state.revoked)) {
-    state.term = x.wrote(181, last2)
-    state.committed = x.wrote(182, last2)
+  if (x.asked(181, state.revoked)) {
+    state.term = x.wrote(182, last2)
+    state.committed = x.wrote(183, last2)
     x.arm(stopping, config.acquireAfter)
   }
-  state.active = x.wrote(183, true)
-  if (x.asked(184, state.principal)) {
+  state.active = x.wrote(184, true)
+  if (x.asked(185, state.principal)) {
     speak(x)
   }
-  if (x.asked(185, state.principal && validFor > 0 && !state.revoked)) {
+  if (x.asked(186, state.principal && validFor > 0 && !state.revoked)) {
     recover(x)
-    state.granted = x.wrote(186, true)
-    state.vacant = x.wrote(187, true)
-    x.arm(inherited, delay(Math.min(config.expire, validFor), '324:7'))
+    state.granted = x.wrote(187, true)
+    state.vacant = x.wrote(188, true)
+    x.arm(inherited, delay(Math.min(config.expire, validFor), '330:7'))
     elect(x, 'Reacquire')
   } else {
     write(x, false)
   }
 }
 
-/** spec/ticket.mu:352 */
+/** spec/ticket.mu:359 */
 function onStanding(x: TicketWork, { offer: now, value: bid, willing: wants, principal: acts }: Standing): void {
   const { config, self, state } = x
   const wasSilent = isSilent(x)
-  if (x.asked(188, !same(now, state.offer) && state.phase === 'Follower' && has(state.armed, expires))) {
+  if (x.asked(189, !same(now, state.offer) && state.phase === 'Follower' && has(state.armed, expires))) {
     x.send(AskStatus$({ kind: 'AskStatus' }), state.leader ?? self)
   }
-  state.offer = x.wrote(189, now)
-  state.value = x.wrote(190, bid)
-  state.willing = x.wrote(191, wants)
-  state.principal = x.wrote(192, acts)
-  if (x.asked(193, isSilent(x) && !wasSilent)) {
+  state.offer = x.wrote(190, now)
+  state.value = x.wrote(191, bid)
+  state.willing = x.wrote(192, wants)
+  state.principal = x.wrote(193, acts)
+  if (x.asked(194, isSilent(x) && !wasSilent)) {
     fallSilent(x)
-  } else if (x.asked(194, wasSilent && !isSilent(x))) {
+  } else if (x.asked(195, wasSilent && !isSilent(x))) {
     speak(x)
   }
-  if (x.asked(195, state.phase === 'Leader' && !state.willing)) {
+  if (x.asked(196, state.phase === 'Leader' && !state.willing)) {
     release(x)
   }
   // it asks for nothing
-  if (!x.asked(196, now !== null && wouldTake(now) && state.leader === null && !state.revoked)) return x.refuse(196)
-  state.vacant = x.wrote(197, true)
-  if (x.asked(198, state.phase === 'Init' && !has(state.armed, again))) {
+  if (!x.asked(197, now !== null && wouldTake(now) && state.leader === null && !state.revoked)) return x.refuse(197)
+  state.vacant = x.wrote(198, true)
+  if (x.asked(199, state.phase === 'Init' && !has(state.armed, again))) {
     x.arm(again, config.timeout)
   }
-  if (x.asked(199, state.phase === 'Follower' && !has(state.armed, again) && !state.consulting)) {
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '368:68', 0))
+  if (x.asked(200, state.phase === 'Follower' && !has(state.armed, again) && !state.consulting)) {
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '375:68', 0))
   }
 }
 
-/** spec/ticket.mu:389 */
+/** spec/ticket.mu:396 */
 function onAbstain(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(200, state.leader === null && !has(state.armed, again))) {
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '390:46', 0))
+  if (x.asked(201, state.leader === null && !has(state.armed, again))) {
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '397:46', 0))
   }
 }
 
-/** spec/ticket.mu:395 */
+/** spec/ticket.mu:402 */
 function onAnnounce(x: TicketWork): void {
   const { config, state } = x
   // the lease will expire for whoever has not heard
-  if (!x.asked(201, state.retry < config.retries)) return x.refuse(201)
-  state.retry = x.wrote(202, int(state.retry + 1, '397:14'))
+  if (!x.asked(202, state.retry < config.retries)) return x.refuse(202)
+  state.retry = x.wrote(203, int(state.retry + 1, '404:14'))
   announceRelease(x)
 }
 
-/** spec/ticket.mu:431 */
+/** spec/ticket.mu:438 */
 function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   const { state } = x
   // the ticket is granted again
-  if (!x.asked(203, !state.granted || state.revoking || state.leaving || state.releasing)) return x.refuse(203)
+  if (!x.asked(204, !state.granted || state.revoking || state.leaving || state.releasing)) return x.refuse(204)
   if (status === 'AllStopped') {
-    state.active = x.wrote(204, false)
+    state.active = x.wrote(205, false)
   } else if (status === 'Unobserved') {
     allowForStop(x)
   } else if (status === 'NodeShutDown') {
@@ -1197,74 +1212,77 @@ function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   } else {
     x.ignore('the owner keeps the ticket until a node is back')
   }
-  if (x.asked(205, among<SiteStatus>(status, 'AllStopped', 'LeftRunning'))) {
-    state.unverified = x.wrote(206, false)
+  if (x.asked(206, among<SiteStatus>(status, 'AllStopped', 'LeftRunning'))) {
+    state.unverified = x.wrote(207, false)
   }
   handOver(x)
 }
 
-/** spec/ticket.mu:442 */
+/** spec/ticket.mu:449 */
 function onSiteUnavailable(x: TicketWork): void {
-  if (!x.asked(207, strict(x) && mayRelease(x))) return x.refuse(207) // no other site would take it
+  if (!x.asked(208, strict(x) && mayRelease(x))) return x.refuse(208) // no other site would take it
   release(x)
 }
 
-/** spec/ticket.mu:446 */
+/** spec/ticket.mu:453 */
 function onGrace(x: TicketWork): void {
   const { state } = x
-  state.active = x.wrote(208, false)
+  state.active = x.wrote(209, false)
   handOver(x)
 }
 
-/** spec/ticket.mu:450 */
+/** spec/ticket.mu:457 */
 function onHold(x: TicketWork): void {
   const { state } = x
-  if (x.asked(209, state.phase !== 'Leader')) {
+  if (x.asked(210, state.phase !== 'Leader')) {
     exit(x)
   }
 }
 
-/** spec/ticket.mu:454 */
+/** spec/ticket.mu:461 */
 function onGrantFound(x: TicketWork, { term: theirs, validFor }: GrantFound): void {
   const { config, self, state } = x
-  if (x.asked(210, state.phase === 'Init' && state.leader === null && !state.revoked)) {
-    state.leader = x.wrote(211, self)
-    state.term = x.wrote(212, Math.max(state.term, theirs))
-    state.committed = x.wrote(213, state.term)
-    state.lastOwned = x.wrote(214, Math.max(state.lastOwned, theirs))
+  if (x.asked(211, state.phase === 'Init' && state.leader === null && !state.revoked)) {
+    state.leader = x.wrote(212, self)
+    state.term = x.wrote(213, Math.max(state.term, theirs))
+    state.committed = x.wrote(214, state.term)
+    state.lastOwned = x.wrote(215, Math.max(state.lastOwned, theirs))
     x.arm(again, config.timeout)
   }
-  if (!x.asked(215, state.phase !== 'Leader')) return x.refuse(215) // the next renewal replaces it
-  state.active = x.wrote(216, true)
-  if (x.asked(217, strict(x) || state.leader !== null && state.leader !== self || state.revoked)) {
+  if (!x.asked(216, state.phase !== 'Leader')) return x.refuse(216) // the next renewal replaces it
+  state.active = x.wrote(217, true)
+  if (x.asked(218, strict(x) || state.leader !== null && state.leader !== self || state.revoked)) {
     write(x, false)
   } else {
-    state.granted = x.wrote(218, true)
-    x.arm(inherited, delay(Math.min(config.expire, validFor), '468:7'))
+    state.granted = x.wrote(219, true)
+    x.arm(inherited, delay(Math.min(config.expire, validFor), '475:7'))
   }
 }
 
-/** spec/ticket.mu:471 */
+/** spec/ticket.mu:478 */
 function onInherited(x: TicketWork): void {
   write(x, false)
 }
 
-/** spec/ticket.mu:475 */
+/** spec/ticket.mu:482 */
 function onAskStatus(x: TicketWork, peer: NodeId): void {
   const { config, state } = x
-  if (!x.asked(219, !isSilent(x))) return x.refuse(219) // another partition may act for this site
+  if (!x.asked(220, !isSilent(x))) return x.refuse(220) // another partition may act for this site
   x.send(
     MyIndex$({
       kind: 'MyIndex',
       leader: state.leader,
       term: state.term,
-      validFor: x.left('spec/ticket.mu:480:17', expires),
+      validFor: x.left('spec/ticket.mu:487:17', expires),
       vacant: state.vacant && state.leader === null && state.committed >= 0,
+      lastOwned: config.inquires && state.vacant && state.leader === null && state.lastOwned >= 0
+        ? state.lastOwned
+        : null,
     }),
     peer,
   )
   if (x.asked(
-    220,
+    221,
     strict(x) &&
       config.assisted &&
       state.phase === 'Leader' &&
@@ -1275,31 +1293,36 @@ function onAskStatus(x: TicketWork, peer: NodeId): void {
   }
 }
 
-/** spec/ticket.mu:490 */
+/** spec/ticket.mu:498 */
 function onMyIndex(
   x: TicketWork,
-  { leader: owner, term: theirs, validFor, vacant: unowned }: MyIndex,
+  { leader: owner, term: theirs, validFor, vacant: unowned, lastOwned: theirOwned }: MyIndex,
   peer: NodeId,
 ): void {
   const { config, self, state } = x
-  if (!x.asked(221, !isSilent(x))) return x.refuse(221) // another partition may act for this site
-  if (x.asked(
-    222,
-    strict(x) && (unowned || owner === self) && state.phase === 'Init' && state.committed < 0 && isSite(x),
-  )) {
-    state.vacant = x.wrote(223, true)
+  if (!x.asked(222, !isSilent(x))) return x.refuse(222) // another partition may act for this site
+  if (x.asked(223, strict(x) && isSite(x) && isIdle(x) && (theirOwned ?? -1) > state.lastOwned)) {
+    learnOfGrant(x, theirOwned ?? -1)
     skipTo(x, theirs)
     x.arm(again, config.timeout)
   }
-  if (!x.asked(224, validFor > 0 && !isOver(x, theirs))) return x.refuse(224) // it knows nothing of an owner
-  if (!x.asked(225, !has(state.armed, expires))) return x.refuse(225) // there is a lease here
+  if (x.asked(
+    224,
+    strict(x) && (unowned || owner === self) && state.phase === 'Init' && state.committed < 0 && isSite(x),
+  )) {
+    state.vacant = x.wrote(225, true)
+    skipTo(x, theirs)
+    x.arm(again, config.timeout)
+  }
+  if (!x.asked(226, validFor > 0 && !isOver(x, theirs))) return x.refuse(226) // it knows nothing of an owner
+  if (!x.asked(227, !has(state.armed, expires))) return x.refuse(227) // there is a lease here
   matched: {
     if (owner === null) {
       x.ignore('nobody owns it')
       break matched
     }
     if (owner !== null) {
-      if (x.asked(226, owner === self)) {
+      if (x.asked(228, owner === self)) {
         x.ignore('it is about an earlier life of ours')
         break matched
       }
@@ -1308,35 +1331,44 @@ function onMyIndex(
       follow(x, owner, theirs, Math.min(config.expire, validFor), peer)
       break matched
     }
-    unmatched('500:5')
+    unmatched('520:5')
   }
 }
 
-/** spec/ticket.mu:557 */
+/** An arbitrator starts no election, and so would never tell a site that was cut off. (spec/ticket.mu:535) */
+function onInquiry(x: TicketWork): void {
+  const { config } = x
+  // it knows that the ticket is in use, or does not act for its site
+  if (!x.asked(229, isIdle(x) && !isSilent(x))) return x.refuse(229)
+  x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
+  x.arm(inquiry, delay(int(config.timeout * int(config.retries + 1, '252:37'), '252:19'), '538:5'))
+}
+
+/** spec/ticket.mu:591 */
 function onExpiresInFollower(x: TicketWork): void {
   const { config } = x
-  if (x.asked(227, strict(x) || config.acquireAfter === 0)) {
+  if (x.asked(230, strict(x) || config.acquireAfter === 0)) {
     lose(x, 'TicketLost')
   } else {
     x.arm(lost, config.acquireAfter)
   }
 }
 
-/** spec/ticket.mu:560 */
+/** spec/ticket.mu:594 */
 function onLost(x: TicketWork): void {
   lose(x, 'TicketLost')
 }
 
-/** spec/ticket.mu:561 */
+/** spec/ticket.mu:595 */
 function onExpiresInLeader(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(228, strict(x) && state.active)) {
-    x.arm(hold, delay(Math.max(x.left('spec/ticket.mu:562:47', hold), config.acquireAfter), '562:30'))
+  if (x.asked(231, strict(x) && state.active)) {
+    x.arm(hold, delay(Math.max(x.left('spec/ticket.mu:596:47', hold), config.acquireAfter), '596:30'))
   }
   lose(x, 'Reacquire')
 }
 
-/** spec/ticket.mu:582 */
+/** spec/ticket.mu:616 */
 function onDelay(x: TicketWork): void {
   const { state } = x
   elect(x, state.reason)
@@ -1344,59 +1376,59 @@ function onDelay(x: TicketWork): void {
 
 /**
  * A member that has restarted without its cluster could neither run the service nor ever release the ticket. It lets the lease
- * expire, as if it had stayed down. (spec/ticket.mu:604)
+ * expire, as if it had stayed down. (spec/ticket.mu:638)
  */
 function onConsulted(x: TicketWork, { obstacle, available }: Consulted): void {
   const { config, self, state } = x
-  if (!x.asked(229, state.consulting)) return x.refuse(229) // it is decided
-  state.consulting = x.wrote(230, false)
+  if (!x.asked(232, state.consulting)) return x.refuse(232) // it is decided
+  state.consulting = x.wrote(233, false)
   matched: {
     if (obstacle === null) {
       campaign(x, state.reason)
       break matched
     }
     if (obstacle !== null) {
-      if (x.asked(231, isStopping(x) && (available || !state.unverified))) {
+      if (x.asked(234, isStopping(x) && (available || !state.unverified))) {
         campaign(x, state.reason)
         break matched
       }
     }
     if (obstacle !== null) {
-      if (x.asked(232, state.reason === 'Admin')) {
+      if (x.asked(235, state.reason === 'Admin')) {
         x.emit(Declined$({ kind: 'Declined', obstacle }))
-        state.forced = x.wrote(233, false)
+        state.forced = x.wrote(236, false)
         x.cancel(commit)
-        state.reason = x.wrote(234, 'TicketLost')
+        state.reason = x.wrote(237, 'TicketLost')
       }
-      if (x.asked(235, strict(x) && state.phase === 'Init' && state.leader === self)) {
-        state.leader = x.wrote(236, null)
+      if (x.asked(238, strict(x) && state.phase === 'Init' && state.leader === self)) {
+        state.leader = x.wrote(239, null)
       }
-      if (x.asked(237, state.vacant || state.phase === 'Follower' && !state.revoked)) {
+      if (x.asked(240, state.vacant || state.phase === 'Follower' && !state.revoked)) {
         x.arm(again, config.timeout)
       }
       break matched
     }
-    unmatched('607:5')
+    unmatched('641:5')
   }
 }
 
-/** spec/ticket.mu:645 */
+/** spec/ticket.mu:679 */
 function onRequestVote(
   x: TicketWork,
   { term: theirs, reason: why, lastOwned: theirOwned }: RequestVote,
   peer: NodeId,
 ): void {
   const { self, state } = x
-  if (!x.asked(238, !isSilent(x))) return x.refuse(238) // another partition may act for this site
+  if (!x.asked(241, !isSilent(x))) return x.refuse(241) // another partition may act for this site
   const owned = has(state.armed, expires) && state.leader !== peer
   const givenAway = why === 'StepDown' && state.leader !== self && !strict(x)
-  if (x.asked(239, state.revoked && (theirOwned ?? -1) > state.lastOwned)) {
+  if (x.asked(242, state.revoked && (theirOwned ?? -1) > state.lastOwned)) {
     learnOfGrant(x, theirOwned ?? -1)
   }
   const outdated: boolean = (theirOwned !== null
     ? why !== 'Admin'
     : why === 'TicketLost' || strict(x) && why === 'Reacquire' && theirs <= state.committed) as boolean
-  if (x.asked(240, state.revoked && outdated)) {
+  if (x.asked(243, state.revoked && outdated)) {
     x.send(
       Rejected$({
         kind: 'Rejected',
@@ -1407,63 +1439,63 @@ function onRequestVote(
       }),
       peer,
     )
-  } else if (x.asked(241, owned && !givenAway)) {
+  } else if (x.asked(244, owned && !givenAway)) {
     reject(x, 'TermStillValid', peer)
-  } else if (x.asked(242, theirs < state.term || strict(x) && has(state.armed, expires) && theirs <= state.pledged)) {
+  } else if (x.asked(245, theirs < state.term || strict(x) && has(state.armed, expires) && theirs <= state.pledged)) {
     reject(x, 'TermOutdated', peer)
-  } else if (x.asked(243, !has(state.armed, hold))) {
+  } else if (x.asked(246, !has(state.armed, hold))) {
     vote(x, peer, theirs)
   }
 }
 
-/** spec/ticket.mu:707 */
+/** spec/ticket.mu:741 */
 function onVoteForInCandidate(
   x: TicketWork,
   { leader: choice, term: theirs, offer: rival }: VoteFor,
   peer: NodeId,
 ): void {
   const { config, self, state } = x
-  if (!x.asked(244, choice !== null && theirs === state.term)) return x.refuse(244) // it is not about this election
-  state.votes = x.wrote(245, merge(mapOf<NodeId, NodeId>([[peer, choice ?? peer]]), state.votes))
+  if (!x.asked(247, choice !== null && theirs === state.term)) return x.refuse(247) // it is not about this election
+  state.votes = x.wrote(248, merge(mapOf<NodeId, NodeId>([[peer, choice ?? peer]]), state.votes))
   const open = state.reason !== 'Admin' && !state.granted && !state.revoking && !isStopping(x)
-  if (x.asked(246, open && outbids(rival, state.offer, precedes(x, peer, self)) && state.deferred <= config.retries)) {
-    state.deferred = x.wrote(247, int(state.deferred + 1, '713:19'))
-    state.votedFor = x.wrote(248, null)
-    state.committed = x.wrote(249, state.term)
-    x.become(250, 'Follower')
-    x.arm(again, delay(int(3 * config.timeout, '717:21'), '717:7'))
-  } else if (x.asked(251, subset(awaited(x), keysOf(state.votes)) && int(2 * mine(x), '718:48') > size(members(x)))) {
+  if (x.asked(249, open && outbids(rival, state.offer, precedes(x, peer, self)) && state.deferred <= config.retries)) {
+    state.deferred = x.wrote(250, int(state.deferred + 1, '747:19'))
+    state.votedFor = x.wrote(251, null)
+    state.committed = x.wrote(252, state.term)
+    x.become(253, 'Follower')
+    x.arm(again, delay(int(3 * config.timeout, '751:21'), '751:7'))
+  } else if (x.asked(254, subset(awaited(x), keysOf(state.votes)) && int(2 * mine(x), '752:48') > size(members(x)))) {
     win(x)
   }
 }
 
-/** spec/ticket.mu:726 */
+/** spec/ticket.mu:760 */
 function onVoteForInFollower(x: TicketWork, { leader: choice, term: theirs }: VoteFor, peer: NodeId): void {
   const { state } = x
   // the election is over
   if (!x.asked(
-    252,
+    255,
     choice === null && state.leader === peer && theirs === state.term && theirs >= state.pledged,
-  )) return x.refuse(252)
+  )) return x.refuse(255)
   lose(x, 'StepDown')
 }
 
-/** spec/ticket.mu:734 */
+/** spec/ticket.mu:768 */
 function onAgainInCandidate(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(253, int(2 * mine(x), '735:8') > size(members(x)))) {
+  if (x.asked(256, int(2 * mine(x), '769:8') > size(members(x)))) {
     win(x)
   } else {
-    if (x.asked(254, int(2 * mine(x), '739:10') === size(state.votes) || strict(x) && mine(x) < size(state.votes))) {
-      state.committed = x.wrote(255, state.term)
+    if (x.asked(257, int(2 * mine(x), '773:10') === size(state.votes) || strict(x) && mine(x) < size(state.votes))) {
+      state.committed = x.wrote(258, state.term)
     }
-    x.become(256, 'Follower')
-    state.votedFor = x.wrote(257, null)
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '742:7', 0))
+    x.become(259, 'Follower')
+    state.votedFor = x.wrote(260, null)
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '776:7', 0))
   }
 }
 
-/** spec/ticket.mu:746 */
+/** spec/ticket.mu:780 */
 function onRejectedInCandidate(
   x: TicketWork,
   { result, leader: owner, term: theirs, validFor }: Rejected,
@@ -1472,34 +1504,34 @@ function onRejectedInCandidate(
   const { config, self, state } = x
   matched: {
     {
-      if (x.asked(258, strict(x) && result === 'TermOutdated' && theirs < state.term)) {
+      if (x.asked(261, strict(x) && result === 'TermOutdated' && theirs < state.term)) {
         x.ignore('it answers an earlier request')
         break matched
       }
     }
     if (owner === null) {
-      if (x.asked(259, strict(x) && result === 'YouOutdated' && theirs < state.lastOwned)) {
+      if (x.asked(262, strict(x) && result === 'YouOutdated' && theirs < state.lastOwned)) {
         x.ignore('it was granted again since')
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(260, owner === self)) {
+      if (x.asked(263, owner === self)) {
         // it takes us for the owner, and will see
-        if (!x.asked(261, strict(x) && result === 'TermOutdated' && theirs >= state.term)) return x.refuse(261)
+        if (!x.asked(264, strict(x) && result === 'TermOutdated' && theirs >= state.term)) return x.refuse(264)
         skipTo(x, theirs)
         campaign(x, state.reason)
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(262, strict(x) && state.reason === 'StepDown' && state.former === owner)) {
+      if (x.asked(265, strict(x) && state.reason === 'StepDown' && state.former === owner)) {
         x.ignore('it has not heard of the release yet')
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(263, state.revoked && isOver(x, theirs) && result === 'TermStillValid')) {
+      if (x.asked(266, state.revoked && isOver(x, theirs) && result === 'TermStillValid')) {
         x.ignore('it has missed the revoke')
         break matched
       }
@@ -1509,56 +1541,57 @@ function onRejectedInCandidate(
       break matched
     }
     if (owner === null) {
-      if (x.asked(264, result === 'YouOutdated')) {
-        x.become(265, 'Init')
+      if (x.asked(267, result === 'YouOutdated')) {
+        x.become(268, 'Init')
         settle(x, null)
-        state.revoked = x.wrote(266, true)
-        state.lastOwned = x.wrote(267, Math.max(state.lastOwned, theirs))
+        state.revoked = x.wrote(269, true)
+        inquireLater(x)
+        state.lastOwned = x.wrote(270, Math.max(state.lastOwned, theirs))
         skipTo(x, theirs)
-        if (x.asked(268, state.granted)) {
+        if (x.asked(271, state.granted)) {
           write(x, false)
         }
         handOver(x)
       } else {
         skipTo(x, theirs)
-        x.become(269, 'Follower')
-        state.votedFor = x.wrote(270, null)
+        x.become(272, 'Follower')
+        state.votedFor = x.wrote(273, null)
         x.cancel(again)
-        x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '774:9', 0))
+        x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '809:9', 0))
       }
       break matched
     }
-    unmatched('747:5')
+    unmatched('781:5')
   }
 }
 
 /**
  * The peer drops the heartbeats of this term, since its own elections or a restart have taken it further. A confirmed owner holds
- * the only lease, so it can continue in a later term without an election. (spec/ticket.mu:780)
+ * the only lease, so it can continue in a later term without an election. (spec/ticket.mu:815)
  */
 function onRejectedInLeader(x: TicketWork, { result, term: theirs }: Rejected): void {
   const { state } = x
   // it answers an earlier request
   if (!x.asked(
-    271,
+    274,
     strict(x) && state.confirmed && result === 'TermOutdated' && theirs >= state.term,
-  )) return x.refuse(271)
-  if (!x.asked(272, x.left('spec/ticket.mu:782:10', expires) > 0)) return x.refuse(272) // the lease is over
-  skipTo(x, int(theirs + 1, '783:12'))
-  state.lastOwned = x.wrote(273, state.term)
+  )) return x.refuse(274)
+  if (!x.asked(275, x.left('spec/ticket.mu:817:10', expires) > 0)) return x.refuse(275) // the lease is over
+  skipTo(x, int(theirs + 1, '818:12'))
+  state.lastOwned = x.wrote(276, state.term)
   beat(x)
 }
 
-/** spec/ticket.mu:838 */
+/** spec/ticket.mu:873 */
 function onRenew(x: TicketWork): void {
   const { config } = x
-  if (x.asked(274, config.assisted)) {
+  if (x.asked(277, config.assisted)) {
     x.emit(Renewing$({ kind: 'Renewing' }))
   }
   beat(x)
 }
 
-/** spec/ticket.mu:844 */
+/** spec/ticket.mu:879 */
 function onAck(
   x: TicketWork,
   { request, leader: owner, term: theirs, round: theirRound, blank, offer: rival }: Ack,
@@ -1566,77 +1599,77 @@ function onAck(
 ): void {
   const { config, self, state } = x
   if (x.asked(
-    275,
+    278,
     state.phase === 'Leader' && request === 'OfHeartbeat' && theirs === state.term && theirRound === state.round,
   )) {
     weigh(x, rival, peer)
   }
   // nobody waits for it
   if (!x.asked(
-    276,
+    279,
     state.asked === request &&
       (theirs === state.term || strict(x) && request === 'OfRevoke' && theirs >= state.lastOwned),
-  )) return x.refuse(276)
+  )) return x.refuse(279)
   // it is for another heartbeat
-  if (!x.asked(277, request !== 'OfHeartbeat' || owner === self && theirRound === state.round)) return x.refuse(277)
+  if (!x.asked(280, request !== 'OfHeartbeat' || owner === self && theirRound === state.round)) return x.refuse(280)
   // the lease is over
   if (!x.asked(
-    278,
+    281,
     request !== 'OfHeartbeat' ||
       !strict(x) ||
-      x.left('spec/ticket.mu:852:52', pledge) > 0 && x.left('spec/ticket.mu:852:74', expires) > 0,
-  )) return x.refuse(278)
-  state.acked = x.wrote(279, union(state.acked, setOf<NodeId>([peer])))
-  if (x.asked(280, blank && strict(x) && !state.confirmed)) {
-    state.blanks = x.wrote(281, union(state.blanks, setOf<NodeId>([peer])))
+      x.left('spec/ticket.mu:887:52', pledge) > 0 && x.left('spec/ticket.mu:887:74', expires) > 0,
+  )) return x.refuse(281)
+  state.acked = x.wrote(282, union(state.acked, setOf<NodeId>([peer])))
+  if (x.asked(283, blank && strict(x) && !state.confirmed)) {
+    state.blanks = x.wrote(284, union(state.blanks, setOf<NodeId>([peer])))
   }
-  state.unanswered = x.wrote(282, without(state.unanswered, setOf<NodeId>([peer])))
-  if (x.asked(283, subset(config.sites, state.acked))) {
+  state.unanswered = x.wrote(285, without(state.unanswered, setOf<NodeId>([peer])))
+  if (x.asked(286, subset(config.sites, state.acked))) {
     x.cancel(commit)
   }
-  if (x.asked(284, request === 'OfHeartbeat' && isMajority(x, state.acked))) {
+  if (x.asked(287, request === 'OfHeartbeat' && isMajority(x, state.acked))) {
     state.unanswered = x.wrote(
-      285,
+      288,
       isSoleOwner(x) && !has(state.armed, commit) ? emptySet<NodeId>() : without(config.sites, state.acked),
     )
-    if (x.asked(286, isSoleOwner(x))) {
+    if (x.asked(289, isSoleOwner(x))) {
       confirm(x)
-    } else if (x.asked(287, has(state.armed, commit))) {
+    } else if (x.asked(290, has(state.armed, commit))) {
       x.emit(Answered$({ kind: 'Answered', result: Pending$({ kind: 'Pending' }) }))
     }
-  } else if (x.asked(288, request === 'OfUpdate' && !state.granted)) {
+  } else if (x.asked(291, request === 'OfUpdate' && !state.granted)) {
     commitTicket(x)
-  } else if (x.asked(289, request === 'OfRevoke' && isMajority(x, state.acked))) {
+  } else if (x.asked(292, request === 'OfRevoke' && isMajority(x, state.acked))) {
     endRevoke(x, Success$({ kind: 'Success' }))
   }
-  if (x.asked(290, same(state.acked, members(x)))) {
-    state.asked = x.wrote(291, null)
+  if (x.asked(293, same(state.acked, members(x)))) {
+    state.asked = x.wrote(294, null)
     x.cancel(again)
   }
 }
 
-/** spec/ticket.mu:911 */
+/** spec/ticket.mu:946 */
 function onCommit(x: TicketWork): void {
   commitTicket(x)
 }
 
-/** spec/ticket.mu:913 */
+/** spec/ticket.mu:948 */
 function onStopping(x: TicketWork): void {
   commitTicket(x)
 }
 
-/** spec/ticket.mu:919 */
+/** spec/ticket.mu:954 */
 function onHeartbeat(x: TicketWork, { term: theirs, validFor, round: theirRound }: Heartbeat, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(292, !isSilent(x))) return x.refuse(292) // another partition may act for this site
+  if (!x.asked(295, !isSilent(x))) return x.refuse(295) // another partition may act for this site
   const other = state.leader !== null && state.leader !== peer
-  if (x.asked(293, isOver(x, theirs))) {
-    if (x.asked(294, strict(x))) {
+  if (x.asked(296, isOver(x, theirs))) {
+    if (x.asked(297, strict(x))) {
       reject(x, 'TermOutdated', peer)
     }
-  } else if (x.asked(295, state.phase === 'Leader' || strict(x) && other && has(state.armed, expires))) {
+  } else if (x.asked(298, state.phase === 'Leader' || strict(x) && other && has(state.armed, expires))) {
     reject(x, 'TermStillValid', peer)
-  } else if (x.asked(296, other && theirs < state.term)) {
+  } else if (x.asked(299, other && theirs < state.term)) {
     reject(x, 'TermOutdated', peer)
   } else {
     follow(x, peer, theirs, validFor, peer)
@@ -1644,12 +1677,12 @@ function onHeartbeat(x: TicketWork, { term: theirs, validFor, round: theirRound 
   }
 }
 
-/** spec/ticket.mu:934 */
+/** spec/ticket.mu:969 */
 function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeId): void {
   const { config, state } = x
-  if (!x.asked(297, !isSilent(x))) return x.refuse(297) // another partition may act for this site
-  if (!x.asked(298, !isOver(x, theirs))) return x.refuse(298) // its term is over
-  if (x.asked(299, state.leader !== null && state.leader !== peer)) {
+  if (!x.asked(300, !isSilent(x))) return x.refuse(300) // another partition may act for this site
+  if (!x.asked(301, !isOver(x, theirs))) return x.refuse(301) // its term is over
+  if (x.asked(302, state.leader !== null && state.leader !== peer)) {
     reject(x, 'TermStillValid', peer)
   } else {
     follow(
@@ -1657,7 +1690,7 @@ function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeI
       peer,
       theirs,
       isBlank(x)
-        ? Math.max(config.expire, int(x.left('spec/ticket.mu:943:46', amnesia) - config.acquireAfter, '943:46'))
+        ? Math.max(config.expire, int(x.left('spec/ticket.mu:978:46', amnesia) - config.acquireAfter, '978:46'))
         : validFor,
       peer,
     )
@@ -1667,42 +1700,42 @@ function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeI
   }
 }
 
-/** spec/ticket.mu:957 */
+/** spec/ticket.mu:992 */
 function onRevoke(x: TicketWork, { term: theirs, drained }: Revoke, peer: NodeId): void {
   const { config, state } = x
-  if (!x.asked(300, !isSilent(x))) return x.refuse(300) // another partition may act for this site
+  if (!x.asked(303, !isSilent(x))) return x.refuse(303) // another partition may act for this site
   const unowned = strict(x) && state.leader === null && theirs >= state.lastOwned
   // it is not granted there
-  if (!x.asked(301, state.revoked || state.leader === peer || unowned)) return x.refuse(301)
+  if (!x.asked(304, state.revoked || state.leader === peer || unowned)) return x.refuse(304)
   // it was granted again since
   if (!x.asked(
-    302,
+    305,
     state.revoked || !strict(x) || unowned || theirs >= Math.max(state.term, state.pledged),
-  )) return x.refuse(302)
-  if (x.asked(303, !state.revoked)) {
+  )) return x.refuse(305)
+  if (x.asked(306, !state.revoked)) {
     free(x, theirs)
-    if (x.asked(304, strict(x) && !drained)) {
+    if (x.asked(307, strict(x) && !drained)) {
       x.arm(stopping, config.acquireAfter)
     }
-    if (x.asked(305, state.revoking)) {
+    if (x.asked(308, state.revoking)) {
       handOver(x)
     }
   }
-  if (x.asked(306, strict(x))) {
+  if (x.asked(309, strict(x))) {
     skipTo(x, theirs)
-    state.lastOwned = x.wrote(307, Math.max(state.lastOwned, theirs))
+    state.lastOwned = x.wrote(310, Math.max(state.lastOwned, theirs))
   }
   acknowledge(x, 'OfRevoke', 0, peer)
 }
 
-/** spec/ticket.mu:987 */
+/** spec/ticket.mu:1023 */
 function onAgainInInit(x: TicketWork): void {
   const { config, self, state } = x
-  if (x.asked(308, state.leader === self)) {
+  if (x.asked(311, state.leader === self)) {
     elect(x, 'Reacquire')
-  } else if (x.asked(309, state.asked === null && (state.vacant || state.revoking))) {
+  } else if (x.asked(312, state.asked === null && (state.vacant || state.revoking))) {
     elect(x, state.reason === 'Reacquire' && has(state.armed, hold) ? 'Reacquire' : 'TicketLost')
-  } else if (x.asked(310, config.floating && state.committed < 0)) {
+  } else if (x.asked(313, config.floating && state.committed < 0)) {
     x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
     x.arm(again, config.renewalFreq)
   } else {
@@ -1710,73 +1743,73 @@ function onAgainInInit(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:1000 */
+/** spec/ticket.mu:1036 */
 function onAgainInFollower(x: TicketWork): void {
   const { state } = x
   elect(x, state.reason)
 }
 
-/** spec/ticket.mu:1001 */
+/** spec/ticket.mu:1037 */
 function onAgainInLeader(x: TicketWork): void {
   repeat(x)
 }
 
-/** spec/ticket.mu:1020 */
+/** spec/ticket.mu:1056 */
 function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
   const { config, state } = x
-  if (x.asked(311, !isSite(x))) {
+  if (x.asked(314, !isSite(x))) {
     x.emit(Answered$({ kind: 'Answered', result: NoSite$({ kind: 'NoSite' }) }))
-  } else if (x.asked(312, isSilent(x))) {
+  } else if (x.asked(315, isSilent(x))) {
     x.emit(Declined$({ kind: 'Declined', obstacle: NoQuorum$({ kind: 'NoQuorum' }) }))
-  } else if (x.asked(313, state.leader !== null || state.revoking)) {
+  } else if (x.asked(316, state.leader !== null || state.revoking)) {
     x.emit(Answered$({ kind: 'Answered', result: Overgrant$({ kind: 'Overgrant' }) }))
   } else {
     x.emit(Answered$({ kind: 'Answered', result: More$({ kind: 'More' }) }))
-    state.forced = x.wrote(314, immediate && strict(x))
-    if (x.asked(315, immediate)) {
+    state.forced = x.wrote(317, immediate && strict(x))
+    if (x.asked(318, immediate)) {
       x.cancel(commit)
       x.cancel(stopping)
     } else {
-      x.arm(commit, delay(int(config.expire + config.acquireAfter, '230:18'), '1034:9'))
+      x.arm(commit, delay(int(config.expire + config.acquireAfter, '233:18'), '1070:9'))
     }
-    if (x.asked(316, state.phase !== 'Candidate')) {
+    if (x.asked(319, state.phase !== 'Candidate')) {
       elect(x, 'Admin')
     }
   }
 }
 
-/** spec/ticket.mu:1040 */
+/** spec/ticket.mu:1076 */
 function onRevokeTicket(x: TicketWork): void {
   const { config, self, state } = x
   const owner = state.leader
   matched: {
     {
-      if (x.asked(317, isSilent(x))) {
+      if (x.asked(320, isSilent(x))) {
         x.emit(Declined$({ kind: 'Declined', obstacle: NoQuorum$({ kind: 'NoQuorum' }) }))
         break matched
       }
     }
     if (owner === null) {
-      if (x.asked(318, !state.vacant && !state.revoking && !state.granted)) {
+      if (x.asked(321, !state.vacant && !state.revoking && !state.granted)) {
         x.emit(Answered$({ kind: 'Answered', result: Idle$({ kind: 'Idle' }) }))
         break matched
       }
     }
     if (owner === null) {
-      if (x.asked(319, !isSite(x))) {
+      if (x.asked(322, !isSite(x))) {
         x.emit(Delegate$({ kind: 'Delegate', command: 'ToRevoke', owners: config.sites, term: state.term }))
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(320, owner !== self)) {
+      if (x.asked(323, owner !== self)) {
         refer(x, 'ToRevoke', owner)
         break matched
       }
     }
     {
       revoke(x)
-      if (x.asked(321, state.revoking)) {
+      if (x.asked(324, state.revoking)) {
         x.emit(Answered$({ kind: 'Answered', result: Revoking$({ kind: 'Revoking' }) }))
       }
       break matched
@@ -1784,7 +1817,7 @@ function onRevokeTicket(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:1059 */
+/** spec/ticket.mu:1095 */
 function onReleaseTicket(x: TicketWork): void {
   const { self, state } = x
   const owner = state.leader
@@ -1794,13 +1827,13 @@ function onReleaseTicket(x: TicketWork): void {
       break matched
     }
     if (owner !== null) {
-      if (x.asked(322, owner !== self)) {
+      if (x.asked(325, owner !== self)) {
         refer(x, 'ToRelease', owner)
         break matched
       }
     }
     {
-      if (x.asked(323, mayRelease(x))) {
+      if (x.asked(326, mayRelease(x))) {
         release(x)
       } else {
         x.emit(Declined$({ kind: 'Declined', obstacle: NoTaker$({ kind: 'NoTaker' }) }))
@@ -1810,15 +1843,15 @@ function onReleaseTicket(x: TicketWork): void {
   }
 }
 
-/** The sender asks again until it is completed. (spec/ticket.mu:1077) */
+/** The sender asks again until it is completed. (spec/ticket.mu:1113) */
 function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: NodeId): void {
   const { self, state } = x
-  if (!x.asked(324, isSite(x) && !isSilent(x))) return x.refuse(324) // it owns nothing
+  if (!x.asked(327, isSite(x) && !isSilent(x))) return x.refuse(327) // it owns nothing
   const ours = theirs >= state.committed &&
     (state.leader === self || command === 'ToRevoke' && state.leader === null && state.vacant)
-  if (x.asked(325, ours && command === 'ToRevoke')) {
+  if (x.asked(328, ours && command === 'ToRevoke')) {
     revoke(x)
-  } else if (x.asked(326, ours && mayRelease(x))) {
+  } else if (x.asked(329, ours && mayRelease(x))) {
     release(x)
   }
   const progress: Progress = command === 'ToRevoke'
@@ -1829,19 +1862,19 @@ function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: Node
 
 /**
  * boothd leaves the ticket to its site when it exits, and so does a floating member. Otherwise the owner hands it over.
- * (spec/ticket.mu:1090)
+ * (spec/ticket.mu:1126)
  */
 function onShutDown(x: TicketWork): void {
   const { config, self, state } = x
-  state.leaving = x.wrote(327, true)
-  if (x.asked(328, strict(x) && !config.floating && state.leader === self)) {
+  state.leaving = x.wrote(330, true)
+  if (x.asked(331, strict(x) && !config.floating && state.leader === self)) {
     drain(x)
   } else {
     exit(x)
   }
 }
 
-/** spec/ticket.mu:289 */
+/** spec/ticket.mu:295 */
 function forget(x: TicketWork): void {
   const { state } = x
   state.leader = x.wrote(0, null)
@@ -1857,7 +1890,7 @@ function forget(x: TicketWork): void {
 
 /**
  * Without fencing the member of another partition may have made promises until it noticed the split, which `acquireAfter` covers.
- * (spec/ticket.mu:332)
+ * (spec/ticket.mu:338)
  */
 function speak(x: TicketWork): void {
   const { config, state } = x
@@ -1866,15 +1899,16 @@ function speak(x: TicketWork): void {
   if (x.asked(11, !state.revoked)) {
     state.committed = x.wrote(12, -1)
   }
-  x.arm(amnesia, delay(int(config.expire + int(2 * config.acquireAfter, '336:37'), '336:21'), '336:5'))
+  x.arm(amnesia, delay(int(config.expire + int(2 * config.acquireAfter, '342:37'), '342:21'), '342:5'))
   if (x.asked(13, state.active)) {
-    x.arm(hold, delay(int(config.expire + config.acquireAfter, '236:16'), '337:17'))
+    x.arm(hold, delay(int(config.expire + config.acquireAfter, '239:16'), '343:17'))
   }
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
   x.arm(again, config.timeout)
+  inquireLater(x)
 }
 
-/** It tells nobody: the principal partition may go on with the same lease. (spec/ticket.mu:343) */
+/** It tells nobody: the principal partition may go on with the same lease. (spec/ticket.mu:350) */
 function fallSilent(x: TicketWork): void {
   x.become(14, 'Init')
   settle(x, null)
@@ -1882,13 +1916,13 @@ function fallSilent(x: TicketWork): void {
   write(x, false)
 }
 
-/** spec/ticket.mu:371 */
+/** spec/ticket.mu:378 */
 function ownOffer(x: TicketWork): Offer | null {
   const { state } = x
   return has(state.armed, abstain) ? null : state.offer
 }
 
-/** A site has to claim the ticket at two renewals, so that a short contact moves nothing. (spec/ticket.mu:374) */
+/** A site has to claim the ticket at two renewals, so that a short contact moves nothing. (spec/ticket.mu:381) */
 function weigh(x: TicketWork, theirs: Offer | null, peer: NodeId): void {
   const { config, state } = x
   if (!x.asked(15, config.assisted && has(config.sites, peer))) return // it cannot own the ticket
@@ -1909,11 +1943,11 @@ function weigh(x: TicketWork, theirs: Offer | null, peer: NodeId): void {
     18,
     (get(state.claims, peer) ?? state.round) !== state.round && !has(state.armed, damping) && !state.releasing,
   )) return
-  x.arm(damping, delay(int(5 * config.expire, '247:19'), '379:5'))
+  x.arm(damping, delay(int(5 * config.expire, '250:19'), '386:5'))
   release(x)
 }
 
-/** spec/ticket.mu:383 */
+/** spec/ticket.mu:390 */
 function release(x: TicketWork): void {
   const { state } = x
   if (!x.asked(19, !state.releasing)) return // it is under way
@@ -1921,7 +1955,7 @@ function release(x: TicketWork): void {
   drain(x)
 }
 
-/** spec/ticket.mu:400 */
+/** spec/ticket.mu:407 */
 function announceRelease(x: TicketWork): void {
   const { config, state } = x
   const last2 = state.released
@@ -1935,7 +1969,7 @@ function announceRelease(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:412 */
+/** spec/ticket.mu:419 */
 function write(x: TicketWork, now: boolean): void {
   const { config, self, state } = x
   if (!x.asked(22, has(config.sites, self))) return // an arbitrator has no CIB
@@ -1945,7 +1979,7 @@ function write(x: TicketWork, now: boolean): void {
     granted: now,
     owner: state.leader,
     term: state.term,
-    validFor: x.left('spec/ticket.mu:415:73', expires),
+    validFor: x.left('spec/ticket.mu:422:73', expires),
     awaited: state.active && !now,
   }))
   x.cancel(inherited)
@@ -1959,7 +1993,7 @@ function write(x: TicketWork, now: boolean): void {
   }
 }
 
-/** spec/ticket.mu:427 */
+/** spec/ticket.mu:434 */
 function allowForStop(x: TicketWork): void {
   const { config, state } = x
   if (x.asked(28, !strict(x))) {
@@ -1969,55 +2003,63 @@ function allowForStop(x: TicketWork): void {
   }
 }
 
+/** spec/ticket.mu:531 */
+function inquireLater(x: TicketWork): void {
+  const { config } = x
+  if (x.asked(31, config.inquires && strict(x) && isSite(x))) {
+    x.arm(inquiry, delay(int(config.timeout * int(config.retries + 1, '252:37'), '252:19'), '532:52'))
+  }
+}
+
 /**
  * With `Registry` a promise is never shortened, and lasts until the owner has had time to stop. What another follower reports
  * includes that time: if it were added again, two followers would prolong a dead owner's lease for ever.
- * (spec/ticket.mu:510)
+ * (spec/ticket.mu:543)
  */
 function follow(x: TicketWork, owner: NodeId, theirs: number, validFor: number, source: NodeId): void {
   const { config, state } = x
   const margin: number = source === owner ? config.acquireAfter : 0
   const promised: number = strict(x)
-    ? Math.max(x.left('spec/ticket.mu:512:41', expires), int(validFor + margin, '512:56'))
+    ? Math.max(x.left('spec/ticket.mu:545:41', expires), int(validFor + margin, '545:56'))
     : validFor
   const latest: number = state.leader === owner ? Math.max(state.pledged, theirs) : theirs
-  x.become(31, 'Follower')
+  x.become(32, 'Follower')
   settle(x, owner)
-  if (x.asked(32, strict(x))) {
-    state.pledged = x.wrote(33, latest)
+  if (x.asked(33, strict(x))) {
+    state.pledged = x.wrote(34, latest)
   }
-  if (x.asked(34, source === owner)) {
+  if (x.asked(35, source === owner)) {
     x.cancel(damping)
   }
-  state.revoked = x.wrote(35, false)
-  state.term = x.wrote(36, theirs)
-  state.lastOwned = x.wrote(37, Math.max(state.lastOwned, theirs))
-  x.arm(expires, delay(promised, '521:5'))
-  if (x.asked(38, state.granted)) {
+  state.revoked = x.wrote(36, false)
+  state.term = x.wrote(37, theirs)
+  state.lastOwned = x.wrote(38, Math.max(state.lastOwned, theirs))
+  x.arm(expires, delay(promised, '554:5'))
+  if (x.asked(39, state.granted)) {
     write(x, false)
   }
-  state.committed = x.wrote(39, Math.min(state.committed, theirs))
+  state.committed = x.wrote(40, Math.min(state.committed, theirs))
   endRevoke(x, Redirect$({ kind: 'Redirect', owner }))
   exit(x)
 }
 
-/** Whatever was under way here is over. (spec/ticket.mu:529) */
+/** Whatever was under way here is over. (spec/ticket.mu:562) */
 function settle(x: TicketWork, owner: NodeId | null): void {
   const { state } = x
-  state.leader = x.wrote(40, owner)
-  state.votedFor = x.wrote(41, null)
-  state.asked = x.wrote(42, null)
-  state.acked = x.wrote(43, emptySet<NodeId>())
-  state.blanks = x.wrote(44, emptySet<NodeId>())
-  state.forced = x.wrote(45, false)
-  state.vacant = x.wrote(46, false)
-  state.retry = x.wrote(47, 0)
-  state.releasing = x.wrote(48, false)
-  state.consulting = x.wrote(49, false)
-  state.former = x.wrote(50, null)
-  state.deferred = x.wrote(51, 0)
-  state.released = x.wrote(52, null)
-  state.pledged = x.wrote(53, 0)
+  state.leader = x.wrote(41, owner)
+  state.votedFor = x.wrote(42, null)
+  state.asked = x.wrote(43, null)
+  state.acked = x.wrote(44, emptySet<NodeId>())
+  state.blanks = x.wrote(45, emptySet<NodeId>())
+  state.forced = x.wrote(46, false)
+  state.vacant = x.wrote(47, false)
+  state.retry = x.wrote(48, 0)
+  state.releasing = x.wrote(49, false)
+  state.consulting = x.wrote(50, false)
+  state.former = x.wrote(51, null)
+  state.deferred = x.wrote(52, 0)
+  state.released = x.wrote(53, null)
+  state.pledged = x.wrote(54, 0)
   x.cancel(announce)
   x.cancel(abstain)
   x.cancel(expires)
@@ -2027,58 +2069,59 @@ function settle(x: TicketWork, owner: NodeId | null): void {
   x.cancel(renew)
   x.cancel(commit)
   x.cancel(pledge)
+  x.cancel(inquiry)
 }
 
-/** spec/ticket.mu:568 */
+/** spec/ticket.mu:602 */
 function lose(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
   const last2 = state.leader
-  state.committed = x.wrote(54, state.term)
-  x.become(55, 'Follower')
+  state.committed = x.wrote(55, state.term)
+  x.become(56, 'Follower')
   settle(x, null)
-  state.vacant = x.wrote(56, strict(x))
-  if (!x.asked(57, isSite(x))) return // an arbitrator only votes
+  state.vacant = x.wrote(57, strict(x))
+  if (!x.asked(58, isSite(x))) return // an arbitrator only votes
   write(x, false)
-  state.reason = x.wrote(58, why)
-  if (x.asked(59, strict(x) && last2 !== self)) {
-    state.former = x.wrote(60, last2)
+  state.reason = x.wrote(59, why)
+  if (x.asked(60, strict(x) && last2 !== self)) {
+    state.former = x.wrote(61, last2)
   }
-  if (x.asked(61, state.former !== null && size(config.sites) === 2)) {
+  if (x.asked(62, state.former !== null && size(config.sites) === 2)) {
     elect(x, why)
   } else {
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '579:76', 0))
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '613:76', 0))
   }
 }
 
-/** A site that has to finish a revoke, or has the grant already, stands whatever it bids. (spec/ticket.mu:586) */
+/** A site that has to finish a revoke, or has the grant already, stands whatever it bids. (spec/ticket.mu:620) */
 function elect(x: TicketWork, why: Reason): void {
   const { config, state } = x
-  if (!x.asked(62, !state.retired && !isSilent(x) && isSite(x))) return // it cannot own the ticket
+  if (!x.asked(63, !state.retired && !isSilent(x) && isSite(x))) return // it cannot own the ticket
   // the other sites go first
-  if (!x.asked(63, why === 'Admin' || state.revoking || !has(state.armed, abstain))) return
-  if (x.asked(64, config.assisted && !state.revoking && !(strict(x) && state.granted))) {
-    if (!x.asked(65, why === 'Admin' || !state.consulting)) return // it has asked
-    state.reason = x.wrote(66, why)
-    state.consulting = x.wrote(67, true)
+  if (!x.asked(64, why === 'Admin' || state.revoking || !has(state.armed, abstain))) return
+  if (x.asked(65, config.assisted && !state.revoking && !(strict(x) && state.granted))) {
+    if (!x.asked(66, why === 'Admin' || !state.consulting)) return // it has asked
+    state.reason = x.wrote(67, why)
+    state.consulting = x.wrote(68, true)
     x.emit(Consult$({ kind: 'Consult', byOperator: why === 'Admin' }))
   } else {
     campaign(x, why)
   }
 }
 
-/** A term is new when the one before had an owner. (spec/ticket.mu:624) */
+/** A term is new when the one before had an owner. (spec/ticket.mu:658) */
 function campaign(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
-  state.consulting = x.wrote(68, false)
-  if (x.asked(69, state.committed >= state.term)) {
-    state.term = x.wrote(70, int(state.term + 1, '626:36'))
+  state.consulting = x.wrote(69, false)
+  if (x.asked(70, state.committed >= state.term)) {
+    state.term = x.wrote(71, int(state.term + 1, '660:36'))
   }
-  state.term = x.wrote(71, Math.max(state.term, int(state.spent + 1, '627:23'), int(state.lastOwned + 1, '627:34')))
-  x.become(72, 'Candidate')
-  state.leader = x.wrote(73, null)
-  state.votedFor = x.wrote(74, self)
-  state.votes = x.wrote(75, mapOf<NodeId, NodeId>([[self, self]]))
-  state.reason = x.wrote(76, why)
+  state.term = x.wrote(72, Math.max(state.term, int(state.spent + 1, '661:23'), int(state.lastOwned + 1, '661:34')))
+  x.become(73, 'Candidate')
+  state.leader = x.wrote(74, null)
+  state.votedFor = x.wrote(75, self)
+  state.votes = x.wrote(76, mapOf<NodeId, NodeId>([[self, self]]))
+  state.reason = x.wrote(77, why)
   x.cancel(delayTimer)
   x.cancel(expires)
   x.send(
@@ -2088,27 +2131,27 @@ function campaign(x: TicketWork, why: Reason): void {
   x.arm(again, config.timeout)
 }
 
-/** That term may have had an owner, so the next election is for a later one. (spec/ticket.mu:640) */
+/** That term may have had an owner, so the next election is for a later one. (spec/ticket.mu:674) */
 function skipTo(x: TicketWork, theirs: number): void {
   const { state } = x
-  state.term = x.wrote(77, Math.max(state.term, theirs))
-  if (x.asked(78, strict(x))) {
-    state.committed = x.wrote(79, state.term)
+  state.term = x.wrote(78, Math.max(state.term, theirs))
+  if (x.asked(79, strict(x))) {
+    state.committed = x.wrote(80, state.term)
   }
 }
 
-/** This member has missed a grant that followed the revoke. (spec/ticket.mu:667) */
+/** This member has missed the first grant, or one that followed the revoke. (spec/ticket.mu:701) */
 function learnOfGrant(x: TicketWork, owned: number): void {
   const { state } = x
-  state.revoked = x.wrote(80, false)
-  state.vacant = x.wrote(81, true)
-  state.lastOwned = x.wrote(82, owned)
-  if (x.asked(83, state.asked === 'OfRevoke')) {
-    state.asked = x.wrote(84, null)
+  state.revoked = x.wrote(81, false)
+  state.vacant = x.wrote(82, true)
+  state.lastOwned = x.wrote(83, owned)
+  if (x.asked(84, state.asked === 'OfRevoke')) {
+    state.asked = x.wrote(85, null)
   }
 }
 
-/** spec/ticket.mu:674 */
+/** spec/ticket.mu:708 */
 function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
   const { state } = x
   x.send(
@@ -2117,33 +2160,33 @@ function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
       result: why,
       leader: state.leader,
       term: state.term,
-      validFor: x.left('spec/ticket.mu:677:72', expires),
+      validFor: x.left('spec/ticket.mu:711:72', expires),
     }),
     peer,
   )
 }
 
-/** spec/ticket.mu:679 */
+/** spec/ticket.mu:713 */
 function spend(x: TicketWork, choice: NodeId): void {
   const { state } = x
-  state.spent = x.wrote(85, state.term)
-  state.spentOn = x.wrote(86, choice)
+  state.spent = x.wrote(86, state.term)
+  state.spentOn = x.wrote(87, choice)
 }
 
-/** Once in each term. Who waits for an election of its own lets this one end first. (spec/ticket.mu:685) */
+/** Once in each term. Who waits for an election of its own lets this one end first. (spec/ticket.mu:719) */
 function vote(x: TicketWork, peer: NodeId, theirs: number): void {
   const { config, self, state } = x
   const newer = theirs > state.term
-  if (x.asked(87, newer)) {
-    state.term = x.wrote(88, theirs)
-    state.votedFor = x.wrote(89, null)
+  if (x.asked(88, newer)) {
+    state.term = x.wrote(89, theirs)
+    state.votedFor = x.wrote(90, null)
   }
-  state.votedFor = x.wrote(90, strict(x) && theirs <= state.spent ? state.spentOn : state.votedFor ?? peer)
-  if (x.asked(91, strict(x) && theirs > state.spent && state.votedFor === peer)) {
+  state.votedFor = x.wrote(91, strict(x) && theirs <= state.spent ? state.spentOn : state.votedFor ?? peer)
+  if (x.asked(92, strict(x) && theirs > state.spent && state.votedFor === peer)) {
     spend(x, peer)
   }
-  if (x.asked(92, !has(state.armed, expires))) {
-    state.leader = x.wrote(93, null)
+  if (x.asked(93, !has(state.armed, expires))) {
+    state.leader = x.wrote(94, null)
     x.cancel(lost)
   }
   const own = ownOffer(x)
@@ -2157,138 +2200,138 @@ function vote(x: TicketWork, peer: NodeId, theirs: number): void {
     peer,
   )
   // nothing else was under way
-  if (!x.asked(94, state.phase === 'Follower' || state.phase === 'Candidate' && newer)) return
-  if (!x.asked(95, !has(state.armed, expires))) return // its owner asks for it again
-  x.become(96, 'Follower')
+  if (!x.asked(95, state.phase === 'Follower' || state.phase === 'Candidate' && newer)) return
+  if (!x.asked(96, !has(state.armed, expires))) return // its owner asks for it again
+  x.become(97, 'Follower')
   x.cancel(delayTimer)
-  if (x.asked(97, has(config.sites, self))) {
+  if (x.asked(98, has(config.sites, self))) {
     x.arm(again, config.timeout)
   }
 }
 
-/** spec/ticket.mu:791 */
+/** spec/ticket.mu:826 */
 function win(x: TicketWork): void {
   const { config, self, state } = x
   const safe = !has(state.armed, commit) || subset(config.sites, keysOf(state.votes))
-  const waits = x.left('spec/ticket.mu:794:17', commit)
+  const waits = x.left('spec/ticket.mu:829:17', commit)
   const vouched = state.forced
   x.emit(Elected$({
     kind: 'Elected',
     term: state.term,
     voters: setOf<NodeId>(pairs(state.votes).filter(([n, choice]) => choice === self).map(([n, choice]) => n)),
   }))
-  if (x.asked(98, strict(x))) {
+  if (x.asked(99, strict(x))) {
     spend(x, self)
   }
-  x.become(99, 'Leader')
+  x.become(100, 'Leader')
   settle(x, self)
-  state.forced = x.wrote(100, vouched)
-  state.revoked = x.wrote(101, false)
-  state.committed = x.wrote(102, state.term)
-  state.lastOwned = x.wrote(103, state.term)
-  if (x.asked(104, !safe)) {
-    x.arm(commit, delay(waits, '804:19'))
+  state.forced = x.wrote(101, vouched)
+  state.revoked = x.wrote(102, false)
+  state.committed = x.wrote(103, state.term)
+  state.lastOwned = x.wrote(104, state.term)
+  if (x.asked(105, !safe)) {
+    x.arm(commit, delay(waits, '839:19'))
   }
   x.arm(
     expires,
     delay(
       strict(x)
-        ? int(config.expire - div(int(2 * config.expire, '805:54'), config.drift, '805:54'), '805:38')
+        ? int(config.expire - div(int(2 * config.expire, '840:54'), config.drift, '840:54'), '840:38')
         : config.expire,
-      '805:5',
+      '840:5',
     ),
   )
   beat(x)
 }
 
-/** spec/ticket.mu:809 */
+/** spec/ticket.mu:844 */
 function beat(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(105, strict(x))) {
-    state.takers = x.wrote(106, keepPairs(state.takers, (n, last2) => last2 === state.round))
-    state.round = x.wrote(107, mod(int(state.round + 1, '812:17'), config.rounds, '812:16'))
+  if (x.asked(106, strict(x))) {
+    state.takers = x.wrote(107, keepPairs(state.takers, (n, last2) => last2 === state.round))
+    state.round = x.wrote(108, mod(int(state.round + 1, '847:17'), config.rounds, '847:16'))
     x.arm(
       pledge,
-      delay(int(config.expire - div(int(2 * config.expire, '234:34'), config.drift, '234:34'), '234:18'), '813:7'),
+      delay(int(config.expire - div(int(2 * config.expire, '237:34'), config.drift, '237:34'), '237:18'), '848:7'),
     )
   }
   ask(x, 'OfHeartbeat')
   say(x, 'OfHeartbeat', others(x))
 }
 
-/** spec/ticket.mu:819 */
+/** spec/ticket.mu:854 */
 function ask(x: TicketWork, what: Request): void {
   const { config, self, state } = x
-  state.asked = x.wrote(108, what)
-  state.acked = x.wrote(109, setOf<NodeId>([self]))
-  state.blanks = x.wrote(110, isBlank(x) ? setOf<NodeId>([self]) : emptySet<NodeId>())
-  state.retry = x.wrote(111, 0)
+  state.asked = x.wrote(109, what)
+  state.acked = x.wrote(110, setOf<NodeId>([self]))
+  state.blanks = x.wrote(111, isBlank(x) ? setOf<NodeId>([self]) : emptySet<NodeId>())
+  state.retry = x.wrote(112, 0)
   x.arm(again, config.timeout)
 }
 
-/** spec/ticket.mu:827 */
+/** spec/ticket.mu:862 */
 function say(x: TicketWork, what: Request, whom: SortedSet<NodeId>): void {
   const { config, state } = x
   if (what === 'OfHeartbeat') {
-    const valid: number = strict(x) ? config.expire : x.left('spec/ticket.mu:830:57', expires)
+    const valid: number = strict(x) ? config.expire : x.left('spec/ticket.mu:865:57', expires)
     x.send(Heartbeat$({ kind: 'Heartbeat', term: state.term, validFor: valid, round: state.round }), whom)
   } else if (what === 'OfUpdate') {
-    x.send(Update$({ kind: 'Update', term: state.term, validFor: x.left('spec/ticket.mu:833:47', expires) }), whom)
+    x.send(Update$({ kind: 'Update', term: state.term, validFor: x.left('spec/ticket.mu:868:47', expires) }), whom)
   } else {
     x.send(Revoke$({ kind: 'Revoke', term: strict(x) ? state.lastOwned : state.term, drained: strict(x) }), whom)
   }
 }
 
-/** With one confirmed owner, no forgotten lease matters. (spec/ticket.mu:876) */
+/** With one confirmed owner, no forgotten lease matters. (spec/ticket.mu:911) */
 function recover(x: TicketWork): void {
   const { state } = x
-  state.complete = x.wrote(112, strict(x))
+  state.complete = x.wrote(113, strict(x))
   x.cancel(amnesia)
 }
 
-/** A majority takes this site for the owner, for another lease. (spec/ticket.mu:882) */
+/** A majority takes this site for the owner, for another lease. (spec/ticket.mu:917) */
 function confirm(x: TicketWork): void {
   const { config, state } = x
-  x.arm(expires, delay(strict(x) ? x.left('spec/ticket.mu:883:38', pledge) : config.expire, '883:5'))
+  x.arm(expires, delay(strict(x) ? x.left('spec/ticket.mu:918:38', pledge) : config.expire, '918:5'))
   x.cancel(pledge)
-  state.confirmed = x.wrote(113, true)
-  state.forced = x.wrote(114, false)
+  state.confirmed = x.wrote(114, true)
+  state.forced = x.wrote(115, false)
   recover(x)
   x.arm(renew, config.renewalFreq)
   ask(x, 'OfUpdate')
   say(x, 'OfUpdate', others(x))
   x.cancel(inherited)
-  if (x.asked(115, !state.willing)) {
-    state.releasing = x.wrote(116, true)
+  if (x.asked(116, !state.willing)) {
+    state.releasing = x.wrote(117, true)
   }
-  if (x.asked(117, state.revoking || state.leaving || state.releasing)) {
+  if (x.asked(118, state.revoking || state.leaving || state.releasing)) {
     drain(x)
-  } else if (x.asked(118, has(state.armed, commit) || has(state.armed, stopping))) {
+  } else if (x.asked(119, has(state.armed, commit) || has(state.armed, stopping))) {
     x.emit(Answered$({ kind: 'Answered', result: Pending$({ kind: 'Pending' }) }))
   } else {
     commitTicket(x)
   }
 }
 
-/** spec/ticket.mu:902 */
+/** spec/ticket.mu:937 */
 function commitTicket(x: TicketWork): void {
   const { state } = x
   // another site may own it, or not have stopped yet
-  if (!x.asked(119, state.confirmed && !has(state.armed, commit) && !has(state.armed, stopping))) return
+  if (!x.asked(120, state.confirmed && !has(state.armed, commit) && !has(state.armed, stopping))) return
   // it is being handed over
-  if (!x.asked(120, !state.revoking && !state.leaving && !state.releasing && !state.retired)) return
-  if (!x.asked(121, !strict(x) || x.left('spec/ticket.mu:905:26', expires) > 0)) return // the lease is over
-  if (x.asked(122, !state.granted)) {
+  if (!x.asked(121, !state.revoking && !state.leaving && !state.releasing && !state.retired)) return
+  if (!x.asked(122, !strict(x) || x.left('spec/ticket.mu:940:26', expires) > 0)) return // the lease is over
+  if (x.asked(123, !state.granted)) {
     x.emit(Answered$({ kind: 'Answered', result: Success$({ kind: 'Success' }) }))
   }
-  state.unanswered = x.wrote(123, emptySet<NodeId>())
+  state.unanswered = x.wrote(124, emptySet<NodeId>())
   write(x, true)
 }
 
-/** spec/ticket.mu:952 */
+/** spec/ticket.mu:987 */
 function acknowledge(x: TicketWork, request: Request, number2: number, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(124, !has(state.armed, hold))) return // resources may still be active here
+  if (!x.asked(125, !has(state.armed, hold))) return // resources may still be active here
   x.send(
     Ack$({
       kind: 'Ack',
@@ -2303,187 +2346,193 @@ function acknowledge(x: TicketWork, request: Request, number2: number, peer: Nod
   )
 }
 
-/** spec/ticket.mu:976 */
+/** spec/ticket.mu:1011 */
 function free(x: TicketWork, last2: number): void {
   const { state } = x
-  state.committed = x.wrote(125, last2)
-  state.lastOwned = x.wrote(126, last2)
-  x.become(127, 'Init')
+  state.committed = x.wrote(126, last2)
+  state.lastOwned = x.wrote(127, last2)
+  x.become(128, 'Init')
   settle(x, null)
-  state.revoked = x.wrote(128, true)
+  state.revoked = x.wrote(129, true)
+  inquireLater(x)
   write(x, false)
 }
 
-/** spec/ticket.mu:1003 */
+/** spec/ticket.mu:1039 */
 function repeat(x: TicketWork): void {
   const { config, state } = x
   const what = state.asked
   if (what === null) {
     // everybody has answered
   } else {
-    if (x.asked(129, state.retry < config.retries)) {
-      state.retry = x.wrote(130, int(state.retry + 1, '1007:18'))
+    if (x.asked(130, state.retry < config.retries)) {
+      state.retry = x.wrote(131, int(state.retry + 1, '1043:18'))
       say(x, what, without(members(x), state.acked))
       x.arm(again, config.timeout)
     } else {
-      state.asked = x.wrote(131, null)
-      if (x.asked(132, what === 'OfHeartbeat')) {
+      state.asked = x.wrote(132, null)
+      if (x.asked(133, what === 'OfHeartbeat')) {
         beat(x)
-      } else if (x.asked(133, what === 'OfRevoke' && state.revoking)) {
+      } else if (x.asked(134, what === 'OfRevoke' && state.revoking)) {
         x.arm(again, config.timeout)
       }
     }
   }
 }
 
-/** spec/ticket.mu:1053 */
+/** spec/ticket.mu:1089 */
 function revoke(x: TicketWork): void {
   const { state } = x
-  if (!x.asked(134, !state.revoking)) return // it is under way
-  state.revoking = x.wrote(135, true)
+  if (!x.asked(135, !state.revoking)) return // it is under way
+  state.revoking = x.wrote(136, true)
   drain(x)
 }
 
-/** spec/ticket.mu:1068 */
+/** spec/ticket.mu:1104 */
 function refer(x: TicketWork, command: Command, owner: NodeId): void {
   const { config, state } = x
-  if (x.asked(136, config.assisted)) {
+  if (x.asked(137, config.assisted)) {
     x.emit(Delegate$({ kind: 'Delegate', command, owners: setOf<NodeId>([owner]), term: state.term }))
   } else {
     x.emit(Answered$({ kind: 'Answered', result: Redirect$({ kind: 'Redirect', owner }) }))
   }
 }
 
-/** spec/ticket.mu:1095 */
+/** spec/ticket.mu:1131 */
 function drain(x: TicketWork): void {
   const { config, state } = x
   // the grant in the cluster has to be renewed first
-  if (!x.asked(137, !(strict(x) && has(state.armed, inherited)))) return
-  if (x.asked(138, state.granted && config.reports)) {
-    x.emit(DrainTicket$({ kind: 'DrainTicket', term: state.term, validFor: x.left('spec/ticket.mu:1098:40', expires) }))
-  } else if (x.asked(139, state.granted)) {
+  if (!x.asked(138, !(strict(x) && has(state.armed, inherited)))) return
+  if (x.asked(139, state.granted && config.reports)) {
+    x.emit(DrainTicket$({ kind: 'DrainTicket', term: state.term, validFor: x.left('spec/ticket.mu:1134:40', expires) }))
+  } else if (x.asked(140, state.granted)) {
     write(x, false)
   }
   handOver(x)
 }
 
-/** Completes whatever waited for the resources to stop. (spec/ticket.mu:1106) */
+/** Completes whatever waited for the resources to stop. (spec/ticket.mu:1142) */
 function handOver(x: TicketWork): void {
   const { config, self, state } = x
-  if (!x.asked(140, !state.active)) return // resources may still be active
+  if (!x.asked(141, !state.active)) return // resources may still be active
   x.cancel(hold)
   x.cancel(grace)
-  if (x.asked(141, state.revoking && state.leader === self)) {
+  if (x.asked(142, state.revoking && state.leader === self)) {
     free(x, state.term)
-  } else if (x.asked(142, (state.leaving || state.releasing) && state.leader === self)) {
+  } else if (x.asked(143, (state.leaving || state.releasing) && state.leader === self)) {
     lose(x, 'StepDown')
     x.cancel(delayTimer)
-    state.released = x.wrote(143, state.term)
+    state.released = x.wrote(144, state.term)
     announceRelease(x)
-    if (x.asked(144, !state.leaving)) {
+    if (x.asked(145, !state.leaving)) {
       x.arm(
         abstain,
         delay(
-          int(int(config.timeout * int(config.retries + 1, '244:37'), '244:19') + config.timeout, '244:19'),
-          '1117:24',
+          int(int(config.timeout * int(config.retries + 1, '247:37'), '247:19') + config.timeout, '247:19'),
+          '1153:24',
         ),
       )
     }
-    state.term = x.wrote(145, int(state.term + 1, '1119:15'))
+    state.term = x.wrote(146, int(state.term + 1, '1155:15'))
     x.emit(HandedOver$({ kind: 'HandedOver' }))
   }
-  if (x.asked(146, state.revoking && state.revoked && state.asked === null)) {
+  if (x.asked(147, state.revoking && state.revoked && state.asked === null)) {
     ask(x, 'OfRevoke')
     say(x, 'OfRevoke', others(x))
   }
-  if (x.asked(147, state.revoked && !strict(x))) {
+  if (x.asked(148, state.revoked && !strict(x))) {
     endRevoke(x, Success$({ kind: 'Success' }))
   }
   exit(x)
 }
 
-/** spec/ticket.mu:1131 */
+/** spec/ticket.mu:1167 */
 function endRevoke(x: TicketWork, result: Result): void {
   const { state } = x
-  if (x.asked(148, state.revoking)) {
+  if (x.asked(149, state.revoking)) {
     x.emit(Answered$({ kind: 'Answered', result }))
   }
-  if (x.asked(149, state.revoking && same(result, Success$({ kind: 'Success' })))) {
+  if (x.asked(150, state.revoking && same(result, Success$({ kind: 'Success' })))) {
     x.emit(RevokeCompleted$({ kind: 'RevokeCompleted' }))
   }
-  state.revoking = x.wrote(150, false)
+  state.revoking = x.wrote(151, false)
 }
 
 /**
  * The member may still wait for another ticket: it votes meanwhile, but stands in no election.
- * (spec/ticket.mu:1138)
+ * (spec/ticket.mu:1174)
  */
 function exit(x: TicketWork): void {
   const { state } = x
-  if (!x.asked(151, state.leaving)) return // no shutdown waits
-  state.leaving = x.wrote(152, false)
-  state.retired = x.wrote(153, true)
+  if (!x.asked(152, state.leaving)) return // no shutdown waits
+  state.leaving = x.wrote(153, false)
+  state.retired = x.wrote(154, true)
   x.emit(MayExit$({ kind: 'MayExit' }))
 }
 
-/** spec/ticket.mu:249 */
+/** spec/ticket.mu:254 */
 function members({ config }: TicketGiven): SortedSet<NodeId> {
   return union(config.sites, config.arbitrators)
 }
 
-/** spec/ticket.mu:250 */
+/** spec/ticket.mu:255 */
 function others({ config, self }: TicketGiven): SortedSet<NodeId> {
   return without(union(config.sites, config.arbitrators), setOf<NodeId>([self]))
 }
 
-/** spec/ticket.mu:251 */
+/** spec/ticket.mu:256 */
 function isMajority(x: TicketGiven, some: SortedSet<NodeId>): boolean {
   return 2 * size(some) > size(members(x))
 }
 
-/** spec/ticket.mu:252 */
+/** spec/ticket.mu:257 */
 function strict({ config }: TicketGiven): boolean {
   return config.keeps === 'Registry'
 }
 
-/** spec/ticket.mu:253 */
+/** spec/ticket.mu:258 */
 function isBlank(x: TicketReading): boolean {
   const { state } = x
   return strict(x) && !state.complete
 }
 
-/** spec/ticket.mu:254 */
+/** spec/ticket.mu:259 */
 function isSite({ config, self }: TicketGiven): boolean {
   return has(config.sites, self)
 }
 
-/** Whether the ownership of this term is known to have ended. (spec/ticket.mu:256) */
+/** Whether the ownership of this term is known to have ended. (spec/ticket.mu:261) */
 function isOver({ state }: TicketReading, theirs: number): boolean {
   return state.revoked ? theirs <= state.lastOwned : theirs < state.committed
 }
 
-/** It neither votes, acknowledges nor stands. (spec/ticket.mu:258) */
+/** It neither votes, acknowledges nor stands. (spec/ticket.mu:263) */
 function isSilent({ config, state }: TicketReading): boolean {
   return config.floating && !(state.resumed && state.principal)
 }
 
-/** spec/ticket.mu:259 */
+/** spec/ticket.mu:264 */
 function precedes({ config }: TicketGiven, a: NodeId, b: NodeId): boolean {
   return has(keysOf(config.positions), a) && has(keysOf(config.positions), b)
-    ? valueAt(config.positions, a, '263:73') < valueAt(config.positions, b, '263:95')
+    ? valueAt(config.positions, a, '268:73') < valueAt(config.positions, b, '268:95')
     : a < b
+}
+
+/** As far as this member knows, the ticket is revoked or was never granted. (spec/ticket.mu:529) */
+function isIdle({ state }: TicketReading): boolean {
+  return state.leader === null && !state.vacant
 }
 
 /**
  * A former owner whose resources may still be active takes the ticket back whatever it bids, to release it when they have stopped.
- * (spec/ticket.mu:600)
+ * (spec/ticket.mu:634)
  */
 function isStopping(x: TicketReading): boolean {
   const { state } = x
   return strict(x) && state.active && state.reason === 'Reacquire'
 }
 
-/** While one of these is silent, the election takes its time. (spec/ticket.mu:724) */
+/** While one of these is silent, the election takes its time. (spec/ticket.mu:758) */
 function awaited(x: TicketReading): SortedSet<NodeId> {
   const { config, self, state } = x
   return !strict(x)
@@ -2491,14 +2540,14 @@ function awaited(x: TicketReading): SortedSet<NodeId> {
     : state.granted ? emptySet<NodeId>() : without(config.sites, setOf<NodeId>([state.former ?? self]))
 }
 
-/** spec/ticket.mu:732 */
+/** spec/ticket.mu:766 */
 function mine({ self, state }: TicketReading): number {
   return size(setOf<NodeId>(pairs(state.votes).filter(([n, choice]) => choice === self).map(([n, choice]) => n)))
 }
 
 /**
  * A blank member may have promised a lease to a site that does not answer, so it helps no new owner to a majority.
- * (spec/ticket.mu:873)
+ * (spec/ticket.mu:908)
  */
 function isSoleOwner(x: TicketReading): boolean {
   const { config, state } = x
@@ -2508,7 +2557,7 @@ function isSoleOwner(x: TicketReading): boolean {
     subset(config.sites, state.acked)
 }
 
-/** spec/ticket.mu:1066 */
+/** spec/ticket.mu:1102 */
 function mayRelease({ config, state }: TicketReading): boolean {
   return state.phase === 'Leader' && (state.releasing || size(state.takers) !== 0 || !config.assisted)
 }
@@ -2529,6 +2578,7 @@ const settings: Settings<TicketConfig> = {
     { name: 'reports', shape: { kind: 'bool' }, optional: true },
     { name: 'assisted', shape: { kind: 'bool' }, optional: true },
     { name: 'floating', shape: { kind: 'bool' }, optional: true },
+    { name: 'inquires', shape: { kind: 'bool' }, optional: true },
     { name: 'positions', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, optional: true },
     { name: 'addresses', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'text' } }, optional: true },
     { name: 'volatile', shape: { kind: 'bool' }, optional: true },
@@ -2547,6 +2597,7 @@ const settings: Settings<TicketConfig> = {
     reports: () => false,
     assisted: () => false,
     floating: () => false,
+    inquires: () => false,
     positions: () => emptyMap<NodeId, number>(),
     addresses: () => emptyMap<NodeId, string>(),
     volatile: () => false,
@@ -2574,335 +2625,338 @@ const settings: Settings<TicketConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 290, column: 5, text: 'leader := None', field: 'leader' },
-  /* 1 */ { kind: 'assign', file, line: 291, column: 5, text: 'term := 0', field: 'term' },
-  /* 2 */ { kind: 'assign', file, line: 292, column: 5, text: 'lastOwned := -1', field: 'lastOwned' },
-  /* 3 */ { kind: 'assign', file, line: 293, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 4 */ { kind: 'assign', file, line: 294, column: 5, text: 'granted := false', field: 'granted' },
-  /* 5 */ { kind: 'assign', file, line: 295, column: 5, text: 'active := false', field: 'active' },
-  /* 6 */ { kind: 'assign', file, line: 296, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 7 */ { kind: 'assign', file, line: 297, column: 5, text: 'vacant := false', field: 'vacant' },
-  /* 8 */ { kind: 'assign', file, line: 298, column: 5, text: 'complete := false', field: 'complete' },
-  /* 9 */ { kind: 'assign', file, line: 333, column: 5, text: 'become Init', field: 'phase' },
-  /* 10 */ { kind: 'assign', file, line: 334, column: 5, text: 'complete := false', field: 'complete' },
-  /* 11 */ { kind: 'if', file, line: 335, column: 8, text: 'not revoked' },
-  /* 12 */ { kind: 'assign', file, line: 335, column: 22, text: 'committed := -1', field: 'committed' },
-  /* 13 */ { kind: 'if', file, line: 337, column: 8, text: 'active' },
-  /* 14 */ { kind: 'assign', file, line: 344, column: 5, text: 'become Init', field: 'phase' },
-  /* 15 */ { kind: 'when', file, line: 375, column: 10, text: 'config.assisted and peer in config.sites', reason: 'it cannot own the ticket' },
-  /* 16 */ { kind: 'assign', file, line: 376, column: 5, text: 'takers := if wouldTake(theirs) then takers + { peer: round } else takers - { peer }', field: 'takers' },
-  /* 17 */ { kind: 'assign', file, line: 377, column: 5, text: 'claims := if reclaims(theirs, value) then { peer: round } + claims else claims - { peer }', field: 'claims' },
-  /* 18 */ { kind: 'when', file, line: 378, column: 10, text: 'get(claims, peer) ?? round != round and not armed(damping) and not releasing', reason: 'it stays here' },
-  /* 19 */ { kind: 'when', file, line: 384, column: 10, text: 'not releasing', reason: 'it is under way' },
-  /* 20 */ { kind: 'assign', file, line: 385, column: 5, text: 'releasing := true', field: 'releasing' },
-  /* 21 */ { kind: 'if', file, line: 405, column: 12, text: 'not leaving' },
-  /* 22 */ { kind: 'when', file, line: 413, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
-  /* 23 */ { kind: 'assign', file, line: 414, column: 5, text: 'granted := now', field: 'granted' },
-  /* 24 */ { kind: 'if', file, line: 417, column: 8, text: 'now' },
-  /* 25 */ { kind: 'assign', file, line: 418, column: 7, text: 'active := true', field: 'active' },
-  /* 26 */ { kind: 'assign', file, line: 419, column: 7, text: 'unverified := false', field: 'unverified' },
-  /* 27 */ { kind: 'if', file, line: 422, column: 15, text: 'not config.reports' },
-  /* 28 */ { kind: 'if', file, line: 428, column: 8, text: 'not strict()' },
-  /* 29 */ { kind: 'assign', file, line: 428, column: 23, text: 'active := false', field: 'active' },
-  /* 30 */ { kind: 'if', file, line: 428, column: 49, text: 'active and not armed(grace)' },
-  /* 31 */ { kind: 'assign', file, line: 514, column: 5, text: 'become Follower', field: 'phase' },
-  /* 32 */ { kind: 'if', file, line: 516, column: 8, text: 'strict()' },
-  /* 33 */ { kind: 'assign', file, line: 516, column: 19, text: 'pledged := latest', field: 'pledged' },
-  /* 34 */ { kind: 'if', file, line: 517, column: 8, text: 'source == owner' },
-  /* 35 */ { kind: 'assign', file, line: 518, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 36 */ { kind: 'assign', file, line: 519, column: 5, text: 'term := theirs', field: 'term' },
-  /* 37 */ { kind: 'assign', file, line: 520, column: 5, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 38 */ { kind: 'if', file, line: 522, column: 8, text: 'granted' },
-  /* 39 */ { kind: 'assign', file, line: 523, column: 5, text: 'committed := min(committed, theirs)', field: 'committed' },
-  /* 40 */ { kind: 'assign', file, line: 530, column: 5, text: 'leader := owner', field: 'leader' },
-  /* 41 */ { kind: 'assign', file, line: 531, column: 5, text: 'votedFor := None', field: 'votedFor' },
-  /* 42 */ { kind: 'assign', file, line: 532, column: 5, text: 'asked := None', field: 'asked' },
-  /* 43 */ { kind: 'assign', file, line: 533, column: 5, text: 'acked := {}', field: 'acked' },
-  /* 44 */ { kind: 'assign', file, line: 534, column: 5, text: 'blanks := {}', field: 'blanks' },
-  /* 45 */ { kind: 'assign', file, line: 535, column: 5, text: 'forced := false', field: 'forced' },
-  /* 46 */ { kind: 'assign', file, line: 536, column: 5, text: 'vacant := false', field: 'vacant' },
-  /* 47 */ { kind: 'assign', file, line: 537, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 48 */ { kind: 'assign', file, line: 538, column: 5, text: 'releasing := false', field: 'releasing' },
-  /* 49 */ { kind: 'assign', file, line: 539, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 50 */ { kind: 'assign', file, line: 540, column: 5, text: 'former := None', field: 'former' },
-  /* 51 */ { kind: 'assign', file, line: 541, column: 5, text: 'deferred := 0', field: 'deferred' },
-  /* 52 */ { kind: 'assign', file, line: 542, column: 5, text: 'released := None', field: 'released' },
-  /* 53 */ { kind: 'assign', file, line: 543, column: 5, text: 'pledged := 0', field: 'pledged' },
-  /* 54 */ { kind: 'assign', file, line: 570, column: 5, text: 'committed := term', field: 'committed' },
-  /* 55 */ { kind: 'assign', file, line: 571, column: 5, text: 'become Follower', field: 'phase' },
-  /* 56 */ { kind: 'assign', file, line: 573, column: 5, text: 'vacant := strict()', field: 'vacant' },
-  /* 57 */ { kind: 'when', file, line: 574, column: 10, text: 'isSite()', reason: 'an arbitrator only votes' },
-  /* 58 */ { kind: 'assign', file, line: 576, column: 5, text: 'reason := why', field: 'reason' },
-  /* 59 */ { kind: 'if', file, line: 577, column: 8, text: 'strict() and last != Some(self)' },
-  /* 60 */ { kind: 'assign', file, line: 577, column: 42, text: 'former := last', field: 'former' },
-  /* 61 */ { kind: 'if', file, line: 579, column: 8, text: 'former is Some(_) and size(config.sites) == 2' },
-  /* 62 */ { kind: 'when', file, line: 587, column: 10, text: 'not retired and not isSilent() and isSite()', reason: 'it cannot own the ticket' },
-  /* 63 */ { kind: 'when', file, line: 588, column: 10, text: 'why == Admin or revoking or not armed(abstain)', reason: 'the other sites go first' },
-  /* 64 */ { kind: 'if', file, line: 589, column: 8, text: 'config.assisted and not revoking and not (strict() and granted)' },
-  /* 65 */ { kind: 'when', file, line: 590, column: 12, text: 'why == Admin or not consulting', reason: 'it has asked' },
-  /* 66 */ { kind: 'assign', file, line: 591, column: 7, text: 'reason := why', field: 'reason' },
-  /* 67 */ { kind: 'assign', file, line: 592, column: 7, text: 'consulting := true', field: 'consulting' },
-  /* 68 */ { kind: 'assign', file, line: 625, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 69 */ { kind: 'if', file, line: 626, column: 8, text: 'committed >= term' },
-  /* 70 */ { kind: 'assign', file, line: 626, column: 28, text: 'term := term + 1', field: 'term' },
-  /* 71 */ { kind: 'assign', file, line: 627, column: 5, text: 'term := max(term, spent + 1, lastOwned + 1)', field: 'term' },
-  /* 72 */ { kind: 'assign', file, line: 628, column: 5, text: 'become Candidate', field: 'phase' },
-  /* 73 */ { kind: 'assign', file, line: 629, column: 5, text: 'leader := None', field: 'leader' },
-  /* 74 */ { kind: 'assign', file, line: 630, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
-  /* 75 */ { kind: 'assign', file, line: 631, column: 5, text: 'votes := { self: self }', field: 'votes' },
-  /* 76 */ { kind: 'assign', file, line: 632, column: 5, text: 'reason := why', field: 'reason' },
-  /* 77 */ { kind: 'assign', file, line: 641, column: 5, text: 'term := max(term, theirs)', field: 'term' },
-  /* 78 */ { kind: 'if', file, line: 642, column: 8, text: 'strict()' },
-  /* 79 */ { kind: 'assign', file, line: 642, column: 19, text: 'committed := term', field: 'committed' },
-  /* 80 */ { kind: 'assign', file, line: 668, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 81 */ { kind: 'assign', file, line: 669, column: 5, text: 'vacant := true', field: 'vacant' },
-  /* 82 */ { kind: 'assign', file, line: 670, column: 5, text: 'lastOwned := owned', field: 'lastOwned' },
-  /* 83 */ { kind: 'if', file, line: 671, column: 8, text: 'asked == Some(OfRevoke)' },
-  /* 84 */ { kind: 'assign', file, line: 671, column: 34, text: 'asked := None', field: 'asked' },
-  /* 85 */ { kind: 'assign', file, line: 680, column: 5, text: 'spent := term', field: 'spent' },
-  /* 86 */ { kind: 'assign', file, line: 681, column: 5, text: 'spentOn := Some(choice)', field: 'spentOn' },
-  /* 87 */ { kind: 'if', file, line: 687, column: 8, text: 'newer' },
-  /* 88 */ { kind: 'assign', file, line: 688, column: 7, text: 'term := theirs', field: 'term' },
-  /* 89 */ { kind: 'assign', file, line: 689, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 90 */ { kind: 'assign', file, line: 691, column: 5, text: 'votedFor := if strict() and theirs <= spent then spentOn else Some(votedFor ?? peer)', field: 'votedFor' },
-  /* 91 */ { kind: 'if', file, line: 692, column: 8, text: 'strict() and theirs > spent and votedFor == Some(peer)' },
-  /* 92 */ { kind: 'if', file, line: 693, column: 8, text: 'not armed(expires)' },
-  /* 93 */ { kind: 'assign', file, line: 694, column: 7, text: 'leader := None', field: 'leader' },
-  /* 94 */ { kind: 'when', file, line: 700, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'nothing else was under way' },
-  /* 95 */ { kind: 'when', file, line: 701, column: 10, text: 'not armed(expires)', reason: 'its owner asks for it again' },
-  /* 96 */ { kind: 'assign', file, line: 702, column: 5, text: 'become Follower', field: 'phase' },
-  /* 97 */ { kind: 'if', file, line: 704, column: 8, text: 'self in config.sites' },
-  /* 98 */ { kind: 'if', file, line: 797, column: 8, text: 'strict()' },
-  /* 99 */ { kind: 'assign', file, line: 798, column: 5, text: 'become Leader', field: 'phase' },
-  /* 100 */ { kind: 'assign', file, line: 800, column: 5, text: 'forced := vouched', field: 'forced' },
-  /* 101 */ { kind: 'assign', file, line: 801, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 102 */ { kind: 'assign', file, line: 802, column: 5, text: 'committed := term', field: 'committed' },
-  /* 103 */ { kind: 'assign', file, line: 803, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
-  /* 104 */ { kind: 'if', file, line: 804, column: 8, text: 'not safe' },
-  /* 105 */ { kind: 'if', file, line: 810, column: 8, text: 'strict()' },
-  /* 106 */ { kind: 'assign', file, line: 811, column: 7, text: 'takers := { n: last for n, last in takers where last == round }', field: 'takers' },
-  /* 107 */ { kind: 'assign', file, line: 812, column: 7, text: 'round := (round + 1) mod config.rounds', field: 'round' },
-  /* 108 */ { kind: 'assign', file, line: 820, column: 5, text: 'asked := Some(what)', field: 'asked' },
-  /* 109 */ { kind: 'assign', file, line: 821, column: 5, text: 'acked := { self }', field: 'acked' },
-  /* 110 */ { kind: 'assign', file, line: 822, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
-  /* 111 */ { kind: 'assign', file, line: 823, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 112 */ { kind: 'assign', file, line: 877, column: 5, text: 'complete := strict()', field: 'complete' },
-  /* 113 */ { kind: 'assign', file, line: 885, column: 5, text: 'confirmed := true', field: 'confirmed' },
-  /* 114 */ { kind: 'assign', file, line: 886, column: 5, text: 'forced := false', field: 'forced' },
-  /* 115 */ { kind: 'if', file, line: 892, column: 8, text: 'not willing' },
-  /* 116 */ { kind: 'assign', file, line: 892, column: 22, text: 'releasing := true', field: 'releasing' },
-  /* 117 */ { kind: 'if', file, line: 893, column: 8, text: 'revoking or leaving or releasing' },
-  /* 118 */ { kind: 'if', file, line: 895, column: 15, text: 'armed(commit) or armed(stopping)' },
-  /* 119 */ { kind: 'when', file, line: 903, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own it, or not have stopped yet' },
-  /* 120 */ { kind: 'when', file, line: 904, column: 10, text: 'not revoking and not leaving and not releasing and not retired', reason: 'it is being handed over' },
-  /* 121 */ { kind: 'when', file, line: 905, column: 10, text: 'not strict() or left(expires) > 0s', reason: 'the lease is over' },
-  /* 122 */ { kind: 'if', file, line: 906, column: 8, text: 'not granted' },
-  /* 123 */ { kind: 'assign', file, line: 907, column: 5, text: 'unanswered := {}', field: 'unanswered' },
-  /* 124 */ { kind: 'when', file, line: 953, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
-  /* 125 */ { kind: 'assign', file, line: 977, column: 5, text: 'committed := last', field: 'committed' },
-  /* 126 */ { kind: 'assign', file, line: 978, column: 5, text: 'lastOwned := last', field: 'lastOwned' },
-  /* 127 */ { kind: 'assign', file, line: 979, column: 5, text: 'become Init', field: 'phase' },
-  /* 128 */ { kind: 'assign', file, line: 981, column: 5, text: 'revoked := true', field: 'revoked' },
-  /* 129 */ { kind: 'if', file, line: 1006, column: 24, text: 'retry < config.retries' },
-  /* 130 */ { kind: 'assign', file, line: 1007, column: 9, text: 'retry := retry + 1', field: 'retry' },
-  /* 131 */ { kind: 'assign', file, line: 1011, column: 9, text: 'asked := None', field: 'asked' },
-  /* 132 */ { kind: 'if', file, line: 1013, column: 12, text: 'what == OfHeartbeat' },
-  /* 133 */ { kind: 'if', file, line: 1013, column: 51, text: 'what == OfRevoke and revoking' },
-  /* 134 */ { kind: 'when', file, line: 1054, column: 10, text: 'not revoking', reason: 'it is under way' },
-  /* 135 */ { kind: 'assign', file, line: 1055, column: 5, text: 'revoking := true', field: 'revoking' },
-  /* 136 */ { kind: 'if', file, line: 1069, column: 8, text: 'config.assisted' },
-  /* 137 */ { kind: 'when', file, line: 1096, column: 10, text: 'not (strict() and armed(inherited))', reason: 'the grant in the cluster has to be renewed first' },
-  /* 138 */ { kind: 'if', file, line: 1097, column: 8, text: 'granted and config.reports' },
-  /* 139 */ { kind: 'if', file, line: 1099, column: 15, text: 'granted' },
-  /* 140 */ { kind: 'when', file, line: 1107, column: 10, text: 'not active', reason: 'resources may still be active' },
-  /* 141 */ { kind: 'if', file, line: 1110, column: 8, text: 'revoking and leader == Some(self)' },
-  /* 142 */ { kind: 'if', file, line: 1112, column: 15, text: '(leaving or releasing) and leader == Some(self)' },
-  /* 143 */ { kind: 'assign', file, line: 1115, column: 7, text: 'released := Some(term)', field: 'released' },
-  /* 144 */ { kind: 'if', file, line: 1117, column: 10, text: 'not leaving' },
-  /* 145 */ { kind: 'assign', file, line: 1119, column: 7, text: 'term := term + 1', field: 'term' },
-  /* 146 */ { kind: 'if', file, line: 1122, column: 8, text: 'revoking and revoked and asked == None' },
-  /* 147 */ { kind: 'if', file, line: 1127, column: 8, text: 'revoked and not strict()' },
-  /* 148 */ { kind: 'if', file, line: 1132, column: 8, text: 'revoking' },
-  /* 149 */ { kind: 'if', file, line: 1133, column: 8, text: 'revoking and result == Success' },
-  /* 150 */ { kind: 'assign', file, line: 1134, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 151 */ { kind: 'when', file, line: 1139, column: 10, text: 'leaving', reason: 'no shutdown waits' },
-  /* 152 */ { kind: 'assign', file, line: 1140, column: 5, text: 'leaving := false', field: 'leaving' },
-  /* 153 */ { kind: 'assign', file, line: 1141, column: 5, text: 'retired := true', field: 'retired' },
-  /* 154 */ { kind: 'if', file, line: 267, column: 8, text: 'config.volatile or config.floating' },
-  /* 155 */ { kind: 'when', file, line: 268, column: 10, text: 'not config.floating', reason: 'it waits for what the cluster knows' },
-  /* 156 */ { kind: 'if', file, line: 269, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
-  /* 157 */ { kind: 'assign', file, line: 269, column: 66, text: 'committed := term', field: 'committed' },
-  /* 158 */ { kind: 'if', file, line: 270, column: 8, text: 'strict() and leader == Some(self)' },
-  /* 159 */ { kind: 'assign', file, line: 270, column: 44, text: 'vacant := true', field: 'vacant' },
-  /* 160 */ { kind: 'if', file, line: 271, column: 8, text: 'isBlank()' },
-  /* 161 */ { kind: 'if', file, line: 272, column: 8, text: 'granted or isBlank() and config.reports' },
-  /* 162 */ { kind: 'assign', file, line: 272, column: 50, text: 'active := true', field: 'active' },
-  /* 163 */ { kind: 'assign', file, line: 273, column: 5, text: 'unverified := strict() and active and config.assisted', field: 'unverified' },
-  /* 164 */ { kind: 'if', file, line: 274, column: 8, text: 'strict() and active' },
-  /* 165 */ { kind: 'if', file, line: 275, column: 8, text: 'granted and not strict()' },
-  /* 166 */ { kind: 'if', file, line: 275, column: 59, text: 'active' },
-  /* 167 */ { kind: 'if', file, line: 277, column: 8, text: 'strict() and revoked' },
-  /* 168 */ { kind: 'if', file, line: 278, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
-  /* 169 */ { kind: 'assign', file, line: 280, column: 7, text: 'become Follower', field: 'phase' },
-  /* 170 */ { kind: 'if', file, line: 281, column: 10, text: 'strict()' },
-  /* 171 */ { kind: 'assign', file, line: 281, column: 21, text: 'pledged := term', field: 'pledged' },
-  /* 172 */ { kind: 'assign', file, line: 301, column: 16, text: 'complete := true', field: 'complete' },
-  /* 173 */ { kind: 'when', file, line: 306, column: 10, text: 'config.floating and not resumed', reason: 'it has its own state' },
-  /* 174 */ { kind: 'assign', file, line: 307, column: 5, text: 'resumed := true', field: 'resumed' },
-  /* 175 */ { kind: 'assign', file, line: 308, column: 5, text: 'revoked := wasRevoked', field: 'revoked' },
-  /* 176 */ { kind: 'assign', file, line: 309, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
-  /* 177 */ { kind: 'assign', file, line: 310, column: 5, text: 'vacant := inUse and not revoked', field: 'vacant' },
-  /* 178 */ { kind: 'if', file, line: 311, column: 8, text: 'inUse or revoked' },
-  /* 179 */ { kind: 'assign', file, line: 311, column: 27, text: 'lastOwned := last', field: 'lastOwned' },
-  /* 180 */ { kind: 'if', file, line: 312, column: 8, text: 'revoked' },
-  /* 181 */ { kind: 'assign', file, line: 313, column: 7, text: 'term := last', field: 'term' },
-  /* 182 */ { kind: 'assign', file, line: 314, column: 7, text: 'committed := last', field: 'committed' },
-  /* 183 */ { kind: 'assign', file, line: 317, column: 5, text: 'active := true', field: 'active' },
-  /* 184 */ { kind: 'if', file, line: 318, column: 8, text: 'principal' },
-  /* 185 */ { kind: 'if', file, line: 319, column: 8, text: 'principal and validFor > 0s and not revoked' },
-  /* 186 */ { kind: 'assign', file, line: 322, column: 7, text: 'granted := true', field: 'granted' },
-  /* 187 */ { kind: 'assign', file, line: 323, column: 7, text: 'vacant := true', field: 'vacant' },
-  /* 188 */ { kind: 'if', file, line: 354, column: 8, text: 'now != offer and phase == Follower and armed(expires)' },
-  /* 189 */ { kind: 'assign', file, line: 355, column: 5, text: 'offer := now', field: 'offer' },
-  /* 190 */ { kind: 'assign', file, line: 356, column: 5, text: 'value := bid', field: 'value' },
-  /* 191 */ { kind: 'assign', file, line: 357, column: 5, text: 'willing := wants', field: 'willing' },
-  /* 192 */ { kind: 'assign', file, line: 358, column: 5, text: 'principal := acts', field: 'principal' },
-  /* 193 */ { kind: 'if', file, line: 359, column: 8, text: 'isSilent() and not wasSilent' },
-  /* 194 */ { kind: 'if', file, line: 361, column: 15, text: 'wasSilent and not isSilent()' },
-  /* 195 */ { kind: 'if', file, line: 364, column: 8, text: 'phase == Leader and not willing' },
-  /* 196 */ { kind: 'when', file, line: 365, column: 10, text: 'now is Some(_) and wouldTake(now) and leader == None and not revoked', reason: 'it asks for nothing' },
-  /* 197 */ { kind: 'assign', file, line: 366, column: 5, text: 'vacant := true', field: 'vacant' },
-  /* 198 */ { kind: 'if', file, line: 367, column: 8, text: 'phase == Init and not armed(again)' },
-  /* 199 */ { kind: 'if', file, line: 368, column: 8, text: 'phase == Follower and not armed(again) and not consulting' },
-  /* 200 */ { kind: 'if', file, line: 390, column: 8, text: 'leader == None and not armed(again)' },
-  /* 201 */ { kind: 'when', file, line: 396, column: 10, text: 'retry < config.retries', reason: 'the lease will expire for whoever has not heard' },
-  /* 202 */ { kind: 'assign', file, line: 397, column: 5, text: 'retry := retry + 1', field: 'retry' },
-  /* 203 */ { kind: 'when', file, line: 432, column: 10, text: 'not granted or revoking or leaving or releasing', reason: 'the ticket is granted again' },
-  /* 204 */ { kind: 'assign', file, line: 434, column: 21, text: 'active := false', field: 'active' },
-  /* 205 */ { kind: 'if', file, line: 439, column: 8, text: 'status in { AllStopped, LeftRunning }' },
-  /* 206 */ { kind: 'assign', file, line: 439, column: 48, text: 'unverified := false', field: 'unverified' },
-  /* 207 */ { kind: 'when', file, line: 443, column: 10, text: 'strict() and mayRelease()', reason: 'no other site would take it' },
-  /* 208 */ { kind: 'assign', file, line: 447, column: 5, text: 'active := false', field: 'active' },
-  /* 209 */ { kind: 'if', file, line: 451, column: 8, text: 'phase != Leader' },
-  /* 210 */ { kind: 'if', file, line: 455, column: 8, text: 'phase == Init and leader == None and not revoked' },
-  /* 211 */ { kind: 'assign', file, line: 456, column: 7, text: 'leader := Some(self)', field: 'leader' },
-  /* 212 */ { kind: 'assign', file, line: 457, column: 7, text: 'term := max(term, theirs)', field: 'term' },
-  /* 213 */ { kind: 'assign', file, line: 458, column: 7, text: 'committed := term', field: 'committed' },
-  /* 214 */ { kind: 'assign', file, line: 459, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 215 */ { kind: 'when', file, line: 462, column: 10, text: 'phase != Leader', reason: 'the next renewal replaces it' },
-  /* 216 */ { kind: 'assign', file, line: 463, column: 5, text: 'active := true', field: 'active' },
-  /* 217 */ { kind: 'if', file, line: 464, column: 8, text: 'strict() or leader is Some(_) and leader != Some(self) or revoked' },
-  /* 218 */ { kind: 'assign', file, line: 467, column: 7, text: 'granted := true', field: 'granted' },
-  /* 219 */ { kind: 'when', file, line: 476, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 220 */ { kind: 'if', file, line: 484, column: 8, text: 'strict() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in config.sites' },
-  /* 221 */ { kind: 'when', file, line: 491, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 222 */ { kind: 'if', file, line: 493, column: 8, text: 'strict() and (unowned or owner == Some(self)) and phase == Init and committed < 0 and isSite()' },
-  /* 223 */ { kind: 'assign', file, line: 494, column: 7, text: 'vacant := true', field: 'vacant' },
-  /* 224 */ { kind: 'when', file, line: 498, column: 10, text: 'validFor > 0s and not isOver(theirs)', reason: 'it knows nothing of an owner' },
-  /* 225 */ { kind: 'when', file, line: 499, column: 10, text: 'not armed(expires)', reason: 'there is a lease here' },
-  /* 226 */ { kind: 'where', file, line: 502, column: 23, text: 'one == self' },
-  /* 227 */ { kind: 'if', file, line: 558, column: 8, text: 'strict() or config.acquireAfter == 0s' },
-  /* 228 */ { kind: 'if', file, line: 562, column: 8, text: 'strict() and active' },
-  /* 229 */ { kind: 'when', file, line: 605, column: 10, text: 'consulting', reason: 'it is decided' },
-  /* 230 */ { kind: 'assign', file, line: 606, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 231 */ { kind: 'where', file, line: 609, column: 21, text: 'isStopping() and (available or not unverified)' },
-  /* 232 */ { kind: 'if', file, line: 611, column: 12, text: 'reason == Admin' },
-  /* 233 */ { kind: 'assign', file, line: 613, column: 11, text: 'forced := false', field: 'forced' },
-  /* 234 */ { kind: 'assign', file, line: 615, column: 11, text: 'reason := TicketLost', field: 'reason' },
-  /* 235 */ { kind: 'if', file, line: 617, column: 12, text: 'strict() and phase == Init and leader == Some(self)' },
-  /* 236 */ { kind: 'assign', file, line: 617, column: 66, text: 'leader := None', field: 'leader' },
-  /* 237 */ { kind: 'if', file, line: 618, column: 12, text: 'vacant or phase == Follower and not revoked' },
-  /* 238 */ { kind: 'when', file, line: 646, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 239 */ { kind: 'if', file, line: 650, column: 8, text: 'revoked and theirOwned ?? -1 > lastOwned' },
-  /* 240 */ { kind: 'if', file, line: 655, column: 8, text: 'revoked and outdated' },
-  /* 241 */ { kind: 'if', file, line: 657, column: 15, text: 'owned and not givenAway' },
-  /* 242 */ { kind: 'if', file, line: 659, column: 15, text: 'theirs < term or strict() and armed(expires) and theirs <= pledged' },
-  /* 243 */ { kind: 'if', file, line: 661, column: 15, text: 'not armed(hold)' },
-  /* 244 */ { kind: 'when', file, line: 708, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'it is not about this election' },
-  /* 245 */ { kind: 'assign', file, line: 709, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
-  /* 246 */ { kind: 'if', file, line: 712, column: 8, text: 'open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries' },
-  /* 247 */ { kind: 'assign', file, line: 713, column: 7, text: 'deferred := deferred + 1', field: 'deferred' },
-  /* 248 */ { kind: 'assign', file, line: 714, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 249 */ { kind: 'assign', file, line: 715, column: 7, text: 'committed := term', field: 'committed' },
-  /* 250 */ { kind: 'assign', file, line: 716, column: 7, text: 'become Follower', field: 'phase' },
-  /* 251 */ { kind: 'if', file, line: 718, column: 15, text: 'awaited() subset keys(votes) and 2 * mine() > size(members())' },
-  /* 252 */ { kind: 'when', file, line: 727, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= pledged', reason: 'the election is over' },
-  /* 253 */ { kind: 'if', file, line: 735, column: 8, text: '2 * mine() > size(members())' },
-  /* 254 */ { kind: 'if', file, line: 739, column: 10, text: '2 * mine() == size(votes) or strict() and mine() < size(votes)' },
-  /* 255 */ { kind: 'assign', file, line: 739, column: 75, text: 'committed := term', field: 'committed' },
-  /* 256 */ { kind: 'assign', file, line: 740, column: 7, text: 'become Follower', field: 'phase' },
-  /* 257 */ { kind: 'assign', file, line: 741, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 258 */ { kind: 'where', file, line: 748, column: 15, text: 'strict() and result == TermOutdated and theirs < term' },
-  /* 259 */ { kind: 'where', file, line: 749, column: 18, text: 'strict() and result == YouOutdated and theirs < lastOwned' },
-  /* 260 */ { kind: 'where', file, line: 750, column: 23, text: 'one == self' },
-  /* 261 */ { kind: 'when', file, line: 751, column: 14, text: 'strict() and result == TermOutdated and theirs >= term', reason: 'it takes us for the owner, and will see' },
-  /* 262 */ { kind: 'where', file, line: 755, column: 23, text: 'strict() and reason == StepDown and former == Some(one)' },
-  /* 263 */ { kind: 'where', file, line: 758, column: 21, text: 'revoked and isOver(theirs) and result == TermStillValid' },
-  /* 264 */ { kind: 'if', file, line: 761, column: 18, text: 'result == YouOutdated' },
-  /* 265 */ { kind: 'assign', file, line: 762, column: 9, text: 'become Init', field: 'phase' },
-  /* 266 */ { kind: 'assign', file, line: 764, column: 9, text: 'revoked := true', field: 'revoked' },
-  /* 267 */ { kind: 'assign', file, line: 765, column: 9, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 268 */ { kind: 'if', file, line: 767, column: 12, text: 'granted' },
-  /* 269 */ { kind: 'assign', file, line: 771, column: 9, text: 'become Follower', field: 'phase' },
-  /* 270 */ { kind: 'assign', file, line: 772, column: 9, text: 'votedFor := None', field: 'votedFor' },
-  /* 271 */ { kind: 'when', file, line: 781, column: 10, text: 'strict() and confirmed and result == TermOutdated and theirs >= term', reason: 'it answers an earlier request' },
-  /* 272 */ { kind: 'when', file, line: 782, column: 10, text: 'left(expires) > 0s', reason: 'the lease is over' },
-  /* 273 */ { kind: 'assign', file, line: 784, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
-  /* 274 */ { kind: 'if', file, line: 839, column: 8, text: 'config.assisted' },
-  /* 275 */ { kind: 'if', file, line: 846, column: 8, text: 'phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round' },
-  /* 276 */ { kind: 'when', file, line: 849, column: 10, text: 'asked == Some(request) and (theirs == term or strict() and request == OfRevoke and theirs >= lastOwned)', reason: 'nobody waits for it' },
-  /* 277 */ { kind: 'when', file, line: 851, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'it is for another heartbeat' },
-  /* 278 */ { kind: 'when', file, line: 852, column: 10, text: 'request != OfHeartbeat or not strict() or left(pledge) > 0s and left(expires) > 0s', reason: 'the lease is over' },
-  /* 279 */ { kind: 'assign', file, line: 853, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 280 */ { kind: 'if', file, line: 854, column: 8, text: 'blank and strict() and not confirmed' },
-  /* 281 */ { kind: 'assign', file, line: 854, column: 47, text: 'blanks := blanks + { peer }', field: 'blanks' },
-  /* 282 */ { kind: 'assign', file, line: 855, column: 5, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
-  /* 283 */ { kind: 'if', file, line: 856, column: 8, text: 'config.sites subset acked' },
-  /* 284 */ { kind: 'if', file, line: 857, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
-  /* 285 */ { kind: 'assign', file, line: 858, column: 7, text: 'unanswered := if isSoleOwner() and not armed(commit) then {} else config.sites - acked', field: 'unanswered' },
-  /* 286 */ { kind: 'if', file, line: 859, column: 10, text: 'isSoleOwner()' },
-  /* 287 */ { kind: 'if', file, line: 859, column: 46, text: 'armed(commit)' },
-  /* 288 */ { kind: 'if', file, line: 860, column: 15, text: 'request == OfUpdate and not granted' },
-  /* 289 */ { kind: 'if', file, line: 862, column: 15, text: 'request == OfRevoke and isMajority(acked)' },
-  /* 290 */ { kind: 'if', file, line: 865, column: 8, text: 'acked == members()' },
-  /* 291 */ { kind: 'assign', file, line: 866, column: 7, text: 'asked := None', field: 'asked' },
-  /* 292 */ { kind: 'when', file, line: 920, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 293 */ { kind: 'if', file, line: 922, column: 8, text: 'isOver(theirs)' },
-  /* 294 */ { kind: 'if', file, line: 923, column: 10, text: 'strict()' },
-  /* 295 */ { kind: 'if', file, line: 924, column: 15, text: 'phase == Leader or strict() and other and armed(expires)' },
-  /* 296 */ { kind: 'if', file, line: 926, column: 15, text: 'other and theirs < term' },
-  /* 297 */ { kind: 'when', file, line: 935, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 298 */ { kind: 'when', file, line: 936, column: 10, text: 'not isOver(theirs)', reason: 'its term is over' },
-  /* 299 */ { kind: 'if', file, line: 937, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
-  /* 300 */ { kind: 'when', file, line: 958, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 301 */ { kind: 'when', file, line: 961, column: 10, text: 'revoked or leader == Some(peer) or unowned', reason: 'it is not granted there' },
-  /* 302 */ { kind: 'when', file, line: 962, column: 10, text: 'revoked or not strict() or unowned or theirs >= max(term, pledged)', reason: 'it was granted again since' },
-  /* 303 */ { kind: 'if', file, line: 963, column: 8, text: 'not revoked' },
-  /* 304 */ { kind: 'if', file, line: 965, column: 10, text: 'strict() and not drained' },
-  /* 305 */ { kind: 'if', file, line: 966, column: 10, text: 'revoking' },
-  /* 306 */ { kind: 'if', file, line: 968, column: 8, text: 'strict()' },
-  /* 307 */ { kind: 'assign', file, line: 970, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 308 */ { kind: 'if', file, line: 988, column: 8, text: 'leader == Some(self)' },
-  /* 309 */ { kind: 'if', file, line: 990, column: 15, text: 'asked == None and (vacant or revoking)' },
-  /* 310 */ { kind: 'if', file, line: 993, column: 15, text: 'config.floating and committed < 0' },
-  /* 311 */ { kind: 'if', file, line: 1021, column: 8, text: 'not isSite()' },
-  /* 312 */ { kind: 'if', file, line: 1023, column: 15, text: 'isSilent()' },
-  /* 313 */ { kind: 'if', file, line: 1025, column: 15, text: 'leader is Some(_) or revoking' },
-  /* 314 */ { kind: 'assign', file, line: 1029, column: 7, text: 'forced := immediate and strict()', field: 'forced' },
-  /* 315 */ { kind: 'if', file, line: 1030, column: 10, text: 'immediate' },
-  /* 316 */ { kind: 'if', file, line: 1036, column: 10, text: 'phase != Candidate' },
-  /* 317 */ { kind: 'where', file, line: 1042, column: 15, text: 'isSilent()' },
-  /* 318 */ { kind: 'where', file, line: 1043, column: 18, text: 'not vacant and not revoking and not granted' },
-  /* 319 */ { kind: 'where', file, line: 1044, column: 18, text: 'not isSite()' },
-  /* 320 */ { kind: 'where', file, line: 1045, column: 25, text: 'owner != self' },
-  /* 321 */ { kind: 'if', file, line: 1048, column: 12, text: 'revoking' },
-  /* 322 */ { kind: 'where', file, line: 1062, column: 25, text: 'owner != self' },
-  /* 323 */ { kind: 'if', file, line: 1063, column: 15, text: 'mayRelease()' },
-  /* 324 */ { kind: 'when', file, line: 1078, column: 10, text: 'isSite() and not isSilent()', reason: 'it owns nothing' },
-  /* 325 */ { kind: 'if', file, line: 1080, column: 8, text: 'ours and command == ToRevoke' },
-  /* 326 */ { kind: 'if', file, line: 1080, column: 58, text: 'ours and mayRelease()' },
-  /* 327 */ { kind: 'assign', file, line: 1091, column: 5, text: 'leaving := true', field: 'leaving' },
-  /* 328 */ { kind: 'if', file, line: 1092, column: 8, text: 'strict() and not config.floating and leader == Some(self)' },
+  /* 0 */ { kind: 'assign', file, line: 296, column: 5, text: 'leader := None', field: 'leader' },
+  /* 1 */ { kind: 'assign', file, line: 297, column: 5, text: 'term := 0', field: 'term' },
+  /* 2 */ { kind: 'assign', file, line: 298, column: 5, text: 'lastOwned := -1', field: 'lastOwned' },
+  /* 3 */ { kind: 'assign', file, line: 299, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 4 */ { kind: 'assign', file, line: 300, column: 5, text: 'granted := false', field: 'granted' },
+  /* 5 */ { kind: 'assign', file, line: 301, column: 5, text: 'active := false', field: 'active' },
+  /* 6 */ { kind: 'assign', file, line: 302, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 7 */ { kind: 'assign', file, line: 303, column: 5, text: 'vacant := false', field: 'vacant' },
+  /* 8 */ { kind: 'assign', file, line: 304, column: 5, text: 'complete := false', field: 'complete' },
+  /* 9 */ { kind: 'assign', file, line: 339, column: 5, text: 'become Init', field: 'phase' },
+  /* 10 */ { kind: 'assign', file, line: 340, column: 5, text: 'complete := false', field: 'complete' },
+  /* 11 */ { kind: 'if', file, line: 341, column: 8, text: 'not revoked' },
+  /* 12 */ { kind: 'assign', file, line: 341, column: 22, text: 'committed := -1', field: 'committed' },
+  /* 13 */ { kind: 'if', file, line: 343, column: 8, text: 'active' },
+  /* 14 */ { kind: 'assign', file, line: 351, column: 5, text: 'become Init', field: 'phase' },
+  /* 15 */ { kind: 'when', file, line: 382, column: 10, text: 'config.assisted and peer in config.sites', reason: 'it cannot own the ticket' },
+  /* 16 */ { kind: 'assign', file, line: 383, column: 5, text: 'takers := if wouldTake(theirs) then takers + { peer: round } else takers - { peer }', field: 'takers' },
+  /* 17 */ { kind: 'assign', file, line: 384, column: 5, text: 'claims := if reclaims(theirs, value) then { peer: round } + claims else claims - { peer }', field: 'claims' },
+  /* 18 */ { kind: 'when', file, line: 385, column: 10, text: 'get(claims, peer) ?? round != round and not armed(damping) and not releasing', reason: 'it stays here' },
+  /* 19 */ { kind: 'when', file, line: 391, column: 10, text: 'not releasing', reason: 'it is under way' },
+  /* 20 */ { kind: 'assign', file, line: 392, column: 5, text: 'releasing := true', field: 'releasing' },
+  /* 21 */ { kind: 'if', file, line: 412, column: 12, text: 'not leaving' },
+  /* 22 */ { kind: 'when', file, line: 420, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
+  /* 23 */ { kind: 'assign', file, line: 421, column: 5, text: 'granted := now', field: 'granted' },
+  /* 24 */ { kind: 'if', file, line: 424, column: 8, text: 'now' },
+  /* 25 */ { kind: 'assign', file, line: 425, column: 7, text: 'active := true', field: 'active' },
+  /* 26 */ { kind: 'assign', file, line: 426, column: 7, text: 'unverified := false', field: 'unverified' },
+  /* 27 */ { kind: 'if', file, line: 429, column: 15, text: 'not config.reports' },
+  /* 28 */ { kind: 'if', file, line: 435, column: 8, text: 'not strict()' },
+  /* 29 */ { kind: 'assign', file, line: 435, column: 23, text: 'active := false', field: 'active' },
+  /* 30 */ { kind: 'if', file, line: 435, column: 49, text: 'active and not armed(grace)' },
+  /* 31 */ { kind: 'if', file, line: 532, column: 8, text: 'config.inquires and strict() and isSite()' },
+  /* 32 */ { kind: 'assign', file, line: 547, column: 5, text: 'become Follower', field: 'phase' },
+  /* 33 */ { kind: 'if', file, line: 549, column: 8, text: 'strict()' },
+  /* 34 */ { kind: 'assign', file, line: 549, column: 19, text: 'pledged := latest', field: 'pledged' },
+  /* 35 */ { kind: 'if', file, line: 550, column: 8, text: 'source == owner' },
+  /* 36 */ { kind: 'assign', file, line: 551, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 37 */ { kind: 'assign', file, line: 552, column: 5, text: 'term := theirs', field: 'term' },
+  /* 38 */ { kind: 'assign', file, line: 553, column: 5, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 39 */ { kind: 'if', file, line: 555, column: 8, text: 'granted' },
+  /* 40 */ { kind: 'assign', file, line: 556, column: 5, text: 'committed := min(committed, theirs)', field: 'committed' },
+  /* 41 */ { kind: 'assign', file, line: 563, column: 5, text: 'leader := owner', field: 'leader' },
+  /* 42 */ { kind: 'assign', file, line: 564, column: 5, text: 'votedFor := None', field: 'votedFor' },
+  /* 43 */ { kind: 'assign', file, line: 565, column: 5, text: 'asked := None', field: 'asked' },
+  /* 44 */ { kind: 'assign', file, line: 566, column: 5, text: 'acked := {}', field: 'acked' },
+  /* 45 */ { kind: 'assign', file, line: 567, column: 5, text: 'blanks := {}', field: 'blanks' },
+  /* 46 */ { kind: 'assign', file, line: 568, column: 5, text: 'forced := false', field: 'forced' },
+  /* 47 */ { kind: 'assign', file, line: 569, column: 5, text: 'vacant := false', field: 'vacant' },
+  /* 48 */ { kind: 'assign', file, line: 570, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 49 */ { kind: 'assign', file, line: 571, column: 5, text: 'releasing := false', field: 'releasing' },
+  /* 50 */ { kind: 'assign', file, line: 572, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 51 */ { kind: 'assign', file, line: 573, column: 5, text: 'former := None', field: 'former' },
+  /* 52 */ { kind: 'assign', file, line: 574, column: 5, text: 'deferred := 0', field: 'deferred' },
+  /* 53 */ { kind: 'assign', file, line: 575, column: 5, text: 'released := None', field: 'released' },
+  /* 54 */ { kind: 'assign', file, line: 576, column: 5, text: 'pledged := 0', field: 'pledged' },
+  /* 55 */ { kind: 'assign', file, line: 604, column: 5, text: 'committed := term', field: 'committed' },
+  /* 56 */ { kind: 'assign', file, line: 605, column: 5, text: 'become Follower', field: 'phase' },
+  /* 57 */ { kind: 'assign', file, line: 607, column: 5, text: 'vacant := strict()', field: 'vacant' },
+  /* 58 */ { kind: 'when', file, line: 608, column: 10, text: 'isSite()', reason: 'an arbitrator only votes' },
+  /* 59 */ { kind: 'assign', file, line: 610, column: 5, text: 'reason := why', field: 'reason' },
+  /* 60 */ { kind: 'if', file, line: 611, column: 8, text: 'strict() and last != Some(self)' },
+  /* 61 */ { kind: 'assign', file, line: 611, column: 42, text: 'former := last', field: 'former' },
+  /* 62 */ { kind: 'if', file, line: 613, column: 8, text: 'former is Some(_) and size(config.sites) == 2' },
+  /* 63 */ { kind: 'when', file, line: 621, column: 10, text: 'not retired and not isSilent() and isSite()', reason: 'it cannot own the ticket' },
+  /* 64 */ { kind: 'when', file, line: 622, column: 10, text: 'why == Admin or revoking or not armed(abstain)', reason: 'the other sites go first' },
+  /* 65 */ { kind: 'if', file, line: 623, column: 8, text: 'config.assisted and not revoking and not (strict() and granted)' },
+  /* 66 */ { kind: 'when', file, line: 624, column: 12, text: 'why == Admin or not consulting', reason: 'it has asked' },
+  /* 67 */ { kind: 'assign', file, line: 625, column: 7, text: 'reason := why', field: 'reason' },
+  /* 68 */ { kind: 'assign', file, line: 626, column: 7, text: 'consulting := true', field: 'consulting' },
+  /* 69 */ { kind: 'assign', file, line: 659, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 70 */ { kind: 'if', file, line: 660, column: 8, text: 'committed >= term' },
+  /* 71 */ { kind: 'assign', file, line: 660, column: 28, text: 'term := term + 1', field: 'term' },
+  /* 72 */ { kind: 'assign', file, line: 661, column: 5, text: 'term := max(term, spent + 1, lastOwned + 1)', field: 'term' },
+  /* 73 */ { kind: 'assign', file, line: 662, column: 5, text: 'become Candidate', field: 'phase' },
+  /* 74 */ { kind: 'assign', file, line: 663, column: 5, text: 'leader := None', field: 'leader' },
+  /* 75 */ { kind: 'assign', file, line: 664, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
+  /* 76 */ { kind: 'assign', file, line: 665, column: 5, text: 'votes := { self: self }', field: 'votes' },
+  /* 77 */ { kind: 'assign', file, line: 666, column: 5, text: 'reason := why', field: 'reason' },
+  /* 78 */ { kind: 'assign', file, line: 675, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 79 */ { kind: 'if', file, line: 676, column: 8, text: 'strict()' },
+  /* 80 */ { kind: 'assign', file, line: 676, column: 19, text: 'committed := term', field: 'committed' },
+  /* 81 */ { kind: 'assign', file, line: 702, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 82 */ { kind: 'assign', file, line: 703, column: 5, text: 'vacant := true', field: 'vacant' },
+  /* 83 */ { kind: 'assign', file, line: 704, column: 5, text: 'lastOwned := owned', field: 'lastOwned' },
+  /* 84 */ { kind: 'if', file, line: 705, column: 8, text: 'asked == Some(OfRevoke)' },
+  /* 85 */ { kind: 'assign', file, line: 705, column: 34, text: 'asked := None', field: 'asked' },
+  /* 86 */ { kind: 'assign', file, line: 714, column: 5, text: 'spent := term', field: 'spent' },
+  /* 87 */ { kind: 'assign', file, line: 715, column: 5, text: 'spentOn := Some(choice)', field: 'spentOn' },
+  /* 88 */ { kind: 'if', file, line: 721, column: 8, text: 'newer' },
+  /* 89 */ { kind: 'assign', file, line: 722, column: 7, text: 'term := theirs', field: 'term' },
+  /* 90 */ { kind: 'assign', file, line: 723, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 91 */ { kind: 'assign', file, line: 725, column: 5, text: 'votedFor := if strict() and theirs <= spent then spentOn else Some(votedFor ?? peer)', field: 'votedFor' },
+  /* 92 */ { kind: 'if', file, line: 726, column: 8, text: 'strict() and theirs > spent and votedFor == Some(peer)' },
+  /* 93 */ { kind: 'if', file, line: 727, column: 8, text: 'not armed(expires)' },
+  /* 94 */ { kind: 'assign', file, line: 728, column: 7, text: 'leader := None', field: 'leader' },
+  /* 95 */ { kind: 'when', file, line: 734, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'nothing else was under way' },
+  /* 96 */ { kind: 'when', file, line: 735, column: 10, text: 'not armed(expires)', reason: 'its owner asks for it again' },
+  /* 97 */ { kind: 'assign', file, line: 736, column: 5, text: 'become Follower', field: 'phase' },
+  /* 98 */ { kind: 'if', file, line: 738, column: 8, text: 'self in config.sites' },
+  /* 99 */ { kind: 'if', file, line: 832, column: 8, text: 'strict()' },
+  /* 100 */ { kind: 'assign', file, line: 833, column: 5, text: 'become Leader', field: 'phase' },
+  /* 101 */ { kind: 'assign', file, line: 835, column: 5, text: 'forced := vouched', field: 'forced' },
+  /* 102 */ { kind: 'assign', file, line: 836, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 103 */ { kind: 'assign', file, line: 837, column: 5, text: 'committed := term', field: 'committed' },
+  /* 104 */ { kind: 'assign', file, line: 838, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
+  /* 105 */ { kind: 'if', file, line: 839, column: 8, text: 'not safe' },
+  /* 106 */ { kind: 'if', file, line: 845, column: 8, text: 'strict()' },
+  /* 107 */ { kind: 'assign', file, line: 846, column: 7, text: 'takers := { n: last for n, last in takers where last == round }', field: 'takers' },
+  /* 108 */ { kind: 'assign', file, line: 847, column: 7, text: 'round := (round + 1) mod config.rounds', field: 'round' },
+  /* 109 */ { kind: 'assign', file, line: 855, column: 5, text: 'asked := Some(what)', field: 'asked' },
+  /* 110 */ { kind: 'assign', file, line: 856, column: 5, text: 'acked := { self }', field: 'acked' },
+  /* 111 */ { kind: 'assign', file, line: 857, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
+  /* 112 */ { kind: 'assign', file, line: 858, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 113 */ { kind: 'assign', file, line: 912, column: 5, text: 'complete := strict()', field: 'complete' },
+  /* 114 */ { kind: 'assign', file, line: 920, column: 5, text: 'confirmed := true', field: 'confirmed' },
+  /* 115 */ { kind: 'assign', file, line: 921, column: 5, text: 'forced := false', field: 'forced' },
+  /* 116 */ { kind: 'if', file, line: 927, column: 8, text: 'not willing' },
+  /* 117 */ { kind: 'assign', file, line: 927, column: 22, text: 'releasing := true', field: 'releasing' },
+  /* 118 */ { kind: 'if', file, line: 928, column: 8, text: 'revoking or leaving or releasing' },
+  /* 119 */ { kind: 'if', file, line: 930, column: 15, text: 'armed(commit) or armed(stopping)' },
+  /* 120 */ { kind: 'when', file, line: 938, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own it, or not have stopped yet' },
+  /* 121 */ { kind: 'when', file, line: 939, column: 10, text: 'not revoking and not leaving and not releasing and not retired', reason: 'it is being handed over' },
+  /* 122 */ { kind: 'when', file, line: 940, column: 10, text: 'not strict() or left(expires) > 0s', reason: 'the lease is over' },
+  /* 123 */ { kind: 'if', file, line: 941, column: 8, text: 'not granted' },
+  /* 124 */ { kind: 'assign', file, line: 942, column: 5, text: 'unanswered := {}', field: 'unanswered' },
+  /* 125 */ { kind: 'when', file, line: 988, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
+  /* 126 */ { kind: 'assign', file, line: 1012, column: 5, text: 'committed := last', field: 'committed' },
+  /* 127 */ { kind: 'assign', file, line: 1013, column: 5, text: 'lastOwned := last', field: 'lastOwned' },
+  /* 128 */ { kind: 'assign', file, line: 1014, column: 5, text: 'become Init', field: 'phase' },
+  /* 129 */ { kind: 'assign', file, line: 1016, column: 5, text: 'revoked := true', field: 'revoked' },
+  /* 130 */ { kind: 'if', file, line: 1042, column: 24, text: 'retry < config.retries' },
+  /* 131 */ { kind: 'assign', file, line: 1043, column: 9, text: 'retry := retry + 1', field: 'retry' },
+  /* 132 */ { kind: 'assign', file, line: 1047, column: 9, text: 'asked := None', field: 'asked' },
+  /* 133 */ { kind: 'if', file, line: 1049, column: 12, text: 'what == OfHeartbeat' },
+  /* 134 */ { kind: 'if', file, line: 1049, column: 51, text: 'what == OfRevoke and revoking' },
+  /* 135 */ { kind: 'when', file, line: 1090, column: 10, text: 'not revoking', reason: 'it is under way' },
+  /* 136 */ { kind: 'assign', file, line: 1091, column: 5, text: 'revoking := true', field: 'revoking' },
+  /* 137 */ { kind: 'if', file, line: 1105, column: 8, text: 'config.assisted' },
+  /* 138 */ { kind: 'when', file, line: 1132, column: 10, text: 'not (strict() and armed(inherited))', reason: 'the grant in the cluster has to be renewed first' },
+  /* 139 */ { kind: 'if', file, line: 1133, column: 8, text: 'granted and config.reports' },
+  /* 140 */ { kind: 'if', file, line: 1135, column: 15, text: 'granted' },
+  /* 141 */ { kind: 'when', file, line: 1143, column: 10, text: 'not active', reason: 'resources may still be active' },
+  /* 142 */ { kind: 'if', file, line: 1146, column: 8, text: 'revoking and leader == Some(self)' },
+  /* 143 */ { kind: 'if', file, line: 1148, column: 15, text: '(leaving or releasing) and leader == Some(self)' },
+  /* 144 */ { kind: 'assign', file, line: 1151, column: 7, text: 'released := Some(term)', field: 'released' },
+  /* 145 */ { kind: 'if', file, line: 1153, column: 10, text: 'not leaving' },
+  /* 146 */ { kind: 'assign', file, line: 1155, column: 7, text: 'term := term + 1', field: 'term' },
+  /* 147 */ { kind: 'if', file, line: 1158, column: 8, text: 'revoking and revoked and asked == None' },
+  /* 148 */ { kind: 'if', file, line: 1163, column: 8, text: 'revoked and not strict()' },
+  /* 149 */ { kind: 'if', file, line: 1168, column: 8, text: 'revoking' },
+  /* 150 */ { kind: 'if', file, line: 1169, column: 8, text: 'revoking and result == Success' },
+  /* 151 */ { kind: 'assign', file, line: 1170, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 152 */ { kind: 'when', file, line: 1175, column: 10, text: 'leaving', reason: 'no shutdown waits' },
+  /* 153 */ { kind: 'assign', file, line: 1176, column: 5, text: 'leaving := false', field: 'leaving' },
+  /* 154 */ { kind: 'assign', file, line: 1177, column: 5, text: 'retired := true', field: 'retired' },
+  /* 155 */ { kind: 'if', file, line: 272, column: 8, text: 'config.volatile or config.floating' },
+  /* 156 */ { kind: 'when', file, line: 273, column: 10, text: 'not config.floating', reason: 'it waits for what the cluster knows' },
+  /* 157 */ { kind: 'if', file, line: 274, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
+  /* 158 */ { kind: 'assign', file, line: 274, column: 66, text: 'committed := term', field: 'committed' },
+  /* 159 */ { kind: 'if', file, line: 275, column: 8, text: 'strict() and leader == Some(self)' },
+  /* 160 */ { kind: 'assign', file, line: 275, column: 44, text: 'vacant := true', field: 'vacant' },
+  /* 161 */ { kind: 'if', file, line: 276, column: 8, text: 'isBlank()' },
+  /* 162 */ { kind: 'if', file, line: 277, column: 8, text: 'granted or isBlank() and config.reports' },
+  /* 163 */ { kind: 'assign', file, line: 277, column: 50, text: 'active := true', field: 'active' },
+  /* 164 */ { kind: 'assign', file, line: 278, column: 5, text: 'unverified := strict() and active and config.assisted', field: 'unverified' },
+  /* 165 */ { kind: 'if', file, line: 279, column: 8, text: 'strict() and active' },
+  /* 166 */ { kind: 'if', file, line: 280, column: 8, text: 'granted and not strict()' },
+  /* 167 */ { kind: 'if', file, line: 280, column: 59, text: 'active' },
+  /* 168 */ { kind: 'if', file, line: 282, column: 8, text: 'strict() and revoked' },
+  /* 169 */ { kind: 'if', file, line: 283, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
+  /* 170 */ { kind: 'assign', file, line: 285, column: 7, text: 'become Follower', field: 'phase' },
+  /* 171 */ { kind: 'if', file, line: 286, column: 10, text: 'strict()' },
+  /* 172 */ { kind: 'assign', file, line: 286, column: 21, text: 'pledged := term', field: 'pledged' },
+  /* 173 */ { kind: 'assign', file, line: 307, column: 16, text: 'complete := true', field: 'complete' },
+  /* 174 */ { kind: 'when', file, line: 312, column: 10, text: 'config.floating and not resumed', reason: 'it has its own state' },
+  /* 175 */ { kind: 'assign', file, line: 313, column: 5, text: 'resumed := true', field: 'resumed' },
+  /* 176 */ { kind: 'assign', file, line: 314, column: 5, text: 'revoked := wasRevoked', field: 'revoked' },
+  /* 177 */ { kind: 'assign', file, line: 315, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
+  /* 178 */ { kind: 'assign', file, line: 316, column: 5, text: 'vacant := inUse and not revoked', field: 'vacant' },
+  /* 179 */ { kind: 'if', file, line: 317, column: 8, text: 'inUse or revoked' },
+  /* 180 */ { kind: 'assign', file, line: 317, column: 27, text: 'lastOwned := last', field: 'lastOwned' },
+  /* 181 */ { kind: 'if', file, line: 318, column: 8, text: 'revoked' },
+  /* 182 */ { kind: 'assign', file, line: 319, column: 7, text: 'term := last', field: 'term' },
+  /* 183 */ { kind: 'assign', file, line: 320, column: 7, text: 'committed := last', field: 'committed' },
+  /* 184 */ { kind: 'assign', file, line: 323, column: 5, text: 'active := true', field: 'active' },
+  /* 185 */ { kind: 'if', file, line: 324, column: 8, text: 'principal' },
+  /* 186 */ { kind: 'if', file, line: 325, column: 8, text: 'principal and validFor > 0s and not revoked' },
+  /* 187 */ { kind: 'assign', file, line: 328, column: 7, text: 'granted := true', field: 'granted' },
+  /* 188 */ { kind: 'assign', file, line: 329, column: 7, text: 'vacant := true', field: 'vacant' },
+  /* 189 */ { kind: 'if', file, line: 361, column: 8, text: 'now != offer and phase == Follower and armed(expires)' },
+  /* 190 */ { kind: 'assign', file, line: 362, column: 5, text: 'offer := now', field: 'offer' },
+  /* 191 */ { kind: 'assign', file, line: 363, column: 5, text: 'value := bid', field: 'value' },
+  /* 192 */ { kind: 'assign', file, line: 364, column: 5, text: 'willing := wants', field: 'willing' },
+  /* 193 */ { kind: 'assign', file, line: 365, column: 5, text: 'principal := acts', field: 'principal' },
+  /* 194 */ { kind: 'if', file, line: 366, column: 8, text: 'isSilent() and not wasSilent' },
+  /* 195 */ { kind: 'if', file, line: 368, column: 15, text: 'wasSilent and not isSilent()' },
+  /* 196 */ { kind: 'if', file, line: 371, column: 8, text: 'phase == Leader and not willing' },
+  /* 197 */ { kind: 'when', file, line: 372, column: 10, text: 'now is Some(_) and wouldTake(now) and leader == None and not revoked', reason: 'it asks for nothing' },
+  /* 198 */ { kind: 'assign', file, line: 373, column: 5, text: 'vacant := true', field: 'vacant' },
+  /* 199 */ { kind: 'if', file, line: 374, column: 8, text: 'phase == Init and not armed(again)' },
+  /* 200 */ { kind: 'if', file, line: 375, column: 8, text: 'phase == Follower and not armed(again) and not consulting' },
+  /* 201 */ { kind: 'if', file, line: 397, column: 8, text: 'leader == None and not armed(again)' },
+  /* 202 */ { kind: 'when', file, line: 403, column: 10, text: 'retry < config.retries', reason: 'the lease will expire for whoever has not heard' },
+  /* 203 */ { kind: 'assign', file, line: 404, column: 5, text: 'retry := retry + 1', field: 'retry' },
+  /* 204 */ { kind: 'when', file, line: 439, column: 10, text: 'not granted or revoking or leaving or releasing', reason: 'the ticket is granted again' },
+  /* 205 */ { kind: 'assign', file, line: 441, column: 21, text: 'active := false', field: 'active' },
+  /* 206 */ { kind: 'if', file, line: 446, column: 8, text: 'status in { AllStopped, LeftRunning }' },
+  /* 207 */ { kind: 'assign', file, line: 446, column: 48, text: 'unverified := false', field: 'unverified' },
+  /* 208 */ { kind: 'when', file, line: 450, column: 10, text: 'strict() and mayRelease()', reason: 'no other site would take it' },
+  /* 209 */ { kind: 'assign', file, line: 454, column: 5, text: 'active := false', field: 'active' },
+  /* 210 */ { kind: 'if', file, line: 458, column: 8, text: 'phase != Leader' },
+  /* 211 */ { kind: 'if', file, line: 462, column: 8, text: 'phase == Init and leader == None and not revoked' },
+  /* 212 */ { kind: 'assign', file, line: 463, column: 7, text: 'leader := Some(self)', field: 'leader' },
+  /* 213 */ { kind: 'assign', file, line: 464, column: 7, text: 'term := max(term, theirs)', field: 'term' },
+  /* 214 */ { kind: 'assign', file, line: 465, column: 7, text: 'committed := term', field: 'committed' },
+  /* 215 */ { kind: 'assign', file, line: 466, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 216 */ { kind: 'when', file, line: 469, column: 10, text: 'phase != Leader', reason: 'the next renewal replaces it' },
+  /* 217 */ { kind: 'assign', file, line: 470, column: 5, text: 'active := true', field: 'active' },
+  /* 218 */ { kind: 'if', file, line: 471, column: 8, text: 'strict() or leader is Some(_) and leader != Some(self) or revoked' },
+  /* 219 */ { kind: 'assign', file, line: 474, column: 7, text: 'granted := true', field: 'granted' },
+  /* 220 */ { kind: 'when', file, line: 483, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 221 */ { kind: 'if', file, line: 492, column: 8, text: 'strict() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in config.sites' },
+  /* 222 */ { kind: 'when', file, line: 505, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 223 */ { kind: 'if', file, line: 507, column: 8, text: 'strict() and isSite() and isIdle() and theirOwned ?? -1 > lastOwned' },
+  /* 224 */ { kind: 'if', file, line: 513, column: 8, text: 'strict() and (unowned or owner == Some(self)) and phase == Init and committed < 0 and isSite()' },
+  /* 225 */ { kind: 'assign', file, line: 514, column: 7, text: 'vacant := true', field: 'vacant' },
+  /* 226 */ { kind: 'when', file, line: 518, column: 10, text: 'validFor > 0s and not isOver(theirs)', reason: 'it knows nothing of an owner' },
+  /* 227 */ { kind: 'when', file, line: 519, column: 10, text: 'not armed(expires)', reason: 'there is a lease here' },
+  /* 228 */ { kind: 'where', file, line: 522, column: 23, text: 'one == self' },
+  /* 229 */ { kind: 'when', file, line: 536, column: 10, text: 'isIdle() and not isSilent()', reason: 'it knows that the ticket is in use, or does not act for its site' },
+  /* 230 */ { kind: 'if', file, line: 592, column: 8, text: 'strict() or config.acquireAfter == 0s' },
+  /* 231 */ { kind: 'if', file, line: 596, column: 8, text: 'strict() and active' },
+  /* 232 */ { kind: 'when', file, line: 639, column: 10, text: 'consulting', reason: 'it is decided' },
+  /* 233 */ { kind: 'assign', file, line: 640, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 234 */ { kind: 'where', file, line: 643, column: 21, text: 'isStopping() and (available or not unverified)' },
+  /* 235 */ { kind: 'if', file, line: 645, column: 12, text: 'reason == Admin' },
+  /* 236 */ { kind: 'assign', file, line: 647, column: 11, text: 'forced := false', field: 'forced' },
+  /* 237 */ { kind: 'assign', file, line: 649, column: 11, text: 'reason := TicketLost', field: 'reason' },
+  /* 238 */ { kind: 'if', file, line: 651, column: 12, text: 'strict() and phase == Init and leader == Some(self)' },
+  /* 239 */ { kind: 'assign', file, line: 651, column: 66, text: 'leader := None', field: 'leader' },
+  /* 240 */ { kind: 'if', file, line: 652, column: 12, text: 'vacant or phase == Follower and not revoked' },
+  /* 241 */ { kind: 'when', file, line: 680, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 242 */ { kind: 'if', file, line: 684, column: 8, text: 'revoked and theirOwned ?? -1 > lastOwned' },
+  /* 243 */ { kind: 'if', file, line: 689, column: 8, text: 'revoked and outdated' },
+  /* 244 */ { kind: 'if', file, line: 691, column: 15, text: 'owned and not givenAway' },
+  /* 245 */ { kind: 'if', file, line: 693, column: 15, text: 'theirs < term or strict() and armed(expires) and theirs <= pledged' },
+  /* 246 */ { kind: 'if', file, line: 695, column: 15, text: 'not armed(hold)' },
+  /* 247 */ { kind: 'when', file, line: 742, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'it is not about this election' },
+  /* 248 */ { kind: 'assign', file, line: 743, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
+  /* 249 */ { kind: 'if', file, line: 746, column: 8, text: 'open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries' },
+  /* 250 */ { kind: 'assign', file, line: 747, column: 7, text: 'deferred := deferred + 1', field: 'deferred' },
+  /* 251 */ { kind: 'assign', file, line: 748, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 252 */ { kind: 'assign', file, line: 749, column: 7, text: 'committed := term', field: 'committed' },
+  /* 253 */ { kind: 'assign', file, line: 750, column: 7, text: 'become Follower', field: 'phase' },
+  /* 254 */ { kind: 'if', file, line: 752, column: 15, text: 'awaited() subset keys(votes) and 2 * mine() > size(members())' },
+  /* 255 */ { kind: 'when', file, line: 761, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= pledged', reason: 'the election is over' },
+  /* 256 */ { kind: 'if', file, line: 769, column: 8, text: '2 * mine() > size(members())' },
+  /* 257 */ { kind: 'if', file, line: 773, column: 10, text: '2 * mine() == size(votes) or strict() and mine() < size(votes)' },
+  /* 258 */ { kind: 'assign', file, line: 773, column: 75, text: 'committed := term', field: 'committed' },
+  /* 259 */ { kind: 'assign', file, line: 774, column: 7, text: 'become Follower', field: 'phase' },
+  /* 260 */ { kind: 'assign', file, line: 775, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 261 */ { kind: 'where', file, line: 782, column: 15, text: 'strict() and result == TermOutdated and theirs < term' },
+  /* 262 */ { kind: 'where', file, line: 783, column: 18, text: 'strict() and result == YouOutdated and theirs < lastOwned' },
+  /* 263 */ { kind: 'where', file, line: 784, column: 23, text: 'one == self' },
+  /* 264 */ { kind: 'when', file, line: 785, column: 14, text: 'strict() and result == TermOutdated and theirs >= term', reason: 'it takes us for the owner, and will see' },
+  /* 265 */ { kind: 'where', file, line: 789, column: 23, text: 'strict() and reason == StepDown and former == Some(one)' },
+  /* 266 */ { kind: 'where', file, line: 792, column: 21, text: 'revoked and isOver(theirs) and result == TermStillValid' },
+  /* 267 */ { kind: 'if', file, line: 795, column: 18, text: 'result == YouOutdated' },
+  /* 268 */ { kind: 'assign', file, line: 796, column: 9, text: 'become Init', field: 'phase' },
+  /* 269 */ { kind: 'assign', file, line: 798, column: 9, text: 'revoked := true', field: 'revoked' },
+  /* 270 */ { kind: 'assign', file, line: 800, column: 9, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 271 */ { kind: 'if', file, line: 802, column: 12, text: 'granted' },
+  /* 272 */ { kind: 'assign', file, line: 806, column: 9, text: 'become Follower', field: 'phase' },
+  /* 273 */ { kind: 'assign', file, line: 807, column: 9, text: 'votedFor := None', field: 'votedFor' },
+  /* 274 */ { kind: 'when', file, line: 816, column: 10, text: 'strict() and confirmed and result == TermOutdated and theirs >= term', reason: 'it answers an earlier request' },
+  /* 275 */ { kind: 'when', file, line: 817, column: 10, text: 'left(expires) > 0s', reason: 'the lease is over' },
+  /* 276 */ { kind: 'assign', file, line: 819, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
+  /* 277 */ { kind: 'if', file, line: 874, column: 8, text: 'config.assisted' },
+  /* 278 */ { kind: 'if', file, line: 881, column: 8, text: 'phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round' },
+  /* 279 */ { kind: 'when', file, line: 884, column: 10, text: 'asked == Some(request) and (theirs == term or strict() and request == OfRevoke and theirs >= lastOwned)', reason: 'nobody waits for it' },
+  /* 280 */ { kind: 'when', file, line: 886, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'it is for another heartbeat' },
+  /* 281 */ { kind: 'when', file, line: 887, column: 10, text: 'request != OfHeartbeat or not strict() or left(pledge) > 0s and left(expires) > 0s', reason: 'the lease is over' },
+  /* 282 */ { kind: 'assign', file, line: 888, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 283 */ { kind: 'if', file, line: 889, column: 8, text: 'blank and strict() and not confirmed' },
+  /* 284 */ { kind: 'assign', file, line: 889, column: 47, text: 'blanks := blanks + { peer }', field: 'blanks' },
+  /* 285 */ { kind: 'assign', file, line: 890, column: 5, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
+  /* 286 */ { kind: 'if', file, line: 891, column: 8, text: 'config.sites subset acked' },
+  /* 287 */ { kind: 'if', file, line: 892, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
+  /* 288 */ { kind: 'assign', file, line: 893, column: 7, text: 'unanswered := if isSoleOwner() and not armed(commit) then {} else config.sites - acked', field: 'unanswered' },
+  /* 289 */ { kind: 'if', file, line: 894, column: 10, text: 'isSoleOwner()' },
+  /* 290 */ { kind: 'if', file, line: 894, column: 46, text: 'armed(commit)' },
+  /* 291 */ { kind: 'if', file, line: 895, column: 15, text: 'request == OfUpdate and not granted' },
+  /* 292 */ { kind: 'if', file, line: 897, column: 15, text: 'request == OfRevoke and isMajority(acked)' },
+  /* 293 */ { kind: 'if', file, line: 900, column: 8, text: 'acked == members()' },
+  /* 294 */ { kind: 'assign', file, line: 901, column: 7, text: 'asked := None', field: 'asked' },
+  /* 295 */ { kind: 'when', file, line: 955, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 296 */ { kind: 'if', file, line: 957, column: 8, text: 'isOver(theirs)' },
+  /* 297 */ { kind: 'if', file, line: 958, column: 10, text: 'strict()' },
+  /* 298 */ { kind: 'if', file, line: 959, column: 15, text: 'phase == Leader or strict() and other and armed(expires)' },
+  /* 299 */ { kind: 'if', file, line: 961, column: 15, text: 'other and theirs < term' },
+  /* 300 */ { kind: 'when', file, line: 970, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 301 */ { kind: 'when', file, line: 971, column: 10, text: 'not isOver(theirs)', reason: 'its term is over' },
+  /* 302 */ { kind: 'if', file, line: 972, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
+  /* 303 */ { kind: 'when', file, line: 993, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 304 */ { kind: 'when', file, line: 996, column: 10, text: 'revoked or leader == Some(peer) or unowned', reason: 'it is not granted there' },
+  /* 305 */ { kind: 'when', file, line: 997, column: 10, text: 'revoked or not strict() or unowned or theirs >= max(term, pledged)', reason: 'it was granted again since' },
+  /* 306 */ { kind: 'if', file, line: 998, column: 8, text: 'not revoked' },
+  /* 307 */ { kind: 'if', file, line: 1000, column: 10, text: 'strict() and not drained' },
+  /* 308 */ { kind: 'if', file, line: 1001, column: 10, text: 'revoking' },
+  /* 309 */ { kind: 'if', file, line: 1003, column: 8, text: 'strict()' },
+  /* 310 */ { kind: 'assign', file, line: 1005, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 311 */ { kind: 'if', file, line: 1024, column: 8, text: 'leader == Some(self)' },
+  /* 312 */ { kind: 'if', file, line: 1026, column: 15, text: 'asked == None and (vacant or revoking)' },
+  /* 313 */ { kind: 'if', file, line: 1029, column: 15, text: 'config.floating and committed < 0' },
+  /* 314 */ { kind: 'if', file, line: 1057, column: 8, text: 'not isSite()' },
+  /* 315 */ { kind: 'if', file, line: 1059, column: 15, text: 'isSilent()' },
+  /* 316 */ { kind: 'if', file, line: 1061, column: 15, text: 'leader is Some(_) or revoking' },
+  /* 317 */ { kind: 'assign', file, line: 1065, column: 7, text: 'forced := immediate and strict()', field: 'forced' },
+  /* 318 */ { kind: 'if', file, line: 1066, column: 10, text: 'immediate' },
+  /* 319 */ { kind: 'if', file, line: 1072, column: 10, text: 'phase != Candidate' },
+  /* 320 */ { kind: 'where', file, line: 1078, column: 15, text: 'isSilent()' },
+  /* 321 */ { kind: 'where', file, line: 1079, column: 18, text: 'not vacant and not revoking and not granted' },
+  /* 322 */ { kind: 'where', file, line: 1080, column: 18, text: 'not isSite()' },
+  /* 323 */ { kind: 'where', file, line: 1081, column: 25, text: 'owner != self' },
+  /* 324 */ { kind: 'if', file, line: 1084, column: 12, text: 'revoking' },
+  /* 325 */ { kind: 'where', file, line: 1098, column: 25, text: 'owner != self' },
+  /* 326 */ { kind: 'if', file, line: 1099, column: 15, text: 'mayRelease()' },
+  /* 327 */ { kind: 'when', file, line: 1114, column: 10, text: 'isSite() and not isSilent()', reason: 'it owns nothing' },
+  /* 328 */ { kind: 'if', file, line: 1116, column: 8, text: 'ours and command == ToRevoke' },
+  /* 329 */ { kind: 'if', file, line: 1116, column: 58, text: 'ours and mayRelease()' },
+  /* 330 */ { kind: 'assign', file, line: 1127, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 331 */ { kind: 'if', file, line: 1128, column: 8, text: 'strict() and not config.floating and leader == Some(self)' },
 ]
 
 const rules: Rules<TicketConfig, TicketState> = {
@@ -2967,7 +3021,7 @@ const rules: Rules<TicketConfig, TicketState> = {
   draft: (before, write) => produce<TicketState, Open<TicketState>>(before, write),
 }
 
-/** spec/ticket.mu:109 */
+/** spec/ticket.mu:110 */
 export const Ticket: Machine<TicketConfig, TicketState, {
   hears: Resume
     | Standing
@@ -3005,7 +3059,7 @@ export const Ticket: Machine<TicketConfig, TicketState, {
   kind: 'machine',
   name: 'Ticket',
   module: 'ticket',
-  hash: 'f9328313d986528ab6d40e1a2d695667d3808a218a41924a740df1fd29362529',
+  hash: 'e9f24774d27be383a7db10c66a335794e9a986c9225ca714aab0b94e495e2850',
   config: settings.fields,
   phases: ['Init', 'Follower', 'Candidate', 'Leader'],
   state: rules.state,
@@ -3025,6 +3079,7 @@ export const Ticket: Machine<TicketConfig, TicketState, {
     { kind: 'record', name: 'abstain', tag: true, fields: [] },
     { kind: 'record', name: 'announce', tag: true, fields: [] },
     { kind: 'record', name: 'damping', tag: true, fields: [] },
+    { kind: 'record', name: 'inquiry', tag: true, fields: [] },
   ],
   receives: [
     AskStatusShape,

@@ -39,8 +39,9 @@ type Progress = Accepted | Completed | NotOwner | Unwanted
 
 /// `validFor` is what is left of the owner's lease, as far as the sender knows.
 message AskStatus
-/// `vacant`: the ticket has lost its owner, and is not revoked.
-message MyIndex(leader: Node?, term: int, validFor: duration, vacant: bool = false)
+/// `vacant`: the ticket has lost its owner, and is not revoked. `lastOwned` is the sender's variable of that name; a member that
+/// `inquires` sends it for such a ticket.
+message MyIndex(leader: Node?, term: int, validFor: duration, vacant: bool = false, lastOwned: int? = None)
 /// `lastOwned` is the sender's variable of that name. Only members of a registry send it.
 message RequestVote(term: int, reason: Reason, lastOwned: int? = None)
 /// For nobody: an owner gives the ticket away.
@@ -127,6 +128,8 @@ machine Ticket {
     /// Whether the stack has `Candidacy` and `Forwarder`.
     assisted: bool = false
     floating: bool = false
+    /// For `Registry`: a site that knows of no owner keeps asking whether it has missed a grant. Daemons always do; models of safety leave it out.
+    inquires: bool = false
     /// The position of each site in booth.conf. Without it, the lower id wins a tie.
     positions: map<Node, int> = {}
     /// For reports about traces.
@@ -245,6 +248,8 @@ machine Ticket {
   timer announce = config.timeout
   /// A fail-back that brought the ticket back here is not tried again until then.
   timer damping = 5 * config.expire
+  /// The next `AskStatus` of a site that knows of no owner.
+  timer inquiry = config.timeout * (config.retries + 1)
 
   fn members(): set<Node> = config.sites + config.arbitrators
   fn others(): set<Node> = config.sites + config.arbitrators - { self }
@@ -282,6 +287,7 @@ machine Ticket {
       arm expires for if strict() then config.expire + config.acquireAfter else config.expire
     } else {
       arm again
+      inquireLater()
     }
     send AskStatus to others()
   }
@@ -337,6 +343,7 @@ machine Ticket {
     if active { arm hold }
     send AskStatus to others()
     arm again
+    inquireLater()
   }
 
   /// It tells nobody: the principal partition may go on with the same lease.
@@ -478,7 +485,8 @@ machine Ticket {
       leader,
       term: term,
       validFor: left(expires),
-      vacant: vacant and leader == None and committed >= 0
+      vacant: vacant and leader == None and committed >= 0,
+      lastOwned: if config.inquires and vacant and leader == None and lastOwned >= 0 then Some(lastOwned) else None
     ) to peer
     // Its acknowledgement will have its offer, long before the next renewal would.
     if strict() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in config.sites {
@@ -487,8 +495,20 @@ machine Ticket {
   }
   ignore AskStatus in Candidate because "an election will tell"
 
-  on MyIndex(leader: owner, term: theirs, validFor, vacant: unowned) from peer in Init, Follower {
+  on MyIndex(
+    leader: owner,
+    term: theirs,
+    validFor,
+    vacant: unowned,
+    lastOwned: theirOwned
+  ) from peer in Init, Follower {
     when not isSilent() else "another partition may act for this site"
+    // The owner of a grant that this site has missed is gone, so no heartbeat will report that grant.
+    if strict() and isSite() and isIdle() and theirOwned ?? -1 > lastOwned {
+      learnOfGrant(theirOwned ?? -1)
+      skipTo(theirs)
+      arm again
+    }
     // A member without stored state learns here that an election is due.
     if strict() and (unowned or owner == Some(self)) and phase == Init and committed < 0 and isSite() {
       vacant := true
@@ -504,6 +524,19 @@ machine Ticket {
     }
   }
   ignore MyIndex in Candidate, Leader because "it comes too late"
+
+  /// As far as this member knows, the ticket is revoked or was never granted.
+  fn isIdle(): bool = leader == None and not vacant
+
+  routine inquireLater() {
+    if config.inquires and strict() and isSite() { arm inquiry }
+  }
+  /// An arbitrator starts no election, and so would never tell a site that was cut off.
+  on inquiry {
+    when isIdle() and not isSilent() else "it knows that the ticket is in use, or does not act for its site"
+    send AskStatus to others()
+    arm inquiry
+  }
 
   /// With `Registry` a promise is never shortened, and lasts until the owner has had time to stop. What another follower reports
   /// includes that time: if it were added again, two followers would prolong a dead owner's lease for ever.
@@ -550,6 +583,7 @@ machine Ticket {
     cancel renew
     cancel commit
     cancel pledge
+    cancel inquiry
   }
 
   // ---------------------------------------------------------------- loss and elections
@@ -663,7 +697,7 @@ machine Ticket {
     }
   }
 
-  /// This member has missed a grant that followed the revoke.
+  /// This member has missed the first grant, or one that followed the revoke.
   routine learnOfGrant(owned: int) {
     revoked := false
     vacant := true
@@ -762,6 +796,7 @@ machine Ticket {
         become Init
         settle(None)
         revoked := true
+        inquireLater()
         lastOwned := max(lastOwned, theirs)
         skipTo(theirs)
         if granted { write(false) }
@@ -979,6 +1014,7 @@ machine Ticket {
     become Init
     settle(None)
     revoked := true
+    inquireLater()
     write(false)
   }
 

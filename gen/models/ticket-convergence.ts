@@ -59,7 +59,7 @@ function react(name: string): Reaction<BoothdUpdatesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/ticket-convergence.mu:88 */
+/** spec/models/ticket-convergence.mu:138 */
 function onRenewing(x: BoothdUpdatesWork): void {
   const { self } = x
   x.send(Update$({ kind: 'Update', term: 0, validFor: 0 }), without(setOf<NodeId>([1, 2, 3]), setOf<NodeId>([self])))
@@ -80,7 +80,7 @@ const rules: Rules<BoothdUpdatesConfig, BoothdUpdatesState> = {
   draft: (before, write) => produce<BoothdUpdatesState, Open<BoothdUpdatesState>>(before, write),
 }
 
-/** An owner that is a boothd also sends an update at each renewal. (spec/models/ticket-convergence.mu:87) */
+/** An owner that is a boothd also sends an update at each renewal. (spec/models/ticket-convergence.mu:137) */
 export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   hears: Renewing,
   emits: never,
@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'models/ticket-convergence',
-  hash: '5dfd811c7e26da350b182e8287acae471d38bbbad268ee6c4936399bde1d4fe5',
+  hash: '8e6c053f402db96c02adfabf89fa40b325722369c912ba4099dc9f1099d00a1c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -83,7 +83,7 @@ export const Operator: Machine<OperatorConfig, OperatorState, { hears: never, em
   kind: 'machine',
   name: 'Operator',
   module: 'models/ticket',
-  hash: '676cfb6978df88b73dc47acc35e146bdcc52d0b1cf0029255fc8d03bf0659d6a',
+  hash: '26b856802d698e509df74a53044e7aceb9ca47bbe66dd052137b03162f43ed9c',
   config: settings.fields,
   phases: [],
   state: rules.state,

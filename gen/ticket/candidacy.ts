@@ -645,7 +645,7 @@ export const Candidacy: Machine<CandidacyConfig, CandidacyState, {
   kind: 'machine',
   name: 'Candidacy',
   module: 'ticket/candidacy',
-  hash: 'aaa399d70706fe01d70cef03dfa5355d5ec08d685dd29138f47cc8be84d6664e',
+  hash: '3c9e2df7b64943d4f3d1c89ceb69ed834ca14fbed3881651bdf4d628c783b0fc',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -591,7 +591,7 @@ export const TicketWriter: Machine<TicketWriterConfig, TicketWriterState, {
   kind: 'machine',
   name: 'TicketWriter',
   module: 'ticket/cib-writer',
-  hash: '638d99968988c6ee4832aad7e03e5f7ff17d90aa5bdb8f7658917d2ffc95f745',
+  hash: '9344dc07629633117d48227aea593f841049977c4eb4dd8c0a1476aa15398ec3',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -244,7 +244,7 @@ export const Forwarder: Machine<ForwarderConfig, ForwarderState, {
   kind: 'machine',
   name: 'Forwarder',
   module: 'ticket/forwarder',
-  hash: '54b4d650a6bfe50d20a4bce4bcabea1850758bd2e024f91d36a40539dbb28d66',
+  hash: '6891d7d11ab9160730e582a8e7adfc09abbe221bcbd83bfc23a1a9c1d05e1948',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -104,7 +104,7 @@ const silence$ = maker<Named>('kind')
 const AskStatus$ = maker<AskStatus>('kind')
 const MayExit$ = maker<MayExit>('kind')
 const Renewing$ = maker<Renewing>('kind')
-const MyIndex$ = maker<MyIndex>('kind', 'leader', 'term', 'validFor', 'vacant')
+const MyIndex$ = maker<MyIndex>('kind', 'leader', 'term', 'validFor', 'vacant', 'lastOwned')
 const Rejected$ = maker<Rejected>('kind', 'result', 'leader', 'term', 'validFor')
 const Ack$ = maker<Ack>('kind', 'request', 'leader', 'term', 'round', 'blank', 'offer')
 const NoSite$ = maker<Result>('kind')
@@ -293,7 +293,10 @@ function onRejected(x: ManualTicketWork, { leader: owner }: Rejected, peer: Node
 /** spec/ticket/manual.mu:131 */
 function onAskStatus(x: ManualTicketWork, peer: NodeId): void {
   const { state } = x
-  x.send(MyIndex$({ kind: 'MyIndex', leader: leader(x), term: state.term, validFor: 0, vacant: false }), peer)
+  x.send(
+    MyIndex$({ kind: 'MyIndex', leader: leader(x), term: state.term, validFor: 0, vacant: false, lastOwned: null }),
+    peer,
+  )
 }
 
 /** spec/ticket/manual.mu:132 */
@@ -695,7 +698,7 @@ export const ManualTicket: Machine<ManualTicketConfig, ManualTicketState, {
   kind: 'machine',
   name: 'ManualTicket',
   module: 'ticket/manual',
-  hash: 'f5294fcf264d6c45e17a4b7ab82567d5802fe9531125b5d7a5dc979801698191',
+  hash: '6a121e5736b21036e51e4496d38f08985f269e1df895c0d7a2f8cfaf4c4d2ffa',
   config: settings.fields,
   phases: [],
   state: rules.state,

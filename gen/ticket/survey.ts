@@ -261,7 +261,7 @@ export const SiteSurvey: Machine<SiteSurveyConfig, SiteSurveyState, {
   kind: 'machine',
   name: 'SiteSurvey',
   module: 'ticket/survey',
-  hash: '2fb837635b4eb883c3415d08c5e6927f7283f94e2e2042ecd9f08ce1570392bd',
+  hash: 'fdcf9ad50866f057f454dd67eb16382c7ad0a4de42eb34457310ca1b4cb0e262',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -43,8 +43,28 @@ model ConvergenceRules {
   within early: forall n in nodes: n.term <= 3
 }
 
+/// Sites that know of no owner keep asking, as daemons do.
+model InquiryRules of ConvergenceRules {
+  nodes members: 3 of GrantedOnce {
+    Ticket {
+      sites: { 1, 2 },
+      arbitrators: { 3 },
+      expire: 3s,
+      renewalFreq: 2s,
+      timeout: 1s,
+      retries: 0,
+      acquireAfter: 1s,
+      keeps: Registry,
+      drift: 1_000_000,
+      rounds: 2,
+      inquires: true
+    },
+    FirstGrant { at: Some(1) }
+  }
+}
+
 /// The other site is down during a revoke, and the ticket is granted again after its return.
-model ConvergesAfterMissedRevoke of ConvergenceRules {
+model ConvergesAfterMissedRevoke of InquiryRules {
   world {
     schedule {
       crash 2
@@ -53,11 +73,11 @@ model ConvergesAfterMissedRevoke of ConvergenceRules {
       run GrantTicket(immediate: true) at 1
     }
   }
-  expect holds, distinct 18_988
+  expect holds, distinct 37_570
 }
 
 /// The arbitrator is down during a grant, and returns only when the owner has died.
-model ConvergesAfterMissedGrant of ConvergenceRules {
+model ConvergesAfterMissedGrant of InquiryRules {
   world {
     schedule {
       run RevokeTicket at 1
@@ -67,11 +87,41 @@ model ConvergesAfterMissedGrant of ConvergenceRules {
       restart 3
     }
   }
-  expect holds, distinct 2_087
+  expect holds, distinct 3_685
+}
+
+/// The other site is down during the grant that follows a revoke, and returns only when the owner has died.
+model ConvergesAfterSiteMissedGrant of InquiryRules {
+  world {
+    schedule {
+      run RevokeTicket at 1
+      crash 2
+      run GrantTicket(immediate: true) at 1
+      crash 1
+      restart 2
+    }
+  }
+  expect holds, distinct 2_631
+}
+
+/// The same site does not restart: it is cut off from the grant until the owner has died.
+model ConvergesAfterSiteCutOff of InquiryRules {
+  world {
+    schedule {
+      run RevokeTicket at 1
+      cut 1 to 2
+      cut 3 to 2
+      run GrantTicket(immediate: true) at 1
+      crash 1
+      mend 1 to 2
+      mend 3 to 2
+    }
+  }
+  expect holds, distinct 4_383
 }
 
 /// The arbitrator restarts during the election that follows a revoke.
-model ConvergesAfterRestart of ConvergenceRules {
+model ConvergesAfterRestart of InquiryRules {
   world {
     schedule {
       run RevokeTicket at 1
@@ -80,7 +130,7 @@ model ConvergesAfterRestart of ConvergenceRules {
       restart 3
     }
   }
-  expect holds, distinct 35_058
+  expect holds, distinct 136_956
 }
 
 /// An owner that is a boothd also sends an update at each renewal.
@@ -111,7 +161,8 @@ model ConvergesManual {
   expect holds, distinct 413
 }
 
-/// A member is killed and restarts, at any point of a revoke and of the next grant at either site.
+/// A member is killed and restarts, at any point of a revoke and of the next grant at either site. Every owner comes back, so
+/// inquiries are left out: they would only quadruple the states.
 model ConvergesAfterKill of ConvergenceRules {
   world {
     kills <= 1

@@ -12,6 +12,8 @@ use models/site-outages: OutageInMaintenance,
   OutageEverywhere
 use models/ticket-convergence: ConvergesAfterMissedRevoke,
   ConvergesAfterMissedGrant,
+  ConvergesAfterSiteMissedGrant,
+  ConvergesAfterSiteCutOff,
   ConvergesAfterRestart,
   ConvergesManual
 
@@ -32,6 +34,18 @@ mutant RevokesVotedTerm of Ticket on ConvergesAfterRestart {
 /// A member that has missed a grant refuses the failover, since it knows only the revoke before it.
 mutant MissesGrant of Ticket on ConvergesAfterMissedGrant {
   change `revoked and theirOwned ?? -1 > lastOwned` to `false`
+  caught by served
+}
+
+/// A site that has missed a grant keeps the revoke before it, although the arbitrator knows that the ticket has lost its owner since.
+mutant StaysRevoked of Ticket on ConvergesAfterSiteMissedGrant {
+  change `isIdle() and theirOwned ?? -1 > lastOwned` to `false`
+  caught by served
+}
+
+/// A site asks the other members only at its start.
+mutant AsksOnlyAtStart of Ticket on ConvergesAfterSiteCutOff {
+  change `config.inquires and strict() and isSite()` to `false`
   caught by served
 }
 

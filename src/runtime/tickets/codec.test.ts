@@ -15,7 +15,22 @@ const command = fc.constantFrom('ToRevoke', 'ToRelease')
 const progress = fc.constantFrom('Accepted', 'Completed', 'NotOwner', 'Unwanted')
 const messages = fc.oneof(
   fc.record({ kind: fc.constant('AskStatus') }),
-  fc.record({ kind: fc.constant('MyIndex'), leader, term, validFor, vacant: fc.boolean() }),
+  fc.record({
+    kind: fc.constant('MyIndex'),
+    leader,
+    term,
+    validFor,
+    vacant: fc.boolean(),
+    lastOwned: fc.constant(null),
+  }),
+  fc.record({
+    kind: fc.constant('MyIndex'),
+    leader: fc.constant(null),
+    term,
+    validFor: fc.constant(0),
+    vacant: fc.boolean(),
+    lastOwned: term,
+  }),
   fc.record({ kind: fc.constant('Forward'), command, term }),
   fc.record({ kind: fc.constant('Forwarded'), command, progress }),
   fc.record({

@@ -62,6 +62,7 @@ export function ticketNode(
             positions,
             recheck: Math.ceil(timeout / 8),
             assisted: true,
+            inquires: keeps === 'Registry',
           },
         }),
     Candidacy: {

@@ -18,6 +18,8 @@ const progresses = { Accepted: 'More', Completed: 'Done', NotOwner: 'Redr', Unwa
  * which only members of a registry send, has its value in place of the validity, and `B003` or `F003` (fail-back) with its nodes as the result.
  */
 const blank = 'Blnk'
+/** The reason of a MyIndex that has `lastOwned` in place of the validity. Earlier releases ignore that, since it names no leader. */
+const wasOwned = 'Ownd'
 /** Added to `lastOwned`, which begins at -1, since 0 means that it is absent. */
 const ownedOffset = 2
 
@@ -42,7 +44,10 @@ export function toDatagram(message: Named, self: NodeId, ticket: string, fractio
       result: `${offer.failback ? 'F' : 'B'}${String(Math.min(999, offer.nodes)).padStart(3, '0')}`,
       validFor: offer.value,
     }),
-    ...(typeof said.lastOwned === 'number' && { options: Math.min(noOne, said.lastOwned + ownedOffset) }),
+    ...(typeof said.lastOwned === 'number' &&
+      (kind === 'MyIndex'
+        ? { reason: wasOwned, validFor: Math.min(noOne, said.lastOwned) }
+        : { options: Math.min(noOne, said.lastOwned + ownedOffset) })),
     ...(said.command !== undefined && { request: forwarded[said.command as keyof typeof forwarded] }),
     ...(said.progress !== undefined && { result: progresses[said.progress as keyof typeof progresses] }),
   }
@@ -81,8 +86,10 @@ export function fromDatagram(
     }
     case 'AskStatus':
       return rec({ kind: 'AskStatus' })
-    case 'MyIndex':
-      return rec({ kind: 'MyIndex', leader, term, validFor, vacant: options === 1 })
+    case 'MyIndex': {
+      const known = reason === wasOwned ? { validFor: 0, lastOwned: valid } : { validFor, lastOwned: null }
+      return rec({ kind: 'MyIndex', leader, term, vacant: options === 1, ...known })
+    }
     case 'RequestVote': {
       const lastOwned = options === 0 ? null : options - ownedOffset
       return rec({ kind: 'RequestVote', term, reason: keyOf(reasons, reason) ?? 'Reacquire', lastOwned })

@@ -57,7 +57,7 @@ export function narration(host: Host, nameOf: (id: NodeId) => string, log: Log):
     if (sites !== '' && sites !== awaited)
       log(
         'ticket',
-        `the grant waits for ${sites}, which may still own the ticket: until that member answers, or for expire + acquire-after`,
+        `the grant waits for ${sites}, which may still own the ticket: until that member answers and its cluster has reported the resources stopped, or for expire + acquire-after`,
       )
     awaited = sites
     const cause = leaving && writer.absence ? absenceTexts[writer.absence] : ''

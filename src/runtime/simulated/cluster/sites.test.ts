@@ -38,6 +38,15 @@ test('a site that missed a revoke takes over after the next grant', async () => 
   expect(log).toMatch(failsOver)
 })
 
+test.each([
+  ['was down', signal(20_000, 'kill', 'booth', 'b1', 100_000)],
+  ['was cut off', { at: 20_000, kind: 'partition', on: ['b1'], ms: 100_000 }],
+])('a site that %s during a grant takes over from an owner that has died meanwhile', async (_, absence) => {
+  const dies = { at: 70_000, kind: 'power-off', on: ['a1'] }
+  const log = await play(sites(), command(11_000, 'revoke', 'a1'), absence, command(25_000, 'grant', 'a1'), dies)
+  expect(log).toMatch(/(a1: \[shop is active\].*){2}b1: \[shop is active\].*end of power-off/s)
+})
+
 test.each([[1], [3]])(
   'after a shutdown of one of %i nodes in maintenance mode, the member keeps the ticket',
   async nodes => {
