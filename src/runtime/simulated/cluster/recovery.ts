@@ -71,7 +71,9 @@ function demands(world: World, sites: readonly Site[], owed: boolean): Compared[
   // A manual grant has no lease, and so stays in a cluster whose member is down. With `true` it is on standby.
   const hasGrant = (site: Site): boolean => site.machines.some(one => clusterAt(one)?.cib.tickets.get('shop') === false)
   const actual = sites.find(site => ticketAt(site)?.granted ?? (manual && hasGrant(site)))
-  const owner = repaired && !(manual && actual) ? rightfulOwner(sites, actual, owed) : actual
+  // It is also restored only by the member of its own site, whose resource an operator may have deleted.
+  const owner =
+    repaired && !(manual && (actual || !sites.every(ticketAt))) ? rightfulOwner(sites, actual, owed) : actual
   return sites.flatMap(site =>
     runnableIn(site, world.setup.booth && (site === owner ? site.tickets : [])).flatMap(demand => {
       const { resource, promoted } = demand
