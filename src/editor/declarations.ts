@@ -1,6 +1,7 @@
 import type { Span } from '../core/diagnostic.ts'
 import type { SourceTree } from '../lang/elaborate/context.ts'
-import type { Ident, Pattern, TreeNode } from '../lang/tree.ts'
+import { bindingTestIn } from '../lang/elaborate/sugar.ts'
+import type { Expr, Ident, Pattern, TreeNode } from '../lang/tree.ts'
 import { descendants, type Syntax } from './syntax.ts'
 
 /** Where a name is introduced. */
@@ -100,6 +101,11 @@ function bound(node: Syntax, parent: Scope): Introduced[] {
     case 'let':
     case 'var':
       return locals([node.name], { start: node.span.end, end: parent.end })
+    case 'if':
+    case 'ifx':
+      return locals(boundBy(node.condition), { start: node.condition.span.start, end: node.then.span.end })
+    case 'when':
+      return locals(boundBy(node.condition), { start: node.condition.span.start, end: parent.end })
     case 'for':
       return locals(node.names, node.body.span)
     case 'quantified':
@@ -117,6 +123,11 @@ function bound(node: Syntax, parent: Scope): Introduced[] {
     default:
       return []
   }
+}
+
+function boundBy(condition: Expr): Ident[] {
+  const test = bindingTestIn(condition)
+  return test ? namesIn(test.pattern) : []
 }
 
 function namesIn(pattern: Pattern): Ident[] {

@@ -23,6 +23,7 @@ machine Desk {
   }
   timer wait = config.wait
   fn twice(k: int): int = 2 * k
+  fn raise(inout level: int, step: int?) { if step is Some(rise) { level := level + rise } }
   on Busy(wait: long) { become Busy  arm wait  wait := twice(wait)  job.wait := 1  mood := Calm }
   on Regular(ring, members) { for m in members { let all = { m }  wait := ring.seq + size(all) } }
   on wait { let all = [job]  job := all[0] }
@@ -58,6 +59,8 @@ test.each([
   ['== ^Busy', 'phases Idle, Busy'],
   [':= ^Calm', 'Calm: Mood'],
   [':= ^twice', 'fn twice(k: int): int'],
+  ['fn ^raise', 'fn raise(inout level: int, step: int?)'],
+  ['+ ^rise', 'rise: int'],
   ['size(^all)', 'all: set<Node>'],
   ['^all[0]', 'all: list<Job>'],
   ['^size(', 'size(…): int'],

@@ -24,7 +24,7 @@ function headOf({ source, node, name, sort, owner }: Declaration): string {
   const upTo = (end: number) => source.text.slice(node.span.start, end).replace(/\s*=?\s*$/, '')
   if (!('kind' in node)) return upTo(node.span.end) + (sort === 'case' ? `: ${owner}` : '')
   const syntax = node as Syntax
-  if (syntax.kind === 'fn') return upTo(syntax.result.span.end)
+  if (syntax.kind === 'fn') return upTo(syntax.inout ? syntax.body.span.start : syntax.result.span.end).trimEnd()
   if (syntax.kind === 'routine') return upTo(syntax.body.span.start)
   return upTo('parts' in syntax ? name.span.end : node.span.end)
 }

@@ -12,11 +12,14 @@ export type Doc =
   | { readonly kind: 'either'; readonly flat: Doc; readonly broken: Doc }
   | { readonly kind: 'indent'; readonly of: Doc }
   | { readonly kind: 'group'; readonly of: Doc; readonly breaks: boolean; readonly most: number }
+  /** What precedes it is laid out as if the line ended here, so a long body does not break the head before it. */
+  | { readonly kind: 'stop' }
   /** Ends its line. One that is not `alone` is drawn up behind what was printed last. */
   | { readonly kind: 'comment'; readonly text: string; readonly alone: boolean }
 
 export const width = 120
 export const line: Doc = { kind: 'line', flat: ' ' }
+export const stop: Doc = { kind: 'stop' }
 export const softline: Doc = { kind: 'line', flat: '' }
 export const newline: Doc = { kind: 'newline', blank: false, flat: ' ' }
 
@@ -41,6 +44,12 @@ export function commas(docs: readonly Doc[]): Doc[] {
 /** `a, b, c`, or one on a line, the later ones indented. */
 export function listOf(docs: readonly Doc[]): Doc {
   return group(indent(join(docs, [',', line])))
+}
+
+/** `a, b, c`, with as many on each line as fit. */
+export function filled(docs: readonly Doc[]): Doc {
+  const items = docs.map((doc, i): Doc => [doc, i + 1 < docs.length ? ',' : ''])
+  return indent(items.map((item, i) => [i === 0 ? item : group([line, item]), stop]))
 }
 
 /** A comma between each two; if they do not fit, each on a line of its own. */
@@ -79,6 +88,7 @@ export function render(doc: Doc, how: 'lines' | 'one line'): string {
     else if (isList(now)) for (let i = now.length - 1; i >= 0; i--) tasks.push([at, mode, now[i] as Doc])
     else if (now.kind === 'indent') tasks.push([at + 2, mode, now.of])
     else if (now.kind === 'either') tasks.push([at, mode, now[mode]])
+    else if (now.kind === 'stop') continue
     else if (now.kind === 'comment') paper.comment(now, at)
     else if (now.kind === 'group') {
       const flat = oneLine || (!now.breaks && fits([at, 'flat', now.of], tasks, now.most - paper.column(at)))
@@ -107,7 +117,9 @@ function fits(first: Task, rest: readonly Task[], room: number): boolean {
     else if (doc.kind === 'either') tasks.push([at, mode, doc[mode]])
     else if (doc.kind === 'group') tasks.push([at, doc.breaks ? mode : 'flat', doc.of])
     else if (doc.kind === 'newline' || doc.kind === 'comment') return true
-    else if (mode === 'broken') return true
+    else if (doc.kind === 'stop') {
+      if (mode === 'broken') return true
+    } else if (mode === 'broken') return true
     else left -= doc.flat.length
   }
   return false

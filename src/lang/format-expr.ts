@@ -1,4 +1,4 @@
-import { braces, brackets, commas, type Doc, group, indent, line, newline, softline } from './format-doc.ts'
+import { braces, brackets, commas, type Doc, group, indent, line, newline, softline, stop } from './format-doc.ts'
 import type { Ink } from './format-ink.ts'
 import { identDoc, namesDoc, patternDoc } from './format-names.ts'
 import { writeFloat, writeNumber, writeText } from './literals.ts'
@@ -198,7 +198,7 @@ export function matchNewline(index: number): Doc {
 
 function armDoc(ink: Ink, arm: ExprArm): Doc {
   const where = whereDoc(ink, arm)
-  return [where, ' =>', hanging(ink, arm.value)]
+  return [where, ' =>', bodyDoc(ink, arm.value)]
 }
 
 /** `pattern where condition`, before the `=>` of an arm. */
@@ -301,6 +301,12 @@ export function hanging(ink: Ink, expr: Expr): Doc {
   const doc = exprDoc(ink, expr)
   return bracketed.has(expr.kind) ? [' ', doc] : group(indent(line, doc))
 }
+
+/** The body of a function or an arm goes to the next line as a whole, unless it is a `match`, whose arms have lines of their own. */
+export function bodyDoc(ink: Ink, expr: Expr): Doc {
+  return expr.kind === 'match' ? hanging(ink, expr) : [stop, group(indent(line, exprDoc(ink, expr)))]
+}
+
 const bracketed: ReadonlySet<Expr['kind']> = new Set<Expr['kind']>([
   ...(['call', 'make', 'aggregate', 'set', 'map', 'list', 'setOf', 'mapOf', 'listOf', 'match', 'with'] as const),
 ])

@@ -1,5 +1,5 @@
-import { brackets, type Doc, group, indent, line, listOf, newline } from './format-doc.ts'
-import { exprDoc, hanging } from './format-expr.ts'
+import { brackets, type Doc, filled, group, indent, line, listOf, newline, stop } from './format-doc.ts'
+import { bodyDoc, exprDoc, hanging } from './format-expr.ts'
 import { type Ink, stack } from './format-ink.ts'
 import { changeDoc, modelPartDoc, propertyDoc, scenarioDoc } from './format-model.ts'
 import { identDoc, namesDoc, paramsDoc, typeDoc } from './format-names.ts'
@@ -7,6 +7,7 @@ import { blockDoc, elseDoc } from './format-stmt.ts'
 import { writeText } from './literals.ts'
 import type {
   Bind,
+  Block,
   CaseDecl,
   Cases,
   FieldDecl,
@@ -22,7 +23,7 @@ import type {
 export function useDoc(ink: Ink, use: Use): Doc {
   const module = identDoc(ink, use.module)
   if (use.names.length === 0) return ['use ', module]
-  return [use.exported ? 'export use ' : 'use ', module, ': ', listOf(use.names.map(name => identDoc(ink, name)))]
+  return [use.exported ? 'export use ' : 'use ', module, ': ', filled(use.names.map(name => identDoc(ink, name)))]
 }
 
 /** A declaration without its documentation. */
@@ -63,7 +64,7 @@ export function itemDoc(ink: Ink, item: Item): Doc {
     }
     case 'stack': {
       const name = identDoc(ink, item.name)
-      return ['stack ', name, ' = ', listOf(item.machines.map(machine => identDoc(ink, machine)))]
+      return ['stack ', name, ' = ', filled(item.machines.map(machine => identDoc(ink, machine)))]
     }
     case 'model': {
       const name = identDoc(ink, item.name)
@@ -115,10 +116,11 @@ function caseDoc(ink: Ink, { name, fields }: CaseDecl): Doc {
 
 function fnDoc(ink: Ink, fn: FnDecl): Doc {
   const name = identDoc(ink, fn.name)
+  if (fn.inout) return ['fn ', name, paramsDoc(ink, fn.params, 'inout '), ' ', stop, blockDoc(ink, fn.body as Block)]
   const params = paramsDoc(ink, fn.params)
   const result = typeDoc(ink, fn.result)
   if (fn.body.kind === 'extern') return ['extern fn ', name, params, ': ', result]
-  const body: Doc = fn.body.kind === 'block' ? [' ', blockDoc(ink, fn.body)] : [' =', hanging(ink, fn.body)]
+  const body: Doc = fn.body.kind === 'block' ? [' ', stop, blockDoc(ink, fn.body)] : [' =', bodyDoc(ink, fn.body)]
   return ['fn ', name, params, ': ', result, body]
 }
 
@@ -126,7 +128,7 @@ function routineDoc(ink: Ink, routine: RoutineDecl): Doc {
   const name = identDoc(ink, routine.name)
   const params = paramsDoc(ink, routine.params)
   const result: Doc = routine.result ? [': ', typeDoc(ink, routine.result)] : ''
-  return ['routine ', name, params, result, ' ', blockDoc(ink, routine.body)]
+  return ['routine ', name, params, result, ' ', stop, blockDoc(ink, routine.body)]
 }
 
 export function partDoc(ink: Ink, part: MachinePart): Doc {
@@ -192,7 +194,7 @@ function onDoc(ink: Ink, on: OnDecl): Doc {
   if (on.from) docs.push(' from ', identDoc(ink, on.from))
   if (on.at) docs.push(' at ', identDoc(ink, on.at))
   docs.push(inPhases(ink, on.phases), on.awaited ? [' await ', exprDoc(ink, on.awaited)] : '', ' ')
-  return [docs, blockDoc(ink, on.body)]
+  return [docs, stop, blockDoc(ink, on.body)]
 }
 
 function bindDoc(ink: Ink, { field, name }: Bind): Doc {

@@ -32,6 +32,10 @@ export function propertyDoc(ink: Ink, { temporal, severity, name, each, conditio
 export function modelPartDoc(ink: Ink, part: Exclude<ModelPart, PropertyDecl>): Doc {
   switch (part.kind) {
     case 'nodes': {
+      if (part.count === undefined) {
+        const name: Doc = part.group ? [' ', identDoc(ink, part.group)] : ''
+        return ['nodes', name, part.configs.length === 0 ? ' {}' : configsDoc(ink, part.configs, ' ')]
+      }
       const name: Doc = part.group ? [identDoc(ink, part.group), ': '] : ''
       const of: Doc = part.stack ? [' of ', identDoc(ink, part.stack)] : ''
       return ['nodes ', name, writeNumber(part.count), of, configsDoc(ink, part.configs, ' ')]

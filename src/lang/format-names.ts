@@ -53,10 +53,10 @@ export function paramDoc(ink: Ink, param: Param): Doc {
   const name = identDoc(ink, param.name)
   return [name, ': ', typeDoc(ink, param.type), param.fallback ? [' = ', patternDoc(ink, param.fallback)] : '']
 }
-export function paramsDoc(ink: Ink, params: readonly Param[]): Doc {
+export function paramsDoc(ink: Ink, params: readonly Param[], mode = ''): Doc {
   return brackets(
     '(',
-    params.map(param => paramDoc(ink, param)),
+    params.map((param, i) => [i === 0 ? mode : '', paramDoc(ink, param)]),
     ')',
   )
 }

@@ -1,4 +1,4 @@
-import { type Doc, group, indent, line, newline } from './format-doc.ts'
+import { type Doc, group, indent, line, newline, stop } from './format-doc.ts'
 import { argsDoc, exprDoc, hanging, matchNewline, sourceDoc, whereDoc } from './format-expr.ts'
 import { type Ink, stack } from './format-ink.ts'
 import { identDoc, namesDoc, typeDoc } from './format-names.ts'
@@ -135,7 +135,7 @@ function broken(body: Doc): Doc {
 
 function stmtArmDoc(ink: Ink, arm: StmtArm): Doc {
   const where = whereDoc(ink, arm)
-  return [where, ' => ', arm.body.kind === 'block' ? blockDoc(ink, arm.body) : stmtDoc(ink, arm.body)]
+  return [where, ' => ', stop, arm.body.kind === 'block' ? blockDoc(ink, arm.body) : stmtDoc(ink, arm.body)]
 }
 
 function placeDoc(ink: Ink, place: Place): Doc {

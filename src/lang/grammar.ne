@@ -55,6 +55,8 @@ param -> word ":" type {% d => node(d, { name: d[0], type: d[2] }) %}
 
 fnDecl -> "fn" word params ":" type fnBody
         {% d => documented(d, { kind: 'fn', name: d[1], params: d[2].list, result: d[4], body: d[5] }) %}
+      | "fn" word "(" "inout" param ("," param):* ")" block
+        {% d => documented(d, { kind: 'fn', name: d[1], inout: true, params: list(d[4], d[5]), result: d[4].type, body: d[7] }) %}
       | "extern" "fn" word params ":" type
         {% d => documented(d, { kind: 'fn', name: d[2], params: d[3].list, result: d[5], body: { kind: 'extern', span: spanOf(d) } }) %}
 fnBody -> "=" expr {% d => d[1] %} | block {% id %}
@@ -185,6 +187,7 @@ model -> "model" Word ("of" Word):? "{" modelPart:* "}"
         {% d => documented(d, { kind: 'model', name: d[1], base: maybe(d[2], 1), parts: d[4] }) %}
 modelPart -> "nodes" (word ":"):? %number ("of" Word):? configs:?
         {% d => documented(d, { kind: 'nodes', group: maybe(d[1], 0), count: d[2].value, stack: maybe(d[3], 1), configs: d[4] ?? none }) %}
+      | "nodes" word:? configs {% d => documented(d, { kind: 'nodes', group: d[1], configs: d[2] }) %}
       | "world" "{" world:* "}" {% d => documented(d, { kind: 'world', clauses: d[2] }) %}
       | "monitors" Names {% d => documented(d, { kind: 'monitors', names: d[1] }) %}
       | "within" word ":" expr {% d => documented(d, { kind: 'within', name: d[1], bound: d[3] }) %}

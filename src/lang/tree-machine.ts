@@ -105,6 +105,8 @@ export interface FnDecl extends Documented {
   readonly kind: 'fn'
   readonly name: Ident
   readonly params: readonly Param[]
+  /** The body may assign the first parameter, whose final value is the result. `result` is then the type of that parameter. */
+  readonly inout?: true
   readonly result: TypeExpr
   /** `extern`: whoever runs the machine provides it. */
   readonly body: Expr | Block | (TreeNode & { readonly kind: 'extern' })

@@ -20,7 +20,8 @@ export type ModelPart =
   | (Documented & {
       readonly kind: 'nodes'
       readonly group?: Ident
-      readonly count: number
+      /** Absent: only settings are changed. */
+      readonly count?: number
       /** Absent: that of the same group of the base. */
       readonly stack?: Ident
       readonly configs: readonly Config[]

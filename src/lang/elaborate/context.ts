@@ -112,6 +112,8 @@ export interface Scope {
   /** Conditions get site numbers. */
   readonly sites?: boolean
   readonly result?: Type
+  /** In a function with an `inout` parameter: its variable, which every `return` yields. */
+  readonly inout?: Local
   /** What to say of names that somebody may expect here, and that are not bound. */
   readonly hints?: ReadonlyMap<string, string>
   readonly locals: ReadonlyMap<string, Local>

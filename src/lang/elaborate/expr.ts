@@ -9,6 +9,7 @@ import { mismatchHint } from './hints.ts'
 import { binaryExpr } from './operators.ts'
 import { elaborateMatch, elaboratePattern } from './patterns.ts'
 import { callExpr, dotExpr, nameExpr, upperExpr } from './references.ts'
+import { conditionalAsMatch } from './sugar.ts'
 import { refuseRepeatedNames, refuseRepeats, sourceOf } from './repeats.ts'
 import {
   bool,
@@ -97,10 +98,18 @@ export function infer(scope: Scope, expr: Expr, wanted?: Type): TExpr {
       const subject = infer(scope, expr.subject)
       const { pattern, scope: inner } = elaboratePattern(scope, expr.pattern, subject.type)
       if (inner.locals.size !== scope.locals.size)
-        report(scope, 'MU038', expr.pattern.span, '`is` only tests; it binds nothing', 'use `_`, or `match`')
+        report(
+          scope,
+          'MU038',
+          expr.pattern.span,
+          '`is` binds names only at the beginning of the condition of `if` or `when`',
+          'use `_`, or `match`',
+        )
       return { kind: 'is', subject, pattern, type: bool, span }
     }
     case 'ifx': {
+      const match = conditionalAsMatch(expr)
+      if (match) return elaborateMatch(scope, match, wanted)
       const condition = exprOf(scope, expr.condition, bool, 'the condition')
       const [then, otherwise] = alike(scope, expr.then, expr.otherwise, wanted)
       return { kind: 'if', condition, then, otherwise, type: join(then.type, otherwise.type), span }

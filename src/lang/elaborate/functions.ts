@@ -1,5 +1,5 @@
-import type { Block, Expr, FnDecl, RoutineDecl, Stmt } from '../tree.ts'
-import type { TFn } from '../typed.ts'
+import type { Block, Expr, FnDecl, Ident, Param, RoutineDecl, Stmt } from '../tree.ts'
+import type { TBlock, TFn } from '../typed.ts'
 import { bind, failed, fresh, type MachineScope, report, type Scope } from './context.ts'
 import { exprOf } from './expr.ts'
 import { resolveType } from './names.ts'
@@ -14,10 +14,10 @@ export function fnShell(scope: Scope, decl: FnDecl, owner: string | undefined): 
     decl.params.map(one => one.name),
   )
   let inner = fresh(scope)
-  const params = decl.params.map(param => {
-    const made = bind(inner, param.name, resolveType(scope, param.type))
+  const params = decl.params.map((param, i) => {
+    const made = bind(inner, slotName(decl, i), resolveType(scope, param.type))
     inner = made.scope
-    return made.local
+    return { ...made.local, name: param.name.text }
   })
   const body = { expr: failed(decl.span) }
   return {
@@ -32,9 +32,26 @@ export function fnShell(scope: Scope, decl: FnDecl, owner: string | undefined): 
   }
 }
 
+/** The argument of an `inout` parameter has a slot of its own, since the body assigns a variable with the parameter's name. */
+function slotName({ inout, params }: FnDecl, at: number): Ident {
+  const { name } = params[at] as Param
+  return inout && at === 0 ? { ...name, text: `${name.text}_in` } : name
+}
+
+/** The body of `fn f(inout x: T) { … }` is that of `fn f(x_in: T): T { var x = x_in … return x }`. */
+function inoutBody(scope: Scope, body: Block, name: Ident, { slot, type }: TFn['params'][number]): TBlock {
+  const { span } = name
+  const { scope: inner, local } = bind(scope, name, type, true)
+  const last: Stmt[] = body.statements.at(-1)?.kind === 'return' ? [] : [{ kind: 'return', span }]
+  return [
+    { kind: 'let', slot: local, value: { kind: 'local', slot, type, span }, mutable: true, span },
+    ...elaborateBlock({ ...inner, inout: local }, { ...body, statements: [...body.statements, ...last] }),
+  ]
+}
+
 export function bodyOf(scope: Scope, decl: FnDecl, made: TFn): TFn['body'] {
   let inner: Scope = { ...fresh(scope), result: made.result }
-  for (const [i, param] of decl.params.entries()) inner = bind(inner, param.name, made.params[i]?.type ?? unknown).scope
+  for (const i of decl.params.keys()) inner = bind(inner, slotName(decl, i), made.params[i]?.type ?? unknown).scope
   if (decl.body.kind === 'extern') {
     const args = made.params.map(one => ({ kind: 'local' as const, slot: one.slot, type: one.type, span: decl.span }))
     const name = `${made.module}.${made.name}`
@@ -42,6 +59,8 @@ export function bodyOf(scope: Scope, decl: FnDecl, made: TFn): TFn['body'] {
   }
   if (decl.body.kind !== 'block')
     return { expr: exprOf(inner, decl.body as Expr, made.result, `\`${decl.name.text}\``) }
+  const [first, argument] = [decl.params[0], made.params[0]]
+  if (decl.inout && first && argument) return { block: inoutBody(inner, decl.body, first.name, argument) }
   const block = elaborateBlock(inner, decl.body)
   if (block.at(-1)?.kind !== 'return')
     report(

@@ -6,7 +6,7 @@ import type { Placed } from './world.ts'
 type Nodes = Extract<ModelPart, { kind: 'nodes' }>
 
 /** A group where its stack was named, with the count and the settings that derived models gave it since. */
-export interface Group extends Placed<Nodes & { readonly stack: Ident }> {
+export interface Group extends Placed<Nodes & { readonly stack: Ident; readonly count: number }> {
   readonly configs: readonly Placed<Config>[]
 }
 
@@ -33,7 +33,13 @@ export function groupsOf(program: Program, chain: readonly { decl: ModelDecl; mo
 type Where = { readonly program: Program; readonly module: Module }
 
 function declared(line: Nodes, module: Module): Group | undefined {
-  return line.stack && { part: { ...line, stack: line.stack }, module, configs: configsIn(line, module) }
+  return (
+    line.stack && {
+      part: { ...line, stack: line.stack, count: line.count ?? 0 },
+      module,
+      configs: configsIn(line, module),
+    }
+  )
 }
 
 function configsIn({ configs }: Nodes, module: Module): Placed<Config>[] {
@@ -54,10 +60,10 @@ function changed(where: Where, groups: Group[], line: Nodes): Group[] {
     return groups
   }
   const configs = [...before.configs, ...configsIn(line, where.module)]
-  return groups.with(at, { ...before, part: { ...before.part, count: line.count }, configs })
+  return groups.with(at, { ...before, part: { ...before.part, count: line.count ?? before.part.count }, configs })
 }
 
-function noGroup({ group, count }: Nodes, groups: readonly Group[]): [message: string, hint: string] {
+function noGroup({ group, count = 1 }: Nodes, groups: readonly Group[]): [message: string, hint: string] {
   const names = groups.flatMap(one => one.part.group?.text ?? [])
   const fresh = `name their stack: \`nodes ${group ? `${group.text}: ` : ''}${count} of Stack\``
   if (groups.length === 0) return ['these nodes have no stack', fresh]

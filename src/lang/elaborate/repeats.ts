@@ -137,11 +137,13 @@ export function refuseRepeatedGroups(
   const named = lines.filter(line => changing || line.group)
   refuseRepeats(
     where,
-    named.map(line => ({
-      name: `the group \`${nameOf(line)}\``,
-      span: (line.group ?? line).span,
-      ...(!line.stack && { value: `${line.count}` }),
-    })),
+    named
+      .filter(line => line.count !== undefined)
+      .map(line => ({
+        name: `the group \`${nameOf(line)}\``,
+        span: (line.group ?? line).span,
+        ...(!line.stack && { value: `${line.count}` }),
+      })),
   )
   for (const line of lines) if (!named.includes(line)) refuseRepeatedSettings(where, line.configs)
   for (const name of new Set(named.map(nameOf)))

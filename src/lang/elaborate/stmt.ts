@@ -8,6 +8,7 @@ import { writeHint } from './hints.ts'
 import { resolveType } from './names.ts'
 import { elaboratePattern, exhaustive } from './patterns.ts'
 import { argsInOrder } from './references.ts'
+import { callAsAssignment, ifAsMatch, withBoundGuards } from './sugar.ts'
 import { bool, duration, fits, int, isUnknown, nodeId, setOf, show, unknown } from './types.ts'
 
 /** The statements of a body, in order; later ones see what earlier ones bound. */
@@ -15,7 +16,7 @@ export function elaborateBlock(scope: Scope, block: Block): TStmt[] {
   let inner = scope
   const made: TStmt[] = []
   const bound: Local[] = []
-  for (const statement of block.statements) {
+  for (const statement of withBoundGuards(block.statements)) {
     const next = elaborateStmt(inner, statement)
     made.push(next.stmt)
     if (next.local) bound.push(next.local)
@@ -59,6 +60,8 @@ function elaborateStmt(scope: Scope, stmt: Stmt): Made {
     case 'assign':
       return same(assign(scope, stmt, site))
     case 'if': {
+      const match = ifAsMatch(stmt)
+      if (match) return elaborateStmt(scope, match)
       const condition = exprOf(scope, stmt.condition, bool, 'the condition')
       const number = site('if', stmt.condition)
       const then = elaborateBlock(scope, stmt.then)
@@ -114,8 +117,17 @@ function elaborateStmt(scope: Scope, stmt: Stmt): Made {
     case 'callStmt': {
       const call = routineCall(scope, stmt.name, stmt.args, span)
       if (call) return same({ kind: 'routine', call, span })
-      const isFn = scope.machine?.fns.has(stmt.name.text) || scope.module.fns.has(stmt.name.text)
-      if (isFn) report(scope, 'MU039', span, `\`${stmt.name.text}\` is a function: its result is discarded here`)
+      const fn = scope.machine?.fns.get(stmt.name.text) ?? scope.module.fns.get(stmt.name.text)
+      const update = fn?.decl.inout && callAsAssignment(stmt, fn.decl)
+      if (update) return same(assign(scope, update, site))
+      if (fn?.decl.inout)
+        report(
+          scope,
+          'MU046',
+          span,
+          `\`${stmt.name.text}\` changes its first argument, which must be a variable or a part of one`,
+        )
+      else if (fn) report(scope, 'MU039', span, `\`${stmt.name.text}\` is a function: its result is discarded here`)
       else
         report(
           scope,
@@ -127,6 +139,12 @@ function elaborateStmt(scope: Scope, stmt: Stmt): Made {
       return same({ kind: 'ignore', reason: '', span })
     }
     case 'return': {
+      if (scope.inout) {
+        const { name, slot, type } = scope.inout
+        if (stmt.value)
+          report(scope, 'MU043', span, 'unexpected return value', `assign \`${name}\`, which is \`inout\``)
+        return same({ kind: 'return', value: { kind: 'local', slot, type, span }, span })
+      }
       const value = stmt.value && rightSide(scope, stmt.value, scope.result)
       if (scope.result && !value) report(scope, 'MU043', span, `expected a return value of type ${show(scope.result)}`)
       if (!scope.result && value) report(scope, 'MU043', span, 'unexpected return value')
