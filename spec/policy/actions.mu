@@ -1,10 +1,11 @@
-/// Actions, and what ties them to each other.
+/// Creates and finds actions, and records the orderings between them. Whether a new action is runnable depends on the state of
+/// its node, the resource's `requires` meta-attribute and no-quorum-policy.
 
 use policy/causes: Cause
 use policy/remotes: lost, mayFence, reachable
 use policy/state: Action, Bond, End, Event, Key, Ordering, Resource, Task, Tie, Work, nothing, unpromoted
 
-/// Those that are asked for all the time are made once.
+/// The tasks whose keys are precomputed, because they are looked up often.
 const frequent: set<Task> = { Monitor, Start, Running, Stop, Stopped, Promote, Promoted, Demote, Demoted, Reload }
 const plainKeys: map<Task, Key> = { task: Key(task: task, interval: 0, about: None, moment: "") for task in frequent }
 
@@ -14,12 +15,14 @@ fn fits(
   host: int?
 ): bool = action.key.task == key.task and (host == None or action.host == host) and action.key == key
 
+/// The updated working set, and the action that was found or created.
 type Made = { work: Work, action: int }
 
+/// The key of a task that does not recur.
 fn plain(task: Task): Key = get(plainKeys, task) ?? plainKeys[Monitor] with { task: task }
 fn recurring(interval: int): Key = Key(task: Monitor, interval: interval, about: None, moment: "")
 
-/// Actions of a resource with this key, the oldest first; on this node, or on any.
+/// The actions of a resource with this key, oldest first. A `host` of None matches any node.
 fn those(
   work: Work,
   r: int,
@@ -27,7 +30,7 @@ fn those(
   host: int?
 ): list<int> = [a for a in work.acts[r] where fits(work.actions[a], key, host)]
 
-/// The newest that does this.
+/// The newest action of a resource with this task. A `host` of None matches any node.
 fn latest(work: Work, r: int, task: Task, host: int?): int? {
   let all = work.acts[r]
   var at = size(all) - 1
@@ -37,8 +40,8 @@ fn latest(work: Work, r: int, task: Task, host: int?): int? {
 
 fn does(action: Action, task: Task, host: int?): bool = action.task == task and (host == None or action.host == host)
 
-/// The action of a resource with this key on a node, made if there is none. Who does not mind that it is not needed says
-/// `optional`; who does makes it required for all.
+/// Finds or creates the action of a resource with this key on a node. It becomes required as soon as one caller does not pass
+/// `optional`, except that non-recurring actions of an unmanaged resource are optional.
 fn act(given: Work, r: int, key: Key, host: int?, optional: bool): Made {
   let same = [
     a
@@ -62,6 +65,7 @@ fn act(given: Work, r: int, key: Key, host: int?, optional: bool): Made {
   return Made(work: possible(work, a), action: a)
 }
 
+/// Appends a new action, without looking for an existing one.
 fn withAction(given: Work, r: int?, key: Key, host: int?, optional: bool): Work {
   let a = size(given.actions)
   let action = Action(
@@ -98,7 +102,8 @@ fn withAction(given: Work, r: int?, key: Key, host: int?, optional: bool): Work 
   return work
 }
 
-/// Whether an action is possible where it is to happen, and by what it needs.
+/// Updates whether an action is runnable, from its node's state and from quorum. A node on which a managed resource must be
+/// stopped but which is unreachable is marked for fencing.
 fn possible(given: Work, a: int): Work {
   var work = given
   let action = work.actions[a]
@@ -116,7 +121,7 @@ fn possible(given: Work, a: int): Work {
       } else if host.pending {
         work.actions[a].runnable := false
       } else if action.needs == Nothing {
-        // What stops with its container does so only if that can be stopped.
+        // On a guest node, the action is runnable only if the guest can be fenced by stopping its container.
         if action.reason != None { work.actions[a].reason := None }
         let runnable = host.reach != Guest or mayFence(work, h)
         if runnable != action.runnable { work.actions[a].runnable := runnable }
@@ -128,6 +133,7 @@ fn possible(given: Work, a: int): Work {
   return work
 }
 
+/// Applies no-quorum-policy to an action that requires quorum or fencing.
 fn byQuorum(given: Work, a: int, r: int): Work {
   var work = given
   let resource = work.resources[r]
@@ -148,13 +154,13 @@ fn byQuorum(given: Work, a: int, r: int): Work {
   return work
 }
 
-/// Also where nobody knows better.
+/// Whether a resource is active on a node that is online or unclean. An unmanaged resource counts on any node.
 fn active(
   work: Work,
   resource: Resource
 ): bool = exists h in resource.active: work.hosts[h].unclean or work.hosts[h].online or not resource.managed
 
-/// An event of a group or a clone.
+/// Finds or creates a pseudo-action of a group, clone or bundle.
 fn event(given: Work, r: int, task: Task, optional: bool, runnable: bool): Made {
   let made = act(given, r, plain(task), None, optional)
   var work = made.work
@@ -165,7 +171,7 @@ fn event(given: Work, r: int, task: Task, optional: bool, runnable: bool): Made 
 
 fn eventOn(work: Work, key: Key, host: int?): int? = get(work.events, Event(host: host, key: key))
 
-/// An event of a node, which always happens: what is to leave it has left.
+/// Finds or creates a node's load_stopped pseudo-action, which is always required.
 fn unloaded(given: Work, h: int): Made {
   let known = eventOn(given, plain(Unloaded), Some(h))
   let a = known ?? size(given.actions)
@@ -175,7 +181,7 @@ fn unloaded(given: Work, h: int): Made {
   return Made(work: work, action: a)
 }
 
-/// Fencing of a node; required if anything can do it.
+/// Finds or creates the fencing action of a node. It is required if the node can be fenced.
 fn fence(given: Work, h: int): Made {
   var work = given
   let known = eventOn(work, plain(Fence), Some(h))
@@ -188,18 +194,18 @@ fn fence(given: Work, h: int): Made {
   return Made(work: work, action: a)
 }
 
-/// With this reason, whatever it had before.
+/// Sets the reason of an action, replacing any earlier one.
 fn because(made: Made, cause: Cause): Work {
   var work = made.work
   work.actions[made.action].reason := Some(cause)
   return work
 }
 
-// ---------------------------------------------------------------- ties
+// ---------------------------------------------------------------- orderings
 
-/// Ties two actions, unless they are tied in one of these ways already.
+/// Adds an ordering relation between two actions, unless they already have one with any of these flags.
 fn tie(given: Work, first: int, next: int, bonds: set<Bond>): Work {
-  // One end may have thousands of ties, as a fencing has; both seldom do.
+  // Search the shorter list: one action, such as a fencing, may have thousands of relations, but both rarely do.
   let fewer = if size(given.after[first]) < size(given.before[next]) then given.after[first] else given.before[next]
   if bonds == {}
     or exists t in fewer:
@@ -218,6 +224,7 @@ fn tie(given: Work, first: int, next: int, bonds: set<Bond>): Work {
   }
 }
 
+/// Records an ordering for later expansion. If the second resource can migrate, matching orderings for its migration are added.
 fn order(given: Work, first: End, next: End, bonds: set<Bond>): Work {
   if bonds == {} { return given }
   let work = given with { orderings: append(given.orderings, Ordering(first: first, next: next, bonds: bonds)) }
@@ -235,6 +242,7 @@ fn order(given: Work, first: End, next: End, bonds: set<Bond>): Work {
   }
 }
 
+/// Orders `task` of resource `r` before task `next` of resource `s`.
 fn orderTasks(
   work: Work,
   r: int,
@@ -244,6 +252,7 @@ fn orderTasks(
   bonds: set<Bond>
 ): Work = order(work, Any(r, plain(task)), Any(s, plain(next)), bonds)
 
+/// The resource and task at one end of an ordering.
 type Subject = { resource: int?, task: Task }
 
 fn subject(work: Work, end: End): Subject = match end {
@@ -251,13 +260,13 @@ fn subject(work: Work, end: End): Subject = match end {
   Any(r, key) => Subject(resource: Some(r), task: key.task)
 }
 
-/// Whether `s` is a parent of `r`.
+/// Whether `s` is an ancestor of `r`.
 fn above(work: Work, r: int, s: int): bool = match work.resources[r].parent {
   None => false
   Some(p) => p == s or above(work, p, s)
 }
 
-/// What is ordered for starts and stops is so for migrations that take their place.
+/// Extends an ordering of starts or stops to the migrate_to and migrate_from actions that may replace them.
 fn withMigrations(work: Work, r: int, task: Task, s: int, next: Task): Work {
   let one = work.resources[r].migratable
 

@@ -1,4 +1,6 @@
-/// Which resource goes where, one after the other. Whoever is to run with somebody waits for them to be assigned.
+/// Assigns each resource to a node, in priority order. The primary of a colocation is assigned before its dependent. This
+/// implements the choice of node by score and placement-strategy ("Utilization and Placement Strategy" in Pacemaker Explained),
+/// and the limits clone-max and clone-node-max.
 
 use policy/cib: Sort
 use policy/colocations: anyLeft, followersOf, pulled, together, wishesOf, withFollower
@@ -16,6 +18,7 @@ use policy/scores: infinity
 use policy/state: Pull, Replica, Shown, Work, available, current, placesOf, promoted, stopped
 use policy/together: follow
 
+/// Assigns all resources. Connection resources come first, because they decide which remote and guest nodes are available.
 fn assigned(given: Work): Work {
   var work = given
   if work.options.placement != ByScore { work.top := byNeed(work) }
@@ -26,13 +29,14 @@ fn assigned(given: Work): Work {
   return work
 }
 
-/// A connection that is moving goes on to where it was going.
+/// The target of a partial migration, which a connection resource prefers.
 fn arriving(work: Work, r: int): int? = match work.resources[r].migration {
   Some(m) => Some(m.target)
   None => None
 }
 
-/// `host` is where it should rather go; `final`: who finds no place is to stop.
+/// Assigns a resource; an unassigned parent of a primitive is assigned in its place. `preferred` is chosen if no node has a
+/// higher score. With `stopIfUnassigned`, a resource that fits on no node is stopped.
 fn assign(work: Work, r: int, host: int?, final: bool): Work {
   let resource = work.resources[r]
   if resource.assigned or resource.busy { return work }
@@ -49,6 +53,7 @@ fn assign(work: Work, r: int, host: int?, final: bool): Work {
   }
 }
 
+/// Applies mandatory colocations, then optional ones, and chooses the best node. An unmanaged resource stays where it is.
 fn assignPrimitive(given: Work, r: int, host: int?, final: bool): Work {
   var work = given
   work.resources[r].busy := true
@@ -88,6 +93,7 @@ fn assignPrimitive(given: Work, r: int, host: int?, final: bool): Work {
   return connected(work, r)
 }
 
+/// Records the current scores of a resource and its members for display.
 fn showing(given: Work, r: int, sort: Sort): Work {
   if given.resources[r].removed { return given }
   var work = given with {
@@ -97,7 +103,8 @@ fn showing(given: Work, r: int, sort: Sort): Work {
   return work
 }
 
-/// With another resource; what would leave no node is taken back unless it is a must.
+/// Assigns the primary of a colocation, and applies the colocation to the dependent `r`. A colocation for the promoted role, or
+/// with a finite negative score, is undone if it would leave no allowed node.
 fn beside(given: Work, r: int, c: Pull): Work {
   let work = assign(given, c.primary, None, true)
   let before = work.resources[r].scores
@@ -107,7 +114,8 @@ fn beside(given: Work, r: int, c: Pull): Work {
   return next
 }
 
-/// The best node: by score, then with fewer resources, where it runs, by name. Who runs on one of the best stays.
+/// Chooses the node with the highest score; `rather` breaks ties. An available `preferred` node wins if its score is as high and
+/// not negative. Otherwise the current node wins a tie at a positive score, except for instances of unique clones.
 fn best(work: Work, r: int, host: int?): int? {
   let resource = work.resources[r]
   let scores = resource.scores
@@ -115,7 +123,7 @@ fn best(work: Work, r: int, host: int?): int? {
   let hosts = work.hosts
   var top = -1
   var highest = 0
-  // Ties are broken only among the best, and only they are looked at closely.
+  // Find the highest score first, so that only the nodes that have it need to be compared.
   var least = -infinity
   for h in indices(scores) {
     if scores[h] ?? least > least and available(hosts[h]) { least := scores[h] ?? least }
@@ -149,7 +157,8 @@ fn best(work: Work, r: int, host: int?): int? {
   }
 }
 
-/// Of two nodes with the same score.
+/// Whether node `h` ranks before `than` when their scores are equal: by free capacity (balanced only), then fewer assigned
+/// resources, then being the current node, then name. The minimal strategy uses only the name.
 fn rather(work: Work, h: int, than: int, now: int?): bool {
   let one = work.hosts[h]
   let other = work.hosts[than]
@@ -174,6 +183,8 @@ fn assignGroup(given: Work, r: int, host: int?, final: bool): Work {
   return work
 }
 
+/// Assigns the primaries of a clone's colocations, adds its dependents' preferences, assigns its instances and chooses their
+/// roles.
 fn assignClone(given: Work, r: int, host: int?, final: bool): Work {
   var work = given
   work.resources[r].busy := true
@@ -189,7 +200,7 @@ fn assignClone(given: Work, r: int, host: int?, final: bool): Work {
   return work
 }
 
-/// The containers, then what belongs to each; and the roles of what runs inside.
+/// Assigns the containers, then the other parts of each replica, and finally the inner clone, which chooses the roles.
 fn assignBundle(given: Work, r: int, host: int?, final: bool): Work {
   var work = given
   work.resources[r].busy := true
@@ -229,7 +240,7 @@ fn assignReplica(given: Work, p: Replica, host: int?, final: bool): Work {
   }
 }
 
-/// Whoever is connected to a remote node connects to the containers there, too.
+/// If a container is assigned to a remote node, colocates the container's connection with that node's connection.
 fn nested(work: Work, connection: int, container: int): Work = match work.resources[container].place {
   Some(h) => match work.hosts[h].connection {
     Some(other) => pulled(work, together("it runs on a remote node", connection, other))
@@ -238,6 +249,8 @@ fn nested(work: Work, connection: int, container: int): Work = match work.resour
   None => work
 }
 
+/// Assigns a bundled instance to its own bundle node, with a score of INFINITY unless it has reached its migration-threshold
+/// there.
 fn assignInside(given: Work, i: int, there: int, final: bool): Work {
   var work = given
   let scores = work.resources[i].scores
@@ -258,7 +271,8 @@ fn assignInside(given: Work, i: int, there: int, final: bool): Work {
 
 // ---------------------------------------------------------------- instances
 
-/// Instances that run stay, as far as all nodes get their share; then come the others.
+/// Assigns the instances of a clone or bundle. Active instances first keep their nodes, up to an even share per node. The others
+/// are then assigned until clone-max is reached.
 fn assignInstances(given: Work, r: int, all: list<int>): Work {
   var work = given
   work.resources[r].counts := [0 for h in work.hosts]
@@ -291,6 +305,7 @@ fn assignInstances(given: Work, r: int, all: list<int>): Work {
   return work
 }
 
+/// The current node of an instance, if the instance has not failed and the node is available and below its even share.
 fn home(work: Work, r: int, i: int, fair: int): int? = match current(work, i) {
   Some(h) where not work.resources[i].failed
     and available(work.hosts[h])
@@ -298,6 +313,7 @@ fn home(work: Work, r: int, i: int, fair: int): int? = match current(work, i) {
   _ => None
 }
 
+/// Assigns one instance, after banning it from nodes that are unavailable, full, or not allowed for its parent.
 fn assignInstance(given: Work, r: int, i: int, host: int?, each: int): Work {
   var work = given
   let whole = work.resources[r]
@@ -327,7 +343,8 @@ fn counted(given: Work, r: int, h: int): Work {
   return work
 }
 
-/// Tries to leave an instance where it is. If it would rather go elsewhere, that place is kept for another one first.
+/// Tries to keep an instance on its current node `h`. If it is assigned elsewhere, that assignment is undone, the better node is
+/// reserved for one of the `remaining` instances, and the attempt is repeated.
 fn assignHome(given: Work, r: int, i: int, h: int, each: int, free: int): Work {
   if given.resources[i].scores[h] ?? -1 < 0 { return given }
   var work = given

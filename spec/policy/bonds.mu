@@ -1,4 +1,5 @@
-/// What one action means for another that comes after it, bond by bond.
+/// Applies the flags (`Bond`s) of one ordering relation to its two actions, making them required, unrunnable or unmigratable.
+/// This gives ordering constraints their effect (`kind` and `symmetrical`), and implements the clone option `interleave`.
 
 use policy/actions: latest, plain, those, tie
 use policy/effects: impossible, pin, prevent, require
@@ -8,10 +9,10 @@ use policy/replicas: instancesIn
 use policy/resources: interleaved
 use policy/state: Bond, Task, Work, promoted, roleOf, started, stopped, unknown
 
-/// In the order in which they count.
+/// The flags that can change an action, in the order in which they are applied.
 const binding: list<Bond> = [Implies, Restarts, Implied, ImpliedPromoted, Blocks, Migrates, Else, OneWay]
 
-/// All bonds of a tie.
+/// Applies all flags of a relation. `flags` and `nextFlags` are the effective flags of `first` and `next` (see flags.mu).
 fn byBonds(given: Work, first: int, next: int, bonds: set<Bond>, flags: Flags, nextFlags: Flags): Work {
   var work = given
   let host = work.actions[next].host
@@ -40,6 +41,7 @@ fn byBonds(given: Work, first: int, next: int, bonds: set<Bond>, flags: Flags, n
     else work
 }
 
+/// Puts an action in the graph even if it is optional.
 fn show(given: Work, a: int): Work {
   if given.actions[a].shown { return given }
   var work = given
@@ -47,7 +49,7 @@ fn show(given: Work, a: int): Work {
   return work
 }
 
-/// Through the members of a group or a clone, too.
+/// Applies one flag, and passes it on to the members or instances if the resource is a group, clone or bundle.
 fn through(given: Work, first: int, next: int, host: int?, flags: Flags, bond: Bond): Work {
   let concerned = if bond == Implied then given.actions[first].resource else given.actions[next].resource
   return match concerned {
@@ -60,13 +62,14 @@ fn through(given: Work, first: int, next: int, host: int?, flags: Flags, bond: B
   }
 }
 
-/// Where no resource is concerned.
+/// Applies one flag to an action that belongs to no resource.
 fn plainly(given: Work, first: int, next: int, flags: Flags, bond: Bond): Work {
   if bond == Implies and not flags.optional { return require(given, next, next) }
   if bond == Blocks and not flags.runnable { return prevent(given, next, first) }
   return if bond == Implied and not flags.optional then prevent(given, first, next) else given
 }
 
+/// The members or instances of the resource of `next`.
 fn membersAfter(work: Work, next: int): list<int> = match work.actions[next].resource {
   Some(r) => instancesIn(work, r)
   None => []
@@ -99,6 +102,8 @@ fn toInstances(given: Work, first: int, next: int, host: int?, flags: Flags, bon
   return work
 }
 
+/// Whether a relation between two clones or bundles is interleaved. The dependent's option decides: that is the resource of
+/// `first` when stopping or demoting, and that of `next` otherwise.
 fn interleaves(work: Work, first: int, next: int): bool {
   let r = work.actions[first].resource ?? -1
   let s = work.actions[next].resource ?? -1
@@ -107,9 +112,10 @@ fn interleaves(work: Work, first: int, next: int): bool {
   return interleaved(work, if task == Stop or task == Demote then r else s)
 }
 
+/// Whether a resource has instances.
 fn several(work: Work, r: int): bool = work.resources[r].sort == Clone or work.resources[r].sort == Bundle
 
-/// Each instance waits for the one beside it alone.
+/// Applies an interleaved ordering: each instance is ordered only after the other resource's instance on the same node.
 fn pairwise(given: Work, first: int, next: int, host: int?, bond: Bond): Work {
   var work = given
   let r = work.actions[first].resource ?? 0
@@ -133,7 +139,8 @@ fn pairwise(given: Work, first: int, next: int, host: int?, bond: Bond): Work {
   return work
 }
 
-/// Whoever follows a bundle waits for what runs inside of its containers, which is also what is promoted.
+/// The action of an instance that an interleaved ordering uses. With `inside`, a bundle's container is replaced by the resource
+/// in it.
 fn ownAct(work: Work, r: int, task: Task, host: int?, inside: bool): int? = match work.resources[r].inside {
   Some(i) where inside => latest(work, i, task, None)
   _ => latest(work, r, task, host)
@@ -149,6 +156,7 @@ fn pair(given: Work, first: int?, next: int?, host: int?, bond: Bond): Work = ma
   None => given
 }
 
+/// Orders the actions of two interleaved instances, and applies the flag to them.
 fn paired(given: Work, a: int, b: int, host: int?, bond: Bond): Work {
   let count = size(given.ties)
   var work = tie(given, a, b, { bond })
@@ -157,7 +165,7 @@ fn paired(given: Work, a: int, b: int, host: int?, bond: Bond): Work {
   return through(seen.work, a, b, host, seen.flags, bond)
 }
 
-/// Beside it there will be nobody.
+/// Unassigns and stops an instance that has no partner for a mandatory interleaved ordering.
 fn unplaced(given: Work, i: int, next: int): Work {
   let before = given.resources[i].place
   var work = put(given, i, None, true, true)
@@ -165,7 +173,7 @@ fn unplaced(given: Work, i: int, next: int): Work {
   return work
 }
 
-/// Between two actions themselves.
+/// Applies one flag to the two actions themselves, ignoring members.
 fn apply(given: Work, first: int, next: int, flags: Flags, bond: Bond): Work {
   let a = given.actions[first]
   let b = given.actions[next]
@@ -189,6 +197,7 @@ fn roleAt(work: Work, a: int): int = match work.actions[a].resource {
   None => unknown
 }
 
+/// Makes `first` unmigratable if `next` is.
 fn follows(
   work: Work,
   first: int,
@@ -208,6 +217,7 @@ fn migrates(given: Work, first: int, next: int): Work {
   return if b.optional then work else require(work, first, next)
 }
 
+/// Turns a pseudo-action into a real action.
 fn real(given: Work, a: int): Work {
   if not given.actions[a].pseudo { return given }
   var work = given
@@ -216,7 +226,8 @@ fn real(given: Work, a: int): Work {
   return work
 }
 
-/// A start that is needed, or that cannot be, needs the stop before it.
+/// Applies `Restarts`. The stop `first` becomes required if `next` is required, or if `next` is an unrunnable action of the same
+/// managed resource. A required stop that is unrunnable blocks `next`.
 fn restart(given: Work, first: int, next: int): Work {
   let b = given.actions[next]
   let same = given.actions[first].resource == b.resource
@@ -232,7 +243,8 @@ fn restart(given: Work, first: int, next: int): Work {
   return if not a.optional and not a.runnable then prevent(work, next, first) else work
 }
 
-/// Who is there already needs nobody to come first.
+/// Applies an asymmetric ordering. An unrunnable `first` blocks `next`, unless `next` is optional and its resource is already
+/// stopped, or started on that node, as `next` would leave it.
 fn oneWay(given: Work, first: int, next: int): Work {
   let b = given.actions[next]
   if given.actions[first].runnable { return given }

@@ -1,7 +1,8 @@
-/// Why an action is needed or impossible, and why a node is fenced.
+/// The reasons that the scheduler reports for a required or unrunnable action, and for fencing a node. They correspond to the
+/// "due to" and "because" texts in the transition summary of crm_simulate.
 
 type Cause =
-  // by an order with another action, which is …
+  // reasons for resource actions; the first three name the other action of an ordering
   | ByRequired(action: int)
   | ByUnrunnable(action: int)
   | ByUnmigratable(action: int)
@@ -11,7 +12,7 @@ type Cause =
   | Redefined
   | NoNode
   | MultiplyActive
-  // of fencing
+  // reasons for fencing
   | Unclean
   | GuestUnclean
   | Inquorate
@@ -25,12 +26,13 @@ type Cause =
   | TicketLost
   | Unstoppable
   | FailedThere(resource: int)
-  // `revocable`: not if its connection can be made from elsewhere
+  // `revocable`: fencing is not needed if the node's connection can be recovered elsewhere
   | ActiveThere(resource: int, revocable: bool)
   | ConnectionFailed
+  // the connection to a remote node is unrecoverable; the next two add that resources there are active, or in an unknown state
   | CutOff
   | CutOffActive
   | CutOffUnprobed
-  // of unfencing
+  // reasons for unfencing
   | NeededFor(action: int)
   | DeviceChanged(reload: bool)

@@ -1,5 +1,6 @@
-/// A probe may find its resource running. Whatever would then have to wait for a stop, or would be restarted for nothing, waits for
-/// the probe.
+/// Orders actions after probes. A probe may find its resource active, so actions that would then have to wait for its stop, or
+/// that would restart another resource needlessly, wait for the probe. Pacemaker adds these orderings implicitly; they have no
+/// option.
 
 use policy/actions: Subject, plain, subject, those, tie
 use policy/bonds: several
@@ -10,12 +11,13 @@ use policy/state: Bond, Tie, Work, topOf, unknown
 use policy/ties: actionsAt
 use policy/unfencing: letIn
 
-/// An action that waits for all probes of a resource.
+/// An ordering of `action` after all probes of `resource`.
 type Caution = { resource: int, action: int, bonds: set<Bond> }
 
 fn probesOf(work: Work, r: int): list<int> = those(work, r, plain(Monitor), None)
 
-/// They are found before orderings settle, which replaces ties, and tied afterwards: most concern what does not happen.
+/// Collects the probe orderings. This must precede `settled`, which replaces relations. They are added after it, because most of
+/// them concern actions that turn out to be optional.
 fn cautions(work: Work): list<Caution> {
   if not work.options.probes { return [] }
   let probed = [probesOf(work, r) != [] for r in indices(work.resources)]
@@ -44,14 +46,14 @@ fn cautions(work: Work): list<Caution> {
   return all
 }
 
-/// Of the resource itself, or the stop of what it runs in.
+/// Whether `next` is an action of `r` itself, or the stop of its container.
 fn isOwn(
   work: Work,
   r: int,
   next: Subject
 ): bool = next.resource == Some(r) or next.task == Stop and next.resource == work.resources[r].container
 
-/// Stops and demotions of others that a start of this resource brings about.
+/// The stops and demotions of other primitives that a start of `r` could cause through orderings.
 fn restartsBy(work: Work, r: int): list<int> {
   var open: set<int> = {}
   for p in probesOf(work, r) { open := open + { work.ties[t].next for t in work.after[p] } }
@@ -79,7 +81,7 @@ fn restartsBy(work: Work, r: int): list<int> {
   return all
 }
 
-/// Whether a restart travels along a tie: by an order, or from a whole to its members.
+/// Whether a restart propagates along a relation: through `Implies`, or from a collective resource to a member.
 fn drags(work: Work, r: int, tied: Tie): bool {
   if Implies in tied.bonds { return true }
   let whole = work.actions[tied.first].resource ?? -1
@@ -96,6 +98,7 @@ fn drags(work: Work, r: int, tied: Tie): bool {
       or compatible(work, r, whole, unknown, false) == Some(member)
 }
 
+/// Adds the collected orderings for the actions that are required or shown.
 fn withCautions(given: Work, all: list<Caution>): Work {
   var work = given
   for c in all {
@@ -111,7 +114,7 @@ fn withCautions(given: Work, all: list<Caution>): Work {
   return work
 }
 
-/// While a node cannot be asked, a clone that runs goes on, but no further instance starts.
+/// If a probe of an active clone is unrunnable, blocks the starts of its inactive instances. Active instances keep running.
 fn withoutBlindStarts(given: Work): Work {
   var work = given
   for p in [

@@ -1,4 +1,6 @@
-/// What changed in the configuration since an action was recorded: agents, parameters, and operations that are gone.
+/// Compares operation history with the current configuration. A changed agent or parameter causes a restart or a reload
+/// ("Reloading an Agent After a Definition Change" in Pacemaker Explained), and monitors that are no longer configured are
+/// cancelled (stop-orphan-actions).
 
 use policy/actions: act, because, order, orderTasks, plain, recurring
 use policy/cib: Change, History, Outcome, ResourceEntry
@@ -9,12 +11,13 @@ use policy/recurring: cancelMonitor, cancelled, enabled
 use policy/state: Bond, Resource, Work, allNamed, available
 use policy/unfencing: unfenced
 
-/// What a digest that was recorded says of the parameters of today.
+/// How a recorded digest compares with the digest of the current parameters.
 type Match = Missing | Equal | Other
-/// Of all parameters, of those that want a restart, and of those that are no secret.
+/// The comparisons for op-digest (`all`), op-restart-digest (`restart`) and op-secure-digest (`open`), which omits private
+/// parameters.
 type Digests = { all: Match, restart: Match, open: Match }
 
-/// `own`: the operation has parameters of its own, which no reload brings in.
+/// Classifies a parameter change. `own` means that the operation has parameters of its own, which a reload cannot apply.
 fn changeOf(digests: Digests, own: bool): Change {
   if digests.restart != Other and digests.all == Equal { return Same }
   if digests.open == Equal { return Secret }
@@ -23,13 +26,14 @@ fn changeOf(digests: Digests, own: bool): Change {
   return if own or digests.restart == Missing then Restarting else Reloadable
 }
 
+/// Checks the history on every node that is available or in maintenance.
 fn withChanges(given: Work): Work {
   var work = given
   for h in indices(work.cib.nodes) {
     match work.cib.nodes[h].peer {
       Some(p) where work.hosts[h].maintenance or available(work.hosts[h]) => {
         for one in p.histories {
-          // Most instances of a large clone run elsewhere, and have the same agent.
+          // Skip inactive resources whose agent is unchanged, which covers most instances of a large clone.
           let e = get(work.entries, one.name) ?? -1
           let alike = e >= 0 and not hasOtherAgent(work.cib.resources[e], one)
           for r in allNamed(work, one.name) {
@@ -47,7 +51,7 @@ fn withChanges(given: Work): Work {
   return work
 }
 
-/// Whether history calls it by this number.
+/// Whether a primitive is recorded in history under this instance number.
 fn answersTo(
   resource: Resource,
   number: int?
@@ -58,6 +62,8 @@ fn hasOtherAgent(
   one: History
 ): bool = entry.class != one.class or entry.provider != one.provider or entry.type != one.type
 
+/// Checks one resource's history on a node. The history is deleted for a top-level orphan or a changed agent, and an active
+/// resource with a changed agent is restarted. The operations since the last start are then checked one by one.
 fn compared(given: Work, r: int, h: int, one: History): Work {
   let resource = given.resources[r]
   if resource.removed { return if resource.parent == None then cleaned(given, r, h) else given }
@@ -80,7 +86,7 @@ fn compared(given: Work, r: int, h: int, one: History): Work {
   return work
 }
 
-/// Its history on a node is deleted, after a stop and before a start.
+/// Schedules the deletion of a resource's history on a node, after its stop and before its start.
 fn cleaned(given: Work, r: int, h: int): Work {
   if given.resources[r].failed or given.hosts[h].unclean or not given.hosts[h].online {
     return given
@@ -89,6 +95,8 @@ fn cleaned(given: Work, r: int, h: int): Work {
   return orderTasks(work, r, Delete, r, Start, { After })
 }
 
+/// Checks one recorded operation. A recurring one is cancelled in maintenance or if it is no longer configured; changed
+/// parameters are handled by `adapted`.
 fn withOutcome(given: Work, r: int, h: int, o: Outcome): Work {
   let resource = given.resources[r]
   let repeats = o.interval > 0
@@ -102,7 +110,7 @@ fn withOutcome(given: Work, r: int, h: int, o: Outcome): Work {
   if repeats and not configured {
     return forgotten(if given.options.cancelRemoved then ended(given, r, h, o.interval) else given, r, h)
   }
-  // A monitor whose failure has expired begins anew, or a failure that lasts would never be told again.
+  // Reschedule a monitor whose failure has expired. Otherwise a persistent failure would never be reported again.
   let expired =
     repeats
       and effective(o.code) != o.expected
@@ -111,7 +119,7 @@ fn withOutcome(given: Work, r: int, h: int, o: Outcome): Work {
   return forgotten(adapted(given, r, h, o), r, h)
 }
 
-/// Failures of what was configured otherwise say nothing of today.
+/// Schedules clearing of the fail count, if there is one, because the failures occurred under an earlier definition.
 fn forgotten(
   work: Work,
   r: int,
@@ -120,12 +128,13 @@ fn forgotten(
   if unexpired(work, r, h, timeoutOf(work, r)).count == 0 then work
   else act(work, r, plain(ClearFailures), Some(h), false).work
 
+/// Cancels a recurring monitor, after any stop of its resource.
 fn ended(given: Work, r: int, h: int, interval: int): Work {
   let work = cancelMonitor(given, r, interval, h)
   return order(work, Any(r, plain(Stop)), Done(cancelled(work, r, interval, h)), { After })
 }
 
-/// Nor do those of what is not configured any more.
+/// Schedules clearing of the fail counts of orphaned resources.
 fn withoutOldFailures(given: Work): Work {
   var work = given
   if not work.options.stopRemoved { return work }
@@ -142,7 +151,8 @@ fn withoutOldFailures(given: Work): Work {
   return work
 }
 
-/// Other parameters: a monitor begins anew, an agent reloads if it can, and restarts if it has to.
+/// Reacts to changed parameters: a recurring monitor is rescheduled, and otherwise the resource is reloaded if possible or else
+/// restarted. A changed fence device also causes unfencing.
 fn adapted(given: Work, r: int, h: int, o: Outcome): Work {
   if o.interval > 0 {
     let made = act(given, r, recurring(o.interval), Some(h), true)
@@ -155,6 +165,7 @@ fn adapted(given: Work, r: int, h: int, o: Outcome): Work {
   return if reloads then reloaded(work, r, h) else because(act(work, r, plain(Start), None, false), Redefined)
 }
 
+/// Schedules a reload, which a required stop or demotion cancels. A resource with a pending start is restarted instead.
 fn reloaded(given: Work, r: int, h: int): Work {
   let resource = given.resources[r]
   if not resource.managed or resource.failed { return given }

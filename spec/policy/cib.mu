@@ -1,11 +1,12 @@
-/// What the policy engine decides about: a CIB as it was read. Nodes are named by their place in the order of their names,
-/// resources by theirs in the configuration, with members behind their parent.
+/// The scheduler's input: a parsed CIB. A node is referred to by its index in name order. A resource is referred to by its index
+/// in configuration order, in which members follow their parent.
 
 use policy/values: Block, Rule, Value
 
+/// The variant of a resource.
 type Sort = Primitive | Group | Clone | Bundle
 
-/// An operation as configured; `role` is a role's number (see `state`), 0 without one. `values` are its own attributes.
+/// A configured `op`. `role` is a role constant of state.mu, or 0 for none. `values` are the element's own XML attributes.
 type Operation = { name: text, interval: int, role: int, values: map<text, Value>, blocks: list<Block> }
 
 type ResourceEntry = {
@@ -20,8 +21,9 @@ type ResourceEntry = {
   operations: list<Operation>
 }
 
-/// What was recorded of one action. `code` is its exit code, `expected` the one that it was to have, -1 if that is not known.
-/// `latest` is set for the failure that is kept beside newer successes.
+/// One entry of operation history (`lrm_rsc_op`). `code` is the agent's exit code and `expected` the expected one, or -1 if
+/// unknown. `status` is the execution status, `call` the call ID and `changed` last-rc-change. `latest` marks the last_failure
+/// entry. `source` and `target` are the nodes of a migration.
 type Outcome = {
   task: text,
   interval: int,
@@ -36,15 +38,15 @@ type Outcome = {
   parameters: Change
 }
 
-/// Whether an action ran with the parameters that it has today: all but secret ones, for example. What changed may need a restart;
-/// of some actions nothing was kept to compare with.
+/// How the current parameters compare with an operation's recorded digests: unchanged, different only in private parameters, no
+/// digest recorded, changed so that a reload suffices, or changed so that a restart is needed.
 type Change = Same | Secret | Unrecorded | Reloadable | Restarting
 
-/// The history of a resource on a node, oldest first. Instances of a clone have a number.
+/// The operation history of a resource on a node, oldest first. `number` is the instance number of a clone instance.
 type History = { name: text, number: int?, class: text, provider: text, type: text, outcomes: list<Outcome> }
 
-/// How often an operation of a resource failed on a node, and when it last did. The operation and the agent's `reason` are for
-/// operators: the scheduler adds the counts up.
+/// The fail count of one operation on a node, and the time of its last failure. The operation and the agent's exit `reason` are
+/// only for display: the scheduler adds the counts up.
 type Failures = {
   name: text,
   number: int?,
@@ -55,31 +57,34 @@ type Failures = {
   reason: text = ""
 }
 
-/// How much an agent would like to be promoted on a node.
+/// A promotion score that an agent has set on a node.
 type Promotion = { name: text, number: int?, score: int }
 
-/// What the membership knows of a node. `member` and `online` are when it began (0: it is not; -1: it never was).
+/// A node's `node_state`. `member` and `online` are the times at which it joined the cluster and the controller group (0: it is
+/// not in it; -1: it never was).
 type Peer = { member: int, online: int, join: text, expected: text?, histories: list<History> }
 
+/// A node with its attributes and status.
 type NodeEntry = {
   name: text,
   permanent: list<Block>,
   transient: list<Block>,
   failures: list<Failures>,
   promotions: list<Promotion>,
-  // what agents think of its health: red, yellow, green, or a score
+  // the values of its #health attributes: red, yellow, green or a score
   health: list<Value>,
   peer: Peer?
 }
 
-/// One end of a constraint; a role's number, 0 without one.
+/// One side of a colocation. `role` is 0 if none is given.
 type Party = { resource: int, role: int }
 
-/// `node` and `score`, or a rule with its score, which may be the value of an attribute.
+/// A location constraint; the form with `node` is also expressed as a rule. `attribute` is the rule's score-attribute.
 type Location = { name: text, resource: int, role: int, rule: Rule, score: int, attribute: text?, discovery: text }
 type Colocation = { name: text, dependent: Party, primary: Party, score: int, attribute: text, influence: bool? }
+/// The `kind` of an ordering constraint.
 type Strength = Mandatory | Optional | Serialize
-/// Of `least` instances of a clone that comes first; 0: of all.
+/// An ordering constraint; `next` is Pacemaker's "then". Without `requireAll`, one instance of a `first` clone suffices.
 type Order = {
   name: text,
   first: int,
@@ -90,10 +95,13 @@ type Order = {
   symmetrical: bool?,
   requireAll: bool
 }
-/// An order between members of two sets, where one member is enough of the set that is named: of `firstSet` on the way up, of
-/// `nextSet` on the way down. Otherwise it counts only for `neighbours`, the members at which the sets meet.
+/// An ordering between members of two resource sets. `firstSet` and `nextSet` are the IDs of sets with require-all=false, which
+/// matter for the forward and the inverse ordering respectively. Otherwise the ordering applies only if the two members are
+/// `neighbours`, at which the sets meet.
 type Among = { order: Order, firstSet: text?, nextSet: text?, neighbours: bool }
+/// A ticket constraint (`rsc_ticket`); `loss` is its loss-policy.
 type Ticket = { ticket: text, resource: int, role: int, loss: text }
+/// `Places` is a location, `Together` a colocation and `Needs` a ticket constraint. For `Unowned`, see unowned.mu.
 type Constraint =
   | Places(Location)
   | Together(Colocation)
@@ -102,6 +110,7 @@ type Constraint =
   | Needs(Ticket)
   | Unowned(Ticket)
 
+/// `panics` is no-quorum-panic, `coordinator` is the DC, and `settings` are the cluster options.
 type Cib = {
   now: int,
   quorate: bool,
@@ -113,6 +122,6 @@ type Cib = {
   nodes: list<NodeEntry>,
   resources: list<ResourceEntry>,
   constraints: list<Constraint>,
-  // Tickets that are granted; with true, they are on standby.
+  // the granted tickets; the value is true if the ticket is in standby
   tickets: map<text, bool>
 }

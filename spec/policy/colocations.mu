@@ -1,4 +1,6 @@
-/// Colocations: whom they concern, and how wishes travel along them.
+/// Records colocations (`Pull`s), finds those that apply to a resource, and adds the preferences of dependents to the scores of
+/// their primary. This implements the colocation attributes `influence` and `node-attribute` and the meta-attribute `critical`.
+/// together.mu handles the other direction, from primary to dependent.
 
 use policy/actions: orderTasks
 use policy/cib: Colocation, Sort
@@ -8,6 +10,7 @@ use policy/resources: colocated
 use policy/scores: factor, infinity, plus, share
 use policy/state: Host, Pull, Resource, Task, Work, available, promoted, topOf, unknown, unpromoted
 
+/// Adds a configured colocation. Its influence defaults to the dependent's `critical`.
 fn withColocation(
   given: Work,
   c: Colocation
@@ -26,7 +29,7 @@ fn withColocation(
   )
 )
 
-/// One that nobody configured: where the other one is, and in any role.
+/// A mandatory colocation that the scheduler itself creates, for any role. `why` serves as its ID.
 fn together(
   why: text,
   dependent: int,
@@ -43,9 +46,10 @@ fn together(
   influence: true
 )
 
-/// Whoever is started is meant in any role.
+/// A colocation for the Started role (2) applies to every role.
 fn roleFor(role: int): int = if role == 2 then unknown else role
 
+/// Records a colocation unless its score is 0. A mandatory anti-colocation also gets orderings in both directions.
 fn pulled(given: Work, c: Pull): Work {
   if c.score == 0 { return given }
   var work = given
@@ -58,7 +62,7 @@ fn pulled(given: Work, c: Pull): Work {
   return apart(work, c.primary, c.primaryRole, c.dependent, c.dependentRole)
 }
 
-/// Of two that must not meet, one leaves a node before the other comes.
+/// Orders the actions by which `first` leaves its role before those by which `next` enters its role on the same node.
 fn apart(given: Work, first: int, firstRole: int, next: int, nextRole: int): Work {
   let leaves: list<Task> =
     if firstRole == promoted then [Demote] else if firstRole == unpromoted then [Stop, Promote] else [Stop]
@@ -71,8 +75,10 @@ fn apart(given: Work, first: int, firstRole: int, next: int, nextRole: int): Wor
   return work
 }
 
-// ---------------------------------------------------------------- whom they concern
+// ---------------------------------------------------------------- the colocations that apply to a resource
 
+/// Sorts colocations by their dependents or their primaries: higher priority first, then bundles, clones, groups and primitives,
+/// promotable before other clones, then by ID.
 fn sorted(
   work: Work,
   all: list<int>,
@@ -92,6 +98,7 @@ fn sorted(
     else 1, who(work, i, dependents).name, who(work, i, dependents).number, -i
   ]
 
+/// The dependent or the primary of a colocation.
 fn who(
   work: Work,
   i: int,
@@ -107,11 +114,12 @@ fn breadth(s: Sort): int = match s {
 
 fn explicit(work: Work, all: list<int>): list<int> = [i for i in all where work.colocations[i].explicit]
 
-/// Colocations with others that concern a resource, its parents' included, the most important first.
+/// The colocations in which a resource is the dependent ("this with"), including inherited ones, in the order of application.
 fn wishesOf(work: Work, r: int): list<int> = sorted(work, wishesFor(work, r, r), false)
-/// Colocations of others with a resource.
+/// The colocations in which a resource is the primary ("with this"), including inherited ones, in the order of application.
 fn followersOf(work: Work, r: int): list<int> = sorted(work, followersFor(work, r, r), true)
 
+/// The "this with" colocations that `r` contributes to `origin`, which is `r` itself or a descendant.
 fn wishesFor(work: Work, r: int, asked: int): list<int> {
   let resource = work.resources[r]
   let above: list<int> = match resource.parent {
@@ -133,7 +141,8 @@ fn wishesFor(work: Work, r: int, asked: int): list<int> {
   return all
 }
 
-/// A later member of a group follows the first, unless one before it stays where it is whatever happens.
+/// A later member of a group normally gets the group's colocations through the first member. If an earlier member is unmanaged,
+/// and so cannot move, the mandatory ones apply to it directly.
 fn behindUnmanaged(work: Work, group: int, member: int): list<int> {
   let before = before(work.resources[group].members, member)
   return
@@ -142,6 +151,7 @@ fn behindUnmanaged(work: Work, group: int, member: int): list<int> {
     else []
 }
 
+/// The "with this" colocations that `r` contributes to `origin`. A group passes them on to its last member only.
 fn followersFor(work: Work, r: int, asked: int): list<int> {
   let resource = work.resources[r]
   if resource.sort == Group and r != asked and last(resource.members) != Some(asked) { return [] }
@@ -162,7 +172,8 @@ fn followersFor(work: Work, r: int, asked: int): list<int> {
   return all
 }
 
-/// What is said of a bundle concerns its containers, and what runs inside once roles are chosen.
+/// Whether a bundle's colocations apply to `origin`. They apply to its containers, and to a promotable inner clone once roles are
+/// being chosen.
 fn concerns(work: Work, bundle: int, asked: int): bool {
   if asked == bundle or asked in toSet(containers(work, bundle)) { return true }
   let clone = topOf(work, asked)
@@ -171,7 +182,8 @@ fn concerns(work: Work, bundle: int, asked: int): bool {
       and if asked == clone then work.resources[clone].cast else work.resources[asked].assigned
 }
 
-/// Who runs already is not moved for somebody who has no say, nor a container for the connection into it.
+/// Whether the dependent's preferences count for the primary. Without `influence` they count only if the primary is inactive. A
+/// bundle's connection never moves a healthy, active container.
 fn influences(work: Work, c: Pull, primary: int): bool {
   let dependent = work.resources[c.dependent]
   let other = work.resources[primary]
@@ -181,20 +193,23 @@ fn influences(work: Work, c: Pull, primary: int): bool {
   return c.influence or other.active == []
 }
 
-// ---------------------------------------------------------------- how wishes travel
+// ---------------------------------------------------------------- propagation of scores
 
-/// `active`: nothing counts that would leave no node. `gentle`: no node that was good becomes a bad one.
-/// `upwards`: from dependents to their primaries, and not the other way.
+/// Options for `spread`. `upwards` follows colocations from dependent to primary, rather than the reverse. `active` discards a
+/// contribution that would leave no allowed node. `gentle` never turns a non-negative score into a negative one.
 type Spread = { upwards: bool, active: bool, gentle: bool }
 
+/// Whether some available node has a non-negative score.
 fn anyLeft(
   work: Work,
   scores: list<int?>
 ): bool = exists h in indices(scores): available(work.hosts[h]) and scores[h] ?? -1 >= 0
 
+/// Marks a positive score that a `gentle` propagation would have made negative. It becomes 1 at the end.
 const spoilt: int = -100_000_000
 
-/// The scores of a target with those of `source` added as far as a colocation hands them on, and so on from there.
+/// Adds the node scores of `source`, multiplied by `weight`, to `scores`, and recurses through the colocations of `source`. Each
+/// step multiplies the weight by the colocation's score divided by INFINITY. `seen` breaks cycles.
 fn spread(work: Work, source: int, scores: list<int?>, c: Pull, of: float32, how: Spread, seen: set<int>): list<int?> {
   if source in seen { return scores }
   let resource = work.resources[source]
@@ -224,6 +239,8 @@ fn spread(work: Work, source: int, scores: list<int?>, c: Pull, of: float32, how
   return if not how.gentle then result else [if s == Some(spoilt) then Some(1) else s for s in result]
 }
 
+/// One step of `spread`: adds to each node the best score of `source` among the nodes that match it in the colocation's
+/// attribute.
 fn added(work: Work, source: int, scores: list<int?>, c: Pull, of: float32, gentle: bool): list<int?> {
   let theirs = scoresFor(work, source, c)
   return [
@@ -238,7 +255,8 @@ fn added(work: Work, source: int, scores: list<int?>, c: Pull, of: float32, gent
   ]
 }
 
-/// Two dislikes make no wish, unless the dependent has a single node left.
+/// Adds one weighted score. A negative score with a negative weight would attract the primary. It counts only if it exceeds the
+/// primary's stickiness, the colocation has influence, and the dependent has a single allowed node.
 fn withWish(work: Work, own: int, wish: int, c: Pull, of: float32, gentle: bool): int {
   let stays =
     of < 0.0
@@ -253,7 +271,8 @@ fn withWish(work: Work, own: int, wish: int, c: Pull, of: float32, gentle: bool)
   return if not gentle or after >= 0 or own < 0 then after else if own > 0 then spoilt else own
 }
 
-/// A later member of a group has the group's locations, where somebody is asked to run with it alone.
+/// The scores that `r` contributes. A later group member that is the dependent of an explicit colocation also has the group's
+/// location scores.
 fn scoresFor(work: Work, r: int, c: Pull): list<int?> {
   let resource = work.resources[r]
   return match resource.parent {
@@ -283,6 +302,7 @@ fn withGroup(work: Work, r: int, group: int): list<int?> {
 
 fn onlyOne(scores: list<int?>): bool = size([s for s in scores where s ?? -1 >= 0]) == 1
 
+/// Whether two nodes have the same value of an attribute, or both lack it.
 fn like(a: Host, b: Host, attribute: text): bool = match get(a.attributes, attribute) {
   Some(v) => match get(b.attributes, attribute) {
     Some(w) => v.text == w.text
@@ -291,7 +311,7 @@ fn like(a: Host, b: Host, attribute: text): bool = match get(a.attributes, attri
   None => get(b.attributes, attribute) == None
 }
 
-/// The best score on nodes that are like this one; usually that is the node itself.
+/// The best score among the available nodes that match `h` in an attribute. For #uname that is only `h` itself.
 fn bestLike(work: Work, scores: list<int?>, attribute: text, h: int): int {
   if attribute == "#uname" {
     return if available(work.hosts[h]) then max(-infinity, scores[h] ?? -infinity) else -infinity
@@ -306,7 +326,7 @@ fn bestLike(work: Work, scores: list<int?>, attribute: text, h: int): int {
   )
 }
 
-/// What those who are to run with a resource would like.
+/// Adds the preferences of the dependent of colocation `i` to the scores of `r`, if the colocation has influence.
 fn withFollower(given: Work, r: int, i: int): Work {
   let c = given.colocations[i]
   if not influences(given, c, c.primary) { return given }

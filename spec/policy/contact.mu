@@ -1,12 +1,15 @@
-/// What is done on a node beyond the ring is done while it is connected: after a start of the connection, and before its stop.
+/// Orders the actions on remote and guest nodes after the start of the node's connection resource or before its stop, and fences
+/// remote nodes whose connection is unrecoverable. These are the implicit orderings of Pacemaker Remote.
 
 use policy/actions: order, plain, withAction
 use policy/remotes: containerOf, lost
 use policy/state: Bond, Work, current, stopped
 
-/// What becomes of a connection: it holds, or has to be made first, or made anew; or it ends, or is lost for good.
+/// The state of a connection in this transition: it stays up (`Holds`), must be started first (`Comes`), must be recovered first
+/// (`Renews`), stops cleanly (`Ends`), or is unrecoverable (`Breaks`).
 type Contact = Holds | Comes | Renews | Ends | Breaks
 
+/// Classifies the connection resource `r` of node `h`.
 fn contact(work: Work, r: int, h: int): Contact {
   let resource = work.resources[r]
   let now = current(work, r)
@@ -17,7 +20,7 @@ fn contact(work: Work, r: int, h: int): Contact {
   if resource.next == stopped or resource.place == None {
     if dark { return Breaks }
     if not resource.failed { return Ends }
-    // Nobody knows before the next attempt.
+    // With a reconnect_interval, the state of a fenced node is unknown until the next connection attempt.
     let pauses = resource.next == stopped and resource.pause > 0 and work.hosts[h].fenced
     return if pauses and not work.hosts[h].shutdown then Comes else Breaks
   }
@@ -28,12 +31,13 @@ fn contact(work: Work, r: int, h: int): Contact {
   }
 }
 
-/// Whether nobody can reach a remote node any more.
+/// Whether `h` is a remote node whose connection is unrecoverable.
 fn cutOff(work: Work, h: int): bool = match work.hosts[h].connection {
   Some(r) => work.hosts[h].reach == Remote and contact(work, r, h) == Breaks
   None => false
 }
 
+/// Adds the orderings for all actions. A connection's fail count is cleared before the connection starts.
 fn withContact(given: Work): Work {
   if no host in given.hosts: host.connection != None { return given }
   var work = given
@@ -55,7 +59,7 @@ fn withContact(given: Work): Work {
   return work
 }
 
-/// Whether nodes beyond the ring are in maintenance is noted in their state.
+/// Adds the maintenance_update pseudo-action if the maintenance state of a remote or guest node differs from the recorded one.
 fn withMaintenance(given: Work): Work {
   if no host in given.hosts: host.reach != Member and host.maintenance != host.maintained {
     return given
@@ -66,10 +70,11 @@ fn withMaintenance(given: Work): Work {
   return work
 }
 
+/// Orders action `a` of resource `r` on the remote or guest node `h`.
 fn across(given: Work, a: int, r: int, h: int, connection: int): Work {
   var work = given
   if given.actions[a].task == Start {
-    // What moves there stays where it was until there is a connection.
+    // A resource that moves to this node is not stopped elsewhere until the connection has started.
     for b in given.acts[r] {
       if given.actions[b].task == Stop and given.actions[b].host != Some(h) {
         work := order(work, Any(connection, plain(Start)), Done(b), { After })
@@ -82,6 +87,7 @@ fn across(given: Work, a: int, r: int, h: int, connection: int): Work {
   }
 }
 
+/// Orders an action after the start of a connection or container. An unrunnable start blocks it.
 fn behind(
   work: Work,
   connection: int,
@@ -89,6 +95,7 @@ fn behind(
   bonds: set<Bond>
 ): Work = order(work, Any(connection, plain(Start)), Done(a), { OnlyOrder, Blocks } + bonds)
 
+/// Orders an action before the stop of a connection.
 fn ahead(
   work: Work,
   a: int,
@@ -96,6 +103,7 @@ fn ahead(
   bonds: set<Bond>
 ): Work = order(work, Done(a), Any(connection, plain(Stop)), { OnlyOrder } + bonds)
 
+/// Orders an action on a remote node. A stop or migration that needs an unrecoverable connection causes fencing.
 fn onRemote(given: Work, a: int, h: int, connection: int): Work {
   let action = given.actions[a]
   let state = contact(given, connection, h)
@@ -114,7 +122,8 @@ fn onRemote(given: Work, a: int, h: int, connection: int): Work {
   }
 }
 
-/// Probes, notifications and the like. Of what cannot be looked for any more nobody knows whether it runs.
+/// Orders probes, notifications and other actions. If a probe needs an unrecoverable connection, the resource's state cannot be
+/// determined, so the node is fenced.
 fn onceConnected(given: Work, a: int, h: int, connection: int, state: Contact): Work {
   let work = if state == Breaks and given.actions[a].task == Monitor then lost(given, h, CutOffUnprobed) else given
   return
@@ -122,6 +131,7 @@ fn onceConnected(given: Work, a: int, h: int, connection: int, state: Contact): 
     else behind(work, connection, a, {})
 }
 
+/// Orders an action on a guest node relative to its connection and container.
 fn inGuest(given: Work, a: int, connection: int, container: int): Work {
   let task = given.actions[a].task
   if given.actions[a].key.interval > 0 {
@@ -131,7 +141,7 @@ fn inGuest(given: Work, a: int, connection: int, container: int): Work {
     return behind(behind(given, container, a, { Implies }), connection, a, {})
   }
   if task == Stop or task == Demote or task == MigrateTo or task == MigrateFrom {
-    // What ran in a container that failed ended with it.
+    // Stopping a failed container implies the stop of the resources inside it.
     return if given.resources[container].failed then given else ahead(given, a, connection, {})
   }
   return behind(given, connection, a, {})

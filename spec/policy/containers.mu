@@ -1,5 +1,6 @@
-/// What runs inside of another resource goes where that one is: it starts behind it, and stops before it. Where the other one is a
-/// node of its own, it runs on that node.
+/// Implicit constraints for a resource that runs inside another (the `container` meta-attribute, guest nodes and bundles). It is
+/// colocated with its container, starts after it and stops before it. If the container provides a guest node, the resource is
+/// restricted to that node instead.
 
 use policy/actions: orderTasks
 use policy/colocations: pulled, together
@@ -8,7 +9,7 @@ use policy/remotes: onRing
 use policy/scores: infinity
 use policy/state: Work
 
-/// The connection to the node that a resource is, or has inside.
+/// The connection resource that `r` is or contains, if any.
 fn connectionTo(
   work: Work,
   r: int
@@ -16,12 +17,13 @@ fn connectionTo(
   if work.resources[r].connects != None then Some(r)
   else first([c for c in work.resources[r].contents where work.resources[c].connects != None])
 
+/// Adds the constraints between `r` and its container.
 fn insideOf(given: Work, r: int, container: int): Work {
   if given.resources[r].connects != None {
-    // If it turns out that the container runs, there is nothing to recover.
+    // Probe the container before stopping the connection: if the container is running, recovery may be unnecessary.
     let bundled = given.resources[r].bundle != None
     let work = orderTasks(if bundled then given else onRing(given, container), container, Monitor, r, Stop, { After })
-    // Nobody can connect from a remote node, where the container of a bundle may be.
+    // A bundle's container may run on a remote node, which cannot host a connection, so that colocation is not mandatory.
     return beside(work, r, container, if bundled then 10_000 else infinity)
   }
   return match connectionTo(given, container) {
@@ -30,6 +32,7 @@ fn insideOf(given: Work, r: int, container: int): Work {
   }
 }
 
+/// Bans a resource from all nodes except that of `connection`.
 fn onNodeOf(given: Work, r: int, connection: int): Work {
   var work = given
   for h in indices(given.hosts) {
@@ -40,6 +43,7 @@ fn onNodeOf(given: Work, r: int, connection: int): Work {
   return work
 }
 
+/// Orders and colocates a resource with its container.
 fn beside(given: Work, r: int, container: int, much: int): Work {
   var work = orderTasks(given, container, Start, r, Start, { Implies, Blocks })
   work := orderTasks(work, r, Stop, container, Stop, { Implied })

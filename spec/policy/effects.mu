@@ -1,4 +1,5 @@
-/// What may change about an action, and whom that concerns besides those who are tied to it.
+/// Changes the flags of an action, records the reason, and queues the action for settle.mu. This also implements a rule of
+/// mandatory colocation: if the primary cannot be started or promoted, its dependents are blocked.
 
 use policy/actions: latest
 use policy/causes: Cause
@@ -6,12 +7,13 @@ use policy/colocations: followersOf
 use policy/scores: infinity
 use policy/state: Action, Task, Work, promoted, topOf
 
-/// The first reason stays; what a resource does to itself needs none.
+/// The reason to record for `a`. An existing reason is kept, and none is added if both actions belong to one resource.
 fn reasonFor(work: Work, a: int, other: int, cause: Cause): Cause? {
   let action = work.actions[a]
   return if action.reason != None or action.resource == work.actions[other].resource then action.reason else Some(cause)
 }
 
+/// Replaces an action, and queues it to be revisited.
 fn altered(given: Work, a: int, action: Action): Work {
   var work = given
   work.actions[a] := action
@@ -19,7 +21,7 @@ fn altered(given: Work, a: int, action: Action): Work {
   return work
 }
 
-/// `other` is the action that it follows from.
+/// Makes `a` required because of the action `other`.
 fn require(work: Work, a: int, other: int): Work {
   if not work.actions[a].optional { return work }
   return altered(
@@ -29,13 +31,16 @@ fn require(work: Work, a: int, other: int): Work {
   )
 }
 
+/// Makes `a` unrunnable because of the action `other`.
 fn prevent(work: Work, a: int, other: int): Work = impossible(work, a, reasonFor(work, a, other, ByUnrunnable(other)))
 
+/// Makes `a` unrunnable, and blocks the colocated dependents of its resource.
 fn impossible(work: Work, a: int, reason: Cause?): Work {
   if not work.actions[a].runnable { return work }
   return blockFollowers(altered(work, a, work.actions[a] with { runnable: false, reason: reason }), a)
 }
 
+/// Makes `a` unmigratable because of the action `other`.
 fn pin(work: Work, a: int, other: int): Work {
   if not work.actions[a].migratable { return work }
   return altered(
@@ -45,7 +50,7 @@ fn pin(work: Work, a: int, other: int): Work {
   )
 }
 
-/// Who has to be where a resource cannot start, or be promoted, cannot either.
+/// If `a` is an unrunnable start or promotion, blocks the mandatory dependents of its outermost resource.
 fn blockFollowers(given: Work, a: int): Work {
   let action = given.actions[a]
   let task = action.task
@@ -56,6 +61,7 @@ fn blockFollowers(given: Work, a: int): Work {
   }
 }
 
+/// Blocks the mandatory dependents of `top`, provided that the task is unrunnable for all its members.
 fn blockAll(given: Work, top: int, task: Task, cause: Cause): Work {
   let possible =
     exists m in given.resources[top].members:
@@ -74,6 +80,7 @@ fn blockAll(given: Work, top: int, task: Task, cause: Cause): Work {
   return work
 }
 
+/// Makes a task unrunnable for a resource and all its members.
 fn blocked(given: Work, r: int, task: Task, cause: Cause): Work {
   var work = given
   for a in work.acts[r] {

@@ -1,12 +1,13 @@
-/// What a failure of an operation means: what is to be done about it, and how many there were.
+/// Failure policy and fail counts: the operation option `on-fail` with its defaults, and the meta-attributes migration-threshold
+/// and failure-timeout. A "remedy" is the effective on-fail value.
 
 use policy/cib: Operation, Outcome
 use policy/scores: plus
 use policy/state: Work, promoted, started, stopped, unpromoted
 use policy/values: Value, merged, nobody, time, word
 
-/// The values of on-fail, as they override each other. With `reset` a remote node is fenced and connected to again, with `container` what
-/// it runs in is started again.
+/// Ranks remedies; the more severe one overrides the other, and fence is the highest. `reset` fences a remote node and
+/// reconnects, `container` restarts the resource's container, and `ban` is on-fail=migrate.
 fn severity(remedy: text): int = match remedy {
   "ignore" => 0
   "demote" => 1
@@ -20,7 +21,7 @@ fn severity(remedy: text): int = match remedy {
   _ => 9
 }
 
-/// The values of an operation; its own attributes come first.
+/// The options of an operation. Its XML attributes override its meta-attributes, which override op_defaults.
 fn valuesOf(work: Work, r: int, task: text, interval: int): map<text, Value> {
   let resource = work.resources[r]
   let entry = work.cib.resources[resource.entry]
@@ -38,7 +39,7 @@ fn valuesOf(work: Work, r: int, task: text, interval: int): map<text, Value> {
   return merged(work.cib.operationDefaults, about) + own
 }
 
-/// What on-fail says, or its default.
+/// The effective on-fail of an operation. The default is restart; for a stop it is fence, or block if fencing is disabled.
 fn remedyOf(work: Work, r: int, task: text, interval: int): text {
   let said = word(valuesOf(work, r, task, interval), "on-fail", "")
   let fencing = work.options.fencing
@@ -74,7 +75,7 @@ fn remedyOf(work: Work, r: int, task: text, interval: int): text {
   }
 }
 
-/// What is done about failures that are no matter of the resource alone.
+/// The default remedy for a resource in a container or a remote connection, or "" for other resources.
 fn usualRemedy(
   work: Work,
   r: int,
@@ -86,13 +87,13 @@ fn usualRemedy(
   else if work.resources[r].managed then "reset"
   else "stop"
 
-/// Whether a failure drops the connection to a remote node.
+/// Whether the failure of this operation means that the connection to a remote node is lost.
 fn breaks(work: Work, r: int, task: text, interval: int): bool = match work.resources[r].connects {
   Some(h) => work.hosts[h].reach == Remote and task != "start" and (task != "monitor" or interval > 0)
   None => false
 }
 
-/// A failed demotion is treated as a failure of the promoted instance.
+/// The on-fail that a demote inherits: that of the last recurring monitor for the promoted role, unless it is demote.
 fn ofPromoted(operations: list<Operation>): text {
   let asked = [
     word(o.values, "on-fail", "")
@@ -105,15 +106,16 @@ fn ofPromoted(operations: list<Operation>): text {
   return last(asked) ?? ""
 }
 
-/// The highest role that is left after a failure.
+/// The role that a resource should have after a failure.
 fn roleAfter(
   task: text,
   remedy: text
 ): int = if remedy == "stop" then stopped else if task == "promote" then unpromoted else started
 
+/// A fail count, and the time of the last failure.
 type Count = { count: int, last: int }
 
-/// The failures of a resource on a node; of an anonymous clone those of all instances.
+/// The total fail count of a resource on a node. For an anonymous clone it covers all instances.
 fn failuresOn(work: Work, r: int, h: int): Count {
   let resource = work.resources[r]
   let mine = [
@@ -126,14 +128,15 @@ fn failuresOn(work: Work, r: int, h: int): Count {
   return Count(count: count, last: max([0] + [f.last ?? 0 for f in mine]))
 }
 
-/// After how many seconds a failure is over.
+/// The failure-timeout in seconds, or 0 for none. A connection's reconnect_interval overrides it.
 fn timeoutOf(work: Work, r: int): int {
   let resource = work.resources[r]
   let ms = if resource.pause > 0 then resource.pause else time(resource.meta, "failure-timeout", 0)
   return (ms + 500) div 1_000
 }
 
-/// Whether it failed too often on a node, with all that runs inside of it.
+/// Whether a resource has reached its migration-threshold on a node. Except in bundles, failures of the resources inside it count
+/// too.
 fn isTired(work: Work, r: int, h: int): bool {
   let resource = work.resources[r]
   if resource.threshold == 0 or resource.ignoresFailures { return false }
@@ -142,13 +145,14 @@ fn isTired(work: Work, r: int, h: int): bool {
   return count > 0 and count >= resource.threshold
 }
 
-/// Without those that are over. A failure that blocks its resource is never over.
+/// The fail count after applying failure-timeout. A failure with on-fail=block never expires.
 fn unexpired(work: Work, r: int, h: int, timeout: int): Count {
   let all = failuresOn(work, r, h)
   let over = timeout > 0 and all.last > 0 and work.cib.now > all.last + timeout and not blocks(work, r, h)
   return if over then Count(count: 0, last: 0) else all
 }
 
+/// Whether an operation with on-fail=block has failed on the node.
 fn blocks(work: Work, r: int, h: int): bool {
   let held = [o for o in work.resources[r].operations where word(o.values, "on-fail", "") == "block"]
   return
@@ -156,7 +160,7 @@ fn blocks(work: Work, r: int, h: int): bool {
       o.name == f.task and o.interval == f.interval and (f.latest or f.code != f.expected)
 }
 
-/// What happened to a resource on a node, the oldest first.
+/// The operation history of a resource on a node, oldest first.
 fn recorded(work: Work, r: int, h: int): list<Outcome> {
   let resource = work.resources[r]
   return match work.cib.nodes[h].peer {

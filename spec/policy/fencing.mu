@@ -1,4 +1,5 @@
-/// Nodes that nobody can tell the state of are fenced; nodes that were asked to, shut down.
+/// Schedules the fencing of unclean nodes and the shutdown of nodes that requested it, and orders resource actions around both.
+/// This implements the "Fencing" chapter of Pacemaker Explained, with concurrent-fencing, priority-fencing-delay and `requires`.
 
 use policy/actions: Made, fence, latest, order, plain, those, tie, withAction
 use policy/notices: toldOfFencing
@@ -7,6 +8,7 @@ use policy/state: Work, isOnRing, topOf
 
 fn anyManaged(work: Work): bool = exists r in work.resources: r.managed
 
+/// Schedules all fencing and shutdowns. No node is fenced unless some resource is managed.
 fn withFencing(given: Work): Work {
   var work = given
   var fencing: list<int> = []
@@ -38,7 +40,7 @@ fn withFencing(given: Work): Work {
       if first { coordinator := Some(a) } else { leaving := append(leaving, a) }
     }
   }
-  // The coordinator goes last, for nobody else could go on.
+  // The DC is fenced or shut down last, because it runs the transition.
   match coordinator {
     Some(a) => {
       if work.actions[a].task == Shutdown {
@@ -52,13 +54,14 @@ fn withFencing(given: Work): Work {
   return work
 }
 
-/// The failures of a connection that rests are not forgotten before its node is fenced.
+/// With a reconnect_interval, the connection's fail count is cleared only after its node has been fenced.
 fn beforeReconnecting(given: Work, fencing: int, h: int): Work = match given.hosts[h].connection {
   Some(c) where given.resources[c].pause > 0 => order(given, Done(fencing), Any(c, plain(ClearFailures)), { Implies })
   _ => given
 }
 
-/// Where we are no majority, the other side may be fencing us: it is to win if it has the most important resources.
+/// Whether priority-fencing-delay applies to fencing `h`: it has left the membership, this partition has no majority, and `h` has
+/// the highest total resource priority. The delay lets `h` win a fencing race.
 fn hasHeadStart(work: Work, h: int): bool {
   if work.options.priorityDelay == 0 or work.hosts[h].cause != Some(Departed) or not isOnRing(work.hosts[h]) {
     return false
@@ -69,7 +72,8 @@ fn hasHeadStart(work: Work, h: int): bool {
   return not majority and min(weights) < max(weights) and work.hosts[h].importance == max(weights)
 }
 
-/// A guest is fenced by what is done to its container: an event stands for that.
+/// Fences a guest node. The fencing is a pseudo-action that follows the stop of its container, or the fencing of the container's
+/// node.
 fn withGuest(given: Work, h: int): Work {
   let c = containerOf(given, h) ?? 0
   let stop = latest(given, c, Stop, None)
@@ -94,6 +98,8 @@ fn withGuest(given: Work, h: int): Work {
   return around(work, made.action, h)
 }
 
+/// Makes the stops on a node required, and orders them before its shutdown. Resources in maintenance are left running, as are
+/// unmanaged ones that are not blocked.
 fn behindStops(given: Work, shutdown: int, h: int): Work {
   var work = given
   for a in indices(given.actions) {
@@ -112,7 +118,7 @@ fn behindStops(given: Work, shutdown: int, h: int): Work {
   return work
 }
 
-/// What depends on the fencing of a node.
+/// Orders the actions of all managed primitives relative to the fencing of a node.
 fn around(given: Work, fencing: int, h: int): Work {
   var work = given
   for r in indices(given.resources) {
@@ -123,6 +129,8 @@ fn around(given: Work, fencing: int, h: int): Work {
   return work
 }
 
+/// Orders after the fencing all actions that require fencing. A start that requires only quorum also waits if the resource is
+/// allowed on the fenced node and its state there is unknown.
 fn startsAfter(given: Work, r: int, fencing: int, h: int): Work {
   var work = given
   for a in work.acts[r] {
@@ -142,10 +150,10 @@ fn startsAfter(given: Work, r: int, fencing: int, h: int): Work {
   return work
 }
 
-/// A stop on a fenced node need not be done: it follows from the fencing.
+/// Turns stops and demotions on a fenced node into pseudo-actions, because the fencing implies them.
 fn stopsAfter(given: Work, r: int, fencing: int, h: int): Work {
   var work = given
-  // What a bundle does waits for its stop.
+  // For a bundled resource, only the stop of its outermost parent within the bundle is ordered after the fencing.
   let bundled = work.resources[r].bundle != None
   let waits = work.resources[r].needs == Fencing or work.hosts[h].reach == Guest
   for a in those(work, r, plain(Stop), Some(h)) {

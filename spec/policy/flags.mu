@@ -1,14 +1,15 @@
-/// What an action of a group or a clone is like, by the actions of its members.
+/// Computes the effective flags of a pseudo-action of a group, clone or bundle from the actions of its members. Orderings use
+/// these flags: as in Pacemaker, a group has started only if all its members can start, and a clone if any instance can.
 
 use policy/actions: latest
 use policy/replicas: cloneIn, containers
 use policy/state: Task, Work
 
 type Flags = { optional: bool, runnable: bool, migratable: bool }
-/// Looking at an action of a whole may change it.
+/// Effective flags, with the working set, because computing them may update the pseudo-action.
 type Seen = { work: Work, flags: Flags }
 
-/// The task of a primitive behind what its group or clone says is done.
+/// The task whose completion a pseudo-action marks, such as `Start` for `Running`.
 fn begun(task: Task): Task = match task {
   Running => Start
   Stopped => Stop
@@ -17,13 +18,16 @@ fn begun(task: Task): Task = match task {
   _ => task
 }
 
+/// The task of member `r` that corresponds to a task of its parent.
 fn ownTask(work: Work, r: int, task: Task): Task = if work.resources[r].members == [] then begun(task) else task
 
+/// The flags stored in the action itself.
 fn raw(work: Work, a: int): Flags {
   let action = work.actions[a]
   return Flags(optional: action.optional, runnable: action.runnable, migratable: action.migratable)
 }
 
+/// The effective flags of an action, on one node or, with None, on any.
 fn flagsOf(work: Work, a: int, host: int?): Seen = match work.actions[a].resource {
   None => Seen(work: work, flags: raw(work, a))
   Some(r) => match work.resources[r].sort {
@@ -34,7 +38,8 @@ fn flagsOf(work: Work, a: int, host: int?): Seen = match work.actions[a].resourc
   }
 }
 
-/// Required if any member's is; impossible if any member's is.
+/// A group's action is required if any member's is. It is unrunnable if a member lacks the action (except a stop or demote), or
+/// if it marks completion and a member's action is unrunnable.
 fn ofGroup(given: Work, a: int, r: int, host: int?): Seen {
   var work = given
   let task = work.actions[a].task
@@ -61,7 +66,7 @@ fn ofGroup(given: Work, a: int, r: int, host: int?): Seen {
   return Seen(work: work, flags: flags)
 }
 
-/// Containers start and stop; what runs inside of them does the rest.
+/// The instances that perform a bundle's action: the containers for start and stop, and otherwise the inner clone's instances.
 fn doers(work: Work, a: int, bundle: int): list<int> {
   let task = begun(work.actions[a].task)
   return match cloneIn(work, bundle) {
@@ -70,7 +75,7 @@ fn doers(work: Work, a: int, bundle: int): list<int> {
   }
 }
 
-/// Required if any instance's is; possible if any instance's is.
+/// A clone's action is required if any instance's is, and runnable if any instance's is.
 fn ofClone(given: Work, a: int, members: list<int>, host: int?): Seen {
   var work = given
   let action = work.actions[a]
@@ -88,7 +93,7 @@ fn ofClone(given: Work, a: int, members: list<int>, host: int?): Seen {
           if work.actions[a].optional { work.actions[a].optional := false }
         }
         any := any or seen.flags.runnable
-        // To look at further primitives would change nothing.
+        // The remaining instances cannot change the result.
         if any and not optional and work.resources[i].sort == Primitive {
           return Seen(work: work, flags: Flags(optional: false, runnable: true, migratable: false))
         }
@@ -100,7 +105,7 @@ fn ofClone(given: Work, a: int, members: list<int>, host: int?): Seen {
   return Seen(work: work, flags: Flags(optional: optional, runnable: any, migratable: false))
 }
 
-/// For who waits, a clone can do what one of its instances can do anywhere.
+/// The flags of an action as an ordering sees them on `host`. A clone's action is runnable if it is runnable on any node.
 fn flagsFor(work: Work, a: int, host: int?): Seen {
   let all = flagsOf(work, a, None)
   let clone = match work.actions[a].resource {

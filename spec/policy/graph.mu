@@ -1,4 +1,23 @@
-/// The whole way from a CIB to the transition graph.
+/// The scheduler's entry point: `schedule` computes a transition graph from a CIB, as pacemaker-schedulerd does. Each stage takes
+/// the working set (`Work`, in state.mu) and returns an updated one. The stages run in this order, which affects the result:
+///  1. `found` unpacks options, nodes and resources (options.mu, hosts.mu, resources.mu, replicas.mu).
+///  2. `withHistory` unpacks operation history (history.mu, outcomes.mu, migrations.mu, failures.mu, remedies.mu, remotes.mu).
+///  3. `withConstraints` applies node health, constraints, shutdown locks and stickiness (health.mu, locations.mu,
+///     colocations.mu, orders.mu, tickets.mu, unowned.mu, locks.mu).
+///  4. `withLimits` applies migration-threshold and exclusive resource discovery (this file).
+///  5. `withInner` adds implicit constraints (inner.mu, containers.mu, unfencing.mu).
+///  6. `withChanges` handles changed resource definitions (changes.mu).
+///  7. `assigned` assigns resources to nodes and chooses roles (assign.mu, together.mu, ranking.mu, room.mu, placing.mu,
+///     promotion.mu).
+///  8. `withProbes` schedules probes (probes.mu); `withoutOldFailures` clears fail counts of removed resources (changes.mu).
+///  9. `planned` schedules the actions of each resource (plan.mu, moves.mu, recurring.mu).
+/// 10. `withContact` orders actions around Pacemaker Remote connections (contact.mu).
+/// 11. `withFencing` schedules fencing and node shutdowns (fencing.mu).
+/// 12. `tied` expands orderings into relations between actions (ties.mu); `withoutBlindStarts` adds some for probes (caution.mu).
+/// 13. `settled` propagates action flags along the relations to a fixed point (settle.mu, bonds.mu, flags.mu, effects.mu).
+/// 14. `withCautions` adds the other probe orderings (caution.mu); `withoutDeadlocks` breaks migration cycles (synapses.mu).
+/// 15. `withNotices` schedules clone notifications (notices.mu); `withMaintenance` updates remote nodes' state (contact.mu).
+/// 16. `graphOrder` and `synapse` select the actions of the graph and their inputs (synapses.mu).
 
 use policy/actions: latest
 use policy/assign: assigned
@@ -30,8 +49,10 @@ use policy/tickets: withTicket
 use policy/ties: tied
 use policy/unowned: withUnowned
 
-/// An action, and those that have to be over before it. It would wait in vain for the `missing` ones, which are not in the graph.
+/// An action of the graph, with the `inputs` that must complete before it. `missing` are inputs that are not in the graph, so the
+/// action can never run.
 type Synapse = { action: int, inputs: list<int>, missing: list<int> }
+/// The scheduler's result: the final working set and the transition graph.
 type Transition = { work: Work, synapses: list<Synapse> }
 
 fn schedule(cib: Cib): Transition {
@@ -52,7 +73,7 @@ fn synapse(work: Work, a: int): Synapse {
   )
 }
 
-/// The cluster as configured, before anything is known of its state.
+/// Builds the initial working set from the options, nodes and resources, before any operation history is read.
 fn found(cib: Cib): Work {
   let options = optionsOf(cib)
   var work = Work(
@@ -89,6 +110,7 @@ fn found(cib: Cib): Work {
   return withContainers(work)
 }
 
+/// Applies node health, unpacks the constraints in CIB order, and then applies shutdown locks, location scores and stickiness.
 fn withConstraints(given: Work): Work {
   var work = withHealth(given)
   for c in work.cib.constraints {
@@ -131,7 +153,8 @@ fn withConstraints(given: Work): Work {
   return withStickiness(withLocations(withLocks(withUnowned(work))))
 }
 
-/// Whom a constraint means by a resource as configured. An instance of a clone stands for the clone, once it is known by name.
+/// Resolves the CIB entry `e` that a constraint names to a resource. A primitive inside an anonymous clone resolves to the clone,
+/// but only if history records an instance under the bare name.
 fn named(work: Work, e: int): int? {
   let all = [r for r in work.namesakes[e] where work.resources[r].entry == e]
   return match first([r for r in all where work.resources[r].number == None]) {
@@ -143,11 +166,12 @@ fn named(work: Work, e: int): int? {
   }
 }
 
-/// Who failed too often somewhere may not run there, and who is not looked for somewhere, neither.
+/// Bans each resource from the nodes where it has reached its migration-threshold. A resource with resource-discovery=exclusive
+/// is also banned from every node that is not marked exclusive for it.
 fn withLimits(given: Work): Work {
   var work = given
   let troubled = [h for h in indices(work.hosts) where work.cib.nodes[h].failures != []]
-  // Made once for all instances of a clone.
+  // Consecutive instances of a clone have the same discovery modes, so the list of exclusive nodes is reused.
   var discovery: map<int, Discovery>? = None
   var asked: list<bool> = []
   for r in indices(work.resources) {

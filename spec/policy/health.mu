@@ -1,4 +1,5 @@
-/// Nodes that agents found to be in bad health are avoided.
+/// Turns the #health attributes of each node into a location score for every resource. This implements node-health-strategy and
+/// allow-unhealthy-nodes ("Tracking Node Health" in Pacemaker Explained).
 
 use policy/scores: infinity, plus
 use policy/state: Spot, Work, unknown
@@ -26,13 +27,14 @@ fn withHealth(given: Work): Work {
   return work
 }
 
+/// The sum of a node's health attributes, plus node-health-base under the progressive strategy.
 fn healthOf(settings: map<text, Value>, strategy: text, found: list<Value>): int {
   var sum = if strategy == "progressive" then score(settings, "node-health-base", 0) else 0
   for v in found { sum := plus(sum, worth(settings, strategy, v)) }
   return sum
 }
 
-/// What a colour is worth depends on the strategy; a number is worth itself.
+/// The score of one health attribute. The strategy gives the score of a colour; a number is its own score.
 fn worth(settings: map<text, Value>, strategy: text, v: Value): int {
   let free = strategy == "progressive" or strategy == "custom"
   return match v.text {

@@ -1,4 +1,6 @@
-/// The state that resources are in, by what was recorded on each node.
+/// Unpacks the operation history in the CIB's status section, to find each resource's current role, active nodes and failures.
+/// This implements "Resource History" in Pacemaker Explained, the matching of anonymous clone instances to history, and
+/// stop-orphan-resources. outcomes.mu interprets the individual entries.
 
 use policy/actions: act, plain, recurring
 use policy/cib: History, Outcome, ResourceEntry
@@ -12,14 +14,15 @@ use policy/scores: infinity
 use policy/state: Resource, Work, allNamed, current, nothing, promoted, started, stopped, topOf, unknown
 use policy/values: score
 
-/// All histories of nodes that may run something: without fencing, what runs on a lost node is as good as gone.
+/// Reads the history of all nodes that may be running resources. Offline cluster nodes are skipped if both fencing and shutdown
+/// locks are disabled.
 fn withHistory(given: Work): Work {
   var work = given
-  // In the order in which the status has them: instances of a clone are numbered by it.
+  // Nodes are read in the order of the status section, which determines the numbering of clone instances.
   var unread = [h for h in indices(work.cib.nodes) by score(work.hosts[h].attributes, "#state", 0)]
   work.losses := [h for h in unread where work.hosts[h].cause != None]
   var more = true
-  // What is read of one node may tell that another one is connected.
+  // One node's history may show that a remote node is connected, so repeat until no further node becomes readable.
   while more limit 1_000 {
     more := false
     for h in unread {
@@ -38,11 +41,12 @@ fn withHistory(given: Work): Work {
     for h in unread { work := withNode(work, h) }
     unread := [h for h in unread where work.cib.nodes[h].peer == None]
   }
-  // The containers whose connections failed are known to be somewhere only now.
+  // The nodes of the bundle containers that must be stopped are known only now.
   for c in work.broken { work := stoppedWhere(work, c) }
   return withConnections(withAbsences(work), unread)
 }
 
+/// Schedules a stop of a container on its current node.
 fn stoppedWhere(work: Work, container: int): Work = match current(work, container) {
   Some(h) => act(work, container, plain(Stop), Some(h), false).work
   None => work
@@ -57,6 +61,7 @@ fn withNode(given: Work, h: int): Work = match given.cib.nodes[h].peer {
   )
 }
 
+/// Reads all resource histories of one node. Those with only a negative probe take a fast path (see `withAbsences`).
 fn withHistories(given: Work, h: int, histories: list<History>): Work {
   var work = given
   var absent: list<int> = []
@@ -76,12 +81,12 @@ fn withHistories(given: Work, h: int, histories: list<History>): Work {
   return withFormerGuests(work)
 }
 
-/// Nearly all histories of a large cluster: somebody looked, and it was not there.
+/// Whether a history is a single probe that found the resource stopped, as nearly all are in a large cluster.
 fn isNegativeProbe(
   outcomes: list<Outcome>
 ): bool = size(outcomes) == 1 and forall o in outcomes: isProbe(o) and o.status == 0 and o.code == 7 and not o.latest
 
-/// Such a history changes nothing about it, except that it has been probed.
+/// Whether a negative probe would change nothing about a resource except to mark it as probed.
 fn isUnremarkable(
   resource: Resource,
   history: History
@@ -94,6 +99,7 @@ fn isUnremarkable(
     and resource.migration == None
     and resource.contents == []
 
+/// Marks the resources of the fast path as probed, in one pass.
 fn withAbsences(given: Work): Work {
   let hosts = { h for h in indices(given.hosts) where given.hosts[h].absent != {} }
   if hosts == {} { return given }
@@ -109,6 +115,7 @@ fn withAbsences(given: Work): Work {
 
 type Found = { work: Work, resource: int? }
 
+/// Reads one resource's history on a node, and creates an orphan if no resource matches it.
 fn withOne(given: Work, h: int, history: History): Work {
   let found = find(given, h, history)
   let known = match found.resource {
@@ -121,7 +128,7 @@ fn withOne(given: Work, h: int, history: History): Work {
   }
 }
 
-/// The resource that a history is of: instances of an anonymous clone are told apart by where they run.
+/// The resource that a history belongs to. An instance of an anonymous clone is chosen by node, not by number.
 fn find(work: Work, h: int, history: History): Found {
   let named = [r for r in allNamed(work, history.name) where work.resources[r].members == []]
   let anonymous = first([r for r in named where not work.resources[r].unique])
@@ -140,7 +147,7 @@ fn find(work: Work, h: int, history: History): Found {
   }
 }
 
-/// History may know an instance by another name.
+/// Records the instance number that history uses, if it differs from the instance's own.
 fn called(given: Found, history: History): Found {
   var work = given.work
   match given.resource {
@@ -153,7 +160,8 @@ fn called(given: Found, history: History): Found {
   return Found(work: work, resource: given.resource)
 }
 
-/// The member of this name in the instance that runs on the node already, or in the first that runs nowhere.
+/// Chooses the primitive of an anonymous clone for a history on node `h`: from the instance that is already active there, or else
+/// from the first inactive instance, or else from a new orphan instance.
 fn instanceOn(given: Work, clone: int, h: int, name: text): Found {
   var idle: int? = None
   var here: int? = None
@@ -182,14 +190,15 @@ fn instanceOn(given: Work, clone: int, h: int, name: text): Found {
     None => true
   }
   if not lost { return Found(work: given, resource: chosen) }
-  // More run than there are instances.
+  // No configured instance can be used, so create an orphan instance.
   let entry = given.cib.resources[given.resources[clone].entry].members[0]
   let made = size(given.resources)
   let work = withResource(given, entry, Some(clone), Some(size(given.resources[clone].members)), true)
   return Found(work: work, resource: Some(memberNamed(work, made, name)))
 }
 
-/// Nearly all instances of a large clone: a primitive that runs elsewhere, or is idle when one such has been `found`.
+/// Whether `instanceOn` can skip a primitive instance: it is active elsewhere, or it is inactive and an inactive one was already
+/// `found`.
 fn isBeside(
   instance: Resource,
   h: int,
@@ -206,6 +215,7 @@ fn memberNamed(
   if work.resources[r].members == [] then r
   else first([m for m in work.resources[r].members where work.resources[m].name == name]) ?? r
 
+/// The nodes on which a resource is active or has a pending operation.
 fn seenOn(work: Work, r: int): list<int> {
   let resource = work.resources[r]
   if resource.members == [] {
@@ -219,7 +229,8 @@ fn seenOn(work: Work, r: int): list<int> {
   return all
 }
 
-/// A resource that only history knows is stopped, or left alone.
+/// Creates an orphan for a history that matches no configured resource. It is banned everywhere, or left unmanaged if
+/// stop-orphan-resources is false.
 fn unconfigured(given: Work, history: History): Found {
   if exists r in allNamed(given, history.name): given.resources[r].members != [] {
     return Found(work: given, resource: None)
@@ -253,6 +264,7 @@ fn unconfigured(given: Work, history: History): Found {
   return Found(work: work, resource: Some(r))
 }
 
+/// Replays a resource's operations on one node and applies the result. The resource keeps its highest role across all nodes.
 fn withOutcomes(given: Work, r: int, h: int, history: History): Work {
   var work = given
   let before = work.resources[r].role
@@ -268,7 +280,7 @@ fn withOutcomes(given: Work, r: int, h: int, history: History): Work {
   return work
 }
 
-/// Recurring monitors that run since the last start.
+/// Creates optional actions for the recurring monitors that have been running since the last start.
 fn withMonitors(given: Work, r: int, h: int, outcomes: list<Outcome>): Work {
   var work = given
   if not work.hosts[h].online { return work }
@@ -282,7 +294,8 @@ fn withMonitors(given: Work, r: int, h: int, outcomes: list<Outcome>): Work {
   return work
 }
 
-/// Where the history of today's life begins; a start may be known only by what followed from it.
+/// The index at which the history of the current run begins. Without a recorded start, a promotion, demotion or successful
+/// monitor implies one.
 fn sinceStart(outcomes: list<Outcome>): int {
   var stop = -1
   var start = -1
@@ -304,7 +317,8 @@ fn sinceStart(outcomes: list<Outcome>): int {
   return if begin < stop then max(begin, stop + 1) else begin
 }
 
-/// What is to be done about failures, and where it runs.
+/// Applies the result of a node's history: records where the resource is probed and active, and schedules recovery by `onFail`.
+/// On an unclean node, fencing replaces that recovery.
 fn withState(given: Work, r: int, h: int, asked: text): Work {
   var work = given
   let host = work.hosts[h]
@@ -344,7 +358,8 @@ fn withState(given: Work, r: int, h: int, asked: text): Work {
   }
 }
 
-/// A promoted instance counts for a little more.
+/// Adds a resource's priority, plus 1 if it is promoted, to its node's total for priority-fencing-delay. A guest's resources
+/// count for the node of its container.
 fn withImportance(given: Work, r: int, h: int): Work {
   let resource = given.resources[r]
   if resource.priority == 0 { return given }
@@ -366,7 +381,7 @@ fn withRole(given: Work, r: int, role: int): Work {
   return work
 }
 
-/// What is known of an instance is known of its anonymous clone.
+/// Marks a resource as probed on a node. For an anonymous instance, its ancestors are marked too.
 fn withProbe(given: Work, r: int, h: int): Work {
   var work = given
   work.resources[r].probed := work.resources[r].probed + { h }

@@ -1,4 +1,6 @@
-/// In which state each node is, by what the membership knows of it and by its attributes.
+/// Determines whether each cluster node is online, pending, in standby, shutting down or unclean, from its `node_state` and
+/// attributes. This implements "Node State" in Pacemaker Explained, with startup-fencing and node-pending-timeout. remotes.mu
+/// does the same for remote and guest nodes.
 
 use policy/causes: Cause
 use policy/cib: Cib, NodeEntry, Peer, ResourceEntry
@@ -7,11 +9,13 @@ use policy/values: Value, merged, nobody, room, score, truth, word
 
 fn hostsOf(cib: Cib, options: Options): list<Host> = [hostOf(cib, options, n) for n in cib.nodes]
 
-/// A remote node that no resource connects. It joins, leaves and is lost as a member is, but has no part in fencing.
+/// Whether a node is a satellite: a remote node without a connection resource, which is an extension of Muster. It joins, leaves
+/// and is lost like a cluster node, but does not run fence devices.
 fn isSatellite(node: NodeEntry): bool = exists block in node.permanent: "#satellite" in block.values
 
-/// In its entry a satellite has another `#kind`. A release that knows none then takes it for a lost member and fences it, where it would
-/// take a remote node for stopped.
+/// A node's attributes; transient ones override permanent ones. A satellite's `#kind` is set to remote only here. Its CIB entry
+/// has another kind, so that a release without satellites fences it as a lost cluster node instead of assuming that it is
+/// stopped.
 fn attributesOf(node: NodeEntry): map<text, Value> {
   let all = merged(node.permanent, nobody) + merged(node.transient, nobody)
   let remote = Value(text: "remote", truth: None, score: None, ms: None, number: None, thousandths: None)
@@ -29,7 +33,7 @@ fn hostOf(cib: Cib, options: Options, n: NodeEntry): Host {
     score: score(attributes, "#score", 0),
     attributes: attributes,
     online: false,
-    // Nobody has seen it yet, so nobody knows what it does.
+    // With startup-fencing, a cluster node is unclean until its node_state has been read.
     unclean: options.startupFencing and reach == Member,
     cause: None,
     shutdown: false,
@@ -59,6 +63,7 @@ fn inBundle(cib: Cib, e: ResourceEntry): bool = match e.parent {
 
 fn reachOf(kind: text): Reach = if kind == "remote" then Remote else if kind == "container" then Guest else Member
 
+/// Applies a cluster node's `node_state`. With no-quorum-policy=fence, the online nodes of an inquorate partition are unclean.
 fn seen(cib: Cib, options: Options, fresh: Host, p: Peer): Host {
   let host = fresh with {
     unclean: false,
@@ -71,12 +76,15 @@ fn seen(cib: Cib, options: Options, fresh: Host, p: Peer): Host {
     if found.online and not options.quorate and options.policy == FenceAll then unclean(found, Inquorate) else found
 }
 
+/// The state of a node when fencing is disabled.
 fn withoutFencing(host: Host, p: Peer): Host {
   if p.member <= 0 { return host }
   if p.online > 0 { return host with { online: p.join == "member" } }
   return if p.expected == Some("member") and not host.shutdown then unclean(host, ControllerDown) else host
 }
 
+/// The state of a node when fencing is enabled. A node that is expected to be a member but has left is unclean; one that is still
+/// joining is pending.
 fn withFencing(cib: Cib, options: Options, host: Host, p: Peer): Host {
   if host.shutdown { return host with { online: p.online > 0 } }
   if p.member < 0 { return unclean(host, NeverSeen) }
@@ -100,4 +108,5 @@ fn withFencing(cib: Cib, options: Options, host: Host, p: Peer): Host {
     else unclean(seen, UnknownState)
 }
 
+/// Marks a node as unclean, keeping the first cause.
 fn unclean(host: Host, cause: Cause): Host = host with { unclean: true, cause: Some(host.cause ?? cause) }

@@ -1,4 +1,6 @@
-/// Orders and colocations that nobody configures: within a primitive, a group, a clone.
+/// Adds the implicit orderings and colocations that Pacemaker creates for each resource: stop before start, the chain of group
+/// members, and the pseudo-actions around clone instances and bundle replicas. This implements "Collective Resources" in
+/// Pacemaker Explained, including the `ordered` option.
 
 use policy/actions: order, orderTasks, plain, unloaded
 use policy/colocations: pulled, together
@@ -15,6 +17,7 @@ fn withInner(given: Work): Work {
   return work
 }
 
+/// Adds the implicit constraints of a resource and its members. An unmanaged primitive has none.
 fn within(work: Work, r: int): Work = match work.resources[r].sort {
   Primitive => if work.resources[r].managed then ofPrimitive(work, r) else work
   Group => ofGroup(work, r)
@@ -22,6 +25,7 @@ fn within(work: Work, r: int): Work = match work.resources[r].sort {
   Bundle => ofBundle(work, r)
 }
 
+/// Orders demote, stop, start and promote, and adds the constraints for unfencing, containers and utilization.
 fn ofPrimitive(given: Work, r: int): Work {
   var work = orderTasks(given, r, Stop, r, Start, { After, Implies, Restarts })
   if work.resources[topOf(work, r)].promotable or work.resources[r].role > unpromoted {
@@ -40,7 +44,7 @@ fn ofPrimitive(given: Work, r: int): Work {
   return if work.options.placement == ByScore or work.resources[r].uses == {} then work else makingRoom(work, r)
 }
 
-/// What leaves a node goes before what comes.
+/// For utilization, orders stops before a node's load_stopped pseudo-action, and starts and migrations after it.
 fn makingRoom(given: Work, r: int): Work {
   var work = given
   for h in given.resources[r].active {
@@ -57,7 +61,7 @@ fn makingRoom(given: Work, r: int): Work {
   return work
 }
 
-/// What begins and ends a group or a clone as a whole.
+/// Orders a group's pseudo-actions: stop, stopped, start, running.
 fn ends(given: Work, r: int): Work {
   var work = orderTasks(given, r, Stop, r, Stopped, { Blocks })
   work := orderTasks(work, r, Stopped, r, Start, { After })
@@ -85,6 +89,7 @@ fn ofGroup(given: Work, r: int): Work {
   return work
 }
 
+/// Colocates member `m` with the `previous` member, and orders its actions between the pseudo-actions of group `r`.
 fn withMember(given: Work, r: int, m: int, before: int?, promotable: bool): Work {
   let chained = ordered(given, r)
   let leads = chained and before == None
@@ -114,14 +119,14 @@ fn withMember(given: Work, r: int, m: int, before: int?, promotable: bool): Work
   }
 }
 
-/// A member of a group runs with the one before it.
+/// The implicit colocation of a group member with the previous member.
 fn withNext(
   work: Work,
   m: int,
   before: int
 ): Pull = together("it stays with its group", m, before) with { explicit: false, influence: work.resources[m].critical }
 
-/// One after the other; down in the opposite order.
+/// Orders member `m` after the previous member `b` for start and promote, and before it for stop and demote.
 fn behind(given: Work, b: int, m: int, promotable: bool): Work {
   var work = orderTasks(given, b, Start, m, Start, { Implies, Blocks })
   work := orderTasks(work, m, Stop, b, Stop, { After, Restarts })
@@ -133,6 +138,7 @@ fn behind(given: Work, b: int, m: int, promotable: bool): Work {
   return orderTasks(work, m, Demote, b, Demote, { After })
 }
 
+/// Orders a clone's pseudo-actions, and the actions of its instances between them.
 fn ofClone(given: Work, r: int): Work {
   var work = orderTasks(given, r, Stopped, r, Start, { After })
   work := orderTasks(work, r, Start, r, Running, { Blocks })
@@ -160,7 +166,7 @@ fn ofClone(given: Work, r: int): Work {
   return if promotable then ofPromotable(work, r) else work
 }
 
-/// Down before up.
+/// Orders the pseudo-actions of a promotable clone or bundle: demotion precedes start, and promotion comes last.
 fn turned(given: Work, r: int): Work {
   var work = orderTasks(given, r, Stopped, r, Promote, { After })
   work := orderTasks(work, r, Demoted, r, Start, { After })
@@ -178,6 +184,7 @@ fn ofBundle(given: Work, r: int): Work {
   }
 }
 
+/// Orders a replica's container between the bundle's pseudo-actions, and orders and colocates its IP address with it.
 fn ofReplica(given: Work, r: int, p: Replica): Work {
   let container = p.container
   var work = orderTasks(within(given, container), r, Start, container, Start, { Blocks, ShowsFirst })
@@ -202,6 +209,7 @@ fn ofReplica(given: Work, r: int, p: Replica): Work {
   }
 }
 
+/// Orders the pseudo-actions of a bundle's inner clone between those of the bundle.
 fn aroundClone(given: Work, r: int, clone: int): Work {
   var work = orderTasks(given, r, Start, clone, Start, { ShowsFirst })
   work := orderTasks(work, clone, Running, r, Running, { ShowsNext })
@@ -215,6 +223,8 @@ fn aroundClone(given: Work, r: int, clone: int): Work {
   return orderTasks(work, clone, Promoted, r, Promoted, { ShowsNext })
 }
 
+/// Orders the promotions and demotions of instances between the clone's pseudo-actions, and in sequence if the clone is
+/// `ordered`.
 fn ofPromotable(given: Work, r: int): Work {
   var work = turned(given, r)
   var before: int? = None

@@ -1,4 +1,5 @@
-/// Location constraints: what they say of each node, and to whom.
+/// Turns location constraints and stickiness into node scores. This implements "Deciding Which Nodes a Resource Can Run On" in
+/// Pacemaker Explained, with location rules, resource-discovery and resource-stickiness.
 
 use policy/cib: Location
 use policy/preferences: preferOne
@@ -7,6 +8,7 @@ use policy/resources: colocated
 use policy/state: Discovery, Resource, Spot, Work, promoted, stopped, unknown
 use policy/values: holdsOn
 
+/// Evaluates a location constraint on every node, and records it as a `Spot`. `withLocations` applies the scores later.
 fn withLocation(given: Work, l: Location): Work {
   let scores: list<int?> = [
     if holdsOn(l.rule, h.attributes)
@@ -23,7 +25,7 @@ fn withLocation(given: Work, l: Location): Work {
   let spot = Spot(
     name: l.name,
     resource: l.resource,
-    // Who is started may be promoted, too.
+    // A constraint for the Started or Unpromoted role applies to every role.
     role: if l.role == stopped or l.role == promoted then l.role else unknown,
     scores: scores,
     discovery: if l.discovery == "never" then Never else if l.discovery == "exclusive" then Exclusive else Always
@@ -35,14 +37,15 @@ fn withLocation(given: Work, l: Location): Work {
   return work
 }
 
-/// All locations, the last first.
+/// Applies all location constraints, in reverse order of creation.
 fn withLocations(given: Work): Work {
   var work = given
   for l in reverse(work.locations) { work := applied(work, l.resource, l, true) }
   return work
 }
 
-/// Members of a group follow the first, so the others only learn where they may run.
+/// Applies a location to a resource and its members. Without `addScores` it only allows the nodes. That is the case for the later
+/// members of a colocated group, which follow the first.
 fn applied(given: Work, r: int, l: Spot, counts: bool): Work {
   var work = speaks(given, r, l, counts)
   let resource = work.resources[r]
@@ -55,7 +58,8 @@ fn applied(given: Work, r: int, l: Spot, counts: bool): Work {
   return work
 }
 
-/// Instances that were alike stay so, and share their scores: a clone on many nodes has as many instances.
+/// Applies a location to the instances of a clone. As an optimisation for large clones, an instance in the same state as an
+/// earlier one copies its result, unless that involved a logged score change.
 fn onInstances(given: Work, members: list<int>, l: Spot, counts: bool): Work {
   var work = given
   var model: int? = None
@@ -79,6 +83,7 @@ fn onInstances(given: Work, members: list<int>, l: Spot, counts: bool): Work {
   return work
 }
 
+/// Whether a location would have the same effect on two resources.
 fn isAlike(
   one: Resource,
   other: Resource
@@ -88,7 +93,7 @@ fn isAlike(
     and one.discovery == other.discovery
     and one.scores == other.scores
 
-/// It is for the containers, with their addresses; what it says of roles is for what runs inside.
+/// Applies a location to a bundle's containers and IP addresses. One for the promoted role also applies to the inner clone.
 fn onBundle(given: Work, bundle: int, l: Spot): Work {
   var work = given
   for p in work.resources[bundle].replicas {
@@ -104,12 +109,13 @@ fn onBundle(given: Work, bundle: int, l: Spot): Work {
   }
 }
 
+/// Applies a location to one resource, if the role matches: allows the nodes, adds the scores and sets the discovery mode.
 fn speaks(given: Work, r: int, l: Spot, counts: bool): Work {
   if l.role != unknown and l.role != given.resources[r].next { return given }
   var work = given
   let resource = given.resources[r]
   let hosts = [h for h in indices(l.scores) where l.scores[h] != None]
-  // In one write each: a clone on many nodes has as many instances.
+  // Allow all new nodes in one write, because this runs for every instance of a large clone.
   if exists h in hosts: resource.scores[h] == None {
     work.resources[r].scores := [
       if resource.scores[h] == None and l.scores[h] != None then Some(0) else resource.scores[h]
@@ -127,13 +133,14 @@ fn speaks(given: Work, r: int, l: Spot, counts: bool): Work {
   return work
 }
 
+/// The precedence of discovery modes: the highest wins.
 fn rank(d: Discovery): int = match d {
   Always => 0
   Never => 1
   Exclusive => 2
 }
 
-/// Where it runs, a managed resource would like to stay.
+/// Adds resource-stickiness to the current node of each managed primitive that is active on exactly one node.
 fn withStickiness(given: Work): Work {
   var work = given
   for r in indices(work.resources) {

@@ -1,4 +1,5 @@
-/// Shutdown locks: what ran on a node that was shut down waits for it, instead of moving.
+/// Shutdown locks: a resource that was active on a node that shut down cleanly stays stopped until the node returns, instead of
+/// moving. This implements shutdown-lock and shutdown-lock-limit.
 
 use policy/actions: act, plain
 use policy/preferences: preferOne
@@ -7,6 +8,7 @@ use policy/scores: infinity
 use policy/state: Work
 use policy/values: word
 
+/// Applies locks to primitives, except clone instances, parts of bundles, fence devices and connection resources.
 fn withLocks(given: Work): Work {
   var work = given
   match work.options.shutdownLock {
@@ -24,7 +26,8 @@ fn withLocks(given: Work): Work {
   return work
 }
 
-/// A lock that was recorded ends when its time is over, or when the resource runs again.
+/// Locks a resource to the node of its recorded lock, or to its current node if that is shutting down. A recorded lock is cleared
+/// when `lockLimit` seconds have passed or the resource is active again.
 fn withLock(work: Work, r: int, patience: int): Work {
   let resource = work.resources[r]
   let since = numberOf(get(resource.meta, "#locked-since")) ?? 0
@@ -46,6 +49,7 @@ fn withLock(work: Work, r: int, patience: int): Work {
   }
 }
 
+/// Bans a resource from all nodes except the one it is locked to.
 fn locked(given: Work, r: int, there: int): Work {
   var work = given
   work.resources[r].lock := Some(there)

@@ -1,4 +1,5 @@
-/// Where a resource is after a migration, finished or not.
+/// Determines from history where a resource is active after a live migration that is complete, partial, dangling or failed
+/// ("Migrating Resources" in Pacemaker Explained). `runsOn` also applies the meta-attribute multiple-active.
 
 use policy/cib: Outcome
 use policy/failures: recorded
@@ -12,7 +13,7 @@ fn hostNamed(
   name: text?
 ): int? = first([h for h in indices(work.hosts) where Some(work.hosts[h].name) == name])
 
-/// Whether `a` happened after `b`: on one node by their numbers, otherwise by the clock.
+/// Whether `a` happened after `b`: by call ID on the same node, and otherwise by timestamp. A pending operation is the newest.
 fn newer(a: Outcome, b: Outcome, together: bool): bool {
   if a.call < 0 and b.call < 0 { return false }
   if together and a.call >= 0 and b.call >= 0 and a.call != b.call { return a.call > b.call }
@@ -20,6 +21,7 @@ fn newer(a: Outcome, b: Outcome, together: bool): bool {
   return a.call < 0
 }
 
+/// Whether node `h` has a start, stop or migration that is newer than the operation `than` of node `from`.
 fn movedAfter(
   work: Work,
   r: int,
@@ -32,6 +34,7 @@ fn movedAfter(
       and (o.task == "start" or o.task == "stop" or o.task == "migrate_to" or o.task == "migrate_from")
       and newer(o, than, h == from)
 
+/// Whether a monitor on `h` found the resource stopped after the operation `than` of node `from`.
 fn stoppedAfter(
   work: Work,
   r: int,
@@ -41,7 +44,9 @@ fn stoppedAfter(
 ): bool =
   exists o in recorded(work, r, h): o.task == "monitor" and o.code == 7 and o.status == 0 and newer(o, than, h == from)
 
-/// migrate_to succeeded on `h`: what became of migrate_from?
+/// Interprets a successful migrate_to on `h`, unless newer operations supersede it. If migrate_from succeeded, the migration is
+/// dangling: the source must still be stopped. If it is pending or absent, the migration is partial. If it failed, the resource
+/// may be active on both nodes.
 fn migrated(given: Work, r: int, h: int, o: Outcome): Work {
   var work = given
   let target = hostNamed(work, o.target)
@@ -77,6 +82,7 @@ fn migrated(given: Work, r: int, h: int, o: Outcome): Work {
   return if movedOn then work else lost(work, r)
 }
 
+/// Marks a resource as failed and unmigratable, so that it is recovered by a stop and a start.
 fn lost(given: Work, r: int): Work {
   var work = given
   work.resources[r].failed := true
@@ -85,7 +91,8 @@ fn lost(given: Work, r: int): Work {
   return work
 }
 
-/// A migration failed, on either side: the resource may be on the other one.
+/// Interprets a failed migrate_to or migrate_from on `h`. The resource counts as active on the other node too, if that is online
+/// and has history for it, none of it newer.
 fn leftOver(given: Work, r: int, h: int, o: Outcome): Work {
   var work = given
   let target = o.task == "migrate_to"
@@ -116,7 +123,7 @@ fn leftOver(given: Work, r: int, h: int, o: Outcome): Work {
   return work
 }
 
-/// It runs there, and so do its parents.
+/// Records that a resource and its ancestors are active on a node. A primitive on a node in maintenance becomes unmanaged.
 fn runsOn(given: Work, r: int, h: int): Work {
   if h in given.resources[r].active { return given }
   var work = given
@@ -143,6 +150,7 @@ fn runsOn(given: Work, r: int, h: int): Work {
   }
 }
 
+/// Whether a resource is active on several nodes. Unless it requires fencing, only clean online nodes count.
 fn severally(work: Work, resource: Resource): bool {
   let counted = [
     h
@@ -152,7 +160,7 @@ fn severally(work: Work, resource: Resource): bool {
   return size(counted) > 1
 }
 
-/// It runs on several nodes; multiple-active says what to do.
+/// Applies multiple-active=stop_only or block. moves.mu handles the values that restart the resource.
 fn tooOften(given: Work, r: int): Work {
   var work = given
   let policy = get(work.resources[r].meta, "multiple-active")

@@ -1,4 +1,6 @@
-/// What a primitive has to do to get from where it is to where it is assigned, and into its role there.
+/// Schedules the actions that take a primitive from its current node and role to its assigned node and next role: demote, stop,
+/// start, promote, or a live migration. This implements allow-migrate, and the values stop_start and stop_unexpected of
+/// multiple-active.
 
 use policy/actions: act, because, orderTasks, plain, those
 use policy/recurring: withRecurring
@@ -6,6 +8,7 @@ use policy/state: Work, current, promoted, started, stopped, unknown, unpromoted
 use policy/unfencing: afterUnfencing, beforeUnfencing
 use policy/values: Value, word
 
+/// Schedules all actions of a primitive: stops for dangling migrations, a restart, role changes, monitors and a migration.
 fn withMoves(given: Work, r: int): Work {
   var work = given
   if work.resources[r].next == unknown {
@@ -23,7 +26,7 @@ fn withMoves(given: Work, r: int): Work {
   let clean = [h for h in resource.active where work.hosts[h].online and not work.hosts[h].unclean]
   let many = if resource.needs == Fencing then size(resource.active) > 1 else size(clean) > 1
   var restarts = moves
-  // Of several that run, the one that is where it should be may be left alone.
+  // With multiple-active=stop_unexpected, the copy on the assigned node keeps running.
   let spared =
     if many
       and resource.migration == None
@@ -70,6 +73,7 @@ fn withMoves(given: Work, r: int): Work {
   return if migrates then migrate(work, r, now ?? 0) else work
 }
 
+/// Whether multiple-active asks for a restart.
 fn again(meta: map<text, Value>): bool {
   let policy = word(meta, "multiple-active", "stop_start")
   return policy == "stop_start" or policy == "stop_unexpected"
@@ -89,7 +93,8 @@ fn mayMigrate(work: Work, r: int, from: int): bool {
       }
 }
 
-/// Down to a stop, and up to the same role again; optional unless something asks for it.
+/// Schedules a restart: down to Stopped and back to the current role. Its actions are optional unless `required`, so that
+/// orderings can require them later. `promotes` requires only the promotion. Nothing is stopped on the node `spared`.
 fn restarted(given: Work, r: int, required: bool, promotes: bool, spared: int?): Work {
   let resource = given.resources[r]
   var work = given
@@ -97,7 +102,7 @@ fn restarted(given: Work, r: int, required: bool, promotes: bool, spared: int?):
   if resource.role > stopped { work := stop(work, r, not required, spared) }
   if resource.role > resource.next or resource.role <= stopped or resource.blocked { return work }
   work := start(work, r, not required)
-  // A start without quorum may have lowered the next role.
+  // Creating the start may have lowered the next role, under no-quorum-policy=demote.
   if resource.role == promoted and work.resources[r].next == promoted {
     work := promote(work, r, not (required or promotes))
   }
@@ -108,7 +113,7 @@ fn restarted(given: Work, r: int, required: bool, promotes: bool, spared: int?):
   return work
 }
 
-/// From its role to the next.
+/// Schedules the required actions that lead from the current role to the next.
 fn changed(given: Work, r: int): Work {
   let resource = given.resources[r]
   let from = max(stopped, resource.role)
@@ -126,11 +131,13 @@ fn changed(given: Work, r: int): Work {
   return if from == started and next == unpromoted then given else stopFor(given, r, next)
 }
 
+/// Schedules a stop, followed by a start if the next role is Started.
 fn stopFor(given: Work, r: int, next: int): Work {
   let down = stop(given, r, false, None)
   return if next == started then start(down, r, false) else down
 }
 
+/// Schedules a stop on every active node, except `spared` and the target of a partial migration that continues.
 fn stop(given: Work, r: int, optional: bool, spared: int?): Work {
   var work = given
   let resource = work.resources[r]
@@ -152,6 +159,7 @@ fn stop(given: Work, r: int, optional: bool, spared: int?): Work {
   return work
 }
 
+/// Schedules a start on the assigned node. An unrunnable start is not made required.
 fn start(given: Work, r: int, optional: bool): Work {
   let made = act(given, r, plain(Start), given.resources[r].place, true)
   var work = afterUnfencing(made.work, r, made.action, Implies)
@@ -169,7 +177,7 @@ fn demote(given: Work, r: int, optional: bool, spared: int?): Work {
   return work
 }
 
-/// Who cannot start there cannot be promoted.
+/// Schedules a promotion, unless the start on that node is unrunnable; existing promotions then become unrunnable too.
 fn promote(given: Work, r: int, optional: bool): Work {
   let place = given.resources[r].place
   let starts = if place == None then [] else those(given, r, plain(Start), place)
@@ -181,7 +189,7 @@ fn promote(given: Work, r: int, optional: bool): Work {
   return work
 }
 
-/// A start and a stop that are parts of a migration.
+/// Schedules a live migration: migrate_to (unless it has already run), migrate_from, a stop on the source and a pseudo start.
 fn migrate(given: Work, r: int, from: int): Work {
   let place = given.resources[r].place
   let begun = given.resources[r].migration != None

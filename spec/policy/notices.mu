@@ -1,10 +1,12 @@
-/// Notifications: instances of a clone hear of what the others are about to do, and of what they did.
+/// Schedules clone notifications: instances are notified before and after any instance is started, stopped, promoted or demoted.
+/// This implements the clone option `notify` ("Clone Notifications" in Pacemaker's manuals).
 
 use policy/actions: act, latest, those, tie
 use policy/replicas: cloneIn
 use policy/scores: infinity
 use policy/state: Key, Task, Work, stopped, topOf
 
+/// The key of a notification action. `moment` is pre, confirmed-pre, post or confirmed-post.
 fn notice(
   task: Task,
   moment: text
@@ -15,7 +17,7 @@ fn notice(
   moment: moment
 )
 
-/// What a task is called once it is done.
+/// The pseudo-action that marks the completion of a task, such as `Running` for `Start`.
 fn over(task: Task): Task = match task {
   Start => Running
   Stop => Stopped
@@ -24,6 +26,7 @@ fn over(task: Task): Task = match task {
   _ => task
 }
 
+/// Creates a notification pseudo-action, which is optional if the action `trigger` is.
 fn pseudo(given: Work, r: int, key: Key, of: int): Work {
   let made = act(given, r, key, None, given.actions[of].optional)
   var work = made.work
@@ -34,7 +37,7 @@ fn pseudo(given: Work, r: int, key: Key, of: int): Work {
 
 fn find(work: Work, r: int, key: Key): int? = first(those(work, r, key, None))
 
-/// Around what a clone does: pre, confirmed-pre, the actions, post, confirmed-post.
+/// Creates and orders the pseudo-actions around a clone's task: pre, confirmed-pre, `begin`, and `end`, post, confirmed-post.
 fn announced(given: Work, r: int, task: Task, begin: int?, end: int?): Work {
   var work = given
   match begin {
@@ -67,7 +70,7 @@ fn announced(given: Work, r: int, task: Task, begin: int?, end: int?): Work {
   return work
 }
 
-/// All have heard of one thing before the next is announced.
+/// Orders the confirmed-post notification of one task before the pre notification of the next.
 fn betweenNotices(
   work: Work,
   r: int,
@@ -81,16 +84,16 @@ fn betweenNotices(
   None => work
 }
 
-/// All instances hear of a stop that follows from fencing.
+/// Notifies the clone's instances after fencing has implied the stop of `r`.
 fn toldOfFencing(given: Work, r: int, fencing: int): Work {
   var work = announced(given, r, Stop, None, Some(fencing))
   for one in leaves(work, topOf(work, r)) { work := hears(work, r, one, Stop, Fence) }
   return work
 }
 
-// ---------------------------------------------------------------- once all is settled
+// ---------------------------------------------------------------- after orderings have settled
 
-/// The notifications themselves, to each instance that can hear.
+/// Schedules the notify actions of the instances of every clone with notify=true.
 fn withNotices(given: Work): Work {
   var work = given
   for top in work.top {
@@ -105,6 +108,7 @@ fn withNotices(given: Work): Work {
   return work
 }
 
+/// The primitives within a resource.
 fn leaves(work: Work, r: int): list<int> {
   if work.resources[r].members == [] { return [r] }
   var all: list<int> = []
@@ -112,7 +116,7 @@ fn leaves(work: Work, r: int): list<int> {
   return all
 }
 
-/// Instances that will do this; who stops on a lost node counts, too.
+/// Whether a resource will perform a task. A stop on an unclean node counts although it is unrunnable.
 fn doing(work: Work, r: int, task: Task): bool = exists a in work.acts[r]: does(work, a, task)
 
 fn does(work: Work, a: int, task: Task): bool {
@@ -126,7 +130,7 @@ fn does(work: Work, a: int, task: Task): bool {
       }
 }
 
-/// What is announced happens; what cannot happen is not announced.
+/// Makes the notification pseudo-actions of a clone's `event` required or unrunnable if the event is.
 fn asEvent(given: Work, clone: int, event: Task, about: Task, moment: text): Work {
   var work = given
   match latest(given, clone, event, None) {
@@ -146,6 +150,7 @@ fn asEvent(given: Work, clone: int, event: Task, about: Task, moment: text): Wor
   return work
 }
 
+/// Schedules the notifications of one task of a clone. They are required if any instance performs the task.
 fn told(given: Work, clone: int, task: Task, begin: Task?, end: Task): Work {
   var work = asEvent(asEvent(given, clone, task, task, "pre"), clone, end, end, "post")
   let all = leaves(work, clone)
@@ -163,13 +168,15 @@ fn told(given: Work, clone: int, task: Task, begin: Task?, end: Task): Work {
       }
     }
   }
-  // A stop may follow from fencing alone.
+  // Fencing can imply a stop even if no instance has a required stop action.
   if some or task == Stop {
     for r in all { work := hears(work, clone, r, task, end) }
   }
   return work
 }
 
+/// Schedules the notifications of one primitive: on its active nodes for stop and demote, and otherwise on its assigned node. An
+/// instance that stops gets no post-stop notification.
 fn hears(given: Work, clone: int, r: int, task: Task, end: Task): Work {
   var work = given
   let resource = work.resources[r]
@@ -199,7 +206,7 @@ fn hears(given: Work, clone: int, r: int, task: Task, end: Task): Work {
   }
 }
 
-/// Nobody can be told on a node that cannot be connected to.
+/// Whether `r` is to start on a remote or guest node whose connection cannot start, so that it cannot be notified.
 fn blockedByConnection(work: Work, r: int, h: int): bool = match work.hosts[h].connection {
   Some(c) where latest(work, r, Start, None) != None => match latest(work, c, Start, None) {
     Some(a) => not work.actions[a].runnable
@@ -208,7 +215,7 @@ fn blockedByConnection(work: Work, r: int, h: int): bool = match work.hosts[h].c
   _ => false
 }
 
-/// Who starts hears only of what was done.
+/// Schedules the notifications of a start or promotion. An instance that is itself starting gets no pre-start notification.
 fn comes(given: Work, clone: int, r: int, h: int, task: Task, end: Task): Work {
   let here = match latest(given, r, Start, None) {
     Some(a) => given.actions[a].optional
@@ -221,6 +228,8 @@ fn comes(given: Work, clone: int, r: int, h: int, task: Task, end: Task): Work {
   return hear(before, clone, r, h, task, notice(end, "post"), notice(end, "confirmed-post"))
 }
 
+/// Schedules one notify action on `h`, between the pseudo-actions `triggerKey` and `confirmKey`. Recurring monitors wait for the
+/// confirmation of a post notification.
 fn hear(given: Work, clone: int, r: int, h: int, task: Task, said: Key, heard: Key): Work {
   let a = find(given, clone, said) ?? -1
   let b = find(given, clone, heard) ?? -1

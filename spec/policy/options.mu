@@ -1,4 +1,5 @@
-/// Cluster options, with their defaults; some have an older name, too.
+/// Reads the cluster options, with their defaults ("Cluster Options" in Pacemaker Explained). Where Pacemaker has renamed an
+/// option, the new name takes precedence over the old one.
 
 use policy/cib: Cib
 use policy/state: Options, Placement, Policy
@@ -32,7 +33,7 @@ fn optionsOf(cib: Cib): Options {
   )
 }
 
-/// Fencing is on, and nothing can do it: then nothing is touched.
+/// Whether fencing is enabled without any fence device. All resources are then unmanaged.
 fn unarmed(options: Options): bool = options.fencing and not options.devices
 
 fn placementOf(name: text): Placement = match name {
@@ -42,7 +43,8 @@ fn placementOf(name: text): Placement = match name {
   _ => ByScore
 }
 
-/// Nodes without quorum fence each other only if they are told to, or once had it.
+/// Parses no-quorum-policy. The value fence falls back to stop unless fencing is enabled and the partition has quorum or
+/// no-quorum-panic is set.
 fn policyOf(cib: Cib, name: text, fencing: bool): Policy {
   if name == "ignore" { return Ignore }
   if name == "freeze" { return Freeze }
@@ -50,7 +52,7 @@ fn policyOf(cib: Cib, name: text, fencing: bool): Policy {
   return if (name == "fence" or name == "suicide") and fencing and (cib.panics or cib.quorate) then FenceAll else Halt
 }
 
-/// It is enough that one device provides unfencing, or that one resource asks for it.
+/// Whether any resource, or rsc_defaults, provides or requires unfencing.
 fn unfences(cib: Cib): bool = namesUnfencing(cib.resourceDefaults) or exists r in cib.resources: namesUnfencing(r.meta)
 
 fn namesUnfencing(

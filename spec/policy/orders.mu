@@ -1,4 +1,5 @@
-/// Order constraints.
+/// Turns ordering constraints into orderings with flags (`Bond`s). This implements "Specifying the Order in which Resources
+/// Should Start/Stop" in Pacemaker Explained: `kind`, `symmetrical`, `require-all` and the clone option clone-min.
 
 use policy/actions: eventOn, order, orderTasks, plain, withAction
 use policy/cib: Among, Order
@@ -20,7 +21,7 @@ fn inverse(task: Task): Task = match task {
   _ => Promote
 }
 
-/// Unless it says otherwise, an order holds the other way round when things go down.
+/// Adds an ordering constraint, and its inverse if it is symmetrical.
 fn withOrder(given: Work, o: Order): Work {
   let first = taskOf(o.firstTask)
   let next = taskOf(o.nextTask)
@@ -38,6 +39,7 @@ fn withOrder(given: Work, o: Order): Work {
   return orderTasks(up, o.next, inverse(next), o.first, inverse(first), backwards(o))
 }
 
+/// Adds the ordering between two members of adjacent resource sets, and its inverse.
 fn withOrderAmong(given: Work, among: Among): Work {
   let o = among.order
   let first = taskOf(o.firstTask)
@@ -54,7 +56,8 @@ fn withOrderAmong(given: Work, among: Among): Work {
   )
 }
 
-/// What stops is waited for in whole, whatever the set says.
+/// Adds one direction of an ordering between sets. `name` is the ID of a set with require-all=false, of which one member
+/// suffices. That applies only to start and promote, not to stop and demote.
 fn oneOfSet(
   work: Work,
   name: text?,
@@ -71,6 +74,7 @@ fn oneOfSet(
 
 fn rises(task: Task): bool = task == Start or task == Promote
 
+/// The flags of the ordering as configured.
 fn forwards(o: Order): set<Bond> = match o.strength {
   Mandatory =>
     if not o.symmetrical ?? true then { After, OneWay }
@@ -80,6 +84,7 @@ fn forwards(o: Order): set<Bond> = match o.strength {
   Serialize => { Serial }
 }
 
+/// The flags of the inverse ordering; none if it is asymmetric or of kind Serialize.
 fn backwards(
   o: Order
 ): set<Bond> =
@@ -87,13 +92,14 @@ fn backwards(
   else if o.strength == Mandatory then { After, Implied }
   else { After }
 
+/// The number of instances of the `first` clone that must be runnable, or 0 for an ordinary ordering.
 fn leastOf(work: Work, o: Order): int {
   let resource = work.resources[o.first]
   if resource.sort != Clone { return 0 }
   return score(resource.meta, "clone-min", if o.requireAll then 0 else 1)
 }
 
-/// An event for when so many of these are there.
+/// Orders `next` after a pseudo-action that is runnable if at least `least` of `firsts` are.
 fn enough(given: Work, key: Key, least: int, firsts: list<End>, next: End, bonds: set<Bond>): Work {
   let a = eventOn(given, key, None) ?? size(given.actions)
   var work = if a < size(given.actions) then given else withAction(given, None, key, None, true)

@@ -1,4 +1,5 @@
-/// What a recorded action says of its resource: its role, and what is to be done if the action failed.
+/// Interprets one entry of operation history: the role that it implies, and the recovery that a failure requires. This implements
+/// Pacemaker's handling of OCF exit codes (soft, hard and fatal errors), on-fail and failure-timeout.
 
 use policy/actions: act, plain
 use policy/cib: Outcome
@@ -9,9 +10,12 @@ use policy/remotes: mayFence
 use policy/scores: infinity
 use policy/state: Work, promoted, started, stopped, topOf, unknown, unpromoted
 
-/// A resource on a node while its history is read. `remedy` is what the worst failure so far asks for.
+/// The state while the history of resource `r` on node `h` is replayed. `remedy` is the most severe outstanding on-fail (see
+/// failures.mu), and `failure` is the last failed operation.
 type Reading = { work: Work, r: int, h: int, remedy: text, failure: Outcome? }
 
+/// Execution statuses (op-status). `absent` is "not installed". The code also uses 1 (cancelled), 3 (not supported), 4 (error),
+/// 10 (no fence device) and 11 (no secrets).
 const pending: int = -1
 const done: int = 0
 const hard: int = 5
@@ -19,6 +23,8 @@ const fatal: int = 6
 const absent: int = 7
 const unconnected: int = 8
 
+/// OCF exit codes. The code also uses 2 (invalid parameter), 3 (unimplemented), 4 (insufficient privileges) and 6 (not
+/// configured).
 const ok: int = 0
 const notInstalled: int = 5
 const notRunning: int = 7
@@ -27,7 +33,8 @@ const failedPromoted: int = 9
 
 fn isProbe(o: Outcome): bool = o.task == "monitor" and o.interval == 0
 
-/// A probe that cannot even run says that nothing does; but in a bundle it has to.
+/// Whether an entry is a masked probe failure: the agent is not installed or a parameter is invalid, so the resource counts as
+/// stopped. Failures in bundles are never masked.
 fn masked(
   given: Reading,
   o: Outcome
@@ -36,9 +43,10 @@ fn masked(
     and isProbe(o)
     and (o.code == notInstalled or o.code == 2 or o.status == absent)
 
-/// Agents may say that a resource works, but not well.
+/// Maps the degraded exit codes, 190 and 191, to the corresponding successes.
 fn effective(code: int): int = if code == 190 then ok else if code == 191 then runsPromoted else code
 
+/// Applies one history entry. Cancelled operations are skipped, and so are most expired failures.
 fn read(given: Reading, o: Outcome): Reading {
   if o.status < pending or o.status == 1 or not matters(o.task) { return given }
   let age = ageOf(given, o)
@@ -57,6 +65,7 @@ fn read(given: Reading, o: Outcome): Reading {
   }
 }
 
+/// Whether a task can affect the state of a resource.
 fn matters(
   task: text
 ): bool =
@@ -70,10 +79,11 @@ fn matters(
 
 fn isSuccess(code: int): bool = code == ok or code == notRunning or code == runsPromoted
 
-/// `over`: it is so old that it does not count; `clears`: the failures that were counted are to be forgotten.
+/// `over`: the entry has expired. `clears`: the resource's fail count on the node is to be cleared.
 type Age = { over: bool, clears: bool }
 
-/// Only failures expire, and only all at once.
+/// Applies failure-timeout to an entry. It expires only once the whole fail count has. With fencing and a reconnect_interval, a
+/// connection's recurring monitor does not expire until its node has been fenced.
 fn ageOf(given: Reading, o: Outcome): Age {
   if o.status == absent { return Age(over: false, clears: false) }
   let timeout = timeoutOf(given.work, given.r)
@@ -93,7 +103,7 @@ fn ageOf(given: Reading, o: Outcome): Age {
   return Age(over: over, clears: if over then all > 0 or o.latest and resource.pause > 0 else isStale(given, o))
 }
 
-/// The last failure says little of parameters that have changed since.
+/// Whether the last failure is a start or monitor whose parameters have since changed.
 fn isStale(
   given: Reading,
   o: Outcome
@@ -110,9 +120,10 @@ fn withRole(given: Reading, role: int): Reading {
   return given with { work: work }
 }
 
+/// The resource to ban after a failure: the whole clone for an anonymous instance, and otherwise `r` itself.
 fn isAnonymousTop(work: Work, r: int): int = if work.resources[r].unique then r else topOf(work, r)
 
-/// Active, in the lowest role that its clone knows.
+/// Sets the role to Unpromoted in a promotable clone, and otherwise to Started.
 fn running(
   given: Reading
 ): Reading = withRole(
@@ -120,9 +131,10 @@ fn running(
   if given.work.resources[topOf(given.work, given.r)].promotable then unpromoted else started
 )
 
+/// An entry's status and exit code after remapping.
 type Meaning = { reading: Reading, status: int, code: int }
 
-/// What an exit code means, whatever the status says.
+/// Remaps the status of an entry by its exit code, to success or a soft, hard or fatal error. Some codes also set the role.
 fn meaning(given: Reading, o: Outcome, over: bool): Meaning {
   if masked(given, o) { return Meaning(reading: given, status: done, code: notRunning) }
   let code = effective(o.code)
@@ -153,7 +165,7 @@ fn meaning(given: Reading, o: Outcome, over: bool): Meaning {
   return Meaning(reading: given, status: 4, code: code)
 }
 
-/// It does not run, as it should be; whatever went wrong before is over.
+/// Records that the resource is cleanly stopped, which cancels any outstanding recovery.
 fn atRest(given: Reading): Reading {
   var work = given.work
   work.resources[given.r].role := stopped
@@ -161,7 +173,7 @@ fn atRest(given: Reading): Reading {
   return given with { work: work, remedy: "ignore" }
 }
 
-/// A stop that cannot work leaves a resource in an unknown state; only fencing could mend that.
+/// Blocks a resource whose stop failed with a hard error, if its node cannot be fenced.
 fn held(given: Reading, o: Outcome): Reading {
   if o.task != "stop" or mayFence(given.work, given.h) { return given }
   var work = given.work
@@ -170,6 +182,7 @@ fn held(given: Reading, o: Outcome): Reading {
   return given with { work: work }
 }
 
+/// Applies a masked probe failure: the resource counts as stopped, and is banned from the node.
 fn withMasked(given: Reading, o: Outcome): Reading {
   let seen = succeeded(given, o, o.expected)
   return seen with {
@@ -177,7 +190,7 @@ fn withMasked(given: Reading, o: Outcome): Reading {
   }
 }
 
-/// An action that is under way.
+/// Applies a pending operation, unless a failure of the same operation is at least as recent.
 fn begun(given: Reading, o: Outcome): Reading {
   let newer = match given.failure {
     Some(f) => f.task == o.task and f.interval == o.interval and f.changed ?? 0 >= o.changed ?? 0
@@ -191,7 +204,7 @@ fn begun(given: Reading, o: Outcome): Reading {
   }
   if o.task == "promote" { reading := withRole(reading, promoted) }
   match hostNamed(given.work, o.target) {
-    // Nobody will tell how far it came.
+    // The source is unclean, so the migration's result will never be known: stop the resource on the target.
     Some(t) where o.task == "migrate_to"
       and given.work.hosts[given.h].unclean => reading.work :=
       act(reading.work, given.r, plain(Stop), Some(t), false).work
@@ -203,6 +216,7 @@ fn begun(given: Reading, o: Outcome): Reading {
   return reading
 }
 
+/// Applies a successful operation.
 fn succeeded(given: Reading, o: Outcome, code: int): Reading {
   if code == notInstalled or masked(given, o) { return withRole(given, stopped) }
   if code == notRunning { return forgiven(given) }
@@ -222,7 +236,7 @@ fn succeeded(given: Reading, o: Outcome, code: int): Reading {
   }
 }
 
-/// A success ends what an earlier failure asked for, unless that was meant to last.
+/// Cancels the recovery from an earlier failure after a success. The remedies stop, ban, standby and fence remain in force.
 fn forgiven(given: Reading): Reading {
   let remedy = given.remedy
   if remedy == "stop" or remedy == "ban" or remedy == "standby" or remedy == "fence" {
@@ -233,7 +247,7 @@ fn forgiven(given: Reading): Reading {
   return given with { work: work, remedy: "ignore" }
 }
 
-/// Who could not be reached is connected to again.
+/// Marks the managed connection of the node as failed, after an operation could not reach its executor.
 fn withoutConnection(given: Reading): Reading {
   var work = given.work
   match work.hosts[given.h].connection {
@@ -246,10 +260,12 @@ fn withoutConnection(given: Reading): Reading {
   return given with { work: work }
 }
 
+/// Applies a failed operation. With on-fail=ignore it counts as a success. A hard error bans the resource from the node, and a
+/// fatal error bans it from all nodes.
 fn failed(given: Reading, o: Outcome, status: int, code: int): Reading {
   if status == unconnected { return failed(withoutConnection(given), o, 4, code) }
   let remedy = remedyOf(given.work, given.r, o.task, o.interval)
-  // What cannot be stopped inside of a container ends with it.
+  // A failed stop inside a container counts as done, because the container is restarted.
   let ends = remedy == "container" and o.task == "stop"
   if (remedy == "ignore" or ends) and status != absent {
     var reading = succeeded(given, o, o.expected)
@@ -269,6 +285,8 @@ fn failed(given: Reading, o: Outcome, status: int, code: int): Reading {
   return reading
 }
 
+/// Records a failure and its remedy, and sets the current and next role accordingly. A failed stop bans the resource from the
+/// node.
 fn withFailure(given: Reading, o: Outcome, code: int, remedy: text): Reading {
   var reading = given with {
     failure: Some(o),

@@ -1,11 +1,12 @@
-/// Putting a resource on a node, and finding instances by where they are.
+/// Records and undoes the assignment of a resource to a node, with its use of capacity. It also finds the clone instance that
+/// shares a node with another resource, as `interleave` needs, and sorts nodes as placement-strategy prescribes.
 
 use policy/replicas: instancesIn, seat
 use policy/scores: infinity
 use policy/state: Host, Work, available, nextOf, placeOf, roleOf, stopped, unknown
 
-/// Puts a primitive there, or all members of a resource; unless it is forced to, only where it may run. Who finds no place is
-/// to stop, if that is final.
+/// Assigns a primitive, or all primitives of a resource, to a node. Unless `forced`, the node must be available (or a guest) and
+/// have a non-negative score. With `stopIfUnassigned`, a resource that gets no node is stopped.
 fn put(given: Work, r: int, host: int?, forced: bool, final: bool): Work {
   var work = given
   if work.resources[r].members != [] {
@@ -25,6 +26,7 @@ fn put(given: Work, r: int, host: int?, forced: bool, final: bool): Work {
   }
 }
 
+/// Records an assignment, and subtracts the resource's utilization from the node's capacity.
 fn loaded(given: Work, r: int, h: int): Work {
   var work = given
   work.resources[r].place := Some(h)
@@ -38,6 +40,7 @@ fn loaded(given: Work, r: int, h: int): Work {
   return work
 }
 
+/// Sets the next role to Stopped. Existing stops become required, and starts and recurring actions unrunnable.
 fn ending(given: Work, r: int): Work {
   var work = given
   work.resources[r].next := stopped
@@ -52,7 +55,7 @@ fn ending(given: Work, r: int): Work {
   return work
 }
 
-/// Takes a resource from its node.
+/// Undoes the assignment of a resource and its members.
 fn taken(given: Work, r: int): Work {
   var work = given
   for m in work.resources[r].members { work := taken(work, m) }
@@ -77,6 +80,7 @@ fn anyBlocked(
   r: int
 ): bool = work.resources[r].blocked or exists m in work.resources[r].members: anyBlocked(work, m)
 
+/// The single node of a resource: its current node if `useCurrent`, and otherwise its assigned node.
 fn wholePlace(work: Work, r: int, now: bool): int? = if now then placeNow(work, r) else placeOf(work, r)
 
 fn placeNow(work: Work, r: int): int? {
@@ -90,9 +94,10 @@ fn activeOn(work: Work, r: int): set<int> {
   return all
 }
 
-/// The instance of a clone that is where `r` is, or on the best node that it may run on; as things are now, or will be.
+/// The instance of a clone or bundle that shares a node with `r`. If `r` has no single node, its allowed nodes are tried, best
+/// first. `useCurrent` selects current nodes and roles instead of assigned ones.
 fn compatible(work: Work, r: int, clone: int, role: int, now: bool): int? {
-  // Others do not see what is inside of a container.
+  // For comparison with a bundle's containers, a bundle node stands for the node that runs its container.
   let outside = work.resources[clone].sort == Bundle
   let place = if outside then seat(work, wholePlace(work, r, now)) else wholePlace(work, r, now)
   if place != None { return instanceAt(work, clone, place ?? 0, role, now) }
@@ -106,6 +111,7 @@ fn compatible(work: Work, r: int, clone: int, role: int, now: bool): int? {
   return found
 }
 
+/// The first unblocked instance on node `h` that has the role; `unknown` matches any role.
 fn instanceAt(
   work: Work,
   clone: int,
@@ -122,7 +128,7 @@ fn instanceAt(
   ]
 )
 
-/// Nodes that somebody spoke of, the best first.
+/// The allowed nodes, best first.
 fn ranked(
   work: Work,
   scores: list<int?>
@@ -133,14 +139,14 @@ fn ranked(
   by if available(work.hosts[h]) then -(scores[h] ?? 0) else infinity, crowd(work, h), work.hosts[h].name
 ]
 
-/// Of nodes with the same score those come first that have more room, or fewer resources.
+/// The sort key for nodes with equal scores: more free capacity first (balanced only), then fewer resources (except minimal).
 fn crowd(work: Work, h: int): list<int> = match work.options.placement {
   Minimal => []
   Balanced => [size([o for o in work.hosts where roomier(o, work.hosts[h])]), work.hosts[h].load]
   _ => [work.hosts[h].load]
 }
 
-/// Whether one node has more left than another, of more things than it has less.
+/// Whether `one` has more free capacity than `other`, by a majority of the utilization attributes in which they differ.
 fn roomier(one: Host, other: Host): bool {
   var more = 0
   for what in keys(one.free) + keys(other.free) {

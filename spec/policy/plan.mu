@@ -1,4 +1,6 @@
-/// All actions of the cluster: of primitives, and the events of groups and clones.
+/// Schedules the actions of all resources after assignment. Primitives get theirs from moves.mu. Groups, clones and bundles get
+/// the pseudo-actions by which Pacemaker orders them as a whole: start, running, stop, stopped, and the same for promote and
+/// demote.
 
 use policy/actions: event
 use policy/moves: withMoves
@@ -60,7 +62,7 @@ fn ofBundle(given: Work, r: int): Work {
   return work
 }
 
-/// What its instances are going to do.
+/// A summary of the required actions of a collective's instances. `runs` means that one is currently active.
 type Doings = { starts: bool, stops: bool, restarts: bool, runs: bool, promotes: bool, demotes: bool }
 
 fn doings(work: Work, r: int): Doings {
@@ -90,6 +92,8 @@ fn doingsOf(work: Work, r: int): Doings {
   )
 }
 
+/// Creates the start and stop pseudo-actions of a clone or bundle, required if an instance starts or stops, and their
+/// notifications.
 fn ofClone(given: Work, r: int): Work {
   let d = doings(given, r)
   let start = event(given, r, Start, not d.starts, true)
@@ -109,6 +113,7 @@ fn ofClone(given: Work, r: int): Work {
   return if work.resources[r].promotable then ofPromotable(work, r, d) else work
 }
 
+/// Creates the promote and demote pseudo-actions and their notifications, and resets the instances' priorities.
 fn ofPromotable(given: Work, r: int, d: Doings): Work {
   let promote = event(given, r, Promote, not d.promotes, true)
   let promoted = event(promote.work, r, Promoted, not d.promotes, true)

@@ -1,9 +1,11 @@
-/// Who would like a resource on which node, and how much.
+/// Changes the node scores of resources, and logs each change with a reason so that a placement can be explained. Scores add up
+/// as "Scores" in Pacemaker Explained describes; -INFINITY is a ban.
 
 use policy/scores: infinity, plus
 use policy/state: Reason, Work
 
-/// Adds to the scores of a resource and its members, on one node or on all. Who may be nowhere is nowhere.
+/// Adds to the score of a resource and its members on one node, or on all with None. A ban from all nodes also clears its
+/// assigned node.
 fn prefer(given: Work, r: int, host: int?, amount: int, because: text): Work {
   var work = preferAll(given, r, host, amount, because)
   if host == None and amount <= -infinity { work.resources[r].place := None }
@@ -19,7 +21,8 @@ fn preferAll(given: Work, r: int, host: int?, amount: int, because: text): Work 
   return work
 }
 
-/// Of a node that nobody has spoken of, nothing is known but whether it is there.
+/// Adds to one resource's score on one node. A node that was not yet allowed starts at 0, or at -INFINITY if it is a bundle node
+/// or a cluster node that is offline or shutting down.
 fn preferOne(given: Work, r: int, h: int, amount: int, because: text): Work {
   var work = given
   let before = work.resources[r].scores[h]
@@ -36,10 +39,10 @@ fn preferOne(given: Work, r: int, h: int, amount: int, because: text): Work {
   return work
 }
 
-/// Nowhere at all, whatever was said of it before.
+/// Sets a resource's score to -INFINITY on all nodes.
 fn forbid(work: Work, r: int, because: text): Work = replaced(work, r, [Some(-infinity) for h in work.hosts], because)
 
-/// New scores on all nodes.
+/// Replaces all scores of a resource.
 fn replaced(given: Work, r: int, scores: list<int?>, because: text): Work {
   let old = given.resources[r].scores
   if old == scores { return given }
@@ -48,7 +51,7 @@ fn replaced(given: Work, r: int, scores: list<int?>, because: text): Work {
   return work
 }
 
-/// All that was said for and against a resource, node by node.
+/// All logged contributions to a resource's scores, in order.
 fn reasonsOf(work: Work, r: int): list<Reason> {
   var all: list<Reason> = []
   for shift in work.shifts {
@@ -68,4 +71,5 @@ fn reasonsOf(work: Work, r: int): list<Reason> {
   return all
 }
 
+/// The contribution that changed a score from `old` to `score`.
 fn gain(old: int, score: int): int = if abs(score) >= infinity then score else score - old

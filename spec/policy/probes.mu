@@ -1,4 +1,5 @@
-/// Probes: on each node somebody has to look whether a resource runs there, before it is started anywhere.
+/// Schedules probes: a one-time monitor on each online node where a resource's state is unknown, ordered before the resource's
+/// start. This implements enable-startup-probes, resource-discovery and the node attribute resource-discovery-enabled.
 
 use policy/actions: act, order, orderTasks, plain, those, tie
 use policy/contact: cutOff
@@ -10,6 +11,8 @@ use policy/state: Bond, Work, isOnRing, placeOf, stopped, topOf
 use policy/unfencing: afterUnfencing
 use policy/values: truth
 
+/// Schedules all probes, after restoring the instances of clones to their original order. An offline remote node with an
+/// unrecoverable connection is marked for fencing.
 fn withProbes(given: Work): Work {
   var work = given
   if not work.options.probes { return work }
@@ -31,7 +34,7 @@ fn withProbes(given: Work): Work {
   return work
 }
 
-/// Of an anonymous clone of primitives, the nodes where it is looked for and was. It saves a search of all instances for each node.
+/// The nodes on which an anonymous clone of primitives needs no further probe. This avoids searching all instances for each node.
 fn settledOn(work: Work, r: int): set<int> {
   let clone = work.resources[r]
   if clone.sort != Clone or clone.unique { return {} }
@@ -49,7 +52,8 @@ fn knownEverywhere(work: Work, r: int): bool = match work.resources[r].sort {
   _ => false
 }
 
-/// Nobody looks for anything on nodes beyond the ring that say so, if they can be fenced.
+/// Whether resource-discovery-enabled=false disables probes on a node. It applies to guests, and to remote nodes if fencing is
+/// enabled.
 fn spared(work: Work, h: int): bool {
   let host = work.hosts[h]
   return
@@ -58,10 +62,11 @@ fn spared(work: Work, h: int): bool {
       and not truth(host.attributes, "resource-discovery-enabled", true)
 }
 
+/// Schedules the probes of a resource and its members on one node.
 fn probe(given: Work, r: int, h: int): Work {
   let resource = given.resources[r]
   if resource.sort == Clone and resource.exclusive and get(resource.discovery, h) ?? Always != Exclusive {
-    // Its instances are not told of a node where nobody looks for them.
+    // With exclusive discovery, an unmarked node is removed from the clone's allowed nodes.
     var work = given
     work.resources[r].scores[h] := None
     return work
@@ -96,7 +101,7 @@ fn inBundle(given: Work, bundle: int, h: int): Work {
   return work
 }
 
-/// Where a node has room for one replica, nobody starts there before it is known that no other runs there.
+/// If only one replica may run per node, orders the probe of a container before the starts of the others on that node.
 fn apart(given: Work, bundle: int, container: int, h: int): Work {
   if perNode(given, bundle) > 1 or those(given, container, plain(Monitor), Some(h)) == [] {
     return given
@@ -110,7 +115,7 @@ fn apart(given: Work, bundle: int, container: int, h: int): Work {
   return work
 }
 
-/// It has to be known where a container is before anybody looks who is connected to it.
+/// Orders the probe of a replica's connection after the start of its container.
 fn afterContainer(given: Work, container: int, connection: int, h: int): Work {
   var work = given
   for a in those(
@@ -122,7 +127,7 @@ fn afterContainer(given: Work, container: int, connection: int, h: int): Work {
   return work
 }
 
-/// Of an anonymous clone one instance is enough: one that was looked for there, one that will be there, or the first.
+/// The one instance of an anonymous clone to probe on a node: one already probed there, one assigned there, or the first.
 fn anyInstance(work: Work, clone: int, h: int): int {
   let all = work.resources[clone].members
   let seen = first([i for i in all where probedOn(work, i, h)])
@@ -137,6 +142,7 @@ fn probedOn(
   if work.resources[r].members == [] then h in work.resources[r].probed
   else exists m in work.resources[r].members: probedOn(work, m, h)
 
+/// Whether a primitive needs no probe on a node, because its state is known, it cannot run there, or discovery is disabled.
 fn known(work: Work, r: int, h: int): bool {
   let resource = work.resources[r]
   let discovery = get(resource.discovery, h) ?? (if work.hosts[h].closed then Never else Always)
@@ -149,7 +155,8 @@ fn known(work: Work, r: int, h: int): bool {
     inside or resource.removed or h in resource.probed or discovery == Never or exclusive and discovery != Exclusive
 }
 
-/// In a guest that stops nothing runs any more, and in one that is stopped nothing does; it has to be known first that it is.
+/// Probes a primitive, unless the node is a guest that is stopped or will stop. The resource's start then waits for the
+/// container's probe or stop instead.
 fn probeIn(given: Work, r: int, h: int): Work = match containerOf(given, h) {
   None => probeOne(given, r, h)
   Some(c) =>
@@ -158,11 +165,13 @@ fn probeIn(given: Work, r: int, h: int): Work = match containerOf(given, h) {
     else probeOne(given, r, h)
 }
 
+/// Orders the start of `r` after the probe of a container whose state on its assigned node is unknown.
 fn behindProbe(work: Work, container: int, r: int): Work = match work.resources[container].place {
   Some(h) where h not in work.resources[container].probed => orderTasks(work, container, Monitor, r, Start, { After })
   _ => work
 }
 
+/// Whether the guest node `h` will stop in this transition, because it or its container `c` fails, stops or moves.
 fn ends(work: Work, c: int, h: int): bool {
   let container = work.resources[c]
   let moves = match container.place {
@@ -172,6 +181,8 @@ fn ends(work: Work, c: int, h: int): bool {
   return work.hosts[h].renewed or work.hosts[h].unclean or container.failed or container.next == stopped or moves
 }
 
+/// Creates a probe, and orders it before the start and reload of the resource or its clone. An unrunnable probe blocks the start,
+/// unless the resource or clone is already active.
 fn probeOne(given: Work, r: int, h: int): Work {
   let made = act(given, r, plain(Monitor), Some(h), false)
   var work = afterUnfencing(made.work, r, made.action, After)

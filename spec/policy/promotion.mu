@@ -1,4 +1,5 @@
-/// Which instances of a promotable clone are promoted.
+/// Chooses the instances of a promotable clone to promote, from promotion scores and from constraints on the promoted role. This
+/// implements "Determining Which Instance is Promoted" in Pacemaker Explained, with promoted-max and promoted-node-max.
 
 use policy/colocations: Spread, followersOf, influences, spread, wishesOf
 use policy/preferences: prefer
@@ -23,7 +24,7 @@ use policy/tickets: withoutPromotion
 use policy/together: follow
 use policy/values: word
 
-/// What agents said; none is no wish to be promoted.
+/// The promotion score of an instance on a node, summed over members for a group, or None if there is none.
 fn wish(work: Work, r: int, h: int): int? {
   let resource = work.resources[r]
   if resource.members != [] {
@@ -37,7 +38,7 @@ fn wish(work: Work, r: int, h: int): int? {
   return if own != None or resource.unique then own else first([p.score for p in said where p.number == None])
 }
 
-/// Wishes of what runs in a container may be those of the node that the container runs on.
+/// The node whose attributes hold the promotion score. With container-attribute-target=host, that is the container's node.
 fn speaker(work: Work, r: int, h: int): int {
   let resource = work.resources[r]
   if word(resource.meta, "container-attribute-target", "") != "host" { return h }
@@ -47,7 +48,8 @@ fn speaker(work: Work, r: int, h: int): int {
   }
 }
 
-/// Of an anonymous clone the score belongs to whichever instance runs there, or to any if none does.
+/// Whether a promotion score on a node applies to `r`. It must be allowed there, and be active or probed there or not yet probed
+/// anywhere. For an anonymous clone, another instance's probe suffices if no instance is active on the node.
 fn counts(work: Work, r: int, h: int): bool {
   let resource = work.resources[r]
   if resource.scores[h] ?? -1 < 0 { return false }
@@ -61,6 +63,7 @@ fn counts(work: Work, r: int, h: int): bool {
   return h in resource.probed or h in resource.active
 }
 
+/// The primitives within a resource.
 fn siblings(work: Work, r: int): list<int> {
   if work.resources[r].members == [] { return [r] }
   var all: list<int> = []
@@ -68,7 +71,7 @@ fn siblings(work: Work, r: int): list<int> {
   return all
 }
 
-/// Before instances are assigned: they would rather run where they could be promoted.
+/// Before assignment, adds positive promotion scores to the instances' node scores, and raises their priorities to match.
 fn withWishes(given: Work, clone: int): Work {
   var work = given
   let asked = [
@@ -86,7 +89,7 @@ fn withWishes(given: Work, clone: int): Work {
   return work
 }
 
-/// After instances are assigned.
+/// After assignment, ranks the instances and promotes the best eligible ones, up to promoted-max.
 fn withRoles(given: Work, clone: int): Work {
   var work = given
   work.resources[clone].counts := [0 for h in work.hosts]
@@ -111,6 +114,7 @@ fn withRoles(given: Work, clone: int): Work {
   return work
 }
 
+/// Whether an instance may be promoted on its assigned node. An unmanaged one only keeps a promoted role that it already has.
 fn promotable(work: Work, clone: int, r: int): bool {
   let resource = work.resources[r]
   let fine = forall m in resource.members: promotable(work, clone, m)
@@ -128,12 +132,13 @@ fn promotable(work: Work, clone: int, r: int): bool {
       }
 }
 
-/// A guest will be there if what it runs in will be.
+/// False for a guest node whose container is not assigned to any node.
 fn comes(work: Work, h: int): bool = match containerOf(work, h) {
   Some(c) => work.resources[c].place != None
   None => true
 }
 
+/// Sets the next role to Promoted, unless it is already decided.
 fn promote(given: Work, r: int): Work {
   var work = given
   if work.resources[r].next == unknown { work.resources[r].next := promoted }
@@ -141,6 +146,7 @@ fn promote(given: Work, r: int): Work {
   return work
 }
 
+/// Sets the next role of an instance that is not promoted: Unpromoted, or Stopped if it has no node.
 fn leave(given: Work, r: int): Work {
   var work = given
   work.resources[r].next := if placeOf(work, r) == None and noPlace(work, r) then stopped else unpromoted
@@ -155,6 +161,7 @@ fn noPlace(
   if work.resources[r].members == [] then work.resources[r].place == None
   else forall m in work.resources[r].members: noPlace(work, m)
 
+/// Changes a current role of Started to Unpromoted.
 fn asUnpromoted(given: Work, r: int): Work {
   var work = given
   if work.resources[r].role == started { work.resources[r].role := unpromoted }
@@ -162,7 +169,8 @@ fn asUnpromoted(given: Work, r: int): Work {
   return work
 }
 
-/// Its agent's wish, then what locations and colocations make of it.
+/// Computes an instance's promotion priority: its promotion score (-1 if none), adjusted by locations for the promoted role and
+/// by its colocations.
 fn withPriority(given: Work, clone: int, i: int): Work {
   var work = if roleOf(given, i) == started then asUnpromoted(given, i) else given
   let place = placeOf(work, i)
@@ -183,7 +191,8 @@ fn withPriority(given: Work, clone: int, i: int): Work {
   return work
 }
 
-/// By the scores of the nodes that they are on, with the wishes of those who are to run with a promoted instance.
+/// Sorts the instances for promotion. Their priorities are added to the clone's node scores, the preferences of resources
+/// colocated with the promoted role are added too, and the results are read back as the final priorities.
 fn ranked(given: Work, clone: int): Work {
   var work = given
   work.resources[clone].cast := true
@@ -220,6 +229,7 @@ fn ranked(given: Work, clone: int): Work {
   return work
 }
 
+/// Reads an instance's final promotion priority from the clone's score on its node. A negative priority is kept.
 fn settled(given: Work, clone: int, i: int): Work {
   var work = given
   let resource = work.resources[i]

@@ -1,11 +1,12 @@
-/// Which instances of a clone are kept, or promoted, first.
+/// The sort orders for assignment: of clone instances, which decides those that keep their nodes or are promoted, and of
+/// top-level resources under a non-default placement-strategy (the order of resource assignment in Pacemaker Explained).
 
 use policy/colocations: Spread, anyLeft, followersOf, influences, spread, wishesOf
 use policy/placing: ranked
 use policy/scores: factor, infinity
 use policy/state: Work, available, current, nothing
 
-/// Where an instance runs, if it may stay there.
+/// The current node of an instance, if it is still allowed there.
 fn stays(work: Work, i: int): int? = match current(work, i) {
   Some(h) where work.resources[i].scores[h] ?? -1 >= 0 => Some(h)
   _ => None
@@ -16,7 +17,8 @@ fn didFail(
   r: int
 ): bool = work.resources[r].failed or exists m in work.resources[r].members: didFail(work, m)
 
-/// Instances that run come first, and of these the ones that are well and wanted where they are.
+/// Sorts instances. Those that are multiply active, or active on a disallowed node, come last. Then priority and `standing`
+/// decide.
 fn byInstance(
   work: Work,
   instances: list<int>
@@ -30,7 +32,8 @@ fn byInstance(
   else 0, -work.resources[i].priority, standing(work, i)
 ]
 
-/// Worse nodes, then failures, then what colocations think of the node, then the number.
+/// A sort key that prefers, in this order: active on an allowed node, that node available, not failed, a higher colocation score
+/// there, and a lower instance number.
 fn standing(work: Work, i: int): list<int> = match stays(work, i) {
   None => [1]
   Some(h) => [
@@ -42,6 +45,7 @@ fn standing(work: Work, i: int): list<int> = match stays(work, i) {
   ]
 }
 
+/// The score that the colocations of `r`, in both directions, give to node `h`.
 fn wanted(work: Work, r: int, h: int): int {
   if wishesOf(work, r) == [] and followersOf(work, r) == [] { return 0 }
   var scores: list<int?> = [if other == h then Some(0) else None for other in indices(work.hosts)]
@@ -60,14 +64,16 @@ fn wanted(work: Work, r: int, h: int): int {
   return scores[h] ?? 0
 }
 
-/// Where room is counted, those come first that are wanted most where they run, and then on the best nodes.
+/// Sorts the top-level resources by priority, then by `need`.
 fn byNeed(given: Work): list<int> {
   let nodes = ranked(given, [Some(0) for h in given.hosts])
   return [r for r in given.top by -given.resources[r].priority, need(given, r, nodes)]
 }
 
+/// A sort key that prefers the higher score on the current node, and then on each of `nodes` in turn. The scores include those of
+/// the resource's primaries.
 fn need(work: Work, r: int, nodes: list<int>): list<int> {
-  // The last member of a group depends on all others.
+  // A group is represented by its last member, which depends on all the others.
   let speaker = if work.resources[r].sort == Group then last(work.resources[r].members) ?? r else r
   var scores = work.resources[speaker].scores
   for i in if anyLeft(work, scores) then wishesOf(work, speaker) else nothing {

@@ -1,4 +1,5 @@
-/// Monitors that repeat: which run, which begin, which end.
+/// Schedules and cancels the recurring monitors of a primitive. This implements "Monitoring Resources for Failure" in Pacemaker
+/// Explained, with the operation options `role` (including role=Stopped) and `enabled`.
 
 use policy/actions: act, order, plain, recurring, those, tie
 use policy/cib: Operation
@@ -7,13 +8,13 @@ use policy/values: truth
 
 fn enabled(o: Operation): bool = truth(o.values, "enabled", true)
 
-/// What repeats as configured. Two with one interval are a mistake, and neither runs.
+/// The enabled recurring monitors of a resource. Two with the same interval are a configuration error, and neither runs.
 fn configured(work: Work, r: int): list<Operation> {
   let all = [o for o in work.resources[r].operations where o.name == "monitor" and o.interval > 0]
   return [o for o in all where enabled(o) and size([p for p in all where p.interval == o.interval]) == 1]
 }
 
-/// Ends a monitor on a node.
+/// Turns the action of a recurring monitor on a node into a required cancellation.
 fn cancelMonitor(given: Work, r: int, interval: int, h: int): Work {
   let made = act(given, r, recurring(interval), Some(h), false)
   var work = made.work
@@ -21,8 +22,10 @@ fn cancelMonitor(given: Work, r: int, interval: int, h: int): Work {
   return work
 }
 
+/// The action that `cancelMonitor` created.
 fn cancelled(work: Work, r: int, interval: int, h: int): int = first(those(work, r, recurring(interval), Some(h))) ?? 0
 
+/// Schedules the monitors of a resource, unless it is blocked or in maintenance.
 fn withRecurring(given: Work, r: int): Work {
   let resource = given.resources[r]
   let inMaintenance = match resource.place {
@@ -32,7 +35,7 @@ fn withRecurring(given: Work, r: int): Work {
   if resource.blocked or resource.maintenance { return given }
   var work = given
   let runs = resource.place != None and not inMaintenance and (resource.next != stopped or not resource.managed)
-  // Who is demoted by way of a stop has no start yet, and needs one even without a monitor.
+  // A resource that is demoted by way of a stop has no start action yet, and needs one even without a monitor.
   if runs and resource.role > resource.next {
     work := act(work, r, plain(Start), resource.place, true).work
   }
@@ -43,7 +46,8 @@ fn withRecurring(given: Work, r: int): Work {
   return work
 }
 
-/// Monitors with a role run in that role alone, others in any but the promoted one.
+/// Schedules a monitor on the assigned node, or cancels it if it is running for the wrong role. A monitor without a role runs in
+/// every role but Promoted. One that is already running is optional.
 fn whileActive(given: Work, r: int, o: Operation, h: int): Work {
   if o.role == stopped { return given }
   let started = act(given, r, plain(Start), Some(h), true)
@@ -72,7 +76,7 @@ fn whileActive(given: Work, r: int, o: Operation, h: int): Work {
     if resource.role == promoted then order(work, Any(r, plain(Demote)), Done(made.action), { After, Blocks }) else work
 }
 
-/// It ends before the role changes.
+/// Cancels a monitor before the action that changes the role.
 fn ended(given: Work, r: int, o: Operation, h: int): Work {
   let work = cancelMonitor(given, r, o.interval, h)
   let a = cancelled(work, r, o.interval, h)
@@ -89,7 +93,7 @@ fn ended(given: Work, r: int, o: Operation, h: int): Work {
   }
 }
 
-/// Monitors that make sure that it does not run, on all other nodes.
+/// Schedules a role=Stopped monitor on every node but the assigned one, where it is cancelled.
 fn whileStopped(given: Work, r: int, o: Operation): Work {
   var work = given
   for h in indices(work.hosts) {
@@ -109,6 +113,7 @@ fn whileStopped(given: Work, r: int, o: Operation): Work {
   return work
 }
 
+/// Orders a role=Stopped monitor after the probe and the stop on its node.
 fn behindStop(given: Work, r: int, a: int, h: int): Work {
   var work = given
   let managed = work.resources[r].managed

@@ -1,12 +1,13 @@
-/// A transition graph carried out by nobody: each action is over as soon as it begins.
+/// Simulates the execution of a transition graph, as `crm_simulate --simulate` does: each action completes as soon as it starts.
+/// This is not a stage of `schedule`.
 
 use policy/scores: infinity
 
-/// An action of the graph; `inputs` are the places of those that it waits for.
+/// An action of the graph. `inputs` are the indices of the actions that it waits for, and `fails` injects a failure.
 type Cue = { inputs: list<int>, pseudo: bool, priority: int, fails: bool }
 
-/// The places of the actions in the order in which they happen. The graph is gone through until nothing more can be done. A
-/// failure aborts the transition: after it only events happen, and what has infinite priority, as notifications of what was done.
+/// The indices of the actions in execution order. The graph is scanned until no further action can run. A failure aborts the
+/// transition: after it, only pseudo-actions and actions of infinite priority, such as post notifications, still run.
 fn rehearsed(cues: list<Cue>): list<int> {
   var over = [false for c in cues]
   var waiting = [i for i in indices(cues)]

@@ -1,4 +1,5 @@
-/// What is done about failures, and about what runs on nodes that are lost.
+/// Carries out the recovery that on-fail prescribes for a failure found in history (a "remedy", see failures.mu), and marks for
+/// fencing the offline nodes on which resources are still active.
 
 use policy/actions: act, plain
 use policy/preferences: prefer
@@ -6,6 +7,7 @@ use policy/remotes: lost
 use policy/scores: infinity
 use policy/state: Work, stopped
 
+/// Applies a remedy to resource `r` on node `h`. `isActive` means that history shows it as active there.
 fn remedied(given: Work, r: int, h: int, remedy: text, known: bool): Work {
   var work = given
   match remedy {
@@ -35,7 +37,8 @@ fn remedied(given: Work, r: int, h: int, remedy: text, known: bool): Work {
   return work
 }
 
-/// A connection broke: its node is fenced, and connected to again.
+/// Recovers a failed remote connection: the node is fenced and the connection is restarted, or left stopped if it has a
+/// reconnect_interval.
 fn disconnected(given: Work, r: int, h: int, known: bool): Work {
   var work = given
   work.resources[r].failed := true
@@ -51,7 +54,7 @@ fn disconnected(given: Work, r: int, h: int, known: bool): Work {
   return work
 }
 
-/// What it runs in is stopped, and started again.
+/// Recovers a resource by restarting its container.
 fn contained(given: Work, r: int, h: int, known: bool): Work {
   var work = given
   work.resources[r].failed := true
@@ -64,7 +67,8 @@ fn contained(given: Work, r: int, h: int, known: bool): Work {
   }
 }
 
-/// Something runs on a node that is not there.
+/// Handles a resource that is active on an offline node. A guest is recovered through its container, and any other node is fenced
+/// if fencing is enabled.
 fn withLoss(given: Work, r: int, h: int): Work {
   var work = given
   match work.hosts[h].reach {
@@ -79,7 +83,7 @@ fn withLoss(given: Work, r: int, h: int): Work {
           Some(c) => work.resources[c].failed
           None => true
         }
-        // It need not be fenced if somebody else can connect to it.
+        // If the connection has not failed, it may be recovered on another node, which makes the fencing unnecessary.
         if not fails { work.hosts[h].heard := false }
         work := lost(work, h, ActiveThere(r, not fails))
       }

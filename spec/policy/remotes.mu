@@ -1,5 +1,6 @@
-/// Nodes beyond the ring. A resource connects each of them, so what is known of it tells how they are. A guest runs inside another
-/// resource, too, and begins anew with it.
+/// The state of Pacemaker Remote nodes, which follows from that of their connection resource (ocf:pacemaker:remote) and, for a
+/// guest node, its container. This file also marks nodes of any kind as unclean, and decides whether they can be fenced
+/// (fence-remote-without-quorum).
 
 use policy/causes: Cause
 use policy/preferences: preferOne
@@ -7,17 +8,19 @@ use policy/scores: infinity
 use policy/state: Host, Options, Resource, Work, allNamed, started, stopped
 use policy/values: merged, nobody, truth, word
 
+/// The resource that runs a guest node, or None for other nodes.
 fn containerOf(work: Work, h: int): int? = match work.hosts[h].connection {
   Some(r) => work.resources[r].container
   None => None
 }
 
-/// Who is there, or will be as soon as its container is.
+/// Whether actions can run on a node: it is online, or it is a guest that needs no reset and so comes up with its container.
 fn reachable(h: Host): bool = h.online or h.reach == Guest and not h.renewed
 
-// ---------------------------------------------------------------- how they are found
+// ---------------------------------------------------------------- unpacking their state
 
-/// Its history says something once its connection is known to be up.
+/// Whether the history of a remote or guest node can be read yet: its connection, and any container, must be known to be started.
+/// With shutdown locks, a remote node's history is always read.
 fn legible(work: Work, h: int): bool = match work.hosts[h].connection {
   None => false
   Some(r) => match work.resources[r].container {
@@ -26,12 +29,14 @@ fn legible(work: Work, h: int): bool = match work.hosts[h].connection {
   }
 }
 
-/// What its connection says of a node.
+/// Updates a node's state from that of its connection.
 fn reached(given: Work, h: int): Work = match given.hosts[h].connection {
   None => given
   Some(r) => withHost(given, h, byConnection(given, given.hosts[h], given.resources[r]))
 }
 
+/// A node is online if its connection is started, and neither that nor its container has failed or stopped. A guest needs a reset
+/// if its container has failed or its connection runs on a lost node.
 fn byConnection(work: Work, host: Host, connection: Resource): Host {
   let up = connection.role == started
   let seen = host with { online: host.online or up, shutdown: host.shutdown or up and connection.next == stopped }
@@ -51,7 +56,7 @@ fn byConnection(work: Work, host: Host, connection: Resource): Host {
   return if lost then seen with { online: false, renewed: true } else seen
 }
 
-/// What its own state says of it.
+/// Marks a remote or guest node as seen, and applies its attributes. An unmanaged connection puts the node in maintenance.
 fn heard(given: Work, h: int): Work {
   let host = given.hosts[h]
   let managed = match host.connection {
@@ -77,7 +82,7 @@ fn withHost(given: Work, h: int, host: Host): Work {
   return work
 }
 
-/// Who is to shut down is disconnected.
+/// Stops the connections of nodes that are shutting down, and sets the state of the nodes whose history was `unread`.
 fn withConnections(given: Work, unread: list<int>): Work {
   var work = given
   for h in indices(given.hosts) {
@@ -92,7 +97,7 @@ fn withConnections(given: Work, unread: list<int>): Work {
   return work
 }
 
-/// What agents once said there does not count.
+/// Discards a node's transient attributes, promotion scores and fail counts.
 fn unheard(given: Work, h: int): Work {
   var work = given
   let node = work.cib.nodes[h]
@@ -101,7 +106,8 @@ fn unheard(given: Work, h: int): Work {
   return work
 }
 
-/// A guest that is configured no more is known to be one when history has named its connection and what it runs in.
+/// Recognises a guest node that was removed from the configuration, once both its connection and its container exist as
+/// resources.
 fn withFormerGuests(given: Work): Work {
   var work = given
   for h in [
@@ -121,9 +127,9 @@ fn withFormerGuests(given: Work): Work {
   return work
 }
 
-// ---------------------------------------------------------------- how they are lost
+// ---------------------------------------------------------------- fencing
 
-/// A node that nobody can tell the state of. A guest is fenced by a new start of what it runs in.
+/// Marks a node as unclean, so that it is fenced. For a guest node, its managed container is marked as failed instead.
 fn lost(given: Work, h: int, cause: Cause): Work {
   var work = given
   match containerOf(given, h) {
@@ -148,12 +154,15 @@ fn lost(given: Work, h: int, cause: Cause): Work {
   return work
 }
 
+/// Whether a node can be fenced. A guest can if each node that runs its container is online or can be fenced.
 fn mayFence(work: Work, h: int): bool = match containerOf(work, h) {
   Some(c) => forall n in work.resources[c].active: work.hosts[n].online or byDevice(work, work.options, n)
   None => byDevice(work, work.options, h)
 }
 
-/// Without quorum only who is with us; others may have connected to a remote node by now.
+/// Whether a fence device may fence a node. Without quorum, unless no-quorum-policy=ignore, only online nodes may be fenced. A
+/// remote node also needs fence-remote-without-quorum, or all allowed nodes of its connection online, since another partition may
+/// have connected to it.
 fn byDevice(work: Work, options: Options, h: int): bool {
   if not options.fencing or not options.devices { return false }
   if options.quorate or options.policy == Ignore { return true }
@@ -167,9 +176,9 @@ fn byDevice(work: Work, options: Options, h: int): bool {
       }
 }
 
-// ---------------------------------------------------------------- who connects them
+// ---------------------------------------------------------------- assigning connections
 
-/// Only nodes on the ring can connect to others, or fence.
+/// Bans a resource from remote, guest and satellite nodes. Only cluster nodes can run connections and fence devices.
 fn onRing(given: Work, r: int): Work {
   var work = given
   for h in indices(given.hosts) {
@@ -181,7 +190,7 @@ fn onRing(given: Work, r: int): Work {
   return work
 }
 
-/// Once it is known where a connection goes, its node will be there, or will not.
+/// After a connection is assigned, marks its node as online, or as shutting down if the connection will not run.
 fn connected(given: Work, r: int): Work = match given.resources[r].connects {
   None => given
   Some(h) => withHost(given, h, expected(given.hosts[h], given.resources[r]))

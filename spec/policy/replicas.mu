@@ -1,11 +1,11 @@
-/// Bundles: each replica is a container with the address that it may have, the connection into it, and an instance of what runs
-/// inside. Containers are to a bundle what instances are to a clone.
+/// Links the parts of a bundle into replicas ("Bundles" in Pacemaker Explained). A replica is a container with an optional IP
+/// address, connection resource and instance of the bundled resource. The containers play the part of a clone's instances.
 
 use policy/scores: infinity
 use policy/state: Replica, Work
 use policy/values: Value, score, word
 
-/// The parts of a bundle, told apart by the number of their replica.
+/// Groups the members of a bundle by their replica number.
 fn withReplicas(given: Work, bundle: int): Work {
   var work = given
   let members = given.resources[bundle].members
@@ -43,7 +43,7 @@ fn withReplicas(given: Work, bundle: int): Work {
 
 fn partOf(meta: map<text, Value>): text = word(meta, "#part", "")
 
-/// An instance runs in its container alone.
+/// Restricts a bundled instance, and its probes, to its own bundle node.
 fn onlyThere(given: Work, instance: int?, host: int?): Work {
   if instance == None or host == None { return given }
   var work = given
@@ -58,22 +58,22 @@ fn onlyThere(given: Work, instance: int?, host: int?): Work {
 
 fn containers(work: Work, bundle: int): list<int> = [p.container for p in work.resources[bundle].replicas]
 
-/// What a bundle or a clone has several of.
+/// The containers of a bundle, or the members of any other resource.
 fn instancesIn(
   work: Work,
   r: int
 ): list<int> = if work.resources[r].sort == Bundle then containers(work, r) else work.resources[r].members
 
-/// The clone of what runs inside.
+/// The clone of the resource that runs inside a bundle's containers.
 fn cloneIn(
   work: Work,
   bundle: int
 ): int? = last([m for m in work.resources[bundle].members where work.resources[m].sort == Clone])
 
-/// Who has a role: not a container, but what runs inside.
+/// The resource whose role counts for `r`: the instance inside it if it is a bundle's container, and otherwise `r`.
 fn actor(work: Work, r: int): int = work.resources[r].inside ?? r
 
-/// For those outside, what runs in a container is where that is.
+/// Maps a bundle node to the node that its container is assigned to. Other nodes map to themselves.
 fn seat(work: Work, h: int?): int? = match h {
   Some(there) where work.hosts[there].closed => match work.hosts[there].connection {
     Some(c) => match work.resources[c].container {

@@ -1,4 +1,5 @@
-/// Resources as their meta-attributes make them, and the instances of clones.
+/// Creates resources and clone instances from the CIB. This implements the resource meta-attributes, with their inheritance from
+/// parents and rsc_defaults, and the clone options of Pacemaker Explained. Names that begin with # are added by the CIB reader.
 
 use policy/cib: Cib, ResourceEntry
 use policy/replicas: withReplicas
@@ -6,7 +7,7 @@ use policy/scores: infinity
 use policy/state: Need, Options, Resource, Work, nothing, stopped, unknown, unpromoted
 use policy/values: Value, merged, nobody, room, score, time, truth, word
 
-/// A resource with its members, behind all others.
+/// Appends the resource for CIB entry `e`, with all its members or instances.
 fn withResource(
   given: Work,
   e: int,
@@ -33,7 +34,7 @@ fn withMade(given: Work, resource: Resource): Work {
   match resource.connects {
     Some(h) => {
       work.hosts[h].connection := Some(r)
-      // Nobody has seen it yet.
+      // With startup-fencing, a remote node is unclean until its state has been seen.
       work.hosts[h].unclean := work.options.startupFencing and work.hosts[h].reach == Remote
     }
     None => ignore "it makes no node"
@@ -50,6 +51,7 @@ fn withMade(given: Work, resource: Resource): Work {
   return if resource.sort == Bundle then withReplicas(work, r) else work
 }
 
+/// The initial state of a resource: stopped, unassigned, and allowed on all ordinary nodes if the cluster is symmetric.
 fn resourceOf(work: Work, e: int, parent: int?, number: int?): Resource {
   let entry = work.cib.resources[e]
   let options = work.options
@@ -125,7 +127,7 @@ fn resourceOf(work: Work, e: int, parent: int?, number: int?): Resource {
     locations: [],
     exclusive: false,
     discovery: {},
-    // The connection to a guest goes where that is, so nobody need allow it.
+    // A guest's connection follows its container, so it is allowed everywhere even in an opt-in cluster.
     scores: [
       if host.closed or "#former" in host.attributes or not options.symmetric and (connects == None or remote) then None
       else Some(host.score)
@@ -138,7 +140,7 @@ fn resourceOf(work: Work, e: int, parent: int?, number: int?): Resource {
   )
 }
 
-/// The node that a resource connects to has its name.
+/// The node of a connection resource, which has the same name as the resource.
 fn nodeOf(
   work: Work,
   entry: ResourceEntry
@@ -151,7 +153,7 @@ fn numberOf(value: Value?): int? = match value {
   None => None
 }
 
-/// What runs inside of what. Groups and clones do so by their members.
+/// Links each primitive to the container that it runs in. The members of groups and clones inherit the setting.
 fn withContainers(given: Work): Work {
   var work = given
   for r in indices(given.resources) {
@@ -170,7 +172,7 @@ fn withContainers(given: Work): Work {
 
 fn thresholdOf(given: int): int = if given < 0 then infinity else given
 
-/// Its own values, then its parents', then the defaults.
+/// The meta-attributes of a resource. Its own override those of its ancestors, which override rsc_defaults.
 fn metaOf(work: Work, entry: ResourceEntry, parent: int?): map<text, Value> {
   let about = nobody with { class: entry.class, provider: entry.provider, type: entry.type }
   let inherited = match parent {
@@ -187,14 +189,14 @@ fn metaOf(work: Work, entry: ResourceEntry, parent: int?): map<text, Value> {
   return inherited + merged(work.cib.resourceDefaults, about) + own
 }
 
-/// Whether its instances differ from each other.
+/// Whether a clone is globally unique. The default is true if clone-node-max is above 1.
 fn unique(
   cib: Cib,
   clone: ResourceEntry,
   meta: map<text, Value>
 ): bool = truth(meta, "globally-unique", score(meta, "clone-node-max", 1) > 1) and mayDiffer(cib, clone)
 
-/// Only OCF agents and fencing know of instances that differ.
+/// Only OCF and fence agents support globally unique clones.
 fn mayDiffer(
   cib: Cib,
   entry: ResourceEntry
@@ -202,7 +204,7 @@ fn mayDiffer(
   if entry.members == [] then entry.class == "ocf" or entry.class == "stonith"
   else forall m in entry.members: mayDiffer(cib, cib.resources[m])
 
-/// Fencing itself cannot wait for fencing, nor can connections.
+/// The effective `requires`. Fence devices and connections (`device`) default to quorum, because they cannot wait for fencing.
 fn needOf(options: Options, asked: text, device: bool): Need {
   if asked == "nothing" { return Nothing }
   if asked == "quorum" { return Quorum }
@@ -212,16 +214,17 @@ fn needOf(options: Options, asked: text, device: bool): Need {
   return if options.policy == Ignore then Nothing else Quorum
 }
 
-/// The role that target-role holds it to; `unknown` when it may have any.
+/// The highest role that target-role allows, or `unknown` if there is no limit.
 fn targetOf(meta: map<text, Value>, promotable: bool): int {
   let role = word(meta, "target-role", "started")
   if role == "stopped" { return stopped }
   return if promotable and (role == "slave" or role == "unpromoted") then unpromoted else unknown
 }
 
-// ---------------------------------------------------------------- how many instances of a clone
+// ---------------------------------------------------------------- clone and group options
 
-/// As many as there are nodes, if it does not say; those of bundles further on do not count.
+/// clone-max, or a bundle's number of replicas. The default is the number of nodes, excluding removed remote nodes and the nodes
+/// of bundles that are configured after the clone.
 fn instances(work: Work, clone: int): int {
   let resource = work.resources[clone]
   if resource.sort == Bundle { return size(resource.replicas) }
@@ -234,6 +237,7 @@ fn instances(work: Work, clone: int): int {
   )
 }
 
+/// clone-node-max, which is 1 for an anonymous clone, or a bundle's replicas-per-host.
 fn perNode(work: Work, clone: int): int {
   let resource = work.resources[clone]
   if resource.sort == Bundle { return score(resource.meta, "#replicas-per-host", 1) }
@@ -250,7 +254,7 @@ fn promotionsPerNode(work: Work, clone: int): int {
   return max(0, score(meta, "promoted-node-max", score(meta, "master-node-max", 1)))
 }
 
-/// Members of a group run together and one after the other, unless its deprecated options say otherwise.
+/// Whether the members of a group are colocated. They are colocated and ordered unless its deprecated options disable that.
 fn colocated(work: Work, group: int): bool = truth(work.resources[group].meta, "collocated", true)
 fn ordered(work: Work, r: int): bool = truth(work.resources[r].meta, "ordered", work.resources[r].sort == Group)
 fn interleaved(work: Work, clone: int): bool = truth(work.resources[clone].meta, "interleave", false)

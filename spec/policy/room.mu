@@ -1,4 +1,5 @@
-/// Room on nodes: what resources use of it, and where there is enough. Only counted where `placement-strategy` says so.
+/// Bans resources from nodes without enough free capacity. This implements utilization attributes ("Utilization and Placement
+/// Strategy" in Pacemaker Explained), which count only under a non-default placement-strategy.
 
 use policy/colocations: followersOf, wishesOf
 use policy/placing: roomier
@@ -8,11 +9,11 @@ use policy/resources: colocated
 use policy/scores: infinity
 use policy/state: Pull, Work, available, unknown
 
-/// `host`: the node with the most room, if none has enough for all that are to run together.
+/// If no node can hold the resource with all that are colocated with it, `host` is the node with the most free capacity.
 type Room = { work: Work, host: int? }
 
-/// A resource may not run where there is no room for it and all that have to run with it; if there is no such node, where
-/// there is none for it alone.
+/// Bans a resource from the nodes that cannot hold it together with its mandatory colocations. If no node can, it is banned only
+/// from those that cannot hold it alone.
 fn withRoom(given: Work, r: int): Room {
   if given.options.placement == ByScore { return Room(work: given, host: None) }
   let scores = given.resources[r].scores
@@ -35,7 +36,7 @@ fn enough(
   wanted: map<text, int>
 ): bool = forall what, much in wanted: much <= get(free, what) ?? 0
 
-/// All that have to run with a resource, and with those.
+/// The resources that are linked to `r` by mandatory colocations, transitively. The search began at `origin`.
 fn chained(work: Work, r: int, asked: int, seen: set<int>): set<int> {
   if r in seen { return seen }
   var all = seen + { r }
@@ -49,7 +50,7 @@ fn chained(work: Work, r: int, asked: int, seen: set<int>): set<int> {
   }
   for i in followersOf(work, r) {
     let c = work.colocations[i]
-    // Of a clone nobody knows which instance the other will run with.
+    // A dependent that is not a clone may run with any instance, so it is not counted.
     let vague = work.resources[r].sort == Clone and work.resources[c.dependent].sort != Clone
     if c.dependent != asked and not vague and binds(work, c) {
       all := chained(work, c.dependent, asked, all)
@@ -58,12 +59,13 @@ fn chained(work: Work, r: int, asked: int, seen: set<int>): set<int> {
   return all
 }
 
-/// A group whose members run on one node.
+/// Whether `r` is a group whose members run on one node.
 fn whole(
   work: Work,
   r: int
 ): bool = work.resources[r].sort == Group and (colocated(work, r) or work.resources[r].parent != None)
 
+/// Whether a colocation is mandatory and applies to the next roles of both resources.
 fn binds(
   work: Work,
   c: Pull
@@ -72,13 +74,15 @@ fn binds(
     and (c.dependentRole == unknown or c.dependentRole == work.resources[c.dependent].next)
     and (c.primaryRole == unknown or c.primaryRole == work.resources[c.primary].next)
 
-/// What those use of them that have no place yet.
+/// The total utilization of those resources that are not yet assigned.
 fn needs(work: Work, all: set<int>): map<text, int> {
   var sum: map<text, int> = {}
   for r in all { sum := plusNeeds(work, r, all, sum) }
   return sum
 }
 
+/// Adds the utilization of one resource. A clone or bundle counts as one instance, and members that are in `all` are not counted
+/// twice.
 fn plusNeeds(work: Work, r: int, all: set<int>, before: map<text, int>): map<text, int> {
   let resource = work.resources[r]
   if resource.assigned { return before }

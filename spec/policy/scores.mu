@@ -1,10 +1,11 @@
-/// Scores, as the policy engine adds and multiplies them.
+/// Score arithmetic, as in "Infinity Math" of Pacemaker Explained. Colocation weights are 32-bit floats, so that they round as
+/// Pacemaker's do.
 
 const infinity: int = 1_000_000
 
 fn clamped(a: int): int = max(-infinity, min(infinity, a))
 
-/// What forbids wins over what demands.
+/// Adds two scores, saturating at INFINITY. -INFINITY takes precedence over +INFINITY.
 fn plus(
   a: int,
   b: int
@@ -13,17 +14,17 @@ fn plus(
   else if a >= infinity or b >= infinity then infinity
   else clamped(a + b)
 
-/// How much of a score is handed on through a colocation with this score.
+/// The weight with which a colocation of this score passes preferences on.
 fn factor(through: int): float32 = float32(through) / float32(infinity)
 
-/// A share of a score: never nothing of something.
+/// Multiplies a score by a weight. If neither is zero, a product that rounds to zero becomes 1 or -1, by the sign of the weight.
 fn share(score: int, of: float32): int {
   let part = rounded(of * float32(score))
   if part != 0 or score == 0 or of == 0.0 { return clamped(part) }
   return if of > 0.0 then 1 else -1
 }
 
-/// Banned from all nodes but these.
+/// Sets the scores of all allowed nodes except `nodes` to -INFINITY.
 fn onlyOn(
   scores: list<int?>,
   nodes: set<int?>

@@ -1,13 +1,14 @@
-/// Resource sets: whom of them a constraint ties together, pair by pair.
+/// Expands the resource sets of a colocation or ordering constraint into pairs of resources. This implements "Resource Sets" in
+/// Pacemaker Explained, with the option `sequential`. It is used while the CIB is read, before `schedule`.
 
-/// The members of one set, as they are written. Those of a sequential one are tied to each other, too; with `apart` they keep away from
-/// each other, each from all before it.
+/// The members of one set, in configuration order. Those of a sequential set are also constrained among themselves. With `apart`
+/// (anti-colocation or serialisation), each is paired with all earlier members, not only the previous one.
 type Members = { names: list<text>, sequential: bool, apart: bool }
 
-/// Two members, each with the place of its set.
+/// Two resources, each with the index of its set. `one` is the dependent of a colocation, or the first of an ordering.
 type Pair = { one: text, oneSet: int, other: text, otherSet: int }
 
-/// Who runs where the other is: members with the one before them, and each set with the next.
+/// The pairs of a colocation: each member of a sequential set depends on the previous member, and each set on the next set.
 fn together(sets: list<Members>): list<Pair> {
   var all: list<Pair> = []
   for s in indices(sets) {
@@ -30,7 +31,7 @@ fn together(sets: list<Members>): list<Pair> {
   return all
 }
 
-/// Who comes first within a set, and what follows. Members that are kept apart wait for all before them.
+/// The ordered pairs within one set.
 fn orderedWithin(members: Members): list<Pair> {
   var all: list<Pair> = []
   for i in drop(indices(members.names), 1) {
@@ -43,7 +44,7 @@ fn orderedWithin(members: Members): list<Pair> {
   return all
 }
 
-/// Where two sets meet: at the ends of those that are sequential.
+/// The ordered pairs between two sets. A sequential set takes part only with its last or first member.
 fn orderedBetween(before: Members, after: Members): list<Pair> {
   var all: list<Pair> = []
   for f in if before.sequential then drop(before.names, size(before.names) - 1) else before.names {

@@ -1,4 +1,5 @@
-/// What follows from what, until nothing changes any more.
+/// Propagates action flags along the ordering relations (`Tie`s) to a fixed point. This is Pacemaker's update of actions for
+/// orderings, by which a mandatory ordering restarts or blocks its dependents. bonds.mu has the rule for each flag.
 
 use policy/actions: above, latest, plain, those, tie
 use policy/bonds: byBonds
@@ -7,11 +8,12 @@ use policy/flags: begun, flagsFor, raw
 use policy/notices: notice, over
 use policy/state: Action, Bond, Task, Work, placeOf
 
+/// Blocks the dependents of unrunnable starts and promotions, and then visits actions from a worklist until none changes.
 fn settled(given: Work): Work {
   var work = given
   for a in reverse(indices(work.actions)) { work := blockFollowers(work, a) }
   work.moved := []
-  // What changes is followed at once, before anything else is looked at.
+  // The worklist is a stack, so a change is followed depth first.
   var stack = indices(work.actions)
   var left = size(stack)
   var waiting = [true for a in stack]
@@ -37,14 +39,15 @@ fn settled(given: Work): Work {
   return work
 }
 
-// ---------------------------------------------------------------- one action, by all that come before it
+// ---------------------------------------------------------------- updating one action from its predecessors
 
 fn update(given: Work, next: int): Work = sweep(given, next, {}).work
 
-/// `calm`: by optional event of a clone, all actions as they were when `isCalm` last held for it.
+/// `calm` is a cache: for an optional pseudo-action of a clone, it holds the list of all actions at the time `isCalm` last held.
 type Swept = { work: Work, calm: map<int, list<Action>> }
 
-/// A clone has a tie to each instance, and to look at all instances for each tie would take the square of their number.
+/// Applies all relations that lead to the action `next`. A clone has a relation with each instance, and computing its effective
+/// flags for each would take quadratic time, so that is skipped while `isCalm` holds.
 fn sweep(given: Work, next: int, known: map<int, list<Action>>): Swept {
   if given.actions[next].least > 0 { return Swept(work: counted(given, next), calm: known) }
   var work = given
@@ -70,10 +73,12 @@ fn sweep(given: Work, next: int, known: map<int, list<Action>>): Swept {
   return Swept(work: work, calm: calm)
 }
 
+/// The flags of relations from a clone's pseudo-action to an instance's action. `closing` has those of the opposite direction.
 const opening: set<Bond> = { After, Blocks, ShowsFirst }
 const closing: set<Bond> = { After, ShowsNext }
 
-/// The event of a clone of primitives, if this ties it to one of its instances and needs only to know that it is runnable.
+/// If relation `t` links a clone's pseudo-action with an action of one of its primitive instances, and has only `opening` or
+/// `closing` flags, returns the pseudo-action.
 fn shownBy(work: Work, t: int): int? {
   let tied = work.ties[t]
   if ShowsFirst in tied.bonds and tied.bonds subset opening and isOfInstance(work, tied.next, tied.first) {
@@ -94,7 +99,7 @@ fn isOfInstance(work: Work, a: int, event: int): bool {
       and work.resources[clone].sort == Clone
 }
 
-/// Whether `flagsFor` would leave this event of a clone of primitives as it is, and call it runnable, for any node.
+/// Whether `flagsFor` would leave this pseudo-action of a clone of primitives unchanged and report it as runnable, on any node.
 fn isCalm(work: Work, event: int): bool {
   let action = work.actions[event]
   let members = work.resources[action.resource ?? 0].members
@@ -110,7 +115,7 @@ fn canDo(work: Work, r: int, task: Task): bool = match latest(work, r, task, Non
   None => false
 }
 
-/// An event that needs some of those before it.
+/// Updates a pseudo-action for clone-min or require-all=false: it is runnable if at least `least` predecessors are.
 fn counted(given: Work, next: int): Work {
   var work = given
   var ready = 0
@@ -129,6 +134,7 @@ fn counted(given: Work, next: int): Work {
   return work
 }
 
+/// The node of an action. A group's start counts as being on the group's assigned node.
 fn hostOf(work: Work, a: int): int? {
   let action = work.actions[a]
   return match action.resource {
@@ -137,9 +143,10 @@ fn hostOf(work: Work, a: int): int? {
   }
 }
 
+/// Applies one relation. It is disabled if it does not apply, and replaced if `completed` gives a different first action.
 fn byTie(given: Work, t: int): Work {
   let tied = given.ties[t]
-  // Most ties are of probes, and change nothing.
+  // Most relations merely order an action after a probe, and change no flags.
   if tied.bonds == {} or given.actions[tied.first].task == Monitor and tied.bonds == { After } {
     return given
   }
@@ -185,7 +192,8 @@ fn runs(work: Work, a: int): bool = match work.actions[a].resource {
   None => false
 }
 
-/// Who waits for another group or clone waits until all of it is done, and has been told.
+/// The action that `next` really waits for. An ordering after another collective's task waits for its completion (running instead
+/// of start), or for the confirmed post notification if there is one.
 fn completed(work: Work, first: int, next: int): int {
   let action = work.actions[first]
   let r = action.resource ?? -1

@@ -1,11 +1,13 @@
-/// What the policy engine works on: the cluster as it was found and as it is to be, the actions between the two, and what orders
-/// them.
+/// The scheduler's working set (`Work`) and the types in it. Nodes, resources, actions and colocations are referred to by their
+/// index in its lists. By convention `h` is a node, `r` and `s` are resources, `m` is a member, and `a` and `b` are actions.
+/// Several names differ from Pacemaker's: a `Host` is a node, a `Spot` a location constraint, a `Pull` a colocation, a `Tie` an
+/// ordering relation between two actions, a `Bond` one of its flags, and an event a pseudo-action.
 
 use policy/causes: Cause
 use policy/cib: Cib, Operation, Sort, Ticket
 use policy/values: Value
 
-/// Roles are numbers, for they have an order.
+/// Roles are integers, so that they can be compared: a higher role is more active.
 const unknown: int = 0
 const stopped: int = 1
 const started: int = 2
@@ -14,26 +16,27 @@ const promoted: int = 4
 
 const nothing: list<int> = []
 
+/// The values of no-quorum-policy: ignore, freeze, stop (`Halt`), demote and fence.
 type Policy = Ignore | Freeze | Halt | DemoteAll | FenceAll
 
-/// What decides between nodes of the same score: how many resources they have; also that there is room; how much room there is;
-/// nothing but their names, so that few nodes are used.
+/// The values of placement-strategy: default (`ByScore`), utilization (`ByRoom`), balanced and minimal.
 type Placement = ByScore | ByRoom | Balanced | Minimal
 
+/// The cluster options; options.mu maps each to its name in the CIB.
 type Options = {
   quorate: bool,
   policy: Policy,
   fencing: bool,
-  // there is a device that could do it
+  // a fence device or a watchdog is configured
   devices: bool,
   startupFencing: bool,
-  // nodes have to be let in before anything runs on them
+  // some resource provides or requires unfencing
   unfencing: bool,
-  // the head start of the node with the most important resources when two halves fence each other, in seconds
+  // priority-fencing-delay, in seconds
   priorityDelay: int,
-  // resources wait for a node that was shut down, for so many seconds; 0: for ever
+  // shutdown-lock-limit in seconds (0: unlimited), or None if shutdown-lock is off
   shutdownLock: int?,
-  // remote nodes are fenced without quorum, too
+  // fence-remote-without-quorum
   fencesRemote: bool,
   concurrentFencing: bool,
   fenceAction: text,
@@ -44,129 +47,155 @@ type Options = {
   stopRemoved: bool,
   cancelRemoved: bool,
   placement: Placement,
-  // how long a node may be about to join, in seconds; 0: for ever
+  // node-pending-timeout in seconds (0: unlimited)
   pending: int
 }
 
-/// Members are on the ring. A resource connects to those that are not; guests run inside another one, too.
+/// The kind of a node: a cluster node (`Member`), a remote node, or a guest node, which includes bundle nodes.
 type Reach = Member | Remote | Guest
 
+/// Whether a node is a full cluster node, in the corosync membership. Satellites (see hosts.mu) are `Member`s but are not.
 fn isOnRing(host: Host): bool = host.reach == Member and "#satellite" not in host.attributes
 
+/// A node and its state.
 type Host = {
   name: text,
   reach: Reach,
+  // the connection resource of a remote or guest node
   connection: int?,
-  // only what belongs to its bundle may run there
+  // it is a bundle node, on which only the bundle's own resource may run
   closed: bool,
-  // the priorities of what runs well on it, and in its guests
+  // the summed priority of the healthy resources on it and in its guests, for priority-fencing-delay
   importance: int,
-  // what every resource thinks of it at first
+  // the initial score of every resource on this node
   score: int,
   attributes: map<text, Value>,
   online: bool,
   unclean: bool,
+  // the reason why it is to be fenced
   cause: Cause?,
   shutdown: bool,
   standby: bool,
-  // it is on standby because of a failure
+  // it is in standby because of on-fail=standby
   failStandby: bool,
   maintenance: bool,
   pending: bool,
-  // of nodes beyond the ring: something is known of its present life; it was fenced since; it has to begin anew
+  // for remote and guest nodes: its current state has been seen
   heard: bool,
+  // for remote nodes: the status section records that it was fenced
   fenced: bool,
+  // for remote and guest nodes: it must be reset, by fencing or by restarting its container
   renewed: bool,
-  // whether its state says that it is in maintenance
+  // for remote and guest nodes: the status section records it as in maintenance
   maintained: bool,
-  // resources of which its history has nothing but a probe that did not find them
+  // the resources whose only history here is a probe that found them stopped
   absent: set<int>,
-  // how many resources were assigned to it, and the room that they leave
+  // the number of resources assigned to it so far
   load: int,
+  // its remaining utilization capacity
   free: map<text, int>
 }
 
+/// The values of resource-discovery.
 type Discovery = Always | Never | Exclusive
 
-/// A primitive, group or clone, or an instance of one, which has a number. Of a score that is absent nobody has spoken: the
-/// resource may not run there.
+/// A primitive, group, clone or bundle. Each instance of a clone is a resource of its own, with an instance `number`.
 type Resource = {
   name: text,
   number: int?,
-  // history calls it by its name alone, or with another number
+  // history records this instance under another ID: with the number `alias`, or without a number
   renamed: bool,
   alias: int?,
+  // its index in `Cib.resources`
   entry: int,
   sort: Sort,
   parent: int?,
   members: list<int>,
   class: text,
   meta: map<text, Value>,
-  // the room that it takes
+  // its utilization
   uses: map<text, int>,
   operations: list<Operation>,
   managed: bool,
   blocked: bool,
   maintenance: bool,
+  // it is an orphan: history has it, but the configuration does not
   removed: bool,
   failed: bool,
-  // its failure is mended by a stop
+  // recovery from its failure requires a stop
   stops: bool,
-  // a start was begun and has not been heard of
+  // a start is pending
   starting: bool,
   unique: bool,
   notify: bool,
   promotable: bool,
   migratable: bool,
   critical: bool,
+  // it is a fence device
   device: bool,
-  // the node that it connects to, how long it rests after a failure, in ms, the resource that it runs inside of, and those inside of it
+  // for a connection resource: its remote or guest node
   connects: int?,
+  // for a connection resource: reconnect_interval, in milliseconds
   pause: int,
+  // the resource that it runs inside (its launcher); `contents` is the inverse
   container: int?,
   contents: list<int>,
-  // the bundle that it is a part of; the replicas of a bundle; and what runs inside of a container of one
+  // the bundle that it is part of
   bundle: int?,
   replicas: list<Replica>,
+  // for a bundle's container: the instance that runs in it
   inside: int?,
-  // the roles of its instances are being chosen, or have been
+  // for a promotable clone: the ranking of its instances for promotion has begun
   cast: bool,
   needs: Need,
   needsUnfencing: bool,
-  // the node that was shut down, and that it waits for
+  // the node to which a shutdown lock binds it
   lock: int?,
   ignoresFailures: bool,
   priority: int,
+  // the promotion priority of an instance
   promotion: int,
   stickiness: int,
+  // migration-threshold
   threshold: int,
-  // the role that it may have at most; `unknown`: any
+  // the highest role that target-role allows; `unknown` if there is no limit
   target: int,
+  // its current role; `next` is its role after the transition
   role: int,
   next: int,
+  // the nodes on which it is active
   active: list<int>,
+  // the nodes on which its state is known
   probed: set<int>,
+  // the node on which an operation other than a probe is pending
   pendingAt: int?,
-  // where a migration left it behind
+  // the source nodes of dangling migrations, where it must still be stopped
   dangling: list<int>,
+  // a partial migration: migrate_to has succeeded, and migrate_from has not finished
   migration: Migration?,
   locations: list<Spot>,
   exclusive: bool,
   discovery: map<int, Discovery>,
+  // its score on each node; None means that the node is not among its allowed nodes
   scores: list<int?>,
-  // how many instances were assigned to each node
+  // for a clone or bundle: the number of instances assigned to, or promoted on, each node
   counts: list<int>,
+  // the node that it is assigned to
   place: int?,
+  // its assignment is decided, possibly to no node
   assigned: bool,
+  // its assignment is in progress; this breaks colocation cycles
   busy: bool
 }
-/// A container of a bundle with what belongs to it, and the node that it is.
+/// One replica of a bundle: its container, IP address, connection resource, the instance inside it, and its bundle node.
 type Replica = { container: int, address: int?, connection: int?, instance: int?, host: int? }
 
 type Migration = { source: int, target: int }
-/// What a start needs: the nodes that are lost to be fenced, or quorum.
+/// The `requires` meta-attribute: the precondition for starting or promoting a resource.
 type Need = Nothing | Quorum | Fencing
 
+/// The operation of an action. `Running`, `Stopped`, `Promoted`, `Demoted` and `Notified` are pseudo-actions that mark
+/// completion.
 type Task =
   | Monitor
   | Start
@@ -184,26 +213,28 @@ type Task =
   | Reload
   | Cancel
   | Delete
-  // its history on a node that may be down is cleared
+  // deletes a resource's history from the CIB only (lrm_delete), so the node may be down
   | ClearHistory
   | ClearFailures
   | Fence
   | Shutdown
-  // so many instances of a clone are there, or one member of a set
+  // pseudo-actions: clone-min instances are runnable; one member of a set with require-all=false is runnable
   | Enough
   | OneOfSet
-  // what leaves a node has left it
+  // pseudo-action: the resources that leave a node have stopped (load_stopped)
   | Unloaded
-  // nodes beyond the ring are told whether they are in maintenance
+  // pseudo-action: updates the recorded maintenance state of remote and guest nodes
   | Maintained
 
-/// An action is found by its key. A notification is `about` a task, at a moment: pre, post, confirmed-pre or confirmed-post. An
-/// event that counts how many came before it has a name, and the fencing of a guest says whether it comes back: off or reboot.
-/// Unfencing is a fencing at the moment `on`.
+/// An operation key, which identifies an action of a resource or node. For a notification, `about` is the notified task and
+/// `moment` is pre, post, confirmed-pre or confirmed-post. `moment` also holds the constraint or set ID for `Enough` and
+/// `OneOfSet`, off or reboot for the fencing of a guest node, and `on` for unfencing.
 type Key = { task: Task, interval: int, about: Task?, moment: text }
 
+/// Identifies an action that belongs to no resource, such as fencing or a shutdown.
 type Event = { host: int?, key: Key }
 
+/// An action that may become part of the graph. It is required unless `optional` is set.
 type Action = {
   resource: int?,
   key: Key,
@@ -212,75 +243,84 @@ type Action = {
   needs: Need,
   optional: bool,
   runnable: bool,
-  // an event, with nothing to do
+  // it is a pseudo-action, for which no agent runs
   pseudo: bool,
   migratable: bool,
-  // in the graph even if it is optional
+  // it is in the graph even if it is optional
   shown: bool,
-  // it ends a migration that was broken off
+  // it is the stop that cleans up a dangling migration
   aborts: bool,
-  // a recurring monitor that has to begin anew
+  // it is a recurring monitor that must be rescheduled
   anew: bool,
   priority: int,
-  // how many of those before it have to be possible; 0: all
+  // the minimum number of runnable predecessors; 0 if they are not counted
   least: int,
-  // of fencing: the seconds that it waits
+  // for fencing: the delay in seconds
   delay: int,
-  // of a notification: the event that it tells of
+  // for a notification: the task of the pseudo-action that triggers it
   occasion: Task?,
   reason: Cause?
 }
 
-/// What follows from one action for another that comes after it.
+/// A flag of an ordering relation between the actions `first` and `next` (Pacemaker's "first" and "then"). bonds.mu and settle.mu
+/// apply the flags, and synapses.mu reads them to choose inputs.
 type Bond =
-  // only the order, if both happen
+  // the actions are ordered if both happen
   | After
-  // `first` required: `next` too
+  // if `first` is required, so is `next`
   | Implies
-  // the same, for the instances on the node of `first`
+  // like `Implies`, but only for the instances on the node of `first`
   | ImpliesThere
-  // `next` required: `first` too
+  // if `next` is required, so is `first`
   | Implied
-  // the same, for a resource that is promoted
+  // like `Implied`, but only if the resource is promoted
   | ImpliedPromoted
-  // `first` impossible: `next` too
+  // if `first` is unrunnable, so is `next`
   | Blocks
-  // a stop between two starts
+  // `first` is the stop of a restart: it is required if `next` is, and blocks `next` if it is unrunnable
   | Restarts
-  // `next` cannot be part of a migration: `first` is impossible
+  // if `next` is unmigratable or unrunnable, `first` is unrunnable; if `next` is required, so is `first`
   | Migrates
-  // `first` impossible: `next` is a real one, and no migration
+  // if `first` is unrunnable, `next` becomes a real action and is not part of a migration
   | Else
-  // `first` will not happen: `next` must not
+  // symmetrical=false: an unrunnable `first` blocks `next`, unless the resource is already in the state that `next` produces
   | OneWay
+  // a runnable `first` counts towards the `least` of `next`
   | Counts
+  // if `first` is required and runnable, `next` is in the graph even if it is optional
   | ShowsNext
+  // if `next` is required, `first` is in the graph even if it is optional
   | ShowsFirst
-  // `next` required: `first` is not needed
+  // if `next` is required, `first` becomes optional
   | Cancels
-  // the same as `Blocks`, unless `first` is impossible for a resource that runs and stops
+  // like `Blocks`, but dropped if `first` is unrunnable while its resource is active
   | Unsettled
-  // no more than that something waits; the engine's own, which may tie a container to what runs inside
+  // an implicit ordering that, unlike others, may order a container after an action inside it
   | OnlyOrder
-  // never at the same time, not even where `first` is part of a migration
+  // kind=Serialize: the actions never overlap, even if `first` is part of a migration
   | Serial
-  // only where both are on one node, or the second one migrates there
+  // for utilization: applies only if `next` runs on, or migrates to, the node of `first`
   | Room
+  // the relation is dropped if the actions are on different nodes
   | SameNode
+  // for anti-colocation: applies only if `first` is required and the actions are not on different nodes
   | SameNodeRequired
+  // applies only if `first` is not part of a migration
   | Unmigrated
 
+/// An ordering relation between two actions, with its flags. A relation without flags is disabled.
 type Tie = { first: int, next: int, bonds: set<Bond> }
 
-/// One end of an ordering that will be tied when all actions are known: an action, or all of a resource with a key.
+/// One end of an ordering: a particular action (`Done`), or all actions of a resource that have a key (`Any`).
 type End = Done(action: int) | Any(resource: int, key: Key)
+/// An ordering that ties.mu expands into `Tie`s once all actions exist.
 type Ordering = { first: End, next: End, bonds: set<Bond> }
 
-/// A location constraint, with its score on each node that it speaks of.
+/// A location constraint, evaluated to a score for each node that it matches.
 type Spot = { name: text, resource: int, role: int, scores: list<int?>, discovery: Discovery }
 
-/// A colocation. `explicit` are those that somebody configured; with `influence` the dependent has a say in where the primary
-/// goes.
+/// A colocation of `dependent` with `primary`, on nodes with the same value of `attribute`. `explicit` is false for the implicit
+/// colocations between group members. With `influence`, the dependent's preferences count even if the primary is already active.
 type Pull = {
   name: text,
   dependent: int,
@@ -293,59 +333,63 @@ type Pull = {
   influence: bool
 }
 
-/// Scores as they stood when a resource was assigned.
+/// The scores of a resource at the time of an assignment, as `crm_simulate --show-scores` prints them.
 type Shown = { sort: Sort, resource: int, scores: list<int?> }
+/// The node and the final promotion score of a clone instance, for the same output.
 type Chosen = { resource: int, host: int?, score: int }
 
-/// Why a resource has a score on a node.
+/// One contribution to a resource's score on a node, with its explanation.
 type Reason = { resource: int, host: int, score: int, because: text }
 
-/// What was said of one node, or how the scores on all of them changed at once.
+/// A logged change of a resource's scores: on one node, or on all nodes at once.
 type Shift = OnOne(reason: Reason) | OnAll(resource: int, old: list<int?>, new: list<int?>, because: text)
 
+/// The working set that passes through all stages.
 type Work = {
   cib: Cib,
   options: Options,
   hosts: list<Host>,
   resources: list<Resource>,
-  // the entry of a name, and by entry all resources of that name
+  // the CIB entry of each resource ID; `namesakes` lists the resources made from each entry
   entries: map<text, int>,
   namesakes: list<list<int>>,
-  // resources without a parent, the most important first
+  // the top-level resources, highest priority first
   top: list<int>,
   locations: list<Spot>,
   colocations: list<Pull>,
-  // colocations by their two ends
+  // for each resource, the colocations in which it is the dependent ("this with")
   wishes: list<list<int>>,
+  // for each resource, the colocations in which it is the primary ("with this")
   followers: list<list<int>>,
   tickets: list<Ticket>,
   orderings: list<Ordering>,
   actions: list<Action>,
-  // actions by resource
+  // the actions of each resource, oldest first
   acts: list<list<int>>,
-  // those of no resource, but of nodes
+  // the actions that belong to no resource
   events: map<Event, int>,
   ties: list<Tie>,
-  // ties by their two ends
+  // for each action, the ties to its predecessors; `after` has those to its successors
   before: list<list<int>>,
   after: list<list<int>>,
-  // nodes to fence, as they were found
+  // the nodes to fence, in the order of their discovery
   losses: list<int>,
-  // containers to stop once it is known where they are
+  // the bundle containers to stop once all history is read and their nodes are known
   broken: list<int>,
-  // actions that changed and whose neighbours have to be looked at again
+  // the actions whose flags have changed, and which settle.mu must revisit with their successors
   moved: list<int>,
   shown: list<Shown>,
   chosen: list<Chosen>,
   shifts: list<Shift>
 }
 
+/// All resources with this ID: several if it is cloned.
 fn allNamed(work: Work, name: text): list<int> = match get(work.entries, name) {
   Some(e) => work.namesakes[e]
   None => []
 }
 
-/// Its highest parent, or itself. The parts of a bundle stand for themselves.
+/// The outermost ancestor of a resource, or the resource itself. The search stops below a bundle.
 fn topOf(work: Work, r: int): int {
   var at = r
   while work.resources[at].parent != work.resources[at].bundle limit 10 {
@@ -354,9 +398,11 @@ fn topOf(work: Work, r: int): int {
   return at
 }
 
+/// Whether a node can run resources.
 fn available(h: Host): bool = h.online and not h.shutdown and not h.unclean and not h.standby and not h.maintenance
 
-/// Where a resource runs now: of several nodes the first that is well, unless its start would wait for fencing.
+/// The node on which a resource counts as active: the source of a partial migration, or else its first active node. Unless the
+/// resource requires fencing, a clean online node is preferred.
 fn current(work: Work, r: int): int? {
   let resource = work.resources[r]
   return match resource.migration {
@@ -370,7 +416,7 @@ fn current(work: Work, r: int): int? {
   }
 }
 
-/// The role of a primitive, or the highest among members.
+/// The current role of a primitive, or the highest role among the members of a group or clone.
 fn roleOf(
   work: Work,
   r: int
@@ -379,6 +425,7 @@ fn roleOf(
   else if work.resources[r].members == [] then work.resources[r].role
   else max([roleOf(work, m) for m in work.resources[r].members])
 
+/// Like `roleOf`, for the role after the transition.
 fn nextOf(
   work: Work,
   r: int
@@ -387,7 +434,7 @@ fn nextOf(
   else if work.resources[r].members == [] then work.resources[r].next
   else max([nextOf(work, m) for m in work.resources[r].members])
 
-/// Where the primitives of a resource are assigned to.
+/// The nodes to which the primitives of a resource are assigned.
 fn placesOf(work: Work, r: int): list<int> {
   let resource = work.resources[r]
   if resource.members == [] {
@@ -405,7 +452,7 @@ fn placesOf(work: Work, r: int): list<int> {
   return all
 }
 
-/// Its place, if all primitives of a resource have the same.
+/// The assigned node of a resource, or None unless there is exactly one.
 fn placeOf(work: Work, r: int): int? {
   if work.resources[r].members == [] { return work.resources[r].place }
   let all = placesOf(work, r)

@@ -1,10 +1,12 @@
-/// Which actions are in the graph, in which order, and what each waits for.
+/// Selects the actions of the transition graph, their order, and the inputs of each. It follows Pacemaker's rules for omitting
+/// optional and unrunnable actions and inputs, so that the graph can be compared with that of `crm_simulate --save-graph`.
 
 use policy/actions: plain
 use policy/remotes: containerOf
 use policy/state: Bond, Tie, Work
 
-/// Whether an action is done: needed, possible, and where it can be done.
+/// Whether an action is in the graph. It must be runnable, and required or shown. An unmanaged resource keeps only its monitors,
+/// and an agent action needs a usable node.
 fn kept(work: Work, a: int): bool {
   let action = work.actions[a]
   if not action.runnable or action.optional and not action.shown { return false }
@@ -23,7 +25,8 @@ fn kept(work: Work, a: int): bool {
   }
 }
 
-/// Resource by resource, the newest action first; then the events of bundles and nodes, with lost nodes last.
+/// The actions of the graph: resource by resource, newest first, and then those of bundles and nodes, with the fencing of lost
+/// nodes last.
 fn graphOrder(work: Work): list<int> {
   var all: list<int> = []
   var rest = values(work.events)
@@ -38,12 +41,14 @@ fn graphOrder(work: Work): list<int> {
   return all + [a for a in rest where kept(work, a) by -age(work, a)]
 }
 
+/// The creation order of an action. The fencing of a node in `losses` counts as older than all other actions.
 fn age(work: Work, a: int): int = match work.actions[a].host {
   Some(h) where work.actions[a].key == plain(Fence)
     and h in work.losses => size(before(work.losses, h)) - size(work.losses)
   _ => a
 }
 
+/// A resource and its descendants, in the order in which their actions enter the graph. A bundle itself is omitted.
 fn parts(work: Work, r: int): list<int> {
   let resource = work.resources[r]
   if resource.sort == Primitive or resource.sort == Group { return [r] + resource.members }
@@ -57,7 +62,7 @@ fn parts(work: Work, r: int): list<int> {
   return if resource.sort == Clone then append(all, r) else all
 }
 
-/// What comes before an action: one tie for each other action, with all bonds between the two.
+/// The valid relations that lead to an action, merged into one for each predecessor.
 fn tiesBefore(work: Work, a: int): list<Tie> {
   let ties = [t for t in [work.ties[t] for t in work.before[a]] where valid(work, t) by t.first]
   if no i in indices(ties): i > 0 and ties[i].first == ties[i - 1].first { return ties }
@@ -73,7 +78,7 @@ fn tiesBefore(work: Work, a: int): list<Tie> {
   return all
 }
 
-/// Nobody can make a container wait for what happens inside of it.
+/// Whether a relation is enabled and permitted. Only `OnlyOrder` may order a container after an action on its own guest node.
 fn valid(work: Work, tied: Tie): bool {
   let first = work.actions[tied.first]
   let next = work.actions[tied.next].resource
@@ -85,9 +90,10 @@ fn valid(work: Work, tied: Tie): bool {
       }
 }
 
+/// The flags that do not make an action wait for an unrunnable predecessor.
 const loose: set<Bond> = { After, ShowsFirst, ShowsNext }
 
-/// Whether the second action of a tie waits for the first, which may never come.
+/// Whether the first action of a relation is an input of the second, even if it is not itself in the graph.
 fn waits(work: Work, tied: Tie): bool {
   let first = work.actions[tied.first]
   let bonds = tied.bonds
@@ -101,9 +107,10 @@ fn waits(work: Work, tied: Tie): bool {
   return (not first.optional or first.shown) and not (first.task == Stop and isAbandoned(work, tied))
 }
 
+/// Whether a relation exists only for utilization or anti-colocation, and so applies only on one node.
 fn isLocal(tied: Tie): bool = size(tied.bonds) == 1 and (Room in tied.bonds or SameNodeRequired in tied.bonds)
 
-/// Room that is made on one node is of no use to who goes to another.
+/// Whether both actions concern the same node. For utilization, a migrate_to counts on its target.
 fn onOneNode(work: Work, tied: Tie): bool {
   let next = work.actions[tied.next]
   let here = work.actions[tied.first].host
@@ -116,14 +123,14 @@ fn onOneNode(work: Work, tied: Tie): bool {
       }
 }
 
-/// A clone does not wait for what failed and is left alone.
+/// Whether a clone's action follows that of a failed, unmanaged resource. The clone does not wait for such a stop.
 fn isAbandoned(work: Work, tied: Tie): bool {
   let r = work.actions[tied.first].resource ?? -1
   let s = work.actions[tied.next].resource ?? r
   return r != s and work.resources[r].failed and not work.resources[r].managed and work.resources[s].sort == Clone
 }
 
-/// Two that change places by migration cannot both wait for the room of the other.
+/// Disables the utilization orderings that would form a cycle, as when two resources swap nodes by migration.
 fn withoutDeadlocks(given: Work): Work {
   var work = given
   if work.options.placement == ByScore { return work }
@@ -138,6 +145,7 @@ fn withoutDeadlocks(given: Work): Work {
   return work
 }
 
+/// Whether `a` waits for `other`, directly or transitively.
 fn waitsInTheEnd(work: Work, a: int, other: int): bool {
   var open = { a }
   var seen = open

@@ -1,4 +1,5 @@
-/// Tickets: what may run only where a site has been granted something.
+/// Applies ticket constraints: a resource may run, or be promoted, only while its ticket is granted to this site. This implements
+/// `rsc_ticket` and its loss-policy ("Multi-Site Clusters and Tickets" in Pacemaker Explained).
 
 use policy/cib: Ticket
 use policy/preferences: prefer
@@ -7,7 +8,8 @@ use policy/scores: infinity
 use policy/state: Work, promoted, unknown
 use policy/unowned: promotionHeld
 
-/// What is to be done when a ticket is lost; usually a promoted instance is demoted, and anything else stopped.
+/// The effective loss-policy. The default is demote for the promoted role, and otherwise stop. Without fencing, fence becomes
+/// stop.
 fn lossOf(work: Work, t: Ticket): text {
   if t.loss == "fence" { return if work.options.fencing then "fence" else "stop" }
   if t.loss == "freeze" or t.loss == "demote" or t.loss == "stop" { return t.loss }
@@ -15,6 +17,7 @@ fn lossOf(work: Work, t: Ticket): text {
 }
 
 fn granted(work: Work, t: Ticket): bool = get(work.cib.tickets, t.ticket) != None
+/// Whether a ticket is granted and not in standby.
 fn usable(work: Work, t: Ticket): bool = get(work.cib.tickets, t.ticket) == Some(false)
 
 fn withTicket(given: Work, t: Ticket): Work {
@@ -22,6 +25,8 @@ fn withTicket(given: Work, t: Ticket): Work {
   return if usable(work, t) then work else without(work, t.resource, t)
 }
 
+/// Applies a ticket that is revoked or in standby. The loss-policy applies only to active resources whose ticket is revoked.
+/// Otherwise the resource is banned, unless only its promotion depends on the ticket.
 fn without(given: Work, r: int, t: Ticket): Work {
   var work = given
   let resource = work.resources[r]
@@ -55,7 +60,7 @@ fn without(given: Work, r: int, t: Ticket): Work {
   return work
 }
 
-/// Whether a clone may promote nobody.
+/// Whether a ticket forbids the promotion of all instances of a clone.
 fn withoutPromotion(
   work: Work,
   clone: int

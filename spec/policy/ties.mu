@@ -1,4 +1,5 @@
-/// From what is ordered to which actions are tied.
+/// Expands each `Ordering`, whose ends may name a resource and an operation key, into `Tie`s: relations between particular
+/// actions. As in Pacemaker, this happens in order of creation, once all actions have been scheduled.
 
 use policy/actions: act, those, tie
 use policy/state: Bond, End, Ordering, Task, Work, roleOf, stopped, unpromoted
@@ -19,6 +20,8 @@ fn actionsAt(work: Work, end: End): list<int> = match end {
   Any(r, key) => those(work, r, key, None)
 }
 
+/// Relates every matching first action to every matching next action. The stop of a dangling migration does not make its own
+/// resource restart.
 fn expand(given: Work, o: Ordering): Work {
   var work = given
   var firsts = actionsAt(work, o.first)
@@ -26,7 +29,7 @@ fn expand(given: Work, o: Ordering): Work {
   let s = resourceAt(work, o.next)
   match o.first {
     Any(known, key) where firsts == [] and r != s and not idle(work, known, key.task) => {
-      // What will not happen has to be known to those who wait for it.
+      // Create the missing first action without a node. It is then unrunnable, and can block its dependents.
       let made = act(work, known, key, None, true)
       work := made.work
       firsts := [made.action]
@@ -41,7 +44,7 @@ fn expand(given: Work, o: Ordering): Work {
   return work
 }
 
-/// Nothing to stop, nothing to demote.
+/// Whether a stop or demotion is unnecessary, because the resource already has the resulting role.
 fn idle(work: Work, r: int, task: Task): bool {
   let role = roleOf(work, r)
   return role == stopped and task == Stop or role == unpromoted and task == Demote

@@ -1,4 +1,6 @@
-/// What a colocation does to a resource, once it is known where the other one is.
+/// Applies a colocation (`Pull`) to its dependent, once the primary is assigned. It changes the dependent's node scores or, for
+/// an assigned instance of a promotable clone, its promotion priority. This implements "Placing Resources Relative to other
+/// Resources" in Pacemaker Explained, with roles and `interleave`.
 
 use policy/colocations: like
 use policy/placing: anyBlocked, compatible, instanceAt, put
@@ -8,10 +10,10 @@ use policy/resources: colocated, interleaved, perNode
 use policy/scores: infinity, onlyOn, plus
 use policy/state: Pull, Work, available, nextOf, placeOf, promoted, unknown, unpromoted
 
-/// `delta` is what it changed about the priority for promotion.
+/// `delta` is the change in the dependent's promotion priority.
 type Applied = { work: Work, delta: int }
 
-/// On behalf of the dependent; a group follows by its first member.
+/// Applies a colocation according to the variant of the dependent. A colocated group is represented by its first member.
 fn follow(given: Work, dependent: int, primary: int, c: Pull): Applied {
   let resource = given.resources[dependent]
   if resource.sort != Group { return meet(given, dependent, primary, c) }
@@ -23,6 +25,8 @@ fn follow(given: Work, dependent: int, primary: int, c: Pull): Applied {
   return Applied(work: work, delta: first.delta)
 }
 
+/// Applies a colocation according to the variant of the primary. A group is represented by its last member if the score is
+/// INFINITY, so that all members must be able to run, and otherwise by its first.
 fn meet(given: Work, dependent: int, primary: int, c: Pull): Applied {
   let other = given.resources[primary]
   if not other.assigned { return Applied(work: given, delta: 0) }
@@ -37,6 +41,7 @@ fn meet(given: Work, dependent: int, primary: int, c: Pull): Applied {
   }
 }
 
+/// Applies a colocation with a primitive, if the roles match.
 fn meetOne(given: Work, dependent: int, primary: int, c: Pull): Applied {
   let resource = given.resources[dependent]
   let own = given.resources[actor(given, dependent)]
@@ -49,7 +54,8 @@ fn meetOne(given: Work, dependent: int, primary: int, c: Pull): Applied {
   return Applied(work: places(given, dependent, given.resources[primary].place, c), delta: 0)
 }
 
-/// The dependent goes where the primary is, or away from there. What is only wished for leaves somewhere to go.
+/// Updates the dependent's scores for a primary that is assigned to `place`. An optional colocation is skipped if it would leave
+/// no allowed node.
 fn places(given: Work, r: int, place: int?, c: Pull): Work {
   if place == None and c.score < 0 { return given }
   let before = given.resources[r].scores
@@ -66,6 +72,8 @@ fn places(given: Work, r: int, place: int?, c: Pull): Work {
   return replaced(given, r, after, c.name)
 }
 
+/// The dependent's new score on node `h`. A finite or negative score is added on matching nodes, and INFINITY bans the others. If
+/// the primary has no node, the score is subtracted everywhere.
 fn beside(work: Work, score: int, h: int, place: int?, c: Pull): int = match place {
   None => plus(-c.score, score)
   Some(p) =>
@@ -75,7 +83,7 @@ fn beside(work: Work, score: int, h: int, place: int?, c: Pull): int = match pla
     else score
 }
 
-/// For instances that have their place, it counts for promotion.
+/// Applies a colocation to the promotion priority of an assigned instance.
 fn promotes(given: Work, r: int, primary: int, c: Pull): Applied {
   let resource = given.resources[r]
   let other = given.resources[primary]
@@ -97,6 +105,7 @@ fn promotes(given: Work, r: int, primary: int, c: Pull): Applied {
   return Applied(work: work, delta: delta)
 }
 
+/// Applies a colocation with a clone: with the instances in a role, with one interleaved instance, or with all instances.
 fn meetClone(given: Work, r: int, clone: int, c: Pull): Applied {
   let resource = given.resources[r]
   if given.resources[clone].promotable and c.primaryRole != unknown {
@@ -121,7 +130,7 @@ fn meetClone(given: Work, r: int, clone: int, c: Pull): Applied {
   return all
 }
 
-/// For others, a bundle is where its containers are.
+/// Applies a colocation with a bundle, which is located where its containers are.
 fn meetBundle(given: Work, r: int, bundle: int, c: Pull): Applied {
   let dependent = given.resources[c.dependent].sort
   if dependent == Clone or dependent == Bundle {
@@ -147,6 +156,7 @@ fn meetBundle(given: Work, r: int, bundle: int, c: Pull): Applied {
   return Applied(work: onlyNear(given, r, near, c), delta: 0)
 }
 
+/// Bans a resource from all nodes except `near`.
 fn onlyNear(
   work: Work,
   r: int,
@@ -154,6 +164,7 @@ fn onlyNear(
   c: Pull
 ): Work = replaced(work, r, onlyOn(work.resources[r].scores, near), c.name)
 
+/// Whether a colocation pairs instances: the dependent is interleaved, and both sides allow equally many instances per node.
 fn interleaves(
   work: Work,
   c: Pull
@@ -162,7 +173,7 @@ fn interleaves(
     and interleaved(work, c.dependent)
     and perNode(work, c.dependent) == perNode(work, c.primary)
 
-/// Beside the instances that will have the role.
+/// Updates the scores of an unassigned dependent from the instances that will have the primary's role.
 fn besideRole(given: Work, r: int, clone: int, c: Pull): Work {
   let instances = [
     i
@@ -201,7 +212,7 @@ fn besideRole(given: Work, r: int, clone: int, c: Pull): Work {
   return replaced(given, r, scores, c.name)
 }
 
-/// How much an instance wanted the place that it got.
+/// The score of an instance, or of its first member, on its assigned node.
 fn scoreThere(work: Work, i: int): int {
   var r = i
   while work.resources[r].members != [] limit 10 { r := work.resources[r].members[0] }
@@ -211,6 +222,8 @@ fn scoreThere(work: Work, i: int): int {
   }
 }
 
+/// Adds the colocation's score to the promotion priority of `r` if it has a partner instance. Without one, a mandatory colocation
+/// prevents its promotion.
 fn promotesWith(given: Work, r: int, clone: int, c: Pull): Applied {
   let other = partner(given, r, clone, c.primaryRole, c.attribute)
   if other == None and c.score < infinity { return Applied(work: given, delta: 0) }
@@ -220,7 +233,7 @@ fn promotesWith(given: Work, r: int, clone: int, c: Pull): Applied {
   return Applied(work: work, delta: delta)
 }
 
-/// The instance of a clone on the node of a resource, or on one that is like it.
+/// The instance of a clone that has the role and is on the node of `r`, or on a node that matches it in the attribute.
 fn partner(work: Work, r: int, clone: int, role: int, attribute: text): int? = match placeOf(work, r) {
   Some(p) where attribute
     != "#uname" => first(

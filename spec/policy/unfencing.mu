@@ -1,4 +1,5 @@
-/// Unfencing: where fencing takes disks or a network from a node, the node has to be given them before anything runs there.
+/// Unfencing: with fabric fencing, a node's access to storage or the network must be restored before resources are probed or
+/// started there. This implements provides=unfencing and requires=unfencing ("Unfencing" in Pacemaker Explained).
 
 use policy/actions: Made, because, eventOn, order, plain, tie, withAction
 use policy/causes: Cause
@@ -6,9 +7,10 @@ use policy/remotes: mayFence
 use policy/state: Bond, Key, Work
 use policy/values: truth, word
 
+/// The key of an unfencing action: fencing with the action `on`.
 const letIn: Key = Key(task: Fence, interval: 0, about: None, moment: "on")
 
-/// The unfencing of a node. It is needed by itself where a device is not what it was at the last one.
+/// Finds or creates the unfencing of a node. It is optional, unless a device's definition has changed since the last unfencing.
 fn unfence(work: Work, h: int): Made = match eventOn(work, letIn, Some(h)) {
   Some(a) => Made(work: work, action: a)
   None => Made(
@@ -23,7 +25,7 @@ fn unfence(work: Work, h: int): Made = match eventOn(work, letIn, Some(h)) {
   )
 }
 
-/// Only a node that is there, and stays, is let in.
+/// Requires the unfencing of a node, if it is online, clean and not shutting down.
 fn unfenced(given: Work, h: int, cause: Cause): Work {
   let host = given.hosts[h]
   if not given.options.unfencing or not host.online or host.unclean or host.shutdown {
@@ -35,7 +37,7 @@ fn unfenced(given: Work, h: int, cause: Cause): Work {
   return work
 }
 
-/// A probe or a start waits for it, and asks for it where the node has not been let in since it booted.
+/// Orders a probe or start after unfencing, and requires the unfencing if the node has not been unfenced yet.
 fn afterUnfencing(given: Work, r: int, a: int, bond: Bond): Work {
   if not given.options.unfencing or given.actions[a].host == None { return given }
   if not given.resources[r].device and not given.resources[r].needsUnfencing { return given }
@@ -45,13 +47,15 @@ fn afterUnfencing(given: Work, r: int, a: int, bond: Bond): Work {
   return if word(work.hosts[h].attributes, "#node-unfenced", "0") == "0" then unfenced(work, h, NeededFor(a)) else work
 }
 
+/// Orders a stop before the unfencing of its node, with the flag `Implied`.
 fn beforeUnfencing(work: Work, r: int, stop: int, h: int): Work {
   if not work.resources[r].needsUnfencing { return work }
   let made = unfence(work, h)
   return tie(made.work, stop, made.action, { Implied })
 }
 
-/// What runs on a node that is let in anew stops before that, and starts after it.
+/// Orders a resource's stop before, and its start after, the unfencing of each allowed node. Unfencing a node therefore restarts
+/// the resource there.
 fn aroundUnfencing(given: Work, r: int): Work {
   if not given.resources[r].needsUnfencing { return given }
   var work = given

@@ -1,5 +1,6 @@
-/// Dependence on not owning a ticket, written `ticket="not.NAME"`. What needs a ticket and what needs its absence are
-/// opposites: neither starts until the other has stopped. So a site counts as not owning only after the confirmed stop.
+/// Constraints on not owning a ticket, written `ticket="not.NAME"`: an extension of Pacemaker's `rsc_ticket`. A resource that
+/// needs a ticket and one that needs its absence are opposites: neither starts until the other has stopped. A site therefore
+/// counts as not owning the ticket only after the confirmed stop.
 
 use policy/cib: Cib, Ticket
 use policy/preferences: prefer
@@ -36,6 +37,7 @@ fn oppositesIn(cib: Cib): list<Opposites> {
   return all
 }
 
+/// The resources that a ticket constraint names.
 fn subjectsOf(
   work: Work,
   t: Ticket
@@ -49,7 +51,7 @@ fn leavesOf(work: Work, resources: list<int>): list<int> {
   return all
 }
 
-/// After a failure the role is unknown.
+/// Whether a constrained resource may be active in the constraint's role. A failed resource may have any role.
 fn mayBeActive(
   work: Work,
   t: Ticket
@@ -57,12 +59,14 @@ fn mayBeActive(
   exists r in [work.resources[i] for i in leavesOf(work, subjectsOf(work, t))]:
     r.active != [] and (t.role != promoted or r.role == promoted or r.failed)
 
-/// A ticket in standby is still owned.
+/// The `not.` constraints whose ticket is granted. A ticket in standby is still owned.
 fn excludedIn(cib: Cib): list<Ticket> = [t for t in unownedIn(cib) where t.ticket in keys(cib.tickets)]
 
+/// The constraints whose opposite may still be active.
 fn waitingIn(work: Work): list<Ticket> = [o.waiter for o in oppositesIn(work.cib) where mayBeActive(work, o.other)]
 
-/// A grant has no deadline, so it never fences or freezes.
+/// Bans the resources that a granted ticket excludes, and the inactive ones that wait for their opposite. A grant has no
+/// deadline, so it never causes fencing or a freeze.
 fn withUnowned(given: Work): Work {
   var work = given
   for t in [u for u in excludedIn(given.cib) where u.role != promoted or u.loss == "stop"] {
@@ -85,7 +89,7 @@ fn withUnowned(given: Work): Work {
   return work
 }
 
-/// Whether a clone may promote no instance. Waiting demotes none.
+/// Whether these constraints forbid the promotion of a clone. Waiting for an opposite never demotes a promoted instance.
 fn promotionHeld(work: Work, clone: int): bool {
   let leads = exists r in leavesOf(work, [clone]): work.resources[r].role == promoted
   return

@@ -1,15 +1,16 @@
-/// Values of a CIB, and the rules that say when they count.
+/// Name-value sets of the CIB, and the rules that decide when they apply. This implements node attribute, resource and operation
+/// expressions ("Rules" in Pacemaker Explained). The CIB reader parses the values and evaluates date expressions beforehand.
 
-/// One value, in lower case, and in each way that it can be read in: `number` is what it begins with, `thousandths` what it is as a
-/// decimal.
+/// A value in lower case, with each interpretation that it permits: as a boolean, a score, a duration in milliseconds, its
+/// leading integer (`number`), and a decimal number times 1,000 (`thousandths`).
 type Value = { text: text, truth: bool?, score: int?, ms: int?, number: int?, thousandths: int? }
 
-/// As what two values are compared, where both can be read so.
+/// The `type` of a comparison: string, integer or number. Values that cannot be parsed so are compared as strings.
 type Kind = Text | Whole | Decimal
 
 type Test = Defined | Undefined | Equal | Unequal | Less | AtMost | More | AtLeast
 
-/// `Known` is what was found out before: whether a date is past, for example.
+/// A rule or expression. `Known` is one that was evaluated beforehand, such as a date expression.
 type Rule =
   | All(parts: list<Rule>)
   | Any(parts: list<Rule>)
@@ -18,12 +19,13 @@ type Rule =
   | Agent(class: text?, provider: text?, type: text?)
   | Operation(name: text, interval: int?)
 
-/// What a rule is asked about.
+/// The context in which a rule is evaluated: node attributes, a resource agent and an operation.
 type About = { attributes: map<text, Value>, class: text, provider: text, type: text, operation: text, interval: int }
 
-/// A set of values that counts when its rule holds. Of several sets the first that names a value gives it.
+/// A name-value set, which applies if its rule holds.
 type Block = { rule: Rule, values: map<text, Value> }
 
+/// The empty context.
 const nobody: About = About(attributes: {}, class: "", provider: "", type: "", operation: "", interval: 0)
 
 fn holds(rule: Rule, about: About): bool = match rule {
@@ -38,7 +40,7 @@ fn holds(rule: Rule, about: About): bool = match rule {
   Operation(name, interval) => name == about.operation and interval ?? about.interval == about.interval
 }
 
-/// Of a node. Most rules ask for its name, and nothing else.
+/// Evaluates a rule for a node. A single attribute expression, the usual case, needs no context to be built.
 fn holdsOn(rule: Rule, attributes: map<text, Value>): bool = match rule {
   Attribute(name, test, than, as) => passes(get(attributes, name), test, than, as)
   _ => holds(rule, nobody with { attributes: attributes })
@@ -58,7 +60,7 @@ fn passes(value: Value?, test: Test, than: Value, as: Kind): bool = match value 
   }
 }
 
-/// Below 0 when `a` comes first.
+/// Compares two values; the result is negative if `a` is less.
 fn order(a: Value, b: Value, as: Kind): int {
   let x = if as == Whole then a.number else if as == Decimal then a.thousandths else None
   let y = if as == Whole then b.number else if as == Decimal then b.thousandths else None
@@ -66,6 +68,7 @@ fn order(a: Value, b: Value, as: Kind): int {
   return if a.text == b.text then 0 else if a.text < b.text then -1 else 1
 }
 
+/// Merges the sets whose rules hold. The first set that defines a name gives its value.
 fn merged(blocks: list<Block>, about: About): map<text, Value> {
   var all: map<text, Value> = {}
   for block in blocks {
@@ -74,7 +77,7 @@ fn merged(blocks: list<Block>, about: About): map<text, Value> {
   return all
 }
 
-/// Utilization stands among other values, with `#utilization:` before its name.
+/// Extracts the utilization attributes, which are stored among other values with the prefix `#utilization:`.
 fn room(
   values: map<text, Value>
 ): map<text, int> = {
@@ -83,6 +86,7 @@ fn room(
   where name > "#utilization:" and name < "#utilization;"
 }
 
+/// Reads a boolean, with a default. `score`, `time` (in milliseconds) and `word` (as text) do the same for their types.
 fn truth(values: map<text, Value>, name: text, otherwise: bool): bool = match get(values, name) {
   Some(v) => v.truth ?? otherwise
   None => otherwise
