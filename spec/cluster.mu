@@ -1,10 +1,39 @@
-/// The controller of resources: a cluster that does what its CIB says. `promises` has what it guarantees.
+/// The resource controller. It does the work of pacemaker-controld: it keeps the status section of the CIB, runs the scheduler and
+/// executes the transition graph.
 ///
-/// Nobody is elected. All members have the same configuration and status at the same point of the ring's order, compute the same
-/// transition graph from them, and each does its own part. Status is not stored: on a new ring it is rebuilt from the members' reports.
+/// There is no DC. The controller is a replicated state machine: every input that can change a decision is multicast in the ring's
+/// total order (Totem's agreed order). All members therefore have the same configuration and status at the same point of that order,
+/// and compute the same transition graph. Each member tracks every action of the graph, and executes only its own. Status is not stored
+/// on disk: it is rebuilt from the members' reports on each new ring (a ring is one corosync membership).
 ///
-/// Beside it in a stack are `cluster/replication` for the configuration and requests, `cluster/leases` for tickets,
-/// `cluster/fence-scheduler` and `cluster/fencer`, and `cluster/executor` for this node's operations. Their messages and signals are here.
+/// Messages. Members exchange `CibWord`s: `Announce` multicasts one, and `Announced` delivers it. The controller's main messages are
+/// `Brings` (a member's status report), `Ran` (the result of an operation) and `Fenced` (the result of fencing). This file also
+/// declares the messages and signals shared with the other machines of a node: `cluster/replication` (configuration and requests),
+/// `cluster/leases` (tickets), `cluster/attributes`, `cluster/fence-scheduler`, `cluster/executor` and `cluster/remote-nodes`.
+///
+/// A normal run:
+///
+/// 1. A new ring is installed (`Regular`). The controller drops its transition and enters `Waiting`.
+/// 2. Replication gives all members the same configuration (`Synchronized`). Each member multicasts its resource history in `Brings`.
+/// 3. When all reports are delivered, `begin` builds the status from them and enters `Acting`. An absent node is unclean unless a
+///    member knows that it shut down or was fenced.
+/// 4. `plan` runs the scheduler and converts its graph to `Step`s. `advance` fires each step whose predecessors have finished, and the
+///    node that the step names passes it to its executor (`Execute`).
+/// 5. That node multicasts the result (`Ran`). Every member records it, finishes the step and fires its successors.
+/// 6. A failure or any other unplanned change aborts the transition (`stale`). The next one is computed once the actions in flight have
+///    ended.
+///
+/// Invariants, with their property names and some of the models that check them. `promises` states the guarantees and assumptions.
+///
+/// - A resource is not active or promoted on more nodes than configured: `once`, in `ClusterRules` and the models derived from it
+///   (models/cluster) and in `PairFaults` (models/cluster-faults). `ClusterUnfenced` shows the violation without fencing.
+/// - Members at the same point of the order have the same replica: `agreed`, in `ClusterRules`.
+/// - No resource is started without quorum: `withQuorum`, in `ClusterPart` and `FrozenProbe`.
+/// - A clean shutdown completes without fencing: `leaves` and `notFenced`, in `ClusterShutdown`.
+/// - Liveness: after the faults end, the resources run again: `recovers`, in `PairFaults` and `ClusterRestartsAll`.
+///
+/// Vocabulary: a `Node` is a corosync node id, and a *host* is the index of a node in the CIB's node list. An `Own` is one node's
+/// section of the status, a `Job` is a resource operation, and an `Ending` is its result (see `cluster/outcomes`).
 
 use types: Ring, Regular, Transitional
 use votequorum: QuorumChanged
@@ -73,15 +102,21 @@ use cluster/steps: Deed,
 use cluster/ticket-loss: afterOpposites, assumingActive, handsOver, overdue, underDeadman, urgentSteps, vacated
 use nodelist: Snapshot, ShareNodelist, NodelistShared, RosterIs
 
-/// A point of the order: a ring, and how many events it has had.
+/// A sequence number in the total order: a ring, and the number of events counted on it so far.
 type Place = { ring: Ring, index: int }
 
-/// `source` is the CIB as it was written, for whoever runs agents; `hosts` says which node of the ring is which of the CIB.
+/// A CIB. `source` is its text, from which the runtime takes the agents' parameters. `cib` is the compiled input of the scheduler.
+/// `hosts` maps each node id to its index in `cib.nodes`.
 type Cluster = { source: text, cib: Cib, hosts: map<Node, int> }
-/// With its status.
+/// A member's copy of the CIB, including status, as of sequence number `place`.
 type Replica = { place: Place, cluster: Cluster }
-/// Without status, as it is stored. `standby` was set by command. `defined`: when the parameters of a resource last changed.
-/// `imported`: the revision that was taken from a release which kept no lineage.
+/// The configuration as it is stored and replicated, without status.
+///
+/// - `lineage`: its revision, followed by the ancestors of that revision (see `cluster/revisions`).
+/// - `standby`: the standby settings made by `SetStandby`, which override the CIB.
+/// - `defined`: for each resource, the revision at which its parameters last changed.
+/// - `imported`: the revision that was taken over from a release that stored no lineage.
+/// - `edits`: the receipts and history of edits (see `cluster/edits`).
 type Configuration = {
   cluster: Cluster,
   lineage: list<Revision>,
@@ -90,11 +125,21 @@ type Configuration = {
   imported: Revision?,
   edits: EditLog
 }
+/// A ticket grant. `place` orders it against other grants and revocations. A `leased` grant expires unless it is renewed.
 type Grant = { place: Place, standby: bool, leased: bool }
 
-/// What a member reports on a new ring. `fresh`: it has not been in a cluster since it started. `departed`: it has shut down but for
-/// its exit. `panics`: its cluster has had quorum. `since`: its first ring with others, which tells its incarnations apart.
-/// `unprobed`: what it has inherited, until that is probed.
+/// The status report that each member multicasts on a new ring. The reports replace Pacemaker's join protocol.
+///
+/// - `quorate`: votequorum on the sender reports quorum.
+/// - `fresh`: the sender has not been part of a running cluster since its daemon started.
+/// - `departed`: the sender has completed its shutdown and only has to exit.
+/// - `since`: the sequence number of the sender's first ring with other nodes, which identifies the incarnation of its daemon.
+/// - `panics`: the sender's cluster has had quorum at some time.
+/// - `now`: the cluster time known to the sender, in seconds.
+/// - `own`: the sender's resource history and fail counts.
+/// - `cleanups`: resources on the sender whose cleanup is still to be done.
+/// - `unprobed`: the outstanding probes for resources that the sender's previous daemon may have left active.
+/// - `absences`, `seen`: for nodes outside the ring, their last known state and the last ring on which they were seen.
 type Report = {
   quorate: bool,
   fresh: bool,
@@ -109,146 +154,209 @@ type Report = {
   seen: map<Node, int>
 }
 
-/// A request to the cluster.
+/// A request to the cluster, from an operator or from the daemon itself.
 type Order =
-  // `changed`: resources that have other parameters now, and so restart
+  // Replaces the CIB. `changed` lists the resources whose parameters differ, and which therefore restart or reload.
   | Configure(cluster: Cluster, changed: set<text>)
+  // Puts a node in standby, or takes it out.
   | SetStandby(node: Node, on: bool)
-  // as those two, but only from the revision that it names; what daemons send
+  // Changes the CIB by compare-and-swap: the edit applies only to the revision that it names. Daemons send this instead of the two
+  // requests above.
   | Revise(edit: Edit)
-  // a revocation, or a grant that lasts while the cluster runs
+  // Revokes a ticket, or grants it for as long as the cluster runs.
   | SetTicket(ticket: text, granted: bool, standby: bool)
+  // Grants a ticket for a limited time, or renews such a grant.
   | LeaseTicket(ticket: text, validFor: duration, standby: bool)
+  // Clears a resource's fail counts and history on all online nodes, so that it is probed again.
   | CleanUp(resource: text)
+  // The same on one node.
   | CleanUpOn(resource: text, node: Node)
-  // the operator has seen that this node is off
+  // The operator confirms that the node is powered off, as with `stonith_admin --confirm`.
   | ConfirmFenced(node: Node)
-  // `action` is reboot or off
+  // Fences a node. `action` is reboot or off.
   | Fence(node: Node, action: text)
-  // this node shuts down: its resources move
+  // The sender wants to shut down, so its resources must move or stop.
   | Retire
-  // nothing; its answer shows that all members have got this far
+  // Changes nothing. Its acknowledgement shows that all members have processed every earlier message.
   | Barrier
 
-/// What members send each other, in the ring's order.
+/// The messages between members, which are multicast in the ring's total order. A `ring` field lets receivers discard a message that
+/// was sent on an earlier ring.
 type CibWord =
-  // replication
+  // Replication (`cluster/replication`).
+  // The digest of the sender's CIB text, sent before `Offers`.
   | HasDigest(ring: Ring, digest: text)
+  // The sender's revision, on a new ring. `served`: the sender has been in a quorate ring since it started.
   | Offers(ring: Ring, revision: Revision, served: bool)
+  // The whole configuration, from the member with the newest revision.
   | Hands(ring: Ring, configuration: Configuration)
+  // The revisions that lost a conflict and that the sender preserves for the operator.
   | KeepsAside(revisions: list<Revision>)
+  // A request. `base` is the epoch of the sender's configuration when the request was made.
   | Asked(id: int, order: Order, base: int)
+  // The sender has applied and stored request `id` of node `asker`.
   | Applied(asker: Node, id: int)
+  // The node list in the sender's corosync.conf (see `nodelist`).
   | Lists(snapshot: Snapshot)
-  // leases
+  // Tickets (`cluster/leases`).
+  // The grants and revocations that the sender knows, on a new ring.
   | Holds(ring: Ring, grants: map<text, Grant>, revoked: map<text, Place>)
+  // The lease that was granted at `place` has expired on the sender.
   | Expired(ring: Ring, ticket: text, place: Place)
-  // fencing history
+  // Fencing history (`cluster/fence-history`).
+  // A new entry.
   | FencingEnded(event: FenceEvent)
+  // The sender's whole history, on a new ring.
   | KnowsFencings(events: set<FenceEvent>)
-  // watchdogs
+  // Watchdog fencing (`cluster/watchdog`).
+  // Asks to renew the sender's lease. `deadline` bounds the time until its watchdog resets it; `None` retracts the deadline.
   | Heartbeat(ring: Ring, deadline: duration?)
+  // Acknowledges a heartbeat of `node`.
   | HeartbeatAck(ring: Ring, node: Node)
+  // Asks every member to wait for `time`, by when the watchdog of the lost `node` has fired.
   | AwaitsReset(ring: Ring, node: Node, time: duration)
+  // The sender has waited that long.
   | Waited(ring: Ring, node: Node)
-  // transient node attributes
+  // Transient node attributes (`cluster/attributes`).
+  // The sender's own attributes, on a new ring.
   | AttributesOf(ring: Ring, snapshot: AttributeSnapshot)
+  // An update, for incarnation `since` of the node that it names.
   | AttributeSet(ring: Ring, id: int, update: AttributeUpdate, since: int)
+  // The dampening delay of an attribute has ended.
   | AttributeFlush(ring: Ring, name: text)
-  // satellites
+  // Satellites (`cluster/remote-nodes`).
+  // On a new ring: the satellites whose grace period the sender saw expire, and those that it knows to be `vetted`.
   | Misses(ring: Ring, satellites: set<Node>?, vetted: set<Node>)
+  // The satellites that have connected to the sender, and those whose connection to it has broken.
   | Connects(ring: Ring, gained: set<Node>, broken: set<Node>)
+  // A report from a satellite, forwarded by its parent.
   | Relays(satellite: Node, tenure: Tenure, account: Account)
+  // The sender has stored the latest configuration, and which satellites have returned.
   | Noted(ring: Ring)
+  // Transitions resume without the satellites that are still in their grace period.
   | GoesOn(ring: Ring)
+  // The grace period of these satellites has ended.
   | GivesUp(ring: Ring, satellites: set<Node>)
-  // status
+  // Status (this file).
+  // The sender's status report, on a new ring.
   | Brings(ring: Ring, report: Report)
+  // Sent before `Brings`: resources that an interrupted live migration may have left active (see `cluster/migration`).
   | InDoubt(ring: Ring, resources: set<text>)
+  // The instances on the sender that can reload instead of restarting. It answers the comparison that began at `place`.
   | CanReload(place: Place, instances: set<Instance>)
+  // The sender's quorum has changed since its report.
   | HasQuorum(now: bool)
+  // The result of an operation on the sender.
   | Ran(job: Job, ending: Ending)
+  // The result of the sender's attempt to fence `node`. `succeeded` lists the device calls that need not be repeated.
   | Fenced(node: Node, done: bool, succeeded: set<Call>)
+  // The result of the sender's attempt to unfence `node`.
   | Unfenced(node: Node, done: bool)
-  // the time, in seconds
+  // The time in seconds, from the member with the lowest id. The scheduler never reads a local clock.
   | Ticks(now: int)
-  // the startup timeout: nodes that are not there by now are not waited for
+  // The startup timeout has expired: the cluster stops waiting for nodes that have not joined.
   | Enough
 
+/// Multicasts a message to all members, including this one.
 signal Announce(word: CibWord)
+/// Delivers a message, in the ring's total order.
 signal Announced(word: CibWord, from: Node)
 
-// ---------------------------------------------------------------- to and from the host
+// ---------------------------------------------------------------- to and from the runtime
 
-/// Run this, and end a recurring operation of the same resource if it is in the way of a stop or a demotion. And back. The task
-/// `settle` is a stop of what is stopped already; no other node hears of it.
+/// Asks the runtime to run an agent. A stop or demotion first ends a running recurring operation of the same resource. The task
+/// `settle` is a repeated stop of a stopped resource (see `cluster/recovery`), and is not reported to other nodes.
 signal Run(job: Job, notice: Notice?)
+/// The result of `Run`.
 signal Ended(job: Job, ending: Ending)
-/// Before a stop has ended: its agent asks for settling stops.
+/// Comes before the `Ended` of a stop whose agent asks for settling stops.
 signal Settles(job: Job)
-/// At the start: probes for what the last daemon may have left active; with true, under other parameters than the stored CIB has.
+/// At startup: a probe for each resource that the previous daemon may have left active. The value is true if the resource ran with
+/// other parameters than the stored CIB has.
 signal Inherited(probes: map<Job, bool>)
-/// Which of these differ from the CIB only in parameters that their agents can reload? And the answer.
+/// Asks which of these instances differ from the CIB only in parameters that their agents can reload.
 signal CompareParameters(place: Place, instances: set<Instance>)
+/// The answer to `CompareParameters`.
 signal ParametersCompared(place: Place, reloadable: set<Instance>)
-/// A request, with a number above 0. It is `done` when all members have applied it, and is repeated on each new ring until it is answered
-/// or withdrawn.
+/// Submits a request. The runtime's ids are above 0. The request is sent again on each new ring until it is answered or withdrawn,
+/// unless it is valid for one ring only (`isPerishable` in `cluster/replication`).
 signal Ask(id: int, order: Order)
+/// The answer to `Ask`. `done` means that all members have applied the request.
 signal Answer(id: int, done: bool)
 signal Withdraw(id: int)
-/// Now and then: the time in seconds, so that failures expire.
+/// The time in seconds, given periodically so that failures expire.
 signal Clock(now: int)
-/// This node may exit. Unless it has shut down cleanly, one of the next two comes before.
+/// The daemon may exit. Unless the shutdown was clean, `ShutdownEscalated` or `FencedAlive` comes first.
 signal Released
+/// A clean shutdown was not possible, and the node leaves regardless.
 signal ShutdownEscalated
+/// The cluster reports this node as fenced, although it still runs.
 signal FencedAlive
-/// After a revocation or standby: nothing in this site is active that needs the ticket.
+/// After a ticket was revoked or put on standby: no resource that depends on it is active in this site any more.
 signal TicketStopped(ticket: text)
 
 // ---------------------------------------------------------------- between the machines of a node
 
-/// With replication. `Synchronized`: all members of a new ring have this configuration. `Serving`: and the same status.
+/// To replication, at startup: the CIB to use if none is stored.
 signal FirstCib(cluster: Cluster)
+/// From replication, at startup: the stored CIB.
 signal Loaded(cluster: Cluster)
+/// From replication: all members of the new ring have this configuration. `changed` lists the resources whose parameters differ from
+/// this node's previous configuration.
 signal Synchronized(cluster: Cluster, changed: set<text>)
+/// From the controller: all members also have the same status, so requests can be applied. It is repeated when quorum changes.
 signal Serving(quorate: bool)
+/// From replication: the configuration has changed on the current ring.
 signal Reconfigured(cluster: Cluster, changed: set<text>)
+/// From replication: apply a request that does not change the configuration.
 signal Obey(order: Order, from: Node)
-/// From the leases: what is granted; with true, on standby.
+/// From the leases: the granted tickets. The value is true for a ticket on standby.
 signal TicketsAre(tickets: map<text, bool>)
-/// From the attributes: what the scheduler is to see, by node and name.
+/// From the attributes: the transient attributes that the scheduler sees, by node and name.
 signal AttributesAre(written: map<Node, map<text, AttributeValue>>)
-/// To the fence scheduler: all fencing that the transition waits for.
+/// To the fence scheduler: all fencing that the transition waits for. It replaces the previous set.
 signal FencingNeeded(requests: map<Node, Request>)
+/// To the fence scheduler: an operator on node `origin` has asked to fence `node`.
 signal FencingOrdered(node: Node, request: Request, origin: Node)
-/// To the watchdog: this node has shut down but for its exit. `vacant`: it leaves nothing running.
+/// To the watchdog: this node has completed its shutdown and only has to exit. `vacant`: it leaves no resource active.
 signal Departing(vacant: bool)
-/// With the executor. `host` is this node in the transition, `action` one of its actions, or -1 for a probe of the controller's own. `cluster` is what it was computed
-/// from: another configuration may follow in the same step.
+/// To the executor: a new transition. `host` is this node's index in it, or -1 if the CIB lacks this node. `cluster` is the CIB that it
+/// was computed from, since the configuration may change again in the same step.
 signal Planned(transition: Transition, host: int, cluster: Cluster)
+/// To the executor: run an operation. `action` is its index in the transition, or -1 for a probe that the controller added.
 signal Execute(job: Job, action: int)
 signal CancelRecurring(job: Job)
+/// From the executor: the result of an operation.
 signal Finished(job: Job, ending: Ending)
+/// To the executor: emit `Released` once the running agents have ended.
 signal Drain
-/// To `cluster/remote-nodes`. `Expecting`: the satellites of the CIB, and those of them that may run something; no transition is computed
-/// from then on, nor after one is found or lost, until `Proceed`.
+/// To `cluster/remote-nodes`: the satellites of the CIB, and those that may have active resources (`unclean`). `acting`: this partition
+/// may fence. `wait`: the grace period. `redefined`: resource parameters have changed. After this signal, and after `RemoteFound` or
+/// `RemoteLost`, no transition is computed until `Proceed`.
 signal Expecting(satellites: set<Node>, unclean: set<Node>, acting: bool, wait: duration, redefined: bool)
+/// To `cluster/remote-nodes`: a command for a satellite, which its parent forwards.
 signal Directed(node: Node, directive: Directive)
-/// These have been probed, and have stopped what the configuration does not allow on them.
+/// To `cluster/remote-nodes`: these satellites have been probed, and have stopped every resource that is not allowed on them.
 signal RemotesSettled(nodes: set<Node>)
-/// And back.
+/// From `cluster/remote-nodes`, like the rest below: every member of the ring runs a release that supports satellites in the CIB.
 signal AllKnowSatellites
+/// A satellite has reported its whole state.
 signal RemoteFound(node: Node, own: Own)
+/// A satellite's session has ended, so its state is no longer known.
 signal RemoteLost(node: Node)
+/// The result of an operation on a satellite.
 signal RemoteRan(node: Node, job: Job, ending: Ending)
+/// A satellite wants to shut down.
 signal RemoteRetires(node: Node)
+/// These satellites may start resources on this ring, which must be stored in `seen` first.
 signal RemotesSeen(nodes: set<Node>)
-/// `without`: satellites that are in their grace period. What depends on them waits.
+/// Transitions may be computed again. `without` lists the satellites in their grace period: actions that depend on them wait.
 signal Proceed(without: set<Node>)
 
 fn satellitesOf(cluster: Cluster): set<Node> = { n for n, h in cluster.hosts where isSatellite(cluster.cib.nodes[h]) }
 fn ringNodesOf(cluster: Cluster): set<Node> = keys(cluster.hosts) - satellitesOf(cluster)
 
+/// The order of sequence numbers: by ring id, then by index.
 fn earlier(
   one: Place,
   other: Place
@@ -257,6 +365,7 @@ fn earlier(
   else if one.ring.rep != other.ring.rep then one.ring.rep < other.ring.rep
   else one.index < other.index
 
+/// A boolean as the value of an attribute.
 fn flag(
   on: bool
 ): Value = Value(
@@ -268,7 +377,7 @@ fn flag(
   thousandths: None
 )
 
-/// With the transient attributes of its nodes.
+/// Adds the transient attributes to the nodes of a CIB.
 fn attributed(given: Cluster, written: map<Node, map<text, AttributeValue>>): Cluster {
   var cluster = given
   for n, h in given.hosts & keys(written) {
@@ -277,89 +386,118 @@ fn attributed(given: Cluster, written: map<Node, map<text, AttributeValue>>): Cl
   return cluster
 }
 
-/// The number of the request by which a node makes sure that all know of its clean shutdown.
+/// The id of the `Barrier` by which a node that shuts down confirms that all members have recorded its clean shutdown.
 const farewell: int = 0
 
 machine Controller {
   config {
-    /// What the cluster begins with, where no member has been in one before.
+    /// The CIB with which the cluster starts if no member has a stored one.
     initial: Cluster
-    /// How long a cluster that starts waits for nodes that nobody has seen yet, before it fences them.
+    /// How long a starting cluster waits for nodes that have not been seen yet, before startup fencing.
     joining: duration = 20s
-    /// How long a node that runs nothing waits for a ring to take its shutdown.
+    /// How long a node without active resources waits for the ring to accept its shutdown request.
     parting: duration = 15s
-    /// The host answers `CompareParameters`. Otherwise every change of parameters is a restart.
+    /// Whether the runtime answers `CompareParameters`. If not, every change of parameters causes a restart.
     reloads: bool = false
-    /// How many probes and starts a node has at a time; the same on all members. An aborted transition waits for no more than these.
+    /// The limit on probes and starts in flight per node, which must be equal on all members. It bounds how many of them an aborted
+    /// transition has to wait for.
     window: int = 128
   }
+  /// `Waiting`: the configuration or the status reports of a new ring are incomplete. `Acting`: the controller executes transitions.
   phases Waiting, Acting
   durable {
-    /// By node, the last ring on which it may have started something.
+    /// For each node, the sequence number of the last ring on which it may have started a resource (see `cluster/peers`).
     seen: map<Node, int> = {}
   }
   state {
+    /// This member's copy of the CIB with status. In `Acting` it is the same on all members at the same `place`.
     replica: Replica = Replica(place: Place(ring: Ring(rep: self, seq: 0), index: 0), cluster: config.initial)
-    /// By node, the ring as of which the replica knows it.
+    /// For each node, the sequence number of the ring from which the replica's information about it dates.
     asOf: map<Node, int> = {}
+    /// The current ring.
     ring: Ring = Ring(rep: self, seq: 0)
+    /// Its members; empty during a transitional configuration.
     members: set<Node> = {}
+    /// The local votequorum's verdict. Decisions use `quorum()` instead, which changes at the same point on all members.
     quorate: bool = false
+    /// This daemon has not yet been part of a cluster that has finished waiting for its nodes.
     fresh: bool = true
+    /// The sequence number of this daemon's first ring with other nodes, or 0. It identifies the incarnation.
     since: int = 0
+    /// This node's resource history. It records results at once, before their delivery, and is the source of the next report.
     own: Own = untouched
+    /// The probes from `Inherited` whose resources have had no operation yet.
     inherited: map<Job, bool> = {}
+    /// The members' reports on this ring. After `begin` only the fields that are still needed remain (see `spent`).
     reports: map<Node, Report> = {}
-    /// Nodes that this one has fenced, until all members know.
+    /// Nodes that this node has fenced, until the result is delivered or included in a report.
     fenced: set<Node> = {}
+    /// The transition has completed this node's shutdown.
     released: bool = false
-    /// By node, resources to be probed again by the next transition.
+    /// For each node, the resources whose history the next complete transition erases and probes again.
     cleanups: map<Node, set<text>> = {}
+    /// The latest transient attributes from `AttributesAre`.
     attributes: map<Node, map<text, AttributeValue>> = {}
-    /// See `cluster/migration`; and what the members bring of it to a new ring.
+    /// Resources that a live migration may have left active on a node whose history does not show it (see `cluster/migration`).
     doubted: set<text> = {}
+    /// The union of the `InDoubt` messages on a new ring, which becomes `doubted` in `begin`.
     doubts: set<text> = {}
   }
   state in Acting {
+    /// The unfinished steps of the current transition, by id.
     steps: map<int, Step> = {}
+    /// An index of `steps`. `index.flying` holds the operations in flight.
     index: StepIndex = noSteps
-    /// Steps that may have become unblocked.
+    /// Steps that may have become unblocked since `takeReady` last ran.
     due: set<int> = {}
-    /// By host, unblocked steps that wait for its window.
+    /// For each host, the unblocked steps that wait for a free slot in its `window`.
     backlog: map<int, list<int>> = {}
-    /// The transition is aborted: something happened that the steps do not know of.
+    /// The transition is aborted, or none has been computed yet.
     stale: bool = true
-    /// Steps that are taken even then.
+    /// Steps that are executed even after an abort: notifications, and the second half of a live migration.
     lasting: set<int> = {}
+    /// The source and target of each migration step.
     routes: map<int, Route> = {}
-    /// A migration may yet arrive from a node that this partition cannot fence.
+    /// A migration may still arrive from an unclean node that this transition does not fence.
     exposed: bool = false
-    /// When members were asked to compare parameters, and their answers.
+    /// Members whose `CanReload` is outstanding, with the sequence number at which they were asked.
     comparing: map<Node, Place> = {}
+    /// The answers: for each member, the instances that can reload instead of restarting.
     reloadable: map<Node, set<Instance>> = {}
-    /// The steps are only the urgent ones.
+    /// Another transition must follow this one, for example because it has only the urgent steps after the loss of a ticket.
     partial: bool = false
-    /// The cluster is starting, and waits for its nodes.
+    /// The cluster is starting, and computes no transition until all nodes have joined or `Enough` is delivered.
     waits: bool = false
-    /// Of the transition: `priority-fencing-delay` in seconds by host, and the devices that this node may not call.
+    /// The transition's `priority-fencing-delay` for each host, in seconds.
     delays: map<int, int> = {}
+    /// The fence devices that this node may not use, according to the transition.
     barred: set<text> = {}
+    /// The requests last passed to the fence scheduler, by target.
     fencing: map<Node, Request> = {}
-    /// Tickets that were revoked or put on standby: whether what needs them has stopped.
+    /// For each ticket that was revoked or put on standby, whether its dependent resources have stopped.
     vacant: map<text, bool> = {}
-    /// By host, the satellites. `held`: the state of some is not known yet. `unheard`: transitions go on without these.
+    /// The node id of each host that is a satellite.
     remotes: map<int, Node> = {}
+    /// Transitions are suspended until `Proceed`, because the state of some satellites is not settled.
     held: bool = false
+    /// Satellites in their grace period, without which transitions continue.
     unheard: set<Node> = {}
   }
+  /// The startup timeout.
   timer enough = config.joining
+  /// The shutdown timeout, like Pacemaker's `shutdown-escalation`.
   timer escalation = config.parting
 
+  /// This node's host index, if the CIB lists it.
   fn place(): int? = get(replica.cluster.hosts, self)
+  /// The ring counts as quorate only if every member has reported quorum.
   fn quorum(): bool = members subset keys(reports) and forall _, report in reports: report.quorate
+  /// The last transition is complete and no other is due, like Pacemaker's S_IDLE.
   fn idle(): bool =
     phase == Acting and not stale and not partial and not waits and not held and unheard == {} and steps == {}
+  /// The cluster properties.
   fn settings(): map<text, Value> = merged(replica.cluster.cib.settings, nobody)
+  /// A node's history after the result of an operation.
   fn after(before: Own, job: Job, ending: Ending): Own = ended(before, job, ending, isStartFailureFatal())
   fn isStartFailureFatal(): bool = truth(settings(), "start-failure-is-fatal", true)
 
@@ -369,7 +507,7 @@ machine Controller {
 
   // ---------------------------------------------------------------- a new ring
 
-  /// What is delivered from here on may have gaps.
+  /// In a transitional configuration members may deliver different messages, so the replica must not be advanced any further.
   on Transitional {
     suspend()
     members := {}
@@ -386,6 +524,8 @@ machine Controller {
     cancel enough
   }
 
+  /// Any migratable resource may have been migrating when the last ring ended. If the CIB has satellites, the report waits for
+  /// `AllKnowSatellites`.
   on Synchronized(cluster, changed) {
     doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)
     configure(cluster, changed)
@@ -393,6 +533,7 @@ machine Controller {
   }
   on AllKnowSatellites { bring() }
 
+  /// Multicasts this node's status report for the new ring.
   routine bring() {
     when members != {} else "the ring has ended"
     let cluster = replica.cluster
@@ -426,7 +567,8 @@ machine Controller {
     emit Announce(word: Brings(ring, report: mine))
   }
 
-  /// The scheduler probes what is configured, as it is configured now. It would miss what was removed or changed while no daemon ran.
+  /// Probes the inherited resources that were removed or changed while no daemon ran. The scheduler would miss them, because it probes
+  /// only configured resources, with their current parameters.
   routine probeInherited() {
     for job, changed in inherited {
       if changed or not isConfigured(job, replica.cluster.cib) {
@@ -443,6 +585,7 @@ machine Controller {
     if self in keys(reports) { emit Announce(word: HasQuorum(now)) }
   }
 
+  /// Collects the reports. An event that a member sends after its report, but before the last report arrives, is added to that report.
   on Announced(word, from) in Waiting {
     match word {
       Brings(theirs, report) where theirs == ring and from in members => {
@@ -462,6 +605,7 @@ machine Controller {
     }
   }
 
+  /// Builds the status from the complete set of reports, and starts to act. Every member computes the same result.
   routine begin() {
     become Acting
     var cib = replica.cluster.cib
@@ -486,7 +630,7 @@ machine Controller {
     cib.panics := exists _, r in reports: r.panics
     cib.coordinator := get(replica.cluster.hosts, min(members))
     replica := Replica(place: Place(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })
-    // Nodes of a cluster that starts come one after the other.
+    // The nodes of a starting cluster join one by one, and must not be fenced for being late.
     waits := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members
     if waits { arm enough } else { fresh := false }
     reports := { n: spent(r, n in keys(replica.cluster.hosts)) for n, r in reports }
@@ -494,7 +638,8 @@ machine Controller {
     go()
   }
 
-  /// A member that the CIB lacks may be added later, and then its own state is needed.
+  /// Clears the fields of a report that `begin` has consumed. The history of a member that is not `listed` in the CIB is retained,
+  /// because the member may be added later.
   fn spent(
     report: Report,
     listed: bool
@@ -507,6 +652,7 @@ machine Controller {
     seen: {}
   }
 
+  /// Writes the ring's quorum to the replica, and aborts the transition.
   routine recount() {
     replica.cluster.cib.quorate := quorum()
     if quorum() { replica.cluster.cib.panics := true }
@@ -515,7 +661,7 @@ machine Controller {
     expect(false)
   }
 
-  // ---------------------------------------------------------------- what all members hear at the same point
+  // ---------------------------------------------------------------- events, applied by all members in the same order
 
   on Announced(word, from) in Acting {
     match word {
@@ -544,12 +690,15 @@ machine Controller {
     go()
   }
 
+  /// A host's history in the replica.
   fn known(host: int): Own = ownOf(replica.cluster.cib.nodes[host])
+  /// Replaces a host's history in the replica, if the host is online.
   routine learn(
     host: int,
     now: Own
   ) { replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], now) }
 
+  /// Records the result of an operation, finishes its step, and aborts the transition if the result is unexpected.
   routine ranAt(from: Node, job: Job, ending: Ending) {
     match get(replica.cluster.hosts, from) {
       None => if from in keys(reports) {
@@ -565,7 +714,7 @@ machine Controller {
         if mine != {} and not failed(job, ending) { followMigration(job, reprobe) }
         if from in keys(reloadable) { followReload(from, job) }
         when job.task != "notify" else "its result is not recorded, so another transition would only repeat it"
-        // A probe that finds something, a failure, or an action of an earlier transition: the graph did not count on it.
+        // The graph did not expect an action of an earlier transition, a failure, or a probe that finds the resource active.
         if mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected {
           stale := true
         }
@@ -573,6 +722,7 @@ machine Controller {
     }
   }
 
+  /// Updates `reloadable` after an operation.
   routine followReload(node: Node, job: Job) {
     let instance = Instance(name: job.name, number: job.number)
     if job.task == "reload-agent" { reloadable[node] := reloadable[node] - { instance } }
@@ -580,6 +730,8 @@ machine Controller {
     if job.task == "demote" and instance in reloadable[node] { stale := true }
   }
 
+  /// After a successful operation: protects the second half of a migration from an abort, and ends the doubt about a resource once its
+  /// migrations or repeated probes are complete.
   routine followMigration(job: Job, reprobe: bool) {
     if job.task == "migrate_to" { lasting := lasting + arrivals(steps, job) }
     when reprobe or job.task == "migrate_from" else "it says nothing of other nodes"
@@ -589,6 +741,7 @@ machine Controller {
     if not stale { doubted := doubted - names }
   }
 
+  /// Records that a node has been fenced: it is down and clean, and runs no resources.
   routine fencedAt(node: Node) {
     fenced := fenced - { node }
     when node in keys(replica.cluster.hosts) else "it has no part in this"
@@ -596,18 +749,20 @@ machine Controller {
     let alive = node in online()
     replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])
     direct(h, Dismiss)
-    // What it was doing is over, though not done.
+    // The fencing step ends, and so do the node's operations in flight, which will have no result.
     let over = { id for id, s in steps where s.begun and hostOf(s) == Some(h) }
     if alive or over == {} { stale := true }
     finish(over)
     fence(fencing - { node })
-    // As `fence-reaction=stop`: it is cut off from its storage, or the device has hit something else.
+    // This node still runs, so it was cut off from its storage or the device hit another machine. It stops, as with
+    // `fence-reaction=stop`.
     if node == self {
       emit FencedAlive
       emit Drain
     }
   }
 
+  /// Records that a node has been unfenced, and finishes that step.
   routine unfencedAt(node: Node) {
     when node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)
       else "nobody waits for it"
@@ -644,12 +799,13 @@ machine Controller {
       LeaseTicket(ticket, _, standby) => watch(ticket, standby)
       _ => return
     }
-    // Of a ticket the leases have the last word.
+    // For a ticket, `cluster/leases` emits `TicketsAre`, whose handler advances the transition.
     if not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _)) { go() }
   }
   ignore Obey in Waiting because "requests are applied only while the controller serves"
 
-  /// There may be no transition yet, or a stale one, to say which devices are barred.
+  /// Passes an operator's request to the fence scheduler. The scheduler is run to find the barred devices, because the current
+  /// transition may be missing or aborted.
   routine orderFencing(node: Node, action: text, origin: Node) {
     let unusable = match place() {
       Some(h) => barredOn(decided(replica.cluster.cib).work, h)
@@ -659,7 +815,8 @@ machine Controller {
     emit FencingOrdered(node, request: request, origin: origin)
   }
 
-  /// Of a group or clone, all its primitives. The name may also be one that is no longer configured.
+  /// Clears the fail counts at once, and leaves the history to `eraseHistories`. For a group or clone, this covers all its primitives.
+  /// The resource need not be configured any more.
   routine cleanUp(resource: text, nodes: set<Node>) {
     let cib = replica.cluster.cib
     let names =
@@ -680,7 +837,8 @@ machine Controller {
     stale := true
   }
 
-  /// History is erased only when the probes can follow at once. Meanwhile a resource could be removed or changed, and never be found.
+  /// Erases the history of cleaned resources, immediately before the transition that probes them. If it were erased earlier, an active
+  /// resource could be removed or changed in between, and would never be found.
   routine eraseHistories() {
     let cib = replica.cluster.cib
     own := cleaned(own, get(cleanups, self) ?? {}, underDeadman(cib), cib)
@@ -691,6 +849,7 @@ machine Controller {
     cleanups := cleanups & unheard
   }
 
+  /// Starts or stops tracking whether the resources that depend on a ticket have stopped. `leaving`: it is revoked or on standby.
   routine watch(ticket: text, leaving: bool) {
     when leaving != (ticket in keys(vacant)) else "it is as it was"
     vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }
@@ -718,7 +877,7 @@ machine Controller {
   on Reconfigured(cluster, changed) {
     configure(cluster, changed)
     when phase == Acting else "only a ring that serves changes it"
-    // The probes that each member starts now.
+    // Record in the replica the probes that each member now starts in `probeInherited`.
     for n, h in cluster.hosts & keys(reports) {
       for job in { j for j in reports[n].unprobed where j.name in changed or not isConfigured(j, cluster.cib) } {
         reports[n].unprobed := reports[n].unprobed - { job }
@@ -730,7 +889,7 @@ machine Controller {
     go()
   }
 
-  /// Another configuration under the present status. It may have other nodes, or have them in other places.
+  /// Installs a new configuration, and carries the status over. Nodes may have been added or removed, so host indices may change.
   routine configure(given: Cluster, changed: set<text>) {
     own := outdated(own, changed)
     inherited := { job: was or job.name in changed for job, was in inherited }
@@ -764,8 +923,10 @@ machine Controller {
 
   // ---------------------------------------------------------------- satellites
 
+  /// The members and the online satellites.
   fn online(): set<Node> = members + { n for h, n in remotes where isOnline(replica.cluster.cib.nodes[h]) }
 
+  /// Passes the CIB's satellites to `cluster/remote-nodes`, and suspends transitions until it answers with `Proceed`.
   routine expect(redefined: bool) {
     let satellites = satellitesOf(replica.cluster)
     when satellites != {} or remotes != {} else "the cluster has none"
@@ -781,11 +942,12 @@ machine Controller {
     )
   }
 
+  /// Sends a command to a host if it is a satellite.
   routine direct(host: int, directive: Directive) {
     if host in remotes { emit Directed(node: remotes[host], directive: directive) }
   }
 
-  /// Its report has what became of the actions in flight.
+  /// The satellite's report includes the outcome of the actions that were in flight. It no longer needs to be fenced.
   on RemoteFound(node, own: theirs) in Acting {
     let h = replica.cluster.hosts[node]
     replica.cluster.cib.nodes[h] := present(replica.cluster.cib.nodes[h], theirs)
@@ -796,6 +958,7 @@ machine Controller {
     held := true
     stale := true
   }
+  /// The satellite's operations in flight are no longer waited for.
   on RemoteLost(node) in Acting {
     when node in keys(replica.cluster.hosts) else "it was removed"
     let h = replica.cluster.hosts[node]
@@ -830,6 +993,7 @@ machine Controller {
 
   // ---------------------------------------------------------------- shutdown
 
+  /// The `shutdown-escalation` property.
   fn patience(): duration = time(settings(), "shutdown-escalation", 1_200_000) * 1ms
 
   on Ask(order) {
@@ -837,6 +1001,7 @@ machine Controller {
     arm escalation for if activeIn(own) == [] then config.parting else patience()
   }
 
+  /// Sets the node's `shutdown` attribute, so that the scheduler stops its resources. A node that the CIB lacks can exit at once.
   routine retire(node: Node) {
     match get(replica.cluster.hosts, node) {
       None => if node == self { emit Drain }
@@ -850,7 +1015,7 @@ machine Controller {
     }
   }
 
-  /// Only a shutdown that is blocked is given up. Actions have their own timeouts.
+  /// The shutdown is escalated only if it is blocked. Actions in flight have their own timeouts.
   on escalation {
     if phase == Acting and underWay() {
       arm escalation
@@ -860,6 +1025,7 @@ machine Controller {
     }
   }
 
+  /// The `farewell` barrier has been answered, so the node can exit.
   on Answer(id) {
     when id == farewell else "it is for the host"
     cancel escalation
@@ -868,10 +1034,11 @@ machine Controller {
 
   // ---------------------------------------------------------------- the transition
 
+  /// Runs after each event in `Acting`: counts the event, and advances the transition as far as possible.
   routine go() {
     replica.place.index := replica.place.index + 1
     advance()
-    // Only the scheduler can tell what is left of a partial transition, and whether a ticket is vacant.
+    // Only another scheduler run can show what remains after a partial transition, and whether a ticket's resources have stopped.
     if not underWay() and (partial or idle() and exists _, done in vacant: not done) {
       stale := true
       advance()
@@ -880,9 +1047,11 @@ machine Controller {
     emit RosterIs(roster: rosterOf(replica.cluster.cib, replica.cluster.hosts - toSet(values(remotes)), members))
   }
 
+  /// Whether an operation is in flight, from this transition or, as a pending entry in a history, from an earlier one.
   fn underWay(): bool = index.flying != {} or exists node in replica.cluster.cib.nodes: busy(node)
 
-  /// An aborted transition is followed by another when its actions have ended. Fencing goes on across transitions.
+  /// Replaces an aborted transition once its actions have ended, or at once if a ticket is lost. Then fires all steps that are ready.
+  /// Fencing in progress continues across transitions.
   routine advance() {
     when not waits else "nodes may still come"
     if stale { windDown() }
@@ -904,7 +1073,7 @@ machine Controller {
     fence({ n: requestFor(h, actions[h]) for n, h in replica.cluster.hosts where h in keys(actions) })
   }
 
-  /// What `ready` says of all steps. Those are looked through only when none has begun.
+  /// The steps that can fire now. The result equals `ready(steps)`, but all steps are scanned only if none has begun.
   routine takeReady(): list<int> {
     let next = [id for id, s in steps & (due + index.releases) where isUnblocked(steps, s)]
     due := {}
@@ -915,22 +1084,25 @@ machine Controller {
   }
 
   fn isFull(host: int): bool = get(index.load, host) ?? 0 >= config.window
+  /// Fires a step, or queues it if it needs a slot in a full window.
   routine admit(id: int) {
     match windowOf(steps[id].deed) {
       Some(h) where isFull(h) => backlog[h] := append(get(backlog, h) ?? [], id)
       _ => fire(id)
     }
   }
+  /// Fires a host's queued steps while its window has free slots.
   routine refill(host: int) {
     var rest = backlog[host]
     while rest != [] and not isFull(host) limit size(backlog[host]) {
-      // A probe that breaks a cycle is listed again when the cycle has ended.
+      // A probe that breaks a cycle (see `ready`) is queued a second time when the cycle has ended.
       if rest[0] in steps and not steps[rest[0]].begun { fire(rest[0]) }
       rest := drop(rest, 1)
     }
     backlog := if rest == [] then backlog - { host } else backlog + { host: rest }
   }
 
+  /// Removes finished steps, and marks their successors as `due`.
   routine finish(over: set<int>) {
     for id in over {
       due := due + (get(index.followers, id) ?? {})
@@ -944,12 +1116,14 @@ machine Controller {
     for id in lasting
     where id in steps and not steps[id].begun and no other in steps[id].after: other in steps
   }
+  /// Fires the `lasting` steps of an aborted transition.
   routine windDown() {
     while unblockedLasting() != {} limit 10_000 {
       for id in unblockedLasting() { fire(id) }
     }
   }
 
+  /// Asks each member that runs resources with outdated parameters which of them can reload. The next transition waits for the answers.
   routine compareParameters() {
     for n, h in replica.cluster.hosts & members - keys(reloadable) - keys(comparing) {
       let instances = outdatedOn(replica.cluster.cib.nodes[h])
@@ -960,12 +1134,16 @@ machine Controller {
     }
   }
 
+  /// Passes the set of required fencing to the fence scheduler if it has changed.
   routine fence(requests: map<Node, Request>) {
     when requests != fencing else "it goes on"
     fencing := requests
     emit FencingNeeded(requests)
   }
 
+  /// Runs the scheduler, and installs its graph as the current transition, with the additional orderings and probes that
+  /// `cluster/steps`, `cluster/ticket-loss`, `cluster/remote-unheard` and `cluster/migration` require. If actions are still in flight,
+  /// a ticket has been lost, and only the urgent steps are taken.
   routine plan() {
     partial := underWay()
     if cleanups != {} and not partial { eraseHistories() }
@@ -1019,12 +1197,15 @@ machine Controller {
     succeeded: {}
   )
 
+  /// A history with the operation of step `id` recorded as pending.
   fn initiated(
     before: Own,
     id: int,
     job: Job
   ): Own = if id in routes then routed(begun(before, job), job, routes[id], replica.cluster.cib) else begun(before, job)
 
+  /// Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
+  /// `steps` until their result is delivered; all other steps finish at once.
   routine fire(id: int) {
     let step = steps[id]
     let unreachable = match step.deed {
@@ -1063,7 +1244,7 @@ machine Controller {
         emit CancelRecurring(job)
       }
       Forgives(h, name) => {
-        // What the failures ruled out is for another transition to do.
+        // Another transition must schedule the actions that these failures prevented.
         if forgiven(known(h), name) != known(h) { partial := true }
         learn(h, forgiven(known(h), name))
         direct(h, ForgiveFailures(name))
@@ -1074,7 +1255,7 @@ machine Controller {
         direct(h, ForgetHistory(name))
         if Some(h) == place() { own := forgotten(own, name) }
       }
-      // It cannot vouch for running nothing, so it leaves as a node to be fenced.
+      // A migration may still arrive, so the node cannot claim to run nothing. It leaves uncleanly, and will be fenced.
       Releases(h) where exposed => if Some(h) == place() {
         emit ShutdownEscalated
         emit Drain
@@ -1093,13 +1274,14 @@ machine Controller {
 
   // ---------------------------------------------------------------- results of this node
 
+  /// Records a local result and multicasts it. The replica changes only when the message is delivered.
   on Finished(job, ending) {
     when job.interval == 0 or isNews(own, job, ending) else "a recurring operation finds what it did before"
     own := after(own, job, ending)
     emit Announce(word: Ran(job, ending: ending))
   }
 
-  /// To fence a member ends the ring, so the announcement may come too late for it.
+  /// Fencing a member ends the ring, so the `Fenced` message may be lost. The result is therefore also saved for the next report.
   on FencingOver(node, action, done) {
     if done and action != "on" { fenced := fenced + { node } }
   }
