@@ -1,12 +1,42 @@
-/// A node of the ring that has satellites.
+/// The parent: a ring member that relays process group (CPG) traffic to and from satellites, which are nodes outside the ring.
 ///
-/// All parents know the same of each satellite at each place of the order. Who is without a parent is due to the one that all
-/// of them compute, which claims a few at a time; a claim counts where it is delivered, and that place names the bond. On a new
-/// ring every parent says where it stands, and the latest knowledge goes on; it is sent only if somebody lacks it. Without
-/// quorum nobody claims or keeps a satellite. What a satellite says is told as if it were a node of the ring, so that process
-/// groups take it as they are.
+/// The parents form a replicated state machine. They apply the same messages (`Word`, in `satellite/words`) in the ring's total order,
+/// so all of them have the same table of satellites (`known`) and compute the same parent for each. Without quorum, a parent neither
+/// claims nor serves satellites. The messages between a parent and a satellite are in `satellite/satellite`.
 ///
-/// Only a new ring, a reload, a command and the timer `again` go through all satellites.
+/// Vocabulary:
+///
+/// - A `Place` is a sequence number in the ring's total order.
+/// - A *bond* identifies a session between a parent and a satellite. It is the `Place` at which the parent's claim was delivered, and
+///   acts as a fencing token: a satellite accepts only increasing bonds.
+/// - A `Saying` is a numbered message from a satellite, and a *life* is one incarnation of a satellite's daemon.
+/// - The *news* are a bounded log of recent events, which is replayed to a satellite that changes its parent.
+///
+/// A normal run:
+///
+/// 1. On a new ring, each parent multicasts a summary of its state (`Brings`). If the summaries differ, the parent with the latest
+///    state sends its table (`Knows`). With quorum, the parents enter `Acting`.
+/// 2. Each satellite without a parent is assigned to one (`Due`). That parent multicasts `Claim` for a batch of satellites.
+/// 3. When the claim is delivered (`Claimed`), the parent sends `Hello` to the satellite, which answers with `Owes` and `Welcome`.
+/// 4. The parent multicasts `Binds`. When that is delivered (`Held`), it sends the satellite the log entries that it missed, or else a
+///    snapshot (`Roster`).
+/// 5. The parent forwards the traffic of the satellite's groups (`Down`, `Relayed`), and multicasts the satellite's messages (`Up`,
+///    then `Says`). Every parent delivers those to its local CPG service as if the satellite were a ring member.
+/// 6. If the connection breaks, the parent multicasts `Unbind`, and the next parent tries. When all have failed, the satellite is lost,
+///    and its processes leave their groups.
+///
+/// Invariants, with their property names. `SatelliteRules` (models/satellite) declares the first five, and derived models such as
+/// `Satellites32` and `SatellitesPart` check them. The specs reference page has the full list, SAT1 to SAT12.
+///
+/// - Parents at the same sequence number agree on the owner of each satellite (`agreed`), and each session stems from a claim
+///   (`claimed`).
+/// - Only the owner serves a satellite (`serves`), and only with quorum (`quorate`).
+/// - Messages are delivered at most once (`once`), and in each sender's order (`inOrder`).
+/// - A satellite misses no message without being notified of a gap (`unbroken`).
+/// - The log and the number of claims in progress are bounded (`bounded`).
+/// - Liveness: a satellite that loses its parent gets another (`adopted`, in `SatellitesAdopted`).
+///
+/// There may be thousands of satellites. Only a new ring, a reload, a command and the timer `again` iterate over all of them.
 
 use types: Ring, GroupPid, Payload, SyncDone, Deliver, Straggling, Transitional, Regular
 use sync: Turn, Activate
@@ -39,129 +69,166 @@ use satellite/steering: objection
 use satellite/words: Whose, Known, Knowledge, Stance, Report, Arrival, Tell, Told
 use satellite/words: knowsLastResort, uncounted, unknown, parentOf, furthestOf, inParts
 
-/// A connection to a satellite that we claimed, and what it said of itself.
+/// A connection to a satellite that this parent has claimed. `life` and `last` come from its `Welcome` (`life` is 0 until then). `debt`
+/// holds its `Owes` until the `Welcome` arrives.
 type Session = { bond: Place, life: int, last: Place?, debt: Debt? }
 
-/// A long message that was begun on an earlier ring is finished on the new one, and delivered only by those who came along. A parent
-/// says where it stands only after that: until all have, places are counted from here, and name their part of the ring.
+/// The first index on a new ring, until the parents have exchanged their state. A fragmented message that was begun on the previous
+/// ring is completed on the new one, but delivered only by the nodes that came from that ring. Parents report only after such messages,
+/// so until all have reported, their counts may differ: indices are negative, and each `Place` names its `part`.
 const unsynchronised: int = -1_000_000_000
 
 const nothing: Knowledge = Knowledge(known: {}, prefers: {}, drained: {})
 
 machine Parent {
   config {
-    /// The satellites, each with the parents that it is to have if they are there, the best first.
+    /// The satellites, each with its preferred parents, the most preferred first.
     satellites: map<Node, list<Node>>
-    /// The parents with their capacities; no other member is waited for. If empty: all members, without limit.
+    /// The parents and their capacities. Reports of other members are not waited for. If empty, every member is a parent without limit.
     parents: map<Node, int> = {}
-    /// So many satellites are claimed and not yet bound at a time.
+    /// The limit on satellites that this parent has claimed and not yet bound.
     window: int = 128
-    /// So many absent satellites a parent tries each time, on average: the more are absent, the longer each one waits.
+    /// How many absent satellites each parent tries per period of `again`, on average. With more absent, each is tried less often.
     retries: int = 20
-    /// At most so many news, and of so many bytes, are kept for those who change their parent.
+    /// The limit on entries in the log.
     history: int = 8_000
+    /// The limit on payload bytes in the log.
     weight: int = 2_097_152
-    /// After so many news, or a quarter of those bytes, satellites are told that there was nothing more for them.
+    /// After this many entries, or a quarter of `weight`, satellites get a `Mark`, so that an idle one's position stays within the log.
     mark: int = 2_000
   }
 
-  /// Between a new ring and the last word about it; with quorum; without.
+  /// `Waiting`: the parents are exchanging their state. `Acting`: that is complete, with quorum. `Idle`: it is complete, without
+  /// quorum.
   phases Waiting, Acting, Idle
   state {
+    /// The current ring.
     ring: Ring = Ring(rep: self, seq: 0)
+    /// Its members. They never include satellites.
     members: set<Node> = {}
+    /// The index of the current `Place`. It counts the parents' messages and the events for the log.
     index: int = 0
+    /// The `part` of the current `Place`: the lowest id in `alike`, from a transitional configuration until the next state exchange
+    /// ends.
     part: Node? = None
-    /// While places name their part: the nodes that have been told the same as we.
+    /// While `part` is set, the nodes that have delivered the same messages as this one.
     alike: set<Node> = {}
-    /// Between the transitional configuration and the next ring.
+    /// True between a transitional configuration and the next ring.
     ending: bool = false
-    /// What is delivered now is not delivered to all members.
+    /// The message now being delivered is not delivered by all members.
     straggling: bool = false
-    /// Added to the ring's sequence in places. Ring ids go back if their nodes lose their state, but satellites never do.
+    /// An offset added to the ring's sequence number in each `Place`. Ring ids restart if the members lose their stored state, but
+    /// satellites accept only increasing bonds (see `overtake`).
     lead: int = 0
+    /// The local votequorum's verdict. Decisions use `quorum()` instead.
     quorate: bool = false
-    /// The index at which parents last began to say where they stand; the configuration with which we did.
+    /// Identifies the current state exchange on this ring: 0 for the first, otherwise the index at which it began.
     round: int = 0
+    /// The value of `config.parents` in this parent's report, or `None` if it has not reported in this round.
     offered: map<Node, int>? = None
+    /// The parents' reports in this round.
     reports: map<Node, Stance> = {}
-    /// Members that speak the earlier protocol.
+    /// Members that use the earlier protocol between parents.
     older: set<Node> = {}
-    /// The latest place at which we knew all that a quorate ring knew.
+    /// The latest sequence number at which this parent had the complete state of a quorate ring.
     at: Place = Place(ring: Ring(rep: self, seq: 0), index: 0, part: None)
+    /// The table is still as it was at `at`. The loss of quorum makes this false.
     intact: bool = false
-    /// The latest news before this round.
+    /// The sequence number of the latest log entry before this round, or `lapsed` if that is later. It is reported as `heard`.
     came: Place = Place(ring: Ring(rep: self, seq: 0), index: 0, part: None)
-    /// The latest that satellites may have missed since we last acted. A parent that was not there learns of it by `came`.
+    /// The latest point at which satellites may have missed an event since this parent was last `Acting`. Other parents learn of it
+    /// through `came`.
     lapsed: Place? = None
 
+    /// Replicated: the owner and state of each satellite.
     known: map<Node, Known> = { s: unknown() for s, _ in config.satellites }
+    /// Replicated: each satellite's preferred parents.
     prefers: map<Node, list<Node>> = config.satellites
+    /// Replicated: the parents that an operator has drained.
     drained: set<Node> = {}
-    /// Our configuration's satellites, and those that a reload took from it but that are still known.
+    /// The satellites in this node's own configuration.
     configured: map<Node, list<Node>> = config.satellites
+    /// Satellites that a reload removed from `configured`, but that are still in `known`.
     unlisted: set<Node> = {}
 
+    /// The satellites that this parent has claimed or holds.
     sessions: map<Node, Session> = {}
-    /// Those of them that have all news up to now.
+    /// Those of them that are up to date, and receive each new log entry.
     open: set<Node> = {}
-    /// Those that know `Relayed`.
+    /// Those of them that sent `Owes`, and so understand `Relayed`.
     stamping: set<Node> = {}
-    /// They move away. Their connections stay until the next parent has them, so that they are never without one.
+    /// Satellites that are moving to another parent. Their connections stay open until that parent's claim has ended, so that a move
+    /// does not leave them without a parent.
     parting: set<Node> = {}
 
+    /// The log of recent events, oldest first.
     news: list<Entry> = []
+    /// The payload bytes in the log.
     weight: int = 0
+    /// The number of entries logged since the last `Mark`.
     unmarked: int = 0
+    /// Their payload bytes.
     unmarkedWeight: int = 0
-    /// The latest of what is kept no longer.
+    /// The latest sequence number that the log no longer covers.
     dropped: Place = Place(ring: Ring(rep: self, seq: 0), index: 0, part: None)
+    /// The process group membership of all members and satellites.
     directory: Directory = Directory(byNode: {}, byGroup: {})
-    /// The processes that members list in a synchronisation.
+    /// The processes that members list during the synchronisation of the CPG service.
     listed: Processes = {}
-    /// The last of each satellite that was delivered on this node.
+    /// For each satellite, the latest of its messages that was delivered on this node, to suppress duplicates.
     delivered: map<Node, Stamp> = {}
+    /// The ids of local operator commands that await their delivery.
     requests: set<int> = {}
   }
   state in Waiting {
-    /// The first report says whose are waited for, so that all wait for the same.
+    /// The parents whose reports are needed. The first report determines the set, so that it is the same on all parents.
     awaited: set<Node> = {}
-    /// Whose knowledge is under way, and what has come of it.
+    /// The parent whose table is being transferred.
     source: Node? = None
+    /// The parts of that table that have arrived.
     incoming: Knowledge = nothing
   }
   state in Acting {
+    /// For each parent, the number of satellites that are assigned to, claimed by or held by it.
     load: map<Node, int> = {}
+    /// The reported capacities, without those of 0.
     capacity: map<Node, int> = {}
-    /// Due to us, and claimed by us but not bound yet.
+    /// Satellites that are assigned to this parent and not claimed yet.
     queue: list<Node> = []
+    /// Satellites that this parent has claimed and not bound yet.
     pending: set<Node> = {}
-    /// Of the first parent: the absent one that was tried last, how often all were, and how many have answered since.
+    /// The absent satellite that was retried last. Only the parent with the lowest id drives retries, and uses this and the next two.
     cursor: Node? = None
+    /// The number of passes over all absent satellites, modulo 4.
     sweep: int = 0
+    /// The number of absent satellites that have returned since the last retry.
     found: int = 0
   }
-  /// Those whom nobody reaches are tried again.
+  /// The period at which unreachable satellites are retried.
   timer again = 5s
-  /// Connections that neither succeed nor fail hold up the queue for no longer than this. Any progress restarts it: else a parent
-  /// that is merely slow would claim more and more.
+  /// How long connection attempts that neither succeed nor fail may block the queue. Any progress restarts the timer; otherwise a slow
+  /// parent would claim ever more satellites.
   timer stalled = 1s
-  /// Without quorum for so long a partition takes satellites for gone.
+  /// How long a partition must be without quorum before it regards the satellites as gone.
   timer grace = 10s
 
+  /// The current sequence number.
   fn here(): Place = Place(ring: leading(), index: index, part: part)
-  /// Mostly the ring itself, which all places that are kept then share.
+  /// The ring id with `lead` added. Without a lead it returns `ring` itself, so that stored `Place`s share one value.
   fn leading(): Ring = if lead == 0 then ring else ring with { seq: ring.seq + lead }
-  /// To count this delivery would put our places out of step with those of other members.
+  /// Whether counting the current delivery would make this parent's index differ from those of other members.
   fn uneven(): bool = straggling and index >= 0
+  /// The sequence number of the newest log entry.
   fn latest(): Place = if size(news) == 0 then at else news[size(news) - 1].place
   fn whose(satellite: Node): Whose = (get(known, satellite) ?? unknown()).whose
   fn room(): Room = Room(load: load, capacity: capacity)
+  /// The parents that accept satellites.
   fn takers(): set<Node> = keys(capacity) - drained
-  /// Drained parents adopt a satellite that no other parent reaches or has room for: it would otherwise be lost, and maybe fenced.
-  /// All parents have to decide alike, so that needs all of them to know the rule.
+  /// The drained parents, which as a last resort adopt a satellite that no other parent can reach or has capacity for. It would
+  /// otherwise be lost, and perhaps fenced. All parents must decide alike, so the set is empty unless all of them support this rule.
   fn reserves(): set<Node> =
     if drained != {} and forall p, stance in reports: knowsLastResort(p, stance) then keys(capacity) & drained else {}
+  /// The best parent that has free capacity and has not `tried` yet.
   fn nextParent(tried: set<Node>, preferred: list<Node>): Node? = match choice(room(), takers() - tried, preferred) {
     None => choice(room(), reserves() - tried, preferred)
     Some(parent) => Some(parent)
@@ -185,6 +252,7 @@ machine Parent {
     regroup()
   }
 
+  /// Begins a new round of the state exchange.
   routine regroup() {
     become Waiting
     came := if earlier(latest(), lapsed ?? latest()) then lapsed ?? at else latest()
@@ -200,12 +268,13 @@ machine Parent {
     abandonRequests()
   }
 
-  /// Behind the synchronisation of services, so that all know of their quorum.
+  /// The report follows the synchronisation of services, so that votequorum has decided for this ring.
   on SyncDone(ring: done) {
     when done == ring else "of an earlier ring"
     round := 0
     report()
   }
+  /// Multicasts the summary of this parent's state. For its own id in `keeps`, see `knowsLastResort`.
   routine report() {
     offered := Some(config.parents)
     let most = get(config.parents, self) ?? (if config.parents == {} then unlimited else 0)
@@ -253,7 +322,8 @@ machine Parent {
     }
   }
 
-  /// Who knows the latest place tells what goes on.
+  /// Once all reports have arrived, ends the exchange if they show equal state. Otherwise the parent with the latest state sends its
+  /// table.
   routine compare() {
     when reports != {} and awaited - older subset keys(reports) else "not all have said where they stand"
     let best = furthestOf(reports)
@@ -270,6 +340,7 @@ machine Parent {
     }
   }
 
+  /// Ends the state exchange: adopts the table `all` of the parent that reported `best`, and enters `Acting` or `Idle`.
   routine settle(best: Stance, all: Knowledge) {
     if index < 0 { index := 0 }
     if not ending {
@@ -277,7 +348,7 @@ machine Parent {
       part := None
     }
     if quorum() { lead := max({ stance.lead for _, stance in reports } + { lead }) }
-    // We cannot go on from a place that we do not know, or to which others came on another ring.
+    // The local log cannot be continued if this parent missed events, or logged other events than the source of the table.
     if best.at != at or best.heard != came {
       forget()
       dropped := here()
@@ -285,7 +356,7 @@ machine Parent {
     for s in keys(known) + keys(all.known) {
       let ours = get(known, s) ?? unknown()
       let theirs = get(all.known, s) ?? unknown()
-      // Groups on this node have missed some of what it said, so to them it has been away.
+      // Local groups have missed messages of this satellite, so they must see its processes leave and join again.
       if theirs.told > ours.told or theirs.born != ours.born { show(s, {}) }
       show(s, theirs.own)
     }
@@ -295,12 +366,13 @@ machine Parent {
     if quorum() { begin(all.known) } else { end() }
   }
 
+  /// A satellite keeps its owner across a state exchange only if that parent reported an open session with it.
   fn kept(satellite: Node, was: Whose): Whose = match was {
     Held(parent, _) where parent in keys(reports) and satellite in reports[parent].keeps => was
     _ => Nobodys
   }
 
-  /// All members see at the same place whether they have quorum.
+  /// The ring is quorate if every report says so. All parents therefore see a change at the same sequence number.
   fn quorum(): bool = forall _, stance in reports: stance.quorate
 
   routine hearQuorum(from: Node, now: bool) {
@@ -308,7 +380,8 @@ machine Parent {
     reports[from].quorate := now
   }
 
-  /// It hears its own report back from us, without quorum, and so releases its satellites and claims none.
+  /// Handles the report of a parent that uses the earlier protocol. The answer is a report in that protocol which denies quorum, so
+  /// that the old parent releases its satellites and claims none.
   routine hearOlder(theirs: Ring, report: Report, from: Node) {
     when theirs == ring and report.at.index >= 0 else "of an earlier ring, or an answer like ours"
     if older == {} {
@@ -319,9 +392,11 @@ machine Parent {
     emit OlderParent(node: from)
   }
 
+  /// Enters `Acting`: brings the remaining sessions up to date, and assigns the satellites that have no parent. `before` is the table
+  /// with the claims that the state exchange interrupted.
   routine begin(before: map<Node, Known>) {
     become Acting
-    // Recorded since we last acted, maybe on several rings, and handed to nobody yet.
+    // These entries were logged since this parent was last `Acting`, possibly on several rings, and have not been forwarded.
     let since = drop(news, countUpTo(news, at))
     let whole = not earlier(at, dropped)
     intact := true
@@ -343,7 +418,7 @@ machine Parent {
       match k.whose {
         Held(parent, bond) => {
           load[parent] := load[parent] + 1
-          // Its connection broke meanwhile.
+          // The connection broke after this parent's report.
           if parent == self and s not in open { emit Tell(word: Unbind(s, bond: bond)) }
         }
         _ => ignore "it needs a parent"
@@ -351,18 +426,18 @@ machine Parent {
     }
     for s, k in before {
       match k.whose {
-        // It may have accepted the claim that this ring has cut short, and is not to change its parent for that.
+        // The satellite may have accepted the interrupted claim, so that parent is preferred to any that is not configured for it.
         Claimed(parent, _) where known[s].tried == {} and s not in members => placeBy(s, prefers[s] + [parent])
         _ => ignore "no claim was under way"
       }
     }
     for s, k in known {
       if k.whose == Nobodys {
-        // A new ring is no reason to try thousands of absent ones.
+        // Absent satellites wait for the retry timer, since there may be thousands.
         if k.tried == {} { place(s) } else { retryLater() }
       }
     }
-    // Another parent may be back for those that a drained one has adopted.
+    // Satellites that a drained parent adopted move on if another parent has become available.
     if reserves() != {} {
       for s, k in known {
         if k.whose is Held(_, _) and parentOf(k.whose) ?? self in drained { moveOn(s) }
@@ -372,7 +447,8 @@ machine Parent {
     announce()
   }
 
-  /// Satellites go to where quorum is. Quorum may be back at once: only then are they gone to this partition, as lost nodes are.
+  /// Enters `Idle`, and releases all satellites so that a quorate partition can claim them. Quorum may return soon, so their processes
+  /// leave the local groups only when `grace` expires.
   routine end() {
     become Idle
     intact := false
@@ -394,7 +470,7 @@ machine Parent {
     match word {
       HasQuorum(now) => {
         hearQuorum(from, now)
-        // The grace may be over for some and not for others.
+        // The grace period may have expired on some parents only, so they exchange their state again.
         if quorum() { startOver() }
       }
       Regroup => startOver()
@@ -407,7 +483,7 @@ machine Parent {
     report()
   }
 
-  /// Process groups on this node learn which processes a satellite has.
+  /// Delivers the joins and leaves that bring the local CPG service's view of a satellite's processes to `now`.
   routine show(satellite: Node, now: set<GroupPid>) {
     let was = ownIn(directory, satellite)
     when was != now else "they know"
@@ -418,7 +494,7 @@ machine Parent {
     directory := withOwn(directory, satellite, now)
   }
 
-  // ---------------------------------------------------------------- what parents decide together
+  // ---------------------------------------------------------------- the replicated state machine
 
   on Told(word, from) in Acting {
     when not uneven() else "of an earlier ring"
@@ -462,12 +538,14 @@ machine Parent {
     if intact and word != Regroup { claim() }
   }
 
+  /// Whether the parent has claimed or holds the satellite under this bond.
   fn has(
     parent: Node,
     satellite: Node,
     bond: Place
   ): bool = whose(satellite) in { Claimed(parent: parent, bond: bond), Held(parent: parent, bond: bond) }
 
+  /// Changes a satellite's owner, and updates `load` and `queue`.
   routine give(satellite: Node, now: Whose) {
     match parentOf(known[satellite].whose) {
       Some(p) => load[p] := load[p] - 1
@@ -481,7 +559,7 @@ machine Parent {
     if now == Due(self) { queue := append(queue, satellite) }
   }
 
-  /// With a parent that has not tried yet. If there is none, the satellite is lost.
+  /// Assigns a satellite to a parent that has not tried to reach it yet. If there is none, the satellite is lost.
   routine place(satellite: Node) { placeBy(satellite, prefers[satellite]) }
   routine placeBy(satellite: Node, preferred: list<Node>) {
     give(satellite, Nobodys)
@@ -500,7 +578,7 @@ machine Parent {
     }
   }
 
-  /// The next batch, once half of the window is free.
+  /// Claims the next batch from the queue, once half of the window is free.
   routine claim() {
     when size(queue) > 0 else "none is due to us"
     if 2 * size(pending) <= config.window {
@@ -519,6 +597,8 @@ machine Parent {
   }
   ignore stalled in Waiting, Idle because "nobody is adopted now"
 
+  /// Applies a delivered claim, whose sequence number becomes the bond. The claimant then connects, unless its own configuration lacks
+  /// the satellite.
   routine claimed(satellite: Node, from: Node) {
     when whose(satellite) == Due(from) else "it is not due to that parent"
     known[satellite].whose := Claimed(parent: from, bond: here())
@@ -533,7 +613,8 @@ machine Parent {
     }
   }
 
-  /// This ring has quorum and has delivered no later claim, so what the satellite has reached is of rings that are no more.
+  /// Handles a satellite that refused a bond because it has `reached` a later sequence number. This ring is quorate and has delivered
+  /// no later claim, so that number is from a ring that no longer exists. The parents raise `lead` beyond it, and claim again.
   routine overtake(satellite: Node, reached: Place) {
     if not earlier(reached, here()) { lead := reached.ring.seq + 1 - ring.seq }
     at := here()
@@ -542,13 +623,15 @@ machine Parent {
     place(satellite)
   }
 
-  /// A claim has come to its end, one way or the other.
+  /// Cleans up after a claim has succeeded or failed: frees its slot in the window, and releases a satellite that was moving away.
   routine settled(satellite: Node) {
     if satellite in pending { cancel stalled }
     pending := pending - { satellite }
     if satellite in parting { release(satellite) }
   }
 
+  /// Applies a delivered `Binds`: the satellite is now held by `parent`. Its processes leave and rejoin their groups if it has
+  /// restarted, was regarded as gone, or is ahead of the table.
   routine bound(satellite: Node, parent: Node, bond: Place, arrival: Arrival) {
     let prior = known[satellite]
     var born: Place? = None
@@ -563,7 +646,7 @@ machine Parent {
       None => ignore "it is of an earlier version"
     }
     let anew = arrival.life != prior.life or born != prior.born
-    // It has been further than we know. Groups see it leave and join, as a node that was on another ring.
+    // The satellite has seen deliveries that the table lacks. Groups see it leave and join, like a node that was on another ring.
     let doubt = arrival.resumes and (anew or back > prior.told)
     let told = if anew or doubt then back else prior.told
     var own = arrival.own
@@ -585,7 +668,7 @@ machine Parent {
     )
     emit Adopted(satellite, parent: parent)
     settled(satellite)
-    // While it was taken for gone, nothing was kept for it.
+    // No entries were logged for the satellite while it was regarded as gone.
     let missed = doubt or prior.gone and own + arrival.own != {}
     if parent == self and get(sessions, satellite) is Some(_) { resume(satellite, missed) }
     if prior.gone and self == min(keys(reports)) {
@@ -597,7 +680,7 @@ machine Parent {
     }
   }
 
-  /// Sent again to a new parent, it may come twice.
+  /// Applies a satellite's message if it is the next in sequence. Duplicates occur because a satellite resends to each new parent.
   routine hearSaying(satellite: Node, life: int, saying: Saying) {
     let k = get(known, satellite) ?? unknown()
     when k.life == life and not k.gone else "of another life, or of one that is gone"
@@ -606,11 +689,12 @@ machine Parent {
     tell(satellite, saying.payload, saying.number)
   }
 
+  /// Makes all processes of a satellite leave their groups.
   routine dismiss(satellite: Node) {
     for p in known[satellite].own { tell(satellite, ProcLeave(p.group, p.pid, NodeDown), 0) }
   }
 
-  /// It is to have no parent.
+  /// Leaves a satellite without a parent and without processes.
   routine free(satellite: Node) {
     if get(sessions, satellite) is Some(_) { release(satellite) }
     settled(satellite)
@@ -624,7 +708,8 @@ machine Parent {
     if self == min(keys(reports)) and not armed(again) { arm again }
   }
 
-  /// The next few in turn, and more for each that answered. Of many, mostly one parent tries each.
+  /// Retries the next batch of absent satellites, round robin. The batch grows with the number that returned. In a `thorough` retry
+  /// every parent tries each satellite. If many are absent, only every fourth pass can be thorough; otherwise one parent tries each.
   on again in Acting {
     let absent = [s for s, k in known where k.whose == Nobodys and s not in members]
     let thorough = size(absent) <= config.retries or sweep == 3 and found == 0
@@ -640,6 +725,7 @@ machine Parent {
   }
   ignore again in Waiting, Idle because "nobody is adopted now"
 
+  /// Assigns an absent satellite again. Unless `thorough`, all parents but the best count as having tried.
   routine retry(satellite: Node, thorough: bool) {
     when get(known, satellite) is Some(_) and whose(satellite) == Nobodys else "it has a parent, or is not listed"
     let best = nextParent({}, prefers[satellite])
@@ -663,7 +749,8 @@ machine Parent {
     configured := satellites
   }
 
-  /// Only a reload removes a satellite: a parent that starts with an old file takes none from the others.
+  /// Multicasts the differences between the local configuration and the replicated table. Only a reload removes a satellite, so a
+  /// parent that starts with an old file removes none.
   routine announce() {
     unlisted := unlisted & keys(known)
     let added = { s for s, parents in configured where get(prefers, s) != Some(parents) }
@@ -674,7 +761,7 @@ machine Parent {
     if offered != Some(config.parents) { emit Tell(word: Regroup) }
   }
 
-  /// Another reload came while our word about these was on its way.
+  /// Corrects a `Lists` or `Unlists` of this parent that another reload made obsolete before it was delivered.
   routine revoke(satellites: set<Node>) {
     when satellites != {} else "our word still holds"
     unlisted := unlisted + satellites - keys(configured)
@@ -717,6 +804,7 @@ machine Parent {
     requests := {}
   }
 
+  /// Applies an operator's command on every parent. The parent that received the command answers it.
   routine steer(request: int, steering: Steering, from: Node) {
     let was = known
     var refusal = objection(steering, known, room(), drained, keys(reports))
@@ -741,7 +829,8 @@ machine Parent {
     emit SatellitesSteered(request, moving: { s for s, k in known where k.whose != was[s].whose }, refusal: refusal)
   }
 
-  /// To a better parent, if there is one. Who is being claimed is looked at when it is bound.
+  /// Moves a satellite to a better parent, if there is one. A satellite that is being claimed is skipped; `bound` moves it later if its
+  /// parent is drained.
   routine moveOn(satellite: Node) { moveOnAmong(satellite, takers()) }
   routine moveOnAmong(satellite: Node, parents: set<Node>) {
     when not whose(satellite) is Claimed(_, _) else "it is being claimed"
@@ -754,6 +843,7 @@ machine Parent {
     }
   }
 
+  /// Reassigns a satellite. The old parent stops serving it, but keeps the connection (see `parting`).
   routine move(satellite: Node, parent: Node) {
     if get(sessions, satellite) is Some(_) {
       close(satellite)
@@ -762,9 +852,10 @@ machine Parent {
     give(satellite, Due(parent))
   }
 
-  // ---------------------------------------------------------------- what satellites are told
+  // ---------------------------------------------------------------- the log, and forwarding to satellites
 
-  /// What a satellite says is said in its name, here and to satellites.
+  /// Delivers a message with the satellite as its sender, locally and to other satellites. `number` is 0 for a join or leave that the
+  /// parents generate. A satellite that joins a new group first receives that group's membership.
   routine tell(satellite: Node, payload: Payload, number: int) {
     let was = known[satellite].own
     let own = changed(was, payload)
@@ -786,6 +877,7 @@ machine Parent {
     emit Deliver(payload, from: satellite)
   }
 
+  /// During the state exchange, group traffic is logged but not forwarded.
   on Deliver(payload, from) in Waiting {
     when from in members else "a satellite's: it was told in its place"
     hearNode(payload, from)
@@ -794,7 +886,7 @@ machine Parent {
       skip(payload, from)
       return
     }
-    // Counted whatever we know, which may not be what others know.
+    // Every message is counted, whatever its audience, because the parents' directories may still differ.
     index := index + 1
     when isHeard(payload, from) else "no satellite is to hear it"
     record(Entry(here(), news: Said(payload, from: from, number: 0, born: None, audience: audience(payload, from))))
@@ -811,16 +903,17 @@ machine Parent {
       keep(Said(payload, from: from, number: 0, born: None, audience: hearers), open)
     }
   }
+  /// Without quorum, group traffic is neither logged nor forwarded.
   on Deliver(payload, from) in Idle {
     when from in members else "a satellite's: it was told in its place"
     hearNode(payload, from)
     when carried(payload) else "satellites do not hear of it"
     if not uneven() { index := index + 1 }
-    // Satellites miss this, and whatever we have is no longer all that came before.
+    // Satellites miss this message, so the log is no longer complete.
     when isHeard(payload, from) else "no satellite is to hear it"
     lapse()
   }
-  /// It has no place, so satellites are told that they have missed something.
+  /// Handles a message that only some members deliver. It cannot have a sequence number, so its audience is notified of a gap.
   routine skip(payload: Payload, from: Node) {
     when isHeard(payload, from) else "no satellite is to hear it"
     forget()
@@ -829,11 +922,13 @@ machine Parent {
       for s in open & audience(payload, from) { snapshot(s, true) }
     }
   }
+  /// Discards the log, and records that satellites have missed an event here.
   routine lapse() {
     forget()
     lapsed := Some(here())
   }
 
+  /// Tracks the group membership of a ring member's processes.
   routine hearNode(payload: Payload, from: Node) {
     match payload {
       JoinList(theirs) => listed[from] := theirs
@@ -843,13 +938,15 @@ machine Parent {
     }
   }
 
-  /// In their synchronisation process groups forget whom no node lists: satellites are listed here.
+  /// Service 2 is CPG. Its synchronisation removes every process that no node lists, so each parent lists the satellites' processes
+  /// locally.
   on Turn(service) {
     when service == 2 else "another service has its turn"
     for s, k in known {
       if k.own != {} { emit Deliver(payload: JoinList(k.own), from: s) }
     }
   }
+  /// At the end of that synchronisation, the members' lists replace their entries in the directory.
   on Activate(service) {
     when service == 2 else "another service had its turn"
     for n in keys(directory.byNode)
@@ -857,14 +954,15 @@ machine Parent {
       + keys(listed) { directory := withOwn(directory, n, get(listed, n) ?? {}) }
   }
 
-  /// Those with a process in its group, and whoever sent it.
+  /// The recipients of a message: its sender, and the nodes that have a process in its group.
   fn audience(payload: Payload, from: Node): set<Node> = match groupOf(payload) {
     None => keys(known)
     Some(group) => nodesIn(directory, group) + { from }
   }
+  /// Whether a satellite is among the recipients.
   fn isHeard(payload: Payload, from: Node): bool = carried(payload) and not audience(payload, from) subset members
 
-  /// At a place of its own, and handed to those who are there now.
+  /// Logs an event under a new sequence number, and forwards it to those of the satellites `now` that it concerns.
   routine keep(what: News, now: set<Node>) {
     index := index + 1
     at := here()
@@ -876,6 +974,7 @@ machine Parent {
     unmarked := 0
     unmarkedWeight := 0
   }
+  /// Appends an entry to the log.
   routine record(entry: Entry) {
     let bytes = weightOf(entry.news)
     news := append(news, entry)
@@ -884,7 +983,7 @@ machine Parent {
     unmarkedWeight := unmarkedWeight + bytes
     if size(news) > config.history or weight > config.weight { trim() }
   }
-  /// By a sixteenth more than is needed, so that most messages cost no trimming.
+  /// Drops the oldest entries until the log is a sixteenth below its limits, so that most messages need no trimming.
   routine trim() {
     let most = config.history - config.history div 16
     let heaviest = config.weight - config.weight div 16
@@ -899,6 +998,7 @@ machine Parent {
     dropped := news[old - 1].place
     news := drop(news, old)
   }
+  /// Discards the log.
   routine forget() {
     news := []
     weight := 0
@@ -906,6 +1006,7 @@ machine Parent {
     unmarkedWeight := 0
   }
 
+  /// Sends a log entry to those of the satellites `whom` that it concerns.
   routine hand(entry: Entry, whom: set<Node>) {
     match entry.news {
       Said(payload, from, number, life, all) => {
@@ -933,7 +1034,7 @@ machine Parent {
     }
   }
 
-  // ---------------------------------------------------------------- our own satellites
+  // ---------------------------------------------------------------- this parent's sessions
 
   on Owes(debt) from peer {
     when get(sessions, peer) is Some(_) and peer not in open else "it is not being bound"
@@ -974,6 +1075,7 @@ machine Parent {
     emit Tell(word: Overtakes(satellite: peer, bond: bond, reached: reached))
   }
 
+  /// Ends a session that broke or was refused, and reports that to all parents.
   routine lose(satellite: Node) {
     parting := parting - { satellite }
     match get(sessions, satellite) {
@@ -984,11 +1086,13 @@ machine Parent {
       }
     }
   }
+  /// Ends a session, and notifies the satellite.
   routine release(satellite: Node) {
     close(satellite)
     parting := parting - { satellite }
     send Release to satellite
   }
+  /// Removes a session from the local state.
   routine close(satellite: Node) {
     if satellite in open { emit Unlinked(satellite) }
     sessions := sessions - { satellite }
@@ -996,7 +1100,8 @@ machine Parent {
     stamping := stamping - { satellite }
   }
 
-  /// What it has not heard yet, if that is all still here; else how things are now, and that something is missing.
+  /// Brings a newly bound satellite up to date. If the log still has its last position, the later entries are replayed. Otherwise it
+  /// gets a snapshot, which reports a gap unless it is the satellite's first.
   routine resume(satellite: Node, missed: bool) {
     let last = sessions[satellite].last
     let had = countUpTo(news, last ?? at)
@@ -1004,7 +1109,7 @@ machine Parent {
       for entry in drop(news, had) {
         if isFor(entry.news, satellite) { hand(entry, { satellite }) }
       }
-      // It cannot tell by its bond that it knows this ring.
+      // With a lead, the bond does not name the real ring id, so the satellite waits for a `Roster` before it reports quorum.
       if lead > 0 { snapshot(satellite, false) }
     } else {
       snapshot(satellite, last is Some(_))
@@ -1012,6 +1117,7 @@ machine Parent {
     open := open + { satellite }
     emit Linked(satellite)
   }
+  /// Sends a satellite the ring and the current membership of its groups.
   routine snapshot(satellite: Node, gap: bool) {
     let processes = processesIn(directory, groupsOf(known[satellite].own))
     send Roster(latest(), ring, members, processes: processes, told: known[satellite].told, gap: gap) to satellite
