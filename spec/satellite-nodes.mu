@@ -1,5 +1,6 @@
-/// Nodes with satellites, and satellites, as they run: parents are nodes of corosync with two machines more, and a satellite has
-/// process groups over its parent instead of a ring.
+/// The stacks that daemons run for satellites. A parent is a corosync node with two more machines, `ParentWords` and `Parent`. A
+/// satellite runs the CPG service on top of its connection to a parent instead of a ring. `Beyond32` (models/satellite-nodes) has both
+/// stacks.
 
 use types: Multicast, Deliver
 use evs: Evs
@@ -14,15 +15,15 @@ use satellite/satellite: Satellite
 use satellite/parent: Parent
 use satellite/words: Word, Tell, Told
 
-/// A word as the body of a message, and back; nothing, where the bytes are none.
+/// Encodes a message between parents. `read` decodes one, and returns an empty list for invalid bytes.
 extern fn written(word: Word): text
 extern fn read(body: text): list<Word>
 extern fn sizeOf(body: text): int
 
-/// Nobody is in this group: corosync carries what is said to it in the ring's order, and hands it to none of its clients.
+/// The process group of the parents' messages. No process joins it, so corosync orders its messages but delivers them to no client.
 const parents: text = "muster-satellites"
 
-/// What parents say to each other rides on the ring as what process groups say does.
+/// Carries the messages between parents as CPG multicasts.
 machine ParentWords {
   on Tell(word) {
     let body = written(word)

@@ -1,4 +1,4 @@
-/// Satellites and their parents, under one name. The folder `satellite` has the parts.
+/// Re-exports the satellite protocol from the folder `satellite`. Begin with `satellite/satellite`, then read `satellite/parent`.
 
 export use satellite/satellite: Place, Saying, Processes, Hello, Welcome, Taken, Down, Roster, Mark, Release, Up, Lost
 export use satellite/satellite: Attached, Detached, QuorumForwarded, Reached, Missed, earlier, asDelivered, Satellite

@@ -1,24 +1,28 @@
-/// What satellites are told, and who is told what. A satellite hears only of groups in which it has a process, so that one
-/// more satellite costs as much as its groups are large, and not as the cluster is.
+/// The entries of a parent's event log (its *news*), and the index of process groups that determines their recipients. A satellite
+/// receives only the traffic of groups in which it has a process, so its cost depends on the size of those groups, not of the cluster.
 
 use types: Ring, GroupPid, Payload
 use satellite/satellite: Place, Processes, earlier
 
-/// The processes of ring nodes and satellites, and by group the nodes that have one in it.
+/// The group membership of ring members and satellites: the processes of each node, and the nodes with a process in each group.
 type Directory = { byNode: Processes, byGroup: map<text, set<Node>> }
 
-/// A node said something; a ring was installed; a satellite enters a group and has to know its members.
+/// An event for satellites.
 type News =
+  // A delivered message and its recipients. `number` and `born` form its `Stamp` if a satellite sent it.
   | Said(payload: Payload, from: Node, number: int, born: Place?, audience: set<Node>)
+  // The parents have completed their state exchange on a ring.
   | Installed(ring: Ring, members: set<Node>, directory: Directory)
+  // A satellite joins a group, and needs that group's membership.
   | Introduced(satellite: Node, ring: Ring, members: set<Node>, processes: Processes)
+/// An event with its sequence number.
 type Entry = { place: Place, news: News }
 
 fn groupsOf(own: set<GroupPid>): set<text> = { p.group for p in own }
 fn ownIn(directory: Directory, node: Node): set<GroupPid> = get(directory.byNode, node) ?? {}
 fn nodesIn(directory: Directory, group: text): set<Node> = get(directory.byGroup, group) ?? {}
 
-/// With these as the processes of a node.
+/// Replaces a node's processes.
 fn withOwn(directory: Directory, node: Node, own: set<GroupPid>): Directory {
   if own == ownIn(directory, node) { return directory }
   var result = directory
@@ -35,19 +39,20 @@ fn withOwn(directory: Directory, node: Node, own: set<GroupPid>): Directory {
   return result
 }
 
+/// The membership of these groups.
 fn processesIn(directory: Directory, groups: set<text>): Processes {
   var nodes: set<Node> = {}
   for group in groups { nodes := nodes + nodesIn(directory, group) }
   return { n: within(directory.byNode[n], groups) for n in nodes }
 }
 
-/// Mostly all of them: the rosters that a parent keeps then share the set.
+/// The processes that are in these groups. Usually that is all of them, and returning `own` itself lets logged snapshots share the set.
 fn within(
   own: set<GroupPid>,
   groups: set<text>
 ): set<GroupPid> = if forall p in own: p.group in groups then own else { p for p in own where p.group in groups }
 
-/// Satellites with the same groups get the same roster, which is then made and encoded once.
+/// Partitions satellites by their sets of groups, so that each distinct `Roster` is built and encoded once.
 fn byGroups(directory: Directory, satellites: set<Node>): map<set<text>, set<Node>> {
   var alike: map<set<text>, set<Node>> = {}
   for s in satellites {
@@ -65,17 +70,17 @@ fn groupOf(payload: Payload): text? = match payload {
   _ => None
 }
 
-/// What satellites hear of: process groups, and notes in models. Nothing else may come from them either.
+/// Whether a payload is relayed to and from satellites. Only CPG messages are, and the `Note`s that models use.
 fn carried(payload: Payload): bool = groupOf(payload) is Some(_) or payload is Note(_)
 
-/// In bytes; what has no body weighs next to nothing.
+/// The payload size of an event, in bytes. Events without a body count as 0.
 fn weightOf(news: News): int = match news {
   Said(GroupMcast(_, _, _, bytes), _, _, _, _) => bytes
   Said(GroupFragment(_, _, _, _, bytes), _, _, _, _) => bytes
   _ => 0
 }
 
-/// How many entries are not later than a place.
+/// The number of entries up to and including `place`, by binary search.
 fn countUpTo(news: list<Entry>, place: Place): int {
   var low = 0
   var high = size(news)
@@ -86,6 +91,7 @@ fn countUpTo(news: list<Entry>, place: Place): int {
   return low
 }
 
+/// Whether the satellite is a recipient of the event.
 fn isFor(news: News, satellite: Node): bool = match news {
   Said(_, _, _, _, audience) => satellite in audience
   Installed(_, _, _) => true

@@ -1,23 +1,25 @@
-/// Which parent a satellite is to have. All parents compute the same.
+/// Chooses a parent for a satellite. The choice is deterministic, so all parents agree on it.
 
 /// The capacity of a parent that has no limit.
 const unlimited: int = 1_000_000
 
-/// By parent, how many satellites it has or is due, and how many it may have.
+/// For each parent, the number of satellites assigned to it, and its limit.
 type Room = { load: map<Node, int>, capacity: map<Node, int> }
 
-/// How full a parent would be with so many more.
+/// A parent's utilisation with `more` further satellites, in millionths of its capacity.
 fn share(room: Room, parent: Node, more: int): int = (room.load[parent] + more) * unlimited div room.capacity[parent]
 
+/// The parents that have free capacity.
 fn withRoom(room: Room, among: set<Node>): set<Node> = { p for p in among where room.load[p] < room.capacity[p] }
 
-/// The most preferred, else the least full, else the first.
+/// Among the parents with free capacity: the most preferred, or else the least utilised, with ties going to the lowest id.
 fn choice(room: Room, among: set<Node>, prefers: list<Node>): Node? {
   let free = withRoom(room, among)
   return first([p for p in prefers where p in free] + [p for p in free by share(room, p, 1)])
 }
 
-/// A more preferred parent, or, for a satellite that is with none that it prefers, one that would still be less full.
+/// The parent to which a satellite should move from `holder`, if any. It moves if `holder` is not eligible or is over capacity, or if a
+/// more preferred parent is available. If `holder` is not a preferred parent, it also moves to one that would still be less utilised.
 fn better(room: Room, among: set<Node>, prefers: list<Node>, holder: Node): Node? {
   let others = among - { holder }
   return match choice(room, others, prefers) {

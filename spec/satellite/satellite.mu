@@ -1,110 +1,130 @@
-/// Satellites: nodes beyond the ring. A satellite has no vote and is in no membership. One node of the ring, its parent, hands it
-/// what process groups say, in the ring's one order, and says for it what its own processes have to say.
+/// Satellites: nodes outside the ring that take part in process groups (CPG). A satellite has no vote and is in no membership. One ring
+/// member, its parent, forwards the traffic of its groups in the ring's total order, and multicasts on its behalf.
 ///
-/// Between a parent and a satellite is a connection that keeps the order and loses nothing until it breaks (`Lost`). The
-/// satellite listens and parents connect: an orphan knows nobody, and chooses among two that want it.
+/// The connection between the two is reliable and ordered until it breaks (`Lost`). The satellite listens and parents connect, so a
+/// satellite needs no list of parents. If two parents claim it, the later claim wins. This module has the satellite, the messages on
+/// the connection, and the signals of both ends; `satellite/parent` has the parent. Released versions read these messages, so new ones
+/// may be added but none changed. A peer drops messages that it does not know.
 ///
-/// This module has the satellite, the messages on its connection, and the signals of both ends; `satellite/parent` has the parent.
-/// Released versions read these messages: they are only ever added to, and a peer drops those that it does not know.
+/// A normal run:
+///
+/// 1. A parent sends `Hello` with a *bond*, the sequence number of its claim. The satellite accepts a bond that is later than every
+///    sequence number it has seen, and answers with `Owes` and `Welcome`.
+/// 2. The parent sends a snapshot (`Roster`), or replays the events that the satellite missed. New events follow as `Down` or
+///    `Relayed`.
+/// 3. The satellite numbers each message of its own processes and sends it in `Up`. It keeps the message until it is delivered back.
+/// 4. If the parent is lost, the satellite reports that it has no quorum. It resends its undelivered messages to the next parent.
+///
+/// Invariants, checked by `SatelliteRules` and the models derived from it (models/satellite): bonds only increase (`later`), as do the
+/// sequence numbers of deliveries (`onwards`); no message is delivered twice (`once`); a sent message is retained until it is delivered
+/// back (`kept`); and a satellite without a parent is not quorate (`isolated`).
 
 use types: Ring, GroupPid, Payload, SyncDone, Multicast, Deliver, Transitional, Regular
 use sync: Activate
 use votequorum: RingQuorum
 
-/// A place in the order of what the nodes of a ring were told, counted from its synchronisation. What a node was told after it had
-/// lost members others may have been told differently: `part` is the least of those who were told the same.
+/// A sequence number in the ring's total order: a ring id, and an index counted from the parents' state exchange on that ring. During a
+/// membership change, different partitions may deliver different messages under the same index. `part` then tells them apart: it is the
+/// lowest id among the nodes that delivered the same messages.
 type Place = { ring: Ring, index: int, part: Node? }
 
-/// What a satellite's processes said: `number` counts it in this life of the satellite, from 1.
+/// A message from a satellite's processes. `number` counts from 1 in each incarnation (*life*) of the satellite.
 type Saying = { number: int, payload: Payload }
 
-/// Which processes there are, by node.
+/// The processes that are in groups, by node.
 type Processes = map<Node, set<GroupPid>>
 
-/// A satellite's first bond in this life, which names the life even if its state was lost; how far its sayings have come back to
-/// it; and which of the others join or leave a group.
+/// The state of a satellite's outgoing messages. `born` is the first bond of this incarnation, which identifies it even if the stored
+/// counter `life` was lost. All messages up to number `settled` have been delivered back. `changes` lists the joins and leaves among
+/// the rest.
 type Debt = { born: Place, settled: int, changes: list<Saying> }
 
-/// Names a saying of a satellite for good. One that was told in a part of a ring, or by parents that have all restarted since, is
-/// told again, and whoever has heard it knows it by this.
+/// The unique id of a satellite's message. A message is multicast again if only one partition delivered it, or if all parents have
+/// restarted since. Receivers recognise the duplicate by its stamp.
 type Stamp = { born: Place, number: int }
 
 // ------------------------------------------------------------------ between a parent and a satellite
 
-/// From a parent: it has claimed the satellite at this place of the order, which names their bond.
+/// From a parent: it has claimed the satellite. `bond` is the sequence number of the claim, and identifies the session.
 message Hello(bond: Place)
-/// To the parent: the satellite is its own. `life` tells one start of it from the next, `last` is the last place of which it
-/// has everything, `own` are its processes as it knows them.
+/// To the parent: the satellite accepts the bond. `life` is its incarnation number, `last` is the sequence number up to which it has
+/// received everything, and `own` lists its processes.
 message Welcome(bond: Place, life: int, last: Place?, own: set<GroupPid>)
-/// To a parent that comes too late, or had the satellite until now: a later claim has the satellite.
+/// To a parent: its bond is refused or superseded.
 message Taken(bond: Place)
-/// From the parent: what a node said, the satellite itself included; then with the number that it gave it, otherwise with 0.
+/// From the parent: a delivered message. `number` is the `Saying`'s number if a satellite sent it, and otherwise 0.
 message Down(place: Place, payload: Payload, from: Node, number: int)
-/// From the parent: the ring, the processes of its groups at this place, and how much of what it said has been told. With `gap`
-/// something before this place is missing.
+/// From the parent: a snapshot of the ring and of the satellite's groups at `place`. The satellite's own messages up to number `told`
+/// have been delivered. `gap`: the satellite has missed events before `place`.
 message Roster(place: Place, ring: Ring, members: set<Node>, processes: Processes, told: int, gap: bool)
-/// From the parent: up to this place there was nothing more for the satellite.
+/// From the parent: there are no further events for the satellite up to `place`.
 message Mark(place: Place)
-/// From the parent: it has no quorum any more, or another one has the satellite.
+/// From the parent: the session is over, for example because quorum is lost or another parent has the satellite.
 message Release
-/// To the parent: say this to all.
+/// To the parent: a message to multicast.
 message Up(saying: Saying)
-/// To the parent, before `Welcome`.
+/// To the parent, before `Welcome`: the state of the satellite's outgoing messages. Earlier releases do not send it.
 message Owes(debt: Debt)
-/// To the parent: the satellite stops.
+/// To the parent: the satellite is shutting down.
 message Leaving
-/// From the parent, in place of `Down`, if both satellites have sent `Owes`.
+/// From the parent: `Down` with a stamp, used if both the sending and the receiving satellite have sent `Owes`.
 message Relayed(place: Place, payload: Payload, from: Node, stamp: Stamp)
-/// Before `Taken`, from a satellite that has no other parent: it takes a bond that is later than this place.
+/// To a parent, before `Taken`, if the satellite has no other parent: it would accept a bond later than `reached`.
 message Ahead(bond: Place, reached: Place)
 
-/// To both: the connection with this node broke, or could not be made.
+/// At either end: the connection to `peer` broke, or could not be established.
 signal Lost(peer: Node)
 
-// ------------------------------------------------------------------ to whoever watches a satellite
+// ------------------------------------------------------------------ signals of a satellite
 
-/// It has a parent, under this bond.
+/// The satellite has accepted a parent.
 signal Attached(parent: Node, bond: Place)
-/// It has none: what it knows is of the past, and it has no part in a quorate partition.
+/// The satellite has no parent. Its view may be outdated, and it belongs to no quorate partition.
 signal Detached
-/// Quorum, for clients. Only a quorate parent claims a satellite or sends it a ring, so no message of its own is needed.
+/// The quorum state for local clients. It needs no message of its own, since only a quorate parent claims a satellite or sends it a
+/// ring.
 signal QuorumForwarded(verdict: RingQuorum)
-/// It has heard all that was for it up to this place.
+/// The satellite has received all its events up to this sequence number.
 signal Reached(place: Place)
-/// What was said between the last delivery and this place is missing, for good.
+/// The events between the last delivery and this sequence number are permanently lost to this satellite.
 signal Missed(place: Place)
-/// From the host: it is about to stop. And back, when the ring knows or cannot be told.
+/// From the runtime: the daemon is about to stop.
 signal LeaveParent
+/// The answer to `LeaveParent`: the ring has been informed, or cannot be.
 signal ParentLeft
 
-// ------------------------------------------------------------------ to whoever watches a parent
+// ------------------------------------------------------------------ signals of a parent
 
-/// On all parents: which node has a satellite now, and that its connection broke.
+/// On all parents: the satellite is now held by `parent`.
 signal Adopted(satellite: Node, parent: Node)
+/// On all parents: the satellite's connection to its parent has broken.
 signal Orphaned(satellite: Node)
-/// On all parents: none reaches it or has room for it, or it has said that it stops. Its processes have left their groups.
+/// On all parents: no parent can reach the satellite or has capacity for it. Its processes leave their groups.
 signal SatelliteLost(satellite: Node)
+/// On all parents: the satellite has shut down. Its processes have left their groups.
 signal SatelliteLeft(satellite: Node)
-/// On its own parent: their session begins, and ends.
+/// On the satellite's own parent: their session has opened. `Unlinked` reports its end.
 signal Linked(satellite: Node)
 signal Unlinked(satellite: Node)
-/// A member of the ring has this satellite's id, and keeps it.
+/// A ring member has this satellite's node id, so the satellite is not adopted.
 signal SatelliteIdTaken(satellite: Node)
-/// This member speaks an earlier protocol among parents. It is made to release its satellites.
+/// This member uses an earlier protocol between parents, and is made to release its satellites.
 signal OlderParent(node: Node)
 
-/// From the host: it has changed the parent's configuration, which now lists these.
+/// From the runtime: the parent's configuration was reloaded, and now lists these satellites with their preferred parents.
 signal SatellitesReloaded(satellites: map<Node, list<Node>>)
+/// An operator's command: move one satellite, move all satellites off a parent and assign it no more, undo that, or even out the load.
 type Steering =
   | MoveSatellite(satellite: Node, parent: Node)
   | DrainParent(parent: Node)
   | UndrainParent(parent: Node)
   | Rebalance
-/// From an operator. And back: who is on its way to another parent, or why not all are that should be.
+/// Submits an operator's command.
 signal SteerSatellites(request: int, steering: Steering)
+/// The answer: the satellites that are moving, and the reason if the command was refused or only partly carried out.
 signal SatellitesSteered(request: int, moving: set<Node>, refusal: text?)
 
-/// Whether one place comes before another.
+/// The order of sequence numbers: by ring id, then by index.
 fn earlier(
   one: Place,
   other: Place
@@ -113,12 +133,13 @@ fn earlier(
   else if one.ring.rep != other.ring.rep then one.ring.rep < other.ring.rep
   else one.index < other.index
 
-/// A fragment travels in the form in which the ring delivers one, which parents and satellites of all releases read.
+/// Converts a fragment to the form in which the ring delivers it, which parents and satellites of all releases can read.
 fn asDelivered(payload: Payload): Payload = match payload {
   GroupFragmentOf(_, group, pid, place, body, bytes) => GroupFragment(group, pid, place, body, bytes)
   _ => payload
 }
 
+/// Applies a join or leave to a node's set of processes.
 fn changed(own: set<GroupPid>, payload: Payload): set<GroupPid> = match payload {
   ProcJoin(group, pid) => own + { GroupPid(group: group, pid: pid) }
   ProcLeave(group, pid, _) => own - { GroupPid(group: group, pid: pid) }
@@ -127,40 +148,50 @@ fn changed(own: set<GroupPid>, payload: Payload): set<GroupPid> = match payload 
 
 fn isChange(payload: Payload): bool = payload is ProcJoin(_, _) or payload is ProcLeave(_, _, _)
 
-/// Joins and leaves are taken again, since they may have been undone.
+/// Whether a message is a duplicate, given the latest stamp `heard` from its sender. Joins and leaves are always applied again, because
+/// they may have been undone since.
 fn isRepeated(heard: Stamp?, stamp: Stamp, payload: Payload): bool = match heard {
   Some(old) => old.born == stamp.born and stamp.number <= old.number and not isChange(payload)
   None => false
 }
+/// The stamp to remember after a delivery.
 fn furthest(heard: Stamp?, stamp: Stamp): Stamp = match heard {
   Some(old) where old.born == stamp.born and old.number > stamp.number => old
   _ => stamp
 }
 
 machine Satellite {
+  /// Whether the satellite has a parent.
   phases Alone, Bound
   durable {
+    /// The incarnation number, incremented at each start.
     life: int = 0
-    /// The latest bond: no earlier one is accepted again, also after a restart.
+    /// The latest accepted bond. No earlier one is accepted, even after a restart.
     bond: Place = Place(ring: Ring(rep: self, seq: 0), index: 0, part: None)
   }
   state {
+    /// The current parent.
     parent: Node? = None
+    /// The latest sequence number received from a parent; `None` until the first `Roster`.
     last: Place? = None
-    /// The ring and its members, as they were told last.
+    /// The ring in the last `Roster`.
     latest: Ring = Ring(rep: self, seq: 0)
+    /// The members of that ring.
     members: set<Node> = {}
-    /// Processes of this satellite that are in groups.
+    /// This satellite's processes that are in groups.
     own: set<GroupPid> = {}
-    /// What its processes said, and what of that has not come back yet.
+    /// The number of the last message that its processes sent.
     count: int = 0
+    /// Its messages that have not been delivered back yet, oldest first.
     owed: list<Saying> = []
+    /// The first bond of this incarnation.
     born: Place? = None
-    /// The last of each satellite that was delivered here.
+    /// For each satellite, the latest of its messages that was delivered here, to suppress duplicates.
     heard: map<Node, Stamp> = {}
+    /// The satellite is shutting down, and accepts no new parent.
     leaving: bool = false
   }
-  /// A parent may be between rings, or too old to know `Leaving`.
+  /// Limits the wait for an answer to `Leaving`. The parent may be in a membership change, or too old to know that message.
   timer farewell = 2s
 
   on start { life := life + 1 }
@@ -169,10 +200,10 @@ machine Satellite {
     let reached = if earlier(bond, last ?? bond) then last ?? bond else bond
     let other = if parent == Some(peer) then None else parent
     if earlier(reached, theirs) and not leaving {
-      // Where two partitions have quorum, the other parent would never learn of it.
+      // If two partitions are quorate, the previous parent has no other way to learn that it has lost the satellite.
       if other != None { send Taken(bond: bond) to other ?? peer }
       bond := theirs
-      // On a later ring it waits for the roster.
+      // Quorum is reported at once if the ring is unchanged, and otherwise with the next `Roster`.
       if parent == None and theirs.ring == latest { forward(true) }
       parent := Some(peer)
       become Bound
@@ -200,6 +231,7 @@ machine Satellite {
   }
   ignore Lost in Alone because "it is free"
 
+  /// Ends the session, and reports the loss of quorum to local clients.
   routine leave() {
     parent := None
     become Alone
@@ -228,7 +260,7 @@ machine Satellite {
     quorate: bool
   ) { emit QuorumForwarded(verdict: RingQuorum(ring: latest, members: members, quorate: quorate)) }
 
-  // ---------------------------------------------------------------- what is said here
+  // ---------------------------------------------------------------- outgoing messages
 
   on Multicast(payload) {
     match payload {
@@ -240,7 +272,7 @@ machine Satellite {
     }
   }
 
-  /// Kept until it has come back: whoever is the parent then says it, and what comes twice is dropped by all.
+  /// Numbers a message, and keeps it until it is delivered back. It is resent to each new parent, and the parents drop duplicates.
   routine owe(payload: Payload) {
     count := count + 1
     let saying = Saying(number: count, payload: asDelivered(payload))
@@ -248,7 +280,7 @@ machine Satellite {
     say(saying)
   }
 
-  /// Not before the first roster: it would come back in that, and out of its place.
+  /// Sends a message to the parent, but not before the first `Roster`, which could otherwise acknowledge it out of order.
   routine say(saying: Saying) {
     match parent {
       Some(p) where last is Some(_) => send Up(saying) to p
@@ -256,7 +288,7 @@ machine Satellite {
     }
   }
 
-  // ---------------------------------------------------------------- what the ring says
+  // ---------------------------------------------------------------- incoming events
 
   on Down(place, payload, from, number) from peer in Bound {
     when parent == Some(peer) else "an earlier parent"
@@ -276,6 +308,7 @@ machine Satellite {
   }
   ignore Down, Relayed in Alone because "it is not of our parent"
 
+  /// Handles one of this satellite's own messages that has been delivered back.
   routine settle(payload: Payload, number: int) {
     owed := [s for s in owed where s.number != number]
     own := changed(own, payload)
@@ -287,12 +320,12 @@ machine Satellite {
   }
   ignore Mark in Alone because "it is not of our parent"
 
-  /// Groups are synchronised here in one step, with what the nodes of the ring found out in theirs.
+  /// Presents a snapshot to the local CPG service as a complete synchronisation, in one step. Service 2 is CPG.
   on Roster(place, ring, members: all, processes, told, gap) from peer in Bound {
     when parent == Some(peer) else "an earlier parent"
     last := Some(place)
     if gap { emit Missed(place) }
-    // Others have heard these, with something before and after them that is missing here.
+    // These messages were delivered elsewhere already. With a gap, events may be missing both before and after each of them.
     for saying in owed {
       if saying.number <= told {
         settle(saying.payload, saying.number)
@@ -300,7 +333,7 @@ machine Satellite {
         if gap { emit Missed(place) }
       }
     }
-    // On the same ring it brings the members of a group that a process here is joining.
+    // On the same ring and without a gap, the snapshot only supplies the members of a group that a local process is joining.
     let fresh = gap or ring != latest
     if fresh {
       emit Transitional(ring, members: members & all)

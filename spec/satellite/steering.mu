@@ -1,10 +1,10 @@
-/// Which of an operator's commands parents refuse, and with which words.
+/// Validates an operator's commands for satellites.
 
 use satellite/satellite: Steering
 use satellite/placement: Room, withRoom
 use satellite/words: Known, parentOf
 
-/// `present`: the parents on this ring, also those without capacity.
+/// The reason to refuse a command, if any. `present` lists the parents on this ring, including those without capacity.
 fn objection(steering: Steering, known: map<Node, Known>, room: Room, drained: set<Node>, present: set<Node>): text? {
   return match steering {
     MoveSatellite(s, _) where get(known, s) == None => Some("there is no such satellite")
