@@ -1,4 +1,5 @@
-/// Nodes that run resources: nodes of corosync with a controller over the ring, and satellites if there are any.
+/// The stacks that daemons run to manage resources: corosync's machines with the controller on top, with or without satellites.
+/// `Resources3` and the models derived from it (models/cluster-nodes) have these stacks.
 
 use types: Multicast, Deliver, Regular
 use evs: Evs
@@ -26,32 +27,33 @@ use cluster/watchdog: WatchdogWitness
 use nodelist: Nodelist
 use cluster: Controller, CibWord, Announce, Announced
 
-/// A word as the body of a message, and back; nothing, where the bytes are none.
+/// Encodes a controller message. `read` decodes one, and returns an empty list for invalid bytes.
 extern fn written(word: CibWord): text
 extern fn read(body: text): list<CibWord>
 extern fn sizeOf(body: text): int
-/// The bytes from one place up to another, or to the end.
+/// The bytes from offset `from` up to `upTo`, or up to the end if that comes first.
 extern fn cut(body: text, from: int, upTo: int): text
 extern fn joined(parts: list<text>): text
 
-/// In bytes.
+/// The size in bytes beyond which a message is not reassembled.
 const largestWord: int = 134_217_728
 
-/// Nobody is in this group: corosync carries what is said to it in the ring's order, and hands it to none of its clients.
+/// The process group of the controllers' messages. No process joins it, so corosync orders its messages but delivers them to no client.
 const controllers: text = "muster-resources-3"
 
-/// The process id of a message is 1 for a whole word, and for a part of one `count * mostParts + index`.
+/// The process id field of a multicast is 1 for a whole message, and `count * mostParts + index` for a fragment.
 const mostParts: int = 10_000
 
-/// What controllers say to each other rides on the ring as what process groups say does. A large word, such as a CIB, goes in parts,
-/// and has its place in the order at the last. If the ring ends in between it is lost, as any word may be then.
+/// Carries the controllers' messages as CPG multicasts. A large message, such as a CIB, is fragmented, and takes the position of its
+/// last fragment in the total order. If the ring ends before that, the message is lost, as any message may be in a membership change.
+/// `WordsInParts` (models/cluster-words) checks that fragments of different messages are never combined (`neverMixed`).
 machine ControllerWords {
   config {
-    /// In bytes.
+    /// The fragment size, in bytes.
     largestPart: int = 262_144
   }
   state {
-    /// By sender, the beginning of a word.
+    /// For each sender, the fragments received so far of its current message.
     begun: map<Node, list<text>> = {}
   }
   on Announce(word) {
@@ -85,6 +87,7 @@ machine ControllerWords {
       _ => ignore "it is not for controllers"
     }
   }
+  /// Adds a fragment, and delivers the message after the last one.
   routine assemble(body: text, index: int, count: int, peer: Node) {
     let before = if index == 0 then [] else get(begun, peer) ?? []
     begun := begun - { peer }
@@ -101,7 +104,8 @@ machine ControllerWords {
   }
 }
 
-/// A node with a watchdog device also has `Watchdog`, below `WatchdogWitness`. It reads its timers, so only timed models can have it.
+/// A ring member that runs resources. A node with a watchdog device also has `Watchdog`, below `WatchdogWitness`. That machine reads
+/// the remaining time of its timers, so only timed models can include it.
 stack CorosyncController = Evs,
   Totempg,
   Sync,
@@ -124,6 +128,7 @@ stack CorosyncController = Evs,
   RemoteNodes,
   Controller,
   Executor
+/// The same for a member that is also a parent of satellites.
 stack CorosyncWhole = Evs,
   Totempg,
   Sync,

@@ -1,17 +1,18 @@
-/// Transient node attributes, and what the scheduler sees of them.
+/// The types of transient node attributes, and their conversion to scheduler input.
 
 use policy/cib: NodeEntry, Promotion
 use policy/values: Block, Value, merged, nobody
 
-/// `exact` is the text that was set. Specs do not parse texts, so the host adds what the name says: `master-…` is a `promotion`
-/// score, and `#health…` counts for the node's `health`.
+/// `exact` is the text that was set. Specs do not parse text, so the runtime supplies the `parsed` value and the meaning of the name:
+/// `master-…` is a `promotion` score, and `#health…` counts towards the node's `health`.
 type AttributeValue = { exact: text, parsed: Value, promotion: Promotion? = None, health: bool = false }
 
-/// Queries get the `current` value. The scheduler gets the `written` one, which follows after `dampen`, and never if it is `private`.
+/// Queries return the `current` value. The scheduler sees the `written` value, which follows it after the delay `dampen`. A `private`
+/// attribute is never written.
 type NodeAttribute = { current: AttributeValue?, written: AttributeValue?, private: bool, dampen: duration }
 
 type Assignment = Assign(value: AttributeValue) | Unset | KeepValue
-/// Without `dampen` the attribute keeps its own.
+/// Without `dampen`, the attribute keeps its present delay.
 type AttributeUpdate = {
   node: Node,
   name: text,
@@ -20,8 +21,8 @@ type AttributeUpdate = {
   dampen: duration? = None
 }
 
-/// What a member brings to a ring. `since`: the ring on which these attributes began, which tells the node's incarnations apart.
-/// `fenced`: by node, the last ring that it was on before it was fenced.
+/// A member's own attributes, as it reports them on a new ring. `since` is the sequence number of the ring on which they began, and
+/// identifies the node's incarnation. `fenced` gives, for each fenced node, the last ring on which it was seen before the fencing.
 type AttributeSnapshot = { since: int, attributes: map<text, NodeAttribute>, fenced: map<Node, int> }
 
 fn writtenOf(attributes: map<text, NodeAttribute>): map<text, AttributeValue> {

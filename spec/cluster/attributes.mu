@@ -1,37 +1,53 @@
-/// Transient node attributes, in the place of pacemaker-attrd. Permanent ones and cluster properties are part of the configuration.
+/// Transient node attributes, in the role of pacemaker-attrd. Permanent attributes and cluster properties are part of the
+/// configuration.
 ///
-/// Any member may set those of any other, without quorum. But only a node itself carries its attributes to the next ring, and only in
-/// memory: no peer can bring back a promotion score from before a restart. A node that returns from fabric fencing drops its own.
+/// Any member may set the attributes of any member, even without quorum. An update is multicast as `AttributeSet`, and all members
+/// apply it in the ring's total order. The scheduler sees it at once or, with dampening, after `AttributeFlush`. On a new ring each
+/// member multicasts only its own attributes (`AttributesOf`), which it holds only in memory. No peer can therefore restore a promotion
+/// score from before a restart. A node that returns from fabric fencing loses its attributes.
+///
+/// models/attributes checks that the members' schedulers see the same attributes (`agreed`), that no promotion uses a score from before
+/// a restart (`freshScore`, in `ScoreRestart`), that fencing clears attributes (`voided`, in `ScoreFenced`), and that dampened values
+/// are eventually written (`written`, in `AttributeDampened`).
 
 use types: Ring, Regular, Transitional
 use cluster: Announce, Announced, AttributesAre, Obey, Synchronized
 use cluster/attribute-values: AttributeSnapshot, AttributeUpdate, NodeAttribute, writtenOf
 
-/// `NotMember`: the node is offline, or has restarted since the request.
+/// `NotMember`: the node is offline, or has restarted since the request. `TooMany`: it already has `mostAttributes`.
 type UpdateResult = Updated | NotMember | TooMany
 
-/// The answer comes when the update has its place in the ring's order, and so ahead of the result of the agent that asked for it.
+/// Requests an update. The answer comes when the update is delivered, so it is ordered before the result of the agent that requested
+/// it.
 signal UpdateAttribute(id: int, update: AttributeUpdate)
 signal AttributeUpdated(id: int, result: UpdateResult)
 signal WithdrawUpdate(id: int)
 
-/// For each node.
+/// The limit on attributes per node.
 const mostAttributes: int = 1_000
 
-/// `since`: the incarnation of the node that it is meant for.
+/// `since` is the incarnation of the node for which the update is meant.
 type PendingUpdate = { update: AttributeUpdate, since: int }
 
 machine Attributes {
+  /// `Collecting`: the snapshots of a new ring are incomplete. `Sharing`: all members have the same table.
   phases Collecting, Sharing
   state {
+    /// The current ring.
     attributeRing: Ring = Ring(rep: self, seq: 0)
+    /// Its members.
     holders: set<Node> = {}
+    /// The attributes, by node and name.
     table: map<Node, map<text, NodeAttribute>> = { self: {} }
+    /// The `since` of each member (see `AttributeSnapshot`).
     incarnations: map<Node, int> = { self: 0 }
-    /// By node, the last ring shared with it; and the same as of its last fencing.
+    /// For each node, the sequence number of the last ring that it shared with this node.
     lastShared: map<Node, int> = {}
+    /// For each fenced node that has not returned, the last ring on which it was seen before the fencing.
     lastFenced: map<Node, int> = {}
+    /// This node's unanswered updates, by id. They are sent again on each new ring.
     updates: map<int, PendingUpdate> = {}
+    /// The snapshots that have arrived on this ring.
     snapshots: map<Node, AttributeSnapshot> = {}
   }
   timer dampening(name: text) = 5s
@@ -45,16 +61,18 @@ machine Attributes {
     holders := members
     snapshots := {}
     lastShared := lastShared + { n: ring.seq for n in members }
-    // A node without its state folder repeats the number of the ring that it forms alone.
+    // Only a ring with other nodes identifies an incarnation: a node that lost its state folder reuses the id of the ring that it forms
+    // alone.
     if incarnations[self] == 0 and size(members) > 1 { incarnations[self] := ring.seq }
   }
 
-  /// This machine is below the controller, so all snapshots are delivered before the last status report.
+  /// This machine is below the controller in the stack, so all snapshots are delivered before the last status report.
   on Synchronized {
     let snapshot = AttributeSnapshot(since: incarnations[self], attributes: table[self], fenced: lastFenced)
     emit Announce(word: AttributesOf(attributeRing, snapshot: snapshot))
   }
 
+  /// Builds the table from the members' snapshots. Attributes that date from before their node was fenced are dropped.
   routine merge() {
     become Sharing
     for _, s in snapshots {
@@ -96,6 +114,7 @@ machine Attributes {
       _ => ignore "it is no fencing"
     }
   }
+  /// Clears the attributes of a fenced member. For an absent node, it records the fencing so that `merge` drops them on its return.
   routine noteFenced(node: Node) {
     if node in holders and phase == Sharing {
       table[node] := {}
@@ -122,7 +141,8 @@ machine Attributes {
     emit AttributeUpdated(id, result: result)
   }
 
-  /// As in Pacemaker, the first update of a name makes it private or not, and all nodes share its dampening.
+  /// Applies a delivered update. `intended`: it is meant for the node's current incarnation. As in Pacemaker, the first update of a
+  /// name decides whether it is private, and all nodes share the name's dampening delay.
   routine apply(update: AttributeUpdate, intended: bool): UpdateResult {
     if not intended or update.node not in keys(table) { return NotMember }
     let name = update.name
@@ -151,7 +171,7 @@ machine Attributes {
 
   // ---------------------------------------------------------------- dampening
 
-  /// Further changes do not prolong the wait, or a flapping value would never be written.
+  /// Starts the dampening delay. Further changes do not extend it, or a flapping value would never be written.
   routine dampen(name: text, attribute: NodeAttribute) {
     when not attribute.private and attribute.current != attribute.written else "nothing is to be written"
     if not armed(dampening(name)) { arm dampening(name) for attribute.dampen }
@@ -161,7 +181,7 @@ machine Attributes {
     emit Announce(word: AttributeFlush(attributeRing, name: name))
   }
 
-  /// The values of all nodes are written together: a gateway that all of them lose moves nothing.
+  /// Writes an attribute for all nodes at once, so that, for example, the loss of a gateway by all nodes moves no resource.
   routine flush(name: text) {
     cancel dampening(name)
     for n, attributes in table {
@@ -174,6 +194,7 @@ machine Attributes {
     publish()
   }
 
+  /// Passes the written values to the controller.
   routine publish() {
     let all = { n: writtenOf(attributes) for n, attributes in table }
     emit AttributesAre(written: { n: values for n, values in all where values != {} })

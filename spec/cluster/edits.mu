@@ -1,27 +1,29 @@
-/// Changes of the configuration that count only for the revision that they were made from, and what a cluster remembers of them.
+/// Compare-and-swap edits of the configuration, and the log of the edits that were applied.
 
 use cluster/revisions: Revision
 
 type Content =
-  // nothing: the answer shows that the base is the cluster's revision
+  // No change. Success shows that the base is the cluster's current revision.
   | Unchanged
-  // other XML for the same scheduler input
+  // New XML that compiles to the same scheduler input.
   | Rewritten(source: text)
-  // the differences in the XML, and in what is compiled from it
+  // The differences in the XML and in the compiled scheduler input.
   | Delta(source: text, compiled: text)
 
-/// For the history. `at` is in seconds. `undo` leads back to the XML before, and `bytes` is its size.
+/// The description of an edit in the history. `at` is in seconds. `undo` restores the previous XML, and `bytes` is its size.
 type Remark = { at: int, summary: text, undo: text, bytes: int }
 
-/// `token` tells the requests of a node apart, across its restarts. `changed`: resources that get other parameters. `resolves`: the
-/// operator has dealt with the conflicts. The XML has every node's standby.
+/// An edit that applies only to revision `base`. `token` identifies it among its node's requests, even across restarts. `changed` lists
+/// the resources whose parameters it changes. `resolves`: the operator has dealt with the preserved conflicts. The XML includes the
+/// standby state of every node.
 type Edit = { token: text, base: Revision, content: Content, changed: set<text>, resolves: bool, remark: Remark }
 
+/// The record that the edit with this token produced this epoch.
 type Receipt = { token: text, epoch: int }
 type HistoryEntry = { epoch: int, origin: Node, remark: Remark }
 
-/// `receipts`: each node's last edit. It is replicated with the configuration, so it has an edit exactly if the configuration does.
-/// `history`: the newest first.
+/// `receipts` holds each node's last edit, so that a repeated request is not applied twice. The log is replicated as part of the
+/// configuration, so the two always agree. `history` lists the newest edit first.
 type EditLog = { receipts: map<Node, Receipt>, history: list<HistoryEntry> }
 const noEdits: EditLog = EditLog(receipts: {}, history: [])
 
@@ -33,7 +35,7 @@ fn tookEffect(log: EditLog, origin: Node, edit: Edit): bool = match get(log.rece
   None => false
 }
 
-/// The last edit can be undone, however large it is.
+/// Adds an edit to the log, and trims the history. The newest entry is kept whatever its size, so the last edit can always be undone.
 fn logged(log: EditLog, origin: Node, edit: Edit, epoch: int): EditLog {
   var history = [HistoryEntry(epoch: epoch, origin: origin, remark: edit.remark)]
   var bytes = 0

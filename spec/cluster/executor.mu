@@ -1,15 +1,22 @@
-/// The operations of one node: never two of one resource at once, recurring ones again and again, and settling stops.
+/// The local executor, in the role of pacemaker-execd. It serialises the operations of each resource, repeats recurring monitors, and
+/// runs settling stops (see `cluster/recovery`). It sends no messages.
+///
+/// The controller emits `Execute`. The executor queues the operation if its resource is busy, and then asks the runtime to run the
+/// agent (`Run`). The result (`Ended`) goes back to the controller as `Finished`.
+///
+/// Operations of one resource do not overlap, except that a stop or demotion interrupts a recurring monitor. `ClusterWatched`
+/// (models/cluster) checks this as `oneAtATime`, and `RecoverySettles` (models/recovery) checks the settling stops.
 
 use cluster: Planned, Execute, CancelRecurring, Finished, Drain, Run, Ended, Settles, Released
 use cluster/outcomes: Job, Ending, Instance, failed, sameResource
 use cluster/recovery: Notice, givenUp, noticesOn
 
-/// On a satellite, which sees no transition: what the next stop is told.
+/// Supplies the recovery hint for a stop on a satellite, which has no transition to compute it from.
 signal Noticed(job: Job, notice: Notice)
 
 fn subject(job: Job): Instance = Instance(name: job.name, number: job.number)
 
-/// Jobs by resource. `beside` gives those of a job's resource, and `replaced` sets them.
+/// Operations by resource instance. `beside` returns those of a job's instance, and `replaced` sets them.
 type Jobs = map<Instance, list<Job>>
 fn beside(jobs: Jobs, job: Job): list<Job> = get(jobs, subject(job)) ?? []
 fn replaced(
@@ -23,18 +30,20 @@ fn minus(jobs: Jobs, job: Job): Jobs = replaced(jobs, job, [j for j in beside(jo
 
 machine Executor {
   state {
-    /// Operations that run, and those that wait for one of the same resource to end.
+    /// The operations that are running.
     running: Jobs = {}
+    /// The operations that wait for another operation of the same resource to end.
     queue: Jobs = {}
-    /// Recurring operations, between their runs too.
+    /// The active recurring operations, whether running or between runs.
     recurring: Jobs = {}
-    /// What the stops of this node are told, until they end.
+    /// The recovery hint for each stop on this node, until the stop ends.
     notices: map<Job, Notice> = {}
-    /// Stops that announced a start here, to agents that want to hear if it is given up.
+    /// Stops that announced a local restart to an agent that asked for a settling stop if the restart is abandoned.
     promised: set<Job> = {}
-    /// The node leaves once its agents have ended.
+    /// The daemon exits once its non-recurring operations have ended.
     draining: bool = false
   }
+  /// The interval of a recurring operation.
   timer again(job: Job) = 10s
 
   on Planned(transition, host) {
@@ -44,7 +53,7 @@ machine Executor {
 
   on Noticed(job, notice) { notices[job] := notice }
 
-  /// A resource is not monitored while something is done to it.
+  /// An action of the transition cancels the resource's recurring monitors, unless it is a notification or a reload.
   on Execute(job, action) {
     if job.interval > 0 {
       recurring := replaced(recurring, job, toList(toSet(beside(recurring, job)) + { job }))
@@ -58,6 +67,7 @@ machine Executor {
   }
   on again(job) { run(job) }
 
+  /// Cancels recurring operations.
   routine rest(those: list<Job>) {
     for job in those {
       cancel again(job)
@@ -74,7 +84,7 @@ machine Executor {
       emit Run(job, notice: get(notices, job))
     }
   }
-  /// A monitor that hangs would put off the very stop that it calls for.
+  /// Whether the running operation `way` yields to `next`. Otherwise a hanging monitor would delay the stop that recovers from it.
   fn gives(way: Job, next: Job): bool = way.interval > 0 and next.task in { "stop", "demote" }
 
   on Ended(job, ending) {
@@ -92,6 +102,7 @@ machine Executor {
     release()
   }
 
+  /// Passes a result to the controller, and schedules the next run of a recurring operation.
   routine report(job: Job, ending: Ending) {
     when job.task != "settle" else "even its failure changes nothing"
     when job.interval == 0 or has(recurring, job) else "it was cancelled meanwhile"
@@ -111,6 +122,7 @@ machine Executor {
 
   // ---------------------------------------------------------------- settling stops
 
+  /// Whether the hint for this stop announces a restart on this node.
   fn promises(job: Job): bool = job in keys(notices) and notices[job].planned == Local
 
   on Settles(job) {
@@ -118,7 +130,7 @@ machine Executor {
     promised := { j for j in promised where not sameResource(j, job) } + { job }
   }
 
-  /// A promise is over when the resource has started, or a stop has taken it back.
+  /// An announced restart is no longer outstanding once the resource has started, or a later stop has announced none.
   routine concluded(job: Job, ending: Ending) {
     if job.task == "start" and not failed(job, ending) or job.task == "stop" and not promises(job) {
       promised := { j for j in promised where not sameResource(j, job) }
@@ -126,6 +138,7 @@ machine Executor {
     notices := notices - { job }
   }
 
+  /// Runs a settling stop, which informs the agent that the announced restart will not happen.
   routine settle(stop: Job, notice: Notice) {
     let job = stop with { task: "settle" }
     promised := promised - { stop }

@@ -1,9 +1,9 @@
-/// The entries of the fencing history, and which of them are kept.
+/// The entries of the fencing history, and the rule for retaining them.
 
 type Means = ByDevice | ByWatchdog | ByOperator
 
-/// `number` is above that of every event that the executor knew, so a wrong clock cannot reorder the history. `origin`: where an operator
-/// asked for it. `at`: the executor's time, in milliseconds since 1970.
+/// `number` is higher than that of every event known to the `executor`, so a wrong clock cannot reorder the history. `origin` is the
+/// node on which an operator requested the fencing, if any. `at` is the executor's time, in milliseconds since 1970.
 type FenceEvent = {
   number: int,
   target: Node,
@@ -17,7 +17,8 @@ type FenceEvent = {
 
 fn inOrder(events: set<FenceEvent>): list<FenceEvent> = [e for e in events by e.number, e.at]
 
-/// The latest successes and failures, `most` of each. A fencing that keeps failing takes one entry. Merges in any order give the same.
+/// The latest `most` successes and the latest `most` failures. Repeated failures of the same action on the same target take one entry.
+/// The result does not depend on the order in which histories are merged.
 fn retained(events: set<FenceEvent>, most: int): set<FenceEvent> {
   let latest = reverse(inOrder(events))
   var failures: list<FenceEvent> = []

@@ -1,5 +1,9 @@
-/// The fencing history, and the answer to an operator who fences a node. Executors announce their results, and on each new ring the members
-/// merge what they know. As in Pacemaker it is not stored: it lasts while any node runs.
+/// The fencing history, as in `stonith_admin --history`, and the answers to operators' fencing requests.
+///
+/// The node that executed a fencing multicasts the result (`FencingEnded`). On each new ring, the members multicast and merge their
+/// histories (`KnowsFencings`). As in Pacemaker, the history is not stored, and lasts as long as any node runs. `FenceHistories`
+/// (models/fence-history) checks that the members of a ring have the same history (`sameHistory`), and that its size is limited
+/// (`bounded`).
 
 use types: Regular, SyncDone
 use cluster: Announce, Announced, FencingOrdered, Obey
@@ -7,24 +11,29 @@ use cluster/fence-events: FenceEvent, Means, retained
 use cluster/fence-scheduler: FencingFailed
 use cluster/fencer: FencingOver, Survey, selfReset
 
-/// To the host: what time is it? And back.
+/// Asks the runtime to set an event's time. `EventDated` is the answer.
 signal DateEvent(event: FenceEvent)
 signal EventDated(event: FenceEvent)
 
-/// `Rebooted`: though it was to stay off. `Interrupted`: by a new ring, on which the order is not repeated, lest it fence twice.
+/// `Rebooted`: the node was rebooted although the request was for off. `AllFailed`: every member tried and failed. `Interrupted`: a new
+/// ring includes the target, and the request is not repeated there because that could fence it twice.
 type FenceOutcome = AsOrdered | Rebooted | AllFailed | Interrupted
+/// To the runtime: the outcome of a request that an operator made on this node.
 signal FenceAnswer(node: Node, outcome: FenceOutcome)
 
 machine FenceHistory {
   config {
+    /// How many successes, and how many failures, are retained.
     most: int = 100
   }
   state {
+    /// The history.
     events: set<FenceEvent> = {}
-    /// By target: where its fencing was ordered on this ring; the same for this node's attempt, which outlasts rings.
+    /// For each target of an operator's open request, the node on which the request was made.
     origins: map<Node, Node> = {}
+    /// The same, as it was when this node's own attempt began. An attempt can outlast the ring.
     attempted: map<Node, Node> = {}
-    /// By target, the action that an operator on this node waits for.
+    /// For each target, the action for which an operator on this node is waiting.
     awaited: map<Node, text> = {}
   }
 
@@ -76,7 +85,7 @@ machine FenceHistory {
       )
     )
   }
-  /// It is kept at once, since the announcement may be lost with the ring.
+  /// The event is added locally at once, because the multicast may be lost in a membership change.
   on EventDated(event) {
     merge({ event })
     emit Announce(word: FencingEnded(event))
@@ -100,6 +109,7 @@ machine FenceHistory {
     when not more subset events else "nothing is new"
     events := retained(events + more, config.most)
   }
+  /// Answers the local operator, if one is waiting.
   routine conclude(node: Node, outcome: FenceOutcome) {
     when node in keys(awaited) else "nobody waits here"
     awaited := awaited - { node }

@@ -1,21 +1,26 @@
-/// Which nodes may use which fence devices, and which calls of them fence a target.
+/// Fencing topology: which nodes may use each fence device, and which sequences of device calls fence a target.
 
 use cluster/recovery: lineage
 use policy/state: Work, stopped
 
-/// What the CIB and its agent say of a device, for one target. `check`: `pcmk_host_check`. `listed`: whether `pcmk_host_list` or
-/// `pcmk_host_map` names the target, if there is either. `actions`: those of the agent's metadata, unless asking for it did not end.
-/// `elsewhere`: its fixed plug is the name of another node.
+/// A fence device, as the CIB and its agent describe it for one target.
+///
+/// - `check`: `pcmk_host_check`.
+/// - `listed`: whether `pcmk_host_list` or `pcmk_host_map` names the target; `None` if neither is set.
+/// - `actions`: the actions in the agent's metadata; `None` if the metadata call did not complete.
+/// - `elsewhere`: its fixed plug is the name of another node.
+/// - `unfences`: it provides unfencing.
 type Device = { name: text, check: text?, listed: bool?, actions: set<text>?, elsewhere: bool, unfences: bool }
 
-/// A `fencing-level` whose `selector` matches the target, by its name or otherwise.
+/// A `fencing-level` whose `selector` matches the target. `byName`: it matches by the node's exact name.
 type Level = { index: int, selector: text, byName: bool, devices: list<text> }
 type Topology = { levels: list<Level>, devices: list<Device> }
 
-/// A level fails with the first of its `required` calls that does. `list` and `status` succeed if the device knows the target.
+/// One call of a fence agent. A level fails as soon as a `required` call fails. `list` and `status` succeed if the device knows the
+/// target.
 type Call = { device: text, action: text, required: bool }
 
-/// A device need not be started to be used, but no node uses one that is disabled, or that its locations keep away.
+/// The hosts that may use a device. It need not be started, but it must not be disabled, and location constraints must allow the host.
 fn usersOf(work: Work, name: text): set<int> {
   let r = first([i for i in indices(work.resources) where work.resources[i].name == name]) ?? 0
   if work.resources[r].target == stopped { return {} }
@@ -32,12 +37,13 @@ fn usersOf(work: Work, name: text): set<int> {
   }
 }
 
+/// The devices that a host may not use.
 fn barredOn(
   work: Work,
   host: int
 ): set<text> = { e.name for e in work.cib.resources where e.class == "stonith" and host not in usersOf(work, e.name) }
 
-/// As `pcmk_host_check` defaults in Pacemaker. An agent whose metadata is not to be had must list the target.
+/// The device's `pcmk_host_check`, with Pacemaker's default. An agent without metadata is assumed to support `list`.
 fn checkOf(device: Device): text {
   let actions = device.actions ?? { "list" }
   let usual =
@@ -48,12 +54,14 @@ fn checkOf(device: Device): text {
   return device.check ?? usual
 }
 
+/// Whether the device may be able to fence the target, as far as is known without calling it.
 fn mayReach(
   device: Device
 ): bool =
   if checkOf(device) == "static-list" then device.listed == Some(true)
   else checkOf(device) in { "dynamic-list", "status", "none" } and not device.elsewhere
 
+/// The calls that ask the devices of a level whether they can fence the target.
 fn queriesOf(
   level: list<Device>
 ): list<Call> = [
@@ -62,7 +70,7 @@ fn queriesOf(
   where checkOf(d) in { "dynamic-list", "status" }
 ]
 
-/// The lowest first. Without a topology each device is a level. A node is unfenced by all devices that provide it.
+/// The usable levels, lowest first. Without a topology, each device is its own level. Unfencing uses all devices that provide it.
 fn levelsOf(topology: Topology, action: text): list<list<Device>> {
   let able = [d for d in topology.devices where mayReach(d)]
   let unfencers = [d for d in able where d.unfences]
@@ -76,13 +84,14 @@ fn levelsOf(topology: Topology, action: text): list<list<Device>> {
   ]
 }
 
-/// Levels of different selectors do not mix: those with the node's name count, else those of the first that matches.
+/// Levels with different selectors are not combined. Those that name the node are used, or else those of the first matching selector.
 fn applicable(levels: list<Level>): list<list<text>> {
   let selector = first([l.selector for l in levels where l.byName] + [l.selector for l in levels])
   return [l.devices for l in levels where Some(l.selector) == selector by l.index]
 }
 
-/// A node with two power supplies survives if they are rebooted in turn: all go off, then on. It is fenced even if it stays off.
+/// The calls of one level. A reboot with several devices becomes off on all, then on, because a node with two power supplies would
+/// survive their reboots in turn. The node counts as fenced even if it is not switched on again.
 fn callsOf(level: list<Device>, action: text): list<Call> {
   if action != "reboot" or size(level) == 1 {
     return [Call(device: d.name, action: action, required: true) for d in level]

@@ -1,29 +1,41 @@
-/// Which member fences a node. They try in turn, since a device may work from some nodes only, and all start again after a pause. Every
-/// member follows the results in the ring's order, and so knows when its turn has come.
+/// Decides which member fences a target. The members try in turn, because a device may be reachable from some nodes only.
+///
+/// Every member receives the same requests (`FencingNeeded`, `FencingOrdered`) and builds the same list of fencers. The first of them
+/// passes the request to its `Fencer`, and multicasts the result (`Fenced` or `Unfenced`). All members see a failure at the same point
+/// of the total order, and the next one takes over. When all have failed, the round restarts after a pause.
+///
+/// `ClusterOneFencer` (models/cluster-faults) checks that resources recover although a member cannot reach the device (`recovers`), and
+/// `ClusterSplitLevel` checks the same for a level of two devices.
 
 use types: Ring, Regular
 use cluster: Announce, Announced, FencingNeeded, FencingOrdered
 use cluster/fence-levels: Call
 use cluster/fencer: Request, FencingWanted, FencingWithdrawn, FencingOver, Rejoined, Reappeared
 
-/// Every member has tried and failed. `retry` is 0 if only an operator wanted it.
+/// Every member has tried and failed. `retry` is the pause before the next round, or 0 if only an operator requested the fencing.
 signal FencingFailed(node: Node, action: text, fencers: list<Node>, retry: duration)
 
-/// The first of `fencers` has its turn. `failed`: a whole round has.
+/// The progress of one fencing. `fencers` lists the members still to try, and the first has its turn. `succeeded` holds the device
+/// calls that have succeeded in this round. `failed`: a whole round has failed.
 type Rotation = { request: Request, fencers: list<Node>, succeeded: set<Call>, failed: bool }
 
 machine FenceScheduler {
   config {
-    /// Between two rounds.
+    /// The pause between two rounds.
     pause: duration = 10s
   }
   state {
+    /// The current ring.
     formed: Ring? = None
+    /// Its members.
     joined: set<Node> = {}
+    /// The `since` in each node's last status report, to detect a restart of its daemon.
     incarnations: map<Node, int> = {}
-    /// What the transition waits for, and what operators have ordered. An order comes first, and gets one round.
+    /// The fencing that the transition waits for, by target.
     needed: map<Node, Request> = {}
+    /// The fencing that operators have requested, by target. It takes precedence over `needed`, and gets only one round.
     ordered: map<Node, Request> = {}
+    /// The fencing in progress, by target.
     rotations: map<Node, Rotation> = {}
   }
   timer retry(node: Node) = config.pause
@@ -37,8 +49,8 @@ machine FenceScheduler {
     joined := members
   }
 
-  /// The target comes last: it could not report its success, and would be fenced again. But a node unfences itself, as reservations of
-  /// disks require.
+  /// The order in which members try. The target comes last, because it could not report its own success and would be fenced again. A
+  /// member unfences itself, as disk reservations require.
   fn fencersOf(
     node: Node,
     action: text
@@ -53,7 +65,8 @@ machine FenceScheduler {
     ordered[node] := request
     reconcile()
   }
-  /// As a new ring does for a member. One that boots faster than its device answers would be rebooted for ever.
+  /// A satellite's return ends an operator's request, as a new ring does for a member. Otherwise a satellite that boots faster than its
+  /// device answers would be rebooted for ever.
   on Reappeared(node) {
     if node in keys(ordered) { endOrder(node) }
   }
@@ -62,6 +75,7 @@ machine FenceScheduler {
     reconcile()
   }
 
+  /// Starts and withdraws rotations so that they match the requests.
   routine reconcile() {
     let requests = needed + ordered
     for node, rotation in rotations {
@@ -120,11 +134,12 @@ machine FenceScheduler {
     }
   }
 
+  /// Gives the turn to the next member after a failure, or ends the round.
   routine passOn(node: Node, from: Node, succeeded: set<Call>) {
     when node in keys(rotations) and rotations[node].fencers[0] == from else "it was withdrawn"
     let rotation = rotations[node]
     let all = fencersOf(node, rotation.request.action)
-    // Where a level got further, those that failed earlier in it may be able to finish it.
+    // If this attempt got further in a level, members that failed at an earlier device of it may now be able to complete it.
     let rest =
       if succeeded subset rotation.succeeded then drop(rotation.fencers, 1) else [n for n in all where n != from]
     if rest == [] {

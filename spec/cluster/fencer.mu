@@ -1,61 +1,83 @@
-/// The fencer of one node: it calls the devices level by level, and decides when their answers mean that a node is fenced.
+/// The fencer of one node, in the role of pacemaker-fenced. It calls fence devices level by level, and decides whether their answers
+/// prove that the target is fenced. It sends no messages: `cluster/fence-scheduler` coordinates the members.
+///
+/// After `FencingWanted` and any delay, the fencer obtains the target's topology (`Survey`), and makes the calls of the lowest level
+/// one at a time (`Shoot`, `Shot`). If a level fails, it tries the next, and finally the target's watchdog. It reports the result in
+/// `FencingOver`. If the target may have rejoined during an attempt, a success proves nothing, and the attempt is repeated if it is
+/// still wanted.
+///
+/// `FencerLevels` (models/fencer) checks that a success is reported only if the target was really fenced (`reallyFenced`), and that
+/// levels are tried in order (`lowestFirst`). The controller's models, such as `ClusterPart`, check `reallyOff` from `promises`.
 
 use types: Regular
 use cluster/fence-levels: Call, Topology, callsOf, levelsOf, queriesOf
 
-/// `action` is reboot, off, or on, which unfences. Times are milliseconds. This node may not call the `barred` devices. Other nodes have
-/// made the `succeeded` calls already: no single node need reach all devices of a level.
+/// A request to fence the node called `name`. `action` is reboot, off, or on for unfencing. Times are in milliseconds. This node may
+/// not use the `barred` devices. The `succeeded` calls have been made already, possibly by other nodes, so no single node has to reach
+/// all devices of a level.
 type Request = { name: text, action: text, timeout: int, delay: int, barred: set<text>, succeeded: set<Call> }
 
-/// From the fence scheduler; a new ring withdraws it, too. And back.
+/// From the fence scheduler: it is this node's turn. The request stands until it is answered or withdrawn, or a new ring is installed.
 signal FencingWanted(node: Node, request: Request)
 signal FencingWithdrawn(node: Node)
+/// The result of this node's attempt.
 signal FencingOver(node: Node, action: text, done: bool, succeeded: set<Call>)
-/// A member of a new ring, and whether its daemon is another than when it was last seen.
+/// A node has reported on a new ring. `restarted`: its daemon is a different incarnation from the one last seen.
 signal Rejoined(node: Node, restarted: bool)
-/// A satellite has reported its state, and may soon run something.
+/// A satellite has reported its state, and may soon run resources.
 signal Reappeared(node: Node)
-/// The devices have switched off a node that had come back meanwhile. That proves nothing, but the node is probably down.
+/// The devices have switched off a node that had returned during the attempt. That is no proof of fencing, but the node is probably
+/// down.
 signal SwitchedOffLate(node: Node)
-/// To the host: read what the CIB's text and the agents' metadata say about this target. And back.
+/// Asks the runtime for the target's levels and devices, from the CIB's text and the agents' metadata. `Surveyed` is the answer.
 signal Survey(node: Node)
 signal Surveyed(node: Node, topology: Topology)
-/// To the host: call this device. And back.
+/// Asks the runtime to call a fence agent. `Shot` is the result.
 signal Shoot(device: text, node: Node, name: text, action: text, timeout: int)
 signal Shot(device: text, node: Node, done: bool)
-/// From the watchdogs: nodes that reset themselves, which is the last level. Wait for that, on this ring. And back.
+/// From `cluster/watchdog`: the nodes for which watchdog fencing is available as the last level.
 signal SelfFencing(nodes: set<Node>)
+/// To `cluster/watchdog`: wait, on this ring, until the node's watchdog has reset it. `ResetOver` is the result.
 signal AwaitReset(node: Node)
 signal ResetOver(node: Node, done: bool)
 
-/// No resource can have this name.
+/// Stands for watchdog fencing in `succeeded`. No resource can have this name.
 const selfReset: Call = Call(device: "#watchdog", action: "reboot", required: true)
 
-/// The first of `calls` is under way. `void`: the node may have run something since this began, so its result proves nothing.
-/// `revivable`: unless it turns out not to have lost its power yet.
+/// An attempt to fence one target.
+///
+/// - `calls`: the remaining calls of the current level. The first is in progress.
+/// - `fallbacks`: the levels that have not been tried.
+/// - `void`: the target may have run resources since the attempt began, so a success proves nothing.
+/// - `revivable`: `Rejoined` may clear `void`. This is false once the target has restarted, or if a device provides unfencing.
 type Attempt = { request: Request, calls: list<Call>, fallbacks: list<list<Call>>, void: bool, revivable: bool }
 
 machine Fencer {
   state {
+    /// The members of the current ring.
     heard: set<Node> = {}
+    /// The open requests, by target.
     wanted: map<Node, Request> = {}
-    /// They outlast rings, since fencing a member makes a new one.
+    /// The attempts in progress, by target. They outlast rings, because fencing a member causes a new ring.
     attempts: map<Node, Attempt> = {}
+    /// The nodes from the last `SelfFencing`.
     selfFencing: set<Node> = {}
   }
+  /// The request's delay, from `priority-fencing-delay`.
   timer delay(node: Node) = 0s
 
   on Regular(members) {
     for node in keys(wanted) { cancel delay(node) }
     wanted := {}
     for node in keys(attempts) {
-      // It is here, or may have been with those who join.
+      // The target is a member, or may have been in a partition with the nodes that have joined.
       if node in members or not members subset heard { attempts[node].void := true }
     }
     heard := members
   }
 
-  /// The daemon that was to be fenced still runs, so a reboot that succeeds comes after all that it has done.
+  /// If the same daemon is still running, the reboot in progress has not happened yet. Its success will then come after everything that
+  /// this daemon has done, so the attempt is valid again.
   on Rejoined(node, restarted) {
     when node in keys(attempts) else "nobody fences it"
     attempts[node].revivable := attempts[node].revivable and not restarted
@@ -103,6 +125,7 @@ machine Fencer {
     nextLevel(node)
   }
 
+  /// Starts the next level, falls back on the watchdog after the last, or fails the attempt.
   routine nextLevel(node: Node) {
     let attempt = attempts[node]
     match first(attempt.fallbacks) {
@@ -117,7 +140,8 @@ machine Fencer {
       _ => finish(node, false)
     }
   }
-  /// A node that the operator switches off is lost before the device answers. It must not be rebooted for that.
+  /// Whether the attempt still answers an open request. An off also answers a request to reboot: a node that an operator switches off
+  /// is lost before the device answers, and must not be rebooted because of that.
   fn isWanted(node: Node): bool {
     let action = attempts[node].request.action
     return
@@ -131,6 +155,7 @@ machine Fencer {
     wanted := wanted - { node }
   }
 
+  /// Makes the next call of a level, or succeeds if none is left. A call of a barred device fails at once.
   routine call(node: Node, calls: list<Call>) {
     attempts[node].calls := calls
     let request = attempts[node].request
@@ -156,13 +181,15 @@ machine Fencer {
       emit SwitchedOffLate(node)
     }
     if done or not attempt.calls[0].required {
-      // A void attempt only switches on again.
+      // A void attempt makes only its remaining optional calls, which switch the power on again.
       call(node, [c for c in drop(attempt.calls, 1) where not (attempt.void and c.required)])
     } else {
       nextLevel(node)
     }
   }
 
+  /// Ends an attempt. A valid success is reported even if the request was withdrawn. If an open request remains unanswered, a new
+  /// attempt begins.
   routine finish(node: Node, done: bool) {
     let attempt = attempts[node]
     let answers = isWanted(node) and not attempt.void

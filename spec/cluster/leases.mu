@@ -1,30 +1,41 @@
-/// The tickets of a site. A grant is a lease that every member times for itself, so it ends without the ticket process, and with the
-/// last daemon that heard it: it is never stored. Revocations are, so that a node that missed one cannot bring the grant back.
+/// The tickets of a site. A grant is usually a lease that each member times for itself, so it expires even if the ticket daemon has
+/// died. Grants are never stored, and so end with the last daemon that knows them. Revocations are stored, so that a node that missed
+/// one cannot bring the grant back.
 ///
-/// The node that is asked counts from then. The others count from delivery, which is in the same ring, and so at most a token timeout later.
+/// Grants and revocations arrive as requests (`Obey`), and are ordered by their `Place`. On a new ring, the members multicast those
+/// that they know (`Holds`), and the latest wins for each ticket. The first member whose timer fires multicasts `Expired`, which
+/// revokes that grant on all members. The node that received the request times the lease from then. The others time it from its
+/// delivery, which is on the same ring, and so at most one token timeout later.
+///
+/// models/cluster-faults checks that dependent resources stop when a lease ends (`stops`, in `PairLease`), and that a reboot does not
+/// restore a grant (`notRestored`, in `GrantAfterReboot`).
 
 use types: Ring, Regular
 use cluster: Grant, Place, Announce, Announced, Ask, Obey, Synchronized, TicketsAre, earlier
 
+/// To the runtime: a lease has expired on this node.
 signal LeaseExpired(ticket: text)
 
 machine Leases {
   durable {
+    /// For each ticket, the sequence number of its last stored revocation.
     revoked: map<text, Place> = {}
   }
   state {
-    /// The grants that this node vouches for on a new ring.
+    /// The grants that this node reports on a new ring: the leases that it times itself, and the grants without expiry.
     held: map<text, Grant> = {}
-    /// What the members of this ring agree on.
+    /// The valid grants, which are the same on all members of the ring.
     grants: map<text, Grant> = {}
+    /// The latest revocation or expiry of each ticket, likewise.
     revocations: map<text, Place> = {}
+    /// The current ring, and the number of grants made on it.
     position: Place = Place(ring: Ring(rep: self, seq: 0), index: 0)
   }
   timer expires(ticket: text) = 600s
 
   on Regular(ring) { position := Place(ring: ring, index: 0) }
 
-  /// Ahead of the controller's report, so that the tickets are known before the first transition.
+  /// `Holds` is sent before the controller's report, so the tickets are known before the first transition.
   on Synchronized {
     grants := {}
     revocations := {}
@@ -42,17 +53,19 @@ machine Leases {
     }
   }
 
+  /// Merges grants and revocations into the agreed state. The later one wins, and a revocation wins a tie.
   routine merge(theirs: map<text, Grant>, over: map<text, Place>) {
     revocations :=
       revocations + { t: p for t, p in over where t not in keys(revocations) or earlier(revocations[t], p) }
     grants := valid(
       grants + { t: g for t, g in theirs where t not in keys(grants) or earlier(grants[t].place, g.place) }
     )
-    // Whoever missed a renewal does not know when the lease ends.
+    // A node that missed a renewal does not know when the lease ends, so it stops reporting the grant.
     held := valid({ t: g for t, g in held where t not in keys(grants) or not earlier(g.place, grants[t].place) })
     held := valid({ t: g for t, g in grants where not g.leased } + held)
     publish()
   }
+  /// The grants that are later than their ticket's last revocation.
   fn valid(
     some: map<text, Grant>
   ): map<text, Grant> = { t: g for t, g in some where t not in keys(revocations) or earlier(revocations[t], g.place) }
@@ -88,7 +101,7 @@ machine Leases {
   }
 
   routine revoke(ticket: text) {
-    // A site without the ticket hears so again and again, and need not write each time.
+    // A site without the ticket receives revocations repeatedly. One disk write per ring is enough for those.
     if ticket in keys(grants) or ticket not in keys(revoked) or revoked[ticket].ring != position.ring {
       revoked[ticket] := position
     }

@@ -1,8 +1,20 @@
-/// Replication of the configuration, and the operator's requests.
+/// Replicates the configuration and orders requests, in the role of pacemaker-based.
 ///
-/// On a new ring each member offers its revision, and the one with the newest sends its configuration, unless all have it.
-/// Requests are applied in the ring's order, and acknowledged when every member of a quorate ring has applied and stored them: that a node delivers its own
-/// message does not show that any other has. A node whose configuration is no ancestor of the newest keeps it aside, and reports that.
+/// On a new ring, each member multicasts its revision (`Offers`). Unless all have the same, the member with the newest sends its
+/// configuration (`Hands`), and all adopt it and emit `Synchronized`. If a member's own configuration is not an ancestor of the newest,
+/// there is a conflict: the member preserves the loser on disk and reports it (`KeepsAside`).
+///
+/// A request (`Ask`) is multicast as `Asked`. Every member applies it in the ring's total order, stores the result and multicasts
+/// `Applied`. The request is acknowledged (`Answer`) only when all members have confirmed it, because a node's delivery of its own
+/// message does not prove that any other node has delivered it. Changes of the configuration need quorum.
+///
+/// Invariants, from the monitor `ChangesKept` in `promises` and from models/cluster-edits:
+///
+/// - An acknowledged change is never replaced by an ancestor (`neverReverted`), and the loser of a conflict is preserved (`loserKept`).
+///   See `PairChanges` and `ClusterLostDisk` (models/cluster-faults).
+/// - If quorums intersect, every later quorate ring has each acknowledged change (`neverMissed`). See `ClusterTornChange`.
+/// - Of two edits of the same revision at most one succeeds (`oneWinner`), none is applied twice (`appliedOnce`), and one that is
+///   reported as stale has no effect (`staleHadNoEffect`). See `TwoWriters`.
 
 use types: Ring, Regular, SyncDone, Transitional
 use promises: Revised, Acknowledged, Superseded, InForce
@@ -28,23 +40,26 @@ use cluster/edits: Edit, logged, noEdits, tookEffect
 use cluster/revisions: Revision, descends, extended, older
 use cluster/roster: Seating, reseated
 
-/// `discarded`: the losers of conflicts, until the operator replaces the CIB.
+/// The contents of the disk. `discarded` holds the configurations that lost a conflict, until the operator replaces the CIB or resolves
+/// them.
 type Stored = { current: Configuration, discarded: list<Configuration> }
 const mostDiscarded: int = 8
 
+/// From the store, at startup.
 signal CibLoaded(stored: Stored?)
+/// To the store.
 signal SaveCib(stored: Stored)
-/// To the host, on each ring: make this configuration available to the operator.
+/// To the runtime, on each new ring: make this losing configuration available to the operator.
 signal Discarded(configuration: Configuration)
 
-/// Before the answer to an edit: it was made from another revision than the cluster's, and will never take effect.
+/// Comes before the `Answer` to an edit whose base is not the cluster's revision. The edit will never take effect.
 signal Stale(id: int)
 
-/// The result of a `Delta`; nothing if that was made from another cluster.
+/// Applies a `Delta`. The list is empty if the delta was made from a different CIB.
 extern fn patched(cluster: Cluster, source: text, compiled: text): list<Cluster>
 extern fn digestOf(source: text): text
 
-/// The disk. It is a machine of its own so that models can put one in its place that fails.
+/// The disk. It is a separate machine so that models can replace it with one that fails.
 machine CibStore {
   durable {
     stored: Stored? = None
@@ -53,8 +68,12 @@ machine CibStore {
   on SaveCib(stored: now) { stored := Some(now) }
 }
 
-/// A request of this node. `base`: the epoch that it was made for. `waiting`: members that have not applied it, once this one has.
-/// Of an edit: `repeated`, it was sent on an earlier ring; `refused`, its base is stale.
+/// An unanswered request of this node.
+///
+/// - `base`: the epoch of the configuration when the request was made.
+/// - `waiting`: the members whose `Applied` is outstanding; `None` until this node has applied the request on this ring.
+/// - `revision`: the revision that the answer acknowledges.
+/// - `repeated`: it is an edit that may have been sent on an earlier ring. `refused`: it is an edit whose base is stale.
 type Pending = {
   order: Order,
   base: int,
@@ -63,9 +82,10 @@ type Pending = {
   repeated: bool = false,
   refused: bool = false
 }
+/// The contents of a member's `Offers`.
 type Offer = { revision: Revision, served: bool }
 
-/// With the standby that was set by command.
+/// The CIB with the standby settings from `SetStandby` applied.
 fn effective(configuration: Configuration): Cluster {
   var cluster = configuration.cluster
   for n, on in configuration.standby & keys(cluster.hosts) {
@@ -76,6 +96,7 @@ fn effective(configuration: Configuration): Cluster {
   return cluster
 }
 
+/// The nodes that the CIB itself puts in standby.
 fn standbyIn(
   cluster: Cluster
 ): set<Node> = {
@@ -84,7 +105,7 @@ fn standbyIn(
   where truth(merged(cluster.cib.nodes[h].permanent, nobody), "standby", false)
 }
 
-/// Resources whose parameters differ between the two.
+/// The resources whose parameters differ between two configurations.
 fn redefined(
   before: Configuration,
   after: Configuration
@@ -94,38 +115,47 @@ fn redefined(
   where get(before.defined, name) != get(after.defined, name)
 }
 
+/// The CIB after an edit, or an empty list if the edit does not apply.
 fn edited(cluster: Cluster, edit: Edit): list<Cluster> = match edit.content {
   Unchanged => [cluster]
   Rewritten(source) => [cluster with { source: source }]
   Delta(source, compiled) => patched(cluster, source, compiled)
 }
 
-/// What was true when it was asked need not be on another ring.
+/// Requests that fail instead of being repeated on a new ring, because the facts behind them may no longer hold.
 fn isPerishable(order: Order): bool = order is LeaseTicket(_, _, _) or order is ConfirmFenced(_) or order is Fence(_, _)
 
 fn needsQuorum(order: Order): bool = not (order == Retire or order == Barrier or order is CleanUp(_))
 
 machine Replicator {
   config {
-    /// Members compare digests as well as revisions. Real nodes need that: after disks were lost, ring ids may recur.
+    /// Whether members compare digests as well as revisions. Daemons need this, because ring ids can recur after disks are lost.
     comparesDigests: bool = false
   }
+  /// `Syncing` lasts from a membership change until the controller is `Serving`. Requests are applied only in `Accepting`.
   phases Syncing, Accepting
   state {
-    /// The configuration; none only within the first step.
+    /// The current configuration, as a list of one. It is empty only during the first step.
     loaded: list<Configuration> = []
+    /// The configurations of this node that lost a conflict, newest first.
     discarded: list<Configuration> = []
+    /// The current ring.
     synced: Ring = Ring(rep: self, seq: 0)
+    /// Its members.
     replicas: set<Node> = {}
+    /// The revisions that members have offered on this ring, until all have arrived.
     offers: map<Node, Offer> = {}
+    /// The digests of their CIB texts.
     digests: map<Node, text> = {}
-    /// It has been in a quorate ring since it started.
+    /// This node has been in a quorate ring since it started.
     served: bool = false
+    /// This node's unanswered requests, by id.
     pending: map<int, Pending> = {}
-    /// What members of this ring keep aside.
+    /// For each member, the losing revisions that it preserves.
     conflicts: map<Node, list<Revision>> = {}
   }
   state in Accepting {
+    /// The ring is quorate.
     writable: bool = false
   }
 
@@ -156,6 +186,7 @@ machine Replicator {
     ]
   }
 
+  /// Makes a configuration current, and writes it to disk.
   routine store(now: Configuration) {
     loaded := [now]
     emit SaveCib(stored: Stored(current: now, discarded: discarded))
@@ -211,7 +242,8 @@ machine Replicator {
   fn allHaveIt(): bool =
     forall n, offer in offers: offer.revision == offers[self].revision and get(digests, n) == get(digests, self)
 
-  /// Of two halves that got equally far, the one that was not fenced.
+  /// The member with the newest revision. In a tie, a member that has `served` wins: after a split, that is the side that was not
+  /// fenced.
   fn newest(): Node {
     var best = min(replicas)
     for n, offer in offers {
@@ -224,6 +256,8 @@ machine Replicator {
     return best
   }
 
+  /// Installs the configuration that the ring has chosen, and preserves the local one if it conflicts. Two imported configurations have
+  /// no lineage to compare, and do not count as a conflict.
   routine adopt(given: Configuration) {
     let before = configuration()
     if given != before {
@@ -240,6 +274,7 @@ machine Replicator {
     emit Synchronized(cluster: effective(given), changed: redefined(before, given))
   }
 
+  /// Sends the pending requests on the new ring, and starts to accept requests.
   on Serving(quorate) {
     if phase == Syncing {
       for id, p in pending { emit Announce(word: Asked(id, order: p.order, base: p.base)) }
@@ -248,7 +283,7 @@ machine Replicator {
     writable := quorate
     when quorate else "nothing changes without quorum"
     served := true
-    // From now on it goes before the file that a new node brings.
+    // The initial CIB gets this ring's id, so that it outranks the initial CIB of a node that joins later.
     if revision().ring.seq == 0 {
       store(configuration() with { lineage: [Revision(ring: synced, epoch: 0)] })
     }
@@ -260,7 +295,7 @@ machine Replicator {
   on Ask(id, order) {
     when id not in keys(pending) else "it is on its way"
     if order is Revise(_) and exists _, p in pending: p.order is Revise(_) {
-      // A node has one receipt, so it makes one edit at a time.
+      // The log holds one receipt per node, so a node can have only one edit pending.
       emit Answer(id, done: false)
       return
     }
@@ -273,6 +308,7 @@ machine Replicator {
   }
   on Withdraw(id) { pending := pending - { id } }
 
+  /// Applies a delivered request on every member. The sender then waits for all members' confirmations.
   routine apply(id: int, order: Order, base: int, from: Node) {
     let allowed = writable or not needsQuorum(order)
     let before = revision()
@@ -283,7 +319,7 @@ machine Replicator {
       SetStandby(node, on) where allowed => revise(
         configuration() with { standby: configuration().standby + { node: on } }
       )
-      // To stop is safe without quorum, though nobody may rely on it.
+      // A revocation is safe without quorum, so it is applied, although it is not acknowledged.
       SetTicket(_, granted, _) where not granted => emit Obey(order, from: from)
       _ => if allowed { emit Obey(order, from: from) }
     }
@@ -293,7 +329,8 @@ machine Replicator {
     if revision() != before { pending[id].revision := Some(revision()) }
     if order is Revise(_) { pending[id].revision := Some(revision()) }
     pending[id].refused := not accepted
-    // An earlier copy may have reached a node that is absent now. That loses only against what all members have stored.
+    // A first attempt can be refused at once. A repeated edit may have been applied by a node that is now absent, and that copy is
+    // certain to lose only after all members have stored a revision of this ring.
     if not accepted and not pending[id].repeated {
       answer(id, true)
       return
@@ -301,7 +338,7 @@ machine Replicator {
     if not allowed { answer(id, false) }
   }
 
-  /// Whether the configuration has the edit afterwards.
+  /// Applies an edit unless it has been applied already or its base is stale. Returns whether the configuration now includes it.
   routine applyEdit(edit: Edit, origin: Node): bool {
     let before = configuration()
     if tookEffect(before.edits, origin, edit) {
@@ -314,7 +351,7 @@ machine Replicator {
       return false
     }
     if edit.content == Unchanged {
-      // One half of a pair must not outrank the other by changing nothing.
+      // Only a strict majority confirms, so that one half of a split pair cannot outrank the other by an empty edit.
       if 2 * size(replicas) > size(ringNodesOf(before.cluster)) { confirmEpoch() }
       return true
     }
@@ -325,10 +362,12 @@ machine Replicator {
     return true
   }
 
+  /// Whether `base` is the current revision, possibly from before a later ring confirmed its epoch.
   fn isCurrent(base: Revision): bool = base.epoch == revision().epoch and base in configuration().lineage
 
-  /// An answer may rest only on a revision of this ring, as a commit in Raft does on an entry of the current term. One of an earlier
-  /// ring could still lose against a change that a ring in between has left on a single node.
+  /// Stores the current epoch again as a revision of this ring. An answer may rely only on such a revision, just as Raft commits only
+  /// entries of the current term. A revision of an earlier ring could still lose to a change that an intermediate ring left on one
+  /// node.
   routine confirmEpoch() {
     when revision().ring != synced and revision().epoch > 0 else "it is of this ring, or the first CIB"
     let confirmed = revision() with { ring: synced }
@@ -336,6 +375,7 @@ machine Replicator {
     store(configuration() with { lineage: extended(configuration().lineage, confirmed) })
   }
 
+  /// Counts a member's `Applied`, and answers the request after the last one.
   routine confirm(id: int, member: Node) {
     when pending[id].waiting != None else "of an earlier ring"
     let waiting = (pending[id].waiting ?? {}) - { member }
@@ -343,6 +383,7 @@ machine Replicator {
     if waiting == {} { answer(id, true) }
   }
 
+  /// Answers a request. `decided`: its outcome is final, whether it succeeded or was refused as stale.
   routine answer(id: int, decided: bool) {
     let done = decided and not pending[id].refused
     if decided and not done { emit Stale(id) }
@@ -356,8 +397,8 @@ machine Replicator {
 
   fn next(): Revision = Revision(ring: synced, epoch: revision().epoch + 1)
 
-  /// `changed` was found against the epoch `base`, so what other requests have changed since may differ, too. Standby that was set by
-  /// command stays, unless the CIB sets or ends it.
+  /// Applies `Configure`. `changed` was computed against epoch `base`, so resources that other requests have redefined since then count
+  /// as changed too. A node's `SetStandby` setting is kept unless the old or the new CIB puts the node in standby.
   routine replace(cluster: Cluster, changed: set<text>, base: int) {
     let before = configuration()
     let touched = changed + { name for name, at in before.defined where at.epoch > base }
@@ -373,6 +414,7 @@ machine Replicator {
     )
   }
 
+  /// The configuration with a new CIB, in which the `changed` resources are marked as redefined by the next revision.
   fn redefining(
     cluster: Cluster,
     changed: set<text>
@@ -387,6 +429,7 @@ machine Replicator {
     conflicts := {}
   }
 
+  /// Adds and removes nodes, as `nodelist` has decided.
   on Amend(added, removed) {
     let before = configuration()
     let now = reseated(Seating(nodes: before.cluster.cib.nodes, hosts: before.cluster.hosts), added, removed)
@@ -394,6 +437,7 @@ machine Replicator {
     revise(before with { cluster: cluster, standby: before.standby - removed })
   }
 
+  /// Stores a configuration as the next revision, and passes it to the controller.
   routine revise(now: Configuration) {
     let changed = redefined(configuration(), now)
     emit Revised(revision: next(), parent: revision())

@@ -1,13 +1,14 @@
-/// Versions of a cluster's configuration. Only a change raises one, so a node gains nothing by having been up, or quorate, for longer.
+/// Versions of the configuration. Only a change raises the epoch, so a node's copy does not win merely because the node was up, or
+/// quorate, for longer.
 
 use types: Ring
 
-/// `epoch` counts the changes since the first CIB, and `ring` is the one that ordered the last of them. The first CIB has epoch 0,
-/// and the first quorate ring that ran it; ring 0 until then. A later ring may confirm an epoch, and then counts as its ring.
+/// `epoch` counts the changes since the initial CIB, and `ring` is the ring that ordered the last change or later confirmed it (see
+/// `confirmEpoch` in `cluster/replication`). The initial CIB has epoch 0, and ring 0 until a quorate ring has used it.
 type Revision = { ring: Ring, epoch: int }
 
-/// The ring counts before the epoch, as the term does in Raft: changes that were cut short by a partition, however many, lose against
-/// one that a later ring acknowledged.
+/// The order of revisions. An unchanged initial CIB is older than any other. Otherwise the ring counts before the epoch, as the term
+/// does in Raft: any number of changes that a partition interrupted lose to one change that a later ring acknowledged.
 fn older(
   one: Revision,
   other: Revision
@@ -16,9 +17,11 @@ fn older(
   else if one.ring.seq != other.ring.seq then one.ring.seq < other.ring.seq
   else one.epoch < other.epoch
 
-/// A lineage has the last revision of each ring that made one, the newest first. What is older than these counts as a conflict.
+/// A lineage lists the last revision of each ring that made one, newest first. An ancestor that is too old to be listed counts as a
+/// conflict.
 const longestLineage: int = 100
 
+/// A lineage with a new latest revision.
 fn extended(
   lineage: list<Revision>,
   revision: Revision
@@ -27,7 +30,7 @@ fn extended(
   longestLineage
 )
 
-/// Whether the newest revision of the lineage came of this one by further changes.
+/// Whether the latest revision of the lineage derives from `ancestor`. Every revision derives from an initial CIB.
 fn descends(
   lineage: list<Revision>,
   ancestor: Revision

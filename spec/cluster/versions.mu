@@ -1,26 +1,34 @@
-/// Controllers of different versions must not act on each other's messages. Each version has a group of its own, and a controller does
-/// nothing until it has heard from every member of its ring. So a mixed ring stands still on both sides; this machine finds out why.
+/// Detects members whose controller uses another protocol version.
+///
+/// Controllers of different versions must not act on each other's messages. Each version therefore has its own process group, and a
+/// controller does nothing until every member of its ring has reported in that group. A mixed ring thus stalls on both sides. This
+/// machine only identifies the cause: each member multicasts its version on each new ring, and a mismatch is reported as
+/// `Incompatible`.
 
 use types: Deliver, Multicast, Regular, SyncDone
 
-/// Raise it, here and in the name of the group in `cluster-nodes`, when the messages change, or what members compute from them.
+/// Increment this, and the number in the group's name in `cluster-nodes`, whenever the messages or the decisions derived from them
+/// change.
 const protocolVersion: int = 3
 
-/// These never change. The sender's version stands in place of its process id. Versions 1 and 2 announce none, and share a group.
+/// These group names never change. An announcement carries the sender's version in the process id field. Versions 1 and 2 announce
+/// nothing, and share `unversionedGroup`.
 const versionGroup: text = "muster-version"
 const unversionedGroup: text = "muster-resources"
 
-/// The body of the announcement. Earlier releases of version 3 send none, and ignore it.
+/// The body of the announcement. Earlier releases of version 3 send an empty body, and ignore this one.
 const ability: text = "satellites"
 
+/// A member uses another version. `None` means version 1 or 2.
 signal Incompatible(node: Node, version: int?)
 
 type Foreign = { version: int? }
 
 machine Versions {
   state {
+    /// The members of this ring that use another version.
     foreign: map<Node, Foreign> = {}
-    /// Members of this version that run no resources on satellites.
+    /// The members of this version whose release cannot run resources on satellites.
     unable: set<Node> = {}
   }
   on Regular {

@@ -1,12 +1,19 @@
-/// Self-fencing by a watchdog device (`stonith-watchdog-timeout`).
+/// Self-fencing by a watchdog device (`stonith-watchdog-timeout`), in the role of diskless SBD.
 ///
-/// A node feeds its watchdog only while it holds a lease, which a majority of the nodes renews by answering its heartbeats. The heartbeats
-/// announce its deadline: how soon after the last answer it is reset. A lost node counts as fenced when every member of a quorate majority
-/// has waited that long on one ring without it. Majorities intersect, so its lease was not renewed meanwhile. Nothing depends on when, or
-/// whether, the lost node notices its loss.
+/// A node feeds its watchdog only while it holds a lease. It multicasts `Heartbeat`s, and the lease is renewed when a majority of the
+/// nodes has answered with `HeartbeatAck`. Each heartbeat announces the node's deadline: the longest time from the last renewal to its
+/// reset.
 ///
-/// Assumed: the device resets the machine within its timeout, also after the daemon has died; nothing else feeds it; clocks and devices
-/// drift by at most 4 %. `models/watchdog` has a counterexample for each.
+/// To fence a lost node, a member multicasts `AwaitsReset`. Every member waits for at least the deadline, and then multicasts `Waited`.
+/// The node counts as fenced when all members of a quorate majority have waited on one ring without it. Majorities intersect, so its
+/// lease cannot have been renewed in that time. The argument does not depend on when, or whether, the lost node notices the partition.
+///
+/// models/watchdog checks that a node has been reset by the time it counts as fenced (`wasReset`, in `WatchdogSplit` and others). That
+/// rests on these assumptions, each with a model that shows the violation without it:
+///
+/// - The device resets the machine within its timeout (`WatchdogSlowDevice`), even after the daemon has died (`WatchdogStopsOnClose`).
+/// - No other process feeds the device (`WatchdogFedByAnother`).
+/// - Clocks and devices drift by at most 4 % (`WatchdogDrifting`).
 
 use types: Ring, Regular, SyncDone
 use cluster: Cluster, Announce, Announced, Departing, Reconfigured, Serving, Synchronized, ringNodesOf
@@ -14,17 +21,18 @@ use cluster/fencer: AwaitReset, ResetOver, SelfFencing
 use policy/options: optionsOf
 use policy/values: merged, nobody, time
 
-/// To the host: open the device, which starts it. And back, if that worked.
+/// Asks the runtime to open the device, which starts it. `WatchdogArmed` reports success.
 signal ArmWatchdog
 signal WatchdogArmed
 signal FeedWatchdog
 signal DisarmWatchdog
-/// This node no longer feeds its watchdog: it is to be fenced, or else its lease has expired.
+/// This node has stopped feeding its watchdog: because it is to be `fenced`, or else because its lease has expired.
 signal WatchdogStarved(fenced: bool)
 
-/// Why a cluster does not use watchdogs. Of two nodes neither has a majority alone, so the loss of one would reset the other.
+/// The reason why a cluster does not use watchdogs. With `TwoNodes`, neither is a majority alone, so the loss of one would reset the
+/// other.
 type Hindrance = NoTimeout | NoFencing | QuorumIgnored | Maintenance | TwoNodes
-/// With a negative `timeout`, each node's own deadline counts.
+/// The CIB's settings for watchdog fencing. `hosts` are its ring nodes. With a negative `timeout`, each node's own deadline is used.
 type Terms = { timeout: duration, hosts: set<Node>, hindrance: Hindrance? }
 const noTerms: Terms = Terms(timeout: 0s, hosts: {}, hindrance: Some(NoTimeout))
 
@@ -43,43 +51,54 @@ fn termsOf(cluster: Cluster): Terms {
   return Terms(timeout: timeout * 1ms, hosts: hosts, hindrance: hindrance)
 }
 
-/// The device's timeout counts three times: the daemon may stall between its decision and the write, and Linux feeds the device once more
-/// when the daemon dies. A tenth is added for drift.
+/// The longest time from the renewal of a lease to the reset. The device's timeout counts three times: the daemon may stall between its
+/// decision and the write, Linux feeds the device once more when the daemon dies, and then the device runs out. A tenth is added for
+/// drift.
 fn deadlineOf(lease: duration, device: duration): duration = (lease + device * 3) * 11 div 10
 
+/// Whether a node with this deadline can be fenced by its watchdog.
 fn fits(
   terms: Terms,
   deadline: duration
 ): bool = terms.hindrance == None and (terms.timeout < 0s or deadline <= terms.timeout)
 fn isMajority(some: set<Node>, terms: Terms): bool = 2 * size(some & terms.hosts) > size(terms.hosts)
 
-/// The node's own side.
+/// Renews this node's lease and feeds its device.
 machine Watchdog {
   config {
     /// The timeout of the device.
     device: duration
-    /// It has to outlast a membership change.
+    /// The length of the lease, which must outlast a membership change.
     lease: duration = 10s
+    /// The interval between heartbeats, and between writes to the device.
     period: duration = 1s
   }
+  /// Whether the device is open. `Doomed`: this node is fencing itself, and never feeds the device again.
   phases Disarmed, Armed, Doomed
   state {
+    /// The settings of the current CIB.
     terms: Terms = noTerms
+    /// The current ring.
     current: Ring = Ring(rep: self, seq: 0)
-    /// By member, the heartbeats that it has not answered.
+    /// For each member, the number of heartbeats that it has not acknowledged.
     owed: map<Node, int> = {}
+    /// The controller is acting on this ring, with quorum.
     serving: bool = false
+    /// This node has completed its shutdown.
     leaving: bool = false
-    /// The last heartbeat had no deadline, on a quorate ring.
+    /// The last heartbeat retracted the deadline, on a quorate ring. The device is disarmed when all members have acknowledged it.
     retracting: bool = false
   }
   timer beat = config.period
-  /// The lease, and the one that the last heartbeat asks for.
+  /// The remaining lease.
   timer held = config.lease
+  /// The lease that the last heartbeat requests. It runs from the time of sending, and becomes `held` when a majority has answered.
   timer asked = config.lease
 
   fn deadline(): duration = deadlineOf(config.lease, config.device)
+  /// Whether this node should have its watchdog armed.
   fn useful(): bool = fits(terms, deadline()) and self in terms.hosts and not leaving
+  /// The members that have acknowledged every heartbeat.
   fn answered(): set<Node> = { n for n, count in owed where count == 0 }
 
   on Synchronized(cluster) { terms := termsOf(cluster) }
@@ -94,7 +113,7 @@ machine Watchdog {
     serving := false
     retracting := false
   }
-  /// Ahead of the controllers' reports, which void the deadlines of earlier rings.
+  /// This heartbeat precedes the controllers' reports, which invalidate the deadlines of earlier rings.
   on SyncDone { heartbeat() }
   on Serving(quorate) {
     serving := quorate
@@ -149,14 +168,14 @@ machine Watchdog {
     emit DisarmWatchdog
   }
 
-  /// A node that leaves resources running must first retract its deadline. Without quorum it cannot, and is reset.
+  /// A node that leaves resources running must retract its deadline before it disarms. Without quorum it cannot, and is reset.
   on Departing(vacant) {
     leaving := true
     heartbeat()
     if vacant { disarm() }
   }
 
-  /// The others then lose this node, and wait as for any.
+  /// This node is asked to fence itself, and stops feeding the device. The others then lose it, and wait as for any lost node.
   on AwaitReset(node) {
     when node == self else "it is for the witness"
     if phase == Disarmed {
@@ -168,19 +187,25 @@ machine Watchdog {
   }
 }
 
-/// `seq`: the last ring on which it was announced.
+/// A node's announced deadline. `seq` is the sequence number of the last ring on which it was announced.
 type Deadline = { seq: int, after: duration }
 
-/// The side of the other nodes, which need no device for it.
+/// Acknowledges heartbeats, and waits for the reset of lost nodes. It runs on every member, and needs no device.
 machine WatchdogWitness {
   state {
+    /// The settings of the current CIB.
     rules: Terms = noTerms
+    /// The current ring.
     installed: Ring = Ring(rep: self, seq: 0)
+    /// Its members.
     witnesses: set<Node> = {}
+    /// The controller is acting on this ring, with quorum.
     decisive: bool = false
+    /// The valid deadline of each node that has announced one.
     deadlines: map<Node, Deadline> = {}
-    /// By node whose reset this one awaits, the members that are still waiting.
+    /// For each node that this node is fencing, the members whose `Waited` is outstanding.
     waiting: map<Node, set<Node>> = {}
+    /// The nodes in the last `SelfFencing`.
     covered: set<Node> = {}
   }
   timer wait(node: Node) = 0s
@@ -200,12 +225,13 @@ machine WatchdogWitness {
   }
   on Serving(quorate) {
     decisive := quorate
-    // A member announces its deadline on each ring.
+    // A member's deadline is valid only if it was announced on this ring.
     deadlines := { n: d for n, d in deadlines where n not in witnesses or d.seq == installed.seq }
     recount()
   }
 
-  /// Another member goes on renewing its lease: it resets itself when its own turn to fence comes.
+  /// Determines the nodes that this node can fence by watchdog: itself, and absent nodes if the ring is a quorate majority. Another
+  /// member keeps renewing its lease, so it can only reset itself, when its own turn to fence comes.
   routine recount() {
     let able = decisive and isMajority(witnesses, rules)
     let now = { n for n, d in deadlines where fits(rules, d.after) and (n == self or able and n not in witnesses) }
@@ -230,7 +256,7 @@ machine WatchdogWitness {
         }
         emit Announce(word: HeartbeatAck(ring, node: from))
       }
-      // On a later ring the node may have disarmed its watchdog, or restarted without one.
+      // If the node was seen on a later ring, it may have disarmed its watchdog there, or restarted without one.
       Brings(_, report) => deadlines := { n: d for n, d in deadlines where d.seq >= get(report.seen, n) ?? 0 }
       Fenced(node, done, _) where done => deadlines := deadlines - { node }
       AwaitsReset(ring, node, time) where ring == installed => arm wait(node) for time
