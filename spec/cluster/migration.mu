@@ -1,8 +1,10 @@
-/// Live migration. `migrate_to` is the one action that activates a resource on another node than its own, so after an interruption the
-/// target's history may say "stopped" of something that runs. Nor need any member know of it: only the source may have got that far.
+/// Live migration. `migrate_to` is the only action that activates a resource on a node other than the one that runs the action. After
+/// an interruption, the target's history may therefore show a running resource as stopped. The members may not even know of the
+/// migration, since the source may be the only node that reached that step.
 ///
-/// So on each new ring, and while a migration is incomplete, a migratable resource is *in doubt*. Before it is activated anywhere,
-/// it is probed again, once every possible source is idle or fenced.
+/// A migratable resource is therefore *in doubt* on each new ring, and while a migration is incomplete. Before it is activated
+/// anywhere, it is probed again, after every possible source has become idle or been fenced. `Migration` and the models derived from it
+/// (models/migration) check this as `once`.
 
 use cluster/outcomes: Job, Own, mayRun, outcomesOf, outdated, ownOf, raised, withOutcomes
 use cluster/recovery: lineage
@@ -17,6 +19,7 @@ use policy/values: Block, truth
 
 fn allows(blocks: list<Block>): bool = exists b in blocks: truth(b.values, "allow-migrate", false)
 
+/// The primitives for which `allow-migrate` may be true, on themselves, on a parent or in the defaults.
 fn migratable(cib: Cib): set<text> {
   let all = allows(cib.resourceDefaults)
   if not all and no r in cib.resources: allows(r.meta) { return {} }
@@ -32,10 +35,10 @@ fn concerns(step: Step, names: set<text>): bool = match step.deed {
   _ => false
 }
 
-/// It is no action of the scheduler's graph.
+/// Whether a step is a probe added by `withReprobes`, rather than an action of the scheduler's graph.
 fn isReprobe(step: Step): bool = step.action < 0
 
-/// Whether an unclean node may still be migrating something, and this transition does not fence it.
+/// Whether there is an unclean node that this transition does not fence. It may still be migrating a resource.
 fn hasUnfenced(
   steps: map<int, Step>,
   work: Work
@@ -44,7 +47,8 @@ fn hasUnfenced(
     and exists h in indices(work.hosts):
       work.hosts[h].unclean and no _, s in steps: s.deed == Fences(host: h, action: work.options.fenceAction)
 
-/// With probes ahead of each activation of a resource that is in doubt.
+/// Adds probes before each activation of a resource that is in doubt. If an unclean node remains unfenced, the activations and their
+/// successors are dropped instead.
 fn withReprobes(given: map<int, Step>, work: Work, doubted: set<text>): map<int, Step> {
   if doubted == {} { return given }
   let activations = {
@@ -64,7 +68,8 @@ fn withReprobes(given: map<int, Step>, work: Work, doubted: set<text>): map<int,
   var steps = given
   var id = (last(keys(given)) ?? 0) + 1
   for probe in probes {
-    // A first probe ends only after an agent that the last daemon left behind.
+    // The added probes follow the resource's stops and first probes. A first probe ends only after any agent left by the previous
+    // daemon.
     let own = get(byName, probe.name) ?? {}
     let ahead = { i: s for i, s in early & own where probed(s) != None or taskOf(s) == "stop" }
     for h in indices(work.hosts) {
@@ -89,21 +94,24 @@ fn stepsByName(steps: map<int, Step>): map<text, set<int>> {
   return all
 }
 
-/// After the steps `ahead`. A node that neither has a history nor gets a probe is excluded from discovery.
+/// Whether a host needs another probe: its history shows the resource as stopped, or it has one of the steps `ahead`. A host with
+/// neither a history nor a first probe is excluded from resource discovery.
 fn seemsInactive(work: Work, host: int, probe: Job, ahead: map<int, Step>): bool {
   if not work.hosts[host].online or work.hosts[host].unclean { return false }
   let outcomes = outcomesOf(ownOf(work.cib.nodes[host]), probe)
   return outcomes != [] and not mayRun(outcomes) or exists _, s in ahead: hostOf(s) == Some(host)
 }
 
-/// The steps that complete a migration whose `migrate_to` has just succeeded: an abort must not leave the resource paused.
+/// The `migrate_from` steps that follow a successful `migrate_to`. They run even after an abort, which must not leave the resource
+/// paused.
 fn arrivals(
   steps: map<int, Step>,
   job: Job
 ): set<int> = { id for id, s in steps where taskOf(s) == "migrate_from" and concerns(s, { job.name }) }
 
-/// Some resources move by stop and start in any case. One that depends on a ticket could arrive unnoticed in a partition that has
-/// just lost it. One whose parameters have changed has to restart anyway. Satellites do not record migrations.
+/// Disables migration where a resource must move by stop and start. A resource that depends on a ticket could arrive unnoticed in a
+/// partition that has just lost the ticket. A resource with changed parameters must restart anyway. Satellites do not record
+/// migrations, so nothing migrates in a cluster that has any.
 fn withSafeMigrations(cib: Cib): Cib {
   if migratable(cib) == {} { return cib }
   var barred = dependentsOfAll(cib, dependencies(cib))
@@ -115,10 +123,10 @@ fn withSafeMigrations(cib: Cib): Cib {
   }
 }
 
-/// By name, as histories have them.
+/// The node names of a migration's source and target, as histories record them.
 type Route = { source: text, target: text }
 
-/// By step, for both halves of each migration.
+/// The route of each `migrate_to` and `migrate_from` step.
 fn routesOf(
   steps: map<int, Step>,
   work: Work
@@ -132,7 +140,7 @@ fn routeOf(
   r: int
 ): Route = Route(source: work.hosts[current(work, r) ?? 0].name, target: work.hosts[work.resources[r].place ?? 0].name)
 
-/// Adds the route to a job that has begun. If the parameters have changed on the way, the resource arrives with the old ones.
+/// Adds the route to a pending operation. If the parameters changed during the migration, the resource arrives with the old ones.
 fn routed(own: Own, job: Job, route: Route, cib: Cib): Own {
   let old =
     exists n in cib.nodes:

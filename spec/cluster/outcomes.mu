@@ -1,12 +1,16 @@
-/// What a node knows of itself: what became of the operations that ran there, kept as Pacemaker's executor keeps it.
+/// A node's operation history and fail counts, in the form of Pacemaker's status section, and the functions that update them.
+///
+/// The numbers are Pacemaker's. Execution status -1 is pending, and 0 is done. Exit code 0 is success, 5 not installed, 7 not running,
+/// 8 running promoted, and 190 and 191 are the degraded forms of 0 and 8. An `Outcome` with `latest` set is the record of the last
+/// failure.
 
 use policy/cib: Cib, Failures, History, NodeEntry, Outcome
 use policy/scores: infinity, plus
 use policy/state: Key
 use policy/values: Block, Value
 
-/// An operation of a resource on a node. `expected` is the exit code that it is to have. `notifies` tells one notification
-/// from another.
+/// A resource operation. `number` is the instance of a unique clone, `task` is the agent's action, and `interval` and `timeout` are in
+/// milliseconds. `expected` is the expected exit code. `notifies` distinguishes one notification from another.
 type Job = {
   name: text,
   number: int?,
@@ -23,11 +27,12 @@ type Job = {
 /// A resource, or one instance of a unique clone.
 type Instance = { name: text, number: int? }
 
-/// How it ended: `status` 0 when it ran to its end, else as Pacemaker numbers what went wrong; the exit code; and when,
-/// in seconds. `reason` is the agent's exit reason, after a failure.
+/// The result of an operation: its execution status, exit code and time in seconds. `reason` is the agent's exit reason after a
+/// failure.
 type Ending = { status: int, code: int, at: int, reason: text = "" }
 
-/// What a node knows of itself, and forgets when it dies. The histories are sorted by name.
+/// One node's section of the status: transient attributes, fail counts, and resource histories sorted by name. It is held only in
+/// memory.
 type Own = { transient: list<Block>, failures: list<Failures>, histories: list<History> }
 const untouched: Own = Own(transient: [], failures: [], histories: [])
 
@@ -44,6 +49,7 @@ fn sameResource(one: Job, other: Job): bool = one.name == other.name and one.num
 
 fn isProbe(job: Job): bool = job.task == "monitor" and job.interval == 0
 
+/// Whether the CIB has the job's resource, with the same agent.
 fn isConfigured(
   job: Job,
   cib: Cib
@@ -51,7 +57,8 @@ fn isConfigured(
   exists r in cib.resources:
     r.name == job.name and r.class == job.class and r.provider == job.provider and r.type == job.type
 
-/// A probe asks what is there, so no clear answer is wrong. Agents may say that a resource works, but not well.
+/// Whether a result is a failure. A probe does not fail by finding the resource running, promoted or stopped, and a degraded result
+/// counts as its healthy form.
 fn failed(job: Job, ending: Ending): bool {
   let code = if ending.code == 190 then 0 else if ending.code == 191 then 8 else ending.code
   let answered = isProbe(job) and (code == 0 or code == 7 or code == 8)
@@ -78,16 +85,17 @@ fn outcome(
   parameters: Same
 )
 
-/// The latest of what happens once, and of each recurring operation; beside them the latest failure.
+/// Whether a result of `job` replaces this entry. A history keeps the last non-recurring operation, the last result of each recurring
+/// operation, and the last failure.
 fn replaces(
   o: Outcome,
   job: Job
 ): bool = not o.latest and o.interval == job.interval and (job.interval == 0 or o.task == job.task)
 
-/// For histories that were read from a file.
+/// Sorts histories that were read from a file.
 fn sorted(own: Own): Own = own with { histories: [h for h in own.histories by h.name] }
 
-/// The place behind the histories of this name and all earlier ones.
+/// The index after the last history whose name is at most `name`, by binary search.
 fn placeBehind(histories: list<History>, name: text): int {
   var low = 0
   var high = size(histories)
@@ -98,7 +106,7 @@ fn placeBehind(histories: list<History>, name: text): int {
   return low
 }
 
-/// The place of the job's history, given the place `behind` those of its name; -1 if there is none.
+/// The index of the job's history, or -1. `behind` is the result of `placeBehind` for its name.
 fn placeOf(histories: list<History>, job: Job, behind: int): int {
   var at = behind - 1
   while at >= 0 and histories[at].name == job.name limit behind {
@@ -108,7 +116,7 @@ fn placeOf(histories: list<History>, job: Job, behind: int): int {
   return -1
 }
 
-/// Of the instances of one resource, the one that was written last comes last.
+/// Replaces the entries in the job's history. Among the instances of a resource, the most recently written comes last.
 fn withOutcomes(own: Own, job: Job, outcomes: list<Outcome>): Own {
   var histories = own.histories
   let behind = placeBehind(histories, job.name)
@@ -121,7 +129,7 @@ fn withOutcomes(own: Own, job: Job, outcomes: list<Outcome>): Own {
     type: job.type,
     outcomes: outcomes
   )
-  // A job names the agent that is configured now. What runs has the old one until it is stopped.
+  // A job names the agent that is configured now, but an active resource keeps its old agent until it is stopped.
   let running = at >= 0 and job.task != "start" and mayRun(outcomes) and mayRun(histories[at].outcomes)
   let now = if running then histories[at] with { outcomes: outcomes } else mine
   if at < 0 {
@@ -137,7 +145,8 @@ fn outcomesOf(own: Own, job: Job): list<Outcome> {
   return if at < 0 then [] else own.histories[at].outcomes
 }
 
-/// Of a recurring operation: its first run, and a failure. One that goes on failing until its resource is stopped has failed once.
+/// Whether the result of a recurring operation must be recorded: it is the first result, or a failure. A monitor that keeps failing
+/// until its resource is stopped counts as one failure.
 fn isNews(own: Own, job: Job, ending: Ending): bool {
   let outcomes = outcomesOf(own, job)
   return match first([o for o in outcomes where replaces(o, job)]) {
@@ -146,7 +155,7 @@ fn isNews(own: Own, job: Job, ending: Ending): bool {
   }
 }
 
-/// A resource has its old parameters until it is stopped, whatever else is done to it.
+/// Carries the mark of outdated parameters over to a new entry. An active resource keeps its old parameters until it is stopped.
 fn inheriting(own: Own, job: Job, now: Outcome): Outcome {
   let before = [o for o in outcomesOf(own, job) where replaces(o, job) and o.parameters == Restarting]
   if job.interval > 0
@@ -158,7 +167,8 @@ fn inheriting(own: Own, job: Job, now: Outcome): Outcome {
   return restarting(now)
 }
 
-/// The scheduler does not compare the parameters of a demotion, so that is recorded as the start whose role it returns to.
+/// Marks an entry as having outdated parameters. The scheduler does not compare the parameters of a demotion, so a successful one is
+/// recorded as a start, which leaves the same role.
 fn restarting(
   o: Outcome
 ): Outcome = o with {
@@ -166,7 +176,7 @@ fn restarting(
   task: if o.task == "demote" and o.status == 0 and o.code == 0 then "start" else o.task
 }
 
-/// Notifications leave nothing behind. A stop or demotion cancels the monitors that have not answered yet.
+/// Records an operation as pending. Notifications are not recorded. A stop, demotion or `migrate_to` cancels the pending monitors.
 fn begun(
   own: Own,
   job: Job
@@ -187,22 +197,23 @@ fn begun(
     )
   )
 
-/// `fatal`: a failed start rules the node out at once, as a failed stop always does.
+/// Records a result. `fatal` is `start-failure-is-fatal`: a failed start then sets the fail count to infinity, as a failed stop always
+/// does.
 fn ended(own: Own, job: Job, ending: Ending, fatal: bool): Own {
   if job.task == "notify" { return own }
   if job.task == "reload-agent" { return reloaded(own, job, ending) }
-  // A later action waits behind this one, and may have cancelled it. It stays pending.
+  // A later action is queued behind this one, and may have cancelled it. That action stays pending.
   let queued = [o for o in outcomesOf(own, job) where replaces(o, job) and o.status == -1 and o.task != job.task]
   if queued != [] { return own }
   let result = inheriting(own, job, outcome(job, ending.status, ending.code, ending.at, false))
   let now = withRoute(result, outcomesOf(own, job))
-  // That nothing runs under the old parameters says nothing of the new ones: it is probed again.
+  // Being stopped under the old parameters proves nothing about the new ones. Dropping the history causes another probe.
   if isProbe(job) and now.parameters == Restarting and not mayRun([now]) {
     return own with { histories: [h for h in own.histories where h.name != job.name or h.number != job.number] }
   }
   let others = [o for o in outcomesOf(own, job) where not replaces(o, job)]
   if not failed(job, ending) {
-    // What was stopped is not watched any more.
+    // A stop removes the entries of recurring monitors.
     return withOutcomes(
       own,
       job,
@@ -215,7 +226,7 @@ fn ended(own: Own, job: Job, ending: Ending, fatal: bool): Own {
   return counted(seen, job, ending, job.task == "stop" or job.task == "start" and fatal)
 }
 
-/// Each operation has its own count. A failed probe adds nothing, but leaves its reason.
+/// Updates the fail count, which is kept per operation. A failed probe does not increase it, but its exit reason is recorded.
 fn counted(own: Own, job: Job, ending: Ending, fatal: bool): Own {
   let before = sum([f.count for f in own.failures where isOf(f, job)])
   let now = Failures(
@@ -236,7 +247,8 @@ fn isOf(
   job: Job
 ): bool = f.name == job.name and f.number == job.number and f.task == job.task and f.interval == job.interval
 
-/// A reload leaves the role as it is, and with it the last action. That now has the parameters with which the reload began.
+/// Records the result of a reload. The role is unchanged, so the last action stays in the history. Its parameters count as current if
+/// the reload succeeded and they have not changed again since it began.
 fn reloaded(own: Own, job: Job, ending: Ending): Own {
   let all = outcomesOf(own, job)
   let current = not failed(job, ending) and exists o in all: o.task == job.task and o.parameters == Same
@@ -251,8 +263,8 @@ fn reloaded(own: Own, job: Job, ending: Ending): Own {
   )
 }
 
-/// The scheduler would order the halves of a migration by the clocks of two nodes. Without times, it counts on the resource being
-/// at both ends until the source has stopped it.
+/// Copies a migration's source and target from the pending entry, and drops the time. With times, the scheduler would order the two
+/// halves by the clocks of two nodes. Without them, it assumes that the resource is active on both until the source has stopped it.
 fn withRoute(
   now: Outcome,
   outcomes: list<Outcome>
@@ -261,7 +273,7 @@ fn withRoute(
   None => now
 }
 
-/// Its failures are forgiven; so is the last one that was kept.
+/// Clears a resource's fail counts and its record of the last failure.
 fn forgiven(
   own: Own,
   name: text
@@ -273,7 +285,7 @@ fn forgiven(
   ]
 }
 
-/// What was done for these resources was done with other parameters than they have now.
+/// Marks the histories of these resources as having outdated parameters.
 fn outdated(
   own: Own,
   names: set<text>
@@ -284,7 +296,7 @@ fn outdated(
   ]
 }
 
-/// Nothing is known of a resource any more: whoever wants to know has to look.
+/// Deletes a resource's history and fail counts, so that the scheduler probes it again.
 fn forgotten(
   own: Own,
   name: text
@@ -293,14 +305,15 @@ fn forgotten(
   histories: [h for h in own.histories where h.name != name]
 }
 
-/// A cleanup keeps the history of what runs in a form that the CIB no longer has: no probe would find it. Likewise of what is
-/// `pinned` and runs.
+/// Applies a cleanup: deletes the histories and fail counts of these resources, except for the `spared` histories.
 fn cleaned(
   own: Own,
   names: set<text>,
   pinned: set<text>,
   cib: Cib
 ): Own = erased(own, names, spared(own, names, pinned, cib))
+/// The instances whose history survives a cleanup: those that may be active with an agent or parameters that the CIB no longer has,
+/// since no probe would find them, and those that are `pinned` and running.
 fn spared(
   own: Own,
   names: set<text>,
@@ -311,6 +324,7 @@ fn spared(
   for h in own.histories
   where h.name in names and (isObsolete(h, cib) or h.name in pinned and runs(h.outcomes))
 }
+/// Deletes the fail counts of these resources, and their histories except for the `kept` instances.
 fn erased(
   own: Own,
   names: set<text>,
@@ -323,7 +337,7 @@ fn erased(
     where h.name not in names or Instance(name: h.name, number: h.number) in kept
   ]
 }
-/// A stop that failed is recorded as the start before it.
+/// Removes the record of the last failure, and rewrites a stop as a successful start, so that a failed stop is scheduled again.
 fn stopAgain(
   h: History
 ): History = h with {
@@ -333,6 +347,7 @@ fn stopAgain(
     where not o.latest
   ]
 }
+/// Whether the resource may be active with an agent or parameters that the CIB no longer has.
 fn isObsolete(h: History, cib: Cib): bool {
   let configured =
     exists r in cib.resources: r.name == h.name and r.class == h.class and r.provider == h.provider and r.type == h.type
@@ -341,6 +356,7 @@ fn isObsolete(h: History, cib: Cib): bool {
       and exists o in h.outcomes: o.interval == 0 and not o.latest and (not configured or o.parameters == Restarting)
 }
 
+/// Removes the entries of a cancelled recurring operation.
 fn unwatched(
   own: Own,
   job: Job
@@ -350,7 +366,7 @@ fn unwatched(
   [o for o in outcomesOf(own, job) where o.interval != job.interval or o.task != job.task]
 )
 
-/// With this attribute for as long as the node lives, or without it.
+/// Sets a transient attribute, or removes it with `None`.
 fn marked(own: Own, name: text, value: Value?): Own {
   let others = [b for b in own.transient where name not in keys(b.values)]
   return own with {
@@ -361,7 +377,7 @@ fn marked(own: Own, name: text, value: Value?): Own {
   }
 }
 
-/// Its devices have let it in, until it is fenced or starts anew.
+/// Records that the node has been unfenced. The mark lasts until the node is fenced or its daemon restarts.
 fn unfenced(own: Own): Own = marked(own, "#node-unfenced", Some(raised))
 const raised: Value = Value(
   text: "1",
@@ -372,7 +388,7 @@ const raised: Value = Value(
   thousandths: Some(1_000)
 )
 
-/// Whether it runs, by the last thing that was heard of it. A stop that has not ended, or failed, may leave it running.
+/// Whether the resource is running, according to its last non-recurring operation. A pending or failed stop counts as running.
 fn runs(outcomes: list<Outcome>): bool = match last([o for o in outcomes where not o.latest and o.interval == 0]) {
   None => false
   Some(o) =>
@@ -381,13 +397,13 @@ fn runs(outcomes: list<Outcome>): bool = match last([o for o in outcomes where n
     else o.task != "stop" or o.code != 0
 }
 
-/// Whether something is under way.
+/// Whether an online node has a pending operation.
 fn busy(node: NodeEntry): bool = match node.peer {
   Some(p) => p.online > 0 and exists h in p.histories: exists o in h.outcomes: o.status == -1
   None => false
 }
 
-/// Whether it runs, or an operation that failed or has not ended may have left it running.
+/// Whether the resource is running, or a failed or pending operation may have left it running.
 fn mayRun(outcomes: list<Outcome>): bool = match last([o for o in outcomes where not o.latest and o.interval == 0]) {
   None => outcomes != []
   Some(o) =>

@@ -1,15 +1,17 @@
-/// What members know of each node's state, above all of those that are absent: whether they may still run something.
+/// The state of each node in the status section, and in particular whether an absent node may still have active resources.
 ///
-/// That a node is clean is never stored. A cluster that starts fences whom it has not seen. What is stored is the opposite: the last ring
-/// on which each node was seen, which voids any older belief that it is clean.
+/// A node is *clean* if it shut down or was fenced. That is never stored on disk, so a starting cluster fences the nodes that it has
+/// not seen. Only the opposite evidence is stored: the last ring on which each node was seen, which invalidates any older belief that
+/// it is clean.
 
 use cluster/outcomes: Own, mayRun, ownOf
 use policy/cib: History, NodeEntry, Peer
 
-/// An absent node as of ring `seq`. `clean`: it shut down or was fenced. `active`: what it may run; a clean shutdown leaves unmanaged
-/// resources running.
+/// A member's knowledge of an absent node, as of the ring with sequence number `seq`. `active` holds the resources that may be active
+/// there; even a clean shutdown leaves unmanaged resources running.
 type Absence = { seq: int, clean: bool, active: list<History> }
 
+/// The histories of the resources that may be active.
 fn activeIn(own: Own): list<History> = [h for h in own.histories where mayRun(h.outcomes)]
 
 fn isClean(node: NodeEntry): bool = match node.peer {
@@ -27,7 +29,8 @@ fn absenceOf(
   seq: int
 ): Absence = Absence(seq: seq, clean: isClean(node), active: activeIn(ownOf(node)))
 
-/// By the latest of the members' accounts, and the last ring on which any of them has `seen` the node.
+/// The state of an absent node, from the latest of the members' `accounts`. It is clean only if that account is no older than the last
+/// ring on which any member has `seen` it. Without an account it has no state, and startup fencing applies.
 fn accounted(
   node: NodeEntry,
   accounts: list<Absence>,
@@ -51,7 +54,7 @@ fn offline(
   )
 }
 
-/// It is lost, and may still do what it was doing, unless it had shut down.
+/// Marks a node as lost. It keeps its history, and is unclean unless it had shut down.
 fn absent(node: NodeEntry): NodeEntry = node with {
   peer: match node.peer {
     Some(p) => Some(p with { member: 0, online: 0, join: "down" })
@@ -59,12 +62,12 @@ fn absent(node: NodeEntry): NodeEntry = node with {
   }
 }
 
-/// It was fenced.
+/// Marks a node as fenced.
 fn down(node: NodeEntry): NodeEntry = offline(node, true, [])
-/// It shut down. The scheduler fences it once a resource that it left running is managed again.
+/// Marks a node as shut down. If it left a resource running, the scheduler fences it once that resource is managed again.
 fn departed(node: NodeEntry): NodeEntry = offline(node, true, activeIn(ownOf(node)))
 
-/// It is a member, and this is its own report.
+/// Marks a node as online, with the history that it reported.
 fn present(
   node: NodeEntry,
   own: Own
@@ -74,7 +77,7 @@ fn present(
   peer: Some(Peer(member: 1, online: 1, join: "member", expected: Some("member"), histories: own.histories))
 }
 
-/// Results of a node that was fenced meanwhile may still arrive, and no longer count.
+/// Replaces the history of an online node. Results that arrive after a node was fenced are ignored.
 fn updated(node: NodeEntry, own: Own): NodeEntry = match node.peer {
   Some(p) where p.online
     > 0 => node with {

@@ -1,10 +1,15 @@
-/// An index of the steps of a transition, so that a result costs the same in a graph of any size.
+/// An index of a transition's steps, so that handling a result does not need a scan of the graph. `ClusterRules` (models/cluster)
+/// checks that the incrementally updated index equals `indexOf(steps)` (`indexed`).
 
 use cluster/outcomes: isProbe
 use cluster/steps: Deed, Step
 
-/// `followers`: by step, those that wait for it. `flying`: the operations that have begun. `load`: by host, how many of those
-/// count for its window. `fences`, `releases`: the steps of those kinds.
+/// The index.
+///
+/// - `followers`: for each step, the steps that wait for it.
+/// - `flying`: the operations in flight, with the ids of their steps.
+/// - `load`: for each host, how many of those count towards its window.
+/// - `fences`, `releases`: the fencing steps and the shutdown steps.
 type StepIndex = {
   followers: map<int, set<int>>,
   flying: map<Deed, set<int>>,
@@ -34,7 +39,7 @@ fn indexOf(steps: map<int, Step>): StepIndex {
   return index
 }
 
-/// The host of a probe or a start. Only these wait for a window: all else is urgent, or follows one of them.
+/// The host whose window an action occupies. Only probes and starts do: other actions are urgent, or follow a probe or a start.
 fn windowOf(deed: Deed): int? = match deed {
   Runs(h, job) where isProbe(job) or job.task == "start" => Some(h)
   _ => None
@@ -47,6 +52,7 @@ fn loaded(load: map<int, int>, deed: Deed, more: int): map<int, int> {
   return if now == 0 then load - { host } else load + { host: now }
 }
 
+/// The index after a step has begun.
 fn withBegun(given: StepIndex, id: int, deed: Deed): StepIndex {
   var index = given
   if deed is Runs(_, _) { index.flying[deed] := (get(index.flying, deed) ?? {}) + { id } }
@@ -54,6 +60,7 @@ fn withBegun(given: StepIndex, id: int, deed: Deed): StepIndex {
   return index
 }
 
+/// The index after a step has finished.
 fn withoutStep(index: StepIndex, id: int, step: Step): StepIndex {
   let deed = step.deed
   let others = (get(index.flying, deed) ?? {}) - { id }

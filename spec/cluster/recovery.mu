@@ -1,5 +1,6 @@
-/// What an agent is told when its resource is stopped: whether a start follows, and how many more failures its node is allowed.
-/// All of it is read from the finished transition, and changes nothing in it.
+/// Recovery hints. A stop operation informs its agent whether a start will follow, and how many more failures the node is allowed. The
+/// hints are derived from the computed transition, and do not change it. `RecoveryCounts` and `RecoverySettles` (models/recovery) check
+/// them.
 
 use cluster/outcomes: Job, isProbe, sameResource
 use cluster/steps: jobOf
@@ -10,12 +11,13 @@ use policy/scores: infinity
 use policy/state: Action, Task, Work
 use policy/values: merged, nobody, truth
 
+/// Where the transition starts the resource after the stop.
 type Intent = Local | Elsewhere | Nowhere
 
-/// `left` is absent where no failure that counts is the cause of the stop.
+/// The hint for one stop. `left` is the number of recoveries left on this node, or `None` if no counted failure caused the stop.
 type Notice = { planned: Intent, left: int? }
 
-/// An operation of the graph that an agent runs.
+/// A resource operation in the graph.
 type Planned = { resource: int, host: int, job: Job }
 
 fn plannedIn(transition: Transition, task: Task, called: text): list<Planned> {
@@ -28,7 +30,7 @@ fn plannedIn(transition: Transition, task: Task, called: text): list<Planned> {
 }
 fn isReal(action: Action): bool = not action.pseudo and action.resource != None and action.host != None
 
-/// For each stop on one node.
+/// The hint for each stop on a host. A resource that is stopped because of another's failure inherits that resource's count.
 fn noticesOn(transition: Transition, host: int): map<Job, Notice> {
   let work = transition.work
   let stops = [s for s in plannedIn(transition, Stop, "stop") where s.host == host]
@@ -49,7 +51,7 @@ fn noticesOn(transition: Transition, host: int): map<Job, Notice> {
   return notices
 }
 
-/// Instances of an anonymous clone are all the same to their agent.
+/// Any instance of an anonymous clone counts as the same resource, since its agent cannot tell them apart.
 fn intentOf(starts: list<Planned>, job: Job, host: int): Intent {
   let hosts = { s.host for s in starts where sameResource(s.job, job) }
   return if host in hosts then Local else if hosts == {} then Nowhere else Elsewhere
@@ -57,7 +59,7 @@ fn intentOf(starts: list<Planned>, job: Job, host: int): Intent {
 
 // ------------------------------------------------------------------ inheritance
 
-/// A resource that is stopped because it failed, and the primitives, as configured, that are stopped for its sake.
+/// A resource that is stopped because it failed, and the CIB entries of the primitives that are stopped because they depend on it.
 type Cause = { resource: int, left: int, dependents: set<int> }
 
 fn causesOf(work: Work, stops: list<Planned>): list<Cause> {
@@ -75,7 +77,7 @@ fn causesOf(work: Work, stops: list<Planned>): list<Cause> {
   return causes
 }
 
-/// `migration-threshold` less the failures on this node, the present one included.
+/// `migration-threshold` minus the fail count on this node, which includes the current failure.
 fn recoveriesLeft(work: Work, r: int, host: int): int? {
   let resource = work.resources[r]
   let count = unexpired(work, r, host, timeoutOf(work, r)).count
@@ -84,7 +86,7 @@ fn recoveriesLeft(work: Work, r: int, host: int): int? {
   return Some(if unlimited then infinity else max(0, resource.threshold - count))
 }
 
-/// Those of `among` that need a primitive, directly or through others of them.
+/// The entries in `among` that are ordered after a primitive, directly or through other entries in `among`.
 fn dependentsAmong(cib: Cib, entry: int, among: set<int>): set<int> {
   var found: set<int> = {}
   var latest = { entry }
@@ -97,7 +99,7 @@ fn dependentsAmong(cib: Cib, entry: int, among: set<int>): set<int> {
   return found
 }
 
-/// The later members of its group, and what a mandatory order starts after it or its parents.
+/// The later members of the entry's ordered group, and the resources that a mandatory ordering starts after the entry or its parents.
 fn orderedBehind(cib: Cib, entry: int): set<int> {
   let own = lineage(cib, entry)
   var behind: set<int> = {}
@@ -119,7 +121,7 @@ fn orderedBehind(cib: Cib, entry: int): set<int> {
   return behind
 }
 
-/// A resource and its parents.
+/// A resource's entry and the entries of all groups and clones that contain it.
 fn lineage(cib: Cib, entry: int): set<int> = match cib.resources[entry].parent {
   None => { entry }
   Some(parent) => { entry } + lineage(cib, parent)
@@ -127,7 +129,8 @@ fn lineage(cib: Cib, entry: int): set<int> = match cib.resources[entry].parent {
 
 // ------------------------------------------------------------------ the settling stop
 
-/// Of the stops that announced a start on this node, those whose start is given up with no other stop to say so.
+/// The settling stops that are due. A settling stop repeats the stop of an inactive resource, to inform its agent that an announced
+/// restart on this node has been abandoned. `promised` holds the stops that announced one.
 fn givenUp(transition: Transition, host: int, promised: set<Job>): map<Job, Notice> {
   if promised == {} { return {} }
   let starts = plannedIn(transition, Start, "start")
@@ -141,7 +144,7 @@ fn givenUp(transition: Transition, host: int, promised: set<Job>): map<Job, Noti
   }
 }
 
-/// It is inactive there, and nobody has taken it out of the cluster's hands.
+/// Whether the resource is managed and inactive on the host, and the host is online, clean and not in maintenance.
 fn mayStop(work: Work, job: Job, host: int): bool {
   let node = work.hosts[host]
   let instances = [

@@ -1,5 +1,6 @@
-/// A change of parameters restarts a resource, unless its agent can reload all that changed. Only the node that runs it knows the
-/// agent and the old parameters, so the scheduler waits for that node's comparison.
+/// Reloads. A change of parameters restarts a resource, unless its agent can reload every changed parameter. Only the node that runs
+/// the resource knows the agent and the old parameters, so the controller waits for that node's comparison before it runs the
+/// scheduler.
 
 export use cluster/outcomes: Instance
 use cluster/outcomes: ownOf, runs
@@ -8,7 +9,7 @@ use policy/cib: History, NodeEntry
 
 fn instanceOf(h: History): Instance = Instance(name: h.name, number: h.number)
 
-/// It runs with other parameters than the CIB has.
+/// Whether an OCF resource is running with other parameters than the CIB has.
 fn isOutdated(
   h: History
 ): bool =
@@ -18,6 +19,7 @@ fn isOutdated(
 
 fn outdatedOn(node: NodeEntry): set<Instance> = { instanceOf(h) for h in ownOf(node).histories where isOutdated(h) }
 
+/// Marks these instances so that the scheduler reloads them instead of restarting them.
 fn withReloads(node: NodeEntry, reloadable: set<Instance>): NodeEntry {
   if reloadable == {} { return node }
   let own = ownOf(node)

@@ -1,5 +1,11 @@
-/// A satellite's end of the resource manager, above an `Executor`. It has no CIB and decides nothing: it does what its parent sends,
-/// and keeps its own history as a member does. Without a parent its resources and their monitors go on.
+/// The satellite's side of resource management, comparable to pacemaker-remoted. It has no CIB and makes no decisions: it passes its
+/// parent's commands to a local `Executor`, and keeps its own resource history as a member does. Without a parent, its resources and
+/// their monitors keep running.
+///
+/// Each tenure begins with an `Enquire` from the parent, which the satellite answers with its whole history. It then executes each
+/// `Direct` of that tenure, and sends the results in `Render`. Commands of any other tenure are dropped. `cluster/remote-nodes`
+/// describes the whole protocol. `RemoteRules` (models/remote) checks that a running resource is not started again (`startedOnce`), and
+/// that operations do not overlap (`oneAtATime`).
 
 use satellite/satellite: Attached, Detached
 use cluster: Execute, CancelRecurring, Finished, Drain, Inherited, ShutdownEscalated, FencedAlive, flag
@@ -21,11 +27,11 @@ use cluster/peers: activeIn
 use cluster/remote-messages: Tenure, Account, Enquire, Direct, Render
 use cluster/revisions: Revision
 
-/// From the host: shut down, after the resources have moved.
+/// From the runtime: shut down, once the cluster has moved the resources away.
 signal Resign
-/// To the host: it answers with `Inherited`.
+/// To the runtime, at startup. It answers with `Inherited`.
 signal RemoteStarted
-/// To the host, before `Execute`: the parameters of a job.
+/// To the runtime, before `Execute`: the agent's parameters for an operation.
 signal Supplied(job: Job, call: text)
 
 fn isLater(one: Tenure, other: Tenure?): bool = match other {
@@ -35,30 +41,39 @@ fn isLater(one: Tenure, other: Tenure?): bool = match other {
 
 machine RemoteExecutor {
   config {
-    /// How long a satellite that runs nothing waits for a tenure to take its shutdown, and how long any waits for its release.
+    /// How long a satellite without active resources waits for a tenure in which to request its shutdown.
     parting: duration = 15s
+    /// How long any satellite waits for `Dismiss` after it has begun to shut down.
     escalation: duration = 20min
   }
+  /// `Dismissed`: the daemon exits once its agents have ended.
   phases Working, Dismissed
   durable {
+    /// For each resource, the revision at which its parameters last changed, as of the last `Enquire`.
     definitions: map<text, Revision> = {}
     /// Resources whose parameters have changed since their last start here.
     redefined: set<text> = {}
   }
   state {
+    /// The current parent.
     master: Node? = None
-    /// The latest tenure, and whether it still holds.
+    /// The latest tenure with that parent.
     tenure: Tenure? = None
+    /// That tenure is still valid.
     holds: bool = false
+    /// This satellite's resource history.
     own: Own = untouched
+    /// `start-failure-is-fatal`, as of the last `BeginJob`.
     fatal: bool = true
+    /// The satellite has asked to shut down.
     resigning: bool = false
   }
   timer parting = config.parting
   timer escalation = config.escalation
 
   on start { emit RemoteStarted }
-  /// The scheduler would probe only what is configured, and as it is configured now.
+  /// Probes every resource that the previous daemon may have left active. The scheduler would probe only configured resources, with
+  /// their current parameters.
   on Inherited(probes) {
     for job in keys(probes) {
       own := outdated(begun(own, job), { job.name } & redefined)
@@ -68,7 +83,7 @@ machine RemoteExecutor {
 
   on Attached(parent) {
     master := Some(parent)
-    // The bond shuts out earlier parents, and ring ids go back when a ring has lost its state.
+    // The bond already excludes earlier parents. The old tenure must be forgotten, because ring ids restart if a ring loses its state.
     tenure := None
     holds := false
   }
@@ -89,6 +104,7 @@ machine RemoteExecutor {
     render(WholeState(own))
   }
 
+  /// Sends a report to the parent, if there is a valid tenure.
   routine render(account: Account) {
     match tenure {
       Some(t) where holds => send Render(tenure: t, account: account) to master ?? self
@@ -147,6 +163,7 @@ machine RemoteExecutor {
   on escalation in Working { escalate() }
   ignore Resign, parting, escalation in Dismissed because "it leaves already"
 
+  /// Exits without a clean shutdown.
   routine escalate() {
     emit ShutdownEscalated
     leave()

@@ -1,30 +1,39 @@
-/// What passes between the ring and a satellite that runs resources. `cluster/remote-nodes` and `cluster/remote-executor` are the two ends.
+/// The messages between a parent (`cluster/remote-nodes`) and a satellite that runs resources (`cluster/remote-executor`).
 
 use types: Ring
 use cluster/outcomes: Job, Ending, Instance, Own
 use cluster/recovery: Notice
 use cluster/revisions: Revision
 
-/// One satellite over one connection on one ring. The ring's order gives the numbers, so a later session has a higher one.
+/// Identifies a session with a satellite, over one connection and on one ring. Serial numbers are assigned in the ring's total order,
+/// so a later session has a higher one.
 type Tenure = { ring: Ring, serial: int }
 
-/// What the controller does to a satellite's state. `action` is as in `Execute`; `fatal` is `start-failure-is-fatal`.
+/// A command from the controller to a satellite.
 type Directive =
+  // Runs an operation. `action` is as in `Execute`, and `fatal` is `start-failure-is-fatal`.
   | BeginJob(job: Job, action: int, fatal: bool)
+  // Cancels a recurring operation.
   | CancelJob(job: Job)
+  // Clears a resource's fail counts.
   | ForgiveFailures(name: text)
+  // Deletes a resource's history.
   | ForgetHistory(name: text)
+  // Deletes histories for a cleanup, except those of the `kept` instances.
   | EraseHistories(names: set<text>, kept: set<Instance>)
+  // Records that the satellite has been unfenced.
   | MarkUnfenced
-  // it has shut down or was fenced, and exits
+  // Makes the daemon exit, because its shutdown is complete or it was fenced.
   | Dismiss
 
-/// A tenure begins with the satellite's whole state. Changes follow.
+/// A report from a satellite. The first of each tenure is `WholeState`; results and a shutdown request may follow.
 type Account = WholeState(own: Own) | JobResult(job: Job, ending: Ending) | ShutdownWanted
 
-/// To a satellite. `defined`: when the parameters of each resource last changed.
+/// To a satellite: starts a tenure, and asks for its state. `defined` gives the revision at which each resource's parameters last
+/// changed.
 message Enquire(tenure: Tenure, defined: map<text, Revision>)
-/// `call` has the parameters for the agent, encrypted as the CIB's text is.
+/// To a satellite: a command. `notice` is the recovery hint for a stop. `call` holds the agent's parameters, encrypted like the CIB's
+/// text.
 message Direct(tenure: Tenure, directive: Directive, notice: Notice?, call: text)
-/// To its parent.
+/// To the parent: a report.
 message Render(tenure: Tenure, account: Account)

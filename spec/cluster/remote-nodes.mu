@@ -1,11 +1,27 @@
-/// Satellites as nodes of the CIB, at the ring's end.
+/// The ring's side of satellites that run resources, which are comparable to Pacemaker Remote nodes. `cluster/remote-executor` is the
+/// satellite's side, and `cluster/remote-messages` has the messages between the two.
 ///
-/// A satellite knows its own state, as a member does. It reports all of it at the beginning of each tenure: on a new ring, with a new
-/// parent, after a restart. Nothing is sent twice. An action that a broken connection has lost is missing from the next report, and the
-/// next transition has it again; one that arrived is pending there, or has its result.
+/// Like a member, a satellite is the authority on its own resource history. It reports that history in full at the start of each
+/// *tenure*, a session that ends with the ring, the connection or the satellite's daemon. Nothing is retransmitted. An action that was
+/// lost with a connection is missing from the next report, so the next transition schedules it again. An action that arrived appears in
+/// the report as pending or with its result.
 ///
-/// While a satellite that may run something has no tenure, no transition is computed. After a moment they go on with what does not
-/// depend on it, as `cluster/remote-unheard` says. After the grace period it is lost, and so fenced.
+/// A normal run:
+///
+/// 1. On a new ring, the members exchange `Misses`. The controller then lists the CIB's satellites in `Expecting`.
+/// 2. Each parent multicasts its connections (`Connects`), which starts their tenures, and sends `Enquire` to those satellites.
+/// 3. A satellite answers with its whole state (`Render`), which its parent multicasts (`Relays`).
+/// 4. Every member stores that the satellite is back, and multicasts `Noted`. After the last of these, the controller may `Proceed`.
+/// 5. The parent sends the satellite its actions (`Direct`), and relays the results.
+///
+/// No transition is computed while a satellite that may have active resources has not reported. After a short delay (`GoesOn`),
+/// transitions may resume with the actions that do not depend on it (see `cluster/remote-unheard`). After the grace period (`GivesUp`)
+/// it is lost, and is fenced.
+///
+/// `RemoteRules` and the models derived from it (models/remote) check that a resource is active at most once (`once`) and that the
+/// members' replicas agree (`agreed`). In addition, a change of parent neither stops a resource nor fences the satellite (`untouched`,
+/// in `RemoteOrphaned`), a satellite is not fenced during its grace period (`patient`, in `RemoteUnrelated`), and no action reaches it
+/// before all members have stored its return (`storedByAll`, in `RemoteNoted`).
 
 use types: Ring, Regular, Transitional
 use satellite/satellite: Linked, Unlinked
@@ -31,65 +47,84 @@ use cluster/remote-messages: Tenure, Directive, Account, Enquire, Direct, Render
 use cluster/replication: CibLoaded, SaveCib
 use cluster/revisions: Revision
 
-/// To the host of the parent: add the agent's parameters. And back, in the same order.
+/// Asks the parent's runtime to add the agent's parameters to a command. The answers (`Prepared`) keep the order of the requests.
 signal Prepare(satellite: Node, tenure: Tenure, directive: Directive, notice: Notice?)
 signal Prepared(satellite: Node, tenure: Tenure, directive: Directive, notice: Notice?, call: text)
-/// For the log.
+/// For the log: the grace period of these satellites has ended.
 signal GraceExpired(satellites: set<Node>)
 
+/// A satellite's current tenure: its parent, the tenure's serial number, and whether its whole state has been delivered.
 type Liaison = { parent: Node, serial: int, reported: bool }
 
 machine RemoteNodes {
+  /// `Tracking` begins with the controller's first `Expecting` on a ring.
   phases Dormant, Tracking
   state {
+    /// The current ring.
     current: Ring = Ring(rep: self, seq: 0)
+    /// Its members.
     peers: set<Node> = {}
-    /// Members that have shown on this ring that their release knows satellites in a CIB. Others would take them for stopped.
+    /// Members that have shown on this ring that their release supports satellites in the CIB. Other releases would regard the
+    /// satellites' resources as stopped.
     capable: set<Node> = {}
-    /// Satellites whose grace period has ended; none before the first ring that could have reached them. No new ring waits for those
-    /// that all members name.
+    /// Satellites whose grace period has ended; `None` until this node has been in a ring that could have reached them.
     overdue: set<Node>? = None
+    /// The intersection of the `overdue` sets that members report on a new ring. These satellites get no new grace period.
     agreed: set<Node>? = None
-    /// Satellites that have settled under the present configuration, and so run nothing that it bars from them. No member can have
-    /// sent them an action of a later one: all members store a configuration before that. `vouched`: what any member says so of.
+    /// Satellites that have settled under the current configuration, and so run no resource that it bans from them. They cannot have
+    /// received an action of a later configuration, because all members store a configuration before such actions are sent.
     vetted: set<Node> = {}
+    /// The union of the `vetted` sets that members report on a new ring.
     vouched: set<Node> = {}
+    /// For each resource, the revision at which its parameters last changed.
     defined: map<text, Revision> = {}
-    /// Those that have a connection to this node.
+    /// The satellites that are connected to this node.
     linked: set<Node> = {}
   }
   state in Tracking {
+    /// The satellites of the CIB.
     listed: set<Node> = {}
-    /// The partition may fence.
+    /// This partition may fence.
     acts: bool = false
+    /// The `satellite-grace` property.
     grace: duration = 0s
+    /// The number of `Connects` delivered so far, which numbers the tenures.
     serial: int = 0
+    /// The current tenure of each satellite that has one.
     liaisons: map<Node, Liaison> = {}
-    /// Satellites without a report that may run something, and those of them that the timer runs for.
+    /// Satellites that may have active resources and have not reported.
     awaited: set<Node> = {}
+    /// Those of `awaited` for which the timer `patience` is running.
     timed: set<Node> = {}
-    /// Those of `awaited` that transitions go on without, and whether the timer runs for others.
+    /// Those of `awaited` without which transitions continue.
     excused: set<Node> = {}
+    /// The timer `lull` has been started to excuse the others.
     lulling: bool = false
-    /// Nothing is done on a satellite before every member has stored that it is back, and voided its own fencing of it. Reports wait for
-    /// a round; a round waits for members.
+    /// Satellites that have reported and wait for the next round of `Noted`. No action is sent to a satellite until every member has
+    /// stored its return, and has invalidated any attempt of its own to fence it.
     unnoted: set<Node> = {}
+    /// The satellites that the current round covers.
     noting: set<Node> = {}
+    /// The members whose `Noted` is outstanding in the current round.
     silent: set<Node> = {}
-    /// The configuration has changed since the last round began.
+    /// The configuration has changed since the last round began, so another round is needed.
     revised: bool = false
-    /// Changes of `linked` that are to be announced. One announcement is on its way at a time.
+    /// New connections of this node that have not been multicast yet.
     gained: set<Node> = {}
+    /// Broken connections of this node that have not been multicast yet.
     broken: set<Node> = {}
+    /// A `Connects` of this node is in flight. Further changes wait, and are sent in one batch.
     announcing: bool = false
+    /// The current transition's recovery hints for the stops on each connected satellite.
     notices: map<Node, map<Job, Notice>> = {}
-    /// Satellites that reconnected while this node was fencing them, and that the device has switched off all the same.
+    /// Satellites that reconnected while this node was fencing them, and that the device then switched off.
     switchedOff: set<Node> = {}
   }
+  /// The grace period.
   timer patience = 20s
-  /// Most satellites are back sooner, and each that returns costs another transition.
+  /// The delay before transitions resume without the missing satellites. Most return sooner, and each later return costs a transition.
   timer lull = 2s
-  /// Longer than a parent takes to notice that a satellite has fallen silent.
+  /// How long `switchedOff` is remembered. It exceeds the time that a parent needs to detect a silent satellite.
   timer suspicion = 30s
 
   on CibLoaded(stored) {
@@ -145,7 +180,8 @@ machine RemoteNodes {
       become Tracking
       overdue := agreed
       vetted := vouched
-      // The first satellite was added on this ring.
+      // The first satellite was added on this ring, so no `Misses` were exchanged. A round of `Noted` shows the members' support
+      // instead.
       if capable != peers { beginRound() }
     }
     let added = satellites - listed
@@ -153,7 +189,7 @@ machine RemoteNodes {
     acts := acting
     grace := wait
     if acts or overdue != None { overdue := Some((overdue ?? {}) & unclean) }
-    // Only a new tenure tells a satellite what has other parameters now.
+    // A satellite learns of changed parameters only from `Enquire`, so such a change ends all tenures.
     for s in if redefined then keys(liaisons) else keys(liaisons) - listed { endTenure(s) }
     awaited := awaited & listed + (added & unclean - (overdue ?? {}))
     gained := (gained + added & linked) & listed
@@ -175,6 +211,7 @@ machine RemoteNodes {
     broken := broken + { satellite } & listed
     announce()
   }
+  /// Multicasts the changes in this node's connections.
   routine announce() {
     when not announcing and gained + broken != {} else "the next announcement has it"
     emit Announce(word: Connects(ring: current, gained: gained, broken: broken))
@@ -189,13 +226,14 @@ machine RemoteNodes {
   }
   ignore Render in Dormant because "the next tenure begins with all of its state"
 
+  /// Whether this is the satellite's current tenure, with this parent.
   fn isHeld(satellite: Node, tenure: Tenure, parent: Node): bool = match get(liaisons, satellite) {
     Some(l) => l.parent == parent and tenure == Tenure(ring: current, serial: l.serial)
     None => false
   }
   fn isParentOf(satellite: Node): bool = satellite in keys(liaisons) and liaisons[satellite].parent == self
 
-  // ---------------------------------------------------------------- what all members hear at the same point
+  // ---------------------------------------------------------------- events, applied by all members in the same order
 
   on Announced(word, from) in Tracking {
     match word {
@@ -220,6 +258,7 @@ machine RemoteNodes {
     review()
   }
 
+  /// Applies a `Connects`: ends the tenures of the broken connections (`fewer`), and starts tenures for the new ones (`more`).
   routine connect(parent: Node, more: set<Node>, fewer: set<Node>) {
     for s in fewer & keys(liaisons) {
       if liaisons[s].parent == parent { endTenure(s) }
@@ -235,18 +274,20 @@ machine RemoteNodes {
     send Enquire(tenure: Tenure(ring: current, serial: serial), defined: defined) to more & linked
   }
 
+  /// Marks the state of a satellite that had reported as unknown again.
   routine forgetState(satellite: Node) {
     when liaisons[satellite].reported else "nothing was known"
     awaited := awaited + { satellite }
     emit RemoteLost(node: satellite)
   }
-  /// Whoever has a connection begins the next one.
+  /// Ends a tenure. A parent that is still connected to the satellite starts the next one.
   routine endTenure(satellite: Node) {
     forgetState(satellite)
     liaisons := liaisons - { satellite }
     gained := gained + { satellite } & linked
   }
 
+  /// Passes a satellite's delivered report to the controller.
   routine hear(satellite: Node, account: Account) {
     match account {
       WholeState(own) where not liaisons[satellite].reported => {
@@ -254,9 +295,9 @@ machine RemoteNodes {
         unnoted := unnoted + { satellite }
         awaited := awaited - { satellite }
         overdue := Some((overdue ?? {}) - { satellite })
-        // Others may follow, and one transition will do for all.
+        // Transitions pause again, because other satellites may follow and one transition can then cover them all.
         if satellite in excused { excused := {} }
-        // Thousands may take longer than one, and are given time as long as they keep coming.
+        // Thousands of satellites may need more than one grace period, so each arrival restarts it.
         if satellite in timed { arm patience for grace }
         emit RemoteFound(node: satellite, own: own)
       }
@@ -270,6 +311,7 @@ machine RemoteNodes {
     }
   }
 
+  /// Starts a round of `Noted`. Durable state is saved before a step's messages are sent, so `Noted` proves that `seen` is on disk.
   routine beginRound() {
     noting := unnoted
     unnoted := {}
@@ -279,6 +321,8 @@ machine RemoteNodes {
     emit Announce(word: Noted(ring: current))
   }
 
+  /// Runs after each event. It starts a round if one is due, adjusts the timers, and lets the controller proceed if nothing is
+  /// outstanding.
   routine review() {
     announce()
     if silent == {} and (unnoted != {} or revised) { beginRound() }
@@ -307,7 +351,8 @@ machine RemoteNodes {
   ignore SwitchedOffLate in Dormant because "the next ring gives every satellite a grace period"
   on suspicion in Tracking { switchedOff := {} }
 
-  /// A satellite that was switched off will not find another parent, so its fencing is repeated at once.
+  /// Ends the grace period of satellites that were switched off. They will not find another parent, so their fencing is repeated at
+  /// once.
   routine skipGrace() {
     let lost = switchedOff & timed - keys(liaisons)
     when lost != {} else "none of them is missing"
@@ -333,8 +378,9 @@ machine RemoteNodes {
     cluster
   ) in Tracking { notices := { s: noticesOn(transition, h) for s, h in cluster.hosts & linked } }
 
+  /// Every member sees each command, and the satellite's parent forwards it. `Dismiss` also ends the tenure.
   on Directed(node, directive) in Tracking {
-    // One that has just reported may have booted since it was fenced.
+    // A satellite that has only just reported may have booted since it was fenced, and must not be made to exit.
     let spared = directive == Dismiss and (node in unnoted or node in noting)
     if isParentOf(node) and liaisons[node].reported and not spared {
       let notice = match directive {

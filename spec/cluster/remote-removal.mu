@@ -1,4 +1,4 @@
-/// When a satellite may be taken out of the configuration.
+/// Checks whether satellites can safely be removed from the configuration.
 
 use cluster: Cluster, satellitesOf
 use cluster/outcomes: ownOf
@@ -7,7 +7,8 @@ use cluster/roster: runsNothing
 use policy/cib: Cib
 use policy/options: optionsOf
 
-/// Those that a new CIB drops although they may still run something, which the cluster would then start a second time.
+/// The satellites that a new CIB removes although they may still have active resources, which the cluster would then start a second
+/// time.
 fn removedWhileBusy(before: Cluster, after: Cluster): set<Node> {
   let removed = satellitesOf(before) - satellitesOf(after)
   return { n for n in removed where mayBeBusy(before.cib, before.hosts[n]) }
@@ -23,7 +24,8 @@ fn mayBeBusy(cib: Cib, host: int): bool {
   return online or not runsNothing(entry, options) or options.fencing and activeIn(ownOf(entry)) != []
 }
 
-/// Those of the CIB that a reload takes from the parents' list: parents would drop them, and the cluster fence healthy machines.
+/// The satellites of the CIB that a reload removes from the parents' list. The parents would disconnect them, and the cluster would
+/// then fence healthy machines.
 fn unlistedWhileNeeded(
   cluster: Cluster,
   listed: set<Node>,

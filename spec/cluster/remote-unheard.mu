@@ -1,7 +1,8 @@
-/// What may be done while satellites are in their grace period.
+/// Restricts a transition while satellites are in their grace period (*unheard*).
 ///
-/// The scheduler sees them as they last were, as it does before their loss is noticed. What they have begun since is unknown, so only
-/// those resources are acted on that cannot be there, and that no constraint connects with one that can.
+/// The scheduler sees these satellites as online and in their last known state, as it does before a loss is detected. They may have
+/// begun actions since then. The transition therefore acts only on resources that cannot run on them, and that no constraint links to a
+/// resource that can.
 
 use cluster/peers: present
 use cluster/outcomes: ownOf
@@ -10,13 +11,15 @@ use policy/cib: Cib, Constraint
 use policy/scores: infinity
 use policy/state: Work, topOf, unknown
 
+/// The CIB with these hosts online, in their last known state.
 fn asLastHeard(given: Cib, hosts: set<int>): Cib {
   var cib = given
   for h in hosts { cib.nodes[h] := present(given.nodes[h], ownOf(given.nodes[h])) }
   return cib
 }
 
-/// The steps that do not depend on these hosts. Other nodes are fenced, unless a notification of that would be lost.
+/// The steps that do not depend on these hosts. Fencing of other nodes proceeds, unless a notification is among the postponed steps:
+/// the notification of the fencing could then be lost.
 fn independentOf(given: map<int, Step>, work: Work, hosts: set<int>): map<int, Step> {
   let free = unrelatedTo(work, hosts)
   let needless = { id for id, s in given where isOn(s, hosts) and probed(s) ?? "" in free }
@@ -26,6 +29,7 @@ fn independentOf(given: map<int, Step>, work: Work, hosts: set<int>): map<int, S
   return steps - withSuccessors(steps, waiting + { id for id, s in steps where s.deed is Fences(_, _) })
 }
 
+/// Whether a step needs one of these hosts to take part. Fencing does not, but unfencing does.
 fn isOn(step: Step, hosts: set<int>): bool = match step.deed {
   Runs(h, _) => h in hosts
   Ends(h, _) => h in hosts
@@ -36,7 +40,8 @@ fn isOn(step: Step, hosts: set<int>): bool = match step.deed {
   Passes => false
 }
 
-/// A probe elsewhere changes nothing, and a node must not leave without it.
+/// Whether a step must wait for these hosts. `free` names the unrelated resources. Probes on other hosts never wait: they change
+/// nothing, and a node must not shut down before its probes have run.
 fn dependsOn(step: Step, hosts: set<int>, free: set<text>): bool =
   isOn(step, hosts)
     or match step.deed {
@@ -47,7 +52,7 @@ fn dependsOn(step: Step, hosts: set<int>, free: set<text>): bool =
       _ => false
     }
 
-/// The names of those resources.
+/// The resources that are banned from all these hosts, and that no chain of colocations or orderings links to one that is not.
 fn unrelatedTo(work: Work, hosts: set<int>): set<text> {
   let cib = work.cib
   let configured = [r for r in work.top where not work.resources[r].removed]
@@ -61,7 +66,7 @@ fn unrelatedTo(work: Work, hosts: set<int>): set<text> {
   return { cib.resources[e].name for e in indices(cib.resources) where outermost(cib, e) in apart }
 }
 
-/// By the configuration alone, whatever the state of the cluster.
+/// Whether the configuration alone keeps resource `r` off host `h`, whatever the status.
 fn isBarred(work: Work, r: int, h: int): bool {
   let resource = work.resources[r]
   let uninvited =
@@ -75,11 +80,13 @@ fn isBarred(work: Work, r: int, h: int): bool {
       or resource.members != [] and forall m in resource.members: isBarred(work, m, h)
 }
 
+/// The top-level resource that contains entry `e`.
 fn outermost(cib: Cib, e: int): int = match cib.resources[e].parent {
   Some(p) => outermost(cib, p)
   None => e
 }
 
+/// The resources that a colocation or ordering links.
 fn partiesTo(constraint: Constraint): set<int> = match constraint {
   Together(t) => { t.dependent.resource, t.primary.resource }
   Ordered(o) => { o.first, o.next }

@@ -1,13 +1,14 @@
-/// Which node of the ring is which of the CIB, as nodes are added and removed.
+/// Maintains the mapping from node ids to the CIB's nodes as `nodelist` adds and removes nodes.
 
 use nodelist: Roster
 use policy/cib: Cib, NodeEntry
 use policy/options: optionsOf
 use policy/state: Options
 
-/// The nodes of a CIB, and the place among them of each node of the ring.
+/// The nodes of a CIB, and the index among them of each node id.
 type Seating = { nodes: list<NodeEntry>, hosts: map<Node, int> }
 
+/// The input for `nodelist`: quorum, the nodes' names, and the absent nodes that can safely be removed.
 fn rosterOf(
   cib: Cib,
   hosts: map<Node, int>,
@@ -18,7 +19,7 @@ fn rosterOf(
   gone: { n for n, h in hosts - members where runsNothing(cib.nodes[h], optionsOf(cib)) }
 )
 
-/// Of a node that is away: it was fenced, took its leave, or would not be fenced anyway.
+/// Whether an absent node is assumed to run no resources: it was fenced, it shut down, or the cluster would not fence it anyway.
 fn runsNothing(node: NodeEntry, options: Options): bool =
   not options.fencing
     or match node.peer {
@@ -26,7 +27,7 @@ fn runsNothing(node: NodeEntry, options: Options): bool =
       None => not options.startupFencing
     }
 
-/// What the CIB already says under the name of a new node is kept.
+/// Adds and removes nodes. If the CIB already has an entry with a new node's name, that entry is kept.
 fn reseated(before: Seating, added: map<Node, NodeEntry>, removed: set<Node>): Seating {
   let vacated = toSet(values(before.hosts & removed))
   var nodes = [before.nodes[h] for h in indices(before.nodes) where h not in vacated]

@@ -1,4 +1,5 @@
-/// A transition graph as things to do, each with those that have to be over before it.
+/// Converts the scheduler's transition graph to the steps that the controller executes. A step corresponds to a synapse of Pacemaker's
+/// graph: an action, and the actions that must finish before it.
 
 use cluster/outcomes: Job, isProbe, mayRun, ownOf, runs
 use policy/cib: Cib, Outcome
@@ -8,27 +9,33 @@ use policy/scores: infinity
 use policy/state: Action, Key, Resource, Task, Work, promoted, stopped
 use policy/values: time
 
-/// Nodes by their place in the CIB.
+/// The action of a step. `host` is a node's index in the CIB.
 type Deed =
-  // an event of the graph, with nothing to do
+  // A pseudo-action, which only orders other steps.
   | Passes
+  // Runs a resource operation.
   | Runs(host: int, job: Job)
-  // a recurring operation ends
+  // Cancels a recurring operation.
   | Ends(host: int, job: Job)
+  // Clears a resource's fail counts.
   | Forgives(host: int, name: text)
+  // Deletes a resource's history.
   | Forgets(host: int, name: text)
-  // with `on` it is unfenced
+  // Fences the node, or unfences it if `action` is on.
   | Fences(host: int, action: text)
-  // it has stopped all it had, and may leave
+  // Completes the node's shutdown, after its resources have stopped.
   | Releases(host: int)
 
-/// `action` is its index in the transition.
+/// `action` is the action's index in the transition, or -1 for a probe that the controller added. `after` holds the ids of the steps
+/// that must finish first.
 type Step = { deed: Deed, action: int, after: set<int>, begun: bool }
 
 fn stepsOf(cib: Cib): map<int, Step> = stepsIn(decided(cib))
 
+/// Runs the scheduler.
 fn decided(cib: Cib): Transition = schedule(cib)
 
+/// The steps of a transition by action index, without those that can never run.
 fn stepsIn(transition: Transition): map<int, Step> {
   let never = hopeless(transition)
   return {
@@ -43,7 +50,7 @@ fn stepsIn(transition: Transition): map<int, Step> {
   }
 }
 
-/// Actions that wait for one that is not in the graph, and those that wait for these.
+/// The actions that wait, directly or indirectly, for an action that is not in the graph.
 fn hopeless(transition: Transition): set<int> {
   var all: set<int> = {}
   var more = { s.action for s in transition.synapses where s.missing != [] }
@@ -54,10 +61,11 @@ fn hopeless(transition: Transition): set<int> {
   return all
 }
 
-/// What an action is, whatever its number.
+/// Identifies an action independently of its index.
 type Identity = { name: text, number: int?, key: Key, host: int? }
 
-/// The steps numbered by what they are, so that what nodes do and record does not depend on the order in which actions were made.
+/// The steps renumbered in the order of their `Identity`, so that execution does not depend on the order in which the scheduler created
+/// the actions.
 fn canonicalSteps(transition: Transition): map<int, Step> {
   let steps = stepsIn(transition)
   let order = [a for a in keys(steps) by identityOf(transition.work, transition.work.actions[a])]
@@ -75,8 +83,8 @@ fn identityOf(work: Work, action: Action): Identity = match action.resource {
   None => Identity(name: "", number: None, key: action.key, host: action.host)
 }
 
-/// As in Pacemaker, an aborted transition still tells a clone's instances what has happened to it. Agents abort transitions all the
-/// time, by setting their promotion scores.
+/// The notifications and pseudo-actions of infinite priority, which run even after an abort. As in Pacemaker, a clone's instances are
+/// still notified of completed actions. This matters because agents often abort transitions by setting promotion scores.
 fn unabortable(
   steps: map<int, Step>,
   work: Work
@@ -86,7 +94,7 @@ fn unabortable(
   where id >= 0 and (s.deed == Passes or taskOf(s) == "notify") and work.actions[s.action].priority == infinity
 }
 
-/// The steps that are under way, after their nodes have moved to other places of the CIB.
+/// The operations in flight, with their host indices mapped by `moves` after the CIB's node list has changed.
 fn carriedOver(steps: map<int, Step>, moves: map<int, int>): map<int, Step> {
   var kept: map<int, Step> = {}
   for id, step in steps {
@@ -110,8 +118,8 @@ fn taskOf(step: Step): text = match step.deed {
 }
 fn inFlight(steps: map<int, Step>): list<Step> = [s for _, s in steps where s.begun and s.deed is Runs(_, _)]
 
-/// The scheduler orders starts behind probes, but not the promotion of an instance that runs already. A probe may find another one
-/// promoted, on a node whose daemon has restarted.
+/// Orders each promotion after all probes of its resource. The scheduler does so for starts, but not for the promotion of an instance
+/// that is already running. A probe may find another promoted instance on a node whose daemon has restarted.
 fn promotingAfterProbes(steps: map<int, Step>): map<int, Step> = {
   id: match s.deed {
     Runs(_, job) where job.task
@@ -120,12 +128,13 @@ fn promotingAfterProbes(steps: map<int, Step>): map<int, Step> = {
   }
   for id, s in steps
 }
+/// The resource that a step probes, if it is a probe.
 fn probed(step: Step): text? = match step.deed {
   Runs(_, job) where isProbe(job) => Some(job.name)
   _ => None
 }
 
-/// These steps, and all that wait for them.
+/// The steps `some`, and all steps that wait for them directly or indirectly.
 fn withSuccessors(steps: map<int, Step>, some: set<int>): set<int> {
   var all = some
   var more = some
@@ -136,8 +145,9 @@ fn withSuccessors(steps: map<int, Step>, some: set<int>): set<int> {
   return all
 }
 
-/// With `no-quorum-policy=freeze` the scheduler recovers what is active in the partition, and takes a failed probe for that. But the
-/// resource may run on a node that nobody has fenced: it is only stopped.
+/// Removes unsafe starts in a partition without quorum under `no-quorum-policy=freeze`. The scheduler recovers resources that are
+/// active in the partition, and counts a failed probe as active. But such a resource may be running on an unfenced node outside the
+/// partition, so it is only stopped.
 fn withoutDoubtfulStarts(steps: map<int, Step>, work: Work): map<int, Step> {
   if work.options.quorate or work.options.policy != Freeze { return steps }
   return
@@ -159,7 +169,7 @@ fn withoutDoubtfulStarts(steps: map<int, Step>, work: Work): map<int, Step> {
 }
 fn isDoubtful(outcomes: list<Outcome>): bool = mayRun(outcomes) and not runs(outcomes)
 
-/// By host, the action of the fencing that has begun.
+/// For each host, the action of the fencing step that has begun.
 fn fencingIn(steps: map<int, Step>): map<int, text> {
   var actions: map<int, text> = {}
   for _, step in steps {
@@ -171,8 +181,8 @@ fn fencingIn(steps: map<int, Step>): map<int, text> {
   return actions
 }
 
-/// A graph can have a cycle: a node is unfenced after a stop, which waits for a probe, which waits for the unfencing. If nothing else
-/// can happen, unfencing goes first, or else the probes. Neither activates anything.
+/// The steps that can begin. A graph can contain a cycle: unfencing waits for a stop, which waits for a probe, which waits for the
+/// unfencing. If no step is unblocked or in progress, the unfencing goes first, or else the probes. Neither activates a resource.
 fn ready(steps: map<int, Step>): list<int> {
   let next = [id for id, s in steps where isUnblocked(steps, s)]
   if next != [] or exists _, s in steps: s.begun { return next }
@@ -185,7 +195,8 @@ fn ready(steps: map<int, Step>): list<int> {
   return [id for id, s in steps where probed(s) != None]
 }
 
-/// A node leaves only when it has done its probes: they may find something to stop.
+/// Whether a step has not begun and its predecessors have finished. A shutdown also waits for the node's probes and monitors, which may
+/// find a resource to stop.
 fn isUnblocked(steps: map<int, Step>, s: Step): bool =
   not s.begun
     and (no id in s.after: id in steps)
@@ -215,7 +226,7 @@ fn deedOf(work: Work, action: Action): Deed {
   }
 }
 
-/// As agents call it.
+/// The name of the agent's action for a task.
 fn called(task: Task): text = match task {
   Start => "start"
   Stop => "stop"
@@ -228,6 +239,7 @@ fn called(task: Task): text = match task {
   _ => "monitor"
 }
 
+/// The default timeout of an operation, in milliseconds.
 const patience: int = 20_000
 
 fn jobOf(work: Work, r: int, task: text, key: Key): Job {
@@ -248,7 +260,7 @@ fn jobOf(work: Work, r: int, task: text, key: Key): Job {
   )
 }
 
-/// The exit code of a monitor when all is well: of a probe that nothing runs.
+/// The expected exit code of a monitor, according to its role. A probe expects 7, not running.
 fn watched(resource: Resource, interval: int): int {
   if interval == 0 { return 7 }
   let role = match first([o.role for o in resource.operations where o.name == "monitor" and o.interval == interval]) {

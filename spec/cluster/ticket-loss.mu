@@ -1,5 +1,6 @@
-/// The loss of a ticket has a deadline, since another site takes over. A transition normally waits for all actions of the last one;
-/// the stops and fencing that a lost ticket calls for wait only for actions of the resources concerned.
+/// The reaction to a lost ticket, which has a deadline because another site will take over. A transition normally waits for all actions
+/// of the previous one. The stops and fencing that a lost ticket requires wait only for actions of the affected resources.
+/// `LeaseBesideStuck` (models/cluster-faults) checks this as `stops`, and `PairRevokes` checks `vacated` as `vacantMeansStopped`.
 
 use cluster/outcomes: mayRun, ownOf
 use cluster/peers: isClean, updated
@@ -10,6 +11,7 @@ use policy/options: optionsOf
 use policy/state: Work, promoted, started
 use policy/unowned: oppositesIn, waitingIn
 
+/// The CIB's `rsc_ticket` constraints.
 fn dependencies(cib: Cib): list<Ticket> {
   var all: list<Ticket> = []
   for constraint in cib.constraints {
@@ -21,6 +23,7 @@ fn dependencies(cib: Cib): list<Ticket> {
   return all
 }
 
+/// The primitives to which a ticket constraint applies.
 fn dependents(
   cib: Cib,
   t: Ticket
@@ -35,11 +38,13 @@ fn dependentsOfAll(cib: Cib, tickets: list<Ticket>): set<text> {
   for t in tickets { names := names + dependents(cib, t) }
   return names
 }
+/// The primitives that depend on a ticket that is not granted.
 fn withoutTicket(
   cib: Cib
 ): set<text> = dependentsOfAll(cib, [t for t in dependencies(cib) where t.ticket not in keys(cib.tickets)])
 
-/// Resources whose nodes are fenced at once when a ticket is lost. That cannot wait for a probe, so a cleanup keeps where they run.
+/// The resources with `loss-policy=fence`. Their nodes are fenced as soon as the ticket is lost, which cannot wait for a probe, so a
+/// cleanup keeps the record of where they run.
 fn underDeadman(
   cib: Cib
 ): set<text> = dependentsOfAll(
@@ -47,13 +52,14 @@ fn underDeadman(
   [t for t in dependencies(cib) where t.loss == "fence" and not optionsOf(cib).maintenance]
 )
 
-/// Whether a resource may be active whose ticket is not granted.
+/// Whether a resource may be active although its ticket is not granted.
 fn overdue(cib: Cib): bool {
   let names = withoutTicket(cib)
   return names != {} and exists node in cib.nodes: mayHave(node, names)
 }
 
-/// A node that is lost may run anything, and a member whatever it has not been asked about.
+/// Whether one of these resources may be active on a node. An unclean absent node may run any resource, and a member may run any that
+/// has not been probed there.
 fn mayHave(node: NodeEntry, names: set<text>): bool {
   let histories = [h for h in ownOf(node).histories where h.name in names]
   let unknown = match node.peer {
@@ -63,7 +69,8 @@ fn mayHave(node: NodeEntry, names: set<text>): bool {
   return unknown or exists h in histories: mayRun(atWorst(h.outcomes))
 }
 
-/// Each pending action counts as leaving its resource in the higher of its two roles, so that the graph orders stops behind it.
+/// Treats each pending action as completed, with its resource in the higher of the roles before and after it. The scheduler then plans
+/// the stops that will be needed.
 fn assumingActive(
   cib: Cib
 ): Cib = cib with {
@@ -82,8 +89,8 @@ fn atWorst(
   where o.status != -1 or o.task not in { "monitor", "reload-agent" }
 ]
 
-/// Of a graph, the stops, demotions, fencings and probes that need not wait for the actions in flight, with what precedes them. Notifications
-/// of the `earlier` graph stay, under negative numbers: no history shows that they are in flight.
+/// The stops, demotions, fencing and probes of a graph that need not wait for the actions in flight, with their predecessors.
+/// Notifications in flight from the `earlier` graph are kept under negative ids, because no history records them.
 fn urgentSteps(steps: map<int, Step>, earlier: map<int, Step>, cib: Cib): map<int, Step> {
   let names = withoutTicket(cib)
   let held = withSuccessors(steps, { id for id, s in steps where mustWait(s, cib, names) })
@@ -101,6 +108,7 @@ fn urgentSteps(steps: map<int, Step>, earlier: map<int, Step>, cib: Cib): map<in
   return steps & wanted + { -1 - i: flying[i] for i in indices(flying) }
 }
 
+/// Whether a step is left to a later transition. `names` lists the resources that have lost their ticket.
 fn mustWait(step: Step, cib: Cib, names: set<text>): bool = match step.deed {
   Runs(host, job) where probed(step)
     != None =>
@@ -113,8 +121,8 @@ fn mustWait(step: Step, cib: Cib, names: set<text>): bool = match step.deed {
   _ => false
 }
 
-/// Whether another site may take over: nothing that needs the ticket is active, unprobed or on a node that is not yet fenced, and
-/// what stops along with it has stopped.
+/// Whether another site may take over the ticket. That needs quorum, no unclean node, no outstanding stop or demotion, and no dependent
+/// resource that is active or unprobed.
 fn vacated(
   work: Work,
   steps: map<int, Step>,
@@ -125,6 +133,7 @@ fn vacated(
     and (no _, s in steps: taskOf(s) in { "stop", "demote" })
     and forall t in dependencies(work.cib): t.ticket != ticket or isIdle(work, steps, t)
 
+/// Whether the resources of a ticket constraint have been probed, and none is failed while active or has the constrained role.
 fn isIdle(work: Work, steps: map<int, Step>, t: Ticket): bool {
   let names = dependents(work.cib, t)
   let least = if t.role == promoted then promoted else started
@@ -137,7 +146,8 @@ fn isIdle(work: Work, steps: map<int, Step>, t: Ticket): bool {
         }
 }
 
-/// A probe may find a resource with the opposite ticket constraint active, on a node whose daemon has restarted.
+/// Orders starts and promotions after the probes of resources with the opposite ticket constraint (see `policy/unowned`). A probe may
+/// find such a resource active on a node whose daemon has restarted.
 fn afterOpposites(given: map<int, Step>, cib: Cib): map<int, Step> {
   var steps = given
   for o in oppositesIn(cib) {
@@ -159,7 +169,8 @@ fn afterOpposites(given: map<int, Step>, cib: Cib): map<int, Step> {
   return steps
 }
 
-/// Whether these steps may stop what an opposite waits for, which only a further transition can start.
+/// Whether these steps may stop a resource for which one with the opposite constraint is waiting. Only a further transition can start
+/// that one.
 fn handsOver(
   work: Work,
   steps: map<int, Step>
