@@ -53,7 +53,7 @@ machine Executor {
 
   on Noticed(job, notice) { notices[job] := notice }
 
-  /// An action of the transition cancels the resource's recurring monitors, unless it is a notification or a reload.
+  /// A non-recurring action of the transition cancels the resource's recurring monitors, unless it is a notification or a reload.
   on Execute(job, action) {
     if job.interval > 0 {
       recurring := replaced(recurring, job, toList(toSet(beside(recurring, job)) + { job }))

@@ -88,7 +88,7 @@ machine RemoteNodes {
     acts: bool = false
     /// The `satellite-grace` property.
     grace: duration = 0s
-    /// The number of `Connects` delivered so far, which numbers the tenures.
+    /// The number of `Connects` delivered on this ring, which numbers the tenures.
     serial: int = 0
     /// The current tenure of each satellite that has one.
     liaisons: map<Node, Liaison> = {}
