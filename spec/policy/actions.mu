@@ -138,10 +138,10 @@ fn byQuorum(given: Work, a: int, r: int): Work {
   var work = given
   let resource = work.resources[r]
   let options = work.options
-  let promotable = resource.role >= unpromoted
+  let hasPromotableRole = resource.role >= unpromoted
   if options.quorate or options.policy == Ignore or options.policy == FenceAll {
     work.actions[a].runnable := true
-  } else if options.policy == DemoteAll and promotable {
+  } else if options.policy == DemoteAll and hasPromotableRole {
     if resource.next > unpromoted { work.resources[r].next := unpromoted }
     work.actions[a].runnable := true
   } else if options.policy == Freeze {
@@ -268,19 +268,19 @@ fn above(work: Work, r: int, s: int): bool = match work.resources[r].parent {
 
 /// Extends an ordering of starts or stops to the migrate_to and migrate_from actions that may replace them.
 fn withMigrations(work: Work, r: int, task: Task, s: int, next: Task): Work {
-  let one = work.resources[r].migratable
+  let firstMigrates = work.resources[r].migratable
 
-  let either: set<Bond> = if one then { After, Unmigrated } else { After }
+  let startStopBonds: set<Bond> = if firstMigrates then { After, Unmigrated } else { After }
   if task == Start and next == Start {
-    let both = if one then orderTasks(work, r, MigrateFrom, s, MigrateTo, { After }) else work
-    return orderTasks(both, r, Start, s, MigrateTo, either)
+    let both = if firstMigrates then orderTasks(work, r, MigrateFrom, s, MigrateTo, { After }) else work
+    return orderTasks(both, r, Start, s, MigrateTo, startStopBonds)
   }
   if task == Promote and next == Start {
     return orderTasks(work, r, Promote, s, MigrateTo, { After })
   }
   let partial = work.resources[s].migration != None
   if next == Stop and (task == Stop or task == Demote) {
-    let bonds: set<Bond> = if task == Stop then either else { After }
+    let bonds: set<Bond> = if task == Stop then startStopBonds else { After }
     let ahead = orderTasks(work, r, task, s, MigrateTo, bonds)
     return if partial then orderTasks(ahead, r, task, s, MigrateFrom, bonds) else ahead
   }

@@ -37,38 +37,38 @@ fn arriving(work: Work, r: int): int? = match work.resources[r].migration {
 
 /// Assigns a resource; an unassigned parent of a primitive is assigned in its place. `preferred` is chosen if no node has a
 /// higher score. With `stopIfUnassigned`, a resource that fits on no node is stopped.
-fn assign(work: Work, r: int, host: int?, final: bool): Work {
+fn assign(work: Work, r: int, preferred: int?, stopIfUnassigned: bool): Work {
   let resource = work.resources[r]
   if resource.assigned or resource.busy { return work }
   return match resource.parent {
     Some(p) where resource.sort == Primitive
       and not work.resources[p].busy
-      and not work.resources[p].assigned => assign(work, p, host, final)
+      and not work.resources[p].assigned => assign(work, p, preferred, stopIfUnassigned)
     _ => match resource.sort {
-      Primitive => assignPrimitive(work, r, host, final)
-      Group => assignGroup(work, r, host, final)
-      Clone => assignClone(work, r, host, final)
-      Bundle => assignBundle(work, r, host, final)
+      Primitive => assignPrimitive(work, r, preferred, stopIfUnassigned)
+      Group => assignGroup(work, r, preferred, stopIfUnassigned)
+      Clone => assignClone(work, r, preferred, stopIfUnassigned)
+      Bundle => assignBundle(work, r, preferred, stopIfUnassigned)
     }
   }
 }
 
 /// Applies mandatory colocations, then optional ones, and chooses the best node. An unmanaged resource stays where it is.
-fn assignPrimitive(given: Work, r: int, host: int?, final: bool): Work {
+fn assignPrimitive(given: Work, r: int, preferred: int?, stopIfUnassigned: bool): Work {
   var work = given
   work.resources[r].busy := true
-  let wishes = wishesOf(work, r)
-  let followers = followersOf(work, r)
-  for i in wishes {
+  let thisWith = wishesOf(work, r)
+  let withThis = followersOf(work, r)
+  for i in thisWith {
     if abs(work.colocations[i].score) >= infinity { work := beside(work, r, work.colocations[i]) }
   }
-  for i in followers {
+  for i in withThis {
     if abs(work.colocations[i].score) >= infinity { work := withFollower(work, r, i) }
   }
-  for i in wishes {
+  for i in thisWith {
     if abs(work.colocations[i].score) < infinity { work := beside(work, r, work.colocations[i]) }
   }
-  for i in followers {
+  for i in withThis {
     if abs(work.colocations[i].score) < infinity { work := withFollower(work, r, i) }
   }
   if work.resources[r].next == stopped {
@@ -82,12 +82,18 @@ fn assignPrimitive(given: Work, r: int, host: int?, final: bool): Work {
   if unarmed(work.options) { work.resources[r].managed := false }
   if not work.resources[r].managed {
     work.resources[r].next := work.resources[r].role
-    work := put(work, r, current(work, r), true, final)
+    work := put(work, r, current(work, r), true, stopIfUnassigned)
   } else if work.options.stopAll {
-    work := put(work, r, None, true, final)
+    work := put(work, r, None, true, stopIfUnassigned)
   } else {
-    let room = withRoom(work, r)
-    work := put(room.work, r, best(room.work, r, if host == None then room.host else host), false, final)
+    let fit = withRoom(work, r)
+    work := put(
+      fit.work,
+      r,
+      best(fit.work, r, if preferred == None then fit.host else preferred),
+      false,
+      stopIfUnassigned
+    )
   }
   work.resources[r].busy := false
   return connected(work, r)
@@ -107,59 +113,61 @@ fn showing(given: Work, r: int, sort: Sort): Work {
 /// with a finite negative score, is undone if it would leave no allowed node.
 fn beside(given: Work, r: int, c: Pull): Work {
   let work = assign(given, c.primary, None, true)
-  let before = work.resources[r].scores
+  let oldScores = work.resources[r].scores
   var next = follow(work, r, c.primary, c).work
-  let wish = c.dependentRole >= promoted or c.score < 0 and c.score > -infinity
-  if wish and not anyLeft(next, next.resources[r].scores) { next.resources[r].scores := before }
+  let revocable = c.dependentRole >= promoted or c.score < 0 and c.score > -infinity
+  if revocable and not anyLeft(next, next.resources[r].scores) { next.resources[r].scores := oldScores }
   return next
 }
 
 /// Chooses the node with the highest score; `rather` breaks ties. An available `preferred` node wins if its score is as high and
 /// not negative. Otherwise the current node wins a tie at a positive score, except for instances of unique clones.
-fn best(work: Work, r: int, host: int?): int? {
+fn best(work: Work, r: int, preferred: int?): int? {
   let resource = work.resources[r]
   let scores = resource.scores
-  let now = current(work, r)
+  let currentNode = current(work, r)
   let hosts = work.hosts
-  var top = -1
+  var bestNode = -1
   var highest = 0
   // Find the highest score first, so that only the nodes that have it need to be compared.
-  var least = -infinity
+  var topScore = -infinity
   for h in indices(scores) {
-    if scores[h] ?? least > least and available(hosts[h]) { least := scores[h] ?? least }
+    if scores[h] ?? topScore > topScore and available(hosts[h]) { topScore := scores[h] ?? topScore }
   }
   for h in indices(scores) {
-    let said = scores[h]
-    if said != None and (least == -infinity or said == Some(least)) {
-      let score = if available(hosts[h]) then said ?? 0 else -infinity
-      if top < 0 or score > highest or score == highest and rather(work, h, top, now) {
-        top := h
+    let nodeScore = scores[h]
+    if nodeScore != None and (topScore == -infinity or nodeScore == Some(topScore)) {
+      let score = if available(hosts[h]) then nodeScore ?? 0 else -infinity
+      if bestNode < 0 or score > highest or score == highest and rather(work, h, bestNode, currentNode) {
+        bestNode := h
         highest := score
       }
     }
   }
-  if top < 0 { return None }
-  let wanted = host ?? top
-  let asked =
-    host != None and available(work.hosts[wanted]) and scores[wanted] ?? -1 >= max(0, scores[top] ?? -infinity)
-  if asked { return host }
-  let many = match resource.parent {
+  if bestNode < 0 { return None }
+  let wanted = preferred ?? bestNode
+  let usePreferred =
+    preferred != None
+      and available(work.hosts[wanted])
+      and scores[wanted] ?? -1 >= max(0, scores[bestNode] ?? -infinity)
+  if usePreferred { return preferred }
+  let inUniqueClone = match resource.parent {
     Some(p) => work.resources[p].sort == Clone and work.resources[p].unique
     None => false
   }
-  return match now {
-    Some(h) where not many
-      and available(work.hosts[top])
-      and scores[top] ?? 0 > 0
+  return match currentNode {
+    Some(h) where not inUniqueClone
+      and available(work.hosts[bestNode])
+      and scores[bestNode] ?? 0 > 0
       and available(work.hosts[h])
-      and scores[h] == scores[top] => now
-    _ => Some(top)
+      and scores[h] == scores[bestNode] => currentNode
+    _ => Some(bestNode)
   }
 }
 
 /// Whether node `h` ranks before `than` when their scores are equal: by free capacity (balanced only), then fewer assigned
 /// resources, then being the current node, then name. The minimal strategy uses only the name.
-fn rather(work: Work, h: int, than: int, now: int?): bool {
+fn rather(work: Work, h: int, than: int, currentNode: int?): bool {
   let one = work.hosts[h]
   let other = work.hosts[than]
   if work.options.placement == Minimal { return one.name < other.name }
@@ -167,17 +175,17 @@ fn rather(work: Work, h: int, than: int, now: int?): bool {
     return roomier(one, other)
   }
   if one.load != other.load { return one.load < other.load }
-  return now == Some(h) or now != Some(than) and one.name < other.name
+  return currentNode == Some(h) or currentNode != Some(than) and one.name < other.name
 }
 
-fn assignGroup(given: Work, r: int, host: int?, final: bool): Work {
+fn assignGroup(given: Work, r: int, preferred: int?, stopIfUnassigned: bool): Work {
   var work = given
   work.resources[r].busy := true
-  let leader = work.resources[r].members[0]
-  work.resources[r].role := work.resources[leader].role
+  let firstMember = work.resources[r].members[0]
+  work.resources[r].role := work.resources[firstMember].role
   work := showing(work, r, Group)
-  for m in work.resources[r].members { work := assign(work, m, host, final) }
-  work.resources[r].next := work.resources[leader].next
+  for m in work.resources[r].members { work := assign(work, m, preferred, stopIfUnassigned) }
+  work.resources[r].next := work.resources[firstMember].next
   work.resources[r].busy := false
   work.resources[r].assigned := true
   return work
@@ -185,11 +193,11 @@ fn assignGroup(given: Work, r: int, host: int?, final: bool): Work {
 
 /// Assigns the primaries of a clone's colocations, adds its dependents' preferences, assigns its instances and chooses their
 /// roles.
-fn assignClone(given: Work, r: int, host: int?, final: bool): Work {
+fn assignClone(given: Work, r: int, preferred: int?, stopIfUnassigned: bool): Work {
   var work = given
   work.resources[r].busy := true
   if work.resources[r].promotable { work := withWishes(work, r) }
-  for i in wishesOf(work, r) { work := assign(work, work.colocations[i].primary, host, final) }
+  for i in wishesOf(work, r) { work := assign(work, work.colocations[i].primary, preferred, stopIfUnassigned) }
   for i in followersOf(work, r) { work := withFollower(work, r, i) }
   work := showing(work, r, Clone)
   work.resources[r].members := byInstance(work, work.resources[r].members)
@@ -201,12 +209,12 @@ fn assignClone(given: Work, r: int, host: int?, final: bool): Work {
 }
 
 /// Assigns the containers, then the other parts of each replica, and finally the inner clone, which chooses the roles.
-fn assignBundle(given: Work, r: int, host: int?, final: bool): Work {
+fn assignBundle(given: Work, r: int, preferred: int?, stopIfUnassigned: bool): Work {
   var work = given
   work.resources[r].busy := true
   work := showing(work, r, Bundle)
   work := assignInstances(work, r, byInstance(work, containers(work, r)))
-  for p in work.resources[r].replicas { work := assignReplica(work, p, host, final) }
+  for p in work.resources[r].replicas { work := assignReplica(work, p, preferred, stopIfUnassigned) }
   match cloneIn(work, r) {
     Some(c) => {
       let nodes = { p.host for p in work.resources[r].replicas }
@@ -215,7 +223,7 @@ fn assignBundle(given: Work, r: int, host: int?, final: bool): Work {
         if scores[h] == None then None else if Some(h) in nodes then Some(0) else Some(-infinity)
         for h in indices(scores)
       ]
-      work := assign(work, c, host, final)
+      work := assign(work, c, preferred, stopIfUnassigned)
     }
     None => ignore "nothing that the cluster knows of runs inside"
   }
@@ -224,18 +232,18 @@ fn assignBundle(given: Work, r: int, host: int?, final: bool): Work {
   return work
 }
 
-fn assignReplica(given: Work, p: Replica, host: int?, final: bool): Work {
+fn assignReplica(given: Work, replica: Replica, preferred: int?, stopIfUnassigned: bool): Work {
   var work = given
-  match p.address {
-    Some(a) => work := assign(work, a, host, final)
+  match replica.address {
+    Some(a) => work := assign(work, a, preferred, stopIfUnassigned)
     None => ignore "it has none of its own"
   }
-  match p.connection {
-    Some(c) => work := assign(nested(work, c, p.container), c, host, final)
+  match replica.connection {
+    Some(c) => work := assign(nested(work, c, replica.container), c, preferred, stopIfUnassigned)
     None => ignore "nothing runs inside"
   }
-  return match p.instance {
-    Some(i) => assignInside(work, i, p.host ?? 0, final)
+  return match replica.instance {
+    Some(i) => assignInside(work, i, replica.host ?? 0, stopIfUnassigned)
     None => work
   }
 }
@@ -251,20 +259,20 @@ fn nested(work: Work, connection: int, container: int): Work = match work.resour
 
 /// Assigns a bundled instance to its own bundle node, with a score of INFINITY unless it has reached its migration-threshold
 /// there.
-fn assignInside(given: Work, i: int, there: int, final: bool): Work {
+fn assignInside(given: Work, i: int, bundleNode: int, stopIfUnassigned: bool): Work {
   var work = given
   let scores = work.resources[i].scores
-  let tired = isTired(work, i, there)
+  let atThreshold = isTired(work, i, bundleNode)
   work.resources[i].scores := [
     if scores[h] == None then None
-    else if h != there then Some(-infinity)
-    else if tired then scores[h]
+    else if h != bundleNode then Some(-infinity)
+    else if atThreshold then scores[h]
     else Some(infinity)
     for h in indices(scores)
   ]
   let clone = work.resources[i].parent ?? i
   work.resources[clone].busy := true
-  work := assign(work, i, Some(there), final)
+  work := assign(work, i, Some(bundleNode), stopIfUnassigned)
   work.resources[clone].busy := false
   return work
 }
@@ -276,29 +284,29 @@ fn assignInside(given: Work, i: int, there: int, final: bool): Work {
 fn assignInstances(given: Work, r: int, all: list<int>): Work {
   var work = given
   work.resources[r].counts := [0 for h in work.hosts]
-  let most = instances(work, r)
-  let each = perNode(work, r)
+  let maxTotal = instances(work, r)
+  let maxPerNode = perNode(work, r)
   let nodes = size(
     [h for h in indices(work.hosts) where available(work.hosts[h]) and work.resources[r].scores[h] != None]
   )
-  let fair = if nodes > 0 then max(1, most div nodes) else 1
-  var done = 0
+  let evenShare = if nodes > 0 then max(1, maxTotal div nodes) else 1
+  var assignedCount = 0
   for i in all {
-    match home(work, r, i, fair) {
-      Some(h) where done < most and not work.resources[i].assigned => {
-        work := assignHome(work, r, i, h, each, most - done)
-        if work.resources[i].assigned { done := done + 1 }
+    match home(work, r, i, evenShare) {
+      Some(h) where assignedCount < maxTotal and not work.resources[i].assigned => {
+        work := assignHome(work, r, i, h, maxPerNode, maxTotal - assignedCount)
+        if work.resources[i].assigned { assignedCount := assignedCount + 1 }
       }
       _ => ignore "it runs nowhere, or may not stay"
     }
   }
   for i in all {
     if not work.resources[i].assigned {
-      if done >= most {
+      if assignedCount >= maxTotal {
         work := prefer(work, i, None, -infinity, "there are enough instances")
       } else {
-        work := assignInstance(work, r, i, None, each)
-        if placesOf(work, i) != [] { done := done + 1 }
+        work := assignInstance(work, r, i, None, maxPerNode)
+        if placesOf(work, i) != [] { assignedCount := assignedCount + 1 }
       }
     }
   }
@@ -306,17 +314,17 @@ fn assignInstances(given: Work, r: int, all: list<int>): Work {
 }
 
 /// The current node of an instance, if the instance has not failed and the node is available and below its even share.
-fn home(work: Work, r: int, i: int, fair: int): int? = match current(work, i) {
+fn home(work: Work, r: int, i: int, evenShare: int): int? = match current(work, i) {
   Some(h) where not work.resources[i].failed
     and available(work.hosts[h])
-    and work.resources[r].counts[h] < fair => Some(h)
+    and work.resources[r].counts[h] < evenShare => Some(h)
   _ => None
 }
 
 /// Assigns one instance, after banning it from nodes that are unavailable, full, or not allowed for its parent.
-fn assignInstance(given: Work, r: int, i: int, host: int?, each: int): Work {
+fn assignInstance(given: Work, r: int, i: int, preferred: int?, maxPerNode: int): Work {
   var work = given
-  let whole = work.resources[r]
+  let parent = work.resources[r]
   let instance = work.resources[i]
   let hosts = work.hosts
   for m in [i] + instance.members {
@@ -324,13 +332,15 @@ fn assignInstance(given: Work, r: int, i: int, host: int?, each: int): Work {
     work.resources[m].scores := [
       if scores[h] != None
         and instance.scores[h] != None
-        and (instance.removed or whole.counts[h] >= each or whole.scores[h] ?? -1 < 0 or not available(hosts[h]))
+        and (
+          instance.removed or parent.counts[h] >= maxPerNode or parent.scores[h] ?? -1 < 0 or not available(hosts[h])
+        )
         then Some(-infinity)
       else scores[h]
       for h in indices(scores)
     ]
   }
-  work := assign(work, i, host, host == None)
+  work := assign(work, i, preferred, preferred == None)
   return match first(placesOf(work, i)) {
     Some(h) => counted(work, r, h)
     None => work
@@ -345,24 +355,24 @@ fn counted(given: Work, r: int, h: int): Work {
 
 /// Tries to keep an instance on its current node `h`. If it is assigned elsewhere, that assignment is undone, the better node is
 /// reserved for one of the `remaining` instances, and the attempt is repeated.
-fn assignHome(given: Work, r: int, i: int, h: int, each: int, free: int): Work {
+fn assignHome(given: Work, r: int, i: int, h: int, maxPerNode: int, remaining: int): Work {
   if given.resources[i].scores[h] ?? -1 < 0 { return given }
   var work = given
   let own = [i] + work.resources[i].members
   let scores = [work.resources[m].scores for m in own]
   let counts = work.resources[r].counts
-  var kept = 0
-  var home = false
-  while kept < free and not home limit 10_000 {
-    work := assignInstance(work, r, i, Some(h), each)
+  var reserved = 0
+  var stayed = false
+  while reserved < remaining and not stayed limit 10_000 {
+    work := assignInstance(work, r, i, Some(h), maxPerNode)
     let places = placesOf(work, i)
-    home := places != [] and places[0] == h
-    if not home {
+    stayed := places != [] and places[0] == h
+    if not stayed {
       work := taken(work, i)
       for m in indices(own) { work.resources[own[m]].scores := scores[m] }
-      kept := if places == [] then free else kept + 1
+      reserved := if places == [] then remaining else reserved + 1
     }
   }
   work.resources[r].counts := counts
-  return if home then counted(work, r, h) else work
+  return if stayed then counted(work, r, h) else work
 }

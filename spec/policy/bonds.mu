@@ -93,8 +93,9 @@ fn toInstances(given: Work, first: int, next: int, host: int?, flags: Flags, bon
   for i in membersAfter(work, next) {
     match latest(work, i, work.actions[next].task, host) {
       Some(a) => {
-        let seen = flagsOf(work, a, host)
-        work := if seen.flags.runnable then through(seen.work, first, a, host, flags, bond) else seen.work
+        let effective = flagsOf(work, a, host)
+        work :=
+          if effective.flags.runnable then through(effective.work, first, a, host, flags, bond) else effective.work
       }
       None => ignore "it does not do that"
     }
@@ -120,10 +121,10 @@ fn pairwise(given: Work, first: int, next: int, host: int?, bond: Bond): Work {
   var work = given
   let r = work.actions[first].resource ?? 0
   let action = work.actions[first]
-  let now = action.task == Stopped or action.task == Demoted
+  let useCurrent = action.task == Stopped or action.task == Demoted
   let task = ownTask(work, work.resources[r].members[0], action.key.about ?? action.task)
   for i in membersAfter(work, next) {
-    match compatible(work, i, r, unknown, now) {
+    match compatible(work, i, r, unknown, useCurrent) {
       Some(other) => work := pair(
         work,
         ownAct(work, other, task, host, task != Stop),
@@ -132,7 +133,7 @@ fn pairwise(given: Work, first: int, next: int, host: int?, bond: Bond): Work {
         bond
       )
       None => {
-        if not now and (bond == Blocks or bond == Implies) { work := unplaced(work, i, next) }
+        if not useCurrent and (bond == Blocks or bond == Implies) { work := unplaced(work, i, next) }
       }
     }
   }
@@ -161,8 +162,8 @@ fn paired(given: Work, a: int, b: int, host: int?, bond: Bond): Work {
   let count = size(given.ties)
   var work = tie(given, a, b, { bond })
   if size(work.ties) > count { work.moved := append(work.moved, b) }
-  let seen = flagsOf(work, a, host)
-  return through(seen.work, a, b, host, seen.flags, bond)
+  let effective = flagsOf(work, a, host)
+  return through(effective.work, a, b, host, effective.flags, bond)
 }
 
 /// Unassigns and stops an instance that has no partner for a mandatory interleaved ordering.

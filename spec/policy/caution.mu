@@ -55,15 +55,15 @@ fn isOwn(
 
 /// The stops and demotions of other primitives that a start of `r` could cause through orderings.
 fn restartsBy(work: Work, r: int): list<int> {
-  var open: set<int> = {}
-  for p in probesOf(work, r) { open := open + { work.ties[t].next for t in work.after[p] } }
-  var seen = open
-  while open != {} limit size(work.actions) {
+  var frontier: set<int> = {}
+  for p in probesOf(work, r) { frontier := frontier + { work.ties[t].next for t in work.after[p] } }
+  var seen = frontier
+  while frontier != {} limit size(work.actions) {
     var more: set<int> = {}
-    for a in open {
+    for a in frontier {
       more := more + { work.ties[t].next for t in work.after[a] where drags(work, r, work.ties[t]) }
     }
-    open := more - seen
+    frontier := more - seen
     seen := seen + more
   }
   var all: list<int> = []
@@ -84,18 +84,18 @@ fn restartsBy(work: Work, r: int): list<int> {
 /// Whether a restart propagates along a relation: through `Implies`, or from a collective resource to a member.
 fn drags(work: Work, r: int, tied: Tie): bool {
   if Implies in tied.bonds { return true }
-  let whole = work.actions[tied.first].resource ?? -1
+  let collective = work.actions[tied.first].resource ?? -1
   let member = work.actions[tied.next].resource ?? -1
   if member < 0
-    or work.resources[member].parent != Some(whole)
-    or work.resources[r].parent == Some(whole)
+    or work.resources[member].parent != Some(collective)
+    or work.resources[r].parent == Some(collective)
     or several(work, member) {
     return false
   }
   return
-    not several(work, whole)
-      or not interleaved(work, whole)
-      or compatible(work, r, whole, unknown, false) == Some(member)
+    not several(work, collective)
+      or not interleaved(work, collective)
+      or compatible(work, r, collective, unknown, false) == Some(member)
 }
 
 /// Adds the collected orderings for the actions that are required or shown.
@@ -105,8 +105,8 @@ fn withCautions(given: Work, all: list<Caution>): Work {
     let next = work.actions[c.action]
     if not next.optional or next.shown {
       for p in probesOf(work, c.resource) {
-        let apart = next.host != None and next.host != work.actions[p].host
-        let needless = if apart then next.task == Shutdown or SameNode in c.bonds else next.key == letIn
+        let onOtherNode = next.host != None and next.host != work.actions[p].host
+        let needless = if onOtherNode then next.task == Shutdown or SameNode in c.bonds else next.key == letIn
         if not needless { work := tie(work, p, c.action, c.bonds) }
       }
     }

@@ -32,15 +32,15 @@ fn withChanges(given: Work): Work {
   for h in indices(work.cib.nodes) {
     match work.cib.nodes[h].peer {
       Some(p) where work.hosts[h].maintenance or available(work.hosts[h]) => {
-        for one in p.histories {
+        for history in p.histories {
           // Skip inactive resources whose agent is unchanged, which covers most instances of a large clone.
-          let e = get(work.entries, one.name) ?? -1
-          let alike = e >= 0 and not hasOtherAgent(work.cib.resources[e], one)
-          for r in allNamed(work, one.name) {
+          let e = get(work.entries, history.name) ?? -1
+          let sameAgent = e >= 0 and not hasOtherAgent(work.cib.resources[e], history)
+          for r in allNamed(work, history.name) {
             let resource = work.resources[r]
-            let idle = alike and resource.entry == e and not resource.removed and not h in resource.active
-            if not idle and one.outcomes != [] and answersTo(resource, one.number) {
-              work := compared(work, r, h, one)
+            let idle = sameAgent and resource.entry == e and not resource.removed and not h in resource.active
+            if not idle and history.outcomes != [] and answersTo(resource, history.number) {
+              work := compared(work, r, h, history)
             }
           }
         }
@@ -59,29 +59,29 @@ fn answersTo(
 
 fn hasOtherAgent(
   entry: ResourceEntry,
-  one: History
-): bool = entry.class != one.class or entry.provider != one.provider or entry.type != one.type
+  history: History
+): bool = entry.class != history.class or entry.provider != history.provider or entry.type != history.type
 
 /// Checks one resource's history on a node. The history is deleted for a top-level orphan or a changed agent, and an active
 /// resource with a changed agent is restarted. The operations since the last start are then checked one by one.
-fn compared(given: Work, r: int, h: int, one: History): Work {
+fn compared(given: Work, r: int, h: int, history: History): Work {
   let resource = given.resources[r]
   if resource.removed { return if resource.parent == None then cleaned(given, r, h) else given }
-  let other = hasOtherAgent(given.cib.resources[resource.entry], one)
-  if not h in resource.active { return if other then cleaned(given, r, h) else given }
+  let agentChanged = hasOtherAgent(given.cib.resources[resource.entry], history)
+  if not h in resource.active { return if agentChanged then cleaned(given, r, h) else given }
   var work = given
-  if other {
+  if agentChanged {
     work := cleaned(act(work, r, plain(Stop), Some(h), false).work, r, h)
     work.resources[r].starting := true
   }
-  let since = sinceStart(one.outcomes)
+  let since = sinceStart(history.outcomes)
   if since > 0
-    and one.outcomes[since - 1].task == "stop"
-    and no o in drop(one.outcomes, since): o.code == 0 or o.code == 8 or o.task == "start" {
+    and history.outcomes[since - 1].task == "stop"
+    and no o in drop(history.outcomes, since): o.code == 0 or o.code == 8 or o.task == "start" {
     return work
   }
-  for i in indices(one.outcomes) {
-    if i >= since { work := withOutcome(work, r, h, one.outcomes[i]) }
+  for i in indices(history.outcomes) {
+    if i >= since { work := withOutcome(work, r, h, history.outcomes[i]) }
   }
   return work
 }

@@ -120,22 +120,22 @@ fn wishesOf(work: Work, r: int): list<int> = sorted(work, wishesFor(work, r, r),
 fn followersOf(work: Work, r: int): list<int> = sorted(work, followersFor(work, r, r), true)
 
 /// The "this with" colocations that `r` contributes to `origin`, which is `r` itself or a descendant.
-fn wishesFor(work: Work, r: int, asked: int): list<int> {
+fn wishesFor(work: Work, r: int, origin: int): list<int> {
   let resource = work.resources[r]
-  let above: list<int> = match resource.parent {
-    Some(p) => wishesFor(work, p, asked)
+  let inherited: list<int> = match resource.parent {
+    Some(p) => wishesFor(work, p, origin)
     None => []
   }
   if resource.sort == Primitive {
-    return if r == asked then work.wishes[r] + above else explicit(work, work.wishes[r])
+    return if r == origin then work.wishes[r] + inherited else explicit(work, work.wishes[r])
   }
-  if resource.sort == Clone { return work.wishes[r] + above }
-  if resource.sort == Bundle { return if concerns(work, r, asked) then work.wishes[r] else [] }
-  if r != asked and asked != resource.members[0] { return behindUnmanaged(work, r, asked) }
-  var all = work.wishes[r] + above
+  if resource.sort == Clone { return work.wishes[r] + inherited }
+  if resource.sort == Bundle { return if concerns(work, r, origin) then work.wishes[r] else [] }
+  if r != origin and origin != resource.members[0] { return behindUnmanaged(work, r, origin) }
+  var all = work.wishes[r] + inherited
   if colocated(work, r) {
     for m in resource.members {
-      if m != asked { all := all + explicit(work, work.wishes[m]) }
+      if m != origin { all := all + explicit(work, work.wishes[m]) }
     }
   }
   return all
@@ -152,21 +152,21 @@ fn behindUnmanaged(work: Work, group: int, member: int): list<int> {
 }
 
 /// The "with this" colocations that `r` contributes to `origin`. A group passes them on to its last member only.
-fn followersFor(work: Work, r: int, asked: int): list<int> {
+fn followersFor(work: Work, r: int, origin: int): list<int> {
   let resource = work.resources[r]
-  if resource.sort == Group and r != asked and last(resource.members) != Some(asked) { return [] }
-  if resource.sort == Bundle { return if concerns(work, r, asked) then work.followers[r] else [] }
-  let above: list<int> = match resource.parent {
-    Some(p) => followersFor(work, p, asked)
+  if resource.sort == Group and r != origin and last(resource.members) != Some(origin) { return [] }
+  if resource.sort == Bundle { return if concerns(work, r, origin) then work.followers[r] else [] }
+  let inherited: list<int> = match resource.parent {
+    Some(p) => followersFor(work, p, origin)
     None => []
   }
   if resource.sort == Primitive {
-    return if r == asked then work.followers[r] + above else explicit(work, work.followers[r])
+    return if r == origin then work.followers[r] + inherited else explicit(work, work.followers[r])
   }
-  var all = work.followers[r] + above
+  var all = work.followers[r] + inherited
   if resource.sort == Group and colocated(work, r) {
     for m in resource.members {
-      if m != asked { all := all + explicit(work, work.followers[m]) }
+      if m != origin { all := all + explicit(work, work.followers[m]) }
     }
   }
   return all
@@ -174,12 +174,12 @@ fn followersFor(work: Work, r: int, asked: int): list<int> {
 
 /// Whether a bundle's colocations apply to `origin`. They apply to its containers, and to a promotable inner clone once roles are
 /// being chosen.
-fn concerns(work: Work, bundle: int, asked: int): bool {
-  if asked == bundle or asked in toSet(containers(work, bundle)) { return true }
-  let clone = topOf(work, asked)
+fn concerns(work: Work, bundle: int, origin: int): bool {
+  if origin == bundle or origin in toSet(containers(work, bundle)) { return true }
+  let clone = topOf(work, origin)
   return
     work.resources[clone].promotable
-      and if asked == clone then work.resources[clone].cast else work.resources[asked].assigned
+      and if origin == clone then work.resources[clone].cast else work.resources[origin].assigned
 }
 
 /// Whether the dependent's preferences count for the primary. Without `influence` they count only if the primary is inactive. A
@@ -210,44 +210,52 @@ const spoilt: int = -100_000_000
 
 /// Adds the node scores of `source`, multiplied by `weight`, to `scores`, and recurses through the colocations of `source`. Each
 /// step multiplies the weight by the colocation's score divided by INFINITY. `seen` breaks cycles.
-fn spread(work: Work, source: int, scores: list<int?>, c: Pull, of: float32, how: Spread, seen: set<int>): list<int?> {
+fn spread(
+  work: Work,
+  source: int,
+  scores: list<int?>,
+  c: Pull,
+  weight: float32,
+  mode: Spread,
+  seen: set<int>
+): list<int?> {
   if source in seen { return scores }
   let resource = work.resources[source]
   if resource.sort == Group {
-    return spread(work, resource.members[0], scores, c, of, how, seen + { source })
+    return spread(work, resource.members[0], scores, c, weight, mode, seen + { source })
   }
-  var result = added(work, source, scores, c, of, how.gentle)
+  var result = added(work, source, scores, c, weight, mode.gentle)
   if anyLeft(work, result) {
-    for i in if how.upwards then wishesOf(work, source) else followersOf(work, source) {
+    for i in if mode.upwards then wishesOf(work, source) else followersOf(work, source) {
       let next = work.colocations[i]
-      if how.upwards or influences(work, next, next.primary) {
-        let less = of * float32(next.score) / float32(infinity)
+      if mode.upwards or influences(work, next, next.primary) {
+        let nextWeight = weight * float32(next.score) / float32(infinity)
         result := spread(
           work,
-          if how.upwards then next.primary else next.dependent,
+          if mode.upwards then next.primary else next.dependent,
           result,
           next,
-          less,
-          how with { active: true },
+          nextWeight,
+          mode with { active: true },
           seen + { source }
         )
       }
     }
-  } else if how.active {
+  } else if mode.active {
     return scores
   }
-  return if not how.gentle then result else [if s == Some(spoilt) then Some(1) else s for s in result]
+  return if not mode.gentle then result else [if s == Some(spoilt) then Some(1) else s for s in result]
 }
 
 /// One step of `spread`: adds to each node the best score of `source` among the nodes that match it in the colocation's
 /// attribute.
-fn added(work: Work, source: int, scores: list<int?>, c: Pull, of: float32, gentle: bool): list<int?> {
-  let theirs = scoresFor(work, source, c)
+fn added(work: Work, source: int, scores: list<int?>, c: Pull, weight: float32, gentle: bool): list<int?> {
+  let sourceScores = scoresFor(work, source, c)
   return [
     match scores[h] {
       Some(own) where own
         != spoilt => Some(
-        withWish(work, own, bestLike(work, theirs, c.attribute, seat(work, Some(h)) ?? h), c, of, gentle)
+        withWish(work, own, bestLike(work, sourceScores, c.attribute, seat(work, Some(h)) ?? h), c, weight, gentle)
       )
       other => other
     }
@@ -257,17 +265,17 @@ fn added(work: Work, source: int, scores: list<int?>, c: Pull, of: float32, gent
 
 /// Adds one weighted score. A negative score with a negative weight would attract the primary. It counts only if it exceeds the
 /// primary's stickiness, the colocation has influence, and the dependent has a single allowed node.
-fn withWish(work: Work, own: int, wish: int, c: Pull, of: float32, gentle: bool): int {
-  let stays =
-    of < 0.0
-      and wish < 0
+fn withWish(work: Work, own: int, sourceScore: int, c: Pull, weight: float32, gentle: bool): int {
+  let ignored =
+    weight < 0.0
+      and sourceScore < 0
       and (
-        work.resources[c.primary].stickiness >= -wish
+        work.resources[c.primary].stickiness >= -sourceScore
           or not influences(work, c, c.primary)
           or not onlyOne(work.resources[c.dependent].scores)
       )
-  if wish == 0 or stays { return own }
-  let after = plus(share(wish, of), own)
+  if sourceScore == 0 or ignored { return own }
+  let after = plus(share(sourceScore, weight), own)
   return if not gentle or after >= 0 or own < 0 then after else if own > 0 then spoilt else own
 }
 
@@ -330,6 +338,6 @@ fn bestLike(work: Work, scores: list<int?>, attribute: text, h: int): int {
 fn withFollower(given: Work, r: int, i: int): Work {
   let c = given.colocations[i]
   if not influences(given, c, c.primary) { return given }
-  let how = Spread(upwards: false, active: true, gentle: given.resources[r].sort == Clone)
-  return replaced(given, r, spread(given, c.dependent, given.resources[r].scores, c, factor(c.score), how, {}), c.name)
+  let mode = Spread(upwards: false, active: true, gentle: given.resources[r].sort == Clone)
+  return replaced(given, r, spread(given, c.dependent, given.resources[r].scores, c, factor(c.score), mode, {}), c.name)
 }

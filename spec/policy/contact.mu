@@ -12,21 +12,21 @@ type Contact = Holds | Comes | Renews | Ends | Breaks
 /// Classifies the connection resource `r` of node `h`.
 fn contact(work: Work, r: int, h: int): Contact {
   let resource = work.resources[r]
-  let now = current(work, r)
-  let dark = match now {
+  let currentNode = current(work, r)
+  let onUncleanNode = match currentNode {
     Some(n) => work.hosts[n].unclean
     None => false
   }
   if resource.next == stopped or resource.place == None {
-    if dark { return Breaks }
+    if onUncleanNode { return Breaks }
     if not resource.failed { return Ends }
     // With a reconnect_interval, the state of a fenced node is unknown until the next connection attempt.
-    let pauses = resource.next == stopped and resource.pause > 0 and work.hosts[h].fenced
-    return if pauses and not work.hosts[h].shutdown then Comes else Breaks
+    let awaitsReconnect = resource.next == stopped and resource.pause > 0 and work.hosts[h].fenced
+    return if awaitsReconnect and not work.hosts[h].shutdown then Comes else Breaks
   }
-  return match now {
+  return match currentNode {
     None => Comes
-    Some(n) where dark or not work.hosts[n].online => Renews
+    Some(n) where onUncleanNode or not work.hosts[n].online => Renews
     _ => if size(resource.active) > 1 and resource.migration != None then Renews else Holds
   }
 }

@@ -44,8 +44,8 @@ fn onNodeOf(given: Work, r: int, connection: int): Work {
 }
 
 /// Orders and colocates a resource with its container.
-fn beside(given: Work, r: int, container: int, much: int): Work {
+fn beside(given: Work, r: int, container: int, strength: int): Work {
   var work = orderTasks(given, container, Start, r, Start, { Implies, Blocks })
   work := orderTasks(work, r, Stop, container, Stop, { Implied })
-  return pulled(work, together("it runs inside", r, container) with { score: much })
+  return pulled(work, together("it runs inside", r, container) with { score: strength })
 }

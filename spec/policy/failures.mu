@@ -41,23 +41,23 @@ fn valuesOf(work: Work, r: int, task: text, interval: int): map<text, Value> {
 
 /// The effective on-fail of an operation. The default is restart; for a stop it is fence, or block if fencing is disabled.
 fn remedyOf(work: Work, r: int, task: text, interval: int): text {
-  let said = word(valuesOf(work, r, task, interval), "on-fail", "")
+  let configured = word(valuesOf(work, r, task, interval), "on-fail", "")
   let fencing = work.options.fencing
   let inherited = if task == "demote" then ofPromoted(work.resources[r].operations) else ""
   let forced = breaks(work, r, task, interval) and not work.resources[r].managed
-  let usual = usualRemedy(work, r, task, interval)
-  if usual != "" and (said == "" and inherited == "" or said == "restart-container" or forced) {
-    return usual
+  let fallback = usualRemedy(work, r, task, interval)
+  if fallback != "" and (configured == "" and inherited == "" or configured == "restart-container" or forced) {
+    return fallback
   }
   if task == "stop" {
-    if said == "ignore" or said == "nothing" { return "ignore" }
-    if said == "block" { return "block" }
-    if said == "restart" or said == "migrate" {
-      return if said == "migrate" then "ban" else "restart"
+    if configured == "ignore" or configured == "nothing" { return "ignore" }
+    if configured == "block" { return "block" }
+    if configured == "restart" or configured == "migrate" {
+      return if configured == "migrate" then "ban" else "restart"
     }
-    return if fencing then "fence" else if said == "fence" then "stop" else "block"
+    return if fencing then "fence" else if configured == "fence" then "stop" else "block"
   }
-  let wanted = if said == "" then inherited else said
+  let wanted = if configured == "" then inherited else configured
   let demotes =
     task == "promote"
       or exists o in work.resources[r].operations:
@@ -95,7 +95,7 @@ fn breaks(work: Work, r: int, task: text, interval: int): bool = match work.reso
 
 /// The on-fail that a demote inherits: that of the last recurring monitor for the promoted role, unless it is demote.
 fn ofPromoted(operations: list<Operation>): text {
-  let asked = [
+  let policies = [
     word(o.values, "on-fail", "")
     for o in operations
     where o.name == "monitor"
@@ -103,7 +103,7 @@ fn ofPromoted(operations: list<Operation>): text {
       and o.role == promoted
       and word(o.values, "on-fail", "demote") != "demote"
   ]
-  return last(asked) ?? ""
+  return last(policies) ?? ""
 }
 
 /// The role that a resource should have after a failure.
@@ -148,15 +148,15 @@ fn isTired(work: Work, r: int, h: int): bool {
 /// The fail count after applying failure-timeout. A failure with on-fail=block never expires.
 fn unexpired(work: Work, r: int, h: int, timeout: int): Count {
   let all = failuresOn(work, r, h)
-  let over = timeout > 0 and all.last > 0 and work.cib.now > all.last + timeout and not blocks(work, r, h)
-  return if over then Count(count: 0, last: 0) else all
+  let expired = timeout > 0 and all.last > 0 and work.cib.now > all.last + timeout and not blocks(work, r, h)
+  return if expired then Count(count: 0, last: 0) else all
 }
 
 /// Whether an operation with on-fail=block has failed on the node.
 fn blocks(work: Work, r: int, h: int): bool {
-  let held = [o for o in work.resources[r].operations where word(o.values, "on-fail", "") == "block"]
+  let blocking = [o for o in work.resources[r].operations where word(o.values, "on-fail", "") == "block"]
   return
-    exists o in held, f in recorded(work, r, h):
+    exists o in blocking, f in recorded(work, r, h):
       o.name == f.task and o.interval == f.interval and (f.latest or f.code != f.expected)
 }
 
@@ -167,9 +167,9 @@ fn recorded(work: Work, r: int, h: int): list<Outcome> {
     None => []
     Some(p) => match first(
       [
-        one.outcomes
-        for one in p.histories
-        where one.name == resource.name and (not resource.unique or one.number == resource.number)
+        history.outcomes
+        for history in p.histories
+        where history.name == resource.name and (not resource.unique or history.number == resource.number)
       ]
     ) {
       Some(outcomes) => outcomes

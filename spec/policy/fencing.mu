@@ -12,12 +12,12 @@ fn anyManaged(work: Work): bool = exists r in work.resources: r.managed
 fn withFencing(given: Work): Work {
   var work = given
   var fencing: list<int> = []
-  var leaving: list<int> = []
-  var coordinator: int? = None
+  var shutdowns: list<int> = []
+  var dcAction: int? = None
   let managed = anyManaged(work)
   for h in indices(work.hosts) {
     let host = work.hosts[h]
-    let first = work.cib.coordinator == Some(h)
+    let isDc = work.cib.coordinator == Some(h)
     if host.reach == Guest {
       if host.renewed and managed and mayFence(work, h) { work := withGuest(work, h) }
     } else if host.unclean and managed and mayFence(work, h) {
@@ -25,8 +25,8 @@ fn withFencing(given: Work): Work {
       work := around(made.work, made.action, h)
       work := beforeReconnecting(work, made.action, h)
       if hasHeadStart(work, h) { work.actions[made.action].delay := work.options.priorityDelay }
-      if first {
-        coordinator := Some(made.action)
+      if isDc {
+        dcAction := Some(made.action)
       } else {
         match last(fencing) {
           Some(before) where not work.options.concurrentFencing => work := tie(work, before, made.action, { After })
@@ -37,14 +37,14 @@ fn withFencing(given: Work): Work {
     } else if host.online and host.shutdown and host.reach == Member {
       let a = size(work.actions)
       work := behindStops(withAction(work, None, plain(Shutdown), Some(h), false), a, h)
-      if first { coordinator := Some(a) } else { leaving := append(leaving, a) }
+      if isDc { dcAction := Some(a) } else { shutdowns := append(shutdowns, a) }
     }
   }
   // The DC is fenced or shut down last, because it runs the transition.
-  match coordinator {
+  match dcAction {
     Some(a) => {
       if work.actions[a].task == Shutdown {
-        for b in leaving { work := tie(work, b, a, { After }) }
+        for b in shutdowns { work := tie(work, b, a, { After }) }
       }
       for b in if work.options.concurrentFencing then fencing
       else drop(fencing, size(fencing) - 1) { work := tie(work, b, a, { After }) }
@@ -162,7 +162,7 @@ fn stopsAfter(given: Work, r: int, fencing: int, h: int): Work {
     if waits {
       if not bundled { work := tie(work, fencing, a, { OnlyOrder }) }
       match latest(work, topOf(work, r), Stop, None) {
-        Some(whole) => work := tie(work, fencing, whole, { OnlyOrder })
+        Some(parentStop) => work := tie(work, fencing, parentStop, { OnlyOrder })
         None => ignore "it has no parent"
       }
     }

@@ -80,29 +80,29 @@ fn ofClone(given: Work, a: int, members: list<int>, host: int?): Seen {
   var work = given
   let action = work.actions[a]
   let task = ownTask(work, members[0], action.key.about ?? action.task)
-  var any = false
+  var anyRunnable = false
   var optional = true
   for i in members {
     let at = if work.resources[i].members == [] then host else None
     match latest(work, i, task, at) {
       Some(b) => {
-        let seen = flagsOf(work, b, host)
-        work := seen.work
-        if not seen.flags.optional {
+        let effective = flagsOf(work, b, host)
+        work := effective.work
+        if not effective.flags.optional {
           optional := false
           if work.actions[a].optional { work.actions[a].optional := false }
         }
-        any := any or seen.flags.runnable
+        anyRunnable := anyRunnable or effective.flags.runnable
         // The remaining instances cannot change the result.
-        if any and not optional and work.resources[i].sort == Primitive {
+        if anyRunnable and not optional and work.resources[i].sort == Primitive {
           return Seen(work: work, flags: Flags(optional: false, runnable: true, migratable: false))
         }
       }
       None => ignore "it has none"
     }
   }
-  if not any and host == None and work.actions[a].runnable { work.actions[a].runnable := false }
-  return Seen(work: work, flags: Flags(optional: optional, runnable: any, migratable: false))
+  if not anyRunnable and host == None and work.actions[a].runnable { work.actions[a].runnable := false }
+  return Seen(work: work, flags: Flags(optional: optional, runnable: anyRunnable, migratable: false))
 }
 
 /// The flags of an action as an ordering sees them on `host`. A clone's action is runnable if it is runnable on any node.

@@ -57,9 +57,9 @@ type Transition = { work: Work, synapses: list<Synapse> }
 
 fn schedule(cib: Cib): Transition {
   let placed = assigned(withChanges(withInner(withLimits(withConstraints(withHistory(found(cib)))))))
-  let drafted = withoutBlindStarts(tied(withFencing(withContact(planned(withoutOldFailures(withProbes(placed)))))))
-  let careful = cautions(drafted)
-  let work = withMaintenance(withNotices(withoutDeadlocks(withCautions(settled(drafted), careful))))
+  let unsettled = withoutBlindStarts(tied(withFencing(withContact(planned(withoutOldFailures(withProbes(placed)))))))
+  let probeOrderings = cautions(unsettled)
+  let work = withMaintenance(withNotices(withoutDeadlocks(withCautions(settled(unsettled), probeOrderings))))
   return Transition(work: work, synapses: [synapse(work, a) for a in graphOrder(work)])
 }
 
@@ -170,26 +170,26 @@ fn named(work: Work, e: int): int? {
 /// is also banned from every node that is not marked exclusive for it.
 fn withLimits(given: Work): Work {
   var work = given
-  let troubled = [h for h in indices(work.hosts) where work.cib.nodes[h].failures != []]
+  let failingNodes = [h for h in indices(work.hosts) where work.cib.nodes[h].failures != []]
   // Consecutive instances of a clone have the same discovery modes, so the list of exclusive nodes is reused.
   var discovery: map<int, Discovery>? = None
-  var asked: list<bool> = []
+  var isMarked: list<bool> = []
   for r in indices(work.resources) {
     let resource = work.resources[r]
-    for h in troubled {
+    for h in failingNodes {
       if resource.members == [] and isTired(work, r, h) and latest(work, r, ClearFailures, Some(h)) == None {
-        let whole = if resource.unique then r else topOf(work, r)
-        work := prefer(work, whole, Some(h), -infinity, "it failed there too often")
+        let banned = if resource.unique then r else topOf(work, r)
+        work := prefer(work, banned, Some(h), -infinity, "it failed there too often")
       }
     }
     if resource.exclusive or work.resources[topOf(work, r)].exclusive {
       if discovery != Some(resource.discovery) {
         discovery := Some(resource.discovery)
-        asked := [get(resource.discovery, h) == Some(Exclusive) for h in indices(work.hosts)]
+        isMarked := [get(resource.discovery, h) == Some(Exclusive) for h in indices(work.hosts)]
       }
       let scores = work.resources[r].scores
-      let left = [if asked[h] or scores[h] == None then scores[h] else Some(-infinity) for h in indices(scores)]
-      work := replaced(work, r, left, "resource-discovery is exclusive")
+      let limited = [if isMarked[h] or scores[h] == None then scores[h] else Some(-infinity) for h in indices(scores)]
+      work := replaced(work, r, limited, "resource-discovery is exclusive")
     }
   }
   return work

@@ -12,14 +12,14 @@ fn withHealth(given: Work): Work {
   let healths = [healthOf(settings, strategy, n.health) for n in given.cib.nodes]
   var work = given
   for r in work.top {
-    let bears = truth(work.resources[r].meta, "allow-unhealthy-nodes", false)
+    let allowsUnhealthy = truth(work.resources[r].meta, "allow-unhealthy-nodes", false)
     work.locations := append(
       work.locations,
       Spot(
         name: "node health",
         resource: r,
         role: unknown,
-        scores: [if h == 0 or bears and h < 0 then None else Some(h) for h in healths],
+        scores: [if h == 0 or allowsUnhealthy and h < 0 then None else Some(h) for h in healths],
         discovery: Always
       )
     )
@@ -36,12 +36,12 @@ fn healthOf(settings: map<text, Value>, strategy: text, found: list<Value>): int
 
 /// The score of one health attribute. The strategy gives the score of a colour; a number is its own score.
 fn worth(settings: map<text, Value>, strategy: text, v: Value): int {
-  let free = strategy == "progressive" or strategy == "custom"
+  let tunable = strategy == "progressive" or strategy == "custom"
   return match v.text {
-    "red" => if free then score(settings, "node-health-red", 0) else -infinity
+    "red" => if tunable then score(settings, "node-health-red", 0) else -infinity
     "yellow" =>
-      if free then score(settings, "node-health-yellow", 0) else if strategy == "only-green" then -infinity else 0
-    "green" => if free then score(settings, "node-health-green", 0) else 0
+      if tunable then score(settings, "node-health-yellow", 0) else if strategy == "only-green" then -infinity else 0
+    "green" => if tunable then score(settings, "node-health-green", 0) else 0
     _ => v.score ?? 0
   }
 }

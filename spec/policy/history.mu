@@ -26,11 +26,11 @@ fn withHistory(given: Work): Work {
   while more limit 1_000 {
     more := false
     for h in unread {
-      let now =
+      let readable =
         if work.hosts[h].reach == Member
           then work.options.fencing or work.options.shutdownLock != None or work.hosts[h].online
         else legible(work, h)
-      if now and work.cib.nodes[h].peer != None {
+      if readable and work.cib.nodes[h].peer != None {
         work := withNode(work, h)
         unread := [o for o in unread where o != h]
         more := true
@@ -66,15 +66,15 @@ fn withHistories(given: Work, h: int, histories: list<History>): Work {
   var work = given
   var absent: list<int> = []
   let failing = { f.name for f in work.cib.nodes[h].failures }
-  for one in histories {
-    let named = allNamed(work, one.name)
+  for history in histories {
+    let named = allNamed(work, history.name)
     if size(named) == 1
-      and isNegativeProbe(one.outcomes)
-      and one.name not in failing
-      and isUnremarkable(work.resources[named[0]], one) {
+      and isNegativeProbe(history.outcomes)
+      and history.name not in failing
+      and isUnremarkable(work.resources[named[0]], history) {
       absent := append(absent, named[0])
-    } else if one.outcomes != [] {
-      work := withOne(work, h, one)
+    } else if history.outcomes != [] {
+      work := withOne(work, h, history)
     }
   }
   work.hosts[h].absent := toSet(absent)
@@ -163,25 +163,25 @@ fn called(given: Found, history: History): Found {
 /// Chooses the primitive of an anonymous clone for a history on node `h`: from the instance that is already active there, or else
 /// from the first inactive instance, or else from a new orphan instance.
 fn instanceOn(given: Work, clone: int, h: int, name: text): Found {
-  var idle: int? = None
+  var inactive: int? = None
   var here: int? = None
   var skip = false
   for i in given.resources[clone].members {
-    if here == None and not isBeside(given.resources[i], h, idle != None) {
+    if here == None and not isBeside(given.resources[i], h, inactive != None) {
       let r = memberNamed(given, i, name)
       let at = seenOn(given, i)
       if at != [] {
         if at[0] == h {
           if given.resources[r].active == [] { here := Some(r) } else { skip := true }
         }
-      } else if not skip and idle == None and not given.resources[i].blocked {
-        if given.resources[r].pendingAt ?? h == h { idle := Some(r) }
+      } else if not skip and inactive == None and not given.resources[i].blocked {
+        if given.resources[r].pendingAt ?? h == h { inactive := Some(r) }
       }
     }
   }
-  let chosen = if here == None and not skip then idle else here
+  let chosen = if here == None and not skip then inactive else here
   let host = given.hosts[h]
-  let lost = match chosen {
+  let needsOrphan = match chosen {
     Some(r) =>
       given.resources[r].needs != Fencing
         and (not host.online or host.unclean)
@@ -189,7 +189,7 @@ fn instanceOn(given: Work, clone: int, h: int, name: text): Found {
         and size([i for i in given.resources[clone].members where not given.resources[i].removed]) != size(given.hosts)
     None => true
   }
-  if not lost { return Found(work: given, resource: chosen) }
+  if not needsOrphan { return Found(work: given, resource: chosen) }
   // No configured instance can be used, so create an orphan instance.
   let entry = given.cib.resources[given.resources[clone].entry].members[0]
   let made = size(given.resources)
@@ -319,22 +319,22 @@ fn sinceStart(outcomes: list<Outcome>): int {
 
 /// Applies the result of a node's history: records where the resource is probed and active, and schedules recovery by `onFail`.
 /// On an unclean node, fencing replaces that recovery.
-fn withState(given: Work, r: int, h: int, asked: text): Work {
+fn withState(given: Work, r: int, h: int, onFail: text): Work {
   var work = given
   let host = work.hosts[h]
-  let known = work.resources[r].role > stopped
+  let isActive = work.resources[r].role > stopped
   if work.resources[r].role != unknown { work := withProbe(work, r, h) }
-  if known and not host.online and not host.maintenance and work.resources[r].managed {
+  if isActive and not host.online and not host.maintenance and work.resources[r].managed {
     work := withLoss(work, r, h)
   }
-  let remedy = if work.hosts[h].unclean then "ignore" else asked
-  work := remedied(work, r, h, remedy, known)
+  let remedy = if work.hosts[h].unclean then "ignore" else onFail
+  work := remedied(work, r, h, remedy, isActive)
   match work.resources[r].connects {
     Some(n) where work.resources[r].failed and work.hosts[n].unclean => work.hosts[n].heard := true
     _ => ignore "it makes no node, or nothing is wrong"
   }
-  if known {
-    work := runsOn(if asked == "ignore" then withImportance(work, r, h) else work, r, h)
+  if isActive {
+    work := runsOn(if onFail == "ignore" then withImportance(work, r, h) else work, r, h)
     if remedy != "ignore" {
       work.resources[r].failed := true
       if remedy != "demote" and remedy != "block" { work.resources[r].stops := true }
@@ -364,11 +364,11 @@ fn withImportance(given: Work, r: int, h: int): Work {
   let resource = given.resources[r]
   if resource.priority == 0 { return given }
   var work = given
-  let carriers = match containerOf(work, h) {
+  let nodes = match containerOf(work, h) {
     Some(c) => work.resources[c].active
     None => [h]
   }
-  for n in carriers {
+  for n in nodes {
     work.hosts[n].importance :=
       work.hosts[n].importance + resource.priority + (if resource.role == promoted then 1 else 0)
   }

@@ -89,9 +89,9 @@ fn withFencing(cib: Cib, options: Options, host: Host, p: Peer): Host {
   if host.shutdown { return host with { online: p.online > 0 } }
   if p.member < 0 { return unclean(host, NeverSeen) }
   let seen = host with { online: p.member > 0 }
-  let asked = truth(host.attributes, "terminate", word(host.attributes, "terminate", "0") > "0")
+  let terminate = truth(host.attributes, "terminate", word(host.attributes, "terminate", "0") > "0")
   if p.join == "nack" or p.join == "banned" { return unclean(seen, Rejected) }
-  if asked {
+  if terminate {
     return if p.member <= 0 and p.online <= 0 and p.join == "down" then seen else unclean(seen, Requested)
   }
   if p.expected ?? "down" == "down" {

@@ -71,34 +71,34 @@ fn ends(given: Work, r: int): Work {
 fn ofGroup(given: Work, r: int): Work {
   var work = ends(given, r)
   let promotable = work.resources[topOf(work, r)].promotable
-  var before: int? = None
-  var active: int? = None
+  var previous: int? = None
+  var lastActive: int? = None
   for m in work.resources[r].members {
-    work := withMember(within(work, m), r, m, before, promotable)
+    work := withMember(within(work, m), r, m, previous, promotable)
     if work.resources[m].active != [] {
-      match before {
+      match previous {
         Some(b) where ordered(work, r)
           and work.resources[b].active == []
-          and active != None => work := orderTasks(work, m, Stop, active ?? b, Stop, { After })
+          and lastActive != None => work := orderTasks(work, m, Stop, lastActive ?? b, Stop, { After })
         _ => ignore "none was left out"
       }
-      active := Some(m)
+      lastActive := Some(m)
     }
-    before := Some(m)
+    previous := Some(m)
   }
   return work
 }
 
 /// Colocates member `m` with the `previous` member, and orders its actions between the pseudo-actions of group `r`.
-fn withMember(given: Work, r: int, m: int, before: int?, promotable: bool): Work {
-  let chained = ordered(given, r)
-  let leads = chained and before == None
+fn withMember(given: Work, r: int, m: int, previous: int?, promotable: bool): Work {
+  let isOrdered = ordered(given, r)
+  let leads = isOrdered and previous == None
   let down: set<Bond> = if leads then { After, ShowsFirst } else { ShowsFirst }
   let isDown: set<Bond> = if leads then { Implies } else { ShowsNext }
   let isUp: set<Bond> = { Blocks, Implies, ShowsNext }
   let loose: set<Bond> = { Implies, Blocks, ShowsFirst }
   var work = given
-  if before != None and colocated(work, r) { work := pulled(work, withNext(work, m, before ?? m)) }
+  if previous != None and colocated(work, r) { work := pulled(work, withNext(work, m, previous ?? m)) }
   if promotable {
     work := orderTasks(work, r, Demote, m, Demote, down)
     work := orderTasks(work, m, Demote, r, Demoted, isDown)
@@ -109,11 +109,11 @@ fn withMember(given: Work, r: int, m: int, before: int?, promotable: bool): Work
   work := orderTasks(work, m, Stop, r, Stopped, isDown)
   work := orderTasks(work, r, Start, m, Start, { ShowsFirst })
   work := orderTasks(work, m, Start, r, Running, isUp)
-  if not chained {
+  if not isOrdered {
     work := orderTasks(work, r, Start, m, Start, loose)
     return if promotable then orderTasks(work, r, Promote, m, Promote, loose) else work
   }
-  return match before {
+  return match previous {
     None => work
     Some(b) => behind(work, b, m, promotable)
   }
@@ -227,21 +227,21 @@ fn aroundClone(given: Work, r: int, clone: int): Work {
 /// `ordered`.
 fn ofPromotable(given: Work, r: int): Work {
   var work = turned(given, r)
-  var before: int? = None
+  var previous: int? = None
   for i in work.resources[r].members {
     work := orderTasks(work, i, Demote, i, Promote, { After })
     work := orderTasks(work, r, Promote, i, Promote, { After })
     work := orderTasks(work, i, Promote, r, Promoted, { After })
     work := orderTasks(work, r, Demote, i, Demote, { ShowsFirst })
     work := orderTasks(work, i, Demote, r, Demoted, { ShowsNext })
-    match before {
+    match previous {
       Some(b) where ordered(work, r) => {
         work := orderTasks(work, b, Promote, i, Promote, { After })
         work := orderTasks(work, i, Demote, b, Demote, { After })
       }
       _ => ignore "all at once"
     }
-    before := Some(i)
+    previous := Some(i)
   }
   return work
 }

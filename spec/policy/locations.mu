@@ -46,37 +46,37 @@ fn withLocations(given: Work): Work {
 
 /// Applies a location to a resource and its members. Without `addScores` it only allows the nodes. That is the case for the later
 /// members of a colocated group, which follow the first.
-fn applied(given: Work, r: int, l: Spot, counts: bool): Work {
-  var work = speaks(given, r, l, counts)
+fn applied(given: Work, r: int, l: Spot, addScores: bool): Work {
+  var work = speaks(given, r, l, addScores)
   let resource = work.resources[r]
   if resource.sort == Bundle { return onBundle(work, r, l) }
-  if resource.sort == Clone { return onInstances(work, resource.members, l, counts) }
+  if resource.sort == Clone { return onInstances(work, resource.members, l, addScores) }
   let chained = resource.sort == Group and colocated(work, r)
   for i in indices(
     resource.members
-  ) { work := applied(work, resource.members[i], l, counts and (i == 0 or not chained)) }
+  ) { work := applied(work, resource.members[i], l, addScores and (i == 0 or not chained)) }
   return work
 }
 
 /// Applies a location to the instances of a clone. As an optimisation for large clones, an instance in the same state as an
 /// earlier one copies its result, unless that involved a logged score change.
-fn onInstances(given: Work, members: list<int>, l: Spot, counts: bool): Work {
+fn onInstances(given: Work, members: list<int>, l: Spot, addScores: bool): Work {
   var work = given
-  var model: int? = None
+  var template: int? = None
   for i in members {
-    match model {
+    match template {
       Some(m) where isAlike(given.resources[m], given.resources[i]) => {
-        let told = work.resources[m]
+        let updated = work.resources[m]
         work.resources[i] := work.resources[i] with {
-          exclusive: told.exclusive,
-          discovery: told.discovery,
-          scores: told.scores
+          exclusive: updated.exclusive,
+          discovery: updated.discovery,
+          scores: updated.scores
         }
       }
       _ => {
-        let reasons = size(work.shifts)
-        work := applied(work, i, l, counts)
-        model := if work.resources[i].sort == Primitive and size(work.shifts) == reasons then Some(i) else None
+        let logged = size(work.shifts)
+        work := applied(work, i, l, addScores)
+        template := if work.resources[i].sort == Primitive and size(work.shifts) == logged then Some(i) else None
       }
     }
   }
@@ -110,7 +110,7 @@ fn onBundle(given: Work, bundle: int, l: Spot): Work {
 }
 
 /// Applies a location to one resource, if the role matches: allows the nodes, adds the scores and sets the discovery mode.
-fn speaks(given: Work, r: int, l: Spot, counts: bool): Work {
+fn speaks(given: Work, r: int, l: Spot, addScores: bool): Work {
   if l.role != unknown and l.role != given.resources[r].next { return given }
   var work = given
   let resource = given.resources[r]
@@ -123,7 +123,7 @@ fn speaks(given: Work, r: int, l: Spot, counts: bool): Work {
     ]
   }
   for h in hosts {
-    if counts and l.scores[h] != Some(0) { work := preferOne(work, r, h, l.scores[h] ?? 0, l.name) }
+    if addScores and l.scores[h] != Some(0) { work := preferOne(work, r, h, l.scores[h] ?? 0, l.name) }
   }
   if l.discovery == Always { return work }
   let raised = { h: l.discovery for h in hosts where rank(l.discovery) > rank(get(resource.discovery, h) ?? Always) }

@@ -12,12 +12,12 @@ use policy/values: word
 fn withLocks(given: Work): Work {
   var work = given
   match work.options.shutdownLock {
-    Some(patience) => {
+    Some(lockLimit) => {
       for r in indices(work.resources) {
         let resource = work.resources[r]
         let single = resource.sort == Primitive and resource.number == None and resource.bundle == None
         if single and not resource.device and resource.connects == None {
-          work := withLock(work, r, patience)
+          work := withLock(work, r, lockLimit)
         }
       }
     }
@@ -28,10 +28,10 @@ fn withLocks(given: Work): Work {
 
 /// Locks a resource to the node of its recorded lock, or to its current node if that is shutting down. A recorded lock is cleared
 /// when `lockLimit` seconds have passed or the resource is active again.
-fn withLock(work: Work, r: int, patience: int): Work {
+fn withLock(work: Work, r: int, lockLimit: int): Work {
   let resource = work.resources[r]
   let since = numberOf(get(resource.meta, "#locked-since")) ?? 0
-  let over = resource.active != [] or patience > 0 and work.cib.now > since + patience
+  let expired = resource.active != [] or lockLimit > 0 and work.cib.now > since + lockLimit
   return match first(
     [
       h
@@ -39,7 +39,7 @@ fn withLock(work: Work, r: int, patience: int): Work {
       where word(work.hosts[h].attributes, "#uname", "") == word(resource.meta, "#locked-to", "")
     ]
   ) {
-    Some(h) => if over then act(work, r, plain(ClearHistory), Some(h), false).work else locked(work, r, h)
+    Some(h) => if expired then act(work, r, plain(ClearHistory), Some(h), false).work else locked(work, r, h)
     None => match first(resource.active) {
       Some(h) where size(resource.active) == 1
         and work.hosts[h].shutdown
@@ -50,11 +50,11 @@ fn withLock(work: Work, r: int, patience: int): Work {
 }
 
 /// Bans a resource from all nodes except the one it is locked to.
-fn locked(given: Work, r: int, there: int): Work {
+fn locked(given: Work, r: int, lockNode: int): Work {
   var work = given
-  work.resources[r].lock := Some(there)
+  work.resources[r].lock := Some(lockNode)
   for h in indices(work.hosts) {
-    if h != there { work := preferOne(work, r, h, -infinity, "shutdown-lock") }
+    if h != lockNode { work := preferOne(work, r, h, -infinity, "shutdown-lock") }
   }
   return work
 }

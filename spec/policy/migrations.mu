@@ -14,9 +14,9 @@ fn hostNamed(
 ): int? = first([h for h in indices(work.hosts) where Some(work.hosts[h].name) == name])
 
 /// Whether `a` happened after `b`: by call ID on the same node, and otherwise by timestamp. A pending operation is the newest.
-fn newer(a: Outcome, b: Outcome, together: bool): bool {
+fn newer(a: Outcome, b: Outcome, sameNode: bool): bool {
   if a.call < 0 and b.call < 0 { return false }
-  if together and a.call >= 0 and b.call >= 0 and a.call != b.call { return a.call > b.call }
+  if sameNode and a.call >= 0 and b.call >= 0 and a.call != b.call { return a.call > b.call }
   if a.call >= 0 and b.call >= 0 { return a.changed ?? -1 > b.changed ?? -1 and b.changed != None }
   return a.call < 0
 }
@@ -53,12 +53,12 @@ fn migrated(given: Work, r: int, h: int, o: Outcome): Work {
   if target == None { return work }
   let t = target ?? 0
   let arrival = first([a for a in recorded(work, r, t) where a.task == "migrate_from" and a.source == o.source])
-  let movedOn = movedAfter(work, r, h, o, h)
-  if arrival != None and movedOn { return work }
+  let newerOnSource = movedAfter(work, r, h, o, h)
+  if arrival != None and newerOnSource { return work }
   let than = arrival ?? o
   let at = if arrival == None then h else t
-  let elsewhere = movedAfter(work, r, t, than, at) or stoppedAfter(work, r, t, than, at)
-  if movedOn and elsewhere { return work }
+  let newerOnTarget = movedAfter(work, r, t, than, at) or stoppedAfter(work, r, t, than, at)
+  if newerOnSource and newerOnTarget { return work }
   match arrival {
     Some(a) where a.status == 0 and a.code == 0 => {
       work.resources[r].role := stopped
@@ -67,19 +67,19 @@ fn migrated(given: Work, r: int, h: int, o: Outcome): Work {
     }
     _ => work.resources[r].role := started
   }
-  let there = not elsewhere and work.hosts[t].online
+  let activeOnTarget = not newerOnTarget and work.hosts[t].online
   let failed = match arrival {
     Some(a) => a.status != -1
     None => false
   }
-  if failed { return if there then runsOn(work, r, t) else lost(work, r) }
+  if failed { return if activeOnTarget then runsOn(work, r, t) else lost(work, r) }
   if work.hosts[t].online and recorded(work, r, t) == [] { return work }
-  if there {
+  if activeOnTarget {
     work := runsOn(work, r, t)
     if work.hosts[h].online { work.resources[r].migration := Some(Migration(source: h, target: t)) }
     return work
   }
-  return if movedOn then work else lost(work, r)
+  return if newerOnSource then work else lost(work, r)
 }
 
 /// Marks a resource as failed and unmigratable, so that it is recovered by a stop and a start.
@@ -95,8 +95,8 @@ fn lost(given: Work, r: int): Work {
 /// and has history for it, none of it newer.
 fn leftOver(given: Work, r: int, h: int, o: Outcome): Work {
   var work = given
-  let target = o.task == "migrate_to"
-  let found = hostNamed(work, if target then o.target else o.source)
+  let onSource = o.task == "migrate_to"
+  let found = hostNamed(work, if onSource then o.target else o.source)
   if found == None { return work }
   let other = found ?? 0
   work.resources[r].role := started
@@ -105,7 +105,7 @@ fn leftOver(given: Work, r: int, h: int, o: Outcome): Work {
     [
       a
       for a in history
-      where a.task == (if target then "migrate_from" else "migrate_to")
+      where a.task == (if onSource then "migrate_from" else "migrate_to")
         and a.source == o.source
         and a.code == 0
         and a.status == 0
@@ -113,11 +113,11 @@ fn leftOver(given: Work, r: int, h: int, o: Outcome): Work {
   )
   let than = matching ?? o
   let at = if matching == None then h else other
-  let since = movedAfter(work, r, other, than, at) or stoppedAfter(work, r, other, than, at)
-  if history != [] and not since {
+  let superseded = movedAfter(work, r, other, than, at) or stoppedAfter(work, r, other, than, at)
+  if history != [] and not superseded {
     return if work.hosts[other].online then runsOn(work, r, other) else work
   }
-  if target and not movedAfter(work, r, h, o, h) {
+  if onSource and not movedAfter(work, r, h, o, h) {
     work.resources[r].dangling := append(work.resources[r].dangling, h)
   }
   return work
@@ -167,12 +167,12 @@ fn tooOften(given: Work, r: int): Work {
   match policy {
     Some(v) where v.text == "stop_only" => work := forbid(work, r, "it runs twice, and multiple-active says to stop")
     Some(v) where v.text == "block" => {
-      let whole = match work.resources[r].parent {
+      let affected = match work.resources[r].parent {
         Some(p) where work.resources[p].sort != Clone
           and word(work.resources[p].meta, "multiple-active", "") == "block" => work.resources[p].members
         _ => [r]
       }
-      for m in whole {
+      for m in affected {
         work.resources[m] := work.resources[m] with { managed: false, blocked: true }
       }
     }

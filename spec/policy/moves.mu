@@ -14,21 +14,22 @@ fn withMoves(given: Work, r: int): Work {
   if work.resources[r].next == unknown {
     work.resources[r].next := if work.resources[r].place == None then stopped else started
   }
-  let now = current(work, r)
+  let currentNode = current(work, r)
   for h in work.resources[r].dangling {
     let made = act(work, r, plain(Stop), Some(h), false)
     work := made.work
     work.actions[made.action].aborts := true
   }
   let resource = work.resources[r]
-  let moves = now != None and resource.place != None and now != resource.place and resource.next >= started
-  var migrates = moves and mayMigrate(work, r, now ?? 0)
+  let moves =
+    currentNode != None and resource.place != None and currentNode != resource.place and resource.next >= started
+  var migrates = moves and mayMigrate(work, r, currentNode ?? 0)
   let clean = [h for h in resource.active where work.hosts[h].online and not work.hosts[h].unclean]
-  let many = if resource.needs == Fencing then size(resource.active) > 1 else size(clean) > 1
+  let multiplyActive = if resource.needs == Fencing then size(resource.active) > 1 else size(clean) > 1
   var restarts = moves
   // With multiple-active=stop_unexpected, the copy on the assigned node keeps running.
   let spared =
-    if many
+    if multiplyActive
       and resource.migration == None
       and resource.next > stopped
       and word(resource.meta, "multiple-active", "") == "stop_unexpected"
@@ -37,7 +38,7 @@ fn withMoves(given: Work, r: int): Work {
   match resource.migration {
     Some(m) where migrates
       and size(resource.active) == 2
-      and now == Some(m.source)
+      and currentNode == Some(m.source)
       and resource.place == Some(m.target) => ignore "the migration goes on"
     Some(_) => {
       restarts := true
@@ -45,7 +46,7 @@ fn withMoves(given: Work, r: int): Work {
       work.resources[r].migration := None
     }
     None => {
-      if many and word(resource.meta, "multiple-active", "") != "block" {
+      if multiplyActive and word(resource.meta, "multiple-active", "") != "block" {
         restarts := restarts or again(resource.meta)
       }
     }
@@ -60,7 +61,7 @@ fn withMoves(given: Work, r: int): Work {
       restarts := restarts or resource.stops
     } else if resource.blocked {
       restarts := true
-    } else if resource.role > started and now != None and resource.place != None {
+    } else if resource.role > started and currentNode != None and resource.place != None {
       let made = act(work, r, plain(Start), resource.place, true)
       work := made.work
       restarts := restarts or not work.actions[made.action].optional
@@ -70,7 +71,7 @@ fn withMoves(given: Work, r: int): Work {
   work := restarted(work, r, restarts, again, spared)
   work := changed(work, r)
   work := withRecurring(work, r)
-  return if migrates then migrate(work, r, now ?? 0) else work
+  return if migrates then migrate(work, r, currentNode ?? 0) else work
 }
 
 /// Whether multiple-active asks for a restart.
@@ -192,24 +193,24 @@ fn promote(given: Work, r: int, optional: bool): Work {
 /// Schedules a live migration: migrate_to (unless it has already run), migrate_from, a stop on the source and a pseudo start.
 fn migrate(given: Work, r: int, from: int): Work {
   let place = given.resources[r].place
-  let begun = given.resources[r].migration != None
+  let partial = given.resources[r].migration != None
   let start = act(given, r, plain(Start), place, true)
   let stop = act(start.work, r, plain(Stop), Some(from), true)
   var work = stop.work
-  if not begun {
-    let leave = act(work, r, plain(MigrateTo), Some(from), true)
-    work := leave.work
-    work.actions[leave.action].migratable := true
-    work.actions[leave.action].needs := work.actions[start.action].needs
+  if not partial {
+    let migrateTo = act(work, r, plain(MigrateTo), Some(from), true)
+    work := migrateTo.work
+    work.actions[migrateTo.action].migratable := true
+    work.actions[migrateTo.action].needs := work.actions[start.action].needs
   }
-  let arrive = act(work, r, plain(MigrateFrom), place, true)
-  work := arrive.work
-  work.actions[arrive.action].migratable := true
+  let migrateFrom = act(work, r, plain(MigrateFrom), place, true)
+  work := migrateFrom.work
+  work.actions[migrateFrom.action].migratable := true
   work.actions[start.action].migratable := true
   work.actions[stop.action].migratable := true
   work.actions[start.action].pseudo := true
-  if begun {
-    work.actions[arrive.action].needs := work.actions[start.action].needs
+  if partial {
+    work.actions[migrateFrom.action].needs := work.actions[start.action].needs
     work := orderTasks(work, r, Monitor, r, MigrateFrom, { After })
   } else {
     work := orderTasks(work, r, Monitor, r, MigrateTo, { After })

@@ -27,8 +27,8 @@ fn over(task: Task): Task = match task {
 }
 
 /// Creates a notification pseudo-action, which is optional if the action `trigger` is.
-fn pseudo(given: Work, r: int, key: Key, of: int): Work {
-  let made = act(given, r, key, None, given.actions[of].optional)
+fn pseudo(given: Work, r: int, key: Key, trigger: int): Work {
+  let made = act(given, r, key, None, given.actions[trigger].optional)
   var work = made.work
   work.actions[made.action].pseudo := true
   work.actions[made.action].runnable := true
@@ -44,22 +44,22 @@ fn announced(given: Work, r: int, task: Task, begin: int?, end: int?): Work {
     Some(a) => {
       work := pseudo(pseudo(work, r, notice(task, "pre"), a), r, notice(task, "confirmed-pre"), a)
       let pre = find(work, r, notice(task, "pre")) ?? a
-      let heard = find(work, r, notice(task, "confirmed-pre")) ?? a
-      work := tie(tie(work, pre, heard, { After }), heard, a, { After })
+      let confirmed = find(work, r, notice(task, "confirmed-pre")) ?? a
+      work := tie(tie(work, pre, confirmed, { After }), confirmed, a, { After })
     }
     None => ignore "nobody can be told before"
   }
   match end {
     Some(a) => {
-      let what = work.actions[a].task
-      work := pseudo(pseudo(work, r, notice(what, "post"), a), r, notice(what, "confirmed-post"), a)
-      let post = find(work, r, notice(what, "post")) ?? a
-      let heard = find(work, r, notice(what, "confirmed-post")) ?? a
-      for one in [post, heard] {
+      let endTask = work.actions[a].task
+      work := pseudo(pseudo(work, r, notice(endTask, "post"), a), r, notice(endTask, "confirmed-post"), a)
+      let post = find(work, r, notice(endTask, "post")) ?? a
+      let confirmed = find(work, r, notice(endTask, "confirmed-post")) ?? a
+      for one in [post, confirmed] {
         work.actions[one].priority := infinity
         work.actions[one].runnable := work.actions[a].runnable
       }
-      work := tie(tie(work, a, post, { Implies }), post, heard, { Implies })
+      work := tie(tie(work, a, post, { Implies }), post, confirmed, { Implies })
       match find(work, r, notice(task, "confirmed-pre")) {
         Some(before) where begin != None => work := tie(work, before, post, { After })
         _ => ignore "there was none before"
@@ -154,8 +154,8 @@ fn asEvent(given: Work, clone: int, event: Task, about: Task, moment: text): Wor
 fn told(given: Work, clone: int, task: Task, begin: Task?, end: Task): Work {
   var work = asEvent(asEvent(given, clone, task, task, "pre"), clone, end, end, "post")
   let all = leaves(work, clone)
-  let some = exists r in all: doing(work, r, task)
-  if some {
+  let anyInstanceActs = exists r in all: doing(work, r, task)
+  if anyInstanceActs {
     for key in [
       notice(task, "pre"),
       notice(task, "confirmed-pre"),
@@ -169,7 +169,7 @@ fn told(given: Work, clone: int, task: Task, begin: Task?, end: Task): Work {
     }
   }
   // Fencing can imply a stop even if no instance has a required stop action.
-  if some or task == Stop {
+  if anyInstanceActs or task == Stop {
     for r in all { work := hears(work, clone, r, task, end) }
   }
   return work
@@ -182,7 +182,7 @@ fn hears(given: Work, clone: int, r: int, task: Task, end: Task): Work {
   let resource = work.resources[r]
   if resource.role != stopped and (task == Stop or task == Demote) {
     let stop = latest(work, r, Stop, None)
-    let lost = match stop {
+    let stopIsImplied = match stop {
       Some(a) => work.actions[a].pseudo
       None => false
     }
@@ -191,7 +191,7 @@ fn hears(given: Work, clone: int, r: int, task: Task, end: Task): Work {
       None => true
     }
     for h in resource.active {
-      if not (lost and (work.hosts[h].unclean or work.hosts[h].renewed)) {
+      if not (stopIsImplied and (work.hosts[h].unclean or work.hosts[h].renewed)) {
         work := hear(work, clone, r, h, task, notice(task, "pre"), notice(task, "confirmed-pre"))
         if task == Demote or stays {
           work := hear(work, clone, r, h, task, notice(end, "post"), notice(end, "confirmed-post"))
@@ -217,33 +217,34 @@ fn blockedByConnection(work: Work, r: int, h: int): bool = match work.hosts[h].c
 
 /// Schedules the notifications of a start or promotion. An instance that is itself starting gets no pre-start notification.
 fn comes(given: Work, clone: int, r: int, h: int, task: Task, end: Task): Work {
-  let here = match latest(given, r, Start, None) {
+  let alreadyStarted = match latest(given, r, Start, None) {
     Some(a) => given.actions[a].optional
     None => true
   }
   if blockedByConnection(given, r, h) { return given }
   let before =
-    if task != Start or here then hear(given, clone, r, h, task, notice(task, "pre"), notice(task, "confirmed-pre"))
+    if task != Start or alreadyStarted
+      then hear(given, clone, r, h, task, notice(task, "pre"), notice(task, "confirmed-pre"))
     else given
   return hear(before, clone, r, h, task, notice(end, "post"), notice(end, "confirmed-post"))
 }
 
 /// Schedules one notify action on `h`, between the pseudo-actions `triggerKey` and `confirmKey`. Recurring monitors wait for the
 /// confirmation of a post notification.
-fn hear(given: Work, clone: int, r: int, h: int, task: Task, said: Key, heard: Key): Work {
-  let a = find(given, clone, said) ?? -1
-  let b = find(given, clone, heard) ?? -1
+fn hear(given: Work, clone: int, r: int, h: int, task: Task, triggerKey: Key, confirmKey: Key): Work {
+  let a = find(given, clone, triggerKey) ?? -1
+  let b = find(given, clone, confirmKey) ?? -1
   if a < 0 or b < 0 or not given.hosts[h].online { return given }
   var work = given
   if work.actions[a].runnable {
-    let made = act(work, r, said with { about: Some(task) }, Some(h), work.actions[a].optional)
+    let made = act(work, r, triggerKey with { about: Some(task) }, Some(h), work.actions[a].optional)
     work := tie(tie(made.work, a, made.action, { After }), made.action, b, { After })
     if work.actions[made.action].occasion == None {
-      work.actions[made.action].occasion := said.about
+      work.actions[made.action].occasion := triggerKey.about
     }
-    if said.moment == "post" { work.actions[made.action].priority := infinity }
+    if triggerKey.moment == "post" { work.actions[made.action].priority := infinity }
   }
-  if said.moment != "post" { return work }
+  if triggerKey.moment != "post" { return work }
   for m in work.acts[r] {
     if work.actions[m].key.interval > 0 and work.actions[m].task != Cancel {
       work := tie(work, b, m, { After })

@@ -50,18 +50,20 @@ fn effective(code: int): int = if code == 190 then ok else if code == 191 then r
 fn read(given: Reading, o: Outcome): Reading {
   if o.status < pending or o.status == 1 or not matters(o.task) { return given }
   let age = ageOf(given, o)
-  let over = age.over and not (isProbe(o) and isSuccess(effective(o.code)))
-  let now = meaning(if age.clears then withoutFailures(given) else given, o, over)
-  if over and masked(given, o) and o.code != o.expected {
-    return if now.reading.work.resources[given.r].role <= stopped then withRole(now.reading, unknown) else now.reading
+  let expired = age.over and not (isProbe(o) and isSuccess(effective(o.code)))
+  let remapped = meaning(if age.clears then withoutFailures(given) else given, o, expired)
+  if expired and masked(given, o) and o.code != o.expected {
+    return
+      if remapped.reading.work.resources[given.r].role <= stopped then withRole(remapped.reading, unknown)
+      else remapped.reading
   }
-  let well = given.work.hosts[given.h].online and not given.work.hosts[given.h].unclean
-  if over and now.code != o.expected and (o.interval == 0 or well) { return now.reading }
-  if masked(given, o) { return withMasked(now.reading, o) }
-  return match now.status {
-    -1 => begun(now.reading, o)
-    0 => succeeded(now.reading, o, now.code)
-    _ => failed(now.reading, o, now.status, now.code)
+  let nodeIsUp = given.work.hosts[given.h].online and not given.work.hosts[given.h].unclean
+  if expired and remapped.code != o.expected and (o.interval == 0 or nodeIsUp) { return remapped.reading }
+  if masked(given, o) { return withMasked(remapped.reading, o) }
+  return match remapped.status {
+    -1 => begun(remapped.reading, o)
+    0 => succeeded(remapped.reading, o, remapped.code)
+    _ => failed(remapped.reading, o, remapped.status, remapped.code)
   }
 }
 
@@ -88,7 +90,7 @@ fn ageOf(given: Reading, o: Outcome): Age {
   if o.status == absent { return Age(over: false, clears: false) }
   let timeout = timeoutOf(given.work, given.r)
   let resource = given.work.resources[given.r]
-  let waits =
+  let awaitsFencing =
     resource.pause > 0
       and given.work.options.fencing
       and o.interval > 0
@@ -96,11 +98,11 @@ fn ageOf(given: Reading, o: Outcome): Age {
         Some(h) => not given.work.hosts[h].fenced
         None => false
       }
-  let old = not waits and timeout > 0 and o.changed != None and given.work.cib.now >= (o.changed ?? 0) + timeout
-  let all = failuresOn(given.work, given.r, given.h).count
-  let left = unexpired(given.work, given.r, given.h, timeout).count
-  let over = old and (all == 0 or left == 0)
-  return Age(over: over, clears: if over then all > 0 or o.latest and resource.pause > 0 else isStale(given, o))
+  let old = not awaitsFencing and timeout > 0 and o.changed != None and given.work.cib.now >= (o.changed ?? 0) + timeout
+  let failCount = failuresOn(given.work, given.r, given.h).count
+  let unexpiredCount = unexpired(given.work, given.r, given.h, timeout).count
+  let over = old and (failCount == 0 or unexpiredCount == 0)
+  return Age(over: over, clears: if over then failCount > 0 or o.latest and resource.pause > 0 else isStale(given, o))
 }
 
 /// Whether the last failure is a start or monitor whose parameters have since changed.
@@ -135,7 +137,7 @@ fn running(
 type Meaning = { reading: Reading, status: int, code: int }
 
 /// Remaps the status of an entry by its exit code, to success or a soft, hard or fatal error. Some codes also set the role.
-fn meaning(given: Reading, o: Outcome, over: bool): Meaning {
+fn meaning(given: Reading, o: Outcome, expired: bool): Meaning {
   if masked(given, o) { return Meaning(reading: given, status: done, code: notRunning) }
   let code = effective(o.code)
   if o.status == 10 or o.status == 11 { return Meaning(reading: given, status: hard, code: code) }
@@ -151,16 +153,16 @@ fn meaning(given: Reading, o: Outcome, over: bool): Meaning {
     return Meaning(reading: atRest(given), status: done, code: code)
   }
   if code == runsPromoted {
-    let seen = if over and code != o.expected then given else withRole(given, promoted)
+    let seen = if expired and code != o.expected then given else withRole(given, promoted)
     return Meaning(reading: seen, status: if isProbe(o) then done else usual, code: code)
   }
   if code == failedPromoted {
-    return Meaning(reading: if over then given else withRole(given, promoted), status: 4, code: code)
+    return Meaning(reading: if expired then given else withRole(given, promoted), status: 4, code: code)
   }
   if code == 6 { return Meaning(reading: given, status: fatal, code: code) }
   if code == 3 and o.interval > 0 { return Meaning(reading: given, status: 3, code: code) }
   if code == 2 or code == 3 or code == 4 or code == notInstalled {
-    return Meaning(reading: if over then given else held(given, o), status: hard, code: code)
+    return Meaning(reading: if expired then given else held(given, o), status: hard, code: code)
   }
   return Meaning(reading: given, status: 4, code: code)
 }
@@ -266,21 +268,21 @@ fn failed(given: Reading, o: Outcome, status: int, code: int): Reading {
   if status == unconnected { return failed(withoutConnection(given), o, 4, code) }
   let remedy = remedyOf(given.work, given.r, o.task, o.interval)
   // A failed stop inside a container counts as done, because the container is restarted.
-  let ends = remedy == "container" and o.task == "stop"
-  if (remedy == "ignore" or ends) and status != absent {
+  let stopsWithContainer = remedy == "container" and o.task == "stop"
+  if (remedy == "ignore" or stopsWithContainer) and status != absent {
     var reading = succeeded(given, o, o.expected)
     reading.work.resources[given.r].ignoresFailures := true
-    if ends and severity(reading.remedy) <= severity("restart") { reading.remedy := remedy }
+    if stopsWithContainer and severity(reading.remedy) <= severity("restart") { reading.remedy := remedy }
     return reading
   }
   var reading = withFailure(given, o, code, remedy)
-  let whom = isAnonymousTop(reading.work, given.r)
+  let banned = isAnonymousTop(reading.work, given.r)
   if status == absent and remedy == "ignore" { reading.remedy := "ban" }
   if status == hard or status == absent {
-    reading.work := prefer(reading.work, whom, Some(given.h), -infinity, "it cannot work there")
+    reading.work := prefer(reading.work, banned, Some(given.h), -infinity, "it cannot work there")
   }
   if status == fatal {
-    reading.work := prefer(reading.work, whom, None, -infinity, "it is configured wrongly")
+    reading.work := prefer(reading.work, banned, None, -infinity, "it is configured wrongly")
   }
   return reading
 }

@@ -7,10 +7,10 @@ use policy/state: Host, Work, available, nextOf, placeOf, roleOf, stopped, unkno
 
 /// Assigns a primitive, or all primitives of a resource, to a node. Unless `forced`, the node must be available (or a guest) and
 /// have a non-negative score. With `stopIfUnassigned`, a resource that gets no node is stopped.
-fn put(given: Work, r: int, host: int?, forced: bool, final: bool): Work {
+fn put(given: Work, r: int, host: int?, forced: bool, stopIfUnassigned: bool): Work {
   var work = given
   if work.resources[r].members != [] {
-    for m in work.resources[r].members { work := put(work, m, host, forced, final) }
+    for m in work.resources[r].members { work := put(work, m, host, forced, stopIfUnassigned) }
     return work
   }
   let fits = match host {
@@ -22,7 +22,7 @@ fn put(given: Work, r: int, host: int?, forced: bool, final: bool): Work {
   work.resources[r].assigned := true
   return match host {
     Some(h) where fits => loaded(work, r, h)
-    _ => if final then ending(work, r) else work
+    _ => if stopIfUnassigned then ending(work, r) else work
   }
 }
 
@@ -31,9 +31,9 @@ fn loaded(given: Work, r: int, h: int): Work {
   var work = given
   work.resources[r].place := Some(h)
   work.hosts[h].load := work.hosts[h].load + 1
-  for what, much in work.resources[r].uses {
-    work.hosts[h].free[what] := match get(work.hosts[h].free, what) {
-      Some(left) => left - much
+  for attribute, amount in work.resources[r].uses {
+    work.hosts[h].free[attribute] := match get(work.hosts[h].free, attribute) {
+      Some(left) => left - amount
       None => 0
     }
   }
@@ -62,8 +62,8 @@ fn taken(given: Work, r: int): Work {
   match work.resources[r].place {
     Some(h) => {
       work.hosts[h].load := work.hosts[h].load - 1
-      for what, much in work.resources[r].uses {
-        work.hosts[h].free[what] := (get(work.hosts[h].free, what) ?? 0) + much
+      for attribute, amount in work.resources[r].uses {
+        work.hosts[h].free[attribute] := (get(work.hosts[h].free, attribute) ?? 0) + amount
       }
     }
     None => ignore "it has none"
@@ -81,7 +81,7 @@ fn anyBlocked(
 ): bool = work.resources[r].blocked or exists m in work.resources[r].members: anyBlocked(work, m)
 
 /// The single node of a resource: its current node if `useCurrent`, and otherwise its assigned node.
-fn wholePlace(work: Work, r: int, now: bool): int? = if now then placeNow(work, r) else placeOf(work, r)
+fn wholePlace(work: Work, r: int, useCurrent: bool): int? = if useCurrent then placeNow(work, r) else placeOf(work, r)
 
 fn placeNow(work: Work, r: int): int? {
   let all = activeOn(work, r)
@@ -96,16 +96,16 @@ fn activeOn(work: Work, r: int): set<int> {
 
 /// The instance of a clone or bundle that shares a node with `r`. If `r` has no single node, its allowed nodes are tried, best
 /// first. `useCurrent` selects current nodes and roles instead of assigned ones.
-fn compatible(work: Work, r: int, clone: int, role: int, now: bool): int? {
+fn compatible(work: Work, r: int, clone: int, role: int, useCurrent: bool): int? {
   // For comparison with a bundle's containers, a bundle node stands for the node that runs its container.
-  let outside = work.resources[clone].sort == Bundle
-  let place = if outside then seat(work, wholePlace(work, r, now)) else wholePlace(work, r, now)
-  if place != None { return instanceAt(work, clone, place ?? 0, role, now) }
+  let isBundle = work.resources[clone].sort == Bundle
+  let place = if isBundle then seat(work, wholePlace(work, r, useCurrent)) else wholePlace(work, r, useCurrent)
+  if place != None { return instanceAt(work, clone, place ?? 0, role, useCurrent) }
   let scores = work.resources[r].scores
   var found: int? = None
   for h in ranked(work, scores) {
     if found == None {
-      found := instanceAt(work, clone, (if outside then seat(work, Some(h)) else None) ?? h, role, now)
+      found := instanceAt(work, clone, (if isBundle then seat(work, Some(h)) else None) ?? h, role, useCurrent)
     }
   }
   return found
@@ -117,14 +117,14 @@ fn instanceAt(
   clone: int,
   h: int,
   role: int,
-  now: bool
+  useCurrent: bool
 ): int? = first(
   [
     i
     for i in instancesIn(work, clone)
-    where (role == unknown or role == (if now then roleOf(work, i) else nextOf(work, i)))
+    where (role == unknown or role == (if useCurrent then roleOf(work, i) else nextOf(work, i)))
       and not anyBlocked(work, i)
-      and wholePlace(work, i, now) == Some(h)
+      and wholePlace(work, i, useCurrent) == Some(h)
   ]
 )
 
@@ -149,9 +149,9 @@ fn crowd(work: Work, h: int): list<int> = match work.options.placement {
 /// Whether `one` has more free capacity than `other`, by a majority of the utilization attributes in which they differ.
 fn roomier(one: Host, other: Host): bool {
   var more = 0
-  for what in keys(one.free) + keys(other.free) {
-    let a = get(one.free, what) ?? 0
-    let b = get(other.free, what) ?? 0
+  for attribute in keys(one.free) + keys(other.free) {
+    let a = get(one.free, attribute) ?? 0
+    let b = get(other.free, attribute) ?? 0
     more := if a > b then more + 1 else if a < b then more - 1 else more
   }
   return more > 0

@@ -57,7 +57,7 @@ fn reasonsOf(work: Work, r: int): list<Reason> {
   for shift in work.shifts {
     match shift {
       OnOne(reason) where reason.resource == r => all := append(all, reason)
-      OnAll(whose, old, scores, because) where whose
+      OnAll(owner, old, scores, because) where owner
         == r => all :=
         all
           + [

@@ -21,12 +21,12 @@ fn withProbes(given: Work): Work {
       work.resources[r].members := [i for i in work.resources[r].members by i]
     }
   }
-  let open = [r for r in work.top where not knownEverywhere(work, r)]
-  let done = { r: settledOn(work, r) for r in open }
+  let unprobed = [r for r in work.top where not knownEverywhere(work, r)]
+  let done = { r: settledOn(work, r) for r in unprobed }
   for h in indices(work.hosts) {
     if not work.hosts[h].online and cutOff(work, h) { work := lost(work, h, CutOff) }
     if work.hosts[h].online and not work.hosts[h].unclean and not spared(work, h) {
-      for r in open {
+      for r in unprobed {
         if h not in done[r] { work := probe(work, r, h) }
       }
     }
@@ -147,8 +147,8 @@ fn known(work: Work, r: int, h: int): bool {
   let resource = work.resources[r]
   let discovery = get(resource.discovery, h) ?? (if work.hosts[h].closed then Never else Always)
   let exclusive = resource.exclusive or work.resources[topOf(work, r)].exclusive
-  let onRing = resource.device or resource.connects != None
-  if onRing and not isOnRing(work.hosts[h]) { return true }
+  let needsClusterNode = resource.device or resource.connects != None
+  if needsClusterNode and not isOnRing(work.hosts[h]) { return true }
   if work.hosts[h].reach == Guest and connectionTo(work, r) != None { return true }
   let inside = resource.container != None and resource.connects == None
   return
@@ -188,11 +188,11 @@ fn probeOne(given: Work, r: int, h: int): Work {
   var work = afterUnfencing(made.work, r, made.action, After)
   if work.actions[made.action].optional { work.actions[made.action].optional := false }
   let top = topOf(work, r)
-  let whole = if work.resources[top].sort == Clone then top else r
+  let toStart = if work.resources[top].sort == Clone then top else r
   let bonds: set<Bond> =
-    if work.actions[made.action].runnable or work.resources[whole].active != [] then { After } else { After, Blocks }
-  work := order(work, Done(made.action), Any(whole, plain(Start)), bonds)
-  if work.resources[whole].active == [] { return work }
-  for a in those(work, whole, plain(Reload), None) { work := tie(work, made.action, a, { After }) }
+    if work.actions[made.action].runnable or work.resources[toStart].active != [] then { After } else { After, Blocks }
+  work := order(work, Done(made.action), Any(toStart, plain(Start)), bonds)
+  if work.resources[toStart].active == [] { return work }
+  for a in those(work, toStart, plain(Reload), None) { work := tie(work, made.action, a, { After }) }
   return work
 }

@@ -31,11 +31,11 @@ fn wish(work: Work, r: int, h: int): int? {
     let all = [wish(work, m, h) for m in resource.members]
     return if no s in all: s != None then None else Some(sum([s ?? 0 for s in all]))
   }
-  let said = [p for p in work.cib.nodes[speaker(work, r, h)].promotions where p.name == resource.name]
-  if said == [] or not counts(work, r, h) { return None }
-  let called = if resource.renamed then resource.alias else resource.number
-  let own = first([p.score for p in said where p.number == called])
-  return if own != None or resource.unique then own else first([p.score for p in said where p.number == None])
+  let candidates = [p for p in work.cib.nodes[speaker(work, r, h)].promotions where p.name == resource.name]
+  if candidates == [] or not counts(work, r, h) { return None }
+  let historyNumber = if resource.renamed then resource.alias else resource.number
+  let own = first([p.score for p in candidates where p.number == historyNumber])
+  return if own != None or resource.unique then own else first([p.score for p in candidates where p.number == None])
 }
 
 /// The node whose attributes hold the promotion score. With container-attribute-target=host, that is the container's node.
@@ -74,13 +74,13 @@ fn siblings(work: Work, r: int): list<int> {
 /// Before assignment, adds positive promotion scores to the instances' node scores, and raises their priorities to match.
 fn withWishes(given: Work, clone: int): Work {
   var work = given
-  let asked = [
+  let nodes = [
     h
     for h in indices(work.hosts)
     where available(work.hosts[h]) and (work.cib.nodes[h].promotions != [] or work.hosts[h].reach == Guest)
   ]
   for i in work.resources[clone].members {
-    for h in asked {
+    for h in nodes {
       let s = if work.resources[i].scores[h] != None then wish(work, i, h) ?? 0 else 0
       if s > 0 { work.resources[i].scores[h] := Some(plus(work.resources[i].scores[h] ?? 0, s)) }
       if s > work.resources[i].priority { work.resources[i].priority := s }
@@ -100,10 +100,10 @@ fn withRoles(given: Work, clone: int): Work {
     let resource = work.resources[i]
     let place = placeOf(work, i)
     work.chosen := append(work.chosen, Chosen(resource: i, host: place, score: resource.promotion))
-    let free = resource.promotion >= 0 and (count < promotions(work, clone) or not work.resources[clone].managed)
+    let eligible = resource.promotion >= 0 and (count < promotions(work, clone) or not work.resources[clone].managed)
     let frozen = resource.role < promoted and not work.options.quorate and work.options.policy == Freeze
     let h = place ?? 0
-    if free and promotable(work, clone, i) and not frozen {
+    if eligible and promotable(work, clone, i) and not frozen {
       work.resources[clone].counts[h] := work.resources[clone].counts[h] + 1
       work := promote(work, i)
       count := count + 1
@@ -208,14 +208,14 @@ fn ranked(given: Work, clone: int): Work {
   for i in followersOf(work, clone) {
     let c = work.colocations[i]
     if c.primaryRole == promoted and influences(work, c, c.primary) {
-      let how = Spread(upwards: false, active: true, gentle: true)
+      let mode = Spread(upwards: false, active: true, gentle: true)
       work.resources[clone].scores := spread(
         work,
         c.dependent,
         work.resources[clone].scores,
         c,
         factor(c.score),
-        how,
+        mode,
         { clone }
       )
     }

@@ -51,14 +51,14 @@ fn wanted(work: Work, r: int, h: int): int {
   var scores: list<int?> = [if other == h then Some(0) else None for other in indices(work.hosts)]
   for i in wishesOf(work, r) {
     let c = work.colocations[i]
-    let how = Spread(upwards: false, active: false, gentle: false)
-    scores := spread(work, c.primary, scores, c, factor(c.score), how, {})
+    let mode = Spread(upwards: false, active: false, gentle: false)
+    scores := spread(work, c.primary, scores, c, factor(c.score), mode, {})
   }
   for i in followersOf(work, r) {
     let c = work.colocations[i]
     if influences(work, c, r) {
-      let how = Spread(upwards: false, active: false, gentle: true)
-      scores := spread(work, c.dependent, scores, c, factor(c.score), how, {})
+      let mode = Spread(upwards: false, active: false, gentle: true)
+      scores := spread(work, c.dependent, scores, c, factor(c.score), mode, {})
     }
   }
   return scores[h] ?? 0
@@ -74,9 +74,9 @@ fn byNeed(given: Work): list<int> {
 /// the resource's primaries.
 fn need(work: Work, r: int, nodes: list<int>): list<int> {
   // A group is represented by its last member, which depends on all the others.
-  let speaker = if work.resources[r].sort == Group then last(work.resources[r].members) ?? r else r
-  var scores = work.resources[speaker].scores
-  for i in if anyLeft(work, scores) then wishesOf(work, speaker) else nothing {
+  let representative = if work.resources[r].sort == Group then last(work.resources[r].members) ?? r else r
+  var scores = work.resources[representative].scores
+  for i in if anyLeft(work, scores) then wishesOf(work, representative) else nothing {
     let c = work.colocations[i]
     scores := spread(
       work,
@@ -85,7 +85,7 @@ fn need(work: Work, r: int, nodes: list<int>): list<int> {
       c,
       factor(c.score),
       Spread(upwards: true, active: true, gentle: false),
-      { r, speaker }
+      { r, representative }
     )
   }
   let here = match current(work, r) {

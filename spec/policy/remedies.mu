@@ -8,7 +8,7 @@ use policy/scores: infinity
 use policy/state: Work, stopped
 
 /// Applies a remedy to resource `r` on node `h`. `isActive` means that history shows it as active there.
-fn remedied(given: Work, r: int, h: int, remedy: text, known: bool): Work {
+fn remedied(given: Work, r: int, h: int, remedy: text, isActive: bool): Work {
   var work = given
   match remedy {
     "demote" => {
@@ -16,8 +16,8 @@ fn remedied(given: Work, r: int, h: int, remedy: text, known: bool): Work {
       work := act(work, r, plain(Demote), Some(h), false).work
     }
     "fence" => work := lost(work, h, FailedThere(r))
-    "reset" => work := disconnected(work, r, h, known)
-    "container" => work := contained(work, r, h, known)
+    "reset" => work := disconnected(work, r, h, isActive)
+    "container" => work := contained(work, r, h, isActive)
     "standby" => work.hosts[h] := work.hosts[h] with { standby: true, failStandby: true }
     "block" => {
       work.resources[r].managed := false
@@ -26,7 +26,7 @@ fn remedied(given: Work, r: int, h: int, remedy: text, known: bool): Work {
     "ban" => work := prefer(work, r, Some(h), -infinity, "it failed there")
     "stop" => work.resources[r].next := stopped
     "restart" => {
-      if known {
+      if isActive {
         work.resources[r].failed := true
         work.resources[r].stops := true
         work := act(work, r, plain(Stop), Some(h), false).work
@@ -39,7 +39,7 @@ fn remedied(given: Work, r: int, h: int, remedy: text, known: bool): Work {
 
 /// Recovers a failed remote connection: the node is fenced and the connection is restarted, or left stopped if it has a
 /// reconnect_interval.
-fn disconnected(given: Work, r: int, h: int, known: bool): Work {
+fn disconnected(given: Work, r: int, h: int, isActive: bool): Work {
   var work = given
   work.resources[r].failed := true
   work.resources[r].stops := true
@@ -49,13 +49,13 @@ fn disconnected(given: Work, r: int, h: int, known: bool): Work {
       and not work.hosts[n].fenced => work := lost(work, n, ConnectionFailed)
     _ => ignore "it is not fenced, or was already"
   }
-  if known { work := act(work, r, plain(Stop), Some(h), false).work }
+  if isActive { work := act(work, r, plain(Stop), Some(h), false).work }
   if work.resources[r].pause > 0 { work.resources[r].next := stopped }
   return work
 }
 
 /// Recovers a resource by restarting its container.
-fn contained(given: Work, r: int, h: int, known: bool): Work {
+fn contained(given: Work, r: int, h: int, isActive: bool): Work {
   var work = given
   work.resources[r].failed := true
   work.resources[r].stops := true
@@ -63,7 +63,7 @@ fn contained(given: Work, r: int, h: int, known: bool): Work {
     Some(c) =>
       if work.resources[r].bundle != None then work with { broken: append(work.broken, c) }
       else act(work, c, plain(Stop), Some(h), false).work
-    None => if known then act(work, r, plain(Stop), Some(h), false).work else work
+    None => if isActive then act(work, r, plain(Stop), Some(h), false).work else work
   }
 }
 

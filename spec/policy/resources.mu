@@ -56,7 +56,7 @@ fn resourceOf(work: Work, e: int, parent: int?, number: int?): Resource {
   let entry = work.cib.resources[e]
   let options = work.options
   let meta = metaOf(work, entry, parent)
-  let within = match parent {
+  let isUnique = match parent {
     Some(p) where work.resources[p].sort != Bundle => work.resources[p].unique
     _ => entry.sort != Clone or unique(work.cib, entry, meta)
   }
@@ -88,7 +88,7 @@ fn resourceOf(work: Work, e: int, parent: int?, number: int?): Resource {
     failed: false,
     stops: false,
     starting: false,
-    unique: within,
+    unique: isUnique,
     notify: truth(meta, "notify", false),
     promotable: promotable,
     migratable: truth(meta, "allow-migrate", remote),
@@ -205,11 +205,11 @@ fn mayDiffer(
   else forall m in entry.members: mayDiffer(cib, cib.resources[m])
 
 /// The effective `requires`. Fence devices and connections (`device`) default to quorum, because they cannot wait for fencing.
-fn needOf(options: Options, asked: text, device: bool): Need {
-  if asked == "nothing" { return Nothing }
-  if asked == "quorum" { return Quorum }
-  if asked == "fencing" { return Fencing }
-  if device or asked == "unfencing" and not options.fencing { return Quorum }
+fn needOf(options: Options, requires: text, device: bool): Need {
+  if requires == "nothing" { return Nothing }
+  if requires == "quorum" { return Quorum }
+  if requires == "fencing" { return Fencing }
+  if device or requires == "unfencing" and not options.fencing { return Quorum }
   if options.fencing { return Fencing }
   return if options.policy == Ignore then Nothing else Quorum
 }

@@ -17,43 +17,46 @@ type Room = { work: Work, host: int? }
 fn withRoom(given: Work, r: int): Room {
   if given.options.placement == ByScore { return Room(work: given, host: None) }
   let scores = given.resources[r].scores
-  let open = [h for h in indices(given.hosts) where available(given.hosts[h]) and scores[h] ?? -1 >= 0]
-  let together = needs(given, chained(given, r, r, {}))
-  let any = exists h in open: enough(given.hosts[h].free, together)
-  let wanted = if any then together else given.resources[r].uses
+  let usable = [h for h in indices(given.hosts) where available(given.hosts[h]) and scores[h] ?? -1 >= 0]
+  let combined = needs(given, chained(given, r, r, {}))
+  let anyFits = exists h in usable: enough(given.hosts[h].free, combined)
+  let wanted = if anyFits then combined else given.resources[r].uses
   var work = given
-  for h in open {
+  for h in usable {
     if not enough(given.hosts[h].free, wanted) {
       work := prefer(work, r, Some(h), -infinity, "there is no room for it")
     }
   }
-  if any { return Room(work: work, host: None) }
-  return Room(work: work, host: first([h for h in open where no o in open: roomier(given.hosts[o], given.hosts[h])]))
+  if anyFits { return Room(work: work, host: None) }
+  return Room(
+    work: work,
+    host: first([h for h in usable where no o in usable: roomier(given.hosts[o], given.hosts[h])])
+  )
 }
 
 fn enough(
   free: map<text, int>,
   wanted: map<text, int>
-): bool = forall what, much in wanted: much <= get(free, what) ?? 0
+): bool = forall attribute, amount in wanted: amount <= get(free, attribute) ?? 0
 
 /// The resources that are linked to `r` by mandatory colocations, transitively. The search began at `origin`.
-fn chained(work: Work, r: int, asked: int, seen: set<int>): set<int> {
+fn chained(work: Work, r: int, origin: int, seen: set<int>): set<int> {
   if r in seen { return seen }
   var all = seen + { r }
   if whole(work, r) {
-    for m in work.resources[r].members { all := chained(work, m, asked, all) }
+    for m in work.resources[r].members { all := chained(work, m, origin, all) }
     return all
   }
   for i in wishesOf(work, r) {
     let c = work.colocations[i]
-    if c.primary != asked and binds(work, c) { all := chained(work, c.primary, asked, all) }
+    if c.primary != origin and binds(work, c) { all := chained(work, c.primary, origin, all) }
   }
   for i in followersOf(work, r) {
     let c = work.colocations[i]
     // A dependent that is not a clone may run with any instance, so it is not counted.
-    let vague = work.resources[r].sort == Clone and work.resources[c.dependent].sort != Clone
-    if c.dependent != asked and not vague and binds(work, c) {
-      all := chained(work, c.dependent, asked, all)
+    let anyInstance = work.resources[r].sort == Clone and work.resources[c.dependent].sort != Clone
+    if c.dependent != origin and not anyInstance and binds(work, c) {
+      all := chained(work, c.dependent, origin, all)
     }
   }
   return all
@@ -89,7 +92,7 @@ fn plusNeeds(work: Work, r: int, all: set<int>, before: map<text, int>): map<tex
   var sum = before
   match resource.sort {
     Primitive => {
-      for what, much in resource.uses { sum[what] := (get(sum, what) ?? 0) + much }
+      for attribute, amount in resource.uses { sum[attribute] := (get(sum, attribute) ?? 0) + amount }
     }
     Group => {
       for m in if whole(work, r) then resource.members else take(resource.members, 1) {

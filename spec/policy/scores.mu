@@ -15,13 +15,13 @@ fn plus(
   else clamped(a + b)
 
 /// The weight with which a colocation of this score passes preferences on.
-fn factor(through: int): float32 = float32(through) / float32(infinity)
+fn factor(score: int): float32 = float32(score) / float32(infinity)
 
 /// Multiplies a score by a weight. If neither is zero, a product that rounds to zero becomes 1 or -1, by the sign of the weight.
-fn share(score: int, of: float32): int {
-  let part = rounded(of * float32(score))
-  if part != 0 or score == 0 or of == 0.0 { return clamped(part) }
-  return if of > 0.0 then 1 else -1
+fn share(score: int, weight: float32): int {
+  let part = rounded(weight * float32(score))
+  if part != 0 or score == 0 or weight == 0.0 { return clamped(part) }
+  return if weight > 0.0 then 1 else -1
 }
 
 /// Sets the scores of all allowed nodes except `nodes` to -INFINITY.

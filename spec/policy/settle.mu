@@ -55,9 +55,9 @@ fn sweep(given: Work, next: int, known: map<int, list<Action>>): Swept {
   for t in reverse(work.before[next]) {
     let tied = work.ties[t]
     let event = shownBy(work, t) ?? -1
-    let still = event >= 0 and work.actions[event].optional and get(calm, event) == Some(work.actions)
-    if still or event >= 0 and isCalm(work, event) {
-      if not still and work.actions[event].optional { calm[event] := work.actions }
+    let cached = event >= 0 and work.actions[event].optional and get(calm, event) == Some(work.actions)
+    if cached or event >= 0 and isCalm(work, event) {
+      if not cached and work.actions[event].optional { calm[event] := work.actions }
       work := byBonds(
         work,
         tied.first,
@@ -151,9 +151,9 @@ fn byTie(given: Work, t: int): Work {
     return given
   }
   var work = given
-  let at = hostOf(work, tied.first)
-  let there = hostOf(work, tied.next)
-  if SameNode in tied.bonds and at != None and there != None and at != there {
+  let firstNode = hostOf(work, tied.first)
+  let nextNode = hostOf(work, tied.next)
+  if SameNode in tied.bonds and firstNode != None and nextNode != None and firstNode != nextNode {
     work.ties[t].bonds := {}
     return work
   }
@@ -177,8 +177,8 @@ fn byTie(given: Work, t: int): Work {
   if isPrimitive(work, first) and isPrimitive(work, tied.next) {
     return byBonds(work, first, tied.next, tied.bonds, raw(work, first), raw(work, tied.next))
   }
-  let firstSeen = flagsFor(work, first, there)
-  let nextSeen = flagsFor(firstSeen.work, tied.next, at)
+  let firstSeen = flagsFor(work, first, nextNode)
+  let nextSeen = flagsFor(firstSeen.work, tied.next, firstNode)
   return byBonds(nextSeen.work, first, tied.next, tied.bonds, firstSeen.flags, nextSeen.flags)
 }
 

@@ -54,7 +54,7 @@ type Options = {
 /// The kind of a node: a cluster node (`Member`), a remote node, or a guest node, which includes bundle nodes.
 type Reach = Member | Remote | Guest
 
-/// Whether a node is a full cluster node, in the corosync membership. Satellites (see hosts.mu) are `Member`s but are not.
+/// Whether a node is a full cluster node, in the corosync membership. A satellite (see hosts.mu) is a `Member` that is not in it.
 fn isOnRing(host: Host): bool = host.reach == Member and "#satellite" not in host.attributes
 
 /// A node and its state.

@@ -147,16 +147,16 @@ fn withoutDeadlocks(given: Work): Work {
 
 /// Whether `a` waits for `other`, directly or transitively.
 fn waitsInTheEnd(work: Work, a: int, other: int): bool {
-  var open = { a }
-  var seen = open
-  while open != {} and other not in seen limit size(work.actions) {
+  var frontier = { a }
+  var seen = frontier
+  while frontier != {} and other not in seen limit size(work.actions) {
     var more: set<int> = {}
-    for b in open {
+    for b in frontier {
       more :=
         more
           + { work.ties[t].first for t in work.before[b] where valid(work, work.ties[t]) and waits(work, work.ties[t]) }
     }
-    open := more - seen
+    frontier := more - seen
     seen := seen + more
   }
   return other in seen

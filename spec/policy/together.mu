@@ -87,17 +87,17 @@ fn beside(work: Work, score: int, h: int, place: int?, c: Pull): int = match pla
 fn promotes(given: Work, r: int, primary: int, c: Pull): Applied {
   let resource = given.resources[r]
   let other = given.resources[primary]
-  let elsewhere =
+  let wrongRole =
     other.place != None and c.primaryRole != unknown and c.primaryRole != given.resources[actor(given, primary)].next
-  if resource.place == None or elsewhere { return Applied(work: given, delta: 0) }
+  if resource.place == None or wrongRole { return Applied(work: given, delta: 0) }
   let there = seat(given, resource.place) ?? -1
-  let together = match seat(given, other.place) {
+  let colocatedHere = match seat(given, other.place) {
     Some(p) =>
       p == there or c.attribute != "#uname" and there >= 0 and like(given.hosts[p], given.hosts[there], c.attribute)
     None => false
   }
   let delta =
-    if together then if c.dependentRole == unpromoted then -c.score else c.score
+    if colocatedHere then if c.dependentRole == unpromoted then -c.score else c.score
     else if c.score >= infinity and c.dependentRole == promoted then -infinity
     else 0
   var work = given

@@ -91,8 +91,8 @@ fn withUnowned(given: Work): Work {
 
 /// Whether these constraints forbid the promotion of a clone. Waiting for an opposite never demotes a promoted instance.
 fn promotionHeld(work: Work, clone: int): bool {
-  let leads = exists r in leavesOf(work, [clone]): work.resources[r].role == promoted
+  let anyPromoted = exists r in leavesOf(work, [clone]): work.resources[r].role == promoted
   return
-    exists t in excludedIn(work.cib) + (if leads then [] else waitingIn(work)):
+    exists t in excludedIn(work.cib) + (if anyPromoted then [] else waitingIn(work)):
       t.role == promoted and topOf(work, clone) in [topOf(work, r) for r in subjectsOf(work, t)]
 }
