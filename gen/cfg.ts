@@ -468,7 +468,7 @@ function onReloadEnded(x: CfgWork, { client, succeeded }: ReloadEnded): void {
   }))
 }
 
-/** spec/cfg.mu:105 */
+/** spec/cfg.mu:102 */
 function onAskShutdown(x: CfgWork, { client, mode, timeout }: AskShutdown): void {
   const { state } = x
   if (x.asked(19, mode === 'Immediate')) {
@@ -480,12 +480,12 @@ function onAskShutdown(x: CfgWork, { client, mode, timeout }: AskShutdown): void
     for (const tracker of asked.items) {
       x.emit(ShutdownProposed$({ kind: 'ShutdownProposed', client: tracker, mode }))
     }
-    x.arm(replies, delay(timeout, '113:7'))
+    x.arm(replies, delay(timeout, '110:7'))
     review(x, ShutdownProposal$({ client, mode, silent: asked, refused: emptySet<number>() }))
   }
 }
 
-/** spec/cfg.mu:118 */
+/** spec/cfg.mu:115 */
 function onTrackShutdowns(x: CfgWork, { client }: TrackShutdowns): void {
   const { state } = x
   if (!x.asked(21, !has(state.trackers, client))) return x.refuse(21) // it tracks already
@@ -508,7 +508,7 @@ function onTrackShutdowns(x: CfgWork, { client }: TrackShutdowns): void {
 
 /**
  * Unlike in corosync, only a tracker's first reply counts: a second one cannot stand in for another tracker's.
- * (spec/cfg.mu:131)
+ * (spec/cfg.mu:128)
  */
 function onReplyToShutdown(x: CfgWork, { client, agrees }: ReplyToShutdown): void {
   const { state } = x
@@ -534,12 +534,12 @@ function onReplyToShutdown(x: CfgWork, { client, agrees }: ReplyToShutdown): voi
   }
 }
 
-/** spec/cfg.mu:142 */
+/** spec/cfg.mu:139 */
 function onUntrackShutdowns(x: CfgWork, { client }: UntrackShutdowns): void {
   untrack(x, client)
 }
 
-/** spec/cfg.mu:143 */
+/** spec/cfg.mu:140 */
 function onCfgClientGone(x: CfgWork, { client }: CfgClientGone): void {
   const { state } = x
   const open = state.proposal
@@ -558,7 +558,7 @@ function onCfgClientGone(x: CfgWork, { client }: CfgClientGone): void {
   untrack(x, client)
 }
 
-/** Silence is a veto. (spec/cfg.mu:161) */
+/** Silence is a veto. (spec/cfg.mu:158) */
 function onReplies(x: CfgWork): void {
   const { state } = x
   const open = state.proposal
@@ -569,7 +569,7 @@ function onReplies(x: CfgWork): void {
   }
 }
 
-/** Who no longer tracks has no objection, whatever it replied. (spec/cfg.mu:152) */
+/** Who no longer tracks has no objection, whatever it replied. (spec/cfg.mu:149) */
 function untrack(x: CfgWork, client: number): void {
   const { state } = x
   state.trackers = x.wrote(0, without(state.trackers, setOf<number>([client])))
@@ -587,7 +587,7 @@ function untrack(x: CfgWork, client: number): void {
   }
 }
 
-/** spec/cfg.mu:168 */
+/** spec/cfg.mu:165 */
 function review(x: CfgWork, open: ShutdownProposal): void {
   const { state } = x
   state.proposal = x.wrote(1, open)
@@ -596,7 +596,7 @@ function review(x: CfgWork, open: ShutdownProposal): void {
   }
 }
 
-/** spec/cfg.mu:173 */
+/** spec/cfg.mu:170 */
 function decide(x: CfgWork, open: ShutdownProposal): void {
   withdraw(x)
   if (x.asked(3, open.mode === 'Regardless' || size(union(open.refused, open.silent)) === 0)) {
@@ -607,14 +607,14 @@ function decide(x: CfgWork, open: ShutdownProposal): void {
   }
 }
 
-/** spec/cfg.mu:183 */
+/** spec/cfg.mu:180 */
 function withdraw(x: CfgWork): void {
   const { state } = x
   state.proposal = x.wrote(4, null)
   x.cancel(replies)
 }
 
-/** The node stops when the ring has delivered this, so the others log why it leaves. (spec/cfg.mu:189) */
+/** The node stops when the ring has delivered this, so the others log why it leaves. (spec/cfg.mu:186) */
 function depart(x: CfgWork, client: number): void {
   const { state } = x
   x.emit(CfgAnswered$({ kind: 'CfgAnswered', client, call: 'ShutdownCall', result: 'CfgOk' }))
@@ -630,13 +630,13 @@ const settings: Settings<CfgConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 153, column: 5, text: 'trackers := trackers - { client }', field: 'trackers' },
-  /* 1 */ { kind: 'assign', file, line: 169, column: 5, text: 'proposal := Some(open)', field: 'proposal' },
-  /* 2 */ { kind: 'if', file, line: 170, column: 8, text: 'open.silent == {}' },
-  /* 3 */ { kind: 'if', file, line: 175, column: 8, text: 'open.mode == Regardless or open.refused + open.silent == {}' },
-  /* 4 */ { kind: 'assign', file, line: 184, column: 5, text: 'proposal := None', field: 'proposal' },
-  /* 5 */ { kind: 'when', file, line: 191, column: 10, text: 'not departing', reason: 'it is announced already' },
-  /* 6 */ { kind: 'assign', file, line: 192, column: 5, text: 'departing := true', field: 'departing' },
+  /* 0 */ { kind: 'assign', file, line: 150, column: 5, text: 'trackers := trackers - { client }', field: 'trackers' },
+  /* 1 */ { kind: 'assign', file, line: 166, column: 5, text: 'proposal := Some(open)', field: 'proposal' },
+  /* 2 */ { kind: 'if', file, line: 167, column: 8, text: 'open.silent == {}' },
+  /* 3 */ { kind: 'if', file, line: 172, column: 8, text: 'open.mode == Regardless or open.refused + open.silent == {}' },
+  /* 4 */ { kind: 'assign', file, line: 181, column: 5, text: 'proposal := None', field: 'proposal' },
+  /* 5 */ { kind: 'when', file, line: 188, column: 10, text: 'not departing', reason: 'it is announced already' },
+  /* 6 */ { kind: 'assign', file, line: 189, column: 5, text: 'departing := true', field: 'departing' },
   /* 7 */ { kind: 'assign', file, line: 58, column: 25, text: 'joined := members', field: 'joined' },
   /* 8 */ { kind: 'if', file, line: 63, column: 12, text: 'peer == self' },
   /* 9 */ { kind: 'assign', file, line: 63, column: 27, text: 'killing := killing - { node }', field: 'killing' },
@@ -649,14 +649,14 @@ const sites: readonly Site[] = [
   /* 16 */ { kind: 'assign', file, line: 84, column: 5, text: 'killing := killing + { node }', field: 'killing' },
   /* 17 */ { kind: 'if', file, line: 89, column: 8, text: 'size(reloaders) < mostReloads' },
   /* 18 */ { kind: 'assign', file, line: 90, column: 7, text: 'reloaders := append(reloaders, client)', field: 'reloaders' },
-  /* 19 */ { kind: 'if', file, line: 106, column: 8, text: 'mode == Immediate' },
-  /* 20 */ { kind: 'if', file, line: 108, column: 15, text: 'proposal != None' },
-  /* 21 */ { kind: 'when', file, line: 119, column: 10, text: 'client not in trackers', reason: 'it tracks already' },
-  /* 22 */ { kind: 'assign', file, line: 120, column: 5, text: 'trackers := trackers + { client }', field: 'trackers' },
-  /* 23 */ { kind: 'where', file, line: 122, column: 24, text: 'open.client != client' },
-  /* 24 */ { kind: 'assign', file, line: 123, column: 9, text: 'proposal := Some(open with { silent: open.silent + { client } })', field: 'proposal' },
-  /* 25 */ { kind: 'where', file, line: 134, column: 24, text: 'client in open.silent' },
-  /* 26 */ { kind: 'where', file, line: 145, column: 24, text: 'open.client == client' },
+  /* 19 */ { kind: 'if', file, line: 103, column: 8, text: 'mode == Immediate' },
+  /* 20 */ { kind: 'if', file, line: 105, column: 15, text: 'proposal != None' },
+  /* 21 */ { kind: 'when', file, line: 116, column: 10, text: 'client not in trackers', reason: 'it tracks already' },
+  /* 22 */ { kind: 'assign', file, line: 117, column: 5, text: 'trackers := trackers + { client }', field: 'trackers' },
+  /* 23 */ { kind: 'where', file, line: 119, column: 24, text: 'open.client != client' },
+  /* 24 */ { kind: 'assign', file, line: 120, column: 9, text: 'proposal := Some(open with { silent: open.silent + { client } })', field: 'proposal' },
+  /* 25 */ { kind: 'where', file, line: 131, column: 24, text: 'client in open.silent' },
+  /* 26 */ { kind: 'where', file, line: 142, column: 24, text: 'open.client == client' },
 ]
 
 const rules: Rules<CfgConfig, CfgState> = {

@@ -29,7 +29,10 @@ import {
   RegularShape,
 } from './types.ts'
 
-/** Nodes that run resources: nodes of corosync with a controller over the ring, and satellites if there are any. */
+/**
+ * The stacks that daemons run to manage resources: corosync's machines with the controller on top, with or without satellites.
+ * `Resources3` and the models derived from it (models/cluster-nodes) have these stacks.
+ */
 
 const file = 'spec/cluster-nodes.mu'
 const { div, int, mod, range, sum } = partialOps(file)
@@ -38,49 +41,52 @@ const GroupMcast$ = maker<Payload>('kind', 'group', 'pid', 'body', 'size')
 const Multicast$ = maker<Multicast>('kind', 'payload')
 const Announced$ = maker<Announced>('kind', 'word', 'from')
 
-/** In bytes. */
+/** The size in bytes beyond which a message is not reassembled. */
 export const largestWord: number = 134217728
 
 /**
- * Nobody is in this group: corosync carries what is said to it in the ring's order, and hands it to none of its clients.
+ * The process group of the controllers' messages. No process joins it, so corosync orders its messages but delivers them to no client.
  */
 export const controllers: string = 'muster-resources-3'
 
-/** The process id of a message is 1 for a whole word, and for a part of one `count * mostParts + index`. */
+/** The process id field of a multicast is 1 for a whole message, and `count * mostParts + index` for a fragment. */
 export const mostParts: number = 10000
 
-/** A word as the body of a message, and back; nothing, where the bytes are none. (spec/cluster-nodes.mu:30) */
+/**
+ * Encodes a controller message. `read` decodes one, and returns an empty list for invalid bytes.
+ * (spec/cluster-nodes.mu:31)
+ */
 export function written(word: CibWord): string {
   return external('cluster-nodes.written', word)
 }
 
-/** spec/cluster-nodes.mu:31 */
+/** spec/cluster-nodes.mu:32 */
 export function read(body2: string): List<CibWord> {
   return external('cluster-nodes.read', body2)
 }
 
-/** spec/cluster-nodes.mu:32 */
+/** spec/cluster-nodes.mu:33 */
 export function sizeOf(body2: string): number {
   return external('cluster-nodes.sizeOf', body2)
 }
 
-/** The bytes from one place up to another, or to the end. (spec/cluster-nodes.mu:34) */
+/** The bytes from offset `from` up to `upTo`, or up to the end if that comes first. (spec/cluster-nodes.mu:35) */
 export function cut(body2: string, from2: number, upTo: number): string {
   return external('cluster-nodes.cut', body2, from2, upTo)
 }
 
-/** spec/cluster-nodes.mu:35 */
+/** spec/cluster-nodes.mu:36 */
 export function joined(parts: List<string>): string {
   return external('cluster-nodes.joined', parts)
 }
 
 export interface ControllerWordsConfig {
-  /** In bytes. */
+  /** The fragment size, in bytes. */
   readonly largestPart: number
 }
 
 export interface ControllerWordsState {
-  /** By sender, the beginning of a word. */
+  /** For each sender, the fragments received so far of its current message. */
   readonly begun: SortedMap<NodeId, List<string>>
   readonly armed: SortedSet<Named>
 }
@@ -120,31 +126,31 @@ function react(name: string): Reaction<ControllerWordsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster-nodes.mu:57 */
+/** spec/cluster-nodes.mu:59 */
 function onAnnounce(x: ControllerWordsWork, { word }: Announce): void {
   const { config } = x
   const body2 = written(word)
-  const count = int(div(int(sizeOf(body2) - 1, '59:18'), config.largestPart, '59:17') + 1, '59:17')
+  const count = int(div(int(sizeOf(body2) - 1, '61:18'), config.largestPart, '61:17') + 1, '61:17')
   if (x.asked(5, count === 1)) {
     say(x, 1, body2)
   } else {
-    for (const i of range(0, int(count - 1, '63:22'), '63:16').items) {
+    for (const i of range(0, int(count - 1, '65:22'), '65:16').items) {
       say(
         x,
-        int(int(count * mostParts, '65:13') + i, '65:13'),
-        cut(body2, int(i * config.largestPart, '65:46'), int(int(i + 1, '65:71') * config.largestPart, '65:70')),
+        int(int(count * mostParts, '67:13') + i, '67:13'),
+        cut(body2, int(i * config.largestPart, '67:46'), int(int(i + 1, '67:71') * config.largestPart, '67:70')),
       )
     }
   }
 }
 
-/** spec/cluster-nodes.mu:76 */
+/** spec/cluster-nodes.mu:75 */
 function onRegular(x: ControllerWordsWork): void {
   const { state } = x
   state.begun = x.wrote(6, emptyMap<NodeId, List<string>>())
 }
 
-/** spec/cluster-nodes.mu:77 */
+/** spec/cluster-nodes.mu:76 */
 function onDeliver(x: ControllerWordsWork, { payload, from: peer }: Deliver): void {
   matched: {
     if (payload.kind === 'GroupMcast') {
@@ -153,7 +159,7 @@ function onDeliver(x: ControllerWordsWork, { payload, from: peer }: Deliver): vo
         if (x.asked(8, pid < mostParts)) {
           hear(x, body2, peer)
         } else {
-          assemble(x, body2, mod(pid, mostParts, '83:24'), div(pid, mostParts, '83:43'), peer)
+          assemble(x, body2, mod(pid, mostParts, '81:24'), div(pid, mostParts, '81:43'), peer)
         }
         break matched
       }
@@ -165,7 +171,7 @@ function onDeliver(x: ControllerWordsWork, { payload, from: peer }: Deliver): vo
   }
 }
 
-/** spec/cluster-nodes.mu:69 */
+/** spec/cluster-nodes.mu:71 */
 function say(x: ControllerWordsWork, pid: number, body2: string): void {
   x.emit(Multicast$({
     kind: 'Multicast',
@@ -173,21 +179,21 @@ function say(x: ControllerWordsWork, pid: number, body2: string): void {
   }))
 }
 
-/** spec/cluster-nodes.mu:88 */
+/** Adds a fragment, and delivers the message after the last one. (spec/cluster-nodes.mu:87) */
 function assemble(x: ControllerWordsWork, body2: string, index: number, count: number, peer: NodeId): void {
   const { state } = x
   const before2 = index === 0 ? List.of<string>() : get(state.begun, peer) ?? List.of<string>()
   state.begun = x.wrote(0, dropKeys(state.begun, setOf<NodeId>([peer])))
   if (!x.asked(1, size(before2) === index && index < count)) return // its beginning was on another ring
-  if (!x.asked(2, sum(before2.items.map(one => sizeOf(one)), '92:10') < largestWord)) return // no CIB is so large
-  if (x.asked(3, int(index + 1, '93:8') < count)) {
+  if (!x.asked(2, sum(before2.items.map(one => sizeOf(one)), '91:10') < largestWord)) return // no CIB is so large
+  if (x.asked(3, int(index + 1, '92:8') < count)) {
     state.begun = x.wrote(4, put(state.begun, peer, append(before2, body2)))
   } else {
     hear(x, joined(append(before2, body2)), peer)
   }
 }
 
-/** spec/cluster-nodes.mu:99 */
+/** spec/cluster-nodes.mu:98 */
 function hear(x: ControllerWordsWork, body2: string, peer: NodeId): void {
   for (const word of read(body2).items) {
     x.emit(Announced$({ kind: 'Announced', word, from: peer }))
@@ -205,15 +211,15 @@ const settings: Settings<ControllerWordsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 90, column: 5, text: 'begun := begun - { peer }', field: 'begun' },
-  /* 1 */ { kind: 'when', file, line: 91, column: 10, text: 'size(before) == index and index < count', reason: 'its beginning was on another ring' },
-  /* 2 */ { kind: 'when', file, line: 92, column: 10, text: 'sum(sizeOf(one) for one in before) < largestWord', reason: 'no CIB is so large' },
-  /* 3 */ { kind: 'if', file, line: 93, column: 8, text: 'index + 1 < count' },
-  /* 4 */ { kind: 'assign', file, line: 94, column: 7, text: 'begun[peer] := append(before, body)', field: 'begun' },
-  /* 5 */ { kind: 'if', file, line: 60, column: 8, text: 'count == 1' },
-  /* 6 */ { kind: 'assign', file, line: 76, column: 16, text: 'begun := {}', field: 'begun' },
-  /* 7 */ { kind: 'where', file, line: 79, column: 45, text: 'group == controllers' },
-  /* 8 */ { kind: 'if', file, line: 80, column: 30, text: 'pid < mostParts' },
+  /* 0 */ { kind: 'assign', file, line: 89, column: 5, text: 'begun := begun - { peer }', field: 'begun' },
+  /* 1 */ { kind: 'when', file, line: 90, column: 10, text: 'size(before) == index and index < count', reason: 'its beginning was on another ring' },
+  /* 2 */ { kind: 'when', file, line: 91, column: 10, text: 'sum(sizeOf(one) for one in before) < largestWord', reason: 'no CIB is so large' },
+  /* 3 */ { kind: 'if', file, line: 92, column: 8, text: 'index + 1 < count' },
+  /* 4 */ { kind: 'assign', file, line: 93, column: 7, text: 'begun[peer] := append(before, body)', field: 'begun' },
+  /* 5 */ { kind: 'if', file, line: 62, column: 8, text: 'count == 1' },
+  /* 6 */ { kind: 'assign', file, line: 75, column: 16, text: 'begun := {}', field: 'begun' },
+  /* 7 */ { kind: 'where', file, line: 78, column: 45, text: 'group == controllers' },
+  /* 8 */ { kind: 'if', file, line: 78, column: 72, text: 'pid < mostParts' },
 ]
 
 const rules: Rules<ControllerWordsConfig, ControllerWordsState> = {
@@ -230,9 +236,10 @@ const rules: Rules<ControllerWordsConfig, ControllerWordsState> = {
 }
 
 /**
- * What controllers say to each other rides on the ring as what process groups say does. A large word, such as a CIB, goes in parts,
- * and has its place in the order at the last. If the ring ends in between it is lost, as any word may be then.
- * (spec/cluster-nodes.mu:48)
+ * Carries the controllers' messages as CPG multicasts. A large message, such as a CIB, is fragmented, and takes the position of its
+ * last fragment in the total order. If the ring ends before that, the message is lost, as any message may be in a membership change.
+ * `WordsInParts` (models/cluster-words) checks that fragments of different messages are never combined (`neverMixed`).
+ * (spec/cluster-nodes.mu:50)
  */
 export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsState, {
   hears: Announce | Regular | Deliver,
@@ -242,7 +249,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: '41f57b3417ccf161e575839ffee2e2eb445ec6772f6e0b8f4249f9190d83847a',
+  hash: '96ddc49f1f2a520678fc8763afd282eca88e7ab5600a7d91e11a694a1b7392fb',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -185,33 +185,70 @@ import { type Regular, RegularShape, type Ring, RingShape, type Transitional, Tr
 import { type QuorumChanged, QuorumChangedShape } from './votequorum.ts'
 
 /**
- * The controller of resources: a cluster that does what its CIB says. `promises` has what it guarantees.
+ * The resource controller. It does the work of pacemaker-controld: it keeps the status section of the CIB, runs the scheduler and
+ * executes the transition graph.
  *
- * Nobody is elected. All members have the same configuration and status at the same point of the ring's order, compute the same
- * transition graph from them, and each does its own part. Status is not stored: on a new ring it is rebuilt from the members' reports.
+ * There is no DC. The controller is a replicated state machine: every input that can change a decision is multicast in the ring's
+ * total order (Totem's agreed order). All members therefore have the same configuration and status at the same point of that order,
+ * and compute the same transition graph. Each member tracks every action of the graph, and executes only its own. Status is not stored
+ * on disk: it is rebuilt from the members' reports on each new ring (a ring is one corosync membership).
  *
- * Beside it in a stack are `cluster/replication` for the configuration and requests, `cluster/leases` for tickets,
- * `cluster/fence-scheduler` and `cluster/fencer`, and `cluster/executor` for this node's operations. Their messages and signals are here.
+ * Messages. Members exchange `CibWord`s: `Announce` multicasts one, and `Announced` delivers it. The controller's main messages are
+ * `Brings` (a member's status report), `Ran` (the result of an operation) and `Fenced` (the result of fencing). This file also
+ * declares the messages and signals shared with the other machines of a node: `cluster/replication` (configuration and requests),
+ * `cluster/leases` (tickets), `cluster/attributes`, `cluster/fence-scheduler`, `cluster/executor` and `cluster/remote-nodes`.
+ *
+ * A normal run:
+ *
+ * 1. A new ring is installed (`Regular`). The controller drops its transition and enters `Waiting`.
+ * 2. Replication gives all members the same configuration (`Synchronized`). Each member multicasts its resource history in `Brings`.
+ * 3. When all reports are delivered, `begin` builds the status from them and enters `Acting`. An absent node is unclean unless a
+ * member knows that it shut down or was fenced.
+ * 4. `plan` runs the scheduler and converts its graph to `Step`s. `advance` fires each step whose predecessors have finished, and the
+ * node that the step names passes it to its executor (`Execute`).
+ * 5. That node multicasts the result (`Ran`). Every member records it, finishes the step and fires its successors.
+ * 6. A failure or any other unplanned change aborts the transition (`stale`). The next one is computed once the actions in flight have
+ * ended.
+ *
+ * Invariants, with their property names and some of the models that check them. `promises` states the guarantees and assumptions.
+ *
+ * - A resource is not active or promoted on more nodes than configured: `once`, in `ClusterRules` and the models derived from it
+ * (models/cluster) and in `PairFaults` (models/cluster-faults). `ClusterUnfenced` shows the violation without fencing.
+ * - Members at the same point of the order have the same replica: `agreed`, in `ClusterRules`.
+ * - No resource is started without quorum: `withQuorum`, in `ClusterPart` and `FrozenProbe`.
+ * - A clean shutdown completes without fencing: `leaves` and `notFenced`, in `ClusterShutdown`.
+ * - Liveness: after the faults end, the resources run again: `recovers`, in `PairFaults` and `ClusterRestartsAll`.
+ *
+ * Vocabulary: a `Node` is a corosync node id, and a *host* is the index of a node in the CIB's node list. An `Own` is one node's
+ * section of the status, a `Job` is a resource operation, and an `Ending` is its result (see `cluster/outcomes`).
  */
 
 const file = 'spec/cluster.mu'
 const { delay, int, itemAt, max, maxOf, min, replaceAt, round, valueAt } = partialOps(file)
 
-/** A point of the order: a ring, and how many events it has had. (spec/cluster.mu:77) */
+/**
+ * A sequence number in the total order: a ring, and the number of events counted on it so far.
+ * (spec/cluster.mu:68)
+ */
 export type Place = Rec & { readonly ring: Ring; readonly index: number }
 
 /**
- * `source` is the CIB as it was written, for whoever runs agents; `hosts` says which node of the ring is which of the CIB.
- * (spec/cluster.mu:80)
+ * A CIB. `source` is its text, from which the runtime takes the agents' parameters. `cib` is the compiled input of the scheduler.
+ * `hosts` maps each node id to its index in `cib.nodes`. (spec/cluster.mu:72)
  */
 export type Cluster = Rec & { readonly source: string; readonly cib: Cib; readonly hosts: SortedMap<NodeId, number> }
 
-/** With its status. (spec/cluster.mu:82) */
+/** A member's copy of the CIB, including status, as of sequence number `place`. (spec/cluster.mu:74) */
 export type Replica = Rec & { readonly place: Place; readonly cluster: Cluster }
 
 /**
- * Without status, as it is stored. `standby` was set by command. `defined`: when the parameters of a resource last changed.
- * `imported`: the revision that was taken from a release which kept no lineage. (spec/cluster.mu:85)
+ * The configuration as it is stored and replicated, without status.
+ *
+ * - `lineage`: its revision, followed by the ancestors of that revision (see `cluster/revisions`).
+ * - `standby`: the standby settings made by `SetStandby`, which override the CIB.
+ * - `defined`: for each resource, the revision at which its parameters last changed.
+ * - `imported`: the revision that was taken over from a release that stored no lineage.
+ * - `edits`: the receipts and history of edits (see `cluster/edits`). (spec/cluster.mu:82)
  */
 export type Configuration = Rec & {
   readonly cluster: Cluster
@@ -222,13 +259,26 @@ export type Configuration = Rec & {
   readonly edits: EditLog
 }
 
-/** spec/cluster.mu:93 */
+/**
+ * A ticket grant. `place` orders it against other grants and revocations. A `leased` grant expires unless it is renewed.
+ * (spec/cluster.mu:91)
+ */
 export type Grant = Rec & { readonly place: Place; readonly standby: boolean; readonly leased: boolean }
 
 /**
- * What a member reports on a new ring. `fresh`: it has not been in a cluster since it started. `departed`: it has shut down but for
- * its exit. `panics`: its cluster has had quorum. `since`: its first ring with others, which tells its incarnations apart.
- * `unprobed`: what it has inherited, until that is probed. (spec/cluster.mu:98)
+ * The status report that each member multicasts on a new ring. The reports replace Pacemaker's join protocol.
+ *
+ * - `quorate`: votequorum on the sender reports quorum.
+ * - `fresh`: the sender has not been part of a running cluster since its daemon started.
+ * - `departed`: the sender has completed its shutdown and only has to exit.
+ * - `since`: the sequence number of the sender's first ring with other nodes, which identifies the incarnation of its daemon.
+ * - `panics`: the sender's cluster has had quorum at some time.
+ * - `now`: the cluster time known to the sender, in seconds.
+ * - `own`: the sender's resource history and fail counts.
+ * - `cleanups`: resources on the sender whose cleanup is still to be done.
+ * - `unprobed`: the outstanding probes for resources that the sender's previous daemon may have left active.
+ * - `absences`, `seen`: for nodes outside the ring, their last known state and the last ring on which they were seen.
+ * (spec/cluster.mu:105)
  */
 export type Report = Rec & {
   readonly quorate: boolean
@@ -244,7 +294,7 @@ export type Report = Rec & {
   readonly seen: SortedMap<NodeId, number>
 }
 
-/** A request to the cluster. (spec/cluster.mu:113) */
+/** A request to the cluster, from an operator or from the daemon itself. (spec/cluster.mu:120) */
 export type Order =
   | Rec & { readonly kind: 'Configure'; readonly cluster: Cluster; readonly changed: SortedSet<string> }
   | Rec & { readonly kind: 'SetStandby'; readonly node: NodeId; readonly on: boolean }
@@ -263,7 +313,10 @@ export type Order =
   | Rec & { readonly kind: 'Retire' }
   | Rec & { readonly kind: 'Barrier' }
 
-/** What members send each other, in the ring's order. (spec/cluster.mu:134) */
+/**
+ * The messages between members, which are multicast in the ring's total order. A `ring` field lets receivers discard a message that
+ * was sent on an earlier ring. (spec/cluster.mu:147)
+ */
 export type CibWord =
   | Rec & { readonly kind: 'HasDigest'; readonly ring: Ring; readonly digest: string }
   | Rec & { readonly kind: 'Offers'; readonly ring: Ring; readonly revision: Revision; readonly served: boolean }
@@ -325,33 +378,34 @@ export type CibWord =
   | Rec & { readonly kind: 'Ticks'; readonly now: number }
   | Rec & { readonly kind: 'Enough' }
 
-/** spec/cluster.mu:178 */
+/** Multicasts a message to all members, including this one. (spec/cluster.mu:223) */
 export type Announce = Rec & { readonly kind: 'Announce'; readonly word: CibWord }
 
-/** spec/cluster.mu:179 */
+/** Delivers a message, in the ring's total order. (spec/cluster.mu:225) */
 export type Announced = Rec & { readonly kind: 'Announced'; readonly word: CibWord; readonly from: NodeId }
 
 /**
- * Run this, and end a recurring operation of the same resource if it is in the way of a stop or a demotion. And back. The task
- * `settle` is a stop of what is stopped already; no other node hears of it. (spec/cluster.mu:185)
+ * Asks the runtime to run an agent. A stop or demotion first ends a running recurring operation of the same resource. The task
+ * `settle` is a repeated stop of a stopped resource (see `cluster/recovery`), and is not reported to other nodes.
+ * (spec/cluster.mu:231)
  */
 export type Run = Rec & { readonly kind: 'Run'; readonly job: Job; readonly notice: Notice | null }
 
-/** spec/cluster.mu:186 */
+/** The result of `Run`. (spec/cluster.mu:233) */
 export type Ended = Rec & { readonly kind: 'Ended'; readonly job: Job; readonly ending: Ending }
 
-/** Before a stop has ended: its agent asks for settling stops. (spec/cluster.mu:188) */
+/** Comes before the `Ended` of a stop whose agent asks for settling stops. (spec/cluster.mu:235) */
 export type Settles = Rec & { readonly kind: 'Settles'; readonly job: Job }
 
 /**
- * At the start: probes for what the last daemon may have left active; with true, under other parameters than the stored CIB has.
- * (spec/cluster.mu:190)
+ * At startup: a probe for each resource that the previous daemon may have left active. The value is true if the resource ran with
+ * other parameters than the stored CIB has. (spec/cluster.mu:238)
  */
 export type Inherited = Rec & { readonly kind: 'Inherited'; readonly probes: SortedMap<Job, boolean> }
 
 /**
- * Which of these differ from the CIB only in parameters that their agents can reload? And the answer.
- * (spec/cluster.mu:192)
+ * Asks which of these instances differ from the CIB only in parameters that their agents can reload.
+ * (spec/cluster.mu:240)
  */
 export type CompareParameters = Rec & {
   readonly kind: 'CompareParameters'
@@ -359,7 +413,7 @@ export type CompareParameters = Rec & {
   readonly instances: SortedSet<Instance>
 }
 
-/** spec/cluster.mu:193 */
+/** The answer to `CompareParameters`. (spec/cluster.mu:242) */
 export type ParametersCompared = Rec & {
   readonly kind: 'ParametersCompared'
   readonly place: Place
@@ -367,77 +421,89 @@ export type ParametersCompared = Rec & {
 }
 
 /**
- * A request, with a number above 0. It is `done` when all members have applied it, and is repeated on each new ring until it is answered
- * or withdrawn. (spec/cluster.mu:196)
+ * Submits a request. The runtime's ids are above 0. The request is sent again on each new ring until it is answered or withdrawn,
+ * unless it is valid for one ring only (`isPerishable` in `cluster/replication`). (spec/cluster.mu:245)
  */
 export type Ask = Rec & { readonly kind: 'Ask'; readonly id: number; readonly order: Order }
 
-/** spec/cluster.mu:197 */
+/** The answer to `Ask`. `done` means that all members have applied the request. (spec/cluster.mu:247) */
 export type Answer = Rec & { readonly kind: 'Answer'; readonly id: number; readonly done: boolean }
 
-/** spec/cluster.mu:198 */
+/** spec/cluster.mu:248 */
 export type Withdraw = Rec & { readonly kind: 'Withdraw'; readonly id: number }
 
-/** Now and then: the time in seconds, so that failures expire. (spec/cluster.mu:200) */
+/** The time in seconds, given periodically so that failures expire. (spec/cluster.mu:250) */
 export type Clock = Rec & { readonly kind: 'Clock'; readonly now: number }
 
 /**
- * This node may exit. Unless it has shut down cleanly, one of the next two comes before.
- * (spec/cluster.mu:202)
+ * The daemon may exit. Unless the shutdown was clean, `ShutdownEscalated` or `FencedAlive` comes first.
+ * (spec/cluster.mu:252)
  */
 export type Released = Rec & { readonly kind: 'Released' }
 
-/** spec/cluster.mu:203 */
+/** A clean shutdown was not possible, and the node leaves regardless. (spec/cluster.mu:254) */
 export type ShutdownEscalated = Rec & { readonly kind: 'ShutdownEscalated' }
 
-/** spec/cluster.mu:204 */
+/** The cluster reports this node as fenced, although it still runs. (spec/cluster.mu:256) */
 export type FencedAlive = Rec & { readonly kind: 'FencedAlive' }
 
-/** After a revocation or standby: nothing in this site is active that needs the ticket. (spec/cluster.mu:206) */
+/**
+ * After a ticket was revoked or put on standby: no resource that depends on it is active in this site any more.
+ * (spec/cluster.mu:258)
+ */
 export type TicketStopped = Rec & { readonly kind: 'TicketStopped'; readonly ticket: string }
 
-/**
- * With replication. `Synchronized`: all members of a new ring have this configuration. `Serving`: and the same status.
- * (spec/cluster.mu:211)
- */
+/** To replication, at startup: the CIB to use if none is stored. (spec/cluster.mu:263) */
 export type FirstCib = Rec & { readonly kind: 'FirstCib'; readonly cluster: Cluster }
 
-/** spec/cluster.mu:212 */
+/** From replication, at startup: the stored CIB. (spec/cluster.mu:265) */
 export type Loaded = Rec & { readonly kind: 'Loaded'; readonly cluster: Cluster }
 
-/** spec/cluster.mu:213 */
+/**
+ * From replication: all members of the new ring have this configuration. `changed` lists the resources whose parameters differ from
+ * this node's previous configuration. (spec/cluster.mu:268)
+ */
 export type Synchronized = Rec & {
   readonly kind: 'Synchronized'
   readonly cluster: Cluster
   readonly changed: SortedSet<string>
 }
 
-/** spec/cluster.mu:214 */
+/**
+ * From the controller: all members also have the same status, so requests can be applied. It is repeated when quorum changes.
+ * (spec/cluster.mu:270)
+ */
 export type Serving = Rec & { readonly kind: 'Serving'; readonly quorate: boolean }
 
-/** spec/cluster.mu:215 */
+/** From replication: the configuration has changed on the current ring. (spec/cluster.mu:272) */
 export type Reconfigured = Rec & {
   readonly kind: 'Reconfigured'
   readonly cluster: Cluster
   readonly changed: SortedSet<string>
 }
 
-/** spec/cluster.mu:216 */
+/** From replication: apply a request that does not change the configuration. (spec/cluster.mu:274) */
 export type Obey = Rec & { readonly kind: 'Obey'; readonly order: Order; readonly from: NodeId }
 
-/** From the leases: what is granted; with true, on standby. (spec/cluster.mu:218) */
+/** From the leases: the granted tickets. The value is true for a ticket on standby. (spec/cluster.mu:276) */
 export type TicketsAre = Rec & { readonly kind: 'TicketsAre'; readonly tickets: SortedMap<string, boolean> }
 
-/** From the attributes: what the scheduler is to see, by node and name. (spec/cluster.mu:220) */
+/**
+ * From the attributes: the transient attributes that the scheduler sees, by node and name.
+ * (spec/cluster.mu:278)
+ */
 export type AttributesAre = Rec & {
   readonly kind: 'AttributesAre'
   readonly written: SortedMap<NodeId, SortedMap<string, AttributeValue>>
 }
 
-/** To the fence scheduler: all fencing that the transition waits for. (spec/cluster.mu:222) */
+/**
+ * To the fence scheduler: all fencing that the transition waits for. It replaces the previous set.
+ * (spec/cluster.mu:280)
+ */
 export type FencingNeeded = Rec & { readonly kind: 'FencingNeeded'; readonly requests: SortedMap<NodeId, Request> }
 
-/** spec/cluster.mu:223 */
+/** To the fence scheduler: an operator on node `origin` has asked to fence `node`. (spec/cluster.mu:282) */
 export type FencingOrdered = Rec & {
   readonly kind: 'FencingOrdered'
   readonly node: NodeId
@@ -446,14 +512,14 @@ export type FencingOrdered = Rec & {
 }
 
 /**
- * To the watchdog: this node has shut down but for its exit. `vacant`: it leaves nothing running.
- * (spec/cluster.mu:225)
+ * To the watchdog: this node has completed its shutdown and only has to exit. `vacant`: it leaves no resource active.
+ * (spec/cluster.mu:284)
  */
 export type Departing = Rec & { readonly kind: 'Departing'; readonly vacant: boolean }
 
 /**
- * With the executor. `host` is this node in the transition, `action` one of its actions, or -1 for a probe of the controller's own. `cluster` is what it was computed
- * from: another configuration may follow in the same step. (spec/cluster.mu:228)
+ * To the executor: a new transition. `host` is this node's index in it, or -1 if the CIB lacks this node. `cluster` is the CIB that it
+ * was computed from, since the configuration may change again in the same step. (spec/cluster.mu:287)
  */
 export type Planned = Rec & {
   readonly kind: 'Planned'
@@ -462,21 +528,25 @@ export type Planned = Rec & {
   readonly cluster: Cluster
 }
 
-/** spec/cluster.mu:229 */
+/**
+ * To the executor: run an operation. `action` is its index in the transition, or -1 for a probe that the controller added.
+ * (spec/cluster.mu:289)
+ */
 export type Execute = Rec & { readonly kind: 'Execute'; readonly job: Job; readonly action: number }
 
-/** spec/cluster.mu:230 */
+/** spec/cluster.mu:290 */
 export type CancelRecurring = Rec & { readonly kind: 'CancelRecurring'; readonly job: Job }
 
-/** spec/cluster.mu:231 */
+/** From the executor: the result of an operation. (spec/cluster.mu:292) */
 export type Finished = Rec & { readonly kind: 'Finished'; readonly job: Job; readonly ending: Ending }
 
-/** spec/cluster.mu:232 */
+/** To the executor: emit `Released` once the running agents have ended. (spec/cluster.mu:294) */
 export type Drain = Rec & { readonly kind: 'Drain' }
 
 /**
- * To `cluster/remote-nodes`. `Expecting`: the satellites of the CIB, and those of them that may run something; no transition is computed
- * from then on, nor after one is found or lost, until `Proceed`. (spec/cluster.mu:235)
+ * To `cluster/remote-nodes`: the satellites of the CIB, and those that may have active resources (`unclean`). `acting`: this partition
+ * may fence. `wait`: the grace period. `redefined`: resource parameters have changed. After this signal, and after `RemoteFound` or
+ * `RemoteLost`, no transition is computed until `Proceed`. (spec/cluster.mu:298)
  */
 export type Expecting = Rec & {
   readonly kind: 'Expecting'
@@ -487,25 +557,28 @@ export type Expecting = Rec & {
   readonly redefined: boolean
 }
 
-/** spec/cluster.mu:236 */
+/** To `cluster/remote-nodes`: a command for a satellite, which its parent forwards. (spec/cluster.mu:300) */
 export type Directed = Rec & { readonly kind: 'Directed'; readonly node: NodeId; readonly directive: Directive }
 
 /**
- * These have been probed, and have stopped what the configuration does not allow on them.
- * (spec/cluster.mu:238)
+ * To `cluster/remote-nodes`: these satellites have been probed, and have stopped every resource that is not allowed on them.
+ * (spec/cluster.mu:302)
  */
 export type RemotesSettled = Rec & { readonly kind: 'RemotesSettled'; readonly nodes: SortedSet<NodeId> }
 
-/** And back. (spec/cluster.mu:240) */
+/**
+ * From `cluster/remote-nodes`, like the rest below: every member of the ring runs a release that supports satellites in the CIB.
+ * (spec/cluster.mu:304)
+ */
 export type AllKnowSatellites = Rec & { readonly kind: 'AllKnowSatellites' }
 
-/** spec/cluster.mu:241 */
+/** A satellite has reported its whole state. (spec/cluster.mu:306) */
 export type RemoteFound = Rec & { readonly kind: 'RemoteFound'; readonly node: NodeId; readonly own: Own }
 
-/** spec/cluster.mu:242 */
+/** A satellite's session has ended, so its state is no longer known. (spec/cluster.mu:308) */
 export type RemoteLost = Rec & { readonly kind: 'RemoteLost'; readonly node: NodeId }
 
-/** spec/cluster.mu:243 */
+/** The result of an operation on a satellite. (spec/cluster.mu:310) */
 export type RemoteRan = Rec & {
   readonly kind: 'RemoteRan'
   readonly node: NodeId
@@ -513,13 +586,19 @@ export type RemoteRan = Rec & {
   readonly ending: Ending
 }
 
-/** spec/cluster.mu:244 */
+/** A satellite wants to shut down. (spec/cluster.mu:312) */
 export type RemoteRetires = Rec & { readonly kind: 'RemoteRetires'; readonly node: NodeId }
 
-/** spec/cluster.mu:245 */
+/**
+ * These satellites may start resources on this ring, which must be stored in `seen` first.
+ * (spec/cluster.mu:314)
+ */
 export type RemotesSeen = Rec & { readonly kind: 'RemotesSeen'; readonly nodes: SortedSet<NodeId> }
 
-/** `without`: satellites that are in their grace period. What depends on them waits. (spec/cluster.mu:247) */
+/**
+ * Transitions may be computed again. `without` lists the satellites in their grace period: actions that depend on them wait.
+ * (spec/cluster.mu:316)
+ */
 export type Proceed = Rec & { readonly kind: 'Proceed'; readonly without: SortedSet<NodeId> }
 
 export const PlaceShape: RecordShape = {
@@ -1132,34 +1211,36 @@ const Barrier$ = maker<Order>('kind')
 const Ask$ = maker<Ask>('kind', 'id', 'order')
 const Request$ = maker<Request>('name', 'action', 'timeout', 'delay', 'barred', 'succeeded')
 
-/** The number of the request by which a node makes sure that all know of its clean shutdown. */
+/**
+ * The id of the `Barrier` by which a node that shuts down confirms that all members have recorded its clean shutdown.
+ */
 export const farewell: number = 0
 
-/** spec/cluster.mu:249 */
+/** spec/cluster.mu:318 */
 export function satellitesOf(cluster: Cluster): SortedSet<NodeId> {
   return setOf<NodeId>(
-    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '249:96'))).map(([n, h]) => n),
+    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '318:96'))).map(([n, h]) => n),
   )
 }
 
-/** spec/cluster.mu:250 */
+/** spec/cluster.mu:319 */
 export function ringNodesOf(cluster: Cluster): SortedSet<NodeId> {
   return without(keysOf(cluster.hosts), satellitesOf(cluster))
 }
 
-/** spec/cluster.mu:252 */
+/** The order of sequence numbers: by ring id, then by index. (spec/cluster.mu:322) */
 export function earlier(one: Place, other: Place): boolean {
   return one.ring.seq !== other.ring.seq
     ? one.ring.seq < other.ring.seq
     : one.ring.rep !== other.ring.rep ? one.ring.rep < other.ring.rep : one.index < other.index
 }
 
-/** spec/cluster.mu:260 */
+/** A boolean as the value of an attribute. (spec/cluster.mu:328) */
 export function flag(on: boolean): Value {
   return Value$({ text: on ? 'true' : 'false', truth: on, score: null, ms: null, number: null, thousandths: null })
 }
 
-/** With the transient attributes of its nodes. (spec/cluster.mu:272) */
+/** Adds the transient attributes to the nodes of a CIB. (spec/cluster.mu:332) */
 export function attributed(given2: Cluster, written: SortedMap<NodeId, SortedMap<string, AttributeValue>>): Cluster {
   let cluster: Cluster = given2
   for (const [n, h] of pairs(keepKeys(given2.hosts, keysOf(written)))) {
@@ -1168,8 +1249,8 @@ export function attributed(given2: Cluster, written: SortedMap<NodeId, SortedMap
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          withAttributes(itemAt(given2.cib.nodes, h, '275:44'), valueAt(written, n, '275:64')),
-          '275:5',
+          withAttributes(itemAt(given2.cib.nodes, h, '335:44'), valueAt(written, n, '335:64')),
+          '335:5',
         ),
       }),
     })
@@ -1180,75 +1261,104 @@ export function attributed(given2: Cluster, written: SortedMap<NodeId, SortedMap
 export type ControllerPhase = 'Waiting' | 'Acting'
 
 export interface ControllerConfig {
-  /** What the cluster begins with, where no member has been in one before. */
+  /** The CIB with which the cluster starts if no member has a stored one. */
   readonly initial: Cluster
-  /** How long a cluster that starts waits for nodes that nobody has seen yet, before it fences them. */
+  /** How long a starting cluster waits for nodes that have not been seen yet, before startup fencing. */
   readonly joining: number
-  /** How long a node that runs nothing waits for a ring to take its shutdown. */
+  /** How long a node without active resources waits for the ring to accept its shutdown request. */
   readonly parting: number
-  /** The host answers `CompareParameters`. Otherwise every change of parameters is a restart. */
+  /** Whether the runtime answers `CompareParameters`. If not, every change of parameters causes a restart. */
   readonly reloads: boolean
   /**
-   * How many probes and starts a node has at a time; the same on all members. An aborted transition waits for no more than these.
+   * The limit on probes and starts in flight per node, which must be equal on all members. It bounds how many of them an aborted
+   * transition has to wait for.
    */
   readonly window: number
 }
 
 export interface ControllerState {
   readonly phase: ControllerPhase
-  /** By node, the last ring on which it may have started something. */
-  readonly seen: SortedMap<NodeId, number>
-  readonly replica: Replica
-  /** By node, the ring as of which the replica knows it. */
-  readonly asOf: SortedMap<NodeId, number>
-  readonly ring: Ring
-  readonly members: SortedSet<NodeId>
-  readonly quorate: boolean
-  readonly fresh: boolean
-  readonly since: number
-  readonly own: Own
-  readonly inherited: SortedMap<Job, boolean>
-  readonly reports: SortedMap<NodeId, Report>
-  /** Nodes that this one has fenced, until all members know. */
-  readonly fenced: SortedSet<NodeId>
-  readonly released: boolean
-  /** By node, resources to be probed again by the next transition. */
-  readonly cleanups: SortedMap<NodeId, SortedSet<string>>
-  readonly attributes: SortedMap<NodeId, SortedMap<string, AttributeValue>>
-  /** See `cluster/migration`; and what the members bring of it to a new ring. */
-  readonly doubted: SortedSet<string>
-  readonly doubts: SortedSet<string>
-  readonly steps: SortedMap<number, Step>
-  readonly index: StepIndex
-  /** Steps that may have become unblocked. */
-  readonly due: SortedSet<number>
-  /** By host, unblocked steps that wait for its window. */
-  readonly backlog: SortedMap<number, List<number>>
-  /** The transition is aborted: something happened that the steps do not know of. */
-  readonly stale: boolean
-  /** Steps that are taken even then. */
-  readonly lasting: SortedSet<number>
-  readonly routes: SortedMap<number, Route>
-  /** A migration may yet arrive from a node that this partition cannot fence. */
-  readonly exposed: boolean
-  /** When members were asked to compare parameters, and their answers. */
-  readonly comparing: SortedMap<NodeId, Place>
-  readonly reloadable: SortedMap<NodeId, SortedSet<Instance>>
-  /** The steps are only the urgent ones. */
-  readonly partial: boolean
-  /** The cluster is starting, and waits for its nodes. */
-  readonly waits: boolean
-  /** Of the transition: `priority-fencing-delay` in seconds by host, and the devices that this node may not call. */
-  readonly delays: SortedMap<number, number>
-  readonly barred: SortedSet<string>
-  readonly fencing: SortedMap<NodeId, Request>
-  /** Tickets that were revoked or put on standby: whether what needs them has stopped. */
-  readonly vacant: SortedMap<string, boolean>
   /**
-   * By host, the satellites. `held`: the state of some is not known yet. `unheard`: transitions go on without these.
+   * For each node, the sequence number of the last ring on which it may have started a resource (see `cluster/peers`).
    */
+  readonly seen: SortedMap<NodeId, number>
+  /** This member's copy of the CIB with status. In `Acting` it is the same on all members at the same `place`. */
+  readonly replica: Replica
+  /** For each node, the sequence number of the ring from which the replica's information about it dates. */
+  readonly asOf: SortedMap<NodeId, number>
+  /** The current ring. */
+  readonly ring: Ring
+  /** Its members; empty during a transitional configuration. */
+  readonly members: SortedSet<NodeId>
+  /**
+   * The local votequorum's verdict. Decisions use `quorum()` instead, which changes at the same point on all members.
+   */
+  readonly quorate: boolean
+  /** This daemon has not yet been part of a cluster that has finished waiting for its nodes. */
+  readonly fresh: boolean
+  /** The sequence number of this daemon's first ring with other nodes, or 0. It identifies the incarnation. */
+  readonly since: number
+  /**
+   * This node's resource history. It records results at once, before their delivery, and is the source of the next report.
+   */
+  readonly own: Own
+  /** The probes from `Inherited` whose resources have had no operation yet. */
+  readonly inherited: SortedMap<Job, boolean>
+  /** The members' reports on this ring. After `begin` only the fields that are still needed remain (see `spent`). */
+  readonly reports: SortedMap<NodeId, Report>
+  /** Nodes that this node has fenced, until the result is delivered or included in a report. */
+  readonly fenced: SortedSet<NodeId>
+  /** The transition has completed this node's shutdown. */
+  readonly released: boolean
+  /** For each node, the resources whose history the next complete transition erases and probes again. */
+  readonly cleanups: SortedMap<NodeId, SortedSet<string>>
+  /** The latest transient attributes from `AttributesAre`. */
+  readonly attributes: SortedMap<NodeId, SortedMap<string, AttributeValue>>
+  /**
+   * Resources that a live migration may have left active on a node whose history does not show it (see `cluster/migration`).
+   */
+  readonly doubted: SortedSet<string>
+  /** The union of the `InDoubt` messages on a new ring, which becomes `doubted` in `begin`. */
+  readonly doubts: SortedSet<string>
+  /** The unfinished steps of the current transition, by id. */
+  readonly steps: SortedMap<number, Step>
+  /** An index of `steps`. `index.flying` holds the operations in flight. */
+  readonly index: StepIndex
+  /** Steps that may have become unblocked since `takeReady` last ran. */
+  readonly due: SortedSet<number>
+  /** For each host, the unblocked steps that wait for a free slot in its `window`. */
+  readonly backlog: SortedMap<number, List<number>>
+  /** The transition is aborted, or none has been computed yet. */
+  readonly stale: boolean
+  /** Steps that are executed even after an abort: notifications, and the second half of a live migration. */
+  readonly lasting: SortedSet<number>
+  /** The source and target of each migration step. */
+  readonly routes: SortedMap<number, Route>
+  /** A migration may still arrive from an unclean node that this transition does not fence. */
+  readonly exposed: boolean
+  /** Members whose `CanReload` is outstanding, with the sequence number at which they were asked. */
+  readonly comparing: SortedMap<NodeId, Place>
+  /** The answers: for each member, the instances that can reload instead of restarting. */
+  readonly reloadable: SortedMap<NodeId, SortedSet<Instance>>
+  /**
+   * Another transition must follow this one, for example because it has only the urgent steps after the loss of a ticket.
+   */
+  readonly partial: boolean
+  /** The cluster is starting, and computes no transition until all nodes have joined or `Enough` is delivered. */
+  readonly waits: boolean
+  /** The transition's `priority-fencing-delay` for each host, in seconds. */
+  readonly delays: SortedMap<number, number>
+  /** The fence devices that this node may not use, according to the transition. */
+  readonly barred: SortedSet<string>
+  /** The requests last passed to the fence scheduler, by target. */
+  readonly fencing: SortedMap<NodeId, Request>
+  /** For each ticket that was revoked or put on standby, whether its dependent resources have stopped. */
+  readonly vacant: SortedMap<string, boolean>
+  /** The node id of each host that is a satellite. */
   readonly remotes: SortedMap<number, NodeId>
+  /** Transitions are suspended until `Proceed`, because the state of some satellites is not settled. */
   readonly held: boolean
+  /** Satellites in their grace period, without which transitions continue. */
   readonly unheard: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
 }
@@ -1257,8 +1367,10 @@ type ControllerGiven = Given<ControllerConfig>
 type ControllerReading = Reading<ControllerConfig, ControllerState>
 type ControllerWork = Work<ControllerConfig, ControllerState>
 
+/** The startup timeout. */
 const enough: Named = enough$({ kind: 'enough' })
 
+/** The shutdown timeout, like Pacemaker's `shutdown-escalation`. */
 const escalation: Named = escalation$({ kind: 'escalation' })
 
 /** The state before `start`. */
@@ -1498,32 +1610,35 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster.mu:366 */
+/** spec/cluster.mu:455 */
 function onStart(x: ControllerWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-/** spec/cluster.mu:367 */
+/** spec/cluster.mu:456 */
 function onInherited(x: ControllerWork, { probes }: Inherited): void {
   const { state } = x
   state.inherited = x.wrote(165, probes)
 }
 
-/** spec/cluster.mu:368 */
+/** spec/cluster.mu:457 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
   state.replica = x.wrote(166, alter(state.replica, { cluster }))
 }
 
-/** What is delivered from here on may have gaps. (spec/cluster.mu:373) */
+/**
+ * In a transitional configuration members may deliver different messages, so the replica must not be advanced any further.
+ * (spec/cluster.mu:462)
+ */
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
   state.members = x.wrote(167, emptySet<NodeId>())
 }
 
-/** spec/cluster.mu:377 */
+/** spec/cluster.mu:466 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
@@ -1531,7 +1646,10 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
   state.members = x.wrote(169, all)
 }
 
-/** spec/cluster.mu:389 */
+/**
+ * Any migratable resource may have been migrating when the last ring ended. If the CIB has satellites, the report waits for
+ * `AllKnowSatellites`. (spec/cluster.mu:480)
+ */
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
@@ -1544,12 +1662,12 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
   }
 }
 
-/** spec/cluster.mu:394 */
+/** spec/cluster.mu:485 */
 function onAllKnowSatellites(x: ControllerWork): void {
   bring(x)
 }
 
-/** spec/cluster.mu:440 */
+/** spec/cluster.mu:533 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
   if (!x.asked(172, now !== state.quorate)) return x.refuse(172) // it is as it was
@@ -1559,7 +1677,10 @@ function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): vo
   }
 }
 
-/** spec/cluster.mu:446 */
+/**
+ * Collects the reports. An event that a member sends after its report, but before the last report arrives, is added to that report.
+ * (spec/cluster.mu:540)
+ */
 function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
@@ -1588,7 +1709,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
       if (x.asked(181, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
           182,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '454:53'), { quorate: now })),
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '548:53'), { quorate: now })),
         )
         break matched
       }
@@ -1601,8 +1722,8 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '455:55'), {
-              own: after(x, valueAt(state.reports, from2, '455:82').own, job, ending),
+            alter(valueAt(state.reports, from2, '549:55'), {
+              own: after(x, valueAt(state.reports, from2, '549:82').own, job, ending),
             }),
           ),
         )
@@ -1617,12 +1738,12 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '457:9'), {
+            alter(valueAt(state.reports, from2, '551:9'), {
               absences: put(
-                valueAt(state.reports, from2, '457:9').absences,
+                valueAt(state.reports, from2, '551:9').absences,
                 node,
                 Absence$({
-                  seq: get(valueAt(state.reports, from2, '457:58').seen, node) ?? 0,
+                  seq: get(valueAt(state.reports, from2, '551:58').seen, node) ?? 0,
                   clean: true,
                   active: List.of<History>(),
                 }),
@@ -1648,7 +1769,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word, from: from2 }: Announce
   }
 }
 
-/** spec/cluster.mu:520 */
+/** spec/cluster.mu:615 */
 function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced): void {
   const { state } = x
   matched: {
@@ -1681,7 +1802,7 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
       if (x.asked(191, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
           192,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '527:9'), { quorate: now })),
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '622:9'), { quorate: now })),
         )
         recount(x)
         break matched
@@ -1721,27 +1842,27 @@ function onAnnouncedInActing(x: ControllerWork, { word, from: from2 }: Announced
   go(x)
 }
 
-/** spec/cluster.mu:622 */
+/** spec/cluster.mu:725 */
 function onEnough(x: ControllerWork): void {
   const { self, state } = x
-  if (!x.asked(201, self === min(state.members, '623:18'))) return x.refuse(201) // the first member says it
+  if (!x.asked(201, self === min(state.members, '726:18'))) return x.refuse(201) // the first member says it
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
-/** spec/cluster.mu:628 */
+/** spec/cluster.mu:731 */
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // the first member says it
-  if (!x.asked(202, size(state.members) !== 0 && self === min(state.members, '629:36'))) return x.refuse(202)
+  if (!x.asked(202, size(state.members) !== 0 && self === min(state.members, '732:36'))) return x.refuse(202)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster.mu:632 */
+/** spec/cluster.mu:735 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
 
-/** spec/cluster.mu:636 */
+/** spec/cluster.mu:739 */
 function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   const { state } = x
   matched: {
@@ -1793,7 +1914,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   }
 }
 
-/** spec/cluster.mu:700 */
+/** spec/cluster.mu:807 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
   if (x.asked(206, !same(tickets, state.replica.cluster.cib.tickets))) {
@@ -1810,7 +1931,7 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   }
 }
 
-/** spec/cluster.mu:706 */
+/** spec/cluster.mu:813 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
   if (!x.asked(210, !same(written, state.attributes))) return x.refuse(210) // nothing has changed
@@ -1821,19 +1942,19 @@ function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   }
 }
 
-/** spec/cluster.mu:713 */
+/** spec/cluster.mu:820 */
 function onParametersCompared(x: ControllerWork, { place: asked, reloadable: instances }: ParametersCompared): void {
   x.emit(Announce$({ kind: 'Announce', word: CanReload$({ kind: 'CanReload', place: asked, instances }) }))
 }
 
-/** spec/cluster.mu:718 */
+/** spec/cluster.mu:824 */
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
   const { state } = x
   configureOfController(x, cluster, changed)
   if (!x.asked(214, state.phase === 'Acting')) return x.refuse(214) // only a ring that serves changes it
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
-      valueAt(state.reports, n, '723:31').unprobed,
+      valueAt(state.reports, n, '829:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
@@ -1841,8 +1962,8 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, '724:9'), {
-            unprobed: without(valueAt(state.reports, n, '724:32').unprobed, setOf<Job>([job])),
+          alter(valueAt(state.reports, n, '830:9'), {
+            unprobed: without(valueAt(state.reports, n, '830:32').unprobed, setOf<Job>([job])),
           }),
         ),
       )
@@ -1854,10 +1975,13 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
   go(x)
 }
 
-/** Its report has what became of the actions in flight. (spec/cluster.mu:789) */
+/**
+ * The satellite's report includes the outcome of the actions that were in flight. It no longer needs to be fenced.
+ * (spec/cluster.mu:898)
+ */
 function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): void {
   const { state } = x
-  const h = valueAt(state.replica.cluster.hosts, node, '790:13')
+  const h = valueAt(state.replica.cluster.hosts, node, '899:13')
   state.replica = x.wrote(
     216,
     alter(state.replica, {
@@ -1866,8 +1990,8 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            present(itemAt(state.replica.cluster.cib.nodes, h, '791:45'), theirs),
-            '791:5',
+            present(itemAt(state.replica.cluster.cib.nodes, h, '900:45'), theirs),
+            '900:5',
           ),
         }),
       }),
@@ -1886,11 +2010,11 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   state.stale = x.wrote(219, true)
 }
 
-/** spec/cluster.mu:799 */
+/** The satellite's operations in flight are no longer waited for. (spec/cluster.mu:909) */
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   if (!x.asked(220, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(220) // it was removed
-  const h = valueAt(state.replica.cluster.hosts, node, '801:13')
+  const h = valueAt(state.replica.cluster.hosts, node, '911:13')
   state.replica = x.wrote(
     221,
     alter(state.replica, {
@@ -1899,15 +2023,15 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            absent(itemAt(state.replica.cluster.cib.nodes, h, '802:44')),
-            '802:5',
+            absent(itemAt(state.replica.cluster.cib.nodes, h, '912:44')),
+            '912:5',
           ),
         }),
       }),
     }),
   )
   for (const ids of state.index.flying.values) {
-    if (x.asked(222, hostOf(valueAt(state.steps, min(ids, '804:23'), '804:17')) === h)) {
+    if (x.asked(222, hostOf(valueAt(state.steps, min(ids, '914:23'), '914:17')) === h)) {
       finish(x, ids)
     }
   }
@@ -1915,7 +2039,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   state.stale = x.wrote(224, true)
 }
 
-/** spec/cluster.mu:809 */
+/** spec/cluster.mu:919 */
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
@@ -1928,19 +2052,19 @@ function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   )
 }
 
-/** spec/cluster.mu:813 */
+/** spec/cluster.mu:923 */
 function onRemoteRan(x: ControllerWork, { node, job, ending }: RemoteRan): void {
   ranAt(x, node, job, ending)
   go(x)
 }
 
-/** spec/cluster.mu:817 */
+/** spec/cluster.mu:927 */
 function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
   retire(x, node)
   go(x)
 }
 
-/** spec/cluster.mu:821 */
+/** spec/cluster.mu:931 */
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   if (!x.asked(227, state.held || !same(without2, state.unheard))) return x.refuse(227) // it goes on already
@@ -1952,14 +2076,17 @@ function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   go(x)
 }
 
-/** spec/cluster.mu:835 */
+/** spec/cluster.mu:946 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
   if (!x.asked(232, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(232) // it is for replication
-  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '837:5'))
+  x.arm(escalation, delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), '948:5'))
 }
 
-/** Only a shutdown that is blocked is given up. Actions have their own timeouts. (spec/cluster.mu:854) */
+/**
+ * The shutdown is escalated only if it is blocked. Actions in flight have their own timeouts.
+ * (spec/cluster.mu:966)
+ */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
   if (x.asked(233, state.phase === 'Acting' && underWay(x))) {
@@ -1970,14 +2097,17 @@ function onEscalation(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:863 */
+/** The `farewell` barrier has been answered, so the node can exit. (spec/cluster.mu:976) */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
   if (!x.asked(234, id === farewell)) return x.refuse(234) // it is for the host
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
 
-/** spec/cluster.mu:1096 */
+/**
+ * Records a local result and multicasts it. The replica changes only when the message is delivered.
+ * (spec/cluster.mu:1217)
+ */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // a recurring operation finds what it did before
@@ -1986,7 +2116,10 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
-/** To fence a member ends the ring, so the announcement may come too late for it. (spec/cluster.mu:1103) */
+/**
+ * Fencing a member ends the ring, so the `Fenced` message may be lost. The result is therefore also saved for the next report.
+ * (spec/cluster.mu:1224)
+ */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
   if (x.asked(237, done2 && action !== 'on')) {
@@ -1994,7 +2127,7 @@ function onFencingOver(x: ControllerWork, { node, action, done: done2 }: Fencing
   }
 }
 
-/** spec/cluster.mu:382 */
+/** spec/cluster.mu:471 */
 function suspend(x: ControllerWork): void {
   const { state } = x
   x.become(0, 'Waiting')
@@ -2003,7 +2136,7 @@ function suspend(x: ControllerWork): void {
   x.cancel(enough)
 }
 
-/** spec/cluster.mu:396 */
+/** Multicasts this node's status report for the new ring. (spec/cluster.mu:488) */
 function bring(x: ControllerWork): void {
   const { self, state } = x
   if (!x.asked(3, size(state.members) !== 0)) return // the ring has ended
@@ -2025,8 +2158,8 @@ function bring(x: ControllerWork): void {
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h,
-              down(itemAt(state.replica.cluster.cib.nodes, h, '403:44')),
-              '403:7',
+              down(itemAt(state.replica.cluster.cib.nodes, h, '495:44')),
+              '495:7',
             ),
           }),
         }),
@@ -2037,8 +2170,8 @@ function bring(x: ControllerWork): void {
   const cib = state.replica.cluster.cib
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, state.members)).filter(
-      ([n2, h2]) => itemAt(cib.nodes, h2, '410:13').peer !== null
-    ).map(([n2, h2]) => [n2, absenceOf(itemAt(cib.nodes, h2, '408:20'), get(state.asOf, n2) ?? 0)] as const),
+      ([n2, h2]) => itemAt(cib.nodes, h2, '502:13').peer !== null
+    ).map(([n2, h2]) => [n2, absenceOf(itemAt(cib.nodes, h2, '500:20'), get(state.asOf, n2) ?? 0)] as const),
   )
   const mine = Report$({
     quorate: state.quorate,
@@ -2063,8 +2196,8 @@ function bring(x: ControllerWork): void {
 }
 
 /**
- * The scheduler probes what is configured, as it is configured now. It would miss what was removed or changed while no daemon ran.
- * (spec/cluster.mu:430)
+ * Probes the inherited resources that were removed or changed while no daemon ran. The scheduler would miss them, because it probes
+ * only configured resources, with their current parameters. (spec/cluster.mu:523)
  */
 function probeInherited(x: ControllerWork): void {
   const { state } = x
@@ -2077,36 +2210,39 @@ function probeInherited(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:465 */
+/**
+ * Builds the status from the complete set of reports, and starts to act. Every member computes the same result.
+ * (spec/cluster.mu:560)
+ */
 function begin(x: ControllerWork): void {
   const { config, state } = x
   x.become(13, 'Acting')
   let cib: Cib = state.replica.cluster.cib
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
     if (x.asked(14, has(state.members, n))) {
-      const node = present(itemAt(cib.nodes, h, '470:28'), valueAt(state.reports, n, '470:42').own)
+      const node = present(itemAt(cib.nodes, h, '565:28'), valueAt(state.reports, n, '565:42').own)
       cib = alter(cib, {
-        nodes: replaceAt(cib.nodes, h, valueAt(state.reports, n, '471:28').departed ? departed(node) : node, '471:9'),
+        nodes: replaceAt(cib.nodes, h, valueAt(state.reports, n, '566:28').departed ? departed(node) : node, '566:9'),
       })
     } else {
       state.seen = x.wrote(
         15,
-        put(state.seen, n, max(new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)), '473:20')),
+        put(state.seen, n, max(new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)), '568:20')),
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           accounted(
-            itemAt(cib.nodes, h, '475:11'),
+            itemAt(cib.nodes, h, '570:11'),
             new List<Absence>(
               state.reports.values.filter(r2 => has(keysOf(r2.absences), n)).map(
-                r2 => valueAt(r2.absences, n, '476:12')
+                r2 => valueAt(r2.absences, n, '571:12')
               ),
             ),
-            valueAt(state.seen, n, '477:11'),
+            valueAt(state.seen, n, '572:11'),
           ),
-          '474:9',
+          '569:9',
         ),
       })
     }
@@ -2120,9 +2256,9 @@ function begin(x: ControllerWork): void {
   )
   state.doubted = x.wrote(18, state.doubts)
   state.doubts = x.wrote(19, emptySet<string>())
-  cib = alter(cib, { now: maxOf(state.reports.values, r4 => r4.now, [], '485:16') })
+  cib = alter(cib, { now: maxOf(state.reports.values, r4 => r4.now, [], '580:16') })
   cib = alter(cib, { panics: state.reports.values.some(r5 => r5.panics) })
-  cib = alter(cib, { coordinator: get(state.replica.cluster.hosts, min(state.members, '487:51')) })
+  cib = alter(cib, { coordinator: get(state.replica.cluster.hosts, min(state.members, '582:51')) })
   state.replica = x.wrote(
     20,
     Replica$({ place: Place$({ ring: state.ring, index: 0 }), cluster: alter(state.replica.cluster, { cib }) }),
@@ -2144,7 +2280,7 @@ function begin(x: ControllerWork): void {
   go(x)
 }
 
-/** spec/cluster.mu:510 */
+/** Writes the ring's quorum to the replica, and aborts the transition. (spec/cluster.mu:605) */
 function recount(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
@@ -2166,7 +2302,7 @@ function recount(x: ControllerWork): void {
   expect(x, false)
 }
 
-/** spec/cluster.mu:548 */
+/** Replaces a host's history in the replica, if the host is online. (spec/cluster.mu:645) */
 function learn(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
@@ -2177,8 +2313,8 @@ function learn(x: ControllerWork, host: number, now: Own): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             host,
-            updated(itemAt(state.replica.cluster.cib.nodes, host, '551:50'), now),
-            '551:7',
+            updated(itemAt(state.replica.cluster.cib.nodes, host, '646:48'), now),
+            '646:5',
           ),
         }),
       }),
@@ -2186,7 +2322,10 @@ function learn(x: ControllerWork, host: number, now: Own): void {
   )
 }
 
-/** spec/cluster.mu:553 */
+/**
+ * Records the result of an operation, finishes its step, and aborts the transition if the result is unexpected.
+ * (spec/cluster.mu:650)
+ */
 function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void {
   const { state } = x
   const h = get(state.replica.cluster.hosts, from2)
@@ -2197,8 +2336,8 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
         put(
           state.reports,
           from2,
-          alter(valueAt(state.reports, from2, '556:9'), {
-            own: after(x, valueAt(state.reports, from2, '556:36').own, job, ending),
+          alter(valueAt(state.reports, from2, '653:9'), {
+            own: after(x, valueAt(state.reports, from2, '653:36').own, job, ending),
           }),
         ),
       )
@@ -2215,7 +2354,7 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
     )
     const deed = Runs$({ kind: 'Runs', host: h, job })
     const mine = get(state.index.flying, deed) ?? emptySet<number>()
-    const reprobe = mine.items.some(id => isReprobe(valueAt(state.steps, id, '563:52')))
+    const reprobe = mine.items.some(id => isReprobe(valueAt(state.steps, id, '660:52')))
     finish(x, mine)
     if (x.asked(33, size(mine) !== 0 && !failed(job, ending))) {
       followMigration(x, job, reprobe)
@@ -2231,22 +2370,25 @@ function ranAt(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void
   }
 }
 
-/** spec/cluster.mu:576 */
+/** Updates `reloadable` after an operation. (spec/cluster.mu:674) */
 function followReload(x: ControllerWork, node: NodeId, job: Job): void {
   const { state } = x
   const instance = Instance$({ name: job.name, number: job.number })
   if (x.asked(38, job.task === 'reload-agent')) {
     state.reloadable = x.wrote(
       39,
-      put(state.reloadable, node, without(valueAt(state.reloadable, node, '578:57'), setOf<Instance>([instance]))),
+      put(state.reloadable, node, without(valueAt(state.reloadable, node, '676:57'), setOf<Instance>([instance]))),
     )
   }
-  if (x.asked(40, job.task === 'demote' && has(valueAt(state.reloadable, node, '580:45'), instance))) {
+  if (x.asked(40, job.task === 'demote' && has(valueAt(state.reloadable, node, '678:45'), instance))) {
     state.stale = x.wrote(41, true)
   }
 }
 
-/** spec/cluster.mu:583 */
+/**
+ * After a successful operation: protects the second half of a migration from an abort, and ends the doubt about a resource once its
+ * migrations or repeated probes are complete. (spec/cluster.mu:683)
+ */
 function followMigration(x: ControllerWork, job: Job, reprobe: boolean): void {
   const { state } = x
   if (x.asked(42, job.task === 'migrate_to')) {
@@ -2266,12 +2408,12 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean): void {
   }
 }
 
-/** spec/cluster.mu:592 */
+/** Records that a node has been fenced: it is down and clean, and runs no resources. (spec/cluster.mu:693) */
 function fencedAt(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   state.fenced = x.wrote(48, without(state.fenced, setOf<NodeId>([node])))
   if (!x.asked(49, has(keysOf(state.replica.cluster.hosts), node))) return // it has no part in this
-  const h = valueAt(state.replica.cluster.hosts, node, '595:13')
+  const h = valueAt(state.replica.cluster.hosts, node, '696:13')
   const alive = has(online(x), node)
   state.replica = x.wrote(
     50,
@@ -2281,8 +2423,8 @@ function fencedAt(x: ControllerWork, node: NodeId): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            down(itemAt(state.replica.cluster.cib.nodes, h, '597:42')),
-            '597:5',
+            down(itemAt(state.replica.cluster.cib.nodes, h, '698:42')),
+            '698:5',
           ),
         }),
       }),
@@ -2301,17 +2443,17 @@ function fencedAt(x: ControllerWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster.mu:611 */
+/** Records that a node has been unfenced, and finishes that step. (spec/cluster.mu:714) */
 function unfencedAt(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // nobody waits for it
   if (!x.asked(
     54,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, '612:36').action === 'on' &&
+      valueAt(state.fencing, node, '715:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, '614:13')
+  const h = valueAt(state.replica.cluster.hosts, node, '717:13')
   finish(
     x,
     setOf<number>(
@@ -2328,7 +2470,10 @@ function unfencedAt(x: ControllerWork, node: NodeId): void {
   }
 }
 
-/** There may be no transition yet, or a stale one, to say which devices are barred. (spec/cluster.mu:653) */
+/**
+ * Passes an operator's request to the fence scheduler. The scheduler is run to find the barred devices, because the current
+ * transition may be missing or aborted. (spec/cluster.mu:757)
+ */
 function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: NodeId): void {
   const { state } = x
   const unusable = given(
@@ -2338,7 +2483,7 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
         ? barredOn(decided(state.replica.cluster.cib).work, it)
         : setOf<string>(state.replica.cluster.cib.resources.items.map(r => r.name)),
   )
-  const request = alter(requestFor(x, valueAt(state.replica.cluster.hosts, node, '658:30'), action), {
+  const request = alter(requestFor(x, valueAt(state.replica.cluster.hosts, node, '762:30'), action), {
     delay: 0,
     barred: unusable,
   })
@@ -2346,8 +2491,8 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
 }
 
 /**
- * Of a group or clone, all its primitives. The name may also be one that is no longer configured.
- * (spec/cluster.mu:663)
+ * Clears the fail counts at once, and leaves the history to `eraseHistories`. For a group or clone, this covers all its primitives.
+ * The resource need not be configured any more. (spec/cluster.mu:768)
  */
 function cleanUp(x: ControllerWork, resource: string, nodes: SortedSet<NodeId>): void {
   const { self, state } = x
@@ -2356,8 +2501,8 @@ function cleanUp(x: ControllerWork, resource: string, nodes: SortedSet<NodeId>):
     setOf<string>([resource]),
     setOf<string>(
       indices(cib.resources).items.filter(
-        e => lineage(cib, e).items.some(p => itemAt(cib.resources, p, '670:46').name === resource)
-      ).map(e => itemAt(cib.resources, e, '668:11').name),
+        e => lineage(cib, e).items.some(p => itemAt(cib.resources, p, '775:46').name === resource)
+      ).map(e => itemAt(cib.resources, e, '773:11').name),
     ),
   )
   for (const name2 of names.items) {
@@ -2382,8 +2527,8 @@ function cleanUp(x: ControllerWork, resource: string, nodes: SortedSet<NodeId>):
 }
 
 /**
- * History is erased only when the probes can follow at once. Meanwhile a resource could be removed or changed, and never be found.
- * (spec/cluster.mu:684)
+ * Erases the history of cleaned resources, immediately before the transition that probes them. If it were erased earlier, an active
+ * resource could be removed or changed in between, and would never be found. (spec/cluster.mu:790)
  */
 function eraseHistories(x: ControllerWork): void {
   const { self, state } = x
@@ -2395,16 +2540,19 @@ function eraseHistories(x: ControllerWork): void {
       h,
       EraseHistories$({
         kind: 'EraseHistories',
-        names: valueAt(state.cleanups, n, '688:39'),
-        kept: spared(known(x, h), valueAt(state.cleanups, n, '688:75'), underDeadman(cib), cib),
+        names: valueAt(state.cleanups, n, '794:39'),
+        kept: spared(known(x, h), valueAt(state.cleanups, n, '794:75'), underDeadman(cib), cib),
       }),
     )
-    learn(x, h, cleaned(known(x, h), valueAt(state.cleanups, n, '689:34'), underDeadman(cib), cib))
+    learn(x, h, cleaned(known(x, h), valueAt(state.cleanups, n, '795:34'), underDeadman(cib), cib))
   }
   state.cleanups = x.wrote(62, keepKeys(state.cleanups, state.unheard))
 }
 
-/** spec/cluster.mu:694 */
+/**
+ * Starts or stops tracking whether the resources that depend on a ticket have stopped. `leaving`: it is revoked or on standby.
+ * (spec/cluster.mu:801)
+ */
 function watch(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
   if (!x.asked(63, leaving !== has(keysOf(state.vacant), ticket))) return // it is as it was
@@ -2418,8 +2566,8 @@ function watch(x: ControllerWork, ticket: string, leaving: boolean): void {
 }
 
 /**
- * Another configuration under the present status. It may have other nodes, or have them in other places.
- * (spec/cluster.mu:734)
+ * Installs a new configuration, and carries the status over. Nodes may have been added or removed, so host indices may change.
+ * (spec/cluster.mu:840)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
@@ -2434,13 +2582,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(68, has(keysOf(before2.hosts), n))) {
-      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '746:36'), '746:19')
+      const old = itemAt(before2.cib.nodes, valueAt(before2.hosts, n, '852:36'), '852:19')
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          updated(alter(itemAt(cib.nodes, h, '747:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
-          '747:9',
+          updated(alter(itemAt(cib.nodes, h, '853:33'), { peer: old.peer }), outdated(ownOf(old), changed)),
+          '853:9',
         ),
       })
     } else if (x.asked(69, has(keysOf(state.reports), n))) {
@@ -2448,8 +2596,8 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         nodes: replaceAt(
           cib.nodes,
           h,
-          present(itemAt(cib.nodes, h, '749:33'), valueAt(state.reports, n, '749:47').own),
-          '749:9',
+          present(itemAt(cib.nodes, h, '855:33'), valueAt(state.reports, n, '855:47').own),
+          '855:9',
         ),
       })
     }
@@ -2462,7 +2610,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         state.steps,
         mapOf<number, number>(
           pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '754:40')] as const
+            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, '860:40')] as const
           ),
         ),
       ),
@@ -2477,7 +2625,10 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   state.replica = x.wrote(77, alter(state.replica, { cluster: alter(given2, { cib }) }))
 }
 
-/** spec/cluster.mu:769 */
+/**
+ * Passes the CIB's satellites to `cluster/remote-nodes`, and suspends transitions until it answers with `Proceed`.
+ * (spec/cluster.mu:877)
+ */
 function expect(x: ControllerWork, redefined: boolean): void {
   const { state } = x
   const satellites = satellitesOf(state.replica.cluster)
@@ -2492,23 +2643,26 @@ function expect(x: ControllerWork, redefined: boolean): void {
     kind: 'Expecting',
     satellites,
     unclean: setOf<NodeId>(
-      pairs(state.remotes).filter(([h2, n2]) => !isClean(itemAt(cib.nodes, h2, '777:58'))).map(([h2, n2]) => n2),
+      pairs(state.remotes).filter(([h2, n2]) => !isClean(itemAt(cib.nodes, h2, '885:58'))).map(([h2, n2]) => n2),
     ),
     acting: quorum(x) || optionsOf(cib).policy === 'Ignore',
-    wait: int(time(settings(x), 'satellite-grace', 20000) * 1, '779:13'),
+    wait: int(time(settings(x), 'satellite-grace', 20000) * 1, '887:13'),
     redefined,
   }))
 }
 
-/** spec/cluster.mu:784 */
+/** Sends a command to a host if it is a satellite. (spec/cluster.mu:893) */
 function direct(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
   if (x.asked(81, has(state.remotes, host))) {
-    x.emit(Directed$({ kind: 'Directed', node: valueAt(state.remotes, host, '785:46'), directive }))
+    x.emit(Directed$({ kind: 'Directed', node: valueAt(state.remotes, host, '894:46'), directive }))
   }
 }
 
-/** spec/cluster.mu:840 */
+/**
+ * Sets the node's `shutdown` attribute, so that the scheduler stops its resources. A node that the CIB lacks can exit at once.
+ * (spec/cluster.mu:952)
+ */
 function retire(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
@@ -2521,17 +2675,20 @@ function retire(x: ControllerWork, node: NodeId): void {
     state.stale = x.wrote(83, true)
     if (!x.asked(84, node === self)) return // another node shuts down
     state.own = x.wrote(85, marked(state.own, 'shutdown', flag(true)))
-    x.arm(escalation, delay(patience(x), '848:9'))
+    x.arm(escalation, delay(patience(x), '960:9'))
   }
 }
 
-/** spec/cluster.mu:871 */
+/**
+ * Runs after each event in `Acting`: counts the event, and advances the transition as far as possible.
+ * (spec/cluster.mu:985)
+ */
 function go(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
     86,
     alter(state.replica, {
-      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '872:28') }),
+      place: alter(state.replica.place, { index: int(state.replica.place.index + 1, '986:28') }),
     }),
   )
   advance(x)
@@ -2553,8 +2710,8 @@ function go(x: ControllerWork): void {
 }
 
 /**
- * An aborted transition is followed by another when its actions have ended. Fencing goes on across transitions.
- * (spec/cluster.mu:886)
+ * Replaces an aborted transition once its actions have ended, or at once if a ticket is lost. Then fires all steps that are ready.
+ * Fencing in progress continues across transitions. (spec/cluster.mu:1002)
  */
 function advance(x: ControllerWork): void {
   const { config, state } = x
@@ -2579,7 +2736,7 @@ function advance(x: ControllerWork): void {
   }
   let next: List<number> = takeReady(x)
   for (let turn = 0; x.asked(99, size(next) !== 0); turn++) {
-    round(turn, 100000, '899:5')
+    round(turn, 100000, '1015:5')
     for (const id of next.items) {
       admit(x, id)
     }
@@ -2590,13 +2747,16 @@ function advance(x: ControllerWork): void {
     x,
     mapOf<NodeId, Request>(
       pairs(state.replica.cluster.hosts).filter(([n, h2]) => has(keysOf(actions), h2)).map(
-        ([n, h2]) => [n, requestFor(x, h2, valueAt(actions, h2, '904:30'))] as const
+        ([n, h2]) => [n, requestFor(x, h2, valueAt(actions, h2, '1020:30'))] as const
       ),
     ),
   )
 }
 
-/** What `ready` says of all steps. Those are looked through only when none has begun. (spec/cluster.mu:908) */
+/**
+ * The steps that can fire now. The result equals `ready(steps)`, but all steps are scanned only if none has begun.
+ * (spec/cluster.mu:1024)
+ */
 function takeReady(x: ControllerWork): List<number> {
   const { state } = x
   const next = new List<number>(
@@ -2609,17 +2769,17 @@ function takeReady(x: ControllerWork): List<number> {
     101,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
-      state.index.fences.items.some(id2 => valueAt(state.steps, id2, '911:71').begun),
+      state.index.fences.items.some(id2 => valueAt(state.steps, id2, '1027:71').begun),
   )) {
     return next
   }
   return ready(state.steps)
 }
 
-/** spec/cluster.mu:918 */
+/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster.mu:1035) */
 function admit(x: ControllerWork, id: number): void {
   const { state } = x
-  const h = windowOf(valueAt(state.steps, id, '919:20').deed)
+  const h = windowOf(valueAt(state.steps, id, '1036:20').deed)
   matched: {
     if (h !== null) {
       if (x.asked(102, isFull(x, h))) {
@@ -2634,18 +2794,19 @@ function admit(x: ControllerWork, id: number): void {
   }
 }
 
-/** spec/cluster.mu:924 */
+/** Fires a host's queued steps while its window has free slots. (spec/cluster.mu:1042) */
 function refill(x: ControllerWork, host: number): void {
   const { state } = x
-  let rest: List<number> = valueAt(state.backlog, host, '925:16')
-  const limit = size(valueAt(state.backlog, host, '926:54'))
+  let rest: List<number> = valueAt(state.backlog, host, '1043:16')
+  const limit = size(valueAt(state.backlog, host, '1044:54'))
   for (let turn = 0; x.asked(104, size(rest) !== 0 && !isFull(x, host)); turn++) {
-    round(turn, limit, '926:5')
+    round(turn, limit, '1044:5')
     if (x.asked(
       105,
-      has(state.steps, itemAt(rest, 0, '928:10')) && !valueAt(state.steps, itemAt(rest, 0, '928:41'), '928:35').begun,
+      has(state.steps, itemAt(rest, 0, '1046:10')) &&
+        !valueAt(state.steps, itemAt(rest, 0, '1046:41'), '1046:35').begun,
     )) {
-      fire(x, itemAt(rest, 0, '928:63'))
+      fire(x, itemAt(rest, 0, '1046:63'))
     }
     rest = drop(rest, 1)
   }
@@ -2657,27 +2818,30 @@ function refill(x: ControllerWork, host: number): void {
   )
 }
 
-/** spec/cluster.mu:934 */
+/** Removes finished steps, and marks their successors as `due`. (spec/cluster.mu:1053) */
 function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     state.due = x.wrote(107, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
-    state.index = x.wrote(108, withoutStep(state.index, id, valueAt(state.steps, id, '937:39')))
+    state.index = x.wrote(108, withoutStep(state.index, id, valueAt(state.steps, id, '1056:39')))
     state.steps = x.wrote(109, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
-/** spec/cluster.mu:947 */
+/** Fires the `lasting` steps of an aborted transition. (spec/cluster.mu:1064) */
 function windDown(x: ControllerWork): void {
   for (let turn = 0; x.asked(110, size(unblockedLasting(x)) !== 0); turn++) {
-    round(turn, 10000, '948:5')
+    round(turn, 10000, '1065:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
     }
   }
 }
 
-/** spec/cluster.mu:953 */
+/**
+ * Asks each member that runs resources with outdated parameters which of them can reload. The next transition waits for the answers.
+ * (spec/cluster.mu:1071)
+ */
 function compareParameters(x: ControllerWork): void {
   const { self, state } = x
   for (const [n, h] of pairs(
@@ -2686,7 +2850,7 @@ function compareParameters(x: ControllerWork): void {
       keysOf(state.comparing),
     ),
   )) {
-    const instances = outdatedOn(itemAt(state.replica.cluster.cib.nodes, h, '955:34'))
+    const instances = outdatedOn(itemAt(state.replica.cluster.cib.nodes, h, '1073:34'))
     if (x.asked(111, size(instances) !== 0)) {
       state.comparing = x.wrote(112, put(state.comparing, n, state.replica.place))
       if (x.asked(113, n === self)) {
@@ -2696,7 +2860,7 @@ function compareParameters(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:963 */
+/** Passes the set of required fencing to the fence scheduler if it has changed. (spec/cluster.mu:1082) */
 function fence(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
   if (!x.asked(114, !same(requests, state.fencing))) return // it goes on
@@ -2704,7 +2868,11 @@ function fence(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
-/** spec/cluster.mu:969 */
+/**
+ * Runs the scheduler, and installs its graph as the current transition, with the additional orderings and probes that
+ * `cluster/steps`, `cluster/ticket-loss`, `cluster/remote-unheard` and `cluster/migration` require. If actions are still in flight,
+ * a ticket has been lost, and only the urgent steps are taken. (spec/cluster.mu:1091)
+ */
 function plan(x: ControllerWork): void {
   const { state } = x
   state.partial = x.wrote(116, underWay(x))
@@ -2719,8 +2887,8 @@ function plan(x: ControllerWork): void {
       nodes: replaceAt(
         cib.nodes,
         h,
-        withReloads(itemAt(cib.nodes, h, '976:35'), valueAt(state.reloadable, n, '976:49')),
-        '976:7',
+        withReloads(itemAt(cib.nodes, h, '1098:35'), valueAt(state.reloadable, n, '1098:49')),
+        '1098:7',
       ),
     })
   }
@@ -2755,7 +2923,7 @@ function plan(x: ControllerWork): void {
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(133, put(state.vacant, ticket, !state.partial && vacated(transition.work, all, ticket)))
-    if (x.asked(134, valueAt(state.vacant, ticket, '995:10') && !done2)) {
+    if (x.asked(134, valueAt(state.vacant, ticket, '1117:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
@@ -2774,22 +2942,25 @@ function plan(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster.mu:1028 */
+/**
+ * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
+ * `steps` until their result is delivered; all other steps finish at once. (spec/cluster.mu:1148)
+ */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, '1029:16')
+  const step = valueAt(state.steps, id, '1149:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
-        ? has(state.remotes, it.host) && !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, '1031:51'))
+        ? has(state.remotes, it.host) && !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, '1151:51'))
         : false,
   )
   if (x.asked(140, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
     if (!x.asked(141, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
-    state.steps = x.wrote(142, put(state.steps, id, alter(valueAt(state.steps, id, '1038:7'), { begun: true })))
+    state.steps = x.wrote(142, put(state.steps, id, alter(valueAt(state.steps, id, '1158:7'), { begun: true })))
     state.index = x.wrote(143, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
@@ -2810,7 +2981,7 @@ function fire(x: ControllerWork, id: number): void {
             put(
               state.reports,
               n,
-              alter(valueAt(state.reports, n, '1050:13'), {
+              alter(valueAt(state.reports, n, '1170:13'), {
                 unprobed: only(report.unprobed, j => !sameResource(j, job)),
               }),
             ),
@@ -2876,8 +3047,8 @@ function fire(x: ControllerWork, id: number): void {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                departed(itemAt(state.replica.cluster.cib.nodes, h6, '1083:50')),
-                '1083:9',
+                departed(itemAt(state.replica.cluster.cib.nodes, h6, '1203:50')),
+                '1203:9',
               ),
             }),
           }),
@@ -2897,17 +3068,17 @@ function fire(x: ControllerWork, id: number): void {
   }
 }
 
-/** spec/cluster.mu:358 */
+/** This node's host index, if the CIB lists it. (spec/cluster.mu:443) */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** spec/cluster.mu:359 */
+/** The ring counts as quorate only if every member has reported quorum. (spec/cluster.mu:445) */
 function quorum({ state }: ControllerReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
-/** spec/cluster.mu:360 */
+/** The last transition is complete and no other is due, like Pacemaker's S_IDLE. (spec/cluster.mu:447) */
 function idle({ state }: ControllerReading): boolean {
   return state.phase === 'Acting' &&
     !state.stale &&
@@ -2918,22 +3089,25 @@ function idle({ state }: ControllerReading): boolean {
     size(state.steps) === 0
 }
 
-/** spec/cluster.mu:362 */
+/** The cluster properties. (spec/cluster.mu:450) */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
   return merged(state.replica.cluster.cib.settings, nobody)
 }
 
-/** spec/cluster.mu:363 */
+/** A node's history after the result of an operation. (spec/cluster.mu:452) */
 function after(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
   return ended(before2, job, ending, isStartFailureFatal(x))
 }
 
-/** spec/cluster.mu:364 */
+/** spec/cluster.mu:453 */
 function isStartFailureFatal(x: ControllerReading): boolean {
   return truth(settings(x), 'start-failure-is-fatal', true)
 }
 
-/** A member that the CIB lacks may be added later, and then its own state is needed. (spec/cluster.mu:498) */
+/**
+ * Clears the fields of a report that `begin` has consumed. The history of a member that is not `listed` in the CIB is retained,
+ * because the member may be added later. (spec/cluster.mu:594)
+ */
 function spent(report: Report, listed: boolean): Report {
   return alter(report, {
     fresh: false,
@@ -2945,65 +3119,68 @@ function spent(report: Report, listed: boolean): Report {
   })
 }
 
-/** spec/cluster.mu:547 */
+/** A host's history in the replica. (spec/cluster.mu:643) */
 function known({ state }: ControllerReading, host: number): Own {
-  return ownOf(itemAt(state.replica.cluster.cib.nodes, host, '547:36'))
+  return ownOf(itemAt(state.replica.cluster.cib.nodes, host, '643:36'))
 }
 
-/** spec/cluster.mu:767 */
+/** The members and the online satellites. (spec/cluster.mu:874) */
 function online({ state }: ControllerReading): SortedSet<NodeId> {
   return union(
     state.members,
     setOf<NodeId>(
-      pairs(state.remotes).filter(([h, n]) => isOnline(itemAt(state.replica.cluster.cib.nodes, h, '767:77'))).map(
+      pairs(state.remotes).filter(([h, n]) => isOnline(itemAt(state.replica.cluster.cib.nodes, h, '874:77'))).map(
         ([h, n]) => n
       ),
     ),
   )
 }
 
-/** spec/cluster.mu:833 */
+/** The `shutdown-escalation` property. (spec/cluster.mu:944) */
 function patience(x: ControllerReading): number {
-  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '833:29')
+  return int(time(settings(x), 'shutdown-escalation', 1200000) * 1, '944:29')
 }
 
-/** spec/cluster.mu:883 */
+/**
+ * Whether an operation is in flight, from this transition or, as a pending entry in a history, from an earlier one.
+ * (spec/cluster.mu:998)
+ */
 function underWay({ state }: ControllerReading): boolean {
   return size(state.index.flying) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
 }
 
-/** spec/cluster.mu:917 */
+/** spec/cluster.mu:1033 */
 function isFull({ config, state }: ControllerReading, host: number): boolean {
   return (get(state.index.load, host) ?? 0) >= config.window
 }
 
-/** spec/cluster.mu:942 */
+/** spec/cluster.mu:1061 */
 function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   return only(
     state.lasting,
     id => has(state.steps, id) &&
-      !valueAt(state.steps, id, '945:31').begun &&
-      !valueAt(state.steps, id, '945:63').after.items.some(other => has(state.steps, other)),
+      !valueAt(state.steps, id, '1062:54').begun &&
+      !valueAt(state.steps, id, '1062:86').after.items.some(other => has(state.steps, other)),
   )
 }
 
-/** spec/cluster.mu:1010 */
+/** spec/cluster.mu:1132 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, '1014:11').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, '1134:13').name,
     action,
     timeout: time(settings(x), 'fencing-timeout', time(settings(x), 'stonith-timeout', 60000)),
-    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '1017:42'),
+    delay: action === 'on' ? 0 : int(1000 * (get(state.delays, host) ?? 0), '1137:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
 }
 
-/** spec/cluster.mu:1022 */
+/** A history with the operation of step `id` recorded as pending. (spec/cluster.mu:1143) */
 function initiated({ state }: ControllerReading, before2: Own, id: number, job: Job): Own {
   return has(state.routes, id)
-    ? routed(begun(before2, job), job, valueAt(state.routes, id, '1026:65'), state.replica.cluster.cib)
+    ? routed(begun(before2, job), job, valueAt(state.routes, id, '1144:58'), state.replica.cluster.cib)
     : begun(before2, job)
 }
 
@@ -3025,245 +3202,245 @@ const settingsOfController: Settings<ControllerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 383, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 384, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 2 */ { kind: 'assign', file, line: 385, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 3 */ { kind: 'when', file, line: 397, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 4 */ { kind: 'if', file, line: 400, column: 8, text: 'since == 0 and size(members) > 1' },
-  /* 5 */ { kind: 'assign', file, line: 400, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 6 */ { kind: 'assign', file, line: 401, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
-  /* 7 */ { kind: 'assign', file, line: 403, column: 7, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 8 */ { kind: 'assign', file, line: 405, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 9 */ { kind: 'if', file, line: 425, column: 8, text: 'doubted != {}' },
-  /* 10 */ { kind: 'if', file, line: 432, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
-  /* 11 */ { kind: 'assign', file, line: 433, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 12 */ { kind: 'assign', file, line: 434, column: 9, text: 'own := outdated(begun(own, job), { job.name })', field: 'own' },
-  /* 13 */ { kind: 'assign', file, line: 466, column: 5, text: 'become Acting', field: 'phase' },
-  /* 14 */ { kind: 'if', file, line: 469, column: 10, text: 'n in members' },
-  /* 15 */ { kind: 'assign', file, line: 473, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
-  /* 16 */ { kind: 'assign', file, line: 481, column: 5, text: 'asOf := seen', field: 'asOf' },
-  /* 17 */ { kind: 'assign', file, line: 482, column: 5, text: 'cleanups := { n: r.cleanups for n, r in reports where r.cleanups != {} }', field: 'cleanups' },
-  /* 18 */ { kind: 'assign', file, line: 483, column: 5, text: 'doubted := doubts', field: 'doubted' },
-  /* 19 */ { kind: 'assign', file, line: 484, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 20 */ { kind: 'assign', file, line: 488, column: 5, text: 'replica := Replica(place: Place(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
-  /* 21 */ { kind: 'assign', file, line: 490, column: 5, text: 'waits := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
-  /* 22 */ { kind: 'if', file, line: 491, column: 8, text: 'waits' },
-  /* 23 */ { kind: 'assign', file, line: 491, column: 36, text: 'fresh := false', field: 'fresh' },
-  /* 24 */ { kind: 'assign', file, line: 492, column: 5, text: 'reports := { n: spent(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 25 */ { kind: 'assign', file, line: 511, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
-  /* 26 */ { kind: 'if', file, line: 512, column: 8, text: 'quorum()' },
-  /* 27 */ { kind: 'assign', file, line: 512, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
-  /* 28 */ { kind: 'assign', file, line: 513, column: 5, text: 'stale := true', field: 'stale' },
-  /* 29 */ { kind: 'assign', file, line: 551, column: 7, text: 'replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], now)', field: 'replica' },
-  /* 30 */ { kind: 'if', file, line: 555, column: 18, text: 'from in keys(reports)' },
-  /* 31 */ { kind: 'assign', file, line: 556, column: 9, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
-  /* 32 */ { kind: 'assign', file, line: 560, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
-  /* 33 */ { kind: 'if', file, line: 565, column: 12, text: 'mine != {} and not failed(job, ending)' },
-  /* 34 */ { kind: 'if', file, line: 566, column: 12, text: 'from in keys(reloadable)' },
-  /* 35 */ { kind: 'when', file, line: 567, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
-  /* 36 */ { kind: 'if', file, line: 569, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
-  /* 37 */ { kind: 'assign', file, line: 570, column: 11, text: 'stale := true', field: 'stale' },
-  /* 38 */ { kind: 'if', file, line: 578, column: 8, text: 'job.task == "reload-agent"' },
-  /* 39 */ { kind: 'assign', file, line: 578, column: 37, text: 'reloadable[node] := reloadable[node] - { instance }', field: 'reloadable' },
-  /* 40 */ { kind: 'if', file, line: 580, column: 8, text: 'job.task == "demote" and instance in reloadable[node]' },
-  /* 41 */ { kind: 'assign', file, line: 580, column: 64, text: 'stale := true', field: 'stale' },
-  /* 42 */ { kind: 'if', file, line: 584, column: 8, text: 'job.task == "migrate_to"' },
-  /* 43 */ { kind: 'assign', file, line: 584, column: 35, text: 'lasting := lasting + arrivals(steps, job)', field: 'lasting' },
-  /* 44 */ { kind: 'when', file, line: 585, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'it says nothing of other nodes' },
-  /* 45 */ { kind: 'when', file, line: 587, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 46 */ { kind: 'if', file, line: 589, column: 8, text: 'not stale' },
-  /* 47 */ { kind: 'assign', file, line: 589, column: 20, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 48 */ { kind: 'assign', file, line: 593, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 49 */ { kind: 'when', file, line: 594, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it has no part in this' },
-  /* 50 */ { kind: 'assign', file, line: 597, column: 5, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 51 */ { kind: 'if', file, line: 601, column: 8, text: 'alive or over == {}' },
-  /* 52 */ { kind: 'assign', file, line: 601, column: 30, text: 'stale := true', field: 'stale' },
-  /* 53 */ { kind: 'if', file, line: 605, column: 8, text: 'node == self' },
-  /* 54 */ { kind: 'when', file, line: 612, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'nobody waits for it' },
-  /* 55 */ { kind: 'if', file, line: 619, column: 8, text: 'node == self' },
-  /* 56 */ { kind: 'assign', file, line: 619, column: 23, text: 'own := unfenced(own)', field: 'own' },
-  /* 57 */ { kind: 'if', file, line: 673, column: 10, text: 'self in nodes' },
-  /* 58 */ { kind: 'assign', file, line: 673, column: 26, text: 'own := forgiven(own, name)', field: 'own' },
-  /* 59 */ { kind: 'assign', file, line: 679, column: 5, text: 'cleanups := cleanups + { n: (get(cleanups, n) ?? {}) + names for n in nodes }', field: 'cleanups' },
-  /* 60 */ { kind: 'assign', file, line: 680, column: 5, text: 'stale := true', field: 'stale' },
-  /* 61 */ { kind: 'assign', file, line: 686, column: 5, text: 'own := cleaned(own, get(cleanups, self) ?? {}, underDeadman(cib), cib)', field: 'own' },
-  /* 62 */ { kind: 'assign', file, line: 691, column: 5, text: 'cleanups := cleanups & unheard', field: 'cleanups' },
-  /* 63 */ { kind: 'when', file, line: 695, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'it is as it was' },
-  /* 64 */ { kind: 'assign', file, line: 696, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 65 */ { kind: 'assign', file, line: 697, column: 5, text: 'stale := true', field: 'stale' },
-  /* 66 */ { kind: 'assign', file, line: 735, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
-  /* 67 */ { kind: 'assign', file, line: 736, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 68 */ { kind: 'if', file, line: 745, column: 10, text: 'n in keys(before.hosts)' },
-  /* 69 */ { kind: 'if', file, line: 748, column: 17, text: 'n in keys(reports)' },
-  /* 70 */ { kind: 'if', file, line: 753, column: 8, text: 'given.hosts != before.hosts' },
-  /* 71 */ { kind: 'assign', file, line: 754, column: 7, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 72 */ { kind: 'assign', file, line: 755, column: 7, text: 'index := indexOf(steps)', field: 'index' },
-  /* 73 */ { kind: 'if', file, line: 757, column: 8, text: 'changed != {}' },
-  /* 74 */ { kind: 'assign', file, line: 758, column: 7, text: 'comparing := {}', field: 'comparing' },
-  /* 75 */ { kind: 'assign', file, line: 759, column: 7, text: 'reloadable := {}', field: 'reloadable' },
-  /* 76 */ { kind: 'assign', file, line: 761, column: 5, text: 'stale := true', field: 'stale' },
-  /* 77 */ { kind: 'assign', file, line: 762, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
-  /* 78 */ { kind: 'when', file, line: 771, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has none' },
-  /* 79 */ { kind: 'assign', file, line: 773, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
-  /* 80 */ { kind: 'assign', file, line: 774, column: 5, text: 'held := true', field: 'held' },
-  /* 81 */ { kind: 'if', file, line: 785, column: 8, text: 'host in remotes' },
-  /* 82 */ { kind: 'if', file, line: 842, column: 18, text: 'node == self' },
-  /* 83 */ { kind: 'assign', file, line: 845, column: 9, text: 'stale := true', field: 'stale' },
-  /* 84 */ { kind: 'when', file, line: 846, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 85 */ { kind: 'assign', file, line: 847, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
-  /* 86 */ { kind: 'assign', file, line: 872, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 87 */ { kind: 'if', file, line: 875, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
-  /* 88 */ { kind: 'assign', file, line: 876, column: 7, text: 'stale := true', field: 'stale' },
-  /* 89 */ { kind: 'if', file, line: 879, column: 8, text: 'remotes != {} and idle()' },
-  /* 90 */ { kind: 'when', file, line: 887, column: 10, text: 'not waits', reason: 'nodes may still come' },
-  /* 91 */ { kind: 'if', file, line: 888, column: 8, text: 'stale' },
-  /* 92 */ { kind: 'when', file, line: 889, column: 10, text: 'not held', reason: 'satellites have yet to report' },
-  /* 93 */ { kind: 'if', file, line: 890, column: 8, text: 'stale and config.reloads and not underWay()' },
-  /* 94 */ { kind: 'if', file, line: 891, column: 8, text: 'stale and (not underWay() and comparing == {} or overdue(replica.cluster.cib))' },
-  /* 95 */ { kind: 'if', file, line: 892, column: 8, text: 'stale' },
-  /* 96 */ { kind: 'assign', file, line: 893, column: 7, text: 'due := {}', field: 'due' },
-  /* 97 */ { kind: 'assign', file, line: 894, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 98 */ { kind: 'when', file, line: 896, column: 10, text: 'not stale', reason: 'actions are in flight' },
-  /* 99 */ { kind: 'while', file, line: 899, column: 11, text: 'next != []' },
-  /* 100 */ { kind: 'assign', file, line: 910, column: 5, text: 'due := {}', field: 'due' },
-  /* 101 */ { kind: 'if', file, line: 911, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 102 */ { kind: 'where', file, line: 920, column: 21, text: 'isFull(h)' },
-  /* 103 */ { kind: 'assign', file, line: 920, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 104 */ { kind: 'while', file, line: 926, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 105 */ { kind: 'if', file, line: 928, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 106 */ { kind: 'assign', file, line: 931, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 107 */ { kind: 'assign', file, line: 936, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 108 */ { kind: 'assign', file, line: 937, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 109 */ { kind: 'assign', file, line: 938, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 110 */ { kind: 'while', file, line: 948, column: 11, text: 'unblockedLasting() != {}' },
-  /* 111 */ { kind: 'if', file, line: 956, column: 10, text: 'instances != {}' },
-  /* 112 */ { kind: 'assign', file, line: 957, column: 9, text: 'comparing[n] := replica.place', field: 'comparing' },
-  /* 113 */ { kind: 'if', file, line: 958, column: 12, text: 'n == self' },
-  /* 114 */ { kind: 'when', file, line: 964, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 115 */ { kind: 'assign', file, line: 965, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 116 */ { kind: 'assign', file, line: 970, column: 5, text: 'partial := underWay()', field: 'partial' },
-  /* 117 */ { kind: 'if', file, line: 971, column: 8, text: 'cleanups != {} and not partial' },
-  /* 118 */ { kind: 'assign', file, line: 978, column: 5, text: 'stale := false', field: 'stale' },
-  /* 119 */ { kind: 'assign', file, line: 982, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
-  /* 120 */ { kind: 'if', file, line: 983, column: 8, text: 'away != {}' },
-  /* 121 */ { kind: 'assign', file, line: 983, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
-  /* 122 */ { kind: 'if', file, line: 984, column: 8, text: 'doubted != {}' },
-  /* 123 */ { kind: 'assign', file, line: 984, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
-  /* 124 */ { kind: 'if', file, line: 985, column: 8, text: 'not partial' },
-  /* 125 */ { kind: 'assign', file, line: 985, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
-  /* 126 */ { kind: 'assign', file, line: 986, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
-  /* 127 */ { kind: 'assign', file, line: 987, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 128 */ { kind: 'assign', file, line: 988, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 129 */ { kind: 'assign', file, line: 989, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 130 */ { kind: 'assign', file, line: 990, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
-  /* 131 */ { kind: 'assign', file, line: 991, column: 5, text: 'lasting := unabortable(steps, transition.work)', field: 'lasting' },
-  /* 132 */ { kind: 'assign', file, line: 992, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 133 */ { kind: 'assign', file, line: 994, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 134 */ { kind: 'if', file, line: 995, column: 10, text: 'vacant[ticket] and not done' },
-  /* 135 */ { kind: 'if', file, line: 997, column: 8, text: 'handsOver(transition.work, steps)' },
-  /* 136 */ { kind: 'assign', file, line: 997, column: 44, text: 'partial := true', field: 'partial' },
-  /* 137 */ { kind: 'assign', file, line: 1000, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 138 */ { kind: 'if', file, line: 1001, column: 12, text: 'remotes != {}' },
-  /* 139 */ { kind: 'assign', file, line: 1004, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 140 */ { kind: 'if', file, line: 1034, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 141 */ { kind: 'when', file, line: 1036, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 142 */ { kind: 'assign', file, line: 1038, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 143 */ { kind: 'assign', file, line: 1039, column: 7, text: 'index := withBegun(index, id, step.deed)', field: 'index' },
-  /* 144 */ { kind: 'if', file, line: 1044, column: 12, text: 'h in remotes' },
-  /* 145 */ { kind: 'if', file, line: 1047, column: 12, text: 'id in routes' },
-  /* 146 */ { kind: 'assign', file, line: 1047, column: 27, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 147 */ { kind: 'if', file, line: 1049, column: 14, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 148 */ { kind: 'assign', file, line: 1050, column: 13, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 149 */ { kind: 'when', file, line: 1053, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 150 */ { kind: 'assign', file, line: 1054, column: 9, text: 'own := initiated(own, id, job)', field: 'own' },
-  /* 151 */ { kind: 'assign', file, line: 1055, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 152 */ { kind: 'when', file, line: 1061, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 153 */ { kind: 'assign', file, line: 1062, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
-  /* 154 */ { kind: 'if', file, line: 1067, column: 12, text: 'forgiven(known(h), name) != known(h)' },
-  /* 155 */ { kind: 'assign', file, line: 1067, column: 51, text: 'partial := true', field: 'partial' },
-  /* 156 */ { kind: 'if', file, line: 1070, column: 12, text: 'Some(h) == place()' },
-  /* 157 */ { kind: 'assign', file, line: 1070, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
-  /* 158 */ { kind: 'if', file, line: 1075, column: 12, text: 'Some(h) == place()' },
-  /* 159 */ { kind: 'assign', file, line: 1075, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
-  /* 160 */ { kind: 'where', file, line: 1078, column: 25, text: 'exposed' },
-  /* 161 */ { kind: 'if', file, line: 1078, column: 39, text: 'Some(h) == place()' },
-  /* 162 */ { kind: 'assign', file, line: 1083, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 163 */ { kind: 'when', file, line: 1085, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 164 */ { kind: 'assign', file, line: 1086, column: 9, text: 'released := true', field: 'released' },
-  /* 165 */ { kind: 'assign', file, line: 367, column: 26, text: 'inherited := probes', field: 'inherited' },
-  /* 166 */ { kind: 'assign', file, line: 368, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 167 */ { kind: 'assign', file, line: 375, column: 5, text: 'members := {}', field: 'members' },
-  /* 168 */ { kind: 'assign', file, line: 379, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 169 */ { kind: 'assign', file, line: 380, column: 5, text: 'members := all', field: 'members' },
-  /* 170 */ { kind: 'assign', file, line: 390, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 171 */ { kind: 'if', file, line: 392, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 172 */ { kind: 'when', file, line: 441, column: 10, text: 'now != quorate', reason: 'it is as it was' },
-  /* 173 */ { kind: 'assign', file, line: 442, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 174 */ { kind: 'if', file, line: 443, column: 8, text: 'self in keys(reports)' },
-  /* 175 */ { kind: 'where', file, line: 448, column: 36, text: 'theirs == ring and from in members' },
-  /* 176 */ { kind: 'assign', file, line: 449, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 177 */ { kind: 'if', file, line: 450, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 178 */ { kind: 'if', file, line: 451, column: 12, text: 'members subset keys(reports)' },
-  /* 179 */ { kind: 'where', file, line: 453, column: 40, text: 'theirs == ring' },
-  /* 180 */ { kind: 'assign', file, line: 453, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 181 */ { kind: 'where', file, line: 454, column: 28, text: 'from in keys(reports)' },
-  /* 182 */ { kind: 'assign', file, line: 454, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 183 */ { kind: 'where', file, line: 455, column: 30, text: 'from in keys(reports)' },
-  /* 184 */ { kind: 'assign', file, line: 455, column: 55, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
-  /* 185 */ { kind: 'where', file, line: 456, column: 35, text: 'done and from in keys(reports)' },
-  /* 186 */ { kind: 'assign', file, line: 457, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 187 */ { kind: 'if', file, line: 458, column: 12, text: 'from == self' },
-  /* 188 */ { kind: 'assign', file, line: 458, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 189 */ { kind: 'where', file, line: 523, column: 35, text: 'done' },
-  /* 190 */ { kind: 'where', file, line: 524, column: 34, text: 'done' },
-  /* 191 */ { kind: 'where', file, line: 526, column: 28, text: 'from in keys(reports)' },
-  /* 192 */ { kind: 'assign', file, line: 527, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 193 */ { kind: 'where', file, line: 530, column: 41, text: 'get(comparing, from) == Some(asked)' },
-  /* 194 */ { kind: 'assign', file, line: 531, column: 9, text: 'comparing := comparing - { from }', field: 'comparing' },
-  /* 195 */ { kind: 'assign', file, line: 532, column: 9, text: 'reloadable[from] := instances', field: 'reloadable' },
-  /* 196 */ { kind: 'assign', file, line: 535, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 197 */ { kind: 'if', file, line: 536, column: 12, text: 'index.flying == {}' },
-  /* 198 */ { kind: 'assign', file, line: 536, column: 33, text: 'stale := true', field: 'stale' },
-  /* 199 */ { kind: 'assign', file, line: 539, column: 9, text: 'waits := false', field: 'waits' },
-  /* 200 */ { kind: 'assign', file, line: 540, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 201 */ { kind: 'when', file, line: 623, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
-  /* 202 */ { kind: 'when', file, line: 629, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
-  /* 203 */ { kind: 'where', file, line: 641, column: 33, text: 'node not in online()' },
-  /* 204 */ { kind: 'where', file, line: 642, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 205 */ { kind: 'if', file, line: 648, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 206 */ { kind: 'if', file, line: 701, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 207 */ { kind: 'assign', file, line: 701, column: 49, text: 'stale := true', field: 'stale' },
-  /* 208 */ { kind: 'assign', file, line: 702, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 209 */ { kind: 'if', file, line: 703, column: 8, text: 'phase == Acting' },
-  /* 210 */ { kind: 'when', file, line: 707, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 211 */ { kind: 'assign', file, line: 708, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 212 */ { kind: 'assign', file, line: 709, column: 5, text: 'stale := true', field: 'stale' },
-  /* 213 */ { kind: 'if', file, line: 710, column: 8, text: 'phase == Acting' },
-  /* 214 */ { kind: 'when', file, line: 720, column: 10, text: 'phase == Acting', reason: 'only a ring that serves changes it' },
-  /* 215 */ { kind: 'assign', file, line: 724, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 216 */ { kind: 'assign', file, line: 791, column: 5, text: 'replica.cluster.cib.nodes[h] := present(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 217 */ { kind: 'assign', file, line: 794, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 218 */ { kind: 'assign', file, line: 796, column: 5, text: 'held := true', field: 'held' },
-  /* 219 */ { kind: 'assign', file, line: 797, column: 5, text: 'stale := true', field: 'stale' },
-  /* 220 */ { kind: 'when', file, line: 800, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it was removed' },
-  /* 221 */ { kind: 'assign', file, line: 802, column: 5, text: 'replica.cluster.cib.nodes[h] := absent(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 222 */ { kind: 'if', file, line: 804, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 223 */ { kind: 'assign', file, line: 806, column: 5, text: 'held := true', field: 'held' },
-  /* 224 */ { kind: 'assign', file, line: 807, column: 5, text: 'stale := true', field: 'stale' },
-  /* 225 */ { kind: 'assign', file, line: 810, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 226 */ { kind: 'assign', file, line: 811, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 227 */ { kind: 'when', file, line: 822, column: 10, text: 'held or without != unheard', reason: 'it goes on already' },
-  /* 228 */ { kind: 'if', file, line: 823, column: 8, text: 'without != unheard' },
-  /* 229 */ { kind: 'assign', file, line: 823, column: 29, text: 'stale := true', field: 'stale' },
-  /* 230 */ { kind: 'assign', file, line: 824, column: 5, text: 'held := false', field: 'held' },
-  /* 231 */ { kind: 'assign', file, line: 825, column: 5, text: 'unheard := without', field: 'unheard' },
-  /* 232 */ { kind: 'when', file, line: 836, column: 10, text: 'order == Retire', reason: 'it is for replication' },
-  /* 233 */ { kind: 'if', file, line: 855, column: 8, text: 'phase == Acting and underWay()' },
-  /* 234 */ { kind: 'when', file, line: 864, column: 10, text: 'id == farewell', reason: 'it is for the host' },
-  /* 235 */ { kind: 'when', file, line: 1097, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
-  /* 236 */ { kind: 'assign', file, line: 1098, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
-  /* 237 */ { kind: 'if', file, line: 1104, column: 8, text: 'done and action != "on"' },
-  /* 238 */ { kind: 'assign', file, line: 1104, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 0 */ { kind: 'assign', file, line: 472, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 473, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 2 */ { kind: 'assign', file, line: 474, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 3 */ { kind: 'when', file, line: 489, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 4 */ { kind: 'if', file, line: 492, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 5 */ { kind: 'assign', file, line: 492, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 6 */ { kind: 'assign', file, line: 493, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 7 */ { kind: 'assign', file, line: 495, column: 7, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 8 */ { kind: 'assign', file, line: 497, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 9 */ { kind: 'if', file, line: 517, column: 8, text: 'doubted != {}' },
+  /* 10 */ { kind: 'if', file, line: 525, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
+  /* 11 */ { kind: 'assign', file, line: 526, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 12 */ { kind: 'assign', file, line: 527, column: 9, text: 'own := outdated(begun(own, job), { job.name })', field: 'own' },
+  /* 13 */ { kind: 'assign', file, line: 561, column: 5, text: 'become Acting', field: 'phase' },
+  /* 14 */ { kind: 'if', file, line: 564, column: 10, text: 'n in members' },
+  /* 15 */ { kind: 'assign', file, line: 568, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
+  /* 16 */ { kind: 'assign', file, line: 576, column: 5, text: 'asOf := seen', field: 'asOf' },
+  /* 17 */ { kind: 'assign', file, line: 577, column: 5, text: 'cleanups := { n: r.cleanups for n, r in reports where r.cleanups != {} }', field: 'cleanups' },
+  /* 18 */ { kind: 'assign', file, line: 578, column: 5, text: 'doubted := doubts', field: 'doubted' },
+  /* 19 */ { kind: 'assign', file, line: 579, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 20 */ { kind: 'assign', file, line: 583, column: 5, text: 'replica := Replica(place: Place(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
+  /* 21 */ { kind: 'assign', file, line: 585, column: 5, text: 'waits := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
+  /* 22 */ { kind: 'if', file, line: 586, column: 8, text: 'waits' },
+  /* 23 */ { kind: 'assign', file, line: 586, column: 36, text: 'fresh := false', field: 'fresh' },
+  /* 24 */ { kind: 'assign', file, line: 587, column: 5, text: 'reports := { n: spent(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 25 */ { kind: 'assign', file, line: 606, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
+  /* 26 */ { kind: 'if', file, line: 607, column: 8, text: 'quorum()' },
+  /* 27 */ { kind: 'assign', file, line: 607, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
+  /* 28 */ { kind: 'assign', file, line: 608, column: 5, text: 'stale := true', field: 'stale' },
+  /* 29 */ { kind: 'assign', file, line: 646, column: 5, text: 'replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 30 */ { kind: 'if', file, line: 652, column: 18, text: 'from in keys(reports)' },
+  /* 31 */ { kind: 'assign', file, line: 653, column: 9, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
+  /* 32 */ { kind: 'assign', file, line: 657, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
+  /* 33 */ { kind: 'if', file, line: 662, column: 12, text: 'mine != {} and not failed(job, ending)' },
+  /* 34 */ { kind: 'if', file, line: 663, column: 12, text: 'from in keys(reloadable)' },
+  /* 35 */ { kind: 'when', file, line: 664, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
+  /* 36 */ { kind: 'if', file, line: 666, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
+  /* 37 */ { kind: 'assign', file, line: 667, column: 11, text: 'stale := true', field: 'stale' },
+  /* 38 */ { kind: 'if', file, line: 676, column: 8, text: 'job.task == "reload-agent"' },
+  /* 39 */ { kind: 'assign', file, line: 676, column: 37, text: 'reloadable[node] := reloadable[node] - { instance }', field: 'reloadable' },
+  /* 40 */ { kind: 'if', file, line: 678, column: 8, text: 'job.task == "demote" and instance in reloadable[node]' },
+  /* 41 */ { kind: 'assign', file, line: 678, column: 64, text: 'stale := true', field: 'stale' },
+  /* 42 */ { kind: 'if', file, line: 684, column: 8, text: 'job.task == "migrate_to"' },
+  /* 43 */ { kind: 'assign', file, line: 684, column: 35, text: 'lasting := lasting + arrivals(steps, job)', field: 'lasting' },
+  /* 44 */ { kind: 'when', file, line: 685, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'it says nothing of other nodes' },
+  /* 45 */ { kind: 'when', file, line: 687, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 46 */ { kind: 'if', file, line: 689, column: 8, text: 'not stale' },
+  /* 47 */ { kind: 'assign', file, line: 689, column: 20, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 48 */ { kind: 'assign', file, line: 694, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 49 */ { kind: 'when', file, line: 695, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it has no part in this' },
+  /* 50 */ { kind: 'assign', file, line: 698, column: 5, text: 'replica.cluster.cib.nodes[h] := down(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 51 */ { kind: 'if', file, line: 702, column: 8, text: 'alive or over == {}' },
+  /* 52 */ { kind: 'assign', file, line: 702, column: 30, text: 'stale := true', field: 'stale' },
+  /* 53 */ { kind: 'if', file, line: 707, column: 8, text: 'node == self' },
+  /* 54 */ { kind: 'when', file, line: 715, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'nobody waits for it' },
+  /* 55 */ { kind: 'if', file, line: 722, column: 8, text: 'node == self' },
+  /* 56 */ { kind: 'assign', file, line: 722, column: 23, text: 'own := unfenced(own)', field: 'own' },
+  /* 57 */ { kind: 'if', file, line: 778, column: 10, text: 'self in nodes' },
+  /* 58 */ { kind: 'assign', file, line: 778, column: 26, text: 'own := forgiven(own, name)', field: 'own' },
+  /* 59 */ { kind: 'assign', file, line: 784, column: 5, text: 'cleanups := cleanups + { n: (get(cleanups, n) ?? {}) + names for n in nodes }', field: 'cleanups' },
+  /* 60 */ { kind: 'assign', file, line: 785, column: 5, text: 'stale := true', field: 'stale' },
+  /* 61 */ { kind: 'assign', file, line: 792, column: 5, text: 'own := cleaned(own, get(cleanups, self) ?? {}, underDeadman(cib), cib)', field: 'own' },
+  /* 62 */ { kind: 'assign', file, line: 797, column: 5, text: 'cleanups := cleanups & unheard', field: 'cleanups' },
+  /* 63 */ { kind: 'when', file, line: 802, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'it is as it was' },
+  /* 64 */ { kind: 'assign', file, line: 803, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 65 */ { kind: 'assign', file, line: 804, column: 5, text: 'stale := true', field: 'stale' },
+  /* 66 */ { kind: 'assign', file, line: 841, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
+  /* 67 */ { kind: 'assign', file, line: 842, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 68 */ { kind: 'if', file, line: 851, column: 10, text: 'n in keys(before.hosts)' },
+  /* 69 */ { kind: 'if', file, line: 854, column: 17, text: 'n in keys(reports)' },
+  /* 70 */ { kind: 'if', file, line: 859, column: 8, text: 'given.hosts != before.hosts' },
+  /* 71 */ { kind: 'assign', file, line: 860, column: 7, text: 'steps := carriedOver(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 72 */ { kind: 'assign', file, line: 861, column: 7, text: 'index := indexOf(steps)', field: 'index' },
+  /* 73 */ { kind: 'if', file, line: 863, column: 8, text: 'changed != {}' },
+  /* 74 */ { kind: 'assign', file, line: 864, column: 7, text: 'comparing := {}', field: 'comparing' },
+  /* 75 */ { kind: 'assign', file, line: 865, column: 7, text: 'reloadable := {}', field: 'reloadable' },
+  /* 76 */ { kind: 'assign', file, line: 867, column: 5, text: 'stale := true', field: 'stale' },
+  /* 77 */ { kind: 'assign', file, line: 868, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
+  /* 78 */ { kind: 'when', file, line: 879, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has none' },
+  /* 79 */ { kind: 'assign', file, line: 881, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
+  /* 80 */ { kind: 'assign', file, line: 882, column: 5, text: 'held := true', field: 'held' },
+  /* 81 */ { kind: 'if', file, line: 894, column: 8, text: 'host in remotes' },
+  /* 82 */ { kind: 'if', file, line: 954, column: 18, text: 'node == self' },
+  /* 83 */ { kind: 'assign', file, line: 957, column: 9, text: 'stale := true', field: 'stale' },
+  /* 84 */ { kind: 'when', file, line: 958, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 85 */ { kind: 'assign', file, line: 959, column: 9, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
+  /* 86 */ { kind: 'assign', file, line: 986, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 87 */ { kind: 'if', file, line: 989, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
+  /* 88 */ { kind: 'assign', file, line: 990, column: 7, text: 'stale := true', field: 'stale' },
+  /* 89 */ { kind: 'if', file, line: 993, column: 8, text: 'remotes != {} and idle()' },
+  /* 90 */ { kind: 'when', file, line: 1003, column: 10, text: 'not waits', reason: 'nodes may still come' },
+  /* 91 */ { kind: 'if', file, line: 1004, column: 8, text: 'stale' },
+  /* 92 */ { kind: 'when', file, line: 1005, column: 10, text: 'not held', reason: 'satellites have yet to report' },
+  /* 93 */ { kind: 'if', file, line: 1006, column: 8, text: 'stale and config.reloads and not underWay()' },
+  /* 94 */ { kind: 'if', file, line: 1007, column: 8, text: 'stale and (not underWay() and comparing == {} or overdue(replica.cluster.cib))' },
+  /* 95 */ { kind: 'if', file, line: 1008, column: 8, text: 'stale' },
+  /* 96 */ { kind: 'assign', file, line: 1009, column: 7, text: 'due := {}', field: 'due' },
+  /* 97 */ { kind: 'assign', file, line: 1010, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 98 */ { kind: 'when', file, line: 1012, column: 10, text: 'not stale', reason: 'actions are in flight' },
+  /* 99 */ { kind: 'while', file, line: 1015, column: 11, text: 'next != []' },
+  /* 100 */ { kind: 'assign', file, line: 1026, column: 5, text: 'due := {}', field: 'due' },
+  /* 101 */ { kind: 'if', file, line: 1027, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 102 */ { kind: 'where', file, line: 1037, column: 21, text: 'isFull(h)' },
+  /* 103 */ { kind: 'assign', file, line: 1037, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 104 */ { kind: 'while', file, line: 1044, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 105 */ { kind: 'if', file, line: 1046, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 106 */ { kind: 'assign', file, line: 1049, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 107 */ { kind: 'assign', file, line: 1055, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 108 */ { kind: 'assign', file, line: 1056, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 109 */ { kind: 'assign', file, line: 1057, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 110 */ { kind: 'while', file, line: 1065, column: 11, text: 'unblockedLasting() != {}' },
+  /* 111 */ { kind: 'if', file, line: 1074, column: 10, text: 'instances != {}' },
+  /* 112 */ { kind: 'assign', file, line: 1075, column: 9, text: 'comparing[n] := replica.place', field: 'comparing' },
+  /* 113 */ { kind: 'if', file, line: 1076, column: 12, text: 'n == self' },
+  /* 114 */ { kind: 'when', file, line: 1083, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 115 */ { kind: 'assign', file, line: 1084, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 116 */ { kind: 'assign', file, line: 1092, column: 5, text: 'partial := underWay()', field: 'partial' },
+  /* 117 */ { kind: 'if', file, line: 1093, column: 8, text: 'cleanups != {} and not partial' },
+  /* 118 */ { kind: 'assign', file, line: 1100, column: 5, text: 'stale := false', field: 'stale' },
+  /* 119 */ { kind: 'assign', file, line: 1104, column: 5, text: 'steps := if partial then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work)', field: 'steps' },
+  /* 120 */ { kind: 'if', file, line: 1105, column: 8, text: 'away != {}' },
+  /* 121 */ { kind: 'assign', file, line: 1105, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
+  /* 122 */ { kind: 'if', file, line: 1106, column: 8, text: 'doubted != {}' },
+  /* 123 */ { kind: 'assign', file, line: 1106, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
+  /* 124 */ { kind: 'if', file, line: 1107, column: 8, text: 'not partial' },
+  /* 125 */ { kind: 'assign', file, line: 1107, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
+  /* 126 */ { kind: 'assign', file, line: 1108, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
+  /* 127 */ { kind: 'assign', file, line: 1109, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 128 */ { kind: 'assign', file, line: 1110, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 129 */ { kind: 'assign', file, line: 1111, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 130 */ { kind: 'assign', file, line: 1112, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
+  /* 131 */ { kind: 'assign', file, line: 1113, column: 5, text: 'lasting := unabortable(steps, transition.work)', field: 'lasting' },
+  /* 132 */ { kind: 'assign', file, line: 1114, column: 5, text: 'delays := { a.host ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 133 */ { kind: 'assign', file, line: 1116, column: 7, text: 'vacant[ticket] := not partial and vacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 134 */ { kind: 'if', file, line: 1117, column: 10, text: 'vacant[ticket] and not done' },
+  /* 135 */ { kind: 'if', file, line: 1119, column: 8, text: 'handsOver(transition.work, steps)' },
+  /* 136 */ { kind: 'assign', file, line: 1119, column: 44, text: 'partial := true', field: 'partial' },
+  /* 137 */ { kind: 'assign', file, line: 1122, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 138 */ { kind: 'if', file, line: 1123, column: 12, text: 'remotes != {}' },
+  /* 139 */ { kind: 'assign', file, line: 1126, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 140 */ { kind: 'if', file, line: 1154, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 141 */ { kind: 'when', file, line: 1156, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 142 */ { kind: 'assign', file, line: 1158, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 143 */ { kind: 'assign', file, line: 1159, column: 7, text: 'index := withBegun(index, id, step.deed)', field: 'index' },
+  /* 144 */ { kind: 'if', file, line: 1164, column: 12, text: 'h in remotes' },
+  /* 145 */ { kind: 'if', file, line: 1167, column: 12, text: 'id in routes' },
+  /* 146 */ { kind: 'assign', file, line: 1167, column: 27, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 147 */ { kind: 'if', file, line: 1169, column: 14, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 148 */ { kind: 'assign', file, line: 1170, column: 13, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 149 */ { kind: 'when', file, line: 1173, column: 14, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 150 */ { kind: 'assign', file, line: 1174, column: 9, text: 'own := initiated(own, id, job)', field: 'own' },
+  /* 151 */ { kind: 'assign', file, line: 1175, column: 9, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 152 */ { kind: 'when', file, line: 1181, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 153 */ { kind: 'assign', file, line: 1182, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
+  /* 154 */ { kind: 'if', file, line: 1187, column: 12, text: 'forgiven(known(h), name) != known(h)' },
+  /* 155 */ { kind: 'assign', file, line: 1187, column: 51, text: 'partial := true', field: 'partial' },
+  /* 156 */ { kind: 'if', file, line: 1190, column: 12, text: 'Some(h) == place()' },
+  /* 157 */ { kind: 'assign', file, line: 1190, column: 33, text: 'own := forgiven(own, name)', field: 'own' },
+  /* 158 */ { kind: 'if', file, line: 1195, column: 12, text: 'Some(h) == place()' },
+  /* 159 */ { kind: 'assign', file, line: 1195, column: 33, text: 'own := forgotten(own, name)', field: 'own' },
+  /* 160 */ { kind: 'where', file, line: 1198, column: 25, text: 'exposed' },
+  /* 161 */ { kind: 'if', file, line: 1198, column: 39, text: 'Some(h) == place()' },
+  /* 162 */ { kind: 'assign', file, line: 1203, column: 9, text: 'replica.cluster.cib.nodes[h] := departed(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 163 */ { kind: 'when', file, line: 1205, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 164 */ { kind: 'assign', file, line: 1206, column: 9, text: 'released := true', field: 'released' },
+  /* 165 */ { kind: 'assign', file, line: 456, column: 26, text: 'inherited := probes', field: 'inherited' },
+  /* 166 */ { kind: 'assign', file, line: 457, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 167 */ { kind: 'assign', file, line: 464, column: 5, text: 'members := {}', field: 'members' },
+  /* 168 */ { kind: 'assign', file, line: 468, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 169 */ { kind: 'assign', file, line: 469, column: 5, text: 'members := all', field: 'members' },
+  /* 170 */ { kind: 'assign', file, line: 481, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 171 */ { kind: 'if', file, line: 483, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 172 */ { kind: 'when', file, line: 534, column: 10, text: 'now != quorate', reason: 'it is as it was' },
+  /* 173 */ { kind: 'assign', file, line: 535, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 174 */ { kind: 'if', file, line: 536, column: 8, text: 'self in keys(reports)' },
+  /* 175 */ { kind: 'where', file, line: 542, column: 36, text: 'theirs == ring and from in members' },
+  /* 176 */ { kind: 'assign', file, line: 543, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 177 */ { kind: 'if', file, line: 544, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 178 */ { kind: 'if', file, line: 545, column: 12, text: 'members subset keys(reports)' },
+  /* 179 */ { kind: 'where', file, line: 547, column: 40, text: 'theirs == ring' },
+  /* 180 */ { kind: 'assign', file, line: 547, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 181 */ { kind: 'where', file, line: 548, column: 28, text: 'from in keys(reports)' },
+  /* 182 */ { kind: 'assign', file, line: 548, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 183 */ { kind: 'where', file, line: 549, column: 30, text: 'from in keys(reports)' },
+  /* 184 */ { kind: 'assign', file, line: 549, column: 55, text: 'reports[from].own := after(reports[from].own, job, ending)', field: 'reports' },
+  /* 185 */ { kind: 'where', file, line: 550, column: 35, text: 'done and from in keys(reports)' },
+  /* 186 */ { kind: 'assign', file, line: 551, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 187 */ { kind: 'if', file, line: 552, column: 12, text: 'from == self' },
+  /* 188 */ { kind: 'assign', file, line: 552, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 189 */ { kind: 'where', file, line: 618, column: 35, text: 'done' },
+  /* 190 */ { kind: 'where', file, line: 619, column: 34, text: 'done' },
+  /* 191 */ { kind: 'where', file, line: 621, column: 28, text: 'from in keys(reports)' },
+  /* 192 */ { kind: 'assign', file, line: 622, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 193 */ { kind: 'where', file, line: 625, column: 41, text: 'get(comparing, from) == Some(asked)' },
+  /* 194 */ { kind: 'assign', file, line: 626, column: 9, text: 'comparing := comparing - { from }', field: 'comparing' },
+  /* 195 */ { kind: 'assign', file, line: 627, column: 9, text: 'reloadable[from] := instances', field: 'reloadable' },
+  /* 196 */ { kind: 'assign', file, line: 630, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 197 */ { kind: 'if', file, line: 631, column: 12, text: 'index.flying == {}' },
+  /* 198 */ { kind: 'assign', file, line: 631, column: 33, text: 'stale := true', field: 'stale' },
+  /* 199 */ { kind: 'assign', file, line: 634, column: 9, text: 'waits := false', field: 'waits' },
+  /* 200 */ { kind: 'assign', file, line: 635, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 201 */ { kind: 'when', file, line: 726, column: 10, text: 'self == min(members)', reason: 'the first member says it' },
+  /* 202 */ { kind: 'when', file, line: 732, column: 10, text: 'members != {} and self == min(members)', reason: 'the first member says it' },
+  /* 203 */ { kind: 'where', file, line: 744, column: 33, text: 'node not in online()' },
+  /* 204 */ { kind: 'where', file, line: 745, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 205 */ { kind: 'if', file, line: 751, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 206 */ { kind: 'if', file, line: 808, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 207 */ { kind: 'assign', file, line: 808, column: 49, text: 'stale := true', field: 'stale' },
+  /* 208 */ { kind: 'assign', file, line: 809, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 209 */ { kind: 'if', file, line: 810, column: 8, text: 'phase == Acting' },
+  /* 210 */ { kind: 'when', file, line: 814, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 211 */ { kind: 'assign', file, line: 815, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 212 */ { kind: 'assign', file, line: 816, column: 5, text: 'stale := true', field: 'stale' },
+  /* 213 */ { kind: 'if', file, line: 817, column: 8, text: 'phase == Acting' },
+  /* 214 */ { kind: 'when', file, line: 826, column: 10, text: 'phase == Acting', reason: 'only a ring that serves changes it' },
+  /* 215 */ { kind: 'assign', file, line: 830, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 216 */ { kind: 'assign', file, line: 900, column: 5, text: 'replica.cluster.cib.nodes[h] := present(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 217 */ { kind: 'assign', file, line: 903, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 218 */ { kind: 'assign', file, line: 905, column: 5, text: 'held := true', field: 'held' },
+  /* 219 */ { kind: 'assign', file, line: 906, column: 5, text: 'stale := true', field: 'stale' },
+  /* 220 */ { kind: 'when', file, line: 910, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'it was removed' },
+  /* 221 */ { kind: 'assign', file, line: 912, column: 5, text: 'replica.cluster.cib.nodes[h] := absent(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 222 */ { kind: 'if', file, line: 914, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 223 */ { kind: 'assign', file, line: 916, column: 5, text: 'held := true', field: 'held' },
+  /* 224 */ { kind: 'assign', file, line: 917, column: 5, text: 'stale := true', field: 'stale' },
+  /* 225 */ { kind: 'assign', file, line: 920, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 226 */ { kind: 'assign', file, line: 921, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 227 */ { kind: 'when', file, line: 932, column: 10, text: 'held or without != unheard', reason: 'it goes on already' },
+  /* 228 */ { kind: 'if', file, line: 933, column: 8, text: 'without != unheard' },
+  /* 229 */ { kind: 'assign', file, line: 933, column: 29, text: 'stale := true', field: 'stale' },
+  /* 230 */ { kind: 'assign', file, line: 934, column: 5, text: 'held := false', field: 'held' },
+  /* 231 */ { kind: 'assign', file, line: 935, column: 5, text: 'unheard := without', field: 'unheard' },
+  /* 232 */ { kind: 'when', file, line: 947, column: 10, text: 'order == Retire', reason: 'it is for replication' },
+  /* 233 */ { kind: 'if', file, line: 967, column: 8, text: 'phase == Acting and underWay()' },
+  /* 234 */ { kind: 'when', file, line: 977, column: 10, text: 'id == farewell', reason: 'it is for the host' },
+  /* 235 */ { kind: 'when', file, line: 1218, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
+  /* 236 */ { kind: 'assign', file, line: 1219, column: 5, text: 'own := after(own, job, ending)', field: 'own' },
+  /* 237 */ { kind: 'if', file, line: 1225, column: 8, text: 'done and action != "on"' },
+  /* 238 */ { kind: 'assign', file, line: 1225, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -3362,7 +3539,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
   draft: (before, write) => produce<ControllerState, Open<ControllerState>>(before, write),
 }
 
-/** spec/cluster.mu:283 */
+/** spec/cluster.mu:343 */
 export const Controller: Machine<ControllerConfig, ControllerState, {
   hears: Inherited
     | Loaded
@@ -3415,7 +3592,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: '5e0fdcc435c9084dfe9a0cfaffef8e9e14636abcefa3841a0a6a79b5cf06c6e0',
+  hash: '97702cd14877f4ba38b9cff02be1f8adc8057fab100331c24016704a74616334',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

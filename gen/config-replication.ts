@@ -264,7 +264,7 @@ function react(name: string): Reaction<ConfigReplicaWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/config-replication.mu:57 */
+/** spec/config-replication.mu:55 */
 function onStart(x: ConfigReplicaWork): void {
   const { config, state } = x
   if (x.asked(3, state.folder === '')) {
@@ -274,7 +274,7 @@ function onStart(x: ConfigReplicaWork): void {
 
 /**
  * An older record, as in a restored backup, is ignored: the restored copy then counts as an edit.
- * (spec/config-replication.mu:62)
+ * (spec/config-replication.mu:60)
  */
 function onRecall(x: ConfigReplicaWork, { version, recorded }: Recall): void {
   const { state } = x
@@ -285,7 +285,7 @@ function onRecall(x: ConfigReplicaWork, { version, recorded }: Recall): void {
 
 /**
  * Before the first grant there is no owner, and the operator chooses the source.
- * (spec/config-replication.mu:69)
+ * (spec/config-replication.mu:67)
  */
 function onPublish(x: ConfigReplicaWork, { owner, commanded, local }: Publish): void {
   const { self } = x
@@ -299,7 +299,7 @@ function onPublish(x: ConfigReplicaWork, { owner, commanded, local }: Publish): 
   }
 }
 
-/** spec/config-replication.mu:81 */
+/** spec/config-replication.mu:79 */
 function onAdmit(x: ConfigReplicaWork, { sender, owner, accepts }: Admit): void {
   const { config } = x
   if (x.asked(10, !accepts)) {
@@ -311,7 +311,7 @@ function onAdmit(x: ConfigReplicaWork, { sender, owner, accepts }: Admit): void 
   }
 }
 
-/** spec/config-replication.mu:91 */
+/** spec/config-replication.mu:89 */
 function onCompare(x: ConfigReplicaWork, { version, offered, local }: Compare): void {
   const { state } = x
   observe(x, local)
@@ -325,7 +325,7 @@ function onCompare(x: ConfigReplicaWork, { version, offered, local }: Compare): 
   }
 }
 
-/** spec/config-replication.mu:103 */
+/** spec/config-replication.mu:101 */
 function onStored(x: ConfigReplicaWork, { version, offered }: Stored): void {
   const { state } = x
   state.known = x.wrote(15, merged(version, state.known))
@@ -335,7 +335,7 @@ function onStored(x: ConfigReplicaWork, { version, offered }: Stored): void {
 
 /**
  * Forcing discards exactly the edits that the receiver reported, and none that it makes before the next offer arrives.
- * (spec/config-replication.mu:110)
+ * (spec/config-replication.mu:108)
  */
 function onAcknowledged(x: ConfigReplicaWork, { verdict, version, force }: Acknowledged): void {
   const { state } = x
@@ -351,7 +351,7 @@ function onAcknowledged(x: ConfigReplicaWork, { verdict, version, force }: Ackno
   }
 }
 
-/** spec/config-replication.mu:121 */
+/** spec/config-replication.mu:119 */
 function observe(x: ConfigReplicaWork, local: number): void {
   const { state } = x
   if (!x.asked(0, local !== state.digest)) return // nothing was edited
@@ -359,14 +359,14 @@ function observe(x: ConfigReplicaWork, local: number): void {
   countEdit(x)
 }
 
-/** spec/config-replication.mu:127 */
+/** spec/config-replication.mu:125 */
 function countEdit(x: ConfigReplicaWork): void {
   const { self, state } = x
   const author = Author$({ site: self, folder: state.folder })
-  state.known = x.wrote(2, put(state.known, author, int((get(state.known, author) ?? 0) + 1, '129:22')))
+  state.known = x.wrote(2, put(state.known, author, int((get(state.known, author) ?? 0) + 1, '127:22')))
 }
 
-/** spec/config-replication.mu:132 */
+/** spec/config-replication.mu:130 */
 function decide(x: ConfigReplicaWork, verdict: Verdict): void {
   const { state } = x
   x.emit(Decided$({ kind: 'Decided', verdict, version: state.known }))
@@ -384,27 +384,27 @@ const settings: Settings<ConfigReplicaConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 122, column: 10, text: 'local != digest', reason: 'nothing was edited' },
-  /* 1 */ { kind: 'assign', file, line: 123, column: 5, text: 'digest := local', field: 'digest' },
-  /* 2 */ { kind: 'assign', file, line: 129, column: 5, text: 'known[author] := (get(known, author) ?? 0) + 1', field: 'known' },
-  /* 3 */ { kind: 'if', file, line: 58, column: 8, text: 'folder == ""' },
-  /* 4 */ { kind: 'assign', file, line: 58, column: 23, text: 'folder := config.nonce', field: 'folder' },
-  /* 5 */ { kind: 'when', file, line: 63, column: 10, text: 'not includes(known, version)', reason: 'it is known' },
-  /* 6 */ { kind: 'assign', file, line: 64, column: 5, text: 'known := merged(known, version)', field: 'known' },
-  /* 7 */ { kind: 'assign', file, line: 65, column: 5, text: 'digest := recorded', field: 'digest' },
-  /* 8 */ { kind: 'if', file, line: 71, column: 8, text: 'owner != Some(self) and not (owner == None and commanded)' },
-  /* 9 */ { kind: 'if', file, line: 73, column: 15, text: 'local == nothing' },
-  /* 10 */ { kind: 'if', file, line: 82, column: 8, text: 'not accepts' },
-  /* 11 */ { kind: 'if', file, line: 84, column: 15, text: 'sender not in config.sites or owner ?? sender != sender' },
-  /* 12 */ { kind: 'if', file, line: 93, column: 8, text: 'offered == digest' },
-  /* 13 */ { kind: 'assign', file, line: 94, column: 7, text: 'known := merged(known, version)', field: 'known' },
-  /* 14 */ { kind: 'if', file, line: 96, column: 15, text: 'includes(version, known)' },
-  /* 15 */ { kind: 'assign', file, line: 104, column: 5, text: 'known := merged(version, known)', field: 'known' },
-  /* 16 */ { kind: 'assign', file, line: 105, column: 5, text: 'digest := offered', field: 'digest' },
-  /* 17 */ { kind: 'if', file, line: 111, column: 8, text: 'verdict == Conflict and force' },
-  /* 18 */ { kind: 'assign', file, line: 112, column: 7, text: 'known := merged(known, version)', field: 'known' },
-  /* 19 */ { kind: 'if', file, line: 116, column: 10, text: 'verdict == InSync' },
-  /* 20 */ { kind: 'assign', file, line: 116, column: 30, text: 'known := merged(known, version)', field: 'known' },
+  /* 0 */ { kind: 'when', file, line: 120, column: 10, text: 'local != digest', reason: 'nothing was edited' },
+  /* 1 */ { kind: 'assign', file, line: 121, column: 5, text: 'digest := local', field: 'digest' },
+  /* 2 */ { kind: 'assign', file, line: 127, column: 5, text: 'known[author] := (get(known, author) ?? 0) + 1', field: 'known' },
+  /* 3 */ { kind: 'if', file, line: 56, column: 8, text: 'folder == ""' },
+  /* 4 */ { kind: 'assign', file, line: 56, column: 23, text: 'folder := config.nonce', field: 'folder' },
+  /* 5 */ { kind: 'when', file, line: 61, column: 10, text: 'not includes(known, version)', reason: 'it is known' },
+  /* 6 */ { kind: 'assign', file, line: 62, column: 5, text: 'known := merged(known, version)', field: 'known' },
+  /* 7 */ { kind: 'assign', file, line: 63, column: 5, text: 'digest := recorded', field: 'digest' },
+  /* 8 */ { kind: 'if', file, line: 69, column: 8, text: 'owner != Some(self) and not (owner == None and commanded)' },
+  /* 9 */ { kind: 'if', file, line: 71, column: 15, text: 'local == nothing' },
+  /* 10 */ { kind: 'if', file, line: 80, column: 8, text: 'not accepts' },
+  /* 11 */ { kind: 'if', file, line: 82, column: 15, text: 'sender not in config.sites or owner ?? sender != sender' },
+  /* 12 */ { kind: 'if', file, line: 91, column: 8, text: 'offered == digest' },
+  /* 13 */ { kind: 'assign', file, line: 92, column: 7, text: 'known := merged(known, version)', field: 'known' },
+  /* 14 */ { kind: 'if', file, line: 94, column: 15, text: 'includes(version, known)' },
+  /* 15 */ { kind: 'assign', file, line: 102, column: 5, text: 'known := merged(version, known)', field: 'known' },
+  /* 16 */ { kind: 'assign', file, line: 103, column: 5, text: 'digest := offered', field: 'digest' },
+  /* 17 */ { kind: 'if', file, line: 109, column: 8, text: 'verdict == Conflict and force' },
+  /* 18 */ { kind: 'assign', file, line: 110, column: 7, text: 'known := merged(known, version)', field: 'known' },
+  /* 19 */ { kind: 'if', file, line: 114, column: 10, text: 'verdict == InSync' },
+  /* 20 */ { kind: 'assign', file, line: 114, column: 30, text: 'known := merged(known, version)', field: 'known' },
 ]
 
 const rules: Rules<ConfigReplicaConfig, ConfigReplicaState> = {
@@ -418,7 +418,7 @@ const rules: Rules<ConfigReplicaConfig, ConfigReplicaState> = {
   draft: (before, write) => produce<ConfigReplicaState, Open<ConfigReplicaState>>(before, write),
 }
 
-/** spec/config-replication.mu:45 */
+/** spec/config-replication.mu:43 */
 export const ConfigReplica: Machine<ConfigReplicaConfig, ConfigReplicaState, {
   hears: Recall | Publish | Admit | Compare | Stored | Acknowledged,
   emits: Decided,

@@ -591,7 +591,7 @@ function onCpgFinalize(x: CpgWork, { client }: CpgFinalize): void {
   }
 }
 
-/** spec/cpg.mu:209 */
+/** spec/cpg.mu:208 */
 function onDeliver(x: CpgWork, { payload, from: peer }: Deliver): void {
   const { config, self, state } = x
   if (payload.kind === 'ProcJoin') {
@@ -610,7 +610,7 @@ function onDeliver(x: CpgWork, { payload, from: peer }: Deliver): void {
   } else if (payload.kind === 'GroupMcast') {
     const { group: group3, pid: pid3, body: body2, size: bytes } = payload
     if (x.asked(37, peer === self)) {
-      state.owed = x.wrote(38, Math.max(0, int(int(state.owed - bytes, '218:42') - overhead, '218:42')))
+      state.owed = x.wrote(38, Math.max(0, int(int(state.owed - bytes, '217:42') - overhead, '217:42')))
     }
     deliver(x, group3, peer, pid3, List.of<string>(body2), listeners(x, group3))
   } else if (payload.kind === 'GroupFragment') {
@@ -624,14 +624,14 @@ function onDeliver(x: CpgWork, { payload, from: peer }: Deliver): void {
   }
 }
 
-/** spec/cpg.mu:292 */
+/** spec/cpg.mu:291 */
 function onTransitional(x: CpgWork, { members: came }: Transitional): void {
   const { config, state } = x
   if (!x.asked(39, config.enabled)) return x.refuse(39) // there are no process groups here
   state.along = x.wrote(40, intersect(state.along, came))
 }
 
-/** spec/cpg.mu:297 */
+/** spec/cpg.mu:296 */
 function onRegular(x: CpgWork, { ring: installed, members: all }: Regular): void {
   const { config, state } = x
   if (!x.asked(41, config.enabled)) return x.refuse(41) // there are no process groups here
@@ -641,7 +641,7 @@ function onRegular(x: CpgWork, { ring: installed, members: all }: Regular): void
   state.synchronised = x.wrote(45, false)
 }
 
-/** Whom this node lost, for the others' logs, and then the processes that it has. (spec/cpg.mu:306) */
+/** Whom this node lost, for the others' logs, and then the processes that it has. (spec/cpg.mu:305) */
 function onTurn(x: CpgWork, { service }: Turn): void {
   const { config, self, state } = x
   if (!x.asked(46, config.enabled && service === 2)) return x.refuse(46) // another service has its turn
@@ -659,7 +659,7 @@ function onTurn(x: CpgWork, { service }: Turn): void {
 
 /**
  * Processes of lost nodes go, those that members have come, those that nobody has any more go.
- * (spec/cpg.mu:314)
+ * (spec/cpg.mu:313)
  */
 function onActivate(x: CpgWork, { service }: Activate): void {
   const { config, self, state } = x
@@ -694,7 +694,7 @@ function onActivate(x: CpgWork, { service }: Activate): void {
   }
 }
 
-/** spec/cpg.mu:333 */
+/** spec/cpg.mu:332 */
 function onSyncDone(x: CpgWork): void {
   const { config, state } = x
   if (!x.asked(55, config.enabled)) return x.refuse(55) // there are no process groups here
@@ -717,7 +717,7 @@ function say(x: CpgWork, payload: Payload): void {
 
 /**
  * Who came is a member now, and who went is none; clients of this node learn it of themselves here.
- * (spec/cpg.mu:195)
+ * (spec/cpg.mu:194)
  */
 function tell(x: CpgWork, group: string, left: SortedSet<Change>, joined: SortedSet<Change>): void {
   const { self, state } = x
@@ -730,7 +730,7 @@ function tell(x: CpgWork, group: string, left: SortedSet<Change>, joined: Sorted
   for (const c2 of fresh2.items) {
     state.clients = x.wrote(
       2,
-      put(state.clients, c2, alter(valueAt(state.clients, c2, '198:22'), { membership: 'Joined' })),
+      put(state.clients, c2, alter(valueAt(state.clients, c2, '197:22'), { membership: 'Joined' })),
     )
   }
   const told = listeners(x, group)
@@ -745,7 +745,7 @@ function tell(x: CpgWork, group: string, left: SortedSet<Change>, joined: Sorted
   }
 }
 
-/** spec/cpg.mu:231 */
+/** spec/cpg.mu:230 */
 function enter(x: CpgWork, who: Process): void {
   const { config, state } = x
   if (!x.asked(5, config.enabled)) return // there are no process groups here
@@ -754,7 +754,7 @@ function enter(x: CpgWork, who: Process): void {
   tell(x, who.group, emptySet<Change>(), setOf<Change>([Change$({ node: who.node, pid: who.pid, reason: 'ByJoin' })]))
 }
 
-/** spec/cpg.mu:238 */
+/** spec/cpg.mu:237 */
 function exit(x: CpgWork, who: Process, reason: CpgReason): void {
   const { self, state } = x
   const gone = setOf<number>(
@@ -769,7 +769,7 @@ function exit(x: CpgWork, who: Process, reason: CpgReason): void {
   state.clients = x.wrote(8, dropKeys(state.clients, gone))
 }
 
-/** Groups of which somebody is gone are told, each once. (spec/cpg.mu:249) */
+/** Groups of which somebody is gone are told, each once. (spec/cpg.mu:248) */
 function remove(x: CpgWork, gone: SortedSet<Process>, reason: CpgReason): void {
   const { state } = x
   const known = intersect(gone, state.processes)
@@ -787,7 +787,7 @@ function remove(x: CpgWork, gone: SortedSet<Process>, reason: CpgReason): void {
   }
 }
 
-/** To members of this node, if the sender's node has a member. (spec/cpg.mu:261) */
+/** To members of this node, if the sender's node has a member. (spec/cpg.mu:260) */
 function deliver(
   x: CpgWork,
   group: string,
@@ -803,11 +803,11 @@ function deliver(
   x.emit(CpgDeliver$({ kind: 'CpgDeliver', clients: members, group, node, pid, parts }))
 }
 
-/** Whoever joined after the first fragment gets none of it. (spec/cpg.mu:268) */
+/** Whoever joined after the first fragment gets none of it. (spec/cpg.mu:267) */
 function collect(x: CpgWork, who: Process, place: FragmentPlace, body2: string, bytes: number): void {
   const { self, state } = x
   if (x.asked(14, who.node === self)) {
-    state.owed = x.wrote(15, Math.max(0, int(int(state.owed - bytes, '269:42') - overhead, '269:42')))
+    state.owed = x.wrote(15, Math.max(0, int(int(state.owed - bytes, '268:42') - overhead, '268:42')))
   }
   if (!x.asked(16, has(state.processes, who))) return // of nobody in the group
   if (x.asked(17, place === 'FirstFragment')) {
@@ -822,7 +822,7 @@ function collect(x: CpgWork, who: Process, place: FragmentPlace, body2: string, 
     } else {
       const now = Fragments$({
         parts: append(before2.parts, body2),
-        bytes: int(before2.bytes + bytes, '277:73'),
+        bytes: int(before2.bytes + bytes, '276:73'),
         clients: before2.clients,
       })
       state.fragments = x.wrote(19, dropKeys(state.fragments, setOf<Process>([who])))
@@ -874,17 +874,17 @@ function listeners({ state }: CpgReading, group: string): SortedSet<number> {
 
 /**
  * One client of each group that this node has clients in: who tells of a group goes through these.
- * (spec/cpg.mu:192)
+ * (spec/cpg.mu:191)
  */
 function speaksFor({ state }: CpgReading, client: number): boolean {
   return client ===
     min(
       setOf<number>(
-        pairs(state.clients).filter(([c, one]) => one.group === valueAt(state.clients, client, '192:96').group).map(
+        pairs(state.clients).filter(([c, one]) => one.group === valueAt(state.clients, client, '191:96').group).map(
           ([c, one]) => c
         ),
       ),
-      '192:47',
+      '191:47',
     )
 }
 
@@ -903,27 +903,27 @@ const settings: Settings<CpgConfig> = {
 const sites: readonly Site[] = [
   /* 0 */ { kind: 'if', file, line: 181, column: 8, text: 'synchronised' },
   /* 1 */ { kind: 'assign', file, line: 181, column: 56, text: 'held := append(held, payload)', field: 'held' },
-  /* 2 */ { kind: 'assign', file, line: 198, column: 22, text: 'clients[c].membership := Joined', field: 'clients' },
-  /* 3 */ { kind: 'if', file, line: 200, column: 8, text: 'told != {}' },
-  /* 4 */ { kind: 'if', file, line: 204, column: 8, text: 'fresh != {}' },
-  /* 5 */ { kind: 'when', file, line: 232, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
-  /* 6 */ { kind: 'when', file, line: 233, column: 10, text: 'who not in processes', reason: 'it is there already' },
-  /* 7 */ { kind: 'assign', file, line: 234, column: 5, text: 'processes := processes + { who }', field: 'processes' },
-  /* 8 */ { kind: 'assign', file, line: 245, column: 5, text: 'clients := clients - gone', field: 'clients' },
-  /* 9 */ { kind: 'assign', file, line: 251, column: 5, text: 'processes := processes - known', field: 'processes' },
-  /* 10 */ { kind: 'assign', file, line: 252, column: 5, text: 'fragments := fragments - known', field: 'fragments' },
-  /* 11 */ { kind: 'if', file, line: 254, column: 10, text: 'speaksFor(c) and inGroup(known, one.group) != {}' },
-  /* 12 */ { kind: 'when', file, line: 262, column: 10, text: 'members != {}', reason: 'nobody here is in this group' },
-  /* 13 */ { kind: 'when', file, line: 263, column: 10, text: 'exists p in processes: p.group == group and p.node == node', reason: 'of a node without a member' },
-  /* 14 */ { kind: 'if', file, line: 269, column: 8, text: 'who.node == self' },
-  /* 15 */ { kind: 'assign', file, line: 269, column: 27, text: 'owed := max(0, owed - bytes - overhead)', field: 'owed' },
-  /* 16 */ { kind: 'when', file, line: 270, column: 10, text: 'who in processes', reason: 'of nobody in the group' },
-  /* 17 */ { kind: 'if', file, line: 271, column: 8, text: 'place == FirstFragment' },
-  /* 18 */ { kind: 'assign', file, line: 272, column: 7, text: 'fragments[who] := Fragments(parts: [body], bytes: bytes, clients: listeners(who.group))', field: 'fragments' },
-  /* 19 */ { kind: 'assign', file, line: 278, column: 11, text: 'fragments := fragments - { who }', field: 'fragments' },
-  /* 20 */ { kind: 'when', file, line: 279, column: 16, text: 'now.bytes <= largestWhole', reason: 'it is too large' },
-  /* 21 */ { kind: 'if', file, line: 280, column: 14, text: 'place == LastFragment' },
-  /* 22 */ { kind: 'assign', file, line: 283, column: 13, text: 'fragments[who] := now', field: 'fragments' },
+  /* 2 */ { kind: 'assign', file, line: 197, column: 22, text: 'clients[c].membership := Joined', field: 'clients' },
+  /* 3 */ { kind: 'if', file, line: 199, column: 8, text: 'told != {}' },
+  /* 4 */ { kind: 'if', file, line: 203, column: 8, text: 'fresh != {}' },
+  /* 5 */ { kind: 'when', file, line: 231, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
+  /* 6 */ { kind: 'when', file, line: 232, column: 10, text: 'who not in processes', reason: 'it is there already' },
+  /* 7 */ { kind: 'assign', file, line: 233, column: 5, text: 'processes := processes + { who }', field: 'processes' },
+  /* 8 */ { kind: 'assign', file, line: 244, column: 5, text: 'clients := clients - gone', field: 'clients' },
+  /* 9 */ { kind: 'assign', file, line: 250, column: 5, text: 'processes := processes - known', field: 'processes' },
+  /* 10 */ { kind: 'assign', file, line: 251, column: 5, text: 'fragments := fragments - known', field: 'fragments' },
+  /* 11 */ { kind: 'if', file, line: 253, column: 10, text: 'speaksFor(c) and inGroup(known, one.group) != {}' },
+  /* 12 */ { kind: 'when', file, line: 261, column: 10, text: 'members != {}', reason: 'nobody here is in this group' },
+  /* 13 */ { kind: 'when', file, line: 262, column: 10, text: 'exists p in processes: p.group == group and p.node == node', reason: 'of a node without a member' },
+  /* 14 */ { kind: 'if', file, line: 268, column: 8, text: 'who.node == self' },
+  /* 15 */ { kind: 'assign', file, line: 268, column: 27, text: 'owed := max(0, owed - bytes - overhead)', field: 'owed' },
+  /* 16 */ { kind: 'when', file, line: 269, column: 10, text: 'who in processes', reason: 'of nobody in the group' },
+  /* 17 */ { kind: 'if', file, line: 270, column: 8, text: 'place == FirstFragment' },
+  /* 18 */ { kind: 'assign', file, line: 271, column: 7, text: 'fragments[who] := Fragments(parts: [body], bytes: bytes, clients: listeners(who.group))', field: 'fragments' },
+  /* 19 */ { kind: 'assign', file, line: 277, column: 11, text: 'fragments := fragments - { who }', field: 'fragments' },
+  /* 20 */ { kind: 'when', file, line: 278, column: 16, text: 'now.bytes <= largestWhole', reason: 'it is too large' },
+  /* 21 */ { kind: 'if', file, line: 279, column: 14, text: 'place == LastFragment' },
+  /* 22 */ { kind: 'assign', file, line: 282, column: 13, text: 'fragments[who] := now', field: 'fragments' },
   /* 23 */ { kind: 'when', file, line: 100, column: 10, text: 'result == Ok', reason: 'it may not join now' },
   /* 24 */ { kind: 'assign', file, line: 101, column: 5, text: 'clients[client] := Client(group: group, pid: pid, membership: Joining)', field: 'clients' },
   /* 25 */ { kind: 'where', file, line: 121, column: 24, text: 'mine.membership == Joined' },
@@ -936,29 +936,29 @@ const sites: readonly Site[] = [
   /* 32 */ { kind: 'assign', file, line: 152, column: 9, text: 'owed := owed + whole + size(all) * overhead', field: 'owed' },
   /* 33 */ { kind: 'if', file, line: 170, column: 12, text: 'mine.membership != Leaving' },
   /* 34 */ { kind: 'assign', file, line: 173, column: 9, text: 'clients[client].membership := Closed', field: 'clients' },
-  /* 35 */ { kind: 'when', file, line: 214, column: 14, text: 'config.enabled', reason: 'there are no process groups here' },
-  /* 36 */ { kind: 'assign', file, line: 215, column: 9, text: 'listed := listed + { Process(group: p.group, node: peer, pid: p.pid) for p in theirs }', field: 'listed' },
-  /* 37 */ { kind: 'if', file, line: 218, column: 12, text: 'peer == self' },
-  /* 38 */ { kind: 'assign', file, line: 218, column: 27, text: 'owed := max(0, owed - bytes - overhead)', field: 'owed' },
-  /* 39 */ { kind: 'when', file, line: 293, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
-  /* 40 */ { kind: 'assign', file, line: 294, column: 5, text: 'along := along & came', field: 'along' },
-  /* 41 */ { kind: 'when', file, line: 298, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
-  /* 42 */ { kind: 'assign', file, line: 299, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 43 */ { kind: 'assign', file, line: 300, column: 5, text: 'members := all', field: 'members' },
-  /* 44 */ { kind: 'assign', file, line: 301, column: 5, text: 'listed := {}', field: 'listed' },
-  /* 45 */ { kind: 'assign', file, line: 302, column: 5, text: 'synchronised := false', field: 'synchronised' },
-  /* 46 */ { kind: 'when', file, line: 307, column: 10, text: 'config.enabled and service == 2', reason: 'another service has its turn' },
-  /* 47 */ { kind: 'if', file, line: 310, column: 8, text: 'own != {}' },
-  /* 48 */ { kind: 'when', file, line: 315, column: 10, text: 'config.enabled and service == 2', reason: 'of another service' },
-  /* 49 */ { kind: 'assign', file, line: 317, column: 5, text: 'settled := members', field: 'settled' },
-  /* 50 */ { kind: 'assign', file, line: 318, column: 5, text: 'along := members', field: 'along' },
-  /* 51 */ { kind: 'assign', file, line: 321, column: 5, text: 'processes := processes + news', field: 'processes' },
-  /* 52 */ { kind: 'if', file, line: 323, column: 10, text: 'speaksFor(c) and inGroup(news, one.group) != {}' },
-  /* 53 */ { kind: 'assign', file, line: 328, column: 5, text: 'listed := {}', field: 'listed' },
-  /* 54 */ { kind: 'if', file, line: 330, column: 8, text: 'all != {}' },
-  /* 55 */ { kind: 'when', file, line: 334, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
-  /* 56 */ { kind: 'assign', file, line: 335, column: 5, text: 'synchronised := true', field: 'synchronised' },
-  /* 57 */ { kind: 'assign', file, line: 337, column: 5, text: 'held := []', field: 'held' },
+  /* 35 */ { kind: 'when', file, line: 213, column: 14, text: 'config.enabled', reason: 'there are no process groups here' },
+  /* 36 */ { kind: 'assign', file, line: 214, column: 9, text: 'listed := listed + { Process(group: p.group, node: peer, pid: p.pid) for p in theirs }', field: 'listed' },
+  /* 37 */ { kind: 'if', file, line: 217, column: 12, text: 'peer == self' },
+  /* 38 */ { kind: 'assign', file, line: 217, column: 27, text: 'owed := max(0, owed - bytes - overhead)', field: 'owed' },
+  /* 39 */ { kind: 'when', file, line: 292, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
+  /* 40 */ { kind: 'assign', file, line: 293, column: 5, text: 'along := along & came', field: 'along' },
+  /* 41 */ { kind: 'when', file, line: 297, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
+  /* 42 */ { kind: 'assign', file, line: 298, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 43 */ { kind: 'assign', file, line: 299, column: 5, text: 'members := all', field: 'members' },
+  /* 44 */ { kind: 'assign', file, line: 300, column: 5, text: 'listed := {}', field: 'listed' },
+  /* 45 */ { kind: 'assign', file, line: 301, column: 5, text: 'synchronised := false', field: 'synchronised' },
+  /* 46 */ { kind: 'when', file, line: 306, column: 10, text: 'config.enabled and service == 2', reason: 'another service has its turn' },
+  /* 47 */ { kind: 'if', file, line: 309, column: 8, text: 'own != {}' },
+  /* 48 */ { kind: 'when', file, line: 314, column: 10, text: 'config.enabled and service == 2', reason: 'of another service' },
+  /* 49 */ { kind: 'assign', file, line: 316, column: 5, text: 'settled := members', field: 'settled' },
+  /* 50 */ { kind: 'assign', file, line: 317, column: 5, text: 'along := members', field: 'along' },
+  /* 51 */ { kind: 'assign', file, line: 320, column: 5, text: 'processes := processes + news', field: 'processes' },
+  /* 52 */ { kind: 'if', file, line: 322, column: 10, text: 'speaksFor(c) and inGroup(news, one.group) != {}' },
+  /* 53 */ { kind: 'assign', file, line: 327, column: 5, text: 'listed := {}', field: 'listed' },
+  /* 54 */ { kind: 'if', file, line: 329, column: 8, text: 'all != {}' },
+  /* 55 */ { kind: 'when', file, line: 333, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
+  /* 56 */ { kind: 'assign', file, line: 334, column: 5, text: 'synchronised := true', field: 'synchronised' },
+  /* 57 */ { kind: 'assign', file, line: 336, column: 5, text: 'held := []', field: 'held' },
 ]
 
 const rules: Rules<CpgConfig, CpgState> = {

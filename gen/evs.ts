@@ -996,7 +996,7 @@ function onCommitTokenInCommit(x: EvsWork, c: CommitToken): void {
 
 /**
  * Round twice: the representative sends the first ring token, once. Like upstream it does not ask which ring.
- * (spec/evs.mu:706)
+ * (spec/evs.mu:703)
  */
 function onCommitTokenInRecovery(x: EvsWork): void {
   const { config, self, state } = x
@@ -1027,7 +1027,7 @@ function onCommitTokenInRecovery(x: EvsWork): void {
   sendSaved(x)
 }
 
-/** spec/evs.mu:781 */
+/** spec/evs.mu:777 */
 function onLeave(x: EvsWork): void {
   const { config, self, state } = x
   x.send(
@@ -1391,7 +1391,7 @@ function enterCommit(x: EvsWork, c: CommitToken): void {
   sendSaved(x)
 }
 
-/** spec/evs.mu:678 */
+/** spec/evs.mu:675 */
 function enterRecovery(x: EvsWork, c: CommitToken): void {
   const { config, self, state } = x
   const savedAru = state.oldAru
@@ -1406,13 +1406,13 @@ function enterRecovery(x: EvsWork, c: CommitToken): void {
   const ours = keepPairs(
     mapOf<NodeId, Entry>(
       indices(state.entries).items.map(
-        i => [itemAt(state.joining, i, '688:37'), itemAt(state.entries, i, '688:49')] as const
+        i => [itemAt(state.joining, i, '685:37'), itemAt(state.entries, i, '685:49')] as const
       ),
     ),
     (n, e) => has(moved(x), n),
   )
   if (x.asked(90, ours.values.some(e2 => !e2.received))) {
-    const low = min(concat(new List<number>(ours.values.map(e3 => e3.aru)), List.of<number>(state.oldHigh)), '690:17')
+    const low = min(concat(new List<number>(ours.values.map(e3 => e3.aru)), List.of<number>(state.oldHigh)), '687:17')
     state.owed = x.wrote(
       91,
       new List<Body>(
@@ -1431,7 +1431,7 @@ function enterRecovery(x: EvsWork, c: CommitToken): void {
   state.unchanged = x.wrote(98, 0)
   state.saved = x.wrote(
     99,
-    Forming$({ kind: 'Forming', token: alter(c, { hop: int(c.hop + 1, '700:36') }), next: after(state.joining, self) }),
+    Forming$({ kind: 'Forming', token: alter(c, { hop: int(c.hop + 1, '697:36') }), next: after(state.joining, self) }),
   )
   x.arm(tokenLost, config.token)
   x.arm(resend, config.tokenRetransmit)
@@ -1440,7 +1440,7 @@ function enterRecovery(x: EvsWork, c: CommitToken): void {
 
 /**
  * The order of extended virtual synchrony: what is left of the old configuration, the transitional one, what its
- * members alone can still deliver, then the new one. (spec/evs.mu:733)
+ * members alone can still deliver, then the new one. (spec/evs.mu:730)
  */
 function enterOperational(x: EvsWork): void {
   const { state } = x
@@ -1476,12 +1476,12 @@ function enterOperational(x: EvsWork): void {
       concat(
         List.of<number>(state.safeUpTo),
         new List<number>(
-          indices(state.entries).items.filter(i => has(came, itemAt(state.joining, i, '751:88'))).map(
-            i => itemAt(state.entries, i, '751:35').delivered
+          indices(state.entries).items.filter(i => has(came, itemAt(state.joining, i, '747:88'))).map(
+            i => itemAt(state.entries, i, '747:35').delivered
           ),
         ),
       ),
-      '751:17',
+      '747:17',
     ),
   )
   deliver(x)
@@ -1489,7 +1489,7 @@ function enterOperational(x: EvsWork): void {
   state.waiting = x.wrote(103, true)
   let hole: boolean = false as boolean
   for (const [s3, m3] of pairs(keepPairs(old, (s2, m2) => s2 > state.delivered))) {
-    hole = hole || s3 > int(state.delivered + 1, '758:27')
+    hole = hole || s3 > int(state.delivered + 1, '754:27')
     state.delivered = x.wrote(104, s3)
     if (x.asked(105, has(came, m3.from) || !hole)) {
       handUp(x, m3)
@@ -1507,7 +1507,7 @@ function enterOperational(x: EvsWork): void {
   state.store = x.wrote(114, keepPairs(next, (s4, m4) => s4 > top))
   state.aru = x.wrote(115, upTo)
   state.high = x.wrote(116, top)
-  state.delivered = x.wrote(117, max(concat(new List<number>(next.keys), List.of<number>(0)), '775:18'))
+  state.delivered = x.wrote(117, max(concat(new List<number>(next.keys), List.of<number>(0)), '771:18'))
   state.released = x.wrote(118, state.delivered)
   state.safeUpTo = x.wrote(119, 0)
   state.lastAru = x.wrote(120, 0)
@@ -1554,7 +1554,7 @@ function moved({ state }: EvsReading): SortedSet<NodeId> {
     pairs(
       mapOf<NodeId, Entry>(
         indices(state.entries).items.map(
-          i => [itemAt(state.joining, i, '674:19'), itemAt(state.entries, i, '674:31')] as const
+          i => [itemAt(state.joining, i, '673:23'), itemAt(state.entries, i, '673:35')] as const
         ),
       ),
     ).filter(([n, e]) => has(state.members, n) && same(e.oldRing, state.oldRing)).map(([n, e]) => n),
@@ -1686,43 +1686,43 @@ const sites: readonly Site[] = [
   /* 81 */ { kind: 'assign', file, line: 636, column: 5, text: 'sentLast := 0', field: 'sentLast' },
   /* 82 */ { kind: 'assign', file, line: 637, column: 5, text: 'waitedLast := 0', field: 'waitedLast' },
   /* 83 */ { kind: 'assign', file, line: 639, column: 5, text: 'saved := Forming(token, token.members[token.index mod size(token.members)])', field: 'saved' },
-  /* 84 */ { kind: 'assign', file, line: 682, column: 5, text: 'become Recovery', field: 'phase' },
-  /* 85 */ { kind: 'assign', file, line: 683, column: 5, text: 'oldAru := savedAru', field: 'oldAru' },
-  /* 86 */ { kind: 'assign', file, line: 684, column: 5, text: 'oldHigh := savedHigh', field: 'oldHigh' },
-  /* 87 */ { kind: 'assign', file, line: 685, column: 5, text: 'received := had', field: 'received' },
-  /* 88 */ { kind: 'assign', file, line: 686, column: 5, text: 'joining := c.members', field: 'joining' },
-  /* 89 */ { kind: 'assign', file, line: 687, column: 5, text: 'entries := c.entries', field: 'entries' },
-  /* 90 */ { kind: 'if', file, line: 689, column: 8, text: 'exists n, e in ours: not e.received' },
-  /* 91 */ { kind: 'assign', file, line: 691, column: 7, text: 'owed := [Old(m) for s, m in store where s > low and s <= oldHigh]', field: 'owed' },
-  /* 92 */ { kind: 'assign', file, line: 693, column: 5, text: 'fresh := {}', field: 'fresh' },
-  /* 93 */ { kind: 'assign', file, line: 694, column: 5, text: 'aru := 0', field: 'aru' },
-  /* 94 */ { kind: 'assign', file, line: 695, column: 5, text: 'high := 0', field: 'high' },
-  /* 95 */ { kind: 'assign', file, line: 696, column: 5, text: 'missed := {}', field: 'missed' },
-  /* 96 */ { kind: 'assign', file, line: 697, column: 5, text: 'stuck := 0', field: 'stuck' },
-  /* 97 */ { kind: 'assign', file, line: 698, column: 5, text: 'myHop := -1', field: 'myHop' },
-  /* 98 */ { kind: 'assign', file, line: 699, column: 5, text: 'unchanged := 0', field: 'unchanged' },
-  /* 99 */ { kind: 'assign', file, line: 700, column: 5, text: 'saved := Forming(c with { hop: c.hop + 1 }, after(joining, self))', field: 'saved' },
-  /* 100 */ { kind: 'where', file, line: 742, column: 26, text: 'inner.ring == oldRing and inner.seq > released and s <= upTo and inner.seq not in old' },
-  /* 101 */ { kind: 'assign', file, line: 749, column: 5, text: 'store := old', field: 'store' },
-  /* 102 */ { kind: 'assign', file, line: 751, column: 5, text: 'safeUpTo := max([safeUpTo] + [entries[i].delivered for i in indices(entries) where joining[i] in came])', field: 'safeUpTo' },
-  /* 103 */ { kind: 'assign', file, line: 754, column: 5, text: 'waiting := true', field: 'waiting' },
-  /* 104 */ { kind: 'assign', file, line: 759, column: 7, text: 'delivered := s', field: 'delivered' },
-  /* 105 */ { kind: 'if', file, line: 760, column: 10, text: 'm.from in came or not hole' },
-  /* 106 */ { kind: 'assign', file, line: 762, column: 5, text: 'become Operational', field: 'phase' },
-  /* 107 */ { kind: 'assign', file, line: 763, column: 5, text: 'joining := list', field: 'joining' },
-  /* 108 */ { kind: 'assign', file, line: 764, column: 5, text: 'members := { n for n in list }', field: 'members' },
-  /* 109 */ { kind: 'assign', file, line: 765, column: 5, text: 'proc := members', field: 'proc' },
-  /* 110 */ { kind: 'assign', file, line: 766, column: 5, text: 'failed := {}', field: 'failed' },
-  /* 111 */ { kind: 'assign', file, line: 767, column: 5, text: 'oldRing := ring', field: 'oldRing' },
-  /* 112 */ { kind: 'assign', file, line: 768, column: 5, text: 'oldSaved := false', field: 'oldSaved' },
-  /* 113 */ { kind: 'assign', file, line: 769, column: 5, text: 'gaveUp := false', field: 'gaveUp' },
-  /* 114 */ { kind: 'assign', file, line: 772, column: 5, text: 'store := { s: m for s, m in next where s > top }', field: 'store' },
-  /* 115 */ { kind: 'assign', file, line: 773, column: 5, text: 'aru := upTo', field: 'aru' },
-  /* 116 */ { kind: 'assign', file, line: 774, column: 5, text: 'high := top', field: 'high' },
-  /* 117 */ { kind: 'assign', file, line: 775, column: 5, text: 'delivered := max([s for s, m in next] + [0])', field: 'delivered' },
-  /* 118 */ { kind: 'assign', file, line: 776, column: 5, text: 'released := delivered', field: 'released' },
-  /* 119 */ { kind: 'assign', file, line: 777, column: 5, text: 'safeUpTo := 0', field: 'safeUpTo' },
-  /* 120 */ { kind: 'assign', file, line: 778, column: 5, text: 'lastAru := 0', field: 'lastAru' },
+  /* 84 */ { kind: 'assign', file, line: 679, column: 5, text: 'become Recovery', field: 'phase' },
+  /* 85 */ { kind: 'assign', file, line: 680, column: 5, text: 'oldAru := savedAru', field: 'oldAru' },
+  /* 86 */ { kind: 'assign', file, line: 681, column: 5, text: 'oldHigh := savedHigh', field: 'oldHigh' },
+  /* 87 */ { kind: 'assign', file, line: 682, column: 5, text: 'received := had', field: 'received' },
+  /* 88 */ { kind: 'assign', file, line: 683, column: 5, text: 'joining := c.members', field: 'joining' },
+  /* 89 */ { kind: 'assign', file, line: 684, column: 5, text: 'entries := c.entries', field: 'entries' },
+  /* 90 */ { kind: 'if', file, line: 686, column: 8, text: 'exists n, e in ours: not e.received' },
+  /* 91 */ { kind: 'assign', file, line: 688, column: 7, text: 'owed := [Old(m) for s, m in store where s > low and s <= oldHigh]', field: 'owed' },
+  /* 92 */ { kind: 'assign', file, line: 690, column: 5, text: 'fresh := {}', field: 'fresh' },
+  /* 93 */ { kind: 'assign', file, line: 691, column: 5, text: 'aru := 0', field: 'aru' },
+  /* 94 */ { kind: 'assign', file, line: 692, column: 5, text: 'high := 0', field: 'high' },
+  /* 95 */ { kind: 'assign', file, line: 693, column: 5, text: 'missed := {}', field: 'missed' },
+  /* 96 */ { kind: 'assign', file, line: 694, column: 5, text: 'stuck := 0', field: 'stuck' },
+  /* 97 */ { kind: 'assign', file, line: 695, column: 5, text: 'myHop := -1', field: 'myHop' },
+  /* 98 */ { kind: 'assign', file, line: 696, column: 5, text: 'unchanged := 0', field: 'unchanged' },
+  /* 99 */ { kind: 'assign', file, line: 697, column: 5, text: 'saved := Forming(c with { hop: c.hop + 1 }, after(joining, self))', field: 'saved' },
+  /* 100 */ { kind: 'where', file, line: 739, column: 26, text: 'inner.ring == oldRing and inner.seq > released and s <= upTo and inner.seq not in old' },
+  /* 101 */ { kind: 'assign', file, line: 745, column: 5, text: 'store := old', field: 'store' },
+  /* 102 */ { kind: 'assign', file, line: 747, column: 5, text: 'safeUpTo := max([safeUpTo] + [entries[i].delivered for i in indices(entries) where joining[i] in came])', field: 'safeUpTo' },
+  /* 103 */ { kind: 'assign', file, line: 750, column: 5, text: 'waiting := true', field: 'waiting' },
+  /* 104 */ { kind: 'assign', file, line: 755, column: 7, text: 'delivered := s', field: 'delivered' },
+  /* 105 */ { kind: 'if', file, line: 756, column: 10, text: 'm.from in came or not hole' },
+  /* 106 */ { kind: 'assign', file, line: 758, column: 5, text: 'become Operational', field: 'phase' },
+  /* 107 */ { kind: 'assign', file, line: 759, column: 5, text: 'joining := list', field: 'joining' },
+  /* 108 */ { kind: 'assign', file, line: 760, column: 5, text: 'members := { n for n in list }', field: 'members' },
+  /* 109 */ { kind: 'assign', file, line: 761, column: 5, text: 'proc := members', field: 'proc' },
+  /* 110 */ { kind: 'assign', file, line: 762, column: 5, text: 'failed := {}', field: 'failed' },
+  /* 111 */ { kind: 'assign', file, line: 763, column: 5, text: 'oldRing := ring', field: 'oldRing' },
+  /* 112 */ { kind: 'assign', file, line: 764, column: 5, text: 'oldSaved := false', field: 'oldSaved' },
+  /* 113 */ { kind: 'assign', file, line: 765, column: 5, text: 'gaveUp := false', field: 'gaveUp' },
+  /* 114 */ { kind: 'assign', file, line: 768, column: 5, text: 'store := { s: m for s, m in next where s > top }', field: 'store' },
+  /* 115 */ { kind: 'assign', file, line: 769, column: 5, text: 'aru := upTo', field: 'aru' },
+  /* 116 */ { kind: 'assign', file, line: 770, column: 5, text: 'high := top', field: 'high' },
+  /* 117 */ { kind: 'assign', file, line: 771, column: 5, text: 'delivered := max([s for s, m in next] + [0])', field: 'delivered' },
+  /* 118 */ { kind: 'assign', file, line: 772, column: 5, text: 'released := delivered', field: 'released' },
+  /* 119 */ { kind: 'assign', file, line: 773, column: 5, text: 'safeUpTo := 0', field: 'safeUpTo' },
+  /* 120 */ { kind: 'assign', file, line: 774, column: 5, text: 'lastAru := 0', field: 'lastAru' },
   /* 121 */ { kind: 'assign', file, line: 192, column: 5, text: 'ring := Ring(rep: self, seq: stored + 1)', field: 'ring' },
   /* 122 */ { kind: 'assign', file, line: 193, column: 5, text: 'heardSeq := stored + 1', field: 'heardSeq' },
   /* 123 */ { kind: 'when', file, line: 201, column: 10, text: 'token.ring == ring', reason: 'a token of another ring' },
@@ -1792,10 +1792,10 @@ const sites: readonly Site[] = [
   /* 187 */ { kind: 'when', file, line: 657, column: 10, text: 'c.index == size(c.entries) and c.index < size(c.members)', reason: 'not on its first way round' },
   /* 188 */ { kind: 'when', file, line: 664, column: 10, text: 'c.ring.seq == ring.seq', reason: 'of another ring' },
   /* 189 */ { kind: 'when', file, line: 665, column: 10, text: 'c.index == size(c.members) and size(c.entries) == size(c.members)', reason: 'not all round yet' },
-  /* 190 */ { kind: 'when', file, line: 707, column: 10, text: 'isRep() and not originated', reason: 'only the representative starts the ring token, and once' },
-  /* 191 */ { kind: 'assign', file, line: 708, column: 5, text: 'originated := true', field: 'originated' },
-  /* 192 */ { kind: 'assign', file, line: 709, column: 5, text: 'flagged := owed != []', field: 'flagged' },
-  /* 193 */ { kind: 'assign', file, line: 710, column: 5, text: 'saved := Ringing( Token( ring: ring, seq: 0, hop: 0, aru: -1, aruBy: Some(self), missing: [], fcc: 0, backlog: 0, moreOld: owed != [] ) )', field: 'saved' },
+  /* 190 */ { kind: 'when', file, line: 704, column: 10, text: 'isRep() and not originated', reason: 'only the representative starts the ring token, and once' },
+  /* 191 */ { kind: 'assign', file, line: 705, column: 5, text: 'originated := true', field: 'originated' },
+  /* 192 */ { kind: 'assign', file, line: 706, column: 5, text: 'flagged := owed != []', field: 'flagged' },
+  /* 193 */ { kind: 'assign', file, line: 707, column: 5, text: 'saved := Ringing( Token( ring: ring, seq: 0, hop: 0, aru: -1, aruBy: Some(self), missing: [], fcc: 0, backlog: 0, moreOld: owed != [] ) )', field: 'saved' },
 ]
 
 const rules: Rules<EvsConfig, EvsState> = {

@@ -158,24 +158,24 @@ export type Health = Rec & { readonly pongs: number; readonly answered: number; 
 /** What the latest ping of a peer said. (spec/knet.mu:75) */
 export type Heartbeat = Rec & { readonly stamp: number; readonly seq: number }
 
-/** `bytes`: of the whole IP packet. (spec/knet.mu:279) */
+/** `bytes`: of the whole IP packet. (spec/knet.mu:278) */
 export type SendProbe = Rec & { readonly kind: 'SendProbe'; readonly path: Path; readonly bytes: number }
 
-/** spec/knet.mu:280 */
+/** spec/knet.mu:279 */
 export type GotProbe = Rec & { readonly kind: 'GotProbe'; readonly path: Path; readonly bytes: number }
 
-/** spec/knet.mu:281 */
+/** spec/knet.mu:280 */
 export type SendProbeReply = Rec & { readonly kind: 'SendProbeReply'; readonly path: Path; readonly bytes: number }
 
-/** spec/knet.mu:282 */
+/** spec/knet.mu:281 */
 export type GotProbeReply = Rec & { readonly kind: 'GotProbeReply'; readonly path: Path; readonly bytes: number }
 
-/** Out: a search has ended with another size than it began with. (spec/knet.mu:284) */
+/** Out: a search has ended with another size than it began with. (spec/knet.mu:283) */
 export type MtuChanged = Rec & { readonly kind: 'MtuChanged'; readonly path: Path; readonly bytes: number }
 
 /**
  * `good` gets through, `bad` does not, `trying` is under way; `before` was the MTU when the search began.
- * (spec/knet.mu:287)
+ * (spec/knet.mu:286)
  */
 export type Search = Rec & {
   readonly good: number
@@ -186,17 +186,17 @@ export type Search = Rec & {
 
 /**
  * Down: the host has read another key, cipher or hash. Each such generation has the next number; the first is 0.
- * (spec/knet.mu:351)
+ * (spec/knet.mu:350)
  */
 export type KeyLoaded = Rec & { readonly kind: 'KeyLoaded' }
 
-/** Down: corosync says over the ring that every member has read it. (spec/knet.mu:353) */
+/** Down: corosync says over the ring that every member has read it. (spec/knet.mu:352) */
 export type KeyActivated = Rec & { readonly kind: 'KeyActivated' }
 
-/** Up: a peer's frame opened with this generation. (spec/knet.mu:355) */
+/** Up: a peer's frame opened with this generation. (spec/knet.mu:354) */
 export type KeyUsed = Rec & { readonly kind: 'KeyUsed'; readonly peer: NodeId; readonly generation: number }
 
-/** Out: from now on only the newest generation opens anything. (spec/knet.mu:357) */
+/** Out: from now on only the newest generation opens anything. (spec/knet.mu:356) */
 export type KeysRetired = Rec & { readonly kind: 'KeysRetired' }
 
 export const PathShape: RecordShape = {
@@ -589,7 +589,7 @@ function reactOfLinks(name: string): Reaction<LinksWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/knet.mu:128 */
+/** spec/knet.mu:127 */
 function onStart(x: LinksWork): void {
   const { config, state } = x
   state.born = x.wrote(7, state.clock)
@@ -598,14 +598,14 @@ function onStart(x: LinksWork): void {
   }
 }
 
-/** spec/knet.mu:132 */
+/** spec/knet.mu:131 */
 function onBeat(x: LinksWork, { link }: Beat): void {
   const { config } = x
   if (!x.asked(8, has(config.links, link))) return x.refuse(8) // the link was removed
   heartbeat(x, link)
 }
 
-/** What was removed is not pinged, so no missing pong would take it down. (spec/knet.mu:142) */
+/** What was removed is not pinged, so no missing pong would take it down. (spec/knet.mu:141) */
 function onRelinked(x: LinksWork): void {
   const { config, state } = x
   state.health = x.wrote(9, keepPairs(state.health, (path, known) => isConfigured(x, path)))
@@ -623,43 +623,43 @@ function onRelinked(x: LinksWork): void {
   }
 }
 
-/** spec/knet.mu:163 */
+/** spec/knet.mu:162 */
 function onGotPong(x: LinksWork, { path, stamp }: GotPong): void {
   const { config, state } = x
   const before2 = healthOf(x, path)
   if (x.asked(13, stamp <= before2.answered || stamp > state.clock)) {
     x.emit(Discarded$({ kind: 'Discarded', reason: 'StalePong' }))
   } else {
-    const enough = int(valueAt(config.links, path.link, '168:20').pongCount + 1, '168:20')
+    const enough = int(valueAt(config.links, path.link, '167:20').pongCount + 1, '167:20')
     state.health = x.wrote(
       14,
       put(
         state.health,
         path,
-        Health$({ pongs: Math.min(int(before2.pongs + 1, '169:41'), enough), answered: stamp, misses: 0 }),
+        Health$({ pongs: Math.min(int(before2.pongs + 1, '168:41'), enough), answered: stamp, misses: 0 }),
       ),
     )
     x.cancel(pong(path))
-    if (x.asked(15, valueAt(state.health, path, '171:10').pongs === enough)) {
+    if (x.asked(15, valueAt(state.health, path, '170:10').pongs === enough)) {
       raise(x, path)
     }
   }
 }
 
-/** spec/knet.mu:175 */
+/** spec/knet.mu:174 */
 function onPong(x: LinksWork, { path }: Pong): void {
   const { config, state } = x
   if (!x.asked(16, isConfigured(x, path))) return x.refuse(16) // the link or the peer was removed
-  const misses = int(healthOf(x, path).misses + 1, '177:18')
+  const misses = int(healthOf(x, path).misses + 1, '176:18')
   const allowed: number = same(linksTo(x, path.peer), List.of<number>(path.link))
-    ? int(config.tries * config.lastChance, '178:61')
+    ? int(config.tries * config.lastChance, '177:61')
     : config.tries
   if (x.asked(17, misses < allowed)) {
     state.health = x.wrote(18, put(state.health, path, alter(healthOf(x, path), { misses })))
     if (x.asked(19, isUp(x, path))) {
       ping(x, path, true)
     } else {
-      x.arm(pong(path), delay(patience(x, valueAt(config.links, path.link, '184:37')), '184:9'))
+      x.arm(pong(path), delay(patience(x, valueAt(config.links, path.link, '183:37')), '183:9'))
     }
   } else {
     state.health = x.wrote(20, put(state.health, path, Health$({ pongs: 0, answered: state.clock, misses: 0 })))
@@ -667,7 +667,7 @@ function onPong(x: LinksWork, { path }: Pong): void {
   }
 }
 
-/** spec/knet.mu:204 */
+/** spec/knet.mu:203 */
 function onGotPing(x: LinksWork, { path, stamp, seq: theirs }: GotPing): void {
   const { config, state } = x
   x.emit(SendPong$({ kind: 'SendPong', path, stamp }))
@@ -675,7 +675,7 @@ function onGotPing(x: LinksWork, { path, stamp, seq: theirs }: GotPing): void {
   // an old ping says nothing of the peer's numbers
   if (!x.asked(
     21,
-    !has(state.armed, trust(peer)) || stamp > valueAt(state.heard, peer, '207:44').stamp,
+    !has(state.armed, trust(peer)) || stamp > valueAt(state.heard, peer, '206:44').stamp,
   )) return x.refuse(21)
   if (x.asked(22, countsAnew(x, peer, theirs))) {
     state.windows = x.wrote(23, put(state.windows, peer, Seen$({ newest: theirs, gaps: List.of<Gap>() })))
@@ -687,8 +687,8 @@ function onGotPing(x: LinksWork, { path, stamp, seq: theirs }: GotPing): void {
         state.windows,
         peer,
         skipped(
-          valueAt(state.windows, peer, '212:32'),
-          int(valueAt(state.windows, peer, '212:47').newest + lead(x, peer, theirs), '212:47'),
+          valueAt(state.windows, peer, '211:32'),
+          int(valueAt(state.windows, peer, '211:47').newest + lead(x, peer, theirs), '211:47'),
         ),
       ),
     )
@@ -696,37 +696,37 @@ function onGotPing(x: LinksWork, { path, stamp, seq: theirs }: GotPing): void {
   state.heard = x.wrote(26, put(state.heard, peer, Heartbeat$({ stamp, seq: theirs })))
   x.arm(
     trust(peer),
-    delay(int(2 * maxOf(valuesOf(config.links).items, options => options.timeout, [], '115:33'), '115:29'), '215:5'),
+    delay(int(2 * maxOf(valuesOf(config.links).items, options => options.timeout, [], '115:33'), '115:29'), '214:5'),
   )
 }
 
-/** spec/knet.mu:229 */
+/** spec/knet.mu:228 */
 function onSubmit(x: LinksWork, { receivers }: Submit): void {
   const { config, state } = x
   let paths: List<Path> = List.of<Path>()
   for (const peer of receivers.items) {
     const links = linksTo(x, peer)
     for (const link of links.items) {
-      if (x.asked(27, config.mode === 'Active' || link === itemAt(links, 0, '234:45'))) {
+      if (x.asked(27, config.mode === 'Active' || link === itemAt(links, 0, '233:45'))) {
         paths = append(paths, Path$({ peer, link }))
       }
     }
     if (x.asked(28, config.mode === 'RoundRobin' && size(links) > 1)) {
-      state.usable = x.wrote(29, put(state.usable, peer, append(drop(links, 1), itemAt(links, 0, '237:48'))))
+      state.usable = x.wrote(29, put(state.usable, peer, append(drop(links, 1), itemAt(links, 0, '236:48'))))
     }
   }
   if (x.asked(30, size(paths) !== 0)) {
-    state.seq = x.wrote(31, int(mod(state.seq, int(config.numbers - 1, '241:38'), '241:29') + 1, '241:29'))
+    state.seq = x.wrote(31, int(mod(state.seq, int(config.numbers - 1, '240:38'), '240:29') + 1, '240:29'))
   }
   x.emit(Carry$({ kind: 'Carry', seq: state.seq, paths, overUdpu: intersect(state.udpu, receivers) }))
-  if (x.asked(32, size(paths) !== 0 && mod(state.seq, config.stride, '243:24') === 0)) {
+  if (x.asked(32, size(paths) !== 0 && mod(state.seq, config.stride, '242:24') === 0)) {
     for (const link2 of keysOf(config.links).items) {
       pingAll(x, link2, false)
     }
   }
 }
 
-/** spec/knet.mu:248 */
+/** spec/knet.mu:247 */
 function onGotData(x: LinksWork, { path, seq: theirs }: GotData): void {
   const { config, state } = x
   const peer = path.peer
@@ -739,13 +739,13 @@ function onGotData(x: LinksWork, { path, seq: theirs }: GotData): void {
         put(
           state.windows,
           peer,
-          skipped(Seen$({ newest: int(theirs - config.stride, '254:47'), gaps: List.of<Gap>() }), theirs),
+          skipped(Seen$({ newest: int(theirs - config.stride, '253:47'), gaps: List.of<Gap>() }), theirs),
         ),
       )
     }
-    const n = int(valueAt(state.windows, peer, '256:15').newest + lead(x, peer, theirs), '256:15')
-    if (x.asked(36, isNew(valueAt(state.windows, peer, '257:16'), n))) {
-      state.windows = x.wrote(37, put(state.windows, peer, marked(valueAt(state.windows, peer, '258:33'), n)))
+    const n = int(valueAt(state.windows, peer, '255:15').newest + lead(x, peer, theirs), '255:15')
+    if (x.asked(36, isNew(valueAt(state.windows, peer, '256:16'), n))) {
+      state.windows = x.wrote(37, put(state.windows, peer, marked(valueAt(state.windows, peer, '257:33'), n)))
       if (x.asked(38, size(linksTo(x, peer)) === 0)) {
         raise(x, path)
       }
@@ -756,7 +756,7 @@ function onGotData(x: LinksWork, { path, seq: theirs }: GotData): void {
   }
 }
 
-/** Nobody is spoken to over udpu first: corosync would log each datagram as an error. (spec/knet.mu:269) */
+/** Nobody is spoken to over udpu first: corosync would log each datagram as an error. (spec/knet.mu:268) */
 function onGotUdpu(x: LinksWork, { peer }: GotUdpu): void {
   const { state } = x
   if (!x.asked(39, size(linksTo(x, peer)) === 0)) return x.refuse(39) // it speaks knet
@@ -764,14 +764,14 @@ function onGotUdpu(x: LinksWork, { peer }: GotUdpu): void {
   x.emit(Accepted$({ kind: 'Accepted' }))
 }
 
-/** spec/knet.mu:136 */
+/** spec/knet.mu:135 */
 function heartbeat(x: LinksWork, link: number): void {
   const { config } = x
   pingAll(x, link, true)
-  x.arm(beat(link), delay(valueAt(config.links, link, '138:24').interval, '138:5'))
+  x.arm(beat(link), delay(valueAt(config.links, link, '137:24').interval, '137:5'))
 }
 
-/** spec/knet.mu:154 */
+/** spec/knet.mu:153 */
 function pingAll(x: LinksWork, link: number, timed: boolean): void {
   const { config } = x
   for (const peer of config.peers.items) {
@@ -779,17 +779,17 @@ function pingAll(x: LinksWork, link: number, timed: boolean): void {
   }
 }
 
-/** spec/knet.mu:157 */
+/** spec/knet.mu:156 */
 function ping(x: LinksWork, path: Path, timed: boolean): void {
   const { config, state } = x
-  state.clock = x.wrote(0, int(state.clock + 1, '158:14'))
+  state.clock = x.wrote(0, int(state.clock + 1, '157:14'))
   x.emit(SendPing$({ kind: 'SendPing', path, stamp: state.clock, seq: state.seq, timed }))
   if (x.asked(1, !has(state.armed, pong(path)))) {
-    x.arm(pong(path), delay(patience(x, valueAt(config.links, path.link, '160:60')), '160:32'))
+    x.arm(pong(path), delay(patience(x, valueAt(config.links, path.link, '159:60')), '159:32'))
   }
 }
 
-/** spec/knet.mu:192 */
+/** spec/knet.mu:191 */
 function raise(x: LinksWork, path: Path): void {
   const { state } = x
   if (!x.asked(2, !isUp(x, path))) return // it is up already
@@ -799,7 +799,7 @@ function raise(x: LinksWork, path: Path): void {
   x.emit(LinkUp$({ kind: 'LinkUp', path }))
 }
 
-/** spec/knet.mu:198 */
+/** spec/knet.mu:197 */
 function lower(x: LinksWork, path: Path): void {
   const { state } = x
   if (!x.asked(5, isUp(x, path))) return // it is down already
@@ -817,48 +817,48 @@ function lower(x: LinksWork, path: Path): void {
  */
 function patience({ config }: LinksGiven, options: LinkOptions): number {
   return div(
-    Math.max(int(options.timeout - options.interval, '120:21'), div(options.timeout, 2, '120:57')),
+    Math.max(int(options.timeout - options.interval, '119:9'), div(options.timeout, 2, '119:45')),
     config.tries,
-    '120:17',
+    '119:5',
   )
 }
 
-/** spec/knet.mu:121 */
+/** spec/knet.mu:120 */
 function healthOf({ state }: LinksReading, path: Path): Health {
   return get(state.health, path) ?? Health$({ pongs: 0, answered: state.born, misses: 0 })
 }
 
-/** spec/knet.mu:122 */
+/** spec/knet.mu:121 */
 function linksTo({ state }: LinksReading, peer: NodeId): List<number> {
   return get(state.usable, peer) ?? List.of<number>()
 }
 
-/** spec/knet.mu:123 */
+/** spec/knet.mu:122 */
 function isUp(x: LinksReading, path: Path): boolean {
   return includes(linksTo(x, path.peer), path.link)
 }
 
-/** spec/knet.mu:124 */
+/** spec/knet.mu:123 */
 function isConfigured({ config }: LinksGiven, path: Path): boolean {
   return has(config.peers, path.peer) && has(config.links, path.link)
 }
 
-/** The highest priority first, and of equals the lowest number. (spec/knet.mu:126) */
+/** The highest priority first, and of equals the lowest number. (spec/knet.mu:125) */
 function ranked({ config }: LinksGiven, links: List<number>): List<number> {
   return new List<number>(
     sortBy(
       links.items,
-      link => [int(link - int(8 * valueAt(config.links, link, '126:82').priority, '126:78'), '126:71')],
+      link => [int(link - int(8 * valueAt(config.links, link, '125:82').priority, '125:78'), '125:71')],
     ),
   )
 }
 
-/** spec/knet.mu:219 */
+/** spec/knet.mu:218 */
 function lead({ config, state }: LinksReading, peer: NodeId, theirs: number): number {
-  return ahead(theirs, valueAt(state.windows, peer, '219:57').newest, config.numbers)
+  return ahead(theirs, valueAt(state.windows, peer, '218:57').newest, config.numbers)
 }
 
-/** Nothing on the wire names a life: a restart shows as a number that went back. (spec/knet.mu:222) */
+/** Nothing on the wire names a life: a restart shows as a number that went back. (spec/knet.mu:221) */
 function countsAnew(x: LinksReading, peer: NodeId, theirs: number): boolean {
   const { config, state } = x
   if (!has(state.windows, peer) || lead(x, peer, theirs) < negate(config.stride)) {
@@ -867,7 +867,7 @@ function countsAnew(x: LinksReading, peer: NodeId, theirs: number): boolean {
   if (!has(state.heard, peer)) {
     return false
   }
-  const before2 = valueAt(state.heard, peer, '225:18').seq
+  const before2 = valueAt(state.heard, peer, '224:18').seq
   return theirs === 0 ? before2 !== 0 : ahead(theirs, before2, config.numbers) < 0
 }
 
@@ -900,47 +900,47 @@ const settingsOfLinks: Settings<LinksConfig> = {
 }
 
 const sitesOfLinks: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 158, column: 5, text: 'clock := clock + 1', field: 'clock' },
-  /* 1 */ { kind: 'if', file, line: 160, column: 8, text: 'not armed(pong(path))' },
-  /* 2 */ { kind: 'when', file, line: 193, column: 10, text: 'not isUp(path)', reason: 'it is up already' },
-  /* 3 */ { kind: 'assign', file, line: 194, column: 5, text: 'usable[path.peer] := ranked(append(linksTo(path.peer), path.link))', field: 'usable' },
-  /* 4 */ { kind: 'assign', file, line: 195, column: 5, text: 'udpu := udpu - { path.peer }', field: 'udpu' },
-  /* 5 */ { kind: 'when', file, line: 199, column: 10, text: 'isUp(path)', reason: 'it is down already' },
-  /* 6 */ { kind: 'assign', file, line: 200, column: 5, text: 'usable[path.peer] := [link for link in linksTo(path.peer) where link != path.link]', field: 'usable' },
-  /* 7 */ { kind: 'assign', file, line: 129, column: 5, text: 'born := clock', field: 'born' },
-  /* 8 */ { kind: 'when', file, line: 133, column: 10, text: 'link in config.links', reason: 'the link was removed' },
-  /* 9 */ { kind: 'assign', file, line: 143, column: 5, text: 'health := { path: known for path, known in health where isConfigured(path) }', field: 'health' },
-  /* 10 */ { kind: 'if', file, line: 146, column: 12, text: 'not isConfigured(Path(peer, link))' },
-  /* 11 */ { kind: 'assign', file, line: 149, column: 5, text: 'usable := { peer: ranked(links) for peer, links in usable }', field: 'usable' },
-  /* 12 */ { kind: 'assign', file, line: 150, column: 5, text: 'udpu := udpu & config.peers', field: 'udpu' },
-  /* 13 */ { kind: 'if', file, line: 165, column: 8, text: 'stamp <= before.answered or stamp > clock' },
-  /* 14 */ { kind: 'assign', file, line: 169, column: 7, text: 'health[path] := Health(pongs: min(before.pongs + 1, enough), answered: stamp, misses: 0)', field: 'health' },
-  /* 15 */ { kind: 'if', file, line: 171, column: 10, text: 'health[path].pongs == enough' },
-  /* 16 */ { kind: 'when', file, line: 176, column: 10, text: 'isConfigured(path)', reason: 'the link or the peer was removed' },
-  /* 17 */ { kind: 'if', file, line: 179, column: 8, text: 'misses < allowed' },
-  /* 18 */ { kind: 'assign', file, line: 180, column: 7, text: 'health[path] := healthOf(path) with { misses: misses }', field: 'health' },
-  /* 19 */ { kind: 'if', file, line: 181, column: 10, text: 'isUp(path)' },
-  /* 20 */ { kind: 'assign', file, line: 187, column: 7, text: 'health[path] := Health(pongs: 0, answered: clock, misses: 0)', field: 'health' },
-  /* 21 */ { kind: 'when', file, line: 207, column: 10, text: 'not armed(trust(peer)) or stamp > heard[peer].stamp', reason: 'an old ping says nothing of the peer\'s numbers' },
-  /* 22 */ { kind: 'if', file, line: 208, column: 8, text: 'countsAnew(peer, theirs)' },
-  /* 23 */ { kind: 'assign', file, line: 209, column: 7, text: 'windows[peer] := Seen(newest: theirs, gaps: [])', field: 'windows' },
-  /* 24 */ { kind: 'if', file, line: 211, column: 15, text: 'lead(peer, theirs) >= config.stride' },
-  /* 25 */ { kind: 'assign', file, line: 212, column: 7, text: 'windows[peer] := skipped(windows[peer], windows[peer].newest + lead(peer, theirs))', field: 'windows' },
-  /* 26 */ { kind: 'assign', file, line: 214, column: 5, text: 'heard[peer] := Heartbeat(stamp, seq: theirs)', field: 'heard' },
-  /* 27 */ { kind: 'if', file, line: 234, column: 12, text: 'config.mode == Active or link == links[0]' },
-  /* 28 */ { kind: 'if', file, line: 236, column: 10, text: 'config.mode == RoundRobin and size(links) > 1' },
-  /* 29 */ { kind: 'assign', file, line: 237, column: 9, text: 'usable[peer] := append(drop(links, 1), links[0])', field: 'usable' },
-  /* 30 */ { kind: 'if', file, line: 241, column: 8, text: 'paths != []' },
-  /* 31 */ { kind: 'assign', file, line: 241, column: 22, text: 'seq := seq mod (config.numbers - 1) + 1', field: 'seq' },
-  /* 32 */ { kind: 'if', file, line: 243, column: 8, text: 'paths != [] and seq mod config.stride == 0' },
-  /* 33 */ { kind: 'if', file, line: 250, column: 8, text: 'linksTo(peer) == [] and healthOf(path).pongs == 0' },
-  /* 34 */ { kind: 'if', file, line: 253, column: 10, text: 'peer not in windows' },
-  /* 35 */ { kind: 'assign', file, line: 254, column: 9, text: 'windows[peer] := skipped(Seen(newest: theirs - config.stride, gaps: []), theirs)', field: 'windows' },
-  /* 36 */ { kind: 'if', file, line: 257, column: 10, text: 'isNew(windows[peer], n)' },
-  /* 37 */ { kind: 'assign', file, line: 258, column: 9, text: 'windows[peer] := marked(windows[peer], n)', field: 'windows' },
-  /* 38 */ { kind: 'if', file, line: 260, column: 12, text: 'linksTo(peer) == []' },
-  /* 39 */ { kind: 'when', file, line: 270, column: 10, text: 'linksTo(peer) == []', reason: 'it speaks knet' },
-  /* 40 */ { kind: 'assign', file, line: 271, column: 5, text: 'udpu := udpu + { peer }', field: 'udpu' },
+  /* 0 */ { kind: 'assign', file, line: 157, column: 5, text: 'clock := clock + 1', field: 'clock' },
+  /* 1 */ { kind: 'if', file, line: 159, column: 8, text: 'not armed(pong(path))' },
+  /* 2 */ { kind: 'when', file, line: 192, column: 10, text: 'not isUp(path)', reason: 'it is up already' },
+  /* 3 */ { kind: 'assign', file, line: 193, column: 5, text: 'usable[path.peer] := ranked(append(linksTo(path.peer), path.link))', field: 'usable' },
+  /* 4 */ { kind: 'assign', file, line: 194, column: 5, text: 'udpu := udpu - { path.peer }', field: 'udpu' },
+  /* 5 */ { kind: 'when', file, line: 198, column: 10, text: 'isUp(path)', reason: 'it is down already' },
+  /* 6 */ { kind: 'assign', file, line: 199, column: 5, text: 'usable[path.peer] := [link for link in linksTo(path.peer) where link != path.link]', field: 'usable' },
+  /* 7 */ { kind: 'assign', file, line: 128, column: 5, text: 'born := clock', field: 'born' },
+  /* 8 */ { kind: 'when', file, line: 132, column: 10, text: 'link in config.links', reason: 'the link was removed' },
+  /* 9 */ { kind: 'assign', file, line: 142, column: 5, text: 'health := { path: known for path, known in health where isConfigured(path) }', field: 'health' },
+  /* 10 */ { kind: 'if', file, line: 145, column: 12, text: 'not isConfigured(Path(peer, link))' },
+  /* 11 */ { kind: 'assign', file, line: 148, column: 5, text: 'usable := { peer: ranked(links) for peer, links in usable }', field: 'usable' },
+  /* 12 */ { kind: 'assign', file, line: 149, column: 5, text: 'udpu := udpu & config.peers', field: 'udpu' },
+  /* 13 */ { kind: 'if', file, line: 164, column: 8, text: 'stamp <= before.answered or stamp > clock' },
+  /* 14 */ { kind: 'assign', file, line: 168, column: 7, text: 'health[path] := Health(pongs: min(before.pongs + 1, enough), answered: stamp, misses: 0)', field: 'health' },
+  /* 15 */ { kind: 'if', file, line: 170, column: 10, text: 'health[path].pongs == enough' },
+  /* 16 */ { kind: 'when', file, line: 175, column: 10, text: 'isConfigured(path)', reason: 'the link or the peer was removed' },
+  /* 17 */ { kind: 'if', file, line: 178, column: 8, text: 'misses < allowed' },
+  /* 18 */ { kind: 'assign', file, line: 179, column: 7, text: 'health[path] := healthOf(path) with { misses: misses }', field: 'health' },
+  /* 19 */ { kind: 'if', file, line: 180, column: 10, text: 'isUp(path)' },
+  /* 20 */ { kind: 'assign', file, line: 186, column: 7, text: 'health[path] := Health(pongs: 0, answered: clock, misses: 0)', field: 'health' },
+  /* 21 */ { kind: 'when', file, line: 206, column: 10, text: 'not armed(trust(peer)) or stamp > heard[peer].stamp', reason: 'an old ping says nothing of the peer\'s numbers' },
+  /* 22 */ { kind: 'if', file, line: 207, column: 8, text: 'countsAnew(peer, theirs)' },
+  /* 23 */ { kind: 'assign', file, line: 208, column: 7, text: 'windows[peer] := Seen(newest: theirs, gaps: [])', field: 'windows' },
+  /* 24 */ { kind: 'if', file, line: 210, column: 15, text: 'lead(peer, theirs) >= config.stride' },
+  /* 25 */ { kind: 'assign', file, line: 211, column: 7, text: 'windows[peer] := skipped(windows[peer], windows[peer].newest + lead(peer, theirs))', field: 'windows' },
+  /* 26 */ { kind: 'assign', file, line: 213, column: 5, text: 'heard[peer] := Heartbeat(stamp, seq: theirs)', field: 'heard' },
+  /* 27 */ { kind: 'if', file, line: 233, column: 12, text: 'config.mode == Active or link == links[0]' },
+  /* 28 */ { kind: 'if', file, line: 235, column: 10, text: 'config.mode == RoundRobin and size(links) > 1' },
+  /* 29 */ { kind: 'assign', file, line: 236, column: 9, text: 'usable[peer] := append(drop(links, 1), links[0])', field: 'usable' },
+  /* 30 */ { kind: 'if', file, line: 240, column: 8, text: 'paths != []' },
+  /* 31 */ { kind: 'assign', file, line: 240, column: 22, text: 'seq := seq mod (config.numbers - 1) + 1', field: 'seq' },
+  /* 32 */ { kind: 'if', file, line: 242, column: 8, text: 'paths != [] and seq mod config.stride == 0' },
+  /* 33 */ { kind: 'if', file, line: 249, column: 8, text: 'linksTo(peer) == [] and healthOf(path).pongs == 0' },
+  /* 34 */ { kind: 'if', file, line: 252, column: 10, text: 'peer not in windows' },
+  /* 35 */ { kind: 'assign', file, line: 253, column: 9, text: 'windows[peer] := skipped(Seen(newest: theirs - config.stride, gaps: []), theirs)', field: 'windows' },
+  /* 36 */ { kind: 'if', file, line: 256, column: 10, text: 'isNew(windows[peer], n)' },
+  /* 37 */ { kind: 'assign', file, line: 257, column: 9, text: 'windows[peer] := marked(windows[peer], n)', field: 'windows' },
+  /* 38 */ { kind: 'if', file, line: 259, column: 12, text: 'linksTo(peer) == []' },
+  /* 39 */ { kind: 'when', file, line: 269, column: 10, text: 'linksTo(peer) == []', reason: 'it speaks knet' },
+  /* 40 */ { kind: 'assign', file, line: 270, column: 5, text: 'udpu := udpu + { peer }', field: 'udpu' },
 ]
 
 const rulesOfLinks: Rules<LinksConfig, LinksState> = {
@@ -1055,19 +1055,19 @@ function reactOfPathMtu(name: string): Reaction<PathMtuWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/knet.mu:303 */
+/** spec/knet.mu:302 */
 function onLinkUp(x: PathMtuWork, { path }: LinkUp): void {
   const { config, state } = x
-  state.mtu = x.wrote(4, put(state.mtu, path, valueAt(config.links, path.link, '304:18').leastMtu))
+  state.mtu = x.wrote(4, put(state.mtu, path, valueAt(config.links, path.link, '303:18').leastMtu))
   begin(x, path)
 }
 
-/** spec/knet.mu:307 */
+/** spec/knet.mu:306 */
 function onAgain(x: PathMtuWork, { path }: Again): void {
   begin(x, path)
 }
 
-/** spec/knet.mu:308 */
+/** spec/knet.mu:307 */
 function onLinkDown(x: PathMtuWork, { path }: LinkDown): void {
   const { state } = x
   state.mtu = x.wrote(5, dropKeys(state.mtu, setOf<Path>([path])))
@@ -1076,70 +1076,70 @@ function onLinkDown(x: PathMtuWork, { path }: LinkDown): void {
   x.cancel(again(path))
 }
 
-/** spec/knet.mu:315 */
+/** spec/knet.mu:314 */
 function onGotProbe(x: PathMtuWork, { path, bytes }: GotProbe): void {
   x.emit(SendProbeReply$({ kind: 'SendProbeReply', path, bytes }))
 }
 
-/** spec/knet.mu:316 */
+/** spec/knet.mu:315 */
 function onGotProbeReply(x: PathMtuWork, { path, bytes }: GotProbeReply): void {
   const { state } = x
   // no probe of this size is under way
   if (!x.asked(
     7,
-    has(state.searches, path) && valueAt(state.searches, path, '317:31').trying === bytes,
+    has(state.searches, path) && valueAt(state.searches, path, '316:31').trying === bytes,
   )) return x.refuse(7)
   x.cancel(reply(path))
-  state.mtu = x.wrote(8, put(state.mtu, path, Math.max(valueAt(state.mtu, path, '319:22'), bytes)))
-  narrow(x, path, alter(valueAt(state.searches, path, '320:18'), { good: bytes }))
+  state.mtu = x.wrote(8, put(state.mtu, path, Math.max(valueAt(state.mtu, path, '318:22'), bytes)))
+  narrow(x, path, alter(valueAt(state.searches, path, '319:18'), { good: bytes }))
 }
 
-/** spec/knet.mu:322 */
+/** spec/knet.mu:321 */
 function onReply(x: PathMtuWork, { path }: Reply): void {
   const { state } = x
-  const search = valueAt(state.searches, path, '323:18')
-  if (x.asked(9, search.trying <= valueAt(state.mtu, path, '324:25'))) {
+  const search = valueAt(state.searches, path, '322:18')
+  if (x.asked(9, search.trying <= valueAt(state.mtu, path, '323:25'))) {
     state.mtu = x.wrote(10, put(state.mtu, path, search.good))
   }
   narrow(x, path, alter(search, { bad: search.trying }))
 }
 
-/** spec/knet.mu:328 */
+/** spec/knet.mu:327 */
 function begin(x: PathMtuWork, path: Path): void {
   const { config, state } = x
-  const options = valueAt(config.links, path.link, '329:19')
+  const options = valueAt(config.links, path.link, '328:19')
   probe(
     x,
     path,
     Search$({
       good: options.leastMtu,
-      bad: int(options.mostMtu + 1, '330:53'),
+      bad: int(options.mostMtu + 1, '329:53'),
       trying: options.mostMtu,
-      before: valueAt(state.mtu, path, '330:107'),
+      before: valueAt(state.mtu, path, '329:107'),
     }),
   )
 }
 
-/** spec/knet.mu:332 */
+/** spec/knet.mu:331 */
 function narrow(x: PathMtuWork, path: Path, search: Search): void {
   const { config, state } = x
-  if (x.asked(0, int(search.bad - search.good, '333:8') > 1)) {
-    probe(x, path, alter(search, { trying: div(int(search.good + search.bad, '334:42'), 2, '334:41') }))
+  if (x.asked(0, int(search.bad - search.good, '332:8') > 1)) {
+    probe(x, path, alter(search, { trying: div(int(search.good + search.bad, '333:42'), 2, '333:41') }))
   } else {
     state.searches = x.wrote(1, dropKeys(state.searches, setOf<Path>([path])))
     x.arm(again(path), config.every)
-    if (x.asked(2, valueAt(state.mtu, path, '338:10') !== search.before)) {
-      x.emit(MtuChanged$({ kind: 'MtuChanged', path, bytes: valueAt(state.mtu, path, '338:68') }))
+    if (x.asked(2, valueAt(state.mtu, path, '337:10') !== search.before)) {
+      x.emit(MtuChanged$({ kind: 'MtuChanged', path, bytes: valueAt(state.mtu, path, '337:68') }))
     }
   }
 }
 
-/** spec/knet.mu:341 */
+/** spec/knet.mu:340 */
 function probe(x: PathMtuWork, path: Path, search: Search): void {
   const { config, state } = x
   state.searches = x.wrote(3, put(state.searches, path, search))
   x.emit(SendProbe$({ kind: 'SendProbe', path, bytes: search.trying }))
-  x.arm(reply(path), delay(valueAt(config.links, path.link, '344:25').timeout, '344:5'))
+  x.arm(reply(path), delay(valueAt(config.links, path.link, '343:25').timeout, '343:5'))
 }
 
 const settingsOfPathMtu: Settings<PathMtuConfig> = {
@@ -1154,17 +1154,17 @@ const settingsOfPathMtu: Settings<PathMtuConfig> = {
 }
 
 const sitesOfPathMtu: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 333, column: 8, text: 'search.bad - search.good > 1' },
-  /* 1 */ { kind: 'assign', file, line: 336, column: 7, text: 'searches := searches - { path }', field: 'searches' },
-  /* 2 */ { kind: 'if', file, line: 338, column: 10, text: 'mtu[path] != search.before' },
-  /* 3 */ { kind: 'assign', file, line: 342, column: 5, text: 'searches[path] := search', field: 'searches' },
-  /* 4 */ { kind: 'assign', file, line: 304, column: 5, text: 'mtu[path] := config.links[path.link].leastMtu', field: 'mtu' },
-  /* 5 */ { kind: 'assign', file, line: 309, column: 5, text: 'mtu := mtu - { path }', field: 'mtu' },
-  /* 6 */ { kind: 'assign', file, line: 310, column: 5, text: 'searches := searches - { path }', field: 'searches' },
-  /* 7 */ { kind: 'when', file, line: 317, column: 10, text: 'path in searches and searches[path].trying == bytes', reason: 'no probe of this size is under way' },
-  /* 8 */ { kind: 'assign', file, line: 319, column: 5, text: 'mtu[path] := max(mtu[path], bytes)', field: 'mtu' },
-  /* 9 */ { kind: 'if', file, line: 324, column: 8, text: 'search.trying <= mtu[path]' },
-  /* 10 */ { kind: 'assign', file, line: 324, column: 37, text: 'mtu[path] := search.good', field: 'mtu' },
+  /* 0 */ { kind: 'if', file, line: 332, column: 8, text: 'search.bad - search.good > 1' },
+  /* 1 */ { kind: 'assign', file, line: 335, column: 7, text: 'searches := searches - { path }', field: 'searches' },
+  /* 2 */ { kind: 'if', file, line: 337, column: 10, text: 'mtu[path] != search.before' },
+  /* 3 */ { kind: 'assign', file, line: 341, column: 5, text: 'searches[path] := search', field: 'searches' },
+  /* 4 */ { kind: 'assign', file, line: 303, column: 5, text: 'mtu[path] := config.links[path.link].leastMtu', field: 'mtu' },
+  /* 5 */ { kind: 'assign', file, line: 308, column: 5, text: 'mtu := mtu - { path }', field: 'mtu' },
+  /* 6 */ { kind: 'assign', file, line: 309, column: 5, text: 'searches := searches - { path }', field: 'searches' },
+  /* 7 */ { kind: 'when', file, line: 316, column: 10, text: 'path in searches and searches[path].trying == bytes', reason: 'no probe of this size is under way' },
+  /* 8 */ { kind: 'assign', file, line: 318, column: 5, text: 'mtu[path] := max(mtu[path], bytes)', field: 'mtu' },
+  /* 9 */ { kind: 'if', file, line: 323, column: 8, text: 'search.trying <= mtu[path]' },
+  /* 10 */ { kind: 'assign', file, line: 323, column: 37, text: 'mtu[path] := search.good', field: 'mtu' },
 ]
 
 const rulesOfPathMtu: Rules<PathMtuConfig, PathMtuState> = {
@@ -1179,7 +1179,7 @@ const rulesOfPathMtu: Rules<PathMtuConfig, PathMtuState> = {
 
 /**
  * Tries the largest size first, and then halves. Each path is searched by itself, so a silent one holds up no other.
- * (spec/knet.mu:290)
+ * (spec/knet.mu:289)
  */
 export const PathMtu: Machine<PathMtuConfig, PathMtuState, {
   hears: LinkUp | LinkDown | GotProbe | GotProbeReply,
@@ -1264,28 +1264,28 @@ function reactOfRekeying(name: string): Reaction<RekeyingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/knet.mu:377 */
+/** spec/knet.mu:376 */
 function onLinkUpOfRekeying(x: RekeyingWork, { path }: LinkUp): void {
   const { state } = x
   state.paths = x.wrote(3, union(state.paths, setOf<Path>([path])))
   review(x)
 }
 
-/** spec/knet.mu:381 */
+/** spec/knet.mu:380 */
 function onLinkDownOfRekeying(x: RekeyingWork, { path }: LinkDown): void {
   const { state } = x
   state.paths = x.wrote(4, without(state.paths, setOf<Path>([path])))
   review(x)
 }
 
-/** spec/knet.mu:385 */
+/** spec/knet.mu:384 */
 function onKeyLoaded(x: RekeyingWork): void {
   const { state } = x
-  state.newest = x.wrote(5, int(state.newest + 1, '386:15'))
+  state.newest = x.wrote(5, int(state.newest + 1, '385:15'))
   review(x)
 }
 
-/** spec/knet.mu:389 */
+/** spec/knet.mu:388 */
 function onKeyActivated(x: RekeyingWork): void {
   const { state } = x
   if (!x.asked(6, state.oldest < state.newest)) return x.refuse(6) // nothing new was read
@@ -1296,7 +1296,7 @@ function onKeyActivated(x: RekeyingWork): void {
   review(x)
 }
 
-/** spec/knet.mu:394 */
+/** spec/knet.mu:393 */
 function onKeyUsed(x: RekeyingWork, { peer, generation }: KeyUsed): void {
   const { state } = x
   if (!x.asked(8, generation > (get(state.using, peer) ?? state.oldest))) return x.refuse(8) // no peer goes back
@@ -1304,7 +1304,7 @@ function onKeyUsed(x: RekeyingWork, { peer, generation }: KeyUsed): void {
   review(x)
 }
 
-/** spec/knet.mu:404 */
+/** spec/knet.mu:403 */
 function onLinger(x: RekeyingWork): void {
   const { state } = x
   state.oldest = x.wrote(10, state.newest)
@@ -1312,7 +1312,7 @@ function onLinger(x: RekeyingWork): void {
   x.emit(KeysRetired$({ kind: 'KeysRetired' }))
 }
 
-/** spec/knet.mu:400 */
+/** spec/knet.mu:399 */
 function review(x: RekeyingWork): void {
   const { config, state } = x
   if (!x.asked(0, state.oldest < state.newest)) return // there is one generation
@@ -1323,7 +1323,7 @@ function review(x: RekeyingWork): void {
   }
 }
 
-/** spec/knet.mu:375 */
+/** spec/knet.mu:374 */
 function allFollow({ state }: RekeyingReading): boolean {
   return state.paths.items.every(path => get(state.using, path.peer) === state.newest)
 }
@@ -1339,18 +1339,18 @@ const settingsOfRekeying: Settings<RekeyingConfig> = {
 }
 
 const sitesOfRekeying: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 401, column: 10, text: 'oldest < newest', reason: 'there is one generation' },
-  /* 1 */ { kind: 'if', file, line: 402, column: 8, text: 'not allFollow()' },
-  /* 2 */ { kind: 'if', file, line: 402, column: 50, text: 'not armed(linger)' },
-  /* 3 */ { kind: 'assign', file, line: 378, column: 5, text: 'paths := paths + { path }', field: 'paths' },
-  /* 4 */ { kind: 'assign', file, line: 382, column: 5, text: 'paths := paths - { path }', field: 'paths' },
-  /* 5 */ { kind: 'assign', file, line: 386, column: 5, text: 'newest := newest + 1', field: 'newest' },
-  /* 6 */ { kind: 'when', file, line: 390, column: 10, text: 'oldest < newest', reason: 'nothing new was read' },
-  /* 7 */ { kind: 'assign', file, line: 391, column: 25, text: 'using[path.peer] := newest', field: 'using' },
-  /* 8 */ { kind: 'when', file, line: 395, column: 10, text: 'generation > get(using, peer) ?? oldest', reason: 'no peer goes back' },
-  /* 9 */ { kind: 'assign', file, line: 396, column: 5, text: 'using[peer] := generation', field: 'using' },
-  /* 10 */ { kind: 'assign', file, line: 405, column: 5, text: 'oldest := newest', field: 'oldest' },
-  /* 11 */ { kind: 'assign', file, line: 406, column: 5, text: 'using := {}', field: 'using' },
+  /* 0 */ { kind: 'when', file, line: 400, column: 10, text: 'oldest < newest', reason: 'there is one generation' },
+  /* 1 */ { kind: 'if', file, line: 401, column: 8, text: 'not allFollow()' },
+  /* 2 */ { kind: 'if', file, line: 401, column: 50, text: 'not armed(linger)' },
+  /* 3 */ { kind: 'assign', file, line: 377, column: 5, text: 'paths := paths + { path }', field: 'paths' },
+  /* 4 */ { kind: 'assign', file, line: 381, column: 5, text: 'paths := paths - { path }', field: 'paths' },
+  /* 5 */ { kind: 'assign', file, line: 385, column: 5, text: 'newest := newest + 1', field: 'newest' },
+  /* 6 */ { kind: 'when', file, line: 389, column: 10, text: 'oldest < newest', reason: 'nothing new was read' },
+  /* 7 */ { kind: 'assign', file, line: 390, column: 25, text: 'using[path.peer] := newest', field: 'using' },
+  /* 8 */ { kind: 'when', file, line: 394, column: 10, text: 'generation > get(using, peer) ?? oldest', reason: 'no peer goes back' },
+  /* 9 */ { kind: 'assign', file, line: 395, column: 5, text: 'using[peer] := generation', field: 'using' },
+  /* 10 */ { kind: 'assign', file, line: 404, column: 5, text: 'oldest := newest', field: 'oldest' },
+  /* 11 */ { kind: 'assign', file, line: 405, column: 5, text: 'using := {}', field: 'using' },
 ]
 
 const rulesOfRekeying: Rules<RekeyingConfig, RekeyingState> = {
@@ -1367,7 +1367,7 @@ const rulesOfRekeying: Rules<RekeyingConfig, RekeyingState> = {
 
 /**
  * Nodes read a new key one by one. A peer is sent what it was last heard to use, and pings with the newest generation as
- * well; the older ones go once no peer that is reachable needs them. (spec/knet.mu:361)
+ * well; the older ones go once no peer that is reachable needs them. (spec/knet.mu:360)
  */
 export const Rekeying: Machine<RekeyingConfig, RekeyingState, {
   hears: LinkUp | LinkDown | KeyLoaded | KeyActivated | KeyUsed,

@@ -498,7 +498,7 @@ export function unknown_(seq: number): Logged {
 /**
  * In which phases what this speaks of can happen (`spec/evs.mu`). A join that comes in Commit or Recovery is taken in
  * first, which may be told as a gather or a commit of its own, and then gives up the ring that was being formed. A lost
- * token makes a node look at its interface first, which may be told, too. (spec/log-laws.mu:158)
+ * token makes a node look at its interface first, which may be told, too. (spec/log-laws.mu:157)
  */
 export function fits(cause: Cause, n: Logged): boolean {
   if (cause === 'InterfaceUp') return true
@@ -521,27 +521,27 @@ export function fits(cause: Cause, n: Logged): boolean {
   return n.place === 'Operating' || n.place === 'Recovering'
 }
 
-/** It gathers for this cause, and came there from this phase. (spec/log-laws.mu:177) */
+/** It gathers for this cause, and came there from this phase. (spec/log-laws.mu:176) */
 export function told(n: Logged, cause: Cause, from2: LogPlace): boolean {
   return n.place === 'Gathering' && n.cause === cause && (n.base === from2 || n.base === 'Unsure')
 }
 
-/** Before its first ring a node takes what comes as in Operational. (spec/log-laws.mu:183) */
+/** Before its first ring a node takes what comes as in Operational. (spec/log-laws.mu:179) */
 export function isUp(place: LogPlace): boolean {
   return place === 'Operating' || place === 'Booting'
 }
 
-/** Without the phases, or before the first of them, it may be anywhere. (spec/log-laws.mu:185) */
+/** Without the phases, or before the first of them, it may be anywhere. (spec/log-laws.mu:181) */
 export function mayBe(n: Logged, place: LogPlace): boolean {
   return n.place === place || n.place === 'Unsure' || !n.detailed
 }
 
-/** spec/log-laws.mu:187 */
+/** spec/log-laws.mu:183 */
 export function other(a: SortedSet<NodeId> | null, b: SortedSet<NodeId>): boolean {
   return a !== null && !same(a, b)
 }
 
-/** spec/log-laws.mu:188 */
+/** spec/log-laws.mu:184 */
 export function ascends(ring: List<NodeId>, next: NodeId): boolean {
   return ring.items.every(m => m < next)
 }
@@ -634,7 +634,7 @@ function react(name: string): Reaction<LogLawsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/log-laws.mu:208 */
+/** spec/log-laws.mu:204 */
 function onLogOptions(x: LogLawsWork, options: LogOptions, node: NodeId): void {
   const { state } = x
   const waits = options.waitForAll ?? options.twoNode
@@ -642,7 +642,7 @@ function onLogOptions(x: LogLawsWork, options: LogOptions, node: NodeId): void {
     options.allowDownscale ||
     options.expectedVotesTracking ||
     options.device !== null
-  const configured = sum(options.votes.values, '212:22')
+  const configured = sum(options.votes.values, '208:22')
   state.votes = x.wrote(26, options.votes)
   state.expected = x.wrote(27, options.expectedVotes ?? configured)
   state.pair = x.wrote(28, options.twoNode)
@@ -652,14 +652,14 @@ function onLogOptions(x: LogLawsWork, options: LogOptions, node: NodeId): void {
   state.mayDiffer = x.wrote(32, shifts || state.halves || waits)
 }
 
-/** spec/log-laws.mu:222 */
+/** spec/log-laws.mu:218 */
 function onLogVotesChange(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   state.countsLeast = x.wrote(33, false)
   state.countsMost = x.wrote(34, false)
 }
 
-/** spec/log-laws.mu:227 */
+/** spec/log-laws.mu:223 */
 function onLogStart(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -683,14 +683,14 @@ function onLogStart(x: LogLawsWork, node: NodeId): void {
   )
 }
 
-/** The ring that was being formed may still be named. (spec/log-laws.mu:244) */
+/** The ring that was being formed may still be named. (spec/log-laws.mu:240) */
 function onLogGap(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
-  state.nodes = x.wrote(36, put(state.nodes, node, unknown_(n.stored >= 0 ? int(n.stored - 1, '246:50') : n.seq)))
+  state.nodes = x.wrote(36, put(state.nodes, node, unknown_(n.stored >= 0 ? int(n.stored - 1, '242:50') : n.seq)))
 }
 
-/** spec/log-laws.mu:251 */
+/** spec/log-laws.mu:247 */
 function onLogLoaded(x: LogLawsWork, { ring }: LogLoaded, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -699,7 +699,7 @@ function onLogLoaded(x: LogLawsWork, { ring }: LogLoaded, node: NodeId): void {
   state.nodes = x.wrote(39, put(state.nodes, node, alter(n, { seq: ring.seq, ring })))
 }
 
-/** spec/log-laws.mu:258 */
+/** spec/log-laws.mu:254 */
 function onLogStored(x: LogLawsWork, { seq }: LogStored, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -707,7 +707,7 @@ function onLogStored(x: LogLawsWork, { seq }: LogStored, node: NodeId): void {
   state.nodes = x.wrote(41, put(state.nodes, node, alter(n, { seq, stored: seq })))
 }
 
-/** spec/log-laws.mu:266 */
+/** spec/log-laws.mu:262 */
 function onLogGather(x: LogLawsWork, { cause }: LogGather, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -734,13 +734,13 @@ function onLogGather(x: LogLawsWork, { cause }: LogGather, node: NodeId): void {
   )
 }
 
-/** spec/log-laws.mu:284 */
+/** spec/log-laws.mu:280 */
 function onLogLost(x: LogLawsWork, { place }: LogLost, node: NodeId): void {
   const n = logged(x, node)
   x.assert(46, 'lostInItsPhase', mayBe(n, place))
 }
 
-/** spec/log-laws.mu:288 */
+/** spec/log-laws.mu:284 */
 function onLogCommit(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -762,7 +762,7 @@ function onLogCommit(x: LogLawsWork, node: NodeId): void {
   )
 }
 
-/** spec/log-laws.mu:301 */
+/** spec/log-laws.mu:297 */
 function onLogRecovery(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -785,7 +785,7 @@ function onLogRecovery(x: LogLawsWork, node: NodeId): void {
   )
 }
 
-/** spec/log-laws.mu:314 */
+/** spec/log-laws.mu:310 */
 function onLogOperational(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -796,7 +796,7 @@ function onLogOperational(x: LogLawsWork, node: NodeId): void {
   )
 }
 
-/** spec/log-laws.mu:322 */
+/** spec/log-laws.mu:318 */
 function onLogTransitional(x: LogLawsWork, { place, member }: LogTransitional, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -813,7 +813,7 @@ function onLogTransitional(x: LogLawsWork, { place, member }: LogTransitional, n
   }
 }
 
-/** spec/log-laws.mu:336 */
+/** spec/log-laws.mu:332 */
 function onLogPosition(x: LogLawsWork, { place, member }: LogPosition, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -825,12 +825,12 @@ function onLogPosition(x: LogLawsWork, { place, member }: LogPosition, node: Nod
   }
 }
 
-/** All members are shown the same commit token. (spec/log-laws.mu:346) */
+/** All members are shown the same commit token. (spec/log-laws.mu:342) */
 function onLogPrevious(x: LogLawsWork, { ring: old }: LogPrevious, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
   if (x.asked(64, n.complete && size(n.positions) !== 0)) {
-    const member = itemAt(n.positions, size(n.positions) - 1, '349:20')
+    const member = itemAt(n.positions, size(n.positions) - 1, '345:20')
     x.assert(65, 'listedInRecovery', n.place === 'Recovering' && !has(keysOf(n.olds), member))
     x.assert(66, 'comesFromItsRing', member !== node || n.ring === null || same(n.ring, old))
     state.nodes = x.wrote(
@@ -839,7 +839,7 @@ function onLogPrevious(x: LogLawsWork, { ring: old }: LogPrevious, node: NodeId)
     )
     if (x.asked(68, n.stored >= 0)) {
       x.assert(69, 'ringIsNew', old.seq < n.stored)
-      const ring = Ring$({ rep: itemAt(n.positions, 0, '355:30'), seq: n.stored })
+      const ring = Ring$({ rep: itemAt(n.positions, 0, '351:30'), seq: n.stored })
       const m = met(x, ring)
       x.assert(70, 'oneCommitToken', same(get(m.olds, member) ?? old, old))
       x.assert(71, 'comesAsCommitted', has(setOf<Ring>([old, justStarted(member)]), get(m.from, member) ?? old))
@@ -848,13 +848,13 @@ function onLogPrevious(x: LogLawsWork, { ring: old }: LogPrevious, node: NodeId)
   }
 }
 
-/** spec/log-laws.mu:368 */
+/** spec/log-laws.mu:364 */
 function onLogSyncBegins(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   state.nodes = x.wrote(72, put(state.nodes, node, alter(logged(x, node), { detailedSync: true })))
 }
 
-/** spec/log-laws.mu:369 */
+/** spec/log-laws.mu:365 */
 function onLogSyncMembers(x: LogLawsWork, { members }: LogSyncMembers, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -880,7 +880,7 @@ function onLogSyncMembers(x: LogLawsWork, { members }: LogSyncMembers, node: Nod
   )
 }
 
-/** spec/log-laws.mu:392 */
+/** spec/log-laws.mu:386 */
 function onLogSyncJoined(x: LogLawsWork, { members }: LogSyncJoined, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -891,7 +891,7 @@ function onLogSyncJoined(x: LogLawsWork, { members }: LogSyncJoined, node: NodeI
   state.nodes = x.wrote(82, put(state.nodes, node, alter(n, { came: members })))
 }
 
-/** spec/log-laws.mu:400 */
+/** spec/log-laws.mu:394 */
 function onLogSyncLeft(x: LogLawsWork, { members }: LogSyncLeft, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -901,21 +901,21 @@ function onLogSyncLeft(x: LogLawsWork, { members }: LogSyncLeft, node: NodeId): 
   state.nodes = x.wrote(85, put(state.nodes, node, alter(n, { went: members })))
 }
 
-/** spec/log-laws.mu:420 */
+/** spec/log-laws.mu:414 */
 function onLogFormed(x: LogLawsWork, { ring, joined, left }: LogFormed, node: NodeId): void {
   const n = logged(x, node)
   if (x.asked(86, n.view !== null)) {
-    x.assert(87, 'lowestIsRep', ring.rep === min(viewOf(n), '422:57'))
+    x.assert(87, 'lowestIsRep', ring.rep === min(viewOf(n), '416:57'))
   }
   install(x, node, ring, joined, left)
 }
 
-/** spec/log-laws.mu:425 */
+/** spec/log-laws.mu:419 */
 function onLogFormedByAddress(x: LogLawsWork, { ring, joined, left }: LogFormedByAddress, node: NodeId): void {
   install(x, node, ring, joined, left)
 }
 
-/** spec/log-laws.mu:514 */
+/** spec/log-laws.mu:508 */
 function onLogLeaveHeard(x: LogLawsWork, { member }: LogLeaveHeard, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -927,7 +927,7 @@ function onLogLeaveHeard(x: LogLawsWork, { member }: LogLeaveHeard, node: NodeId
   }
 }
 
-/** spec/log-laws.mu:521 */
+/** spec/log-laws.mu:515 */
 function onLogLeaveMissed(x: LogLawsWork, { failed }: LogLeaveMissed, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -936,14 +936,14 @@ function onLogLeaveMissed(x: LogLawsWork, { failed }: LogLeaveMissed, node: Node
   state.nodes = x.wrote(92, put(state.nodes, node, alter(n, { owed: n.owed === null ? null : emptySet<NodeId>() })))
 }
 
-/** spec/log-laws.mu:530 */
+/** spec/log-laws.mu:524 */
 function onLogSyncCommitted(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
   state.nodes = x.wrote(93, put(state.nodes, node, alter(n, { synced: n.view, done: true, detailedSync: true })))
 }
 
-/** spec/log-laws.mu:534 */
+/** spec/log-laws.mu:528 */
 function onLogSynced(x: LogLawsWork, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -952,7 +952,7 @@ function onLogSynced(x: LogLawsWork, node: NodeId): void {
   state.nodes = x.wrote(96, put(state.nodes, node, alter(n, { synced: n.view, done: true })))
 }
 
-/** spec/log-laws.mu:540 */
+/** spec/log-laws.mu:534 */
 function onLogPrimary(x: LogLawsWork, { primary }: LogPrimary, node: NodeId): void {
   const { state } = x
   const n = logged(x, node)
@@ -960,7 +960,7 @@ function onLogPrimary(x: LogLawsWork, { primary }: LogPrimary, node: NodeId): vo
   state.nodes = x.wrote(98, put(state.nodes, node, alter(n, { quorate: primary })))
 }
 
-/** spec/log-laws.mu:545 */
+/** spec/log-laws.mu:539 */
 function onLogMembers(x: LogLawsWork, { members }: LogMembers, node: NodeId): void {
   const n = logged(x, node)
   x.assert(99, 'verdictOfTheRing', !other(n.view, members))
@@ -972,7 +972,7 @@ function onLogMembers(x: LogLawsWork, { members }: LogMembers, node: NodeId): vo
   }
 }
 
-/** spec/log-laws.mu:426 */
+/** spec/log-laws.mu:420 */
 function install(
   x: LogLawsWork,
   node: NodeId,
@@ -1039,7 +1039,7 @@ function install(
   )
 }
 
-/** The new membership is the old one without those who left, and with those who joined. (spec/log-laws.mu:481) */
+/** The new membership is the old one without those who left, and with those who joined. (spec/log-laws.mu:475) */
 function addsUp(x: LogLawsWork, n: Logged, came: SortedSet<NodeId>, went: SortedSet<NodeId>): void {
   const old = n.members
   if (old === null) {} else {
@@ -1054,7 +1054,7 @@ function addsUp(x: LogLawsWork, n: Logged, came: SortedSet<NodeId>, went: Sorted
 
 /**
  * Two members of a ring that come from one ring say so of each other, and two that do not, do not.
- * (spec/log-laws.mu:493)
+ * (spec/log-laws.mu:487)
  */
 function remember(x: LogLawsWork, node: NodeId, ring: Ring, n: Logged, joined: SortedSet<NodeId> | null): void {
   const m = met(x, ring)
@@ -1089,7 +1089,7 @@ function remember(x: LogLawsWork, node: NodeId, ring: Ring, n: Logged, joined: S
   }
 }
 
-/** spec/log-laws.mu:555 */
+/** spec/log-laws.mu:549 */
 function judge(x: LogLawsWork, node: NodeId, n: Logged, members: SortedSet<NodeId>, quorate: boolean): void {
   const { state } = x
   const ring = n.ring
@@ -1100,35 +1100,35 @@ function judge(x: LogLawsWork, node: NodeId, n: Logged, members: SortedSet<NodeI
       know(x, ring, alter(m, { verdicts: merge(m.verdicts, mapOf<NodeId, boolean>([[node, quorate]])) }))
     }
   }
-  const total = sum(pairs(state.votes).filter(([who, v]) => has(members, who)).map(([who, v]) => v), '567:17')
+  const total = sum(pairs(state.votes).filter(([who, v]) => has(members, who)).map(([who, v]) => v), '561:17')
   const needed = Math.max(
-    div(int(state.expected + 2, '569:23'), 2, '569:22'),
-    div(int(total + 2, '569:45'), 2, '569:44'),
+    div(int(state.expected + 2, '563:23'), 2, '563:22'),
+    div(int(total + 2, '563:45'), 2, '563:44'),
   )
   const most: number = state.pair && size(members) <= 2 ? 1 : needed
-  const least2: number = state.halves ? Math.min(most, div(state.expected, 2, '572:42')) : most
+  const least2: number = state.halves ? Math.min(most, div(state.expected, 2, '566:42')) : most
   if (x.asked(20, subset(members, keysOf(state.votes)))) {
     x.assert(21, 'quorateHasVotes', !state.countsLeast || !quorate || total >= least2)
     x.assert(22, 'votesMakeQuorate', !state.countsMost || quorate || total < most)
   }
 }
 
-/** The last 256 rings at most, by their sequence. (spec/log-laws.mu:580) */
+/** The last 256 rings at most, by their sequence. (spec/log-laws.mu:574) */
 function know(x: LogLawsWork, ring: Ring, m: Met): void {
   const { state } = x
   if (x.asked(23, !has(state.rings, ring) && size(state.rings) >= 256)) {
-    const edge = min(new List<number>(state.rings.keys.map(r => r.seq)), '582:18')
+    const edge = min(new List<number>(state.rings.keys.map(r => r.seq)), '576:18')
     state.rings = x.wrote(24, keepPairs(state.rings, (r2, one) => r2.seq > edge))
   }
   state.rings = x.wrote(25, put(state.rings, ring, m))
 }
 
-/** spec/log-laws.mu:205 */
+/** spec/log-laws.mu:201 */
 function logged({ state }: LogLawsReading, node: NodeId): Logged {
   return get(state.nodes, node) ?? unknown_(-1)
 }
 
-/** spec/log-laws.mu:206 */
+/** spec/log-laws.mu:202 */
 function met({ state }: LogLawsReading, ring: Ring): Met {
   return get(state.rings, ring) ??
     Met$({
@@ -1140,18 +1140,18 @@ function met({ state }: LogLawsReading, ring: Ring): Met {
     })
 }
 
-/** spec/log-laws.mu:332 */
+/** spec/log-laws.mu:328 */
 function isIn(all: SortedSet<NodeId> | null, member: NodeId): boolean | null {
   if (all === null) return null
   return has(all, member)
 }
 
-/** The commit token was told from its first member to its last. (spec/log-laws.mu:364) */
+/** The commit token was told from its first member to its last. (spec/log-laws.mu:360) */
 function isWhole(n: Logged): boolean {
   return n.complete && n.place === 'Recovering' && same(toSet(n.positions), keysOf(n.olds))
 }
 
-/** Who of the last ring comes along, by the commit token. (spec/log-laws.mu:387) */
+/** Who of the last ring comes along, by the commit token. (spec/log-laws.mu:383) */
 function stayed(n: Logged, node: NodeId): SortedSet<NodeId> {
   return setOf<NodeId>(
     pairs(n.olds).filter(([m, old]) => same(old, get(n.olds, node)) && isIn(n.members, m) === true).map(
@@ -1160,41 +1160,41 @@ function stayed(n: Logged, node: NodeId): SortedSet<NodeId> {
   )
 }
 
-/** spec/log-laws.mu:407 */
+/** spec/log-laws.mu:401 */
 function viewOf(n: Logged): SortedSet<NodeId> {
   const them = n.view
   if (them === null) return emptySet<NodeId>()
   return them
 }
 
-/** spec/log-laws.mu:411 */
+/** spec/log-laws.mu:405 */
 function syncedOf(n: Logged): SortedSet<NodeId> {
   const them = n.synced
   if (them === null) return emptySet<NodeId>()
   return them
 }
 
-/** spec/log-laws.mu:415 */
+/** spec/log-laws.mu:409 */
 function tellsJoined(n: Logged): boolean {
   return n.view !== null && n.synced !== null
 }
 
-/** Who was synchronised and did not come along left, even if it is back. (spec/log-laws.mu:417) */
+/** Who was synchronised and did not come along left, even if it is back. (spec/log-laws.mu:411) */
 function leftOf(n: Logged, moved: SortedSet<NodeId>): SortedSet<NodeId> {
   return without(syncedOf(n), moved)
 }
 
-/** spec/log-laws.mu:418 */
+/** spec/log-laws.mu:412 */
 function joinedOf(n: Logged, moved: SortedSet<NodeId>): SortedSet<NodeId> {
   return without(viewOf(n), intersect(syncedOf(n), moved))
 }
 
-/** spec/log-laws.mu:478 */
+/** spec/log-laws.mu:472 */
 function isToldWhole(n: Logged): boolean {
   return n.complete && size(n.positions) !== 0 && same(toSet(n.positions), keysOf(n.olds))
 }
 
-/** Who has just started comes from a ring that nobody else was on. (spec/log-laws.mu:491) */
+/** Who has just started comes from a ring that nobody else was on. (spec/log-laws.mu:485) */
 function justStarted(node: NodeId): Ring {
   return Ring$({ rep: node, seq: -1 })
 }
@@ -1206,107 +1206,107 @@ const settings: Settings<LogLawsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 428, column: 33, text: 'n.due or n.place == Operating or n.place == Unsure or not n.detailed' },
-  /* 1 */ { kind: 'if', file, line: 429, column: 8, text: 'n.stored >= 0' },
-  /* 2 */ { kind: 'assert', file, line: 430, column: 28, text: 'ring.seq == n.stored' },
-  /* 3 */ { kind: 'assert', file, line: 432, column: 28, text: 'ring.seq > n.seq' },
-  /* 4 */ { kind: 'assert', file, line: 437, column: 34, text: 'n.view == None or came subset viewOf(n)' },
-  /* 5 */ { kind: 'if', file, line: 443, column: 12, text: 'n.view != None' },
-  /* 6 */ { kind: 'assert', file, line: 444, column: 33, text: 'n.due implies not isToldWhole(n) or moved == toSet(n.transitional)' },
-  /* 7 */ { kind: 'if', file, line: 446, column: 12, text: 'tellsJoined(n)' },
-  /* 8 */ { kind: 'assert', file, line: 447, column: 38, text: 'n.came == joinedOf(n, moved)' },
-  /* 9 */ { kind: 'assert', file, line: 448, column: 36, text: 'n.went == leftOf(n, moved)' },
-  /* 10 */ { kind: 'if', file, line: 452, column: 8, text: 'n.view != None' },
-  /* 11 */ { kind: 'assert', file, line: 455, column: 29, text: 'not other(m.members, members)' },
-  /* 12 */ { kind: 'assert', file, line: 458, column: 9, text: 'forall r, o in rings: r.seq != ring.seq or r == ring or not o.members ?? {} meets members' },
-  /* 13 */ { kind: 'assign', file, line: 462, column: 5, text: 'nodes[node] := n with { place: Operating, base: Operating, detailed: n.due, seq: max(n.seq, ring.seq), stored: -1, ring: Some(ring), members: n.view, due: false, complete: false, left: left, owed: if n.due and n.leaves != None then Some(gone - (n.leaves ?? {})) else None, leaves: if n.due then Some({}) else None }', field: 'nodes' },
-  /* 14 */ { kind: 'assert', file, line: 485, column: 33, text: 'went subset old' },
-  /* 15 */ { kind: 'assert', file, line: 486, column: 30, text: 'not old - went meets came and (n.view == None or viewOf(n) == old - went + came)' },
-  /* 16 */ { kind: 'assert', file, line: 499, column: 34, text: 'n.ring == None or get(m.olds, node) == None or get(m.olds, node) == n.ring' },
-  /* 17 */ { kind: 'assert', file, line: 504, column: 15, text: 'forall other, theirs in m.from: other == node or (other in moved) == (theirs == old) and (node in get(m.moved, other) ?? {}) == (theirs == old)' },
-  /* 18 */ { kind: 'if', file, line: 560, column: 12, text: 'node not in m.verdicts' },
-  /* 19 */ { kind: 'assert', file, line: 562, column: 30, text: 'mayDiffer or forall other, theirs in m.verdicts: theirs == quorate' },
-  /* 20 */ { kind: 'if', file, line: 573, column: 8, text: 'members subset keys(votes)' },
-  /* 21 */ { kind: 'assert', file, line: 574, column: 31, text: 'not countsLeast or not quorate or total >= least' },
-  /* 22 */ { kind: 'assert', file, line: 575, column: 32, text: 'not countsMost or quorate or total < most' },
-  /* 23 */ { kind: 'if', file, line: 581, column: 8, text: 'ring not in rings and size(rings) >= 256' },
-  /* 24 */ { kind: 'assign', file, line: 583, column: 7, text: 'rings := { r: one for r, one in rings where r.seq > edge }', field: 'rings' },
-  /* 25 */ { kind: 'assign', file, line: 585, column: 5, text: 'rings[ring] := m', field: 'rings' },
-  /* 26 */ { kind: 'assign', file, line: 213, column: 5, text: 'votes := options.votes', field: 'votes' },
-  /* 27 */ { kind: 'assign', file, line: 214, column: 5, text: 'expected := options.expectedVotes ?? configured', field: 'expected' },
-  /* 28 */ { kind: 'assign', file, line: 215, column: 5, text: 'pair := options.twoNode', field: 'pair' },
-  /* 29 */ { kind: 'assign', file, line: 216, column: 5, text: 'halves := not options.tieBreaker is Off', field: 'halves' },
-  /* 30 */ { kind: 'assign', file, line: 217, column: 5, text: 'countsLeast := not shifts', field: 'countsLeast' },
-  /* 31 */ { kind: 'assign', file, line: 219, column: 5, text: 'countsMost := not shifts and not waits and expected >= configured', field: 'countsMost' },
-  /* 32 */ { kind: 'assign', file, line: 220, column: 5, text: 'mayDiffer := shifts or halves or waits', field: 'mayDiffer' },
-  /* 33 */ { kind: 'assign', file, line: 223, column: 5, text: 'countsLeast := false', field: 'countsLeast' },
-  /* 34 */ { kind: 'assign', file, line: 224, column: 5, text: 'countsMost := false', field: 'countsMost' },
-  /* 35 */ { kind: 'assign', file, line: 229, column: 5, text: 'nodes[node] := unknown( n.seq ) with { place: Booting, base: Booting, members: Some({}), synced: Some({}), done: true, leaves: Some({}), left: Some({}), owed: Some({}), quorate: Some(false) }', field: 'nodes' },
-  /* 36 */ { kind: 'assign', file, line: 246, column: 5, text: 'nodes[node] := unknown(if n.stored >= 0 then n.stored - 1 else n.seq)', field: 'nodes' },
-  /* 37 */ { kind: 'assert', file, line: 253, column: 29, text: 'ring.rep == node' },
-  /* 38 */ { kind: 'assert', file, line: 255, column: 26, text: 'ring.seq > n.seq' },
-  /* 39 */ { kind: 'assign', file, line: 256, column: 5, text: 'nodes[node] := n with { seq: ring.seq, ring: Some(ring) }', field: 'nodes' },
-  /* 40 */ { kind: 'assert', file, line: 260, column: 26, text: 'seq > n.seq' },
-  /* 41 */ { kind: 'assign', file, line: 261, column: 5, text: 'nodes[node] := n with { seq: seq, stored: seq }', field: 'nodes' },
-  /* 42 */ { kind: 'assert', file, line: 268, column: 34, text: 'not n.due' },
-  /* 43 */ { kind: 'assert', file, line: 271, column: 41, text: 'n.place == Unsure or not n.detailed or fits(c, n)' },
-  /* 44 */ { kind: 'assert', file, line: 273, column: 31, text: 'not other(n.owed, {})' },
-  /* 45 */ { kind: 'assign', file, line: 274, column: 5, text: 'nodes[node] := n with { place: Gathering, base: if n.hurried then n.base else if n.detailed then n.place else Unsure, cause: cause, hurried: false, detailed: true, stored: -1, complete: false }', field: 'nodes' },
-  /* 46 */ { kind: 'assert', file, line: 286, column: 28, text: 'mayBe(n, place)' },
-  /* 47 */ { kind: 'assert', file, line: 292, column: 31, text: 'mayBe(n, Gathering) or again' },
-  /* 48 */ { kind: 'assign', file, line: 293, column: 5, text: 'nodes[node] := n with { place: Committing, base: if again then n.place else Committing, hurried: again, detailed: true, complete: false }', field: 'nodes' },
-  /* 49 */ { kind: 'assert', file, line: 303, column: 33, text: 'mayBe(n, Committing) and not n.hurried' },
-  /* 50 */ { kind: 'assign', file, line: 304, column: 5, text: 'nodes[node] := n with { place: Recovering, base: Recovering, detailed: true, complete: true, transitional: [], positions: [], olds: {} }', field: 'nodes' },
-  /* 51 */ { kind: 'assert', file, line: 316, column: 38, text: 'mayBe(n, Recovering)' },
-  /* 52 */ { kind: 'assign', file, line: 317, column: 5, text: 'nodes[node] := n with { place: Operating, base: Operating, detailed: true, due: true }', field: 'nodes' },
-  /* 53 */ { kind: 'if', file, line: 324, column: 8, text: 'n.complete' },
-  /* 54 */ { kind: 'assert', file, line: 325, column: 32, text: 'n.place == Recovering and place == size(n.transitional) and n.positions == []' },
-  /* 55 */ { kind: 'assert', file, line: 326, column: 28, text: 'place < mostNodes' },
-  /* 56 */ { kind: 'assert', file, line: 327, column: 25, text: 'ascends(n.transitional, member)' },
-  /* 57 */ { kind: 'assert', file, line: 328, column: 31, text: 'n.members == None or Some(true) == isIn(n.members, member)' },
-  /* 58 */ { kind: 'assign', file, line: 329, column: 7, text: 'nodes[node] := n with { transitional: append(n.transitional, member) }', field: 'nodes' },
-  /* 59 */ { kind: 'if', file, line: 338, column: 8, text: 'n.complete' },
-  /* 60 */ { kind: 'assert', file, line: 339, column: 32, text: 'n.place == Recovering and place == size(n.positions) and size(n.olds) == place' },
-  /* 61 */ { kind: 'assert', file, line: 340, column: 28, text: 'place < mostNodes' },
-  /* 62 */ { kind: 'assert', file, line: 341, column: 25, text: 'ascends(n.positions, member)' },
-  /* 63 */ { kind: 'assign', file, line: 342, column: 7, text: 'nodes[node] := n with { positions: append(n.positions, member) }', field: 'nodes' },
-  /* 64 */ { kind: 'if', file, line: 348, column: 8, text: 'n.complete and n.positions != []' },
-  /* 65 */ { kind: 'assert', file, line: 350, column: 32, text: 'n.place == Recovering and member not in keys(n.olds)' },
-  /* 66 */ { kind: 'assert', file, line: 351, column: 32, text: 'member != node or n.ring == None or n.ring == Some(old)' },
-  /* 67 */ { kind: 'assign', file, line: 352, column: 7, text: 'nodes[node] := n with { olds: n.olds + { member: old } }', field: 'nodes' },
-  /* 68 */ { kind: 'if', file, line: 353, column: 10, text: 'n.stored >= 0' },
-  /* 69 */ { kind: 'assert', file, line: 354, column: 27, text: 'old.seq < n.stored' },
-  /* 70 */ { kind: 'assert', file, line: 357, column: 32, text: 'get(m.olds, member) ?? old == old' },
-  /* 71 */ { kind: 'assert', file, line: 358, column: 34, text: 'get(m.from, member) ?? old in { old, justStarted(member) }' },
-  /* 72 */ { kind: 'assign', file, line: 368, column: 30, text: 'nodes[node] := logged(node) with { detailedSync: true }', field: 'nodes' },
-  /* 73 */ { kind: 'assert', file, line: 371, column: 23, text: 'node in members' },
-  /* 74 */ { kind: 'assert', file, line: 372, column: 30, text: 'mayBe(n, Recovering) or n.place == Operating and not n.due' },
-  /* 75 */ { kind: 'if', file, line: 373, column: 8, text: 'n.complete and n.place == Recovering' },
-  /* 76 */ { kind: 'assert', file, line: 374, column: 27, text: 'toSet(n.positions) == members and keys(n.olds) == members' },
-  /* 77 */ { kind: 'assert', file, line: 375, column: 39, text: 'n.members == None or toSet(n.transitional) == stayed(n, node)' },
-  /* 78 */ { kind: 'assign', file, line: 377, column: 5, text: 'nodes[node] := n with { view: Some(members), synced: if n.done or n.detailedSync then n.synced else None, done: false, came: {}, went: {} }', field: 'nodes' },
-  /* 79 */ { kind: 'assert', file, line: 394, column: 30, text: 'n.view == None or members subset viewOf(n)' },
-  /* 80 */ { kind: 'if', file, line: 395, column: 8, text: 'isWhole(n)' },
-  /* 81 */ { kind: 'assert', file, line: 396, column: 34, text: 'not tellsJoined(n) or members == joinedOf(n, toSet(n.transitional))' },
-  /* 82 */ { kind: 'assign', file, line: 398, column: 5, text: 'nodes[node] := n with { came: members }', field: 'nodes' },
-  /* 83 */ { kind: 'if', file, line: 402, column: 8, text: 'isWhole(n)' },
-  /* 84 */ { kind: 'assert', file, line: 403, column: 32, text: 'not tellsJoined(n) or members == leftOf(n, toSet(n.transitional))' },
-  /* 85 */ { kind: 'assign', file, line: 405, column: 5, text: 'nodes[node] := n with { went: members }', field: 'nodes' },
-  /* 86 */ { kind: 'if', file, line: 422, column: 8, text: 'n.view != None' },
-  /* 87 */ { kind: 'assert', file, line: 422, column: 45, text: 'ring.rep == min(viewOf(n))' },
-  /* 88 */ { kind: 'if', file, line: 517, column: 8, text: 'n.leaves != None and isIn(n.members, member) == Some(true)' },
-  /* 89 */ { kind: 'assign', file, line: 518, column: 7, text: 'nodes[node] := n with { leaves: Some((n.leaves ?? {}) + { member }) }', field: 'nodes' },
-  /* 90 */ { kind: 'assert', file, line: 523, column: 28, text: 'n.left == None or failed subset n.left ?? {}' },
-  /* 91 */ { kind: 'assert', file, line: 524, column: 31, text: 'not other(n.owed, failed)' },
-  /* 92 */ { kind: 'assign', file, line: 525, column: 5, text: 'nodes[node] := n with { owed: if n.owed == None then None else Some({}) }', field: 'nodes' },
-  /* 93 */ { kind: 'assign', file, line: 532, column: 5, text: 'nodes[node] := n with { synced: n.view, done: true, detailedSync: true }', field: 'nodes' },
-  /* 94 */ { kind: 'assert', file, line: 536, column: 34, text: 'not n.due' },
-  /* 95 */ { kind: 'assert', file, line: 537, column: 31, text: 'not other(n.owed, {})' },
-  /* 96 */ { kind: 'assign', file, line: 538, column: 5, text: 'nodes[node] := n with { synced: n.view, done: true }', field: 'nodes' },
-  /* 97 */ { kind: 'assert', file, line: 542, column: 26, text: 'n.quorate != Some(primary)' },
-  /* 98 */ { kind: 'assign', file, line: 543, column: 5, text: 'nodes[node] := n with { quorate: Some(primary) }', field: 'nodes' },
-  /* 99 */ { kind: 'assert', file, line: 547, column: 30, text: 'not other(n.view, members)' },
-  /* 100 */ { kind: 'if', file, line: 548, column: 8, text: 'n.members == Some(members) and members != {}' },
+  /* 0 */ { kind: 'assert', file, line: 422, column: 33, text: 'n.due or n.place == Operating or n.place == Unsure or not n.detailed' },
+  /* 1 */ { kind: 'if', file, line: 423, column: 8, text: 'n.stored >= 0' },
+  /* 2 */ { kind: 'assert', file, line: 424, column: 28, text: 'ring.seq == n.stored' },
+  /* 3 */ { kind: 'assert', file, line: 426, column: 28, text: 'ring.seq > n.seq' },
+  /* 4 */ { kind: 'assert', file, line: 431, column: 34, text: 'n.view == None or came subset viewOf(n)' },
+  /* 5 */ { kind: 'if', file, line: 437, column: 12, text: 'n.view != None' },
+  /* 6 */ { kind: 'assert', file, line: 438, column: 33, text: 'n.due implies not isToldWhole(n) or moved == toSet(n.transitional)' },
+  /* 7 */ { kind: 'if', file, line: 440, column: 12, text: 'tellsJoined(n)' },
+  /* 8 */ { kind: 'assert', file, line: 441, column: 38, text: 'n.came == joinedOf(n, moved)' },
+  /* 9 */ { kind: 'assert', file, line: 442, column: 36, text: 'n.went == leftOf(n, moved)' },
+  /* 10 */ { kind: 'if', file, line: 446, column: 8, text: 'n.view != None' },
+  /* 11 */ { kind: 'assert', file, line: 449, column: 29, text: 'not other(m.members, members)' },
+  /* 12 */ { kind: 'assert', file, line: 452, column: 9, text: 'forall r, o in rings: r.seq != ring.seq or r == ring or not o.members ?? {} meets members' },
+  /* 13 */ { kind: 'assign', file, line: 456, column: 5, text: 'nodes[node] := n with { place: Operating, base: Operating, detailed: n.due, seq: max(n.seq, ring.seq), stored: -1, ring: Some(ring), members: n.view, due: false, complete: false, left: left, owed: if n.due and n.leaves != None then Some(gone - (n.leaves ?? {})) else None, leaves: if n.due then Some({}) else None }', field: 'nodes' },
+  /* 14 */ { kind: 'assert', file, line: 479, column: 33, text: 'went subset old' },
+  /* 15 */ { kind: 'assert', file, line: 480, column: 30, text: 'not old - went meets came and (n.view == None or viewOf(n) == old - went + came)' },
+  /* 16 */ { kind: 'assert', file, line: 493, column: 34, text: 'n.ring == None or get(m.olds, node) == None or get(m.olds, node) == n.ring' },
+  /* 17 */ { kind: 'assert', file, line: 498, column: 15, text: 'forall other, theirs in m.from: other == node or (other in moved) == (theirs == old) and (node in get(m.moved, other) ?? {}) == (theirs == old)' },
+  /* 18 */ { kind: 'if', file, line: 554, column: 12, text: 'node not in m.verdicts' },
+  /* 19 */ { kind: 'assert', file, line: 556, column: 30, text: 'mayDiffer or forall other, theirs in m.verdicts: theirs == quorate' },
+  /* 20 */ { kind: 'if', file, line: 567, column: 8, text: 'members subset keys(votes)' },
+  /* 21 */ { kind: 'assert', file, line: 568, column: 31, text: 'not countsLeast or not quorate or total >= least' },
+  /* 22 */ { kind: 'assert', file, line: 569, column: 32, text: 'not countsMost or quorate or total < most' },
+  /* 23 */ { kind: 'if', file, line: 575, column: 8, text: 'ring not in rings and size(rings) >= 256' },
+  /* 24 */ { kind: 'assign', file, line: 577, column: 7, text: 'rings := { r: one for r, one in rings where r.seq > edge }', field: 'rings' },
+  /* 25 */ { kind: 'assign', file, line: 579, column: 5, text: 'rings[ring] := m', field: 'rings' },
+  /* 26 */ { kind: 'assign', file, line: 209, column: 5, text: 'votes := options.votes', field: 'votes' },
+  /* 27 */ { kind: 'assign', file, line: 210, column: 5, text: 'expected := options.expectedVotes ?? configured', field: 'expected' },
+  /* 28 */ { kind: 'assign', file, line: 211, column: 5, text: 'pair := options.twoNode', field: 'pair' },
+  /* 29 */ { kind: 'assign', file, line: 212, column: 5, text: 'halves := not options.tieBreaker is Off', field: 'halves' },
+  /* 30 */ { kind: 'assign', file, line: 213, column: 5, text: 'countsLeast := not shifts', field: 'countsLeast' },
+  /* 31 */ { kind: 'assign', file, line: 215, column: 5, text: 'countsMost := not shifts and not waits and expected >= configured', field: 'countsMost' },
+  /* 32 */ { kind: 'assign', file, line: 216, column: 5, text: 'mayDiffer := shifts or halves or waits', field: 'mayDiffer' },
+  /* 33 */ { kind: 'assign', file, line: 219, column: 5, text: 'countsLeast := false', field: 'countsLeast' },
+  /* 34 */ { kind: 'assign', file, line: 220, column: 5, text: 'countsMost := false', field: 'countsMost' },
+  /* 35 */ { kind: 'assign', file, line: 225, column: 5, text: 'nodes[node] := unknown( n.seq ) with { place: Booting, base: Booting, members: Some({}), synced: Some({}), done: true, leaves: Some({}), left: Some({}), owed: Some({}), quorate: Some(false) }', field: 'nodes' },
+  /* 36 */ { kind: 'assign', file, line: 242, column: 5, text: 'nodes[node] := unknown(if n.stored >= 0 then n.stored - 1 else n.seq)', field: 'nodes' },
+  /* 37 */ { kind: 'assert', file, line: 249, column: 29, text: 'ring.rep == node' },
+  /* 38 */ { kind: 'assert', file, line: 251, column: 26, text: 'ring.seq > n.seq' },
+  /* 39 */ { kind: 'assign', file, line: 252, column: 5, text: 'nodes[node] := n with { seq: ring.seq, ring: Some(ring) }', field: 'nodes' },
+  /* 40 */ { kind: 'assert', file, line: 256, column: 26, text: 'seq > n.seq' },
+  /* 41 */ { kind: 'assign', file, line: 257, column: 5, text: 'nodes[node] := n with { seq: seq, stored: seq }', field: 'nodes' },
+  /* 42 */ { kind: 'assert', file, line: 264, column: 34, text: 'not n.due' },
+  /* 43 */ { kind: 'assert', file, line: 267, column: 41, text: 'n.place == Unsure or not n.detailed or fits(c, n)' },
+  /* 44 */ { kind: 'assert', file, line: 269, column: 31, text: 'not other(n.owed, {})' },
+  /* 45 */ { kind: 'assign', file, line: 270, column: 5, text: 'nodes[node] := n with { place: Gathering, base: if n.hurried then n.base else if n.detailed then n.place else Unsure, cause: cause, hurried: false, detailed: true, stored: -1, complete: false }', field: 'nodes' },
+  /* 46 */ { kind: 'assert', file, line: 282, column: 28, text: 'mayBe(n, place)' },
+  /* 47 */ { kind: 'assert', file, line: 288, column: 31, text: 'mayBe(n, Gathering) or again' },
+  /* 48 */ { kind: 'assign', file, line: 289, column: 5, text: 'nodes[node] := n with { place: Committing, base: if again then n.place else Committing, hurried: again, detailed: true, complete: false }', field: 'nodes' },
+  /* 49 */ { kind: 'assert', file, line: 299, column: 33, text: 'mayBe(n, Committing) and not n.hurried' },
+  /* 50 */ { kind: 'assign', file, line: 300, column: 5, text: 'nodes[node] := n with { place: Recovering, base: Recovering, detailed: true, complete: true, transitional: [], positions: [], olds: {} }', field: 'nodes' },
+  /* 51 */ { kind: 'assert', file, line: 312, column: 38, text: 'mayBe(n, Recovering)' },
+  /* 52 */ { kind: 'assign', file, line: 313, column: 5, text: 'nodes[node] := n with { place: Operating, base: Operating, detailed: true, due: true }', field: 'nodes' },
+  /* 53 */ { kind: 'if', file, line: 320, column: 8, text: 'n.complete' },
+  /* 54 */ { kind: 'assert', file, line: 321, column: 32, text: 'n.place == Recovering and place == size(n.transitional) and n.positions == []' },
+  /* 55 */ { kind: 'assert', file, line: 322, column: 28, text: 'place < mostNodes' },
+  /* 56 */ { kind: 'assert', file, line: 323, column: 25, text: 'ascends(n.transitional, member)' },
+  /* 57 */ { kind: 'assert', file, line: 324, column: 31, text: 'n.members == None or Some(true) == isIn(n.members, member)' },
+  /* 58 */ { kind: 'assign', file, line: 325, column: 7, text: 'nodes[node] := n with { transitional: append(n.transitional, member) }', field: 'nodes' },
+  /* 59 */ { kind: 'if', file, line: 334, column: 8, text: 'n.complete' },
+  /* 60 */ { kind: 'assert', file, line: 335, column: 32, text: 'n.place == Recovering and place == size(n.positions) and size(n.olds) == place' },
+  /* 61 */ { kind: 'assert', file, line: 336, column: 28, text: 'place < mostNodes' },
+  /* 62 */ { kind: 'assert', file, line: 337, column: 25, text: 'ascends(n.positions, member)' },
+  /* 63 */ { kind: 'assign', file, line: 338, column: 7, text: 'nodes[node] := n with { positions: append(n.positions, member) }', field: 'nodes' },
+  /* 64 */ { kind: 'if', file, line: 344, column: 8, text: 'n.complete and n.positions != []' },
+  /* 65 */ { kind: 'assert', file, line: 346, column: 32, text: 'n.place == Recovering and member not in keys(n.olds)' },
+  /* 66 */ { kind: 'assert', file, line: 347, column: 32, text: 'member != node or n.ring == None or n.ring == Some(old)' },
+  /* 67 */ { kind: 'assign', file, line: 348, column: 7, text: 'nodes[node] := n with { olds: n.olds + { member: old } }', field: 'nodes' },
+  /* 68 */ { kind: 'if', file, line: 349, column: 10, text: 'n.stored >= 0' },
+  /* 69 */ { kind: 'assert', file, line: 350, column: 27, text: 'old.seq < n.stored' },
+  /* 70 */ { kind: 'assert', file, line: 353, column: 32, text: 'get(m.olds, member) ?? old == old' },
+  /* 71 */ { kind: 'assert', file, line: 354, column: 34, text: 'get(m.from, member) ?? old in { old, justStarted(member) }' },
+  /* 72 */ { kind: 'assign', file, line: 364, column: 30, text: 'nodes[node] := logged(node) with { detailedSync: true }', field: 'nodes' },
+  /* 73 */ { kind: 'assert', file, line: 367, column: 23, text: 'node in members' },
+  /* 74 */ { kind: 'assert', file, line: 368, column: 30, text: 'mayBe(n, Recovering) or n.place == Operating and not n.due' },
+  /* 75 */ { kind: 'if', file, line: 369, column: 8, text: 'n.complete and n.place == Recovering' },
+  /* 76 */ { kind: 'assert', file, line: 370, column: 27, text: 'toSet(n.positions) == members and keys(n.olds) == members' },
+  /* 77 */ { kind: 'assert', file, line: 371, column: 39, text: 'n.members == None or toSet(n.transitional) == stayed(n, node)' },
+  /* 78 */ { kind: 'assign', file, line: 373, column: 5, text: 'nodes[node] := n with { view: Some(members), synced: if n.done or n.detailedSync then n.synced else None, done: false, came: {}, went: {} }', field: 'nodes' },
+  /* 79 */ { kind: 'assert', file, line: 388, column: 30, text: 'n.view == None or members subset viewOf(n)' },
+  /* 80 */ { kind: 'if', file, line: 389, column: 8, text: 'isWhole(n)' },
+  /* 81 */ { kind: 'assert', file, line: 390, column: 34, text: 'not tellsJoined(n) or members == joinedOf(n, toSet(n.transitional))' },
+  /* 82 */ { kind: 'assign', file, line: 392, column: 5, text: 'nodes[node] := n with { came: members }', field: 'nodes' },
+  /* 83 */ { kind: 'if', file, line: 396, column: 8, text: 'isWhole(n)' },
+  /* 84 */ { kind: 'assert', file, line: 397, column: 32, text: 'not tellsJoined(n) or members == leftOf(n, toSet(n.transitional))' },
+  /* 85 */ { kind: 'assign', file, line: 399, column: 5, text: 'nodes[node] := n with { went: members }', field: 'nodes' },
+  /* 86 */ { kind: 'if', file, line: 416, column: 8, text: 'n.view != None' },
+  /* 87 */ { kind: 'assert', file, line: 416, column: 45, text: 'ring.rep == min(viewOf(n))' },
+  /* 88 */ { kind: 'if', file, line: 511, column: 8, text: 'n.leaves != None and isIn(n.members, member) == Some(true)' },
+  /* 89 */ { kind: 'assign', file, line: 512, column: 7, text: 'nodes[node] := n with { leaves: Some((n.leaves ?? {}) + { member }) }', field: 'nodes' },
+  /* 90 */ { kind: 'assert', file, line: 517, column: 28, text: 'n.left == None or failed subset n.left ?? {}' },
+  /* 91 */ { kind: 'assert', file, line: 518, column: 31, text: 'not other(n.owed, failed)' },
+  /* 92 */ { kind: 'assign', file, line: 519, column: 5, text: 'nodes[node] := n with { owed: if n.owed == None then None else Some({}) }', field: 'nodes' },
+  /* 93 */ { kind: 'assign', file, line: 526, column: 5, text: 'nodes[node] := n with { synced: n.view, done: true, detailedSync: true }', field: 'nodes' },
+  /* 94 */ { kind: 'assert', file, line: 530, column: 34, text: 'not n.due' },
+  /* 95 */ { kind: 'assert', file, line: 531, column: 31, text: 'not other(n.owed, {})' },
+  /* 96 */ { kind: 'assign', file, line: 532, column: 5, text: 'nodes[node] := n with { synced: n.view, done: true }', field: 'nodes' },
+  /* 97 */ { kind: 'assert', file, line: 536, column: 26, text: 'n.quorate != Some(primary)' },
+  /* 98 */ { kind: 'assign', file, line: 537, column: 5, text: 'nodes[node] := n with { quorate: Some(primary) }', field: 'nodes' },
+  /* 99 */ { kind: 'assert', file, line: 541, column: 30, text: 'not other(n.view, members)' },
+  /* 100 */ { kind: 'if', file, line: 542, column: 8, text: 'n.members == Some(members) and members != {}' },
 ]
 
 const rules: Rules<LogLawsConfig, LogLawsState> = {
@@ -1326,7 +1326,7 @@ const rules: Rules<LogLawsConfig, LogLawsState> = {
   draft: (before, write) => produce<LogLawsState, Open<LogLawsState>>(before, write),
 }
 
-/** spec/log-laws.mu:190 */
+/** spec/log-laws.mu:186 */
 export const LogLaws: Machine<LogLawsConfig, LogLawsState> = {
   kind: 'monitor',
   name: 'LogLaws',

@@ -413,14 +413,14 @@ function amend(x: NodelistWork, cib: Roster): void {
   }
 }
 
-/** A delisting is used up with the node that it was about. (spec/nodelist.mu:156) */
+/** A delisting is used up with the node that it was about. (spec/nodelist.mu:153) */
 function purge(x: NodelistWork, kept: SortedSet<NodeId>): void {
   const { self, state } = x
-  state.delisted = x.wrote(6, without(state.delisted, without(valueAt(state.snapshots, self, '157:29').delisted, kept)))
+  state.delisted = x.wrote(6, without(state.delisted, without(valueAt(state.snapshots, self, '154:29').delisted, kept)))
   state.snapshots = x.wrote(7, mapValues(state.snapshots, s => alter(s, { delisted: intersect(s.delisted, kept) })))
 }
 
-/** spec/nodelist.mu:161 */
+/** spec/nodelist.mu:158 */
 function defer(x: NodelistWork, now: SortedMap<NodeId, Obstacle>): void {
   const { state } = x
   for (const [node, obstacle] of pairs(now)) {
@@ -440,19 +440,19 @@ function newest({ state }: NodelistReading): SortedSet<SortedSet<NodeId>> {
   )
 }
 
-/** Where there is no nodelist, every node counts as listed. (spec/nodelist.mu:139) */
+/** Where there is no nodelist, every node counts as listed. (spec/nodelist.mu:136) */
 function listedByAll(x: NodelistReading, node: NodeId): boolean {
   return newest(x).items.every(ids => size(ids) === 0 || has(ids, node))
 }
 
-/** spec/nodelist.mu:140 */
+/** spec/nodelist.mu:137 */
 function listedByNone(x: NodelistReading, node: NodeId): boolean {
   return newest(x).items.every(ids => size(ids) !== 0 && !has(ids, node))
 }
 
 /**
  * Only who is on this ring has been seen: a join before a node was removed does not bring it back.
- * (spec/nodelist.mu:143)
+ * (spec/nodelist.mu:140)
  */
 function newcomers(x: NodelistReading, names: SortedMap<NodeId, string>): SortedMap<NodeId, NodeEntry> {
   const { state } = x
@@ -495,10 +495,10 @@ const sites: readonly Site[] = [
   /* 3 */ { kind: 'if', file, line: 106, column: 12, text: 'off == {}' },
   /* 4 */ { kind: 'if', file, line: 108, column: 19, text: 'listing.dynamic' },
   /* 5 */ { kind: 'if', file, line: 129, column: 8, text: 'added != {} or removed != {}' },
-  /* 6 */ { kind: 'assign', file, line: 157, column: 5, text: 'delisted := delisted - (snapshots[self].delisted - kept)', field: 'delisted' },
-  /* 7 */ { kind: 'assign', file, line: 158, column: 5, text: 'snapshots := { n: s with { delisted: s.delisted & kept } for n, s in snapshots }', field: 'snapshots' },
-  /* 8 */ { kind: 'if', file, line: 163, column: 10, text: 'get(obstacles, node) != Some(obstacle)' },
-  /* 9 */ { kind: 'assign', file, line: 165, column: 5, text: 'obstacles := now', field: 'obstacles' },
+  /* 6 */ { kind: 'assign', file, line: 154, column: 5, text: 'delisted := delisted - (snapshots[self].delisted - kept)', field: 'delisted' },
+  /* 7 */ { kind: 'assign', file, line: 155, column: 5, text: 'snapshots := { n: s with { delisted: s.delisted & kept } for n, s in snapshots }', field: 'snapshots' },
+  /* 8 */ { kind: 'if', file, line: 160, column: 10, text: 'get(obstacles, node) != Some(obstacle)' },
+  /* 9 */ { kind: 'assign', file, line: 162, column: 5, text: 'obstacles := now', field: 'obstacles' },
   /* 10 */ { kind: 'assign', file, line: 55, column: 5, text: 'installed := ring', field: 'installed' },
   /* 11 */ { kind: 'assign', file, line: 56, column: 5, text: 'joined := members', field: 'joined' },
   /* 12 */ { kind: 'assign', file, line: 57, column: 5, text: 'snapshots := {}', field: 'snapshots' },

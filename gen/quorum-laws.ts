@@ -97,7 +97,7 @@ function onQuorumChanged(x: QuorumOfItsRingWork, { quorate, members }: QuorumCha
   state.latest = x.wrote(1, put(state.latest, node, Judgement$({ ring: get(state.installed, node), members, quorate })))
 }
 
-/** spec/quorum-laws.mu:22 */
+/** spec/quorum-laws.mu:19 */
 function onQuorumReported(x: QuorumOfItsRingWork, { verdict }: QuorumReported, node: NodeId): void {
   const { state } = x
   if (!x.asked(2, verdict.quorate)) return x.refuse(2) // it claims nothing
@@ -114,7 +114,7 @@ function onQuorumReported(x: QuorumOfItsRingWork, { verdict }: QuorumReported, n
   )
 }
 
-/** spec/quorum-laws.mu:30 */
+/** spec/quorum-laws.mu:27 */
 function onCrash(x: QuorumOfItsRingWork, node: NodeId): void {
   const { state } = x
   state.installed = x.wrote(4, dropKeys(state.installed, setOf<NodeId>([node])))
@@ -129,11 +129,11 @@ const settings: Settings<QuorumOfItsRingConfig> = {
 
 const sites: readonly Site[] = [
   /* 0 */ { kind: 'assign', file, line: 15, column: 30, text: 'installed[node] := ring', field: 'installed' },
-  /* 1 */ { kind: 'assign', file, line: 20, column: 5, text: 'latest[node] := Judgement(ring: get(installed, node), members: members, quorate: quorate)', field: 'latest' },
-  /* 2 */ { kind: 'when', file, line: 23, column: 10, text: 'verdict.quorate', reason: 'it claims nothing' },
-  /* 3 */ { kind: 'assert', file, line: 24, column: 30, text: 'match get(latest, node) { None => get(installed, node) != Some(verdict.ring) Some(j) => j.quorate and j.members == verdict.members and j.ring ?? verdict.ring == verdict.ring }' },
-  /* 4 */ { kind: 'assign', file, line: 31, column: 5, text: 'installed := installed - { node }', field: 'installed' },
-  /* 5 */ { kind: 'assign', file, line: 32, column: 5, text: 'latest := latest - { node }', field: 'latest' },
+  /* 1 */ { kind: 'assign', file, line: 17, column: 5, text: 'latest[node] := Judgement(ring: get(installed, node), members: members, quorate: quorate)', field: 'latest' },
+  /* 2 */ { kind: 'when', file, line: 20, column: 10, text: 'verdict.quorate', reason: 'it claims nothing' },
+  /* 3 */ { kind: 'assert', file, line: 21, column: 30, text: 'match get(latest, node) { None => get(installed, node) != Some(verdict.ring) Some(j) => j.quorate and j.members == verdict.members and j.ring ?? verdict.ring == verdict.ring }' },
+  /* 4 */ { kind: 'assign', file, line: 28, column: 5, text: 'installed := installed - { node }', field: 'installed' },
+  /* 5 */ { kind: 'assign', file, line: 29, column: 5, text: 'latest := latest - { node }', field: 'latest' },
 ]
 
 const rules: Rules<QuorumOfItsRingConfig, QuorumOfItsRingState> = {

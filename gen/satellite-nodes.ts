@@ -21,8 +21,9 @@ import { type Tell, TellShape, type Told, ToldShape, type Word } from './satelli
 import { type Deliver, DeliverShape, type Multicast, MulticastShape, type Payload } from './types.ts'
 
 /**
- * Nodes with satellites, and satellites, as they run: parents are nodes of corosync with two machines more, and a satellite has
- * process groups over its parent instead of a ring.
+ * The stacks that daemons run for satellites. A parent is a corosync node with two more machines, `ParentWords` and `Parent`. A
+ * satellite runs the CPG service on top of its connection to a parent instead of a ring. `Beyond32` (models/satellite-nodes) has both
+ * stacks.
  */
 
 const file = 'spec/satellite-nodes.mu'
@@ -32,21 +33,24 @@ const Multicast$ = maker<Multicast>('kind', 'payload')
 const Told$ = maker<Told>('kind', 'word', 'from')
 
 /**
- * Nobody is in this group: corosync carries what is said to it in the ring's order, and hands it to none of its clients.
+ * The process group of the parents' messages. No process joins it, so corosync orders its messages but delivers them to no client.
  */
 export const parents: string = 'muster-satellites'
 
-/** A word as the body of a message, and back; nothing, where the bytes are none. (spec/satellite-nodes.mu:18) */
+/**
+ * Encodes a message between parents. `read` decodes one, and returns an empty list for invalid bytes.
+ * (spec/satellite-nodes.mu:19)
+ */
 export function written(word: Word): string {
   return external('satellite-nodes.written', word)
 }
 
-/** spec/satellite-nodes.mu:19 */
+/** spec/satellite-nodes.mu:20 */
 export function read(body2: string): List<Word> {
   return external('satellite-nodes.read', body2)
 }
 
-/** spec/satellite-nodes.mu:20 */
+/** spec/satellite-nodes.mu:21 */
 export function sizeOf(body2: string): number {
   return external('satellite-nodes.sizeOf', body2)
 }
@@ -89,7 +93,7 @@ function react(name: string): Reaction<ParentWordsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite-nodes.mu:27 */
+/** spec/satellite-nodes.mu:28 */
 function onTell(x: ParentWordsWork, { word }: Tell): void {
   const body2 = written(word)
   x.emit(Multicast$({
@@ -98,7 +102,7 @@ function onTell(x: ParentWordsWork, { word }: Tell): void {
   }))
 }
 
-/** spec/satellite-nodes.mu:31 */
+/** spec/satellite-nodes.mu:32 */
 function onDeliver(x: ParentWordsWork, { payload, from: peer }: Deliver): void {
   matched: {
     if (payload.kind === 'GroupMcast') {
@@ -124,7 +128,7 @@ const settings: Settings<ParentWordsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'where', file, line: 33, column: 43, text: 'group == parents' },
+  /* 0 */ { kind: 'where', file, line: 34, column: 43, text: 'group == parents' },
 ]
 
 const rules: Rules<ParentWordsConfig, ParentWordsState> = {
@@ -134,10 +138,7 @@ const rules: Rules<ParentWordsConfig, ParentWordsState> = {
   draft: (before, write) => produce<ParentWordsState, Open<ParentWordsState>>(before, write),
 }
 
-/**
- * What parents say to each other rides on the ring as what process groups say does.
- * (spec/satellite-nodes.mu:26)
- */
+/** Carries the messages between parents as CPG multicasts. (spec/satellite-nodes.mu:27) */
 export const ParentWords: Machine<ParentWordsConfig, ParentWordsState, {
   hears: Tell | Deliver,
   emits: Multicast | Told,

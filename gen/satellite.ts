@@ -1,6 +1,8 @@
 // Written by `npm run gen` from spec/satellite.mu. Do not edit.
 
-/** Satellites and their parents, under one name. The folder `satellite` has the parts. */
+/**
+ * Re-exports the satellite protocol from the folder `satellite`. Begin with `satellite/satellite`, then read `satellite/parent`.
+ */
 
 export {
   type Place,

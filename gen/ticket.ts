@@ -1067,7 +1067,7 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket.mu:271 */
+/** spec/ticket.mu:268 */
 function onStart(x: TicketWork): void {
   const { config, self, state } = x
   if (x.asked(155, config.volatile || config.floating)) {
@@ -1081,14 +1081,14 @@ function onStart(x: TicketWork): void {
     state.vacant = x.wrote(160, true)
   }
   if (x.asked(161, isBlank(x))) {
-    x.arm(amnesia, delay(int(config.expire + config.acquireAfter, '243:19'), '276:20'))
+    x.arm(amnesia, delay(int(config.expire + config.acquireAfter, '243:19'), '273:20'))
   }
   if (x.asked(162, state.granted || isBlank(x) && config.reports)) {
     state.active = x.wrote(163, true)
   }
   state.unverified = x.wrote(164, strict(x) && state.active && config.assisted)
   if (x.asked(165, strict(x) && state.active)) {
-    x.arm(hold, delay(int(config.expire + config.acquireAfter, '239:16'), '279:30'))
+    x.arm(hold, delay(int(config.expire + config.acquireAfter, '239:16'), '276:30'))
   }
   if (x.asked(166, state.granted && !strict(x))) {
     x.arm(inherited, config.expire)
@@ -1103,7 +1103,7 @@ function onStart(x: TicketWork): void {
     if (x.asked(171, strict(x))) {
       state.pledged = x.wrote(172, state.term)
     }
-    x.arm(expires, delay(strict(x) ? int(config.expire + config.acquireAfter, '287:40') : config.expire, '287:7'))
+    x.arm(expires, delay(strict(x) ? int(config.expire + config.acquireAfter, '284:40') : config.expire, '284:7'))
   } else {
     x.arm(again, config.timeout)
     inquireLater(x)
@@ -1111,13 +1111,13 @@ function onStart(x: TicketWork): void {
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
 }
 
-/** spec/ticket.mu:307 */
+/** spec/ticket.mu:304 */
 function onAmnesia(x: TicketWork): void {
   const { state } = x
   state.complete = x.wrote(173, true)
 }
 
-/** spec/ticket.mu:311 */
+/** spec/ticket.mu:308 */
 function onResume(
   x: TicketWork,
   { term: last2, revoked: wasRevoked, revoking: wasRevoking, validFor, inUse }: Resume,
@@ -1144,14 +1144,14 @@ function onResume(
     recover(x)
     state.granted = x.wrote(187, true)
     state.vacant = x.wrote(188, true)
-    x.arm(inherited, delay(Math.min(config.expire, validFor), '330:7'))
+    x.arm(inherited, delay(Math.min(config.expire, validFor), '327:7'))
     elect(x, 'Reacquire')
   } else {
     write(x, false)
   }
 }
 
-/** spec/ticket.mu:359 */
+/** spec/ticket.mu:356 */
 function onStanding(x: TicketWork, { offer: now, value: bid, willing: wants, principal: acts }: Standing): void {
   const { config, self, state } = x
   const wasSilent = isSilent(x)
@@ -1177,28 +1177,28 @@ function onStanding(x: TicketWork, { offer: now, value: bid, willing: wants, pri
     x.arm(again, config.timeout)
   }
   if (x.asked(200, state.phase === 'Follower' && !has(state.armed, again) && !state.consulting)) {
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '375:68', 0))
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '372:68', 0))
   }
 }
 
-/** spec/ticket.mu:396 */
+/** spec/ticket.mu:393 */
 function onAbstain(x: TicketWork): void {
   const { config, state } = x
   if (x.asked(201, state.leader === null && !has(state.armed, again))) {
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '397:46', 0))
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '394:46', 0))
   }
 }
 
-/** spec/ticket.mu:402 */
+/** spec/ticket.mu:399 */
 function onAnnounce(x: TicketWork): void {
   const { config, state } = x
   // the lease will expire for whoever has not heard
   if (!x.asked(202, state.retry < config.retries)) return x.refuse(202)
-  state.retry = x.wrote(203, int(state.retry + 1, '404:14'))
+  state.retry = x.wrote(203, int(state.retry + 1, '401:14'))
   announceRelease(x)
 }
 
-/** spec/ticket.mu:438 */
+/** spec/ticket.mu:435 */
 function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   const { state } = x
   // the ticket is granted again
@@ -1218,20 +1218,20 @@ function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   handOver(x)
 }
 
-/** spec/ticket.mu:449 */
+/** spec/ticket.mu:446 */
 function onSiteUnavailable(x: TicketWork): void {
   if (!x.asked(208, strict(x) && mayRelease(x))) return x.refuse(208) // no other site would take it
   release(x)
 }
 
-/** spec/ticket.mu:453 */
+/** spec/ticket.mu:450 */
 function onGrace(x: TicketWork): void {
   const { state } = x
   state.active = x.wrote(209, false)
   handOver(x)
 }
 
-/** spec/ticket.mu:457 */
+/** spec/ticket.mu:454 */
 function onHold(x: TicketWork): void {
   const { state } = x
   if (x.asked(210, state.phase !== 'Leader')) {
@@ -1239,7 +1239,7 @@ function onHold(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:461 */
+/** spec/ticket.mu:458 */
 function onGrantFound(x: TicketWork, { term: theirs, validFor }: GrantFound): void {
   const { config, self, state } = x
   if (x.asked(211, state.phase === 'Init' && state.leader === null && !state.revoked)) {
@@ -1255,16 +1255,16 @@ function onGrantFound(x: TicketWork, { term: theirs, validFor }: GrantFound): vo
     write(x, false)
   } else {
     state.granted = x.wrote(219, true)
-    x.arm(inherited, delay(Math.min(config.expire, validFor), '475:7'))
+    x.arm(inherited, delay(Math.min(config.expire, validFor), '472:7'))
   }
 }
 
-/** spec/ticket.mu:478 */
+/** spec/ticket.mu:475 */
 function onInherited(x: TicketWork): void {
   write(x, false)
 }
 
-/** spec/ticket.mu:482 */
+/** spec/ticket.mu:479 */
 function onAskStatus(x: TicketWork, peer: NodeId): void {
   const { config, state } = x
   if (!x.asked(220, !isSilent(x))) return x.refuse(220) // another partition may act for this site
@@ -1273,7 +1273,7 @@ function onAskStatus(x: TicketWork, peer: NodeId): void {
       kind: 'MyIndex',
       leader: state.leader,
       term: state.term,
-      validFor: x.left('spec/ticket.mu:487:17', expires),
+      validFor: x.left('spec/ticket.mu:484:17', expires),
       vacant: state.vacant && state.leader === null && state.committed >= 0,
       lastOwned: config.inquires && state.vacant && state.leader === null && state.lastOwned >= 0
         ? state.lastOwned
@@ -1293,7 +1293,7 @@ function onAskStatus(x: TicketWork, peer: NodeId): void {
   }
 }
 
-/** spec/ticket.mu:498 */
+/** spec/ticket.mu:495 */
 function onMyIndex(
   x: TicketWork,
   { leader: owner, term: theirs, validFor, vacant: unowned, lastOwned: theirOwned }: MyIndex,
@@ -1331,20 +1331,20 @@ function onMyIndex(
       follow(x, owner, theirs, Math.min(config.expire, validFor), peer)
       break matched
     }
-    unmatched('520:5')
+    unmatched('511:5')
   }
 }
 
-/** An arbitrator starts no election, and so would never tell a site that was cut off. (spec/ticket.mu:535) */
+/** An arbitrator starts no election, and so would never tell a site that was cut off. (spec/ticket.mu:526) */
 function onInquiry(x: TicketWork): void {
   const { config } = x
   // it knows that the ticket is in use, or does not act for its site
   if (!x.asked(229, isIdle(x) && !isSilent(x))) return x.refuse(229)
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
-  x.arm(inquiry, delay(int(config.timeout * int(config.retries + 1, '252:37'), '252:19'), '538:5'))
+  x.arm(inquiry, delay(int(config.timeout * int(config.retries + 1, '252:37'), '252:19'), '529:5'))
 }
 
-/** spec/ticket.mu:591 */
+/** spec/ticket.mu:582 */
 function onExpiresInFollower(x: TicketWork): void {
   const { config } = x
   if (x.asked(230, strict(x) || config.acquireAfter === 0)) {
@@ -1354,21 +1354,21 @@ function onExpiresInFollower(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:594 */
+/** spec/ticket.mu:585 */
 function onLost(x: TicketWork): void {
   lose(x, 'TicketLost')
 }
 
-/** spec/ticket.mu:595 */
+/** spec/ticket.mu:586 */
 function onExpiresInLeader(x: TicketWork): void {
   const { config, state } = x
   if (x.asked(231, strict(x) && state.active)) {
-    x.arm(hold, delay(Math.max(x.left('spec/ticket.mu:596:47', hold), config.acquireAfter), '596:30'))
+    x.arm(hold, delay(Math.max(x.left('spec/ticket.mu:587:47', hold), config.acquireAfter), '587:30'))
   }
   lose(x, 'Reacquire')
 }
 
-/** spec/ticket.mu:616 */
+/** spec/ticket.mu:607 */
 function onDelay(x: TicketWork): void {
   const { state } = x
   elect(x, state.reason)
@@ -1376,7 +1376,7 @@ function onDelay(x: TicketWork): void {
 
 /**
  * A member that has restarted without its cluster could neither run the service nor ever release the ticket. It lets the lease
- * expire, as if it had stayed down. (spec/ticket.mu:638)
+ * expire, as if it had stayed down. (spec/ticket.mu:629)
  */
 function onConsulted(x: TicketWork, { obstacle, available }: Consulted): void {
   const { config, self, state } = x
@@ -1408,11 +1408,11 @@ function onConsulted(x: TicketWork, { obstacle, available }: Consulted): void {
       }
       break matched
     }
-    unmatched('641:5')
+    unmatched('632:5')
   }
 }
 
-/** spec/ticket.mu:679 */
+/** spec/ticket.mu:670 */
 function onRequestVote(
   x: TicketWork,
   { term: theirs, reason: why, lastOwned: theirOwned }: RequestVote,
@@ -1448,7 +1448,7 @@ function onRequestVote(
   }
 }
 
-/** spec/ticket.mu:741 */
+/** spec/ticket.mu:731 */
 function onVoteForInCandidate(
   x: TicketWork,
   { leader: choice, term: theirs, offer: rival }: VoteFor,
@@ -1459,17 +1459,17 @@ function onVoteForInCandidate(
   state.votes = x.wrote(248, merge(mapOf<NodeId, NodeId>([[peer, choice ?? peer]]), state.votes))
   const open = state.reason !== 'Admin' && !state.granted && !state.revoking && !isStopping(x)
   if (x.asked(249, open && outbids(rival, state.offer, precedes(x, peer, self)) && state.deferred <= config.retries)) {
-    state.deferred = x.wrote(250, int(state.deferred + 1, '747:19'))
+    state.deferred = x.wrote(250, int(state.deferred + 1, '737:19'))
     state.votedFor = x.wrote(251, null)
     state.committed = x.wrote(252, state.term)
     x.become(253, 'Follower')
-    x.arm(again, delay(int(3 * config.timeout, '751:21'), '751:7'))
-  } else if (x.asked(254, subset(awaited(x), keysOf(state.votes)) && int(2 * mine(x), '752:48') > size(members(x)))) {
+    x.arm(again, delay(int(3 * config.timeout, '741:21'), '741:7'))
+  } else if (x.asked(254, subset(awaited(x), keysOf(state.votes)) && int(2 * mine(x), '742:48') > size(members(x)))) {
     win(x)
   }
 }
 
-/** spec/ticket.mu:760 */
+/** spec/ticket.mu:750 */
 function onVoteForInFollower(x: TicketWork, { leader: choice, term: theirs }: VoteFor, peer: NodeId): void {
   const { state } = x
   // the election is over
@@ -1480,22 +1480,22 @@ function onVoteForInFollower(x: TicketWork, { leader: choice, term: theirs }: Vo
   lose(x, 'StepDown')
 }
 
-/** spec/ticket.mu:768 */
+/** spec/ticket.mu:758 */
 function onAgainInCandidate(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(256, int(2 * mine(x), '769:8') > size(members(x)))) {
+  if (x.asked(256, int(2 * mine(x), '759:8') > size(members(x)))) {
     win(x)
   } else {
-    if (x.asked(257, int(2 * mine(x), '773:10') === size(state.votes) || strict(x) && mine(x) < size(state.votes))) {
+    if (x.asked(257, int(2 * mine(x), '763:10') === size(state.votes) || strict(x) && mine(x) < size(state.votes))) {
       state.committed = x.wrote(258, state.term)
     }
     x.become(259, 'Follower')
     state.votedFor = x.wrote(260, null)
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '776:7', 0))
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '766:7', 0))
   }
 }
 
-/** spec/ticket.mu:780 */
+/** spec/ticket.mu:770 */
 function onRejectedInCandidate(
   x: TicketWork,
   { result, leader: owner, term: theirs, validFor }: Rejected,
@@ -1557,17 +1557,17 @@ function onRejectedInCandidate(
         x.become(272, 'Follower')
         state.votedFor = x.wrote(273, null)
         x.cancel(again)
-        x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '809:9', 0))
+        x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '797:9', 0))
       }
       break matched
     }
-    unmatched('781:5')
+    unmatched('771:5')
   }
 }
 
 /**
  * The peer drops the heartbeats of this term, since its own elections or a restart have taken it further. A confirmed owner holds
- * the only lease, so it can continue in a later term without an election. (spec/ticket.mu:815)
+ * the only lease, so it can continue in a later term without an election. (spec/ticket.mu:803)
  */
 function onRejectedInLeader(x: TicketWork, { result, term: theirs }: Rejected): void {
   const { state } = x
@@ -1576,13 +1576,13 @@ function onRejectedInLeader(x: TicketWork, { result, term: theirs }: Rejected): 
     274,
     strict(x) && state.confirmed && result === 'TermOutdated' && theirs >= state.term,
   )) return x.refuse(274)
-  if (!x.asked(275, x.left('spec/ticket.mu:817:10', expires) > 0)) return x.refuse(275) // the lease is over
-  skipTo(x, int(theirs + 1, '818:12'))
+  if (!x.asked(275, x.left('spec/ticket.mu:805:10', expires) > 0)) return x.refuse(275) // the lease is over
+  skipTo(x, int(theirs + 1, '806:12'))
   state.lastOwned = x.wrote(276, state.term)
   beat(x)
 }
 
-/** spec/ticket.mu:873 */
+/** spec/ticket.mu:861 */
 function onRenew(x: TicketWork): void {
   const { config } = x
   if (x.asked(277, config.assisted)) {
@@ -1591,7 +1591,7 @@ function onRenew(x: TicketWork): void {
   beat(x)
 }
 
-/** spec/ticket.mu:879 */
+/** spec/ticket.mu:867 */
 function onAck(
   x: TicketWork,
   { request, leader: owner, term: theirs, round: theirRound, blank, offer: rival }: Ack,
@@ -1617,7 +1617,7 @@ function onAck(
     281,
     request !== 'OfHeartbeat' ||
       !strict(x) ||
-      x.left('spec/ticket.mu:887:52', pledge) > 0 && x.left('spec/ticket.mu:887:74', expires) > 0,
+      x.left('spec/ticket.mu:875:52', pledge) > 0 && x.left('spec/ticket.mu:875:74', expires) > 0,
   )) return x.refuse(281)
   state.acked = x.wrote(282, union(state.acked, setOf<NodeId>([peer])))
   if (x.asked(283, blank && strict(x) && !state.confirmed)) {
@@ -1648,17 +1648,17 @@ function onAck(
   }
 }
 
-/** spec/ticket.mu:946 */
+/** spec/ticket.mu:934 */
 function onCommit(x: TicketWork): void {
   commitTicket(x)
 }
 
-/** spec/ticket.mu:948 */
+/** spec/ticket.mu:936 */
 function onStopping(x: TicketWork): void {
   commitTicket(x)
 }
 
-/** spec/ticket.mu:954 */
+/** spec/ticket.mu:942 */
 function onHeartbeat(x: TicketWork, { term: theirs, validFor, round: theirRound }: Heartbeat, peer: NodeId): void {
   const { state } = x
   if (!x.asked(295, !isSilent(x))) return x.refuse(295) // another partition may act for this site
@@ -1677,7 +1677,7 @@ function onHeartbeat(x: TicketWork, { term: theirs, validFor, round: theirRound 
   }
 }
 
-/** spec/ticket.mu:969 */
+/** spec/ticket.mu:957 */
 function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeId): void {
   const { config, state } = x
   if (!x.asked(300, !isSilent(x))) return x.refuse(300) // another partition may act for this site
@@ -1690,7 +1690,7 @@ function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeI
       peer,
       theirs,
       isBlank(x)
-        ? Math.max(config.expire, int(x.left('spec/ticket.mu:978:46', amnesia) - config.acquireAfter, '978:46'))
+        ? Math.max(config.expire, int(x.left('spec/ticket.mu:966:46', amnesia) - config.acquireAfter, '966:46'))
         : validFor,
       peer,
     )
@@ -1700,7 +1700,7 @@ function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeI
   }
 }
 
-/** spec/ticket.mu:992 */
+/** spec/ticket.mu:980 */
 function onRevoke(x: TicketWork, { term: theirs, drained }: Revoke, peer: NodeId): void {
   const { config, state } = x
   if (!x.asked(303, !isSilent(x))) return x.refuse(303) // another partition may act for this site
@@ -1728,7 +1728,7 @@ function onRevoke(x: TicketWork, { term: theirs, drained }: Revoke, peer: NodeId
   acknowledge(x, 'OfRevoke', 0, peer)
 }
 
-/** spec/ticket.mu:1023 */
+/** spec/ticket.mu:1011 */
 function onAgainInInit(x: TicketWork): void {
   const { config, self, state } = x
   if (x.asked(311, state.leader === self)) {
@@ -1743,18 +1743,18 @@ function onAgainInInit(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:1036 */
+/** spec/ticket.mu:1024 */
 function onAgainInFollower(x: TicketWork): void {
   const { state } = x
   elect(x, state.reason)
 }
 
-/** spec/ticket.mu:1037 */
+/** spec/ticket.mu:1025 */
 function onAgainInLeader(x: TicketWork): void {
   repeat(x)
 }
 
-/** spec/ticket.mu:1056 */
+/** spec/ticket.mu:1044 */
 function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
   const { config, state } = x
   if (x.asked(314, !isSite(x))) {
@@ -1770,7 +1770,7 @@ function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
       x.cancel(commit)
       x.cancel(stopping)
     } else {
-      x.arm(commit, delay(int(config.expire + config.acquireAfter, '233:18'), '1070:9'))
+      x.arm(commit, delay(int(config.expire + config.acquireAfter, '233:18'), '1058:9'))
     }
     if (x.asked(319, state.phase !== 'Candidate')) {
       elect(x, 'Admin')
@@ -1778,7 +1778,7 @@ function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
   }
 }
 
-/** spec/ticket.mu:1076 */
+/** spec/ticket.mu:1064 */
 function onRevokeTicket(x: TicketWork): void {
   const { config, self, state } = x
   const owner = state.leader
@@ -1817,7 +1817,7 @@ function onRevokeTicket(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:1095 */
+/** spec/ticket.mu:1083 */
 function onReleaseTicket(x: TicketWork): void {
   const { self, state } = x
   const owner = state.leader
@@ -1843,7 +1843,7 @@ function onReleaseTicket(x: TicketWork): void {
   }
 }
 
-/** The sender asks again until it is completed. (spec/ticket.mu:1113) */
+/** The sender asks again until it is completed. (spec/ticket.mu:1101) */
 function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: NodeId): void {
   const { self, state } = x
   if (!x.asked(327, isSite(x) && !isSilent(x))) return x.refuse(327) // it owns nothing
@@ -1862,7 +1862,7 @@ function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: Node
 
 /**
  * boothd leaves the ticket to its site when it exits, and so does a floating member. Otherwise the owner hands it over.
- * (spec/ticket.mu:1126)
+ * (spec/ticket.mu:1114)
  */
 function onShutDown(x: TicketWork): void {
   const { config, self, state } = x
@@ -1874,7 +1874,7 @@ function onShutDown(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:295 */
+/** spec/ticket.mu:292 */
 function forget(x: TicketWork): void {
   const { state } = x
   state.leader = x.wrote(0, null)
@@ -1890,7 +1890,7 @@ function forget(x: TicketWork): void {
 
 /**
  * Without fencing the member of another partition may have made promises until it noticed the split, which `acquireAfter` covers.
- * (spec/ticket.mu:338)
+ * (spec/ticket.mu:335)
  */
 function speak(x: TicketWork): void {
   const { config, state } = x
@@ -1899,16 +1899,16 @@ function speak(x: TicketWork): void {
   if (x.asked(11, !state.revoked)) {
     state.committed = x.wrote(12, -1)
   }
-  x.arm(amnesia, delay(int(config.expire + int(2 * config.acquireAfter, '342:37'), '342:21'), '342:5'))
+  x.arm(amnesia, delay(int(config.expire + int(2 * config.acquireAfter, '339:37'), '339:21'), '339:5'))
   if (x.asked(13, state.active)) {
-    x.arm(hold, delay(int(config.expire + config.acquireAfter, '239:16'), '343:17'))
+    x.arm(hold, delay(int(config.expire + config.acquireAfter, '239:16'), '340:17'))
   }
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
   x.arm(again, config.timeout)
   inquireLater(x)
 }
 
-/** It tells nobody: the principal partition may go on with the same lease. (spec/ticket.mu:350) */
+/** It tells nobody: the principal partition may go on with the same lease. (spec/ticket.mu:347) */
 function fallSilent(x: TicketWork): void {
   x.become(14, 'Init')
   settle(x, null)
@@ -1916,13 +1916,13 @@ function fallSilent(x: TicketWork): void {
   write(x, false)
 }
 
-/** spec/ticket.mu:378 */
+/** spec/ticket.mu:375 */
 function ownOffer(x: TicketWork): Offer | null {
   const { state } = x
   return has(state.armed, abstain) ? null : state.offer
 }
 
-/** A site has to claim the ticket at two renewals, so that a short contact moves nothing. (spec/ticket.mu:381) */
+/** A site has to claim the ticket at two renewals, so that a short contact moves nothing. (spec/ticket.mu:378) */
 function weigh(x: TicketWork, theirs: Offer | null, peer: NodeId): void {
   const { config, state } = x
   if (!x.asked(15, config.assisted && has(config.sites, peer))) return // it cannot own the ticket
@@ -1943,11 +1943,11 @@ function weigh(x: TicketWork, theirs: Offer | null, peer: NodeId): void {
     18,
     (get(state.claims, peer) ?? state.round) !== state.round && !has(state.armed, damping) && !state.releasing,
   )) return
-  x.arm(damping, delay(int(5 * config.expire, '250:19'), '386:5'))
+  x.arm(damping, delay(int(5 * config.expire, '250:19'), '383:5'))
   release(x)
 }
 
-/** spec/ticket.mu:390 */
+/** spec/ticket.mu:387 */
 function release(x: TicketWork): void {
   const { state } = x
   if (!x.asked(19, !state.releasing)) return // it is under way
@@ -1955,7 +1955,7 @@ function release(x: TicketWork): void {
   drain(x)
 }
 
-/** spec/ticket.mu:407 */
+/** spec/ticket.mu:404 */
 function announceRelease(x: TicketWork): void {
   const { config, state } = x
   const last2 = state.released
@@ -1969,7 +1969,7 @@ function announceRelease(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:419 */
+/** spec/ticket.mu:416 */
 function write(x: TicketWork, now: boolean): void {
   const { config, self, state } = x
   if (!x.asked(22, has(config.sites, self))) return // an arbitrator has no CIB
@@ -1979,7 +1979,7 @@ function write(x: TicketWork, now: boolean): void {
     granted: now,
     owner: state.leader,
     term: state.term,
-    validFor: x.left('spec/ticket.mu:422:73', expires),
+    validFor: x.left('spec/ticket.mu:419:73', expires),
     awaited: state.active && !now,
   }))
   x.cancel(inherited)
@@ -1993,7 +1993,7 @@ function write(x: TicketWork, now: boolean): void {
   }
 }
 
-/** spec/ticket.mu:434 */
+/** spec/ticket.mu:431 */
 function allowForStop(x: TicketWork): void {
   const { config, state } = x
   if (x.asked(28, !strict(x))) {
@@ -2003,24 +2003,24 @@ function allowForStop(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:531 */
+/** spec/ticket.mu:522 */
 function inquireLater(x: TicketWork): void {
   const { config } = x
   if (x.asked(31, config.inquires && strict(x) && isSite(x))) {
-    x.arm(inquiry, delay(int(config.timeout * int(config.retries + 1, '252:37'), '252:19'), '532:52'))
+    x.arm(inquiry, delay(int(config.timeout * int(config.retries + 1, '252:37'), '252:19'), '523:52'))
   }
 }
 
 /**
  * With `Registry` a promise is never shortened, and lasts until the owner has had time to stop. What another follower reports
  * includes that time: if it were added again, two followers would prolong a dead owner's lease for ever.
- * (spec/ticket.mu:543)
+ * (spec/ticket.mu:534)
  */
 function follow(x: TicketWork, owner: NodeId, theirs: number, validFor: number, source: NodeId): void {
   const { config, state } = x
   const margin: number = source === owner ? config.acquireAfter : 0
   const promised: number = strict(x)
-    ? Math.max(x.left('spec/ticket.mu:545:41', expires), int(validFor + margin, '545:56'))
+    ? Math.max(x.left('spec/ticket.mu:536:41', expires), int(validFor + margin, '536:56'))
     : validFor
   const latest: number = state.leader === owner ? Math.max(state.pledged, theirs) : theirs
   x.become(32, 'Follower')
@@ -2034,7 +2034,7 @@ function follow(x: TicketWork, owner: NodeId, theirs: number, validFor: number, 
   state.revoked = x.wrote(36, false)
   state.term = x.wrote(37, theirs)
   state.lastOwned = x.wrote(38, Math.max(state.lastOwned, theirs))
-  x.arm(expires, delay(promised, '554:5'))
+  x.arm(expires, delay(promised, '545:5'))
   if (x.asked(39, state.granted)) {
     write(x, false)
   }
@@ -2043,7 +2043,7 @@ function follow(x: TicketWork, owner: NodeId, theirs: number, validFor: number, 
   exit(x)
 }
 
-/** Whatever was under way here is over. (spec/ticket.mu:562) */
+/** Whatever was under way here is over. (spec/ticket.mu:553) */
 function settle(x: TicketWork, owner: NodeId | null): void {
   const { state } = x
   state.leader = x.wrote(41, owner)
@@ -2072,7 +2072,7 @@ function settle(x: TicketWork, owner: NodeId | null): void {
   x.cancel(inquiry)
 }
 
-/** spec/ticket.mu:602 */
+/** spec/ticket.mu:593 */
 function lose(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
   const last2 = state.leader
@@ -2089,11 +2089,11 @@ function lose(x: TicketWork, why: Reason): void {
   if (x.asked(62, state.former !== null && size(config.sites) === 2)) {
     elect(x, why)
   } else {
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '613:76', 0))
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '604:76', 0))
   }
 }
 
-/** A site that has to finish a revoke, or has the grant already, stands whatever it bids. (spec/ticket.mu:620) */
+/** A site that has to finish a revoke, or has the grant already, stands whatever it bids. (spec/ticket.mu:611) */
 function elect(x: TicketWork, why: Reason): void {
   const { config, state } = x
   if (!x.asked(63, !state.retired && !isSilent(x) && isSite(x))) return // it cannot own the ticket
@@ -2109,14 +2109,14 @@ function elect(x: TicketWork, why: Reason): void {
   }
 }
 
-/** A term is new when the one before had an owner. (spec/ticket.mu:658) */
+/** A term is new when the one before had an owner. (spec/ticket.mu:649) */
 function campaign(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
   state.consulting = x.wrote(69, false)
   if (x.asked(70, state.committed >= state.term)) {
-    state.term = x.wrote(71, int(state.term + 1, '660:36'))
+    state.term = x.wrote(71, int(state.term + 1, '651:36'))
   }
-  state.term = x.wrote(72, Math.max(state.term, int(state.spent + 1, '661:23'), int(state.lastOwned + 1, '661:34')))
+  state.term = x.wrote(72, Math.max(state.term, int(state.spent + 1, '652:23'), int(state.lastOwned + 1, '652:34')))
   x.become(73, 'Candidate')
   state.leader = x.wrote(74, null)
   state.votedFor = x.wrote(75, self)
@@ -2131,7 +2131,7 @@ function campaign(x: TicketWork, why: Reason): void {
   x.arm(again, config.timeout)
 }
 
-/** That term may have had an owner, so the next election is for a later one. (spec/ticket.mu:674) */
+/** That term may have had an owner, so the next election is for a later one. (spec/ticket.mu:665) */
 function skipTo(x: TicketWork, theirs: number): void {
   const { state } = x
   state.term = x.wrote(78, Math.max(state.term, theirs))
@@ -2140,7 +2140,7 @@ function skipTo(x: TicketWork, theirs: number): void {
   }
 }
 
-/** This member has missed the first grant, or one that followed the revoke. (spec/ticket.mu:701) */
+/** This member has missed the first grant, or one that followed the revoke. (spec/ticket.mu:692) */
 function learnOfGrant(x: TicketWork, owned: number): void {
   const { state } = x
   state.revoked = x.wrote(81, false)
@@ -2151,7 +2151,7 @@ function learnOfGrant(x: TicketWork, owned: number): void {
   }
 }
 
-/** spec/ticket.mu:708 */
+/** spec/ticket.mu:699 */
 function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
   const { state } = x
   x.send(
@@ -2160,20 +2160,20 @@ function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
       result: why,
       leader: state.leader,
       term: state.term,
-      validFor: x.left('spec/ticket.mu:711:72', expires),
+      validFor: x.left('spec/ticket.mu:700:70', expires),
     }),
     peer,
   )
 }
 
-/** spec/ticket.mu:713 */
+/** spec/ticket.mu:703 */
 function spend(x: TicketWork, choice: NodeId): void {
   const { state } = x
   state.spent = x.wrote(86, state.term)
   state.spentOn = x.wrote(87, choice)
 }
 
-/** Once in each term. Who waits for an election of its own lets this one end first. (spec/ticket.mu:719) */
+/** Once in each term. Who waits for an election of its own lets this one end first. (spec/ticket.mu:709) */
 function vote(x: TicketWork, peer: NodeId, theirs: number): void {
   const { config, self, state } = x
   const newer = theirs > state.term
@@ -2209,11 +2209,11 @@ function vote(x: TicketWork, peer: NodeId, theirs: number): void {
   }
 }
 
-/** spec/ticket.mu:826 */
+/** spec/ticket.mu:814 */
 function win(x: TicketWork): void {
   const { config, self, state } = x
   const safe = !has(state.armed, commit) || subset(config.sites, keysOf(state.votes))
-  const waits = x.left('spec/ticket.mu:829:17', commit)
+  const waits = x.left('spec/ticket.mu:817:17', commit)
   const vouched = state.forced
   x.emit(Elected$({
     kind: 'Elected',
@@ -2230,36 +2230,36 @@ function win(x: TicketWork): void {
   state.committed = x.wrote(103, state.term)
   state.lastOwned = x.wrote(104, state.term)
   if (x.asked(105, !safe)) {
-    x.arm(commit, delay(waits, '839:19'))
+    x.arm(commit, delay(waits, '827:19'))
   }
   x.arm(
     expires,
     delay(
       strict(x)
-        ? int(config.expire - div(int(2 * config.expire, '840:54'), config.drift, '840:54'), '840:38')
+        ? int(config.expire - div(int(2 * config.expire, '828:54'), config.drift, '828:54'), '828:38')
         : config.expire,
-      '840:5',
+      '828:5',
     ),
   )
   beat(x)
 }
 
-/** spec/ticket.mu:844 */
+/** spec/ticket.mu:832 */
 function beat(x: TicketWork): void {
   const { config, state } = x
   if (x.asked(106, strict(x))) {
     state.takers = x.wrote(107, keepPairs(state.takers, (n, last2) => last2 === state.round))
-    state.round = x.wrote(108, mod(int(state.round + 1, '847:17'), config.rounds, '847:16'))
+    state.round = x.wrote(108, mod(int(state.round + 1, '835:17'), config.rounds, '835:16'))
     x.arm(
       pledge,
-      delay(int(config.expire - div(int(2 * config.expire, '237:34'), config.drift, '237:34'), '237:18'), '848:7'),
+      delay(int(config.expire - div(int(2 * config.expire, '237:34'), config.drift, '237:34'), '237:18'), '836:7'),
     )
   }
   ask(x, 'OfHeartbeat')
   say(x, 'OfHeartbeat', others(x))
 }
 
-/** spec/ticket.mu:854 */
+/** spec/ticket.mu:842 */
 function ask(x: TicketWork, what: Request): void {
   const { config, self, state } = x
   state.asked = x.wrote(109, what)
@@ -2269,30 +2269,30 @@ function ask(x: TicketWork, what: Request): void {
   x.arm(again, config.timeout)
 }
 
-/** spec/ticket.mu:862 */
+/** spec/ticket.mu:850 */
 function say(x: TicketWork, what: Request, whom: SortedSet<NodeId>): void {
   const { config, state } = x
   if (what === 'OfHeartbeat') {
-    const valid: number = strict(x) ? config.expire : x.left('spec/ticket.mu:865:57', expires)
+    const valid: number = strict(x) ? config.expire : x.left('spec/ticket.mu:853:57', expires)
     x.send(Heartbeat$({ kind: 'Heartbeat', term: state.term, validFor: valid, round: state.round }), whom)
   } else if (what === 'OfUpdate') {
-    x.send(Update$({ kind: 'Update', term: state.term, validFor: x.left('spec/ticket.mu:868:47', expires) }), whom)
+    x.send(Update$({ kind: 'Update', term: state.term, validFor: x.left('spec/ticket.mu:856:47', expires) }), whom)
   } else {
     x.send(Revoke$({ kind: 'Revoke', term: strict(x) ? state.lastOwned : state.term, drained: strict(x) }), whom)
   }
 }
 
-/** With one confirmed owner, no forgotten lease matters. (spec/ticket.mu:911) */
+/** With one confirmed owner, no forgotten lease matters. (spec/ticket.mu:899) */
 function recover(x: TicketWork): void {
   const { state } = x
   state.complete = x.wrote(113, strict(x))
   x.cancel(amnesia)
 }
 
-/** A majority takes this site for the owner, for another lease. (spec/ticket.mu:917) */
+/** A majority takes this site for the owner, for another lease. (spec/ticket.mu:905) */
 function confirm(x: TicketWork): void {
   const { config, state } = x
-  x.arm(expires, delay(strict(x) ? x.left('spec/ticket.mu:918:38', pledge) : config.expire, '918:5'))
+  x.arm(expires, delay(strict(x) ? x.left('spec/ticket.mu:906:38', pledge) : config.expire, '906:5'))
   x.cancel(pledge)
   state.confirmed = x.wrote(114, true)
   state.forced = x.wrote(115, false)
@@ -2313,14 +2313,14 @@ function confirm(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:937 */
+/** spec/ticket.mu:925 */
 function commitTicket(x: TicketWork): void {
   const { state } = x
   // another site may own it, or not have stopped yet
   if (!x.asked(120, state.confirmed && !has(state.armed, commit) && !has(state.armed, stopping))) return
   // it is being handed over
   if (!x.asked(121, !state.revoking && !state.leaving && !state.releasing && !state.retired)) return
-  if (!x.asked(122, !strict(x) || x.left('spec/ticket.mu:940:26', expires) > 0)) return // the lease is over
+  if (!x.asked(122, !strict(x) || x.left('spec/ticket.mu:928:26', expires) > 0)) return // the lease is over
   if (x.asked(123, !state.granted)) {
     x.emit(Answered$({ kind: 'Answered', result: Success$({ kind: 'Success' }) }))
   }
@@ -2328,7 +2328,7 @@ function commitTicket(x: TicketWork): void {
   write(x, true)
 }
 
-/** spec/ticket.mu:987 */
+/** spec/ticket.mu:975 */
 function acknowledge(x: TicketWork, request: Request, number2: number, peer: NodeId): void {
   const { state } = x
   if (!x.asked(125, !has(state.armed, hold))) return // resources may still be active here
@@ -2346,7 +2346,7 @@ function acknowledge(x: TicketWork, request: Request, number2: number, peer: Nod
   )
 }
 
-/** spec/ticket.mu:1011 */
+/** spec/ticket.mu:999 */
 function free(x: TicketWork, last2: number): void {
   const { state } = x
   state.committed = x.wrote(126, last2)
@@ -2358,7 +2358,7 @@ function free(x: TicketWork, last2: number): void {
   write(x, false)
 }
 
-/** spec/ticket.mu:1039 */
+/** spec/ticket.mu:1027 */
 function repeat(x: TicketWork): void {
   const { config, state } = x
   const what = state.asked
@@ -2366,7 +2366,7 @@ function repeat(x: TicketWork): void {
     // everybody has answered
   } else {
     if (x.asked(130, state.retry < config.retries)) {
-      state.retry = x.wrote(131, int(state.retry + 1, '1043:18'))
+      state.retry = x.wrote(131, int(state.retry + 1, '1031:18'))
       say(x, what, without(members(x), state.acked))
       x.arm(again, config.timeout)
     } else {
@@ -2380,7 +2380,7 @@ function repeat(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:1089 */
+/** spec/ticket.mu:1077 */
 function revoke(x: TicketWork): void {
   const { state } = x
   if (!x.asked(135, !state.revoking)) return // it is under way
@@ -2388,7 +2388,7 @@ function revoke(x: TicketWork): void {
   drain(x)
 }
 
-/** spec/ticket.mu:1104 */
+/** spec/ticket.mu:1092 */
 function refer(x: TicketWork, command: Command, owner: NodeId): void {
   const { config, state } = x
   if (x.asked(137, config.assisted)) {
@@ -2398,20 +2398,20 @@ function refer(x: TicketWork, command: Command, owner: NodeId): void {
   }
 }
 
-/** spec/ticket.mu:1131 */
+/** spec/ticket.mu:1119 */
 function drain(x: TicketWork): void {
   const { config, state } = x
   // the grant in the cluster has to be renewed first
   if (!x.asked(138, !(strict(x) && has(state.armed, inherited)))) return
   if (x.asked(139, state.granted && config.reports)) {
-    x.emit(DrainTicket$({ kind: 'DrainTicket', term: state.term, validFor: x.left('spec/ticket.mu:1134:40', expires) }))
+    x.emit(DrainTicket$({ kind: 'DrainTicket', term: state.term, validFor: x.left('spec/ticket.mu:1122:40', expires) }))
   } else if (x.asked(140, state.granted)) {
     write(x, false)
   }
   handOver(x)
 }
 
-/** Completes whatever waited for the resources to stop. (spec/ticket.mu:1142) */
+/** Completes whatever waited for the resources to stop. (spec/ticket.mu:1130) */
 function handOver(x: TicketWork): void {
   const { config, self, state } = x
   if (!x.asked(141, !state.active)) return // resources may still be active
@@ -2429,11 +2429,11 @@ function handOver(x: TicketWork): void {
         abstain,
         delay(
           int(int(config.timeout * int(config.retries + 1, '247:37'), '247:19') + config.timeout, '247:19'),
-          '1153:24',
+          '1141:24',
         ),
       )
     }
-    state.term = x.wrote(146, int(state.term + 1, '1155:15'))
+    state.term = x.wrote(146, int(state.term + 1, '1143:15'))
     x.emit(HandedOver$({ kind: 'HandedOver' }))
   }
   if (x.asked(147, state.revoking && state.revoked && state.asked === null)) {
@@ -2446,7 +2446,7 @@ function handOver(x: TicketWork): void {
   exit(x)
 }
 
-/** spec/ticket.mu:1167 */
+/** spec/ticket.mu:1155 */
 function endRevoke(x: TicketWork, result: Result): void {
   const { state } = x
   if (x.asked(149, state.revoking)) {
@@ -2460,7 +2460,7 @@ function endRevoke(x: TicketWork, result: Result): void {
 
 /**
  * The member may still wait for another ticket: it votes meanwhile, but stands in no election.
- * (spec/ticket.mu:1174)
+ * (spec/ticket.mu:1162)
  */
 function exit(x: TicketWork): void {
   const { state } = x
@@ -2514,25 +2514,25 @@ function isSilent({ config, state }: TicketReading): boolean {
 /** spec/ticket.mu:264 */
 function precedes({ config }: TicketGiven, a: NodeId, b: NodeId): boolean {
   return has(keysOf(config.positions), a) && has(keysOf(config.positions), b)
-    ? valueAt(config.positions, a, '268:73') < valueAt(config.positions, b, '268:95')
+    ? valueAt(config.positions, a, '265:73') < valueAt(config.positions, b, '265:95')
     : a < b
 }
 
-/** As far as this member knows, the ticket is revoked or was never granted. (spec/ticket.mu:529) */
+/** As far as this member knows, the ticket is revoked or was never granted. (spec/ticket.mu:520) */
 function isIdle({ state }: TicketReading): boolean {
   return state.leader === null && !state.vacant
 }
 
 /**
  * A former owner whose resources may still be active takes the ticket back whatever it bids, to release it when they have stopped.
- * (spec/ticket.mu:634)
+ * (spec/ticket.mu:625)
  */
 function isStopping(x: TicketReading): boolean {
   const { state } = x
   return strict(x) && state.active && state.reason === 'Reacquire'
 }
 
-/** While one of these is silent, the election takes its time. (spec/ticket.mu:758) */
+/** While one of these is silent, the election takes its time. (spec/ticket.mu:748) */
 function awaited(x: TicketReading): SortedSet<NodeId> {
   const { config, self, state } = x
   return !strict(x)
@@ -2540,14 +2540,14 @@ function awaited(x: TicketReading): SortedSet<NodeId> {
     : state.granted ? emptySet<NodeId>() : without(config.sites, setOf<NodeId>([state.former ?? self]))
 }
 
-/** spec/ticket.mu:766 */
+/** spec/ticket.mu:756 */
 function mine({ self, state }: TicketReading): number {
   return size(setOf<NodeId>(pairs(state.votes).filter(([n, choice]) => choice === self).map(([n, choice]) => n)))
 }
 
 /**
  * A blank member may have promised a lease to a site that does not answer, so it helps no new owner to a majority.
- * (spec/ticket.mu:908)
+ * (spec/ticket.mu:896)
  */
 function isSoleOwner(x: TicketReading): boolean {
   const { config, state } = x
@@ -2557,7 +2557,7 @@ function isSoleOwner(x: TicketReading): boolean {
     subset(config.sites, state.acked)
 }
 
-/** spec/ticket.mu:1102 */
+/** spec/ticket.mu:1090 */
 function mayRelease({ config, state }: TicketReading): boolean {
   return state.phase === 'Leader' && (state.releasing || size(state.takers) !== 0 || !config.assisted)
 }
@@ -2625,338 +2625,338 @@ const settings: Settings<TicketConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 296, column: 5, text: 'leader := None', field: 'leader' },
-  /* 1 */ { kind: 'assign', file, line: 297, column: 5, text: 'term := 0', field: 'term' },
-  /* 2 */ { kind: 'assign', file, line: 298, column: 5, text: 'lastOwned := -1', field: 'lastOwned' },
-  /* 3 */ { kind: 'assign', file, line: 299, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 4 */ { kind: 'assign', file, line: 300, column: 5, text: 'granted := false', field: 'granted' },
-  /* 5 */ { kind: 'assign', file, line: 301, column: 5, text: 'active := false', field: 'active' },
-  /* 6 */ { kind: 'assign', file, line: 302, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 7 */ { kind: 'assign', file, line: 303, column: 5, text: 'vacant := false', field: 'vacant' },
-  /* 8 */ { kind: 'assign', file, line: 304, column: 5, text: 'complete := false', field: 'complete' },
-  /* 9 */ { kind: 'assign', file, line: 339, column: 5, text: 'become Init', field: 'phase' },
-  /* 10 */ { kind: 'assign', file, line: 340, column: 5, text: 'complete := false', field: 'complete' },
-  /* 11 */ { kind: 'if', file, line: 341, column: 8, text: 'not revoked' },
-  /* 12 */ { kind: 'assign', file, line: 341, column: 22, text: 'committed := -1', field: 'committed' },
-  /* 13 */ { kind: 'if', file, line: 343, column: 8, text: 'active' },
-  /* 14 */ { kind: 'assign', file, line: 351, column: 5, text: 'become Init', field: 'phase' },
-  /* 15 */ { kind: 'when', file, line: 382, column: 10, text: 'config.assisted and peer in config.sites', reason: 'it cannot own the ticket' },
-  /* 16 */ { kind: 'assign', file, line: 383, column: 5, text: 'takers := if wouldTake(theirs) then takers + { peer: round } else takers - { peer }', field: 'takers' },
-  /* 17 */ { kind: 'assign', file, line: 384, column: 5, text: 'claims := if reclaims(theirs, value) then { peer: round } + claims else claims - { peer }', field: 'claims' },
-  /* 18 */ { kind: 'when', file, line: 385, column: 10, text: 'get(claims, peer) ?? round != round and not armed(damping) and not releasing', reason: 'it stays here' },
-  /* 19 */ { kind: 'when', file, line: 391, column: 10, text: 'not releasing', reason: 'it is under way' },
-  /* 20 */ { kind: 'assign', file, line: 392, column: 5, text: 'releasing := true', field: 'releasing' },
-  /* 21 */ { kind: 'if', file, line: 412, column: 12, text: 'not leaving' },
-  /* 22 */ { kind: 'when', file, line: 420, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
-  /* 23 */ { kind: 'assign', file, line: 421, column: 5, text: 'granted := now', field: 'granted' },
-  /* 24 */ { kind: 'if', file, line: 424, column: 8, text: 'now' },
-  /* 25 */ { kind: 'assign', file, line: 425, column: 7, text: 'active := true', field: 'active' },
-  /* 26 */ { kind: 'assign', file, line: 426, column: 7, text: 'unverified := false', field: 'unverified' },
-  /* 27 */ { kind: 'if', file, line: 429, column: 15, text: 'not config.reports' },
-  /* 28 */ { kind: 'if', file, line: 435, column: 8, text: 'not strict()' },
-  /* 29 */ { kind: 'assign', file, line: 435, column: 23, text: 'active := false', field: 'active' },
-  /* 30 */ { kind: 'if', file, line: 435, column: 49, text: 'active and not armed(grace)' },
-  /* 31 */ { kind: 'if', file, line: 532, column: 8, text: 'config.inquires and strict() and isSite()' },
-  /* 32 */ { kind: 'assign', file, line: 547, column: 5, text: 'become Follower', field: 'phase' },
-  /* 33 */ { kind: 'if', file, line: 549, column: 8, text: 'strict()' },
-  /* 34 */ { kind: 'assign', file, line: 549, column: 19, text: 'pledged := latest', field: 'pledged' },
-  /* 35 */ { kind: 'if', file, line: 550, column: 8, text: 'source == owner' },
-  /* 36 */ { kind: 'assign', file, line: 551, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 37 */ { kind: 'assign', file, line: 552, column: 5, text: 'term := theirs', field: 'term' },
-  /* 38 */ { kind: 'assign', file, line: 553, column: 5, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 39 */ { kind: 'if', file, line: 555, column: 8, text: 'granted' },
-  /* 40 */ { kind: 'assign', file, line: 556, column: 5, text: 'committed := min(committed, theirs)', field: 'committed' },
-  /* 41 */ { kind: 'assign', file, line: 563, column: 5, text: 'leader := owner', field: 'leader' },
-  /* 42 */ { kind: 'assign', file, line: 564, column: 5, text: 'votedFor := None', field: 'votedFor' },
-  /* 43 */ { kind: 'assign', file, line: 565, column: 5, text: 'asked := None', field: 'asked' },
-  /* 44 */ { kind: 'assign', file, line: 566, column: 5, text: 'acked := {}', field: 'acked' },
-  /* 45 */ { kind: 'assign', file, line: 567, column: 5, text: 'blanks := {}', field: 'blanks' },
-  /* 46 */ { kind: 'assign', file, line: 568, column: 5, text: 'forced := false', field: 'forced' },
-  /* 47 */ { kind: 'assign', file, line: 569, column: 5, text: 'vacant := false', field: 'vacant' },
-  /* 48 */ { kind: 'assign', file, line: 570, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 49 */ { kind: 'assign', file, line: 571, column: 5, text: 'releasing := false', field: 'releasing' },
-  /* 50 */ { kind: 'assign', file, line: 572, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 51 */ { kind: 'assign', file, line: 573, column: 5, text: 'former := None', field: 'former' },
-  /* 52 */ { kind: 'assign', file, line: 574, column: 5, text: 'deferred := 0', field: 'deferred' },
-  /* 53 */ { kind: 'assign', file, line: 575, column: 5, text: 'released := None', field: 'released' },
-  /* 54 */ { kind: 'assign', file, line: 576, column: 5, text: 'pledged := 0', field: 'pledged' },
-  /* 55 */ { kind: 'assign', file, line: 604, column: 5, text: 'committed := term', field: 'committed' },
-  /* 56 */ { kind: 'assign', file, line: 605, column: 5, text: 'become Follower', field: 'phase' },
-  /* 57 */ { kind: 'assign', file, line: 607, column: 5, text: 'vacant := strict()', field: 'vacant' },
-  /* 58 */ { kind: 'when', file, line: 608, column: 10, text: 'isSite()', reason: 'an arbitrator only votes' },
-  /* 59 */ { kind: 'assign', file, line: 610, column: 5, text: 'reason := why', field: 'reason' },
-  /* 60 */ { kind: 'if', file, line: 611, column: 8, text: 'strict() and last != Some(self)' },
-  /* 61 */ { kind: 'assign', file, line: 611, column: 42, text: 'former := last', field: 'former' },
-  /* 62 */ { kind: 'if', file, line: 613, column: 8, text: 'former is Some(_) and size(config.sites) == 2' },
-  /* 63 */ { kind: 'when', file, line: 621, column: 10, text: 'not retired and not isSilent() and isSite()', reason: 'it cannot own the ticket' },
-  /* 64 */ { kind: 'when', file, line: 622, column: 10, text: 'why == Admin or revoking or not armed(abstain)', reason: 'the other sites go first' },
-  /* 65 */ { kind: 'if', file, line: 623, column: 8, text: 'config.assisted and not revoking and not (strict() and granted)' },
-  /* 66 */ { kind: 'when', file, line: 624, column: 12, text: 'why == Admin or not consulting', reason: 'it has asked' },
-  /* 67 */ { kind: 'assign', file, line: 625, column: 7, text: 'reason := why', field: 'reason' },
-  /* 68 */ { kind: 'assign', file, line: 626, column: 7, text: 'consulting := true', field: 'consulting' },
-  /* 69 */ { kind: 'assign', file, line: 659, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 70 */ { kind: 'if', file, line: 660, column: 8, text: 'committed >= term' },
-  /* 71 */ { kind: 'assign', file, line: 660, column: 28, text: 'term := term + 1', field: 'term' },
-  /* 72 */ { kind: 'assign', file, line: 661, column: 5, text: 'term := max(term, spent + 1, lastOwned + 1)', field: 'term' },
-  /* 73 */ { kind: 'assign', file, line: 662, column: 5, text: 'become Candidate', field: 'phase' },
-  /* 74 */ { kind: 'assign', file, line: 663, column: 5, text: 'leader := None', field: 'leader' },
-  /* 75 */ { kind: 'assign', file, line: 664, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
-  /* 76 */ { kind: 'assign', file, line: 665, column: 5, text: 'votes := { self: self }', field: 'votes' },
-  /* 77 */ { kind: 'assign', file, line: 666, column: 5, text: 'reason := why', field: 'reason' },
-  /* 78 */ { kind: 'assign', file, line: 675, column: 5, text: 'term := max(term, theirs)', field: 'term' },
-  /* 79 */ { kind: 'if', file, line: 676, column: 8, text: 'strict()' },
-  /* 80 */ { kind: 'assign', file, line: 676, column: 19, text: 'committed := term', field: 'committed' },
-  /* 81 */ { kind: 'assign', file, line: 702, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 82 */ { kind: 'assign', file, line: 703, column: 5, text: 'vacant := true', field: 'vacant' },
-  /* 83 */ { kind: 'assign', file, line: 704, column: 5, text: 'lastOwned := owned', field: 'lastOwned' },
-  /* 84 */ { kind: 'if', file, line: 705, column: 8, text: 'asked == Some(OfRevoke)' },
-  /* 85 */ { kind: 'assign', file, line: 705, column: 34, text: 'asked := None', field: 'asked' },
-  /* 86 */ { kind: 'assign', file, line: 714, column: 5, text: 'spent := term', field: 'spent' },
-  /* 87 */ { kind: 'assign', file, line: 715, column: 5, text: 'spentOn := Some(choice)', field: 'spentOn' },
-  /* 88 */ { kind: 'if', file, line: 721, column: 8, text: 'newer' },
-  /* 89 */ { kind: 'assign', file, line: 722, column: 7, text: 'term := theirs', field: 'term' },
-  /* 90 */ { kind: 'assign', file, line: 723, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 91 */ { kind: 'assign', file, line: 725, column: 5, text: 'votedFor := if strict() and theirs <= spent then spentOn else Some(votedFor ?? peer)', field: 'votedFor' },
-  /* 92 */ { kind: 'if', file, line: 726, column: 8, text: 'strict() and theirs > spent and votedFor == Some(peer)' },
-  /* 93 */ { kind: 'if', file, line: 727, column: 8, text: 'not armed(expires)' },
-  /* 94 */ { kind: 'assign', file, line: 728, column: 7, text: 'leader := None', field: 'leader' },
-  /* 95 */ { kind: 'when', file, line: 734, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'nothing else was under way' },
-  /* 96 */ { kind: 'when', file, line: 735, column: 10, text: 'not armed(expires)', reason: 'its owner asks for it again' },
-  /* 97 */ { kind: 'assign', file, line: 736, column: 5, text: 'become Follower', field: 'phase' },
-  /* 98 */ { kind: 'if', file, line: 738, column: 8, text: 'self in config.sites' },
-  /* 99 */ { kind: 'if', file, line: 832, column: 8, text: 'strict()' },
-  /* 100 */ { kind: 'assign', file, line: 833, column: 5, text: 'become Leader', field: 'phase' },
-  /* 101 */ { kind: 'assign', file, line: 835, column: 5, text: 'forced := vouched', field: 'forced' },
-  /* 102 */ { kind: 'assign', file, line: 836, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 103 */ { kind: 'assign', file, line: 837, column: 5, text: 'committed := term', field: 'committed' },
-  /* 104 */ { kind: 'assign', file, line: 838, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
-  /* 105 */ { kind: 'if', file, line: 839, column: 8, text: 'not safe' },
-  /* 106 */ { kind: 'if', file, line: 845, column: 8, text: 'strict()' },
-  /* 107 */ { kind: 'assign', file, line: 846, column: 7, text: 'takers := { n: last for n, last in takers where last == round }', field: 'takers' },
-  /* 108 */ { kind: 'assign', file, line: 847, column: 7, text: 'round := (round + 1) mod config.rounds', field: 'round' },
-  /* 109 */ { kind: 'assign', file, line: 855, column: 5, text: 'asked := Some(what)', field: 'asked' },
-  /* 110 */ { kind: 'assign', file, line: 856, column: 5, text: 'acked := { self }', field: 'acked' },
-  /* 111 */ { kind: 'assign', file, line: 857, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
-  /* 112 */ { kind: 'assign', file, line: 858, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 113 */ { kind: 'assign', file, line: 912, column: 5, text: 'complete := strict()', field: 'complete' },
-  /* 114 */ { kind: 'assign', file, line: 920, column: 5, text: 'confirmed := true', field: 'confirmed' },
-  /* 115 */ { kind: 'assign', file, line: 921, column: 5, text: 'forced := false', field: 'forced' },
-  /* 116 */ { kind: 'if', file, line: 927, column: 8, text: 'not willing' },
-  /* 117 */ { kind: 'assign', file, line: 927, column: 22, text: 'releasing := true', field: 'releasing' },
-  /* 118 */ { kind: 'if', file, line: 928, column: 8, text: 'revoking or leaving or releasing' },
-  /* 119 */ { kind: 'if', file, line: 930, column: 15, text: 'armed(commit) or armed(stopping)' },
-  /* 120 */ { kind: 'when', file, line: 938, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own it, or not have stopped yet' },
-  /* 121 */ { kind: 'when', file, line: 939, column: 10, text: 'not revoking and not leaving and not releasing and not retired', reason: 'it is being handed over' },
-  /* 122 */ { kind: 'when', file, line: 940, column: 10, text: 'not strict() or left(expires) > 0s', reason: 'the lease is over' },
-  /* 123 */ { kind: 'if', file, line: 941, column: 8, text: 'not granted' },
-  /* 124 */ { kind: 'assign', file, line: 942, column: 5, text: 'unanswered := {}', field: 'unanswered' },
-  /* 125 */ { kind: 'when', file, line: 988, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
-  /* 126 */ { kind: 'assign', file, line: 1012, column: 5, text: 'committed := last', field: 'committed' },
-  /* 127 */ { kind: 'assign', file, line: 1013, column: 5, text: 'lastOwned := last', field: 'lastOwned' },
-  /* 128 */ { kind: 'assign', file, line: 1014, column: 5, text: 'become Init', field: 'phase' },
-  /* 129 */ { kind: 'assign', file, line: 1016, column: 5, text: 'revoked := true', field: 'revoked' },
-  /* 130 */ { kind: 'if', file, line: 1042, column: 24, text: 'retry < config.retries' },
-  /* 131 */ { kind: 'assign', file, line: 1043, column: 9, text: 'retry := retry + 1', field: 'retry' },
-  /* 132 */ { kind: 'assign', file, line: 1047, column: 9, text: 'asked := None', field: 'asked' },
-  /* 133 */ { kind: 'if', file, line: 1049, column: 12, text: 'what == OfHeartbeat' },
-  /* 134 */ { kind: 'if', file, line: 1049, column: 51, text: 'what == OfRevoke and revoking' },
-  /* 135 */ { kind: 'when', file, line: 1090, column: 10, text: 'not revoking', reason: 'it is under way' },
-  /* 136 */ { kind: 'assign', file, line: 1091, column: 5, text: 'revoking := true', field: 'revoking' },
-  /* 137 */ { kind: 'if', file, line: 1105, column: 8, text: 'config.assisted' },
-  /* 138 */ { kind: 'when', file, line: 1132, column: 10, text: 'not (strict() and armed(inherited))', reason: 'the grant in the cluster has to be renewed first' },
-  /* 139 */ { kind: 'if', file, line: 1133, column: 8, text: 'granted and config.reports' },
-  /* 140 */ { kind: 'if', file, line: 1135, column: 15, text: 'granted' },
-  /* 141 */ { kind: 'when', file, line: 1143, column: 10, text: 'not active', reason: 'resources may still be active' },
-  /* 142 */ { kind: 'if', file, line: 1146, column: 8, text: 'revoking and leader == Some(self)' },
-  /* 143 */ { kind: 'if', file, line: 1148, column: 15, text: '(leaving or releasing) and leader == Some(self)' },
-  /* 144 */ { kind: 'assign', file, line: 1151, column: 7, text: 'released := Some(term)', field: 'released' },
-  /* 145 */ { kind: 'if', file, line: 1153, column: 10, text: 'not leaving' },
-  /* 146 */ { kind: 'assign', file, line: 1155, column: 7, text: 'term := term + 1', field: 'term' },
-  /* 147 */ { kind: 'if', file, line: 1158, column: 8, text: 'revoking and revoked and asked == None' },
-  /* 148 */ { kind: 'if', file, line: 1163, column: 8, text: 'revoked and not strict()' },
-  /* 149 */ { kind: 'if', file, line: 1168, column: 8, text: 'revoking' },
-  /* 150 */ { kind: 'if', file, line: 1169, column: 8, text: 'revoking and result == Success' },
-  /* 151 */ { kind: 'assign', file, line: 1170, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 152 */ { kind: 'when', file, line: 1175, column: 10, text: 'leaving', reason: 'no shutdown waits' },
-  /* 153 */ { kind: 'assign', file, line: 1176, column: 5, text: 'leaving := false', field: 'leaving' },
-  /* 154 */ { kind: 'assign', file, line: 1177, column: 5, text: 'retired := true', field: 'retired' },
-  /* 155 */ { kind: 'if', file, line: 272, column: 8, text: 'config.volatile or config.floating' },
-  /* 156 */ { kind: 'when', file, line: 273, column: 10, text: 'not config.floating', reason: 'it waits for what the cluster knows' },
-  /* 157 */ { kind: 'if', file, line: 274, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
-  /* 158 */ { kind: 'assign', file, line: 274, column: 66, text: 'committed := term', field: 'committed' },
-  /* 159 */ { kind: 'if', file, line: 275, column: 8, text: 'strict() and leader == Some(self)' },
-  /* 160 */ { kind: 'assign', file, line: 275, column: 44, text: 'vacant := true', field: 'vacant' },
-  /* 161 */ { kind: 'if', file, line: 276, column: 8, text: 'isBlank()' },
-  /* 162 */ { kind: 'if', file, line: 277, column: 8, text: 'granted or isBlank() and config.reports' },
-  /* 163 */ { kind: 'assign', file, line: 277, column: 50, text: 'active := true', field: 'active' },
-  /* 164 */ { kind: 'assign', file, line: 278, column: 5, text: 'unverified := strict() and active and config.assisted', field: 'unverified' },
-  /* 165 */ { kind: 'if', file, line: 279, column: 8, text: 'strict() and active' },
-  /* 166 */ { kind: 'if', file, line: 280, column: 8, text: 'granted and not strict()' },
-  /* 167 */ { kind: 'if', file, line: 280, column: 59, text: 'active' },
-  /* 168 */ { kind: 'if', file, line: 282, column: 8, text: 'strict() and revoked' },
-  /* 169 */ { kind: 'if', file, line: 283, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
-  /* 170 */ { kind: 'assign', file, line: 285, column: 7, text: 'become Follower', field: 'phase' },
-  /* 171 */ { kind: 'if', file, line: 286, column: 10, text: 'strict()' },
-  /* 172 */ { kind: 'assign', file, line: 286, column: 21, text: 'pledged := term', field: 'pledged' },
-  /* 173 */ { kind: 'assign', file, line: 307, column: 16, text: 'complete := true', field: 'complete' },
-  /* 174 */ { kind: 'when', file, line: 312, column: 10, text: 'config.floating and not resumed', reason: 'it has its own state' },
-  /* 175 */ { kind: 'assign', file, line: 313, column: 5, text: 'resumed := true', field: 'resumed' },
-  /* 176 */ { kind: 'assign', file, line: 314, column: 5, text: 'revoked := wasRevoked', field: 'revoked' },
-  /* 177 */ { kind: 'assign', file, line: 315, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
-  /* 178 */ { kind: 'assign', file, line: 316, column: 5, text: 'vacant := inUse and not revoked', field: 'vacant' },
-  /* 179 */ { kind: 'if', file, line: 317, column: 8, text: 'inUse or revoked' },
-  /* 180 */ { kind: 'assign', file, line: 317, column: 27, text: 'lastOwned := last', field: 'lastOwned' },
-  /* 181 */ { kind: 'if', file, line: 318, column: 8, text: 'revoked' },
-  /* 182 */ { kind: 'assign', file, line: 319, column: 7, text: 'term := last', field: 'term' },
-  /* 183 */ { kind: 'assign', file, line: 320, column: 7, text: 'committed := last', field: 'committed' },
-  /* 184 */ { kind: 'assign', file, line: 323, column: 5, text: 'active := true', field: 'active' },
-  /* 185 */ { kind: 'if', file, line: 324, column: 8, text: 'principal' },
-  /* 186 */ { kind: 'if', file, line: 325, column: 8, text: 'principal and validFor > 0s and not revoked' },
-  /* 187 */ { kind: 'assign', file, line: 328, column: 7, text: 'granted := true', field: 'granted' },
-  /* 188 */ { kind: 'assign', file, line: 329, column: 7, text: 'vacant := true', field: 'vacant' },
-  /* 189 */ { kind: 'if', file, line: 361, column: 8, text: 'now != offer and phase == Follower and armed(expires)' },
-  /* 190 */ { kind: 'assign', file, line: 362, column: 5, text: 'offer := now', field: 'offer' },
-  /* 191 */ { kind: 'assign', file, line: 363, column: 5, text: 'value := bid', field: 'value' },
-  /* 192 */ { kind: 'assign', file, line: 364, column: 5, text: 'willing := wants', field: 'willing' },
-  /* 193 */ { kind: 'assign', file, line: 365, column: 5, text: 'principal := acts', field: 'principal' },
-  /* 194 */ { kind: 'if', file, line: 366, column: 8, text: 'isSilent() and not wasSilent' },
-  /* 195 */ { kind: 'if', file, line: 368, column: 15, text: 'wasSilent and not isSilent()' },
-  /* 196 */ { kind: 'if', file, line: 371, column: 8, text: 'phase == Leader and not willing' },
-  /* 197 */ { kind: 'when', file, line: 372, column: 10, text: 'now is Some(_) and wouldTake(now) and leader == None and not revoked', reason: 'it asks for nothing' },
-  /* 198 */ { kind: 'assign', file, line: 373, column: 5, text: 'vacant := true', field: 'vacant' },
-  /* 199 */ { kind: 'if', file, line: 374, column: 8, text: 'phase == Init and not armed(again)' },
-  /* 200 */ { kind: 'if', file, line: 375, column: 8, text: 'phase == Follower and not armed(again) and not consulting' },
-  /* 201 */ { kind: 'if', file, line: 397, column: 8, text: 'leader == None and not armed(again)' },
-  /* 202 */ { kind: 'when', file, line: 403, column: 10, text: 'retry < config.retries', reason: 'the lease will expire for whoever has not heard' },
-  /* 203 */ { kind: 'assign', file, line: 404, column: 5, text: 'retry := retry + 1', field: 'retry' },
-  /* 204 */ { kind: 'when', file, line: 439, column: 10, text: 'not granted or revoking or leaving or releasing', reason: 'the ticket is granted again' },
-  /* 205 */ { kind: 'assign', file, line: 441, column: 21, text: 'active := false', field: 'active' },
-  /* 206 */ { kind: 'if', file, line: 446, column: 8, text: 'status in { AllStopped, LeftRunning }' },
-  /* 207 */ { kind: 'assign', file, line: 446, column: 48, text: 'unverified := false', field: 'unverified' },
-  /* 208 */ { kind: 'when', file, line: 450, column: 10, text: 'strict() and mayRelease()', reason: 'no other site would take it' },
-  /* 209 */ { kind: 'assign', file, line: 454, column: 5, text: 'active := false', field: 'active' },
-  /* 210 */ { kind: 'if', file, line: 458, column: 8, text: 'phase != Leader' },
-  /* 211 */ { kind: 'if', file, line: 462, column: 8, text: 'phase == Init and leader == None and not revoked' },
-  /* 212 */ { kind: 'assign', file, line: 463, column: 7, text: 'leader := Some(self)', field: 'leader' },
-  /* 213 */ { kind: 'assign', file, line: 464, column: 7, text: 'term := max(term, theirs)', field: 'term' },
-  /* 214 */ { kind: 'assign', file, line: 465, column: 7, text: 'committed := term', field: 'committed' },
-  /* 215 */ { kind: 'assign', file, line: 466, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 216 */ { kind: 'when', file, line: 469, column: 10, text: 'phase != Leader', reason: 'the next renewal replaces it' },
-  /* 217 */ { kind: 'assign', file, line: 470, column: 5, text: 'active := true', field: 'active' },
-  /* 218 */ { kind: 'if', file, line: 471, column: 8, text: 'strict() or leader is Some(_) and leader != Some(self) or revoked' },
-  /* 219 */ { kind: 'assign', file, line: 474, column: 7, text: 'granted := true', field: 'granted' },
-  /* 220 */ { kind: 'when', file, line: 483, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 221 */ { kind: 'if', file, line: 492, column: 8, text: 'strict() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in config.sites' },
-  /* 222 */ { kind: 'when', file, line: 505, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 223 */ { kind: 'if', file, line: 507, column: 8, text: 'strict() and isSite() and isIdle() and theirOwned ?? -1 > lastOwned' },
-  /* 224 */ { kind: 'if', file, line: 513, column: 8, text: 'strict() and (unowned or owner == Some(self)) and phase == Init and committed < 0 and isSite()' },
-  /* 225 */ { kind: 'assign', file, line: 514, column: 7, text: 'vacant := true', field: 'vacant' },
-  /* 226 */ { kind: 'when', file, line: 518, column: 10, text: 'validFor > 0s and not isOver(theirs)', reason: 'it knows nothing of an owner' },
-  /* 227 */ { kind: 'when', file, line: 519, column: 10, text: 'not armed(expires)', reason: 'there is a lease here' },
-  /* 228 */ { kind: 'where', file, line: 522, column: 23, text: 'one == self' },
-  /* 229 */ { kind: 'when', file, line: 536, column: 10, text: 'isIdle() and not isSilent()', reason: 'it knows that the ticket is in use, or does not act for its site' },
-  /* 230 */ { kind: 'if', file, line: 592, column: 8, text: 'strict() or config.acquireAfter == 0s' },
-  /* 231 */ { kind: 'if', file, line: 596, column: 8, text: 'strict() and active' },
-  /* 232 */ { kind: 'when', file, line: 639, column: 10, text: 'consulting', reason: 'it is decided' },
-  /* 233 */ { kind: 'assign', file, line: 640, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 234 */ { kind: 'where', file, line: 643, column: 21, text: 'isStopping() and (available or not unverified)' },
-  /* 235 */ { kind: 'if', file, line: 645, column: 12, text: 'reason == Admin' },
-  /* 236 */ { kind: 'assign', file, line: 647, column: 11, text: 'forced := false', field: 'forced' },
-  /* 237 */ { kind: 'assign', file, line: 649, column: 11, text: 'reason := TicketLost', field: 'reason' },
-  /* 238 */ { kind: 'if', file, line: 651, column: 12, text: 'strict() and phase == Init and leader == Some(self)' },
-  /* 239 */ { kind: 'assign', file, line: 651, column: 66, text: 'leader := None', field: 'leader' },
-  /* 240 */ { kind: 'if', file, line: 652, column: 12, text: 'vacant or phase == Follower and not revoked' },
-  /* 241 */ { kind: 'when', file, line: 680, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 242 */ { kind: 'if', file, line: 684, column: 8, text: 'revoked and theirOwned ?? -1 > lastOwned' },
-  /* 243 */ { kind: 'if', file, line: 689, column: 8, text: 'revoked and outdated' },
-  /* 244 */ { kind: 'if', file, line: 691, column: 15, text: 'owned and not givenAway' },
-  /* 245 */ { kind: 'if', file, line: 693, column: 15, text: 'theirs < term or strict() and armed(expires) and theirs <= pledged' },
-  /* 246 */ { kind: 'if', file, line: 695, column: 15, text: 'not armed(hold)' },
-  /* 247 */ { kind: 'when', file, line: 742, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'it is not about this election' },
-  /* 248 */ { kind: 'assign', file, line: 743, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
-  /* 249 */ { kind: 'if', file, line: 746, column: 8, text: 'open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries' },
-  /* 250 */ { kind: 'assign', file, line: 747, column: 7, text: 'deferred := deferred + 1', field: 'deferred' },
-  /* 251 */ { kind: 'assign', file, line: 748, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 252 */ { kind: 'assign', file, line: 749, column: 7, text: 'committed := term', field: 'committed' },
-  /* 253 */ { kind: 'assign', file, line: 750, column: 7, text: 'become Follower', field: 'phase' },
-  /* 254 */ { kind: 'if', file, line: 752, column: 15, text: 'awaited() subset keys(votes) and 2 * mine() > size(members())' },
-  /* 255 */ { kind: 'when', file, line: 761, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= pledged', reason: 'the election is over' },
-  /* 256 */ { kind: 'if', file, line: 769, column: 8, text: '2 * mine() > size(members())' },
-  /* 257 */ { kind: 'if', file, line: 773, column: 10, text: '2 * mine() == size(votes) or strict() and mine() < size(votes)' },
-  /* 258 */ { kind: 'assign', file, line: 773, column: 75, text: 'committed := term', field: 'committed' },
-  /* 259 */ { kind: 'assign', file, line: 774, column: 7, text: 'become Follower', field: 'phase' },
-  /* 260 */ { kind: 'assign', file, line: 775, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 261 */ { kind: 'where', file, line: 782, column: 15, text: 'strict() and result == TermOutdated and theirs < term' },
-  /* 262 */ { kind: 'where', file, line: 783, column: 18, text: 'strict() and result == YouOutdated and theirs < lastOwned' },
-  /* 263 */ { kind: 'where', file, line: 784, column: 23, text: 'one == self' },
-  /* 264 */ { kind: 'when', file, line: 785, column: 14, text: 'strict() and result == TermOutdated and theirs >= term', reason: 'it takes us for the owner, and will see' },
-  /* 265 */ { kind: 'where', file, line: 789, column: 23, text: 'strict() and reason == StepDown and former == Some(one)' },
-  /* 266 */ { kind: 'where', file, line: 792, column: 21, text: 'revoked and isOver(theirs) and result == TermStillValid' },
-  /* 267 */ { kind: 'if', file, line: 795, column: 18, text: 'result == YouOutdated' },
-  /* 268 */ { kind: 'assign', file, line: 796, column: 9, text: 'become Init', field: 'phase' },
-  /* 269 */ { kind: 'assign', file, line: 798, column: 9, text: 'revoked := true', field: 'revoked' },
-  /* 270 */ { kind: 'assign', file, line: 800, column: 9, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 271 */ { kind: 'if', file, line: 802, column: 12, text: 'granted' },
-  /* 272 */ { kind: 'assign', file, line: 806, column: 9, text: 'become Follower', field: 'phase' },
-  /* 273 */ { kind: 'assign', file, line: 807, column: 9, text: 'votedFor := None', field: 'votedFor' },
-  /* 274 */ { kind: 'when', file, line: 816, column: 10, text: 'strict() and confirmed and result == TermOutdated and theirs >= term', reason: 'it answers an earlier request' },
-  /* 275 */ { kind: 'when', file, line: 817, column: 10, text: 'left(expires) > 0s', reason: 'the lease is over' },
-  /* 276 */ { kind: 'assign', file, line: 819, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
-  /* 277 */ { kind: 'if', file, line: 874, column: 8, text: 'config.assisted' },
-  /* 278 */ { kind: 'if', file, line: 881, column: 8, text: 'phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round' },
-  /* 279 */ { kind: 'when', file, line: 884, column: 10, text: 'asked == Some(request) and (theirs == term or strict() and request == OfRevoke and theirs >= lastOwned)', reason: 'nobody waits for it' },
-  /* 280 */ { kind: 'when', file, line: 886, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'it is for another heartbeat' },
-  /* 281 */ { kind: 'when', file, line: 887, column: 10, text: 'request != OfHeartbeat or not strict() or left(pledge) > 0s and left(expires) > 0s', reason: 'the lease is over' },
-  /* 282 */ { kind: 'assign', file, line: 888, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 283 */ { kind: 'if', file, line: 889, column: 8, text: 'blank and strict() and not confirmed' },
-  /* 284 */ { kind: 'assign', file, line: 889, column: 47, text: 'blanks := blanks + { peer }', field: 'blanks' },
-  /* 285 */ { kind: 'assign', file, line: 890, column: 5, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
-  /* 286 */ { kind: 'if', file, line: 891, column: 8, text: 'config.sites subset acked' },
-  /* 287 */ { kind: 'if', file, line: 892, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
-  /* 288 */ { kind: 'assign', file, line: 893, column: 7, text: 'unanswered := if isSoleOwner() and not armed(commit) then {} else config.sites - acked', field: 'unanswered' },
-  /* 289 */ { kind: 'if', file, line: 894, column: 10, text: 'isSoleOwner()' },
-  /* 290 */ { kind: 'if', file, line: 894, column: 46, text: 'armed(commit)' },
-  /* 291 */ { kind: 'if', file, line: 895, column: 15, text: 'request == OfUpdate and not granted' },
-  /* 292 */ { kind: 'if', file, line: 897, column: 15, text: 'request == OfRevoke and isMajority(acked)' },
-  /* 293 */ { kind: 'if', file, line: 900, column: 8, text: 'acked == members()' },
-  /* 294 */ { kind: 'assign', file, line: 901, column: 7, text: 'asked := None', field: 'asked' },
-  /* 295 */ { kind: 'when', file, line: 955, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 296 */ { kind: 'if', file, line: 957, column: 8, text: 'isOver(theirs)' },
-  /* 297 */ { kind: 'if', file, line: 958, column: 10, text: 'strict()' },
-  /* 298 */ { kind: 'if', file, line: 959, column: 15, text: 'phase == Leader or strict() and other and armed(expires)' },
-  /* 299 */ { kind: 'if', file, line: 961, column: 15, text: 'other and theirs < term' },
-  /* 300 */ { kind: 'when', file, line: 970, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 301 */ { kind: 'when', file, line: 971, column: 10, text: 'not isOver(theirs)', reason: 'its term is over' },
-  /* 302 */ { kind: 'if', file, line: 972, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
-  /* 303 */ { kind: 'when', file, line: 993, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 304 */ { kind: 'when', file, line: 996, column: 10, text: 'revoked or leader == Some(peer) or unowned', reason: 'it is not granted there' },
-  /* 305 */ { kind: 'when', file, line: 997, column: 10, text: 'revoked or not strict() or unowned or theirs >= max(term, pledged)', reason: 'it was granted again since' },
-  /* 306 */ { kind: 'if', file, line: 998, column: 8, text: 'not revoked' },
-  /* 307 */ { kind: 'if', file, line: 1000, column: 10, text: 'strict() and not drained' },
-  /* 308 */ { kind: 'if', file, line: 1001, column: 10, text: 'revoking' },
-  /* 309 */ { kind: 'if', file, line: 1003, column: 8, text: 'strict()' },
-  /* 310 */ { kind: 'assign', file, line: 1005, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 311 */ { kind: 'if', file, line: 1024, column: 8, text: 'leader == Some(self)' },
-  /* 312 */ { kind: 'if', file, line: 1026, column: 15, text: 'asked == None and (vacant or revoking)' },
-  /* 313 */ { kind: 'if', file, line: 1029, column: 15, text: 'config.floating and committed < 0' },
-  /* 314 */ { kind: 'if', file, line: 1057, column: 8, text: 'not isSite()' },
-  /* 315 */ { kind: 'if', file, line: 1059, column: 15, text: 'isSilent()' },
-  /* 316 */ { kind: 'if', file, line: 1061, column: 15, text: 'leader is Some(_) or revoking' },
-  /* 317 */ { kind: 'assign', file, line: 1065, column: 7, text: 'forced := immediate and strict()', field: 'forced' },
-  /* 318 */ { kind: 'if', file, line: 1066, column: 10, text: 'immediate' },
-  /* 319 */ { kind: 'if', file, line: 1072, column: 10, text: 'phase != Candidate' },
-  /* 320 */ { kind: 'where', file, line: 1078, column: 15, text: 'isSilent()' },
-  /* 321 */ { kind: 'where', file, line: 1079, column: 18, text: 'not vacant and not revoking and not granted' },
-  /* 322 */ { kind: 'where', file, line: 1080, column: 18, text: 'not isSite()' },
-  /* 323 */ { kind: 'where', file, line: 1081, column: 25, text: 'owner != self' },
-  /* 324 */ { kind: 'if', file, line: 1084, column: 12, text: 'revoking' },
-  /* 325 */ { kind: 'where', file, line: 1098, column: 25, text: 'owner != self' },
-  /* 326 */ { kind: 'if', file, line: 1099, column: 15, text: 'mayRelease()' },
-  /* 327 */ { kind: 'when', file, line: 1114, column: 10, text: 'isSite() and not isSilent()', reason: 'it owns nothing' },
-  /* 328 */ { kind: 'if', file, line: 1116, column: 8, text: 'ours and command == ToRevoke' },
-  /* 329 */ { kind: 'if', file, line: 1116, column: 58, text: 'ours and mayRelease()' },
-  /* 330 */ { kind: 'assign', file, line: 1127, column: 5, text: 'leaving := true', field: 'leaving' },
-  /* 331 */ { kind: 'if', file, line: 1128, column: 8, text: 'strict() and not config.floating and leader == Some(self)' },
+  /* 0 */ { kind: 'assign', file, line: 293, column: 5, text: 'leader := None', field: 'leader' },
+  /* 1 */ { kind: 'assign', file, line: 294, column: 5, text: 'term := 0', field: 'term' },
+  /* 2 */ { kind: 'assign', file, line: 295, column: 5, text: 'lastOwned := -1', field: 'lastOwned' },
+  /* 3 */ { kind: 'assign', file, line: 296, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 4 */ { kind: 'assign', file, line: 297, column: 5, text: 'granted := false', field: 'granted' },
+  /* 5 */ { kind: 'assign', file, line: 298, column: 5, text: 'active := false', field: 'active' },
+  /* 6 */ { kind: 'assign', file, line: 299, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 7 */ { kind: 'assign', file, line: 300, column: 5, text: 'vacant := false', field: 'vacant' },
+  /* 8 */ { kind: 'assign', file, line: 301, column: 5, text: 'complete := false', field: 'complete' },
+  /* 9 */ { kind: 'assign', file, line: 336, column: 5, text: 'become Init', field: 'phase' },
+  /* 10 */ { kind: 'assign', file, line: 337, column: 5, text: 'complete := false', field: 'complete' },
+  /* 11 */ { kind: 'if', file, line: 338, column: 8, text: 'not revoked' },
+  /* 12 */ { kind: 'assign', file, line: 338, column: 22, text: 'committed := -1', field: 'committed' },
+  /* 13 */ { kind: 'if', file, line: 340, column: 8, text: 'active' },
+  /* 14 */ { kind: 'assign', file, line: 348, column: 5, text: 'become Init', field: 'phase' },
+  /* 15 */ { kind: 'when', file, line: 379, column: 10, text: 'config.assisted and peer in config.sites', reason: 'it cannot own the ticket' },
+  /* 16 */ { kind: 'assign', file, line: 380, column: 5, text: 'takers := if wouldTake(theirs) then takers + { peer: round } else takers - { peer }', field: 'takers' },
+  /* 17 */ { kind: 'assign', file, line: 381, column: 5, text: 'claims := if reclaims(theirs, value) then { peer: round } + claims else claims - { peer }', field: 'claims' },
+  /* 18 */ { kind: 'when', file, line: 382, column: 10, text: 'get(claims, peer) ?? round != round and not armed(damping) and not releasing', reason: 'it stays here' },
+  /* 19 */ { kind: 'when', file, line: 388, column: 10, text: 'not releasing', reason: 'it is under way' },
+  /* 20 */ { kind: 'assign', file, line: 389, column: 5, text: 'releasing := true', field: 'releasing' },
+  /* 21 */ { kind: 'if', file, line: 409, column: 12, text: 'not leaving' },
+  /* 22 */ { kind: 'when', file, line: 417, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
+  /* 23 */ { kind: 'assign', file, line: 418, column: 5, text: 'granted := now', field: 'granted' },
+  /* 24 */ { kind: 'if', file, line: 421, column: 8, text: 'now' },
+  /* 25 */ { kind: 'assign', file, line: 422, column: 7, text: 'active := true', field: 'active' },
+  /* 26 */ { kind: 'assign', file, line: 423, column: 7, text: 'unverified := false', field: 'unverified' },
+  /* 27 */ { kind: 'if', file, line: 426, column: 15, text: 'not config.reports' },
+  /* 28 */ { kind: 'if', file, line: 432, column: 8, text: 'not strict()' },
+  /* 29 */ { kind: 'assign', file, line: 432, column: 23, text: 'active := false', field: 'active' },
+  /* 30 */ { kind: 'if', file, line: 432, column: 49, text: 'active and not armed(grace)' },
+  /* 31 */ { kind: 'if', file, line: 523, column: 8, text: 'config.inquires and strict() and isSite()' },
+  /* 32 */ { kind: 'assign', file, line: 538, column: 5, text: 'become Follower', field: 'phase' },
+  /* 33 */ { kind: 'if', file, line: 540, column: 8, text: 'strict()' },
+  /* 34 */ { kind: 'assign', file, line: 540, column: 19, text: 'pledged := latest', field: 'pledged' },
+  /* 35 */ { kind: 'if', file, line: 541, column: 8, text: 'source == owner' },
+  /* 36 */ { kind: 'assign', file, line: 542, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 37 */ { kind: 'assign', file, line: 543, column: 5, text: 'term := theirs', field: 'term' },
+  /* 38 */ { kind: 'assign', file, line: 544, column: 5, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 39 */ { kind: 'if', file, line: 546, column: 8, text: 'granted' },
+  /* 40 */ { kind: 'assign', file, line: 547, column: 5, text: 'committed := min(committed, theirs)', field: 'committed' },
+  /* 41 */ { kind: 'assign', file, line: 554, column: 5, text: 'leader := owner', field: 'leader' },
+  /* 42 */ { kind: 'assign', file, line: 555, column: 5, text: 'votedFor := None', field: 'votedFor' },
+  /* 43 */ { kind: 'assign', file, line: 556, column: 5, text: 'asked := None', field: 'asked' },
+  /* 44 */ { kind: 'assign', file, line: 557, column: 5, text: 'acked := {}', field: 'acked' },
+  /* 45 */ { kind: 'assign', file, line: 558, column: 5, text: 'blanks := {}', field: 'blanks' },
+  /* 46 */ { kind: 'assign', file, line: 559, column: 5, text: 'forced := false', field: 'forced' },
+  /* 47 */ { kind: 'assign', file, line: 560, column: 5, text: 'vacant := false', field: 'vacant' },
+  /* 48 */ { kind: 'assign', file, line: 561, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 49 */ { kind: 'assign', file, line: 562, column: 5, text: 'releasing := false', field: 'releasing' },
+  /* 50 */ { kind: 'assign', file, line: 563, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 51 */ { kind: 'assign', file, line: 564, column: 5, text: 'former := None', field: 'former' },
+  /* 52 */ { kind: 'assign', file, line: 565, column: 5, text: 'deferred := 0', field: 'deferred' },
+  /* 53 */ { kind: 'assign', file, line: 566, column: 5, text: 'released := None', field: 'released' },
+  /* 54 */ { kind: 'assign', file, line: 567, column: 5, text: 'pledged := 0', field: 'pledged' },
+  /* 55 */ { kind: 'assign', file, line: 595, column: 5, text: 'committed := term', field: 'committed' },
+  /* 56 */ { kind: 'assign', file, line: 596, column: 5, text: 'become Follower', field: 'phase' },
+  /* 57 */ { kind: 'assign', file, line: 598, column: 5, text: 'vacant := strict()', field: 'vacant' },
+  /* 58 */ { kind: 'when', file, line: 599, column: 10, text: 'isSite()', reason: 'an arbitrator only votes' },
+  /* 59 */ { kind: 'assign', file, line: 601, column: 5, text: 'reason := why', field: 'reason' },
+  /* 60 */ { kind: 'if', file, line: 602, column: 8, text: 'strict() and last != Some(self)' },
+  /* 61 */ { kind: 'assign', file, line: 602, column: 42, text: 'former := last', field: 'former' },
+  /* 62 */ { kind: 'if', file, line: 604, column: 8, text: 'former is Some(_) and size(config.sites) == 2' },
+  /* 63 */ { kind: 'when', file, line: 612, column: 10, text: 'not retired and not isSilent() and isSite()', reason: 'it cannot own the ticket' },
+  /* 64 */ { kind: 'when', file, line: 613, column: 10, text: 'why == Admin or revoking or not armed(abstain)', reason: 'the other sites go first' },
+  /* 65 */ { kind: 'if', file, line: 614, column: 8, text: 'config.assisted and not revoking and not (strict() and granted)' },
+  /* 66 */ { kind: 'when', file, line: 615, column: 12, text: 'why == Admin or not consulting', reason: 'it has asked' },
+  /* 67 */ { kind: 'assign', file, line: 616, column: 7, text: 'reason := why', field: 'reason' },
+  /* 68 */ { kind: 'assign', file, line: 617, column: 7, text: 'consulting := true', field: 'consulting' },
+  /* 69 */ { kind: 'assign', file, line: 650, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 70 */ { kind: 'if', file, line: 651, column: 8, text: 'committed >= term' },
+  /* 71 */ { kind: 'assign', file, line: 651, column: 28, text: 'term := term + 1', field: 'term' },
+  /* 72 */ { kind: 'assign', file, line: 652, column: 5, text: 'term := max(term, spent + 1, lastOwned + 1)', field: 'term' },
+  /* 73 */ { kind: 'assign', file, line: 653, column: 5, text: 'become Candidate', field: 'phase' },
+  /* 74 */ { kind: 'assign', file, line: 654, column: 5, text: 'leader := None', field: 'leader' },
+  /* 75 */ { kind: 'assign', file, line: 655, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
+  /* 76 */ { kind: 'assign', file, line: 656, column: 5, text: 'votes := { self: self }', field: 'votes' },
+  /* 77 */ { kind: 'assign', file, line: 657, column: 5, text: 'reason := why', field: 'reason' },
+  /* 78 */ { kind: 'assign', file, line: 666, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 79 */ { kind: 'if', file, line: 667, column: 8, text: 'strict()' },
+  /* 80 */ { kind: 'assign', file, line: 667, column: 19, text: 'committed := term', field: 'committed' },
+  /* 81 */ { kind: 'assign', file, line: 693, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 82 */ { kind: 'assign', file, line: 694, column: 5, text: 'vacant := true', field: 'vacant' },
+  /* 83 */ { kind: 'assign', file, line: 695, column: 5, text: 'lastOwned := owned', field: 'lastOwned' },
+  /* 84 */ { kind: 'if', file, line: 696, column: 8, text: 'asked == Some(OfRevoke)' },
+  /* 85 */ { kind: 'assign', file, line: 696, column: 34, text: 'asked := None', field: 'asked' },
+  /* 86 */ { kind: 'assign', file, line: 704, column: 5, text: 'spent := term', field: 'spent' },
+  /* 87 */ { kind: 'assign', file, line: 705, column: 5, text: 'spentOn := Some(choice)', field: 'spentOn' },
+  /* 88 */ { kind: 'if', file, line: 711, column: 8, text: 'newer' },
+  /* 89 */ { kind: 'assign', file, line: 712, column: 7, text: 'term := theirs', field: 'term' },
+  /* 90 */ { kind: 'assign', file, line: 713, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 91 */ { kind: 'assign', file, line: 715, column: 5, text: 'votedFor := if strict() and theirs <= spent then spentOn else Some(votedFor ?? peer)', field: 'votedFor' },
+  /* 92 */ { kind: 'if', file, line: 716, column: 8, text: 'strict() and theirs > spent and votedFor == Some(peer)' },
+  /* 93 */ { kind: 'if', file, line: 717, column: 8, text: 'not armed(expires)' },
+  /* 94 */ { kind: 'assign', file, line: 718, column: 7, text: 'leader := None', field: 'leader' },
+  /* 95 */ { kind: 'when', file, line: 724, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'nothing else was under way' },
+  /* 96 */ { kind: 'when', file, line: 725, column: 10, text: 'not armed(expires)', reason: 'its owner asks for it again' },
+  /* 97 */ { kind: 'assign', file, line: 726, column: 5, text: 'become Follower', field: 'phase' },
+  /* 98 */ { kind: 'if', file, line: 728, column: 8, text: 'self in config.sites' },
+  /* 99 */ { kind: 'if', file, line: 820, column: 8, text: 'strict()' },
+  /* 100 */ { kind: 'assign', file, line: 821, column: 5, text: 'become Leader', field: 'phase' },
+  /* 101 */ { kind: 'assign', file, line: 823, column: 5, text: 'forced := vouched', field: 'forced' },
+  /* 102 */ { kind: 'assign', file, line: 824, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 103 */ { kind: 'assign', file, line: 825, column: 5, text: 'committed := term', field: 'committed' },
+  /* 104 */ { kind: 'assign', file, line: 826, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
+  /* 105 */ { kind: 'if', file, line: 827, column: 8, text: 'not safe' },
+  /* 106 */ { kind: 'if', file, line: 833, column: 8, text: 'strict()' },
+  /* 107 */ { kind: 'assign', file, line: 834, column: 7, text: 'takers := { n: last for n, last in takers where last == round }', field: 'takers' },
+  /* 108 */ { kind: 'assign', file, line: 835, column: 7, text: 'round := (round + 1) mod config.rounds', field: 'round' },
+  /* 109 */ { kind: 'assign', file, line: 843, column: 5, text: 'asked := Some(what)', field: 'asked' },
+  /* 110 */ { kind: 'assign', file, line: 844, column: 5, text: 'acked := { self }', field: 'acked' },
+  /* 111 */ { kind: 'assign', file, line: 845, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
+  /* 112 */ { kind: 'assign', file, line: 846, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 113 */ { kind: 'assign', file, line: 900, column: 5, text: 'complete := strict()', field: 'complete' },
+  /* 114 */ { kind: 'assign', file, line: 908, column: 5, text: 'confirmed := true', field: 'confirmed' },
+  /* 115 */ { kind: 'assign', file, line: 909, column: 5, text: 'forced := false', field: 'forced' },
+  /* 116 */ { kind: 'if', file, line: 915, column: 8, text: 'not willing' },
+  /* 117 */ { kind: 'assign', file, line: 915, column: 22, text: 'releasing := true', field: 'releasing' },
+  /* 118 */ { kind: 'if', file, line: 916, column: 8, text: 'revoking or leaving or releasing' },
+  /* 119 */ { kind: 'if', file, line: 918, column: 15, text: 'armed(commit) or armed(stopping)' },
+  /* 120 */ { kind: 'when', file, line: 926, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own it, or not have stopped yet' },
+  /* 121 */ { kind: 'when', file, line: 927, column: 10, text: 'not revoking and not leaving and not releasing and not retired', reason: 'it is being handed over' },
+  /* 122 */ { kind: 'when', file, line: 928, column: 10, text: 'not strict() or left(expires) > 0s', reason: 'the lease is over' },
+  /* 123 */ { kind: 'if', file, line: 929, column: 8, text: 'not granted' },
+  /* 124 */ { kind: 'assign', file, line: 930, column: 5, text: 'unanswered := {}', field: 'unanswered' },
+  /* 125 */ { kind: 'when', file, line: 976, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
+  /* 126 */ { kind: 'assign', file, line: 1000, column: 5, text: 'committed := last', field: 'committed' },
+  /* 127 */ { kind: 'assign', file, line: 1001, column: 5, text: 'lastOwned := last', field: 'lastOwned' },
+  /* 128 */ { kind: 'assign', file, line: 1002, column: 5, text: 'become Init', field: 'phase' },
+  /* 129 */ { kind: 'assign', file, line: 1004, column: 5, text: 'revoked := true', field: 'revoked' },
+  /* 130 */ { kind: 'if', file, line: 1030, column: 24, text: 'retry < config.retries' },
+  /* 131 */ { kind: 'assign', file, line: 1031, column: 9, text: 'retry := retry + 1', field: 'retry' },
+  /* 132 */ { kind: 'assign', file, line: 1035, column: 9, text: 'asked := None', field: 'asked' },
+  /* 133 */ { kind: 'if', file, line: 1037, column: 12, text: 'what == OfHeartbeat' },
+  /* 134 */ { kind: 'if', file, line: 1037, column: 51, text: 'what == OfRevoke and revoking' },
+  /* 135 */ { kind: 'when', file, line: 1078, column: 10, text: 'not revoking', reason: 'it is under way' },
+  /* 136 */ { kind: 'assign', file, line: 1079, column: 5, text: 'revoking := true', field: 'revoking' },
+  /* 137 */ { kind: 'if', file, line: 1093, column: 8, text: 'config.assisted' },
+  /* 138 */ { kind: 'when', file, line: 1120, column: 10, text: 'not (strict() and armed(inherited))', reason: 'the grant in the cluster has to be renewed first' },
+  /* 139 */ { kind: 'if', file, line: 1121, column: 8, text: 'granted and config.reports' },
+  /* 140 */ { kind: 'if', file, line: 1123, column: 15, text: 'granted' },
+  /* 141 */ { kind: 'when', file, line: 1131, column: 10, text: 'not active', reason: 'resources may still be active' },
+  /* 142 */ { kind: 'if', file, line: 1134, column: 8, text: 'revoking and leader == Some(self)' },
+  /* 143 */ { kind: 'if', file, line: 1136, column: 15, text: '(leaving or releasing) and leader == Some(self)' },
+  /* 144 */ { kind: 'assign', file, line: 1139, column: 7, text: 'released := Some(term)', field: 'released' },
+  /* 145 */ { kind: 'if', file, line: 1141, column: 10, text: 'not leaving' },
+  /* 146 */ { kind: 'assign', file, line: 1143, column: 7, text: 'term := term + 1', field: 'term' },
+  /* 147 */ { kind: 'if', file, line: 1146, column: 8, text: 'revoking and revoked and asked == None' },
+  /* 148 */ { kind: 'if', file, line: 1151, column: 8, text: 'revoked and not strict()' },
+  /* 149 */ { kind: 'if', file, line: 1156, column: 8, text: 'revoking' },
+  /* 150 */ { kind: 'if', file, line: 1157, column: 8, text: 'revoking and result == Success' },
+  /* 151 */ { kind: 'assign', file, line: 1158, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 152 */ { kind: 'when', file, line: 1163, column: 10, text: 'leaving', reason: 'no shutdown waits' },
+  /* 153 */ { kind: 'assign', file, line: 1164, column: 5, text: 'leaving := false', field: 'leaving' },
+  /* 154 */ { kind: 'assign', file, line: 1165, column: 5, text: 'retired := true', field: 'retired' },
+  /* 155 */ { kind: 'if', file, line: 269, column: 8, text: 'config.volatile or config.floating' },
+  /* 156 */ { kind: 'when', file, line: 270, column: 10, text: 'not config.floating', reason: 'it waits for what the cluster knows' },
+  /* 157 */ { kind: 'if', file, line: 271, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
+  /* 158 */ { kind: 'assign', file, line: 271, column: 66, text: 'committed := term', field: 'committed' },
+  /* 159 */ { kind: 'if', file, line: 272, column: 8, text: 'strict() and leader == Some(self)' },
+  /* 160 */ { kind: 'assign', file, line: 272, column: 44, text: 'vacant := true', field: 'vacant' },
+  /* 161 */ { kind: 'if', file, line: 273, column: 8, text: 'isBlank()' },
+  /* 162 */ { kind: 'if', file, line: 274, column: 8, text: 'granted or isBlank() and config.reports' },
+  /* 163 */ { kind: 'assign', file, line: 274, column: 50, text: 'active := true', field: 'active' },
+  /* 164 */ { kind: 'assign', file, line: 275, column: 5, text: 'unverified := strict() and active and config.assisted', field: 'unverified' },
+  /* 165 */ { kind: 'if', file, line: 276, column: 8, text: 'strict() and active' },
+  /* 166 */ { kind: 'if', file, line: 277, column: 8, text: 'granted and not strict()' },
+  /* 167 */ { kind: 'if', file, line: 277, column: 59, text: 'active' },
+  /* 168 */ { kind: 'if', file, line: 279, column: 8, text: 'strict() and revoked' },
+  /* 169 */ { kind: 'if', file, line: 280, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
+  /* 170 */ { kind: 'assign', file, line: 282, column: 7, text: 'become Follower', field: 'phase' },
+  /* 171 */ { kind: 'if', file, line: 283, column: 10, text: 'strict()' },
+  /* 172 */ { kind: 'assign', file, line: 283, column: 21, text: 'pledged := term', field: 'pledged' },
+  /* 173 */ { kind: 'assign', file, line: 304, column: 16, text: 'complete := true', field: 'complete' },
+  /* 174 */ { kind: 'when', file, line: 309, column: 10, text: 'config.floating and not resumed', reason: 'it has its own state' },
+  /* 175 */ { kind: 'assign', file, line: 310, column: 5, text: 'resumed := true', field: 'resumed' },
+  /* 176 */ { kind: 'assign', file, line: 311, column: 5, text: 'revoked := wasRevoked', field: 'revoked' },
+  /* 177 */ { kind: 'assign', file, line: 312, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
+  /* 178 */ { kind: 'assign', file, line: 313, column: 5, text: 'vacant := inUse and not revoked', field: 'vacant' },
+  /* 179 */ { kind: 'if', file, line: 314, column: 8, text: 'inUse or revoked' },
+  /* 180 */ { kind: 'assign', file, line: 314, column: 27, text: 'lastOwned := last', field: 'lastOwned' },
+  /* 181 */ { kind: 'if', file, line: 315, column: 8, text: 'revoked' },
+  /* 182 */ { kind: 'assign', file, line: 316, column: 7, text: 'term := last', field: 'term' },
+  /* 183 */ { kind: 'assign', file, line: 317, column: 7, text: 'committed := last', field: 'committed' },
+  /* 184 */ { kind: 'assign', file, line: 320, column: 5, text: 'active := true', field: 'active' },
+  /* 185 */ { kind: 'if', file, line: 321, column: 8, text: 'principal' },
+  /* 186 */ { kind: 'if', file, line: 322, column: 8, text: 'principal and validFor > 0s and not revoked' },
+  /* 187 */ { kind: 'assign', file, line: 325, column: 7, text: 'granted := true', field: 'granted' },
+  /* 188 */ { kind: 'assign', file, line: 326, column: 7, text: 'vacant := true', field: 'vacant' },
+  /* 189 */ { kind: 'if', file, line: 358, column: 8, text: 'now != offer and phase == Follower and armed(expires)' },
+  /* 190 */ { kind: 'assign', file, line: 359, column: 5, text: 'offer := now', field: 'offer' },
+  /* 191 */ { kind: 'assign', file, line: 360, column: 5, text: 'value := bid', field: 'value' },
+  /* 192 */ { kind: 'assign', file, line: 361, column: 5, text: 'willing := wants', field: 'willing' },
+  /* 193 */ { kind: 'assign', file, line: 362, column: 5, text: 'principal := acts', field: 'principal' },
+  /* 194 */ { kind: 'if', file, line: 363, column: 8, text: 'isSilent() and not wasSilent' },
+  /* 195 */ { kind: 'if', file, line: 365, column: 15, text: 'wasSilent and not isSilent()' },
+  /* 196 */ { kind: 'if', file, line: 368, column: 8, text: 'phase == Leader and not willing' },
+  /* 197 */ { kind: 'when', file, line: 369, column: 10, text: 'now is Some(_) and wouldTake(now) and leader == None and not revoked', reason: 'it asks for nothing' },
+  /* 198 */ { kind: 'assign', file, line: 370, column: 5, text: 'vacant := true', field: 'vacant' },
+  /* 199 */ { kind: 'if', file, line: 371, column: 8, text: 'phase == Init and not armed(again)' },
+  /* 200 */ { kind: 'if', file, line: 372, column: 8, text: 'phase == Follower and not armed(again) and not consulting' },
+  /* 201 */ { kind: 'if', file, line: 394, column: 8, text: 'leader == None and not armed(again)' },
+  /* 202 */ { kind: 'when', file, line: 400, column: 10, text: 'retry < config.retries', reason: 'the lease will expire for whoever has not heard' },
+  /* 203 */ { kind: 'assign', file, line: 401, column: 5, text: 'retry := retry + 1', field: 'retry' },
+  /* 204 */ { kind: 'when', file, line: 436, column: 10, text: 'not granted or revoking or leaving or releasing', reason: 'the ticket is granted again' },
+  /* 205 */ { kind: 'assign', file, line: 438, column: 21, text: 'active := false', field: 'active' },
+  /* 206 */ { kind: 'if', file, line: 443, column: 8, text: 'status in { AllStopped, LeftRunning }' },
+  /* 207 */ { kind: 'assign', file, line: 443, column: 48, text: 'unverified := false', field: 'unverified' },
+  /* 208 */ { kind: 'when', file, line: 447, column: 10, text: 'strict() and mayRelease()', reason: 'no other site would take it' },
+  /* 209 */ { kind: 'assign', file, line: 451, column: 5, text: 'active := false', field: 'active' },
+  /* 210 */ { kind: 'if', file, line: 455, column: 8, text: 'phase != Leader' },
+  /* 211 */ { kind: 'if', file, line: 459, column: 8, text: 'phase == Init and leader == None and not revoked' },
+  /* 212 */ { kind: 'assign', file, line: 460, column: 7, text: 'leader := Some(self)', field: 'leader' },
+  /* 213 */ { kind: 'assign', file, line: 461, column: 7, text: 'term := max(term, theirs)', field: 'term' },
+  /* 214 */ { kind: 'assign', file, line: 462, column: 7, text: 'committed := term', field: 'committed' },
+  /* 215 */ { kind: 'assign', file, line: 463, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 216 */ { kind: 'when', file, line: 466, column: 10, text: 'phase != Leader', reason: 'the next renewal replaces it' },
+  /* 217 */ { kind: 'assign', file, line: 467, column: 5, text: 'active := true', field: 'active' },
+  /* 218 */ { kind: 'if', file, line: 468, column: 8, text: 'strict() or leader is Some(_) and leader != Some(self) or revoked' },
+  /* 219 */ { kind: 'assign', file, line: 471, column: 7, text: 'granted := true', field: 'granted' },
+  /* 220 */ { kind: 'when', file, line: 480, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 221 */ { kind: 'if', file, line: 489, column: 8, text: 'strict() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in config.sites' },
+  /* 222 */ { kind: 'when', file, line: 496, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 223 */ { kind: 'if', file, line: 498, column: 8, text: 'strict() and isSite() and isIdle() and theirOwned ?? -1 > lastOwned' },
+  /* 224 */ { kind: 'if', file, line: 504, column: 8, text: 'strict() and (unowned or owner == Some(self)) and phase == Init and committed < 0 and isSite()' },
+  /* 225 */ { kind: 'assign', file, line: 505, column: 7, text: 'vacant := true', field: 'vacant' },
+  /* 226 */ { kind: 'when', file, line: 509, column: 10, text: 'validFor > 0s and not isOver(theirs)', reason: 'it knows nothing of an owner' },
+  /* 227 */ { kind: 'when', file, line: 510, column: 10, text: 'not armed(expires)', reason: 'there is a lease here' },
+  /* 228 */ { kind: 'where', file, line: 513, column: 23, text: 'one == self' },
+  /* 229 */ { kind: 'when', file, line: 527, column: 10, text: 'isIdle() and not isSilent()', reason: 'it knows that the ticket is in use, or does not act for its site' },
+  /* 230 */ { kind: 'if', file, line: 583, column: 8, text: 'strict() or config.acquireAfter == 0s' },
+  /* 231 */ { kind: 'if', file, line: 587, column: 8, text: 'strict() and active' },
+  /* 232 */ { kind: 'when', file, line: 630, column: 10, text: 'consulting', reason: 'it is decided' },
+  /* 233 */ { kind: 'assign', file, line: 631, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 234 */ { kind: 'where', file, line: 634, column: 21, text: 'isStopping() and (available or not unverified)' },
+  /* 235 */ { kind: 'if', file, line: 636, column: 12, text: 'reason == Admin' },
+  /* 236 */ { kind: 'assign', file, line: 638, column: 11, text: 'forced := false', field: 'forced' },
+  /* 237 */ { kind: 'assign', file, line: 640, column: 11, text: 'reason := TicketLost', field: 'reason' },
+  /* 238 */ { kind: 'if', file, line: 642, column: 12, text: 'strict() and phase == Init and leader == Some(self)' },
+  /* 239 */ { kind: 'assign', file, line: 642, column: 66, text: 'leader := None', field: 'leader' },
+  /* 240 */ { kind: 'if', file, line: 643, column: 12, text: 'vacant or phase == Follower and not revoked' },
+  /* 241 */ { kind: 'when', file, line: 671, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 242 */ { kind: 'if', file, line: 675, column: 8, text: 'revoked and theirOwned ?? -1 > lastOwned' },
+  /* 243 */ { kind: 'if', file, line: 680, column: 8, text: 'revoked and outdated' },
+  /* 244 */ { kind: 'if', file, line: 682, column: 15, text: 'owned and not givenAway' },
+  /* 245 */ { kind: 'if', file, line: 684, column: 15, text: 'theirs < term or strict() and armed(expires) and theirs <= pledged' },
+  /* 246 */ { kind: 'if', file, line: 686, column: 15, text: 'not armed(hold)' },
+  /* 247 */ { kind: 'when', file, line: 732, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'it is not about this election' },
+  /* 248 */ { kind: 'assign', file, line: 733, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
+  /* 249 */ { kind: 'if', file, line: 736, column: 8, text: 'open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries' },
+  /* 250 */ { kind: 'assign', file, line: 737, column: 7, text: 'deferred := deferred + 1', field: 'deferred' },
+  /* 251 */ { kind: 'assign', file, line: 738, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 252 */ { kind: 'assign', file, line: 739, column: 7, text: 'committed := term', field: 'committed' },
+  /* 253 */ { kind: 'assign', file, line: 740, column: 7, text: 'become Follower', field: 'phase' },
+  /* 254 */ { kind: 'if', file, line: 742, column: 15, text: 'awaited() subset keys(votes) and 2 * mine() > size(members())' },
+  /* 255 */ { kind: 'when', file, line: 751, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= pledged', reason: 'the election is over' },
+  /* 256 */ { kind: 'if', file, line: 759, column: 8, text: '2 * mine() > size(members())' },
+  /* 257 */ { kind: 'if', file, line: 763, column: 10, text: '2 * mine() == size(votes) or strict() and mine() < size(votes)' },
+  /* 258 */ { kind: 'assign', file, line: 763, column: 75, text: 'committed := term', field: 'committed' },
+  /* 259 */ { kind: 'assign', file, line: 764, column: 7, text: 'become Follower', field: 'phase' },
+  /* 260 */ { kind: 'assign', file, line: 765, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 261 */ { kind: 'where', file, line: 772, column: 15, text: 'strict() and result == TermOutdated and theirs < term' },
+  /* 262 */ { kind: 'where', file, line: 773, column: 18, text: 'strict() and result == YouOutdated and theirs < lastOwned' },
+  /* 263 */ { kind: 'where', file, line: 774, column: 23, text: 'one == self' },
+  /* 264 */ { kind: 'when', file, line: 775, column: 14, text: 'strict() and result == TermOutdated and theirs >= term', reason: 'it takes us for the owner, and will see' },
+  /* 265 */ { kind: 'where', file, line: 779, column: 23, text: 'strict() and reason == StepDown and former == Some(one)' },
+  /* 266 */ { kind: 'where', file, line: 780, column: 21, text: 'revoked and isOver(theirs) and result == TermStillValid' },
+  /* 267 */ { kind: 'if', file, line: 783, column: 18, text: 'result == YouOutdated' },
+  /* 268 */ { kind: 'assign', file, line: 784, column: 9, text: 'become Init', field: 'phase' },
+  /* 269 */ { kind: 'assign', file, line: 786, column: 9, text: 'revoked := true', field: 'revoked' },
+  /* 270 */ { kind: 'assign', file, line: 788, column: 9, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 271 */ { kind: 'if', file, line: 790, column: 12, text: 'granted' },
+  /* 272 */ { kind: 'assign', file, line: 794, column: 9, text: 'become Follower', field: 'phase' },
+  /* 273 */ { kind: 'assign', file, line: 795, column: 9, text: 'votedFor := None', field: 'votedFor' },
+  /* 274 */ { kind: 'when', file, line: 804, column: 10, text: 'strict() and confirmed and result == TermOutdated and theirs >= term', reason: 'it answers an earlier request' },
+  /* 275 */ { kind: 'when', file, line: 805, column: 10, text: 'left(expires) > 0s', reason: 'the lease is over' },
+  /* 276 */ { kind: 'assign', file, line: 807, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
+  /* 277 */ { kind: 'if', file, line: 862, column: 8, text: 'config.assisted' },
+  /* 278 */ { kind: 'if', file, line: 869, column: 8, text: 'phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round' },
+  /* 279 */ { kind: 'when', file, line: 872, column: 10, text: 'asked == Some(request) and (theirs == term or strict() and request == OfRevoke and theirs >= lastOwned)', reason: 'nobody waits for it' },
+  /* 280 */ { kind: 'when', file, line: 874, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'it is for another heartbeat' },
+  /* 281 */ { kind: 'when', file, line: 875, column: 10, text: 'request != OfHeartbeat or not strict() or left(pledge) > 0s and left(expires) > 0s', reason: 'the lease is over' },
+  /* 282 */ { kind: 'assign', file, line: 876, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 283 */ { kind: 'if', file, line: 877, column: 8, text: 'blank and strict() and not confirmed' },
+  /* 284 */ { kind: 'assign', file, line: 877, column: 47, text: 'blanks := blanks + { peer }', field: 'blanks' },
+  /* 285 */ { kind: 'assign', file, line: 878, column: 5, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
+  /* 286 */ { kind: 'if', file, line: 879, column: 8, text: 'config.sites subset acked' },
+  /* 287 */ { kind: 'if', file, line: 880, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
+  /* 288 */ { kind: 'assign', file, line: 881, column: 7, text: 'unanswered := if isSoleOwner() and not armed(commit) then {} else config.sites - acked', field: 'unanswered' },
+  /* 289 */ { kind: 'if', file, line: 882, column: 10, text: 'isSoleOwner()' },
+  /* 290 */ { kind: 'if', file, line: 882, column: 46, text: 'armed(commit)' },
+  /* 291 */ { kind: 'if', file, line: 883, column: 15, text: 'request == OfUpdate and not granted' },
+  /* 292 */ { kind: 'if', file, line: 885, column: 15, text: 'request == OfRevoke and isMajority(acked)' },
+  /* 293 */ { kind: 'if', file, line: 888, column: 8, text: 'acked == members()' },
+  /* 294 */ { kind: 'assign', file, line: 889, column: 7, text: 'asked := None', field: 'asked' },
+  /* 295 */ { kind: 'when', file, line: 943, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 296 */ { kind: 'if', file, line: 945, column: 8, text: 'isOver(theirs)' },
+  /* 297 */ { kind: 'if', file, line: 946, column: 10, text: 'strict()' },
+  /* 298 */ { kind: 'if', file, line: 947, column: 15, text: 'phase == Leader or strict() and other and armed(expires)' },
+  /* 299 */ { kind: 'if', file, line: 949, column: 15, text: 'other and theirs < term' },
+  /* 300 */ { kind: 'when', file, line: 958, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 301 */ { kind: 'when', file, line: 959, column: 10, text: 'not isOver(theirs)', reason: 'its term is over' },
+  /* 302 */ { kind: 'if', file, line: 960, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
+  /* 303 */ { kind: 'when', file, line: 981, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 304 */ { kind: 'when', file, line: 984, column: 10, text: 'revoked or leader == Some(peer) or unowned', reason: 'it is not granted there' },
+  /* 305 */ { kind: 'when', file, line: 985, column: 10, text: 'revoked or not strict() or unowned or theirs >= max(term, pledged)', reason: 'it was granted again since' },
+  /* 306 */ { kind: 'if', file, line: 986, column: 8, text: 'not revoked' },
+  /* 307 */ { kind: 'if', file, line: 988, column: 10, text: 'strict() and not drained' },
+  /* 308 */ { kind: 'if', file, line: 989, column: 10, text: 'revoking' },
+  /* 309 */ { kind: 'if', file, line: 991, column: 8, text: 'strict()' },
+  /* 310 */ { kind: 'assign', file, line: 993, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 311 */ { kind: 'if', file, line: 1012, column: 8, text: 'leader == Some(self)' },
+  /* 312 */ { kind: 'if', file, line: 1014, column: 15, text: 'asked == None and (vacant or revoking)' },
+  /* 313 */ { kind: 'if', file, line: 1017, column: 15, text: 'config.floating and committed < 0' },
+  /* 314 */ { kind: 'if', file, line: 1045, column: 8, text: 'not isSite()' },
+  /* 315 */ { kind: 'if', file, line: 1047, column: 15, text: 'isSilent()' },
+  /* 316 */ { kind: 'if', file, line: 1049, column: 15, text: 'leader is Some(_) or revoking' },
+  /* 317 */ { kind: 'assign', file, line: 1053, column: 7, text: 'forced := immediate and strict()', field: 'forced' },
+  /* 318 */ { kind: 'if', file, line: 1054, column: 10, text: 'immediate' },
+  /* 319 */ { kind: 'if', file, line: 1060, column: 10, text: 'phase != Candidate' },
+  /* 320 */ { kind: 'where', file, line: 1066, column: 15, text: 'isSilent()' },
+  /* 321 */ { kind: 'where', file, line: 1067, column: 18, text: 'not vacant and not revoking and not granted' },
+  /* 322 */ { kind: 'where', file, line: 1068, column: 18, text: 'not isSite()' },
+  /* 323 */ { kind: 'where', file, line: 1069, column: 25, text: 'owner != self' },
+  /* 324 */ { kind: 'if', file, line: 1072, column: 12, text: 'revoking' },
+  /* 325 */ { kind: 'where', file, line: 1086, column: 25, text: 'owner != self' },
+  /* 326 */ { kind: 'if', file, line: 1087, column: 15, text: 'mayRelease()' },
+  /* 327 */ { kind: 'when', file, line: 1102, column: 10, text: 'isSite() and not isSilent()', reason: 'it owns nothing' },
+  /* 328 */ { kind: 'if', file, line: 1104, column: 8, text: 'ours and command == ToRevoke' },
+  /* 329 */ { kind: 'if', file, line: 1104, column: 58, text: 'ours and mayRelease()' },
+  /* 330 */ { kind: 'assign', file, line: 1115, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 331 */ { kind: 'if', file, line: 1116, column: 8, text: 'strict() and not config.floating and leader == Some(self)' },
 ]
 
 const rules: Rules<TicketConfig, TicketState> = {

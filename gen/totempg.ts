@@ -79,7 +79,7 @@ const { int, itemAt, round, sum, unmatched } = partialOps(file)
 
 /**
  * What of a sender's message is here so far, in bytes, too; the next part comes in a packet that continues with this number.
- * (spec/totempg.mu:36)
+ * (spec/totempg.mu:24)
  */
 export type Assembly = Rec & {
   readonly parts: List<Bytes>
@@ -90,7 +90,7 @@ export type Assembly = Rec & {
 
 /**
  * A packet that no message goes on behind: its pieces, what it goes on with, and what the pieces take with their lengths.
- * (spec/totempg.mu:48)
+ * (spec/totempg.mu:36)
  */
 export type Packed = Rec & { readonly pieces: List<Bytes>; readonly continues: number; readonly bytes: number }
 
@@ -131,48 +131,48 @@ const SendTogether$ = maker<SendTogether>('kind', 'before', 'alone', 'both', 'ur
 /** No message is larger, the names of its groups included: who goes on for longer is thrown away. */
 export const largest: number = 1114112
 
-/** A message of a service as bytes, with the names of its groups before it. (spec/totempg.mu:27) */
+/** A message of a service as bytes, with the names of its groups before it. (spec/totempg.mu:15) */
 export function encoded(payload: Payload): Bytes {
   return external('totempg.encoded', payload)
 }
 
 /**
  * What the bytes of a message say; nothing, when they say nothing that services here know.
- * (spec/totempg.mu:29)
+ * (spec/totempg.mu:17)
  */
 export function decoded(message: Bytes): List<Payload> {
   return external('totempg.decoded', message)
 }
 
-/** spec/totempg.mu:30 */
+/** spec/totempg.mu:18 */
 export function sizeOf(bytes: Bytes): number {
   return external('totempg.sizeOf', bytes)
 }
 
-/** The bytes from one place up to another, which is left out. (spec/totempg.mu:32) */
+/** The bytes from one place up to another, which is left out. (spec/totempg.mu:20) */
 export function cut(bytes: Bytes, from2: number, upTo: number): Bytes {
   return external('totempg.cut', bytes, from2, upTo)
 }
 
-/** spec/totempg.mu:33 */
+/** spec/totempg.mu:21 */
 export function joined(parts: List<Bytes>): Bytes {
   return external('totempg.joined', parts)
 }
 
-/** spec/totempg.mu:41 */
+/** spec/totempg.mu:29 */
 export function begun(next: number, skipping: boolean): Assembly {
   return Assembly$({ parts: List.of<Bytes>(), bytes: 0, next, skipping })
 }
 
 /**
  * What all pieces of a packet may take with the length of each, in bytes: without two headers of a multicast, since a recovery
- * wraps one into another, and the head of the packet. (spec/totempg.mu:45)
+ * wraps one into another, and the head of the packet. (spec/totempg.mu:33)
  */
 export function room(netmtu: number): number {
-  return int(int(netmtu - 2 * 45, '45:29') - 8, '45:29')
+  return int(int(netmtu - 2 * 45, '33:29') - 8, '33:29')
 }
 
-/** spec/totempg.mu:50 */
+/** spec/totempg.mu:38 */
 export function body_(packet: Packed): Body {
   return Packet$({ kind: 'Packet', pieces: packet.pieces, goesOn: 0, continues: packet.continues })
 }
@@ -242,7 +242,7 @@ function react(name: string): Reaction<TotempgWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totempg.mu:73 */
+/** spec/totempg.mu:61 */
 function onMulticast(x: TotempgWork, { payload }: Multicast): void {
   const { config, state } = x
   if (x.asked(10, config.wire)) {
@@ -252,7 +252,7 @@ function onMulticast(x: TotempgWork, { payload }: Multicast): void {
   }
 }
 
-/** The token took it. (spec/totempg.mu:108) */
+/** The token took it. (spec/totempg.mu:96) */
 function onSequenced(x: TotempgWork, { of: of2 }: Sequenced): void {
   const { config, state } = x
   if (!x.asked(11, config.wire)) return x.refuse(11) // nothing is packed
@@ -271,7 +271,7 @@ function onSequenced(x: TotempgWork, { of: of2 }: Sequenced): void {
   }
 }
 
-/** spec/totempg.mu:118 */
+/** spec/totempg.mu:106 */
 function onDelivered(x: TotempgWork, { of: of2 }: Delivered): void {
   const { state } = x
   const it = of2.body
@@ -306,16 +306,16 @@ function onDelivered(x: TotempgWork, { of: of2 }: Delivered): void {
       x.ignore('the ring passes these on, and takes them out')
       break matched
     }
-    unmatched('119:5')
+    unmatched('107:5')
   }
 }
 
-/** spec/totempg.mu:157 */
+/** spec/totempg.mu:145 */
 function onMoved(x: TotempgWork, { ring, members }: Moved): void {
   x.emit(Transitional$({ kind: 'Transitional', ring, members }))
 }
 
-/** Behind the last message of the old ring. (spec/totempg.mu:159) */
+/** Behind the last message of the old ring. (spec/totempg.mu:147) */
 function onInstalled(x: TotempgWork, { ring: installed, members }: Installed): void {
   const { config, state } = x
   state.last = x.wrote(19, null)
@@ -328,7 +328,7 @@ function onInstalled(x: TotempgWork, { ring: installed, members }: Installed): v
   x.emit(Regular$({ kind: 'Regular', ring: installed, members }))
 }
 
-/** spec/totempg.mu:167 */
+/** spec/totempg.mu:155 */
 function onSyncDone(x: TotempgWork): void {
   const { state } = x
   state.synchronising = x.wrote(25, false)
@@ -337,20 +337,20 @@ function onSyncDone(x: TotempgWork): void {
 
 /**
  * Into the open packet, or into one of its own, or into several with the number of each in the next.
- * (spec/totempg.mu:82)
+ * (spec/totempg.mu:70)
  */
 function sendBytes(x: TotempgWork, message: Bytes): void {
   const { config, state } = x
-  const most = int(room(config.netmtu) - 2, '83:16')
+  const most = int(room(config.netmtu) - 2, '71:16')
   const size2 = sizeOf(message)
   const open = state.last
   matched: {
     if (open !== null) {
-      if (x.asked(0, int(int(open.bytes + 2, '86:24') + size2, '86:24') <= room(config.netmtu))) {
+      if (x.asked(0, int(int(open.bytes + 2, '74:24') + size2, '74:24') <= room(config.netmtu))) {
         const both = Packed$({
           pieces: append(open.pieces, message),
           continues: open.continues,
-          bytes: int(int(open.bytes + 2, '87:73') + size2, '87:73'),
+          bytes: int(int(open.bytes + 2, '75:73') + size2, '75:73'),
         })
         x.emit(SendTogether$({
           kind: 'SendTogether',
@@ -366,26 +366,26 @@ function sendBytes(x: TotempgWork, message: Bytes): void {
     {
       let at2: number = 0
       let continues: number = 0
-      for (let turn = 0; x.asked(2, int(at2 + most, '94:15') < size2); turn++) {
-        round(turn, 10000, '94:9')
-        state.fragment = x.wrote(3, state.fragment === 255 ? 1 : int(state.fragment + 1, '95:54'))
+      for (let turn = 0; x.asked(2, int(at2 + most, '82:15') < size2); turn++) {
+        round(turn, 10000, '82:9')
+        state.fragment = x.wrote(3, state.fragment === 255 ? 1 : int(state.fragment + 1, '83:54'))
         x.emit(Send$({
           kind: 'Send',
           body: Packet$({
             kind: 'Packet',
-            pieces: List.of<Bytes>(cut(message, at2, int(at2 + most, '96:52'))),
+            pieces: List.of<Bytes>(cut(message, at2, int(at2 + most, '84:52'))),
             goesOn: state.fragment,
             continues,
           }),
           urgent: state.synchronising,
         }))
         continues = state.fragment
-        at2 = int(at2 + most, '98:17')
+        at2 = int(at2 + most, '86:17')
       }
       const end = Packed$({
         pieces: List.of<Bytes>(cut(message, at2, size2)),
         continues,
-        bytes: int(int(2 + size2, '100:63') - at2, '100:63'),
+        bytes: int(int(2 + size2, '88:63') - at2, '88:63'),
       })
       x.emit(Send$({ kind: 'Send', body: body_(end), urgent: state.synchronising }))
       state.last = x.wrote(4, end)
@@ -396,7 +396,7 @@ function sendBytes(x: TotempgWork, message: Bytes): void {
 
 /**
  * The first piece may be the rest of a message, the last may go on. A rest whose beginning is missing is thrown away with
- * all that comes with it, up to the end of the packet in which no message goes on. (spec/totempg.mu:134)
+ * all that comes with it, up to the end of the packet in which no message goes on. (spec/totempg.mu:122)
  */
 function assemble(x: TotempgWork, peer: NodeId, pieces: List<Bytes>, goesOn: number, continues: number): void {
   const { state } = x
@@ -411,15 +411,15 @@ function assemble(x: TotempgWork, peer: NodeId, pieces: List<Bytes>, goesOn: num
     const whole = goesOn === 0 ? pieces : take(pieces, size(pieces) - 1)
     for (const i of indices(whole).items) {
       const message: Bytes = i === 0
-        ? joined(append(before2.parts, itemAt(whole, 0, '146:66')))
-        : itemAt(whole, i, '146:82')
+        ? joined(append(before2.parts, itemAt(whole, 0, '134:66')))
+        : itemAt(whole, i, '134:82')
       for (const payload of decoded(message).items) {
         x.emit(Deliver$({ kind: 'Deliver', payload, from: peer }))
       }
     }
     const rest = goesOn === 0 ? List.of<Bytes>() : drop(pieces, size(pieces) - 1)
     const held = size(whole) === 0 ? before2 : begun(0, false)
-    const bytes = int(held.bytes + sum(rest.items.map(one => sizeOf(one)), '151:32'), '151:19')
+    const bytes = int(held.bytes + sum(rest.items.map(one => sizeOf(one)), '139:32'), '139:19')
     after = bytes > largest
       ? begun(0, true)
       : Assembly$({ parts: concat(held.parts, rest), bytes, next: goesOn, skipping: false })
@@ -444,33 +444,33 @@ const settings: Settings<TotempgConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'where', file, line: 86, column: 24, text: 'open.bytes + 2 + size <= room(config.netmtu)' },
-  /* 1 */ { kind: 'assign', file, line: 89, column: 9, text: 'last := Some(both)', field: 'last' },
-  /* 2 */ { kind: 'while', file, line: 94, column: 15, text: 'at + most < size' },
-  /* 3 */ { kind: 'assign', file, line: 95, column: 11, text: 'fragment := if fragment == 255 then 1 else fragment + 1', field: 'fragment' },
-  /* 4 */ { kind: 'assign', file, line: 102, column: 9, text: 'last := Some(end)', field: 'last' },
-  /* 5 */ { kind: 'if', file, line: 139, column: 8, text: 'before.skipping' },
-  /* 6 */ { kind: 'if', file, line: 141, column: 15, text: 'continues != before.next' },
-  /* 7 */ { kind: 'if', file, line: 154, column: 8, text: 'synchronising' },
-  /* 8 */ { kind: 'assign', file, line: 154, column: 24, text: 'openThen[peer] := after', field: 'openThen' },
-  /* 9 */ { kind: 'assign', file, line: 154, column: 57, text: 'open[peer] := after', field: 'open' },
-  /* 10 */ { kind: 'if', file, line: 74, column: 8, text: 'config.wire' },
-  /* 11 */ { kind: 'when', file, line: 109, column: 10, text: 'config.wire', reason: 'nothing is packed' },
-  /* 12 */ { kind: 'where', file, line: 111, column: 24, text: 'of.body == body(open)' },
-  /* 13 */ { kind: 'assign', file, line: 111, column: 49, text: 'last := None', field: 'last' },
-  /* 14 */ { kind: 'where', file, line: 121, column: 47, text: 'of.from in straggling and not synchronising' },
-  /* 15 */ { kind: 'if', file, line: 122, column: 12, text: 'continues == 0 or goesOn == 0' },
-  /* 16 */ { kind: 'assign', file, line: 122, column: 44, text: 'straggling := straggling - { of.from }', field: 'straggling' },
-  /* 17 */ { kind: 'if', file, line: 123, column: 12, text: 'continues != 0' },
-  /* 18 */ { kind: 'if', file, line: 125, column: 12, text: 'continues != 0' },
-  /* 19 */ { kind: 'assign', file, line: 160, column: 5, text: 'last := None', field: 'last' },
-  /* 20 */ { kind: 'assign', file, line: 161, column: 5, text: 'synchronising := true', field: 'synchronising' },
-  /* 21 */ { kind: 'assign', file, line: 162, column: 5, text: 'open := open & members', field: 'open' },
-  /* 22 */ { kind: 'assign', file, line: 163, column: 5, text: 'openThen := {}', field: 'openThen' },
-  /* 23 */ { kind: 'if', file, line: 164, column: 8, text: 'config.wire' },
-  /* 24 */ { kind: 'assign', file, line: 164, column: 22, text: 'straggling := members', field: 'straggling' },
-  /* 25 */ { kind: 'assign', file, line: 168, column: 5, text: 'synchronising := false', field: 'synchronising' },
-  /* 26 */ { kind: 'assign', file, line: 169, column: 5, text: 'last := None', field: 'last' },
+  /* 0 */ { kind: 'where', file, line: 74, column: 24, text: 'open.bytes + 2 + size <= room(config.netmtu)' },
+  /* 1 */ { kind: 'assign', file, line: 77, column: 9, text: 'last := Some(both)', field: 'last' },
+  /* 2 */ { kind: 'while', file, line: 82, column: 15, text: 'at + most < size' },
+  /* 3 */ { kind: 'assign', file, line: 83, column: 11, text: 'fragment := if fragment == 255 then 1 else fragment + 1', field: 'fragment' },
+  /* 4 */ { kind: 'assign', file, line: 90, column: 9, text: 'last := Some(end)', field: 'last' },
+  /* 5 */ { kind: 'if', file, line: 127, column: 8, text: 'before.skipping' },
+  /* 6 */ { kind: 'if', file, line: 129, column: 15, text: 'continues != before.next' },
+  /* 7 */ { kind: 'if', file, line: 142, column: 8, text: 'synchronising' },
+  /* 8 */ { kind: 'assign', file, line: 142, column: 24, text: 'openThen[peer] := after', field: 'openThen' },
+  /* 9 */ { kind: 'assign', file, line: 142, column: 57, text: 'open[peer] := after', field: 'open' },
+  /* 10 */ { kind: 'if', file, line: 62, column: 8, text: 'config.wire' },
+  /* 11 */ { kind: 'when', file, line: 97, column: 10, text: 'config.wire', reason: 'nothing is packed' },
+  /* 12 */ { kind: 'where', file, line: 99, column: 24, text: 'of.body == body(open)' },
+  /* 13 */ { kind: 'assign', file, line: 99, column: 49, text: 'last := None', field: 'last' },
+  /* 14 */ { kind: 'where', file, line: 109, column: 47, text: 'of.from in straggling and not synchronising' },
+  /* 15 */ { kind: 'if', file, line: 110, column: 12, text: 'continues == 0 or goesOn == 0' },
+  /* 16 */ { kind: 'assign', file, line: 110, column: 44, text: 'straggling := straggling - { of.from }', field: 'straggling' },
+  /* 17 */ { kind: 'if', file, line: 111, column: 12, text: 'continues != 0' },
+  /* 18 */ { kind: 'if', file, line: 113, column: 12, text: 'continues != 0' },
+  /* 19 */ { kind: 'assign', file, line: 148, column: 5, text: 'last := None', field: 'last' },
+  /* 20 */ { kind: 'assign', file, line: 149, column: 5, text: 'synchronising := true', field: 'synchronising' },
+  /* 21 */ { kind: 'assign', file, line: 150, column: 5, text: 'open := open & members', field: 'open' },
+  /* 22 */ { kind: 'assign', file, line: 151, column: 5, text: 'openThen := {}', field: 'openThen' },
+  /* 23 */ { kind: 'if', file, line: 152, column: 8, text: 'config.wire' },
+  /* 24 */ { kind: 'assign', file, line: 152, column: 22, text: 'straggling := members', field: 'straggling' },
+  /* 25 */ { kind: 'assign', file, line: 156, column: 5, text: 'synchronising := false', field: 'synchronising' },
+  /* 26 */ { kind: 'assign', file, line: 157, column: 5, text: 'last := None', field: 'last' },
 ]
 
 const rules: Rules<TotempgConfig, TotempgState> = {
@@ -487,7 +487,7 @@ const rules: Rules<TotempgConfig, TotempgState> = {
   draft: (before, write) => produce<TotempgState, Open<TotempgState>>(before, write),
 }
 
-/** spec/totempg.mu:52 */
+/** spec/totempg.mu:40 */
 export const Totempg: Machine<TotempgConfig, TotempgState, {
   hears: Multicast | Sequenced | Delivered | Moved | Installed | SyncDone,
   emits: SendTogether | Send | Deliver | Straggling | Transitional | Regular,

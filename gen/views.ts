@@ -84,7 +84,7 @@ import { type QuorumChanged, QuorumChangedShape } from './votequorum.ts'
 const file = 'spec/views.mu'
 const { int, sum } = partialOps(file)
 
-/** What becomes of a request; the names are those of cs_error_t. (spec/views.mu:27) */
+/** What becomes of a request; the names are those of cs_error_t. (spec/views.mu:14) */
 export type ViewResult =
   | 'Ok'
   | 'TryAgain'
@@ -97,7 +97,7 @@ export type ViewResult =
 
 /**
  * From a client, a number that whoever runs the node gives out: its process wants to be in the group; without state, or with
- * that of a view. (spec/views.mu:33)
+ * that of a view. (spec/views.mu:20)
  */
 export type ViewJoin = Rec & {
   readonly kind: 'ViewJoin'
@@ -106,10 +106,10 @@ export type ViewJoin = Rec & {
   readonly view: ViewId | null
 }
 
-/** spec/views.mu:34 */
+/** spec/views.mu:21 */
 export type ViewLeave = Rec & { readonly kind: 'ViewLeave'; readonly client: number }
 
-/** Multicast this in the view that is installed, or in the next; `size` is in bytes. (spec/views.mu:36) */
+/** Multicast this in the view that is installed, or in the next; `size` is in bytes. (spec/views.mu:23) */
 export type ViewSend = Rec & {
   readonly kind: 'ViewSend'
   readonly client: number
@@ -117,15 +117,15 @@ export type ViewSend = Rec & {
   readonly size: number
 }
 
-/** The client is gone, without a word or with one. (spec/views.mu:38) */
+/** The client is gone, without a word or with one. (spec/views.mu:25) */
 export type ViewFinalize = Rec & { readonly kind: 'ViewFinalize'; readonly client: number }
 
-/** To a client: what becomes of its last request. (spec/views.mu:41) */
+/** To a client: what becomes of its last request. (spec/views.mu:28) */
 export type ViewAnswer = Rec & { readonly kind: 'ViewAnswer'; readonly client: number; readonly result: ViewResult }
 
 /**
  * To the client whose process is in the group: what happens to its membership, a message of the view, and how many of its
- * messages, all that it had not got back, were not sent and will not be. (spec/views.mu:44)
+ * messages, all that it had not got back, were not sent and will not be. (spec/views.mu:31)
  */
 export type ViewEvent = Rec & {
   readonly kind: 'ViewEvent'
@@ -134,7 +134,7 @@ export type ViewEvent = Rec & {
   readonly event: Event
 }
 
-/** spec/views.mu:45 */
+/** spec/views.mu:32 */
 export type ViewDeliver = Rec & {
   readonly kind: 'ViewDeliver'
   readonly client: number
@@ -143,16 +143,16 @@ export type ViewDeliver = Rec & {
   readonly node: NodeId
 }
 
-/** spec/views.mu:46 */
+/** spec/views.mu:33 */
 export type ViewDropped = Rec & { readonly kind: 'ViewDropped'; readonly client: number; readonly count: number }
 
-/** It is out of the group, as it wished. (spec/views.mu:48) */
+/** It is out of the group, as it wished. (spec/views.mu:35) */
 export type ViewLeft = Rec & { readonly kind: 'ViewLeft'; readonly client: number }
 
-/** The process of the group on this node. `Going`: its leave is on its way. (spec/views.mu:51) */
+/** The process of the group on this node. `Going`: its leave is on its way. (spec/views.mu:38) */
 export type Presence = 'Present' | 'Going' | 'Outcast'
 
-/** spec/views.mu:52 */
+/** spec/views.mu:39 */
 export type Process = Rec & { readonly client: number; readonly presence: Presence }
 
 export const ViewResultShape: EnumShape = {
@@ -365,7 +365,7 @@ function react(name: string): Reaction<ViewsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/views.mu:81 */
+/** spec/views.mu:68 */
 function onViewJoin(x: ViewsWork, { client, group, view: known }: ViewJoin): void {
   const { state } = x
   const result = admission(x, client, group, known)
@@ -380,7 +380,7 @@ function onViewJoin(x: ViewsWork, { client, group, view: known }: ViewJoin): voi
   }
 }
 
-/** spec/views.mu:114 */
+/** spec/views.mu:101 */
 function onViewLeave(x: ViewsWork, { client }: ViewLeave): void {
   const { state } = x
   const one = state.ours
@@ -399,7 +399,7 @@ function onViewLeave(x: ViewsWork, { client }: ViewLeave): void {
   }
 }
 
-/** spec/views.mu:123 */
+/** spec/views.mu:110 */
 function onViewFinalize(x: ViewsWork, { client }: ViewFinalize): void {
   const { state } = x
   const one = state.ours
@@ -417,7 +417,7 @@ function onViewFinalize(x: ViewsWork, { client }: ViewFinalize): void {
   }
 }
 
-/** spec/views.mu:141 */
+/** spec/views.mu:128 */
 function onViewSend(x: ViewsWork, { client, body: body2, size: bytes }: ViewSend): void {
   const { state } = x
   const one = state.ours
@@ -427,7 +427,7 @@ function onViewSend(x: ViewsWork, { client, body: body2, size: bytes }: ViewSend
         const result = capacity(x, bytes)
         x.emit(ViewAnswer$({ kind: 'ViewAnswer', client, result }))
         if (!x.asked(9, result === 'Ok')) return x.refuse(9) // there is no room for it
-        state.owed = x.wrote(10, append(state.owed, int(bytes + overhead, '147:30')))
+        state.owed = x.wrote(10, append(state.owed, int(bytes + overhead, '134:30')))
         x.emit(ToGroup$({ kind: 'ToGroup', body: body2 }))
         break matched
       }
@@ -439,7 +439,7 @@ function onViewSend(x: ViewsWork, { client, body: body2, size: bytes }: ViewSend
   }
 }
 
-/** spec/views.mu:163 */
+/** spec/views.mu:148 */
 function onPublished(x: ViewsWork, { position, event }: Published): void {
   const { state } = x
   const one = state.ours
@@ -458,7 +458,7 @@ function onPublished(x: ViewsWork, { position, event }: Published): void {
   }
 }
 
-/** spec/views.mu:178 */
+/** spec/views.mu:163 */
 function onReceived(x: ViewsWork, { view, body: body2, from: from2 }: Received): void {
   const { self, state } = x
   if (x.asked(14, from2 === self)) {
@@ -472,7 +472,7 @@ function onReceived(x: ViewsWork, { view, body: body2, from: from2 }: Received):
   }
 }
 
-/** spec/views.mu:185 */
+/** spec/views.mu:170 */
 function onDropped(x: ViewsWork, { bodies }: Dropped): void {
   const { state } = x
   state.owed = x.wrote(16, List.of<number>())
@@ -484,7 +484,7 @@ function onDropped(x: ViewsWork, { bodies }: Dropped): void {
   }
 }
 
-/** spec/views.mu:192 */
+/** spec/views.mu:177 */
 function onGone(x: ViewsWork): void {
   const { state } = x
   const one = state.ours
@@ -503,7 +503,7 @@ function onGone(x: ViewsWork): void {
   }
 }
 
-/** spec/views.mu:204 */
+/** spec/views.mu:189 */
 function onCast(x: ViewsWork, { message }: Cast): void {
   const { config, state } = x
   const group = config.group
@@ -518,7 +518,7 @@ function onCast(x: ViewsWork, { message }: Cast): void {
   }
 }
 
-/** spec/views.mu:216 */
+/** spec/views.mu:201 */
 function onDeliver(x: ViewsWork, { payload, from: peer }: Deliver): void {
   const { config } = x
   matched: {
@@ -536,14 +536,14 @@ function onDeliver(x: ViewsWork, { payload, from: peer }: Deliver): void {
   }
 }
 
-/** Handed on from here, so that the filter hears them in their order among messages. (spec/views.mu:223) */
+/** Handed on from here, so that the filter hears them in their order among messages. (spec/views.mu:208) */
 function onTransitional(x: ViewsWork, { ring, members }: Transitional): void {
   const { config } = x
   if (!x.asked(22, config.group !== null)) return x.refuse(22) // there are no views here
   x.emit(CameAlong$({ kind: 'CameAlong', ring, members }))
 }
 
-/** spec/views.mu:227 */
+/** spec/views.mu:212 */
 function onRegular(x: ViewsWork, { ring: installed, members }: Regular): void {
   const { config, state } = x
   if (!x.asked(23, config.group !== null)) return x.refuse(23) // there are no views here
@@ -552,7 +552,7 @@ function onRegular(x: ViewsWork, { ring: installed, members }: Regular): void {
   x.emit(RingInstalled$({ kind: 'RingInstalled', ring: installed, members }))
 }
 
-/** spec/views.mu:233 */
+/** spec/views.mu:218 */
 function onSyncDone(x: ViewsWork, { ring: done2 }: SyncDone): void {
   const { config, state } = x
   // there are no views here, or the ring is an earlier one
@@ -569,7 +569,7 @@ function onSyncDone(x: ViewsWork, { ring: done2 }: SyncDone): void {
   state.held = x.wrote(28, List.of<GroupMessage>())
 }
 
-/** spec/views.mu:245 */
+/** spec/views.mu:230 */
 function onQuorumChanged(x: ViewsWork, { quorate }: QuorumChanged): void {
   const { config, state } = x
   if (!x.asked(29, config.group !== null)) return x.refuse(29) // there are no views here
@@ -581,7 +581,7 @@ function onQuorumChanged(x: ViewsWork, { quorate }: QuorumChanged): void {
   }
 }
 
-/** Of who was evicted the others know that it is not there. (spec/views.mu:131) */
+/** Of who was evicted the others know that it is not there. (spec/views.mu:118) */
 function go(x: ViewsWork, one: Process): void {
   const { state } = x
   if (x.asked(0, one.presence === 'Outcast')) {
@@ -593,7 +593,7 @@ function go(x: ViewsWork, one: Process): void {
   }
 }
 
-/** spec/views.mu:95 */
+/** spec/views.mu:82 */
 function admission(x: ViewsReading, client: number, group: string, known: ViewId | null): ViewResult {
   const { config, state } = x
   if (config.group === null) {
@@ -621,7 +621,7 @@ function admission(x: ViewsReading, client: number, group: string, known: ViewId
 
 /**
  * Who was evicted starts anew, or not at all. Nobody has been in a view of a ring that is still to come.
- * (spec/views.mu:109)
+ * (spec/views.mu:96)
  */
 function claim({ state }: ViewsReading, view: ViewId): ViewResult {
   const now = state.ring
@@ -629,12 +629,12 @@ function claim({ state }: ViewsReading, view: ViewId): ViewResult {
   return state.evicted ? 'Access' : view.lineage.ring.seq > now.seq ? 'InvalidParam' : 'Ok'
 }
 
-/** spec/views.mu:154 */
+/** spec/views.mu:141 */
 function capacity({ config, state }: ViewsReading, bytes: number): ViewResult {
   return bytes > largest
     ? 'TooBig'
     : size(state.owed) !== 0 &&
-        int(int(sum(state.owed, '158:28') + bytes, '158:28') + overhead, '158:28') > config.underWay
+        int(int(sum(state.owed, '143:28') + bytes, '143:28') + overhead, '143:28') > config.underWay
         ? 'TryAgain'
         : 'Ok'
 }
@@ -652,36 +652,36 @@ const settings: Settings<ViewsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 132, column: 8, text: 'one.presence == Outcast' },
-  /* 1 */ { kind: 'assign', file, line: 133, column: 7, text: 'ours := None', field: 'ours' },
-  /* 2 */ { kind: 'assign', file, line: 136, column: 7, text: 'ours := Some(one with { presence: Going })', field: 'ours' },
-  /* 3 */ { kind: 'when', file, line: 84, column: 10, text: 'result == Ok', reason: 'it may not join now' },
-  /* 4 */ { kind: 'assign', file, line: 85, column: 5, text: 'ours := Some(Process(client: client, presence: Present))', field: 'ours' },
-  /* 5 */ { kind: 'assign', file, line: 88, column: 9, text: 'evicted := false', field: 'evicted' },
-  /* 6 */ { kind: 'where', file, line: 116, column: 23, text: 'one.client == client and one.presence != Going' },
-  /* 7 */ { kind: 'where', file, line: 125, column: 23, text: 'one.client == client and one.presence != Going' },
-  /* 8 */ { kind: 'where', file, line: 143, column: 23, text: 'one.client == client and one.presence == Present' },
-  /* 9 */ { kind: 'when', file, line: 146, column: 14, text: 'result == Ok', reason: 'there is no room for it' },
-  /* 10 */ { kind: 'assign', file, line: 147, column: 9, text: 'owed := append(owed, bytes + overhead)', field: 'owed' },
-  /* 11 */ { kind: 'assign', file, line: 169, column: 13, text: 'evicted := true', field: 'evicted' },
-  /* 12 */ { kind: 'if', file, line: 170, column: 16, text: 'one.presence == Present' },
-  /* 13 */ { kind: 'assign', file, line: 170, column: 42, text: 'ours := Some(one with { presence: Outcast })', field: 'ours' },
-  /* 14 */ { kind: 'if', file, line: 179, column: 8, text: 'from == self' },
-  /* 15 */ { kind: 'assign', file, line: 179, column: 23, text: 'owed := drop(owed, 1)', field: 'owed' },
-  /* 16 */ { kind: 'assign', file, line: 186, column: 5, text: 'owed := []', field: 'owed' },
-  /* 17 */ { kind: 'where', file, line: 194, column: 23, text: 'one.presence == Going' },
-  /* 18 */ { kind: 'assign', file, line: 195, column: 9, text: 'ours := None', field: 'ours' },
-  /* 19 */ { kind: 'if', file, line: 208, column: 12, text: 'synchronised' },
-  /* 20 */ { kind: 'assign', file, line: 211, column: 11, text: 'held := append(held, message)', field: 'held' },
-  /* 21 */ { kind: 'where', file, line: 218, column: 41, text: 'config.group == Some(group)' },
-  /* 22 */ { kind: 'when', file, line: 224, column: 10, text: 'config.group is Some(_)', reason: 'there are no views here' },
-  /* 23 */ { kind: 'when', file, line: 228, column: 10, text: 'config.group is Some(_)', reason: 'there are no views here' },
-  /* 24 */ { kind: 'assign', file, line: 229, column: 5, text: 'ring := Some(installed)', field: 'ring' },
-  /* 25 */ { kind: 'assign', file, line: 230, column: 5, text: 'synchronised := false', field: 'synchronised' },
-  /* 26 */ { kind: 'when', file, line: 234, column: 10, text: 'config.group is Some(_) and ring == Some(done)', reason: 'there are no views here, or the ring is an earlier one' },
-  /* 27 */ { kind: 'assign', file, line: 235, column: 5, text: 'synchronised := true', field: 'synchronised' },
-  /* 28 */ { kind: 'assign', file, line: 242, column: 5, text: 'held := []', field: 'held' },
-  /* 29 */ { kind: 'when', file, line: 246, column: 10, text: 'config.group is Some(_)', reason: 'there are no views here' },
+  /* 0 */ { kind: 'if', file, line: 119, column: 8, text: 'one.presence == Outcast' },
+  /* 1 */ { kind: 'assign', file, line: 120, column: 7, text: 'ours := None', field: 'ours' },
+  /* 2 */ { kind: 'assign', file, line: 123, column: 7, text: 'ours := Some(one with { presence: Going })', field: 'ours' },
+  /* 3 */ { kind: 'when', file, line: 71, column: 10, text: 'result == Ok', reason: 'it may not join now' },
+  /* 4 */ { kind: 'assign', file, line: 72, column: 5, text: 'ours := Some(Process(client: client, presence: Present))', field: 'ours' },
+  /* 5 */ { kind: 'assign', file, line: 75, column: 9, text: 'evicted := false', field: 'evicted' },
+  /* 6 */ { kind: 'where', file, line: 103, column: 23, text: 'one.client == client and one.presence != Going' },
+  /* 7 */ { kind: 'where', file, line: 112, column: 23, text: 'one.client == client and one.presence != Going' },
+  /* 8 */ { kind: 'where', file, line: 130, column: 23, text: 'one.client == client and one.presence == Present' },
+  /* 9 */ { kind: 'when', file, line: 133, column: 14, text: 'result == Ok', reason: 'there is no room for it' },
+  /* 10 */ { kind: 'assign', file, line: 134, column: 9, text: 'owed := append(owed, bytes + overhead)', field: 'owed' },
+  /* 11 */ { kind: 'assign', file, line: 154, column: 13, text: 'evicted := true', field: 'evicted' },
+  /* 12 */ { kind: 'if', file, line: 155, column: 16, text: 'one.presence == Present' },
+  /* 13 */ { kind: 'assign', file, line: 155, column: 42, text: 'ours := Some(one with { presence: Outcast })', field: 'ours' },
+  /* 14 */ { kind: 'if', file, line: 164, column: 8, text: 'from == self' },
+  /* 15 */ { kind: 'assign', file, line: 164, column: 23, text: 'owed := drop(owed, 1)', field: 'owed' },
+  /* 16 */ { kind: 'assign', file, line: 171, column: 5, text: 'owed := []', field: 'owed' },
+  /* 17 */ { kind: 'where', file, line: 179, column: 23, text: 'one.presence == Going' },
+  /* 18 */ { kind: 'assign', file, line: 180, column: 9, text: 'ours := None', field: 'ours' },
+  /* 19 */ { kind: 'if', file, line: 193, column: 12, text: 'synchronised' },
+  /* 20 */ { kind: 'assign', file, line: 196, column: 11, text: 'held := append(held, message)', field: 'held' },
+  /* 21 */ { kind: 'where', file, line: 203, column: 41, text: 'config.group == Some(group)' },
+  /* 22 */ { kind: 'when', file, line: 209, column: 10, text: 'config.group is Some(_)', reason: 'there are no views here' },
+  /* 23 */ { kind: 'when', file, line: 213, column: 10, text: 'config.group is Some(_)', reason: 'there are no views here' },
+  /* 24 */ { kind: 'assign', file, line: 214, column: 5, text: 'ring := Some(installed)', field: 'ring' },
+  /* 25 */ { kind: 'assign', file, line: 215, column: 5, text: 'synchronised := false', field: 'synchronised' },
+  /* 26 */ { kind: 'when', file, line: 219, column: 10, text: 'config.group is Some(_) and ring == Some(done)', reason: 'there are no views here, or the ring is an earlier one' },
+  /* 27 */ { kind: 'assign', file, line: 220, column: 5, text: 'synchronised := true', field: 'synchronised' },
+  /* 28 */ { kind: 'assign', file, line: 227, column: 5, text: 'held := []', field: 'held' },
+  /* 29 */ { kind: 'when', file, line: 231, column: 10, text: 'config.group is Some(_)', reason: 'there are no views here' },
 ]
 
 const rules: Rules<ViewsConfig, ViewsState> = {
@@ -698,7 +698,7 @@ const rules: Rules<ViewsConfig, ViewsState> = {
   draft: (before, write) => produce<ViewsState, Open<ViewsState>>(before, write),
 }
 
-/** spec/views.mu:60 */
+/** spec/views.mu:47 */
 export const Views: Machine<ViewsConfig, ViewsState, {
   hears: ViewJoin
     | ViewLeave

@@ -821,7 +821,7 @@ function react(name: string): Reaction<VotequorumWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum.mu:395 */
+/** spec/votequorum.mu:381 */
 function onStart(x: VotequorumWork): void {
   const { config, self, state } = x
   if (x.asked(66, config.promises === 'Corosync31')) {
@@ -829,7 +829,7 @@ function onStart(x: VotequorumWork): void {
   }
   state.known = x.wrote(
     68,
-    put(state.known, self, alter(valueAt(state.known, self, '398:5'), { expected: tracked(x, givenOfVotequorum(x)) })),
+    put(state.known, self, alter(valueAt(state.known, self, '384:5'), { expected: tracked(x, givenOfVotequorum(x)) })),
   )
   state.floor = x.wrote(69, mine(x).expected)
   recount(x, false, false)
@@ -837,7 +837,7 @@ function onStart(x: VotequorumWork): void {
 
 /**
  * A ring is installed: who went no longer counts, and everybody tells everybody what it brings.
- * (spec/votequorum.mu:404)
+ * (spec/votequorum.mu:390)
  */
 function onRegular(x: VotequorumWork, { ring: installed, members: view }: Regular): void {
   const { config, state } = x
@@ -888,26 +888,26 @@ function onRegular(x: VotequorumWork, { ring: installed, members: view }: Regula
   }
 }
 
-/** spec/votequorum.mu:429 */
+/** spec/votequorum.mu:415 */
 function onSpeak(x: VotequorumWork): void {
   const { config } = x
   if (!x.asked(83, config.speaking === 'InTurn')) return x.refuse(83) // its turn comes otherwise
   introduce(x)
 }
 
-/** spec/votequorum.mu:433 */
+/** spec/votequorum.mu:419 */
 function onTurn(x: VotequorumWork, { service }: Turn): void {
   if (!x.asked(84, synchronised(x) && service === 5)) return x.refuse(84) // another service has its turn
   introduce(x)
 }
 
-/** spec/votequorum.mu:437 */
+/** spec/votequorum.mu:423 */
 function onActivate(x: VotequorumWork, { service }: Activate): void {
   if (!x.asked(85, synchronised(x) && service === 5)) return x.refuse(85) // another service had its turn
   activate(x)
 }
 
-/** spec/votequorum.mu:479 */
+/** spec/votequorum.mu:465 */
 function onDeliver(x: VotequorumWork, { payload, from: peer }: Deliver): void {
   const { state } = x
   if (payload.kind === 'NodeInfo') {
@@ -942,7 +942,7 @@ function onDeliver(x: VotequorumWork, { payload, from: peer }: Deliver): void {
   }
 }
 
-/** Not below what is here, and not so high that a quorate cluster would lose quorum. (spec/votequorum.mu:562) */
+/** Not below what is here, and not so high that a quorate cluster would lose quorum. (spec/votequorum.mu:548) */
 function onSetExpectedVotes(x: VotequorumWork, { expected }: SetExpectedVotes): void {
   const { self, state } = x
   const fits = expected > 0 && expected >= total(x) && (!state.quorate || majority(x, expected, true) <= total(x))
@@ -959,14 +959,14 @@ function onSetExpectedVotes(x: VotequorumWork, { expected }: SetExpectedVotes): 
   }))
 }
 
-/** Not so many, nor so few, that quorum would be out of reach. (spec/votequorum.mu:571) */
+/** Not so many, nor so few, that quorum would be out of reach. (spec/votequorum.mu:557) */
 function onSetNodeVotes(x: VotequorumWork, { node, votes }: SetNodeVotes): void {
   const { state } = x
   if (x.asked(93, !heardOf(x, node))) {
     x.emit(Answered$({ kind: 'Answered', request: 'SetVotes', answer: 'NameNotFound' }))
   }
   if (!x.asked(94, heardOf(x, node))) return x.refuse(94) // no such node was ever a member
-  const before2 = (get(state.known, node) ?? valueAt(state.departed, node, '574:39')).votes
+  const before2 = (get(state.known, node) ?? valueAt(state.departed, node, '560:39')).votes
   setVotes(x, node, votes)
   const fits = keepsQuorumInReach(x, votes)
   x.emit(Answered$({ kind: 'Answered', request: 'SetVotes', answer: fits ? 'Ok' : 'InvalidParameter' }))
@@ -980,7 +980,7 @@ function onSetNodeVotes(x: VotequorumWork, { node, votes }: SetNodeVotes): void 
   }))
 }
 
-/** spec/votequorum.mu:583 */
+/** spec/votequorum.mu:569 */
 function onSetDeviceVotes(x: VotequorumWork, { votes }: SetDeviceVotes): void {
   const { state } = x
   const before2 = state.deviceVotes
@@ -997,7 +997,7 @@ function onSetDeviceVotes(x: VotequorumWork, { votes }: SetDeviceVotes): void {
   }))
 }
 
-/** spec/votequorum.mu:602 */
+/** spec/votequorum.mu:588 */
 function onCancelWaitForAll(x: VotequorumWork): void {
   const { config, self } = x
   if (x.asked(101, config.promises === 'Corosync31')) {
@@ -1015,7 +1015,7 @@ function onCancelWaitForAll(x: VotequorumWork): void {
 
 /**
  * votequorum(5): votes, quorum_votes, expected_votes and two_node change at run time, and the device.
- * (spec/votequorum.mu:609)
+ * (spec/votequorum.mu:595)
  */
 function onReload(x: VotequorumWork, { settings: new2, succeeded }: Reload): void {
   const { config, state } = x
@@ -1038,7 +1038,7 @@ function onReload(x: VotequorumWork, { settings: new2, succeeded }: Reload): voi
   configureAnew(x)
 }
 
-/** Only with allow_downscale a node that leaves is told from one that is lost. (spec/votequorum.mu:648) */
+/** Only with allow_downscale a node that leaves is told from one that is lost. (spec/votequorum.mu:634) */
 function onShutDown(x: VotequorumWork): void {
   const { config } = x
   if (x.asked(106, config.allowDownscale)) {
@@ -1049,14 +1049,14 @@ function onShutDown(x: VotequorumWork): void {
   }
 }
 
-/** last_man_standing_window is over: those who are here are all that is expected. (spec/votequorum.mu:658) */
+/** last_man_standing_window is over: those who are here are all that is expected. (spec/votequorum.mu:644) */
 function onShrink(x: VotequorumWork): void {
   const { state } = x
   if (!x.asked(107, state.quorate)) return x.refuse(107) // only a quorate partition lowers its expectations
   recount(x, true, true)
 }
 
-/** All nodes have one device, by name: the first that is registered. (spec/votequorum.mu:692) */
+/** All nodes have one device, by name: the first that is registered. (spec/votequorum.mu:676) */
 function onRegisterDevice(x: VotequorumWork, { name: name2 }: RegisterDevice): void {
   const { state } = x
   const answer: Answer = (!state.operable
@@ -1077,7 +1077,7 @@ function onRegisterDevice(x: VotequorumWork, { name: name2 }: RegisterDevice): v
   }
 }
 
-/** spec/votequorum.mu:723 */
+/** spec/votequorum.mu:707 */
 function onUnregisterDevice(x: VotequorumWork, { name: name2 }: UnregisterDevice): void {
   const { self, state } = x
   const answer: Answer = (!registered(x)
@@ -1088,7 +1088,7 @@ function onUnregisterDevice(x: VotequorumWork, { name: name2 }: UnregisterDevice
   x.cancel(poll)
   state.known = x.wrote(
     111,
-    put(state.known, self, alter(valueAt(state.known, self, '728:5'), { flags: without(mine(x).flags, deviceFlags) })),
+    put(state.known, self, alter(valueAt(state.known, self, '712:5'), { flags: without(mine(x).flags, deviceFlags) })),
   )
   say(x)
   x.emit(Multicast$({
@@ -1098,7 +1098,7 @@ function onUnregisterDevice(x: VotequorumWork, { name: name2 }: UnregisterDevice
   noLongerAwait(x)
 }
 
-/** spec/votequorum.mu:737 */
+/** spec/votequorum.mu:721 */
 function onRenameDevice(x: VotequorumWork, { old, new: new2 }: RenameDevice): void {
   const { state } = x
   const answer: Answer = (!registered(x)
@@ -1109,7 +1109,7 @@ function onRenameDevice(x: VotequorumWork, { old, new: new2 }: RenameDevice): vo
   x.emit(Multicast$({ kind: 'Multicast', payload: DeviceRename$({ kind: 'DeviceRename', old, new: new2 }) }))
 }
 
-/** A poll counts on the ring that it is about: the device has seen who is here. (spec/votequorum.mu:746) */
+/** A poll counts on the ring that it is about: the device has seen who is here. (spec/votequorum.mu:730) */
 function onPollDevice(x: VotequorumWork, { name: name2, castsVote, ring: theirs }: PollDevice): void {
   const { state } = x
   const answer: Answer = (state.operable && registered(x) && !same(theirs, state.ring)
@@ -1128,7 +1128,7 @@ function onPollDevice(x: VotequorumWork, { name: name2, castsVote, ring: theirs 
   noLongerAwait(x)
 }
 
-/** spec/votequorum.mu:767 */
+/** spec/votequorum.mu:751 */
 function onSetMasterWins(x: VotequorumWork, { name: name2, allowed }: SetMasterWins): void {
   const { state } = x
   const answer = refusal(x, name2)
@@ -1142,7 +1142,7 @@ function onSetMasterWins(x: VotequorumWork, { name: name2, allowed }: SetMasterW
   state.masterWins = x.wrote(118, allowed)
 }
 
-/** The device has gone silent. (spec/votequorum.mu:778) */
+/** The device has gone silent. (spec/votequorum.mu:762) */
 function onPoll(x: VotequorumWork): void {
   const { self, state } = x
   if (!x.asked(119, has(mine(x).flags, 'DeviceAlive'))) return x.refuse(119) // it never spoke
@@ -1151,14 +1151,14 @@ function onPoll(x: VotequorumWork): void {
     put(
       state.known,
       self,
-      alter(valueAt(state.known, self, '780:5'), { flags: without(mine(x).flags, Flag$DeviceAlive$DeviceCastsVote) }),
+      alter(valueAt(state.known, self, '764:5'), { flags: without(mine(x).flags, Flag$DeviceAlive$DeviceCastsVote) }),
     ),
   )
   say(x)
   noLongerAwait(x)
 }
 
-/** spec/votequorum.mu:787 */
+/** spec/votequorum.mu:771 */
 function onGetQuorum(x: VotequorumWork): void {
   const { state } = x
   report(x)
@@ -1170,12 +1170,12 @@ function onGetQuorum(x: VotequorumWork): void {
   }))
 }
 
-/** spec/votequorum.mu:795 */
+/** spec/votequorum.mu:779 */
 function onGetInfo(x: VotequorumWork, { about }: GetInfo): void {
   const { self, state } = x
   const node = about ?? self
   if (x.asked(121, heardOf(x, node))) {
-    inform(x, node, get(state.known, node) ?? valueAt(state.departed, node, '798:40'))
+    inform(x, node, get(state.known, node) ?? valueAt(state.departed, node, '782:40'))
   } else {
     x.emit(NoInfo$({ kind: 'NoInfo', node }))
   }
@@ -1183,13 +1183,13 @@ function onGetInfo(x: VotequorumWork, { about }: GetInfo): void {
 
 /**
  * Every change of votes, members or expectations ends here. `byCount`: what is here is all that is expected.
- * (spec/votequorum.mu:322)
+ * (spec/votequorum.mu:313)
  */
 function recount(x: VotequorumWork, mayShrink: boolean, byCount: boolean): void {
   const { config, self, state } = x
-  const all = int(votesOf(state.known) + state.deviceVotes, '323:15')
+  const all = int(votesOf(state.known) + state.deviceVotes, '314:15')
   if (x.asked(0, all > mine(x).expected)) {
-    state.known = x.wrote(1, put(state.known, self, alter(valueAt(state.known, self, '325:7'), { expected: all })))
+    state.known = x.wrote(1, put(state.known, self, alter(valueAt(state.known, self, '316:7'), { expected: all })))
     x.emit(ExpectedVotesChanged$({ kind: 'ExpectedVotesChanged', expected: all }))
   }
   if (x.asked(2, tracks(x))) {
@@ -1204,13 +1204,13 @@ function recount(x: VotequorumWork, mayShrink: boolean, byCount: boolean): void 
   judge(x)
 }
 
-/** spec/votequorum.mu:336 */
+/** spec/votequorum.mu:327 */
 function expect(x: VotequorumWork, votes: number): void {
   const { state } = x
   state.known = x.wrote(6, mapValues(state.known, s => s.member ? alter(s, { expected: votes }) : s))
 }
 
-/** spec/votequorum.mu:340 */
+/** spec/votequorum.mu:331 */
 function judge(x: VotequorumWork): void {
   const { config, self, state } = x
   if (x.asked(7, waits(x) && state.waiting)) {
@@ -1219,8 +1219,8 @@ function judge(x: VotequorumWork): void {
   }
   const enough = state.quorum <= total(x)
   if (x.asked(9, enough && config.tieBreaker.kind !== 'Off')) {
-    state.lowest = x.wrote(10, min(union(keysOf(members(x)), setOf<NodeId>([self])), '347:22'))
-    state.highest = x.wrote(11, max(union(keysOf(members(x)), setOf<NodeId>([self])), '348:23'))
+    state.lowest = x.wrote(10, min(union(keysOf(members(x)), setOf<NodeId>([self])), '338:22'))
+    state.highest = x.wrote(11, max(union(keysOf(members(x)), setOf<NodeId>([self])), '339:23'))
   }
   const now = enough || tieBroken(x) || masterHere(x)
   const changed = now !== state.quorate
@@ -1234,14 +1234,14 @@ function judge(x: VotequorumWork): void {
   }
 }
 
-/** spec/votequorum.mu:358 */
+/** spec/votequorum.mu:349 */
 function wait(x: VotequorumWork, still: boolean): void {
   const { state } = x
   state.waiting = x.wrote(15, still)
   setFlag(x, 'WaitingForAll', still)
 }
 
-/** spec/votequorum.mu:363 */
+/** spec/votequorum.mu:354 */
 function setFlag(x: VotequorumWork, flag: Flag, on: boolean): void {
   const { self, state } = x
   state.known = x.wrote(
@@ -1249,14 +1249,14 @@ function setFlag(x: VotequorumWork, flag: Flag, on: boolean): void {
     put(
       state.known,
       self,
-      alter(valueAt(state.known, self, '366:7'), {
+      alter(valueAt(state.known, self, '355:5'), {
         flags: on ? union(mine(x).flags, setOf<Flag>([flag])) : without(mine(x).flags, setOf<Flag>([flag])),
       }),
     ),
   )
 }
 
-/** spec/votequorum.mu:368 */
+/** spec/votequorum.mu:358 */
 function announce(x: VotequorumWork): void {
   const { state } = x
   x.emit(QuorumChanged$({
@@ -1270,7 +1270,7 @@ function announce(x: VotequorumWork): void {
   report(x)
 }
 
-/** spec/votequorum.mu:373 */
+/** spec/votequorum.mu:363 */
 function report(x: VotequorumWork): void {
   const { state } = x
   const acts = state.quorate && size(state.current) !== 0
@@ -1284,7 +1284,7 @@ function report(x: VotequorumWork): void {
   }
 }
 
-/** spec/votequorum.mu:381 */
+/** spec/votequorum.mu:371 */
 function conclude(x: VotequorumWork): void {
   const { state } = x
   const acts = state.quorate && size(state.current) !== 0
@@ -1292,7 +1292,7 @@ function conclude(x: VotequorumWork): void {
   state.concludedVotes = x.wrote(19, voteCount(x))
 }
 
-/** spec/votequorum.mu:444 */
+/** spec/votequorum.mu:430 */
 function introduce(x: VotequorumWork): void {
   const { state } = x
   say(x)
@@ -1309,7 +1309,7 @@ function introduce(x: VotequorumWork): void {
   x.emit(NodeListChanged$({ kind: 'NodeListChanged', ring: state.ring, members: state.current }))
 }
 
-/** spec/votequorum.mu:454 */
+/** spec/votequorum.mu:440 */
 function say(x: VotequorumWork): void {
   const { self } = x
   x.emit(Multicast$({
@@ -1324,7 +1324,7 @@ function say(x: VotequorumWork): void {
   }))
 }
 
-/** spec/votequorum.mu:459 */
+/** spec/votequorum.mu:445 */
 function sayDevice(x: VotequorumWork): void {
   const { state } = x
   if (x.asked(20, state.settings.device !== null || state.deviceVotes > 0)) {
@@ -1341,7 +1341,7 @@ function sayDevice(x: VotequorumWork): void {
   }
 }
 
-/** spec/votequorum.mu:465 */
+/** spec/votequorum.mu:451 */
 function activate(x: VotequorumWork): void {
   const { self, state } = x
   recount(x, false, false)
@@ -1354,7 +1354,7 @@ function activate(x: VotequorumWork): void {
   announce(x)
 }
 
-/** Without services a ring is active when all have been heard. (spec/votequorum.mu:473) */
+/** Without services a ring is active when all have been heard. (spec/votequorum.mu:459) */
 function activateWhenHeard(x: VotequorumWork): void {
   const { state } = x
   if (x.asked(24, state.syncing && !synchronised(x) && !state.awaited && subset(state.current, state.heard))) {
@@ -1362,14 +1362,14 @@ function activateWhenHeard(x: VotequorumWork): void {
   }
 }
 
-/** An inquorate node believes a quorate one, also about the votes to expect. (spec/votequorum.mu:502) */
+/** An inquorate node believes a quorate one, also about the votes to expect. (spec/votequorum.mu:488) */
 function hear(x: VotequorumWork, peer: NodeId, votes: number, expected: number, flags: SortedSet<Flag>): void {
   const { self, state } = x
   const old = get(state.known, peer)
   const leaves = has(flags, 'Leaving')
   const believes = !state.quorate && has(flags, 'Quorate')
   if (x.asked(25, believes)) {
-    state.known = x.wrote(26, put(state.known, self, alter(valueAt(state.known, self, '506:19'), { expected })))
+    state.known = x.wrote(26, put(state.known, self, alter(valueAt(state.known, self, '492:19'), { expected })))
   }
   const theirs: number = has(flags, 'Quorate') || tracks(x) ? expected : mine(x).expected
   state.known = x.wrote(27, put(state.known, peer, Standing$({ votes, expected: theirs, flags, member: !leaves })))
@@ -1381,7 +1381,7 @@ function hear(x: VotequorumWork, peer: NodeId, votes: number, expected: number, 
   if (x.asked(31, peer === self || has(flags, 'First') || !same(old, get(state.known, peer)))) {
     recount(x, believes || leaves, leaves)
   }
-  const told = valueAt(state.known, peer, '517:16').flags
+  const told = valueAt(state.known, peer, '503:16').flags
   if (x.asked(32, waits(x) && has(told, 'Quorate') && !has(told, 'WaitingForAll'))) {
     wait(x, false)
   }
@@ -1392,19 +1392,19 @@ function hear(x: VotequorumWork, peer: NodeId, votes: number, expected: number, 
 
 /**
  * The device's votes never fall, but for what an inquorate node believes a quorate one.
- * (spec/votequorum.mu:523)
+ * (spec/votequorum.mu:509)
  */
 function hearDevice(x: VotequorumWork, peer: NodeId, votes: number): void {
   const { state } = x
   if (!x.asked(34, has(keysOf(state.known), peer))) return // of a node that has not been heard of
-  const believes = !state.quorate && has(valueAt(state.known, peer, '525:47').flags, 'Quorate')
+  const believes = !state.quorate && has(valueAt(state.known, peer, '511:47').flags, 'Quorate')
   const now: number = believes ? votes : Math.max(state.deviceVotes, votes)
   if (!x.asked(35, now !== state.deviceVotes)) return // nothing new
   state.deviceVotes = x.wrote(36, now)
   recount(x, false, false)
 }
 
-/** Every node applies it where it is delivered, its sender too. (spec/votequorum.mu:535) */
+/** Every node applies it where it is delivered, its sender too. (spec/votequorum.mu:521) */
 function reconfigure(x: VotequorumWork, about: NodeId | null, change: Change): void {
   const { self, state } = x
   if (change.kind === 'ExpectedVotes') {
@@ -1420,7 +1420,7 @@ function reconfigure(x: VotequorumWork, about: NodeId | null, change: Change): v
         put(
           state.known,
           self,
-          alter(valueAt(state.known, self, '541:23'), { expected: Math.max(mine(x).expected, state.barrier) }),
+          alter(valueAt(state.known, self, '527:23'), { expected: Math.max(mine(x).expected, state.barrier) }),
         ),
       )
     }
@@ -1440,17 +1440,17 @@ function reconfigure(x: VotequorumWork, about: NodeId | null, change: Change): v
   }
 }
 
-/** spec/votequorum.mu:598 */
+/** spec/votequorum.mu:584 */
 function setVotes(x: VotequorumWork, node: NodeId, votes: number): void {
   const { state } = x
   if (x.asked(43, has(keysOf(state.known), node))) {
-    state.known = x.wrote(44, put(state.known, node, alter(valueAt(state.known, node, '599:30'), { votes })))
+    state.known = x.wrote(44, put(state.known, node, alter(valueAt(state.known, node, '585:30'), { votes })))
   } else {
-    state.departed = x.wrote(45, put(state.departed, node, alter(valueAt(state.departed, node, '599:66'), { votes })))
+    state.departed = x.wrote(45, put(state.departed, node, alter(valueAt(state.departed, node, '585:66'), { votes })))
   }
 }
 
-/** What operators set since is forgotten, by all. (spec/votequorum.mu:630) */
+/** What operators set since is forgotten, by all. (spec/votequorum.mu:616) */
 function configureAnew(x: VotequorumWork): void {
   const { self, state } = x
   const old = mine(x)
@@ -1491,7 +1491,7 @@ function configureAnew(x: VotequorumWork): void {
   }
 }
 
-/** The ring is not active before the device has polled on it, or its time is over. (spec/votequorum.mu:666) */
+/** The ring is not active before the device has polled on it, or its time is over. (spec/votequorum.mu:652) */
 function awaitDevice(x: VotequorumWork): void {
   const { state } = x
   state.awaited = x.wrote(52, true)
@@ -1501,7 +1501,7 @@ function awaitDevice(x: VotequorumWork): void {
   }
 }
 
-/** spec/votequorum.mu:676 */
+/** spec/votequorum.mu:662 */
 function noLongerAwait(x: VotequorumWork): void {
   const { state } = x
   if (!x.asked(54, state.awaited)) return // nothing waits for the device
@@ -1512,7 +1512,7 @@ function noLongerAwait(x: VotequorumWork): void {
   activateWhenHeard(x)
 }
 
-/** spec/votequorum.mu:707 */
+/** spec/votequorum.mu:691 */
 function hearRegistration(x: VotequorumWork, peer: NodeId, name2: string): void {
   const { self, state } = x
   if (!x.asked(57, name2 !== '')) return // a device without a name
@@ -1530,7 +1530,7 @@ function hearRegistration(x: VotequorumWork, peer: NodeId, name2: string): void 
   }
 }
 
-/** spec/votequorum.mu:733 */
+/** spec/votequorum.mu:717 */
 function forgetName(x: VotequorumWork): void {
   const { state } = x
   if (x.asked(63, !members(x).values.some(s => has(s.flags, 'DeviceRegistered')))) {
@@ -1538,15 +1538,15 @@ function forgetName(x: VotequorumWork): void {
   }
 }
 
-/** spec/votequorum.mu:763 */
+/** spec/votequorum.mu:747 */
 function expectPoll(x: VotequorumWork, within2: number): void {
   const { config } = x
   if (x.asked(65, !config.steadyDevice)) {
-    x.arm(poll, delay(within2, '764:34'))
+    x.arm(poll, delay(within2, '748:34'))
   }
 }
 
-/** spec/votequorum.mu:807 */
+/** spec/votequorum.mu:789 */
 function inform(x: VotequorumWork, node: NodeId, s: Standing): void {
   const { config, state } = x
   x.emit(Info$({
@@ -1556,7 +1556,7 @@ function inform(x: VotequorumWork, node: NodeId, s: Standing): void {
     votes: s.votes,
     expected: s.expected,
     highestExpected: highestExpected(x),
-    total: int(votesOf(state.known) + (has(s.flags, 'DeviceCastsVote') ? state.deviceVotes : 0), '817:14'),
+    total: int(votesOf(state.known) + (has(s.flags, 'DeviceCastsVote') ? state.deviceVotes : 0), '796:14'),
     quorum: state.quorum,
     quorate: state.quorate,
     twoNode: pair(x),
@@ -1580,53 +1580,53 @@ function givenOfVotequorum({ config }: VotequorumGiven): Settings_ {
   })
 }
 
-/** spec/votequorum.mu:238 */
+/** spec/votequorum.mu:234 */
 function waitsWith({ config }: VotequorumGiven, twoNode: boolean): boolean {
   return config.waitForAll ?? twoNode
 }
 
-/** spec/votequorum.mu:239 */
+/** spec/votequorum.mu:235 */
 function waits(x: VotequorumReading): boolean {
   const { state } = x
   return waitsWith(x, state.settings.twoNode)
 }
 
-/** two_node gives way to a tie-breaker; the wait_for_all that it brought stays. (spec/votequorum.mu:241) */
+/** two_node gives way to a tie-breaker; the wait_for_all that it brought stays. (spec/votequorum.mu:237) */
 function pair({ config, state }: VotequorumReading): boolean {
   return state.settings.twoNode && config.tieBreaker.kind === 'Off'
 }
 
-/** In an odd cluster a tie-breaker without wait_for_all is off. (spec/votequorum.mu:243) */
+/** In an odd cluster a tie-breaker without wait_for_all is off. (spec/votequorum.mu:239) */
 function tieBreakerWith(x: VotequorumGiven, votes: SortedMap<NodeId, number>, twoNode: boolean): TieBreaker {
   const { config } = x
-  return mod(nodelistVotes(votes), 2, '246:22') === 1 && !waitsWith(x, twoNode)
+  return mod(nodelistVotes(votes), 2, '240:8') === 1 && !waitsWith(x, twoNode)
     ? Off$({ kind: 'Off' })
     : config.tieBreaker
 }
 
-/** spec/votequorum.mu:247 */
+/** spec/votequorum.mu:241 */
 function tieBreaker(x: VotequorumReading): TieBreaker {
   const { state } = x
   return tieBreakerWith(x, state.settings.votes, state.settings.twoNode)
 }
 
-/** spec/votequorum.mu:248 */
+/** spec/votequorum.mu:242 */
 function canBreakTies(x: VotequorumGiven, votes: SortedMap<NodeId, number>, twoNode: boolean): boolean {
   const { config } = x
   return config.tieBreaker.kind === 'Off' || !config.lastManStanding || tieBreakerWith(x, votes, twoNode).kind !== 'Off'
 }
 
-/** allow_downscale brings expected_votes_tracking. (spec/votequorum.mu:253) */
+/** allow_downscale brings expected_votes_tracking. (spec/votequorum.mu:245) */
 function tracks({ config }: VotequorumGiven): boolean {
   return config.expectedVotesTracking || config.allowDownscale
 }
 
-/** spec/votequorum.mu:255 */
+/** spec/votequorum.mu:247 */
 function ownVotes({ config, self }: VotequorumGiven, votes: SortedMap<NodeId, number>): number {
   return get(votes, self) ?? config.ownVotes
 }
 
-/** spec/votequorum.mu:257 */
+/** spec/votequorum.mu:249 */
 function newcomer(x: VotequorumGiven): Standing {
   const { config } = x
   return Standing$({
@@ -1640,7 +1640,7 @@ function newcomer(x: VotequorumGiven): Standing {
 /**
  * votequorum(5), "expected_votes_tracking": what was seen is the least. corosync puts it in the place of quorum.expected_votes,
  * even where that is more; and where nothing was seen yet, nothing: then only the nodelist counts.
- * (spec/votequorum.mu:266)
+ * (spec/votequorum.mu:259)
  */
 function tracked(x: VotequorumReading, s: Settings_): number {
   const { config, state } = x
@@ -1651,39 +1651,39 @@ function tracked(x: VotequorumReading, s: Settings_): number {
         : Math.max(expectedOf(s), state.barrier)
 }
 
-/** spec/votequorum.mu:276 */
+/** spec/votequorum.mu:267 */
 function mine({ self, state }: VotequorumReading): Standing {
-  return valueAt(state.known, self, '276:25')
+  return valueAt(state.known, self, '267:25')
 }
 
-/** spec/votequorum.mu:277 */
+/** spec/votequorum.mu:268 */
 function members({ state }: VotequorumReading): SortedMap<NodeId, Standing> {
   return membersOf(state.known)
 }
 
-/** The members' votes, and those of the device where it casts them through this node. (spec/votequorum.mu:279) */
+/** The members' votes, and those of the device where it casts them through this node. (spec/votequorum.mu:270) */
 function total(x: VotequorumReading): number {
   const { state } = x
-  return int(votesOf(state.known) + (has(mine(x).flags, 'DeviceCastsVote') ? state.deviceVotes : 0), '279:21')
+  return int(votesOf(state.known) + (has(mine(x).flags, 'DeviceCastsVote') ? state.deviceVotes : 0), '270:21')
 }
 
-/** What quorumtool shows as the highest expected. (spec/votequorum.mu:281) */
+/** What quorumtool shows as the highest expected. (spec/votequorum.mu:272) */
 function highestExpected(x: VotequorumReading): number {
-  return maxOf(members(x).values, s => s.expected, [0], '281:31')
+  return maxOf(members(x).values, s => s.expected, [0], '272:31')
 }
 
-/** spec/votequorum.mu:282 */
+/** spec/votequorum.mu:273 */
 function registered(x: VotequorumReading): boolean {
   return has(mine(x).flags, 'DeviceRegistered')
 }
 
 /**
  * Half the expected votes, rounded up past the middle. It falls only when this recount may lower it.
- * (spec/votequorum.mu:285)
+ * (spec/votequorum.mu:276)
  */
 function majority(x: VotequorumReading, most: number, mayShrink: boolean): number {
   const { state } = x
-  const needed = Math.max(div(int(most + 2, '286:23'), 2, '286:22'), div(int(total(x) + 2, '286:41'), 2, '286:40'))
+  const needed = Math.max(div(int(most + 2, '277:23'), 2, '277:22'), div(int(total(x) + 2, '277:41'), 2, '277:40'))
   const here = size(members(x)) + (has(mine(x).flags, 'DeviceCastsVote') ? 1 : 0)
   if (pair(x) && here <= 2) {
     return 1
@@ -1691,21 +1691,21 @@ function majority(x: VotequorumReading, most: number, mayShrink: boolean): numbe
   return mayShrink ? needed : Math.max(state.quorum, needed)
 }
 
-/** corosync keeps quorum in eight bits. (spec/votequorum.mu:293) */
+/** corosync keeps quorum in eight bits. (spec/votequorum.mu:284) */
 function kept({ config }: VotequorumGiven, needed: number): number {
-  return config.promises === 'Corosync31' ? mod(needed, 256, '293:69') : needed
+  return config.promises === 'Corosync31' ? mod(needed, 256, '284:69') : needed
 }
 
-/** Exactly half is here, and the nodes that went cannot have quorum on their own. (spec/votequorum.mu:296) */
+/** Exactly half is here, and the nodes that went cannot have quorum on their own. (spec/votequorum.mu:287) */
 function tieBroken(x: VotequorumReading): boolean {
   const { config, state } = x
   return config.tieBreaker.kind !== 'Off' &&
-    total(x) === div(mine(x).expected, 2, '298:22') &&
+    total(x) === div(mine(x).expected, 2, '289:22') &&
     size(state.previous) - size(state.current) < state.quorum &&
     tieBreakerHere(x)
 }
 
-/** spec/votequorum.mu:302 */
+/** spec/votequorum.mu:293 */
 function tieBreakerHere(x: VotequorumReading): boolean {
   const { state } = x
   const it = tieBreaker(x)
@@ -1718,20 +1718,20 @@ function tieBreakerHere(x: VotequorumReading): boolean {
   return !before(order, chosen).items.some(n2 => has(state.previous, n2))
 }
 
-/** spec/votequorum.mu:312 */
+/** spec/votequorum.mu:303 */
 function isHere(x: VotequorumReading, n: NodeId | null): boolean {
   if (n === null) return false
   return has(members(x), n)
 }
 
-/** master_wins: a member's vote of the device is enough. (spec/votequorum.mu:318) */
+/** master_wins: a member's vote of the device is enough. (spec/votequorum.mu:309) */
 function masterHere(x: VotequorumReading): boolean {
   const { state } = x
   return state.masterWins &&
     members(x).values.some(s => has(s.flags, 'DeviceMasterWins') && has(s.flags, 'DeviceCastsVote'))
 }
 
-/** spec/votequorum.mu:386 */
+/** spec/votequorum.mu:376 */
 function voteCount(x: VotequorumReading): VoteCount {
   const { state } = x
   return VoteCount$({
@@ -1742,23 +1742,23 @@ function voteCount(x: VotequorumReading): VoteCount {
   })
 }
 
-/** spec/votequorum.mu:442 */
+/** spec/votequorum.mu:428 */
 function synchronised({ config }: VotequorumGiven): boolean {
   return config.speaking === 'Synchronised'
 }
 
-/** spec/votequorum.mu:593 */
+/** spec/votequorum.mu:579 */
 function keepsQuorumInReach(x: VotequorumReading, votes: number): boolean {
   const needed = majority(x, highestExpected(x), true)
-  return votes >= 0 && needed >= div(total(x), 2, '595:37') && needed <= total(x)
+  return votes >= 0 && needed >= div(total(x), 2, '581:37') && needed <= total(x)
 }
 
-/** spec/votequorum.mu:597 */
+/** spec/votequorum.mu:583 */
 function heardOf({ state }: VotequorumReading, node: NodeId): boolean {
   return has(keysOf(state.known), node) || has(keysOf(state.departed), node)
 }
 
-/** spec/votequorum.mu:683 */
+/** spec/votequorum.mu:669 */
 function refusal(x: VotequorumReading, name2: string): Answer {
   const { state } = x
   return !state.operable
@@ -1766,7 +1766,7 @@ function refusal(x: VotequorumReading, name2: string): Answer {
     : !registered(x) ? 'NotExist' : state.deviceName !== name2 ? 'InvalidParameter' : 'Ok'
 }
 
-/** spec/votequorum.mu:803 */
+/** spec/votequorum.mu:787 */
 function stateOf({ state }: VotequorumReading, node: NodeId, s: Standing): NodeState {
   return s.member ? 'Member' : has(s.flags, 'Leaving') && has(state.current, node) ? 'Departing' : 'Dead'
 }
@@ -1856,128 +1856,128 @@ const settings: Settings<VotequorumConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 324, column: 8, text: 'all > mine().expected' },
-  /* 1 */ { kind: 'assign', file, line: 325, column: 7, text: 'known[self].expected := all', field: 'known' },
-  /* 2 */ { kind: 'if', file, line: 328, column: 8, text: 'tracks()' },
-  /* 3 */ { kind: 'assign', file, line: 328, column: 19, text: 'barrier := max(barrier, mine().expected)', field: 'barrier' },
-  /* 4 */ { kind: 'assign', file, line: 331, column: 5, text: 'quorum := kept(majority(if byCount and count > 0 then least else highestExpected(), mayShrink))', field: 'quorum' },
-  /* 5 */ { kind: 'if', file, line: 332, column: 8, text: 'byCount and count > 0' },
-  /* 6 */ { kind: 'assign', file, line: 337, column: 5, text: 'known := { n: if s.member then s with { expected: votes } else s for n, s in known }', field: 'known' },
-  /* 7 */ { kind: 'if', file, line: 341, column: 8, text: 'waits() and waiting' },
-  /* 8 */ { kind: 'when', file, line: 342, column: 12, text: 'total() == mine().expected', reason: 'waiting for all cluster members' },
-  /* 9 */ { kind: 'if', file, line: 346, column: 8, text: 'enough and not config.tieBreaker is Off' },
-  /* 10 */ { kind: 'assign', file, line: 347, column: 7, text: 'lowest := Some(min(keys(members()) + { self }))', field: 'lowest' },
-  /* 11 */ { kind: 'assign', file, line: 348, column: 7, text: 'highest := Some(max(keys(members()) + { self }))', field: 'highest' },
-  /* 12 */ { kind: 'assign', file, line: 352, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 13 */ { kind: 'if', file, line: 354, column: 8, text: 'waits()' },
-  /* 14 */ { kind: 'if', file, line: 355, column: 8, text: 'changed and not syncing' },
-  /* 15 */ { kind: 'assign', file, line: 359, column: 5, text: 'waiting := still', field: 'waiting' },
-  /* 16 */ { kind: 'assign', file, line: 366, column: 7, text: 'known[self].flags := if on then mine().flags + { flag } else mine().flags - { flag }', field: 'known' },
-  /* 17 */ { kind: 'if', file, line: 375, column: 8, text: 'syncing' },
-  /* 18 */ { kind: 'assign', file, line: 383, column: 5, text: 'concluded := RingQuorum(ring: ring, members: current, quorate: acts)', field: 'concluded' },
-  /* 19 */ { kind: 'assign', file, line: 384, column: 5, text: 'concludedVotes := Some(voteCount())', field: 'concludedVotes' },
-  /* 20 */ { kind: 'if', file, line: 460, column: 8, text: 'settings.device is Some(_) or deviceVotes > 0' },
-  /* 21 */ { kind: 'assign', file, line: 467, column: 5, text: 'syncing := false', field: 'syncing' },
-  /* 22 */ { kind: 'assign', file, line: 468, column: 5, text: 'concluded := RingQuorum(ring: Ring(rep: self, seq: 0), members: {}, quorate: false)', field: 'concluded' },
-  /* 23 */ { kind: 'assign', file, line: 469, column: 5, text: 'concludedVotes := None', field: 'concludedVotes' },
-  /* 24 */ { kind: 'if', file, line: 474, column: 8, text: 'syncing and not synchronised() and not awaited and current subset heard' },
-  /* 25 */ { kind: 'if', file, line: 506, column: 8, text: 'believes' },
-  /* 26 */ { kind: 'assign', file, line: 506, column: 19, text: 'known[self].expected := expected', field: 'known' },
-  /* 27 */ { kind: 'assign', file, line: 508, column: 5, text: 'known[peer] := Standing(votes: votes, expected: theirs, flags: flags, member: not leaves)', field: 'known' },
-  /* 28 */ { kind: 'assign', file, line: 509, column: 5, text: 'departed := departed - { peer }', field: 'departed' },
-  /* 29 */ { kind: 'if', file, line: 510, column: 8, text: 'votes > 1' },
-  /* 30 */ { kind: 'assign', file, line: 511, column: 7, text: 'standing := false', field: 'standing' },
-  /* 31 */ { kind: 'if', file, line: 514, column: 8, text: 'peer == self or First in flags or old != get(known, peer)' },
-  /* 32 */ { kind: 'if', file, line: 518, column: 8, text: 'waits() and Quorate in told and WaitingForAll not in told' },
-  /* 33 */ { kind: 'if', file, line: 519, column: 8, text: 'peer == self and leaves' },
-  /* 34 */ { kind: 'when', file, line: 524, column: 10, text: 'peer in keys(known)', reason: 'of a node that has not been heard of' },
-  /* 35 */ { kind: 'when', file, line: 527, column: 10, text: 'now != deviceVotes', reason: 'nothing new' },
-  /* 36 */ { kind: 'assign', file, line: 528, column: 5, text: 'deviceVotes := now', field: 'deviceVotes' },
-  /* 37 */ { kind: 'if', file, line: 538, column: 12, text: 'votes > 0' },
-  /* 38 */ { kind: 'assign', file, line: 540, column: 9, text: 'floor := votes', field: 'floor' },
-  /* 39 */ { kind: 'if', file, line: 541, column: 12, text: 'tracks()' },
-  /* 40 */ { kind: 'assign', file, line: 541, column: 23, text: 'known[self].expected := max(mine().expected, barrier)', field: 'known' },
-  /* 41 */ { kind: 'assign', file, line: 546, column: 19, text: 'deviceVotes := votes', field: 'deviceVotes' },
-  /* 42 */ { kind: 'when', file, line: 548, column: 18, text: 'heardOf(node)', reason: 'of a node that has not been heard of' },
-  /* 43 */ { kind: 'if', file, line: 599, column: 8, text: 'node in keys(known)' },
-  /* 44 */ { kind: 'assign', file, line: 599, column: 30, text: 'known[node].votes := votes', field: 'known' },
-  /* 45 */ { kind: 'assign', file, line: 599, column: 66, text: 'departed[node].votes := votes', field: 'departed' },
-  /* 46 */ { kind: 'assign', file, line: 632, column: 5, text: 'known[self] := old with { votes: ownVotes(settings.votes), expected: tracked(settings) }', field: 'known' },
-  /* 47 */ { kind: 'assign', file, line: 633, column: 5, text: 'floor := mine().expected', field: 'floor' },
-  /* 48 */ { kind: 'assign', file, line: 634, column: 5, text: 'deviceVotes := votesOfDevice(settings) ?? deviceVotes', field: 'deviceVotes' },
-  /* 49 */ { kind: 'if', file, line: 636, column: 8, text: 'not waits()' },
-  /* 50 */ { kind: 'if', file, line: 639, column: 8, text: 'mine().votes != old.votes' },
-  /* 51 */ { kind: 'if', file, line: 642, column: 8, text: 'mine().expected != old.expected' },
-  /* 52 */ { kind: 'assign', file, line: 667, column: 5, text: 'awaited := true', field: 'awaited' },
-  /* 53 */ { kind: 'if', file, line: 674, column: 8, text: 'synchronised()' },
-  /* 54 */ { kind: 'when', file, line: 677, column: 10, text: 'awaited', reason: 'nothing waits for the device' },
-  /* 55 */ { kind: 'assign', file, line: 678, column: 5, text: 'awaited := false', field: 'awaited' },
-  /* 56 */ { kind: 'if', file, line: 679, column: 8, text: 'synchronised()' },
-  /* 57 */ { kind: 'when', file, line: 708, column: 10, text: 'name != ""', reason: 'a device without a name' },
-  /* 58 */ { kind: 'when', file, line: 709, column: 10, text: 'peer != self or registering is Some(_)', reason: 'said of a new ring' },
-  /* 59 */ { kind: 'assign', file, line: 710, column: 5, text: 'deviceName := Some(deviceName ?? name)', field: 'deviceName' },
-  /* 60 */ { kind: 'when', file, line: 711, column: 10, text: 'peer == self', reason: 'of another node\'s connection' },
-  /* 61 */ { kind: 'assign', file, line: 712, column: 5, text: 'registering := None', field: 'registering' },
-  /* 62 */ { kind: 'if', file, line: 713, column: 8, text: 'deviceName == Some(name)' },
-  /* 63 */ { kind: 'if', file, line: 734, column: 8, text: 'no n, s in members(): DeviceRegistered in s.flags' },
-  /* 64 */ { kind: 'assign', file, line: 734, column: 60, text: 'deviceName := None', field: 'deviceName' },
-  /* 65 */ { kind: 'if', file, line: 764, column: 8, text: 'not config.steadyDevice' },
-  /* 66 */ { kind: 'if', file, line: 397, column: 8, text: 'config.promises is Corosync31' },
-  /* 67 */ { kind: 'assign', file, line: 397, column: 40, text: 'barrier := 0', field: 'barrier' },
-  /* 68 */ { kind: 'assign', file, line: 398, column: 5, text: 'known[self].expected := tracked(given())', field: 'known' },
-  /* 69 */ { kind: 'assign', file, line: 399, column: 5, text: 'floor := mine().expected', field: 'floor' },
-  /* 70 */ { kind: 'if', file, line: 405, column: 8, text: 'not syncing' },
-  /* 71 */ { kind: 'assign', file, line: 406, column: 5, text: 'syncing := true', field: 'syncing' },
-  /* 72 */ { kind: 'assign', file, line: 407, column: 5, text: 'heard := {}', field: 'heard' },
-  /* 73 */ { kind: 'assign', file, line: 410, column: 5, text: 'departed := departed + { n: s with { member: false } for n, s in known where n in gone and Leaving not in s.flags }', field: 'departed' },
-  /* 74 */ { kind: 'assign', file, line: 411, column: 5, text: 'known := { n: if n in gone then s with { member: false } else s for n, s in known where n not in gone or Leaving in s.flags }', field: 'known' },
-  /* 75 */ { kind: 'if', file, line: 416, column: 8, text: 'size(view) > 1' },
-  /* 76 */ { kind: 'if', file, line: 420, column: 8, text: 'standing and (someWent or tieHere)' },
-  /* 77 */ { kind: 'assign', file, line: 421, column: 5, text: 'previous := current', field: 'previous' },
-  /* 78 */ { kind: 'assign', file, line: 422, column: 5, text: 'current := view', field: 'current' },
-  /* 79 */ { kind: 'assign', file, line: 423, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 80 */ { kind: 'assign', file, line: 424, column: 5, text: 'awaited := false', field: 'awaited' },
-  /* 81 */ { kind: 'if', file, line: 426, column: 8, text: 'registered() and DeviceAlive in mine().flags' },
-  /* 82 */ { kind: 'if', file, line: 427, column: 8, text: 'config.speaking == AtOnce' },
-  /* 83 */ { kind: 'when', file, line: 430, column: 10, text: 'config.speaking == InTurn', reason: 'its turn comes otherwise' },
-  /* 84 */ { kind: 'when', file, line: 434, column: 10, text: 'synchronised() and service == 5', reason: 'another service has its turn' },
-  /* 85 */ { kind: 'when', file, line: 438, column: 10, text: 'synchronised() and service == 5', reason: 'another service had its turn' },
-  /* 86 */ { kind: 'when', file, line: 484, column: 16, text: 'node == peer', reason: 'of somebody else' },
-  /* 87 */ { kind: 'if', file, line: 486, column: 14, text: 'not synchronised()' },
-  /* 88 */ { kind: 'assign', file, line: 486, column: 35, text: 'heard := heard + { peer }', field: 'heard' },
-  /* 89 */ { kind: 'if', file, line: 491, column: 49, text: 'registers' },
-  /* 90 */ { kind: 'if', file, line: 496, column: 36, text: 'deviceName == Some(old) and new != ""' },
-  /* 91 */ { kind: 'assign', file, line: 496, column: 76, text: 'deviceName := Some(new)', field: 'deviceName' },
-  /* 92 */ { kind: 'when', file, line: 565, column: 10, text: 'fits', reason: 'too few, or too many for a quorate cluster' },
-  /* 93 */ { kind: 'if', file, line: 572, column: 8, text: 'not heardOf(node)' },
-  /* 94 */ { kind: 'when', file, line: 573, column: 10, text: 'heardOf(node)', reason: 'no such node was ever a member' },
-  /* 95 */ { kind: 'if', file, line: 578, column: 8, text: 'not fits' },
-  /* 96 */ { kind: 'when', file, line: 579, column: 10, text: 'fits', reason: 'so many, or so few, that quorum would be out of reach' },
-  /* 97 */ { kind: 'assign', file, line: 585, column: 5, text: 'deviceVotes := votes', field: 'deviceVotes' },
-  /* 98 */ { kind: 'if', file, line: 588, column: 8, text: 'not fits' },
-  /* 99 */ { kind: 'assign', file, line: 588, column: 19, text: 'deviceVotes := before', field: 'deviceVotes' },
-  /* 100 */ { kind: 'when', file, line: 589, column: 10, text: 'fits', reason: 'so many, or so few, that quorum would be out of reach' },
-  /* 101 */ { kind: 'if', file, line: 604, column: 8, text: 'config.promises is Corosync31' },
-  /* 102 */ { kind: 'if', file, line: 616, column: 8, text: 'succeeded and not usable' },
-  /* 103 */ { kind: 'when', file, line: 620, column: 10, text: 'usable', reason: 'what was configured before goes on' },
-  /* 104 */ { kind: 'assign', file, line: 623, column: 5, text: 'settings := new with { twoNode: pairs }', field: 'settings' },
-  /* 105 */ { kind: 'assign', file, line: 624, column: 5, text: 'operable := new.device == None or not (pairs or standing or config.allowDownscale) and tieBreaker() is Off and deviceFits(new)', field: 'operable' },
-  /* 106 */ { kind: 'if', file, line: 649, column: 8, text: 'config.allowDownscale' },
-  /* 107 */ { kind: 'when', file, line: 659, column: 10, text: 'quorate', reason: 'only a quorate partition lowers its expectations' },
-  /* 108 */ { kind: 'if', file, line: 699, column: 8, text: 'answer is Ok and not registered()' },
-  /* 109 */ { kind: 'assign', file, line: 700, column: 7, text: 'registering := Some(name)', field: 'registering' },
-  /* 110 */ { kind: 'when', file, line: 726, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
-  /* 111 */ { kind: 'assign', file, line: 728, column: 5, text: 'known[self].flags := mine().flags - deviceFlags', field: 'known' },
-  /* 112 */ { kind: 'when', file, line: 741, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
-  /* 113 */ { kind: 'when', file, line: 749, column: 10, text: 'answer is Ok', reason: 'the poll is refused' },
-  /* 114 */ { kind: 'assign', file, line: 750, column: 5, text: 'polledOn := Some(theirs)', field: 'polledOn' },
-  /* 115 */ { kind: 'if', file, line: 754, column: 8, text: 'mine().flags != old' },
-  /* 116 */ { kind: 'when', file, line: 770, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
-  /* 117 */ { kind: 'if', file, line: 773, column: 8, text: 'mine().flags != old' },
-  /* 118 */ { kind: 'assign', file, line: 774, column: 5, text: 'masterWins := allowed', field: 'masterWins' },
-  /* 119 */ { kind: 'when', file, line: 779, column: 10, text: 'DeviceAlive in mine().flags', reason: 'it never spoke' },
-  /* 120 */ { kind: 'assign', file, line: 780, column: 5, text: 'known[self].flags := mine().flags - { DeviceAlive, DeviceCastsVote }', field: 'known' },
-  /* 121 */ { kind: 'if', file, line: 797, column: 8, text: 'heardOf(node)' },
+  /* 0 */ { kind: 'if', file, line: 315, column: 8, text: 'all > mine().expected' },
+  /* 1 */ { kind: 'assign', file, line: 316, column: 7, text: 'known[self].expected := all', field: 'known' },
+  /* 2 */ { kind: 'if', file, line: 319, column: 8, text: 'tracks()' },
+  /* 3 */ { kind: 'assign', file, line: 319, column: 19, text: 'barrier := max(barrier, mine().expected)', field: 'barrier' },
+  /* 4 */ { kind: 'assign', file, line: 322, column: 5, text: 'quorum := kept(majority(if byCount and count > 0 then least else highestExpected(), mayShrink))', field: 'quorum' },
+  /* 5 */ { kind: 'if', file, line: 323, column: 8, text: 'byCount and count > 0' },
+  /* 6 */ { kind: 'assign', file, line: 328, column: 5, text: 'known := { n: if s.member then s with { expected: votes } else s for n, s in known }', field: 'known' },
+  /* 7 */ { kind: 'if', file, line: 332, column: 8, text: 'waits() and waiting' },
+  /* 8 */ { kind: 'when', file, line: 333, column: 12, text: 'total() == mine().expected', reason: 'waiting for all cluster members' },
+  /* 9 */ { kind: 'if', file, line: 337, column: 8, text: 'enough and not config.tieBreaker is Off' },
+  /* 10 */ { kind: 'assign', file, line: 338, column: 7, text: 'lowest := Some(min(keys(members()) + { self }))', field: 'lowest' },
+  /* 11 */ { kind: 'assign', file, line: 339, column: 7, text: 'highest := Some(max(keys(members()) + { self }))', field: 'highest' },
+  /* 12 */ { kind: 'assign', file, line: 343, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 13 */ { kind: 'if', file, line: 345, column: 8, text: 'waits()' },
+  /* 14 */ { kind: 'if', file, line: 346, column: 8, text: 'changed and not syncing' },
+  /* 15 */ { kind: 'assign', file, line: 350, column: 5, text: 'waiting := still', field: 'waiting' },
+  /* 16 */ { kind: 'assign', file, line: 355, column: 5, text: 'known[self].flags := if on then mine().flags + { flag } else mine().flags - { flag }', field: 'known' },
+  /* 17 */ { kind: 'if', file, line: 365, column: 8, text: 'syncing' },
+  /* 18 */ { kind: 'assign', file, line: 373, column: 5, text: 'concluded := RingQuorum(ring: ring, members: current, quorate: acts)', field: 'concluded' },
+  /* 19 */ { kind: 'assign', file, line: 374, column: 5, text: 'concludedVotes := Some(voteCount())', field: 'concludedVotes' },
+  /* 20 */ { kind: 'if', file, line: 446, column: 8, text: 'settings.device is Some(_) or deviceVotes > 0' },
+  /* 21 */ { kind: 'assign', file, line: 453, column: 5, text: 'syncing := false', field: 'syncing' },
+  /* 22 */ { kind: 'assign', file, line: 454, column: 5, text: 'concluded := RingQuorum(ring: Ring(rep: self, seq: 0), members: {}, quorate: false)', field: 'concluded' },
+  /* 23 */ { kind: 'assign', file, line: 455, column: 5, text: 'concludedVotes := None', field: 'concludedVotes' },
+  /* 24 */ { kind: 'if', file, line: 460, column: 8, text: 'syncing and not synchronised() and not awaited and current subset heard' },
+  /* 25 */ { kind: 'if', file, line: 492, column: 8, text: 'believes' },
+  /* 26 */ { kind: 'assign', file, line: 492, column: 19, text: 'known[self].expected := expected', field: 'known' },
+  /* 27 */ { kind: 'assign', file, line: 494, column: 5, text: 'known[peer] := Standing(votes: votes, expected: theirs, flags: flags, member: not leaves)', field: 'known' },
+  /* 28 */ { kind: 'assign', file, line: 495, column: 5, text: 'departed := departed - { peer }', field: 'departed' },
+  /* 29 */ { kind: 'if', file, line: 496, column: 8, text: 'votes > 1' },
+  /* 30 */ { kind: 'assign', file, line: 497, column: 7, text: 'standing := false', field: 'standing' },
+  /* 31 */ { kind: 'if', file, line: 500, column: 8, text: 'peer == self or First in flags or old != get(known, peer)' },
+  /* 32 */ { kind: 'if', file, line: 504, column: 8, text: 'waits() and Quorate in told and WaitingForAll not in told' },
+  /* 33 */ { kind: 'if', file, line: 505, column: 8, text: 'peer == self and leaves' },
+  /* 34 */ { kind: 'when', file, line: 510, column: 10, text: 'peer in keys(known)', reason: 'of a node that has not been heard of' },
+  /* 35 */ { kind: 'when', file, line: 513, column: 10, text: 'now != deviceVotes', reason: 'nothing new' },
+  /* 36 */ { kind: 'assign', file, line: 514, column: 5, text: 'deviceVotes := now', field: 'deviceVotes' },
+  /* 37 */ { kind: 'if', file, line: 524, column: 12, text: 'votes > 0' },
+  /* 38 */ { kind: 'assign', file, line: 526, column: 9, text: 'floor := votes', field: 'floor' },
+  /* 39 */ { kind: 'if', file, line: 527, column: 12, text: 'tracks()' },
+  /* 40 */ { kind: 'assign', file, line: 527, column: 23, text: 'known[self].expected := max(mine().expected, barrier)', field: 'known' },
+  /* 41 */ { kind: 'assign', file, line: 532, column: 19, text: 'deviceVotes := votes', field: 'deviceVotes' },
+  /* 42 */ { kind: 'when', file, line: 534, column: 18, text: 'heardOf(node)', reason: 'of a node that has not been heard of' },
+  /* 43 */ { kind: 'if', file, line: 585, column: 8, text: 'node in keys(known)' },
+  /* 44 */ { kind: 'assign', file, line: 585, column: 30, text: 'known[node].votes := votes', field: 'known' },
+  /* 45 */ { kind: 'assign', file, line: 585, column: 66, text: 'departed[node].votes := votes', field: 'departed' },
+  /* 46 */ { kind: 'assign', file, line: 618, column: 5, text: 'known[self] := old with { votes: ownVotes(settings.votes), expected: tracked(settings) }', field: 'known' },
+  /* 47 */ { kind: 'assign', file, line: 619, column: 5, text: 'floor := mine().expected', field: 'floor' },
+  /* 48 */ { kind: 'assign', file, line: 620, column: 5, text: 'deviceVotes := votesOfDevice(settings) ?? deviceVotes', field: 'deviceVotes' },
+  /* 49 */ { kind: 'if', file, line: 622, column: 8, text: 'not waits()' },
+  /* 50 */ { kind: 'if', file, line: 625, column: 8, text: 'mine().votes != old.votes' },
+  /* 51 */ { kind: 'if', file, line: 628, column: 8, text: 'mine().expected != old.expected' },
+  /* 52 */ { kind: 'assign', file, line: 653, column: 5, text: 'awaited := true', field: 'awaited' },
+  /* 53 */ { kind: 'if', file, line: 660, column: 8, text: 'synchronised()' },
+  /* 54 */ { kind: 'when', file, line: 663, column: 10, text: 'awaited', reason: 'nothing waits for the device' },
+  /* 55 */ { kind: 'assign', file, line: 664, column: 5, text: 'awaited := false', field: 'awaited' },
+  /* 56 */ { kind: 'if', file, line: 665, column: 8, text: 'synchronised()' },
+  /* 57 */ { kind: 'when', file, line: 692, column: 10, text: 'name != ""', reason: 'a device without a name' },
+  /* 58 */ { kind: 'when', file, line: 693, column: 10, text: 'peer != self or registering is Some(_)', reason: 'said of a new ring' },
+  /* 59 */ { kind: 'assign', file, line: 694, column: 5, text: 'deviceName := Some(deviceName ?? name)', field: 'deviceName' },
+  /* 60 */ { kind: 'when', file, line: 695, column: 10, text: 'peer == self', reason: 'of another node\'s connection' },
+  /* 61 */ { kind: 'assign', file, line: 696, column: 5, text: 'registering := None', field: 'registering' },
+  /* 62 */ { kind: 'if', file, line: 697, column: 8, text: 'deviceName == Some(name)' },
+  /* 63 */ { kind: 'if', file, line: 718, column: 8, text: 'no n, s in members(): DeviceRegistered in s.flags' },
+  /* 64 */ { kind: 'assign', file, line: 718, column: 60, text: 'deviceName := None', field: 'deviceName' },
+  /* 65 */ { kind: 'if', file, line: 748, column: 8, text: 'not config.steadyDevice' },
+  /* 66 */ { kind: 'if', file, line: 383, column: 8, text: 'config.promises is Corosync31' },
+  /* 67 */ { kind: 'assign', file, line: 383, column: 40, text: 'barrier := 0', field: 'barrier' },
+  /* 68 */ { kind: 'assign', file, line: 384, column: 5, text: 'known[self].expected := tracked(given())', field: 'known' },
+  /* 69 */ { kind: 'assign', file, line: 385, column: 5, text: 'floor := mine().expected', field: 'floor' },
+  /* 70 */ { kind: 'if', file, line: 391, column: 8, text: 'not syncing' },
+  /* 71 */ { kind: 'assign', file, line: 392, column: 5, text: 'syncing := true', field: 'syncing' },
+  /* 72 */ { kind: 'assign', file, line: 393, column: 5, text: 'heard := {}', field: 'heard' },
+  /* 73 */ { kind: 'assign', file, line: 396, column: 5, text: 'departed := departed + { n: s with { member: false } for n, s in known where n in gone and Leaving not in s.flags }', field: 'departed' },
+  /* 74 */ { kind: 'assign', file, line: 397, column: 5, text: 'known := { n: if n in gone then s with { member: false } else s for n, s in known where n not in gone or Leaving in s.flags }', field: 'known' },
+  /* 75 */ { kind: 'if', file, line: 402, column: 8, text: 'size(view) > 1' },
+  /* 76 */ { kind: 'if', file, line: 406, column: 8, text: 'standing and (someWent or tieHere)' },
+  /* 77 */ { kind: 'assign', file, line: 407, column: 5, text: 'previous := current', field: 'previous' },
+  /* 78 */ { kind: 'assign', file, line: 408, column: 5, text: 'current := view', field: 'current' },
+  /* 79 */ { kind: 'assign', file, line: 409, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 80 */ { kind: 'assign', file, line: 410, column: 5, text: 'awaited := false', field: 'awaited' },
+  /* 81 */ { kind: 'if', file, line: 412, column: 8, text: 'registered() and DeviceAlive in mine().flags' },
+  /* 82 */ { kind: 'if', file, line: 413, column: 8, text: 'config.speaking == AtOnce' },
+  /* 83 */ { kind: 'when', file, line: 416, column: 10, text: 'config.speaking == InTurn', reason: 'its turn comes otherwise' },
+  /* 84 */ { kind: 'when', file, line: 420, column: 10, text: 'synchronised() and service == 5', reason: 'another service has its turn' },
+  /* 85 */ { kind: 'when', file, line: 424, column: 10, text: 'synchronised() and service == 5', reason: 'another service had its turn' },
+  /* 86 */ { kind: 'when', file, line: 470, column: 16, text: 'node == peer', reason: 'of somebody else' },
+  /* 87 */ { kind: 'if', file, line: 472, column: 14, text: 'not synchronised()' },
+  /* 88 */ { kind: 'assign', file, line: 472, column: 35, text: 'heard := heard + { peer }', field: 'heard' },
+  /* 89 */ { kind: 'if', file, line: 477, column: 49, text: 'registers' },
+  /* 90 */ { kind: 'if', file, line: 482, column: 36, text: 'deviceName == Some(old) and new != ""' },
+  /* 91 */ { kind: 'assign', file, line: 482, column: 76, text: 'deviceName := Some(new)', field: 'deviceName' },
+  /* 92 */ { kind: 'when', file, line: 551, column: 10, text: 'fits', reason: 'too few, or too many for a quorate cluster' },
+  /* 93 */ { kind: 'if', file, line: 558, column: 8, text: 'not heardOf(node)' },
+  /* 94 */ { kind: 'when', file, line: 559, column: 10, text: 'heardOf(node)', reason: 'no such node was ever a member' },
+  /* 95 */ { kind: 'if', file, line: 564, column: 8, text: 'not fits' },
+  /* 96 */ { kind: 'when', file, line: 565, column: 10, text: 'fits', reason: 'so many, or so few, that quorum would be out of reach' },
+  /* 97 */ { kind: 'assign', file, line: 571, column: 5, text: 'deviceVotes := votes', field: 'deviceVotes' },
+  /* 98 */ { kind: 'if', file, line: 574, column: 8, text: 'not fits' },
+  /* 99 */ { kind: 'assign', file, line: 574, column: 19, text: 'deviceVotes := before', field: 'deviceVotes' },
+  /* 100 */ { kind: 'when', file, line: 575, column: 10, text: 'fits', reason: 'so many, or so few, that quorum would be out of reach' },
+  /* 101 */ { kind: 'if', file, line: 590, column: 8, text: 'config.promises is Corosync31' },
+  /* 102 */ { kind: 'if', file, line: 602, column: 8, text: 'succeeded and not usable' },
+  /* 103 */ { kind: 'when', file, line: 606, column: 10, text: 'usable', reason: 'what was configured before goes on' },
+  /* 104 */ { kind: 'assign', file, line: 609, column: 5, text: 'settings := new with { twoNode: pairs }', field: 'settings' },
+  /* 105 */ { kind: 'assign', file, line: 610, column: 5, text: 'operable := new.device == None or not (pairs or standing or config.allowDownscale) and tieBreaker() is Off and deviceFits(new)', field: 'operable' },
+  /* 106 */ { kind: 'if', file, line: 635, column: 8, text: 'config.allowDownscale' },
+  /* 107 */ { kind: 'when', file, line: 645, column: 10, text: 'quorate', reason: 'only a quorate partition lowers its expectations' },
+  /* 108 */ { kind: 'if', file, line: 683, column: 8, text: 'answer is Ok and not registered()' },
+  /* 109 */ { kind: 'assign', file, line: 684, column: 7, text: 'registering := Some(name)', field: 'registering' },
+  /* 110 */ { kind: 'when', file, line: 710, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
+  /* 111 */ { kind: 'assign', file, line: 712, column: 5, text: 'known[self].flags := mine().flags - deviceFlags', field: 'known' },
+  /* 112 */ { kind: 'when', file, line: 725, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
+  /* 113 */ { kind: 'when', file, line: 733, column: 10, text: 'answer is Ok', reason: 'the poll is refused' },
+  /* 114 */ { kind: 'assign', file, line: 734, column: 5, text: 'polledOn := Some(theirs)', field: 'polledOn' },
+  /* 115 */ { kind: 'if', file, line: 738, column: 8, text: 'mine().flags != old' },
+  /* 116 */ { kind: 'when', file, line: 754, column: 10, text: 'answer is Ok', reason: 'there is no such device' },
+  /* 117 */ { kind: 'if', file, line: 757, column: 8, text: 'mine().flags != old' },
+  /* 118 */ { kind: 'assign', file, line: 758, column: 5, text: 'masterWins := allowed', field: 'masterWins' },
+  /* 119 */ { kind: 'when', file, line: 763, column: 10, text: 'DeviceAlive in mine().flags', reason: 'it never spoke' },
+  /* 120 */ { kind: 'assign', file, line: 764, column: 5, text: 'known[self].flags := mine().flags - { DeviceAlive, DeviceCastsVote }', field: 'known' },
+  /* 121 */ { kind: 'if', file, line: 781, column: 8, text: 'heardOf(node)' },
 ]
 
 const rules: Rules<VotequorumConfig, VotequorumState> = {

@@ -296,7 +296,7 @@ function react(name: string): Reaction<WireLawsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/wire-laws.mu:123 */
+/** spec/wire-laws.mu:121 */
 function onTokenSent(x: WireLawsWork, { token, dest }: TokenSent, node: NodeId): void {
   const { state } = x
   const w = watched(x, token.ring)
@@ -304,13 +304,13 @@ function onTokenSent(x: WireLawsWork, { token, dest }: TokenSent, node: NodeId):
   x.assert(
     9,
     'holdsToken',
-    (size(w.members) === 0 || turnOf(w.members, token.hop) === node) && mayHold(w, int(token.hop - 1, '128:97'), node),
+    (size(w.members) === 0 || turnOf(w.members, token.hop) === node) && mayHold(w, int(token.hop - 1, '126:97'), node),
   )
   x.assert(10, 'startedByRep', !(token.hop === 0) || node === token.ring.rep)
   x.assert(
     11,
     'passedToNext',
-    size(w.members) === 0 || dest === null || dest === turnOf(w.members, int(token.hop + 1, '130:92')),
+    size(w.members) === 0 || dest === null || dest === turnOf(w.members, int(token.hop + 1, '128:92')),
   )
   x.assert(12, 'oneToken', isSame(w, token, node))
   x.assert(13, 'hopsRise', token.hop >= (get(w.hops, node) ?? 0))
@@ -320,16 +320,16 @@ function onTokenSent(x: WireLawsWork, { token, dest }: TokenSent, node: NodeId):
   x.assert(
     17,
     'numberedByHolder',
-    countOf(w, int(token.hop - 1, '139:18')) < 0 ||
+    countOf(w, int(token.hop - 1, '137:18')) < 0 ||
       range(
-        int(countOf(w, int(token.hop - 1, '140:36')) + 1, '140:25'),
-        Math.min(token.seq, int(countOf(w, int(token.hop - 1, '140:84')) + 1000, '140:73')),
-        '140:24',
+        int(countOf(w, int(token.hop - 1, '138:36')) + 1, '138:25'),
+        Math.min(token.seq, int(countOf(w, int(token.hop - 1, '138:84')) + 1000, '138:73')),
+        '138:24',
       ).items.every(s => madeBy(w, s, node)),
   )
   let next: Watched = alter(w, { hops: merge(w.hops, mapOf<NodeId, number>([[node, token.hop]])) })
   if (x.asked(18, !has(w.tokens, token.hop))) {
-    const all = size(w.tokens) < 128 ? w.tokens : keepPairs(w.tokens, (h, p) => h > int(w.top - 64, '144:98'))
+    const all = size(w.tokens) < 128 ? w.tokens : keepPairs(w.tokens, (h, p) => h > int(w.top - 64, '142:98'))
     next = alter(next, {
       tokens: merge(all, mapOf<number, Passed>([[token.hop, Passed$({ token, sender: node, dest })]])),
     })
@@ -343,12 +343,12 @@ function onTokenSent(x: WireLawsWork, { token, dest }: TokenSent, node: NodeId):
   if (x.asked(21, token.hop > w.top)) {
     next = alter(next, { top: token.hop, visit: emptyMap<number, number>() })
   }
-  x.assert(22, 'recoveredFirst', (next.firstPlain ?? int(next.recovered + 1, '153:47')) > next.recovered)
+  x.assert(22, 'recoveredFirst', (next.firstPlain ?? int(next.recovered + 1, '151:47')) > next.recovered)
   know(x, token.ring, next)
   heard(x, node, token.ring.seq)
 }
 
-/** spec/wire-laws.mu:177 */
+/** spec/wire-laws.mu:175 */
 function onTokenArrived(x: WireLawsWork, { token }: TokenArrived, node: NodeId): void {
   const { state } = x
   const known = get(state.rings, token.ring)
@@ -359,7 +359,7 @@ function onTokenArrived(x: WireLawsWork, { token }: TokenArrived, node: NodeId):
   }
 }
 
-/** spec/wire-laws.mu:188 */
+/** spec/wire-laws.mu:186 */
 function onMcastSent(x: WireLawsWork, { of: of2, path }: McastSent, node: NodeId): void {
   const { state } = x
   const w = watched(x, of2.ring)
@@ -374,8 +374,8 @@ function onMcastSent(x: WireLawsWork, { of: of2, path }: McastSent, node: NodeId
       pairs(w.tokens).every(
         ([h, p]) => p.sender === of2.from ||
           p.token.seq < of2.seq ||
-          !has(w.tokens, int(h - 1, '199:58')) ||
-          countOf(w, int(h - 1, '199:94')) >= of2.seq
+          !has(w.tokens, int(h - 1, '197:58')) ||
+          countOf(w, int(h - 1, '197:94')) >= of2.seq
       ),
   )
   const fresh2 = holder(w) === node && of2.from === node && of2.seq > countOf(w, w.top)
@@ -385,7 +385,7 @@ function onMcastSent(x: WireLawsWork, { of: of2, path }: McastSent, node: NodeId
     next = alter(next, { visit: merge(w.visit, mapOf<number, number>([[path, of2.seq]])) })
   }
   if (x.asked(30, isNew)) {
-    const edge: number = size(w.mcasts) < 1024 ? -1 : int(max(keysOf(w.mcasts), '207:57') - 512, '207:57')
+    const edge: number = size(w.mcasts) < 1024 ? -1 : int(max(keysOf(w.mcasts), '205:57') - 512, '205:57')
     const all = edge < 0 ? w.mcasts : keepPairs(w.mcasts, (s, m) => s > edge)
     next = alter(next, {
       mcasts: merge(all, mapOf<number, Mcasted>([[of2.seq, of2]])),
@@ -397,14 +397,14 @@ function onMcastSent(x: WireLawsWork, { of: of2, path }: McastSent, node: NodeId
       next = alter(next, { firstPlain: Math.min(w.firstPlain ?? of2.seq, of2.seq) })
     }
     x.assert(32, 'piecesGoOn', goOn(lastBefore(w.mcasts, of2), of2) && goOn(of2, firstBehind(w.mcasts, of2)))
-    x.assert(33, 'recoveredFirst', (next.firstPlain ?? int(next.recovered + 1, '221:49')) > next.recovered)
-    x.assert(34, 'oldComesFirst', (next.firstPlain ?? int(next.lastOld + 1, '222:48')) > next.lastOld)
+    x.assert(33, 'recoveredFirst', (next.firstPlain ?? int(next.recovered + 1, '219:49')) > next.recovered)
+    x.assert(34, 'oldComesFirst', (next.firstPlain ?? int(next.lastOld + 1, '220:48')) > next.lastOld)
   }
   know(x, of2.ring, next)
   heard(x, node, of2.ring.seq)
 }
 
-/** spec/wire-laws.mu:266 */
+/** spec/wire-laws.mu:262 */
 function onMcastArrived(x: WireLawsWork, { of: of2 }: McastArrived, node: NodeId): void {
   const { state } = x
   const known = get(state.rings, of2.ring)
@@ -415,7 +415,7 @@ function onMcastArrived(x: WireLawsWork, { of: of2 }: McastArrived, node: NodeId
   }
 }
 
-/** spec/wire-laws.mu:276 */
+/** spec/wire-laws.mu:272 */
 function onJoinSent(x: WireLawsWork, { join }: JoinSent, node: NodeId): void {
   const { state } = x
   x.assert(36, 'ringSeqNeverFalls', join.ringSeq >= (get(state.said, node) ?? 0))
@@ -427,23 +427,23 @@ function onJoinSent(x: WireLawsWork, { join }: JoinSent, node: NodeId): void {
   }
 }
 
-/** spec/wire-laws.mu:287 */
+/** spec/wire-laws.mu:283 */
 function onCommitTokenSent(x: WireLawsWork, { token, dest }: CommitTokenSent, node: NodeId): void {
   const { state } = x
   const w = watched(x, token.ring)
   const count = size(token.members)
   x.assert(40, 'leftForGood', token.ring.seq > (get(state.leftAt, node) ?? -1))
-  x.assert(41, 'lowestIsRep', itemAt(token.members, 0, '291:25') === token.ring.rep)
+  x.assert(41, 'lowestIsRep', itemAt(token.members, 0, '287:25') === token.ring.rep)
   x.assert(42, 'oneMembership', size(w.members) === 0 || same(w.members, token.members))
-  x.assert(43, 'madeByLowest', !(token.index === 1 && token.hop <= 1) || node === itemAt(token.members, 0, '295:78'))
-  x.assert(44, 'byPosition', token.hop >= 1 && turnOf(token.members, int(token.hop - 1, '296:65')) === node)
+  x.assert(43, 'madeByLowest', !(token.index === 1 && token.hop <= 1) || node === itemAt(token.members, 0, '291:78'))
+  x.assert(44, 'byPosition', token.hop >= 1 && turnOf(token.members, int(token.hop - 1, '292:65')) === node)
   x.assert(45, 'filledByPosition', token.index === Math.min(token.hop, count))
   x.assert(46, 'passedToNext', dest === null || dest === turnOf(token.members, token.hop))
   x.assert(
     47,
     'entriesStay',
     indices(token.entries).items.every(
-      i => i >= size(w.entries) || sameEntry(itemAt(token.entries, i, '300:77'), itemAt(w.entries, i, '300:95'))
+      i => i >= size(w.entries) || sameEntry(itemAt(token.entries, i, '296:77'), itemAt(w.entries, i, '296:95'))
     ),
   )
   x.assert(48, 'ringIsNew', token.entries.items.every(e => e.oldRing.seq < token.ring.seq))
@@ -455,7 +455,7 @@ function onCommitTokenSent(x: WireLawsWork, { token, dest }: CommitTokenSent, no
   heard(x, node, token.ring.seq)
 }
 
-/** spec/wire-laws.mu:312 */
+/** spec/wire-laws.mu:308 */
 function onMergeDetectSent(x: WireLawsWork, { ring }: MergeDetectSent, node: NodeId): void {
   const { state } = x
   x.assert(49, 'leftForGood', ring.seq > (get(state.leftAt, node) ?? -1))
@@ -465,13 +465,13 @@ function onMergeDetectSent(x: WireLawsWork, { ring }: MergeDetectSent, node: Nod
 
 /**
  * A node that has left a ring may still say this of it: it does not know whether the token is held there.
- * (spec/wire-laws.mu:318)
+ * (spec/wire-laws.mu:314)
  */
 function onHoldCancelSent(x: WireLawsWork, { ring }: HoldCancelSent, node: NodeId): void {
   x.assert(51, 'ofTheRing', mayBeOf(node, watched(x, ring).members))
 }
 
-/** spec/wire-laws.mu:322 */
+/** spec/wire-laws.mu:318 */
 function heard(x: WireLawsWork, node: NodeId, seq: number): void {
   const { state } = x
   if (x.asked(0, (get(state.said, node) ?? -1) < seq)) {
@@ -481,14 +481,14 @@ function heard(x: WireLawsWork, node: NodeId, seq: number): void {
 
 /**
  * The last 32 rings at most: of one whose members all crashed no join ever tells that it is over.
- * (spec/wire-laws.mu:327)
+ * (spec/wire-laws.mu:323)
  */
 function know(x: WireLawsWork, ring: Ring, w: Watched): void {
   const { state } = x
   if (x.asked(2, !has(state.rings, ring))) {
-    state.met = x.wrote(3, int(state.met + 1, '329:14'))
+    state.met = x.wrote(3, int(state.met + 1, '325:14'))
     if (x.asked(4, size(state.rings) >= 32)) {
-      const oldest = min(new List<number>(state.rings.values.map(one => one.born)), '331:22')
+      const oldest = min(new List<number>(state.rings.values.map(one => one.born)), '327:22')
       state.rings = x.wrote(5, keepPairs(state.rings, (r, one2) => one2.born !== oldest))
     }
   }
@@ -497,7 +497,7 @@ function know(x: WireLawsWork, ring: Ring, w: Watched): void {
 
 /**
  * A ring is over when all its members have left it; of one whose members are not known, its representative.
- * (spec/wire-laws.mu:339)
+ * (spec/wire-laws.mu:335)
  */
 function forget(x: WireLawsWork): void {
   const { state } = x
@@ -532,26 +532,26 @@ function watched({ state }: WireLawsReading, ring: Ring): Watched {
     })
 }
 
-/** spec/wire-laws.mu:93 */
+/** spec/wire-laws.mu:91 */
 function mayBeOf(node: NodeId, members: List<NodeId>): boolean {
   return size(members) === 0 || includes(members, node)
 }
 
-/** Whether `node` may have been sent the token of this hop. (spec/wire-laws.mu:95) */
+/** Whether `node` may have been sent the token of this hop. (spec/wire-laws.mu:93) */
 function mayHold(w: Watched, hop: number, node: NodeId): boolean {
   const given2 = get(w.tokens, hop)
   if (given2 === null) return true
   return given2.dest === null || given2.dest === node
 }
 
-/** Who was sent the highest token that was seen. (spec/wire-laws.mu:103) */
+/** Who was sent the highest token that was seen. (spec/wire-laws.mu:101) */
 function holder(w: Watched): NodeId | null {
   const given2 = get(w.tokens, w.top)
   if (given2 === null) return null
-  return size(w.members) !== 0 ? turnOf(w.members, int(w.top + 1, '107:65')) : given2.dest
+  return size(w.members) !== 0 ? turnOf(w.members, int(w.top + 1, '105:65')) : given2.dest
 }
 
-/** spec/wire-laws.mu:110 */
+/** spec/wire-laws.mu:108 */
 function countOf(w: Watched, hop: number): number {
   const given2 = get(w.tokens, hop)
   if (given2 === null) return -1
@@ -560,20 +560,20 @@ function countOf(w: Watched, hop: number): number {
 
 /**
  * A member is in Recovery for its first four visits, and for four more after the token said that there is more.
- * Until the hop that this gives, all numbers are of messages that pass on old ones. (spec/wire-laws.mu:119)
+ * Until the hop that this gives, all numbers are of messages that pass on old ones. (spec/wire-laws.mu:117)
  */
 function recoveryUntil(w: Watched): number {
-  return size(w.members) === 0 ? -1 : int(w.moreOldAt + 4 * size(w.members), '119:71')
+  return size(w.members) === 0 ? -1 : int(w.moreOldAt + 4 * size(w.members), '117:71')
 }
 
-/** spec/wire-laws.mu:158 */
+/** spec/wire-laws.mu:156 */
 function isSame(w: Watched, token: Token, node: NodeId): boolean {
   const given2 = get(w.tokens, token.hop)
   if (given2 === null) return true
   return same(given2.token, token) && given2.sender === node
 }
 
-/** spec/wire-laws.mu:165 */
+/** spec/wire-laws.mu:163 */
 function inLine(w: Watched, token: Token): boolean {
   if (token.hop > w.top) {
     return countOf(w, w.top) <= token.seq
@@ -581,42 +581,42 @@ function inLine(w: Watched, token: Token): boolean {
   return pairs(w.tokens).every(([h, p]) => h < token.hop ? p.token.seq <= token.seq : p.token.seq >= token.seq)
 }
 
-/** spec/wire-laws.mu:169 */
+/** spec/wire-laws.mu:167 */
 function madeBy(w: Watched, seq: number, node: NodeId): boolean {
   const m = get(w.mcasts, seq)
   if (m === null) return true
   return m.from === node
 }
 
-/** spec/wire-laws.mu:184 */
+/** spec/wire-laws.mu:182 */
 function sentAs(w: Watched, token: Token): boolean {
-  return same(valueAt(w.tokens, token.hop, '184:47').token, token)
+  return same(valueAt(w.tokens, token.hop, '182:47').token, token)
 }
 
 /**
  * The maker's last message before this one, or its first behind it, if every number between them is known.
- * (spec/wire-laws.mu:229)
+ * (spec/wire-laws.mu:227)
  */
 function lastBefore(all: SortedMap<number, Mcasted>, of2: Mcasted): Mcasted | null {
-  let seq: number = int(of2.seq - 1, '230:15')
+  let seq: number = int(of2.seq - 1, '228:15')
   for (let turn = 0; isOfAnother(all, seq, of2.from); turn++) {
-    round(turn, 2000, '231:5')
-    seq = int(seq - 1, '231:63')
+    round(turn, 2000, '229:5')
+    seq = int(seq - 1, '229:63')
   }
   return get(all, seq)
 }
 
-/** spec/wire-laws.mu:234 */
+/** spec/wire-laws.mu:232 */
 function firstBehind(all: SortedMap<number, Mcasted>, of2: Mcasted): Mcasted | null {
-  let seq: number = int(of2.seq + 1, '235:15')
+  let seq: number = int(of2.seq + 1, '233:15')
   for (let turn = 0; isOfAnother(all, seq, of2.from); turn++) {
-    round(turn, 2000, '236:5')
-    seq = int(seq + 1, '236:63')
+    round(turn, 2000, '234:5')
+    seq = int(seq + 1, '234:63')
   }
   return get(all, seq)
 }
 
-/** spec/wire-laws.mu:239 */
+/** spec/wire-laws.mu:237 */
 function isOfAnother(all: SortedMap<number, Mcasted>, seq: number, node: NodeId): boolean {
   const m = get(all, seq)
   if (m === null) return false
@@ -625,13 +625,13 @@ function isOfAnother(all: SortedMap<number, Mcasted>, seq: number, node: NodeId)
 
 /**
  * Only what goes on has to be gone on with: what went on in a packet of an older ring is continued on this one.
- * (spec/wire-laws.mu:247)
+ * (spec/wire-laws.mu:245)
  */
 function goOn(first2: Mcasted | null, second: Mcasted | null): boolean {
   return goesOn(first2) === 0 || second === null || continues(second) === goesOn(first2)
 }
 
-/** spec/wire-laws.mu:251 */
+/** spec/wire-laws.mu:247 */
 function goesOn(m: Mcasted | null): number {
   if (m === null) return 0
   const it = m.body
@@ -642,7 +642,7 @@ function goesOn(m: Mcasted | null): number {
   return 0
 }
 
-/** spec/wire-laws.mu:258 */
+/** spec/wire-laws.mu:254 */
 function continues(m: Mcasted | null): number {
   if (m === null) return 0
   const it = m.body
@@ -660,58 +660,58 @@ const settings: Settings<WireLawsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 323, column: 8, text: 'get(said, node) ?? -1 < seq' },
-  /* 1 */ { kind: 'assign', file, line: 323, column: 38, text: 'said[node] := seq', field: 'said' },
-  /* 2 */ { kind: 'if', file, line: 328, column: 8, text: 'ring not in rings' },
-  /* 3 */ { kind: 'assign', file, line: 329, column: 7, text: 'met := met + 1', field: 'met' },
-  /* 4 */ { kind: 'if', file, line: 330, column: 10, text: 'size(rings) >= 32' },
-  /* 5 */ { kind: 'assign', file, line: 332, column: 9, text: 'rings := { r: one for r, one in rings where one.born != oldest }', field: 'rings' },
-  /* 6 */ { kind: 'assign', file, line: 335, column: 5, text: 'rings[ring] := w', field: 'rings' },
-  /* 7 */ { kind: 'assign', file, line: 340, column: 5, text: 'rings := { r: w for r, w in rings where exists n in toSet(if w.members == [] then [r.rep] else w.members): get(leftAt, n) ?? -1 < r.seq }', field: 'rings' },
-  /* 8 */ { kind: 'assert', file, line: 126, column: 25, text: 'token.ring.seq > get(leftAt, node) ?? -1' },
-  /* 9 */ { kind: 'assert', file, line: 128, column: 24, text: '(w.members == [] or turnOf(w.members, token.hop) == node) and mayHold(w, token.hop - 1, node)' },
-  /* 10 */ { kind: 'assert', file, line: 129, column: 26, text: 'token.hop == 0 implies node == token.ring.rep' },
-  /* 11 */ { kind: 'assert', file, line: 130, column: 26, text: 'w.members == [] or dest == None or dest == Some(turnOf(w.members, token.hop + 1))' },
-  /* 12 */ { kind: 'assert', file, line: 132, column: 22, text: 'isSame(w, token, node)' },
-  /* 13 */ { kind: 'assert', file, line: 133, column: 22, text: 'token.hop >= get(w.hops, node) ?? 0' },
-  /* 14 */ { kind: 'assert', file, line: 134, column: 27, text: 'inLine(w, token)' },
-  /* 15 */ { kind: 'assert', file, line: 135, column: 25, text: 'token.aru <= token.seq' },
-  /* 16 */ { kind: 'assert', file, line: 137, column: 23, text: 'get(w.own, node) ?? 0 <= token.seq' },
-  /* 17 */ { kind: 'assert', file, line: 139, column: 7, text: 'countOf(w, token.hop - 1) < 0 or forall s in [countOf(w, token.hop - 1) + 1 .. min(token.seq, countOf(w, token.hop - 1) + 1_000)]: madeBy(w, s, node)' },
-  /* 18 */ { kind: 'if', file, line: 143, column: 8, text: 'token.hop not in w.tokens' },
-  /* 19 */ { kind: 'if', file, line: 147, column: 8, text: 'token.moreOld' },
-  /* 20 */ { kind: 'if', file, line: 148, column: 8, text: 'token.hop <= recoveryUntil(next)' },
-  /* 21 */ { kind: 'if', file, line: 151, column: 8, text: 'token.hop > w.top' },
-  /* 22 */ { kind: 'assert', file, line: 153, column: 28, text: 'next.firstPlain ?? next.recovered + 1 > next.recovered' },
-  /* 23 */ { kind: 'assert', file, line: 181, column: 42, text: 'token.hop not in w.tokens or sentAs(w, token)' },
-  /* 24 */ { kind: 'assert', file, line: 190, column: 25, text: 'of.ring.seq > get(leftAt, node) ?? -1' },
-  /* 25 */ { kind: 'assert', file, line: 191, column: 23, text: 'mayBeOf(node, w.members) and mayBeOf(of.from, w.members)' },
-  /* 26 */ { kind: 'assert', file, line: 193, column: 24, text: 'get(w.mcasts, of.seq) ?? of == of' },
-  /* 27 */ { kind: 'assert', file, line: 197, column: 7, text: 'not isNew or forall h, p in w.tokens: p.sender == of.from or p.token.seq < of.seq or h - 1 not in w.tokens or countOf(w, h - 1) >= of.seq' },
-  /* 28 */ { kind: 'assert', file, line: 203, column: 25, text: 'not fresh or get(w.visit, path) ?? 0 <= of.seq' },
-  /* 29 */ { kind: 'if', file, line: 205, column: 8, text: 'fresh' },
-  /* 30 */ { kind: 'if', file, line: 206, column: 8, text: 'isNew' },
-  /* 31 */ { kind: 'if', file, line: 213, column: 10, text: 'isOld(of)' },
-  /* 32 */ { kind: 'assert', file, line: 219, column: 26, text: 'goOn(lastBefore(w.mcasts, of), Some(of)) and goOn(Some(of), firstBehind(w.mcasts, of))' },
-  /* 33 */ { kind: 'assert', file, line: 221, column: 30, text: 'next.firstPlain ?? next.recovered + 1 > next.recovered' },
-  /* 34 */ { kind: 'assert', file, line: 222, column: 29, text: 'next.firstPlain ?? next.lastOld + 1 > next.lastOld' },
-  /* 35 */ { kind: 'assert', file, line: 270, column: 42, text: 'get(w.mcasts, of.seq) ?? of == of' },
-  /* 36 */ { kind: 'assert', file, line: 278, column: 31, text: 'join.ringSeq >= get(said, node) ?? 0' },
-  /* 37 */ { kind: 'assert', file, line: 279, column: 28, text: 'if join.leaving then node not in join.proc and node in join.failed else node in join.proc' },
-  /* 38 */ { kind: 'if', file, line: 281, column: 8, text: 'get(leftAt, node) ?? -1 < join.ringSeq' },
-  /* 39 */ { kind: 'assign', file, line: 282, column: 7, text: 'leftAt[node] := join.ringSeq', field: 'leftAt' },
-  /* 40 */ { kind: 'assert', file, line: 290, column: 25, text: 'token.ring.seq > get(leftAt, node) ?? -1' },
-  /* 41 */ { kind: 'assert', file, line: 291, column: 25, text: 'token.members[0] == token.ring.rep' },
-  /* 42 */ { kind: 'assert', file, line: 293, column: 27, text: 'w.members == [] or w.members == token.members' },
-  /* 43 */ { kind: 'assert', file, line: 295, column: 26, text: 'token.index == 1 and token.hop <= 1 implies node == token.members[0]' },
-  /* 44 */ { kind: 'assert', file, line: 296, column: 24, text: 'token.hop >= 1 and turnOf(token.members, token.hop - 1) == node' },
-  /* 45 */ { kind: 'assert', file, line: 297, column: 30, text: 'token.index == min(token.hop, count)' },
-  /* 46 */ { kind: 'assert', file, line: 298, column: 26, text: 'dest == None or dest == Some(turnOf(token.members, token.hop))' },
-  /* 47 */ { kind: 'assert', file, line: 300, column: 7, text: 'forall i in indices(token.entries): i >= size(w.entries) or sameEntry(token.entries[i], w.entries[i])' },
-  /* 48 */ { kind: 'assert', file, line: 301, column: 23, text: 'forall e in token.entries: e.oldRing.seq < token.ring.seq' },
-  /* 49 */ { kind: 'assert', file, line: 313, column: 25, text: 'ring.seq > get(leftAt, node) ?? -1' },
-  /* 50 */ { kind: 'assert', file, line: 314, column: 25, text: 'node == ring.rep' },
-  /* 51 */ { kind: 'assert', file, line: 318, column: 55, text: 'mayBeOf(node, watched(ring).members)' },
+  /* 0 */ { kind: 'if', file, line: 319, column: 8, text: 'get(said, node) ?? -1 < seq' },
+  /* 1 */ { kind: 'assign', file, line: 319, column: 38, text: 'said[node] := seq', field: 'said' },
+  /* 2 */ { kind: 'if', file, line: 324, column: 8, text: 'ring not in rings' },
+  /* 3 */ { kind: 'assign', file, line: 325, column: 7, text: 'met := met + 1', field: 'met' },
+  /* 4 */ { kind: 'if', file, line: 326, column: 10, text: 'size(rings) >= 32' },
+  /* 5 */ { kind: 'assign', file, line: 328, column: 9, text: 'rings := { r: one for r, one in rings where one.born != oldest }', field: 'rings' },
+  /* 6 */ { kind: 'assign', file, line: 331, column: 5, text: 'rings[ring] := w', field: 'rings' },
+  /* 7 */ { kind: 'assign', file, line: 336, column: 5, text: 'rings := { r: w for r, w in rings where exists n in toSet(if w.members == [] then [r.rep] else w.members): get(leftAt, n) ?? -1 < r.seq }', field: 'rings' },
+  /* 8 */ { kind: 'assert', file, line: 124, column: 25, text: 'token.ring.seq > get(leftAt, node) ?? -1' },
+  /* 9 */ { kind: 'assert', file, line: 126, column: 24, text: '(w.members == [] or turnOf(w.members, token.hop) == node) and mayHold(w, token.hop - 1, node)' },
+  /* 10 */ { kind: 'assert', file, line: 127, column: 26, text: 'token.hop == 0 implies node == token.ring.rep' },
+  /* 11 */ { kind: 'assert', file, line: 128, column: 26, text: 'w.members == [] or dest == None or dest == Some(turnOf(w.members, token.hop + 1))' },
+  /* 12 */ { kind: 'assert', file, line: 130, column: 22, text: 'isSame(w, token, node)' },
+  /* 13 */ { kind: 'assert', file, line: 131, column: 22, text: 'token.hop >= get(w.hops, node) ?? 0' },
+  /* 14 */ { kind: 'assert', file, line: 132, column: 27, text: 'inLine(w, token)' },
+  /* 15 */ { kind: 'assert', file, line: 133, column: 25, text: 'token.aru <= token.seq' },
+  /* 16 */ { kind: 'assert', file, line: 135, column: 23, text: 'get(w.own, node) ?? 0 <= token.seq' },
+  /* 17 */ { kind: 'assert', file, line: 137, column: 7, text: 'countOf(w, token.hop - 1) < 0 or forall s in [countOf(w, token.hop - 1) + 1 .. min(token.seq, countOf(w, token.hop - 1) + 1_000)]: madeBy(w, s, node)' },
+  /* 18 */ { kind: 'if', file, line: 141, column: 8, text: 'token.hop not in w.tokens' },
+  /* 19 */ { kind: 'if', file, line: 145, column: 8, text: 'token.moreOld' },
+  /* 20 */ { kind: 'if', file, line: 146, column: 8, text: 'token.hop <= recoveryUntil(next)' },
+  /* 21 */ { kind: 'if', file, line: 149, column: 8, text: 'token.hop > w.top' },
+  /* 22 */ { kind: 'assert', file, line: 151, column: 28, text: 'next.firstPlain ?? next.recovered + 1 > next.recovered' },
+  /* 23 */ { kind: 'assert', file, line: 179, column: 42, text: 'token.hop not in w.tokens or sentAs(w, token)' },
+  /* 24 */ { kind: 'assert', file, line: 188, column: 25, text: 'of.ring.seq > get(leftAt, node) ?? -1' },
+  /* 25 */ { kind: 'assert', file, line: 189, column: 23, text: 'mayBeOf(node, w.members) and mayBeOf(of.from, w.members)' },
+  /* 26 */ { kind: 'assert', file, line: 191, column: 24, text: 'get(w.mcasts, of.seq) ?? of == of' },
+  /* 27 */ { kind: 'assert', file, line: 195, column: 7, text: 'not isNew or forall h, p in w.tokens: p.sender == of.from or p.token.seq < of.seq or h - 1 not in w.tokens or countOf(w, h - 1) >= of.seq' },
+  /* 28 */ { kind: 'assert', file, line: 201, column: 25, text: 'not fresh or get(w.visit, path) ?? 0 <= of.seq' },
+  /* 29 */ { kind: 'if', file, line: 203, column: 8, text: 'fresh' },
+  /* 30 */ { kind: 'if', file, line: 204, column: 8, text: 'isNew' },
+  /* 31 */ { kind: 'if', file, line: 211, column: 10, text: 'isOld(of)' },
+  /* 32 */ { kind: 'assert', file, line: 217, column: 26, text: 'goOn(lastBefore(w.mcasts, of), Some(of)) and goOn(Some(of), firstBehind(w.mcasts, of))' },
+  /* 33 */ { kind: 'assert', file, line: 219, column: 30, text: 'next.firstPlain ?? next.recovered + 1 > next.recovered' },
+  /* 34 */ { kind: 'assert', file, line: 220, column: 29, text: 'next.firstPlain ?? next.lastOld + 1 > next.lastOld' },
+  /* 35 */ { kind: 'assert', file, line: 266, column: 42, text: 'get(w.mcasts, of.seq) ?? of == of' },
+  /* 36 */ { kind: 'assert', file, line: 274, column: 31, text: 'join.ringSeq >= get(said, node) ?? 0' },
+  /* 37 */ { kind: 'assert', file, line: 275, column: 28, text: 'if join.leaving then node not in join.proc and node in join.failed else node in join.proc' },
+  /* 38 */ { kind: 'if', file, line: 277, column: 8, text: 'get(leftAt, node) ?? -1 < join.ringSeq' },
+  /* 39 */ { kind: 'assign', file, line: 278, column: 7, text: 'leftAt[node] := join.ringSeq', field: 'leftAt' },
+  /* 40 */ { kind: 'assert', file, line: 286, column: 25, text: 'token.ring.seq > get(leftAt, node) ?? -1' },
+  /* 41 */ { kind: 'assert', file, line: 287, column: 25, text: 'token.members[0] == token.ring.rep' },
+  /* 42 */ { kind: 'assert', file, line: 289, column: 27, text: 'w.members == [] or w.members == token.members' },
+  /* 43 */ { kind: 'assert', file, line: 291, column: 26, text: 'token.index == 1 and token.hop <= 1 implies node == token.members[0]' },
+  /* 44 */ { kind: 'assert', file, line: 292, column: 24, text: 'token.hop >= 1 and turnOf(token.members, token.hop - 1) == node' },
+  /* 45 */ { kind: 'assert', file, line: 293, column: 30, text: 'token.index == min(token.hop, count)' },
+  /* 46 */ { kind: 'assert', file, line: 294, column: 26, text: 'dest == None or dest == Some(turnOf(token.members, token.hop))' },
+  /* 47 */ { kind: 'assert', file, line: 296, column: 7, text: 'forall i in indices(token.entries): i >= size(w.entries) or sameEntry(token.entries[i], w.entries[i])' },
+  /* 48 */ { kind: 'assert', file, line: 297, column: 23, text: 'forall e in token.entries: e.oldRing.seq < token.ring.seq' },
+  /* 49 */ { kind: 'assert', file, line: 309, column: 25, text: 'ring.seq > get(leftAt, node) ?? -1' },
+  /* 50 */ { kind: 'assert', file, line: 310, column: 25, text: 'node == ring.rep' },
+  /* 51 */ { kind: 'assert', file, line: 314, column: 55, text: 'mayBeOf(node, watched(ring).members)' },
 ]
 
 const rules: Rules<WireLawsConfig, WireLawsState> = {

@@ -93,10 +93,7 @@ machine Cfg {
       emit CfgAnswered(client, call: ReloadCall, result: TooManyReloads)
     }
   }
-  on ReloadEnded(
-    client,
-    succeeded
-  ) {
+  on ReloadEnded(client, succeeded) {
     emit CfgAnswered(client, call: ReloadCall, result: if succeeded then CfgOk else ReloadRejected)
   }
 

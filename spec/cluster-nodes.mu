@@ -68,18 +68,14 @@ machine ControllerWords {
       }
     }
   }
-  routine say(
-    pid: int,
-    body: text
-  ) {
+  routine say(pid: int, body: text) {
     emit Multicast(payload: GroupMcast(group: controllers, pid: pid, body: body, size: sizeOf(body)))
   }
 
   on Regular { begun := {} }
   on Deliver(payload, from: peer) {
     match payload {
-      GroupMcast(group, pid, body, _) where group
-        == controllers => if pid < mostParts {
+      GroupMcast(group, pid, body, _) where group == controllers => if pid < mostParts {
         hear(body, peer)
       } else {
         assemble(body, pid mod mostParts, pid div mostParts, peer)
@@ -106,53 +102,13 @@ machine ControllerWords {
 
 /// A ring member that runs resources. A node with a watchdog device also has `Watchdog`, below `WatchdogWitness`. That machine reads
 /// the remaining time of its timers, so only timed models can include it.
-stack CorosyncController = Evs,
-  Totempg,
-  Sync,
-  Cpg,
-  Votequorum,
-  Views,
-  ViewFilter,
-  Cfg,
-  ControllerWords,
-  Versions,
-  WatchdogWitness,
-  Nodelist,
-  CibStore,
-  Replicator,
-  Leases,
-  Attributes,
-  FenceScheduler,
-  Fencer,
-  FenceHistory,
-  RemoteNodes,
-  Controller,
-  Executor
+stack CorosyncController = Evs, Totempg, Sync, Cpg, Votequorum, Views, ViewFilter, Cfg, ControllerWords, Versions,
+  WatchdogWitness, Nodelist, CibStore, Replicator, Leases, Attributes, FenceScheduler, Fencer, FenceHistory,
+  RemoteNodes, Controller, Executor
 /// The same for a member that is also a parent of satellites.
-stack CorosyncWhole = Evs,
-  Totempg,
-  Sync,
-  Cpg,
-  Votequorum,
-  Views,
-  ViewFilter,
-  Cfg,
-  ParentWords,
-  Parent,
-  ControllerWords,
-  Versions,
-  WatchdogWitness,
-  Nodelist,
-  CibStore,
-  Replicator,
-  Leases,
-  Attributes,
-  FenceScheduler,
-  Fencer,
-  FenceHistory,
-  RemoteNodes,
-  Controller,
-  Executor
+stack CorosyncWhole = Evs, Totempg, Sync, Cpg, Votequorum, Views, ViewFilter, Cfg, ParentWords, Parent, ControllerWords,
+  Versions, WatchdogWitness, Nodelist, CibStore, Replicator, Leases, Attributes, FenceScheduler, Fencer, FenceHistory,
+  RemoteNodes, Controller, Executor
 
 /// A satellite that runs resources.
 stack CorosyncRemote = Satellite, Cpg, Cfg, RemoteExecutor, Executor

@@ -42,42 +42,14 @@ use policy/graph: Transition
 use policy/hosts: isSatellite
 use policy/options: optionsOf
 use policy/values: Value, merged, nobody, time, truth
-use cluster/outcomes: Job,
-  Ending,
-  Instance,
-  Own,
-  untouched,
-  ownOf,
-  isNews,
-  isProbe,
-  isConfigured,
-  sameResource,
-  marked,
-  unfenced,
-  failed,
-  begun,
-  ended,
-  forgiven,
-  forgotten,
-  cleaned,
-  spared,
-  unwatched,
-  outdated,
-  busy
+use cluster/outcomes: Job, Ending, Instance, Own, untouched, ownOf, isNews, isProbe, isConfigured, sameResource, marked,
+  unfenced, failed, begun, ended, forgiven, forgotten, cleaned, spared, unwatched, outdated, busy
 use cluster/edits: Edit, EditLog
 use cluster/fence-events: FenceEvent
 use cluster/attribute-values: AttributeSnapshot, AttributeUpdate, AttributeValue, withAttributes
 use cluster/fence-levels: Call, barredOn
 use cluster/fencer: Request, FencingOver, Reappeared
-use cluster/migration: Route,
-  arrivals,
-  concerns,
-  hasUnfenced,
-  isReprobe,
-  migratable,
-  routed,
-  routesOf,
-  withReprobes,
+use cluster/migration: Route, arrivals, concerns, hasUnfenced, isReprobe, migratable, routed, routesOf, withReprobes,
   withSafeMigrations
 use cluster/peers: Absence, absenceOf, absent, accounted, activeIn, departed, down, isClean, isOnline, present, updated
 use cluster/progress: StepIndex, indexOf, noSteps, windowOf, withBegun, withoutStep
@@ -87,18 +59,8 @@ use cluster/remote-messages: Account, Directive, Tenure
 use cluster/remote-unheard: asLastHeard, independentOf
 use cluster/revisions: Revision
 use cluster/roster: rosterOf
-use cluster/steps: Deed,
-  Step,
-  canonicalSteps,
-  carriedOver,
-  decided,
-  fencingIn,
-  hostOf,
-  isUnblocked,
-  promotingAfterProbes,
-  ready,
-  unabortable,
-  withoutDoubtfulStarts
+use cluster/steps: Deed, Step, canonicalSteps, carriedOver, decided, fencingIn, hostOf, isUnblocked,
+  promotingAfterProbes, ready, unabortable, withoutDoubtfulStarts
 use cluster/ticket-loss: afterOpposites, assumingActive, handsOver, overdue, underDeadman, urgentSteps, vacated
 use nodelist: Snapshot, ShareNodelist, NodelistShared, RosterIs
 
@@ -357,25 +319,14 @@ fn satellitesOf(cluster: Cluster): set<Node> = { n for n, h in cluster.hosts whe
 fn ringNodesOf(cluster: Cluster): set<Node> = keys(cluster.hosts) - satellitesOf(cluster)
 
 /// The order of sequence numbers: by ring id, then by index.
-fn earlier(
-  one: Place,
-  other: Place
-): bool =
+fn earlier(one: Place, other: Place): bool =
   if one.ring.seq != other.ring.seq then one.ring.seq < other.ring.seq
   else if one.ring.rep != other.ring.rep then one.ring.rep < other.ring.rep
   else one.index < other.index
 
 /// A boolean as the value of an attribute.
-fn flag(
-  on: bool
-): Value = Value(
-  text: if on then "true" else "false",
-  truth: Some(on),
-  score: None,
-  ms: None,
-  number: None,
-  thousandths: None
-)
+fn flag(on: bool): Value =
+  Value(text: if on then "true" else "false", truth: Some(on), score: None, ms: None, number: None, thousandths: None)
 
 /// Adds the transient attributes to the nodes of a CIB.
 fn attributed(given: Cluster, written: map<Node, map<text, AttributeValue>>): Cluster {
@@ -640,17 +591,15 @@ machine Controller {
 
   /// Clears the fields of a report that `begin` has consumed. The history of a member that is not `listed` in the CIB is retained,
   /// because the member may be added later.
-  fn spent(
-    report: Report,
-    listed: bool
-  ): Report = report with {
-    fresh: false,
-    panics: false,
-    own: if listed then untouched else report.own,
-    cleanups: {},
-    absences: {},
-    seen: {}
-  }
+  fn spent(report: Report, listed: bool): Report =
+    report with {
+      fresh: false,
+      panics: false,
+      own: if listed then untouched else report.own,
+      cleanups: {},
+      absences: {},
+      seen: {}
+    }
 
   /// Writes the ring's quorum to the replica, and aborts the transition.
   routine recount() {
@@ -693,10 +642,9 @@ machine Controller {
   /// A host's history in the replica.
   fn known(host: int): Own = ownOf(replica.cluster.cib.nodes[host])
   /// Replaces a host's history in the replica, if the host is online.
-  routine learn(
-    host: int,
-    now: Own
-  ) { replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], now) }
+  routine learn(host: int, now: Own) {
+    replica.cluster.cib.nodes[host] := updated(replica.cluster.cib.nodes[host], now)
+  }
 
   /// Records the result of an operation, finishes its step, and aborts the transition if the result is unexpected.
   routine ranAt(from: Node, job: Job, ending: Ending) {
@@ -869,10 +817,9 @@ machine Controller {
     if phase == Acting { go() }
   }
 
-  on ParametersCompared(
-    place: asked,
-    reloadable: instances
-  ) { emit Announce(word: CanReload(asked, instances: instances)) }
+  on ParametersCompared(place: asked, reloadable: instances) {
+    emit Announce(word: CanReload(asked, instances: instances))
+  }
 
   on Reconfigured(cluster, changed) {
     configure(cluster, changed)
@@ -1111,11 +1058,8 @@ machine Controller {
     }
   }
 
-  fn unblockedLasting(): set<int> = {
-    id
-    for id in lasting
-    where id in steps and not steps[id].begun and no other in steps[id].after: other in steps
-  }
+  fn unblockedLasting(): set<int> =
+    { id for id in lasting where id in steps and not steps[id].begun and no other in steps[id].after: other in steps }
   /// Fires the `lasting` steps of an aborted transition.
   routine windDown() {
     while unblockedLasting() != {} limit 10_000 {
@@ -1185,24 +1129,19 @@ machine Controller {
     }
   }
 
-  fn requestFor(
-    host: int,
-    action: text
-  ): Request = Request(
-    name: replica.cluster.cib.nodes[host].name,
-    action: action,
-    timeout: time(settings(), "fencing-timeout", time(settings(), "stonith-timeout", 60_000)),
-    delay: if action == "on" then 0 else 1_000 * (get(delays, host) ?? 0),
-    barred: barred,
-    succeeded: {}
-  )
+  fn requestFor(host: int, action: text): Request =
+    Request(
+      name: replica.cluster.cib.nodes[host].name,
+      action: action,
+      timeout: time(settings(), "fencing-timeout", time(settings(), "stonith-timeout", 60_000)),
+      delay: if action == "on" then 0 else 1_000 * (get(delays, host) ?? 0),
+      barred: barred,
+      succeeded: {}
+    )
 
   /// A history with the operation of step `id` recorded as pending.
-  fn initiated(
-    before: Own,
-    id: int,
-    job: Job
-  ): Own = if id in routes then routed(begun(before, job), job, routes[id], replica.cluster.cib) else begun(before, job)
+  fn initiated(before: Own, id: int, job: Job): Own =
+    if id in routes then routed(begun(before, job), job, routes[id], replica.cluster.cib) else begun(before, job)
 
   /// Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
   /// `steps` until their result is delivered; all other steps finish at once.

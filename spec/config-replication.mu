@@ -37,10 +37,8 @@ signal Decided(verdict: Verdict, version: Version)
 
 fn includes(later: Version, earlier: Version): bool = forall author, count in earlier: get(later, author) ?? 0 >= count
 
-fn merged(
-  a: Version,
-  b: Version
-): Version = { author: max(get(a, author) ?? 0, get(b, author) ?? 0) for author in keys(a) + keys(b) }
+fn merged(a: Version, b: Version): Version =
+  { author: max(get(a, author) ?? 0, get(b, author) ?? 0) for author in keys(a) + keys(b) }
 
 machine ConfigReplica {
   config {

@@ -184,9 +184,8 @@ machine Cpg {
   // ---------------------------------------------------------------- what clients are told
 
   /// Those who are told what happens in a group.
-  fn listeners(
-    group: text
-  ): set<int> = { c for c, one in clients where one.group == group and one.membership in { Joined, Leaving } }
+  fn listeners(group: text): set<int> =
+    { c for c, one in clients where one.group == group and one.membership in { Joined, Leaving } }
 
   /// One client of each group that this node has clients in: who tells of a group goes through these.
   fn speaksFor(client: int): bool = client == min({ c for c, one in clients where one.group == clients[client].group })

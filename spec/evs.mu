@@ -669,11 +669,8 @@ machine Evs {
   // ---------------------------------------------------------------- recovery: what the old ring owes
 
   /// Those of our old ring who come from that very ring, and nothing in between.
-  fn moved(): set<Node> = {
-    n
-    for n, e in { joining[i]: entries[i] for i in indices(entries) }
-    where n in members and e.oldRing == oldRing
-  }
+  fn moved(): set<Node> =
+    { n for n, e in { joining[i]: entries[i] for i in indices(entries) } where n in members and e.oldRing == oldRing }
 
   routine enterRecovery(c: CommitToken) {
     let savedAru = oldAru
@@ -739,10 +736,9 @@ machine Evs {
     var old = store
     for s, m in next {
       match m.body {
-        Old(inner) where inner.ring == oldRing
-          and inner.seq > released
-          and s <= upTo
-          and inner.seq not in old => { old[inner.seq] := inner }
+        Old(inner) where inner.ring == oldRing and inner.seq > released and s <= upTo and inner.seq not in old => {
+          old[inner.seq] := inner
+        }
         _ => {}
       }
     }

@@ -115,9 +115,8 @@ machine Links {
   timer trust(peer: Node) = 2 * max([options.timeout for options in values(config.links)])
 
   /// The timeout counts from the last pong, this from the ping after it: a node that was held up itself blames no link.
-  fn patience(
-    options: LinkOptions
-  ): duration = max(options.timeout - options.interval, options.timeout div 2) div config.tries
+  fn patience(options: LinkOptions): duration =
+    max(options.timeout - options.interval, options.timeout div 2) div config.tries
   fn healthOf(path: Path): Health = get(health, path) ?? Health(pongs: 0, answered: born, misses: 0)
   fn linksTo(peer: Node): list<int> = get(usable, peer) ?? []
   fn isUp(path: Path): bool = path.link in linksTo(path.peer)

@@ -123,34 +123,33 @@ type Met = {
 }
 
 /// A log from somewhere in the middle.
-fn unknown(
-  seq: int
-): Logged = Logged(
-  place: Unsure,
-  base: Unsure,
-  cause: None,
-  hurried: false,
-  detailed: false,
-  detailedSync: false,
-  seq: seq,
-  stored: -1,
-  ring: None,
-  members: None,
-  due: false,
-  complete: false,
-  transitional: [],
-  positions: [],
-  olds: {},
-  view: None,
-  synced: None,
-  done: false,
-  came: {},
-  went: {},
-  leaves: None,
-  left: None,
-  owed: None,
-  quorate: None
-)
+fn unknown(seq: int): Logged =
+  Logged(
+    place: Unsure,
+    base: Unsure,
+    cause: None,
+    hurried: false,
+    detailed: false,
+    detailedSync: false,
+    seq: seq,
+    stored: -1,
+    ring: None,
+    members: None,
+    due: false,
+    complete: false,
+    transitional: [],
+    positions: [],
+    olds: {},
+    view: None,
+    synced: None,
+    done: false,
+    came: {},
+    went: {},
+    leaves: None,
+    left: None,
+    owed: None,
+    quorate: None
+  )
 
 /// In which phases what this speaks of can happen (`spec/evs.mu`). A join that comes in Commit or Recovery is taken in
 /// first, which may be told as a gather or a commit of its own, and then gives up the ring that was being formed. A lost
@@ -174,11 +173,8 @@ fn fits(cause: Cause, n: Logged): bool = match cause {
   FailedToReceive => n.place == Operating or n.place == Recovering
 }
 /// It gathers for this cause, and came there from this phase.
-fn told(
-  n: Logged,
-  cause: Cause,
-  from: LogPlace
-): bool = n.place == Gathering and n.cause == Some(cause) and (n.base == from or n.base == Unsure)
+fn told(n: Logged, cause: Cause, from: LogPlace): bool =
+  n.place == Gathering and n.cause == Some(cause) and (n.base == from or n.base == Unsure)
 /// Before its first ring a node takes what comes as in Operational.
 fn isUp(place: LogPlace): bool = place == Operating or place == Booting
 /// Without the phases, or before the first of them, it may be anywhere.
@@ -384,10 +380,8 @@ monitor LogLaws {
     }
   }
   /// Who of the last ring comes along, by the commit token.
-  fn stayed(
-    n: Logged,
-    node: Node
-  ): set<Node> = { m for m, old in n.olds where Some(old) == get(n.olds, node) and isIn(n.members, m) == Some(true) }
+  fn stayed(n: Logged, node: Node): set<Node> =
+    { m for m, old in n.olds where Some(old) == get(n.olds, node) and isIn(n.members, m) == Some(true) }
 
   on LogSyncJoined(members) at node {
     let n = logged(node)

@@ -130,11 +130,8 @@ machine Nodelist {
   }
 
   /// Files of an older version have no say.
-  fn newest(): set<set<Node>> = {
-    s.listing.ids
-    for _, s in snapshots
-    where no _, o in snapshots: o.listing.version > s.listing.version
-  }
+  fn newest(): set<set<Node>> =
+    { s.listing.ids for _, s in snapshots where no _, o in snapshots: o.listing.version > s.listing.version }
   /// Where there is no nodelist, every node counts as listed.
   fn listedByAll(node: Node): bool = forall ids in newest(): ids == {} or node in ids
   fn listedByNone(node: Node): bool = forall ids in newest(): ids != {} and node not in ids

@@ -33,16 +33,10 @@ signal PoweredOff(machine: Node)
 signal PoweredOn(machine: Node)
 
 fn placesOf(active: Activity, role: Role): set<Node> = get(active, role) ?? {}
-fn activated(
-  active: Activity,
-  role: Role,
-  machine: Node
-): Activity = active + { role: placesOf(active, role) + { machine } }
-fn deactivated(
-  active: Activity,
-  roles: set<Role>,
-  machine: Node
-): Activity = active - roles + { r: nodes - { machine } for r, nodes in active & roles where nodes != { machine } }
+fn activated(active: Activity, role: Role, machine: Node): Activity =
+  active + { role: placesOf(active, role) + { machine } }
+fn deactivated(active: Activity, roles: set<Role>, machine: Node): Activity =
+  active - roles + { r: nodes - { machine } for r, nodes in active & roles where nodes != { machine } }
 
 fn withinLimit(active: Activity, role: Role, most: int): bool = size(placesOf(active, role)) <= most
 
@@ -102,10 +96,7 @@ monitor ChangesKept {
     assert neverReverted: not changesIn(new) subset changesIn(old)
     assert loserKept: preserved
   }
-  on InForce(
-    ring,
-    revision
-  ) at node {
+  on InForce(ring, revision) at node {
     assert neverMissed: not intersecting or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })
   }
 }
@@ -177,11 +168,8 @@ monitor ResetInTime {
 /// and the fail counts allow on the nodes that are up. `idle`: no agent runs but recurring monitors, and no transition is open.
 signal Quiescent(runnable: map<Role, int>, idle: bool)
 
-fn recovered(
-  active: Activity,
-  runnable: map<Role, int>,
-  idle: bool
-): bool = idle and forall role, count in runnable: size(placesOf(active, role)) == count
+fn recovered(active: Activity, runnable: map<Role, int>, idle: bool): bool =
+  idle and forall role, count in runnable: size(placesOf(active, role)) == count
 
 // ---------------------------------------------------------------- 5. No promotion on an outdated score
 

@@ -13,10 +13,7 @@ monitor QuorumOfItsRing {
     latest: map<Node, Judgement> = {}
   }
   on Regular(ring) at node { installed[node] := ring }
-  on QuorumChanged(
-    quorate,
-    members
-  ) at node {
+  on QuorumChanged(quorate, members) at node {
     latest[node] := Judgement(ring: get(installed, node), members: members, quorate: quorate)
   }
   on QuorumReported(verdict) at node {

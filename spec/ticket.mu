@@ -261,10 +261,7 @@ machine Ticket {
   fn isOver(theirs: int): bool = if revoked then theirs <= lastOwned else theirs < committed
   /// It neither votes, acknowledges nor stands.
   fn isSilent(): bool = config.floating and not (resumed and principal)
-  fn precedes(
-    a: Node,
-    b: Node
-  ): bool =
+  fn precedes(a: Node, b: Node): bool =
     if a in keys(config.positions) and b in keys(config.positions) then config.positions[a] < config.positions[b]
     else a < b
 
@@ -495,13 +492,7 @@ machine Ticket {
   }
   ignore AskStatus in Candidate because "an election will tell"
 
-  on MyIndex(
-    leader: owner,
-    term: theirs,
-    validFor,
-    vacant: unowned,
-    lastOwned: theirOwned
-  ) from peer in Init, Follower {
+  on MyIndex(leader: owner, term: theirs, validFor, vacant: unowned, lastOwned: theirOwned) from peer in Init, Follower {
     when not isSilent() else "another partition may act for this site"
     // The owner of a grant that this site has missed is gone, so no heartbeat will report that grant.
     if strict() and isSite() and isIdle() and theirOwned ?? -1 > lastOwned {
@@ -705,10 +696,9 @@ machine Ticket {
     if asked == Some(OfRevoke) { asked := None }
   }
 
-  routine reject(
-    why: Refusal,
-    peer: Node
-  ) { send Rejected(result: why, leader: leader, term: term, validFor: left(expires)) to peer }
+  routine reject(why: Refusal, peer: Node) {
+    send Rejected(result: why, leader: leader, term: term, validFor: left(expires)) to peer
+  }
 
   routine spend(choice: Node) {
     spent := term
@@ -786,9 +776,7 @@ machine Ticket {
         skipTo(theirs)
         campaign(reason)
       }
-      Some(one) where strict()
-        and reason == StepDown
-        and former == Some(one) => ignore "it has not heard of the release yet"
+      Some(one) where strict() and reason == StepDown and former == Some(one) => ignore "it has not heard of the release yet"
       Some(_) where revoked and isOver(theirs) and result == TermStillValid => ignore "it has missed the revoke"
       // Who rejects for the last moment of a lease is not asked again within the same moment.
       Some(one) => follow(one, theirs, max(validFor, if strict() then config.recheck else config.timeout), peer)

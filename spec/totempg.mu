@@ -8,20 +8,8 @@
 /// Left out: groups are names on the wire only.
 
 use evs: Sequenced
-use types: Body,
-  Send,
-  SendTogether,
-  Delivered,
-  Moved,
-  Installed,
-  SyncDone,
-  Multicast,
-  Deliver,
-  Straggling,
-  Transitional,
-  Regular,
-  Payload,
-  Bytes
+use types: Body, Send, SendTogether, Delivered, Moved, Installed, SyncDone, Multicast, Deliver, Straggling,
+  Transitional, Regular, Payload, Bytes
 
 /// A message of a service as bytes, with the names of its groups before it.
 extern fn encoded(payload: Payload): Bytes

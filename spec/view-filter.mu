@@ -87,10 +87,7 @@ signal Published(position: Position, event: Event)
 signal Judged(at: Stamp, foreign: set<Node>)
 
 /// Lineages begin in quorate rings, and of two such rings one is the later.
-fn later(
-  a: ViewId,
-  b: ViewId
-): bool =
+fn later(a: ViewId, b: ViewId): bool =
   if a.lineage.ring.seq != b.lineage.ring.seq then a.lineage.ring.seq > b.lineage.ring.seq
   else if a.lineage.round != b.lineage.round then a.lineage.round > b.lineage.round
   else a.generation > b.generation
@@ -158,13 +155,8 @@ machine ViewFilter {
   fn clean(): set<Node> = { n for n, r in reports where r.standing == Clean }
 
   /// Who has the same state as this one: the same view, and the same way from there.
-  fn alike(
-    one: Node
-  ): set<Node> = {
-    n
-    for n in active()
-    where reports[n].view == reports[one].view and reports[n].company == reports[one].company
-  }
+  fn alike(one: Node): set<Node> =
+    { n for n in active() where reports[n].view == reports[one].view and reports[n].company == reports[one].company }
   /// The parts that have state, each by its lowest node.
   fn parts(): set<Node> = { n for n in active() where n == min(alike(n)) }
   /// Who has state, and not the same as this node.

@@ -7,21 +7,8 @@
 
 use types: Ring, SyncDone, Multicast, Deliver, Transitional, Regular, GroupMessage, ViewId
 use votequorum: QuorumChanged
-use view-filter: Cast,
-  Heard,
-  CameAlong,
-  RingInstalled,
-  Quorum,
-  ToGroup,
-  LeaveGroup,
-  Returns,
-  Restarted,
-  Gone,
-  Received,
-  Dropped,
-  Published,
-  Event,
-  Position
+use view-filter: Cast, Heard, CameAlong, RingInstalled, Quorum, ToGroup, LeaveGroup, Returns, Restarted, Gone, Received,
+  Dropped, Published, Event, Position
 
 /// What becomes of a request; the names are those of cs_error_t.
 type ViewResult = Ok | TryAgain | Exist | NotExist | InvalidParam | Access | TooBig | NotSupported
@@ -151,9 +138,7 @@ machine Views {
     }
   }
 
-  fn capacity(
-    bytes: int
-  ): ViewResult =
+  fn capacity(bytes: int): ViewResult =
     if bytes > largest then TooBig
     else if owed != [] and sum(owed) + bytes + overhead > config.underWay then TryAgain
     else Ok

@@ -228,44 +228,35 @@ machine Votequorum {
 
   // ---------------------------------------------------------------- what the configuration comes to
 
-  fn given(): Settings = Settings(
-    votes: config.votes,
-    expectedVotes: config.expectedVotes,
-    twoNode: config.twoNode,
-    device: config.device
-  )
+  fn given(): Settings =
+    Settings(votes: config.votes, expectedVotes: config.expectedVotes, twoNode: config.twoNode, device: config.device)
 
   fn waitsWith(twoNode: bool): bool = config.waitForAll ?? twoNode
   fn waits(): bool = waitsWith(settings.twoNode)
   /// two_node gives way to a tie-breaker; the wait_for_all that it brought stays.
   fn pair(): bool = settings.twoNode and config.tieBreaker is Off
   /// In an odd cluster a tie-breaker without wait_for_all is off.
-  fn tieBreakerWith(
-    votes: map<Node, int>,
-    twoNode: bool
-  ): TieBreaker = if nodelistVotes(votes) mod 2 == 1 and not waitsWith(twoNode) then Off else config.tieBreaker
+  fn tieBreakerWith(votes: map<Node, int>, twoNode: bool): TieBreaker =
+    if nodelistVotes(votes) mod 2 == 1 and not waitsWith(twoNode) then Off else config.tieBreaker
   fn tieBreaker(): TieBreaker = tieBreakerWith(settings.votes, settings.twoNode)
-  fn canBreakTies(
-    votes: map<Node, int>,
-    twoNode: bool
-  ): bool = config.tieBreaker is Off or not config.lastManStanding or not tieBreakerWith(votes, twoNode) is Off
+  fn canBreakTies(votes: map<Node, int>, twoNode: bool): bool =
+    config.tieBreaker is Off or not config.lastManStanding or not tieBreakerWith(votes, twoNode) is Off
   /// allow_downscale brings expected_votes_tracking.
   fn tracks(): bool = config.expectedVotesTracking or config.allowDownscale
 
   fn ownVotes(votes: map<Node, int>): int = get(votes, self) ?? config.ownVotes
 
-  fn newcomer(): Standing = Standing(
-    votes: ownVotes(config.votes),
-    expected: expectedOf(given()),
-    flags: if waitsWith(config.twoNode) then { First, WaitingForAll } else { First },
-    member: true
-  )
+  fn newcomer(): Standing =
+    Standing(
+      votes: ownVotes(config.votes),
+      expected: expectedOf(given()),
+      flags: if waitsWith(config.twoNode) then { First, WaitingForAll } else { First },
+      member: true
+    )
 
   /// votequorum(5), "expected_votes_tracking": what was seen is the least. corosync puts it in the place of quorum.expected_votes,
   /// even where that is more; and where nothing was seen yet, nothing: then only the nodelist counts.
-  fn tracked(
-    s: Settings
-  ): int =
+  fn tracked(s: Settings): int =
     if not tracks() then expectedOf(s)
     else if config.promises is Corosync31
       then if barrier == 0 then expectedOf(s with { expectedVotes: None }) else barrier
@@ -360,10 +351,9 @@ machine Votequorum {
     setFlag(WaitingForAll, still)
   }
 
-  routine setFlag(
-    flag: Flag,
-    on: bool
-  ) { known[self].flags := if on then mine().flags + { flag } else mine().flags - { flag } }
+  routine setFlag(flag: Flag, on: bool) {
+    known[self].flags := if on then mine().flags + { flag } else mine().flags - { flag }
+  }
 
   routine announce() {
     emit QuorumChanged(quorate, members: current, total: total(), quorum: quorum, expected: mine().expected)
@@ -383,12 +373,8 @@ machine Votequorum {
     concluded := RingQuorum(ring: ring, members: current, quorate: acts)
     concludedVotes := Some(voteCount())
   }
-  fn voteCount(): VoteCount = VoteCount(
-    total: total(),
-    quorum: quorum,
-    expected: mine().expected,
-    highestExpected: highestExpected()
-  )
+  fn voteCount(): VoteCount =
+    VoteCount(total: total(), quorum: quorum, expected: mine().expected, highestExpected: highestExpected())
 
   // ---------------------------------------------------------------- a new ring
 
@@ -680,9 +666,7 @@ machine Votequorum {
     activateWhenHeard()
   }
 
-  fn refusal(
-    name: text
-  ): Answer =
+  fn refusal(name: text): Answer =
     if not operable then Access
     else if not registered() then NotExist
     else if deviceName != Some(name) then InvalidParameter
@@ -800,14 +784,9 @@ machine Votequorum {
       emit NoInfo(node: node)
     }
   }
-  fn stateOf(
-    node: Node,
-    s: Standing
-  ): NodeState = if s.member then Member else if Leaving in s.flags and node in current then Departing else Dead
-  routine inform(
-    node: Node,
-    s: Standing
-  ) {
+  fn stateOf(node: Node, s: Standing): NodeState =
+    if s.member then Member else if Leaving in s.flags and node in current then Departing else Dead
+  routine inform(node: Node, s: Standing) {
     emit Info(
       node: node,
       state: stateOf(node, s),

@@ -70,9 +70,7 @@ monitor WireLaws {
     said: map<Node, int> = {}
   }
 
-  fn watched(
-    ring: Ring
-  ): Watched =
+  fn watched(ring: Ring): Watched =
     get(rings, ring)
       ?? Watched(
         born: met,
@@ -244,10 +242,8 @@ monitor WireLaws {
     }
   }
   /// Only what goes on has to be gone on with: what went on in a packet of an older ring is continued on this one.
-  fn goOn(
-    first: Mcasted?,
-    second: Mcasted?
-  ): bool = goesOn(first) == 0 or second == None or continues(second) == goesOn(first)
+  fn goOn(first: Mcasted?, second: Mcasted?): bool =
+    goesOn(first) == 0 or second == None or continues(second) == goesOn(first)
   fn goesOn(m: Mcasted?): int = match m {
     None => 0
     Some(one) => match one.body {

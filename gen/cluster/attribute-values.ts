@@ -8,14 +8,15 @@ import { List, type Rec, type SortedMap, maker, same } from '../../src/core/valu
 import { type NodeEntry, type Promotion, PromotionShape } from '../policy/cib.ts'
 import { type Block, type Rule, type Value, ValueShape, merged, nobody } from '../policy/values.ts'
 
-/** Transient node attributes, and what the scheduler sees of them. */
+/** The types of transient node attributes, and their conversion to scheduler input. */
 
 const file = 'spec/cluster/attribute-values.mu'
 const { itemAt } = partialOps(file)
 
 /**
- * `exact` is the text that was set. Specs do not parse texts, so the host adds what the name says: `master-…` is a `promotion`
- * score, and `#health…` counts for the node's `health`. (spec/cluster/attribute-values.mu:8)
+ * `exact` is the text that was set. Specs do not parse text, so the runtime supplies the `parsed` value and the meaning of the name:
+ * `master-…` is a `promotion` score, and `#health…` counts towards the node's `health`.
+ * (spec/cluster/attribute-values.mu:8)
  */
 export type AttributeValue = Rec & {
   readonly exact: string
@@ -25,8 +26,8 @@ export type AttributeValue = Rec & {
 }
 
 /**
- * Queries get the `current` value. The scheduler gets the `written` one, which follows after `dampen`, and never if it is `private`.
- * (spec/cluster/attribute-values.mu:11)
+ * Queries return the `current` value. The scheduler sees the `written` value, which follows it after the delay `dampen`. A `private`
+ * attribute is never written. (spec/cluster/attribute-values.mu:12)
  */
 export type NodeAttribute = Rec & {
   readonly current: AttributeValue | null
@@ -35,13 +36,13 @@ export type NodeAttribute = Rec & {
   readonly dampen: number
 }
 
-/** spec/cluster/attribute-values.mu:13 */
+/** spec/cluster/attribute-values.mu:14 */
 export type Assignment =
   | Rec & { readonly kind: 'Assign'; readonly value: AttributeValue }
   | Rec & { readonly kind: 'Unset' }
   | Rec & { readonly kind: 'KeepValue' }
 
-/** Without `dampen` the attribute keeps its own. (spec/cluster/attribute-values.mu:15) */
+/** Without `dampen`, the attribute keeps its present delay. (spec/cluster/attribute-values.mu:16) */
 export type AttributeUpdate = Rec & {
   readonly node: NodeId
   readonly name: string
@@ -51,8 +52,9 @@ export type AttributeUpdate = Rec & {
 }
 
 /**
- * What a member brings to a ring. `since`: the ring on which these attributes began, which tells the node's incarnations apart.
- * `fenced`: by node, the last ring that it was on before it was fenced. (spec/cluster/attribute-values.mu:25)
+ * A member's own attributes, as it reports them on a new ring. `since` is the sequence number of the ring on which they began, and
+ * identifies the node's incarnation. `fenced` gives, for each fenced node, the last ring on which it was seen before the fencing.
+ * (spec/cluster/attribute-values.mu:26)
  */
 export type AttributeSnapshot = Rec & {
   readonly since: number
@@ -121,7 +123,7 @@ export const AttributeSnapshotShape: RecordShape = {
 const Known$ = maker<Rule>('kind', 'holds')
 const Block$ = maker<Block>('rule', 'values')
 
-/** spec/cluster/attribute-values.mu:27 */
+/** spec/cluster/attribute-values.mu:28 */
 export function writtenOf(attributes: SortedMap<string, NodeAttribute>): SortedMap<string, AttributeValue> {
   let all: SortedMap<string, AttributeValue> = emptyMap<string, AttributeValue>()
   for (const [name2, attribute] of pairs(attributes)) {
@@ -135,7 +137,7 @@ export function writtenOf(attributes: SortedMap<string, NodeAttribute>): SortedM
   return all
 }
 
-/** Transient attributes override permanent ones of the same name. (spec/cluster/attribute-values.mu:39) */
+/** Transient attributes override permanent ones of the same name. (spec/cluster/attribute-values.mu:40) */
 export function withAttributes(given2: NodeEntry, values: SortedMap<string, AttributeValue>): NodeEntry {
   let node: NodeEntry = given2
   const block = Block$({ rule: Known$({ kind: 'Known', holds: true }), values: mapValues(values, v => v.parsed) })
@@ -150,12 +152,12 @@ export function withAttributes(given2: NodeEntry, values: SortedMap<string, Attr
     if (value.health) {
       const old = get(merged(node.permanent, nobody), name2)
       const at2 = first(
-        new List<number>(indices(node.health).items.filter(i => same(itemAt(node.health, i, '50:66'), old))),
+        new List<number>(indices(node.health).items.filter(i => same(itemAt(node.health, i, '51:66'), old))),
       )
       node = alter(node, {
         health: append(
           new List<Value>(
-            indices(node.health).items.filter(i2 => i2 !== at2).map(i2 => itemAt(node.health, i2, '51:30')),
+            indices(node.health).items.filter(i2 => i2 !== at2).map(i2 => itemAt(node.health, i2, '52:30')),
           ),
           value.parsed,
         ),

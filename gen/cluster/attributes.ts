@@ -62,21 +62,31 @@ import {
 import { type Regular, RegularShape, type Ring, RingShape, type Transitional, TransitionalShape } from '../types.ts'
 
 /**
- * Transient node attributes, in the place of pacemaker-attrd. Permanent ones and cluster properties are part of the configuration.
+ * Transient node attributes, in the role of pacemaker-attrd. Permanent attributes and cluster properties are part of the
+ * configuration.
  *
- * Any member may set those of any other, without quorum. But only a node itself carries its attributes to the next ring, and only in
- * memory: no peer can bring back a promotion score from before a restart. A node that returns from fabric fencing drops its own.
+ * Any member may set the attributes of any member, even without quorum. An update is multicast as `AttributeSet`, and all members
+ * apply it in the ring's total order. The scheduler sees it at once or, with dampening, after `AttributeFlush`. On a new ring each
+ * member multicasts only its own attributes (`AttributesOf`), which it holds only in memory. No peer can therefore restore a promotion
+ * score from before a restart. A node that returns from fabric fencing loses its attributes.
+ *
+ * models/attributes checks that the members' schedulers see the same attributes (`agreed`), that no promotion uses a score from before
+ * a restart (`freshScore`, in `ScoreRestart`), that fencing clears attributes (`voided`, in `ScoreFenced`), and that dampened values
+ * are eventually written (`written`, in `AttributeDampened`).
  */
 
 const file = 'spec/cluster/attributes.mu'
 const { delay, min, valueAt } = partialOps(file)
 
-/** `NotMember`: the node is offline, or has restarted since the request. (spec/cluster/attributes.mu:11) */
+/**
+ * `NotMember`: the node is offline, or has restarted since the request. `TooMany`: it already has `mostAttributes`.
+ * (spec/cluster/attributes.mu:18)
+ */
 export type UpdateResult = 'Updated' | 'NotMember' | 'TooMany'
 
 /**
- * The answer comes when the update has its place in the ring's order, and so ahead of the result of the agent that asked for it.
- * (spec/cluster/attributes.mu:14)
+ * Requests an update. The answer comes when the update is delivered, so it is ordered before the result of the agent that requested
+ * it. (spec/cluster/attributes.mu:22)
  */
 export type UpdateAttribute = Rec & {
   readonly kind: 'UpdateAttribute'
@@ -84,17 +94,17 @@ export type UpdateAttribute = Rec & {
   readonly update: AttributeUpdate
 }
 
-/** spec/cluster/attributes.mu:15 */
+/** spec/cluster/attributes.mu:23 */
 export type AttributeUpdated = Rec & {
   readonly kind: 'AttributeUpdated'
   readonly id: number
   readonly result: UpdateResult
 }
 
-/** spec/cluster/attributes.mu:16 */
+/** spec/cluster/attributes.mu:24 */
 export type WithdrawUpdate = Rec & { readonly kind: 'WithdrawUpdate'; readonly id: number }
 
-/** `since`: the incarnation of the node that it is meant for. (spec/cluster/attributes.mu:22) */
+/** `since` is the incarnation of the node for which the update is meant. (spec/cluster/attributes.mu:30) */
 export type PendingUpdate = Rec & { readonly update: AttributeUpdate; readonly since: number }
 
 export const UpdateResultShape: EnumShape = {
@@ -143,7 +153,7 @@ const AttributeUpdated$ = maker<AttributeUpdated>('kind', 'id', 'result')
 const NodeAttribute$ = maker<NodeAttribute>('current', 'written', 'private', 'dampen')
 const AttributesAre$ = maker<AttributesAre>('kind', 'written')
 
-/** For each node. */
+/** The limit on attributes per node. */
 export const mostAttributes: number = 1000
 
 export type AttributesPhase = 'Collecting' | 'Sharing'
@@ -152,14 +162,21 @@ export interface AttributesConfig {}
 
 export interface AttributesState {
   readonly phase: AttributesPhase
+  /** The current ring. */
   readonly attributeRing: Ring
+  /** Its members. */
   readonly holders: SortedSet<NodeId>
+  /** The attributes, by node and name. */
   readonly table: SortedMap<NodeId, SortedMap<string, NodeAttribute>>
+  /** The `since` of each member (see `AttributeSnapshot`). */
   readonly incarnations: SortedMap<NodeId, number>
-  /** By node, the last ring shared with it; and the same as of its last fencing. */
+  /** For each node, the sequence number of the last ring that it shared with this node. */
   readonly lastShared: SortedMap<NodeId, number>
+  /** For each fenced node that has not returned, the last ring on which it was seen before the fencing. */
   readonly lastFenced: SortedMap<NodeId, number>
+  /** This node's unanswered updates, by id. They are sent again on each new ring. */
   readonly updates: SortedMap<number, PendingUpdate>
+  /** The snapshots that have arrived on this ring. */
   readonly snapshots: SortedMap<NodeId, AttributeSnapshot>
   readonly armed: SortedSet<Named>
 }
@@ -228,12 +245,12 @@ function react(name: string, phase: AttributesPhase): Reaction<AttributesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/attributes.mu:41 */
+/** spec/cluster/attributes.mu:57 */
 function onTransitional(x: AttributesWork): void {
   x.become(24, 'Collecting')
 }
 
-/** spec/cluster/attributes.mu:42 */
+/** spec/cluster/attributes.mu:58 */
 function onRegular(x: AttributesWork, { ring, members }: Regular): void {
   const { self, state } = x
   x.become(25, 'Collecting')
@@ -244,20 +261,20 @@ function onRegular(x: AttributesWork, { ring, members }: Regular): void {
     29,
     merge(state.lastShared, mapOf<NodeId, number>(members.items.map(n => [n, ring.seq] as const))),
   )
-  if (x.asked(30, valueAt(state.incarnations, self, '49:8') === 0 && size(members) > 1)) {
+  if (x.asked(30, valueAt(state.incarnations, self, '66:8') === 0 && size(members) > 1)) {
     state.incarnations = x.wrote(31, put(state.incarnations, self, ring.seq))
   }
 }
 
 /**
- * This machine is below the controller, so all snapshots are delivered before the last status report.
- * (spec/cluster/attributes.mu:53)
+ * This machine is below the controller in the stack, so all snapshots are delivered before the last status report.
+ * (spec/cluster/attributes.mu:70)
  */
 function onSynchronized(x: AttributesWork): void {
   const { self, state } = x
   const snapshot = AttributeSnapshot$({
-    since: valueAt(state.incarnations, self, '54:45'),
-    attributes: valueAt(state.table, self, '54:77'),
+    since: valueAt(state.incarnations, self, '71:45'),
+    attributes: valueAt(state.table, self, '71:77'),
     fenced: state.lastFenced,
   })
   x.emit(Announce$({
@@ -266,7 +283,7 @@ function onSynchronized(x: AttributesWork): void {
   }))
 }
 
-/** spec/cluster/attributes.mu:77 */
+/** spec/cluster/attributes.mu:95 */
 function onAnnounced(x: AttributesWork, { word, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
@@ -311,7 +328,7 @@ function onAnnounced(x: AttributesWork, { word, from: from2 }: Announced): void 
   }
 }
 
-/** spec/cluster/attributes.mu:93 */
+/** spec/cluster/attributes.mu:111 */
 function onObey(x: AttributesWork, { order }: Obey): void {
   const { state } = x
   matched: {
@@ -329,7 +346,7 @@ function onObey(x: AttributesWork, { order }: Obey): void {
   }
 }
 
-/** spec/cluster/attributes.mu:110 */
+/** spec/cluster/attributes.mu:129 */
 function onUpdateAttribute(x: AttributesWork, { id, update }: UpdateAttribute): void {
   const { state } = x
   state.updates = x.wrote(
@@ -337,28 +354,31 @@ function onUpdateAttribute(x: AttributesWork, { id, update }: UpdateAttribute): 
     put(state.updates, id, PendingUpdate$({ update, since: get(state.incarnations, update.node) ?? -1 })),
   )
   if (x.asked(41, state.phase === 'Sharing')) {
-    submit(x, id, valueAt(state.updates, id, '112:38'))
+    submit(x, id, valueAt(state.updates, id, '131:38'))
   }
 }
 
-/** spec/cluster/attributes.mu:114 */
+/** spec/cluster/attributes.mu:133 */
 function onWithdrawUpdate(x: AttributesWork, { id }: WithdrawUpdate): void {
   const { state } = x
   state.updates = x.wrote(42, dropKeys(state.updates, setOf<number>([id])))
 }
 
-/** spec/cluster/attributes.mu:159 */
+/** spec/cluster/attributes.mu:178 */
 function onDampening(x: AttributesWork, { name: name2 }: Dampening): void {
   const { self, state } = x
   // the first member says it, if need be on the next ring
-  if (!x.asked(43, state.phase === 'Sharing' && self === min(state.holders, '160:39'))) return x.refuse(43)
+  if (!x.asked(43, state.phase === 'Sharing' && self === min(state.holders, '179:39'))) return x.refuse(43)
   x.emit(Announce$({
     kind: 'Announce',
     word: AttributeFlush$({ kind: 'AttributeFlush', ring: state.attributeRing, name: name2 }),
   }))
 }
 
-/** spec/cluster/attributes.mu:58 */
+/**
+ * Builds the table from the members' snapshots. Attributes that date from before their node was fenced are dropped.
+ * (spec/cluster/attributes.mu:76)
+ */
 function mergeOfAttributes(x: AttributesWork): void {
   const { self, state } = x
   x.become(0, 'Sharing')
@@ -395,18 +415,21 @@ function mergeOfAttributes(x: AttributesWork): void {
   }
 }
 
-/** spec/cluster/attributes.mu:99 */
+/**
+ * Clears the attributes of a fenced member. For an absent node, it records the fencing so that `merge` drops them on its return.
+ * (spec/cluster/attributes.mu:118)
+ */
 function noteFenced(x: AttributesWork, node: NodeId): void {
   const { state } = x
   if (x.asked(7, has(state.holders, node) && state.phase === 'Sharing')) {
     state.table = x.wrote(8, put(state.table, node, emptyMap<string, NodeAttribute>()))
     publish(x)
   } else if (x.asked(9, has(keysOf(state.lastShared), node))) {
-    state.lastFenced = x.wrote(10, put(state.lastFenced, node, valueAt(state.lastShared, node, '104:27')))
+    state.lastFenced = x.wrote(10, put(state.lastFenced, node, valueAt(state.lastShared, node, '123:27')))
   }
 }
 
-/** spec/cluster/attributes.mu:116 */
+/** spec/cluster/attributes.mu:135 */
 function submit(x: AttributesWork, id: number, p: PendingUpdate): void {
   const { state } = x
   x.emit(Announce$({
@@ -415,7 +438,7 @@ function submit(x: AttributesWork, id: number, p: PendingUpdate): void {
   }))
 }
 
-/** spec/cluster/attributes.mu:120 */
+/** spec/cluster/attributes.mu:138 */
 function conclude(x: AttributesWork, id: number, result: UpdateResult): void {
   const { state } = x
   state.updates = x.wrote(11, dropKeys(state.updates, setOf<number>([id])))
@@ -423,8 +446,9 @@ function conclude(x: AttributesWork, id: number, result: UpdateResult): void {
 }
 
 /**
- * As in Pacemaker, the first update of a name makes it private or not, and all nodes share its dampening.
- * (spec/cluster/attributes.mu:126)
+ * Applies a delivered update. `intended`: it is meant for the node's current incarnation. As in Pacemaker, the first update of a
+ * name decides whether it is private, and all nodes share the name's dampening delay.
+ * (spec/cluster/attributes.mu:145)
  */
 function apply(x: AttributesWork, update: AttributeUpdate, intended: boolean): UpdateResult {
   const { state } = x
@@ -432,14 +456,14 @@ function apply(x: AttributesWork, update: AttributeUpdate, intended: boolean): U
     return 'NotMember'
   }
   const name2 = update.name
-  const present = get(valueAt(state.table, update.node, '129:23'), name2)
-  if (x.asked(13, present === null && size(valueAt(state.table, update.node, '130:33')) >= mostAttributes)) {
+  const present = get(valueAt(state.table, update.node, '148:23'), name2)
+  if (x.asked(13, present === null && size(valueAt(state.table, update.node, '149:33')) >= mostAttributes)) {
     return 'TooMany'
   }
   const blank = NodeAttribute$({ current: null, written: null, private: update.private, dampen: 0 })
   const like = first(
     new List<NodeAttribute>(
-      state.table.values.filter(a => has(keysOf(a), name2)).map(a => valueAt(a, name2, '132:23')),
+      state.table.values.filter(a => has(keysOf(a), name2)).map(a => valueAt(a, name2, '151:23')),
     ),
   ) ??
     blank
@@ -452,7 +476,7 @@ function apply(x: AttributesWork, update: AttributeUpdate, intended: boolean): U
   })
   const delay2 = update.dampen ?? like.dampen
   const key = update.node
-  state.table = x.wrote(14, put(state.table, key, put(valueAt(state.table, key, '140:5'), name2, attribute)))
+  state.table = x.wrote(14, put(state.table, key, put(valueAt(state.table, key, '159:5'), name2, attribute)))
   for (const [n, attributes] of pairs(state.table)) {
     if (x.asked(15, has(keysOf(attributes), name2))) {
       state.table = x.wrote(
@@ -461,9 +485,9 @@ function apply(x: AttributesWork, update: AttributeUpdate, intended: boolean): U
           state.table,
           n,
           put(
-            valueAt(state.table, n, '142:37'),
+            valueAt(state.table, n, '161:37'),
             name2,
-            alter(valueAt(valueAt(state.table, n, '142:37'), name2, '142:37'), { dampen: delay2 }),
+            alter(valueAt(valueAt(state.table, n, '161:37'), name2, '161:37'), { dampen: delay2 }),
           ),
         ),
       )
@@ -472,27 +496,27 @@ function apply(x: AttributesWork, update: AttributeUpdate, intended: boolean): U
   if (x.asked(17, delay2 === 0 || attribute.private)) {
     flush(x, name2)
   } else {
-    dampen(x, name2, valueAt(valueAt(state.table, update.node, '147:20'), name2, '147:20'))
+    dampen(x, name2, valueAt(valueAt(state.table, update.node, '166:20'), name2, '166:20'))
   }
   return 'Updated'
 }
 
 /**
- * Further changes do not prolong the wait, or a flapping value would never be written.
- * (spec/cluster/attributes.mu:155)
+ * Starts the dampening delay. Further changes do not extend it, or a flapping value would never be written.
+ * (spec/cluster/attributes.mu:174)
  */
 function dampen(x: AttributesWork, name2: string, attribute: NodeAttribute): void {
   const { state } = x
   // nothing is to be written
   if (!x.asked(18, !attribute.private && !same(attribute.current, attribute.written))) return
   if (x.asked(19, !has(state.armed, dampening(name2)))) {
-    x.arm(dampening(name2), delay(attribute.dampen, '157:37'))
+    x.arm(dampening(name2), delay(attribute.dampen, '176:37'))
   }
 }
 
 /**
- * The values of all nodes are written together: a gateway that all of them lose moves nothing.
- * (spec/cluster/attributes.mu:165)
+ * Writes an attribute for all nodes at once, so that, for example, the loss of a gateway by all nodes moves no resource.
+ * (spec/cluster/attributes.mu:184)
  */
 function flush(x: AttributesWork, name2: string): void {
   const { state } = x
@@ -514,9 +538,9 @@ function flush(x: AttributesWork, name2: string): void {
               state.table,
               n,
               put(
-                valueAt(state.table, n, '170:40'),
+                valueAt(state.table, n, '189:40'),
                 name2,
-                alter(valueAt(valueAt(state.table, n, '170:40'), name2, '170:40'), { written: a.current }),
+                alter(valueAt(valueAt(state.table, n, '189:40'), name2, '189:40'), { written: a.current }),
               ),
             ),
           )
@@ -532,7 +556,7 @@ function flush(x: AttributesWork, name2: string): void {
   publish(x)
 }
 
-/** spec/cluster/attributes.mu:177 */
+/** Passes the written values to the controller. (spec/cluster/attributes.mu:197) */
 function publish(x: AttributesWork): void {
   const { state } = x
   const all = mapValues(state.table, attributes => writtenOf(attributes))
@@ -546,50 +570,50 @@ const settings: Settings<AttributesConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 59, column: 5, text: 'become Sharing', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 61, column: 32, text: 'lastFenced[n] := max(seq, get(lastFenced, n) ?? 0)', field: 'lastFenced' },
-  /* 2 */ { kind: 'assign', file, line: 64, column: 5, text: 'table := { n: if n in void then {} else s.attributes for n, s in snapshots }', field: 'table' },
-  /* 3 */ { kind: 'assign', file, line: 65, column: 5, text: 'incarnations := { n: if n in void then attributeRing.seq else s.since for n, s in snapshots }', field: 'incarnations' },
-  /* 4 */ { kind: 'assign', file, line: 66, column: 5, text: 'lastFenced := lastFenced - holders', field: 'lastFenced' },
-  /* 5 */ { kind: 'assign', file, line: 67, column: 5, text: 'snapshots := {}', field: 'snapshots' },
-  /* 6 */ { kind: 'if', file, line: 73, column: 10, text: 'self in void' },
-  /* 7 */ { kind: 'if', file, line: 100, column: 8, text: 'node in holders and phase == Sharing' },
-  /* 8 */ { kind: 'assign', file, line: 101, column: 7, text: 'table[node] := {}', field: 'table' },
-  /* 9 */ { kind: 'if', file, line: 103, column: 15, text: 'node in keys(lastShared)' },
-  /* 10 */ { kind: 'assign', file, line: 104, column: 7, text: 'lastFenced[node] := lastShared[node]', field: 'lastFenced' },
-  /* 11 */ { kind: 'assign', file, line: 121, column: 5, text: 'updates := updates - { id }', field: 'updates' },
-  /* 12 */ { kind: 'if', file, line: 127, column: 8, text: 'not intended or update.node not in keys(table)' },
-  /* 13 */ { kind: 'if', file, line: 130, column: 8, text: 'present == None and size(table[update.node]) >= mostAttributes' },
-  /* 14 */ { kind: 'assign', file, line: 140, column: 5, text: 'table[update.node][name] := attribute', field: 'table' },
-  /* 15 */ { kind: 'if', file, line: 142, column: 10, text: 'name in keys(attributes)' },
-  /* 16 */ { kind: 'assign', file, line: 142, column: 37, text: 'table[n][name].dampen := delay', field: 'table' },
-  /* 17 */ { kind: 'if', file, line: 144, column: 8, text: 'delay == 0s or attribute.private' },
-  /* 18 */ { kind: 'when', file, line: 156, column: 10, text: 'not attribute.private and attribute.current != attribute.written', reason: 'nothing is to be written' },
-  /* 19 */ { kind: 'if', file, line: 157, column: 8, text: 'not armed(dampening(name))' },
-  /* 20 */ { kind: 'where', file, line: 169, column: 23, text: 'a.current == None' },
-  /* 21 */ { kind: 'assign', file, line: 169, column: 44, text: 'table[n] := attributes - { name }', field: 'table' },
-  /* 22 */ { kind: 'where', file, line: 170, column: 23, text: 'not a.private' },
-  /* 23 */ { kind: 'assign', file, line: 170, column: 40, text: 'table[n][name].written := a.current', field: 'table' },
-  /* 24 */ { kind: 'assign', file, line: 41, column: 21, text: 'become Collecting', field: 'phase' },
-  /* 25 */ { kind: 'assign', file, line: 43, column: 5, text: 'become Collecting', field: 'phase' },
-  /* 26 */ { kind: 'assign', file, line: 44, column: 5, text: 'attributeRing := ring', field: 'attributeRing' },
-  /* 27 */ { kind: 'assign', file, line: 45, column: 5, text: 'holders := members', field: 'holders' },
-  /* 28 */ { kind: 'assign', file, line: 46, column: 5, text: 'snapshots := {}', field: 'snapshots' },
-  /* 29 */ { kind: 'assign', file, line: 47, column: 5, text: 'lastShared := lastShared + { n: ring.seq for n in members }', field: 'lastShared' },
-  /* 30 */ { kind: 'if', file, line: 49, column: 8, text: 'incarnations[self] == 0 and size(members) > 1' },
-  /* 31 */ { kind: 'assign', file, line: 49, column: 56, text: 'incarnations[self] := ring.seq', field: 'incarnations' },
-  /* 32 */ { kind: 'where', file, line: 79, column: 42, text: 'ring == attributeRing' },
-  /* 33 */ { kind: 'assign', file, line: 80, column: 9, text: 'snapshots[from] := snapshot', field: 'snapshots' },
-  /* 34 */ { kind: 'if', file, line: 81, column: 12, text: 'holders subset keys(snapshots)' },
-  /* 35 */ { kind: 'where', file, line: 83, column: 51, text: 'ring == attributeRing' },
-  /* 36 */ { kind: 'if', file, line: 85, column: 12, text: 'from == self and id in keys(updates)' },
-  /* 37 */ { kind: 'where', file, line: 87, column: 40, text: 'ring == attributeRing' },
-  /* 38 */ { kind: 'where', file, line: 88, column: 35, text: 'done' },
-  /* 39 */ { kind: 'where', file, line: 95, column: 33, text: 'node not in holders' },
-  /* 40 */ { kind: 'assign', file, line: 111, column: 5, text: 'updates[id] := PendingUpdate(update: update, since: get(incarnations, update.node) ?? -1)', field: 'updates' },
-  /* 41 */ { kind: 'if', file, line: 112, column: 8, text: 'phase == Sharing' },
-  /* 42 */ { kind: 'assign', file, line: 114, column: 27, text: 'updates := updates - { id }', field: 'updates' },
-  /* 43 */ { kind: 'when', file, line: 160, column: 10, text: 'phase == Sharing and self == min(holders)', reason: 'the first member says it, if need be on the next ring' },
+  /* 0 */ { kind: 'assign', file, line: 77, column: 5, text: 'become Sharing', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 79, column: 32, text: 'lastFenced[n] := max(seq, get(lastFenced, n) ?? 0)', field: 'lastFenced' },
+  /* 2 */ { kind: 'assign', file, line: 82, column: 5, text: 'table := { n: if n in void then {} else s.attributes for n, s in snapshots }', field: 'table' },
+  /* 3 */ { kind: 'assign', file, line: 83, column: 5, text: 'incarnations := { n: if n in void then attributeRing.seq else s.since for n, s in snapshots }', field: 'incarnations' },
+  /* 4 */ { kind: 'assign', file, line: 84, column: 5, text: 'lastFenced := lastFenced - holders', field: 'lastFenced' },
+  /* 5 */ { kind: 'assign', file, line: 85, column: 5, text: 'snapshots := {}', field: 'snapshots' },
+  /* 6 */ { kind: 'if', file, line: 91, column: 10, text: 'self in void' },
+  /* 7 */ { kind: 'if', file, line: 119, column: 8, text: 'node in holders and phase == Sharing' },
+  /* 8 */ { kind: 'assign', file, line: 120, column: 7, text: 'table[node] := {}', field: 'table' },
+  /* 9 */ { kind: 'if', file, line: 122, column: 15, text: 'node in keys(lastShared)' },
+  /* 10 */ { kind: 'assign', file, line: 123, column: 7, text: 'lastFenced[node] := lastShared[node]', field: 'lastFenced' },
+  /* 11 */ { kind: 'assign', file, line: 139, column: 5, text: 'updates := updates - { id }', field: 'updates' },
+  /* 12 */ { kind: 'if', file, line: 146, column: 8, text: 'not intended or update.node not in keys(table)' },
+  /* 13 */ { kind: 'if', file, line: 149, column: 8, text: 'present == None and size(table[update.node]) >= mostAttributes' },
+  /* 14 */ { kind: 'assign', file, line: 159, column: 5, text: 'table[update.node][name] := attribute', field: 'table' },
+  /* 15 */ { kind: 'if', file, line: 161, column: 10, text: 'name in keys(attributes)' },
+  /* 16 */ { kind: 'assign', file, line: 161, column: 37, text: 'table[n][name].dampen := delay', field: 'table' },
+  /* 17 */ { kind: 'if', file, line: 163, column: 8, text: 'delay == 0s or attribute.private' },
+  /* 18 */ { kind: 'when', file, line: 175, column: 10, text: 'not attribute.private and attribute.current != attribute.written', reason: 'nothing is to be written' },
+  /* 19 */ { kind: 'if', file, line: 176, column: 8, text: 'not armed(dampening(name))' },
+  /* 20 */ { kind: 'where', file, line: 188, column: 23, text: 'a.current == None' },
+  /* 21 */ { kind: 'assign', file, line: 188, column: 44, text: 'table[n] := attributes - { name }', field: 'table' },
+  /* 22 */ { kind: 'where', file, line: 189, column: 23, text: 'not a.private' },
+  /* 23 */ { kind: 'assign', file, line: 189, column: 40, text: 'table[n][name].written := a.current', field: 'table' },
+  /* 24 */ { kind: 'assign', file, line: 57, column: 21, text: 'become Collecting', field: 'phase' },
+  /* 25 */ { kind: 'assign', file, line: 59, column: 5, text: 'become Collecting', field: 'phase' },
+  /* 26 */ { kind: 'assign', file, line: 60, column: 5, text: 'attributeRing := ring', field: 'attributeRing' },
+  /* 27 */ { kind: 'assign', file, line: 61, column: 5, text: 'holders := members', field: 'holders' },
+  /* 28 */ { kind: 'assign', file, line: 62, column: 5, text: 'snapshots := {}', field: 'snapshots' },
+  /* 29 */ { kind: 'assign', file, line: 63, column: 5, text: 'lastShared := lastShared + { n: ring.seq for n in members }', field: 'lastShared' },
+  /* 30 */ { kind: 'if', file, line: 66, column: 8, text: 'incarnations[self] == 0 and size(members) > 1' },
+  /* 31 */ { kind: 'assign', file, line: 66, column: 56, text: 'incarnations[self] := ring.seq', field: 'incarnations' },
+  /* 32 */ { kind: 'where', file, line: 97, column: 42, text: 'ring == attributeRing' },
+  /* 33 */ { kind: 'assign', file, line: 98, column: 9, text: 'snapshots[from] := snapshot', field: 'snapshots' },
+  /* 34 */ { kind: 'if', file, line: 99, column: 12, text: 'holders subset keys(snapshots)' },
+  /* 35 */ { kind: 'where', file, line: 101, column: 51, text: 'ring == attributeRing' },
+  /* 36 */ { kind: 'if', file, line: 103, column: 12, text: 'from == self and id in keys(updates)' },
+  /* 37 */ { kind: 'where', file, line: 105, column: 40, text: 'ring == attributeRing' },
+  /* 38 */ { kind: 'where', file, line: 106, column: 35, text: 'done' },
+  /* 39 */ { kind: 'where', file, line: 113, column: 33, text: 'node not in holders' },
+  /* 40 */ { kind: 'assign', file, line: 130, column: 5, text: 'updates[id] := PendingUpdate(update: update, since: get(incarnations, update.node) ?? -1)', field: 'updates' },
+  /* 41 */ { kind: 'if', file, line: 131, column: 8, text: 'phase == Sharing' },
+  /* 42 */ { kind: 'assign', file, line: 133, column: 27, text: 'updates := updates - { id }', field: 'updates' },
+  /* 43 */ { kind: 'when', file, line: 179, column: 10, text: 'phase == Sharing and self == min(holders)', reason: 'the first member says it, if need be on the next ring' },
 ]
 
 const rules: Rules<AttributesConfig, AttributesState> = {
@@ -612,7 +636,7 @@ const rules: Rules<AttributesConfig, AttributesState> = {
   draft: (before, write) => produce<AttributesState, Open<AttributesState>>(before, write),
 }
 
-/** spec/cluster/attributes.mu:24 */
+/** spec/cluster/attributes.mu:32 */
 export const Attributes: Machine<AttributesConfig, AttributesState, {
   hears: Transitional | Regular | Synchronized | Announced | Obey | UpdateAttribute | WithdrawUpdate,
   emits: Announce | AttributeUpdated | AttributesAre,
@@ -621,7 +645,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '6c13170dbe83665b078e86bedf74f1b71f21ec3da900763c34773b988bf35645',
+  hash: 'f333d95a9a4f083d5892c4db1c50a3d21d8466f2a643da64acc7d40bfad171a1',
   config: settings.fields,
   phases: ['Collecting', 'Sharing'],
   state: rules.state,

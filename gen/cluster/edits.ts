@@ -7,9 +7,7 @@ import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf } from '../../src/core/value.ts'
 import { type Revision, RevisionShape } from '../cluster/revisions.ts'
 
-/**
- * Changes of the configuration that count only for the revision that they were made from, and what a cluster remembers of them.
- */
+/** Compare-and-swap edits of the configuration, and the log of the edits that were applied. */
 
 const file = 'spec/cluster/edits.mu'
 const { int } = partialOps(file)
@@ -21,7 +19,7 @@ export type Content =
   | Rec & { readonly kind: 'Delta'; readonly source: string; readonly compiled: string }
 
 /**
- * For the history. `at` is in seconds. `undo` leads back to the XML before, and `bytes` is its size.
+ * The description of an edit in the history. `at` is in seconds. `undo` restores the previous XML, and `bytes` is its size.
  * (spec/cluster/edits.mu:14)
  */
 export type Remark = Rec & {
@@ -32,8 +30,9 @@ export type Remark = Rec & {
 }
 
 /**
- * `token` tells the requests of a node apart, across its restarts. `changed`: resources that get other parameters. `resolves`: the
- * operator has dealt with the conflicts. The XML has every node's standby. (spec/cluster/edits.mu:18)
+ * An edit that applies only to revision `base`. `token` identifies it among its node's requests, even across restarts. `changed` lists
+ * the resources whose parameters it changes. `resolves`: the operator has dealt with the preserved conflicts. The XML includes the
+ * standby state of every node. (spec/cluster/edits.mu:19)
  */
 export type Edit = Rec & {
   readonly token: string
@@ -44,15 +43,15 @@ export type Edit = Rec & {
   readonly remark: Remark
 }
 
-/** spec/cluster/edits.mu:20 */
+/** The record that the edit with this token produced this epoch. (spec/cluster/edits.mu:22) */
 export type Receipt = Rec & { readonly token: string; readonly epoch: number }
 
-/** spec/cluster/edits.mu:21 */
+/** spec/cluster/edits.mu:23 */
 export type HistoryEntry = Rec & { readonly epoch: number; readonly origin: NodeId; readonly remark: Remark }
 
 /**
- * `receipts`: each node's last edit. It is replicated with the configuration, so it has an edit exactly if the configuration does.
- * `history`: the newest first. (spec/cluster/edits.mu:25)
+ * `receipts` holds each node's last edit, so that a repeated request is not applied twice. The log is replicated as part of the
+ * configuration, so the two always agree. `history` lists the newest edit first. (spec/cluster/edits.mu:27)
  */
 export type EditLog = Rec & { readonly receipts: SortedMap<NodeId, Receipt>; readonly history: List<HistoryEntry> }
 
@@ -133,19 +132,22 @@ export const longestHistory: number = 100
 
 export const mostHistoryBytes: number = 1000000
 
-/** spec/cluster/edits.mu:31 */
+/** spec/cluster/edits.mu:33 */
 export function tookEffect(log: EditLog, origin: NodeId, edit: Edit): boolean {
   const receipt = get(log.receipts, origin)
   if (receipt !== null) return receipt.token === edit.token
   return false
 }
 
-/** The last edit can be undone, however large it is. (spec/cluster/edits.mu:37) */
+/**
+ * Adds an edit to the log, and trims the history. The newest entry is kept whatever its size, so the last edit can always be undone.
+ * (spec/cluster/edits.mu:39)
+ */
 export function logged(log: EditLog, origin: NodeId, edit: Edit, epoch: number): EditLog {
   let history: List<HistoryEntry> = List.of<HistoryEntry>(HistoryEntry$({ epoch, origin, remark: edit.remark }))
   let bytes: number = 0
-  for (const entry of take(log.history, int(longestHistory - 1, '40:34')).items) {
-    bytes = int(bytes + entry.remark.bytes, '41:14')
+  for (const entry of take(log.history, int(longestHistory - 1, '42:34')).items) {
+    bytes = int(bytes + entry.remark.bytes, '43:14')
     if (bytes <= mostHistoryBytes) {
       history = append(history, entry)
     }

@@ -71,13 +71,23 @@ import {
 import { type Notice, NoticeShape, givenUp, noticesOn } from '../cluster/recovery.ts'
 
 /**
- * The operations of one node: never two of one resource at once, recurring ones again and again, and settling stops.
+ * The local executor, in the role of pacemaker-execd. It serialises the operations of each resource, repeats recurring monitors, and
+ * runs settling stops (see `cluster/recovery`). It sends no messages.
+ *
+ * The controller emits `Execute`. The executor queues the operation if its resource is busy, and then asks the runtime to run the
+ * agent (`Run`). The result (`Ended`) goes back to the controller as `Finished`.
+ *
+ * Operations of one resource do not overlap, except that a stop or demotion interrupts a recurring monitor. `ClusterWatched`
+ * (models/cluster) checks this as `oneAtATime`, and `RecoverySettles` (models/recovery) checks the settling stops.
  */
 
 const file = 'spec/cluster/executor.mu'
 const { delay, int, valueAt } = partialOps(file)
 
-/** On a satellite, which sees no transition: what the next stop is told. (spec/cluster/executor.mu:8) */
+/**
+ * Supplies the recovery hint for a stop on a satellite, which has no transition to compute it from.
+ * (spec/cluster/executor.mu:15)
+ */
 export type Noticed = Rec & { readonly kind: 'Noticed'; readonly job: Job; readonly notice: Notice }
 
 export const NoticedShape: RecordShape = {
@@ -93,17 +103,17 @@ const Run$ = maker<Run>('kind', 'job', 'notice')
 const Finished$ = maker<Finished>('kind', 'job', 'ending')
 const Released$ = maker<Released>('kind')
 
-/** spec/cluster/executor.mu:10 */
+/** spec/cluster/executor.mu:17 */
 export function subject(job: Job): Instance {
   return Instance$({ name: job.name, number: job.number })
 }
 
-/** spec/cluster/executor.mu:14 */
+/** spec/cluster/executor.mu:21 */
 export function beside(jobs: SortedMap<Instance, List<Job>>, job: Job): List<Job> {
   return get(jobs, subject(job)) ?? List.of<Job>()
 }
 
-/** spec/cluster/executor.mu:15 */
+/** spec/cluster/executor.mu:22 */
 export function replaced(
   jobs: SortedMap<Instance, List<Job>>,
   job: Job,
@@ -114,17 +124,17 @@ export function replaced(
     : merge(jobs, mapOf<Instance, List<Job>>([[subject(job), now]]))
 }
 
-/** spec/cluster/executor.mu:20 */
+/** spec/cluster/executor.mu:24 */
 export function has_(jobs: SortedMap<Instance, List<Job>>, job: Job): boolean {
   return beside(jobs, job).items.some(j => same(j, job))
 }
 
-/** spec/cluster/executor.mu:21 */
+/** spec/cluster/executor.mu:25 */
 export function plus(jobs: SortedMap<Instance, List<Job>>, job: Job): SortedMap<Instance, List<Job>> {
   return replaced(jobs, job, append(beside(jobs, job), job))
 }
 
-/** spec/cluster/executor.mu:22 */
+/** spec/cluster/executor.mu:26 */
 export function minus(jobs: SortedMap<Instance, List<Job>>, job: Job): SortedMap<Instance, List<Job>> {
   return replaced(jobs, job, new List<Job>(beside(jobs, job).items.filter(j => !same(j, job))))
 }
@@ -132,16 +142,17 @@ export function minus(jobs: SortedMap<Instance, List<Job>>, job: Job): SortedMap
 export interface ExecutorConfig {}
 
 export interface ExecutorState {
-  /** Operations that run, and those that wait for one of the same resource to end. */
+  /** The operations that are running. */
   readonly running: SortedMap<Instance, List<Job>>
+  /** The operations that wait for another operation of the same resource to end. */
   readonly queue: SortedMap<Instance, List<Job>>
-  /** Recurring operations, between their runs too. */
+  /** The active recurring operations, whether running or between runs. */
   readonly recurring: SortedMap<Instance, List<Job>>
-  /** What the stops of this node are told, until they end. */
+  /** The recovery hint for each stop on this node, until the stop ends. */
   readonly notices: SortedMap<Job, Notice>
-  /** Stops that announced a start here, to agents that want to hear if it is given up. */
+  /** Stops that announced a local restart to an agent that asked for a settling stop if the restart is abandoned. */
   readonly promised: SortedSet<Job>
-  /** The node leaves once its agents have ended. */
+  /** The daemon exits once its non-recurring operations have ended. */
   readonly draining: boolean
   readonly armed: SortedSet<Named>
 }
@@ -150,6 +161,7 @@ type ExecutorGiven = Given<ExecutorConfig>
 type ExecutorReading = Reading<ExecutorConfig, ExecutorState>
 type ExecutorWork = Work<ExecutorConfig, ExecutorState>
 
+/** The interval of a recurring operation. */
 type Again = Rec & { readonly kind: 'again'; readonly job: Job }
 const again = (job: Job): Again => again$({ kind: 'again', job })
 
@@ -194,7 +206,7 @@ function react(name: string): Reaction<ExecutorWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/executor.mu:40 */
+/** spec/cluster/executor.mu:46 */
 function onPlanned(x: ExecutorWork, { transition, host }: Planned): void {
   const { state } = x
   state.notices = x.wrote(
@@ -209,13 +221,16 @@ function onPlanned(x: ExecutorWork, { transition, host }: Planned): void {
   }
 }
 
-/** spec/cluster/executor.mu:45 */
+/** spec/cluster/executor.mu:51 */
 function onNoticed(x: ExecutorWork, { job, notice }: Noticed): void {
   const { state } = x
   state.notices = x.wrote(16, put(state.notices, job, notice))
 }
 
-/** A resource is not monitored while something is done to it. (spec/cluster/executor.mu:48) */
+/**
+ * A non-recurring action of the transition cancels the resource's recurring monitors, unless it is a notification or a reload.
+ * (spec/cluster/executor.mu:54)
+ */
 function onExecute(x: ExecutorWork, { job, action }: Execute): void {
   const { state } = x
   if (x.asked(17, job.interval > 0)) {
@@ -229,18 +244,18 @@ function onExecute(x: ExecutorWork, { job, action }: Execute): void {
   run(x, job)
 }
 
-/** spec/cluster/executor.mu:56 */
+/** spec/cluster/executor.mu:62 */
 function onCancelRecurring(x: ExecutorWork, { job }: CancelRecurring): void {
   const { state } = x
   rest(x, new List<Job>(beside(state.recurring, job).items.filter(j => j.interval === job.interval)))
 }
 
-/** spec/cluster/executor.mu:59 */
+/** spec/cluster/executor.mu:65 */
 function onAgain(x: ExecutorWork, { job }: Again): void {
   run(x, job)
 }
 
-/** spec/cluster/executor.mu:80 */
+/** spec/cluster/executor.mu:87 */
 function onEnded(x: ExecutorWork, { job, ending }: Ended): void {
   const { state } = x
   if (!x.asked(20, has_(state.running, job))) return x.refuse(20) // nobody asked for it
@@ -264,21 +279,21 @@ function onEnded(x: ExecutorWork, { job, ending }: Ended): void {
   release(x)
 }
 
-/** spec/cluster/executor.mu:102 */
+/** spec/cluster/executor.mu:110 */
 function onDrain(x: ExecutorWork): void {
   const { state } = x
   state.draining = x.wrote(24, true)
   release(x)
 }
 
-/** spec/cluster/executor.mu:116 */
+/** spec/cluster/executor.mu:125 */
 function onSettles(x: ExecutorWork, { job }: Settles): void {
   const { state } = x
   if (!x.asked(25, promises(x, job))) return x.refuse(25) // it was promised nothing
   state.promised = x.wrote(26, union(only(state.promised, j => !sameResource(j, job)), setOf<Job>([job])))
 }
 
-/** spec/cluster/executor.mu:61 */
+/** Cancels recurring operations. (spec/cluster/executor.mu:68) */
 function rest(x: ExecutorWork, those: List<Job>): void {
   const { state } = x
   for (const job of those.items) {
@@ -288,7 +303,7 @@ function rest(x: ExecutorWork, those: List<Job>): void {
   }
 }
 
-/** spec/cluster/executor.mu:69 */
+/** spec/cluster/executor.mu:76 */
 function run(x: ExecutorWork, job: Job): void {
   const { state } = x
   if (x.asked(2, beside(state.running, job).items.some(j => !gives(j, job)))) {
@@ -299,18 +314,21 @@ function run(x: ExecutorWork, job: Job): void {
   }
 }
 
-/** spec/cluster/executor.mu:95 */
+/**
+ * Passes a result to the controller, and schedules the next run of a recurring operation.
+ * (spec/cluster/executor.mu:103)
+ */
 function report(x: ExecutorWork, job: Job, ending: Ending): void {
   const { state } = x
   if (!x.asked(5, job.task !== 'settle')) return // even its failure changes nothing
   if (!x.asked(6, job.interval === 0 || has_(state.recurring, job))) return // it was cancelled meanwhile
   if (x.asked(7, job.interval > 0)) {
-    x.arm(again(job), delay(int(job.interval * 1, '98:46'), '98:27'))
+    x.arm(again(job), delay(int(job.interval * 1, '106:46'), '106:27'))
   }
   x.emit(Finished$({ kind: 'Finished', job, ending }))
 }
 
-/** spec/cluster/executor.mu:106 */
+/** spec/cluster/executor.mu:114 */
 function release(x: ExecutorWork): void {
   const { state } = x
   // it stays
@@ -320,8 +338,8 @@ function release(x: ExecutorWork): void {
 }
 
 /**
- * A promise is over when the resource has started, or a stop has taken it back.
- * (spec/cluster/executor.mu:122)
+ * An announced restart is no longer outstanding once the resource has started, or a later stop has announced none.
+ * (spec/cluster/executor.mu:131)
  */
 function concluded(x: ExecutorWork, job: Job, ending: Ending): void {
   const { state } = x
@@ -331,7 +349,10 @@ function concluded(x: ExecutorWork, job: Job, ending: Ending): void {
   state.notices = x.wrote(12, dropKeys(state.notices, setOf<Job>([job])))
 }
 
-/** spec/cluster/executor.mu:129 */
+/**
+ * Runs a settling stop, which informs the agent that the announced restart will not happen.
+ * (spec/cluster/executor.mu:139)
+ */
 function settle(x: ExecutorWork, stop: Job, notice: Notice): void {
   const { state } = x
   const job = alter(stop, { task: 'settle' })
@@ -340,14 +361,17 @@ function settle(x: ExecutorWork, stop: Job, notice: Notice): void {
   run(x, job)
 }
 
-/** A monitor that hangs would put off the very stop that it calls for. (spec/cluster/executor.mu:78) */
+/**
+ * Whether the running operation `way` yields to `next`. Otherwise a hanging monitor would delay the stop that recovers from it.
+ * (spec/cluster/executor.mu:85)
+ */
 function gives(way: Job, next: Job): boolean {
   return way.interval > 0 && among<string>(next.task, 'stop', 'demote')
 }
 
-/** spec/cluster/executor.mu:114 */
+/** Whether the hint for this stop announces a restart on this node. (spec/cluster/executor.mu:123) */
 function promises({ state }: ExecutorReading, job: Job): boolean {
-  return has(keysOf(state.notices), job) && valueAt(state.notices, job, '114:58').planned === 'Local'
+  return has(keysOf(state.notices), job) && valueAt(state.notices, job, '123:58').planned === 'Local'
 }
 
 const settings: Settings<ExecutorConfig> = {
@@ -357,33 +381,33 @@ const settings: Settings<ExecutorConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 64, column: 7, text: 'recurring := minus(recurring, job)', field: 'recurring' },
-  /* 1 */ { kind: 'assign', file, line: 65, column: 7, text: 'queue := minus(queue, job)', field: 'queue' },
-  /* 2 */ { kind: 'if', file, line: 70, column: 8, text: 'exists j in beside(running, job): not gives(j, job)' },
-  /* 3 */ { kind: 'assign', file, line: 71, column: 7, text: 'queue := plus(queue, job)', field: 'queue' },
-  /* 4 */ { kind: 'assign', file, line: 73, column: 7, text: 'running := plus(running, job)', field: 'running' },
-  /* 5 */ { kind: 'when', file, line: 96, column: 10, text: 'job.task != "settle"', reason: 'even its failure changes nothing' },
-  /* 6 */ { kind: 'when', file, line: 97, column: 10, text: 'job.interval == 0 or has(recurring, job)', reason: 'it was cancelled meanwhile' },
-  /* 7 */ { kind: 'if', file, line: 98, column: 8, text: 'job.interval > 0' },
-  /* 8 */ { kind: 'when', file, line: 107, column: 10, text: 'draining and no _, all in running: exists j in all: j.interval == 0', reason: 'it stays' },
-  /* 9 */ { kind: 'assign', file, line: 108, column: 5, text: 'draining := false', field: 'draining' },
-  /* 10 */ { kind: 'if', file, line: 123, column: 8, text: 'job.task == "start" and not failed(job, ending) or job.task == "stop" and not promises(job)' },
-  /* 11 */ { kind: 'assign', file, line: 124, column: 7, text: 'promised := { j for j in promised where not sameResource(j, job) }', field: 'promised' },
-  /* 12 */ { kind: 'assign', file, line: 126, column: 5, text: 'notices := notices - { job }', field: 'notices' },
-  /* 13 */ { kind: 'assign', file, line: 131, column: 5, text: 'promised := promised - { stop }', field: 'promised' },
-  /* 14 */ { kind: 'assign', file, line: 132, column: 5, text: 'notices[job] := notice', field: 'notices' },
-  /* 15 */ { kind: 'assign', file, line: 41, column: 5, text: 'notices := noticesOn(transition, host) + { j: n for j, n in notices where has(running, j) or has(queue, j) }', field: 'notices' },
-  /* 16 */ { kind: 'assign', file, line: 45, column: 29, text: 'notices[job] := notice', field: 'notices' },
-  /* 17 */ { kind: 'if', file, line: 49, column: 8, text: 'job.interval > 0' },
-  /* 18 */ { kind: 'assign', file, line: 50, column: 7, text: 'recurring := replaced(recurring, job, toList(toSet(beside(recurring, job)) + { job }))', field: 'recurring' },
-  /* 19 */ { kind: 'if', file, line: 51, column: 15, text: 'action >= 0 and job.task not in { "notify", "reload-agent" }' },
-  /* 20 */ { kind: 'when', file, line: 81, column: 10, text: 'has(running, job)', reason: 'nobody asked for it' },
-  /* 21 */ { kind: 'assign', file, line: 82, column: 5, text: 'running := minus(running, job)', field: 'running' },
-  /* 22 */ { kind: 'where', file, line: 86, column: 24, text: 'beside(running, job) == []' },
-  /* 23 */ { kind: 'assign', file, line: 87, column: 9, text: 'queue := minus(queue, next)', field: 'queue' },
-  /* 24 */ { kind: 'assign', file, line: 103, column: 5, text: 'draining := true', field: 'draining' },
-  /* 25 */ { kind: 'when', file, line: 117, column: 10, text: 'promises(job)', reason: 'it was promised nothing' },
-  /* 26 */ { kind: 'assign', file, line: 118, column: 5, text: 'promised := { j for j in promised where not sameResource(j, job) } + { job }', field: 'promised' },
+  /* 0 */ { kind: 'assign', file, line: 71, column: 7, text: 'recurring := minus(recurring, job)', field: 'recurring' },
+  /* 1 */ { kind: 'assign', file, line: 72, column: 7, text: 'queue := minus(queue, job)', field: 'queue' },
+  /* 2 */ { kind: 'if', file, line: 77, column: 8, text: 'exists j in beside(running, job): not gives(j, job)' },
+  /* 3 */ { kind: 'assign', file, line: 78, column: 7, text: 'queue := plus(queue, job)', field: 'queue' },
+  /* 4 */ { kind: 'assign', file, line: 80, column: 7, text: 'running := plus(running, job)', field: 'running' },
+  /* 5 */ { kind: 'when', file, line: 104, column: 10, text: 'job.task != "settle"', reason: 'even its failure changes nothing' },
+  /* 6 */ { kind: 'when', file, line: 105, column: 10, text: 'job.interval == 0 or has(recurring, job)', reason: 'it was cancelled meanwhile' },
+  /* 7 */ { kind: 'if', file, line: 106, column: 8, text: 'job.interval > 0' },
+  /* 8 */ { kind: 'when', file, line: 115, column: 10, text: 'draining and no _, all in running: exists j in all: j.interval == 0', reason: 'it stays' },
+  /* 9 */ { kind: 'assign', file, line: 116, column: 5, text: 'draining := false', field: 'draining' },
+  /* 10 */ { kind: 'if', file, line: 132, column: 8, text: 'job.task == "start" and not failed(job, ending) or job.task == "stop" and not promises(job)' },
+  /* 11 */ { kind: 'assign', file, line: 133, column: 7, text: 'promised := { j for j in promised where not sameResource(j, job) }', field: 'promised' },
+  /* 12 */ { kind: 'assign', file, line: 135, column: 5, text: 'notices := notices - { job }', field: 'notices' },
+  /* 13 */ { kind: 'assign', file, line: 141, column: 5, text: 'promised := promised - { stop }', field: 'promised' },
+  /* 14 */ { kind: 'assign', file, line: 142, column: 5, text: 'notices[job] := notice', field: 'notices' },
+  /* 15 */ { kind: 'assign', file, line: 47, column: 5, text: 'notices := noticesOn(transition, host) + { j: n for j, n in notices where has(running, j) or has(queue, j) }', field: 'notices' },
+  /* 16 */ { kind: 'assign', file, line: 51, column: 29, text: 'notices[job] := notice', field: 'notices' },
+  /* 17 */ { kind: 'if', file, line: 55, column: 8, text: 'job.interval > 0' },
+  /* 18 */ { kind: 'assign', file, line: 56, column: 7, text: 'recurring := replaced(recurring, job, toList(toSet(beside(recurring, job)) + { job }))', field: 'recurring' },
+  /* 19 */ { kind: 'if', file, line: 57, column: 15, text: 'action >= 0 and job.task not in { "notify", "reload-agent" }' },
+  /* 20 */ { kind: 'when', file, line: 88, column: 10, text: 'has(running, job)', reason: 'nobody asked for it' },
+  /* 21 */ { kind: 'assign', file, line: 89, column: 5, text: 'running := minus(running, job)', field: 'running' },
+  /* 22 */ { kind: 'where', file, line: 93, column: 24, text: 'beside(running, job) == []' },
+  /* 23 */ { kind: 'assign', file, line: 94, column: 9, text: 'queue := minus(queue, next)', field: 'queue' },
+  /* 24 */ { kind: 'assign', file, line: 111, column: 5, text: 'draining := true', field: 'draining' },
+  /* 25 */ { kind: 'when', file, line: 126, column: 10, text: 'promises(job)', reason: 'it was promised nothing' },
+  /* 26 */ { kind: 'assign', file, line: 127, column: 5, text: 'promised := { j for j in promised where not sameResource(j, job) } + { job }', field: 'promised' },
 ]
 
 const rules: Rules<ExecutorConfig, ExecutorState> = {
@@ -404,7 +428,7 @@ const rules: Rules<ExecutorConfig, ExecutorState> = {
   draft: (before, write) => produce<ExecutorState, Open<ExecutorState>>(before, write),
 }
 
-/** spec/cluster/executor.mu:24 */
+/** spec/cluster/executor.mu:28 */
 export const Executor: Machine<ExecutorConfig, ExecutorState, {
   hears: Planned | Noticed | Execute | CancelRecurring | Ended | Drain | Settles,
   emits: Run | Finished | Released,
@@ -413,7 +437,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'b00066588c597cca17814bccc96726948e995d4d19ff97060d727f98cb782813',
+  hash: 'e0e55f66d7b48f67076b7ad9a339123008e00f843a8a82637c3d3a191f07b4df',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -5,14 +5,15 @@ import { append, concat, reverse, sortBy, take, toSet } from '../../src/core/ops
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedSet } from '../../src/core/value.ts'
 
-/** The entries of the fencing history, and which of them are kept. */
+/** The entries of the fencing history, and the rule for retaining them. */
 
 /** spec/cluster/fence-events.mu:3 */
 export type Means = 'ByDevice' | 'ByWatchdog' | 'ByOperator'
 
 /**
- * `number` is above that of every event that the executor knew, so a wrong clock cannot reorder the history. `origin`: where an operator
- * asked for it. `at`: the executor's time, in milliseconds since 1970. (spec/cluster/fence-events.mu:7)
+ * `number` is higher than that of every event known to the `executor`, so a wrong clock cannot reorder the history. `origin` is the
+ * node on which an operator requested the fencing, if any. `at` is the executor's time, in milliseconds since 1970.
+ * (spec/cluster/fence-events.mu:7)
  */
 export type FenceEvent = Rec & {
   readonly number: number
@@ -53,8 +54,8 @@ export function inOrder(events: SortedSet<FenceEvent>): List<FenceEvent> {
 }
 
 /**
- * The latest successes and failures, `most` of each. A fencing that keeps failing takes one entry. Merges in any order give the same.
- * (spec/cluster/fence-events.mu:21)
+ * The latest `most` successes and the latest `most` failures. Repeated failures of the same action on the same target take one entry.
+ * The result does not depend on the order in which histories are merged. (spec/cluster/fence-events.mu:22)
  */
 export function retained(events: SortedSet<FenceEvent>, most: number): SortedSet<FenceEvent> {
   const latest = reverse(inOrder(events))

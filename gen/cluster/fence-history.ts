@@ -51,26 +51,34 @@ import { type FencingOver, FencingOverShape, type Survey, SurveyShape, selfReset
 import { type Regular, RegularShape, type SyncDone, SyncDoneShape } from '../types.ts'
 
 /**
- * The fencing history, and the answer to an operator who fences a node. Executors announce their results, and on each new ring the members
- * merge what they know. As in Pacemaker it is not stored: it lasts while any node runs.
+ * The fencing history, as in `stonith_admin --history`, and the answers to operators' fencing requests.
+ *
+ * The node that executed a fencing multicasts the result (`FencingEnded`). On each new ring, the members multicast and merge their
+ * histories (`KnowsFencings`). As in Pacemaker, the history is not stored, and lasts as long as any node runs. `FenceHistories`
+ * (models/fence-history) checks that the members of a ring have the same history (`sameHistory`), and that its size is limited
+ * (`bounded`).
  */
 
 const file = 'spec/cluster/fence-history.mu'
 const { int, itemAt, max } = partialOps(file)
 
-/** To the host: what time is it? And back. (spec/cluster/fence-history.mu:11) */
+/** Asks the runtime to set an event's time. `EventDated` is the answer. (spec/cluster/fence-history.mu:15) */
 export type DateEvent = Rec & { readonly kind: 'DateEvent'; readonly event: FenceEvent }
 
-/** spec/cluster/fence-history.mu:12 */
+/** spec/cluster/fence-history.mu:16 */
 export type EventDated = Rec & { readonly kind: 'EventDated'; readonly event: FenceEvent }
 
 /**
- * `Rebooted`: though it was to stay off. `Interrupted`: by a new ring, on which the order is not repeated, lest it fence twice.
- * (spec/cluster/fence-history.mu:15)
+ * `Rebooted`: the node was rebooted although the request was for off. `AllFailed`: every member tried and failed. `Interrupted`: a new
+ * ring includes the target, and the request is not repeated there because that could fence it twice.
+ * (spec/cluster/fence-history.mu:20)
  */
 export type FenceOutcome = 'AsOrdered' | 'Rebooted' | 'AllFailed' | 'Interrupted'
 
-/** spec/cluster/fence-history.mu:16 */
+/**
+ * To the runtime: the outcome of a request that an operator made on this node.
+ * (spec/cluster/fence-history.mu:22)
+ */
 export type FenceAnswer = Rec & { readonly kind: 'FenceAnswer'; readonly node: NodeId; readonly outcome: FenceOutcome }
 
 export const DateEventShape: RecordShape = {
@@ -113,17 +121,18 @@ const DateEvent$ = maker<DateEvent>('kind', 'event')
 const FenceAnswer$ = maker<FenceAnswer>('kind', 'node', 'outcome')
 
 export interface FenceHistoryConfig {
+  /** How many successes, and how many failures, are retained. */
   readonly most: number
 }
 
 export interface FenceHistoryState {
+  /** The history. */
   readonly events: SortedSet<FenceEvent>
-  /**
-   * By target: where its fencing was ordered on this ring; the same for this node's attempt, which outlasts rings.
-   */
+  /** For each target of an operator's open request, the node on which the request was made. */
   readonly origins: SortedMap<NodeId, NodeId>
+  /** The same, as it was when this node's own attempt began. An attempt can outlast the ring. */
   readonly attempted: SortedMap<NodeId, NodeId>
-  /** By target, the action that an operator on this node waits for. */
+  /** For each target, the action for which an operator on this node is waiting. */
   readonly awaited: SortedMap<NodeId, string>
   readonly armed: SortedSet<Named>
 }
@@ -180,7 +189,7 @@ function react(name: string): Reaction<FenceHistoryWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/fence-history.mu:31 */
+/** spec/cluster/fence-history.mu:40 */
 function onRegular(x: FenceHistoryWork, { members }: Regular): void {
   const { state } = x
   state.origins = x.wrote(4, dropKeys(state.origins, members))
@@ -189,7 +198,7 @@ function onRegular(x: FenceHistoryWork, { members }: Regular): void {
   }
 }
 
-/** spec/cluster/fence-history.mu:35 */
+/** spec/cluster/fence-history.mu:44 */
 function onSyncDone(x: FenceHistoryWork): void {
   const { state } = x
   if (x.asked(5, size(state.events) !== 0)) {
@@ -197,7 +206,7 @@ function onSyncDone(x: FenceHistoryWork): void {
   }
 }
 
-/** spec/cluster/fence-history.mu:39 */
+/** spec/cluster/fence-history.mu:48 */
 function onFencingOrdered(x: FenceHistoryWork, { node, request, origin }: FencingOrdered): void {
   const { self, state } = x
   state.origins = x.wrote(6, put(state.origins, node, origin))
@@ -206,7 +215,7 @@ function onFencingOrdered(x: FenceHistoryWork, { node, request, origin }: Fencin
   }
 }
 
-/** spec/cluster/fence-history.mu:43 */
+/** spec/cluster/fence-history.mu:52 */
 function onSurvey(x: FenceHistoryWork, { node }: Survey): void {
   const { state } = x
   state.attempted = x.wrote(
@@ -215,7 +224,7 @@ function onSurvey(x: FenceHistoryWork, { node }: Survey): void {
   )
 }
 
-/** spec/cluster/fence-history.mu:45 */
+/** spec/cluster/fence-history.mu:54 */
 function onFencingOver(x: FenceHistoryWork, { node, action, done: done2, succeeded }: FencingOver): void {
   const { state } = x
   if (!x.asked(10, done2)) return x.refuse(10) // the next member tries
@@ -226,16 +235,16 @@ function onFencingOver(x: FenceHistoryWork, { node, action, done: done2, succeed
   }
 }
 
-/** spec/cluster/fence-history.mu:53 */
+/** spec/cluster/fence-history.mu:62 */
 function onFencingFailed(x: FenceHistoryWork, { node, action, fencers }: FencingFailed): void {
   const { self, state } = x
-  if (x.asked(12, itemAt(fencers, 0, '54:8') === self)) {
+  if (x.asked(12, itemAt(fencers, 0, '63:8') === self)) {
     record(x, node, action, get(state.origins, node), 'ByDevice', false)
   }
   state.origins = x.wrote(13, dropKeys(state.origins, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/fence-history.mu:57 */
+/** spec/cluster/fence-history.mu:66 */
 function onObey(x: FenceHistoryWork, { order, from: from2 }: Obey): void {
   const { self } = x
   matched: {
@@ -253,13 +262,16 @@ function onObey(x: FenceHistoryWork, { order, from: from2 }: Obey): void {
   }
 }
 
-/** It is kept at once, since the announcement may be lost with the ring. (spec/cluster/fence-history.mu:80) */
+/**
+ * The event is added locally at once, because the multicast may be lost in a membership change.
+ * (spec/cluster/fence-history.mu:89)
+ */
 function onEventDated(x: FenceHistoryWork, { event }: EventDated): void {
   mergeOfFenceHistory(x, setOf<FenceEvent>([event]))
   x.emit(Announce$({ kind: 'Announce', word: FencingEnded$({ kind: 'FencingEnded', event }) }))
 }
 
-/** spec/cluster/fence-history.mu:85 */
+/** spec/cluster/fence-history.mu:94 */
 function onAnnounced(x: FenceHistoryWork, { word }: Announced): void {
   const { state } = x
   if (word.kind === 'KnowsFencings') {
@@ -279,7 +291,7 @@ function onAnnounced(x: FenceHistoryWork, { word }: Announced): void {
   }
 }
 
-/** spec/cluster/fence-history.mu:64 */
+/** spec/cluster/fence-history.mu:73 */
 function record(
   x: FenceHistoryWork,
   target: NodeId,
@@ -290,8 +302,8 @@ function record(
 ): void {
   const { self, state } = x
   const number2 = int(
-    max(concat(List.of<number>(0), new List<number>(state.events.items.map(e => e.number))), '65:18') + 1,
-    '65:18',
+    max(concat(List.of<number>(0), new List<number>(state.events.items.map(e => e.number))), '74:18') + 1,
+    '74:18',
   )
   x.emit(DateEvent$({
     kind: 'DateEvent',
@@ -299,14 +311,14 @@ function record(
   }))
 }
 
-/** spec/cluster/fence-history.mu:99 */
+/** spec/cluster/fence-history.mu:108 */
 function mergeOfFenceHistory(x: FenceHistoryWork, more: SortedSet<FenceEvent>): void {
   const { config, state } = x
   if (!x.asked(0, !subset(more, state.events))) return // nothing is new
   state.events = x.wrote(1, retained(union(state.events, more), config.most))
 }
 
-/** spec/cluster/fence-history.mu:103 */
+/** Answers the local operator, if one is waiting. (spec/cluster/fence-history.mu:113) */
 function conclude(x: FenceHistoryWork, node: NodeId, outcome: FenceOutcome): void {
   const { state } = x
   if (!x.asked(2, has(keysOf(state.awaited), node))) return // nobody waits here
@@ -325,24 +337,24 @@ const settings: Settings<FenceHistoryConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 100, column: 10, text: 'not more subset events', reason: 'nothing is new' },
-  /* 1 */ { kind: 'assign', file, line: 101, column: 5, text: 'events := retained(events + more, config.most)', field: 'events' },
-  /* 2 */ { kind: 'when', file, line: 104, column: 10, text: 'node in keys(awaited)', reason: 'nobody waits here' },
-  /* 3 */ { kind: 'assign', file, line: 105, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
-  /* 4 */ { kind: 'assign', file, line: 32, column: 5, text: 'origins := origins - members', field: 'origins' },
-  /* 5 */ { kind: 'if', file, line: 36, column: 8, text: 'events != {}' },
-  /* 6 */ { kind: 'assign', file, line: 40, column: 5, text: 'origins[node] := origin', field: 'origins' },
-  /* 7 */ { kind: 'if', file, line: 41, column: 8, text: 'origin == self' },
-  /* 8 */ { kind: 'assign', file, line: 41, column: 25, text: 'awaited[node] := request.action', field: 'awaited' },
-  /* 9 */ { kind: 'assign', file, line: 43, column: 21, text: 'attempted := attempted - { node } + origins & { node }', field: 'attempted' },
-  /* 10 */ { kind: 'when', file, line: 46, column: 10, text: 'done', reason: 'the next member tries' },
-  /* 11 */ { kind: 'if', file, line: 47, column: 8, text: 'selfReset in succeeded' },
-  /* 12 */ { kind: 'if', file, line: 54, column: 8, text: 'fencers[0] == self' },
-  /* 13 */ { kind: 'assign', file, line: 55, column: 5, text: 'origins := origins - { node }', field: 'origins' },
-  /* 14 */ { kind: 'where', file, line: 59, column: 33, text: 'from == self' },
-  /* 15 */ { kind: 'when', file, line: 90, column: 14, text: 'event.action != "on"', reason: 'nobody orders unfencing' },
-  /* 16 */ { kind: 'if', file, line: 91, column: 12, text: 'event.done' },
-  /* 17 */ { kind: 'assign', file, line: 91, column: 25, text: 'origins := origins - { event.target }', field: 'origins' },
+  /* 0 */ { kind: 'when', file, line: 109, column: 10, text: 'not more subset events', reason: 'nothing is new' },
+  /* 1 */ { kind: 'assign', file, line: 110, column: 5, text: 'events := retained(events + more, config.most)', field: 'events' },
+  /* 2 */ { kind: 'when', file, line: 114, column: 10, text: 'node in keys(awaited)', reason: 'nobody waits here' },
+  /* 3 */ { kind: 'assign', file, line: 115, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
+  /* 4 */ { kind: 'assign', file, line: 41, column: 5, text: 'origins := origins - members', field: 'origins' },
+  /* 5 */ { kind: 'if', file, line: 45, column: 8, text: 'events != {}' },
+  /* 6 */ { kind: 'assign', file, line: 49, column: 5, text: 'origins[node] := origin', field: 'origins' },
+  /* 7 */ { kind: 'if', file, line: 50, column: 8, text: 'origin == self' },
+  /* 8 */ { kind: 'assign', file, line: 50, column: 25, text: 'awaited[node] := request.action', field: 'awaited' },
+  /* 9 */ { kind: 'assign', file, line: 52, column: 21, text: 'attempted := attempted - { node } + origins & { node }', field: 'attempted' },
+  /* 10 */ { kind: 'when', file, line: 55, column: 10, text: 'done', reason: 'the next member tries' },
+  /* 11 */ { kind: 'if', file, line: 56, column: 8, text: 'selfReset in succeeded' },
+  /* 12 */ { kind: 'if', file, line: 63, column: 8, text: 'fencers[0] == self' },
+  /* 13 */ { kind: 'assign', file, line: 64, column: 5, text: 'origins := origins - { node }', field: 'origins' },
+  /* 14 */ { kind: 'where', file, line: 68, column: 33, text: 'from == self' },
+  /* 15 */ { kind: 'when', file, line: 99, column: 14, text: 'event.action != "on"', reason: 'nobody orders unfencing' },
+  /* 16 */ { kind: 'if', file, line: 100, column: 12, text: 'event.done' },
+  /* 17 */ { kind: 'assign', file, line: 100, column: 25, text: 'origins := origins - { event.target }', field: 'origins' },
 ]
 
 const rules: Rules<FenceHistoryConfig, FenceHistoryState> = {
@@ -357,7 +369,7 @@ const rules: Rules<FenceHistoryConfig, FenceHistoryState> = {
   draft: (before, write) => produce<FenceHistoryState, Open<FenceHistoryState>>(before, write),
 }
 
-/** spec/cluster/fence-history.mu:18 */
+/** spec/cluster/fence-history.mu:24 */
 export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   hears: Regular | SyncDone | FencingOrdered | Survey | FencingOver | FencingFailed | Obey | EventDated | Announced,
   emits: DateEvent | FenceAnswer | Announce,
@@ -366,7 +378,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '13d3fe0be7bd83527b4332f763a5d842c730890e83a3cde3183624dffa1722e0',
+  hash: 'dedc68579551c1213ddd3dbcdb5c40699a75a9a798374fac56e8ec0e3e032585',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -19,15 +19,19 @@ import { List, type Rec, type SortedSet, maker, mapOf, setOf } from '../../src/c
 import { lineage } from '../cluster/recovery.ts'
 import { type Spot, type Work_, stopped } from '../policy/state.ts'
 
-/** Which nodes may use which fence devices, and which calls of them fence a target. */
+/** Fencing topology: which nodes may use each fence device, and which sequences of device calls fence a target. */
 
 const file = 'spec/cluster/fence-levels.mu'
 const { itemAt, sum, valueAt } = partialOps(file)
 
 /**
- * What the CIB and its agent say of a device, for one target. `check`: `pcmk_host_check`. `listed`: whether `pcmk_host_list` or
- * `pcmk_host_map` names the target, if there is either. `actions`: those of the agent's metadata, unless asking for it did not end.
- * `elsewhere`: its fixed plug is the name of another node. (spec/cluster/fence-levels.mu:9)
+ * A fence device, as the CIB and its agent describe it for one target.
+ *
+ * - `check`: `pcmk_host_check`.
+ * - `listed`: whether `pcmk_host_list` or `pcmk_host_map` names the target; `None` if neither is set.
+ * - `actions`: the actions in the agent's metadata; `None` if the metadata call did not complete.
+ * - `elsewhere`: its fixed plug is the name of another node.
+ * - `unfences`: it provides unfencing. (spec/cluster/fence-levels.mu:13)
  */
 export type Device = Rec & {
   readonly name: string
@@ -39,8 +43,8 @@ export type Device = Rec & {
 }
 
 /**
- * A `fencing-level` whose `selector` matches the target, by its name or otherwise.
- * (spec/cluster/fence-levels.mu:12)
+ * A `fencing-level` whose `selector` matches the target. `byName`: it matches by the node's exact name.
+ * (spec/cluster/fence-levels.mu:16)
  */
 export type Level = Rec & {
   readonly index: number
@@ -49,12 +53,12 @@ export type Level = Rec & {
   readonly devices: List<string>
 }
 
-/** spec/cluster/fence-levels.mu:13 */
+/** spec/cluster/fence-levels.mu:17 */
 export type Topology = Rec & { readonly levels: List<Level>; readonly devices: List<Device> }
 
 /**
- * A level fails with the first of its `required` calls that does. `list` and `status` succeed if the device knows the target.
- * (spec/cluster/fence-levels.mu:16)
+ * One call of a fence agent. A level fails as soon as a `required` call fails. `list` and `status` succeed if the device knows the
+ * target. (spec/cluster/fence-levels.mu:21)
  */
 export type Call = Rec & { readonly device: string; readonly action: string; readonly required: boolean }
 
@@ -108,34 +112,34 @@ export const CallShape: RecordShape = {
 const Call$ = maker<Call>('device', 'action', 'required')
 
 /**
- * A device need not be started to be used, but no node uses one that is disabled, or that its locations keep away.
- * (spec/cluster/fence-levels.mu:19)
+ * The hosts that may use a device. It need not be started, but it must not be disabled, and location constraints must allow the host.
+ * (spec/cluster/fence-levels.mu:24)
  */
 export function usersOf(work: Work_, name2: string): SortedSet<number> {
   const r = first(
-    new List<number>(indices(work.resources).items.filter(i => itemAt(work.resources, i, '20:59').name === name2)),
+    new List<number>(indices(work.resources).items.filter(i => itemAt(work.resources, i, '25:59').name === name2)),
   ) ??
     0
-  if (itemAt(work.resources, r, '21:6').target === stopped) {
+  if (itemAt(work.resources, r, '26:6').target === stopped) {
     return emptySet<number>()
   }
   const spots = new List<Spot>(
     work.locations.items.filter(
       l => has(
-        lineage(work.cib, itemAt(work.resources, r, '25:65').entry),
-        itemAt(work.resources, l.resource, '25:11').entry,
+        lineage(work.cib, itemAt(work.resources, r, '30:65').entry),
+        itemAt(work.resources, l.resource, '30:11').entry,
       )
     ),
   )
   return setOf<number>(
     indices(work.hosts).items.filter(
-      h => (work.options.symmetric || spots.items.some(l2 => itemAt(l2.scores, h, '30:57') !== null)) &&
-        sum(spots.items.map(l3 => itemAt(l3.scores, h, '31:16') ?? 0), '31:11') >= 0
+      h => (work.options.symmetric || spots.items.some(l2 => itemAt(l2.scores, h, '35:57') !== null)) &&
+        sum(spots.items.map(l3 => itemAt(l3.scores, h, '36:16') ?? 0), '36:11') >= 0
     ),
   )
 }
 
-/** spec/cluster/fence-levels.mu:35 */
+/** The devices that a host may not use. (spec/cluster/fence-levels.mu:41) */
 export function barredOn(work: Work_, host: number): SortedSet<string> {
   return setOf<string>(
     work.cib.resources.items.filter(e => e.class === 'stonith' && !has(usersOf(work, e.name), host)).map(e => e.name),
@@ -143,8 +147,8 @@ export function barredOn(work: Work_, host: number): SortedSet<string> {
 }
 
 /**
- * As `pcmk_host_check` defaults in Pacemaker. An agent whose metadata is not to be had must list the target.
- * (spec/cluster/fence-levels.mu:41)
+ * The device's `pcmk_host_check`, with Pacemaker's default. An agent without metadata is assumed to support `list`.
+ * (spec/cluster/fence-levels.mu:45)
  */
 export function checkOf(device: Device): string {
   const actions = device.actions ?? setOf<string>(['list'])
@@ -154,14 +158,20 @@ export function checkOf(device: Device): string {
   return device.check ?? usual
 }
 
-/** spec/cluster/fence-levels.mu:51 */
+/**
+ * Whether the device may be able to fence the target, as far as is known without calling it.
+ * (spec/cluster/fence-levels.mu:56)
+ */
 export function mayReach(device: Device): boolean {
   return checkOf(device) === 'static-list'
     ? device.listed === true
     : among<string>(checkOf(device), 'dynamic-list', 'status', 'none') && !device.elsewhere
 }
 
-/** spec/cluster/fence-levels.mu:57 */
+/**
+ * The calls that ask the devices of a level whether they can fence the target.
+ * (spec/cluster/fence-levels.mu:61)
+ */
 export function queriesOf(level: List<Device>): List<Call> {
   return new List<Call>(
     level.items.filter(d => among<string>(checkOf(d), 'dynamic-list', 'status')).map(
@@ -171,8 +181,8 @@ export function queriesOf(level: List<Device>): List<Call> {
 }
 
 /**
- * The lowest first. Without a topology each device is a level. A node is unfenced by all devices that provide it.
- * (spec/cluster/fence-levels.mu:66)
+ * The usable levels, lowest first. Without a topology, each device is its own level. Unfencing uses all devices that provide it.
+ * (spec/cluster/fence-levels.mu:69)
  */
 export function levelsOf(topology: Topology, action: string): List<List<Device>> {
   const able = new List<Device>(topology.devices.items.filter(d => mayReach(d)))
@@ -186,14 +196,14 @@ export function levelsOf(topology: Topology, action: string): List<List<Device>>
   const named = mapOf<string, Device>(able.items.map(d4 => [d4.name, d4] as const))
   return new List<List<Device>>(
     applicable(topology.levels).items.filter(l => size(l) !== 0 && subset(toSet(l), keysOf(named))).map(
-      l => new List<Device>(l.items.map(name2 => valueAt(named, name2, '73:6')))
+      l => new List<Device>(l.items.map(name2 => valueAt(named, name2, '76:6')))
     ),
   )
 }
 
 /**
- * Levels of different selectors do not mix: those with the node's name count, else those of the first that matches.
- * (spec/cluster/fence-levels.mu:80)
+ * Levels with different selectors are not combined. Those that name the node are used, or else those of the first matching selector.
+ * (spec/cluster/fence-levels.mu:83)
  */
 export function applicable(levels: List<Level>): List<List<string>> {
   const selector = first(
@@ -208,8 +218,9 @@ export function applicable(levels: List<Level>): List<List<string>> {
 }
 
 /**
- * A node with two power supplies survives if they are rebooted in turn: all go off, then on. It is fenced even if it stays off.
- * (spec/cluster/fence-levels.mu:86)
+ * The calls of one level. A reboot with several devices becomes off on all, then on, because a node with two power supplies would
+ * survive their reboots in turn. The node counts as fenced even if it is not switched on again.
+ * (spec/cluster/fence-levels.mu:90)
  */
 export function callsOf(level: List<Device>, action: string): List<Call> {
   if (action !== 'reboot' || size(level) === 1) {

@@ -67,16 +67,22 @@ import {
 import { type Regular, RegularShape, type Ring, RingShape } from '../types.ts'
 
 /**
- * Which member fences a node. They try in turn, since a device may work from some nodes only, and all start again after a pause. Every
- * member follows the results in the ring's order, and so knows when its turn has come.
+ * Decides which member fences a target. The members try in turn, because a device may be reachable from some nodes only.
+ *
+ * Every member receives the same requests (`FencingNeeded`, `FencingOrdered`) and builds the same list of fencers. The first of them
+ * passes the request to its `Fencer`, and multicasts the result (`Fenced` or `Unfenced`). All members see a failure at the same point
+ * of the total order, and the next one takes over. When all have failed, the round restarts after a pause.
+ *
+ * `ClusterOneFencer` (models/cluster-faults) checks that resources recover although a member cannot reach the device (`recovers`), and
+ * `ClusterSplitLevel` checks the same for a level of two devices.
  */
 
 const file = 'spec/cluster/fence-scheduler.mu'
 const { itemAt, valueAt } = partialOps(file)
 
 /**
- * Every member has tried and failed. `retry` is 0 if only an operator wanted it.
- * (spec/cluster/fence-scheduler.mu:10)
+ * Every member has tried and failed. `retry` is the pause before the next round, or 0 if only an operator requested the fencing.
+ * (spec/cluster/fence-scheduler.mu:16)
  */
 export type FencingFailed = Rec & {
   readonly kind: 'FencingFailed'
@@ -86,7 +92,11 @@ export type FencingFailed = Rec & {
   readonly retry: number
 }
 
-/** The first of `fencers` has its turn. `failed`: a whole round has. (spec/cluster/fence-scheduler.mu:13) */
+/**
+ * The progress of one fencing. `fencers` lists the members still to try, and the first has its turn. `succeeded` holds the device
+ * calls that have succeeded in this round. `failed`: a whole round has failed.
+ * (spec/cluster/fence-scheduler.mu:20)
+ */
 export type Rotation = Rec & {
   readonly request: Request
   readonly fencers: List<NodeId>
@@ -129,17 +139,24 @@ const FencingWanted$ = maker<FencingWanted>('kind', 'node', 'request')
 const FencingFailed$ = maker<FencingFailed>('kind', 'node', 'action', 'fencers', 'retry')
 
 export interface FenceSchedulerConfig {
-  /** Between two rounds. */
+  /** The pause between two rounds. */
   readonly pause: number
 }
 
 export interface FenceSchedulerState {
+  /** The current ring. */
   readonly formed: Ring | null
+  /** Its members. */
   readonly joined: SortedSet<NodeId>
+  /** The `since` in each node's last status report, to detect a restart of its daemon. */
   readonly incarnations: SortedMap<NodeId, number>
-  /** What the transition waits for, and what operators have ordered. An order comes first, and gets one round. */
+  /** The fencing that the transition waits for, by target. */
   readonly needed: SortedMap<NodeId, Request>
+  /**
+   * The fencing that operators have requested, by target. It takes precedence over `needed`, and gets only one round.
+   */
   readonly ordered: SortedMap<NodeId, Request>
+  /** The fencing in progress, by target. */
   readonly rotations: SortedMap<NodeId, Rotation>
   readonly armed: SortedSet<Named>
 }
@@ -196,7 +213,7 @@ function react(name: string): Reaction<FenceSchedulerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/fence-scheduler.mu:31 */
+/** spec/cluster/fence-scheduler.mu:43 */
 function onRegular(x: FenceSchedulerWork, { ring, members }: Regular): void {
   const { state } = x
   state.formed = x.wrote(13, ring)
@@ -209,14 +226,14 @@ function onRegular(x: FenceSchedulerWork, { ring, members }: Regular): void {
   state.joined = x.wrote(17, members)
 }
 
-/** spec/cluster/fence-scheduler.mu:48 */
+/** spec/cluster/fence-scheduler.mu:57 */
 function onFencingNeeded(x: FenceSchedulerWork, { requests }: FencingNeeded): void {
   const { state } = x
   state.needed = x.wrote(18, requests)
   reconcile(x)
 }
 
-/** spec/cluster/fence-scheduler.mu:52 */
+/** spec/cluster/fence-scheduler.mu:61 */
 function onFencingOrdered(x: FenceSchedulerWork, { node, request }: FencingOrdered): void {
   const { state } = x
   state.ordered = x.wrote(19, put(state.ordered, node, request))
@@ -224,8 +241,8 @@ function onFencingOrdered(x: FenceSchedulerWork, { node, request }: FencingOrder
 }
 
 /**
- * As a new ring does for a member. One that boots faster than its device answers would be rebooted for ever.
- * (spec/cluster/fence-scheduler.mu:57)
+ * A satellite's return ends an operator's request, as a new ring does for a member. Otherwise a satellite that boots faster than its
+ * device answers would be rebooted for ever. (spec/cluster/fence-scheduler.mu:67)
  */
 function onReappeared(x: FenceSchedulerWork, { node }: Reappeared): void {
   const { state } = x
@@ -234,12 +251,12 @@ function onReappeared(x: FenceSchedulerWork, { node }: Reappeared): void {
   }
 }
 
-/** spec/cluster/fence-scheduler.mu:94 */
+/** spec/cluster/fence-scheduler.mu:105 */
 function onRetry(x: FenceSchedulerWork, { node }: Retry): void {
   takeTurn(x, node, 0)
 }
 
-/** spec/cluster/fence-scheduler.mu:96 */
+/** spec/cluster/fence-scheduler.mu:107 */
 function onFencingOver(x: FenceSchedulerWork, { node, action, done: done2, succeeded }: FencingOver): void {
   x.emit(Announce$({
     kind: 'Announce',
@@ -249,7 +266,7 @@ function onFencingOver(x: FenceSchedulerWork, { node, action, done: done2, succe
   }))
 }
 
-/** spec/cluster/fence-scheduler.mu:107 */
+/** spec/cluster/fence-scheduler.mu:113 */
 function onAnnounced(x: FenceSchedulerWork, { word, from: from2 }: Announced): void {
   const { state } = x
   matched: {
@@ -290,21 +307,21 @@ function onAnnounced(x: FenceSchedulerWork, { word, from: from2 }: Announced): v
   }
 }
 
-/** spec/cluster/fence-scheduler.mu:60 */
+/** spec/cluster/fence-scheduler.mu:70 */
 function endOrder(x: FenceSchedulerWork, node: NodeId): void {
   const { state } = x
   state.ordered = x.wrote(0, dropKeys(state.ordered, setOf<NodeId>([node])))
   reconcile(x)
 }
 
-/** spec/cluster/fence-scheduler.mu:65 */
+/** Starts and withdraws rotations so that they match the requests. (spec/cluster/fence-scheduler.mu:76) */
 function reconcile(x: FenceSchedulerWork): void {
   const { state } = x
   const requests = merge(state.needed, state.ordered)
   for (const [node, rotation] of pairs(state.rotations)) {
     if (x.asked(
       1,
-      !has(keysOf(requests), node) || valueAt(requests, node, '68:40').action !== rotation.request.action,
+      !has(keysOf(requests), node) || valueAt(requests, node, '79:40').action !== rotation.request.action,
     )) {
       state.rotations = x.wrote(2, dropKeys(state.rotations, setOf<NodeId>([node])))
       x.cancel(retry(node))
@@ -315,7 +332,7 @@ function reconcile(x: FenceSchedulerWork): void {
     if (x.asked(3, has(keysOf(state.rotations), node2))) {
       state.rotations = x.wrote(
         4,
-        put(state.rotations, node2, alter(valueAt(state.rotations, node2, '76:9'), { request })),
+        put(state.rotations, node2, alter(valueAt(state.rotations, node2, '87:9'), { request })),
       )
     } else {
       state.rotations = x.wrote(
@@ -336,11 +353,11 @@ function reconcile(x: FenceSchedulerWork): void {
   }
 }
 
-/** spec/cluster/fence-scheduler.mu:89 */
+/** spec/cluster/fence-scheduler.mu:100 */
 function takeTurn(x: FenceSchedulerWork, node: NodeId, delay2: number): void {
   const { self, state } = x
-  const rotation = valueAt(state.rotations, node, '90:20')
-  if (!x.asked(6, itemAt(rotation.fencers, 0, '91:10') === self)) return // another member has its turn
+  const rotation = valueAt(state.rotations, node, '101:20')
+  if (!x.asked(6, itemAt(rotation.fencers, 0, '102:10') === self)) return // another member has its turn
   x.emit(FencingWanted$({
     kind: 'FencingWanted',
     node,
@@ -348,16 +365,16 @@ function takeTurn(x: FenceSchedulerWork, node: NodeId, delay2: number): void {
   }))
 }
 
-/** spec/cluster/fence-scheduler.mu:123 */
+/** Gives the turn to the next member after a failure, or ends the round. (spec/cluster/fence-scheduler.mu:130) */
 function passOn(x: FenceSchedulerWork, node: NodeId, from2: NodeId, succeeded: SortedSet<Call>): void {
   const { config, self, state } = x
   // it was withdrawn
   if (!x.asked(
     7,
     has(keysOf(state.rotations), node) &&
-      itemAt(valueAt(state.rotations, node, '124:38').fencers, 0, '124:38') === from2,
+      itemAt(valueAt(state.rotations, node, '131:38').fencers, 0, '131:38') === from2,
   )) return
-  const rotation = valueAt(state.rotations, node, '125:20')
+  const rotation = valueAt(state.rotations, node, '132:20')
   const all = fencersOf(x, node, rotation.request.action)
   const rest = subset(succeeded, rotation.succeeded)
     ? drop(rotation.fencers, 1)
@@ -369,7 +386,7 @@ function passOn(x: FenceSchedulerWork, node: NodeId, from2: NodeId, succeeded: S
     )
     const pause: number = has(keysOf(state.needed), node) ? config.pause : 0
     x.emit(FencingFailed$({ kind: 'FencingFailed', node, action: rotation.request.action, fencers: all, retry: pause }))
-    if (x.asked(10, itemAt(all, 0, '134:10') === self)) {
+    if (x.asked(10, itemAt(all, 0, '141:10') === self)) {
       x.arm(retry(node), config.pause)
     }
     if (x.asked(11, has(keysOf(state.ordered), node))) {
@@ -385,8 +402,8 @@ function passOn(x: FenceSchedulerWork, node: NodeId, from2: NodeId, succeeded: S
 }
 
 /**
- * The target comes last: it could not report its success, and would be fenced again. But a node unfences itself, as reservations of
- * disks require. (spec/cluster/fence-scheduler.mu:42)
+ * The order in which members try. The target comes last, because it could not report its own success and would be fenced again. A
+ * member unfences itself, as disk reservations require. (spec/cluster/fence-scheduler.mu:54)
  */
 function fencersOf({ state }: FenceSchedulerReading, node: NodeId, action: string): List<NodeId> {
   return action === 'on' && has(state.joined, node)
@@ -408,33 +425,33 @@ const settings: Settings<FenceSchedulerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 61, column: 5, text: 'ordered := ordered - { node }', field: 'ordered' },
-  /* 1 */ { kind: 'if', file, line: 68, column: 10, text: 'node not in keys(requests) or requests[node].action != rotation.request.action' },
-  /* 2 */ { kind: 'assign', file, line: 69, column: 9, text: 'rotations := rotations - { node }', field: 'rotations' },
-  /* 3 */ { kind: 'if', file, line: 75, column: 10, text: 'node in keys(rotations)' },
-  /* 4 */ { kind: 'assign', file, line: 76, column: 9, text: 'rotations[node].request := request', field: 'rotations' },
-  /* 5 */ { kind: 'assign', file, line: 78, column: 9, text: 'rotations[node] := Rotation( request: request, fencers: fencersOf(node, request.action), succeeded: {}, failed: false )', field: 'rotations' },
-  /* 6 */ { kind: 'when', file, line: 91, column: 10, text: 'rotation.fencers[0] == self', reason: 'another member has its turn' },
-  /* 7 */ { kind: 'when', file, line: 124, column: 10, text: 'node in keys(rotations) and rotations[node].fencers[0] == from', reason: 'it was withdrawn' },
-  /* 8 */ { kind: 'if', file, line: 130, column: 8, text: 'rest == []' },
-  /* 9 */ { kind: 'assign', file, line: 131, column: 7, text: 'rotations[node] := rotation with { fencers: all, succeeded: {}, failed: true }', field: 'rotations' },
-  /* 10 */ { kind: 'if', file, line: 134, column: 10, text: 'all[0] == self' },
-  /* 11 */ { kind: 'if', file, line: 135, column: 10, text: 'node in keys(ordered)' },
-  /* 12 */ { kind: 'assign', file, line: 137, column: 7, text: 'rotations[node] := rotation with { fencers: rest, succeeded: rotation.succeeded + succeeded }', field: 'rotations' },
-  /* 13 */ { kind: 'assign', file, line: 32, column: 5, text: 'formed := Some(ring)', field: 'formed' },
-  /* 14 */ { kind: 'assign', file, line: 34, column: 5, text: 'needed := {}', field: 'needed' },
-  /* 15 */ { kind: 'assign', file, line: 35, column: 5, text: 'ordered := {}', field: 'ordered' },
-  /* 16 */ { kind: 'assign', file, line: 36, column: 5, text: 'rotations := {}', field: 'rotations' },
-  /* 17 */ { kind: 'assign', file, line: 37, column: 5, text: 'joined := members', field: 'joined' },
-  /* 18 */ { kind: 'assign', file, line: 49, column: 5, text: 'needed := requests', field: 'needed' },
-  /* 19 */ { kind: 'assign', file, line: 53, column: 5, text: 'ordered[node] := request', field: 'ordered' },
-  /* 20 */ { kind: 'if', file, line: 58, column: 8, text: 'node in keys(ordered)' },
-  /* 21 */ { kind: 'where', file, line: 109, column: 43, text: 'not done' },
-  /* 22 */ { kind: 'where', file, line: 110, column: 32, text: 'node in keys(ordered)' },
-  /* 23 */ { kind: 'assign', file, line: 111, column: 9, text: 'needed := needed - { node }', field: 'needed' },
-  /* 24 */ { kind: 'where', file, line: 114, column: 34, text: 'not done' },
-  /* 25 */ { kind: 'where', file, line: 115, column: 34, text: 'Some(ring) == formed' },
-  /* 26 */ { kind: 'assign', file, line: 117, column: 9, text: 'incarnations[from] := report.since', field: 'incarnations' },
+  /* 0 */ { kind: 'assign', file, line: 71, column: 5, text: 'ordered := ordered - { node }', field: 'ordered' },
+  /* 1 */ { kind: 'if', file, line: 79, column: 10, text: 'node not in keys(requests) or requests[node].action != rotation.request.action' },
+  /* 2 */ { kind: 'assign', file, line: 80, column: 9, text: 'rotations := rotations - { node }', field: 'rotations' },
+  /* 3 */ { kind: 'if', file, line: 86, column: 10, text: 'node in keys(rotations)' },
+  /* 4 */ { kind: 'assign', file, line: 87, column: 9, text: 'rotations[node].request := request', field: 'rotations' },
+  /* 5 */ { kind: 'assign', file, line: 89, column: 9, text: 'rotations[node] := Rotation( request: request, fencers: fencersOf(node, request.action), succeeded: {}, failed: false )', field: 'rotations' },
+  /* 6 */ { kind: 'when', file, line: 102, column: 10, text: 'rotation.fencers[0] == self', reason: 'another member has its turn' },
+  /* 7 */ { kind: 'when', file, line: 131, column: 10, text: 'node in keys(rotations) and rotations[node].fencers[0] == from', reason: 'it was withdrawn' },
+  /* 8 */ { kind: 'if', file, line: 137, column: 8, text: 'rest == []' },
+  /* 9 */ { kind: 'assign', file, line: 138, column: 7, text: 'rotations[node] := rotation with { fencers: all, succeeded: {}, failed: true }', field: 'rotations' },
+  /* 10 */ { kind: 'if', file, line: 141, column: 10, text: 'all[0] == self' },
+  /* 11 */ { kind: 'if', file, line: 142, column: 10, text: 'node in keys(ordered)' },
+  /* 12 */ { kind: 'assign', file, line: 144, column: 7, text: 'rotations[node] := rotation with { fencers: rest, succeeded: rotation.succeeded + succeeded }', field: 'rotations' },
+  /* 13 */ { kind: 'assign', file, line: 44, column: 5, text: 'formed := Some(ring)', field: 'formed' },
+  /* 14 */ { kind: 'assign', file, line: 46, column: 5, text: 'needed := {}', field: 'needed' },
+  /* 15 */ { kind: 'assign', file, line: 47, column: 5, text: 'ordered := {}', field: 'ordered' },
+  /* 16 */ { kind: 'assign', file, line: 48, column: 5, text: 'rotations := {}', field: 'rotations' },
+  /* 17 */ { kind: 'assign', file, line: 49, column: 5, text: 'joined := members', field: 'joined' },
+  /* 18 */ { kind: 'assign', file, line: 58, column: 5, text: 'needed := requests', field: 'needed' },
+  /* 19 */ { kind: 'assign', file, line: 62, column: 5, text: 'ordered[node] := request', field: 'ordered' },
+  /* 20 */ { kind: 'if', file, line: 68, column: 8, text: 'node in keys(ordered)' },
+  /* 21 */ { kind: 'where', file, line: 115, column: 43, text: 'not done' },
+  /* 22 */ { kind: 'where', file, line: 116, column: 32, text: 'node in keys(ordered)' },
+  /* 23 */ { kind: 'assign', file, line: 117, column: 9, text: 'needed := needed - { node }', field: 'needed' },
+  /* 24 */ { kind: 'where', file, line: 120, column: 34, text: 'not done' },
+  /* 25 */ { kind: 'where', file, line: 121, column: 34, text: 'Some(ring) == formed' },
+  /* 26 */ { kind: 'assign', file, line: 123, column: 9, text: 'incarnations[from] := report.since', field: 'incarnations' },
 ]
 
 const rules: Rules<FenceSchedulerConfig, FenceSchedulerState> = {
@@ -451,7 +468,7 @@ const rules: Rules<FenceSchedulerConfig, FenceSchedulerState> = {
   draft: (before, write) => produce<FenceSchedulerState, Open<FenceSchedulerState>>(before, write),
 }
 
-/** spec/cluster/fence-scheduler.mu:15 */
+/** spec/cluster/fence-scheduler.mu:22 */
 export const FenceScheduler: Machine<FenceSchedulerConfig, FenceSchedulerState, {
   hears: Regular | FencingNeeded | FencingOrdered | Reappeared | FencingOver | Announced,
   emits: FencingWithdrawn | FencingWanted | FencingFailed | Announce | Rejoined,
@@ -460,7 +477,7 @@ export const FenceScheduler: Machine<FenceSchedulerConfig, FenceSchedulerState, 
   kind: 'machine',
   name: 'FenceScheduler',
   module: 'cluster/fence-scheduler',
-  hash: 'ea8204016500edaafec0b3b941b165acc4977abdd2a2aec715d7491fc6dcd70a',
+  hash: '4f530ddd931fb9f0d68efa2c5c7b04de64eec662959d08be28bff949b50e4835',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -55,16 +55,23 @@ import {
 import { type Regular, RegularShape, type Ring } from '../types.ts'
 
 /**
- * The tickets of a site. A grant is a lease that every member times for itself, so it ends without the ticket process, and with the
- * last daemon that heard it: it is never stored. Revocations are, so that a node that missed one cannot bring the grant back.
+ * The tickets of a site. A grant is usually a lease that each member times for itself, so it expires even if the ticket daemon has
+ * died. Grants are never stored, and so end with the last daemon that knows them. Revocations are stored, so that a node that missed
+ * one cannot bring the grant back.
  *
- * The node that is asked counts from then. The others count from delivery, which is in the same ring, and so at most a token timeout later.
+ * Grants and revocations arrive as requests (`Obey`), and are ordered by their `Place`. On a new ring, the members multicast those
+ * that they know (`Holds`), and the latest wins for each ticket. The first member whose timer fires multicasts `Expired`, which
+ * revokes that grant on all members. The node that received the request times the lease from then. The others time it from its
+ * delivery, which is on the same ring, and so at most one token timeout later.
+ *
+ * models/cluster-faults checks that dependent resources stop when a lease ends (`stops`, in `PairLease`), and that a reboot does not
+ * restore a grant (`notRestored`, in `GrantAfterReboot`).
  */
 
 const file = 'spec/cluster/leases.mu'
 const { delay, int, valueAt } = partialOps(file)
 
-/** spec/cluster/leases.mu:9 */
+/** To the runtime: a lease has expired on this node. (spec/cluster/leases.mu:17) */
 export type LeaseExpired = Rec & { readonly kind: 'LeaseExpired'; readonly ticket: string }
 
 export const LeaseExpiredShape: RecordShape = {
@@ -87,12 +94,17 @@ const Expired$ = maker<CibWord>('kind', 'ring', 'ticket', 'place')
 export interface LeasesConfig {}
 
 export interface LeasesState {
+  /** For each ticket, the sequence number of its last stored revocation. */
   readonly revoked: SortedMap<string, Place>
-  /** The grants that this node vouches for on a new ring. */
+  /**
+   * The grants that this node reports on a new ring: the leases that it times itself, and the grants without expiry.
+   */
   readonly held: SortedMap<string, Grant>
-  /** What the members of this ring agree on. */
+  /** The valid grants, which are the same on all members of the ring. */
   readonly grants: SortedMap<string, Grant>
+  /** The latest revocation or expiry of each ticket, likewise. */
   readonly revocations: SortedMap<string, Place>
+  /** The current ring, and the number of grants made on it. */
   readonly position: Place
   readonly armed: SortedSet<Named>
 }
@@ -151,15 +163,15 @@ function react(name: string): Reaction<LeasesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/leases.mu:25 */
+/** spec/cluster/leases.mu:36 */
 function onRegular(x: LeasesWork, { ring }: Regular): void {
   const { state } = x
   state.position = x.wrote(10, Place$({ ring, index: 0 }))
 }
 
 /**
- * Ahead of the controller's report, so that the tickets are known before the first transition.
- * (spec/cluster/leases.mu:28)
+ * `Holds` is sent before the controller's report, so the tickets are known before the first transition.
+ * (spec/cluster/leases.mu:39)
  */
 function onSynchronized(x: LeasesWork): void {
   const { state } = x
@@ -174,7 +186,7 @@ function onSynchronized(x: LeasesWork): void {
   }
 }
 
-/** spec/cluster/leases.mu:37 */
+/** spec/cluster/leases.mu:48 */
 function onAnnounced(x: LeasesWork, { word }: Announced): void {
   const { state } = x
   matched: {
@@ -199,24 +211,24 @@ function onAnnounced(x: LeasesWork, { word }: Announced): void {
   }
 }
 
-/** spec/cluster/leases.mu:61 */
+/** spec/cluster/leases.mu:73 */
 function onAsk(x: LeasesWork, { order }: Ask): void {
   if (order.kind === 'LeaseTicket') {
     const { ticket, validFor } = order
-    x.arm(expires(ticket), delay(validFor, '63:43'))
+    x.arm(expires(ticket), delay(validFor, '75:43'))
   } else {
     x.ignore('it is no lease')
   }
 }
 
-/** spec/cluster/leases.mu:68 */
+/** spec/cluster/leases.mu:80 */
 function onObey(x: LeasesWork, { order, from: from2 }: Obey): void {
   const { self, state } = x
   if (order.kind === 'LeaseTicket') {
     const { ticket, validFor, standby } = order
     grant(x, ticket, standby, true)
     if (x.asked(16, from2 !== self)) {
-      x.arm(expires(ticket), delay(validFor, '72:27'))
+      x.arm(expires(ticket), delay(validFor, '84:27'))
     }
     if (x.asked(17, !has(state.armed, expires(ticket)))) {
       expire(x, ticket)
@@ -233,12 +245,15 @@ function onObey(x: LeasesWork, { order, from: from2 }: Obey): void {
   }
 }
 
-/** spec/cluster/leases.mu:98 */
+/** spec/cluster/leases.mu:110 */
 function onExpires(x: LeasesWork, { ticket }: Expires): void {
   expire(x, ticket)
 }
 
-/** spec/cluster/leases.mu:45 */
+/**
+ * Merges grants and revocations into the agreed state. The later one wins, and a revocation wins a tie.
+ * (spec/cluster/leases.mu:57)
+ */
 function mergeOfLeases(x: LeasesWork, theirs: SortedMap<string, Grant>, over: SortedMap<string, Place>): void {
   const { state } = x
   state.revocations = x.wrote(
@@ -247,7 +262,7 @@ function mergeOfLeases(x: LeasesWork, theirs: SortedMap<string, Grant>, over: So
       state.revocations,
       keepPairs(
         over,
-        (t, p) => !has(keysOf(state.revocations), t) || earlier(valueAt(state.revocations, t, '47:89'), p),
+        (t, p) => !has(keysOf(state.revocations), t) || earlier(valueAt(state.revocations, t, '59:89'), p),
       ),
     ),
   )
@@ -259,7 +274,7 @@ function mergeOfLeases(x: LeasesWork, theirs: SortedMap<string, Grant>, over: So
         state.grants,
         keepPairs(
           theirs,
-          (t2, g) => !has(keysOf(state.grants), t2) || earlier(valueAt(state.grants, t2, '49:81').place, g.place),
+          (t2, g) => !has(keysOf(state.grants), t2) || earlier(valueAt(state.grants, t2, '61:81').place, g.place),
         ),
       ),
     ),
@@ -270,7 +285,7 @@ function mergeOfLeases(x: LeasesWork, theirs: SortedMap<string, Grant>, over: So
       x,
       keepPairs(
         state.held,
-        (t3, g2) => !has(keysOf(state.grants), t3) || !earlier(g2.place, valueAt(state.grants, t3, '52:95').place),
+        (t3, g2) => !has(keysOf(state.grants), t3) || !earlier(g2.place, valueAt(state.grants, t3, '64:95').place),
       ),
     ),
   )
@@ -278,39 +293,39 @@ function mergeOfLeases(x: LeasesWork, theirs: SortedMap<string, Grant>, over: So
   publish(x)
 }
 
-/** spec/cluster/leases.mu:59 */
+/** spec/cluster/leases.mu:71 */
 function publish(x: LeasesWork): void {
   const { state } = x
   x.emit(TicketsAre$({ kind: 'TicketsAre', tickets: mapValues(state.grants, g => g.standby) }))
 }
 
-/** spec/cluster/leases.mu:84 */
+/** spec/cluster/leases.mu:96 */
 function grant(x: LeasesWork, ticket: string, standby: boolean, leased: boolean): void {
   const { state } = x
-  state.position = x.wrote(4, alter(state.position, { index: int(state.position.index + 1, '85:23') }))
+  state.position = x.wrote(4, alter(state.position, { index: int(state.position.index + 1, '97:23') }))
   state.held = x.wrote(5, put(state.held, ticket, Grant$({ place: state.position, standby, leased })))
   mergeOfLeases(x, keepKeys(state.held, setOf<string>([ticket])), emptyMap<string, Place>())
 }
 
-/** spec/cluster/leases.mu:90 */
+/** spec/cluster/leases.mu:102 */
 function revoke(x: LeasesWork, ticket: string): void {
   const { state } = x
   if (x.asked(
     6,
     has(keysOf(state.grants), ticket) ||
       !has(keysOf(state.revoked), ticket) ||
-      !same(valueAt(state.revoked, ticket, '92:65').ring, state.position.ring),
+      !same(valueAt(state.revoked, ticket, '104:65').ring, state.position.ring),
   )) {
     state.revoked = x.wrote(7, put(state.revoked, ticket, state.position))
   }
   mergeOfLeases(x, emptyMap<string, Grant>(), mapOf<string, Place>([[ticket, state.position]]))
 }
 
-/** spec/cluster/leases.mu:99 */
+/** spec/cluster/leases.mu:111 */
 function expire(x: LeasesWork, ticket: string): void {
   const { state } = x
   // it was revoked, or granted without an end
-  if (!x.asked(8, has(keysOf(state.held), ticket) && valueAt(state.held, ticket, '100:35').leased)) return
+  if (!x.asked(8, has(keysOf(state.held), ticket) && valueAt(state.held, ticket, '112:35').leased)) return
   x.emit(LeaseExpired$({ kind: 'LeaseExpired', ticket }))
   x.emit(Announce$({
     kind: 'Announce',
@@ -318,17 +333,17 @@ function expire(x: LeasesWork, ticket: string): void {
       kind: 'Expired',
       ring: state.position.ring,
       ticket,
-      place: valueAt(state.held, ticket, '102:77').place,
+      place: valueAt(state.held, ticket, '114:77').place,
     }),
   }))
   state.held = x.wrote(9, dropKeys(state.held, setOf<string>([ticket])))
 }
 
-/** spec/cluster/leases.mu:56 */
+/** The grants that are later than their ticket's last revocation. (spec/cluster/leases.mu:69) */
 function valid({ state }: LeasesReading, some: SortedMap<string, Grant>): SortedMap<string, Grant> {
   return keepPairs(
     some,
-    (t, g) => !has(keysOf(state.revocations), t) || earlier(valueAt(state.revocations, t, '58:93'), g.place),
+    (t, g) => !has(keysOf(state.revocations), t) || earlier(valueAt(state.revocations, t, '70:73'), g.place),
   )
 }
 
@@ -339,25 +354,25 @@ const settings: Settings<LeasesConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 46, column: 5, text: 'revocations := revocations + { t: p for t, p in over where t not in keys(revocations) or earlier(revocations[t], p) }', field: 'revocations' },
-  /* 1 */ { kind: 'assign', file, line: 48, column: 5, text: 'grants := valid( grants + { t: g for t, g in theirs where t not in keys(grants) or earlier(grants[t].place, g.place) } )', field: 'grants' },
-  /* 2 */ { kind: 'assign', file, line: 52, column: 5, text: 'held := valid({ t: g for t, g in held where t not in keys(grants) or not earlier(g.place, grants[t].place) })', field: 'held' },
-  /* 3 */ { kind: 'assign', file, line: 53, column: 5, text: 'held := valid({ t: g for t, g in grants where not g.leased } + held)', field: 'held' },
-  /* 4 */ { kind: 'assign', file, line: 85, column: 5, text: 'position.index := position.index + 1', field: 'position' },
-  /* 5 */ { kind: 'assign', file, line: 86, column: 5, text: 'held[ticket] := Grant(place: position, standby: standby, leased: leased)', field: 'held' },
-  /* 6 */ { kind: 'if', file, line: 92, column: 8, text: 'ticket in keys(grants) or ticket not in keys(revoked) or revoked[ticket].ring != position.ring' },
-  /* 7 */ { kind: 'assign', file, line: 93, column: 7, text: 'revoked[ticket] := position', field: 'revoked' },
-  /* 8 */ { kind: 'when', file, line: 100, column: 10, text: 'ticket in keys(held) and held[ticket].leased', reason: 'it was revoked, or granted without an end' },
-  /* 9 */ { kind: 'assign', file, line: 103, column: 5, text: 'held := held - { ticket }', field: 'held' },
-  /* 10 */ { kind: 'assign', file, line: 25, column: 22, text: 'position := Place(ring: ring, index: 0)', field: 'position' },
-  /* 11 */ { kind: 'assign', file, line: 29, column: 5, text: 'grants := {}', field: 'grants' },
-  /* 12 */ { kind: 'assign', file, line: 30, column: 5, text: 'revocations := {}', field: 'revocations' },
-  /* 13 */ { kind: 'if', file, line: 32, column: 8, text: 'held != {} or revoked != {}' },
-  /* 14 */ { kind: 'where', file, line: 39, column: 39, text: 'ring == position.ring' },
-  /* 15 */ { kind: 'where', file, line: 40, column: 42, text: 'ring == position.ring' },
-  /* 16 */ { kind: 'if', file, line: 72, column: 12, text: 'from != self' },
-  /* 17 */ { kind: 'if', file, line: 73, column: 12, text: 'not armed(expires(ticket))' },
-  /* 18 */ { kind: 'if', file, line: 75, column: 49, text: 'granted' },
+  /* 0 */ { kind: 'assign', file, line: 58, column: 5, text: 'revocations := revocations + { t: p for t, p in over where t not in keys(revocations) or earlier(revocations[t], p) }', field: 'revocations' },
+  /* 1 */ { kind: 'assign', file, line: 60, column: 5, text: 'grants := valid( grants + { t: g for t, g in theirs where t not in keys(grants) or earlier(grants[t].place, g.place) } )', field: 'grants' },
+  /* 2 */ { kind: 'assign', file, line: 64, column: 5, text: 'held := valid({ t: g for t, g in held where t not in keys(grants) or not earlier(g.place, grants[t].place) })', field: 'held' },
+  /* 3 */ { kind: 'assign', file, line: 65, column: 5, text: 'held := valid({ t: g for t, g in grants where not g.leased } + held)', field: 'held' },
+  /* 4 */ { kind: 'assign', file, line: 97, column: 5, text: 'position.index := position.index + 1', field: 'position' },
+  /* 5 */ { kind: 'assign', file, line: 98, column: 5, text: 'held[ticket] := Grant(place: position, standby: standby, leased: leased)', field: 'held' },
+  /* 6 */ { kind: 'if', file, line: 104, column: 8, text: 'ticket in keys(grants) or ticket not in keys(revoked) or revoked[ticket].ring != position.ring' },
+  /* 7 */ { kind: 'assign', file, line: 105, column: 7, text: 'revoked[ticket] := position', field: 'revoked' },
+  /* 8 */ { kind: 'when', file, line: 112, column: 10, text: 'ticket in keys(held) and held[ticket].leased', reason: 'it was revoked, or granted without an end' },
+  /* 9 */ { kind: 'assign', file, line: 115, column: 5, text: 'held := held - { ticket }', field: 'held' },
+  /* 10 */ { kind: 'assign', file, line: 36, column: 22, text: 'position := Place(ring: ring, index: 0)', field: 'position' },
+  /* 11 */ { kind: 'assign', file, line: 40, column: 5, text: 'grants := {}', field: 'grants' },
+  /* 12 */ { kind: 'assign', file, line: 41, column: 5, text: 'revocations := {}', field: 'revocations' },
+  /* 13 */ { kind: 'if', file, line: 43, column: 8, text: 'held != {} or revoked != {}' },
+  /* 14 */ { kind: 'where', file, line: 50, column: 39, text: 'ring == position.ring' },
+  /* 15 */ { kind: 'where', file, line: 51, column: 42, text: 'ring == position.ring' },
+  /* 16 */ { kind: 'if', file, line: 84, column: 12, text: 'from != self' },
+  /* 17 */ { kind: 'if', file, line: 85, column: 12, text: 'not armed(expires(ticket))' },
+  /* 18 */ { kind: 'if', file, line: 87, column: 49, text: 'granted' },
 ]
 
 const rules: Rules<LeasesConfig, LeasesState> = {
@@ -373,7 +388,7 @@ const rules: Rules<LeasesConfig, LeasesState> = {
   draft: (before, write) => produce<LeasesState, Open<LeasesState>>(before, write),
 }
 
-/** spec/cluster/leases.mu:11 */
+/** spec/cluster/leases.mu:19 */
 export const Leases: Machine<LeasesConfig, LeasesState, {
   hears: Regular | Synchronized | Announced | Ask | Obey,
   emits: TicketsAre | LeaseExpired | Announce,
@@ -382,7 +397,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: 'af0fec9bdd241a05a8f7cc5b3ce1d810317ec9b7cadec734964447cc37945055',
+  hash: '3a09013bf71ba2056582e8dc09f5a597fab940b638880f9101e8f4a1ae29b500',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -36,17 +36,22 @@ import { type Work_, current } from '../policy/state.ts'
 import { type Block, type Rule, type Value, truth } from '../policy/values.ts'
 
 /**
- * Live migration. `migrate_to` is the one action that activates a resource on another node than its own, so after an interruption the
- * target's history may say "stopped" of something that runs. Nor need any member know of it: only the source may have got that far.
+ * Live migration. `migrate_to` is the only action that activates a resource on a node other than the one that runs the action. After
+ * an interruption, the target's history may therefore show a running resource as stopped. The members may not even know of the
+ * migration, since the source may be the only node that reached that step.
  *
- * So on each new ring, and while a migration is incomplete, a migratable resource is *in doubt*. Before it is activated anywhere,
- * it is probed again, once every possible source is idle or fenced.
+ * A migratable resource is therefore *in doubt* on each new ring, and while a migration is incomplete. Before it is activated
+ * anywhere, it is probed again, after every possible source has become idle or been fenced. `Migration` and the models derived from it
+ * (models/migration) check this as `once`.
  */
 
 const file = 'spec/cluster/migration.mu'
 const { int, itemAt, valueAt } = partialOps(file)
 
-/** By name, as histories have them. (spec/cluster/migration.mu:119) */
+/**
+ * The node names of a migration's source and target, as histories record them.
+ * (spec/cluster/migration.mu:122)
+ */
 export type Route = Rec & { readonly source: string; readonly target: string }
 
 export const RouteShape: RecordShape = {
@@ -63,12 +68,15 @@ const Known$ = maker<Rule>('kind', 'holds')
 const Block$ = maker<Block>('rule', 'values')
 const Route$ = maker<Route>('source', 'target')
 
-/** spec/cluster/migration.mu:18 */
+/** spec/cluster/migration.mu:20 */
 export function allows(blocks: List<Block>): boolean {
   return blocks.items.some(b => truth(b.values, 'allow-migrate', false))
 }
 
-/** spec/cluster/migration.mu:20 */
+/**
+ * The primitives for which `allow-migrate` may be true, on themselves, on a parent or in the defaults.
+ * (spec/cluster/migration.mu:23)
+ */
 export function migratable(cib: Cib): SortedSet<string> {
   const all = allows(cib.resourceDefaults)
   if (!all && !cib.resources.items.some(r => allows(r.meta))) {
@@ -76,13 +84,13 @@ export function migratable(cib: Cib): SortedSet<string> {
   }
   return setOf<string>(
     indices(cib.resources).items.filter(
-      e => itemAt(cib.resources, e, '26:11').sort === 'Primitive' &&
-        (all || lineage(cib, e).items.some(p => allows(itemAt(cib.resources, p, '26:94').meta)))
-    ).map(e => itemAt(cib.resources, e, '24:5').name),
+      e => itemAt(cib.resources, e, '29:11').sort === 'Primitive' &&
+        (all || lineage(cib, e).items.some(p => allows(itemAt(cib.resources, p, '29:94').meta)))
+    ).map(e => itemAt(cib.resources, e, '27:5').name),
   )
 }
 
-/** spec/cluster/migration.mu:30 */
+/** spec/cluster/migration.mu:33 */
 export function concerns(step: Step, names: SortedSet<string>): boolean {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -92,14 +100,17 @@ export function concerns(step: Step, names: SortedSet<string>): boolean {
   return false
 }
 
-/** It is no action of the scheduler's graph. (spec/cluster/migration.mu:36) */
+/**
+ * Whether a step is a probe added by `withReprobes`, rather than an action of the scheduler's graph.
+ * (spec/cluster/migration.mu:39)
+ */
 export function isReprobe(step: Step): boolean {
   return step.action < 0
 }
 
 /**
- * Whether an unclean node may still be migrating something, and this transition does not fence it.
- * (spec/cluster/migration.mu:39)
+ * Whether there is an unclean node that this transition does not fence. It may still be migrating a resource.
+ * (spec/cluster/migration.mu:42)
  */
 export function hasUnfenced(steps: SortedMap<number, Step>, work: Work_): boolean {
   return work.options.fencing &&
@@ -109,7 +120,10 @@ export function hasUnfenced(steps: SortedMap<number, Step>, work: Work_): boolea
     )
 }
 
-/** With probes ahead of each activation of a resource that is in doubt. (spec/cluster/migration.mu:48) */
+/**
+ * Adds probes before each activation of a resource that is in doubt. If an unclean node remains unfenced, the activations and their
+ * successors are dropped instead. (spec/cluster/migration.mu:49)
+ */
 export function withReprobes(
   given2: SortedMap<number, Step>,
   work: Work_,
@@ -134,12 +148,12 @@ export function withReprobes(
   )
   const probes = setOf<Job>(
     indices(work.resources).items.filter(
-      r => has(doubted, itemAt(work.resources, r, '61:11').name) && !itemAt(work.resources, r, '61:53').removed
+      r => has(doubted, itemAt(work.resources, r, '62:11').name) && !itemAt(work.resources, r, '62:53').removed
     ).map(r => jobOf(work, r, 'monitor', recurring(0))),
   )
   const byName = stepsByName(given2)
   let steps: SortedMap<number, Step> = given2
-  let id3: number = int((last(keysOf(given2)) ?? 0) + 1, '65:12')
+  let id3: number = int((last(keysOf(given2)) ?? 0) + 1, '66:12')
   for (const probe of probes.items) {
     const own = get(byName, probe.name) ?? emptySet<number>()
     const ahead = keepPairs(keepKeys(early, own), (i, s3) => probed(s3) !== null || taskOf(s3) === 'stop')
@@ -159,17 +173,17 @@ export function withReprobes(
           steps = put(
             steps,
             a,
-            alter(valueAt(steps, a, '73:38'), { after: union(valueAt(steps, a, '73:56').after, setOf<number>([id3])) }),
+            alter(valueAt(steps, a, '75:38'), { after: union(valueAt(steps, a, '75:56').after, setOf<number>([id3])) }),
           )
         }
-        id3 = int(id3 + 1, '74:15')
+        id3 = int(id3 + 1, '76:15')
       }
     }
   }
   return steps
 }
 
-/** spec/cluster/migration.mu:81 */
+/** spec/cluster/migration.mu:83 */
 export function stepsByName(steps: SortedMap<number, Step>): SortedMap<string, SortedSet<number>> {
   let all: SortedMap<string, SortedSet<number>> = emptyMap<string, SortedSet<number>>()
   for (const [id, s] of pairs(steps)) {
@@ -186,20 +200,20 @@ export function stepsByName(steps: SortedMap<number, Step>): SortedMap<string, S
 }
 
 /**
- * After the steps `ahead`. A node that neither has a history nor gets a probe is excluded from discovery.
- * (spec/cluster/migration.mu:93)
+ * Whether a host needs another probe: its history shows the resource as stopped, or it has one of the steps `ahead`. A host with
+ * neither a history nor a first probe is excluded from resource discovery. (spec/cluster/migration.mu:96)
  */
 export function seemsInactive(work: Work_, host: number, probe: Job, ahead: SortedMap<number, Step>): boolean {
-  if (!itemAt(work.hosts, host, '94:10').online || itemAt(work.hosts, host, '94:37').unclean) {
+  if (!itemAt(work.hosts, host, '97:10').online || itemAt(work.hosts, host, '97:37').unclean) {
     return false
   }
-  const outcomes = outcomesOf(ownOf(itemAt(work.cib.nodes, host, '95:35')), probe)
+  const outcomes = outcomesOf(ownOf(itemAt(work.cib.nodes, host, '98:35')), probe)
   return size(outcomes) !== 0 && !mayRun(outcomes) || ahead.values.some(s => hostOf(s) === host)
 }
 
 /**
- * The steps that complete a migration whose `migrate_to` has just succeeded: an abort must not leave the resource paused.
- * (spec/cluster/migration.mu:100)
+ * The `migrate_from` steps that follow a successful `migrate_to`. They run even after an abort, which must not leave the resource
+ * paused. (spec/cluster/migration.mu:104)
  */
 export function arrivals(steps: SortedMap<number, Step>, job: Job): SortedSet<number> {
   return setOf<number>(
@@ -210,9 +224,9 @@ export function arrivals(steps: SortedMap<number, Step>, job: Job): SortedSet<nu
 }
 
 /**
- * Some resources move by stop and start in any case. One that depends on a ticket could arrive unnoticed in a partition that has
- * just lost it. One whose parameters have changed has to restart anyway. Satellites do not record migrations.
- * (spec/cluster/migration.mu:107)
+ * Disables migration where a resource must move by stop and start. A resource that depends on a ticket could arrive unnoticed in a
+ * partition that has just lost the ticket. A resource with changed parameters must restart anyway. Satellites do not record
+ * migrations, so nothing migrates in a cluster that has any. (spec/cluster/migration.mu:110)
  */
 export function withSafeMigrations(cib: Cib): Cib {
   if (size(migratable(cib)) === 0) {
@@ -238,26 +252,26 @@ export function withSafeMigrations(cib: Cib): Cib {
   })
 }
 
-/** By step, for both halves of each migration. (spec/cluster/migration.mu:122) */
+/** The route of each `migrate_to` and `migrate_from` step. (spec/cluster/migration.mu:125) */
 export function routesOf(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Route> {
   return mapOf<number, Route>(
     pairs(steps).filter(([id, s]) => among<string>(taskOf(s), 'migrate_to', 'migrate_from')).map(
-      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '126:21').resource ?? 0)] as const
+      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '127:23').resource ?? 0)] as const
     ),
   )
 }
 
-/** spec/cluster/migration.mu:130 */
+/** spec/cluster/migration.mu:131 */
 export function routeOf(work: Work_, r: number): Route {
   return Route$({
-    source: itemAt(work.hosts, current(work, r) ?? 0, '133:26').name,
-    target: itemAt(work.hosts, itemAt(work.resources, r, '133:85').place ?? 0, '133:74').name,
+    source: itemAt(work.hosts, current(work, r) ?? 0, '132:17').name,
+    target: itemAt(work.hosts, itemAt(work.resources, r, '132:76').place ?? 0, '132:65').name,
   })
 }
 
 /**
- * Adds the route to a job that has begun. If the parameters have changed on the way, the resource arrives with the old ones.
- * (spec/cluster/migration.mu:136)
+ * Adds the route to a pending operation. If the parameters changed during the migration, the resource arrives with the old ones.
+ * (spec/cluster/migration.mu:135)
  */
 export function routed(own: Own, job: Job, route: Route, cib: Cib): Own {
   const old = cib.nodes.items.some(

@@ -32,15 +32,20 @@ import { type Key, KeyShape } from '../policy/state.ts'
 import { type Block, BlockShape, type Rule, type Value } from '../policy/values.ts'
 
 /**
- * What a node knows of itself: what became of the operations that ran there, kept as Pacemaker's executor keeps it.
+ * A node's operation history and fail counts, in the form of Pacemaker's status section, and the functions that update them.
+ *
+ * The numbers are Pacemaker's. Execution status -1 is pending, and 0 is done. Exit code 0 is success, 5 not installed, 7 not running,
+ * 8 running promoted, and 190 and 191 are the degraded forms of 0 and 8. An `Outcome` with `latest` set is the record of the last
+ * failure.
  */
 
 const file = 'spec/cluster/outcomes.mu'
 const { div, int, itemAt, range, replaceAt, round, sum } = partialOps(file)
 
 /**
- * An operation of a resource on a node. `expected` is the exit code that it is to have. `notifies` tells one notification
- * from another. (spec/cluster/outcomes.mu:10)
+ * A resource operation. `number` is the instance of a unique clone, `task` is the agent's action, and `interval` and `timeout` are in
+ * milliseconds. `expected` is the expected exit code. `notifies` distinguishes one notification from another.
+ * (spec/cluster/outcomes.mu:14)
  */
 export type Job = Rec & {
   readonly name: string
@@ -55,12 +60,12 @@ export type Job = Rec & {
   readonly notifies: Key | null
 }
 
-/** A resource, or one instance of a unique clone. (spec/cluster/outcomes.mu:24) */
+/** A resource, or one instance of a unique clone. (spec/cluster/outcomes.mu:28) */
 export type Instance = Rec & { readonly name: string; readonly number: number | null }
 
 /**
- * How it ended: `status` 0 when it ran to its end, else as Pacemaker numbers what went wrong; the exit code; and when,
- * in seconds. `reason` is the agent's exit reason, after a failure. (spec/cluster/outcomes.mu:28)
+ * The result of an operation: its execution status, exit code and time in seconds. `reason` is the agent's exit reason after a
+ * failure. (spec/cluster/outcomes.mu:32)
  */
 export type Ending = Rec & {
   readonly status: number
@@ -70,8 +75,8 @@ export type Ending = Rec & {
 }
 
 /**
- * What a node knows of itself, and forgets when it dies. The histories are sorted by name.
- * (spec/cluster/outcomes.mu:31)
+ * One node's section of the status: transient attributes, fail counts, and resource histories sorted by name. It is held only in
+ * memory. (spec/cluster/outcomes.mu:36)
  */
 export type Own = Rec & {
   readonly transient: List<Block>
@@ -159,7 +164,7 @@ export const untouched: Own = Own$({
 
 export const raised: Value = Value$({ text: '1', truth: true, score: 1, ms: 1000, number: 1, thousandths: 1000 })
 
-/** spec/cluster/outcomes.mu:34 */
+/** spec/cluster/outcomes.mu:39 */
 export function ownOf(node: NodeEntry): Own {
   return Own$({
     transient: node.transient,
@@ -168,17 +173,17 @@ export function ownOf(node: NodeEntry): Own {
   })
 }
 
-/** spec/cluster/outcomes.mu:43 */
+/** spec/cluster/outcomes.mu:49 */
 export function sameResource(one: Job, other: Job): boolean {
   return one.name === other.name && one.number === other.number
 }
 
-/** spec/cluster/outcomes.mu:45 */
+/** spec/cluster/outcomes.mu:51 */
 export function isProbe(job: Job): boolean {
   return job.task === 'monitor' && job.interval === 0
 }
 
-/** spec/cluster/outcomes.mu:47 */
+/** Whether the CIB has the job's resource, with the same agent. (spec/cluster/outcomes.mu:54) */
 export function isConfigured(job: Job, cib: Cib): boolean {
   return cib.resources.items.some(
     r => r.name === job.name && r.class === job.class && r.provider === job.provider && r.type === job.type
@@ -186,8 +191,8 @@ export function isConfigured(job: Job, cib: Cib): boolean {
 }
 
 /**
- * A probe asks what is there, so no clear answer is wrong. Agents may say that a resource works, but not well.
- * (spec/cluster/outcomes.mu:55)
+ * Whether a result is a failure. A probe does not fail by finding the resource running, promoted or stopped, and a degraded result
+ * counts as its healthy form. (spec/cluster/outcomes.mu:60)
  */
 export function failed(job: Job, ending: Ending): boolean {
   const code: number = ending.code === 190 ? 0 : ending.code === 191 ? 8 : ending.code
@@ -195,7 +200,7 @@ export function failed(job: Job, ending: Ending): boolean {
   return ending.status !== 0 || code !== job.expected && !answered
 }
 
-/** spec/cluster/outcomes.mu:61 */
+/** spec/cluster/outcomes.mu:66 */
 export function outcome(job: Job, status: number, code: number, at2: number, latest: boolean): Outcome {
   return Outcome$({
     task: job.task,
@@ -213,27 +218,30 @@ export function outcome(job: Job, status: number, code: number, at2: number, lat
 }
 
 /**
- * The latest of what happens once, and of each recurring operation; beside them the latest failure.
- * (spec/cluster/outcomes.mu:82)
+ * Whether a result of `job` replaces this entry. A history keeps the last non-recurring operation, the last result of each recurring
+ * operation, and the last failure. (spec/cluster/outcomes.mu:83)
  */
 export function replaces(o: Outcome, job: Job): boolean {
   return !o.latest && o.interval === job.interval && (job.interval === 0 || o.task === job.task)
 }
 
-/** For histories that were read from a file. (spec/cluster/outcomes.mu:88) */
+/** Sorts histories that were read from a file. (spec/cluster/outcomes.mu:87) */
 export function sorted(own: Own): Own {
   return alter(own, { histories: new List<History>(sortBy(own.histories.items, h => [h.name])) })
 }
 
-/** The place behind the histories of this name and all earlier ones. (spec/cluster/outcomes.mu:91) */
+/**
+ * The index after the last history whose name is at most `name`, by binary search.
+ * (spec/cluster/outcomes.mu:90)
+ */
 export function placeBehind(histories: List<History>, name2: string): number {
   let low: number = 0
   let high: number = size(histories)
   for (let turn = 0; low < high; turn++) {
-    round(turn, 64, '94:3')
-    const middle = div(int(low + high, '95:19'), 2, '95:18')
-    if (compare(itemAt(histories, middle, '96:8').name, name2) <= 0) {
-      low = int(middle + 1, '96:48')
+    round(turn, 64, '93:3')
+    const middle = div(int(low + high, '94:19'), 2, '94:18')
+    if (compare(itemAt(histories, middle, '95:8').name, name2) <= 0) {
+      low = int(middle + 1, '95:48')
     } else {
       high = middle
     }
@@ -242,23 +250,26 @@ export function placeBehind(histories: List<History>, name2: string): number {
 }
 
 /**
- * The place of the job's history, given the place `behind` those of its name; -1 if there is none.
- * (spec/cluster/outcomes.mu:102)
+ * The index of the job's history, or -1. `behind` is the result of `placeBehind` for its name.
+ * (spec/cluster/outcomes.mu:101)
  */
 export function placeOf(histories: List<History>, job: Job, behind: number): number {
-  let at2: number = int(behind - 1, '103:12')
+  let at2: number = int(behind - 1, '102:12')
   const limit = behind
-  for (let turn = 0; at2 >= 0 && itemAt(histories, at2, '104:21').name === job.name; turn++) {
-    round(turn, limit, '104:3')
-    if (itemAt(histories, at2, '105:8').number === job.number) {
+  for (let turn = 0; at2 >= 0 && itemAt(histories, at2, '103:21').name === job.name; turn++) {
+    round(turn, limit, '103:3')
+    if (itemAt(histories, at2, '104:8').number === job.number) {
       return at2
     }
-    at2 = int(at2 - 1, '106:11')
+    at2 = int(at2 - 1, '105:11')
   }
   return -1
 }
 
-/** Of the instances of one resource, the one that was written last comes last. (spec/cluster/outcomes.mu:112) */
+/**
+ * Replaces the entries in the job's history. Among the instances of a resource, the most recently written comes last.
+ * (spec/cluster/outcomes.mu:111)
+ */
 export function withOutcomes(own: Own, job: Job, outcomes: List<Outcome>): Own {
   let histories: List<History> = own.histories
   const behind = placeBehind(histories, job.name)
@@ -274,29 +285,29 @@ export function withOutcomes(own: Own, job: Job, outcomes: List<Outcome>): Own {
   const running = at2 >= 0 &&
     job.task !== 'start' &&
     mayRun(outcomes) &&
-    mayRun(itemAt(histories, at2, '125:81').outcomes)
-  const now = running ? alter(itemAt(histories, at2, '126:29'), { outcomes }) : mine
+    mayRun(itemAt(histories, at2, '124:81').outcomes)
+  const now = running ? alter(itemAt(histories, at2, '125:29'), { outcomes }) : mine
   if (at2 < 0) {
     return alter(own, { histories: concat(append(take(histories, behind), now), drop(histories, behind)) })
   }
-  for (const i of range(int(at2 + 1, '130:13'), int(behind - 1, '130:23'), '130:12').items) {
-    const key = int(i - 1, '130:47')
-    histories = replaceAt(histories, key, itemAt(histories, i, '130:57'), '130:37')
+  for (const i of range(int(at2 + 1, '129:13'), int(behind - 1, '129:23'), '129:12').items) {
+    const key = int(i - 1, '129:47')
+    histories = replaceAt(histories, key, itemAt(histories, i, '129:57'), '129:37')
   }
-  const key2 = int(behind - 1, '131:13')
-  histories = replaceAt(histories, key2, now, '131:3')
+  const key2 = int(behind - 1, '130:13')
+  histories = replaceAt(histories, key2, now, '130:3')
   return alter(own, { histories })
 }
 
-/** spec/cluster/outcomes.mu:135 */
+/** spec/cluster/outcomes.mu:134 */
 export function outcomesOf(own: Own, job: Job): List<Outcome> {
   const at2 = placeOf(own.histories, job, placeBehind(own.histories, job.name))
-  return at2 < 0 ? List.of<Outcome>() : itemAt(own.histories, at2, '137:33').outcomes
+  return at2 < 0 ? List.of<Outcome>() : itemAt(own.histories, at2, '136:33').outcomes
 }
 
 /**
- * Of a recurring operation: its first run, and a failure. One that goes on failing until its resource is stopped has failed once.
- * (spec/cluster/outcomes.mu:141)
+ * Whether the result of a recurring operation must be recorded: it is the first result, or a failure. A monitor that keeps failing
+ * until its resource is stopped counts as one failure. (spec/cluster/outcomes.mu:141)
  */
 export function isNews(own: Own, job: Job, ending: Ending): boolean {
   const outcomes = outcomesOf(own, job)
@@ -306,7 +317,7 @@ export function isNews(own: Own, job: Job, ending: Ending): boolean {
 }
 
 /**
- * A resource has its old parameters until it is stopped, whatever else is done to it.
+ * Carries the mark of outdated parameters over to a new entry. An active resource keeps its old parameters until it is stopped.
  * (spec/cluster/outcomes.mu:150)
  */
 export function inheriting(own: Own, job: Job, now: Outcome): Outcome {
@@ -323,8 +334,8 @@ export function inheriting(own: Own, job: Job, now: Outcome): Outcome {
 }
 
 /**
- * The scheduler does not compare the parameters of a demotion, so that is recorded as the start whose role it returns to.
- * (spec/cluster/outcomes.mu:162)
+ * Marks an entry as having outdated parameters. The scheduler does not compare the parameters of a demotion, so a successful one is
+ * recorded as a start, which leaves the same role. (spec/cluster/outcomes.mu:163)
  */
 export function restarting(o: Outcome): Outcome {
   return alter(o, {
@@ -334,7 +345,7 @@ export function restarting(o: Outcome): Outcome {
 }
 
 /**
- * Notifications leave nothing behind. A stop or demotion cancels the monitors that have not answered yet.
+ * Records an operation as pending. Notifications are not recorded. A stop, demotion or `migrate_to` cancels the pending monitors.
  * (spec/cluster/outcomes.mu:170)
  */
 export function begun(own: Own, job: Job): Own {
@@ -358,8 +369,8 @@ export function begun(own: Own, job: Job): Own {
 }
 
 /**
- * `fatal`: a failed start rules the node out at once, as a failed stop always does.
- * (spec/cluster/outcomes.mu:191)
+ * Records a result. `fatal` is `start-failure-is-fatal`: a failed start then sets the fail count to infinity, as a failed stop always
+ * does. (spec/cluster/outcomes.mu:189)
  */
 export function ended(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
   if (job.task === 'notify') {
@@ -400,11 +411,11 @@ export function ended(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
 }
 
 /**
- * Each operation has its own count. A failed probe adds nothing, but leaves its reason.
- * (spec/cluster/outcomes.mu:219)
+ * Updates the fail count, which is kept per operation. A failed probe does not increase it, but its exit reason is recorded.
+ * (spec/cluster/outcomes.mu:217)
  */
 export function counted(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
-  const before2 = sum(own.failures.items.filter(f => isOf(f, job)).map(f => f.count), '220:16')
+  const before2 = sum(own.failures.items.filter(f => isOf(f, job)).map(f => f.count), '218:16')
   const now = Failures$({
     name: job.name,
     number: job.number,
@@ -421,14 +432,14 @@ export function counted(own: Own, job: Job, ending: Ending, fatal: boolean): Own
   return alter(own, { failures: new List<Failures>(sortBy(append(others, now).items, f3 => [f3.name])) })
 }
 
-/** spec/cluster/outcomes.mu:234 */
+/** spec/cluster/outcomes.mu:232 */
 export function isOf(f: Failures, job: Job): boolean {
   return f.name === job.name && f.number === job.number && f.task === job.task && f.interval === job.interval
 }
 
 /**
- * A reload leaves the role as it is, and with it the last action. That now has the parameters with which the reload began.
- * (spec/cluster/outcomes.mu:240)
+ * Records the result of a reload. The role is unchanged, so the last action stays in the history. Its parameters count as current if
+ * the reload succeeded and they have not changed again since it began. (spec/cluster/outcomes.mu:237)
  */
 export function reloaded(own: Own, job: Job, ending: Ending): Own {
   const all = outcomesOf(own, job)
@@ -445,8 +456,9 @@ export function reloaded(own: Own, job: Job, ending: Ending): Own {
 }
 
 /**
- * The scheduler would order the halves of a migration by the clocks of two nodes. Without times, it counts on the resource being
- * at both ends until the source has stopped it. (spec/cluster/outcomes.mu:256)
+ * Copies a migration's source and target from the pending entry, and drops the time. With times, the scheduler would order the two
+ * halves by the clocks of two nodes. Without them, it assumes that the resource is active on both until the source has stopped it.
+ * (spec/cluster/outcomes.mu:253)
  */
 export function withRoute(now: Outcome, outcomes: List<Outcome>): Outcome {
   const pending = first(
@@ -456,7 +468,7 @@ export function withRoute(now: Outcome, outcomes: List<Outcome>): Outcome {
   return now
 }
 
-/** Its failures are forgiven; so is the last one that was kept. (spec/cluster/outcomes.mu:265) */
+/** Clears a resource's fail counts and its record of the last failure. (spec/cluster/outcomes.mu:262) */
 export function forgiven(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
@@ -468,10 +480,7 @@ export function forgiven(own: Own, name2: string): Own {
   })
 }
 
-/**
- * What was done for these resources was done with other parameters than they have now.
- * (spec/cluster/outcomes.mu:277)
- */
+/** Marks the histories of these resources as having outdated parameters. (spec/cluster/outcomes.mu:272) */
 export function outdated(own: Own, names: SortedSet<string>): Own {
   return alter(own, {
     histories: new List<History>(
@@ -484,7 +493,10 @@ export function outdated(own: Own, names: SortedSet<string>): Own {
   })
 }
 
-/** Nothing is known of a resource any more: whoever wants to know has to look. (spec/cluster/outcomes.mu:288) */
+/**
+ * Deletes a resource's history and fail counts, so that the scheduler probes it again.
+ * (spec/cluster/outcomes.mu:281)
+ */
 export function forgotten(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
@@ -493,14 +505,17 @@ export function forgotten(own: Own, name2: string): Own {
 }
 
 /**
- * A cleanup keeps the history of what runs in a form that the CIB no longer has: no probe would find it. Likewise of what is
- * `pinned` and runs. (spec/cluster/outcomes.mu:298)
+ * Applies a cleanup: deletes the histories and fail counts of these resources, except for the `spared` histories.
+ * (spec/cluster/outcomes.mu:288)
  */
 export function cleaned(own: Own, names: SortedSet<string>, pinned: SortedSet<string>, cib: Cib): Own {
   return erased(own, names, spared(own, names, pinned, cib))
 }
 
-/** spec/cluster/outcomes.mu:304 */
+/**
+ * The instances whose history survives a cleanup: those that may be active with an agent or parameters that the CIB no longer has,
+ * since no probe would find them, and those that are `pinned` and running. (spec/cluster/outcomes.mu:292)
+ */
 export function spared(own: Own, names: SortedSet<string>, pinned: SortedSet<string>, cib: Cib): SortedSet<Instance> {
   return setOf<Instance>(
     own.histories.items.filter(
@@ -509,7 +524,10 @@ export function spared(own: Own, names: SortedSet<string>, pinned: SortedSet<str
   )
 }
 
-/** spec/cluster/outcomes.mu:314 */
+/**
+ * Deletes the fail counts of these resources, and their histories except for the `kept` instances.
+ * (spec/cluster/outcomes.mu:299)
+ */
 export function erased(own: Own, names: SortedSet<string>, kept: SortedSet<Instance>): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => !has(names, f.name))),
@@ -521,7 +539,10 @@ export function erased(own: Own, names: SortedSet<string>, kept: SortedSet<Insta
   })
 }
 
-/** A stop that failed is recorded as the start before it. (spec/cluster/outcomes.mu:327) */
+/**
+ * Removes the record of the last failure, and rewrites a stop as a successful start, so that a failed stop is scheduled again.
+ * (spec/cluster/outcomes.mu:309)
+ */
 export function stopAgain(h: History): History {
   return alter(h, {
     outcomes: new List<Outcome>(
@@ -532,7 +553,10 @@ export function stopAgain(h: History): History {
   })
 }
 
-/** spec/cluster/outcomes.mu:336 */
+/**
+ * Whether the resource may be active with an agent or parameters that the CIB no longer has.
+ * (spec/cluster/outcomes.mu:318)
+ */
 export function isObsolete(h: History, cib: Cib): boolean {
   const configured = cib.resources.items.some(
     r => r.name === h.name && r.class === h.class && r.provider === h.provider && r.type === h.type
@@ -541,7 +565,7 @@ export function isObsolete(h: History, cib: Cib): boolean {
     h.outcomes.items.some(o => o.interval === 0 && !o.latest && (!configured || o.parameters === 'Restarting'))
 }
 
-/** spec/cluster/outcomes.mu:344 */
+/** Removes the entries of a cancelled recurring operation. (spec/cluster/outcomes.mu:327) */
 export function unwatched(own: Own, job: Job): Own {
   return withOutcomes(
     own,
@@ -550,7 +574,7 @@ export function unwatched(own: Own, job: Job): Own {
   )
 }
 
-/** With this attribute for as long as the node lives, or without it. (spec/cluster/outcomes.mu:354) */
+/** Sets a transient attribute, or removes it with `None`. (spec/cluster/outcomes.mu:331) */
 export function marked(own: Own, name2: string, value: Value | null): Own {
   const others = new List<Block>(own.transient.items.filter(b => !has(keysOf(b.values), name2)))
   return alter(own, {
@@ -563,14 +587,17 @@ export function marked(own: Own, name2: string, value: Value | null): Own {
   })
 }
 
-/** Its devices have let it in, until it is fenced or starts anew. (spec/cluster/outcomes.mu:365) */
+/**
+ * Records that the node has been unfenced. The mark lasts until the node is fenced or its daemon restarts.
+ * (spec/cluster/outcomes.mu:342)
+ */
 export function unfenced(own: Own): Own {
   return marked(own, '#node-unfenced', raised)
 }
 
 /**
- * Whether it runs, by the last thing that was heard of it. A stop that has not ended, or failed, may leave it running.
- * (spec/cluster/outcomes.mu:376)
+ * Whether the resource is running, according to its last non-recurring operation. A pending or failed stop counts as running.
+ * (spec/cluster/outcomes.mu:353)
  */
 export function runs(outcomes: List<Outcome>): boolean {
   const o = last(new List<Outcome>(outcomes.items.filter(o2 => !o2.latest && o2.interval === 0)))
@@ -580,7 +607,7 @@ export function runs(outcomes: List<Outcome>): boolean {
     : o.task === 'monitor' ? o.code === 0 || o.code === 8 : o.task !== 'stop' || o.code !== 0
 }
 
-/** Whether something is under way. (spec/cluster/outcomes.mu:385) */
+/** Whether an online node has a pending operation. (spec/cluster/outcomes.mu:362) */
 export function busy(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.online > 0 && p.histories.items.some(h => h.outcomes.items.some(o => o.status === -1))
@@ -588,8 +615,8 @@ export function busy(node: NodeEntry): boolean {
 }
 
 /**
- * Whether it runs, or an operation that failed or has not ended may have left it running.
- * (spec/cluster/outcomes.mu:391)
+ * Whether the resource is running, or a failed or pending operation may have left it running.
+ * (spec/cluster/outcomes.mu:368)
  */
 export function mayRun(outcomes: List<Outcome>): boolean {
   const o = last(new List<Outcome>(outcomes.items.filter(o2 => !o2.latest && o2.interval === 0)))

@@ -8,15 +8,16 @@ import { type Failures, type History, HistoryShape, type NodeEntry, type Peer } 
 import type { Block } from '../policy/values.ts'
 
 /**
- * What members know of each node's state, above all of those that are absent: whether they may still run something.
+ * The state of each node in the status section, and in particular whether an absent node may still have active resources.
  *
- * That a node is clean is never stored. A cluster that starts fences whom it has not seen. What is stored is the opposite: the last ring
- * on which each node was seen, which voids any older belief that it is clean.
+ * A node is *clean* if it shut down or was fenced. That is never stored on disk, so a starting cluster fences the nodes that it has
+ * not seen. Only the opposite evidence is stored: the last ring on which each node was seen, which invalidates any older belief that
+ * it is clean.
  */
 
 /**
- * An absent node as of ring `seq`. `clean`: it shut down or was fenced. `active`: what it may run; a clean shutdown leaves unmanaged
- * resources running. (spec/cluster/peers.mu:11)
+ * A member's knowledge of an absent node, as of the ring with sequence number `seq`. `active` holds the resources that may be active
+ * there; even a clean shutdown leaves unmanaged resources running. (spec/cluster/peers.mu:12)
  */
 export type Absence = Rec & { readonly seq: number; readonly clean: boolean; readonly active: List<History> }
 
@@ -34,33 +35,34 @@ export const AbsenceShape: RecordShape = {
 const Absence$ = maker<Absence>('seq', 'clean', 'active')
 const Peer$ = maker<Peer>('member', 'online', 'join', 'expected', 'histories')
 
-/** spec/cluster/peers.mu:13 */
+/** The histories of the resources that may be active. (spec/cluster/peers.mu:15) */
 export function activeIn(own: Own): List<History> {
   return new List<History>(own.histories.items.filter(h => mayRun(h.outcomes)))
 }
 
-/** spec/cluster/peers.mu:15 */
+/** spec/cluster/peers.mu:17 */
 export function isClean(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.expected === 'down'
   return false
 }
 
-/** spec/cluster/peers.mu:20 */
+/** spec/cluster/peers.mu:22 */
 export function isOnline(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.online > 0
   return false
 }
 
-/** spec/cluster/peers.mu:25 */
+/** spec/cluster/peers.mu:27 */
 export function absenceOf(node: NodeEntry, seq: number): Absence {
   return Absence$({ seq, clean: isClean(node), active: activeIn(ownOf(node)) })
 }
 
 /**
- * By the latest of the members' accounts, and the last ring on which any of them has `seen` the node.
- * (spec/cluster/peers.mu:31)
+ * The state of an absent node, from the latest of the members' `accounts`. It is clean only if that account is no older than the last
+ * ring on which any member has `seen` it. Without an account it has no state, and startup fencing applies.
+ * (spec/cluster/peers.mu:32)
  */
 export function accounted(node: NodeEntry, accounts: List<Absence>, seen: number): NodeEntry {
   const a = last(
@@ -72,7 +74,7 @@ export function accounted(node: NodeEntry, accounts: List<Absence>, seen: number
   return offline(node, a.clean && a.seq >= seen, a.active)
 }
 
-/** spec/cluster/peers.mu:42 */
+/** spec/cluster/peers.mu:43 */
 export function offline(node: NodeEntry, clean: boolean, active: List<History>): NodeEntry {
   return alter(node, {
     transient: List.of<Block>(),
@@ -81,27 +83,30 @@ export function offline(node: NodeEntry, clean: boolean, active: List<History>):
   })
 }
 
-/** It is lost, and may still do what it was doing, unless it had shut down. (spec/cluster/peers.mu:55) */
+/**
+ * Marks a node as lost. It keeps its history, and is unclean unless it had shut down.
+ * (spec/cluster/peers.mu:53)
+ */
 export function absent(node: NodeEntry): NodeEntry {
   return alter(node, {
     peer: given(node.peer, it => it !== null ? alter(it, { member: 0, online: 0, join: 'down' }) : null),
   })
 }
 
-/** It was fenced. (spec/cluster/peers.mu:63) */
+/** Marks a node as fenced. (spec/cluster/peers.mu:62) */
 export function down(node: NodeEntry): NodeEntry {
   return offline(node, true, List.of<History>())
 }
 
 /**
- * It shut down. The scheduler fences it once a resource that it left running is managed again.
- * (spec/cluster/peers.mu:65)
+ * Marks a node as shut down. If it left a resource running, the scheduler fences it once that resource is managed again.
+ * (spec/cluster/peers.mu:64)
  */
 export function departed(node: NodeEntry): NodeEntry {
   return offline(node, true, activeIn(ownOf(node)))
 }
 
-/** It is a member, and this is its own report. (spec/cluster/peers.mu:68) */
+/** Marks a node as online, with the history that it reported. (spec/cluster/peers.mu:67) */
 export function present(node: NodeEntry, own: Own): NodeEntry {
   return alter(node, {
     transient: own.transient,
@@ -111,8 +116,8 @@ export function present(node: NodeEntry, own: Own): NodeEntry {
 }
 
 /**
- * Results of a node that was fenced meanwhile may still arrive, and no longer count.
- * (spec/cluster/peers.mu:78)
+ * Replaces the history of an online node. Results that arrive after a node was fenced are ignored.
+ * (spec/cluster/peers.mu:75)
  */
 export function updated(node: NodeEntry, own: Own): NodeEntry {
   const p = node.peer

@@ -23,14 +23,21 @@ import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } f
 import { isProbe } from '../cluster/outcomes.ts'
 import { type Deed, DeedShape, type Step } from '../cluster/steps.ts'
 
-/** An index of the steps of a transition, so that a result costs the same in a graph of any size. */
+/**
+ * An index of a transition's steps, so that handling a result does not need a scan of the graph. `ClusterRules` (models/cluster)
+ * checks that the incrementally updated index equals `indexOf(steps)` (`indexed`).
+ */
 
 const file = 'spec/cluster/progress.mu'
 const { int } = partialOps(file)
 
 /**
- * `followers`: by step, those that wait for it. `flying`: the operations that have begun. `load`: by host, how many of those
- * count for its window. `fences`, `releases`: the steps of those kinds. (spec/cluster/progress.mu:8)
+ * The index.
+ *
+ * - `followers`: for each step, the steps that wait for it.
+ * - `flying`: the operations in flight, with the ids of their steps.
+ * - `load`: for each host, how many of those count towards its window.
+ * - `fences`, `releases`: the fencing steps and the shutdown steps. (spec/cluster/progress.mu:13)
  */
 export type StepIndex = Rec & {
   readonly followers: SortedMap<number, SortedSet<number>>
@@ -63,7 +70,7 @@ export const noSteps: StepIndex = StepIndex$({
   releases: emptySet<number>(),
 })
 
-/** spec/cluster/progress.mu:17 */
+/** spec/cluster/progress.mu:22 */
 export function indexOf(steps: SortedMap<number, Step>): StepIndex {
   let followers: SortedMap<number, List<number>> = emptyMap<number, List<number>>()
   for (const [id, s] of pairs(steps)) {
@@ -89,8 +96,8 @@ export function indexOf(steps: SortedMap<number, Step>): StepIndex {
 }
 
 /**
- * The host of a probe or a start. Only these wait for a window: all else is urgent, or follows one of them.
- * (spec/cluster/progress.mu:38)
+ * The host whose window an action occupies. Only probes and starts do: other actions are urgent, or follow a probe or a start.
+ * (spec/cluster/progress.mu:43)
  */
 export function windowOf(deed: Deed): number | null {
   if (deed.kind === 'Runs') {
@@ -104,17 +111,17 @@ export function windowOf(deed: Deed): number | null {
   }
 }
 
-/** spec/cluster/progress.mu:43 */
+/** spec/cluster/progress.mu:48 */
 export function loaded(load: SortedMap<number, number>, deed: Deed, more: number): SortedMap<number, number> {
   if (windowOf(deed) === null) {
     return load
   }
   const host = windowOf(deed) ?? 0
-  const now = int((get(load, host) ?? 0) + more, '46:13')
+  const now = int((get(load, host) ?? 0) + more, '51:13')
   return now === 0 ? dropKeys(load, setOf<number>([host])) : merge(load, mapOf<number, number>([[host, now]]))
 }
 
-/** spec/cluster/progress.mu:50 */
+/** The index after a step has begun. (spec/cluster/progress.mu:56) */
 export function withBegun(given2: StepIndex, id: number, deed: Deed): StepIndex {
   let index: StepIndex = given2
   if (deed.kind === 'Runs') {
@@ -126,7 +133,7 @@ export function withBegun(given2: StepIndex, id: number, deed: Deed): StepIndex 
   return index
 }
 
-/** spec/cluster/progress.mu:57 */
+/** The index after a step has finished. (spec/cluster/progress.mu:64) */
 export function withoutStep(index: StepIndex, id: number, step: Step): StepIndex {
   const deed = step.deed
   const others = without(get(index.flying, deed) ?? emptySet<number>(), setOf<number>([id]))

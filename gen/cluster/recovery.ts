@@ -27,25 +27,29 @@ import type { Action, Resource, Task, Work_ } from '../policy/state.ts'
 import { merged, nobody, truth } from '../policy/values.ts'
 
 /**
- * What an agent is told when its resource is stopped: whether a start follows, and how many more failures its node is allowed.
- * All of it is read from the finished transition, and changes nothing in it.
+ * Recovery hints. A stop operation informs its agent whether a start will follow, and how many more failures the node is allowed. The
+ * hints are derived from the computed transition, and do not change it. `RecoveryCounts` and `RecoverySettles` (models/recovery) check
+ * them.
  */
 
 const file = 'spec/cluster/recovery.mu'
 const { int, itemAt, min, nested, round } = partialOps(file)
 
-/** spec/cluster/recovery.mu:13 */
+/** Where the transition starts the resource after the stop. (spec/cluster/recovery.mu:15) */
 export type Intent = 'Local' | 'Elsewhere' | 'Nowhere'
 
-/** `left` is absent where no failure that counts is the cause of the stop. (spec/cluster/recovery.mu:16) */
+/**
+ * The hint for one stop. `left` is the number of recoveries left on this node, or `None` if no counted failure caused the stop.
+ * (spec/cluster/recovery.mu:18)
+ */
 export type Notice = Rec & { readonly planned: Intent; readonly left: number | null }
 
-/** An operation of the graph that an agent runs. (spec/cluster/recovery.mu:19) */
+/** A resource operation in the graph. (spec/cluster/recovery.mu:21) */
 export type Planned = Rec & { readonly resource: number; readonly host: number; readonly job: Job }
 
 /**
- * A resource that is stopped because it failed, and the primitives, as configured, that are stopped for its sake.
- * (spec/cluster/recovery.mu:61)
+ * A resource that is stopped because it failed, and the CIB entries of the primitives that are stopped because they depend on it.
+ * (spec/cluster/recovery.mu:63)
  */
 export type Cause = Rec & { readonly resource: number; readonly left: number; readonly dependents: SortedSet<number> }
 
@@ -88,11 +92,11 @@ const Planned$ = maker<Planned>('resource', 'host', 'job')
 const Notice$ = maker<Notice>('planned', 'left')
 const Cause$ = maker<Cause>('resource', 'left', 'dependents')
 
-/** spec/cluster/recovery.mu:21 */
+/** spec/cluster/recovery.mu:23 */
 export function plannedIn(transition: Transition, task: Task, called: string): List<Planned> {
   const work = transition.work
   return new List<Planned>(
-    transition.synapses.items.map(s => itemAt(work.actions, s.action, '25:15')).filter(
+    transition.synapses.items.map(s => itemAt(work.actions, s.action, '27:15')).filter(
       a => a.task === task && isReal(a)
     ).map(
       a => Planned$({ resource: a.resource ?? 0, host: a.host ?? 0, job: jobOf(work, a.resource ?? 0, called, a.key) })
@@ -100,12 +104,15 @@ export function plannedIn(transition: Transition, task: Task, called: string): L
   )
 }
 
-/** spec/cluster/recovery.mu:29 */
+/** spec/cluster/recovery.mu:31 */
 export function isReal(action: Action): boolean {
   return !action.pseudo && action.resource !== null && action.host !== null
 }
 
-/** For each stop on one node. (spec/cluster/recovery.mu:32) */
+/**
+ * The hint for each stop on a host. A resource that is stopped because of another's failure inherits that resource's count.
+ * (spec/cluster/recovery.mu:34)
+ */
 export function noticesOn(transition: Transition, host: number): SortedMap<Job, Notice> {
   const work = transition.work
   const stops = new List<Planned>(plannedIn(transition, 'Stop', 'stop').items.filter(s => s.host === host))
@@ -119,34 +126,37 @@ export function noticesOn(transition: Transition, host: number): SortedMap<Job, 
     const planned = intentOf(starts, stop.job, host)
     const tries = new List<number>(
       causes.items.filter(
-        c => c.resource === stop.resource || has(c.dependents, itemAt(work.resources, stop.resource, '44:44').entry)
+        c => c.resource === stop.resource || has(c.dependents, itemAt(work.resources, stop.resource, '46:44').entry)
       ).map(c => c.left),
     )
     const left: number | null = (size(tries) === 0
       ? null
-      : planned === 'Local' ? min(tries, '46:76') : 0) as number | null
+      : planned === 'Local' ? min(tries, '48:76') : 0) as number | null
     const key = stop.job
     notices = put(notices, key, Notice$({ planned, left }))
   }
   return notices
 }
 
-/** Instances of an anonymous clone are all the same to their agent. (spec/cluster/recovery.mu:53) */
+/**
+ * Any instance of an anonymous clone counts as the same resource, since its agent cannot tell them apart.
+ * (spec/cluster/recovery.mu:55)
+ */
 export function intentOf(starts: List<Planned>, job: Job, host: number): Intent {
   const hosts = setOf<number>(starts.items.filter(s => sameResource(s.job, job)).map(s => s.host))
   return has(hosts, host) ? 'Local' : size(hosts) === 0 ? 'Nowhere' : 'Elsewhere'
 }
 
-/** spec/cluster/recovery.mu:63 */
+/** spec/cluster/recovery.mu:65 */
 export function causesOf(work: Work_, stops: List<Planned>): List<Cause> {
-  const stopping = setOf<number>(stops.items.map(s => itemAt(work.resources, s.resource, '64:20').entry))
+  const stopping = setOf<number>(stops.items.map(s => itemAt(work.resources, s.resource, '66:20').entry))
   let causes: List<Cause> = List.of<Cause>()
   for (const stop of stops.items) {
     const left = recoveriesLeft(work, stop.resource, stop.host)
     if (left === null) {
       // it has not failed here
     } else {
-      const dependents = dependentsAmong(work.cib, itemAt(work.resources, stop.resource, '70:52').entry, stopping)
+      const dependents = dependentsAmong(work.cib, itemAt(work.resources, stop.resource, '72:52').entry, stopping)
       causes = append(causes, Cause$({ resource: stop.resource, left, dependents }))
     }
   }
@@ -154,25 +164,28 @@ export function causesOf(work: Work_, stops: List<Planned>): List<Cause> {
 }
 
 /**
- * `migration-threshold` less the failures on this node, the present one included.
- * (spec/cluster/recovery.mu:79)
+ * `migration-threshold` minus the fail count on this node, which includes the current failure.
+ * (spec/cluster/recovery.mu:81)
  */
 export function recoveriesLeft(work: Work_, r: number, host: number): number | null {
-  const resource = itemAt(work.resources, r, '80:18')
+  const resource = itemAt(work.resources, r, '82:18')
   const count = unexpired(work, r, host, timeoutOf(work, r)).count
   if (!resource.failed || count === 0) {
     return null
   }
   const unlimited = resource.threshold === 0 || resource.threshold >= infinity && count < infinity
-  return unlimited ? infinity : Math.max(0, int(resource.threshold - count, '84:54'))
+  return unlimited ? infinity : Math.max(0, int(resource.threshold - count, '86:54'))
 }
 
-/** Those of `among` that need a primitive, directly or through others of them. (spec/cluster/recovery.mu:88) */
+/**
+ * The entries in `among` that are ordered after a primitive, directly or through other entries in `among`.
+ * (spec/cluster/recovery.mu:90)
+ */
 export function dependentsAmong(cib: Cib, entry: number, among2: SortedSet<number>): SortedSet<number> {
   let found: SortedSet<number> = emptySet<number>()
   let latest: SortedSet<number> = setOf<number>([entry])
   for (let turn = 0; size(latest) !== 0; turn++) {
-    round(turn, 100000, '91:3')
+    round(turn, 100000, '93:3')
     let behind: SortedSet<number> = emptySet<number>()
     for (const e of latest.items) {
       behind = union(behind, orderedBehind(cib, e))
@@ -184,13 +197,13 @@ export function dependentsAmong(cib: Cib, entry: number, among2: SortedSet<numbe
 }
 
 /**
- * The later members of its group, and what a mandatory order starts after it or its parents.
- * (spec/cluster/recovery.mu:101)
+ * The later members of the entry's ordered group, and the resources that a mandatory ordering starts after the entry or its parents.
+ * (spec/cluster/recovery.mu:103)
  */
 export function orderedBehind(cib: Cib, entry: number): SortedSet<number> {
   const own = lineage(cib, entry)
   let behind: SortedSet<number> = emptySet<number>()
-  for (const parent of own.items.map(e => itemAt(cib.resources, e, '104:18'))) {
+  for (const parent of own.items.map(e => itemAt(cib.resources, e, '106:18'))) {
     if (parent.sort === 'Group' && truth(merged(parent.meta, nobody), 'ordered', true)) {
       behind = union(behind, setOf<number>(parent.members.items.filter(m => m > entry)))
     }
@@ -215,21 +228,22 @@ export function orderedBehind(cib: Cib, entry: number): SortedSet<number> {
   return behind
 }
 
-/** A resource and its parents. (spec/cluster/recovery.mu:123) */
+/** A resource's entry and the entries of all groups and clones that contain it. (spec/cluster/recovery.mu:125) */
 export function lineage(cib: Cib, entry: number): SortedSet<number> {
   return nested(
     () => {
-      const parent = itemAt(cib.resources, entry, '123:52').parent
+      const parent = itemAt(cib.resources, entry, '125:52').parent
       if (parent === null) return setOf<number>([entry])
       return union(setOf<number>([entry]), lineage(cib, parent))
     },
-    '123:1',
+    '125:1',
   )
 }
 
 /**
- * Of the stops that announced a start on this node, those whose start is given up with no other stop to say so.
- * (spec/cluster/recovery.mu:131)
+ * The settling stops that are due. A settling stop repeats the stop of an inactive resource, to inform its agent that an announced
+ * restart on this node has been abandoned. `promised` holds the stops that announced one.
+ * (spec/cluster/recovery.mu:134)
  */
 export function givenUp(transition: Transition, host: number, promised: SortedSet<Job>): SortedMap<Job, Notice> {
   if (size(promised) === 0) {
@@ -248,9 +262,12 @@ export function givenUp(transition: Transition, host: number, promised: SortedSe
   )
 }
 
-/** It is inactive there, and nobody has taken it out of the cluster's hands. (spec/cluster/recovery.mu:145) */
+/**
+ * Whether the resource is managed and inactive on the host, and the host is online, clean and not in maintenance.
+ * (spec/cluster/recovery.mu:148)
+ */
 export function mayStop(work: Work_, job: Job, host: number): boolean {
-  const node = itemAt(work.hosts, host, '146:14')
+  const node = itemAt(work.hosts, host, '149:14')
   const instances = new List<Resource>(
     work.resources.items.filter(r => r.name === job.name && (job.number === null || r.number === job.number)),
   )

@@ -7,32 +7,36 @@ import { updated } from '../cluster/peers.ts'
 import type { History, NodeEntry, Outcome } from '../policy/cib.ts'
 
 /**
- * A change of parameters restarts a resource, unless its agent can reload all that changed. Only the node that runs it knows the
- * agent and the old parameters, so the scheduler waits for that node's comparison.
+ * Reloads. A change of parameters restarts a resource, unless its agent can reload every changed parameter. Only the node that runs
+ * the resource knows the agent and the old parameters, so the controller waits for that node's comparison before it runs the
+ * scheduler.
  */
 
 const Instance$ = maker<Instance>('name', 'number')
 
 export { type Instance, InstanceShape } from '../cluster/outcomes.ts'
 
-/** spec/cluster/reload.mu:9 */
+/** spec/cluster/reload.mu:10 */
 export function instanceOf(h: History): Instance {
   return Instance$({ name: h.name, number: h.number })
 }
 
-/** It runs with other parameters than the CIB has. (spec/cluster/reload.mu:12) */
+/** Whether an OCF resource is running with other parameters than the CIB has. (spec/cluster/reload.mu:13) */
 export function isOutdated(h: History): boolean {
   return h.class === 'ocf' &&
     h.outcomes.items.some(o => o.parameters === 'Restarting' && o.interval === 0 && !o.latest) &&
     runs(h.outcomes)
 }
 
-/** spec/cluster/reload.mu:19 */
+/** spec/cluster/reload.mu:18 */
 export function outdatedOn(node: NodeEntry): SortedSet<Instance> {
   return setOf<Instance>(ownOf(node).histories.items.filter(h => isOutdated(h)).map(h => instanceOf(h)))
 }
 
-/** spec/cluster/reload.mu:21 */
+/**
+ * Marks these instances so that the scheduler reloads them instead of restarting them.
+ * (spec/cluster/reload.mu:21)
+ */
 export function withReloads(node: NodeEntry, reloadable: SortedSet<Instance>): NodeEntry {
   if (size(reloadable) === 0) {
     return node

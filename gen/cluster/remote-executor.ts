@@ -69,19 +69,31 @@ import type { History } from '../policy/cib.ts'
 import { type Attached, AttachedShape, type Detached, DetachedShape } from '../satellite/satellite.ts'
 
 /**
- * A satellite's end of the resource manager, above an `Executor`. It has no CIB and decides nothing: it does what its parent sends,
- * and keeps its own history as a member does. Without a parent its resources and their monitors go on.
+ * The satellite's side of resource management, comparable to pacemaker-remoted. It has no CIB and makes no decisions: it passes its
+ * parent's commands to a local `Executor`, and keeps its own resource history as a member does. Without a parent, its resources and
+ * their monitors keep running.
+ *
+ * Each tenure begins with an `Enquire` from the parent, which the satellite answers with its whole history. It then executes each
+ * `Direct` of that tenure, and sends the results in `Render`. Commands of any other tenure are dropped. `cluster/remote-nodes`
+ * describes the whole protocol. `RemoteRules` (models/remote) checks that a running resource is not started again (`startedOnce`), and
+ * that operations do not overlap (`oneAtATime`).
  */
 
 const file = 'spec/cluster/remote-executor.mu'
 
-/** From the host: shut down, after the resources have moved. (spec/cluster/remote-executor.mu:25) */
+/**
+ * From the runtime: shut down, once the cluster has moved the resources away.
+ * (spec/cluster/remote-executor.mu:20)
+ */
 export type Resign = Rec & { readonly kind: 'Resign' }
 
-/** To the host: it answers with `Inherited`. (spec/cluster/remote-executor.mu:27) */
+/** To the runtime, at startup. It answers with `Inherited`. (spec/cluster/remote-executor.mu:22) */
 export type RemoteStarted = Rec & { readonly kind: 'RemoteStarted' }
 
-/** To the host, before `Execute`: the parameters of a job. (spec/cluster/remote-executor.mu:29) */
+/**
+ * To the runtime, before `Execute`: the agent's parameters for an operation.
+ * (spec/cluster/remote-executor.mu:24)
+ */
 export type Supplied = Rec & { readonly kind: 'Supplied'; readonly job: Job; readonly call: string }
 
 export const ResignShape: RecordShape = { kind: 'record', name: 'Resign', tag: true, fields: [] }
@@ -110,7 +122,7 @@ const Render$ = maker<Render>('kind', 'tenure', 'account')
 const ShutdownEscalated$ = maker<ShutdownEscalated>('kind')
 const Drain$ = maker<Drain>('kind')
 
-/** spec/cluster/remote-executor.mu:31 */
+/** spec/cluster/remote-executor.mu:26 */
 export function isLater(one: Tenure, other: Tenure | null): boolean {
   if (other !== null) return same(one.ring, other.ring) ? one.serial > other.serial : one.ring.seq > other.ring.seq
   return true
@@ -119,24 +131,29 @@ export function isLater(one: Tenure, other: Tenure | null): boolean {
 export type RemoteExecutorPhase = 'Working' | 'Dismissed'
 
 export interface RemoteExecutorConfig {
-  /**
-   * How long a satellite that runs nothing waits for a tenure to take its shutdown, and how long any waits for its release.
-   */
+  /** How long a satellite without active resources waits for a tenure in which to request its shutdown. */
   readonly parting: number
+  /** How long any satellite waits for `Dismiss` after it has begun to shut down. */
   readonly escalation: number
 }
 
 export interface RemoteExecutorState {
   readonly phase: RemoteExecutorPhase
+  /** For each resource, the revision at which its parameters last changed, as of the last `Enquire`. */
   readonly definitions: SortedMap<string, Revision>
   /** Resources whose parameters have changed since their last start here. */
   readonly redefined: SortedSet<string>
+  /** The current parent. */
   readonly master: NodeId | null
-  /** The latest tenure, and whether it still holds. */
+  /** The latest tenure with that parent. */
   readonly tenure: Tenure | null
+  /** That tenure is still valid. */
   readonly holds: boolean
+  /** This satellite's resource history. */
   readonly own: Own
+  /** `start-failure-is-fatal`, as of the last `BeginJob`. */
   readonly fatal: boolean
+  /** The satellite has asked to shut down. */
   readonly resigning: boolean
   readonly armed: SortedSet<Named>
 }
@@ -212,14 +229,14 @@ function react(name: string, phase: RemoteExecutorPhase): Reaction<RemoteExecuto
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/remote-executor.mu:60 */
+/** spec/cluster/remote-executor.mu:63 */
 function onStart(x: RemoteExecutorWork): void {
   x.emit(RemoteStarted$({ kind: 'RemoteStarted' }))
 }
 
 /**
- * The scheduler would probe only what is configured, and as it is configured now.
- * (spec/cluster/remote-executor.mu:62)
+ * Probes every resource that the previous daemon may have left active. The scheduler would probe only configured resources, with
+ * their current parameters. (spec/cluster/remote-executor.mu:66)
  */
 function onInherited(x: RemoteExecutorWork, { probes }: Inherited): void {
   const { state } = x
@@ -229,7 +246,7 @@ function onInherited(x: RemoteExecutorWork, { probes }: Inherited): void {
   }
 }
 
-/** spec/cluster/remote-executor.mu:69 */
+/** spec/cluster/remote-executor.mu:73 */
 function onAttached(x: RemoteExecutorWork, { parent }: Attached): void {
   const { state } = x
   state.master = x.wrote(4, parent)
@@ -237,14 +254,14 @@ function onAttached(x: RemoteExecutorWork, { parent }: Attached): void {
   state.holds = x.wrote(6, false)
 }
 
-/** spec/cluster/remote-executor.mu:75 */
+/** spec/cluster/remote-executor.mu:79 */
 function onDetached(x: RemoteExecutorWork): void {
   const { state } = x
   state.master = x.wrote(7, null)
   state.holds = x.wrote(8, false)
 }
 
-/** spec/cluster/remote-executor.mu:80 */
+/** spec/cluster/remote-executor.mu:84 */
 function onEnquire(x: RemoteExecutorWork, { tenure: next, defined }: Enquire, peer: NodeId): void {
   const { state } = x
   if (!x.asked(9, state.master === peer)) return x.refuse(9) // an earlier parent
@@ -260,7 +277,7 @@ function onEnquire(x: RemoteExecutorWork, { tenure: next, defined }: Enquire, pe
   render(x, WholeState$({ kind: 'WholeState', own: state.own }))
 }
 
-/** spec/cluster/remote-executor.mu:99 */
+/** spec/cluster/remote-executor.mu:104 */
 function onDirect(x: RemoteExecutorWork, { tenure: theirs, directive, notice, call }: Direct, peer: NodeId): void {
   const { state } = x
   // the ring has a later report, which lacks this
@@ -302,7 +319,7 @@ function onDirect(x: RemoteExecutorWork, { tenure: theirs, directive, notice, ca
   }
 }
 
-/** spec/cluster/remote-executor.mu:129 */
+/** spec/cluster/remote-executor.mu:134 */
 function onFinished(x: RemoteExecutorWork, { job, ending }: Finished): void {
   const { state } = x
   // a recurring operation finds what it did before
@@ -311,7 +328,7 @@ function onFinished(x: RemoteExecutorWork, { job, ending }: Finished): void {
   render(x, JobResult$({ kind: 'JobResult', job, ending }))
 }
 
-/** spec/cluster/remote-executor.mu:137 */
+/** spec/cluster/remote-executor.mu:142 */
 function onResign(x: RemoteExecutorWork): void {
   const { config, state } = x
   state.resigning = x.wrote(29, true)
@@ -321,7 +338,7 @@ function onResign(x: RemoteExecutorWork): void {
   x.arm(escalation, config.escalation)
 }
 
-/** spec/cluster/remote-executor.mu:144 */
+/** spec/cluster/remote-executor.mu:149 */
 function onParting(x: RemoteExecutorWork): void {
   const { config, state } = x
   if (x.asked(31, state.holds || size(activeIn(state.own)) !== 0)) {
@@ -331,12 +348,12 @@ function onParting(x: RemoteExecutorWork): void {
   }
 }
 
-/** spec/cluster/remote-executor.mu:147 */
+/** spec/cluster/remote-executor.mu:152 */
 function onEscalation(x: RemoteExecutorWork): void {
   escalate(x)
 }
 
-/** spec/cluster/remote-executor.mu:92 */
+/** Sends a report to the parent, if there is a valid tenure. (spec/cluster/remote-executor.mu:97) */
 function render(x: RemoteExecutorWork, account: Account): void {
   const { self, state } = x
   const t = state.tenure
@@ -354,13 +371,13 @@ function render(x: RemoteExecutorWork, account: Account): void {
   }
 }
 
-/** spec/cluster/remote-executor.mu:150 */
+/** Exits without a clean shutdown. (spec/cluster/remote-executor.mu:156) */
 function escalate(x: RemoteExecutorWork): void {
   x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
   leave(x)
 }
 
-/** spec/cluster/remote-executor.mu:154 */
+/** spec/cluster/remote-executor.mu:160 */
 function leave(x: RemoteExecutorWork): void {
   const { state } = x
   x.become(1, 'Dismissed')
@@ -383,38 +400,38 @@ const settings: Settings<RemoteExecutorConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'where', file, line: 94, column: 21, text: 'holds' },
-  /* 1 */ { kind: 'assign', file, line: 155, column: 5, text: 'become Dismissed', field: 'phase' },
-  /* 2 */ { kind: 'assign', file, line: 156, column: 5, text: 'holds := false', field: 'holds' },
-  /* 3 */ { kind: 'assign', file, line: 64, column: 7, text: 'own := outdated(begun(own, job), { job.name } & redefined)', field: 'own' },
-  /* 4 */ { kind: 'assign', file, line: 70, column: 5, text: 'master := Some(parent)', field: 'master' },
-  /* 5 */ { kind: 'assign', file, line: 72, column: 5, text: 'tenure := None', field: 'tenure' },
-  /* 6 */ { kind: 'assign', file, line: 73, column: 5, text: 'holds := false', field: 'holds' },
-  /* 7 */ { kind: 'assign', file, line: 76, column: 5, text: 'master := None', field: 'master' },
-  /* 8 */ { kind: 'assign', file, line: 77, column: 5, text: 'holds := false', field: 'holds' },
-  /* 9 */ { kind: 'when', file, line: 81, column: 10, text: 'master == Some(peer)', reason: 'an earlier parent' },
-  /* 10 */ { kind: 'when', file, line: 82, column: 10, text: 'isLater(next, tenure)', reason: 'an earlier tenure' },
-  /* 11 */ { kind: 'assign', file, line: 83, column: 5, text: 'tenure := Some(next)', field: 'tenure' },
-  /* 12 */ { kind: 'assign', file, line: 84, column: 5, text: 'holds := true', field: 'holds' },
-  /* 13 */ { kind: 'assign', file, line: 86, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
-  /* 14 */ { kind: 'assign', file, line: 87, column: 5, text: 'definitions := defined', field: 'definitions' },
-  /* 15 */ { kind: 'assign', file, line: 88, column: 5, text: 'redefined := (redefined + changed) & keys(defined)', field: 'redefined' },
-  /* 16 */ { kind: 'when', file, line: 100, column: 10, text: 'holds and master == Some(peer) and tenure == Some(theirs)', reason: 'the ring has a later report, which lacks this' },
-  /* 17 */ { kind: 'assign', file, line: 103, column: 9, text: 'fatal := now', field: 'fatal' },
-  /* 18 */ { kind: 'assign', file, line: 104, column: 9, text: 'own := begun(own, job)', field: 'own' },
-  /* 19 */ { kind: 'if', file, line: 105, column: 12, text: 'job.task == "start"' },
-  /* 20 */ { kind: 'assign', file, line: 105, column: 34, text: 'redefined := redefined - { job.name }', field: 'redefined' },
-  /* 21 */ { kind: 'assign', file, line: 114, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
-  /* 22 */ { kind: 'assign', file, line: 117, column: 32, text: 'own := forgiven(own, name)', field: 'own' },
-  /* 23 */ { kind: 'assign', file, line: 118, column: 30, text: 'own := forgotten(own, name)', field: 'own' },
-  /* 24 */ { kind: 'assign', file, line: 119, column: 38, text: 'own := erased(own, names, kept)', field: 'own' },
-  /* 25 */ { kind: 'assign', file, line: 120, column: 23, text: 'own := unfenced(own)', field: 'own' },
-  /* 26 */ { kind: 'if', file, line: 122, column: 12, text: 'not resigning' },
-  /* 27 */ { kind: 'when', file, line: 130, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
-  /* 28 */ { kind: 'assign', file, line: 131, column: 5, text: 'own := ended(own, job, ending, fatal)', field: 'own' },
-  /* 29 */ { kind: 'assign', file, line: 138, column: 5, text: 'resigning := true', field: 'resigning' },
-  /* 30 */ { kind: 'assign', file, line: 139, column: 5, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
-  /* 31 */ { kind: 'if', file, line: 145, column: 8, text: 'holds or activeIn(own) != []' },
+  /* 0 */ { kind: 'where', file, line: 99, column: 21, text: 'holds' },
+  /* 1 */ { kind: 'assign', file, line: 161, column: 5, text: 'become Dismissed', field: 'phase' },
+  /* 2 */ { kind: 'assign', file, line: 162, column: 5, text: 'holds := false', field: 'holds' },
+  /* 3 */ { kind: 'assign', file, line: 68, column: 7, text: 'own := outdated(begun(own, job), { job.name } & redefined)', field: 'own' },
+  /* 4 */ { kind: 'assign', file, line: 74, column: 5, text: 'master := Some(parent)', field: 'master' },
+  /* 5 */ { kind: 'assign', file, line: 76, column: 5, text: 'tenure := None', field: 'tenure' },
+  /* 6 */ { kind: 'assign', file, line: 77, column: 5, text: 'holds := false', field: 'holds' },
+  /* 7 */ { kind: 'assign', file, line: 80, column: 5, text: 'master := None', field: 'master' },
+  /* 8 */ { kind: 'assign', file, line: 81, column: 5, text: 'holds := false', field: 'holds' },
+  /* 9 */ { kind: 'when', file, line: 85, column: 10, text: 'master == Some(peer)', reason: 'an earlier parent' },
+  /* 10 */ { kind: 'when', file, line: 86, column: 10, text: 'isLater(next, tenure)', reason: 'an earlier tenure' },
+  /* 11 */ { kind: 'assign', file, line: 87, column: 5, text: 'tenure := Some(next)', field: 'tenure' },
+  /* 12 */ { kind: 'assign', file, line: 88, column: 5, text: 'holds := true', field: 'holds' },
+  /* 13 */ { kind: 'assign', file, line: 90, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
+  /* 14 */ { kind: 'assign', file, line: 91, column: 5, text: 'definitions := defined', field: 'definitions' },
+  /* 15 */ { kind: 'assign', file, line: 92, column: 5, text: 'redefined := (redefined + changed) & keys(defined)', field: 'redefined' },
+  /* 16 */ { kind: 'when', file, line: 105, column: 10, text: 'holds and master == Some(peer) and tenure == Some(theirs)', reason: 'the ring has a later report, which lacks this' },
+  /* 17 */ { kind: 'assign', file, line: 108, column: 9, text: 'fatal := now', field: 'fatal' },
+  /* 18 */ { kind: 'assign', file, line: 109, column: 9, text: 'own := begun(own, job)', field: 'own' },
+  /* 19 */ { kind: 'if', file, line: 110, column: 12, text: 'job.task == "start"' },
+  /* 20 */ { kind: 'assign', file, line: 110, column: 34, text: 'redefined := redefined - { job.name }', field: 'redefined' },
+  /* 21 */ { kind: 'assign', file, line: 119, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
+  /* 22 */ { kind: 'assign', file, line: 122, column: 32, text: 'own := forgiven(own, name)', field: 'own' },
+  /* 23 */ { kind: 'assign', file, line: 123, column: 30, text: 'own := forgotten(own, name)', field: 'own' },
+  /* 24 */ { kind: 'assign', file, line: 124, column: 38, text: 'own := erased(own, names, kept)', field: 'own' },
+  /* 25 */ { kind: 'assign', file, line: 125, column: 23, text: 'own := unfenced(own)', field: 'own' },
+  /* 26 */ { kind: 'if', file, line: 127, column: 12, text: 'not resigning' },
+  /* 27 */ { kind: 'when', file, line: 135, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
+  /* 28 */ { kind: 'assign', file, line: 136, column: 5, text: 'own := ended(own, job, ending, fatal)', field: 'own' },
+  /* 29 */ { kind: 'assign', file, line: 143, column: 5, text: 'resigning := true', field: 'resigning' },
+  /* 30 */ { kind: 'assign', file, line: 144, column: 5, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
+  /* 31 */ { kind: 'if', file, line: 150, column: 8, text: 'holds or activeIn(own) != []' },
 ]
 
 const rules: Rules<RemoteExecutorConfig, RemoteExecutorState> = {
@@ -433,7 +450,7 @@ const rules: Rules<RemoteExecutorConfig, RemoteExecutorState> = {
   draft: (before, write) => produce<RemoteExecutorState, Open<RemoteExecutorState>>(before, write),
 }
 
-/** spec/cluster/remote-executor.mu:36 */
+/** spec/cluster/remote-executor.mu:31 */
 export const RemoteExecutor: Machine<RemoteExecutorConfig, RemoteExecutorState, {
   hears: Inherited | Attached | Detached | Finished | Resign,
   emits: ShutdownEscalated | Drain | RemoteStarted | Execute | Supplied | Noticed | CancelRecurring | FencedAlive,
@@ -442,7 +459,7 @@ export const RemoteExecutor: Machine<RemoteExecutorConfig, RemoteExecutorState, 
   kind: 'machine',
   name: 'RemoteExecutor',
   module: 'cluster/remote-executor',
-  hash: 'c364b61b7316a24b0b8f22c113a6c57c488f9ffe267ba0a2dbd6023424e0a4c6',
+  hash: '68e73600b3014b817a83349792d232b04395be430356db778572ee8af8d9e7b6',
   config: settings.fields,
   phases: ['Working', 'Dismissed'],
   state: rules.state,

@@ -17,19 +17,16 @@ import { type Revision, RevisionShape } from '../cluster/revisions.ts'
 import { type Ring, RingShape } from '../types.ts'
 
 /**
- * What passes between the ring and a satellite that runs resources. `cluster/remote-nodes` and `cluster/remote-executor` are the two ends.
+ * The messages between a parent (`cluster/remote-nodes`) and a satellite that runs resources (`cluster/remote-executor`).
  */
 
 /**
- * One satellite over one connection on one ring. The ring's order gives the numbers, so a later session has a higher one.
- * (spec/cluster/remote-messages.mu:9)
+ * Identifies a session with a satellite, over one connection and on one ring. Serial numbers are assigned in the ring's total order,
+ * so a later session has a higher one. (spec/cluster/remote-messages.mu:10)
  */
 export type Tenure = Rec & { readonly ring: Ring; readonly serial: number }
 
-/**
- * What the controller does to a satellite's state. `action` is as in `Execute`; `fatal` is `start-failure-is-fatal`.
- * (spec/cluster/remote-messages.mu:12)
- */
+/** A command from the controller to a satellite. (spec/cluster/remote-messages.mu:13) */
 export type Directive =
   | Rec & { readonly kind: 'BeginJob'; readonly job: Job; readonly action: number; readonly fatal: boolean }
   | Rec & { readonly kind: 'CancelJob'; readonly job: Job }
@@ -39,15 +36,18 @@ export type Directive =
   | Rec & { readonly kind: 'MarkUnfenced' }
   | Rec & { readonly kind: 'Dismiss' }
 
-/** A tenure begins with the satellite's whole state. Changes follow. (spec/cluster/remote-messages.mu:23) */
+/**
+ * A report from a satellite. The first of each tenure is `WholeState`; results and a shutdown request may follow.
+ * (spec/cluster/remote-messages.mu:30)
+ */
 export type Account =
   | Rec & { readonly kind: 'WholeState'; readonly own: Own }
   | Rec & { readonly kind: 'JobResult'; readonly job: Job; readonly ending: Ending }
   | Rec & { readonly kind: 'ShutdownWanted' }
 
 /**
- * To a satellite. `defined`: when the parameters of each resource last changed.
- * (spec/cluster/remote-messages.mu:26)
+ * To a satellite: starts a tenure, and asks for its state. `defined` gives the revision at which each resource's parameters last
+ * changed. (spec/cluster/remote-messages.mu:34)
  */
 export type Enquire = Rec & {
   readonly kind: 'Enquire'
@@ -56,8 +56,8 @@ export type Enquire = Rec & {
 }
 
 /**
- * `call` has the parameters for the agent, encrypted as the CIB's text is.
- * (spec/cluster/remote-messages.mu:28)
+ * To a satellite: a command. `notice` is the recovery hint for a stop. `call` holds the agent's parameters, encrypted like the CIB's
+ * text. (spec/cluster/remote-messages.mu:37)
  */
 export type Direct = Rec & {
   readonly kind: 'Direct'
@@ -67,7 +67,7 @@ export type Direct = Rec & {
   readonly call: string
 }
 
-/** To its parent. (spec/cluster/remote-messages.mu:30) */
+/** To the parent: a report. (spec/cluster/remote-messages.mu:39) */
 export type Render = Rec & { readonly kind: 'Render'; readonly tenure: Tenure; readonly account: Account }
 
 export const TenureShape: RecordShape = {

@@ -90,22 +90,38 @@ import { type Linked, LinkedShape, type Unlinked, UnlinkedShape } from '../satel
 import { type Regular, RegularShape, type Ring, RingShape, type Transitional, TransitionalShape } from '../types.ts'
 
 /**
- * Satellites as nodes of the CIB, at the ring's end.
+ * The ring's side of satellites that run resources, which are comparable to Pacemaker Remote nodes. `cluster/remote-executor` is the
+ * satellite's side, and `cluster/remote-messages` has the messages between the two.
  *
- * A satellite knows its own state, as a member does. It reports all of it at the beginning of each tenure: on a new ring, with a new
- * parent, after a restart. Nothing is sent twice. An action that a broken connection has lost is missing from the next report, and the
- * next transition has it again; one that arrived is pending there, or has its result.
+ * Like a member, a satellite is the authority on its own resource history. It reports that history in full at the start of each
+ * *tenure*, a session that ends with the ring, the connection or the satellite's daemon. Nothing is retransmitted. An action that was
+ * lost with a connection is missing from the next report, so the next transition schedules it again. An action that arrived appears in
+ * the report as pending or with its result.
  *
- * While a satellite that may run something has no tenure, no transition is computed. After a moment they go on with what does not
- * depend on it, as `cluster/remote-unheard` says. After the grace period it is lost, and so fenced.
+ * A normal run:
+ *
+ * 1. On a new ring, the members exchange `Misses`. The controller then lists the CIB's satellites in `Expecting`.
+ * 2. Each parent multicasts its connections (`Connects`), which starts their tenures, and sends `Enquire` to those satellites.
+ * 3. A satellite answers with its whole state (`Render`), which its parent multicasts (`Relays`).
+ * 4. Every member stores that the satellite is back, and multicasts `Noted`. After the last of these, the controller may `Proceed`.
+ * 5. The parent sends the satellite its actions (`Direct`), and relays the results.
+ *
+ * No transition is computed while a satellite that may have active resources has not reported. After a short delay (`GoesOn`),
+ * transitions may resume with the actions that do not depend on it (see `cluster/remote-unheard`). After the grace period (`GivesUp`)
+ * it is lost, and is fenced.
+ *
+ * `RemoteRules` and the models derived from it (models/remote) check that a resource is active at most once (`once`) and that the
+ * members' replicas agree (`agreed`). In addition, a change of parent neither stops a resource nor fences the satellite (`untouched`,
+ * in `RemoteOrphaned`), a satellite is not fenced during its grace period (`patient`, in `RemoteUnrelated`), and no action reaches it
+ * before all members have stored its return (`storedByAll`, in `RemoteNoted`).
  */
 
 const file = 'spec/cluster/remote-nodes.mu'
 const { delay, int, min, valueAt } = partialOps(file)
 
 /**
- * To the host of the parent: add the agent's parameters. And back, in the same order.
- * (spec/cluster/remote-nodes.mu:35)
+ * Asks the parent's runtime to add the agent's parameters to a command. The answers (`Prepared`) keep the order of the requests.
+ * (spec/cluster/remote-nodes.mu:38)
  */
 export type Prepare = Rec & {
   readonly kind: 'Prepare'
@@ -115,7 +131,7 @@ export type Prepare = Rec & {
   readonly notice: Notice | null
 }
 
-/** spec/cluster/remote-nodes.mu:36 */
+/** spec/cluster/remote-nodes.mu:39 */
 export type Prepared = Rec & {
   readonly kind: 'Prepared'
   readonly satellite: NodeId
@@ -125,10 +141,13 @@ export type Prepared = Rec & {
   readonly call: string
 }
 
-/** For the log. (spec/cluster/remote-nodes.mu:38) */
+/** For the log: the grace period of these satellites has ended. (spec/cluster/remote-nodes.mu:41) */
 export type GraceExpired = Rec & { readonly kind: 'GraceExpired'; readonly satellites: SortedSet<NodeId> }
 
-/** spec/cluster/remote-nodes.mu:40 */
+/**
+ * A satellite's current tenure: its parent, the tenure's serial number, and whether its whole state has been delivered.
+ * (spec/cluster/remote-nodes.mu:44)
+ */
 export type Liaison = Rec & { readonly parent: NodeId; readonly serial: number; readonly reported: boolean }
 
 export const PrepareShape: RecordShape = {
@@ -206,56 +225,72 @@ export interface RemoteNodesConfig {}
 
 export interface RemoteNodesState {
   readonly phase: RemoteNodesPhase
+  /** The current ring. */
   readonly current: Ring
+  /** Its members. */
   readonly peers: SortedSet<NodeId>
   /**
-   * Members that have shown on this ring that their release knows satellites in a CIB. Others would take them for stopped.
+   * Members that have shown on this ring that their release supports satellites in the CIB. Other releases would regard the
+   * satellites' resources as stopped.
    */
   readonly capable: SortedSet<NodeId>
   /**
-   * Satellites whose grace period has ended; none before the first ring that could have reached them. No new ring waits for those
-   * that all members name.
+   * Satellites whose grace period has ended; `None` until this node has been in a ring that could have reached them.
    */
   readonly overdue: SortedSet<NodeId> | null
+  /**
+   * The intersection of the `overdue` sets that members report on a new ring. These satellites get no new grace period.
+   */
   readonly agreed: SortedSet<NodeId> | null
   /**
-   * Satellites that have settled under the present configuration, and so run nothing that it bars from them. No member can have
-   * sent them an action of a later one: all members store a configuration before that. `vouched`: what any member says so of.
+   * Satellites that have settled under the current configuration, and so run no resource that it bans from them. They cannot have
+   * received an action of a later configuration, because all members store a configuration before such actions are sent.
    */
   readonly vetted: SortedSet<NodeId>
+  /** The union of the `vetted` sets that members report on a new ring. */
   readonly vouched: SortedSet<NodeId>
+  /** For each resource, the revision at which its parameters last changed. */
   readonly defined: SortedMap<string, Revision>
-  /** Those that have a connection to this node. */
+  /** The satellites that are connected to this node. */
   readonly linked: SortedSet<NodeId>
+  /** The satellites of the CIB. */
   readonly listed: SortedSet<NodeId>
-  /** The partition may fence. */
+  /** This partition may fence. */
   readonly acts: boolean
+  /** The `satellite-grace` property. */
   readonly grace: number
+  /** The number of `Connects` delivered on this ring, which numbers the tenures. */
   readonly serial: number
+  /** The current tenure of each satellite that has one. */
   readonly liaisons: SortedMap<NodeId, Liaison>
-  /** Satellites without a report that may run something, and those of them that the timer runs for. */
+  /** Satellites that may have active resources and have not reported. */
   readonly awaited: SortedSet<NodeId>
+  /** Those of `awaited` for which the timer `patience` is running. */
   readonly timed: SortedSet<NodeId>
-  /** Those of `awaited` that transitions go on without, and whether the timer runs for others. */
+  /** Those of `awaited` without which transitions continue. */
   readonly excused: SortedSet<NodeId>
+  /** The timer `lull` has been started to excuse the others. */
   readonly lulling: boolean
   /**
-   * Nothing is done on a satellite before every member has stored that it is back, and voided its own fencing of it. Reports wait for
-   * a round; a round waits for members.
+   * Satellites that have reported and wait for the next round of `Noted`. No action is sent to a satellite until every member has
+   * stored its return, and has invalidated any attempt of its own to fence it.
    */
   readonly unnoted: SortedSet<NodeId>
+  /** The satellites that the current round covers. */
   readonly noting: SortedSet<NodeId>
+  /** The members whose `Noted` is outstanding in the current round. */
   readonly silent: SortedSet<NodeId>
-  /** The configuration has changed since the last round began. */
+  /** The configuration has changed since the last round began, so another round is needed. */
   readonly revised: boolean
-  /** Changes of `linked` that are to be announced. One announcement is on its way at a time. */
+  /** New connections of this node that have not been multicast yet. */
   readonly gained: SortedSet<NodeId>
+  /** Broken connections of this node that have not been multicast yet. */
   readonly broken: SortedSet<NodeId>
+  /** A `Connects` of this node is in flight. Further changes wait, and are sent in one batch. */
   readonly announcing: boolean
+  /** The current transition's recovery hints for the stops on each connected satellite. */
   readonly notices: SortedMap<NodeId, SortedMap<Job, Notice>>
-  /**
-   * Satellites that reconnected while this node was fencing them, and that the device has switched off all the same.
-   */
+  /** Satellites that reconnected while this node was fencing them, and that the device then switched off. */
   readonly switchedOff: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
 }
@@ -264,12 +299,15 @@ type RemoteNodesGiven = Given<RemoteNodesConfig>
 type RemoteNodesReading = Reading<RemoteNodesConfig, RemoteNodesState>
 type RemoteNodesWork = Work<RemoteNodesConfig, RemoteNodesState>
 
+/** The grace period. */
 const patience: Named = patience$({ kind: 'patience' })
 
-/** Most satellites are back sooner, and each that returns costs another transition. */
+/**
+ * The delay before transitions resume without the missing satellites. Most return sooner, and each later return costs a transition.
+ */
 const lull: Named = lull$({ kind: 'lull' })
 
-/** Longer than a parent takes to notice that a satellite has fallen silent. */
+/** How long `switchedOff` is remembered. It exceeds the time that a parent needs to detect a silent satellite. */
 const suspicion: Named = suspicion$({ kind: 'suspicion' })
 
 /** The state before `start`. */
@@ -475,7 +513,7 @@ function react(name: string, phase: RemoteNodesPhase): Reaction<RemoteNodesWork>
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/remote-nodes.mu:95 */
+/** spec/cluster/remote-nodes.mu:117 */
 function onCibLoaded(x: RemoteNodesWork, { stored }: CibLoaded): void {
   const { state } = x
   if (stored !== null) {
@@ -485,7 +523,7 @@ function onCibLoaded(x: RemoteNodesWork, { stored }: CibLoaded): void {
   }
 }
 
-/** spec/cluster/remote-nodes.mu:101 */
+/** spec/cluster/remote-nodes.mu:123 */
 function onSaveCib(x: RemoteNodesWork, { stored }: SaveCib): void {
   const { state } = x
   state.defined = x.wrote(47, stored.current.defined)
@@ -495,25 +533,25 @@ function onSaveCib(x: RemoteNodesWork, { stored }: SaveCib): void {
   state.revised = x.wrote(50, true)
 }
 
-/** spec/cluster/remote-nodes.mu:107 */
+/** spec/cluster/remote-nodes.mu:129 */
 function onRemotesSettled(x: RemoteNodesWork, { nodes }: RemotesSettled): void {
   const { state } = x
   state.vetted = x.wrote(51, union(state.vetted, nodes))
 }
 
-/** spec/cluster/remote-nodes.mu:111 */
+/** spec/cluster/remote-nodes.mu:133 */
 function onTransitional(x: RemoteNodesWork): void {
   suspend(x, emptySet<NodeId>())
 }
 
-/** spec/cluster/remote-nodes.mu:112 */
+/** spec/cluster/remote-nodes.mu:134 */
 function onRegular(x: RemoteNodesWork, { ring, members }: Regular): void {
   const { state } = x
   suspend(x, members)
   state.current = x.wrote(52, ring)
 }
 
-/** spec/cluster/remote-nodes.mu:127 */
+/** spec/cluster/remote-nodes.mu:149 */
 function onSynchronized(x: RemoteNodesWork, { cluster }: Synchronized): void {
   const { state } = x
   // there is nothing to agree on
@@ -524,7 +562,7 @@ function onSynchronized(x: RemoteNodesWork, { cluster }: Synchronized): void {
   }))
 }
 
-/** spec/cluster/remote-nodes.mu:131 */
+/** spec/cluster/remote-nodes.mu:153 */
 function onAnnouncedInDormant(x: RemoteNodesWork, { word, from: from2 }: Announced): void {
   const { state } = x
   matched: {
@@ -552,7 +590,7 @@ function onAnnouncedInDormant(x: RemoteNodesWork, { word, from: from2 }: Announc
   }
 }
 
-/** spec/cluster/remote-nodes.mu:143 */
+/** spec/cluster/remote-nodes.mu:165 */
 function onExpecting(x: RemoteNodesWork, { satellites, unclean, acting, wait, redefined }: Expecting): void {
   const { state } = x
   if (x.asked(60, state.phase === 'Dormant')) {
@@ -584,7 +622,7 @@ function onExpecting(x: RemoteNodesWork, { satellites, unclean, acting, wait, re
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:165 */
+/** spec/cluster/remote-nodes.mu:188 */
 function onLinked(x: RemoteNodesWork, { satellite }: Linked): void {
   const { state } = x
   state.linked = x.wrote(72, union(state.linked, setOf<NodeId>([satellite])))
@@ -593,7 +631,7 @@ function onLinked(x: RemoteNodesWork, { satellite }: Linked): void {
   announce(x)
 }
 
-/** spec/cluster/remote-nodes.mu:171 */
+/** spec/cluster/remote-nodes.mu:194 */
 function onUnlinked(x: RemoteNodesWork, { satellite }: Unlinked): void {
   const { state } = x
   state.linked = x.wrote(75, without(state.linked, setOf<NodeId>([satellite])))
@@ -603,14 +641,14 @@ function onUnlinked(x: RemoteNodesWork, { satellite }: Unlinked): void {
   announce(x)
 }
 
-/** spec/cluster/remote-nodes.mu:186 */
+/** spec/cluster/remote-nodes.mu:210 */
 function onRender(x: RemoteNodesWork, { tenure, account }: Render, satellite: NodeId): void {
   const { self } = x
   if (!x.asked(79, isHeld(x, satellite, tenure, self))) return x.refuse(79) // of an earlier tenure
   x.emit(Announce$({ kind: 'Announce', word: Relays$({ kind: 'Relays', satellite, tenure, account }) }))
 }
 
-/** spec/cluster/remote-nodes.mu:200 */
+/** spec/cluster/remote-nodes.mu:225 */
 function onAnnouncedInTracking(x: RemoteNodesWork, { word, from: from2 }: Announced): void {
   const { state } = x
   matched: {
@@ -664,7 +702,7 @@ function onAnnouncedInTracking(x: RemoteNodesWork, { word, from: from2 }: Announ
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:301 */
+/** spec/cluster/remote-nodes.mu:332 */
 function onSwitchedOffLate(x: RemoteNodesWork, { node }: SwitchedOffLate): void {
   const { state } = x
   if (!x.asked(93, has(state.listed, node))) return x.refuse(93) // it is no satellite
@@ -673,44 +711,47 @@ function onSwitchedOffLate(x: RemoteNodesWork, { node }: SwitchedOffLate): void 
   skipGrace(x)
 }
 
-/** spec/cluster/remote-nodes.mu:308 */
+/** spec/cluster/remote-nodes.mu:339 */
 function onSuspicion(x: RemoteNodesWork): void {
   const { state } = x
   state.switchedOff = x.wrote(95, emptySet<NodeId>())
 }
 
-/** spec/cluster/remote-nodes.mu:318 */
+/** spec/cluster/remote-nodes.mu:350 */
 function onLull(x: RemoteNodesWork): void {
   const { self, state } = x
-  if (!x.asked(96, self === min(state.peers, '319:18'))) return x.refuse(96) // the first member says it
+  if (!x.asked(96, self === min(state.peers, '351:18'))) return x.refuse(96) // the first member says it
   x.emit(Announce$({ kind: 'Announce', word: GoesOn$({ kind: 'GoesOn', ring: state.current }) }))
 }
 
-/** spec/cluster/remote-nodes.mu:323 */
+/** spec/cluster/remote-nodes.mu:355 */
 function onPatience(x: RemoteNodesWork): void {
   const { self, state } = x
-  if (!x.asked(97, self === min(state.peers, '324:18'))) return x.refuse(97) // the first member says it
+  if (!x.asked(97, self === min(state.peers, '356:18'))) return x.refuse(97) // the first member says it
   x.emit(Announce$({
     kind: 'Announce',
     word: GivesUp$({ kind: 'GivesUp', ring: state.current, satellites: state.timed }),
   }))
 }
 
-/** spec/cluster/remote-nodes.mu:331 */
+/** spec/cluster/remote-nodes.mu:363 */
 function onPlanned(x: RemoteNodesWork, { transition, cluster }: Planned): void {
   const { state } = x
   state.notices = x.wrote(98, mapValues(keepKeys(cluster.hosts, state.linked), h => noticesOn(transition, h)))
 }
 
-/** spec/cluster/remote-nodes.mu:336 */
+/**
+ * Every member sees each command, and the satellite's parent forwards it. `Dismiss` also ends the tenure.
+ * (spec/cluster/remote-nodes.mu:368)
+ */
 function onDirected(x: RemoteNodesWork, { node, directive }: Directed): void {
   const { state } = x
   const spared = same(directive, Dismiss$({ kind: 'Dismiss' })) && (has(state.unnoted, node) || has(state.noting, node))
-  if (x.asked(99, isParentOf(x, node) && valueAt(state.liaisons, node, '339:29').reported && !spared)) {
+  if (x.asked(99, isParentOf(x, node) && valueAt(state.liaisons, node, '371:29').reported && !spared)) {
     const notice = directive.kind === 'BeginJob'
       ? get(get(state.notices, node) ?? emptyMap<Job, Notice>(), directive.job)
       : null
-    const tenure = Tenure$({ ring: state.current, serial: valueAt(state.liaisons, node, '344:50').serial })
+    const tenure = Tenure$({ ring: state.current, serial: valueAt(state.liaisons, node, '376:50').serial })
     x.emit(Prepare$({ kind: 'Prepare', satellite: node, tenure, directive, notice }))
   }
   if (!x.asked(100, same(directive, Dismiss$({ kind: 'Dismiss' })))) return x.refuse(100) // its tenure goes on
@@ -720,7 +761,7 @@ function onDirected(x: RemoteNodesWork, { node, directive }: Directed): void {
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:355 */
+/** spec/cluster/remote-nodes.mu:387 */
 function onPrepared(x: RemoteNodesWork, { satellite, tenure, directive, notice, call }: Prepared): void {
   const { state } = x
   x.send(
@@ -729,7 +770,7 @@ function onPrepared(x: RemoteNodesWork, { satellite, tenure, directive, notice, 
   )
 }
 
-/** spec/cluster/remote-nodes.mu:116 */
+/** spec/cluster/remote-nodes.mu:138 */
 function suspend(x: RemoteNodesWork, members: SortedSet<NodeId>): void {
   const { state } = x
   x.become(0, 'Dormant')
@@ -742,7 +783,7 @@ function suspend(x: RemoteNodesWork, members: SortedSet<NodeId>): void {
   x.cancel(suspicion)
 }
 
-/** spec/cluster/remote-nodes.mu:178 */
+/** Multicasts the changes in this node's connections. (spec/cluster/remote-nodes.mu:202) */
 function announce(x: RemoteNodesWork): void {
   const { state } = x
   // the next announcement has it
@@ -756,15 +797,18 @@ function announce(x: RemoteNodesWork): void {
   state.broken = x.wrote(8, emptySet<NodeId>())
 }
 
-/** spec/cluster/remote-nodes.mu:223 */
+/**
+ * Applies a `Connects`: ends the tenures of the broken connections (`fewer`), and starts tenures for the new ones (`more`).
+ * (spec/cluster/remote-nodes.mu:249)
+ */
 function connect(x: RemoteNodesWork, parent: NodeId, more: SortedSet<NodeId>, fewer: SortedSet<NodeId>): void {
   const { self, state } = x
   for (const s of intersect(fewer, keysOf(state.liaisons)).items) {
-    if (x.asked(9, valueAt(state.liaisons, s, '225:10').parent === parent)) {
+    if (x.asked(9, valueAt(state.liaisons, s, '251:10').parent === parent)) {
       endTenure(x, s)
     }
   }
-  state.serial = x.wrote(10, int(state.serial + 1, '227:15'))
+  state.serial = x.wrote(10, int(state.serial + 1, '253:15'))
   for (const s2 of more.items) {
     if (x.asked(11, has(keysOf(state.liaisons), s2))) {
       forgetState(x, s2)
@@ -784,15 +828,18 @@ function connect(x: RemoteNodesWork, parent: NodeId, more: SortedSet<NodeId>, fe
   )
 }
 
-/** spec/cluster/remote-nodes.mu:238 */
+/** Marks the state of a satellite that had reported as unknown again. (spec/cluster/remote-nodes.mu:265) */
 function forgetState(x: RemoteNodesWork, satellite: NodeId): void {
   const { state } = x
-  if (!x.asked(16, valueAt(state.liaisons, satellite, '239:10').reported)) return // nothing was known
+  if (!x.asked(16, valueAt(state.liaisons, satellite, '266:10').reported)) return // nothing was known
   state.awaited = x.wrote(17, union(state.awaited, setOf<NodeId>([satellite])))
   x.emit(RemoteLost$({ kind: 'RemoteLost', node: satellite }))
 }
 
-/** Whoever has a connection begins the next one. (spec/cluster/remote-nodes.mu:244) */
+/**
+ * Ends a tenure. A parent that is still connected to the satellite starts the next one.
+ * (spec/cluster/remote-nodes.mu:271)
+ */
 function endTenure(x: RemoteNodesWork, satellite: NodeId): void {
   const { state } = x
   forgetState(x, satellite)
@@ -800,16 +847,16 @@ function endTenure(x: RemoteNodesWork, satellite: NodeId): void {
   state.gained = x.wrote(19, union(state.gained, intersect(setOf<NodeId>([satellite]), state.linked)))
 }
 
-/** spec/cluster/remote-nodes.mu:250 */
+/** Passes a satellite's delivered report to the controller. (spec/cluster/remote-nodes.mu:278) */
 function hear(x: RemoteNodesWork, satellite: NodeId, account: Account): void {
   const { state } = x
   matched: {
     if (account.kind === 'WholeState') {
       const { own } = account
-      if (x.asked(20, !valueAt(state.liaisons, satellite, '252:33').reported)) {
+      if (x.asked(20, !valueAt(state.liaisons, satellite, '280:33').reported)) {
         state.liaisons = x.wrote(
           21,
-          put(state.liaisons, satellite, alter(valueAt(state.liaisons, satellite, '253:9'), { reported: true })),
+          put(state.liaisons, satellite, alter(valueAt(state.liaisons, satellite, '281:9'), { reported: true })),
         )
         state.unnoted = x.wrote(22, union(state.unnoted, setOf<NodeId>([satellite])))
         state.awaited = x.wrote(23, without(state.awaited, setOf<NodeId>([satellite])))
@@ -818,7 +865,7 @@ function hear(x: RemoteNodesWork, satellite: NodeId, account: Account): void {
           state.excused = x.wrote(26, emptySet<NodeId>())
         }
         if (x.asked(27, has(state.timed, satellite))) {
-          x.arm(patience, delay(state.grace, '260:33'))
+          x.arm(patience, delay(state.grace, '288:33'))
         }
         x.emit(RemoteFound$({ kind: 'RemoteFound', node: satellite, own }))
         break matched
@@ -826,13 +873,13 @@ function hear(x: RemoteNodesWork, satellite: NodeId, account: Account): void {
     }
     if (account.kind === 'JobResult') {
       const { job, ending } = account
-      if (x.asked(28, valueAt(state.liaisons, satellite, '263:36').reported)) {
+      if (x.asked(28, valueAt(state.liaisons, satellite, '291:36').reported)) {
         x.emit(RemoteRan$({ kind: 'RemoteRan', node: satellite, job, ending }))
         break matched
       }
     }
     if (account.kind === 'ShutdownWanted') {
-      if (x.asked(29, valueAt(state.liaisons, satellite, '268:28').reported)) {
+      if (x.asked(29, valueAt(state.liaisons, satellite, '296:28').reported)) {
         x.emit(RemoteRetires$({ kind: 'RemoteRetires', node: satellite }))
         break matched
       }
@@ -844,7 +891,10 @@ function hear(x: RemoteNodesWork, satellite: NodeId, account: Account): void {
   }
 }
 
-/** spec/cluster/remote-nodes.mu:273 */
+/**
+ * Starts a round of `Noted`. Durable state is saved before a step's messages are sent, so `Noted` proves that `seen` is on disk.
+ * (spec/cluster/remote-nodes.mu:302)
+ */
 function beginRound(x: RemoteNodesWork): void {
   const { state } = x
   state.noting = x.wrote(30, state.unnoted)
@@ -855,7 +905,10 @@ function beginRound(x: RemoteNodesWork): void {
   x.emit(Announce$({ kind: 'Announce', word: Noted$({ kind: 'Noted', ring: state.current }) }))
 }
 
-/** spec/cluster/remote-nodes.mu:282 */
+/**
+ * Runs after each event. It starts a round if one is due, adjusts the timers, and lets the controller proceed if nothing is
+ * outstanding. (spec/cluster/remote-nodes.mu:313)
+ */
 function review(x: RemoteNodesWork): void {
   const { state } = x
   announce(x)
@@ -868,7 +921,7 @@ function review(x: RemoteNodesWork): void {
   }
   if (x.asked(37, state.acts && size(state.timed) === 0 && size(state.awaited) !== 0)) {
     state.timed = x.wrote(38, state.awaited)
-    x.arm(patience, delay(state.grace, '289:7'))
+    x.arm(patience, delay(state.grace, '320:7'))
   }
   skipGrace(x)
   const missing = state.acts ? state.awaited : emptySet<NodeId>()
@@ -887,8 +940,8 @@ function review(x: RemoteNodesWork): void {
 }
 
 /**
- * A satellite that was switched off will not find another parent, so its fencing is repeated at once.
- * (spec/cluster/remote-nodes.mu:311)
+ * Ends the grace period of satellites that were switched off. They will not find another parent, so their fencing is repeated at
+ * once. (spec/cluster/remote-nodes.mu:343)
  */
 function skipGrace(x: RemoteNodesWork): void {
   const { state } = x
@@ -898,16 +951,16 @@ function skipGrace(x: RemoteNodesWork): void {
   x.emit(Announce$({ kind: 'Announce', word: GivesUp$({ kind: 'GivesUp', ring: state.current, satellites: lost }) }))
 }
 
-/** spec/cluster/remote-nodes.mu:192 */
+/** Whether this is the satellite's current tenure, with this parent. (spec/cluster/remote-nodes.mu:217) */
 function isHeld({ state }: RemoteNodesReading, satellite: NodeId, tenure: Tenure, parent: NodeId): boolean {
   const l = get(state.liaisons, satellite)
   if (l !== null) return l.parent === parent && same(tenure, Tenure$({ ring: state.current, serial: l.serial }))
   return false
 }
 
-/** spec/cluster/remote-nodes.mu:196 */
+/** spec/cluster/remote-nodes.mu:221 */
 function isParentOf({ self, state }: RemoteNodesReading, satellite: NodeId): boolean {
-  return has(keysOf(state.liaisons), satellite) && valueAt(state.liaisons, satellite, '196:74').parent === self
+  return has(keysOf(state.liaisons), satellite) && valueAt(state.liaisons, satellite, '221:74').parent === self
 }
 
 const settings: Settings<RemoteNodesConfig> = {
@@ -917,110 +970,110 @@ const settings: Settings<RemoteNodesConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 117, column: 5, text: 'become Dormant', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 118, column: 5, text: 'peers := members', field: 'peers' },
-  /* 2 */ { kind: 'assign', file, line: 119, column: 5, text: 'capable := {}', field: 'capable' },
-  /* 3 */ { kind: 'assign', file, line: 120, column: 5, text: 'agreed := None', field: 'agreed' },
-  /* 4 */ { kind: 'assign', file, line: 121, column: 5, text: 'vouched := {}', field: 'vouched' },
-  /* 5 */ { kind: 'when', file, line: 179, column: 10, text: 'not announcing and gained + broken != {}', reason: 'the next announcement has it' },
-  /* 6 */ { kind: 'assign', file, line: 181, column: 5, text: 'announcing := true', field: 'announcing' },
-  /* 7 */ { kind: 'assign', file, line: 182, column: 5, text: 'gained := {}', field: 'gained' },
-  /* 8 */ { kind: 'assign', file, line: 183, column: 5, text: 'broken := {}', field: 'broken' },
-  /* 9 */ { kind: 'if', file, line: 225, column: 10, text: 'liaisons[s].parent == parent' },
-  /* 10 */ { kind: 'assign', file, line: 227, column: 5, text: 'serial := serial + 1', field: 'serial' },
-  /* 11 */ { kind: 'if', file, line: 229, column: 10, text: 's in keys(liaisons)' },
-  /* 12 */ { kind: 'assign', file, line: 230, column: 7, text: 'liaisons[s] := Liaison(parent: parent, serial: serial, reported: false)', field: 'liaisons' },
-  /* 13 */ { kind: 'when', file, line: 232, column: 10, text: 'parent == self', reason: 'another node enquires' },
-  /* 14 */ { kind: 'assign', file, line: 233, column: 5, text: 'announcing := false', field: 'announcing' },
-  /* 15 */ { kind: 'assign', file, line: 234, column: 5, text: 'gained := gained - more & fewer', field: 'gained' },
-  /* 16 */ { kind: 'when', file, line: 239, column: 10, text: 'liaisons[satellite].reported', reason: 'nothing was known' },
-  /* 17 */ { kind: 'assign', file, line: 240, column: 5, text: 'awaited := awaited + { satellite }', field: 'awaited' },
-  /* 18 */ { kind: 'assign', file, line: 246, column: 5, text: 'liaisons := liaisons - { satellite }', field: 'liaisons' },
-  /* 19 */ { kind: 'assign', file, line: 247, column: 5, text: 'gained := gained + { satellite } & linked', field: 'gained' },
-  /* 20 */ { kind: 'where', file, line: 252, column: 29, text: 'not liaisons[satellite].reported' },
-  /* 21 */ { kind: 'assign', file, line: 253, column: 9, text: 'liaisons[satellite].reported := true', field: 'liaisons' },
-  /* 22 */ { kind: 'assign', file, line: 254, column: 9, text: 'unnoted := unnoted + { satellite }', field: 'unnoted' },
-  /* 23 */ { kind: 'assign', file, line: 255, column: 9, text: 'awaited := awaited - { satellite }', field: 'awaited' },
-  /* 24 */ { kind: 'assign', file, line: 256, column: 9, text: 'overdue := Some((overdue ?? {}) - { satellite })', field: 'overdue' },
-  /* 25 */ { kind: 'if', file, line: 258, column: 12, text: 'satellite in excused' },
-  /* 26 */ { kind: 'assign', file, line: 258, column: 35, text: 'excused := {}', field: 'excused' },
-  /* 27 */ { kind: 'if', file, line: 260, column: 12, text: 'satellite in timed' },
-  /* 28 */ { kind: 'where', file, line: 263, column: 36, text: 'liaisons[satellite].reported' },
-  /* 29 */ { kind: 'where', file, line: 268, column: 28, text: 'liaisons[satellite].reported' },
-  /* 30 */ { kind: 'assign', file, line: 274, column: 5, text: 'noting := unnoted', field: 'noting' },
-  /* 31 */ { kind: 'assign', file, line: 275, column: 5, text: 'unnoted := {}', field: 'unnoted' },
-  /* 32 */ { kind: 'assign', file, line: 276, column: 5, text: 'silent := peers', field: 'silent' },
-  /* 33 */ { kind: 'assign', file, line: 277, column: 5, text: 'revised := false', field: 'revised' },
-  /* 34 */ { kind: 'if', file, line: 284, column: 8, text: 'silent == {} and (unnoted != {} or revised)' },
-  /* 35 */ { kind: 'assign', file, line: 285, column: 5, text: 'timed := if acts then timed & awaited else {}', field: 'timed' },
-  /* 36 */ { kind: 'if', file, line: 286, column: 8, text: 'timed == {}' },
-  /* 37 */ { kind: 'if', file, line: 287, column: 8, text: 'acts and timed == {} and awaited != {}' },
-  /* 38 */ { kind: 'assign', file, line: 288, column: 7, text: 'timed := awaited', field: 'timed' },
-  /* 39 */ { kind: 'assign', file, line: 293, column: 5, text: 'excused := excused & missing & vetted', field: 'excused' },
-  /* 40 */ { kind: 'if', file, line: 295, column: 8, text: 'excusable and not lulling' },
-  /* 41 */ { kind: 'if', file, line: 296, column: 8, text: 'lulling and not excusable' },
-  /* 42 */ { kind: 'assign', file, line: 297, column: 5, text: 'lulling := excusable', field: 'lulling' },
-  /* 43 */ { kind: 'if', file, line: 298, column: 8, text: 'silent == {} and missing == excused' },
-  /* 44 */ { kind: 'when', file, line: 313, column: 10, text: 'lost != {}', reason: 'none of them is missing' },
-  /* 45 */ { kind: 'assign', file, line: 314, column: 5, text: 'switchedOff := switchedOff - lost', field: 'switchedOff' },
-  /* 46 */ { kind: 'assign', file, line: 97, column: 18, text: 'defined := s.current.defined', field: 'defined' },
-  /* 47 */ { kind: 'assign', file, line: 102, column: 5, text: 'defined := stored.current.defined', field: 'defined' },
-  /* 48 */ { kind: 'assign', file, line: 103, column: 5, text: 'vetted := {}', field: 'vetted' },
-  /* 49 */ { kind: 'when', file, line: 104, column: 10, text: 'phase == Tracking', reason: 'all members store it before they say what they miss' },
-  /* 50 */ { kind: 'assign', file, line: 105, column: 5, text: 'revised := true', field: 'revised' },
-  /* 51 */ { kind: 'assign', file, line: 107, column: 30, text: 'vetted := vetted + nodes', field: 'vetted' },
-  /* 52 */ { kind: 'assign', file, line: 114, column: 5, text: 'current := ring', field: 'current' },
-  /* 53 */ { kind: 'when', file, line: 128, column: 10, text: 'satellitesOf(cluster) != {} and peers != {}', reason: 'there is nothing to agree on' },
-  /* 54 */ { kind: 'where', file, line: 133, column: 46, text: 'ring == current and from in peers' },
-  /* 55 */ { kind: 'assign', file, line: 134, column: 9, text: 'vouched := vouched + theirs', field: 'vouched' },
-  /* 56 */ { kind: 'if', file, line: 135, column: 12, text: 'satellites != None' },
-  /* 57 */ { kind: 'assign', file, line: 135, column: 33, text: 'agreed := Some((agreed ?? satellites ?? {}) & (satellites ?? {}))', field: 'agreed' },
-  /* 58 */ { kind: 'assign', file, line: 136, column: 9, text: 'capable := capable + { from }', field: 'capable' },
-  /* 59 */ { kind: 'if', file, line: 137, column: 12, text: 'capable == peers' },
-  /* 60 */ { kind: 'if', file, line: 144, column: 8, text: 'phase == Dormant' },
-  /* 61 */ { kind: 'assign', file, line: 145, column: 7, text: 'become Tracking', field: 'phase' },
-  /* 62 */ { kind: 'assign', file, line: 146, column: 7, text: 'overdue := agreed', field: 'overdue' },
-  /* 63 */ { kind: 'assign', file, line: 147, column: 7, text: 'vetted := vouched', field: 'vetted' },
-  /* 64 */ { kind: 'if', file, line: 149, column: 10, text: 'capable != peers' },
-  /* 65 */ { kind: 'assign', file, line: 152, column: 5, text: 'listed := satellites', field: 'listed' },
-  /* 66 */ { kind: 'assign', file, line: 153, column: 5, text: 'acts := acting', field: 'acts' },
-  /* 67 */ { kind: 'assign', file, line: 154, column: 5, text: 'grace := wait', field: 'grace' },
-  /* 68 */ { kind: 'if', file, line: 155, column: 8, text: 'acts or overdue != None' },
-  /* 69 */ { kind: 'assign', file, line: 155, column: 34, text: 'overdue := Some((overdue ?? {}) & unclean)', field: 'overdue' },
-  /* 70 */ { kind: 'assign', file, line: 158, column: 5, text: 'awaited := awaited & listed + (added & unclean - (overdue ?? {}))', field: 'awaited' },
-  /* 71 */ { kind: 'assign', file, line: 159, column: 5, text: 'gained := (gained + added & linked) & listed', field: 'gained' },
-  /* 72 */ { kind: 'assign', file, line: 166, column: 5, text: 'linked := linked + { satellite }', field: 'linked' },
-  /* 73 */ { kind: 'when', file, line: 167, column: 10, text: 'phase == Tracking', reason: 'the next ring hears of it' },
-  /* 74 */ { kind: 'assign', file, line: 168, column: 5, text: 'gained := gained + { satellite } & listed', field: 'gained' },
-  /* 75 */ { kind: 'assign', file, line: 172, column: 5, text: 'linked := linked - { satellite }', field: 'linked' },
-  /* 76 */ { kind: 'when', file, line: 173, column: 10, text: 'phase == Tracking', reason: 'the next ring does not hear of it' },
-  /* 77 */ { kind: 'assign', file, line: 174, column: 5, text: 'gained := gained - { satellite }', field: 'gained' },
-  /* 78 */ { kind: 'assign', file, line: 175, column: 5, text: 'broken := broken + { satellite } & listed', field: 'broken' },
-  /* 79 */ { kind: 'when', file, line: 187, column: 10, text: 'isHeld(satellite, tenure, self)', reason: 'of an earlier tenure' },
-  /* 80 */ { kind: 'where', file, line: 202, column: 41, text: 'ring == current' },
-  /* 81 */ { kind: 'where', file, line: 203, column: 48, text: 'isHeld(satellite, tenure, from)' },
-  /* 82 */ { kind: 'where', file, line: 204, column: 25, text: 'ring == current' },
-  /* 83 */ { kind: 'assign', file, line: 205, column: 9, text: 'silent := silent - { from }', field: 'silent' },
-  /* 84 */ { kind: 'assign', file, line: 206, column: 9, text: 'capable := capable + { from }', field: 'capable' },
-  /* 85 */ { kind: 'if', file, line: 207, column: 12, text: 'silent == {}' },
-  /* 86 */ { kind: 'assign', file, line: 207, column: 27, text: 'noting := {}', field: 'noting' },
-  /* 87 */ { kind: 'where', file, line: 209, column: 26, text: 'ring == current and lulling' },
-  /* 88 */ { kind: 'assign', file, line: 210, column: 9, text: 'lulling := false', field: 'lulling' },
-  /* 89 */ { kind: 'assign', file, line: 211, column: 9, text: 'excused := awaited', field: 'excused' },
-  /* 90 */ { kind: 'where', file, line: 213, column: 39, text: 'ring == current and acts and satellites meets timed' },
-  /* 91 */ { kind: 'assign', file, line: 215, column: 9, text: 'overdue := Some((overdue ?? {}) + satellites & timed)', field: 'overdue' },
-  /* 92 */ { kind: 'assign', file, line: 216, column: 9, text: 'awaited := awaited - satellites & timed', field: 'awaited' },
-  /* 93 */ { kind: 'when', file, line: 302, column: 10, text: 'node in listed', reason: 'it is no satellite' },
-  /* 94 */ { kind: 'assign', file, line: 303, column: 5, text: 'switchedOff := switchedOff + { node }', field: 'switchedOff' },
-  /* 95 */ { kind: 'assign', file, line: 308, column: 30, text: 'switchedOff := {}', field: 'switchedOff' },
-  /* 96 */ { kind: 'when', file, line: 319, column: 10, text: 'self == min(peers)', reason: 'the first member says it' },
-  /* 97 */ { kind: 'when', file, line: 324, column: 10, text: 'self == min(peers)', reason: 'the first member says it' },
-  /* 98 */ { kind: 'assign', file, line: 334, column: 19, text: 'notices := { s: noticesOn(transition, h) for s, h in cluster.hosts & linked }', field: 'notices' },
-  /* 99 */ { kind: 'if', file, line: 339, column: 8, text: 'isParentOf(node) and liaisons[node].reported and not spared' },
-  /* 100 */ { kind: 'when', file, line: 347, column: 10, text: 'directive == Dismiss', reason: 'its tenure goes on' },
-  /* 101 */ { kind: 'assign', file, line: 348, column: 5, text: 'liaisons := liaisons - { node }', field: 'liaisons' },
-  /* 102 */ { kind: 'assign', file, line: 349, column: 5, text: 'gained := gained + { node } & linked', field: 'gained' },
-  /* 103 */ { kind: 'assign', file, line: 350, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
+  /* 0 */ { kind: 'assign', file, line: 139, column: 5, text: 'become Dormant', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 140, column: 5, text: 'peers := members', field: 'peers' },
+  /* 2 */ { kind: 'assign', file, line: 141, column: 5, text: 'capable := {}', field: 'capable' },
+  /* 3 */ { kind: 'assign', file, line: 142, column: 5, text: 'agreed := None', field: 'agreed' },
+  /* 4 */ { kind: 'assign', file, line: 143, column: 5, text: 'vouched := {}', field: 'vouched' },
+  /* 5 */ { kind: 'when', file, line: 203, column: 10, text: 'not announcing and gained + broken != {}', reason: 'the next announcement has it' },
+  /* 6 */ { kind: 'assign', file, line: 205, column: 5, text: 'announcing := true', field: 'announcing' },
+  /* 7 */ { kind: 'assign', file, line: 206, column: 5, text: 'gained := {}', field: 'gained' },
+  /* 8 */ { kind: 'assign', file, line: 207, column: 5, text: 'broken := {}', field: 'broken' },
+  /* 9 */ { kind: 'if', file, line: 251, column: 10, text: 'liaisons[s].parent == parent' },
+  /* 10 */ { kind: 'assign', file, line: 253, column: 5, text: 'serial := serial + 1', field: 'serial' },
+  /* 11 */ { kind: 'if', file, line: 255, column: 10, text: 's in keys(liaisons)' },
+  /* 12 */ { kind: 'assign', file, line: 256, column: 7, text: 'liaisons[s] := Liaison(parent: parent, serial: serial, reported: false)', field: 'liaisons' },
+  /* 13 */ { kind: 'when', file, line: 258, column: 10, text: 'parent == self', reason: 'another node enquires' },
+  /* 14 */ { kind: 'assign', file, line: 259, column: 5, text: 'announcing := false', field: 'announcing' },
+  /* 15 */ { kind: 'assign', file, line: 260, column: 5, text: 'gained := gained - more & fewer', field: 'gained' },
+  /* 16 */ { kind: 'when', file, line: 266, column: 10, text: 'liaisons[satellite].reported', reason: 'nothing was known' },
+  /* 17 */ { kind: 'assign', file, line: 267, column: 5, text: 'awaited := awaited + { satellite }', field: 'awaited' },
+  /* 18 */ { kind: 'assign', file, line: 273, column: 5, text: 'liaisons := liaisons - { satellite }', field: 'liaisons' },
+  /* 19 */ { kind: 'assign', file, line: 274, column: 5, text: 'gained := gained + { satellite } & linked', field: 'gained' },
+  /* 20 */ { kind: 'where', file, line: 280, column: 29, text: 'not liaisons[satellite].reported' },
+  /* 21 */ { kind: 'assign', file, line: 281, column: 9, text: 'liaisons[satellite].reported := true', field: 'liaisons' },
+  /* 22 */ { kind: 'assign', file, line: 282, column: 9, text: 'unnoted := unnoted + { satellite }', field: 'unnoted' },
+  /* 23 */ { kind: 'assign', file, line: 283, column: 9, text: 'awaited := awaited - { satellite }', field: 'awaited' },
+  /* 24 */ { kind: 'assign', file, line: 284, column: 9, text: 'overdue := Some((overdue ?? {}) - { satellite })', field: 'overdue' },
+  /* 25 */ { kind: 'if', file, line: 286, column: 12, text: 'satellite in excused' },
+  /* 26 */ { kind: 'assign', file, line: 286, column: 35, text: 'excused := {}', field: 'excused' },
+  /* 27 */ { kind: 'if', file, line: 288, column: 12, text: 'satellite in timed' },
+  /* 28 */ { kind: 'where', file, line: 291, column: 36, text: 'liaisons[satellite].reported' },
+  /* 29 */ { kind: 'where', file, line: 296, column: 28, text: 'liaisons[satellite].reported' },
+  /* 30 */ { kind: 'assign', file, line: 303, column: 5, text: 'noting := unnoted', field: 'noting' },
+  /* 31 */ { kind: 'assign', file, line: 304, column: 5, text: 'unnoted := {}', field: 'unnoted' },
+  /* 32 */ { kind: 'assign', file, line: 305, column: 5, text: 'silent := peers', field: 'silent' },
+  /* 33 */ { kind: 'assign', file, line: 306, column: 5, text: 'revised := false', field: 'revised' },
+  /* 34 */ { kind: 'if', file, line: 315, column: 8, text: 'silent == {} and (unnoted != {} or revised)' },
+  /* 35 */ { kind: 'assign', file, line: 316, column: 5, text: 'timed := if acts then timed & awaited else {}', field: 'timed' },
+  /* 36 */ { kind: 'if', file, line: 317, column: 8, text: 'timed == {}' },
+  /* 37 */ { kind: 'if', file, line: 318, column: 8, text: 'acts and timed == {} and awaited != {}' },
+  /* 38 */ { kind: 'assign', file, line: 319, column: 7, text: 'timed := awaited', field: 'timed' },
+  /* 39 */ { kind: 'assign', file, line: 324, column: 5, text: 'excused := excused & missing & vetted', field: 'excused' },
+  /* 40 */ { kind: 'if', file, line: 326, column: 8, text: 'excusable and not lulling' },
+  /* 41 */ { kind: 'if', file, line: 327, column: 8, text: 'lulling and not excusable' },
+  /* 42 */ { kind: 'assign', file, line: 328, column: 5, text: 'lulling := excusable', field: 'lulling' },
+  /* 43 */ { kind: 'if', file, line: 329, column: 8, text: 'silent == {} and missing == excused' },
+  /* 44 */ { kind: 'when', file, line: 345, column: 10, text: 'lost != {}', reason: 'none of them is missing' },
+  /* 45 */ { kind: 'assign', file, line: 346, column: 5, text: 'switchedOff := switchedOff - lost', field: 'switchedOff' },
+  /* 46 */ { kind: 'assign', file, line: 119, column: 18, text: 'defined := s.current.defined', field: 'defined' },
+  /* 47 */ { kind: 'assign', file, line: 124, column: 5, text: 'defined := stored.current.defined', field: 'defined' },
+  /* 48 */ { kind: 'assign', file, line: 125, column: 5, text: 'vetted := {}', field: 'vetted' },
+  /* 49 */ { kind: 'when', file, line: 126, column: 10, text: 'phase == Tracking', reason: 'all members store it before they say what they miss' },
+  /* 50 */ { kind: 'assign', file, line: 127, column: 5, text: 'revised := true', field: 'revised' },
+  /* 51 */ { kind: 'assign', file, line: 129, column: 30, text: 'vetted := vetted + nodes', field: 'vetted' },
+  /* 52 */ { kind: 'assign', file, line: 136, column: 5, text: 'current := ring', field: 'current' },
+  /* 53 */ { kind: 'when', file, line: 150, column: 10, text: 'satellitesOf(cluster) != {} and peers != {}', reason: 'there is nothing to agree on' },
+  /* 54 */ { kind: 'where', file, line: 155, column: 46, text: 'ring == current and from in peers' },
+  /* 55 */ { kind: 'assign', file, line: 156, column: 9, text: 'vouched := vouched + theirs', field: 'vouched' },
+  /* 56 */ { kind: 'if', file, line: 157, column: 12, text: 'satellites != None' },
+  /* 57 */ { kind: 'assign', file, line: 157, column: 33, text: 'agreed := Some((agreed ?? satellites ?? {}) & (satellites ?? {}))', field: 'agreed' },
+  /* 58 */ { kind: 'assign', file, line: 158, column: 9, text: 'capable := capable + { from }', field: 'capable' },
+  /* 59 */ { kind: 'if', file, line: 159, column: 12, text: 'capable == peers' },
+  /* 60 */ { kind: 'if', file, line: 166, column: 8, text: 'phase == Dormant' },
+  /* 61 */ { kind: 'assign', file, line: 167, column: 7, text: 'become Tracking', field: 'phase' },
+  /* 62 */ { kind: 'assign', file, line: 168, column: 7, text: 'overdue := agreed', field: 'overdue' },
+  /* 63 */ { kind: 'assign', file, line: 169, column: 7, text: 'vetted := vouched', field: 'vetted' },
+  /* 64 */ { kind: 'if', file, line: 172, column: 10, text: 'capable != peers' },
+  /* 65 */ { kind: 'assign', file, line: 175, column: 5, text: 'listed := satellites', field: 'listed' },
+  /* 66 */ { kind: 'assign', file, line: 176, column: 5, text: 'acts := acting', field: 'acts' },
+  /* 67 */ { kind: 'assign', file, line: 177, column: 5, text: 'grace := wait', field: 'grace' },
+  /* 68 */ { kind: 'if', file, line: 178, column: 8, text: 'acts or overdue != None' },
+  /* 69 */ { kind: 'assign', file, line: 178, column: 34, text: 'overdue := Some((overdue ?? {}) & unclean)', field: 'overdue' },
+  /* 70 */ { kind: 'assign', file, line: 181, column: 5, text: 'awaited := awaited & listed + (added & unclean - (overdue ?? {}))', field: 'awaited' },
+  /* 71 */ { kind: 'assign', file, line: 182, column: 5, text: 'gained := (gained + added & linked) & listed', field: 'gained' },
+  /* 72 */ { kind: 'assign', file, line: 189, column: 5, text: 'linked := linked + { satellite }', field: 'linked' },
+  /* 73 */ { kind: 'when', file, line: 190, column: 10, text: 'phase == Tracking', reason: 'the next ring hears of it' },
+  /* 74 */ { kind: 'assign', file, line: 191, column: 5, text: 'gained := gained + { satellite } & listed', field: 'gained' },
+  /* 75 */ { kind: 'assign', file, line: 195, column: 5, text: 'linked := linked - { satellite }', field: 'linked' },
+  /* 76 */ { kind: 'when', file, line: 196, column: 10, text: 'phase == Tracking', reason: 'the next ring does not hear of it' },
+  /* 77 */ { kind: 'assign', file, line: 197, column: 5, text: 'gained := gained - { satellite }', field: 'gained' },
+  /* 78 */ { kind: 'assign', file, line: 198, column: 5, text: 'broken := broken + { satellite } & listed', field: 'broken' },
+  /* 79 */ { kind: 'when', file, line: 211, column: 10, text: 'isHeld(satellite, tenure, self)', reason: 'of an earlier tenure' },
+  /* 80 */ { kind: 'where', file, line: 227, column: 41, text: 'ring == current' },
+  /* 81 */ { kind: 'where', file, line: 228, column: 48, text: 'isHeld(satellite, tenure, from)' },
+  /* 82 */ { kind: 'where', file, line: 229, column: 25, text: 'ring == current' },
+  /* 83 */ { kind: 'assign', file, line: 230, column: 9, text: 'silent := silent - { from }', field: 'silent' },
+  /* 84 */ { kind: 'assign', file, line: 231, column: 9, text: 'capable := capable + { from }', field: 'capable' },
+  /* 85 */ { kind: 'if', file, line: 232, column: 12, text: 'silent == {}' },
+  /* 86 */ { kind: 'assign', file, line: 232, column: 27, text: 'noting := {}', field: 'noting' },
+  /* 87 */ { kind: 'where', file, line: 234, column: 26, text: 'ring == current and lulling' },
+  /* 88 */ { kind: 'assign', file, line: 235, column: 9, text: 'lulling := false', field: 'lulling' },
+  /* 89 */ { kind: 'assign', file, line: 236, column: 9, text: 'excused := awaited', field: 'excused' },
+  /* 90 */ { kind: 'where', file, line: 238, column: 39, text: 'ring == current and acts and satellites meets timed' },
+  /* 91 */ { kind: 'assign', file, line: 240, column: 9, text: 'overdue := Some((overdue ?? {}) + satellites & timed)', field: 'overdue' },
+  /* 92 */ { kind: 'assign', file, line: 241, column: 9, text: 'awaited := awaited - satellites & timed', field: 'awaited' },
+  /* 93 */ { kind: 'when', file, line: 333, column: 10, text: 'node in listed', reason: 'it is no satellite' },
+  /* 94 */ { kind: 'assign', file, line: 334, column: 5, text: 'switchedOff := switchedOff + { node }', field: 'switchedOff' },
+  /* 95 */ { kind: 'assign', file, line: 339, column: 30, text: 'switchedOff := {}', field: 'switchedOff' },
+  /* 96 */ { kind: 'when', file, line: 351, column: 10, text: 'self == min(peers)', reason: 'the first member says it' },
+  /* 97 */ { kind: 'when', file, line: 356, column: 10, text: 'self == min(peers)', reason: 'the first member says it' },
+  /* 98 */ { kind: 'assign', file, line: 364, column: 5, text: 'notices := { s: noticesOn(transition, h) for s, h in cluster.hosts & linked }', field: 'notices' },
+  /* 99 */ { kind: 'if', file, line: 371, column: 8, text: 'isParentOf(node) and liaisons[node].reported and not spared' },
+  /* 100 */ { kind: 'when', file, line: 379, column: 10, text: 'directive == Dismiss', reason: 'its tenure goes on' },
+  /* 101 */ { kind: 'assign', file, line: 380, column: 5, text: 'liaisons := liaisons - { node }', field: 'liaisons' },
+  /* 102 */ { kind: 'assign', file, line: 381, column: 5, text: 'gained := gained + { node } & linked', field: 'gained' },
+  /* 103 */ { kind: 'assign', file, line: 382, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
 ]
 
 const rules: Rules<RemoteNodesConfig, RemoteNodesState> = {
@@ -1068,7 +1121,7 @@ const rules: Rules<RemoteNodesConfig, RemoteNodesState> = {
   draft: (before, write) => produce<RemoteNodesState, Open<RemoteNodesState>>(before, write),
 }
 
-/** spec/cluster/remote-nodes.mu:42 */
+/** spec/cluster/remote-nodes.mu:46 */
 export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   hears: CibLoaded
     | SaveCib
@@ -1099,7 +1152,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '9c8f0e3917cd249fff28325f8eecfeb3a358f40d7e455ede6ea8400cf4ee136b',
+  hash: '8df367d5284acd29bb5be27f99f205a2c15ac51fe5617e43619eeaec6d8bdff1',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

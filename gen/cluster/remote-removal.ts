@@ -11,31 +11,31 @@ import { runsNothing } from '../cluster/roster.ts'
 import type { Cib, History } from '../policy/cib.ts'
 import { optionsOf } from '../policy/options.ts'
 
-/** When a satellite may be taken out of the configuration. */
+/** Checks whether satellites can safely be removed from the configuration. */
 
 const file = 'spec/cluster/remote-removal.mu'
 const { itemAt, valueAt } = partialOps(file)
 
 /**
- * Those that a new CIB drops although they may still run something, which the cluster would then start a second time.
- * (spec/cluster/remote-removal.mu:11)
+ * The satellites that a new CIB removes although they may still have active resources, which the cluster would then start a second
+ * time. (spec/cluster/remote-removal.mu:12)
  */
 export function removedWhileBusy(before2: Cluster, after: Cluster): SortedSet<NodeId> {
   const removed = without(satellitesOf(before2), satellitesOf(after))
-  return only(removed, n => mayBeBusy(before2.cib, valueAt(before2.hosts, n, '13:59')))
+  return only(removed, n => mayBeBusy(before2.cib, valueAt(before2.hosts, n, '14:59')))
 }
 
-/** spec/cluster/remote-removal.mu:16 */
+/** spec/cluster/remote-removal.mu:17 */
 export function mayBeBusy(cib: Cib, host: number): boolean {
-  const entry = itemAt(cib.nodes, host, '17:15')
+  const entry = itemAt(cib.nodes, host, '18:15')
   const options = optionsOf(cib)
   const online: boolean = given(entry.peer, it => it !== null ? it.online > 0 : false)
   return online || !runsNothing(entry, options) || options.fencing && size(activeIn(ownOf(entry))) !== 0
 }
 
 /**
- * Those of the CIB that a reload takes from the parents' list: parents would drop them, and the cluster fence healthy machines.
- * (spec/cluster/remote-removal.mu:27)
+ * The satellites of the CIB that a reload removes from the parents' list. The parents would disconnect them, and the cluster would
+ * then fence healthy machines. (spec/cluster/remote-removal.mu:29)
  */
 export function unlistedWhileNeeded(
   cluster: Cluster,

@@ -25,16 +25,17 @@ import { infinity } from '../policy/scores.ts'
 import { type Work_, topOf, unknown_ } from '../policy/state.ts'
 
 /**
- * What may be done while satellites are in their grace period.
+ * Restricts a transition while satellites are in their grace period (*unheard*).
  *
- * The scheduler sees them as they last were, as it does before their loss is noticed. What they have begun since is unknown, so only
- * those resources are acted on that cannot be there, and that no constraint connects with one that can.
+ * The scheduler sees these satellites as online and in their last known state, as it does before a loss is detected. They may have
+ * begun actions since then. The transition therefore acts only on resources that cannot run on them, and that no constraint links to a
+ * resource that can.
  */
 
 const file = 'spec/cluster/remote-unheard.mu'
 const { itemAt, nested, replaceAt, round, valueAt } = partialOps(file)
 
-/** spec/cluster/remote-unheard.mu:13 */
+/** The CIB with these hosts online, in their last known state. (spec/cluster/remote-unheard.mu:15) */
 export function asLastHeard(given2: Cib, hosts: SortedSet<number>): Cib {
   let cib: Cib = given2
   for (const h of hosts.items) {
@@ -42,8 +43,8 @@ export function asLastHeard(given2: Cib, hosts: SortedSet<number>): Cib {
       nodes: replaceAt(
         cib.nodes,
         h,
-        present(itemAt(given2.nodes, h, '15:44'), ownOf(itemAt(given2.nodes, h, '15:66'))),
-        '15:20',
+        present(itemAt(given2.nodes, h, '17:44'), ownOf(itemAt(given2.nodes, h, '17:66'))),
+        '17:20',
       ),
     })
   }
@@ -51,8 +52,8 @@ export function asLastHeard(given2: Cib, hosts: SortedSet<number>): Cib {
 }
 
 /**
- * The steps that do not depend on these hosts. Other nodes are fenced, unless a notification of that would be lost.
- * (spec/cluster/remote-unheard.mu:20)
+ * The steps that do not depend on these hosts. Fencing of other nodes proceeds, unless a notification is among the postponed steps:
+ * the notification of the fencing could then be lost. (spec/cluster/remote-unheard.mu:23)
  */
 export function independentOf(
   given2: SortedMap<number, Step>,
@@ -68,7 +69,7 @@ export function independentOf(
     steps,
     setOf<number>(pairs(steps).filter(([id2, s2]) => dependsOn(s2, hosts, free)).map(([id2, s2]) => id2)),
   )
-  if (!waiting.items.some(id3 => taskOf(valueAt(steps, id3, '25:31')) === 'notify')) {
+  if (!waiting.items.some(id3 => taskOf(valueAt(steps, id3, '28:31')) === 'notify')) {
     return dropKeys(steps, waiting)
   }
   return dropKeys(
@@ -83,7 +84,10 @@ export function independentOf(
   )
 }
 
-/** spec/cluster/remote-unheard.mu:29 */
+/**
+ * Whether a step needs one of these hosts to take part. Fencing does not, but unfencing does.
+ * (spec/cluster/remote-unheard.mu:33)
+ */
 export function isOn(step: Step, hosts: SortedSet<number>): boolean {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -114,8 +118,8 @@ export function isOn(step: Step, hosts: SortedSet<number>): boolean {
 }
 
 /**
- * A probe elsewhere changes nothing, and a node must not leave without it.
- * (spec/cluster/remote-unheard.mu:40)
+ * Whether a step must wait for these hosts. `free` names the unrelated resources. Probes on other hosts never wait: they change
+ * nothing, and a node must not shut down before its probes have run. (spec/cluster/remote-unheard.mu:45)
  */
 export function dependsOn(step: Step, hosts: SortedSet<number>, free: SortedSet<string>): boolean {
   return isOn(step, hosts) ||
@@ -130,13 +134,16 @@ export function dependsOn(step: Step, hosts: SortedSet<number>, free: SortedSet<
     )
 }
 
-/** The names of those resources. (spec/cluster/remote-unheard.mu:51) */
+/**
+ * The resources that are banned from all these hosts, and that no chain of colocations or orderings links to one that is not.
+ * (spec/cluster/remote-unheard.mu:56)
+ */
 export function unrelatedTo(work: Work_, hosts: SortedSet<number>): SortedSet<string> {
   const cib = work.cib
-  const configured = new List<number>(work.top.items.filter(r => !itemAt(work.resources, r, '53:51').removed))
+  const configured = new List<number>(work.top.items.filter(r => !itemAt(work.resources, r, '58:51').removed))
   let apart: SortedSet<number> = setOf<number>(
     configured.items.filter(r2 => hosts.items.every(h => isBarred(work, r2, h))).map(
-      r2 => itemAt(work.resources, r2, '54:17').entry
+      r2 => itemAt(work.resources, r2, '59:17').entry
     ),
   )
   const links = setOf<SortedSet<number>>(
@@ -144,7 +151,7 @@ export function unrelatedTo(work: Work_, hosts: SortedSet<number>): SortedSet<st
   )
   const limit = size(configured)
   for (let turn = 0; links.items.some(link => meets(link, apart) && !subset(link, apart)); turn++) {
-    round(turn, limit, '56:3')
+    round(turn, limit, '61:3')
     for (const link2 of links.items) {
       if (!subset(link2, apart)) {
         apart = without(apart, link2)
@@ -153,45 +160,48 @@ export function unrelatedTo(work: Work_, hosts: SortedSet<number>): SortedSet<st
   }
   return setOf<string>(
     indices(cib.resources).items.filter(e2 => has(apart, outermost(cib, e2))).map(
-      e2 => itemAt(cib.resources, e2, '61:12').name
+      e2 => itemAt(cib.resources, e2, '66:12').name
     ),
   )
 }
 
-/** By the configuration alone, whatever the state of the cluster. (spec/cluster/remote-unheard.mu:65) */
+/**
+ * Whether the configuration alone keeps resource `r` off host `h`, whatever the status.
+ * (spec/cluster/remote-unheard.mu:70)
+ */
 export function isBarred(work: Work_, r: number, h: number): boolean {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '66:18')
+      const resource = itemAt(work.resources, r, '71:18')
       const uninvited = resource.parent === null &&
         resource.exclusive &&
         !work.locations.items.some(
-          l => l.discovery === 'Exclusive' && itemAt(l.scores, h, '70:64') !== null && topOf(work, l.resource) === r
+          l => l.discovery === 'Exclusive' && itemAt(l.scores, h, '75:64') !== null && topOf(work, l.resource) === r
         )
       return resource.device ||
         uninvited ||
         resource.locations.items.some(
-          l2 => l2.role === unknown_ && (itemAt(l2.scores, h, '74:65') ?? 0) <= negate(infinity)
+          l2 => l2.role === unknown_ && (itemAt(l2.scores, h, '79:65') ?? 0) <= negate(infinity)
         ) ||
         size(resource.members) !== 0 && resource.members.items.every(m => isBarred(work, m, h))
     },
-    '65:1',
+    '70:1',
   )
 }
 
-/** spec/cluster/remote-unheard.mu:78 */
+/** The top-level resource that contains entry `e`. (spec/cluster/remote-unheard.mu:84) */
 export function outermost(cib: Cib, e: number): number {
   return nested(
     () => {
-      const p = itemAt(cib.resources, e, '78:45').parent
+      const p = itemAt(cib.resources, e, '84:45').parent
       if (p !== null) return outermost(cib, p)
       return e
     },
-    '78:1',
+    '84:1',
   )
 }
 
-/** spec/cluster/remote-unheard.mu:83 */
+/** The resources that a colocation or ordering links. (spec/cluster/remote-unheard.mu:90) */
 export function partiesTo(constraint: Constraint): SortedSet<number> {
   if (constraint.kind === 'Together') {
     const { _1: t } = constraint

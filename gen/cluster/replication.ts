@@ -99,41 +99,60 @@ import {
 } from '../types.ts'
 
 /**
- * Replication of the configuration, and the operator's requests.
+ * Replicates the configuration and orders requests, in the role of pacemaker-based.
  *
- * On a new ring each member offers its revision, and the one with the newest sends its configuration, unless all have it.
- * Requests are applied in the ring's order, and acknowledged when every member of a quorate ring has applied and stored them: that a node delivers its own
- * message does not show that any other has. A node whose configuration is no ancestor of the newest keeps it aside, and reports that.
+ * On a new ring, each member multicasts its revision (`Offers`). Unless all have the same, the member with the newest sends its
+ * configuration (`Hands`), and all adopt it and emit `Synchronized`. If a member's own configuration is not an ancestor of the newest,
+ * there is a conflict: the member preserves the loser on disk and reports it (`KeepsAside`).
+ *
+ * A request (`Ask`) is multicast as `Asked`. Every member applies it in the ring's total order, stores the result and multicasts
+ * `Applied`. The request is acknowledged (`Answer`) only when all members have confirmed it, because a node's delivery of its own
+ * message does not prove that any other node has delivered it. Changes of the configuration need quorum.
+ *
+ * Invariants, from the monitor `ChangesKept` in `promises` and from models/cluster-edits:
+ *
+ * - An acknowledged change is never replaced by an ancestor (`neverReverted`), and the loser of a conflict is preserved (`loserKept`).
+ * See `PairChanges` and `ClusterLostDisk` (models/cluster-faults).
+ * - If quorums intersect, every later quorate ring has each acknowledged change (`neverMissed`). See `ClusterTornChange`.
+ * - Of two edits of the same revision at most one succeeds (`oneWinner`), none is applied twice (`appliedOnce`), and one that is
+ * reported as stale has no effect (`staleHadNoEffect`). See `TwoWriters`.
  */
 
 const file = 'spec/cluster/replication.mu'
 const { int, itemAt, min, replaceAt, valueAt } = partialOps(file)
 
-/** `discarded`: the losers of conflicts, until the operator replaces the CIB. (spec/cluster/replication.mu:32) */
+/**
+ * The contents of the disk. `discarded` holds the configurations that lost a conflict, until the operator replaces the CIB or resolves
+ * them. (spec/cluster/replication.mu:31)
+ */
 export type Stored = Rec & { readonly current: Configuration; readonly discarded: List<Configuration> }
 
-/** spec/cluster/replication.mu:35 */
+/** From the store, at startup. (spec/cluster/replication.mu:35) */
 export type CibLoaded = Rec & { readonly kind: 'CibLoaded'; readonly stored: Stored | null }
 
-/** spec/cluster/replication.mu:36 */
+/** To the store. (spec/cluster/replication.mu:37) */
 export type SaveCib = Rec & { readonly kind: 'SaveCib'; readonly stored: Stored }
 
 /**
- * To the host, on each ring: make this configuration available to the operator.
- * (spec/cluster/replication.mu:38)
+ * To the runtime, on each new ring: make this losing configuration available to the operator.
+ * (spec/cluster/replication.mu:39)
  */
 export type Discarded = Rec & { readonly kind: 'Discarded'; readonly configuration: Configuration }
 
 /**
- * Before the answer to an edit: it was made from another revision than the cluster's, and will never take effect.
- * (spec/cluster/replication.mu:41)
+ * Comes before the `Answer` to an edit whose base is not the cluster's revision. The edit will never take effect.
+ * (spec/cluster/replication.mu:42)
  */
 export type Stale = Rec & { readonly kind: 'Stale'; readonly id: number }
 
 /**
- * A request of this node. `base`: the epoch that it was made for. `waiting`: members that have not applied it, once this one has.
- * Of an edit: `repeated`, it was sent on an earlier ring; `refused`, its base is stale.
- * (spec/cluster/replication.mu:58)
+ * An unanswered request of this node.
+ *
+ * - `base`: the epoch of the configuration when the request was made.
+ * - `waiting`: the members whose `Applied` is outstanding; `None` until this node has applied the request on this ring.
+ * - `revision`: the revision that the answer acknowledges.
+ * - `repeated`: it is an edit that may have been sent on an earlier ring. `refused`: it is an edit whose base is stale.
+ * (spec/cluster/replication.mu:63)
  */
 export type Pending = Rec & {
   readonly order: Order
@@ -144,7 +163,7 @@ export type Pending = Rec & {
   readonly refused: boolean
 }
 
-/** spec/cluster/replication.mu:66 */
+/** The contents of a member's `Offers`. (spec/cluster/replication.mu:72) */
 export type Offer = Rec & { readonly revision: Revision; readonly served: boolean }
 
 export const StoredShape: RecordShape = {
@@ -241,27 +260,30 @@ const Reconfigured$ = maker<Reconfigured>('kind', 'cluster', 'changed')
 
 export const mostDiscarded: number = 8
 
-/** The result of a `Delta`; nothing if that was made from another cluster. (spec/cluster/replication.mu:44) */
+/**
+ * Applies a `Delta`. The list is empty if the delta was made from a different CIB.
+ * (spec/cluster/replication.mu:45)
+ */
 export function patched(cluster: Cluster, source: string, compiled: string): List<Cluster> {
   return external('cluster/replication.patched', cluster, source, compiled)
 }
 
-/** spec/cluster/replication.mu:45 */
+/** spec/cluster/replication.mu:46 */
 export function digestOf(source: string): string {
   return external('cluster/replication.digestOf', source)
 }
 
-/** With the standby that was set by command. (spec/cluster/replication.mu:69) */
+/** The CIB with the standby settings from `SetStandby` applied. (spec/cluster/replication.mu:75) */
 export function effective(configuration2: Configuration): Cluster {
   let cluster: Cluster = configuration2.cluster
   for (const [n, on] of pairs(keepKeys(configuration2.standby, keysOf(cluster.hosts)))) {
-    const h = valueAt(cluster.hosts, n, '72:13')
+    const h = valueAt(cluster.hosts, n, '78:13')
     cluster = alter(cluster, {
       cib: alter(cluster.cib, {
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          alter(itemAt(cluster.cib.nodes, h, '73:5'), {
+          alter(itemAt(cluster.cib.nodes, h, '79:5'), {
             permanent: concat(
               List.of<Block>(
                 Block$({
@@ -269,10 +291,10 @@ export function effective(configuration2: Configuration): Cluster {
                   values: mapOf<string, Value>([['standby', flag(on)]]),
                 }),
               ),
-              itemAt(cluster.cib.nodes, h, '74:69').permanent,
+              itemAt(cluster.cib.nodes, h, '80:69').permanent,
             ),
           }),
-          '73:5',
+          '79:5',
         ),
       }),
     })
@@ -280,16 +302,16 @@ export function effective(configuration2: Configuration): Cluster {
   return cluster
 }
 
-/** spec/cluster/replication.mu:79 */
+/** The nodes that the CIB itself puts in standby. (spec/cluster/replication.mu:86) */
 export function standbyIn(cluster: Cluster): SortedSet<NodeId> {
   return setOf<NodeId>(
     pairs(cluster.hosts).filter(
-      ([n, h]) => truth(merged(itemAt(cluster.cib.nodes, h, '84:22').permanent, nobody), 'standby', false)
+      ([n, h]) => truth(merged(itemAt(cluster.cib.nodes, h, '87:52').permanent, nobody), 'standby', false)
     ).map(([n, h]) => n),
   )
 }
 
-/** Resources whose parameters differ between the two. (spec/cluster/replication.mu:88) */
+/** The resources whose parameters differ between two configurations. (spec/cluster/replication.mu:90) */
 export function redefined(before2: Configuration, after: Configuration): SortedSet<string> {
   return only(
     union(keysOf(before2.defined), keysOf(after.defined)),
@@ -297,7 +319,7 @@ export function redefined(before2: Configuration, after: Configuration): SortedS
   )
 }
 
-/** spec/cluster/replication.mu:97 */
+/** The CIB after an edit, or an empty list if the edit does not apply. (spec/cluster/replication.mu:98) */
 export function edited(cluster: Cluster, edit: Edit): List<Cluster> {
   const it = edit.content
   if (it.kind === 'Unchanged') return List.of<Cluster>(cluster)
@@ -309,12 +331,15 @@ export function edited(cluster: Cluster, edit: Edit): List<Cluster> {
   return patched(cluster, source2, compiled)
 }
 
-/** What was true when it was asked need not be on another ring. (spec/cluster/replication.mu:104) */
+/**
+ * Requests that fail instead of being repeated on a new ring, because the facts behind them may no longer hold.
+ * (spec/cluster/replication.mu:105)
+ */
 export function isPerishable(order: Order): boolean {
   return order.kind === 'LeaseTicket' || order.kind === 'ConfirmFenced' || order.kind === 'Fence'
 }
 
-/** spec/cluster/replication.mu:106 */
+/** spec/cluster/replication.mu:107 */
 export function needsQuorum(order: Order): boolean {
   return !(same(order, Retire$({ kind: 'Retire' })) ||
     same(order, Barrier$({ kind: 'Barrier' })) ||
@@ -356,13 +381,13 @@ function reactOfCibStore(name: string): Reaction<CibStoreWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/replication.mu:52 */
+/** spec/cluster/replication.mu:53 */
 function onStart(x: CibStoreWork): void {
   const { state } = x
   x.emit(CibLoaded$({ kind: 'CibLoaded', stored: state.stored }))
 }
 
-/** spec/cluster/replication.mu:53 */
+/** spec/cluster/replication.mu:54 */
 function onSaveCib(x: CibStoreWork, { stored: now }: SaveCib): void {
   const { state } = x
   state.stored = x.wrote(0, now)
@@ -375,7 +400,7 @@ const settingsOfCibStore: Settings<CibStoreConfig> = {
 }
 
 const sitesOfCibStore: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 53, column: 29, text: 'stored := Some(now)', field: 'stored' },
+  /* 0 */ { kind: 'assign', file, line: 54, column: 29, text: 'stored := Some(now)', field: 'stored' },
 ]
 
 const rulesOfCibStore: Rules<CibStoreConfig, CibStoreState> = {
@@ -388,14 +413,14 @@ const rulesOfCibStore: Rules<CibStoreConfig, CibStoreState> = {
 }
 
 /**
- * The disk. It is a machine of its own so that models can put one in its place that fails.
- * (spec/cluster/replication.mu:48)
+ * The disk. It is a separate machine so that models can replace it with one that fails.
+ * (spec/cluster/replication.mu:49)
  */
 export const CibStore: Machine<CibStoreConfig, CibStoreState, { hears: SaveCib, emits: CibLoaded, messages: never }> = {
   kind: 'machine',
   name: 'CibStore',
   module: 'cluster/replication',
-  hash: '23730709cc92c1036451859de5b7357f6727ef02f4bdbed2aeaf79f234b7e6eb',
+  hash: '081dc6920c5175a6f84aa5ed3f3a06121b407b024ae02a8dbf0d0af07b60b2bc',
   config: settingsOfCibStore.fields,
   phases: [],
   state: rulesOfCibStore.state,
@@ -416,25 +441,32 @@ export type ReplicatorPhase = 'Syncing' | 'Accepting'
 
 export interface ReplicatorConfig {
   /**
-   * Members compare digests as well as revisions. Real nodes need that: after disks were lost, ring ids may recur.
+   * Whether members compare digests as well as revisions. Daemons need this, because ring ids can recur after disks are lost.
    */
   readonly comparesDigests: boolean
 }
 
 export interface ReplicatorState {
   readonly phase: ReplicatorPhase
-  /** The configuration; none only within the first step. */
+  /** The current configuration, as a list of one. It is empty only during the first step. */
   readonly loaded: List<Configuration>
+  /** The configurations of this node that lost a conflict, newest first. */
   readonly discarded: List<Configuration>
+  /** The current ring. */
   readonly synced: Ring
+  /** Its members. */
   readonly replicas: SortedSet<NodeId>
+  /** The revisions that members have offered on this ring, until all have arrived. */
   readonly offers: SortedMap<NodeId, Offer>
+  /** The digests of their CIB texts. */
   readonly digests: SortedMap<NodeId, string>
-  /** It has been in a quorate ring since it started. */
+  /** This node has been in a quorate ring since it started. */
   readonly served: boolean
+  /** This node's unanswered requests, by id. */
   readonly pending: SortedMap<number, Pending>
-  /** What members of this ring keep aside. */
+  /** For each member, the losing revisions that it preserves. */
   readonly conflicts: SortedMap<NodeId, List<Revision>>
+  /** The ring is quorate. */
   readonly writable: boolean
   readonly armed: SortedSet<Named>
 }
@@ -512,7 +544,7 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/replication.mu:135 */
+/** spec/cluster/replication.mu:144 */
 function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
   const { state } = x
   if (stored === null) {
@@ -524,7 +556,7 @@ function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
   }
 }
 
-/** spec/cluster/replication.mu:145 */
+/** spec/cluster/replication.mu:154 */
 function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   const { state } = x
   if (!x.asked(36, size(state.loaded) === 0)) return x.refuse(36) // the cluster has its own
@@ -543,12 +575,12 @@ function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   )
 }
 
-/** spec/cluster/replication.mu:166 */
+/** spec/cluster/replication.mu:176 */
 function onTransitional(x: ReplicatorWork): void {
   x.become(38, 'Syncing')
 }
 
-/** spec/cluster/replication.mu:167 */
+/** spec/cluster/replication.mu:177 */
 function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   const { state } = x
   x.become(39, 'Syncing')
@@ -569,7 +601,7 @@ function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   }
 }
 
-/** spec/cluster/replication.mu:182 */
+/** spec/cluster/replication.mu:192 */
 function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   const { config, state } = x
   if (!x.asked(47, same(ring, state.synced))) return x.refuse(47) // of an earlier ring
@@ -585,7 +617,7 @@ function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   }))
 }
 
-/** spec/cluster/replication.mu:190 */
+/** spec/cluster/replication.mu:200 */
 function onAnnounced(x: ReplicatorWork, { word, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
@@ -647,7 +679,10 @@ function onAnnounced(x: ReplicatorWork, { word, from: from2 }: Announced): void 
   }
 }
 
-/** spec/cluster/replication.mu:243 */
+/**
+ * Sends the pending requests on the new ring, and starts to accept requests.
+ * (spec/cluster/replication.mu:257)
+ */
 function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   const { state } = x
   if (x.asked(61, state.phase === 'Syncing')) {
@@ -665,7 +700,7 @@ function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   x.emit(InForce$({ kind: 'InForce', ring: state.synced, revision: revision(x) }))
 }
 
-/** spec/cluster/replication.mu:260 */
+/** spec/cluster/replication.mu:274 */
 function onAsk(x: ReplicatorWork, { id, order }: Ask): void {
   const { state } = x
   if (!x.asked(67, !has(keysOf(state.pending), id))) return x.refuse(67) // it is on its way
@@ -688,13 +723,13 @@ function onAsk(x: ReplicatorWork, { id, order }: Ask): void {
   }
 }
 
-/** spec/cluster/replication.mu:274 */
+/** spec/cluster/replication.mu:288 */
 function onWithdraw(x: ReplicatorWork, { id }: Withdraw): void {
   const { state } = x
   state.pending = x.wrote(72, dropKeys(state.pending, setOf<number>([id])))
 }
 
-/** spec/cluster/replication.mu:390 */
+/** Adds and removes nodes, as `nodelist` has decided. (spec/cluster/replication.mu:410) */
 function onAmend(x: ReplicatorWork, { added, removed }: Amend): void {
   const before2 = configuration(x)
   const now = reseated(Seating$({ nodes: before2.cluster.cib.nodes, hosts: before2.cluster.hosts }), added, removed)
@@ -702,14 +737,17 @@ function onAmend(x: ReplicatorWork, { added, removed }: Amend): void {
   revise(x, alter(before2, { cluster, standby: dropKeys(before2.standby, removed) }))
 }
 
-/** spec/cluster/replication.mu:159 */
+/** Makes a configuration current, and writes it to disk. (spec/cluster/replication.mu:169) */
 function store(x: ReplicatorWork, now: Configuration): void {
   const { state } = x
   state.loaded = x.wrote(0, List.of<Configuration>(now))
   x.emit(SaveCib$({ kind: 'SaveCib', stored: Stored$({ current: now, discarded: state.discarded }) }))
 }
 
-/** spec/cluster/replication.mu:227 */
+/**
+ * Installs the configuration that the ring has chosen, and preserves the local one if it conflicts. Two imported configurations have
+ * no lineage to compare, and do not count as a conflict. (spec/cluster/replication.mu:240)
+ */
 function adopt(x: ReplicatorWork, given2: Configuration): void {
   const { state } = x
   const before2 = configuration(x)
@@ -722,7 +760,7 @@ function adopt(x: ReplicatorWork, given2: Configuration): void {
     x.emit(Superseded$({
       kind: 'Superseded',
       old: revision(x),
-      new: itemAt(given2.lineage, 0, '233:45'),
+      new: itemAt(given2.lineage, 0, '246:45'),
       preserved: includes(state.discarded, before2),
     }))
     store(x, given2)
@@ -735,14 +773,17 @@ function adopt(x: ReplicatorWork, given2: Configuration): void {
       kind: 'Announce',
       word: KeepsAside$({
         kind: 'KeepsAside',
-        revisions: new List<Revision>(state.discarded.items.map(d => itemAt(d.lineage, 0, '238:50'))),
+        revisions: new List<Revision>(state.discarded.items.map(d => itemAt(d.lineage, 0, '251:50'))),
       }),
     }))
   }
   x.emit(Synchronized$({ kind: 'Synchronized', cluster: effective(given2), changed: redefined(before2, given2) }))
 }
 
-/** spec/cluster/replication.mu:276 */
+/**
+ * Applies a delivered request on every member. The sender then waits for all members' confirmations.
+ * (spec/cluster/replication.mu:291)
+ */
 function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2: NodeId): void {
   const { self, state } = x
   const allowed = state.writable || !needsQuorum(order)
@@ -793,25 +834,25 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
   if (!x.asked(11, from2 === self && has(keysOf(state.pending), id))) return // it is not ours, or was withdrawn
   state.pending = x.wrote(
     12,
-    put(state.pending, id, alter(valueAt(state.pending, id, '292:5'), { waiting: state.replicas })),
+    put(state.pending, id, alter(valueAt(state.pending, id, '307:5'), { waiting: state.replicas })),
   )
   if (x.asked(13, !same(revision(x), before2))) {
     state.pending = x.wrote(
       14,
-      put(state.pending, id, alter(valueAt(state.pending, id, '293:31'), { revision: revision(x) })),
+      put(state.pending, id, alter(valueAt(state.pending, id, '308:31'), { revision: revision(x) })),
     )
   }
   if (x.asked(15, order.kind === 'Revise')) {
     state.pending = x.wrote(
       16,
-      put(state.pending, id, alter(valueAt(state.pending, id, '294:29'), { revision: revision(x) })),
+      put(state.pending, id, alter(valueAt(state.pending, id, '309:29'), { revision: revision(x) })),
     )
   }
   state.pending = x.wrote(
     17,
-    put(state.pending, id, alter(valueAt(state.pending, id, '295:5'), { refused: !accepted })),
+    put(state.pending, id, alter(valueAt(state.pending, id, '310:5'), { refused: !accepted })),
   )
-  if (x.asked(18, !accepted && !valueAt(state.pending, id, '297:29').repeated)) {
+  if (x.asked(18, !accepted && !valueAt(state.pending, id, '313:29').repeated)) {
     answer(x, id, true)
     return
   }
@@ -820,7 +861,10 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
   }
 }
 
-/** Whether the configuration has the edit afterwards. (spec/cluster/replication.mu:305) */
+/**
+ * Applies an edit unless it has been applied already or its base is stale. Returns whether the configuration now includes it.
+ * (spec/cluster/replication.mu:321)
+ */
 function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   const { state } = x
   const before2 = configuration(x)
@@ -844,7 +888,7 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   }
   revise(
     x,
-    alter(redefining(x, itemAt(results, 0, '323:18'), edit.changed), {
+    alter(redefining(x, itemAt(results, 0, '339:18'), edit.changed), {
       standby: emptyMap<NodeId, boolean>(),
       edits: logged(before2.edits, origin, edit, next(x).epoch),
     }),
@@ -853,9 +897,9 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
 }
 
 /**
- * An answer may rest only on a revision of this ring, as a commit in Raft does on an entry of the current term. One of an earlier
- * ring could still lose against a change that a ring in between has left on a single node.
- * (spec/cluster/replication.mu:332)
+ * Stores the current epoch again as a revision of this ring. An answer may rely only on such a revision, just as Raft commits only
+ * entries of the current term. A revision of an earlier ring could still lose to a change that an intermediate ring left on one
+ * node. (spec/cluster/replication.mu:350)
  */
 function confirmEpoch(x: ReplicatorWork): void {
   const { state } = x
@@ -866,25 +910,28 @@ function confirmEpoch(x: ReplicatorWork): void {
   store(x, alter(configuration(x), { lineage: extended(configuration(x).lineage, confirmed) }))
 }
 
-/** spec/cluster/replication.mu:339 */
+/** Counts a member's `Applied`, and answers the request after the last one. (spec/cluster/replication.mu:358) */
 function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
   const { state } = x
-  if (!x.asked(26, valueAt(state.pending, id, '340:10').waiting !== null)) return // of an earlier ring
-  const waiting = without(valueAt(state.pending, id, '341:20').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member]))
-  state.pending = x.wrote(27, put(state.pending, id, alter(valueAt(state.pending, id, '342:5'), { waiting })))
+  if (!x.asked(26, valueAt(state.pending, id, '359:10').waiting !== null)) return // of an earlier ring
+  const waiting = without(valueAt(state.pending, id, '360:20').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member]))
+  state.pending = x.wrote(27, put(state.pending, id, alter(valueAt(state.pending, id, '361:5'), { waiting })))
   if (x.asked(28, size(waiting) === 0)) {
     answer(x, id, true)
   }
 }
 
-/** spec/cluster/replication.mu:346 */
+/**
+ * Answers a request. `decided`: its outcome is final, whether it succeeded or was refused as stale.
+ * (spec/cluster/replication.mu:366)
+ */
 function answer(x: ReplicatorWork, id: number, decided: boolean): void {
   const { state } = x
-  const done2 = decided && !valueAt(state.pending, id, '347:32').refused
+  const done2 = decided && !valueAt(state.pending, id, '367:32').refused
   if (x.asked(29, decided && !done2)) {
     x.emit(Stale$({ kind: 'Stale', id }))
   }
-  const made = valueAt(state.pending, id, '349:11').revision
+  const made = valueAt(state.pending, id, '369:11').revision
   matched: {
     if (made !== null) {
       if (x.asked(30, done2 && made.epoch > 0)) {
@@ -902,8 +949,9 @@ function answer(x: ReplicatorWork, id: number, decided: boolean): void {
 }
 
 /**
- * `changed` was found against the epoch `base`, so what other requests have changed since may differ, too. Standby that was set by
- * command stays, unless the CIB sets or ends it. (spec/cluster/replication.mu:361)
+ * Applies `Configure`. `changed` was computed against epoch `base`, so resources that other requests have redefined since then count
+ * as changed too. A node's `SetStandby` setting is kept unless the old or the new CIB puts the node in standby.
+ * (spec/cluster/replication.mu:381)
  */
 function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>, base: number): void {
   const before2 = configuration(x)
@@ -924,14 +972,17 @@ function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>
   )
 }
 
-/** spec/cluster/replication.mu:385 */
+/** spec/cluster/replication.mu:404 */
 function forgetConflicts(x: ReplicatorWork): void {
   const { state } = x
   state.discarded = x.wrote(32, List.of<Configuration>())
   state.conflicts = x.wrote(33, emptyMap<NodeId, List<Revision>>())
 }
 
-/** spec/cluster/replication.mu:397 */
+/**
+ * Stores a configuration as the next revision, and passes it to the controller.
+ * (spec/cluster/replication.mu:418)
+ */
 function revise(x: ReplicatorWork, now: Configuration): void {
   const changed = redefined(configuration(x), now)
   x.emit(Revised$({ kind: 'Revised', revision: next(x), parent: revision(x) }))
@@ -939,29 +990,32 @@ function revise(x: ReplicatorWork, now: Configuration): void {
   x.emit(Reconfigured$({ kind: 'Reconfigured', cluster: effective(now), changed }))
 }
 
-/** spec/cluster/replication.mu:132 */
+/** spec/cluster/replication.mu:141 */
 function configuration({ state }: ReplicatorReading): Configuration {
-  return itemAt(state.loaded, 0, '132:39')
+  return itemAt(state.loaded, 0, '141:39')
 }
 
-/** spec/cluster/replication.mu:133 */
+/** spec/cluster/replication.mu:142 */
 function revision({ state }: ReplicatorReading): Revision {
-  return itemAt(itemAt(state.loaded, 0, '133:29').lineage, 0, '133:29')
+  return itemAt(itemAt(state.loaded, 0, '142:29').lineage, 0, '142:29')
 }
 
-/** spec/cluster/replication.mu:211 */
+/** spec/cluster/replication.mu:221 */
 function allHaveIt({ self, state }: ReplicatorReading): boolean {
   return pairs(state.offers).every(
-    ([n, offer]) => same(offer.revision, valueAt(state.offers, self, '212:50').revision) &&
+    ([n, offer]) => same(offer.revision, valueAt(state.offers, self, '222:50').revision) &&
       get(state.digests, n) === get(state.digests, self)
   )
 }
 
-/** Of two halves that got equally far, the one that was not fenced. (spec/cluster/replication.mu:215) */
+/**
+ * The member with the newest revision. In a tie, a member that has `served` wins: after a split, that is the side that was not
+ * fenced. (spec/cluster/replication.mu:226)
+ */
 function newest({ state }: ReplicatorReading): NodeId {
-  let best: NodeId = min(state.replicas, '216:16')
+  let best: NodeId = min(state.replicas, '227:16')
   for (const [n, offer] of pairs(state.offers)) {
-    const other = valueAt(state.offers, best, '218:19')
+    const other = valueAt(state.offers, best, '229:19')
     if (older(other.revision, offer.revision) ||
       !older(offer.revision, other.revision) && offer.served && !other.served) {
       best = n
@@ -970,18 +1024,24 @@ function newest({ state }: ReplicatorReading): NodeId {
   return best
 }
 
-/** spec/cluster/replication.mu:328 */
+/**
+ * Whether `base` is the current revision, possibly from before a later ring confirmed its epoch.
+ * (spec/cluster/replication.mu:345)
+ */
 function isCurrent(x: ReplicatorReading, base: Revision): boolean {
   return base.epoch === revision(x).epoch && includes(configuration(x).lineage, base)
 }
 
-/** spec/cluster/replication.mu:357 */
+/** spec/cluster/replication.mu:377 */
 function next(x: ReplicatorReading): Revision {
   const { state } = x
-  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '357:55') })
+  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '377:55') })
 }
 
-/** spec/cluster/replication.mu:376 */
+/**
+ * The configuration with a new CIB, in which the `changed` resources are marked as redefined by the next revision.
+ * (spec/cluster/replication.mu:397)
+ */
 function redefining(x: ReplicatorReading, cluster: Cluster, changed: SortedSet<string>): Configuration {
   return alter(configuration(x), {
     cluster,
@@ -1003,79 +1063,79 @@ const settingsOfReplicator: Settings<ReplicatorConfig> = {
 }
 
 const sitesOfReplicator: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 160, column: 5, text: 'loaded := [now]', field: 'loaded' },
-  /* 1 */ { kind: 'if', file, line: 229, column: 8, text: 'given != before' },
-  /* 2 */ { kind: 'if', file, line: 232, column: 10, text: 'conflict' },
-  /* 3 */ { kind: 'assign', file, line: 232, column: 21, text: 'discarded := take([before] + discarded, mostDiscarded)', field: 'discarded' },
-  /* 4 */ { kind: 'if', file, line: 237, column: 8, text: 'discarded != []' },
-  /* 5 */ { kind: 'where', file, line: 281, column: 26, text: 'allowed' },
-  /* 6 */ { kind: 'where', file, line: 282, column: 41, text: 'allowed' },
-  /* 7 */ { kind: 'where', file, line: 283, column: 34, text: 'allowed' },
-  /* 8 */ { kind: 'where', file, line: 287, column: 38, text: 'not granted' },
-  /* 9 */ { kind: 'if', file, line: 288, column: 15, text: 'allowed' },
-  /* 10 */ { kind: 'if', file, line: 290, column: 8, text: 'allowed' },
-  /* 11 */ { kind: 'when', file, line: 291, column: 10, text: 'from == self and id in keys(pending)', reason: 'it is not ours, or was withdrawn' },
-  /* 12 */ { kind: 'assign', file, line: 292, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
-  /* 13 */ { kind: 'if', file, line: 293, column: 8, text: 'revision() != before' },
-  /* 14 */ { kind: 'assign', file, line: 293, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 15 */ { kind: 'if', file, line: 294, column: 8, text: 'order is Revise(_)' },
-  /* 16 */ { kind: 'assign', file, line: 294, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 17 */ { kind: 'assign', file, line: 295, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
-  /* 18 */ { kind: 'if', file, line: 297, column: 8, text: 'not accepted and not pending[id].repeated' },
-  /* 19 */ { kind: 'if', file, line: 301, column: 8, text: 'not allowed' },
-  /* 20 */ { kind: 'if', file, line: 307, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
-  /* 21 */ { kind: 'if', file, line: 312, column: 8, text: 'results == []' },
-  /* 22 */ { kind: 'if', file, line: 316, column: 8, text: 'edit.content == Unchanged' },
-  /* 23 */ { kind: 'if', file, line: 318, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
-  /* 24 */ { kind: 'if', file, line: 321, column: 8, text: 'edit.resolves' },
-  /* 25 */ { kind: 'when', file, line: 333, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'it is of this ring, or the first CIB' },
-  /* 26 */ { kind: 'when', file, line: 340, column: 10, text: 'pending[id].waiting != None', reason: 'of an earlier ring' },
-  /* 27 */ { kind: 'assign', file, line: 342, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
-  /* 28 */ { kind: 'if', file, line: 343, column: 8, text: 'waiting == {}' },
-  /* 29 */ { kind: 'if', file, line: 348, column: 8, text: 'decided and not done' },
-  /* 30 */ { kind: 'where', file, line: 350, column: 24, text: 'done and made.epoch > 0' },
-  /* 31 */ { kind: 'assign', file, line: 353, column: 5, text: 'pending := pending - { id }', field: 'pending' },
-  /* 32 */ { kind: 'assign', file, line: 386, column: 5, text: 'discarded := []', field: 'discarded' },
-  /* 33 */ { kind: 'assign', file, line: 387, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 34 */ { kind: 'assign', file, line: 139, column: 9, text: 'loaded := [s.current]', field: 'loaded' },
-  /* 35 */ { kind: 'assign', file, line: 140, column: 9, text: 'discarded := s.discarded', field: 'discarded' },
-  /* 36 */ { kind: 'when', file, line: 146, column: 10, text: 'loaded == []', reason: 'the cluster has its own' },
-  /* 37 */ { kind: 'assign', file, line: 147, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
-  /* 38 */ { kind: 'assign', file, line: 166, column: 21, text: 'become Syncing', field: 'phase' },
-  /* 39 */ { kind: 'assign', file, line: 168, column: 5, text: 'become Syncing', field: 'phase' },
-  /* 40 */ { kind: 'assign', file, line: 169, column: 5, text: 'synced := ring', field: 'synced' },
-  /* 41 */ { kind: 'assign', file, line: 170, column: 5, text: 'replicas := members', field: 'replicas' },
-  /* 42 */ { kind: 'assign', file, line: 171, column: 5, text: 'offers := {}', field: 'offers' },
-  /* 43 */ { kind: 'assign', file, line: 172, column: 5, text: 'digests := {}', field: 'digests' },
-  /* 44 */ { kind: 'assign', file, line: 173, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 45 */ { kind: 'if', file, line: 175, column: 10, text: 'isPerishable(p.order)' },
-  /* 46 */ { kind: 'assign', file, line: 178, column: 9, text: 'pending[id] := p with { waiting: None, repeated: p.order is Revise(_) }', field: 'pending' },
-  /* 47 */ { kind: 'when', file, line: 183, column: 10, text: 'ring == synced', reason: 'of an earlier ring' },
-  /* 48 */ { kind: 'if', file, line: 184, column: 8, text: 'config.comparesDigests' },
-  /* 49 */ { kind: 'where', file, line: 192, column: 37, text: 'ring == synced' },
-  /* 50 */ { kind: 'assign', file, line: 192, column: 55, text: 'digests[from] := digest', field: 'digests' },
-  /* 51 */ { kind: 'where', file, line: 193, column: 43, text: 'ring == synced' },
-  /* 52 */ { kind: 'assign', file, line: 194, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running)', field: 'offers' },
-  /* 53 */ { kind: 'when', file, line: 195, column: 14, text: 'replicas subset keys(offers)', reason: 'not all have made their offer' },
-  /* 54 */ { kind: 'if', file, line: 196, column: 12, text: 'allHaveIt()' },
-  /* 55 */ { kind: 'if', file, line: 198, column: 19, text: 'self == newest()' },
-  /* 56 */ { kind: 'assign', file, line: 201, column: 9, text: 'offers := {}', field: 'offers' },
-  /* 57 */ { kind: 'where', file, line: 203, column: 32, text: 'ring == synced' },
-  /* 58 */ { kind: 'assign', file, line: 204, column: 32, text: 'conflicts[from] := revisions', field: 'conflicts' },
-  /* 59 */ { kind: 'where', file, line: 205, column: 36, text: 'phase == Accepting' },
-  /* 60 */ { kind: 'where', file, line: 206, column: 32, text: 'asker == self and id in keys(pending)' },
-  /* 61 */ { kind: 'if', file, line: 244, column: 8, text: 'phase == Syncing' },
-  /* 62 */ { kind: 'assign', file, line: 247, column: 5, text: 'become Accepting', field: 'phase' },
-  /* 63 */ { kind: 'assign', file, line: 248, column: 5, text: 'writable := quorate', field: 'writable' },
-  /* 64 */ { kind: 'when', file, line: 249, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
-  /* 65 */ { kind: 'assign', file, line: 250, column: 5, text: 'served := true', field: 'served' },
-  /* 66 */ { kind: 'if', file, line: 252, column: 8, text: 'revision().ring.seq == 0' },
-  /* 67 */ { kind: 'when', file, line: 261, column: 10, text: 'id not in keys(pending)', reason: 'it is on its way' },
-  /* 68 */ { kind: 'if', file, line: 262, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
-  /* 69 */ { kind: 'assign', file, line: 267, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None)', field: 'pending' },
-  /* 70 */ { kind: 'if', file, line: 268, column: 8, text: 'phase == Accepting' },
-  /* 71 */ { kind: 'if', file, line: 270, column: 15, text: 'isPerishable(order)' },
-  /* 72 */ { kind: 'assign', file, line: 274, column: 21, text: 'pending := pending - { id }', field: 'pending' },
+  /* 0 */ { kind: 'assign', file, line: 170, column: 5, text: 'loaded := [now]', field: 'loaded' },
+  /* 1 */ { kind: 'if', file, line: 242, column: 8, text: 'given != before' },
+  /* 2 */ { kind: 'if', file, line: 245, column: 10, text: 'conflict' },
+  /* 3 */ { kind: 'assign', file, line: 245, column: 21, text: 'discarded := take([before] + discarded, mostDiscarded)', field: 'discarded' },
+  /* 4 */ { kind: 'if', file, line: 250, column: 8, text: 'discarded != []' },
+  /* 5 */ { kind: 'where', file, line: 296, column: 26, text: 'allowed' },
+  /* 6 */ { kind: 'where', file, line: 297, column: 41, text: 'allowed' },
+  /* 7 */ { kind: 'where', file, line: 298, column: 34, text: 'allowed' },
+  /* 8 */ { kind: 'where', file, line: 302, column: 38, text: 'not granted' },
+  /* 9 */ { kind: 'if', file, line: 303, column: 15, text: 'allowed' },
+  /* 10 */ { kind: 'if', file, line: 305, column: 8, text: 'allowed' },
+  /* 11 */ { kind: 'when', file, line: 306, column: 10, text: 'from == self and id in keys(pending)', reason: 'it is not ours, or was withdrawn' },
+  /* 12 */ { kind: 'assign', file, line: 307, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
+  /* 13 */ { kind: 'if', file, line: 308, column: 8, text: 'revision() != before' },
+  /* 14 */ { kind: 'assign', file, line: 308, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 15 */ { kind: 'if', file, line: 309, column: 8, text: 'order is Revise(_)' },
+  /* 16 */ { kind: 'assign', file, line: 309, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 17 */ { kind: 'assign', file, line: 310, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
+  /* 18 */ { kind: 'if', file, line: 313, column: 8, text: 'not accepted and not pending[id].repeated' },
+  /* 19 */ { kind: 'if', file, line: 317, column: 8, text: 'not allowed' },
+  /* 20 */ { kind: 'if', file, line: 323, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
+  /* 21 */ { kind: 'if', file, line: 328, column: 8, text: 'results == []' },
+  /* 22 */ { kind: 'if', file, line: 332, column: 8, text: 'edit.content == Unchanged' },
+  /* 23 */ { kind: 'if', file, line: 334, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
+  /* 24 */ { kind: 'if', file, line: 337, column: 8, text: 'edit.resolves' },
+  /* 25 */ { kind: 'when', file, line: 351, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'it is of this ring, or the first CIB' },
+  /* 26 */ { kind: 'when', file, line: 359, column: 10, text: 'pending[id].waiting != None', reason: 'of an earlier ring' },
+  /* 27 */ { kind: 'assign', file, line: 361, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
+  /* 28 */ { kind: 'if', file, line: 362, column: 8, text: 'waiting == {}' },
+  /* 29 */ { kind: 'if', file, line: 368, column: 8, text: 'decided and not done' },
+  /* 30 */ { kind: 'where', file, line: 370, column: 24, text: 'done and made.epoch > 0' },
+  /* 31 */ { kind: 'assign', file, line: 373, column: 5, text: 'pending := pending - { id }', field: 'pending' },
+  /* 32 */ { kind: 'assign', file, line: 405, column: 5, text: 'discarded := []', field: 'discarded' },
+  /* 33 */ { kind: 'assign', file, line: 406, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 34 */ { kind: 'assign', file, line: 148, column: 9, text: 'loaded := [s.current]', field: 'loaded' },
+  /* 35 */ { kind: 'assign', file, line: 149, column: 9, text: 'discarded := s.discarded', field: 'discarded' },
+  /* 36 */ { kind: 'when', file, line: 155, column: 10, text: 'loaded == []', reason: 'the cluster has its own' },
+  /* 37 */ { kind: 'assign', file, line: 156, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
+  /* 38 */ { kind: 'assign', file, line: 176, column: 21, text: 'become Syncing', field: 'phase' },
+  /* 39 */ { kind: 'assign', file, line: 178, column: 5, text: 'become Syncing', field: 'phase' },
+  /* 40 */ { kind: 'assign', file, line: 179, column: 5, text: 'synced := ring', field: 'synced' },
+  /* 41 */ { kind: 'assign', file, line: 180, column: 5, text: 'replicas := members', field: 'replicas' },
+  /* 42 */ { kind: 'assign', file, line: 181, column: 5, text: 'offers := {}', field: 'offers' },
+  /* 43 */ { kind: 'assign', file, line: 182, column: 5, text: 'digests := {}', field: 'digests' },
+  /* 44 */ { kind: 'assign', file, line: 183, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 45 */ { kind: 'if', file, line: 185, column: 10, text: 'isPerishable(p.order)' },
+  /* 46 */ { kind: 'assign', file, line: 188, column: 9, text: 'pending[id] := p with { waiting: None, repeated: p.order is Revise(_) }', field: 'pending' },
+  /* 47 */ { kind: 'when', file, line: 193, column: 10, text: 'ring == synced', reason: 'of an earlier ring' },
+  /* 48 */ { kind: 'if', file, line: 194, column: 8, text: 'config.comparesDigests' },
+  /* 49 */ { kind: 'where', file, line: 202, column: 37, text: 'ring == synced' },
+  /* 50 */ { kind: 'assign', file, line: 202, column: 55, text: 'digests[from] := digest', field: 'digests' },
+  /* 51 */ { kind: 'where', file, line: 203, column: 43, text: 'ring == synced' },
+  /* 52 */ { kind: 'assign', file, line: 204, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running)', field: 'offers' },
+  /* 53 */ { kind: 'when', file, line: 205, column: 14, text: 'replicas subset keys(offers)', reason: 'not all have made their offer' },
+  /* 54 */ { kind: 'if', file, line: 206, column: 12, text: 'allHaveIt()' },
+  /* 55 */ { kind: 'if', file, line: 208, column: 19, text: 'self == newest()' },
+  /* 56 */ { kind: 'assign', file, line: 211, column: 9, text: 'offers := {}', field: 'offers' },
+  /* 57 */ { kind: 'where', file, line: 213, column: 32, text: 'ring == synced' },
+  /* 58 */ { kind: 'assign', file, line: 214, column: 32, text: 'conflicts[from] := revisions', field: 'conflicts' },
+  /* 59 */ { kind: 'where', file, line: 215, column: 36, text: 'phase == Accepting' },
+  /* 60 */ { kind: 'where', file, line: 216, column: 32, text: 'asker == self and id in keys(pending)' },
+  /* 61 */ { kind: 'if', file, line: 258, column: 8, text: 'phase == Syncing' },
+  /* 62 */ { kind: 'assign', file, line: 261, column: 5, text: 'become Accepting', field: 'phase' },
+  /* 63 */ { kind: 'assign', file, line: 262, column: 5, text: 'writable := quorate', field: 'writable' },
+  /* 64 */ { kind: 'when', file, line: 263, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
+  /* 65 */ { kind: 'assign', file, line: 264, column: 5, text: 'served := true', field: 'served' },
+  /* 66 */ { kind: 'if', file, line: 266, column: 8, text: 'revision().ring.seq == 0' },
+  /* 67 */ { kind: 'when', file, line: 275, column: 10, text: 'id not in keys(pending)', reason: 'it is on its way' },
+  /* 68 */ { kind: 'if', file, line: 276, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
+  /* 69 */ { kind: 'assign', file, line: 281, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None)', field: 'pending' },
+  /* 70 */ { kind: 'if', file, line: 282, column: 8, text: 'phase == Accepting' },
+  /* 71 */ { kind: 'if', file, line: 284, column: 15, text: 'isPerishable(order)' },
+  /* 72 */ { kind: 'assign', file, line: 288, column: 21, text: 'pending := pending - { id }', field: 'pending' },
 ]
 
 const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
@@ -1100,7 +1160,7 @@ const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
   draft: (before, write) => produce<ReplicatorState, Open<ReplicatorState>>(before, write),
 }
 
-/** spec/cluster/replication.mu:108 */
+/** spec/cluster/replication.mu:109 */
 export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   hears: CibLoaded | FirstCib | Transitional | Regular | SyncDone | Announced | Serving | Ask | Withdraw | Amend,
   emits: SaveCib
@@ -1121,7 +1181,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   kind: 'machine',
   name: 'Replicator',
   module: 'cluster/replication',
-  hash: 'ea9d10c1f06c3202cd4e6d4bc41e870d853dd1f0b90816e9c5df232c6798e757',
+  hash: '6fa8feea830876793255d1c7e0968298b806d83fb3165e7369c701bf5f07beda',
   config: settingsOfReplicator.fields,
   phases: ['Syncing', 'Accepting'],
   state: rulesOfReplicator.state,

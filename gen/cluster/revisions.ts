@@ -7,16 +7,17 @@ import { List, type Rec, same } from '../../src/core/value.ts'
 import { type Ring, RingShape } from '../types.ts'
 
 /**
- * Versions of a cluster's configuration. Only a change raises one, so a node gains nothing by having been up, or quorate, for longer.
+ * Versions of the configuration. Only a change raises the epoch, so a node's copy does not win merely because the node was up, or
+ * quorate, for longer.
  */
 
 const file = 'spec/cluster/revisions.mu'
 const { itemAt } = partialOps(file)
 
 /**
- * `epoch` counts the changes since the first CIB, and `ring` is the one that ordered the last of them. The first CIB has epoch 0,
- * and the first quorate ring that ran it; ring 0 until then. A later ring may confirm an epoch, and then counts as its ring.
- * (spec/cluster/revisions.mu:7)
+ * `epoch` counts the changes since the initial CIB, and `ring` is the ring that ordered the last change or later confirmed it (see
+ * `confirmEpoch` in `cluster/replication`). The initial CIB has epoch 0, and ring 0 until a quorate ring has used it.
+ * (spec/cluster/revisions.mu:8)
  */
 export type Revision = Rec & { readonly ring: Ring; readonly epoch: number }
 
@@ -28,13 +29,15 @@ export const RevisionShape: RecordShape = {
 }
 
 /**
- * A lineage has the last revision of each ring that made one, the newest first. What is older than these counts as a conflict.
+ * A lineage lists the last revision of each ring that made one, newest first. An ancestor that is too old to be listed counts as a
+ * conflict.
  */
 export const longestLineage: number = 100
 
 /**
- * The ring counts before the epoch, as the term does in Raft: changes that were cut short by a partition, however many, lose against
- * one that a later ring acknowledged. (spec/cluster/revisions.mu:11)
+ * The order of revisions. An unchanged initial CIB is older than any other. Otherwise the ring counts before the epoch, as the term
+ * does in Raft: any number of changes that a partition interrupted lose to one change that a later ring acknowledged.
+ * (spec/cluster/revisions.mu:12)
  */
 export function older(one: Revision, other: Revision): boolean {
   return one.epoch === 0 !== (other.epoch === 0)
@@ -42,7 +45,7 @@ export function older(one: Revision, other: Revision): boolean {
     : one.ring.seq !== other.ring.seq ? one.ring.seq < other.ring.seq : one.epoch < other.epoch
 }
 
-/** spec/cluster/revisions.mu:22 */
+/** A lineage with a new latest revision. (spec/cluster/revisions.mu:22) */
 export function extended(lineage: List<Revision>, revision: Revision): List<Revision> {
   return take(
     concat(
@@ -54,11 +57,11 @@ export function extended(lineage: List<Revision>, revision: Revision): List<Revi
 }
 
 /**
- * Whether the newest revision of the lineage came of this one by further changes.
- * (spec/cluster/revisions.mu:31)
+ * Whether the latest revision of the lineage derives from `ancestor`. Every revision derives from an initial CIB.
+ * (spec/cluster/revisions.mu:26)
  */
 export function descends(lineage: List<Revision>, ancestor: Revision): boolean {
   return ancestor.epoch === 0 ||
-    !same(itemAt(lineage, 0, '36:8'), ancestor) &&
+    !same(itemAt(lineage, 0, '28:8'), ancestor) &&
       lineage.items.some(r => same(r.ring, ancestor.ring) && r.epoch >= ancestor.epoch)
 }

@@ -25,12 +25,12 @@ import { type Cib, type NodeEntry, NodeEntryShape } from '../policy/cib.ts'
 import { optionsOf } from '../policy/options.ts'
 import type { Options } from '../policy/state.ts'
 
-/** Which node of the ring is which of the CIB, as nodes are added and removed. */
+/** Maintains the mapping from node ids to the CIB's nodes as `nodelist` adds and removes nodes. */
 
 const file = 'spec/cluster/roster.mu'
 const { itemAt, valueAt } = partialOps(file)
 
-/** The nodes of a CIB, and the place among them of each node of the ring. (spec/cluster/roster.mu:9) */
+/** The nodes of a CIB, and the index among them of each node id. (spec/cluster/roster.mu:9) */
 export type Seating = Rec & { readonly nodes: List<NodeEntry>; readonly hosts: SortedMap<NodeId, number> }
 
 export const SeatingShape: RecordShape = {
@@ -46,32 +46,38 @@ export const SeatingShape: RecordShape = {
 const Roster$ = maker<Roster>('quorate', 'names', 'gone')
 const Seating$ = maker<Seating>('nodes', 'hosts')
 
-/** spec/cluster/roster.mu:11 */
+/**
+ * The input for `nodelist`: quorum, the nodes' names, and the absent nodes that can safely be removed.
+ * (spec/cluster/roster.mu:12)
+ */
 export function rosterOf(cib: Cib, hosts: SortedMap<NodeId, number>, members: SortedSet<NodeId>): Roster {
   return Roster$({
     quorate: cib.quorate,
-    names: mapValues(hosts, h => itemAt(cib.nodes, h, '17:15').name),
+    names: mapValues(hosts, h => itemAt(cib.nodes, h, '15:17').name),
     gone: setOf<NodeId>(
       pairs(dropKeys(hosts, members)).filter(
-        ([n, h2]) => runsNothing(itemAt(cib.nodes, h2, '18:59'), optionsOf(cib))
+        ([n, h2]) => runsNothing(itemAt(cib.nodes, h2, '16:61'), optionsOf(cib))
       ).map(([n, h2]) => n),
     ),
   })
 }
 
 /**
- * Of a node that is away: it was fenced, took its leave, or would not be fenced anyway.
- * (spec/cluster/roster.mu:22)
+ * Whether an absent node is assumed to run no resources: it was fenced, it shut down, or the cluster would not fence it anyway.
+ * (spec/cluster/roster.mu:20)
  */
 export function runsNothing(node: NodeEntry, options: Options): boolean {
   return !options.fencing || given(node.peer, it => it !== null ? it.expected === 'down' : !options.startupFencing)
 }
 
-/** What the CIB already says under the name of a new node is kept. (spec/cluster/roster.mu:30) */
+/**
+ * Adds and removes nodes. If the CIB already has an entry with a new node's name, that entry is kept.
+ * (spec/cluster/roster.mu:28)
+ */
 export function reseated(before2: Seating, added: SortedMap<NodeId, NodeEntry>, removed: SortedSet<NodeId>): Seating {
   const vacated = toSet(valuesOf(keepKeys(before2.hosts, removed)))
   let nodes: List<NodeEntry> = new List<NodeEntry>(
-    indices(before2.nodes).items.filter(h => !has(vacated, h)).map(h => itemAt(before2.nodes, h, '32:16')),
+    indices(before2.nodes).items.filter(h => !has(vacated, h)).map(h => itemAt(before2.nodes, h, '30:16')),
   )
   for (const entry of added.values) {
     if (!nodes.items.some(e => e.name === entry.name)) {
@@ -79,10 +85,10 @@ export function reseated(before2: Seating, added: SortedMap<NodeId, NodeEntry>, 
       nodes = concat(concat(take(nodes, at2), List.of<NodeEntry>(entry)), drop(nodes, at2))
     }
   }
-  const places = mapOf<string, number>(indices(nodes).items.map(h2 => [itemAt(nodes, h2, '39:18').name, h2] as const))
+  const places = mapOf<string, number>(indices(nodes).items.map(h2 => [itemAt(nodes, h2, '37:18').name, h2] as const))
   const stay = mapValues(
     dropKeys(before2.hosts, removed),
-    h3 => valueAt(places, itemAt(before2.nodes, h3, '40:26').name, '40:19'),
+    h3 => valueAt(places, itemAt(before2.nodes, h3, '38:26').name, '38:19'),
   )
-  return Seating$({ nodes, hosts: merge(stay, mapValues(added, entry2 => valueAt(places, entry2.name, '41:51'))) })
+  return Seating$({ nodes, hosts: merge(stay, mapValues(added, entry2 => valueAt(places, entry2.name, '39:51'))) })
 }

@@ -40,12 +40,15 @@ import {
 } from '../policy/state.ts'
 import { time } from '../policy/values.ts'
 
-/** A transition graph as things to do, each with those that have to be over before it. */
+/**
+ * Converts the scheduler's transition graph to the steps that the controller executes. A step corresponds to a synapse of Pacemaker's
+ * graph: an action, and the actions that must finish before it.
+ */
 
 const file = 'spec/cluster/steps.mu'
 const { itemAt, round, valueAt } = partialOps(file)
 
-/** Nodes by their place in the CIB. (spec/cluster/steps.mu:12) */
+/** The action of a step. `host` is a node's index in the CIB. (spec/cluster/steps.mu:13) */
 export type Deed =
   | Rec & { readonly kind: 'Passes' }
   | Rec & { readonly kind: 'Runs'; readonly host: number; readonly job: Job }
@@ -55,7 +58,10 @@ export type Deed =
   | Rec & { readonly kind: 'Fences'; readonly host: number; readonly action: string }
   | Rec & { readonly kind: 'Releases'; readonly host: number }
 
-/** `action` is its index in the transition. (spec/cluster/steps.mu:26) */
+/**
+ * `action` is the action's index in the transition, or -1 for a probe that the controller added. `after` holds the ids of the steps
+ * that must finish first. (spec/cluster/steps.mu:31)
+ */
 export type Step = Rec & {
   readonly deed: Deed
   readonly action: number
@@ -63,7 +69,7 @@ export type Step = Rec & {
   readonly begun: boolean
 }
 
-/** What an action is, whatever its number. (spec/cluster/steps.mu:58) */
+/** Identifies an action independently of its index. (spec/cluster/steps.mu:65) */
 export type Identity = Rec & {
   readonly name: string
   readonly number: number | null
@@ -131,19 +137,20 @@ const Job$ = maker<Job>(
   'notifies',
 )
 
+/** The default timeout of an operation, in milliseconds. */
 export const patience: number = 20000
 
-/** spec/cluster/steps.mu:28 */
+/** spec/cluster/steps.mu:33 */
 export function stepsOf(cib: Cib): SortedMap<number, Step> {
   return stepsIn(decided(cib))
 }
 
-/** spec/cluster/steps.mu:30 */
+/** Runs the scheduler. (spec/cluster/steps.mu:36) */
 export function decided(cib: Cib): Transition {
   return schedule(cib)
 }
 
-/** spec/cluster/steps.mu:32 */
+/** The steps of a transition by action index, without those that can never run. (spec/cluster/steps.mu:39) */
 export function stepsIn(transition: Transition): SortedMap<number, Step> {
   const never2 = hopeless(transition)
   return mapOf<number, Step>(
@@ -151,7 +158,7 @@ export function stepsIn(transition: Transition): SortedMap<number, Step> {
       s => [
         s.action,
         Step$({
-          deed: deedOf(transition.work, itemAt(transition.work.actions, s.action, '36:37')),
+          deed: deedOf(transition.work, itemAt(transition.work.actions, s.action, '43:37')),
           action: s.action,
           after: toSet(s.inputs),
           begun: false,
@@ -162,8 +169,8 @@ export function stepsIn(transition: Transition): SortedMap<number, Step> {
 }
 
 /**
- * Actions that wait for one that is not in the graph, and those that wait for these.
- * (spec/cluster/steps.mu:47)
+ * The actions that wait, directly or indirectly, for an action that is not in the graph.
+ * (spec/cluster/steps.mu:54)
  */
 export function hopeless(transition: Transition): SortedSet<number> {
   let all: SortedSet<number> = emptySet<number>()
@@ -172,7 +179,7 @@ export function hopeless(transition: Transition): SortedSet<number> {
   )
   const limit = size(transition.synapses)
   for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '50:3')
+    round(turn, limit, '57:3')
     all = union(all, more)
     more = setOf<number>(
       transition.synapses.items.filter(s2 => !has(all, s2.action) && s2.inputs.items.some(a => has(all, a))).map(
@@ -184,33 +191,33 @@ export function hopeless(transition: Transition): SortedSet<number> {
 }
 
 /**
- * The steps numbered by what they are, so that what nodes do and record does not depend on the order in which actions were made.
- * (spec/cluster/steps.mu:61)
+ * The steps renumbered in the order of their `Identity`, so that execution does not depend on the order in which the scheduler created
+ * the actions. (spec/cluster/steps.mu:69)
  */
 export function canonicalSteps(transition: Transition): SortedMap<number, Step> {
   const steps = stepsIn(transition)
   const order = new List<number>(
-    sortBy(keysOf(steps).items, a => [identityOf(transition.work, itemAt(transition.work.actions, a, '63:70'))]),
+    sortBy(keysOf(steps).items, a => [identityOf(transition.work, itemAt(transition.work.actions, a, '71:70'))]),
   )
-  const numbers = mapOf<number, number>(indices(order).items.map(i => [itemAt(order, i, '64:19'), i] as const))
+  const numbers = mapOf<number, number>(indices(order).items.map(i => [itemAt(order, i, '72:19'), i] as const))
   return mapOf<number, Step>(
     pairs(steps).map(
       ([a2, s]) => [
-        valueAt(numbers, a2, '65:12'),
+        valueAt(numbers, a2, '73:12'),
         alter(s, {
-          after: setOf<number>(s.after.items.filter(b => has(numbers, b)).map(b => valueAt(numbers, b, '65:42'))),
+          after: setOf<number>(s.after.items.filter(b => has(numbers, b)).map(b => valueAt(numbers, b, '73:42'))),
         }),
       ] as const
     ),
   )
 }
 
-/** spec/cluster/steps.mu:68 */
+/** spec/cluster/steps.mu:76 */
 export function identityOf(work: Work_, action: Action): Identity {
   const r = action.resource
   if (r !== null) return Identity$({
-    name: itemAt(work.resources, r, '70:11').name,
-    number: itemAt(work.resources, r, '71:13').number,
+    name: itemAt(work.resources, r, '78:20').name,
+    number: itemAt(work.resources, r, '78:52').number,
     key: action.key,
     host: action.host,
   })
@@ -218,22 +225,23 @@ export function identityOf(work: Work_, action: Action): Identity {
 }
 
 /**
- * As in Pacemaker, an aborted transition still tells a clone's instances what has happened to it. Agents abort transitions all the
- * time, by setting their promotion scores. (spec/cluster/steps.mu:80)
+ * The notifications and pseudo-actions of infinite priority, which run even after an abort. As in Pacemaker, a clone's instances are
+ * still notified of completed actions. This matters because agents often abort transitions by setting promotion scores.
+ * (spec/cluster/steps.mu:84)
  */
 export function unabortable(steps: SortedMap<number, Step>, work: Work_): SortedSet<number> {
   return setOf<number>(
     pairs(steps).filter(
       ([id, s]) => id >= 0 &&
         (same(s.deed, Passes$({ kind: 'Passes' })) || taskOf(s) === 'notify') &&
-        itemAt(work.actions, s.action, '86:69').priority === infinity
+        itemAt(work.actions, s.action, '88:71').priority === infinity
     ).map(([id, s]) => id),
   )
 }
 
 /**
- * The steps that are under way, after their nodes have moved to other places of the CIB.
- * (spec/cluster/steps.mu:90)
+ * The operations in flight, with their host indices mapped by `moves` after the CIB's node list has changed.
+ * (spec/cluster/steps.mu:92)
  */
 export function carriedOver(steps: SortedMap<number, Step>, moves: SortedMap<number, number>): SortedMap<number, Step> {
   let kept: SortedMap<number, Step> = emptyMap<number, Step>()
@@ -243,7 +251,7 @@ export function carriedOver(steps: SortedMap<number, Step>, moves: SortedMap<num
       if (it.kind === 'Runs') {
         const { host: h, job } = it
         if (step.begun && has(keysOf(moves), h)) {
-          kept = put(kept, id, alter(step, { deed: Runs$({ kind: 'Runs', host: valueAt(moves, h, '95:74'), job }) }))
+          kept = put(kept, id, alter(step, { deed: Runs$({ kind: 'Runs', host: valueAt(moves, h, '97:26'), job }) }))
           break matched
         }
       }
@@ -256,7 +264,7 @@ export function carriedOver(steps: SortedMap<number, Step>, moves: SortedMap<num
   return kept
 }
 
-/** spec/cluster/steps.mu:102 */
+/** spec/cluster/steps.mu:105 */
 export function hostOf(step: Step): number | null {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -270,7 +278,7 @@ export function hostOf(step: Step): number | null {
   return null
 }
 
-/** spec/cluster/steps.mu:107 */
+/** spec/cluster/steps.mu:110 */
 export function taskOf(step: Step): string {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -280,14 +288,15 @@ export function taskOf(step: Step): string {
   return ''
 }
 
-/** spec/cluster/steps.mu:111 */
+/** spec/cluster/steps.mu:114 */
 export function inFlight(steps: SortedMap<number, Step>): List<Step> {
   return new List<Step>(steps.values.filter(s => s.begun && s.deed.kind === 'Runs'))
 }
 
 /**
- * The scheduler orders starts behind probes, but not the promotion of an instance that runs already. A probe may find another one
- * promoted, on a node whose daemon has restarted. (spec/cluster/steps.mu:115)
+ * Orders each promotion after all probes of its resource. The scheduler does so for starts, but not for the promotion of an instance
+ * that is already running. A probe may find another promoted instance on a node whose daemon has restarted.
+ * (spec/cluster/steps.mu:118)
  */
 export function promotingAfterProbes(steps: SortedMap<number, Step>): SortedMap<number, Step> {
   return mapValues(
@@ -309,7 +318,7 @@ export function promotingAfterProbes(steps: SortedMap<number, Step>): SortedMap<
   )
 }
 
-/** spec/cluster/steps.mu:123 */
+/** The resource that a step probes, if it is a probe. (spec/cluster/steps.mu:128) */
 export function probed(step: Step): string | null {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -323,13 +332,13 @@ export function probed(step: Step): string | null {
   }
 }
 
-/** These steps, and all that wait for them. (spec/cluster/steps.mu:129) */
+/** The steps `some`, and all steps that wait for them directly or indirectly. (spec/cluster/steps.mu:134) */
 export function withSuccessors(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedSet<number> {
   let all: SortedSet<number> = some
   let more: SortedSet<number> = some
   const limit = size(steps)
   for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '132:3')
+    round(turn, limit, '137:3')
     more = setOf<number>(pairs(dropKeys(steps, all)).filter(([id, s]) => meets(s.after, more)).map(([id, s]) => id))
     all = union(all, more)
   }
@@ -337,8 +346,9 @@ export function withSuccessors(steps: SortedMap<number, Step>, some: SortedSet<n
 }
 
 /**
- * With `no-quorum-policy=freeze` the scheduler recovers what is active in the partition, and takes a failed probe for that. But the
- * resource may run on a node that nobody has fenced: it is only stopped. (spec/cluster/steps.mu:141)
+ * Removes unsafe starts in a partition without quorum under `no-quorum-policy=freeze`. The scheduler recovers resources that are
+ * active in the partition, and counts a failed probe as active. But such a resource may be running on an unfenced node outside the
+ * partition, so it is only stopped. (spec/cluster/steps.mu:147)
  */
 export function withoutDoubtfulStarts(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
   if (work.options.quorate || work.options.policy !== 'Freeze') {
@@ -366,12 +376,12 @@ export function withoutDoubtfulStarts(steps: SortedMap<number, Step>, work: Work
   )
 }
 
-/** spec/cluster/steps.mu:160 */
+/** spec/cluster/steps.mu:166 */
 export function isDoubtful(outcomes: List<Outcome>): boolean {
   return mayRun(outcomes) && !runs(outcomes)
 }
 
-/** By host, the action of the fencing that has begun. (spec/cluster/steps.mu:163) */
+/** For each host, the action of the fencing step that has begun. (spec/cluster/steps.mu:169) */
 export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, string> {
   let actions: SortedMap<number, string> = emptyMap<number, string>()
   for (const step of steps.values) {
@@ -394,9 +404,9 @@ export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, str
 }
 
 /**
- * A graph can have a cycle: a node is unfenced after a stop, which waits for a probe, which waits for the unfencing. If nothing else
- * can happen, unfencing goes first, or else the probes. Neither activates anything.
- * (spec/cluster/steps.mu:176)
+ * The steps that can begin. A graph can contain a cycle: unfencing waits for a stop, which waits for a probe, which waits for the
+ * unfencing. If no step is unblocked or in progress, the unfencing goes first, or else the probes. Neither activates a resource.
+ * (spec/cluster/steps.mu:182)
  */
 export function ready(steps: SortedMap<number, Step>): List<number> {
   const next = new List<number>(pairs(steps).filter(([id, s]) => isUnblocked(steps, s)).map(([id, s]) => id))
@@ -416,8 +426,8 @@ export function ready(steps: SortedMap<number, Step>): List<number> {
 }
 
 /**
- * A node leaves only when it has done its probes: they may find something to stop.
- * (spec/cluster/steps.mu:189)
+ * Whether a step has not begun and its predecessors have finished. A shutdown also waits for the node's probes and monitors, which may
+ * find a resource to stop. (spec/cluster/steps.mu:196)
  */
 export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
   return !s.begun &&
@@ -431,7 +441,7 @@ export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
     )
 }
 
-/** spec/cluster/steps.mu:197 */
+/** spec/cluster/steps.mu:204 */
 export function deedOf(work: Work_, action: Action): Deed {
   if (action.pseudo) {
     return Passes$({ kind: 'Passes' })
@@ -446,19 +456,19 @@ export function deedOf(work: Work_, action: Action): Deed {
   if (task === 'ClearFailures') return Forgives$({
     kind: 'Forgives',
     host: h,
-    name: itemAt(work.resources, r, '208:50').name,
+    name: itemAt(work.resources, r, '215:50').name,
   })
-  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '209:42').name })
+  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '216:42').name })
   if (task === 'ClearHistory') return Forgets$({
     kind: 'Forgets',
     host: h,
-    name: itemAt(work.resources, r, '210:48').name,
+    name: itemAt(work.resources, r, '217:48').name,
   })
   if (task === 'Cancel') return Ends$({ kind: 'Ends', host: h, job: jobOf(work, r, 'monitor', action.key) })
   return Runs$({ kind: 'Runs', host: h, job: jobOf(work, r, called(task), action.key) })
 }
 
-/** As agents call it. (spec/cluster/steps.mu:219) */
+/** The name of the agent's action for a task. (spec/cluster/steps.mu:226) */
 export function called(task: Task): string {
   if (task === 'Start') return 'start'
   if (task === 'Stop') return 'stop'
@@ -471,10 +481,10 @@ export function called(task: Task): string {
   return 'monitor'
 }
 
-/** spec/cluster/steps.mu:233 */
+/** spec/cluster/steps.mu:241 */
 export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
-  const resource = itemAt(work.resources, r, '234:18')
-  const entry = itemAt(work.cib.resources, resource.entry, '235:15')
+  const resource = itemAt(work.resources, r, '242:18')
+  const entry = itemAt(work.cib.resources, resource.entry, '243:15')
   const asked = time(valuesOf_(work, r, task, key.interval), 'timeout', patience)
   return Job$({
     name: resource.name,
@@ -490,7 +500,10 @@ export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
   })
 }
 
-/** The exit code of a monitor when all is well: of a probe that nothing runs. (spec/cluster/steps.mu:252) */
+/**
+ * The expected exit code of a monitor, according to its role. A probe expects 7, not running.
+ * (spec/cluster/steps.mu:260)
+ */
 export function watched(resource: Resource, interval: number): number {
   if (interval === 0) {
     return 7

@@ -31,14 +31,15 @@ import { type Work_, promoted, started } from '../policy/state.ts'
 import { oppositesIn, waitingIn } from '../policy/unowned.ts'
 
 /**
- * The loss of a ticket has a deadline, since another site takes over. A transition normally waits for all actions of the last one;
- * the stops and fencing that a lost ticket calls for wait only for actions of the resources concerned.
+ * The reaction to a lost ticket, which has a deadline because another site will take over. A transition normally waits for all actions
+ * of the previous one. The stops and fencing that a lost ticket requires wait only for actions of the affected resources.
+ * `LeaseBesideStuck` (models/cluster-faults) checks this as `stops`, and `PairRevokes` checks `vacated` as `vacantMeansStopped`.
  */
 
 const file = 'spec/cluster/ticket-loss.mu'
 const { int, itemAt, round, valueAt } = partialOps(file)
 
-/** spec/cluster/ticket-loss.mu:13 */
+/** The CIB's `rsc_ticket` constraints. (spec/cluster/ticket-loss.mu:15) */
 export function dependencies(cib: Cib): List<Ticket> {
   let all: List<Ticket> = List.of<Ticket>()
   for (const constraint of cib.constraints.items) {
@@ -52,16 +53,16 @@ export function dependencies(cib: Cib): List<Ticket> {
   return all
 }
 
-/** spec/cluster/ticket-loss.mu:24 */
+/** The primitives to which a ticket constraint applies. (spec/cluster/ticket-loss.mu:27) */
 export function dependents(cib: Cib, t: Ticket): SortedSet<string> {
   return setOf<string>(
     indices(cib.resources).items.filter(
-      e => itemAt(cib.resources, e, '30:9').sort === 'Primitive' && has(lineage(cib, e), t.resource)
-    ).map(e => itemAt(cib.resources, e, '28:3').name),
+      e => itemAt(cib.resources, e, '31:11').sort === 'Primitive' && has(lineage(cib, e), t.resource)
+    ).map(e => itemAt(cib.resources, e, '29:5').name),
   )
 }
 
-/** spec/cluster/ticket-loss.mu:33 */
+/** spec/cluster/ticket-loss.mu:34 */
 export function dependentsOfAll(cib: Cib, tickets: List<Ticket>): SortedSet<string> {
   let names: SortedSet<string> = emptySet<string>()
   for (const t of tickets.items) {
@@ -70,7 +71,7 @@ export function dependentsOfAll(cib: Cib, tickets: List<Ticket>): SortedSet<stri
   return names
 }
 
-/** spec/cluster/ticket-loss.mu:38 */
+/** The primitives that depend on a ticket that is not granted. (spec/cluster/ticket-loss.mu:40) */
 export function withoutTicket(cib: Cib): SortedSet<string> {
   return dependentsOfAll(
     cib,
@@ -79,8 +80,8 @@ export function withoutTicket(cib: Cib): SortedSet<string> {
 }
 
 /**
- * Resources whose nodes are fenced at once when a ticket is lost. That cannot wait for a probe, so a cleanup keeps where they run.
- * (spec/cluster/ticket-loss.mu:43)
+ * The resources with `loss-policy=fence`. Their nodes are fenced as soon as the ticket is lost, which cannot wait for a probe, so a
+ * cleanup keeps the record of where they run. (spec/cluster/ticket-loss.mu:45)
  */
 export function underDeadman(cib: Cib): SortedSet<string> {
   return dependentsOfAll(
@@ -89,15 +90,15 @@ export function underDeadman(cib: Cib): SortedSet<string> {
   )
 }
 
-/** Whether a resource may be active whose ticket is not granted. (spec/cluster/ticket-loss.mu:51) */
+/** Whether a resource may be active although its ticket is not granted. (spec/cluster/ticket-loss.mu:49) */
 export function overdue(cib: Cib): boolean {
   const names = withoutTicket(cib)
   return size(names) !== 0 && cib.nodes.items.some(node => mayHave(node, names))
 }
 
 /**
- * A node that is lost may run anything, and a member whatever it has not been asked about.
- * (spec/cluster/ticket-loss.mu:57)
+ * Whether one of these resources may be active on a node. An unclean absent node may run any resource, and a member may run any that
+ * has not been probed there. (spec/cluster/ticket-loss.mu:56)
  */
 export function mayHave(node: NodeEntry, names: SortedSet<string>): boolean {
   const histories = new List<History>(ownOf(node).histories.items.filter(h => has(names, h.name)))
@@ -112,8 +113,8 @@ export function mayHave(node: NodeEntry, names: SortedSet<string>): boolean {
 }
 
 /**
- * Each pending action counts as leaving its resource in the higher of its two roles, so that the graph orders stops behind it.
- * (spec/cluster/ticket-loss.mu:67)
+ * Treats each pending action as completed, with its resource in the higher of the roles before and after it. The scheduler then plans
+ * the stops that will be needed. (spec/cluster/ticket-loss.mu:67)
  */
 export function assumingActive(cib: Cib): Cib {
   return alter(cib, {
@@ -132,7 +133,7 @@ export function assumingActive(cib: Cib): Cib {
   })
 }
 
-/** spec/cluster/ticket-loss.mu:76 */
+/** spec/cluster/ticket-loss.mu:75 */
 export function atWorst(outcomes: List<Outcome>): List<Outcome> {
   return new List<Outcome>(
     outcomes.items.filter(o => o.status !== -1 || !among<string>(o.task, 'monitor', 'reload-agent')).map(
@@ -144,9 +145,9 @@ export function atWorst(outcomes: List<Outcome>): List<Outcome> {
 }
 
 /**
- * Of a graph, the stops, demotions, fencings and probes that need not wait for the actions in flight, with what precedes them. Notifications
- * of the `earlier` graph stay, under negative numbers: no history shows that they are in flight.
- * (spec/cluster/ticket-loss.mu:87)
+ * The stops, demotions, fencing and probes of a graph that need not wait for the actions in flight, with their predecessors.
+ * Notifications in flight from the `earlier` graph are kept under negative ids, because no history records them.
+ * (spec/cluster/ticket-loss.mu:85)
  */
 export function urgentSteps(
   steps: SortedMap<number, Step>,
@@ -166,25 +167,28 @@ export function urgentSteps(
   )
   const limit = size(steps)
   for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '96:3')
+    round(turn, limit, '94:3')
     wanted = union(wanted, more)
-    more = only(without(keysOf(steps), wanted), id3 => more.items.some(m => has(valueAt(steps, m, '98:79').after, id3)))
+    more = only(without(keysOf(steps), wanted), id3 => more.items.some(m => has(valueAt(steps, m, '96:79').after, id3)))
   }
   const flying = new List<Step>(inFlight(earlier).items.filter(s3 => taskOf(s3) === 'notify'))
   return merge(
     keepKeys(steps, wanted),
-    mapOf<number, Step>(indices(flying).items.map(i => [int(-1 - i, '101:29'), itemAt(flying, i, '101:37')] as const)),
+    mapOf<number, Step>(indices(flying).items.map(i => [int(-1 - i, '99:29'), itemAt(flying, i, '99:37')] as const)),
   )
 }
 
-/** spec/cluster/ticket-loss.mu:104 */
+/**
+ * Whether a step is left to a later transition. `names` lists the resources that have lost their ticket.
+ * (spec/cluster/ticket-loss.mu:103)
+ */
 export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolean {
   const it = step.deed
   if (it.kind === 'Runs') {
     const { host, job } = it
     if (probed(step) !== null) {
       return !has(names, job.name) ||
-        ownOf(itemAt(cib.nodes, host, '107:48')).histories.items.some(
+        ownOf(itemAt(cib.nodes, host, '105:48')).histories.items.some(
           h => h.name === job.name && h.number === job.number
         )
     }
@@ -192,7 +196,7 @@ export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolea
   if (it.kind === 'Runs') {
     const { host: host2, job: job2 } = it
     return !among<string>(job2.task, 'stop', 'demote', 'notify') ||
-      ownOf(itemAt(cib.nodes, host2, '110:28')).histories.items.some(
+      ownOf(itemAt(cib.nodes, host2, '108:28')).histories.items.some(
         h2 => h2.name === job2.name &&
           h2.outcomes.items.some(o => o.status === -1 && among<string>(o.task, 'stop', 'demote'))
       )
@@ -206,8 +210,8 @@ export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolea
 }
 
 /**
- * Whether another site may take over: nothing that needs the ticket is active, unprobed or on a node that is not yet fenced, and
- * what stops along with it has stopped. (spec/cluster/ticket-loss.mu:118)
+ * Whether another site may take over the ticket. That needs quorum, no unclean node, no outstanding stop or demotion, and no dependent
+ * resource that is active or unprobed. (spec/cluster/ticket-loss.mu:116)
  */
 export function vacated(work: Work_, steps: SortedMap<number, Step>, ticket: string): boolean {
   return work.cib.quorate &&
@@ -216,7 +220,10 @@ export function vacated(work: Work_, steps: SortedMap<number, Step>, ticket: str
     dependencies(work.cib).items.every(t => t.ticket !== ticket || isIdle(work, steps, t))
 }
 
-/** spec/cluster/ticket-loss.mu:128 */
+/**
+ * Whether the resources of a ticket constraint have been probed, and none is failed while active or has the constrained role.
+ * (spec/cluster/ticket-loss.mu:123)
+ */
 export function isIdle(work: Work_, steps: SortedMap<number, Step>, t: Ticket): boolean {
   const names = dependents(work.cib, t)
   const least2: number = t.role === promoted ? promoted : started
@@ -233,8 +240,8 @@ export function isIdle(work: Work_, steps: SortedMap<number, Step>, t: Ticket): 
 }
 
 /**
- * A probe may find a resource with the opposite ticket constraint active, on a node whose daemon has restarted.
- * (spec/cluster/ticket-loss.mu:141)
+ * Orders starts and promotions after the probes of resources with the opposite ticket constraint (see `policy/unowned`). A probe may
+ * find such a resource active on a node whose daemon has restarted. (spec/cluster/ticket-loss.mu:137)
  */
 export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   let steps: SortedMap<number, Step> = given2
@@ -251,9 +258,9 @@ export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib): Sorte
             steps = put(
               steps,
               id2,
-              alter(valueAt(steps, id2, '154:20'), {
+              alter(valueAt(steps, id2, '146:11'), {
                 after: union(
-                  valueAt(steps, id2, '154:39').after,
+                  valueAt(steps, id2, '146:30').after,
                   without(probes, withSuccessors(steps, setOf<number>([id2]))),
                 ),
               }),
@@ -272,8 +279,8 @@ export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib): Sorte
 }
 
 /**
- * Whether these steps may stop what an opposite waits for, which only a further transition can start.
- * (spec/cluster/ticket-loss.mu:163)
+ * Whether these steps may stop a resource for which one with the opposite constraint is waiting. Only a further transition can start
+ * that one. (spec/cluster/ticket-loss.mu:157)
  */
 export function handsOver(work: Work_, steps: SortedMap<number, Step>): boolean {
   return size(waitingIn(work)) !== 0 && steps.values.some(s => among<string>(taskOf(s), 'stop', 'demote'))

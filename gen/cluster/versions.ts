@@ -31,20 +31,24 @@ import {
 } from '../types.ts'
 
 /**
- * Controllers of different versions must not act on each other's messages. Each version has a group of its own, and a controller does
- * nothing until it has heard from every member of its ring. So a mixed ring stands still on both sides; this machine finds out why.
+ * Detects members whose controller uses another protocol version.
+ *
+ * Controllers of different versions must not act on each other's messages. Each version therefore has its own process group, and a
+ * controller does nothing until every member of its ring has reported in that group. A mixed ring thus stalls on both sides. This
+ * machine only identifies the cause: each member multicasts its version on each new ring, and a mismatch is reported as
+ * `Incompatible`.
  */
 
 const file = 'spec/cluster/versions.mu'
 
-/** spec/cluster/versions.mu:16 */
+/** A member uses another version. `None` means version 1 or 2. (spec/cluster/versions.mu:23) */
 export type Incompatible = Rec & {
   readonly kind: 'Incompatible'
   readonly node: NodeId
   readonly version: number | null
 }
 
-/** spec/cluster/versions.mu:18 */
+/** spec/cluster/versions.mu:25 */
 export type Foreign = Rec & { readonly version: number | null }
 
 export const IncompatibleShape: RecordShape = {
@@ -70,25 +74,28 @@ const Foreign$ = maker<Foreign>('version')
 const Incompatible$ = maker<Incompatible>('kind', 'node', 'version')
 
 /**
- * Raise it, here and in the name of the group in `cluster-nodes`, when the messages change, or what members compute from them.
+ * Increment this, and the number in the group's name in `cluster-nodes`, whenever the messages or the decisions derived from them
+ * change.
  */
 export const protocolVersion: number = 3
 
 /**
- * These never change. The sender's version stands in place of its process id. Versions 1 and 2 announce none, and share a group.
+ * These group names never change. An announcement carries the sender's version in the process id field. Versions 1 and 2 announce
+ * nothing, and share `unversionedGroup`.
  */
 export const versionGroup: string = 'muster-version'
 
 export const unversionedGroup: string = 'muster-resources'
 
-/** The body of the announcement. Earlier releases of version 3 send none, and ignore it. */
+/** The body of the announcement. Earlier releases of version 3 send an empty body, and ignore this one. */
 export const ability: string = 'satellites'
 
 export interface VersionsConfig {}
 
 export interface VersionsState {
+  /** The members of this ring that use another version. */
   readonly foreign: SortedMap<NodeId, Foreign>
-  /** Members of this version that run no resources on satellites. */
+  /** The members of this version whose release cannot run resources on satellites. */
   readonly unable: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
 }
@@ -130,14 +137,14 @@ function react(name: string): Reaction<VersionsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/versions.mu:26 */
+/** spec/cluster/versions.mu:34 */
 function onRegular(x: VersionsWork): void {
   const { state } = x
   state.foreign = x.wrote(2, emptyMap<NodeId, Foreign>())
   state.unable = x.wrote(3, emptySet<NodeId>())
 }
 
-/** spec/cluster/versions.mu:30 */
+/** spec/cluster/versions.mu:38 */
 function onSyncDone(x: VersionsWork): void {
   x.emit(Multicast$({
     kind: 'Multicast',
@@ -145,7 +152,7 @@ function onSyncDone(x: VersionsWork): void {
   }))
 }
 
-/** spec/cluster/versions.mu:34 */
+/** spec/cluster/versions.mu:42 */
 function onDeliver(x: VersionsWork, { payload, from: peer }: Deliver): void {
   const { state } = x
   matched: {
@@ -177,7 +184,7 @@ function onDeliver(x: VersionsWork, { payload, from: peer }: Deliver): void {
   }
 }
 
-/** spec/cluster/versions.mu:43 */
+/** spec/cluster/versions.mu:53 */
 function note(x: VersionsWork, node: NodeId, version: number | null): void {
   const { state } = x
   if (!x.asked(0, !has(keysOf(state.foreign), node))) return // once on each ring
@@ -192,14 +199,14 @@ const settings: Settings<VersionsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 44, column: 10, text: 'node not in keys(foreign)', reason: 'once on each ring' },
-  /* 1 */ { kind: 'assign', file, line: 45, column: 5, text: 'foreign[node] := Foreign(version: version)', field: 'foreign' },
-  /* 2 */ { kind: 'assign', file, line: 27, column: 5, text: 'foreign := {}', field: 'foreign' },
-  /* 3 */ { kind: 'assign', file, line: 28, column: 5, text: 'unable := {}', field: 'unable' },
-  /* 4 */ { kind: 'where', file, line: 36, column: 46, text: 'group == versionGroup and version != protocolVersion' },
-  /* 5 */ { kind: 'where', file, line: 38, column: 43, text: 'group == versionGroup and body == ""' },
-  /* 6 */ { kind: 'assign', file, line: 38, column: 83, text: 'unable := unable + { peer }', field: 'unable' },
-  /* 7 */ { kind: 'where', file, line: 39, column: 40, text: 'group == unversionedGroup' },
+  /* 0 */ { kind: 'when', file, line: 54, column: 10, text: 'node not in keys(foreign)', reason: 'once on each ring' },
+  /* 1 */ { kind: 'assign', file, line: 55, column: 5, text: 'foreign[node] := Foreign(version: version)', field: 'foreign' },
+  /* 2 */ { kind: 'assign', file, line: 35, column: 5, text: 'foreign := {}', field: 'foreign' },
+  /* 3 */ { kind: 'assign', file, line: 36, column: 5, text: 'unable := {}', field: 'unable' },
+  /* 4 */ { kind: 'where', file, line: 44, column: 46, text: 'group == versionGroup and version != protocolVersion' },
+  /* 5 */ { kind: 'where', file, line: 48, column: 43, text: 'group == versionGroup and body == ""' },
+  /* 6 */ { kind: 'assign', file, line: 48, column: 83, text: 'unable := unable + { peer }', field: 'unable' },
+  /* 7 */ { kind: 'where', file, line: 49, column: 40, text: 'group == unversionedGroup' },
 ]
 
 const rules: Rules<VersionsConfig, VersionsState> = {
@@ -212,7 +219,7 @@ const rules: Rules<VersionsConfig, VersionsState> = {
   draft: (before, write) => produce<VersionsState, Open<VersionsState>>(before, write),
 }
 
-/** spec/cluster/versions.mu:20 */
+/** spec/cluster/versions.mu:27 */
 export const Versions: Machine<VersionsConfig, VersionsState, {
   hears: Regular | SyncDone | Deliver,
   emits: Incompatible | Multicast,

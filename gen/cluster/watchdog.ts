@@ -64,52 +64,68 @@ import { merged, nobody, time } from '../policy/values.ts'
 import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDoneShape } from '../types.ts'
 
 /**
- * Self-fencing by a watchdog device (`stonith-watchdog-timeout`).
+ * Self-fencing by a watchdog device (`stonith-watchdog-timeout`), in the role of diskless SBD.
  *
- * A node feeds its watchdog only while it holds a lease, which a majority of the nodes renews by answering its heartbeats. The heartbeats
- * announce its deadline: how soon after the last answer it is reset. A lost node counts as fenced when every member of a quorate majority
- * has waited that long on one ring without it. Majorities intersect, so its lease was not renewed meanwhile. Nothing depends on when, or
- * whether, the lost node notices its loss.
+ * A node feeds its watchdog only while it holds a lease. It multicasts `Heartbeat`s, and the lease is renewed when a majority of the
+ * nodes has answered with `HeartbeatAck`. Each heartbeat announces the node's deadline: the longest time from the last renewal to its
+ * reset.
  *
- * Assumed: the device resets the machine within its timeout, also after the daemon has died; nothing else feeds it; clocks and devices
- * drift by at most 4 %. `models/watchdog` has a counterexample for each.
+ * To fence a lost node, a member multicasts `AwaitsReset`. Every member waits for at least the deadline, and then multicasts `Waited`.
+ * The node counts as fenced when all members of a quorate majority have waited on one ring without it. Majorities intersect, so its
+ * lease cannot have been renewed in that time. The argument does not depend on when, or whether, the lost node notices the partition.
+ *
+ * models/watchdog checks that a node has been reset by the time it counts as fenced (`wasReset`, in `WatchdogSplit` and others). That
+ * rests on these assumptions, each with a model that shows the violation without it:
+ *
+ * - The device resets the machine within its timeout (`WatchdogSlowDevice`), even after the daemon has died (`WatchdogStopsOnClose`).
+ * - No other process feeds the device (`WatchdogFedByAnother`).
+ * - Clocks and devices drift by at most 4 % (`WatchdogDrifting`).
  */
 
 const file = 'spec/cluster/watchdog.mu'
 const { delay, div, int, valueAt } = partialOps(file)
 
-/** To the host: open the device, which starts it. And back, if that worked. (spec/cluster/watchdog.mu:18) */
+/**
+ * Asks the runtime to open the device, which starts it. `WatchdogArmed` reports success.
+ * (spec/cluster/watchdog.mu:25)
+ */
 export type ArmWatchdog = Rec & { readonly kind: 'ArmWatchdog' }
 
-/** spec/cluster/watchdog.mu:19 */
+/** spec/cluster/watchdog.mu:26 */
 export type WatchdogArmed = Rec & { readonly kind: 'WatchdogArmed' }
 
-/** spec/cluster/watchdog.mu:20 */
+/** spec/cluster/watchdog.mu:27 */
 export type FeedWatchdog = Rec & { readonly kind: 'FeedWatchdog' }
 
-/** spec/cluster/watchdog.mu:21 */
+/** spec/cluster/watchdog.mu:28 */
 export type DisarmWatchdog = Rec & { readonly kind: 'DisarmWatchdog' }
 
 /**
- * This node no longer feeds its watchdog: it is to be fenced, or else its lease has expired.
- * (spec/cluster/watchdog.mu:23)
+ * This node has stopped feeding its watchdog: because it is to be `fenced`, or else because its lease has expired.
+ * (spec/cluster/watchdog.mu:30)
  */
 export type WatchdogStarved = Rec & { readonly kind: 'WatchdogStarved'; readonly fenced: boolean }
 
 /**
- * Why a cluster does not use watchdogs. Of two nodes neither has a majority alone, so the loss of one would reset the other.
- * (spec/cluster/watchdog.mu:26)
+ * The reason why a cluster does not use watchdogs. With `TwoNodes`, neither is a majority alone, so the loss of one would reset the
+ * other. (spec/cluster/watchdog.mu:34)
  */
 export type Hindrance = 'NoTimeout' | 'NoFencing' | 'QuorumIgnored' | 'Maintenance' | 'TwoNodes'
 
-/** With a negative `timeout`, each node's own deadline counts. (spec/cluster/watchdog.mu:28) */
+/**
+ * The CIB's settings for watchdog fencing. `hosts` are its ring nodes. With a negative `timeout`, each node's own deadline is used.
+ * (spec/cluster/watchdog.mu:36)
+ */
 export type Terms = Rec & {
   readonly timeout: number
   readonly hosts: SortedSet<NodeId>
   readonly hindrance: Hindrance | null
 }
 
-/** `seq`: the last ring on which it was announced. (spec/cluster/watchdog.mu:172) */
+/**
+ * A node's announced deadline. `seq` is the sequence number of the last ring on which it was announced.
+ * (spec/cluster/watchdog.mu:189)
+ */
 export type Deadline = Rec & { readonly seq: number; readonly after: number }
 
 export const ArmWatchdogShape: RecordShape = { kind: 'record', name: 'ArmWatchdog', tag: true, fields: [] }
@@ -178,7 +194,7 @@ const SelfFencing$ = maker<SelfFencing>('kind', 'nodes')
 
 export const noTerms: Terms = Terms$({ timeout: 0, hosts: emptySet<NodeId>(), hindrance: 'NoTimeout' })
 
-/** spec/cluster/watchdog.mu:31 */
+/** spec/cluster/watchdog.mu:39 */
 export function termsOf(cluster: Cluster): Terms {
   const given2 = merged(cluster.cib.settings, nobody)
   const timeout = time(given2, 'fencing-watchdog-timeout', time(given2, 'stonith-watchdog-timeout', 0))
@@ -192,23 +208,24 @@ export function termsOf(cluster: Cluster): Terms {
     : options.policy === 'Ignore'
         ? 'QuorumIgnored'
         : size(hosts) === 2 ? 'TwoNodes' : options.maintenance ? 'Maintenance' : null) as Hindrance | null
-  return Terms$({ timeout: int(timeout * 1, '43:25'), hosts, hindrance })
+  return Terms$({ timeout: int(timeout * 1, '51:25'), hosts, hindrance })
 }
 
 /**
- * The device's timeout counts three times: the daemon may stall between its decision and the write, and Linux feeds the device once more
- * when the daemon dies. A tenth is added for drift. (spec/cluster/watchdog.mu:48)
+ * The longest time from the renewal of a lease to the reset. The device's timeout counts three times: the daemon may stall between its
+ * decision and the write, Linux feeds the device once more when the daemon dies, and then the device runs out. A tenth is added for
+ * drift. (spec/cluster/watchdog.mu:57)
  */
 export function deadlineOf(lease: number, device: number): number {
-  return div(int(int(lease + int(device * 3, '48:71'), '48:63') * 11, '48:62'), 10, '48:62')
+  return div(int(int(lease + int(device * 3, '57:71'), '57:63') * 11, '57:62'), 10, '57:62')
 }
 
-/** spec/cluster/watchdog.mu:50 */
+/** Whether a node with this deadline can be fenced by its watchdog. (spec/cluster/watchdog.mu:60) */
 export function fits(terms: Terms, deadline2: number): boolean {
   return terms.hindrance === null && (terms.timeout < 0 || deadline2 <= terms.timeout)
 }
 
-/** spec/cluster/watchdog.mu:54 */
+/** spec/cluster/watchdog.mu:62 */
 export function isMajority(some: SortedSet<NodeId>, terms: Terms): boolean {
   return 2 * size(intersect(some, terms.hosts)) > size(terms.hosts)
 }
@@ -218,20 +235,27 @@ export type WatchdogPhase = 'Disarmed' | 'Armed' | 'Doomed'
 export interface WatchdogConfig {
   /** The timeout of the device. */
   readonly device: number
-  /** It has to outlast a membership change. */
+  /** The length of the lease, which must outlast a membership change. */
   readonly lease: number
+  /** The interval between heartbeats, and between writes to the device. */
   readonly period: number
 }
 
 export interface WatchdogState {
   readonly phase: WatchdogPhase
+  /** The settings of the current CIB. */
   readonly terms: Terms
+  /** The current ring. */
   readonly current: Ring
-  /** By member, the heartbeats that it has not answered. */
+  /** For each member, the number of heartbeats that it has not acknowledged. */
   readonly owed: SortedMap<NodeId, number>
+  /** The controller is acting on this ring, with quorum. */
   readonly serving: boolean
+  /** This node has completed its shutdown. */
   readonly leaving: boolean
-  /** The last heartbeat had no deadline, on a quorate ring. */
+  /**
+   * The last heartbeat retracted the deadline, on a quorate ring. The device is disarmed when all members have acknowledged it.
+   */
   readonly retracting: boolean
   readonly armed: SortedSet<Named>
 }
@@ -242,9 +266,12 @@ type WatchdogWork = Work<WatchdogConfig, WatchdogState>
 
 const beat: Named = beat$({ kind: 'beat' })
 
-/** The lease, and the one that the last heartbeat asks for. */
+/** The remaining lease. */
 const held: Named = held$({ kind: 'held' })
 
+/**
+ * The lease that the last heartbeat requests. It runs from the time of sending, and becomes `held` when a majority has answered.
+ */
 const asked: Named = asked$({ kind: 'asked' })
 
 /** The state before `start`. */
@@ -299,13 +326,13 @@ function reactOfWatchdog(name: string, phase: WatchdogPhase): Reaction<WatchdogW
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/watchdog.mu:85 */
+/** spec/cluster/watchdog.mu:102 */
 function onSynchronized(x: WatchdogWork, { cluster }: Synchronized): void {
   const { state } = x
   state.terms = x.wrote(6, termsOf(cluster))
 }
 
-/** spec/cluster/watchdog.mu:86 */
+/** spec/cluster/watchdog.mu:103 */
 function onReconfigured(x: WatchdogWork, { cluster }: Reconfigured): void {
   const { state } = x
   if (!x.asked(7, !same(termsOf(cluster), state.terms))) return x.refuse(7) // it does not concern watchdogs
@@ -313,7 +340,7 @@ function onReconfigured(x: WatchdogWork, { cluster }: Reconfigured): void {
   heartbeat(x)
 }
 
-/** spec/cluster/watchdog.mu:91 */
+/** spec/cluster/watchdog.mu:108 */
 function onRegular(x: WatchdogWork, { ring, members }: Regular): void {
   const { state } = x
   state.current = x.wrote(9, ring)
@@ -322,23 +349,26 @@ function onRegular(x: WatchdogWork, { ring, members }: Regular): void {
   state.retracting = x.wrote(12, false)
 }
 
-/** Ahead of the controllers' reports, which void the deadlines of earlier rings. (spec/cluster/watchdog.mu:98) */
+/**
+ * This heartbeat precedes the controllers' reports, which invalidate the deadlines of earlier rings.
+ * (spec/cluster/watchdog.mu:115)
+ */
 function onSyncDone(x: WatchdogWork): void {
   heartbeat(x)
 }
 
-/** spec/cluster/watchdog.mu:99 */
+/** spec/cluster/watchdog.mu:116 */
 function onServing(x: WatchdogWork, { quorate }: Serving): void {
   const { state } = x
   state.serving = x.wrote(13, quorate)
   heartbeat(x)
 }
 
-/** spec/cluster/watchdog.mu:114 */
+/** spec/cluster/watchdog.mu:131 */
 function onBeat(x: WatchdogWork): void {
   const { config, state } = x
   if (x.asked(14, state.phase === 'Armed')) {
-    if (x.asked(15, x.left('spec/cluster/watchdog.mu:116:10', held) > 0)) {
+    if (x.asked(15, x.left('spec/cluster/watchdog.mu:133:10', held) > 0)) {
       x.emit(FeedWatchdog$({ kind: 'FeedWatchdog' }))
     }
     x.arm(beat, config.period)
@@ -348,7 +378,7 @@ function onBeat(x: WatchdogWork): void {
   }
 }
 
-/** spec/cluster/watchdog.mu:121 */
+/** spec/cluster/watchdog.mu:138 */
 function onHeld(x: WatchdogWork): void {
   const { state } = x
   if (x.asked(17, state.phase === 'Armed')) {
@@ -356,18 +386,18 @@ function onHeld(x: WatchdogWork): void {
   }
 }
 
-/** spec/cluster/watchdog.mu:126 */
+/** spec/cluster/watchdog.mu:143 */
 function onAnnounced(x: WatchdogWork, { word, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (word.kind === 'HeartbeatAck') {
       const { ring, node } = word
       if (x.asked(18, same(ring, state.current) && node === self && has(keysOf(state.owed), from2))) {
-        state.owed = x.wrote(19, put(state.owed, from2, int(valueAt(state.owed, from2, '129:23') - 1, '129:23')))
+        state.owed = x.wrote(19, put(state.owed, from2, int(valueAt(state.owed, from2, '146:23') - 1, '146:23')))
         // no majority has answered the last heartbeat
         if (!x.asked(20, isMajority(answered(x), state.terms))) return x.refuse(20)
-        if (x.asked(21, x.left('spec/cluster/watchdog.mu:131:12', asked) > 0)) {
-          x.arm(held, delay(x.left('spec/cluster/watchdog.mu:131:44', asked), '131:31'))
+        if (x.asked(21, x.left('spec/cluster/watchdog.mu:148:12', asked) > 0)) {
+          x.arm(held, delay(x.left('spec/cluster/watchdog.mu:148:44', asked), '148:31'))
         }
         x.cancel(asked)
         // some member may still count on the deadline
@@ -388,7 +418,7 @@ function onAnnounced(x: WatchdogWork, { word, from: from2 }: Announced): void {
   }
 }
 
-/** spec/cluster/watchdog.mu:141 */
+/** spec/cluster/watchdog.mu:158 */
 function onWatchdogArmed(x: WatchdogWork): void {
   const { state } = x
   if (!x.asked(25, state.phase === 'Disarmed')) return x.refuse(25) // it was asked for twice
@@ -401,8 +431,8 @@ function onWatchdogArmed(x: WatchdogWork): void {
 }
 
 /**
- * A node that leaves resources running must first retract its deadline. Without quorum it cannot, and is reset.
- * (spec/cluster/watchdog.mu:153)
+ * A node that leaves resources running must retract its deadline before it disarms. Without quorum it cannot, and is reset.
+ * (spec/cluster/watchdog.mu:170)
  */
 function onDeparting(x: WatchdogWork, { vacant }: Departing): void {
   const { state } = x
@@ -413,7 +443,10 @@ function onDeparting(x: WatchdogWork, { vacant }: Departing): void {
   }
 }
 
-/** The others then lose this node, and wait as for any. (spec/cluster/watchdog.mu:160) */
+/**
+ * This node is asked to fence itself, and stops feeding the device. The others then lose it, and wait as for any lost node.
+ * (spec/cluster/watchdog.mu:177)
+ */
 function onAwaitReset(x: WatchdogWork, { node }: AwaitReset): void {
   const { self, state } = x
   if (!x.asked(30, node === self)) return x.refuse(30) // it is for the witness
@@ -425,13 +458,13 @@ function onAwaitReset(x: WatchdogWork, { node }: AwaitReset): void {
   }
 }
 
-/** spec/cluster/watchdog.mu:104 */
+/** spec/cluster/watchdog.mu:121 */
 function heartbeat(x: WatchdogWork): void {
   const { config, state } = x
   if (!x.asked(0, state.phase !== 'Disarmed' || useful(x) && state.serving)) return // there is nothing to renew
   const offered = state.phase === 'Doomed' || state.phase === 'Armed' && useful(x)
   state.retracting = x.wrote(1, !offered && state.serving)
-  state.owed = x.wrote(2, mapValues(state.owed, count => int(count + 1, '108:18')))
+  state.owed = x.wrote(2, mapValues(state.owed, count => int(count + 1, '125:18')))
   x.arm(asked, config.lease)
   if (x.asked(3, !has(state.armed, beat))) {
     x.arm(beat, config.period)
@@ -442,7 +475,7 @@ function heartbeat(x: WatchdogWork): void {
   }))
 }
 
-/** spec/cluster/watchdog.mu:146 */
+/** spec/cluster/watchdog.mu:163 */
 function disarm(x: WatchdogWork): void {
   const { state } = x
   if (!x.asked(4, state.phase === 'Armed')) return // it is off, or has to reset this node
@@ -450,18 +483,18 @@ function disarm(x: WatchdogWork): void {
   x.emit(DisarmWatchdog$({ kind: 'DisarmWatchdog' }))
 }
 
-/** spec/cluster/watchdog.mu:81 */
+/** spec/cluster/watchdog.mu:96 */
 function deadline({ config }: WatchdogGiven): number {
   return deadlineOf(config.lease, config.device)
 }
 
-/** spec/cluster/watchdog.mu:82 */
+/** Whether this node should have its watchdog armed. (spec/cluster/watchdog.mu:98) */
 function useful(x: WatchdogReading): boolean {
   const { self, state } = x
   return fits(state.terms, deadline(x)) && has(state.terms.hosts, self) && !state.leaving
 }
 
-/** spec/cluster/watchdog.mu:83 */
+/** The members that have acknowledged every heartbeat. (spec/cluster/watchdog.mu:100) */
 function answered({ state }: WatchdogReading): SortedSet<NodeId> {
   return setOf<NodeId>(pairs(state.owed).filter(([n, count]) => count === 0).map(([n, count]) => n))
 }
@@ -480,39 +513,39 @@ const settingsOfWatchdog: Settings<WatchdogConfig> = {
 }
 
 const sitesOfWatchdog: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 105, column: 10, text: 'phase != Disarmed or useful() and serving', reason: 'there is nothing to renew' },
-  /* 1 */ { kind: 'assign', file, line: 107, column: 5, text: 'retracting := not offered and serving', field: 'retracting' },
-  /* 2 */ { kind: 'assign', file, line: 108, column: 5, text: 'owed := { n: count + 1 for n, count in owed }', field: 'owed' },
-  /* 3 */ { kind: 'if', file, line: 110, column: 8, text: 'not armed(beat)' },
-  /* 4 */ { kind: 'when', file, line: 147, column: 10, text: 'phase == Armed', reason: 'it is off, or has to reset this node' },
-  /* 5 */ { kind: 'assign', file, line: 148, column: 5, text: 'become Disarmed', field: 'phase' },
-  /* 6 */ { kind: 'assign', file, line: 85, column: 30, text: 'terms := termsOf(cluster)', field: 'terms' },
-  /* 7 */ { kind: 'when', file, line: 87, column: 10, text: 'termsOf(cluster) != terms', reason: 'it does not concern watchdogs' },
-  /* 8 */ { kind: 'assign', file, line: 88, column: 5, text: 'terms := termsOf(cluster)', field: 'terms' },
-  /* 9 */ { kind: 'assign', file, line: 92, column: 5, text: 'current := ring', field: 'current' },
-  /* 10 */ { kind: 'assign', file, line: 93, column: 5, text: 'owed := { n: 0 for n in members }', field: 'owed' },
-  /* 11 */ { kind: 'assign', file, line: 94, column: 5, text: 'serving := false', field: 'serving' },
-  /* 12 */ { kind: 'assign', file, line: 95, column: 5, text: 'retracting := false', field: 'retracting' },
-  /* 13 */ { kind: 'assign', file, line: 100, column: 5, text: 'serving := quorate', field: 'serving' },
-  /* 14 */ { kind: 'if', file, line: 115, column: 8, text: 'phase == Armed' },
-  /* 15 */ { kind: 'if', file, line: 116, column: 10, text: 'left(held) > 0s' },
-  /* 16 */ { kind: 'if', file, line: 119, column: 8, text: 'isMajority(answered(), terms)' },
-  /* 17 */ { kind: 'if', file, line: 122, column: 8, text: 'phase == Armed' },
-  /* 18 */ { kind: 'where', file, line: 128, column: 38, text: 'ring == current and node == self and from in keys(owed)' },
-  /* 19 */ { kind: 'assign', file, line: 129, column: 9, text: 'owed[from] := owed[from] - 1', field: 'owed' },
-  /* 20 */ { kind: 'when', file, line: 130, column: 14, text: 'isMajority(answered(), terms)', reason: 'no majority has answered the last heartbeat' },
-  /* 21 */ { kind: 'if', file, line: 131, column: 12, text: 'left(asked) > 0s' },
-  /* 22 */ { kind: 'when', file, line: 133, column: 14, text: 'answered() == keys(owed)', reason: 'some member may still count on the deadline' },
-  /* 23 */ { kind: 'if', file, line: 134, column: 12, text: 'phase == Disarmed and useful() and serving' },
-  /* 24 */ { kind: 'if', file, line: 135, column: 12, text: 'retracting and not useful()' },
-  /* 25 */ { kind: 'when', file, line: 142, column: 10, text: 'phase == Disarmed', reason: 'it was asked for twice' },
-  /* 26 */ { kind: 'assign', file, line: 143, column: 5, text: 'become Armed', field: 'phase' },
-  /* 27 */ { kind: 'if', file, line: 144, column: 8, text: 'useful()' },
-  /* 28 */ { kind: 'assign', file, line: 154, column: 5, text: 'leaving := true', field: 'leaving' },
-  /* 29 */ { kind: 'if', file, line: 156, column: 8, text: 'vacant' },
-  /* 30 */ { kind: 'when', file, line: 161, column: 10, text: 'node == self', reason: 'it is for the witness' },
-  /* 31 */ { kind: 'if', file, line: 162, column: 8, text: 'phase == Disarmed' },
-  /* 32 */ { kind: 'assign', file, line: 165, column: 7, text: 'become Doomed', field: 'phase' },
+  /* 0 */ { kind: 'when', file, line: 122, column: 10, text: 'phase != Disarmed or useful() and serving', reason: 'there is nothing to renew' },
+  /* 1 */ { kind: 'assign', file, line: 124, column: 5, text: 'retracting := not offered and serving', field: 'retracting' },
+  /* 2 */ { kind: 'assign', file, line: 125, column: 5, text: 'owed := { n: count + 1 for n, count in owed }', field: 'owed' },
+  /* 3 */ { kind: 'if', file, line: 127, column: 8, text: 'not armed(beat)' },
+  /* 4 */ { kind: 'when', file, line: 164, column: 10, text: 'phase == Armed', reason: 'it is off, or has to reset this node' },
+  /* 5 */ { kind: 'assign', file, line: 165, column: 5, text: 'become Disarmed', field: 'phase' },
+  /* 6 */ { kind: 'assign', file, line: 102, column: 30, text: 'terms := termsOf(cluster)', field: 'terms' },
+  /* 7 */ { kind: 'when', file, line: 104, column: 10, text: 'termsOf(cluster) != terms', reason: 'it does not concern watchdogs' },
+  /* 8 */ { kind: 'assign', file, line: 105, column: 5, text: 'terms := termsOf(cluster)', field: 'terms' },
+  /* 9 */ { kind: 'assign', file, line: 109, column: 5, text: 'current := ring', field: 'current' },
+  /* 10 */ { kind: 'assign', file, line: 110, column: 5, text: 'owed := { n: 0 for n in members }', field: 'owed' },
+  /* 11 */ { kind: 'assign', file, line: 111, column: 5, text: 'serving := false', field: 'serving' },
+  /* 12 */ { kind: 'assign', file, line: 112, column: 5, text: 'retracting := false', field: 'retracting' },
+  /* 13 */ { kind: 'assign', file, line: 117, column: 5, text: 'serving := quorate', field: 'serving' },
+  /* 14 */ { kind: 'if', file, line: 132, column: 8, text: 'phase == Armed' },
+  /* 15 */ { kind: 'if', file, line: 133, column: 10, text: 'left(held) > 0s' },
+  /* 16 */ { kind: 'if', file, line: 136, column: 8, text: 'isMajority(answered(), terms)' },
+  /* 17 */ { kind: 'if', file, line: 139, column: 8, text: 'phase == Armed' },
+  /* 18 */ { kind: 'where', file, line: 145, column: 38, text: 'ring == current and node == self and from in keys(owed)' },
+  /* 19 */ { kind: 'assign', file, line: 146, column: 9, text: 'owed[from] := owed[from] - 1', field: 'owed' },
+  /* 20 */ { kind: 'when', file, line: 147, column: 14, text: 'isMajority(answered(), terms)', reason: 'no majority has answered the last heartbeat' },
+  /* 21 */ { kind: 'if', file, line: 148, column: 12, text: 'left(asked) > 0s' },
+  /* 22 */ { kind: 'when', file, line: 150, column: 14, text: 'answered() == keys(owed)', reason: 'some member may still count on the deadline' },
+  /* 23 */ { kind: 'if', file, line: 151, column: 12, text: 'phase == Disarmed and useful() and serving' },
+  /* 24 */ { kind: 'if', file, line: 152, column: 12, text: 'retracting and not useful()' },
+  /* 25 */ { kind: 'when', file, line: 159, column: 10, text: 'phase == Disarmed', reason: 'it was asked for twice' },
+  /* 26 */ { kind: 'assign', file, line: 160, column: 5, text: 'become Armed', field: 'phase' },
+  /* 27 */ { kind: 'if', file, line: 161, column: 8, text: 'useful()' },
+  /* 28 */ { kind: 'assign', file, line: 171, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 29 */ { kind: 'if', file, line: 173, column: 8, text: 'vacant' },
+  /* 30 */ { kind: 'when', file, line: 178, column: 10, text: 'node == self', reason: 'it is for the witness' },
+  /* 31 */ { kind: 'if', file, line: 179, column: 8, text: 'phase == Disarmed' },
+  /* 32 */ { kind: 'assign', file, line: 182, column: 7, text: 'become Doomed', field: 'phase' },
 ]
 
 const rulesOfWatchdog: Rules<WatchdogConfig, WatchdogState> = {
@@ -529,7 +562,7 @@ const rulesOfWatchdog: Rules<WatchdogConfig, WatchdogState> = {
   draft: (before, write) => produce<WatchdogState, Open<WatchdogState>>(before, write),
 }
 
-/** The node's own side. (spec/cluster/watchdog.mu:57) */
+/** Renews this node's lease and feeds its device. (spec/cluster/watchdog.mu:65) */
 export const Watchdog: Machine<WatchdogConfig, WatchdogState, {
   hears: Synchronized
     | Reconfigured
@@ -546,7 +579,7 @@ export const Watchdog: Machine<WatchdogConfig, WatchdogState, {
   kind: 'machine',
   name: 'Watchdog',
   module: 'cluster/watchdog',
-  hash: 'ebdf7afde6dfb838c352f3dd622c56344a65bc83d8da36cb4c910e4c39ecff0a',
+  hash: 'f2aac8400880975311c589b7ddfdaaeffcba3ddd79d974d6ebd81daef1b241b6',
   config: settingsOfWatchdog.fields,
   phases: ['Disarmed', 'Armed', 'Doomed'],
   state: rulesOfWatchdog.state,
@@ -587,13 +620,19 @@ export const Watchdog: Machine<WatchdogConfig, WatchdogState, {
 export interface WatchdogWitnessConfig {}
 
 export interface WatchdogWitnessState {
+  /** The settings of the current CIB. */
   readonly rules: Terms
+  /** The current ring. */
   readonly installed: Ring
+  /** Its members. */
   readonly witnesses: SortedSet<NodeId>
+  /** The controller is acting on this ring, with quorum. */
   readonly decisive: boolean
+  /** The valid deadline of each node that has announced one. */
   readonly deadlines: SortedMap<NodeId, Deadline>
-  /** By node whose reset this one awaits, the members that are still waiting. */
+  /** For each node that this node is fencing, the members whose `Waited` is outstanding. */
   readonly waiting: SortedMap<NodeId, SortedSet<NodeId>>
+  /** The nodes in the last `SelfFencing`. */
   readonly covered: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
 }
@@ -647,20 +686,20 @@ function reactOfWatchdogWitness(name: string): Reaction<WatchdogWitnessWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/watchdog.mu:188 */
+/** spec/cluster/watchdog.mu:211 */
 function onSynchronizedOfWatchdogWitness(x: WatchdogWitnessWork, { cluster }: Synchronized): void {
   const { state } = x
   state.rules = x.wrote(2, termsOf(cluster))
 }
 
-/** spec/cluster/watchdog.mu:189 */
+/** spec/cluster/watchdog.mu:212 */
 function onReconfiguredOfWatchdogWitness(x: WatchdogWitnessWork, { cluster }: Reconfigured): void {
   const { state } = x
   state.rules = x.wrote(3, termsOf(cluster))
   recount(x)
 }
 
-/** spec/cluster/watchdog.mu:193 */
+/** spec/cluster/watchdog.mu:216 */
 function onRegularOfWatchdogWitness(x: WatchdogWitnessWork, { ring, members }: Regular): void {
   const { state } = x
   for (const node of state.rules.hosts.items) {
@@ -673,7 +712,7 @@ function onRegularOfWatchdogWitness(x: WatchdogWitnessWork, { ring, members }: R
   recount(x)
 }
 
-/** spec/cluster/watchdog.mu:201 */
+/** spec/cluster/watchdog.mu:224 */
 function onServingOfWatchdogWitness(x: WatchdogWitnessWork, { quorate }: Serving): void {
   const { state } = x
   state.decisive = x.wrote(8, quorate)
@@ -684,7 +723,7 @@ function onServingOfWatchdogWitness(x: WatchdogWitnessWork, { quorate }: Serving
   recount(x)
 }
 
-/** spec/cluster/watchdog.mu:217 */
+/** spec/cluster/watchdog.mu:241 */
 function onAwaitResetOfWatchdogWitness(x: WatchdogWitnessWork, { node }: AwaitReset): void {
   const { self, state } = x
   if (!x.asked(10, node !== self)) return x.refuse(10) // it is for the watchdog
@@ -695,18 +734,18 @@ function onAwaitResetOfWatchdogWitness(x: WatchdogWitnessWork, { node }: AwaitRe
       kind: 'AwaitsReset',
       ring: state.installed,
       node,
-      time: Math.max(state.rules.timeout, valueAt(state.deadlines, node, '220:91').after),
+      time: Math.max(state.rules.timeout, valueAt(state.deadlines, node, '244:91').after),
     }),
   }))
 }
 
-/** spec/cluster/watchdog.mu:222 */
+/** spec/cluster/watchdog.mu:246 */
 function onWait(x: WatchdogWitnessWork, { node }: Wait): void {
   const { state } = x
   x.emit(Announce$({ kind: 'Announce', word: Waited$({ kind: 'Waited', ring: state.installed, node }) }))
 }
 
-/** spec/cluster/watchdog.mu:224 */
+/** spec/cluster/watchdog.mu:248 */
 function onAnnouncedOfWatchdogWitness(x: WatchdogWitnessWork, { word, from: from2 }: Announced): void {
   const { state } = x
   matched: {
@@ -737,7 +776,7 @@ function onAnnouncedOfWatchdogWitness(x: WatchdogWitnessWork, { word, from: from
     if (word.kind === 'AwaitsReset') {
       const { ring: ring2, node: node2, time } = word
       if (x.asked(18, same(ring2, state.installed))) {
-        x.arm(wait(node2), delay(time, '236:64'))
+        x.arm(wait(node2), delay(time, '260:64'))
         break matched
       }
     }
@@ -746,10 +785,10 @@ function onAnnouncedOfWatchdogWitness(x: WatchdogWitnessWork, { word, from: from
       if (x.asked(19, same(ring3, state.installed) && has(keysOf(state.waiting), node3))) {
         state.waiting = x.wrote(
           20,
-          put(state.waiting, node3, without(valueAt(state.waiting, node3, '238:26'), setOf<NodeId>([from2]))),
+          put(state.waiting, node3, without(valueAt(state.waiting, node3, '262:26'), setOf<NodeId>([from2]))),
         )
         // another member may have left this ring, and renewed the lease
-        if (!x.asked(21, size(valueAt(state.waiting, node3, '239:14')) === 0)) return x.refuse(21)
+        if (!x.asked(21, size(valueAt(state.waiting, node3, '263:14')) === 0)) return x.refuse(21)
         state.waiting = x.wrote(22, dropKeys(state.waiting, setOf<NodeId>([node3])))
         x.emit(ResetOver$({ kind: 'ResetOver', node: node3, done: true }))
         break matched
@@ -764,8 +803,9 @@ function onAnnouncedOfWatchdogWitness(x: WatchdogWitnessWork, { word, from: from
 }
 
 /**
- * Another member goes on renewing its lease: it resets itself when its own turn to fence comes.
- * (spec/cluster/watchdog.mu:209)
+ * Determines the nodes that this node can fence by watchdog: itself, and absent nodes if the ring is a quorate majority. Another
+ * member keeps renewing its lease, so it can only reset itself, when its own turn to fence comes.
+ * (spec/cluster/watchdog.mu:233)
  */
 function recount(x: WatchdogWitnessWork): void {
   const { self, state } = x
@@ -787,29 +827,29 @@ const settingsOfWatchdogWitness: Settings<WatchdogWitnessConfig> = {
 }
 
 const sitesOfWatchdogWitness: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 212, column: 10, text: 'now != covered', reason: 'it is as it was' },
-  /* 1 */ { kind: 'assign', file, line: 213, column: 5, text: 'covered := now', field: 'covered' },
-  /* 2 */ { kind: 'assign', file, line: 188, column: 30, text: 'rules := termsOf(cluster)', field: 'rules' },
-  /* 3 */ { kind: 'assign', file, line: 190, column: 5, text: 'rules := termsOf(cluster)', field: 'rules' },
-  /* 4 */ { kind: 'assign', file, line: 195, column: 5, text: 'installed := ring', field: 'installed' },
-  /* 5 */ { kind: 'assign', file, line: 196, column: 5, text: 'witnesses := members', field: 'witnesses' },
-  /* 6 */ { kind: 'assign', file, line: 197, column: 5, text: 'decisive := false', field: 'decisive' },
-  /* 7 */ { kind: 'assign', file, line: 198, column: 5, text: 'waiting := {}', field: 'waiting' },
-  /* 8 */ { kind: 'assign', file, line: 202, column: 5, text: 'decisive := quorate', field: 'decisive' },
-  /* 9 */ { kind: 'assign', file, line: 204, column: 5, text: 'deadlines := { n: d for n, d in deadlines where n not in witnesses or d.seq == installed.seq }', field: 'deadlines' },
-  /* 10 */ { kind: 'when', file, line: 218, column: 10, text: 'node != self', reason: 'it is for the watchdog' },
-  /* 11 */ { kind: 'assign', file, line: 219, column: 5, text: 'waiting[node] := witnesses', field: 'waiting' },
-  /* 12 */ { kind: 'where', file, line: 226, column: 39, text: 'ring == installed' },
-  /* 13 */ { kind: 'assign', file, line: 228, column: 26, text: 'deadlines[from] := Deadline(seq: ring.seq, after: after)', field: 'deadlines' },
-  /* 14 */ { kind: 'assign', file, line: 229, column: 19, text: 'deadlines := deadlines - { from }', field: 'deadlines' },
-  /* 15 */ { kind: 'assign', file, line: 234, column: 28, text: 'deadlines := { n: d for n, d in deadlines where d.seq >= get(report.seen, n) ?? 0 }', field: 'deadlines' },
-  /* 16 */ { kind: 'where', file, line: 235, column: 35, text: 'done' },
-  /* 17 */ { kind: 'assign', file, line: 235, column: 43, text: 'deadlines := deadlines - { node }', field: 'deadlines' },
-  /* 18 */ { kind: 'where', file, line: 236, column: 43, text: 'ring == installed' },
-  /* 19 */ { kind: 'where', file, line: 237, column: 32, text: 'ring == installed and node in keys(waiting)' },
-  /* 20 */ { kind: 'assign', file, line: 238, column: 9, text: 'waiting[node] := waiting[node] - { from }', field: 'waiting' },
-  /* 21 */ { kind: 'when', file, line: 239, column: 14, text: 'waiting[node] == {}', reason: 'another member may have left this ring, and renewed the lease' },
-  /* 22 */ { kind: 'assign', file, line: 240, column: 9, text: 'waiting := waiting - { node }', field: 'waiting' },
+  /* 0 */ { kind: 'when', file, line: 236, column: 10, text: 'now != covered', reason: 'it is as it was' },
+  /* 1 */ { kind: 'assign', file, line: 237, column: 5, text: 'covered := now', field: 'covered' },
+  /* 2 */ { kind: 'assign', file, line: 211, column: 30, text: 'rules := termsOf(cluster)', field: 'rules' },
+  /* 3 */ { kind: 'assign', file, line: 213, column: 5, text: 'rules := termsOf(cluster)', field: 'rules' },
+  /* 4 */ { kind: 'assign', file, line: 218, column: 5, text: 'installed := ring', field: 'installed' },
+  /* 5 */ { kind: 'assign', file, line: 219, column: 5, text: 'witnesses := members', field: 'witnesses' },
+  /* 6 */ { kind: 'assign', file, line: 220, column: 5, text: 'decisive := false', field: 'decisive' },
+  /* 7 */ { kind: 'assign', file, line: 221, column: 5, text: 'waiting := {}', field: 'waiting' },
+  /* 8 */ { kind: 'assign', file, line: 225, column: 5, text: 'decisive := quorate', field: 'decisive' },
+  /* 9 */ { kind: 'assign', file, line: 227, column: 5, text: 'deadlines := { n: d for n, d in deadlines where n not in witnesses or d.seq == installed.seq }', field: 'deadlines' },
+  /* 10 */ { kind: 'when', file, line: 242, column: 10, text: 'node != self', reason: 'it is for the watchdog' },
+  /* 11 */ { kind: 'assign', file, line: 243, column: 5, text: 'waiting[node] := witnesses', field: 'waiting' },
+  /* 12 */ { kind: 'where', file, line: 250, column: 39, text: 'ring == installed' },
+  /* 13 */ { kind: 'assign', file, line: 252, column: 26, text: 'deadlines[from] := Deadline(seq: ring.seq, after: after)', field: 'deadlines' },
+  /* 14 */ { kind: 'assign', file, line: 253, column: 19, text: 'deadlines := deadlines - { from }', field: 'deadlines' },
+  /* 15 */ { kind: 'assign', file, line: 258, column: 28, text: 'deadlines := { n: d for n, d in deadlines where d.seq >= get(report.seen, n) ?? 0 }', field: 'deadlines' },
+  /* 16 */ { kind: 'where', file, line: 259, column: 35, text: 'done' },
+  /* 17 */ { kind: 'assign', file, line: 259, column: 43, text: 'deadlines := deadlines - { node }', field: 'deadlines' },
+  /* 18 */ { kind: 'where', file, line: 260, column: 43, text: 'ring == installed' },
+  /* 19 */ { kind: 'where', file, line: 261, column: 32, text: 'ring == installed and node in keys(waiting)' },
+  /* 20 */ { kind: 'assign', file, line: 262, column: 9, text: 'waiting[node] := waiting[node] - { from }', field: 'waiting' },
+  /* 21 */ { kind: 'when', file, line: 263, column: 14, text: 'waiting[node] == {}', reason: 'another member may have left this ring, and renewed the lease' },
+  /* 22 */ { kind: 'assign', file, line: 264, column: 9, text: 'waiting := waiting - { node }', field: 'waiting' },
 ]
 
 const rulesOfWatchdogWitness: Rules<WatchdogWitnessConfig, WatchdogWitnessState> = {
@@ -831,7 +871,10 @@ const rulesOfWatchdogWitness: Rules<WatchdogWitnessConfig, WatchdogWitnessState>
   draft: (before, write) => produce<WatchdogWitnessState, Open<WatchdogWitnessState>>(before, write),
 }
 
-/** The side of the other nodes, which need no device for it. (spec/cluster/watchdog.mu:175) */
+/**
+ * Acknowledges heartbeats, and waits for the reset of lost nodes. It runs on every member, and needs no device.
+ * (spec/cluster/watchdog.mu:192)
+ */
 export const WatchdogWitness: Machine<WatchdogWitnessConfig, WatchdogWitnessState, {
   hears: Synchronized | Reconfigured | Regular | Serving | AwaitReset | Announced,
   emits: SelfFencing | Announce | ResetOver,
@@ -840,7 +883,7 @@ export const WatchdogWitness: Machine<WatchdogWitnessConfig, WatchdogWitnessStat
   kind: 'machine',
   name: 'WatchdogWitness',
   module: 'cluster/watchdog',
-  hash: '9d6789b7a377afb5997f5ca635c49d970e2249e0fca5a3381deb2776a3ab8d55',
+  hash: '7a87fbebb9192c74204cfddd0e39bc7da3da8bcde550d6d7624b1f887915f8bd',
   config: settingsOfWatchdogWitness.fields,
   phases: [],
   state: rulesOfWatchdogWitness.state,

@@ -70,7 +70,7 @@ export function unscored(given2: Cluster): Cluster {
   })
 }
 
-/** spec/models/attributes.mu:24 */
+/** spec/models/attributes.mu:23 */
 export function one(): AttributeValue {
   return AttributeValue$({ exact: '1', parsed: raised, promotion: null, health: false })
 }
@@ -127,12 +127,12 @@ function react(name: string): Reaction<AttributeCallsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/attributes.mu:46 */
+/** spec/models/attributes.mu:45 */
 function onSetScore(x: AttributeCallsWork, { node }: SetScore): void {
   score(x, node)
 }
 
-/** spec/models/attributes.mu:47 */
+/** spec/models/attributes.mu:46 */
 function onSetPing(x: AttributeCallsWork, { private: private2 }: SetPing): void {
   const { self } = x
   update(
@@ -147,7 +147,7 @@ function onSetPing(x: AttributeCallsWork, { private: private2 }: SetPing): void 
   )
 }
 
-/** spec/models/attributes.mu:52 */
+/** spec/models/attributes.mu:49 */
 function onRun(x: AttributeCallsWork, { job }: Run): void {
   const { config, self, state } = x
   if (x.asked(1, job.task === 'promote')) {
@@ -171,7 +171,7 @@ function onRun(x: AttributeCallsWork, { job }: Run): void {
   }
 }
 
-/** spec/models/attributes.mu:60 */
+/** spec/models/attributes.mu:57 */
 function onAnnounced(x: AttributeCallsWork, { word }: Announced): void {
   const { state } = x
   matched: {
@@ -189,14 +189,14 @@ function onAnnounced(x: AttributeCallsWork, { word }: Announced): void {
   }
 }
 
-/** spec/models/attributes.mu:37 */
+/** spec/models/attributes.mu:36 */
 function update(x: AttributeCallsWork, given2: AttributeUpdate): void {
   const { state } = x
-  state.calls = x.wrote(0, int(state.calls + 1, '38:14'))
+  state.calls = x.wrote(0, int(state.calls + 1, '37:14'))
   x.emit(UpdateAttribute$({ kind: 'UpdateAttribute', id: state.calls, update: given2 }))
 }
 
-/** spec/models/attributes.mu:41 */
+/** spec/models/attributes.mu:40 */
 function score(x: AttributeCallsWork, node: NodeId): void {
   x.emit(ScoreRequested$({ kind: 'ScoreRequested', resource: 'web', machine: node }))
   const value = alter(one(), { promotion: Promotion$({ name: 'web', number: null, score: 1 }) })
@@ -223,13 +223,13 @@ const settings: Settings<AttributeCallsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 38, column: 5, text: 'calls := calls + 1', field: 'calls' },
-  /* 1 */ { kind: 'if', file, line: 53, column: 8, text: 'job.task == "promote"' },
-  /* 2 */ { kind: 'if', file, line: 54, column: 8, text: 'job.task == "start" and config.atStart' },
-  /* 3 */ { kind: 'where', file, line: 56, column: 23, text: 'key.moment == "post"' },
-  /* 4 */ { kind: 'assign', file, line: 56, column: 47, text: 'notified := true', field: 'notified' },
-  /* 5 */ { kind: 'where', file, line: 62, column: 35, text: 'done' },
-  /* 6 */ { kind: 'assign', file, line: 62, column: 43, text: 'fencedOnce := fencedOnce + { node }', field: 'fencedOnce' },
+  /* 0 */ { kind: 'assign', file, line: 37, column: 5, text: 'calls := calls + 1', field: 'calls' },
+  /* 1 */ { kind: 'if', file, line: 50, column: 8, text: 'job.task == "promote"' },
+  /* 2 */ { kind: 'if', file, line: 51, column: 8, text: 'job.task == "start" and config.atStart' },
+  /* 3 */ { kind: 'where', file, line: 53, column: 23, text: 'key.moment == "post"' },
+  /* 4 */ { kind: 'assign', file, line: 53, column: 47, text: 'notified := true', field: 'notified' },
+  /* 5 */ { kind: 'where', file, line: 59, column: 35, text: 'done' },
+  /* 6 */ { kind: 'assign', file, line: 59, column: 43, text: 'fencedOnce := fencedOnce + { node }', field: 'fencedOnce' },
 ]
 
 const rules: Rules<AttributeCallsConfig, AttributeCallsState> = {
@@ -243,7 +243,7 @@ const rules: Rules<AttributeCallsConfig, AttributeCallsState> = {
   draft: (before, write) => produce<AttributeCallsState, Open<AttributeCallsState>>(before, write),
 }
 
-/** What agents do with `crm_master` and `attrd_updater`. (spec/models/attributes.mu:27) */
+/** What agents do with `crm_master` and `attrd_updater`. (spec/models/attributes.mu:26) */
 export const AttributeCalls: Machine<AttributeCallsConfig, AttributeCallsState, {
   hears: SetScore | SetPing | Run | Announced,
   emits: UpdateAttribute | ScoreRequested | PromotedByScore,
@@ -252,7 +252,7 @@ export const AttributeCalls: Machine<AttributeCallsConfig, AttributeCallsState, 
   kind: 'machine',
   name: 'AttributeCalls',
   module: 'models/attributes',
-  hash: 'db4e41a5cf866fcb4e7a35746cf99cdae0222e7fab32d13e5b541e3f8d37ce77',
+  hash: 'e40f089a6fcf94b6c55dee1c919f7e7024e761f500e2f227fd811d074623ad46',
   config: settings.fields,
   phases: [],
   state: rules.state,

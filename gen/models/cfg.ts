@@ -53,14 +53,14 @@ const { valueAt } = partialOps(file)
 
 /**
  * What a client does next. Clients are synchronous: one that waits for an answer can only disconnect.
- * (spec/models/cfg.mu:19)
+ * (spec/models/cfg.mu:8)
  */
 export type CfgDeed = 'Tracks' | 'Untracks' | 'Agrees' | 'Refuses' | 'Disconnects' | 'Proposes' | 'Forces' | 'Reloads'
 
-/** spec/models/cfg.mu:20 */
+/** spec/models/cfg.mu:9 */
 export type ClientActs = Rec & { readonly kind: 'ClientActs'; readonly client: number; readonly deed: CfgDeed }
 
-/** spec/models/cfg.mu:21 */
+/** spec/models/cfg.mu:10 */
 export type OperatorKills = Rec & { readonly kind: 'OperatorKills'; readonly node: NodeId }
 
 export const CfgDeedShape: EnumShape = {
@@ -180,7 +180,7 @@ function react(name: string): Reaction<CfgClientsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cfg.mu:44 */
+/** spec/models/cfg.mu:33 */
 function onClientActs(x: CfgClientsWork, { client, deed }: ClientActs): void {
   const { state } = x
   if (!x.asked(3, !has(state.gone, client))) return x.refuse(3) // its number is not used again
@@ -215,7 +215,7 @@ function onClientActs(x: CfgClientsWork, { client, deed }: ClientActs): void {
   }
 }
 
-/** spec/models/cfg.mu:81 */
+/** spec/models/cfg.mu:70 */
 function onCfgAnswered(x: CfgClientsWork, { client, call, result }: CfgAnswered): void {
   const { state } = x
   if (!x.asked(12, call === 'ShutdownCall')) return x.refuse(12) // only shutdowns are followed
@@ -225,27 +225,27 @@ function onCfgAnswered(x: CfgClientsWork, { client, call, result }: CfgAnswered)
     state.granted = x.wrote(16, true)
     if (x.asked(
       17,
-      valueAt(state.proposers, client, '87:10') === 'Vetoable' &&
+      valueAt(state.proposers, client, '76:10') === 'Vetoable' &&
         !subset(without(state.tracking, setOf<number>([client])), state.agreed),
     )) {
       state.overruled = x.wrote(18, true)
     }
   } else if (x.asked(19, result === 'Vetoed')) {
     state.vetoed = x.wrote(20, true)
-    if (x.asked(21, valueAt(state.proposers, client, '92:10') === 'Regardless')) {
+    if (x.asked(21, valueAt(state.proposers, client, '81:10') === 'Regardless')) {
       state.misdirected = x.wrote(22, true)
     }
   }
   state.proposers = x.wrote(23, dropKeys(state.proposers, setOf<number>([client])))
 }
 
-/** spec/models/cfg.mu:96 */
+/** spec/models/cfg.mu:85 */
 function onShutdownOrdered(x: CfgClientsWork): void {
   const { state } = x
   state.stopped = x.wrote(24, true)
 }
 
-/** spec/models/cfg.mu:97 */
+/** spec/models/cfg.mu:86 */
 function onReloadOrdered(x: CfgClientsWork, { from: from2, client }: ReloadOrdered): void {
   const { self, state } = x
   if (client !== null) {
@@ -258,13 +258,13 @@ function onReloadOrdered(x: CfgClientsWork, { from: from2, client }: ReloadOrder
   }
 }
 
-/** spec/models/cfg.mu:107 */
+/** spec/models/cfg.mu:96 */
 function onRegular(x: CfgClientsWork, { members }: Regular): void {
   const { state } = x
   state.view = x.wrote(28, members)
 }
 
-/** spec/models/cfg.mu:108 */
+/** spec/models/cfg.mu:97 */
 function onOperatorKills(x: CfgClientsWork, { node }: OperatorKills): void {
   const { state } = x
   if (x.asked(29, has(state.view, node))) {
@@ -273,13 +273,13 @@ function onOperatorKills(x: CfgClientsWork, { node }: OperatorKills): void {
   x.emit(AskKill$({ kind: 'AskKill', client: 0, node, reason: '' }))
 }
 
-/** spec/models/cfg.mu:112 */
+/** spec/models/cfg.mu:101 */
 function onKillOrdered(x: CfgClientsWork, { from: from2 }: KillOrdered): void {
   const { state } = x
   state.killers = x.wrote(31, union(state.killers, setOf<NodeId>([from2])))
 }
 
-/** spec/models/cfg.mu:75 */
+/** spec/models/cfg.mu:64 */
 function propose(x: CfgClientsWork, client: number, mode: ShutdownMode): void {
   const { state } = x
   if (x.asked(0, size(state.proposers) === 0)) {
@@ -296,38 +296,38 @@ const settings: Settings<CfgClientsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 76, column: 8, text: 'proposers == {}' },
-  /* 1 */ { kind: 'assign', file, line: 76, column: 26, text: 'agreed := {}', field: 'agreed' },
-  /* 2 */ { kind: 'assign', file, line: 77, column: 5, text: 'proposers[client] := mode', field: 'proposers' },
-  /* 3 */ { kind: 'when', file, line: 45, column: 10, text: 'client not in gone', reason: 'its number is not used again' },
-  /* 4 */ { kind: 'when', file, line: 46, column: 10, text: 'deed == Disconnects or client not in keys(proposers) + reloading', reason: 'it waits' },
-  /* 5 */ { kind: 'assign', file, line: 49, column: 9, text: 'tracking := tracking + { client }', field: 'tracking' },
-  /* 6 */ { kind: 'assign', file, line: 53, column: 9, text: 'tracking := tracking - { client }', field: 'tracking' },
-  /* 7 */ { kind: 'assign', file, line: 57, column: 9, text: 'agreed := agreed + { client }', field: 'agreed' },
-  /* 8 */ { kind: 'assign', file, line: 62, column: 9, text: 'gone := gone + { client }', field: 'gone' },
-  /* 9 */ { kind: 'assign', file, line: 63, column: 9, text: 'tracking := tracking - { client }', field: 'tracking' },
-  /* 10 */ { kind: 'assign', file, line: 64, column: 9, text: 'proposers := proposers - { client }', field: 'proposers' },
-  /* 11 */ { kind: 'assign', file, line: 70, column: 9, text: 'reloading := reloading + { client }', field: 'reloading' },
-  /* 12 */ { kind: 'when', file, line: 82, column: 10, text: 'call == ShutdownCall', reason: 'only shutdowns are followed' },
-  /* 13 */ { kind: 'if', file, line: 83, column: 8, text: 'client not in proposers' },
-  /* 14 */ { kind: 'assign', file, line: 84, column: 7, text: 'misdirected := true', field: 'misdirected' },
-  /* 15 */ { kind: 'if', file, line: 85, column: 15, text: 'result == CfgOk' },
-  /* 16 */ { kind: 'assign', file, line: 86, column: 7, text: 'granted := true', field: 'granted' },
-  /* 17 */ { kind: 'if', file, line: 87, column: 10, text: 'proposers[client] == Vetoable and not tracking - { client } subset agreed' },
-  /* 18 */ { kind: 'assign', file, line: 88, column: 9, text: 'overruled := true', field: 'overruled' },
-  /* 19 */ { kind: 'if', file, line: 90, column: 15, text: 'result == Vetoed' },
-  /* 20 */ { kind: 'assign', file, line: 91, column: 7, text: 'vetoed := true', field: 'vetoed' },
-  /* 21 */ { kind: 'if', file, line: 92, column: 10, text: 'proposers[client] == Regardless' },
-  /* 22 */ { kind: 'assign', file, line: 92, column: 44, text: 'misdirected := true', field: 'misdirected' },
-  /* 23 */ { kind: 'assign', file, line: 94, column: 5, text: 'proposers := proposers - { client }', field: 'proposers' },
-  /* 24 */ { kind: 'assign', file, line: 96, column: 24, text: 'stopped := true', field: 'stopped' },
-  /* 25 */ { kind: 'if', file, line: 100, column: 12, text: 'one not in reloading or from != self' },
-  /* 26 */ { kind: 'assign', file, line: 100, column: 51, text: 'misdirected := true', field: 'misdirected' },
-  /* 27 */ { kind: 'assign', file, line: 101, column: 9, text: 'reloading := reloading - { one }', field: 'reloading' },
-  /* 28 */ { kind: 'assign', file, line: 107, column: 25, text: 'view := members', field: 'view' },
-  /* 29 */ { kind: 'if', file, line: 109, column: 8, text: 'node in view' },
-  /* 30 */ { kind: 'assign', file, line: 109, column: 23, text: 'targets := targets + { node }', field: 'targets' },
-  /* 31 */ { kind: 'assign', file, line: 112, column: 26, text: 'killers := killers + { from }', field: 'killers' },
+  /* 0 */ { kind: 'if', file, line: 65, column: 8, text: 'proposers == {}' },
+  /* 1 */ { kind: 'assign', file, line: 65, column: 26, text: 'agreed := {}', field: 'agreed' },
+  /* 2 */ { kind: 'assign', file, line: 66, column: 5, text: 'proposers[client] := mode', field: 'proposers' },
+  /* 3 */ { kind: 'when', file, line: 34, column: 10, text: 'client not in gone', reason: 'its number is not used again' },
+  /* 4 */ { kind: 'when', file, line: 35, column: 10, text: 'deed == Disconnects or client not in keys(proposers) + reloading', reason: 'it waits' },
+  /* 5 */ { kind: 'assign', file, line: 38, column: 9, text: 'tracking := tracking + { client }', field: 'tracking' },
+  /* 6 */ { kind: 'assign', file, line: 42, column: 9, text: 'tracking := tracking - { client }', field: 'tracking' },
+  /* 7 */ { kind: 'assign', file, line: 46, column: 9, text: 'agreed := agreed + { client }', field: 'agreed' },
+  /* 8 */ { kind: 'assign', file, line: 51, column: 9, text: 'gone := gone + { client }', field: 'gone' },
+  /* 9 */ { kind: 'assign', file, line: 52, column: 9, text: 'tracking := tracking - { client }', field: 'tracking' },
+  /* 10 */ { kind: 'assign', file, line: 53, column: 9, text: 'proposers := proposers - { client }', field: 'proposers' },
+  /* 11 */ { kind: 'assign', file, line: 59, column: 9, text: 'reloading := reloading + { client }', field: 'reloading' },
+  /* 12 */ { kind: 'when', file, line: 71, column: 10, text: 'call == ShutdownCall', reason: 'only shutdowns are followed' },
+  /* 13 */ { kind: 'if', file, line: 72, column: 8, text: 'client not in proposers' },
+  /* 14 */ { kind: 'assign', file, line: 73, column: 7, text: 'misdirected := true', field: 'misdirected' },
+  /* 15 */ { kind: 'if', file, line: 74, column: 15, text: 'result == CfgOk' },
+  /* 16 */ { kind: 'assign', file, line: 75, column: 7, text: 'granted := true', field: 'granted' },
+  /* 17 */ { kind: 'if', file, line: 76, column: 10, text: 'proposers[client] == Vetoable and not tracking - { client } subset agreed' },
+  /* 18 */ { kind: 'assign', file, line: 77, column: 9, text: 'overruled := true', field: 'overruled' },
+  /* 19 */ { kind: 'if', file, line: 79, column: 15, text: 'result == Vetoed' },
+  /* 20 */ { kind: 'assign', file, line: 80, column: 7, text: 'vetoed := true', field: 'vetoed' },
+  /* 21 */ { kind: 'if', file, line: 81, column: 10, text: 'proposers[client] == Regardless' },
+  /* 22 */ { kind: 'assign', file, line: 81, column: 44, text: 'misdirected := true', field: 'misdirected' },
+  /* 23 */ { kind: 'assign', file, line: 83, column: 5, text: 'proposers := proposers - { client }', field: 'proposers' },
+  /* 24 */ { kind: 'assign', file, line: 85, column: 24, text: 'stopped := true', field: 'stopped' },
+  /* 25 */ { kind: 'if', file, line: 89, column: 12, text: 'one not in reloading or from != self' },
+  /* 26 */ { kind: 'assign', file, line: 89, column: 51, text: 'misdirected := true', field: 'misdirected' },
+  /* 27 */ { kind: 'assign', file, line: 90, column: 9, text: 'reloading := reloading - { one }', field: 'reloading' },
+  /* 28 */ { kind: 'assign', file, line: 96, column: 25, text: 'view := members', field: 'view' },
+  /* 29 */ { kind: 'if', file, line: 98, column: 8, text: 'node in view' },
+  /* 30 */ { kind: 'assign', file, line: 98, column: 23, text: 'targets := targets + { node }', field: 'targets' },
+  /* 31 */ { kind: 'assign', file, line: 101, column: 26, text: 'killers := killers + { from }', field: 'killers' },
 ]
 
 const rules: Rules<CfgClientsConfig, CfgClientsState> = {
@@ -353,7 +353,7 @@ const rules: Rules<CfgClientsConfig, CfgClientsState> = {
 
 /**
  * The clients of one node, and what they have seen: the properties rely on this, and not on the state of `Cfg`.
- * (spec/models/cfg.mu:24)
+ * (spec/models/cfg.mu:13)
  */
 export const CfgClients: Machine<CfgClientsConfig, CfgClientsState, {
   hears: ClientActs | CfgAnswered | ShutdownOrdered | ReloadOrdered | Regular | OperatorKills | KillOrdered,

@@ -63,12 +63,12 @@ export function value(t: string, truth: boolean | null, ms: number | null): Valu
   return Value$({ text: t, truth, score: null, ms, number: null, thousandths: null })
 }
 
-/** spec/models/cluster-cibs.mu:13 */
+/** spec/models/cluster-cibs.mu:10 */
 export function set(values: SortedMap<string, Value>): List<Block> {
   return List.of<Block>(Block$({ rule: whenever, values }))
 }
 
-/** spec/models/cluster-cibs.mu:15 */
+/** spec/models/cluster-cibs.mu:12 */
 export function trialNode(name2: string): NodeEntry {
   return NodeEntry$({
     name: name2,
@@ -81,7 +81,7 @@ export function trialNode(name2: string): NodeEntry {
   })
 }
 
-/** One resource that may run anywhere, and a device that fences everybody. (spec/models/cluster-cibs.mu:28) */
+/** One resource that may run anywhere, and a device that fences everybody. (spec/models/cluster-cibs.mu:24) */
 export function trial(names: List<string>, fencing: boolean, watched: List<number>): Cib {
   return Cib$({
     now: 0,
@@ -122,7 +122,7 @@ export function trial(names: List<string>, fencing: boolean, watched: List<numbe
   })
 }
 
-/** spec/models/cluster-cibs.mu:58 */
+/** spec/models/cluster-cibs.mu:51 */
 export function cluster(fencing: boolean, watched: List<number>): Cluster {
   return Cluster$({
     source: '',
@@ -131,7 +131,7 @@ export function cluster(fencing: boolean, watched: List<number>): Cluster {
   })
 }
 
-/** The fenced cluster with one, two or three nodes. (spec/models/cluster-cibs.mu:64) */
+/** The fenced cluster with one, two or three nodes. (spec/models/cluster-cibs.mu:55) */
 export function sized(count: number): Cluster {
   return Cluster$({
     source: '',
@@ -140,7 +140,7 @@ export function sized(count: number): Cluster {
   })
 }
 
-/** spec/models/cluster-cibs.mu:72 */
+/** spec/models/cluster-cibs.mu:62 */
 export function withOption(given2: Cluster, name2: string, on: boolean): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
@@ -151,15 +151,15 @@ export function withOption(given2: Cluster, name2: string, on: boolean): Cluster
 
 /**
  * No resources, and so nothing to fence for: only the configuration is left to explore.
- * (spec/models/cluster-cibs.mu:81)
+ * (spec/models/cluster-cibs.mu:66)
  */
 export function bare(count: number): Cluster {
   return alter(sized(count), { cib: alter(sized(count).cib, { resources: List.of<ResourceEntry>() }) })
 }
 
-/** `web` as a promotable clone, which every node may promote. (spec/models/cluster-cibs.mu:84) */
+/** `web` as a promotable clone, which every node may promote. (spec/models/cluster-cibs.mu:69) */
 export function promotable(given2: Cluster, notify: boolean): Cluster {
-  const web = itemAt(given2.cib.resources, 0, '85:13')
+  const web = itemAt(given2.cib.resources, 0, '70:13')
   const meta = set(mapOf<string, Value>([['promotable', value('', true, null)], ['notify', value('', notify, null)]]))
   return alter(given2, {
     cib: alter(given2.cib, {
@@ -176,7 +176,7 @@ export function promotable(given2: Cluster, notify: boolean): Cluster {
   })
 }
 
-/** `web` depends on the ticket `shop`. (spec/models/cluster-cibs.mu:96) */
+/** `web` depends on the ticket `shop`. (spec/models/cluster-cibs.mu:81) */
 export function ticketed(given2: Cluster, loss: string): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
@@ -187,18 +187,18 @@ export function ticketed(given2: Cluster, loss: string): Cluster {
   })
 }
 
-/** With an unrelated resource whose start never ends. (spec/models/cluster-cibs.mu:104) */
+/** With an unrelated resource whose start never ends. (spec/models/cluster-cibs.mu:85) */
 export function withStuck(given2: Cluster): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
-      resources: append(given2.cib.resources, alter(itemAt(given2.cib.resources, 0, '107:64'), { name: 'stuck' })),
+      resources: append(given2.cib.resources, alter(itemAt(given2.cib.resources, 0, '87:66'), { name: 'stuck' })),
     }),
   })
 }
 
-/** spec/models/cluster-cibs.mu:110 */
+/** spec/models/cluster-cibs.mu:90 */
 export function withDisabled(given2: Cluster, device: string): Cluster {
-  const entry = alter(itemAt(given2.cib.resources, 0, '111:15'), {
+  const entry = alter(itemAt(given2.cib.resources, 0, '91:15'), {
     name: device,
     class: 'stonith',
     meta: set(mapOf<string, Value>([['target-role', value('stopped', null, null)]])),
@@ -206,7 +206,7 @@ export function withDisabled(given2: Cluster, device: string): Cluster {
   return alter(given2, { cib: alter(given2.cib, { resources: append(given2.cib.resources, entry) }) })
 }
 
-/** spec/models/cluster-cibs.mu:119 */
+/** spec/models/cluster-cibs.mu:99 */
 export function inMaintenance(given2: Cluster, host: number): Cluster {
   let changed: Cluster = given2
   changed = alter(changed, {
@@ -214,20 +214,20 @@ export function inMaintenance(given2: Cluster, host: number): Cluster {
       nodes: replaceAt(
         changed.cib.nodes,
         host,
-        alter(itemAt(changed.cib.nodes, host, '121:3'), {
+        alter(itemAt(changed.cib.nodes, host, '101:3'), {
           permanent: concat(
             set(mapOf<string, Value>([['maintenance', value('true', true, null)]])),
-            itemAt(given2.cib.nodes, host, '122:63').permanent,
+            itemAt(given2.cib.nodes, host, '102:63').permanent,
           ),
         }),
-        '121:3',
+        '101:3',
       ),
     }),
   })
   return changed
 }
 
-/** spec/models/cluster-cibs.mu:126 */
+/** spec/models/cluster-cibs.mu:106 */
 export function frozen(given2: Cluster): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
@@ -239,20 +239,20 @@ export function frozen(given2: Cluster): Cluster {
   })
 }
 
-/** A promotable clone is to have no primary. (spec/models/cluster-cibs.mu:133) */
+/** A promotable clone is to have no primary. (spec/models/cluster-cibs.mu:112) */
 export function unpromoted(given2: Cluster): Cluster {
   let cib: Cib = given2.cib
   cib = alter(cib, {
     resources: replaceAt(
       cib.resources,
       0,
-      alter(itemAt(cib.resources, 0, '135:3'), {
+      alter(itemAt(cib.resources, 0, '114:3'), {
         meta: concat(
-          itemAt(cib.resources, 0, '135:28').meta,
+          itemAt(cib.resources, 0, '114:28').meta,
           set(mapOf<string, Value>([['target-role', value('unpromoted', null, null)]])),
         ),
       }),
-      '135:3',
+      '114:3',
     ),
   })
   return alter(given2, { cib })

@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'models/cluster-edits',
-  hash: 'fe476e4d43102614d33a58a12a6b805e1c80b3593b1013872940dcd6a66124c3',
+  hash: '52800bf83d23f549f46063e5f723e4496afccbdcf3f097712c7a33e60f974489',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -273,7 +273,7 @@ export const RecordedActivity: Machine<RecordedActivityConfig, RecordedActivityS
   kind: 'monitor',
   name: 'RecordedActivity',
   module: 'models/cluster-evidence',
-  hash: 'bd2e31a6a1005e9dff71271b6ffe15a047f5032a7e4cbd611b34a952534ea0e2',
+  hash: 'b48c4e7ca1eb74d33a133477faf064eed3c02f8606f8aa33504aa6b0ca0ad8e2',
   config: settingsOfRecordedActivity.fields,
   phases: [],
   state: rulesOfRecordedActivity.state,
@@ -352,7 +352,7 @@ function onPlannedOfRecordedFencing(x: RecordedFencingWork, { transition }: Plan
   state.isolates = x.wrote(2, transition.work.options.unfencing || transition.work.options.fenceAction !== 'reboot')
 }
 
-/** spec/models/cluster-evidence.mu:92 */
+/** spec/models/cluster-evidence.mu:90 */
 function onShoot(x: RecordedFencingWork, { node: target, action }: Shoot, node: NodeId): void {
   const { state } = x
   if (x.asked(3, among<string>(action, 'reboot', 'off'))) {
@@ -360,7 +360,7 @@ function onShoot(x: RecordedFencingWork, { node: target, action }: Shoot, node: 
   }
 }
 
-/** spec/models/cluster-evidence.mu:95 */
+/** spec/models/cluster-evidence.mu:93 */
 function onFencingOverOfRecordedFencing(
   x: RecordedFencingWork,
   { node: target, done: done2 }: FencingOver,
@@ -373,27 +373,27 @@ function onFencingOverOfRecordedFencing(
   state.targets = x.wrote(7, without(state.targets, setOf<NodeId>([target])))
 }
 
-/** spec/models/cluster-evidence.mu:99 */
+/** spec/models/cluster-evidence.mu:97 */
 function onFirstCib(x: RecordedFencingWork, node: NodeId): void {
   started(x, node)
 }
 
-/** spec/models/cluster-evidence.mu:100 */
+/** spec/models/cluster-evidence.mu:98 */
 function onRemoteStarted(x: RecordedFencingWork, node: NodeId): void {
   started(x, node)
 }
 
-/** spec/models/cluster-evidence.mu:105 */
+/** spec/models/cluster-evidence.mu:103 */
 function onRegular(x: RecordedFencingWork, { members }: Regular, node: NodeId): void {
   const { state } = x
   x.assert(
     8,
     'staysAway',
-    !has(keysOf(state.survivors), node) || !has(members, valueAt(state.survivors, node, '106:54')),
+    !has(keysOf(state.survivors), node) || !has(members, valueAt(state.survivors, node, '104:54')),
   )
 }
 
-/** spec/models/cluster-evidence.mu:108 */
+/** spec/models/cluster-evidence.mu:106 */
 function onFinishedOfRecordedFencing(x: RecordedFencingWork, { job, ending }: Finished, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -403,13 +403,13 @@ function onFinishedOfRecordedFencing(x: RecordedFencingWork, { job, ending }: Fi
   )
 }
 
-/** spec/models/cluster-evidence.mu:114 */
+/** spec/models/cluster-evidence.mu:109 */
 function onReleased(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
   x.assert(10, 'neverExits', !has(keysOf(state.survivors), node))
 }
 
-/** spec/models/cluster-evidence.mu:101 */
+/** spec/models/cluster-evidence.mu:99 */
 function started(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
   state.targets = x.wrote(0, without(state.targets, setOf<NodeId>([node])))
@@ -423,17 +423,17 @@ const settingsOfRecordedFencing: Settings<RecordedFencingConfig> = {
 }
 
 const sitesOfRecordedFencing: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 102, column: 5, text: 'targets := targets - { node }', field: 'targets' },
-  /* 1 */ { kind: 'assign', file, line: 103, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
-  /* 2 */ { kind: 'assign', file, line: 90, column: 5, text: 'isolates := transition.work.options.unfencing or transition.work.options.fenceAction != "reboot"', field: 'isolates' },
-  /* 3 */ { kind: 'if', file, line: 93, column: 8, text: 'action in { "reboot", "off" }' },
-  /* 4 */ { kind: 'assign', file, line: 93, column: 40, text: 'targets := targets + { target }', field: 'targets' },
-  /* 5 */ { kind: 'if', file, line: 96, column: 8, text: 'done and target in targets and not isolates' },
-  /* 6 */ { kind: 'assign', file, line: 96, column: 54, text: 'survivors[target] := node', field: 'survivors' },
-  /* 7 */ { kind: 'assign', file, line: 97, column: 5, text: 'targets := targets - { target }', field: 'targets' },
-  /* 8 */ { kind: 'assert', file, line: 106, column: 23, text: 'node not in keys(survivors) or survivors[node] not in members' },
-  /* 9 */ { kind: 'assert', file, line: 112, column: 25, text: 'node not in keys(survivors) or job.interval == 0 or ending.code not in { 0, 8 }' },
-  /* 10 */ { kind: 'assert', file, line: 114, column: 44, text: 'node not in keys(survivors)' },
+  /* 0 */ { kind: 'assign', file, line: 100, column: 5, text: 'targets := targets - { node }', field: 'targets' },
+  /* 1 */ { kind: 'assign', file, line: 101, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
+  /* 2 */ { kind: 'assign', file, line: 88, column: 5, text: 'isolates := transition.work.options.unfencing or transition.work.options.fenceAction != "reboot"', field: 'isolates' },
+  /* 3 */ { kind: 'if', file, line: 91, column: 8, text: 'action in { "reboot", "off" }' },
+  /* 4 */ { kind: 'assign', file, line: 91, column: 40, text: 'targets := targets + { target }', field: 'targets' },
+  /* 5 */ { kind: 'if', file, line: 94, column: 8, text: 'done and target in targets and not isolates' },
+  /* 6 */ { kind: 'assign', file, line: 94, column: 54, text: 'survivors[target] := node', field: 'survivors' },
+  /* 7 */ { kind: 'assign', file, line: 95, column: 5, text: 'targets := targets - { target }', field: 'targets' },
+  /* 8 */ { kind: 'assert', file, line: 104, column: 23, text: 'node not in keys(survivors) or survivors[node] not in members' },
+  /* 9 */ { kind: 'assert', file, line: 107, column: 25, text: 'node not in keys(survivors) or job.interval == 0 or ending.code not in { 0, 8 }' },
+  /* 10 */ { kind: 'assert', file, line: 109, column: 44, text: 'node not in keys(survivors)' },
 ]
 
 const rulesOfRecordedFencing: Rules<RecordedFencingConfig, RecordedFencingState> = {
@@ -455,7 +455,7 @@ export const RecordedFencing: Machine<RecordedFencingConfig, RecordedFencingStat
   kind: 'monitor',
   name: 'RecordedFencing',
   module: 'models/cluster-evidence',
-  hash: '5911b50ca803b73f1f79ad602c40b0a57b5481962b4680953769ccb8649f2d33',
+  hash: 'e2ca6ceef8d65d8fc6dd21f1dfdcfe465aed6d11d8f45abf814de5d57ebbe29c',
   config: settingsOfRecordedFencing.fields,
   phases: [],
   state: rulesOfRecordedFencing.state,

@@ -32,14 +32,14 @@ export function alone(own: Own, cib: Cib): SortedSet<string> {
 
 /**
  * A stop after a failed probe: nothing has shown that the resource runs there.
- * (spec/models/cluster-nodes.mu:25)
+ * (spec/models/cluster-nodes.mu:22)
  */
 export function isPrecaution(outcomes: List<Outcome>): boolean {
   return outcomes.items.some(o => o.latest && o.task === 'monitor' && o.interval === 0) &&
     outcomes.items.some(o2 => o2.task === 'stop' && o2.status === -1)
 }
 
-/** spec/models/cluster-nodes.mu:30 */
+/** spec/models/cluster-nodes.mu:25 */
 export function isSingle(name2: string, cib: Cib): boolean {
   return cib.resources.items.some(
     r => r.name === name2 &&
@@ -49,19 +49,19 @@ export function isSingle(name2: string, cib: Cib): boolean {
         it =>
           it === null
             ? true
-            : itemAt(cib.resources, it, '36:20').sort === 'Group' && itemAt(cib.resources, it, '36:55').parent === null,
+            : itemAt(cib.resources, it, '31:20').sort === 'Group' && itemAt(cib.resources, it, '31:55').parent === null,
       )
   )
 }
 
 /**
  * Whether a member takes this node for gone, with all that ran there: it was fenced, or had stopped everything.
- * (spec/models/cluster-nodes.mu:40)
+ * (spec/models/cluster-nodes.mu:35)
  */
 export function isGone(cluster: Cluster, node: NodeId): boolean {
   const h = get(cluster.hosts, node)
   if (h === null) return false
-  const p = itemAt(cluster.cib.nodes, h, '42:20').peer
+  const p = itemAt(cluster.cib.nodes, h, '37:20').peer
   if (p === null) return false
   return p.online <= 0 && p.expected === 'down'
 }

@@ -212,7 +212,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'models/cluster-ring',
-  hash: '7750fbe97b85f1979bad1f242cdca34dea26eec8edb5e3ca6cbec6c157477966',
+  hash: 'df3fa161c0006dc0291b45d5efd4d264914d61ac4e05281d29d83a764b5add9d',
   config: settings.fields,
   phases: [],
   state: rules.state,

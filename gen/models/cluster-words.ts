@@ -141,7 +141,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'models/cluster-words',
-  hash: '9b16b1fc445add26cab2b2638471fd041547c0733ce99c747231d652a981cfc8',
+  hash: '1ee62960c17428a5705ccec76f7f622f71f4adae0dbf56bebbf33981031791fc',
   config: settings.fields,
   phases: [],
   state: rules.state,

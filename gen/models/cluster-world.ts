@@ -113,84 +113,84 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum.ts'
 const file = 'spec/models/cluster-world.mu'
 const { int, itemAt, min, round, valueAt } = partialOps(file)
 
-/** spec/models/cluster-world.mu:30 */
+/** spec/models/cluster-world.mu:18 */
 export type Said = Rec & { readonly word: CibWord; readonly from: NodeId }
 
-/** spec/models/cluster-world.mu:32 */
+/** spec/models/cluster-world.mu:20 */
 export type Carry = Rec & { readonly kind: 'Carry'; readonly ring: Ring; readonly word: CibWord }
 
-/** spec/models/cluster-world.mu:33 */
+/** spec/models/cluster-world.mu:21 */
 export type Ordered = Rec & { readonly kind: 'Ordered'; readonly words: List<Said> }
 
-/** spec/models/cluster-world.mu:34 */
+/** spec/models/cluster-world.mu:22 */
 export type Formed = Rec & { readonly kind: 'Formed'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/** spec/models/cluster-world.mu:35 */
+/** spec/models/cluster-world.mu:23 */
 export type Here = Rec & { readonly kind: 'Here' }
 
 /**
  * `boots` tells a daemon whether its machine was off since the last one ran.
- * (spec/models/cluster-world.mu:37)
+ * (spec/models/cluster-world.mu:25)
  */
 export type Welcome = Rec & { readonly kind: 'Welcome'; readonly boots: number }
 
-/** spec/models/cluster-world.mu:38 */
+/** spec/models/cluster-world.mu:26 */
 export type Switch = Rec & { readonly kind: 'Switch'; readonly node: NodeId }
 
-/** spec/models/cluster-world.mu:39 */
+/** spec/models/cluster-world.mu:27 */
 export type Switched = Rec & { readonly kind: 'Switched'; readonly node: NodeId }
 
-/** spec/models/cluster-world.mu:40 */
+/** spec/models/cluster-world.mu:28 */
 export type KillDaemon = Rec & { readonly kind: 'KillDaemon' }
 
-/** spec/models/cluster-world.mu:42 */
+/** spec/models/cluster-world.mu:30 */
 export type Gone = Rec & { readonly kind: 'Gone'; readonly peer: NodeId }
 
-/** spec/models/cluster-world.mu:43 */
+/** spec/models/cluster-world.mu:31 */
 export type Booted = Rec & { readonly kind: 'Booted'; readonly boots: number }
 
-/** The daemon of this node ends. (spec/models/cluster-world.mu:45) */
+/** The daemon of this node ends. (spec/models/cluster-world.mu:33) */
 export type Dark = Rec & { readonly kind: 'Dark' }
 
 /**
  * Faults at the ring: a node is cut off; the same while its next message has reached only itself; the network heals; a machine loses
- * its power; all daemons are killed. (spec/models/cluster-world.mu:49)
+ * its power; all daemons are killed. (spec/models/cluster-world.mu:37)
  */
 export type Part = Rec & { readonly kind: 'Part'; readonly alone: NodeId }
 
-/** spec/models/cluster-world.mu:50 */
+/** spec/models/cluster-world.mu:38 */
 export type Tear = Rec & { readonly kind: 'Tear'; readonly alone: NodeId }
 
-/** spec/models/cluster-world.mu:51 */
+/** spec/models/cluster-world.mu:39 */
 export type Mend = Rec & { readonly kind: 'Mend' }
 
-/** spec/models/cluster-world.mu:52 */
+/** spec/models/cluster-world.mu:40 */
 export type Unplug = Rec & { readonly kind: 'Unplug'; readonly node: NodeId }
 
-/** spec/models/cluster-world.mu:53 */
+/** spec/models/cluster-world.mu:41 */
 export type KillAll = Rec & { readonly kind: 'KillAll' }
 
 /**
  * Faults at a node: the daemon is killed; the same, and its disk is blank or has the last but one configuration; the resource dies;
- * the next operation fails; those in flight fail now. (spec/models/cluster-world.mu:56)
+ * the next operation fails; those in flight fail now. (spec/models/cluster-world.mu:44)
  */
 export type Kill = Rec & { readonly kind: 'Kill' }
 
-/** spec/models/cluster-world.mu:57 */
+/** spec/models/cluster-world.mu:45 */
 export type LoseDisk = Rec & { readonly kind: 'LoseDisk'; readonly blank: boolean }
 
-/** spec/models/cluster-world.mu:58 */
+/** spec/models/cluster-world.mu:46 */
 export type Die = Rec & { readonly kind: 'Die' }
 
-/** spec/models/cluster-world.mu:59 */
+/** spec/models/cluster-world.mu:47 */
 export type Fail = Rec & { readonly kind: 'Fail' }
 
-/** spec/models/cluster-world.mu:60 */
+/** spec/models/cluster-world.mu:48 */
 export type Break = Rec & { readonly kind: 'Break' }
 
 /**
  * What an operator may ask for at a node. `Redefine` changes the parameters of `web`, and `Lenient` turns `start-failure-is-fatal` off.
- * (spec/models/cluster-world.mu:63)
+ * (spec/models/cluster-world.mu:51)
  */
 export type Wish =
   | 'Replace'
@@ -205,10 +205,10 @@ export type Wish =
   | 'Lease'
   | 'Revoke'
 
-/** spec/models/cluster-world.mu:64 */
+/** spec/models/cluster-world.mu:52 */
 export type Command = Rec & { readonly kind: 'Command'; readonly wish: Wish }
 
-/** Two operations of one resource at once. (spec/models/cluster-world.mu:426) */
+/** Two operations of one resource at once. (spec/models/cluster-world.mu:412) */
 export type Twice = Rec & { readonly kind: 'Twice' }
 
 export const SaidShape: RecordShape = {
@@ -450,7 +450,7 @@ export const probe: Job = Job$({
 
 /**
  * Every member sends these once, and their order does not matter: a whole round is one step.
- * (spec/models/cluster-world.mu:67)
+ * (spec/models/cluster-world.mu:55)
  */
 export function isRound(word: CibWord): boolean {
   return word.kind === 'Offers' ||
@@ -533,12 +533,12 @@ function reactOfRoom(name: string): Reaction<RoomWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cluster-world.mu:99 */
+/** spec/models/cluster-world.mu:85 */
 function onHere(x: RoomWork, peer: NodeId): void {
   const { config, state } = x
   if (x.asked(14, has(state.off, peer))) {
     state.off = x.wrote(15, without(state.off, setOf<NodeId>([peer])))
-    state.boots = x.wrote(16, put(state.boots, peer, int((get(state.boots, peer) ?? 0) + 1, '102:22')))
+    state.boots = x.wrote(16, put(state.boots, peer, int((get(state.boots, peer) ?? 0) + 1, '88:22')))
     x.emit(PoweredOn$({ kind: 'PoweredOn', machine: peer }))
   }
   x.send(Welcome$({ kind: 'Welcome', boots: get(state.boots, peer) ?? 0 }), peer)
@@ -549,7 +549,7 @@ function onHere(x: RoomWork, peer: NodeId): void {
   }
 }
 
-/** spec/models/cluster-world.mu:112 */
+/** spec/models/cluster-world.mu:98 */
 function onGone(x: RoomWork, { peer }: Gone): void {
   const { state } = x
   state.dying = x.wrote(19, without(state.dying, setOf<NodeId>([peer])))
@@ -562,18 +562,18 @@ function onGone(x: RoomWork, { peer }: Gone): void {
   }
 }
 
-/** spec/models/cluster-world.mu:118 */
+/** spec/models/cluster-world.mu:104 */
 function onPart(x: RoomWork, { alone }: Part): void {
   part(x, alone)
 }
 
-/** spec/models/cluster-world.mu:119 */
+/** spec/models/cluster-world.mu:105 */
 function onTear(x: RoomWork, { alone }: Tear): void {
   const { state } = x
   state.torn = x.wrote(23, setOf<NodeId>([alone]))
 }
 
-/** spec/models/cluster-world.mu:120 */
+/** spec/models/cluster-world.mu:106 */
 function onMend(x: RoomWork): void {
   const { state } = x
   // it is whole
@@ -581,14 +581,14 @@ function onMend(x: RoomWork): void {
     24,
     keysOf(state.rings).items.some(
       a => keysOf(state.rings).items.some(
-        b => !same(valueAt(state.rings, a, '121:38'), valueAt(state.rings, b, '121:50'))
+        b => !same(valueAt(state.rings, a, '107:38'), valueAt(state.rings, b, '107:50'))
       )
     ),
   )) return x.refuse(24)
   form(x, keysOf(state.rings))
 }
 
-/** spec/models/cluster-world.mu:124 */
+/** spec/models/cluster-world.mu:110 */
 function onKillAll(x: RoomWork): void {
   const { state } = x
   // one ring at a time
@@ -596,7 +596,7 @@ function onKillAll(x: RoomWork): void {
     25,
     keysOf(state.rings).items.every(
       a => keysOf(state.rings).items.every(
-        b => same(valueAt(state.rings, a, '125:38'), valueAt(state.rings, b, '125:50'))
+        b => same(valueAt(state.rings, a, '111:38'), valueAt(state.rings, b, '111:50'))
       )
     ),
   )) return x.refuse(25)
@@ -606,17 +606,17 @@ function onKillAll(x: RoomWork): void {
   state.rounds = x.wrote(28, emptyMap<NodeId, List<CibWord>>())
 }
 
-/** spec/models/cluster-world.mu:131 */
+/** spec/models/cluster-world.mu:117 */
 function onSwitch(x: RoomWork, { node }: Switch, peer: NodeId): void {
   switchOfRoom(x, node, setOf<NodeId>([peer]))
 }
 
-/** spec/models/cluster-world.mu:132 */
+/** spec/models/cluster-world.mu:118 */
 function onUnplug(x: RoomWork, { node }: Unplug): void {
   switchOfRoom(x, node, emptySet<NodeId>())
 }
 
-/** spec/models/cluster-world.mu:172 */
+/** spec/models/cluster-world.mu:158 */
 function onCarry(x: RoomWork, { ring, word }: Carry, peer: NodeId): void {
   const { state } = x
   // too late: the next ring synchronises again
@@ -625,12 +625,12 @@ function onCarry(x: RoomWork, { ring, word }: Carry, peer: NodeId): void {
   state.rounds = x.wrote(30, put(state.rounds, peer, append(get(state.rounds, peer) ?? List.of<CibWord>(), word)))
   let words: List<Said> = List.of<Said>()
   for (let turn = 0; x.asked(31, size(due(x, view)) !== 0); turn++) {
-    round(turn, 100, '177:5')
+    round(turn, 100, '163:5')
     const senders = due(x, view)
     words = concat(
       words,
       new List<Said>(
-        senders.items.map(n => Said$({ word: itemAt(valueAt(state.rounds, n, '179:36'), 0, '179:36'), from: n })),
+        senders.items.map(n => Said$({ word: itemAt(valueAt(state.rounds, n, '165:36'), 0, '165:36'), from: n })),
       ),
     )
     state.rounds = x.wrote(
@@ -638,8 +638,8 @@ function onCarry(x: RoomWork, { ring, word }: Carry, peer: NodeId): void {
       merge(
         dropKeys(state.rounds, senders),
         mapOf<NodeId, List<CibWord>>(
-          senders.items.filter(n2 => size(valueAt(state.rounds, n2, '180:88')) > 1).map(
-            n2 => [n2, drop(valueAt(state.rounds, n2, '180:46'), 1)] as const
+          senders.items.filter(n2 => size(valueAt(state.rounds, n2, '166:88')) > 1).map(
+            n2 => [n2, drop(valueAt(state.rounds, n2, '166:46'), 1)] as const
           ),
         ),
       ),
@@ -655,7 +655,7 @@ function onCarry(x: RoomWork, { ring, word }: Carry, peer: NodeId): void {
   }
 }
 
-/** spec/models/cluster-world.mu:134 */
+/** spec/models/cluster-world.mu:120 */
 function switchOfRoom(x: RoomWork, node: NodeId, fencers: SortedSet<NodeId>): void {
   const { state } = x
   const pending = has(union(keysOf(state.switched), state.dying), node)
@@ -675,16 +675,16 @@ function switchOfRoom(x: RoomWork, node: NodeId, fencers: SortedSet<NodeId>): vo
   }
 }
 
-/** spec/models/cluster-world.mu:146 */
+/** spec/models/cluster-world.mu:132 */
 function darken(x: RoomWork, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(5, union(state.off, setOf<NodeId>([node])))
   x.emit(PoweredOff$({ kind: 'PoweredOff', machine: node }))
-  x.send(Switched$({ kind: 'Switched', node }), intersect(valueAt(state.switched, node, '149:28'), keysOf(state.rings)))
+  x.send(Switched$({ kind: 'Switched', node }), intersect(valueAt(state.switched, node, '135:28'), keysOf(state.rings)))
   state.switched = x.wrote(6, dropKeys(state.switched, setOf<NodeId>([node])))
 }
 
-/** spec/models/cluster-world.mu:153 */
+/** spec/models/cluster-world.mu:139 */
 function part(x: RoomWork, alone: NodeId): void {
   const { state } = x
   if (!x.asked(7, has(keysOf(state.rings), alone) && size(peersOf(x, alone)) > 1)) return // there is nobody else
@@ -692,7 +692,7 @@ function part(x: RoomWork, alone: NodeId): void {
   form(x, setOf<NodeId>([alone]))
 }
 
-/** spec/models/cluster-world.mu:158 */
+/** spec/models/cluster-world.mu:144 */
 function withoutOfRoom(x: RoomWork, node: NodeId): void {
   const { state } = x
   const others = without(peersOf(x, node), setOf<NodeId>([node]))
@@ -703,27 +703,27 @@ function withoutOfRoom(x: RoomWork, node: NodeId): void {
   }
 }
 
-/** spec/models/cluster-world.mu:164 */
+/** spec/models/cluster-world.mu:150 */
 function form(x: RoomWork, view: SortedSet<NodeId>): void {
   const { state } = x
-  state.highest = x.wrote(11, int(state.highest + 1, '165:16'))
-  const ring = Ring$({ rep: min(view, '166:26'), seq: state.highest })
+  state.highest = x.wrote(11, int(state.highest + 1, '151:16'))
+  const ring = Ring$({ rep: min(view, '152:26'), seq: state.highest })
   x.send(Formed$({ kind: 'Formed', ring, members: view }), view)
   state.rings = x.wrote(12, merge(state.rings, mapOf<NodeId, Ring>(view.items.map(n => [n, ring] as const))))
   state.rounds = x.wrote(13, dropKeys(state.rounds, view))
 }
 
-/** spec/models/cluster-world.mu:97 */
+/** spec/models/cluster-world.mu:83 */
 function peersOf({ state }: RoomReading, node: NodeId): SortedSet<NodeId> {
   return setOf<NodeId>(
-    pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, node, '97:72'))).map(([n, r]) => n),
+    pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, node, '83:72'))).map(([n, r]) => n),
   )
 }
 
-/** spec/models/cluster-world.mu:191 */
+/** spec/models/cluster-world.mu:177 */
 function due({ state }: RoomReading, view: SortedSet<NodeId>): SortedSet<NodeId> {
   const free = setOf<NodeId>(
-    pairs(keepKeys(state.rounds, view)).filter(([n, queue]) => !isRound(itemAt(queue, 0, '192:68'))).map(
+    pairs(keepKeys(state.rounds, view)).filter(([n, queue]) => !isRound(itemAt(queue, 0, '178:68'))).map(
       ([n, queue]) => n
     ),
   )
@@ -741,42 +741,42 @@ const settingsOfRoom: Settings<RoomConfig> = {
 }
 
 const sitesOfRoom: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 136, column: 5, text: 'switched[node] := (get(switched, node) ?? {}) + fencers', field: 'switched' },
-  /* 1 */ { kind: 'if', file, line: 137, column: 8, text: 'node in keys(rings)' },
-  /* 2 */ { kind: 'if', file, line: 140, column: 15, text: 'node in present' },
-  /* 3 */ { kind: 'if', file, line: 141, column: 10, text: 'not pending' },
-  /* 4 */ { kind: 'if', file, line: 142, column: 15, text: 'not pending' },
-  /* 5 */ { kind: 'assign', file, line: 147, column: 5, text: 'off := off + { node }', field: 'off' },
-  /* 6 */ { kind: 'assign', file, line: 150, column: 5, text: 'switched := switched - { node }', field: 'switched' },
-  /* 7 */ { kind: 'when', file, line: 154, column: 10, text: 'alone in keys(rings) and size(peersOf(alone)) > 1', reason: 'there is nobody else' },
-  /* 8 */ { kind: 'assign', file, line: 160, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 9 */ { kind: 'assign', file, line: 161, column: 5, text: 'rounds := rounds - { node }', field: 'rounds' },
-  /* 10 */ { kind: 'if', file, line: 162, column: 8, text: 'others != {}' },
-  /* 11 */ { kind: 'assign', file, line: 165, column: 5, text: 'highest := highest + 1', field: 'highest' },
-  /* 12 */ { kind: 'assign', file, line: 168, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
-  /* 13 */ { kind: 'assign', file, line: 169, column: 5, text: 'rounds := rounds - view', field: 'rounds' },
-  /* 14 */ { kind: 'if', file, line: 100, column: 8, text: 'peer in off' },
-  /* 15 */ { kind: 'assign', file, line: 101, column: 7, text: 'off := off - { peer }', field: 'off' },
-  /* 16 */ { kind: 'assign', file, line: 102, column: 7, text: 'boots[peer] := (get(boots, peer) ?? 0) + 1', field: 'boots' },
-  /* 17 */ { kind: 'if', file, line: 106, column: 8, text: 'peer in config.outside' },
-  /* 18 */ { kind: 'assign', file, line: 107, column: 7, text: 'present := present + { peer }', field: 'present' },
-  /* 19 */ { kind: 'assign', file, line: 113, column: 5, text: 'dying := dying - { peer }', field: 'dying' },
-  /* 20 */ { kind: 'assign', file, line: 114, column: 5, text: 'present := present - { peer }', field: 'present' },
-  /* 21 */ { kind: 'if', file, line: 115, column: 8, text: 'peer in keys(switched)' },
-  /* 22 */ { kind: 'if', file, line: 116, column: 8, text: 'peer in keys(rings)' },
-  /* 23 */ { kind: 'assign', file, line: 119, column: 20, text: 'torn := { alone }', field: 'torn' },
-  /* 24 */ { kind: 'when', file, line: 121, column: 10, text: 'exists a, b in keys(rings): rings[a] != rings[b]', reason: 'it is whole' },
-  /* 25 */ { kind: 'when', file, line: 125, column: 10, text: 'forall a, b in keys(rings): rings[a] == rings[b]', reason: 'one ring at a time' },
-  /* 26 */ { kind: 'assign', file, line: 127, column: 5, text: 'dying := keys(rings)', field: 'dying' },
-  /* 27 */ { kind: 'assign', file, line: 128, column: 5, text: 'rings := {}', field: 'rings' },
-  /* 28 */ { kind: 'assign', file, line: 129, column: 5, text: 'rounds := {}', field: 'rounds' },
-  /* 29 */ { kind: 'when', file, line: 173, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'too late: the next ring synchronises again' },
-  /* 30 */ { kind: 'assign', file, line: 175, column: 5, text: 'rounds[peer] := append(get(rounds, peer) ?? [], word)', field: 'rounds' },
-  /* 31 */ { kind: 'while', file, line: 177, column: 11, text: 'due(view) != {}' },
-  /* 32 */ { kind: 'assign', file, line: 180, column: 7, text: 'rounds := rounds - senders + { n: drop(rounds[n], 1) for n in senders where size(rounds[n]) > 1 }', field: 'rounds' },
-  /* 33 */ { kind: 'when', file, line: 182, column: 10, text: 'words != []', reason: 'the round is not complete' },
-  /* 34 */ { kind: 'if', file, line: 183, column: 8, text: 'peer in torn' },
-  /* 35 */ { kind: 'assign', file, line: 184, column: 7, text: 'torn := {}', field: 'torn' },
+  /* 0 */ { kind: 'assign', file, line: 122, column: 5, text: 'switched[node] := (get(switched, node) ?? {}) + fencers', field: 'switched' },
+  /* 1 */ { kind: 'if', file, line: 123, column: 8, text: 'node in keys(rings)' },
+  /* 2 */ { kind: 'if', file, line: 126, column: 15, text: 'node in present' },
+  /* 3 */ { kind: 'if', file, line: 127, column: 10, text: 'not pending' },
+  /* 4 */ { kind: 'if', file, line: 128, column: 15, text: 'not pending' },
+  /* 5 */ { kind: 'assign', file, line: 133, column: 5, text: 'off := off + { node }', field: 'off' },
+  /* 6 */ { kind: 'assign', file, line: 136, column: 5, text: 'switched := switched - { node }', field: 'switched' },
+  /* 7 */ { kind: 'when', file, line: 140, column: 10, text: 'alone in keys(rings) and size(peersOf(alone)) > 1', reason: 'there is nobody else' },
+  /* 8 */ { kind: 'assign', file, line: 146, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 9 */ { kind: 'assign', file, line: 147, column: 5, text: 'rounds := rounds - { node }', field: 'rounds' },
+  /* 10 */ { kind: 'if', file, line: 148, column: 8, text: 'others != {}' },
+  /* 11 */ { kind: 'assign', file, line: 151, column: 5, text: 'highest := highest + 1', field: 'highest' },
+  /* 12 */ { kind: 'assign', file, line: 154, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
+  /* 13 */ { kind: 'assign', file, line: 155, column: 5, text: 'rounds := rounds - view', field: 'rounds' },
+  /* 14 */ { kind: 'if', file, line: 86, column: 8, text: 'peer in off' },
+  /* 15 */ { kind: 'assign', file, line: 87, column: 7, text: 'off := off - { peer }', field: 'off' },
+  /* 16 */ { kind: 'assign', file, line: 88, column: 7, text: 'boots[peer] := (get(boots, peer) ?? 0) + 1', field: 'boots' },
+  /* 17 */ { kind: 'if', file, line: 92, column: 8, text: 'peer in config.outside' },
+  /* 18 */ { kind: 'assign', file, line: 93, column: 7, text: 'present := present + { peer }', field: 'present' },
+  /* 19 */ { kind: 'assign', file, line: 99, column: 5, text: 'dying := dying - { peer }', field: 'dying' },
+  /* 20 */ { kind: 'assign', file, line: 100, column: 5, text: 'present := present - { peer }', field: 'present' },
+  /* 21 */ { kind: 'if', file, line: 101, column: 8, text: 'peer in keys(switched)' },
+  /* 22 */ { kind: 'if', file, line: 102, column: 8, text: 'peer in keys(rings)' },
+  /* 23 */ { kind: 'assign', file, line: 105, column: 20, text: 'torn := { alone }', field: 'torn' },
+  /* 24 */ { kind: 'when', file, line: 107, column: 10, text: 'exists a, b in keys(rings): rings[a] != rings[b]', reason: 'it is whole' },
+  /* 25 */ { kind: 'when', file, line: 111, column: 10, text: 'forall a, b in keys(rings): rings[a] == rings[b]', reason: 'one ring at a time' },
+  /* 26 */ { kind: 'assign', file, line: 113, column: 5, text: 'dying := keys(rings)', field: 'dying' },
+  /* 27 */ { kind: 'assign', file, line: 114, column: 5, text: 'rings := {}', field: 'rings' },
+  /* 28 */ { kind: 'assign', file, line: 115, column: 5, text: 'rounds := {}', field: 'rounds' },
+  /* 29 */ { kind: 'when', file, line: 159, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'too late: the next ring synchronises again' },
+  /* 30 */ { kind: 'assign', file, line: 161, column: 5, text: 'rounds[peer] := append(get(rounds, peer) ?? [], word)', field: 'rounds' },
+  /* 31 */ { kind: 'while', file, line: 163, column: 11, text: 'due(view) != {}' },
+  /* 32 */ { kind: 'assign', file, line: 166, column: 7, text: 'rounds := rounds - senders + { n: drop(rounds[n], 1) for n in senders where size(rounds[n]) > 1 }', field: 'rounds' },
+  /* 33 */ { kind: 'when', file, line: 168, column: 10, text: 'words != []', reason: 'the round is not complete' },
+  /* 34 */ { kind: 'if', file, line: 169, column: 8, text: 'peer in torn' },
+  /* 35 */ { kind: 'assign', file, line: 170, column: 7, text: 'torn := {}', field: 'torn' },
 ]
 
 const rulesOfRoom: Rules<RoomConfig, RoomState> = {
@@ -804,7 +804,7 @@ const rulesOfRoom: Rules<RoomConfig, RoomState> = {
   draft: (before, write) => produce<RoomState, Open<RoomState>>(before, write),
 }
 
-/** spec/models/cluster-world.mu:76 */
+/** spec/models/cluster-world.mu:62 */
 export const Room: Machine<RoomConfig, RoomState, {
   hears: Gone | Part | Tear | Mend | KillAll | Unplug,
   emits: PoweredOff | PoweredOn,
@@ -813,7 +813,7 @@ export const Room: Machine<RoomConfig, RoomState, {
   kind: 'machine',
   name: 'Room',
   module: 'models/cluster-world',
-  hash: '67e047a65acc64fa3f6721c2a5c2fe46739d14eb27e4ef02d5e42b3feffc3c4a',
+  hash: '3f43e3ec6437767b07e1735e58f85c22fe6a6f49021eb604e94a619410bf6b1f',
   config: settingsOfRoom.fields,
   phases: [],
   state: rulesOfRoom.state,
@@ -894,26 +894,26 @@ function reactOfRoomPort(name: string): Reaction<RoomPortWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cluster-world.mu:217 */
+/** spec/models/cluster-world.mu:203 */
 function onStart(x: RoomPortWork): void {
   const { config } = x
   x.send(Here$({ kind: 'Here' }), config.room)
 }
 
-/** spec/models/cluster-world.mu:218 */
+/** spec/models/cluster-world.mu:204 */
 function onWelcome(x: RoomPortWork, { boots }: Welcome): void {
   const { state } = x
   state.welcomed = x.wrote(1, true)
   x.emit(Booted$({ kind: 'Booted', boots }))
 }
 
-/** spec/models/cluster-world.mu:222 */
+/** spec/models/cluster-world.mu:208 */
 function onAnnounce(x: RoomPortWork, { word }: Announce): void {
   const { config, state } = x
   x.send(Carry$({ kind: 'Carry', ring: state.current, word }), config.room)
 }
 
-/** spec/models/cluster-world.mu:223 */
+/** spec/models/cluster-world.mu:209 */
 function onOrdered(x: RoomPortWork, { words }: Ordered): void {
   const { state } = x
   if (!x.asked(2, state.welcomed)) return x.refuse(2) // for an earlier incarnation
@@ -922,7 +922,7 @@ function onOrdered(x: RoomPortWork, { words }: Ordered): void {
   }
 }
 
-/** spec/models/cluster-world.mu:227 */
+/** spec/models/cluster-world.mu:213 */
 function onFormed(x: RoomPortWork, { ring, members }: Formed): void {
   const { config, state } = x
   if (!x.asked(3, state.welcomed)) return x.refuse(3) // for an earlier incarnation
@@ -939,18 +939,18 @@ function onFormed(x: RoomPortWork, { ring, members }: Formed): void {
     members,
     total: votes,
     quorum: config.quorum,
-    expected: int(int(2 * config.quorum, '239:17') - 1, '239:17'),
+    expected: int(int(2 * config.quorum, '225:17') - 1, '225:17'),
   }))
   x.emit(SyncDone$({ kind: 'SyncDone', ring }))
 }
 
-/** spec/models/cluster-world.mu:244 */
+/** spec/models/cluster-world.mu:230 */
 function onSurvey(x: RoomPortWork, { node }: Survey): void {
   const { config } = x
   x.emit(Surveyed$({ kind: 'Surveyed', node, topology: config.topology }))
 }
 
-/** spec/models/cluster-world.mu:245 */
+/** spec/models/cluster-world.mu:231 */
 function onShoot(x: RoomPortWork, { device, node, action }: Shoot): void {
   const { config, self } = x
   if (x.asked(7, device === 'switch' && action !== 'on' && !has(config.unwired, self))) {
@@ -965,7 +965,7 @@ function onShoot(x: RoomPortWork, { device, node, action }: Shoot): void {
   }
 }
 
-/** spec/models/cluster-world.mu:256 */
+/** spec/models/cluster-world.mu:242 */
 function onSwitched(x: RoomPortWork, { node }: Switched): void {
   const { config, state } = x
   if (!x.asked(8, state.welcomed)) return x.refuse(8) // for an earlier incarnation
@@ -976,27 +976,27 @@ function onSwitched(x: RoomPortWork, { node }: Switched): void {
   }
 }
 
-/** spec/models/cluster-world.mu:260 */
+/** spec/models/cluster-world.mu:246 */
 function onTells(x: RoomPortWork, { node }: Tells): void {
   x.emit(Shot$({ kind: 'Shot', device: 'switch', node, done: true }))
 }
 
-/** spec/models/cluster-world.mu:262 */
+/** spec/models/cluster-world.mu:248 */
 function onKillDaemon(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/models/cluster-world.mu:263 */
+/** spec/models/cluster-world.mu:249 */
 function onKill(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/models/cluster-world.mu:264 */
+/** spec/models/cluster-world.mu:250 */
 function onReleased(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/models/cluster-world.mu:265 */
+/** spec/models/cluster-world.mu:251 */
 function end(x: RoomPortWork): void {
   const { state } = x
   if (!x.asked(0, state.welcomed)) return // for an earlier incarnation
@@ -1022,16 +1022,16 @@ const settingsOfRoomPort: Settings<RoomPortConfig> = {
 }
 
 const sitesOfRoomPort: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 266, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
-  /* 1 */ { kind: 'assign', file, line: 219, column: 5, text: 'welcomed := true', field: 'welcomed' },
-  /* 2 */ { kind: 'when', file, line: 224, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
-  /* 3 */ { kind: 'when', file, line: 228, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
-  /* 4 */ { kind: 'assign', file, line: 229, column: 5, text: 'current := ring', field: 'current' },
-  /* 5 */ { kind: 'assign', file, line: 232, column: 5, text: 'complete := complete or votes >= config.all', field: 'complete' },
-  /* 6 */ { kind: 'if', file, line: 233, column: 8, text: 'ring.seq == 1' },
-  /* 7 */ { kind: 'if', file, line: 246, column: 8, text: 'device == "switch" and action != "on" and self not in config.unwired' },
-  /* 8 */ { kind: 'when', file, line: 257, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
-  /* 9 */ { kind: 'if', file, line: 258, column: 8, text: 'config.slow' },
+  /* 0 */ { kind: 'when', file, line: 252, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
+  /* 1 */ { kind: 'assign', file, line: 205, column: 5, text: 'welcomed := true', field: 'welcomed' },
+  /* 2 */ { kind: 'when', file, line: 210, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
+  /* 3 */ { kind: 'when', file, line: 214, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
+  /* 4 */ { kind: 'assign', file, line: 215, column: 5, text: 'current := ring', field: 'current' },
+  /* 5 */ { kind: 'assign', file, line: 218, column: 5, text: 'complete := complete or votes >= config.all', field: 'complete' },
+  /* 6 */ { kind: 'if', file, line: 219, column: 8, text: 'ring.seq == 1' },
+  /* 7 */ { kind: 'if', file, line: 232, column: 8, text: 'device == "switch" and action != "on" and self not in config.unwired' },
+  /* 8 */ { kind: 'when', file, line: 243, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
+  /* 9 */ { kind: 'if', file, line: 244, column: 8, text: 'config.slow' },
 ]
 
 const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
@@ -1045,7 +1045,7 @@ const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
   draft: (before, write) => produce<RoomPortState, Open<RoomPortState>>(before, write),
 }
 
-/** A node's end of the ring, and its fence devices. (spec/models/cluster-world.mu:198) */
+/** A node's end of the ring, and its fence devices. (spec/models/cluster-world.mu:184) */
 export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
   hears: Announce | Survey | Shoot | Kill | Released,
   emits: Dark | Booted | Announced | Regular | QuorumsIntersect | QuorumChanged | SyncDone | Surveyed | Shot,
@@ -1054,7 +1054,7 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
   kind: 'machine',
   name: 'RoomPort',
   module: 'models/cluster-world',
-  hash: '8d7815ec47013ad91da9617c365ad7ed1914c4abd57850d8f90d3d811d58ac8d',
+  hash: '4af622eec5a8d12c6c282fc0a70290d7548e6f77f079420a41df258cfed6a1bc',
   config: settingsOfRoomPort.fields,
   phases: [],
   state: rulesOfRoomPort.state,
@@ -1120,20 +1120,20 @@ function reactOfFragileDisk(name: string): Reaction<FragileDiskWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cluster-world.mu:298 */
+/** spec/models/cluster-world.mu:284 */
 function onStartOfFragileDisk(x: FragileDiskWork): void {
   const { state } = x
   x.emit(CibLoaded$({ kind: 'CibLoaded', stored: state.latest }))
 }
 
-/** spec/models/cluster-world.mu:299 */
+/** spec/models/cluster-world.mu:285 */
 function onSaveCib(x: FragileDiskWork, { stored }: SaveCib): void {
   const { state } = x
   state.previous = x.wrote(0, state.latest)
   state.latest = x.wrote(1, stored)
 }
 
-/** spec/models/cluster-world.mu:303 */
+/** spec/models/cluster-world.mu:289 */
 function onLoseDisk(x: FragileDiskWork, { blank }: LoseDisk): void {
   const { state } = x
   state.latest = x.wrote(2, blank ? null : state.previous)
@@ -1148,9 +1148,9 @@ const settingsOfFragileDisk: Settings<FragileDiskConfig> = {
 }
 
 const sitesOfFragileDisk: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 300, column: 5, text: 'previous := latest', field: 'previous' },
-  /* 1 */ { kind: 'assign', file, line: 301, column: 5, text: 'latest := Some(stored)', field: 'latest' },
-  /* 2 */ { kind: 'assign', file, line: 304, column: 5, text: 'latest := if blank then None else previous', field: 'latest' },
+  /* 0 */ { kind: 'assign', file, line: 286, column: 5, text: 'previous := latest', field: 'previous' },
+  /* 1 */ { kind: 'assign', file, line: 287, column: 5, text: 'latest := Some(stored)', field: 'latest' },
+  /* 2 */ { kind: 'assign', file, line: 290, column: 5, text: 'latest := if blank then None else previous', field: 'latest' },
 ]
 
 const rulesOfFragileDisk: Rules<FragileDiskConfig, FragileDiskState> = {
@@ -1163,7 +1163,7 @@ const rulesOfFragileDisk: Rules<FragileDiskConfig, FragileDiskState> = {
   draft: (before, write) => produce<FragileDiskState, Open<FragileDiskState>>(before, write),
 }
 
-/** In place of `CibStore`. (spec/models/cluster-world.mu:293) */
+/** In place of `CibStore`. (spec/models/cluster-world.mu:279) */
 export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   hears: SaveCib | LoseDisk,
   emits: CibLoaded | QuorumsIntersect | Kill,
@@ -1172,7 +1172,7 @@ export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   kind: 'machine',
   name: 'FragileDisk',
   module: 'models/cluster-world',
-  hash: '55cbb9838dd5c2adc6d898ba574a6b890c140d83135a18b10bd926024a4cb1e4',
+  hash: '8d90c4c8fdd7e2993a50839e3257b8773d70f0f68db91fae79eadafc748e358f',
   config: settingsOfFragileDisk.fields,
   phases: [],
   state: rulesOfFragileDisk.state,
@@ -1261,7 +1261,7 @@ function reactOfTrials(name: string): Reaction<TrialsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cluster-world.mu:353 */
+/** spec/models/cluster-world.mu:339 */
 function onBooted(x: TrialsWork, { boots }: Booted): void {
   const { config, self, state } = x
   if (!x.asked(5, boots !== state.boot)) return x.refuse(5) // only the daemon has restarted
@@ -1273,7 +1273,7 @@ function onBooted(x: TrialsWork, { boots }: Booted): void {
   act(x, 'promote')
 }
 
-/** spec/models/cluster-world.mu:362 */
+/** spec/models/cluster-world.mu:348 */
 function onStartOfTrials(x: TrialsWork): void {
   const { state } = x
   if (x.asked(10, state.active)) {
@@ -1281,7 +1281,7 @@ function onStartOfTrials(x: TrialsWork): void {
   }
 }
 
-/** spec/models/cluster-world.mu:365 */
+/** spec/models/cluster-world.mu:351 */
 function onRun(x: TrialsWork, { job }: Run): void {
   const { state } = x
   if (x.asked(11, job.name !== 'web' && job.task !== 'start')) {
@@ -1308,7 +1308,7 @@ function onRun(x: TrialsWork, { job }: Run): void {
   x.arm(takes, 1000)
 }
 
-/** spec/models/cluster-world.mu:383 */
+/** spec/models/cluster-world.mu:369 */
 function onReconfigured(x: TrialsWork, { changed }: Reconfigured): void {
   const { state } = x
   if (x.asked(19, has(changed, 'web'))) {
@@ -1316,17 +1316,17 @@ function onReconfigured(x: TrialsWork, { changed }: Reconfigured): void {
   }
 }
 
-/** spec/models/cluster-world.mu:386 */
+/** spec/models/cluster-world.mu:372 */
 function onCompareParameters(x: TrialsWork, { place, instances }: CompareParameters): void {
   x.emit(ParametersCompared$({ kind: 'ParametersCompared', place, reloadable: instances }))
 }
 
-/** spec/models/cluster-world.mu:387 */
+/** spec/models/cluster-world.mu:373 */
 function onTakes(x: TrialsWork): void {
   finish(x)
 }
 
-/** spec/models/cluster-world.mu:388 */
+/** spec/models/cluster-world.mu:374 */
 function onBreak(x: TrialsWork): void {
   const { state } = x
   if (!x.asked(21, state.doing !== null)) return x.refuse(21) // it does nothing
@@ -1334,20 +1334,20 @@ function onBreak(x: TrialsWork): void {
   finish(x)
 }
 
-/** spec/models/cluster-world.mu:418 */
+/** spec/models/cluster-world.mu:404 */
 function onFail(x: TrialsWork): void {
   const { state } = x
   state.fails = x.wrote(23, true)
 }
 
-/** spec/models/cluster-world.mu:419 */
+/** spec/models/cluster-world.mu:405 */
 function onDie(x: TrialsWork): void {
   const { state } = x
   if (!x.asked(24, state.active)) return x.refuse(24) // it does not run
   act(x, 'stop')
 }
 
-/** spec/models/cluster-world.mu:393 */
+/** spec/models/cluster-world.mu:379 */
 function finish(x: TrialsWork): void {
   const { config, state } = x
   const job = state.doing
@@ -1368,7 +1368,7 @@ function finish(x: TrialsWork): void {
   }
 }
 
-/** spec/models/cluster-world.mu:407 */
+/** spec/models/cluster-world.mu:393 */
 function act(x: TrialsWork, task: string): void {
   const { config, state } = x
   if (task === 'start') {
@@ -1403,31 +1403,31 @@ const settingsOfTrials: Settings<TrialsConfig> = {
 }
 
 const sitesOfTrials: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 397, column: 9, text: 'doing := None', field: 'doing' },
-  /* 1 */ { kind: 'if', file, line: 400, column: 12, text: 'failing' },
-  /* 2 */ { kind: 'assign', file, line: 400, column: 22, text: 'fails := false', field: 'fails' },
-  /* 3 */ { kind: 'assign', file, line: 415, column: 5, text: 'active := task != "stop"', field: 'active' },
-  /* 4 */ { kind: 'assign', file, line: 416, column: 5, text: 'promoted := task == "promote"', field: 'promoted' },
-  /* 5 */ { kind: 'when', file, line: 354, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
-  /* 6 */ { kind: 'assign', file, line: 355, column: 5, text: 'boot := boots', field: 'boot' },
-  /* 7 */ { kind: 'assign', file, line: 356, column: 5, text: 'active := false', field: 'active' },
-  /* 8 */ { kind: 'assign', file, line: 357, column: 5, text: 'promoted := false', field: 'promoted' },
-  /* 9 */ { kind: 'when', file, line: 358, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
-  /* 10 */ { kind: 'if', file, line: 363, column: 8, text: 'active' },
-  /* 11 */ { kind: 'if', file, line: 366, column: 8, text: 'job.name != "web" and job.task != "start"' },
-  /* 12 */ { kind: 'when', file, line: 369, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
-  /* 13 */ { kind: 'if', file, line: 372, column: 25, text: 'other.interval > 0 and job.task == "stop"' },
-  /* 14 */ { kind: 'assign', file, line: 378, column: 5, text: 'doing := Some(job)', field: 'doing' },
-  /* 15 */ { kind: 'if', file, line: 379, column: 8, text: 'job.task == "start" and redefined' },
-  /* 16 */ { kind: 'assign', file, line: 379, column: 44, text: 'misconfigured := false', field: 'misconfigured' },
-  /* 17 */ { kind: 'if', file, line: 380, column: 8, text: 'job.task in { "start", "reload-agent" }' },
-  /* 18 */ { kind: 'assign', file, line: 380, column: 50, text: 'redefined := false', field: 'redefined' },
-  /* 19 */ { kind: 'if', file, line: 384, column: 8, text: '"web" in changed' },
-  /* 20 */ { kind: 'assign', file, line: 384, column: 27, text: 'redefined := true', field: 'redefined' },
-  /* 21 */ { kind: 'when', file, line: 389, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
-  /* 22 */ { kind: 'assign', file, line: 390, column: 5, text: 'fails := true', field: 'fails' },
-  /* 23 */ { kind: 'assign', file, line: 418, column: 13, text: 'fails := true', field: 'fails' },
-  /* 24 */ { kind: 'when', file, line: 420, column: 10, text: 'active', reason: 'it does not run' },
+  /* 0 */ { kind: 'assign', file, line: 383, column: 9, text: 'doing := None', field: 'doing' },
+  /* 1 */ { kind: 'if', file, line: 386, column: 12, text: 'failing' },
+  /* 2 */ { kind: 'assign', file, line: 386, column: 22, text: 'fails := false', field: 'fails' },
+  /* 3 */ { kind: 'assign', file, line: 401, column: 5, text: 'active := task != "stop"', field: 'active' },
+  /* 4 */ { kind: 'assign', file, line: 402, column: 5, text: 'promoted := task == "promote"', field: 'promoted' },
+  /* 5 */ { kind: 'when', file, line: 340, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
+  /* 6 */ { kind: 'assign', file, line: 341, column: 5, text: 'boot := boots', field: 'boot' },
+  /* 7 */ { kind: 'assign', file, line: 342, column: 5, text: 'active := false', field: 'active' },
+  /* 8 */ { kind: 'assign', file, line: 343, column: 5, text: 'promoted := false', field: 'promoted' },
+  /* 9 */ { kind: 'when', file, line: 344, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
+  /* 10 */ { kind: 'if', file, line: 349, column: 8, text: 'active' },
+  /* 11 */ { kind: 'if', file, line: 352, column: 8, text: 'job.name != "web" and job.task != "start"' },
+  /* 12 */ { kind: 'when', file, line: 355, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
+  /* 13 */ { kind: 'if', file, line: 358, column: 25, text: 'other.interval > 0 and job.task == "stop"' },
+  /* 14 */ { kind: 'assign', file, line: 364, column: 5, text: 'doing := Some(job)', field: 'doing' },
+  /* 15 */ { kind: 'if', file, line: 365, column: 8, text: 'job.task == "start" and redefined' },
+  /* 16 */ { kind: 'assign', file, line: 365, column: 44, text: 'misconfigured := false', field: 'misconfigured' },
+  /* 17 */ { kind: 'if', file, line: 366, column: 8, text: 'job.task in { "start", "reload-agent" }' },
+  /* 18 */ { kind: 'assign', file, line: 366, column: 50, text: 'redefined := false', field: 'redefined' },
+  /* 19 */ { kind: 'if', file, line: 370, column: 8, text: '"web" in changed' },
+  /* 20 */ { kind: 'assign', file, line: 370, column: 27, text: 'redefined := true', field: 'redefined' },
+  /* 21 */ { kind: 'when', file, line: 375, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
+  /* 22 */ { kind: 'assign', file, line: 376, column: 5, text: 'fails := true', field: 'fails' },
+  /* 23 */ { kind: 'assign', file, line: 404, column: 13, text: 'fails := true', field: 'fails' },
+  /* 24 */ { kind: 'when', file, line: 406, column: 10, text: 'active', reason: 'it does not run' },
 ]
 
 const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
@@ -1445,7 +1445,7 @@ const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
   draft: (before, write) => produce<TrialsState, Open<TrialsState>>(before, write),
 }
 
-/** Agents that take their time. (spec/models/cluster-world.mu:327) */
+/** Agents that take their time. (spec/models/cluster-world.mu:313) */
 export const Trials: Machine<TrialsConfig, TrialsState, {
   hears: Booted | Run | Reconfigured | CompareParameters | Break | Fail | Die,
   emits: Ended | Activated | Deactivated | Inherited | Twice | ParametersCompared,
@@ -1454,7 +1454,7 @@ export const Trials: Machine<TrialsConfig, TrialsState, {
   kind: 'machine',
   name: 'Trials',
   module: 'models/cluster-world',
-  hash: '85e8ecbfdb8905a339f78ba733a5fdf6c8b59e91f900f3b4a34d5f85fdc2a82c',
+  hash: 'ae98816aafdc485009114db905d91258bbd354e5925efcb83d8752ba904f6869',
   config: settingsOfTrials.fields,
   phases: [],
   state: rulesOfTrials.state,
@@ -1512,7 +1512,7 @@ function reactOfConsole(name: string): Reaction<ConsoleWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cluster-world.mu:439 */
+/** spec/models/cluster-world.mu:425 */
 function onCommand(x: ConsoleWork, { wish }: Command): void {
   const { config, self, state } = x
   state.wishes = x.wrote(0, append(state.wishes, wish))
@@ -1558,18 +1558,18 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
   }
 }
 
-/** spec/models/cluster-world.mu:459 */
+/** spec/models/cluster-world.mu:445 */
 function onAnswer(x: ConsoleWork, { id, done: done2 }: Answer): void {
   const { state } = x
   if (x.asked(1, done2 && id > 0)) {
     state.acknowledged = x.wrote(
       2,
-      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '460:66'), '460:59')])),
+      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '446:66'), '446:59')])),
     )
   }
 }
 
-/** spec/models/cluster-world.mu:456 */
+/** spec/models/cluster-world.mu:442 */
 function replace(x: ConsoleWork, given2: Cluster): void {
   const { state } = x
   x.emit(Ask$({
@@ -1590,9 +1590,9 @@ const settingsOfConsole: Settings<ConsoleConfig> = {
 }
 
 const sitesOfConsole: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 440, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
-  /* 1 */ { kind: 'if', file, line: 460, column: 8, text: 'done and id > 0' },
-  /* 2 */ { kind: 'assign', file, line: 460, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
+  /* 0 */ { kind: 'assign', file, line: 426, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
+  /* 1 */ { kind: 'if', file, line: 446, column: 8, text: 'done and id > 0' },
+  /* 2 */ { kind: 'assign', file, line: 446, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
 ]
 
 const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
@@ -1605,12 +1605,12 @@ const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
   draft: (before, write) => produce<ConsoleState, Open<ConsoleState>>(before, write),
 }
 
-/** The operator, who remembers what was acknowledged. (spec/models/cluster-world.mu:429) */
+/** The operator, who remembers what was acknowledged. (spec/models/cluster-world.mu:415) */
 export const Console: Machine<ConsoleConfig, ConsoleState, { hears: Command | Answer, emits: Ask, messages: never }> = {
   kind: 'machine',
   name: 'Console',
   module: 'models/cluster-world',
-  hash: '0ce25852eb87aa080df671c104359057d55ab86052207337f6960f72e45d3342',
+  hash: 'dec51ede7e05876d7ff9ef91bdf8ba13c8e5b4e9b8dc01b37f566a09f6951695',
   config: settingsOfConsole.fields,
   phases: [],
   state: rulesOfConsole.state,
@@ -1664,7 +1664,7 @@ function reactOfExecutorRules(name: string): Reaction<ExecutorRulesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cluster-world.mu:480 */
+/** spec/models/cluster-world.mu:458 */
 function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(
@@ -1673,13 +1673,13 @@ function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, 
   )
 }
 
-/** spec/models/cluster-world.mu:483 */
+/** spec/models/cluster-world.mu:461 */
 function onRunOfExecutorRules(x: ExecutorRulesWork, { job }: Run, node: NodeId): void {
   const { state } = x
   x.assert(1, 'withQuorum', job.task !== 'start' || has(state.quorate, node))
 }
 
-/** spec/models/cluster-world.mu:484 */
+/** spec/models/cluster-world.mu:462 */
 function onTwice(x: ExecutorRulesWork, node: NodeId): void {
   x.assert(2, 'oneAtATime', false)
 }
@@ -1691,9 +1691,9 @@ const settingsOfExecutorRules: Settings<ExecutorRulesConfig> = {
 }
 
 const sitesOfExecutorRules: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 481, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
-  /* 1 */ { kind: 'assert', file, line: 483, column: 44, text: 'job.task != "start" or node in quorate' },
-  /* 2 */ { kind: 'assert', file, line: 484, column: 41, text: 'false' },
+  /* 0 */ { kind: 'assign', file, line: 459, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assert', file, line: 461, column: 44, text: 'job.task != "start" or node in quorate' },
+  /* 2 */ { kind: 'assert', file, line: 462, column: 41, text: 'false' },
 ]
 
 const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
@@ -1705,12 +1705,12 @@ const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
   draft: (before, write) => produce<ExecutorRulesState, Open<ExecutorRulesState>>(before, write),
 }
 
-/** spec/models/cluster-world.mu:476 */
+/** spec/models/cluster-world.mu:454 */
 export const ExecutorRules: Machine<ExecutorRulesConfig, ExecutorRulesState> = {
   kind: 'monitor',
   name: 'ExecutorRules',
   module: 'models/cluster-world',
-  hash: 'cec932e72a0cc2d673a37106a4e3849dec5f04106d8959bc7cfc8f2e2086d3c4',
+  hash: '49f1ea309e8f7849f14711c1672a9a5440e8b1bfa01ce85e02ce8c442ee49114',
   config: settingsOfExecutorRules.fields,
   phases: [],
   state: rulesOfExecutorRules.state,

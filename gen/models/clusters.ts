@@ -77,7 +77,7 @@ export type Vanish = Rec & { readonly kind: 'Vanish' }
 /** Who listens to whom. (spec/models/clusters.mu:62) */
 export type Ear = Rec & { readonly node: NodeId; readonly of: NodeId }
 
-/** Whether the node is quorate, and with whom. (spec/models/clusters.mu:126) */
+/** Whether the node is quorate, and with whom. (spec/models/clusters.mu:123) */
 export type Verdict = Rec & { readonly quorate: boolean; readonly members: SortedSet<NodeId> }
 
 export const CallShape: RecordShape = { kind: 'record', name: 'Call', tag: true, fields: [] }
@@ -393,7 +393,7 @@ function onTick(x: CallsWork, { quiet, parts }: Tick, node: NodeId): void {
     quiet < 10000 ||
       parts.items.every(
         part => intersect(part, keysOf(state.views)).items.every(
-          n => same(valueAt(state.views, n, '121:76'), intersect(part, keysOf(state.views)))
+          n => same(valueAt(state.views, n, '118:76'), intersect(part, keysOf(state.views)))
         )
       ),
   )
@@ -428,7 +428,7 @@ const sitesOfCalls: readonly Site[] = [
   /* 12 */ { kind: 'assert', file, line: 108, column: 19, text: 'size(parts) == 1 and heard != []' },
   /* 13 */ { kind: 'assert', file, line: 111, column: 37, text: 'heard == [due]' },
   /* 14 */ { kind: 'assign', file, line: 113, column: 5, text: 'next[ear] := (heard[0] + 1) mod size(words)', field: 'next' },
-  /* 15 */ { kind: 'assert', file, line: 121, column: 7, text: 'quiet < 10s or forall part in parts: forall n in part & keys(views): views[n] == part & keys(views)' },
+  /* 15 */ { kind: 'assert', file, line: 118, column: 7, text: 'quiet < 10s or forall part in parts: forall n in part & keys(views): views[n] == part & keys(views)' },
 ]
 
 const rulesOfCalls: Rules<CallsConfig, CallsState> = {
@@ -524,13 +524,13 @@ function reactOfVerdicts(name: string): Reaction<VerdictsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/clusters.mu:138 */
+/** spec/models/clusters.mu:135 */
 function onRegular(x: VerdictsWork, { ring }: Regular, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(0, put(state.rings, node, ring))
 }
 
-/** spec/models/clusters.mu:139 */
+/** spec/models/clusters.mu:136 */
 function onQuorumChanged(x: VerdictsWork, { quorate, members }: QuorumChanged, node: NodeId): void {
   const { state } = x
   const now = Verdict$({ quorate, members })
@@ -546,7 +546,7 @@ function onQuorumChanged(x: VerdictsWork, { quorate, members }: QuorumChanged, n
   x.assert(4, 'oneQuorate', state.verdicts.values.every(v2 => !(v2.quorate && quorate) || meets(v2.members, members)))
 }
 
-/** spec/models/clusters.mu:151 */
+/** spec/models/clusters.mu:148 */
 function onTickOfVerdicts(x: VerdictsWork, { quiet, parts }: Tick, node: NodeId): void {
   const { state } = x
   for (const part of parts.items) {
@@ -564,7 +564,7 @@ function onTickOfVerdicts(x: VerdictsWork, { quiet, parts }: Tick, node: NodeId)
   )
 }
 
-/** spec/models/clusters.mu:158 */
+/** spec/models/clusters.mu:155 */
 function onCrashOfVerdicts(x: VerdictsWork, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(7, dropKeys(state.rings, setOf<NodeId>([node])))
@@ -578,15 +578,15 @@ const settingsOfVerdicts: Settings<VerdictsConfig> = {
 }
 
 const sitesOfVerdicts: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 138, column: 30, text: 'rings[node] := ring', field: 'rings' },
-  /* 1 */ { kind: 'assert', file, line: 144, column: 24, text: 'get(first, ring) ?? now == now' },
-  /* 2 */ { kind: 'assign', file, line: 145, column: 9, text: 'first := { r: v for r, v in first where r in values(rings) } + { ring: now }', field: 'first' },
-  /* 3 */ { kind: 'assign', file, line: 148, column: 5, text: 'verdicts[node] := now', field: 'verdicts' },
-  /* 4 */ { kind: 'assert', file, line: 149, column: 24, text: 'forall n, v in verdicts: v.quorate and quorate implies v.members meets members' },
-  /* 5 */ { kind: 'assign', file, line: 152, column: 25, text: 'all := all + part', field: 'all' },
-  /* 6 */ { kind: 'assert', file, line: 154, column: 7, text: 'quiet < 10s or forall part in parts: forall n in part: get(verdicts, n) == Some(Verdict(quorate: 2 * size(part) > size(all), members: part))' },
-  /* 7 */ { kind: 'assign', file, line: 159, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 8 */ { kind: 'assign', file, line: 160, column: 5, text: 'verdicts := verdicts - { node }', field: 'verdicts' },
+  /* 0 */ { kind: 'assign', file, line: 135, column: 30, text: 'rings[node] := ring', field: 'rings' },
+  /* 1 */ { kind: 'assert', file, line: 141, column: 24, text: 'get(first, ring) ?? now == now' },
+  /* 2 */ { kind: 'assign', file, line: 142, column: 9, text: 'first := { r: v for r, v in first where r in values(rings) } + { ring: now }', field: 'first' },
+  /* 3 */ { kind: 'assign', file, line: 145, column: 5, text: 'verdicts[node] := now', field: 'verdicts' },
+  /* 4 */ { kind: 'assert', file, line: 146, column: 24, text: 'forall n, v in verdicts: v.quorate and quorate implies v.members meets members' },
+  /* 5 */ { kind: 'assign', file, line: 149, column: 25, text: 'all := all + part', field: 'all' },
+  /* 6 */ { kind: 'assert', file, line: 151, column: 7, text: 'quiet < 10s or forall part in parts: forall n in part: get(verdicts, n) == Some(Verdict(quorate: 2 * size(part) > size(all), members: part))' },
+  /* 7 */ { kind: 'assign', file, line: 156, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 8 */ { kind: 'assign', file, line: 157, column: 5, text: 'verdicts := verdicts - { node }', field: 'verdicts' },
 ]
 
 const rulesOfVerdicts: Rules<VerdictsConfig, VerdictsState> = {
@@ -603,7 +603,7 @@ const rulesOfVerdicts: Rules<VerdictsConfig, VerdictsState> = {
 
 /**
  * Members of a ring come to one verdict, of two partitions one at most acts, and in the end exactly who has a majority.
- * (spec/models/clusters.mu:129)
+ * (spec/models/clusters.mu:126)
  */
 export const Verdicts: Machine<VerdictsConfig, VerdictsState> = {
   kind: 'monitor',

@@ -54,7 +54,7 @@ export const StatusShape: RecordShape = {
   ],
 }
 
-/** spec/models/conf.mu:134 */
+/** spec/models/conf.mu:133 */
 export function flag(shown: boolean, name2: string): List<string> {
   return shown ? List.of<string>(name2) : List.of<string>()
 }

@@ -171,13 +171,13 @@ function reactOfNotice(name: string): Reaction<NoticeWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/drills-rules.mu:64 */
+/** spec/models/drills-rules.mu:60 */
 function onGatherEntered(x: NoticeWork, node: NodeId): void {
   const { state } = x
   state.gathered = x.wrote(0, union(state.gathered, setOf<NodeId>([node])))
 }
 
-/** spec/models/drills-rules.mu:65 */
+/** spec/models/drills-rules.mu:61 */
 function onTick(x: NoticeWork, { quiet, last: last2, parts }: Tick, node: NodeId): void {
   const { state } = x
   if (x.asked(1, quiet === 0)) {
@@ -193,10 +193,10 @@ const settingsOfNotice: Settings<NoticeConfig> = {
 }
 
 const sitesOfNotice: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 64, column: 30, text: 'gathered := gathered + { node }', field: 'gathered' },
-  /* 1 */ { kind: 'if', file, line: 66, column: 8, text: 'quiet == 0s' },
-  /* 2 */ { kind: 'assign', file, line: 66, column: 22, text: 'gathered := {}', field: 'gathered' },
-  /* 3 */ { kind: 'assert', file, line: 67, column: 21, text: 'last != Dies or quiet < 1200ms or forall part in parts: part subset gathered' },
+  /* 0 */ { kind: 'assign', file, line: 60, column: 30, text: 'gathered := gathered + { node }', field: 'gathered' },
+  /* 1 */ { kind: 'if', file, line: 62, column: 8, text: 'quiet == 0s' },
+  /* 2 */ { kind: 'assign', file, line: 62, column: 22, text: 'gathered := {}', field: 'gathered' },
+  /* 3 */ { kind: 'assert', file, line: 63, column: 21, text: 'last != Dies or quiet < 1200ms or forall part in parts: part subset gathered' },
 ]
 
 const rulesOfNotice: Rules<NoticeConfig, NoticeState> = {
@@ -210,7 +210,7 @@ const rulesOfNotice: Rules<NoticeConfig, NoticeState> = {
 
 /**
  * A death is noticed by every member, or told to it, once the token has been away for its timeout.
- * (spec/models/drills-rules.mu:60)
+ * (spec/models/drills-rules.mu:56)
  */
 export const Notice: Machine<NoticeConfig, NoticeState> = {
   kind: 'monitor',
@@ -279,22 +279,22 @@ function reactOfAsking(name: string): Reaction<AskingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/drills-rules.mu:86 */
+/** spec/models/drills-rules.mu:82 */
 function onInstalledOfAsking(x: AskingWork, { ring: installed, members }: Installed, node: NodeId): void {
   const { state } = x
-  if (!x.asked(0, node === min(members, '87:18'))) return x.refuse(0) // it is the representative that counts
+  if (!x.asked(0, node === min(members, '83:18'))) return x.refuse(0) // it is the representative that counts
   state.ring = x.wrote(1, installed)
   state.rep = x.wrote(2, node)
   state.lacks = x.wrote(3, emptyMap<number, number>())
 }
 
-/** spec/models/drills-rules.mu:92 */
+/** spec/models/drills-rules.mu:88 */
 function onGatherEnteredOfAsking(x: AskingWork, node: NodeId): void {
   const { state } = x
   state.lacks = x.wrote(4, emptyMap<number, number>())
 }
 
-/** spec/models/drills-rules.mu:93 */
+/** spec/models/drills-rules.mu:89 */
 function onSequenced(x: AskingWork, { of: of2 }: Sequenced, node: NodeId): void {
   const { state } = x
   if (!x.asked(5, same(state.ring, of2.ring))) return x.refuse(5) // of a ring that it is not on yet, or no more
@@ -302,17 +302,17 @@ function onSequenced(x: AskingWork, { of: of2 }: Sequenced, node: NodeId): void 
   state.lacks = x.wrote(6, put(state.lacks, key, 0))
 }
 
-/** spec/models/drills-rules.mu:97 */
+/** spec/models/drills-rules.mu:93 */
 function onDelivered(x: AskingWork, { of: of2 }: Delivered, node: NodeId): void {
   const { state } = x
   if (!x.asked(7, state.rep === node)) return x.refuse(7) // the others ask a round later
   state.lacks = x.wrote(8, dropKeys(state.lacks, setOf<number>([of2.seq])))
 }
 
-/** spec/models/drills-rules.mu:101 */
+/** spec/models/drills-rules.mu:97 */
 function onTickOfAsking(x: AskingWork, node: NodeId): void {
   const { state } = x
-  state.lacks = x.wrote(9, mapValues(state.lacks, n => int(n + 1, '102:21')))
+  state.lacks = x.wrote(9, mapValues(state.lacks, n => int(n + 1, '98:21')))
   x.assert(10, 'asksAtOnce', !state.lacks.values.some(n2 => n2 > 3))
 }
 
@@ -323,17 +323,17 @@ const settingsOfAsking: Settings<AskingConfig> = {
 }
 
 const sitesOfAsking: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 87, column: 10, text: 'node == min(members)', reason: 'it is the representative that counts' },
-  /* 1 */ { kind: 'assign', file, line: 88, column: 5, text: 'ring := Some(installed)', field: 'ring' },
-  /* 2 */ { kind: 'assign', file, line: 89, column: 5, text: 'rep := Some(node)', field: 'rep' },
-  /* 3 */ { kind: 'assign', file, line: 90, column: 5, text: 'lacks := {}', field: 'lacks' },
-  /* 4 */ { kind: 'assign', file, line: 92, column: 30, text: 'lacks := {}', field: 'lacks' },
-  /* 5 */ { kind: 'when', file, line: 94, column: 10, text: 'ring == Some(of.ring)', reason: 'of a ring that it is not on yet, or no more' },
-  /* 6 */ { kind: 'assign', file, line: 95, column: 5, text: 'lacks[of.seq] := 0', field: 'lacks' },
-  /* 7 */ { kind: 'when', file, line: 98, column: 10, text: 'rep == Some(node)', reason: 'the others ask a round later' },
-  /* 8 */ { kind: 'assign', file, line: 99, column: 5, text: 'lacks := lacks - { of.seq }', field: 'lacks' },
-  /* 9 */ { kind: 'assign', file, line: 102, column: 5, text: 'lacks := { seq: n + 1 for seq, n in lacks }', field: 'lacks' },
-  /* 10 */ { kind: 'assert', file, line: 103, column: 24, text: 'no seq, n in lacks: n > 3' },
+  /* 0 */ { kind: 'when', file, line: 83, column: 10, text: 'node == min(members)', reason: 'it is the representative that counts' },
+  /* 1 */ { kind: 'assign', file, line: 84, column: 5, text: 'ring := Some(installed)', field: 'ring' },
+  /* 2 */ { kind: 'assign', file, line: 85, column: 5, text: 'rep := Some(node)', field: 'rep' },
+  /* 3 */ { kind: 'assign', file, line: 86, column: 5, text: 'lacks := {}', field: 'lacks' },
+  /* 4 */ { kind: 'assign', file, line: 88, column: 30, text: 'lacks := {}', field: 'lacks' },
+  /* 5 */ { kind: 'when', file, line: 90, column: 10, text: 'ring == Some(of.ring)', reason: 'of a ring that it is not on yet, or no more' },
+  /* 6 */ { kind: 'assign', file, line: 91, column: 5, text: 'lacks[of.seq] := 0', field: 'lacks' },
+  /* 7 */ { kind: 'when', file, line: 94, column: 10, text: 'rep == Some(node)', reason: 'the others ask a round later' },
+  /* 8 */ { kind: 'assign', file, line: 95, column: 5, text: 'lacks := lacks - { of.seq }', field: 'lacks' },
+  /* 9 */ { kind: 'assign', file, line: 98, column: 5, text: 'lacks := { seq: n + 1 for seq, n in lacks }', field: 'lacks' },
+  /* 10 */ { kind: 'assert', file, line: 99, column: 24, text: 'no seq, n in lacks: n > 3' },
 ]
 
 const rulesOfAsking: Rules<AskingConfig, AskingState> = {
@@ -349,7 +349,7 @@ const rulesOfAsking: Rules<AskingConfig, AskingState> = {
 
 /**
  * What the representative lacks it has soon. It asks at its second visit, when the ring is idle for it, and that token is the one
- * which it would hold. (spec/models/drills-rules.mu:79)
+ * which it would hold. (spec/models/drills-rules.mu:75)
  */
 export const Asking: Machine<AskingConfig, AskingState> = {
   kind: 'monitor',

@@ -116,7 +116,7 @@ export function together(
   members: SortedMap<NodeId, SortedSet<NodeId>>,
 ): boolean {
   return parts.items.every(
-    part => part.items.every(n => same(get(members, n), part) && same(get(rings, n), get(rings, min(part, '80:105'))))
+    part => part.items.every(n => same(get(members, n), part) && same(get(rings, n), get(rings, min(part, '76:105'))))
   )
 }
 
@@ -468,7 +468,7 @@ function reactOfTimely(name: string): Reaction<TimelyWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/drills.mu:99 */
+/** spec/models/drills.mu:95 */
 function onTick(x: TimelyWork, { quiet: since, last: last2, parts }: Tick, node: NodeId): void {
   const { state } = x
   state.quiet = x.wrote(0, since)
@@ -476,20 +476,20 @@ function onTick(x: TimelyWork, { quiet: since, last: last2, parts }: Tick, node:
   x.assert(2, 'formsSoon', since < soon(last2) || together(parts, state.rings, state.members))
 }
 
-/** spec/models/drills.mu:104 */
+/** spec/models/drills.mu:100 */
 function onInstalledOfTimely(x: TimelyWork, { ring, members: all }: Installed, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(3, put(state.rings, node, ring))
   state.members = x.wrote(4, put(state.members, node, all))
 }
 
-/** spec/models/drills.mu:108 */
+/** spec/models/drills.mu:104 */
 function onGatherEntered(x: TimelyWork, node: NodeId): void {
   const { state } = x
   x.assert(5, 'stays', !state.whole || state.quiet < 2000)
 }
 
-/** spec/models/drills.mu:112 */
+/** spec/models/drills.mu:108 */
 function onCrashOfTimely(x: TimelyWork, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(6, dropKeys(state.rings, setOf<NodeId>([node])))
@@ -500,7 +500,7 @@ function onCrashOfTimely(x: TimelyWork, node: NodeId): void {
 /**
  * Who comes or goes says so, and is answered at once. Whoever says nothing is noticed by the timeouts of token and consensus
  * and found again by the next look for others; nodes that lose one and find another at once may take two rounds of that.
- * (spec/models/drills.mu:93)
+ * (spec/models/drills.mu:89)
  */
 function soon(last2: Disturbance): number {
   if (last2 === 'Boots') return 300
@@ -515,15 +515,15 @@ const settingsOfTimely: Settings<TimelyConfig> = {
 }
 
 const sitesOfTimely: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 100, column: 5, text: 'quiet := since', field: 'quiet' },
-  /* 1 */ { kind: 'assign', file, line: 101, column: 5, text: 'whole := parts != [] and together(parts, rings, members)', field: 'whole' },
-  /* 2 */ { kind: 'assert', file, line: 102, column: 23, text: 'since < soon(last) or together(parts, rings, members)' },
-  /* 3 */ { kind: 'assign', file, line: 105, column: 5, text: 'rings[node] := ring', field: 'rings' },
-  /* 4 */ { kind: 'assign', file, line: 106, column: 5, text: 'members[node] := all', field: 'members' },
-  /* 5 */ { kind: 'assert', file, line: 110, column: 19, text: 'not whole or quiet < 2s' },
-  /* 6 */ { kind: 'assign', file, line: 113, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 7 */ { kind: 'assign', file, line: 114, column: 5, text: 'members := members - { node }', field: 'members' },
-  /* 8 */ { kind: 'assign', file, line: 115, column: 5, text: 'whole := false', field: 'whole' },
+  /* 0 */ { kind: 'assign', file, line: 96, column: 5, text: 'quiet := since', field: 'quiet' },
+  /* 1 */ { kind: 'assign', file, line: 97, column: 5, text: 'whole := parts != [] and together(parts, rings, members)', field: 'whole' },
+  /* 2 */ { kind: 'assert', file, line: 98, column: 23, text: 'since < soon(last) or together(parts, rings, members)' },
+  /* 3 */ { kind: 'assign', file, line: 101, column: 5, text: 'rings[node] := ring', field: 'rings' },
+  /* 4 */ { kind: 'assign', file, line: 102, column: 5, text: 'members[node] := all', field: 'members' },
+  /* 5 */ { kind: 'assert', file, line: 106, column: 19, text: 'not whole or quiet < 2s' },
+  /* 6 */ { kind: 'assign', file, line: 109, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 7 */ { kind: 'assign', file, line: 110, column: 5, text: 'members := members - { node }', field: 'members' },
+  /* 8 */ { kind: 'assign', file, line: 111, column: 5, text: 'whole := false', field: 'whole' },
 ]
 
 const rulesOfTimely: Rules<TimelyConfig, TimelyState> = {
@@ -542,7 +542,7 @@ const rulesOfTimely: Rules<TimelyConfig, TimelyState> = {
   draft: (before, write) => produce<TimelyState, Open<TimelyState>>(before, write),
 }
 
-/** Rings form in time, and stay. (spec/models/drills.mu:83) */
+/** Rings form in time, and stay. (spec/models/drills.mu:79) */
 export const Timely: Machine<TimelyConfig, TimelyState> = {
   kind: 'monitor',
   name: 'Timely',
@@ -604,20 +604,20 @@ function reactOfSettles(name: string): Reaction<SettlesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/drills.mu:125 */
+/** spec/models/drills.mu:121 */
 function onTickOfSettles(x: SettlesWork, { quiet, parts }: Tick, node: NodeId): void {
   const { state } = x
   x.assert(0, 'settles', quiet < 10000 || together(parts, state.rings, state.members))
 }
 
-/** spec/models/drills.mu:126 */
+/** spec/models/drills.mu:122 */
 function onInstalledOfSettles(x: SettlesWork, { ring, members: all }: Installed, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(1, put(state.rings, node, ring))
   state.members = x.wrote(2, put(state.members, node, all))
 }
 
-/** spec/models/drills.mu:130 */
+/** spec/models/drills.mu:126 */
 function onCrashOfSettles(x: SettlesWork, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(3, dropKeys(state.rings, setOf<NodeId>([node])))
@@ -631,11 +631,11 @@ const settingsOfSettles: Settings<SettlesConfig> = {
 }
 
 const sitesOfSettles: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 125, column: 51, text: 'quiet < 10s or together(parts, rings, members)' },
-  /* 1 */ { kind: 'assign', file, line: 127, column: 5, text: 'rings[node] := ring', field: 'rings' },
-  /* 2 */ { kind: 'assign', file, line: 128, column: 5, text: 'members[node] := all', field: 'members' },
-  /* 3 */ { kind: 'assign', file, line: 131, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 4 */ { kind: 'assign', file, line: 132, column: 5, text: 'members := members - { node }', field: 'members' },
+  /* 0 */ { kind: 'assert', file, line: 121, column: 51, text: 'quiet < 10s or together(parts, rings, members)' },
+  /* 1 */ { kind: 'assign', file, line: 123, column: 5, text: 'rings[node] := ring', field: 'rings' },
+  /* 2 */ { kind: 'assign', file, line: 124, column: 5, text: 'members[node] := all', field: 'members' },
+  /* 3 */ { kind: 'assign', file, line: 127, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 4 */ { kind: 'assign', file, line: 128, column: 5, text: 'members := members - { node }', field: 'members' },
 ]
 
 const rulesOfSettles: Rules<SettlesConfig, SettlesState> = {
@@ -654,7 +654,7 @@ const rulesOfSettles: Rules<SettlesConfig, SettlesState> = {
 
 /**
  * Some time or other, after all that was done, there is one ring of all who are up again.
- * (spec/models/drills.mu:120)
+ * (spec/models/drills.mu:116)
  */
 export const Settles: Machine<SettlesConfig, SettlesState> = {
   kind: 'monitor',
@@ -713,14 +713,14 @@ function reactOfCalm(name: string): Reaction<CalmWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/drills.mu:142 */
+/** spec/models/drills.mu:138 */
 function onGatherEnteredOfCalm(x: CalmWork, node: NodeId): void {
   const { state } = x
-  state.gathered = x.wrote(0, put(state.gathered, node, int((get(state.gathered, node) ?? 0) + 1, '143:23')))
-  x.assert(1, 'calm', valueAt(state.gathered, node, '144:18') < 50)
+  state.gathered = x.wrote(0, put(state.gathered, node, int((get(state.gathered, node) ?? 0) + 1, '139:23')))
+  x.assert(1, 'calm', valueAt(state.gathered, node, '140:18') < 50)
 }
 
-/** spec/models/drills.mu:146 */
+/** spec/models/drills.mu:142 */
 function onTickOfCalm(x: CalmWork, node: NodeId): void {
   const { state } = x
   state.gathered = x.wrote(2, emptyMap<NodeId, number>())
@@ -733,9 +733,9 @@ const settingsOfCalm: Settings<CalmConfig> = {
 }
 
 const sitesOfCalm: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 143, column: 5, text: 'gathered[node] := (get(gathered, node) ?? 0) + 1', field: 'gathered' },
-  /* 1 */ { kind: 'assert', file, line: 144, column: 18, text: 'gathered[node] < 50' },
-  /* 2 */ { kind: 'assign', file, line: 146, column: 21, text: 'gathered := {}', field: 'gathered' },
+  /* 0 */ { kind: 'assign', file, line: 139, column: 5, text: 'gathered[node] := (get(gathered, node) ?? 0) + 1', field: 'gathered' },
+  /* 1 */ { kind: 'assert', file, line: 140, column: 18, text: 'gathered[node] < 50' },
+  /* 2 */ { kind: 'assign', file, line: 142, column: 21, text: 'gathered := {}', field: 'gathered' },
 ]
 
 const rulesOfCalm: Rules<CalmConfig, CalmState> = {
@@ -750,7 +750,7 @@ const rulesOfCalm: Rules<CalmConfig, CalmState> = {
 /**
  * Nodes that are forming a ring tell each other what is new, and no more: between two ticks none begins to gather fifty
  * times. Two who answer each other whatever they hear never stop, and no timeout of theirs ever ends.
- * (spec/models/drills.mu:138)
+ * (spec/models/drills.mu:134)
  */
 export const Calm: Machine<CalmConfig, CalmState> = {
   kind: 'monitor',
@@ -817,13 +817,13 @@ function reactOfCompanions(name: string): Reaction<CompanionsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/drills.mu:157 */
+/** spec/models/drills.mu:153 */
 function onMovedOfCompanions(x: CompanionsWork, { members }: Moved, node: NodeId): void {
   const { state } = x
   state.came = x.wrote(0, put(state.came, node, members))
 }
 
-/** spec/models/drills.mu:158 */
+/** spec/models/drills.mu:154 */
 function onInstalledOfCompanions(x: CompanionsWork, { ring, members }: Installed, node: NodeId): void {
   const { state } = x
   const old = get(state.last, node)
@@ -848,7 +848,7 @@ function onInstalledOfCompanions(x: CompanionsWork, { ring, members }: Installed
   state.origins = x.wrote(5, keepPairs(state.origins, (r3, o) => has(rings, r3)))
 }
 
-/** spec/models/drills.mu:172 */
+/** spec/models/drills.mu:168 */
 function onCrashOfCompanions(x: CompanionsWork, node: NodeId): void {
   const { state } = x
   state.last = x.wrote(6, dropKeys(state.last, setOf<NodeId>([node])))
@@ -862,14 +862,14 @@ const settingsOfCompanions: Settings<CompanionsConfig> = {
 }
 
 const sitesOfCompanions: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 157, column: 31, text: 'came[node] := members', field: 'came' },
-  /* 1 */ { kind: 'assert', file, line: 163, column: 27, text: 'no n in get(came, node) ?? {}: get(others, n) ?? old != old' },
-  /* 2 */ { kind: 'assert', file, line: 164, column: 26, text: 'no n, r in others: r == old and n in members and n not in get(came, node) ?? {}' },
-  /* 3 */ { kind: 'assign', file, line: 165, column: 9, text: 'origins[ring] := others + { node: old }', field: 'origins' },
-  /* 4 */ { kind: 'assign', file, line: 168, column: 5, text: 'last[node] := ring', field: 'last' },
-  /* 5 */ { kind: 'assign', file, line: 170, column: 5, text: 'origins := { r: o for r, o in origins where r in rings }', field: 'origins' },
-  /* 6 */ { kind: 'assign', file, line: 173, column: 5, text: 'last := last - { node }', field: 'last' },
-  /* 7 */ { kind: 'assign', file, line: 174, column: 5, text: 'came := came - { node }', field: 'came' },
+  /* 0 */ { kind: 'assign', file, line: 153, column: 31, text: 'came[node] := members', field: 'came' },
+  /* 1 */ { kind: 'assert', file, line: 159, column: 27, text: 'no n in get(came, node) ?? {}: get(others, n) ?? old != old' },
+  /* 2 */ { kind: 'assert', file, line: 160, column: 26, text: 'no n, r in others: r == old and n in members and n not in get(came, node) ?? {}' },
+  /* 3 */ { kind: 'assign', file, line: 161, column: 9, text: 'origins[ring] := others + { node: old }', field: 'origins' },
+  /* 4 */ { kind: 'assign', file, line: 164, column: 5, text: 'last[node] := ring', field: 'last' },
+  /* 5 */ { kind: 'assign', file, line: 166, column: 5, text: 'origins := { r: o for r, o in origins where r in rings }', field: 'origins' },
+  /* 6 */ { kind: 'assign', file, line: 169, column: 5, text: 'last := last - { node }', field: 'last' },
+  /* 7 */ { kind: 'assign', file, line: 170, column: 5, text: 'came := came - { node }', field: 'came' },
 ]
 
 const rulesOfCompanions: Rules<CompanionsConfig, CompanionsState> = {
@@ -893,7 +893,7 @@ const rulesOfCompanions: Rules<CompanionsConfig, CompanionsState> = {
 
 /**
  * Who is said to have come along from a node's last ring into the next one was in that very ring until then.
- * (spec/models/drills.mu:150)
+ * (spec/models/drills.mu:146)
  */
 export const Companions: Machine<CompanionsConfig, CompanionsState> = {
   kind: 'monitor',
@@ -966,7 +966,7 @@ function reactOfResigned(name: string): Reaction<ResignedWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/drills.mu:189 */
+/** spec/models/drills.mu:185 */
 function onGatherEnteredOfResigned(x: ResignedWork, { cause }: GatherEntered, node: NodeId): void {
   const { state } = x
   state.all = x.wrote(0, union(state.all, setOf<NodeId>([node])))
@@ -976,7 +976,7 @@ function onGatherEnteredOfResigned(x: ResignedWork, { cause }: GatherEntered, no
   }
 }
 
-/** spec/models/drills.mu:196 */
+/** spec/models/drills.mu:192 */
 function onInstalledOfResigned(x: ResignedWork, { members: installed }: Installed, node: NodeId): void {
   const { state } = x
   x.assert(4, 'aloneFirst', !has(state.gaveUp, node) || same(installed, setOf<NodeId>([node])))
@@ -984,11 +984,11 @@ function onInstalledOfResigned(x: ResignedWork, { members: installed }: Installe
   state.members = x.wrote(6, put(state.members, node, installed))
 }
 
-/** spec/models/drills.mu:201 */
+/** spec/models/drills.mu:197 */
 function onTickOfResigned(x: ResignedWork, node: NodeId): void {
   const { state } = x
   state.parted = x.wrote(7, state.parted && !state.all.items.every(n => same(get(state.members, n), state.all)))
-  state.apart = x.wrote(8, state.parted ? int(state.apart + 1, '203:29') : 0)
+  state.apart = x.wrote(8, state.parted ? int(state.apart + 1, '199:29') : 0)
   x.assert(9, 'backSoon', state.apart < 25)
 }
 
@@ -999,16 +999,16 @@ const settingsOfResigned: Settings<ResignedConfig> = {
 }
 
 const sitesOfResigned: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 190, column: 5, text: 'all := all + { node }', field: 'all' },
-  /* 1 */ { kind: 'if', file, line: 191, column: 8, text: 'cause == FailedToReceive' },
-  /* 2 */ { kind: 'assign', file, line: 192, column: 7, text: 'gaveUp := gaveUp + { node }', field: 'gaveUp' },
-  /* 3 */ { kind: 'assign', file, line: 193, column: 7, text: 'parted := true', field: 'parted' },
-  /* 4 */ { kind: 'assert', file, line: 197, column: 24, text: 'node not in gaveUp or installed == { node }' },
-  /* 5 */ { kind: 'assign', file, line: 198, column: 5, text: 'gaveUp := gaveUp - { node }', field: 'gaveUp' },
-  /* 6 */ { kind: 'assign', file, line: 199, column: 5, text: 'members[node] := installed', field: 'members' },
-  /* 7 */ { kind: 'assign', file, line: 202, column: 5, text: 'parted := parted and not forall n in all: get(members, n) == Some(all)', field: 'parted' },
-  /* 8 */ { kind: 'assign', file, line: 203, column: 5, text: 'apart := if parted then apart + 1 else 0', field: 'apart' },
-  /* 9 */ { kind: 'assert', file, line: 204, column: 22, text: 'apart < 25' },
+  /* 0 */ { kind: 'assign', file, line: 186, column: 5, text: 'all := all + { node }', field: 'all' },
+  /* 1 */ { kind: 'if', file, line: 187, column: 8, text: 'cause == FailedToReceive' },
+  /* 2 */ { kind: 'assign', file, line: 188, column: 7, text: 'gaveUp := gaveUp + { node }', field: 'gaveUp' },
+  /* 3 */ { kind: 'assign', file, line: 189, column: 7, text: 'parted := true', field: 'parted' },
+  /* 4 */ { kind: 'assert', file, line: 193, column: 24, text: 'node not in gaveUp or installed == { node }' },
+  /* 5 */ { kind: 'assign', file, line: 194, column: 5, text: 'gaveUp := gaveUp - { node }', field: 'gaveUp' },
+  /* 6 */ { kind: 'assign', file, line: 195, column: 5, text: 'members[node] := installed', field: 'members' },
+  /* 7 */ { kind: 'assign', file, line: 198, column: 5, text: 'parted := parted and not forall n in all: get(members, n) == Some(all)', field: 'parted' },
+  /* 8 */ { kind: 'assign', file, line: 199, column: 5, text: 'apart := if parted then apart + 1 else 0', field: 'apart' },
+  /* 9 */ { kind: 'assert', file, line: 200, column: 22, text: 'apart < 25' },
 ]
 
 const rulesOfResigned: Rules<ResignedConfig, ResignedState> = {
@@ -1031,7 +1031,7 @@ const rulesOfResigned: Rules<ResignedConfig, ResignedState> = {
 /**
  * Who gave up, since what the others have does not reach it, is in a ring of its own before it is with anybody again: what it
  * lacks is then of an old ring, and nobody waits for it. The others go on at once without it, and find it again.
- * (spec/models/drills.mu:180)
+ * (spec/models/drills.mu:176)
  */
 export const Resigned: Machine<ResignedConfig, ResignedState> = {
   kind: 'monitor',

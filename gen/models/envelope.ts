@@ -69,7 +69,7 @@ import {
 const file = 'spec/models/envelope.mu'
 const { int, itemAt, valueAt } = partialOps(file)
 
-/** spec/models/envelope.mu:20 */
+/** spec/models/envelope.mu:8 */
 export type Datagram = Rec & {
   readonly kind: 'Datagram'
   readonly sender: NodeId
@@ -77,13 +77,13 @@ export type Datagram = Rec & {
   readonly content: Content
 }
 
-/** A choice of the adversary: something that says to be of this node, and is not. (spec/models/envelope.mu:23) */
+/** A choice of the adversary: something that says to be of this node, and is not. (spec/models/envelope.mu:11) */
 export type Forge = Rec & { readonly kind: 'Forge'; readonly of: NodeId }
 
-/** Who of two knows the other. (spec/models/envelope.mu:69) */
+/** Who of two knows the other. (spec/models/envelope.mu:57) */
 export type Side = Rec & { readonly at: NodeId; readonly peer: NodeId }
 
-/** A choice of the world: somebody here wants to speak to that node. (spec/models/envelope.mu:226) */
+/** A choice of the world: somebody here wants to speak to that node. (spec/models/envelope.mu:214) */
 export type Insist = Rec & { readonly kind: 'Insist'; readonly peer: NodeId }
 
 export const DatagramShape: RecordShape = {
@@ -127,12 +127,12 @@ const Side$ = maker<Side>('at', 'peer')
 const Outgoing$ = maker<Outgoing>('kind', 'receiver')
 const Sealed$ = maker<Sealed>('key', 'sender', 'receiver', 'sending', 'receiving', 'counter')
 
-/** Sealed between the same sessions, whichever the key, and not before the other. (spec/models/envelope.mu:61) */
+/** Sealed between the same sessions, whichever the key, and not before the other. (spec/models/envelope.mu:49) */
 export function overtook(a: Sealed, b: Sealed): boolean {
   return a.counter >= b.counter && same(alter(a, { key: b.key, counter: b.counter }), b)
 }
 
-/** spec/models/envelope.mu:63 */
+/** spec/models/envelope.mu:51 */
 export function sealedIn(content: Content | null): Sealed | null {
   if (content !== null && content.kind === 'Data') {
     const { of: of2 } = content
@@ -178,7 +178,7 @@ function reactOfWiretap(name: string): Reaction<WiretapWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/envelope.mu:30 */
+/** spec/models/envelope.mu:18 */
 function onGreet(x: WiretapWork, { key, receiver, session, challenge, answer }: Greet): void {
   const { config, self } = x
   const hello = Hello$({ kind: 'Hello', receiver, session, challenge, answer })
@@ -188,7 +188,7 @@ function onGreet(x: WiretapWork, { key, receiver, session, challenge, answer }: 
   )
 }
 
-/** spec/models/envelope.mu:34 */
+/** spec/models/envelope.mu:22 */
 function onSeal(x: WiretapWork, { of: of2 }: Seal): void {
   const { config, self } = x
   x.send(
@@ -197,12 +197,12 @@ function onSeal(x: WiretapWork, { of: of2 }: Seal): void {
   )
 }
 
-/** spec/models/envelope.mu:37 */
+/** spec/models/envelope.mu:25 */
 function onDatagram(x: WiretapWork, { sender, key, content }: Datagram): void {
   x.emit(Arrived$({ kind: 'Arrived', sender, key, content }))
 }
 
-/** spec/models/envelope.mu:38 */
+/** spec/models/envelope.mu:26 */
 function onForge(x: WiretapWork, { of: of2 }: Forge): void {
   x.emit(Arrived$({ kind: 'Arrived', sender: of2, key: 1, content: Data$({ kind: 'Data', of: null }) }))
 }
@@ -226,7 +226,7 @@ const rulesOfWiretap: Rules<WiretapConfig, WiretapState> = {
 
 /**
  * The wire. What goes out is on its way to its receiver, and to all whom the adversary sends it too.
- * (spec/models/envelope.mu:26)
+ * (spec/models/envelope.mu:14)
  */
 export const Wiretap: Machine<WiretapConfig, WiretapState, {
   hears: Greet | Seal | Forge,
@@ -291,13 +291,13 @@ function reactOfChance(name: string): Reaction<ChanceWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/envelope.mu:50 */
+/** spec/models/envelope.mu:38 */
 function onDraw(x: ChanceWork, { purpose }: Draw): void {
   const { config, self, state } = x
   // there are no more in this model
-  if (!x.asked(0, state.drawn < size(valueAt(config.numbers, self, '51:23')))) return x.refuse(0)
-  const value = itemAt(valueAt(config.numbers, self, '52:17'), state.drawn, '52:17')
-  state.drawn = x.wrote(1, int(state.drawn + 1, '53:14'))
+  if (!x.asked(0, state.drawn < size(valueAt(config.numbers, self, '39:23')))) return x.refuse(0)
+  const value = itemAt(valueAt(config.numbers, self, '40:17'), state.drawn, '40:17')
+  state.drawn = x.wrote(1, int(state.drawn + 1, '41:14'))
   x.emit(Drawn$({ kind: 'Drawn', purpose, value }))
 }
 
@@ -314,8 +314,8 @@ const settingsOfChance: Settings<ChanceConfig> = {
 }
 
 const sitesOfChance: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 51, column: 10, text: 'drawn < size(config.numbers[self])', reason: 'there are no more in this model' },
-  /* 1 */ { kind: 'assign', file, line: 53, column: 5, text: 'drawn := drawn + 1', field: 'drawn' },
+  /* 0 */ { kind: 'when', file, line: 39, column: 10, text: 'drawn < size(config.numbers[self])', reason: 'there are no more in this model' },
+  /* 1 */ { kind: 'assign', file, line: 41, column: 5, text: 'drawn := drawn + 1', field: 'drawn' },
 ]
 
 const rulesOfChance: Rules<ChanceConfig, ChanceState> = {
@@ -329,7 +329,7 @@ const rulesOfChance: Rules<ChanceConfig, ChanceState> = {
 
 /**
  * What nobody can guess: never the same twice, not in any life. Who has drawn all its numbers challenges nobody any more.
- * (spec/models/envelope.mu:42)
+ * (spec/models/envelope.mu:30)
  */
 export const Chance: Machine<ChanceConfig, ChanceState, { hears: Draw, emits: Drawn, messages: never }> = {
   kind: 'machine',
@@ -409,7 +409,7 @@ function reactOfPromises(name: string): Reaction<PromisesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/envelope.mu:84 */
+/** spec/models/envelope.mu:72 */
 function onDrawn(x: PromisesWork, { purpose, value }: Drawn, node: NodeId): void {
   const { state } = x
   if (x.asked(0, purpose.kind === 'Session')) {
@@ -417,13 +417,13 @@ function onDrawn(x: PromisesWork, { purpose, value }: Drawn, node: NodeId): void
   }
 }
 
-/** spec/models/envelope.mu:87 */
+/** spec/models/envelope.mu:75 */
 function onCrash(x: PromisesWork, node: NodeId): void {
   const { state } = x
   state.known = x.wrote(2, keepPairs(state.known, (s, n) => s.at !== node))
 }
 
-/** spec/models/envelope.mu:89 */
+/** spec/models/envelope.mu:77 */
 function onAcquainted(x: PromisesWork, { peer, session }: Acquainted, node: NodeId): void {
   const { state } = x
   const all = get(state.lives, peer) ?? List.of<string>()
@@ -433,21 +433,21 @@ function onAcquainted(x: PromisesWork, { peer, session }: Acquainted, node: Node
   state.known = x.wrote(5, put(state.known, side, session))
 }
 
-/** spec/models/envelope.mu:101 */
+/** spec/models/envelope.mu:89 */
 function onSealOfPromises(x: PromisesWork, { of: of2 }: Seal, node: NodeId): void {
   const { state } = x
   x.assert(6, 'counterOnce', !has(state.sealed, of2))
   state.sealed = x.wrote(7, union(state.sealed, setOf<Sealed>([of2])))
 }
 
-/** spec/models/envelope.mu:107 */
+/** spec/models/envelope.mu:95 */
 function onArrived(x: PromisesWork, { content }: Arrived, node: NodeId): void {
   const { state } = x
   x.assert(8, 'decided', !has(state.arrived, node))
   state.arrived = x.wrote(9, put(state.arrived, node, content))
 }
 
-/** spec/models/envelope.mu:111 */
+/** spec/models/envelope.mu:99 */
 function onAdmitted(x: PromisesWork, { of: of2 }: Admitted, node: NodeId): void {
   const { state } = x
   x.assert(10, 'authentic', has(state.sealed, of2) && of2.receiver === node)
@@ -458,7 +458,7 @@ function onAdmitted(x: PromisesWork, { of: of2 }: Admitted, node: NodeId): void 
   state.arrived = x.wrote(15, dropKeys(state.arrived, setOf<NodeId>([node])))
 }
 
-/** spec/models/envelope.mu:120 */
+/** spec/models/envelope.mu:108 */
 function onDropped(x: PromisesWork, { reason }: Dropped, node: NodeId): void {
   const { state } = x
   const of2 = sealedIn(get(state.arrived, node))
@@ -477,7 +477,7 @@ function onDropped(x: PromisesWork, { reason }: Dropped, node: NodeId): void {
   state.arrived = x.wrote(19, dropKeys(state.arrived, setOf<NodeId>([node])))
 }
 
-/** spec/models/envelope.mu:131 */
+/** spec/models/envelope.mu:119 */
 function onGreetOfPromises(x: PromisesWork, { receiver }: Greet, node: NodeId): void {
   x.assert(20, 'toOthers', receiver !== node)
 }
@@ -489,27 +489,27 @@ const settingsOfPromises: Settings<PromisesConfig> = {
 }
 
 const sitesOfPromises: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 85, column: 8, text: 'purpose is Session' },
-  /* 1 */ { kind: 'assign', file, line: 85, column: 29, text: 'lives[node] := append(get(lives, node) ?? [], value)', field: 'lives' },
-  /* 2 */ { kind: 'assign', file, line: 87, column: 22, text: 'known := { s: n for s, n in known where s.at != node }', field: 'known' },
-  /* 3 */ { kind: 'assert', file, line: 92, column: 20, text: 'session in all' },
-  /* 4 */ { kind: 'assert', file, line: 94, column: 21, text: 'match get(known, side) { None => true Some(last) => last in before(all, session) }' },
-  /* 5 */ { kind: 'assign', file, line: 98, column: 5, text: 'known[side] := session', field: 'known' },
-  /* 6 */ { kind: 'assert', file, line: 103, column: 25, text: 'of not in sealed' },
-  /* 7 */ { kind: 'assign', file, line: 104, column: 5, text: 'sealed := sealed + { of }', field: 'sealed' },
-  /* 8 */ { kind: 'assert', file, line: 108, column: 21, text: 'node not in arrived' },
-  /* 9 */ { kind: 'assign', file, line: 109, column: 5, text: 'arrived[node] := content', field: 'arrived' },
-  /* 10 */ { kind: 'assert', file, line: 112, column: 23, text: 'of in sealed and of.receiver == node' },
-  /* 11 */ { kind: 'assert', file, line: 113, column: 18, text: 'of not in admitted' },
-  /* 12 */ { kind: 'assert', file, line: 115, column: 24, text: 'last(get(lives, node) ?? []) == Some(of.receiving)' },
-  /* 13 */ { kind: 'assert', file, line: 116, column: 25, text: 'get(known, Side(at: node, peer: of.sender)) == Some(of.sending)' },
-  /* 14 */ { kind: 'assign', file, line: 117, column: 5, text: 'admitted := admitted + { of }', field: 'admitted' },
-  /* 15 */ { kind: 'assign', file, line: 118, column: 5, text: 'arrived := arrived - { node }', field: 'arrived' },
-  /* 16 */ { kind: 'where', file, line: 123, column: 22, text: 'reason == SentAgain' },
-  /* 17 */ { kind: 'assert', file, line: 124, column: 27, text: 'exists a in admitted: overtook(a, of)' },
-  /* 18 */ { kind: 'assert', file, line: 126, column: 37, text: 'reason != SentAgain' },
-  /* 19 */ { kind: 'assign', file, line: 128, column: 5, text: 'arrived := arrived - { node }', field: 'arrived' },
-  /* 20 */ { kind: 'assert', file, line: 131, column: 49, text: 'receiver != node' },
+  /* 0 */ { kind: 'if', file, line: 73, column: 8, text: 'purpose is Session' },
+  /* 1 */ { kind: 'assign', file, line: 73, column: 29, text: 'lives[node] := append(get(lives, node) ?? [], value)', field: 'lives' },
+  /* 2 */ { kind: 'assign', file, line: 75, column: 22, text: 'known := { s: n for s, n in known where s.at != node }', field: 'known' },
+  /* 3 */ { kind: 'assert', file, line: 80, column: 20, text: 'session in all' },
+  /* 4 */ { kind: 'assert', file, line: 82, column: 21, text: 'match get(known, side) { None => true Some(last) => last in before(all, session) }' },
+  /* 5 */ { kind: 'assign', file, line: 86, column: 5, text: 'known[side] := session', field: 'known' },
+  /* 6 */ { kind: 'assert', file, line: 91, column: 25, text: 'of not in sealed' },
+  /* 7 */ { kind: 'assign', file, line: 92, column: 5, text: 'sealed := sealed + { of }', field: 'sealed' },
+  /* 8 */ { kind: 'assert', file, line: 96, column: 21, text: 'node not in arrived' },
+  /* 9 */ { kind: 'assign', file, line: 97, column: 5, text: 'arrived[node] := content', field: 'arrived' },
+  /* 10 */ { kind: 'assert', file, line: 100, column: 23, text: 'of in sealed and of.receiver == node' },
+  /* 11 */ { kind: 'assert', file, line: 101, column: 18, text: 'of not in admitted' },
+  /* 12 */ { kind: 'assert', file, line: 103, column: 24, text: 'last(get(lives, node) ?? []) == Some(of.receiving)' },
+  /* 13 */ { kind: 'assert', file, line: 104, column: 25, text: 'get(known, Side(at: node, peer: of.sender)) == Some(of.sending)' },
+  /* 14 */ { kind: 'assign', file, line: 105, column: 5, text: 'admitted := admitted + { of }', field: 'admitted' },
+  /* 15 */ { kind: 'assign', file, line: 106, column: 5, text: 'arrived := arrived - { node }', field: 'arrived' },
+  /* 16 */ { kind: 'where', file, line: 111, column: 22, text: 'reason == SentAgain' },
+  /* 17 */ { kind: 'assert', file, line: 112, column: 27, text: 'exists a in admitted: overtook(a, of)' },
+  /* 18 */ { kind: 'assert', file, line: 114, column: 37, text: 'reason != SentAgain' },
+  /* 19 */ { kind: 'assign', file, line: 116, column: 5, text: 'arrived := arrived - { node }', field: 'arrived' },
+  /* 20 */ { kind: 'assert', file, line: 119, column: 49, text: 'receiver != node' },
 ]
 
 const rulesOfPromises: Rules<PromisesConfig, PromisesState> = {
@@ -529,7 +529,7 @@ const rulesOfPromises: Rules<PromisesConfig, PromisesState> = {
   draft: (before, write) => produce<PromisesState, Open<PromisesState>>(before, write),
 }
 
-/** What sealed datagrams promise. (spec/models/envelope.mu:72) */
+/** What sealed datagrams promise. (spec/models/envelope.mu:60) */
 export const Promises: Machine<PromisesConfig, PromisesState> = {
   kind: 'monitor',
   name: 'Promises',
@@ -596,7 +596,7 @@ function reactOfPatience(name: string): Reaction<PatienceWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/envelope.mu:139 */
+/** spec/models/envelope.mu:127 */
 function onGreetOfPatience(x: PatienceWork, { receiver, answer }: Greet, node: NodeId): void {
   const { state } = x
   if (x.asked(0, answer === null)) {
@@ -605,7 +605,7 @@ function onGreetOfPatience(x: PatienceWork, { receiver, answer }: Greet, node: N
   }
 }
 
-/** spec/models/envelope.mu:145 */
+/** spec/models/envelope.mu:133 */
 function onCrashOfPatience(x: PatienceWork, node: NodeId): void {
   const { state } = x
   state.greeted = x.wrote(3, only(state.greeted, s => s.at !== node))
@@ -618,10 +618,10 @@ const settingsOfPatience: Settings<PatienceConfig> = {
 }
 
 const sitesOfPatience: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 140, column: 8, text: 'answer is None' },
-  /* 1 */ { kind: 'assert', file, line: 141, column: 23, text: 'Side(at: node, peer: receiver) not in greeted' },
-  /* 2 */ { kind: 'assign', file, line: 142, column: 7, text: 'greeted := greeted + { Side(at: node, peer: receiver) }', field: 'greeted' },
-  /* 3 */ { kind: 'assign', file, line: 145, column: 22, text: 'greeted := { s for s in greeted where s.at != node }', field: 'greeted' },
+  /* 0 */ { kind: 'if', file, line: 128, column: 8, text: 'answer is None' },
+  /* 1 */ { kind: 'assert', file, line: 129, column: 23, text: 'Side(at: node, peer: receiver) not in greeted' },
+  /* 2 */ { kind: 'assign', file, line: 130, column: 7, text: 'greeted := greeted + { Side(at: node, peer: receiver) }', field: 'greeted' },
+  /* 3 */ { kind: 'assign', file, line: 133, column: 22, text: 'greeted := { s for s in greeted where s.at != node }', field: 'greeted' },
 ]
 
 const rulesOfPatience: Rules<PatienceConfig, PatienceState> = {
@@ -633,7 +633,7 @@ const rulesOfPatience: Rules<PatienceConfig, PatienceState> = {
   draft: (before, write) => produce<PatienceState, Open<PatienceState>>(before, write),
 }
 
-/** While no time passes a node greets another of its own accord once in a life. (spec/models/envelope.mu:135) */
+/** While no time passes a node greets another of its own accord once in a life. (spec/models/envelope.mu:123) */
 export const Patience: Machine<PatienceConfig, PatienceState> = {
   kind: 'monitor',
   name: 'Patience',
@@ -695,7 +695,7 @@ function reactOfInsistent(name: string): Reaction<InsistentWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/envelope.mu:235 */
+/** spec/models/envelope.mu:223 */
 function onInsist(x: InsistentWork, { peer }: Insist): void {
   const { self, state } = x
   const theirs = get(state.known, peer)
@@ -707,7 +707,7 @@ function onInsist(x: InsistentWork, { peer }: Insist): void {
   }
 }
 
-/** spec/models/envelope.mu:244 */
+/** spec/models/envelope.mu:232 */
 function onDrawnOfInsistent(x: InsistentWork, { purpose, value }: Drawn): void {
   const { state } = x
   if (x.asked(0, purpose.kind === 'Session')) {
@@ -715,7 +715,7 @@ function onDrawnOfInsistent(x: InsistentWork, { purpose, value }: Drawn): void {
   }
 }
 
-/** spec/models/envelope.mu:247 */
+/** spec/models/envelope.mu:235 */
 function onAcquaintedOfInsistent(x: InsistentWork, { peer, session: theirs }: Acquainted): void {
   const { state } = x
   state.known = x.wrote(2, put(state.known, peer, theirs))
@@ -728,9 +728,9 @@ const settingsOfInsistent: Settings<InsistentConfig> = {
 }
 
 const sitesOfInsistent: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 245, column: 8, text: 'purpose is Session' },
-  /* 1 */ { kind: 'assign', file, line: 245, column: 29, text: 'own := value', field: 'own' },
-  /* 2 */ { kind: 'assign', file, line: 247, column: 42, text: 'known[peer] := theirs', field: 'known' },
+  /* 0 */ { kind: 'if', file, line: 233, column: 8, text: 'purpose is Session' },
+  /* 1 */ { kind: 'assign', file, line: 233, column: 29, text: 'own := value', field: 'own' },
+  /* 2 */ { kind: 'assign', file, line: 235, column: 42, text: 'known[peer] := theirs', field: 'known' },
 ]
 
 const rulesOfInsistent: Rules<InsistentConfig, InsistentState> = {
@@ -745,7 +745,7 @@ const rulesOfInsistent: Rules<InsistentConfig, InsistentState> = {
 
 /**
  * Who has much to say, and always more: to whom it does not know, and to whom it believes to know. Its words have a
- * counter that no window admits, so that they need not be told apart. (spec/models/envelope.mu:230)
+ * counter that no window admits, so that they need not be told apart. (spec/models/envelope.mu:218)
  */
 export const Insistent: Machine<InsistentConfig, InsistentState, {
   hears: Insist | Drawn | Acquainted,

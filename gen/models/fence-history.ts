@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'models/fence-history',
-  hash: 'a9b42f44a3b014597b08e9cbf7189a4447d588e63968b7788707a1492d1236b6',
+  hash: '0f931c434ac606ba77dbc0ac77bb1f581c2a3316191de1a05bb1fe69a902116c',
   config: settings.fields,
   phases: [],
   state: rules.state,

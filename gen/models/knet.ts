@@ -68,7 +68,7 @@ import {
 const file = 'spec/models/knet.mu'
 const { int, max } = partialOps(file)
 
-/** spec/models/knet.mu:28 */
+/** spec/models/knet.mu:8 */
 export type KnetPing = Rec & {
   readonly kind: 'KnetPing'
   readonly link: number
@@ -76,10 +76,10 @@ export type KnetPing = Rec & {
   readonly seq: number
 }
 
-/** spec/models/knet.mu:29 */
+/** spec/models/knet.mu:9 */
 export type KnetPong = Rec & { readonly kind: 'KnetPong'; readonly link: number; readonly stamp: number }
 
-/** spec/models/knet.mu:30 */
+/** spec/models/knet.mu:10 */
 export type KnetData = Rec & {
   readonly kind: 'KnetData'
   readonly link: number
@@ -87,40 +87,40 @@ export type KnetData = Rec & {
   readonly id: number
 }
 
-/** spec/models/knet.mu:32 */
+/** spec/models/knet.mu:12 */
 export type Utter = Rec & { readonly kind: 'Utter' }
 
-/** spec/models/knet.mu:33 */
+/** spec/models/knet.mu:13 */
 export type Unplug = Rec & { readonly kind: 'Unplug'; readonly link: number }
 
-/** spec/models/knet.mu:34 */
+/** spec/models/knet.mu:14 */
 export type Replug = Rec & { readonly kind: 'Replug'; readonly link: number }
 
-/** spec/models/knet.mu:35 */
+/** spec/models/knet.mu:15 */
 export type Plugged = Rec & { readonly kind: 'Plugged' }
 
-/** A message has left over so many links that work; one has reached the other node. (spec/models/knet.mu:37) */
+/** A message has left over so many links that work; one has reached the other node. (spec/models/knet.mu:17) */
 export type Uttered = Rec & { readonly kind: 'Uttered'; readonly copies: number }
 
-/** spec/models/knet.mu:38 */
+/** spec/models/knet.mu:18 */
 export type Reached = Rec & { readonly kind: 'Reached'; readonly id: number }
 
-/** spec/models/knet.mu:302 */
+/** spec/models/knet.mu:282 */
 export type KnetProbe = Rec & { readonly kind: 'KnetProbe'; readonly bytes: number }
 
-/** spec/models/knet.mu:303 */
+/** spec/models/knet.mu:283 */
 export type KnetProbeReply = Rec & { readonly kind: 'KnetProbeReply'; readonly bytes: number }
 
-/** spec/models/knet.mu:304 */
+/** spec/models/knet.mu:284 */
 export type Narrow = Rec & { readonly kind: 'Narrow'; readonly bytes: number }
 
-/** spec/models/knet.mu:348 */
+/** spec/models/knet.mu:328 */
 export type KnetSealed = Rec & { readonly kind: 'KnetSealed'; readonly generation: number; readonly spare: boolean }
 
-/** spec/models/knet.mu:349 */
+/** spec/models/knet.mu:329 */
 export type ReadKey = Rec & { readonly kind: 'ReadKey' }
 
-/** spec/models/knet.mu:350 */
+/** spec/models/knet.mu:330 */
 export type Unopened = Rec & { readonly kind: 'Unopened' }
 
 export const KnetPingShape: RecordShape = {
@@ -302,14 +302,14 @@ function reactOfCables(name: string): Reaction<CablesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/knet.mu:51 */
+/** spec/models/knet.mu:31 */
 function onUnplug(x: CablesWork, { link }: Unplug): void {
   const { state } = x
   state.unplugged = x.wrote(0, union(state.unplugged, setOf<number>([link])))
   state.pings = x.wrote(1, dropKeys(state.pings, setOf<number>([link])))
 }
 
-/** spec/models/knet.mu:55 */
+/** spec/models/knet.mu:35 */
 function onReplug(x: CablesWork, { link }: Replug): void {
   const { state } = x
   if (!x.asked(2, has(state.unplugged, link))) return x.refuse(2) // plugged in
@@ -317,16 +317,16 @@ function onReplug(x: CablesWork, { link }: Replug): void {
   x.emit(Plugged$({ kind: 'Plugged' }))
 }
 
-/** spec/models/knet.mu:61 */
+/** spec/models/knet.mu:41 */
 function onUtter(x: CablesWork): void {
   x.emit(Submit$({ kind: 'Submit', receivers: setOf<NodeId>([2]) }))
 }
 
-/** spec/models/knet.mu:62 */
+/** spec/models/knet.mu:42 */
 function onCarry(x: CablesWork, { seq, paths }: Carry): void {
   const { state } = x
   if (!x.asked(4, size(paths) !== 0)) return x.refuse(4) // no link is up
-  state.uttered = x.wrote(5, int(state.uttered + 1, '64:16'))
+  state.uttered = x.wrote(5, int(state.uttered + 1, '44:16'))
   const working = new List<Path>(paths.items.filter(path => !has(state.unplugged, path.link)))
   for (const path2 of working.items) {
     x.send(KnetData$({ kind: 'KnetData', link: path2.link, seq, id: state.uttered }), path2.peer)
@@ -334,33 +334,33 @@ function onCarry(x: CablesWork, { seq, paths }: Carry): void {
   x.emit(Uttered$({ kind: 'Uttered', copies: size(working) }))
 }
 
-/** spec/models/knet.mu:69 */
+/** spec/models/knet.mu:49 */
 function onSendPing(x: CablesWork, { path, stamp, seq }: SendPing): void {
   const { state } = x
   if (!x.asked(6, !has(state.unplugged, path.link))) return x.refuse(6) // unplugged
   const key = path.link
-  state.pings = x.wrote(7, put(state.pings, key, int((get(state.pings, path.link) ?? 0) + 1, '71:25')))
+  state.pings = x.wrote(7, put(state.pings, key, int((get(state.pings, path.link) ?? 0) + 1, '51:25')))
   x.send(KnetPing$({ kind: 'KnetPing', link: path.link, stamp, seq }), path.peer)
 }
 
-/** spec/models/knet.mu:74 */
+/** spec/models/knet.mu:54 */
 function onSendPong(x: CablesWork, { path, stamp }: SendPong): void {
   x.send(KnetPong$({ kind: 'KnetPong', link: path.link, stamp }), path.peer)
 }
 
-/** spec/models/knet.mu:76 */
+/** spec/models/knet.mu:56 */
 function onKnetPing(x: CablesWork, { link, stamp, seq }: KnetPing, peer: NodeId): void {
   const { state } = x
   if (!x.asked(8, !has(state.unplugged, link))) return x.refuse(8) // unplugged
   x.emit(GotPing$({ kind: 'GotPing', path: Path$({ peer, link }), stamp, seq }))
 }
 
-/** spec/models/knet.mu:80 */
+/** spec/models/knet.mu:60 */
 function onKnetPong(x: CablesWork, { link, stamp }: KnetPong, peer: NodeId): void {
   x.emit(GotPong$({ kind: 'GotPong', path: Path$({ peer, link }), stamp }))
 }
 
-/** spec/models/knet.mu:81 */
+/** spec/models/knet.mu:61 */
 function onKnetData(x: CablesWork, { link, seq, id }: KnetData, peer: NodeId): void {
   x.emit(Reached$({ kind: 'Reached', id }))
   x.emit(GotData$({ kind: 'GotData', path: Path$({ peer, link }), seq }))
@@ -373,15 +373,15 @@ const settingsOfCables: Settings<CablesConfig> = {
 }
 
 const sitesOfCables: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 52, column: 5, text: 'unplugged := unplugged + { link }', field: 'unplugged' },
-  /* 1 */ { kind: 'assign', file, line: 53, column: 5, text: 'pings := pings - { link }', field: 'pings' },
-  /* 2 */ { kind: 'when', file, line: 56, column: 10, text: 'link in unplugged', reason: 'plugged in' },
-  /* 3 */ { kind: 'assign', file, line: 57, column: 5, text: 'unplugged := unplugged - { link }', field: 'unplugged' },
-  /* 4 */ { kind: 'when', file, line: 63, column: 10, text: 'paths != []', reason: 'no link is up' },
-  /* 5 */ { kind: 'assign', file, line: 64, column: 5, text: 'uttered := uttered + 1', field: 'uttered' },
-  /* 6 */ { kind: 'when', file, line: 70, column: 10, text: 'path.link not in unplugged', reason: 'unplugged' },
-  /* 7 */ { kind: 'assign', file, line: 71, column: 5, text: 'pings[path.link] := (get(pings, path.link) ?? 0) + 1', field: 'pings' },
-  /* 8 */ { kind: 'when', file, line: 77, column: 10, text: 'link not in unplugged', reason: 'unplugged' },
+  /* 0 */ { kind: 'assign', file, line: 32, column: 5, text: 'unplugged := unplugged + { link }', field: 'unplugged' },
+  /* 1 */ { kind: 'assign', file, line: 33, column: 5, text: 'pings := pings - { link }', field: 'pings' },
+  /* 2 */ { kind: 'when', file, line: 36, column: 10, text: 'link in unplugged', reason: 'plugged in' },
+  /* 3 */ { kind: 'assign', file, line: 37, column: 5, text: 'unplugged := unplugged - { link }', field: 'unplugged' },
+  /* 4 */ { kind: 'when', file, line: 43, column: 10, text: 'paths != []', reason: 'no link is up' },
+  /* 5 */ { kind: 'assign', file, line: 44, column: 5, text: 'uttered := uttered + 1', field: 'uttered' },
+  /* 6 */ { kind: 'when', file, line: 50, column: 10, text: 'path.link not in unplugged', reason: 'unplugged' },
+  /* 7 */ { kind: 'assign', file, line: 51, column: 5, text: 'pings[path.link] := (get(pings, path.link) ?? 0) + 1', field: 'pings' },
+  /* 8 */ { kind: 'when', file, line: 57, column: 10, text: 'link not in unplugged', reason: 'unplugged' },
 ]
 
 const rulesOfCables: Rules<CablesConfig, CablesState> = {
@@ -395,7 +395,7 @@ const rulesOfCables: Rules<CablesConfig, CablesState> = {
   draft: (before, write) => produce<CablesState, Open<CablesState>>(before, write),
 }
 
-/** The host and its cables: signals to datagrams and back. (spec/models/knet.mu:41) */
+/** The host and its cables: signals to datagrams and back. (spec/models/knet.mu:21) */
 export const Cables: Machine<CablesConfig, CablesState, {
   hears: Unplug | Replug | Utter | Carry | SendPing | SendPong,
   emits: Plugged | Submit | Uttered | GotPing | GotPong | Reached | GotData,
@@ -484,7 +484,7 @@ function reactOfDeliveries(name: string): Reaction<DeliveriesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/knet.mu:102 */
+/** spec/models/knet.mu:82 */
 function onUttered(x: DeliveriesWork, { copies }: Uttered, node: NodeId): void {
   const { state } = x
   state.told = x.wrote(0, false)
@@ -493,7 +493,7 @@ function onUttered(x: DeliveriesWork, { copies }: Uttered, node: NodeId): void {
   }
 }
 
-/** spec/models/knet.mu:106 */
+/** spec/models/knet.mu:86 */
 function onGotPing(x: DeliveriesWork, { seq }: GotPing, node: NodeId): void {
   const { state } = x
   if (x.asked(3, node === 2 && seq !== 0)) {
@@ -501,7 +501,7 @@ function onGotPing(x: DeliveriesWork, { seq }: GotPing, node: NodeId): void {
   }
 }
 
-/** spec/models/knet.mu:109 */
+/** spec/models/knet.mu:89 */
 function onLinkUp(x: DeliveriesWork, { path }: LinkUp, node: NodeId): void {
   const { state } = x
   if (x.asked(5, node === 2)) {
@@ -509,7 +509,7 @@ function onLinkUp(x: DeliveriesWork, { path }: LinkUp, node: NodeId): void {
   }
 }
 
-/** spec/models/knet.mu:112 */
+/** spec/models/knet.mu:92 */
 function onLinkDown(x: DeliveriesWork, { path }: LinkDown, node: NodeId): void {
   const { state } = x
   if (x.asked(7, node === 2)) {
@@ -517,7 +517,7 @@ function onLinkDown(x: DeliveriesWork, { path }: LinkDown, node: NodeId): void {
   }
 }
 
-/** spec/models/knet.mu:115 */
+/** spec/models/knet.mu:95 */
 function onCrash(x: DeliveriesWork, node: NodeId): void {
   const { state } = x
   if (x.asked(9, node === 2)) {
@@ -527,13 +527,13 @@ function onCrash(x: DeliveriesWork, node: NodeId): void {
   }
 }
 
-/** spec/models/knet.mu:119 */
+/** spec/models/knet.mu:99 */
 function onReached(x: DeliveriesWork, { id }: Reached, node: NodeId): void {
   const { state } = x
   state.arriving = x.wrote(12, id)
 }
 
-/** spec/models/knet.mu:120 */
+/** spec/models/knet.mu:100 */
 function onAccepted(x: DeliveriesWork, node: NodeId): void {
   const { state } = x
   x.assert(13, 'neverTwice', !has(state.delivered, state.arriving))
@@ -541,7 +541,7 @@ function onAccepted(x: DeliveriesWork, node: NodeId): void {
   state.arriving = x.wrote(15, 0)
 }
 
-/** spec/models/knet.mu:125 */
+/** spec/models/knet.mu:105 */
 function onDiscarded(x: DeliveriesWork, { reason }: Discarded, node: NodeId): void {
   const { state } = x
   if (x.asked(16, reason !== 'StalePong' && !has(state.delivered, state.arriving) && size(state.links) !== 0)) {
@@ -558,26 +558,26 @@ const settingsOfDeliveries: Settings<DeliveriesConfig> = {
 }
 
 const sitesOfDeliveries: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 103, column: 5, text: 'told := false', field: 'told' },
-  /* 1 */ { kind: 'if', file, line: 104, column: 8, text: 'copies == 0' },
-  /* 2 */ { kind: 'assign', file, line: 104, column: 22, text: 'wasted := true', field: 'wasted' },
-  /* 3 */ { kind: 'if', file, line: 107, column: 8, text: 'node == 2 and seq != 0' },
-  /* 4 */ { kind: 'assign', file, line: 107, column: 33, text: 'told := true', field: 'told' },
-  /* 5 */ { kind: 'if', file, line: 110, column: 8, text: 'node == 2' },
-  /* 6 */ { kind: 'assign', file, line: 110, column: 20, text: 'links := links + { path.link }', field: 'links' },
-  /* 7 */ { kind: 'if', file, line: 113, column: 8, text: 'node == 2' },
-  /* 8 */ { kind: 'assign', file, line: 113, column: 20, text: 'links := links - { path.link }', field: 'links' },
-  /* 9 */ { kind: 'if', file, line: 116, column: 8, text: 'node == 2' },
-  /* 10 */ { kind: 'assign', file, line: 116, column: 20, text: 'links := {}', field: 'links' },
-  /* 11 */ { kind: 'assign', file, line: 116, column: 41, text: 'unnoticed := not told', field: 'unnoticed' },
-  /* 12 */ { kind: 'assign', file, line: 119, column: 28, text: 'arriving := id', field: 'arriving' },
-  /* 13 */ { kind: 'assert', file, line: 121, column: 24, text: 'arriving not in delivered' },
-  /* 14 */ { kind: 'assign', file, line: 122, column: 5, text: 'delivered := delivered + { arriving }', field: 'delivered' },
-  /* 15 */ { kind: 'assign', file, line: 123, column: 5, text: 'arriving := 0', field: 'arriving' },
-  /* 16 */ { kind: 'if', file, line: 126, column: 8, text: 'reason != StalePong and arriving not in delivered and links != {}' },
-  /* 17 */ { kind: 'assign', file, line: 126, column: 76, text: 'lost := true', field: 'lost' },
-  /* 18 */ { kind: 'assert', file, line: 127, column: 22, text: 'not lost or unnoticed' },
-  /* 19 */ { kind: 'assign', file, line: 128, column: 5, text: 'arriving := 0', field: 'arriving' },
+  /* 0 */ { kind: 'assign', file, line: 83, column: 5, text: 'told := false', field: 'told' },
+  /* 1 */ { kind: 'if', file, line: 84, column: 8, text: 'copies == 0' },
+  /* 2 */ { kind: 'assign', file, line: 84, column: 22, text: 'wasted := true', field: 'wasted' },
+  /* 3 */ { kind: 'if', file, line: 87, column: 8, text: 'node == 2 and seq != 0' },
+  /* 4 */ { kind: 'assign', file, line: 87, column: 33, text: 'told := true', field: 'told' },
+  /* 5 */ { kind: 'if', file, line: 90, column: 8, text: 'node == 2' },
+  /* 6 */ { kind: 'assign', file, line: 90, column: 20, text: 'links := links + { path.link }', field: 'links' },
+  /* 7 */ { kind: 'if', file, line: 93, column: 8, text: 'node == 2' },
+  /* 8 */ { kind: 'assign', file, line: 93, column: 20, text: 'links := links - { path.link }', field: 'links' },
+  /* 9 */ { kind: 'if', file, line: 96, column: 8, text: 'node == 2' },
+  /* 10 */ { kind: 'assign', file, line: 96, column: 20, text: 'links := {}', field: 'links' },
+  /* 11 */ { kind: 'assign', file, line: 96, column: 41, text: 'unnoticed := not told', field: 'unnoticed' },
+  /* 12 */ { kind: 'assign', file, line: 99, column: 28, text: 'arriving := id', field: 'arriving' },
+  /* 13 */ { kind: 'assert', file, line: 101, column: 24, text: 'arriving not in delivered' },
+  /* 14 */ { kind: 'assign', file, line: 102, column: 5, text: 'delivered := delivered + { arriving }', field: 'delivered' },
+  /* 15 */ { kind: 'assign', file, line: 103, column: 5, text: 'arriving := 0', field: 'arriving' },
+  /* 16 */ { kind: 'if', file, line: 106, column: 8, text: 'reason != StalePong and arriving not in delivered and links != {}' },
+  /* 17 */ { kind: 'assign', file, line: 106, column: 76, text: 'lost := true', field: 'lost' },
+  /* 18 */ { kind: 'assert', file, line: 107, column: 22, text: 'not lost or unnoticed' },
+  /* 19 */ { kind: 'assign', file, line: 108, column: 5, text: 'arriving := 0', field: 'arriving' },
 ]
 
 const rulesOfDeliveries: Rules<DeliveriesConfig, DeliveriesState> = {
@@ -595,7 +595,7 @@ const rulesOfDeliveries: Rules<DeliveriesConfig, DeliveriesState> = {
   draft: (before, write) => produce<DeliveriesState, Open<DeliveriesState>>(before, write),
 }
 
-/** spec/models/knet.mu:89 */
+/** spec/models/knet.mu:69 */
 export const Deliveries: Machine<DeliveriesConfig, DeliveriesState> = {
   kind: 'monitor',
   name: 'Deliveries',
@@ -663,19 +663,19 @@ function reactOfOnlyOverLinksThatAreUp(name: string): Reaction<OnlyOverLinksThat
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/knet.mu:249 */
+/** spec/models/knet.mu:229 */
 function onLinkUpOfOnlyOverLinksThatAreUp(x: OnlyOverLinksThatAreUpWork, { path }: LinkUp, node: NodeId): void {
   const { state } = x
   state.paths = x.wrote(0, union(state.paths, setOf<Path>([path])))
 }
 
-/** spec/models/knet.mu:250 */
+/** spec/models/knet.mu:230 */
 function onLinkDownOfOnlyOverLinksThatAreUp(x: OnlyOverLinksThatAreUpWork, { path }: LinkDown, node: NodeId): void {
   const { state } = x
   state.paths = x.wrote(1, without(state.paths, setOf<Path>([path])))
 }
 
-/** spec/models/knet.mu:251 */
+/** spec/models/knet.mu:231 */
 function onCarryOfOnlyOverLinksThatAreUp(x: OnlyOverLinksThatAreUpWork, { paths: taken }: Carry, node: NodeId): void {
   const { state } = x
   x.assert(2, 'oneThatIsUp', size(taken) <= 1 && subset(toSet(taken), state.paths))
@@ -688,9 +688,9 @@ const settingsOfOnlyOverLinksThatAreUp: Settings<OnlyOverLinksThatAreUpConfig> =
 }
 
 const sitesOfOnlyOverLinksThatAreUp: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 249, column: 29, text: 'paths := paths + { path }', field: 'paths' },
-  /* 1 */ { kind: 'assign', file, line: 250, column: 31, text: 'paths := paths - { path }', field: 'paths' },
-  /* 2 */ { kind: 'assert', file, line: 252, column: 25, text: 'size(taken) <= 1 and toSet(taken) subset paths' },
+  /* 0 */ { kind: 'assign', file, line: 229, column: 29, text: 'paths := paths + { path }', field: 'paths' },
+  /* 1 */ { kind: 'assign', file, line: 230, column: 31, text: 'paths := paths - { path }', field: 'paths' },
+  /* 2 */ { kind: 'assert', file, line: 232, column: 25, text: 'size(taken) <= 1 and toSet(taken) subset paths' },
 ]
 
 const rulesOfOnlyOverLinksThatAreUp: Rules<OnlyOverLinksThatAreUpConfig, OnlyOverLinksThatAreUpState> = {
@@ -702,7 +702,7 @@ const rulesOfOnlyOverLinksThatAreUp: Rules<OnlyOverLinksThatAreUpConfig, OnlyOve
   draft: (before, write) => produce<OnlyOverLinksThatAreUpState, Open<OnlyOverLinksThatAreUpState>>(before, write),
 }
 
-/** spec/models/knet.mu:245 */
+/** spec/models/knet.mu:225 */
 export const OnlyOverLinksThatAreUp: Machine<OnlyOverLinksThatAreUpConfig, OnlyOverLinksThatAreUpState> = {
   kind: 'monitor',
   name: 'OnlyOverLinksThatAreUp',
@@ -765,7 +765,7 @@ function reactOfRises(name: string): Reaction<RisesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/knet.mu:284 */
+/** spec/models/knet.mu:264 */
 function onLinkUpOfRises(x: RisesWork, node: NodeId): void {
   const { state } = x
   if (!x.asked(0, node === 1)) return x.refuse(0) // the other end
@@ -773,7 +773,7 @@ function onLinkUpOfRises(x: RisesWork, node: NodeId): void {
   state.wasUp = x.wrote(2, true)
 }
 
-/** spec/models/knet.mu:289 */
+/** spec/models/knet.mu:269 */
 function onLinkDownOfRises(x: RisesWork, node: NodeId): void {
   const { state } = x
   if (x.asked(3, node === 1)) {
@@ -781,13 +781,13 @@ function onLinkDownOfRises(x: RisesWork, node: NodeId): void {
   }
 }
 
-/** spec/models/knet.mu:292 */
+/** spec/models/knet.mu:272 */
 function onPlugged(x: RisesWork, node: NodeId): void {
   const { state } = x
   state.wasUp = x.wrote(5, state.isUp)
 }
 
-/** spec/models/knet.mu:293 */
+/** spec/models/knet.mu:273 */
 function onCrashOfRises(x: RisesWork, node: NodeId): void {
   const { state } = x
   if (!x.asked(6, node === 1)) return x.refuse(6) // the other end
@@ -802,15 +802,15 @@ const settingsOfRises: Settings<RisesConfig> = {
 }
 
 const sitesOfRises: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 285, column: 10, text: 'node == 1', reason: 'the other end' },
-  /* 1 */ { kind: 'assign', file, line: 286, column: 5, text: 'isUp := true', field: 'isUp' },
-  /* 2 */ { kind: 'assign', file, line: 287, column: 5, text: 'wasUp := true', field: 'wasUp' },
-  /* 3 */ { kind: 'if', file, line: 290, column: 8, text: 'node == 1' },
-  /* 4 */ { kind: 'assign', file, line: 290, column: 20, text: 'isUp := false', field: 'isUp' },
-  /* 5 */ { kind: 'assign', file, line: 292, column: 24, text: 'wasUp := isUp', field: 'wasUp' },
-  /* 6 */ { kind: 'when', file, line: 294, column: 10, text: 'node == 1', reason: 'the other end' },
-  /* 7 */ { kind: 'assign', file, line: 295, column: 5, text: 'isUp := false', field: 'isUp' },
-  /* 8 */ { kind: 'assign', file, line: 296, column: 5, text: 'wasUp := false', field: 'wasUp' },
+  /* 0 */ { kind: 'when', file, line: 265, column: 10, text: 'node == 1', reason: 'the other end' },
+  /* 1 */ { kind: 'assign', file, line: 266, column: 5, text: 'isUp := true', field: 'isUp' },
+  /* 2 */ { kind: 'assign', file, line: 267, column: 5, text: 'wasUp := true', field: 'wasUp' },
+  /* 3 */ { kind: 'if', file, line: 270, column: 8, text: 'node == 1' },
+  /* 4 */ { kind: 'assign', file, line: 270, column: 20, text: 'isUp := false', field: 'isUp' },
+  /* 5 */ { kind: 'assign', file, line: 272, column: 24, text: 'wasUp := isUp', field: 'wasUp' },
+  /* 6 */ { kind: 'when', file, line: 274, column: 10, text: 'node == 1', reason: 'the other end' },
+  /* 7 */ { kind: 'assign', file, line: 275, column: 5, text: 'isUp := false', field: 'isUp' },
+  /* 8 */ { kind: 'assign', file, line: 276, column: 5, text: 'wasUp := false', field: 'wasUp' },
 ]
 
 const rulesOfRises: Rules<RisesConfig, RisesState> = {
@@ -825,7 +825,7 @@ const rulesOfRises: Rules<RisesConfig, RisesState> = {
 
 /**
  * Whether node 1 has had its link up since it started, or since the link was plugged in.
- * (spec/models/knet.mu:279)
+ * (spec/models/knet.mu:259)
  */
 export const Rises: Machine<RisesConfig, RisesState> = {
   kind: 'monitor',
@@ -891,7 +891,7 @@ function reactOfBottleneck(name: string): Reaction<BottleneckWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/knet.mu:313 */
+/** spec/models/knet.mu:293 */
 function onStart(x: BottleneckWork): void {
   const { self } = x
   if (x.asked(0, self === 1)) {
@@ -899,14 +899,14 @@ function onStart(x: BottleneckWork): void {
   }
 }
 
-/** spec/models/knet.mu:316 */
+/** spec/models/knet.mu:296 */
 function onNarrow(x: BottleneckWork, { bytes }: Narrow): void {
   const { state } = x
   state.width = x.wrote(1, bytes)
   state.steady = x.wrote(2, false)
 }
 
-/** spec/models/knet.mu:320 */
+/** spec/models/knet.mu:300 */
 function onSendProbe(x: BottleneckWork, { path, bytes }: SendProbe): void {
   const { state } = x
   if (x.asked(3, bytes === plainLink.mostMtu)) {
@@ -917,17 +917,17 @@ function onSendProbe(x: BottleneckWork, { path, bytes }: SendProbe): void {
   }
 }
 
-/** spec/models/knet.mu:324 */
+/** spec/models/knet.mu:304 */
 function onSendProbeReply(x: BottleneckWork, { path, bytes }: SendProbeReply): void {
   x.send(KnetProbeReply$({ kind: 'KnetProbeReply', bytes }), path.peer)
 }
 
-/** spec/models/knet.mu:325 */
+/** spec/models/knet.mu:305 */
 function onKnetProbe(x: BottleneckWork, { bytes }: KnetProbe, peer: NodeId): void {
   x.emit(GotProbe$({ kind: 'GotProbe', path: Path$({ peer, link: 0 }), bytes }))
 }
 
-/** spec/models/knet.mu:326 */
+/** spec/models/knet.mu:306 */
 function onKnetProbeReply(x: BottleneckWork, { bytes }: KnetProbeReply, peer: NodeId): void {
   x.emit(GotProbeReply$({ kind: 'GotProbeReply', path: Path$({ peer, link: 0 }), bytes }))
 }
@@ -939,12 +939,12 @@ const settingsOfBottleneck: Settings<BottleneckConfig> = {
 }
 
 const sitesOfBottleneck: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 314, column: 8, text: 'self == 1' },
-  /* 1 */ { kind: 'assign', file, line: 317, column: 5, text: 'width := bytes', field: 'width' },
-  /* 2 */ { kind: 'assign', file, line: 318, column: 5, text: 'steady := false', field: 'steady' },
-  /* 3 */ { kind: 'if', file, line: 321, column: 8, text: 'bytes == plainLink.mostMtu' },
-  /* 4 */ { kind: 'assign', file, line: 321, column: 37, text: 'steady := true', field: 'steady' },
-  /* 5 */ { kind: 'if', file, line: 322, column: 8, text: 'bytes <= width' },
+  /* 0 */ { kind: 'if', file, line: 294, column: 8, text: 'self == 1' },
+  /* 1 */ { kind: 'assign', file, line: 297, column: 5, text: 'width := bytes', field: 'width' },
+  /* 2 */ { kind: 'assign', file, line: 298, column: 5, text: 'steady := false', field: 'steady' },
+  /* 3 */ { kind: 'if', file, line: 301, column: 8, text: 'bytes == plainLink.mostMtu' },
+  /* 4 */ { kind: 'assign', file, line: 301, column: 37, text: 'steady := true', field: 'steady' },
+  /* 5 */ { kind: 'if', file, line: 302, column: 8, text: 'bytes <= width' },
 ]
 
 const rulesOfBottleneck: Rules<BottleneckConfig, BottleneckState> = {
@@ -957,7 +957,7 @@ const rulesOfBottleneck: Rules<BottleneckConfig, BottleneckState> = {
   draft: (before, write) => produce<BottleneckState, Open<BottleneckState>>(before, write),
 }
 
-/** The path from node 1 to node 2, which drops what is too large without a word. (spec/models/knet.mu:307) */
+/** The path from node 1 to node 2, which drops what is too large without a word. (spec/models/knet.mu:287) */
 export const Bottleneck: Machine<BottleneckConfig, BottleneckState, {
   hears: Narrow | SendProbe | SendProbeReply,
   emits: LinkUp | GotProbe | GotProbeReply,
@@ -1028,39 +1028,39 @@ function reactOfKeyholder(name: string): Reaction<KeyholderWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/knet.mu:363 */
+/** spec/models/knet.mu:343 */
 function onStartOfKeyholder(x: KeyholderWork): void {
   const { config } = x
   x.emit(LinkUp$({ kind: 'LinkUp', path: Path$({ peer: config.peer, link: 0 }) }))
   x.arm(speak, 1000)
 }
 
-/** spec/models/knet.mu:367 */
+/** spec/models/knet.mu:347 */
 function onReadKey(x: KeyholderWork): void {
   const { state } = x
-  if (!x.asked(0, max(state.held, '368:10') < 2)) return x.refuse(0) // two changes are enough
-  state.held = x.wrote(1, union(state.held, setOf<number>([int(max(state.held, '369:22') + 1, '369:22')])))
+  if (!x.asked(0, max(state.held, '348:10') < 2)) return x.refuse(0) // two changes are enough
+  state.held = x.wrote(1, union(state.held, setOf<number>([int(max(state.held, '349:22') + 1, '349:22')])))
   x.emit(KeyLoaded$({ kind: 'KeyLoaded' }))
 }
 
-/** spec/models/knet.mu:372 */
+/** spec/models/knet.mu:352 */
 function onKeysRetired(x: KeyholderWork): void {
   const { state } = x
-  state.sealing = x.wrote(2, max(state.held, '373:16'))
+  state.sealing = x.wrote(2, max(state.held, '353:16'))
   state.held = x.wrote(3, setOf<number>([state.sealing]))
 }
 
-/** spec/models/knet.mu:376 */
+/** spec/models/knet.mu:356 */
 function onSpeak(x: KeyholderWork): void {
   const { config, state } = x
   x.send(KnetSealed$({ kind: 'KnetSealed', generation: state.sealing, spare: false }), config.peer)
-  if (x.asked(4, state.sealing !== max(state.held, '378:19'))) {
-    x.send(KnetSealed$({ kind: 'KnetSealed', generation: max(state.held, '378:47'), spare: true }), config.peer)
+  if (x.asked(4, state.sealing !== max(state.held, '358:19'))) {
+    x.send(KnetSealed$({ kind: 'KnetSealed', generation: max(state.held, '358:47'), spare: true }), config.peer)
   }
   x.arm(speak, 1000)
 }
 
-/** spec/models/knet.mu:381 */
+/** spec/models/knet.mu:361 */
 function onKnetSealed(x: KeyholderWork, { generation, spare }: KnetSealed, peer: NodeId): void {
   const { state } = x
   if (x.asked(5, has(state.held, generation))) {
@@ -1080,14 +1080,14 @@ const settingsOfKeyholder: Settings<KeyholderConfig> = {
 }
 
 const sitesOfKeyholder: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 368, column: 10, text: 'max(held) < 2', reason: 'two changes are enough' },
-  /* 1 */ { kind: 'assign', file, line: 369, column: 5, text: 'held := held + { max(held) + 1 }', field: 'held' },
-  /* 2 */ { kind: 'assign', file, line: 373, column: 5, text: 'sealing := max(held)', field: 'sealing' },
-  /* 3 */ { kind: 'assign', file, line: 374, column: 5, text: 'held := { sealing }', field: 'held' },
-  /* 4 */ { kind: 'if', file, line: 378, column: 8, text: 'sealing != max(held)' },
-  /* 5 */ { kind: 'if', file, line: 382, column: 8, text: 'generation in held' },
-  /* 6 */ { kind: 'assign', file, line: 383, column: 7, text: 'sealing := max(sealing, generation)', field: 'sealing' },
-  /* 7 */ { kind: 'if', file, line: 385, column: 15, text: 'not spare' },
+  /* 0 */ { kind: 'when', file, line: 348, column: 10, text: 'max(held) < 2', reason: 'two changes are enough' },
+  /* 1 */ { kind: 'assign', file, line: 349, column: 5, text: 'held := held + { max(held) + 1 }', field: 'held' },
+  /* 2 */ { kind: 'assign', file, line: 353, column: 5, text: 'sealing := max(held)', field: 'sealing' },
+  /* 3 */ { kind: 'assign', file, line: 354, column: 5, text: 'held := { sealing }', field: 'held' },
+  /* 4 */ { kind: 'if', file, line: 358, column: 8, text: 'sealing != max(held)' },
+  /* 5 */ { kind: 'if', file, line: 362, column: 8, text: 'generation in held' },
+  /* 6 */ { kind: 'assign', file, line: 363, column: 7, text: 'sealing := max(sealing, generation)', field: 'sealing' },
+  /* 7 */ { kind: 'if', file, line: 365, column: 15, text: 'not spare' },
 ]
 
 const rulesOfKeyholder: Rules<KeyholderConfig, KeyholderState> = {
@@ -1102,7 +1102,7 @@ const rulesOfKeyholder: Rules<KeyholderConfig, KeyholderState> = {
 
 /**
  * Seals and opens as the host does. A `spare` datagram is the second copy of a ping, which may be of no use.
- * (spec/models/knet.mu:353)
+ * (spec/models/knet.mu:333)
  */
 export const Keyholder: Machine<KeyholderConfig, KeyholderState, {
   hears: ReadKey | KeysRetired,
@@ -1161,7 +1161,7 @@ function reactOfOpens(name: string): Reaction<OpensWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/knet.mu:394 */
+/** spec/models/knet.mu:374 */
 function onUnopened(x: OpensWork, node: NodeId): void {
   x.assert(0, 'noGap', false)
 }
@@ -1173,7 +1173,7 @@ const settingsOfOpens: Settings<OpensConfig> = {
 }
 
 const sitesOfOpens: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 394, column: 39, text: 'false' },
+  /* 0 */ { kind: 'assert', file, line: 374, column: 39, text: 'false' },
 ]
 
 const rulesOfOpens: Rules<OpensConfig, OpensState> = {
@@ -1183,7 +1183,7 @@ const rulesOfOpens: Rules<OpensConfig, OpensState> = {
   draft: (before, write) => produce<OpensState, Open<OpensState>>(before, write),
 }
 
-/** spec/models/knet.mu:393 */
+/** spec/models/knet.mu:373 */
 export const Opens: Machine<OpensConfig, OpensState> = {
   kind: 'monitor',
   name: 'Opens',

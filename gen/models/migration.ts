@@ -117,20 +117,20 @@ function reactOfHypervisors(name: string): Reaction<HypervisorsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/migration.mu:32 */
+/** spec/models/migration.mu:29 */
 function onFail(x: HypervisorsWork): void {
   const { state } = x
   state.failing = x.wrote(0, true)
 }
 
-/** spec/models/migration.mu:33 */
+/** spec/models/migration.mu:30 */
 function onPoweredOff(x: HypervisorsWork, { machine }: PoweredOff): void {
   const { state } = x
   state.guests = x.wrote(1, without(state.guests, setOf<NodeId>([machine])))
   state.unpowered = x.wrote(2, union(state.unpowered, setOf<NodeId>([machine])))
 }
 
-/** spec/models/migration.mu:37 */
+/** spec/models/migration.mu:34 */
 function onGuestCall(x: HypervisorsWork, { job, target }: GuestCall, peer: NodeId): void {
   const { state } = x
   if (!x.asked(3, !has(state.unpowered, peer))) return x.refuse(3) // it has no power
@@ -139,7 +139,7 @@ function onGuestCall(x: HypervisorsWork, { job, target }: GuestCall, peer: NodeI
   if (it === 'start') {
     state.overlooked = x.wrote(4, size(state.guests) !== 0)
     state.guests = x.wrote(5, union(state.guests, setOf<NodeId>([peer])))
-    state.starts = x.wrote(6, int(state.starts + 1, '44:19'))
+    state.starts = x.wrote(6, int(state.starts + 1, '41:19'))
   } else if (it === 'stop') {
     state.guests = x.wrote(7, without(state.guests, setOf<NodeId>([peer])))
   } else if (it === 'migrate_to') {
@@ -165,18 +165,18 @@ const settingsOfHypervisors: Settings<HypervisorsConfig> = {
 }
 
 const sitesOfHypervisors: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 32, column: 13, text: 'failing := true', field: 'failing' },
-  /* 1 */ { kind: 'assign', file, line: 34, column: 5, text: 'guests := guests - { machine }', field: 'guests' },
-  /* 2 */ { kind: 'assign', file, line: 35, column: 5, text: 'unpowered := unpowered + { machine }', field: 'unpowered' },
-  /* 3 */ { kind: 'when', file, line: 38, column: 10, text: 'peer not in unpowered', reason: 'it has no power' },
-  /* 4 */ { kind: 'assign', file, line: 42, column: 9, text: 'overlooked := guests != {}', field: 'overlooked' },
-  /* 5 */ { kind: 'assign', file, line: 43, column: 9, text: 'guests := guests + { peer }', field: 'guests' },
-  /* 6 */ { kind: 'assign', file, line: 44, column: 9, text: 'starts := starts + 1', field: 'starts' },
-  /* 7 */ { kind: 'assign', file, line: 46, column: 17, text: 'guests := guests - { peer }', field: 'guests' },
-  /* 8 */ { kind: 'if', file, line: 47, column: 26, text: 'peer in guests and target not in unpowered' },
-  /* 9 */ { kind: 'assign', file, line: 48, column: 9, text: 'guests := guests - { peer } + { target }', field: 'guests' },
-  /* 10 */ { kind: 'if', file, line: 54, column: 8, text: 'failing and job.task in { "migrate_to", "migrate_from" }' },
-  /* 11 */ { kind: 'assign', file, line: 55, column: 7, text: 'failing := false', field: 'failing' },
+  /* 0 */ { kind: 'assign', file, line: 29, column: 13, text: 'failing := true', field: 'failing' },
+  /* 1 */ { kind: 'assign', file, line: 31, column: 5, text: 'guests := guests - { machine }', field: 'guests' },
+  /* 2 */ { kind: 'assign', file, line: 32, column: 5, text: 'unpowered := unpowered + { machine }', field: 'unpowered' },
+  /* 3 */ { kind: 'when', file, line: 35, column: 10, text: 'peer not in unpowered', reason: 'it has no power' },
+  /* 4 */ { kind: 'assign', file, line: 39, column: 9, text: 'overlooked := guests != {}', field: 'overlooked' },
+  /* 5 */ { kind: 'assign', file, line: 40, column: 9, text: 'guests := guests + { peer }', field: 'guests' },
+  /* 6 */ { kind: 'assign', file, line: 41, column: 9, text: 'starts := starts + 1', field: 'starts' },
+  /* 7 */ { kind: 'assign', file, line: 43, column: 17, text: 'guests := guests - { peer }', field: 'guests' },
+  /* 8 */ { kind: 'if', file, line: 44, column: 26, text: 'peer in guests and target not in unpowered' },
+  /* 9 */ { kind: 'assign', file, line: 45, column: 9, text: 'guests := guests - { peer } + { target }', field: 'guests' },
+  /* 10 */ { kind: 'if', file, line: 51, column: 8, text: 'failing and job.task in { "migrate_to", "migrate_from" }' },
+  /* 11 */ { kind: 'assign', file, line: 52, column: 7, text: 'failing := false', field: 'failing' },
 ]
 
 const rulesOfHypervisors: Rules<HypervisorsConfig, HypervisorsState> = {
@@ -194,7 +194,7 @@ const rulesOfHypervisors: Rules<HypervisorsConfig, HypervisorsState> = {
 
 /**
  * Where the guest really runs. After `Fail`, a half of a migration does its work and reports a failure.
- * (spec/models/migration.mu:23)
+ * (spec/models/migration.mu:20)
  */
 export const Hypervisors: Machine<HypervisorsConfig, HypervisorsState, {
   hears: Fail | PoweredOff,
@@ -204,7 +204,7 @@ export const Hypervisors: Machine<HypervisorsConfig, HypervisorsState, {
   kind: 'machine',
   name: 'Hypervisors',
   module: 'models/migration',
-  hash: '7cc460447be9f52fc71045e5814f37703a8e55b26d0f9fcacdfd9a353446991b',
+  hash: '23a5a89991942d29a76560e9fb15042a89cb7f2f5f0895a25038d39ce937b948',
   config: settingsOfHypervisors.fields,
   phases: [],
   state: rulesOfHypervisors.state,
@@ -264,14 +264,14 @@ function reactOfGuestAgent(name: string): Reaction<GuestAgentWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/migration.mu:71 */
+/** spec/models/migration.mu:68 */
 function onPlanned(x: GuestAgentWork, { transition, cluster }: Planned): void {
   const { self, state } = x
   state.target = x.wrote(
     0,
     first(
       new List<NodeId>(
-        pairs(cluster.hosts).filter(([n, h]) => h === itemAt(transition.work.resources, 0, '75:67').place).map(
+        pairs(cluster.hosts).filter(([n, h]) => h === itemAt(transition.work.resources, 0, '69:67').place).map(
           ([n, h]) => n
         ),
       ),
@@ -280,7 +280,7 @@ function onPlanned(x: GuestAgentWork, { transition, cluster }: Planned): void {
   )
 }
 
-/** spec/models/migration.mu:77 */
+/** spec/models/migration.mu:71 */
 function onRun(x: GuestAgentWork, { job }: Run): void {
   const { config, self } = x
   if (x.asked(1, job.task === 'migrate_to')) {
@@ -290,13 +290,13 @@ function onRun(x: GuestAgentWork, { job }: Run): void {
   }
 }
 
-/** spec/models/migration.mu:84 */
+/** spec/models/migration.mu:78 */
 function onCopies(x: GuestAgentWork, { job }: Copies): void {
   const { config, state } = x
   x.send(GuestCall$({ kind: 'GuestCall', job, target: state.target }), config.room)
 }
 
-/** spec/models/migration.mu:85 */
+/** spec/models/migration.mu:79 */
 function onGuestResult(x: GuestAgentWork, { job, code }: GuestResult): void {
   x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code, at: 0, reason: '' }) }))
 }
@@ -310,8 +310,8 @@ const settingsOfGuestAgent: Settings<GuestAgentConfig> = {
 }
 
 const sitesOfGuestAgent: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 75, column: 5, text: 'target := first([n for n, h in cluster.hosts where Some(h) == transition.work.resources[0].place]) ?? self', field: 'target' },
-  /* 1 */ { kind: 'if', file, line: 78, column: 8, text: 'job.task == "migrate_to"' },
+  /* 0 */ { kind: 'assign', file, line: 69, column: 5, text: 'target := first([n for n, h in cluster.hosts where Some(h) == transition.work.resources[0].place]) ?? self', field: 'target' },
+  /* 1 */ { kind: 'if', file, line: 72, column: 8, text: 'job.task == "migrate_to"' },
 ]
 
 const rulesOfGuestAgent: Rules<GuestAgentConfig, GuestAgentState> = {
@@ -323,7 +323,7 @@ const rulesOfGuestAgent: Rules<GuestAgentConfig, GuestAgentState> = {
   draft: (before, write) => produce<GuestAgentState, Open<GuestAgentState>>(before, write),
 }
 
-/** spec/models/migration.mu:62 */
+/** spec/models/migration.mu:59 */
 export const GuestAgent: Machine<GuestAgentConfig, GuestAgentState, {
   hears: Planned | Run,
   emits: Ended,
@@ -332,7 +332,7 @@ export const GuestAgent: Machine<GuestAgentConfig, GuestAgentState, {
   kind: 'machine',
   name: 'GuestAgent',
   module: 'models/migration',
-  hash: '8bf53f52a0b16ad45764f52d1fde93efdf465744b1b76298447d69294dac1039',
+  hash: 'd083e568e9cf00e0d8af9b8536af4571ab3c1e6ed1e5888c05ca6e41660dec67',
   config: settingsOfGuestAgent.fields,
   phases: [],
   state: rulesOfGuestAgent.state,

@@ -170,7 +170,7 @@ export const original: Listing = Listing$({ dynamic: true, version: 0, ids: ever
 
 export const static_: Listing = alter(original, { dynamic: false })
 
-/** spec/models/nodelist.mu:148 */
+/** spec/models/nodelist.mu:147 */
 export function founders(): Cluster {
   return Cluster$({
     source: '',
@@ -352,7 +352,7 @@ export const Surroundings: Machine<SurroundingsConfig, SurroundingsState, {
   kind: 'machine',
   name: 'Surroundings',
   module: 'models/nodelist',
-  hash: '2cd5ad440908765f99cb1c7f99a9b72b8899e604130b07197a5031dc05a3a547',
+  hash: 'e74804a7af17710b427fb108ba72405093486faedbc6d978d847ff9cc2c44c97',
   config: settingsOfSurroundings.fields,
   phases: [],
   state: rulesOfSurroundings.state,
@@ -435,7 +435,7 @@ function reactOfNodelistLaws(name: string): Reaction<NodelistLawsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/nodelist.mu:104 */
+/** spec/models/nodelist.mu:103 */
 function onRegular(x: NodelistLawsWork, { members }: Regular, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(0, put(state.rings, node, members))
@@ -445,13 +445,13 @@ function onRegular(x: NodelistLawsWork, { members }: Regular, node: NodeId): voi
   }
 }
 
-/** spec/models/nodelist.mu:109 */
+/** spec/models/nodelist.mu:108 */
 function onFencingOver(x: NodelistLawsWork, { node: target }: FencingOver, node: NodeId): void {
   const { state } = x
   state.unfenced = x.wrote(4, without(state.unfenced, setOf<NodeId>([target])))
 }
 
-/** spec/models/nodelist.mu:110 */
+/** spec/models/nodelist.mu:109 */
 function onRelisted(x: NodelistLawsWork, { listing, succeeded }: Relisted, node: NodeId): void {
   const { state } = x
   // nothing has changed
@@ -466,28 +466,28 @@ function onRelisted(x: NodelistLawsWork, { listing, succeeded }: Relisted, node:
   state.prompted = x.wrote(9, union(state.prompted, setOf<NodeId>([node])))
 }
 
-/** spec/models/nodelist.mu:116 */
+/** spec/models/nodelist.mu:115 */
 function onCrash(x: NodelistLawsWork, node: NodeId): void {
   const { state } = x
   state.files = x.wrote(10, dropKeys(state.files, setOf<NodeId>([node])))
   state.edges = x.wrote(11, without(state.edges, setOf<NodeId>([node])))
 }
 
-/** spec/models/nodelist.mu:120 */
+/** spec/models/nodelist.mu:119 */
 function onShareNodelist(x: NodelistLawsWork, node: NodeId): void {
   const { state } = x
   x.assert(12, 'onlyOnChange', has(state.prompted, node))
   state.prompted = x.wrote(13, without(state.prompted, setOf<NodeId>([node])))
 }
 
-/** spec/models/nodelist.mu:125 */
+/** spec/models/nodelist.mu:124 */
 function onAmend(x: NodelistLawsWork, { added, removed }: Amend, node: NodeId): void {
   const { state } = x
   x.assert(
     14,
     'listedAndSeen',
     keysOf(added).items.every(
-      n => has(valueAt(state.rings, node, '128:37'), n) &&
+      n => has(valueAt(state.rings, node, '127:37'), n) &&
         deciding(x, node).items.every(ids => size(ids) === 0 || has(ids, n))
     ),
   )
@@ -496,11 +496,11 @@ function onAmend(x: NodelistLawsWork, { added, removed }: Amend, node: NodeId): 
     'onlyByDelisting',
     size(removed) === 0 ||
       same(removed, setOf<NodeId>([3])) &&
-        meets(state.edges, valueAt(state.rings, node, '131:57')) &&
+        meets(state.edges, valueAt(state.rings, node, '130:57')) &&
         same(deciding(x, node), setOf<SortedSet<NodeId>>([without(everybody, setOf<NodeId>([3]))])),
   )
-  x.assert(16, 'offlineAndClean', !meets(removed, union(valueAt(state.rings, node, '133:47'), state.unfenced)))
-  x.assert(17, 'needsQuorum', size(valueAt(state.rings, node, '135:30')) >= 2)
+  x.assert(16, 'offlineAndClean', !meets(removed, union(valueAt(state.rings, node, '132:47'), state.unfenced)))
+  x.assert(17, 'needsQuorum', size(valueAt(state.rings, node, '134:30')) >= 2)
   state.removals = x.wrote(18, state.removals || size(removed) !== 0)
 }
 
@@ -513,8 +513,8 @@ function fileOfNodelistLaws({ state }: NodelistLawsReading, node: NodeId): Listi
 function deciding(x: NodelistLawsReading, node: NodeId): SortedSet<SortedSet<NodeId>> {
   const { state } = x
   return setOf<SortedSet<NodeId>>(
-    valueAt(state.rings, node, '102:46').items.filter(
-      n => !valueAt(state.rings, node, '102:72').items.some(
+    valueAt(state.rings, node, '101:28').items.filter(
+      n => !valueAt(state.rings, node, '101:54').items.some(
         m => fileOfNodelistLaws(x, m).version > fileOfNodelistLaws(x, n).version
       )
     ).map(n => fileOfNodelistLaws(x, n).ids),
@@ -528,25 +528,25 @@ const settingsOfNodelistLaws: Settings<NodelistLawsConfig> = {
 }
 
 const sitesOfNodelistLaws: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 105, column: 5, text: 'rings[node] := members', field: 'rings' },
-  /* 1 */ { kind: 'assign', file, line: 106, column: 5, text: 'prompted := prompted + { node }', field: 'prompted' },
-  /* 2 */ { kind: 'if', file, line: 107, column: 8, text: 'size(members) >= 2' },
-  /* 3 */ { kind: 'assign', file, line: 107, column: 29, text: 'unfenced := unfenced + members', field: 'unfenced' },
-  /* 4 */ { kind: 'assign', file, line: 109, column: 42, text: 'unfenced := unfenced - { target }', field: 'unfenced' },
-  /* 5 */ { kind: 'when', file, line: 111, column: 10, text: 'succeeded and listing != file(node)', reason: 'nothing has changed' },
-  /* 6 */ { kind: 'if', file, line: 112, column: 8, text: '3 in file(node).ids and listing.ids == everybody - { 3 }' },
-  /* 7 */ { kind: 'assign', file, line: 112, column: 67, text: 'edges := edges + { node }', field: 'edges' },
-  /* 8 */ { kind: 'assign', file, line: 113, column: 5, text: 'files[node] := listing', field: 'files' },
-  /* 9 */ { kind: 'assign', file, line: 114, column: 5, text: 'prompted := prompted + { node }', field: 'prompted' },
-  /* 10 */ { kind: 'assign', file, line: 117, column: 5, text: 'files := files - { node }', field: 'files' },
-  /* 11 */ { kind: 'assign', file, line: 118, column: 5, text: 'edges := edges - { node }', field: 'edges' },
-  /* 12 */ { kind: 'assert', file, line: 122, column: 26, text: 'node in prompted' },
-  /* 13 */ { kind: 'assign', file, line: 123, column: 5, text: 'prompted := prompted - { node }', field: 'prompted' },
-  /* 14 */ { kind: 'assert', file, line: 128, column: 7, text: 'forall n in keys(added): n in rings[node] and forall ids in deciding(node): ids == {} or n in ids' },
-  /* 15 */ { kind: 'assert', file, line: 131, column: 7, text: 'removed == {} or removed == { 3 } and edges meets rings[node] and deciding(node) == { everybody - { 3 } }' },
-  /* 16 */ { kind: 'assert', file, line: 133, column: 29, text: 'not removed meets rings[node] + unfenced' },
-  /* 17 */ { kind: 'assert', file, line: 135, column: 25, text: 'size(rings[node]) >= 2' },
-  /* 18 */ { kind: 'assign', file, line: 136, column: 5, text: 'removals := removals or removed != {}', field: 'removals' },
+  /* 0 */ { kind: 'assign', file, line: 104, column: 5, text: 'rings[node] := members', field: 'rings' },
+  /* 1 */ { kind: 'assign', file, line: 105, column: 5, text: 'prompted := prompted + { node }', field: 'prompted' },
+  /* 2 */ { kind: 'if', file, line: 106, column: 8, text: 'size(members) >= 2' },
+  /* 3 */ { kind: 'assign', file, line: 106, column: 29, text: 'unfenced := unfenced + members', field: 'unfenced' },
+  /* 4 */ { kind: 'assign', file, line: 108, column: 42, text: 'unfenced := unfenced - { target }', field: 'unfenced' },
+  /* 5 */ { kind: 'when', file, line: 110, column: 10, text: 'succeeded and listing != file(node)', reason: 'nothing has changed' },
+  /* 6 */ { kind: 'if', file, line: 111, column: 8, text: '3 in file(node).ids and listing.ids == everybody - { 3 }' },
+  /* 7 */ { kind: 'assign', file, line: 111, column: 67, text: 'edges := edges + { node }', field: 'edges' },
+  /* 8 */ { kind: 'assign', file, line: 112, column: 5, text: 'files[node] := listing', field: 'files' },
+  /* 9 */ { kind: 'assign', file, line: 113, column: 5, text: 'prompted := prompted + { node }', field: 'prompted' },
+  /* 10 */ { kind: 'assign', file, line: 116, column: 5, text: 'files := files - { node }', field: 'files' },
+  /* 11 */ { kind: 'assign', file, line: 117, column: 5, text: 'edges := edges - { node }', field: 'edges' },
+  /* 12 */ { kind: 'assert', file, line: 121, column: 26, text: 'node in prompted' },
+  /* 13 */ { kind: 'assign', file, line: 122, column: 5, text: 'prompted := prompted - { node }', field: 'prompted' },
+  /* 14 */ { kind: 'assert', file, line: 127, column: 7, text: 'forall n in keys(added): n in rings[node] and forall ids in deciding(node): ids == {} or n in ids' },
+  /* 15 */ { kind: 'assert', file, line: 130, column: 7, text: 'removed == {} or removed == { 3 } and edges meets rings[node] and deciding(node) == { everybody - { 3 } }' },
+  /* 16 */ { kind: 'assert', file, line: 132, column: 29, text: 'not removed meets rings[node] + unfenced' },
+  /* 17 */ { kind: 'assert', file, line: 134, column: 25, text: 'size(rings[node]) >= 2' },
+  /* 18 */ { kind: 'assign', file, line: 135, column: 5, text: 'removals := removals or removed != {}', field: 'removals' },
 ]
 
 const rulesOfNodelistLaws: Rules<NodelistLawsConfig, NodelistLawsState> = {
@@ -572,7 +572,7 @@ export const NodelistLaws: Machine<NodelistLawsConfig, NodelistLawsState> = {
   kind: 'monitor',
   name: 'NodelistLaws',
   module: 'models/nodelist',
-  hash: '19561e70d5a12d302090ccc97e0168b9d5c5a72a0464bdf8fa86fddb1ca0979a',
+  hash: '3691d10b53b0b6599009b1ab8c865a7223df9237ab428f5c3e341dc286b0c757',
   config: settingsOfNodelistLaws.fields,
   phases: [],
   state: rulesOfNodelistLaws.state,
@@ -631,22 +631,22 @@ function reactOfSilence(name: string): Reaction<SilenceWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/nodelist.mu:142 */
+/** spec/models/nodelist.mu:141 */
 function onShareNodelistOfSilence(x: SilenceWork, node: NodeId): void {
   x.assert(0, 'sharesNothing', false)
 }
 
-/** spec/models/nodelist.mu:143 */
+/** spec/models/nodelist.mu:142 */
 function onAmendOfSilence(x: SilenceWork, node: NodeId): void {
   x.assert(1, 'amendsNothing', false)
 }
 
-/** spec/models/nodelist.mu:144 */
+/** spec/models/nodelist.mu:143 */
 function onPeersAre(x: SilenceWork, node: NodeId): void {
   x.assert(2, 'keepsPeers', false)
 }
 
-/** spec/models/nodelist.mu:145 */
+/** spec/models/nodelist.mu:144 */
 function onDeferred(x: SilenceWork, node: NodeId): void {
   x.assert(3, 'warnsOfNothing', false)
 }
@@ -658,10 +658,10 @@ const settingsOfSilence: Settings<SilenceConfig> = {
 }
 
 const sitesOfSilence: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 142, column: 52, text: 'false' },
-  /* 1 */ { kind: 'assert', file, line: 143, column: 44, text: 'false' },
-  /* 2 */ { kind: 'assert', file, line: 144, column: 44, text: 'false' },
-  /* 3 */ { kind: 'assert', file, line: 145, column: 48, text: 'false' },
+  /* 0 */ { kind: 'assert', file, line: 141, column: 52, text: 'false' },
+  /* 1 */ { kind: 'assert', file, line: 142, column: 44, text: 'false' },
+  /* 2 */ { kind: 'assert', file, line: 143, column: 44, text: 'false' },
+  /* 3 */ { kind: 'assert', file, line: 144, column: 48, text: 'false' },
 ]
 
 const rulesOfSilence: Rules<SilenceConfig, SilenceState> = {
@@ -671,12 +671,12 @@ const rulesOfSilence: Rules<SilenceConfig, SilenceState> = {
   draft: (before, write) => produce<SilenceState, Open<SilenceState>>(before, write),
 }
 
-/** NL10 (spec/models/nodelist.mu:141) */
+/** NL10 (spec/models/nodelist.mu:140) */
 export const Silence: Machine<SilenceConfig, SilenceState> = {
   kind: 'monitor',
   name: 'Silence',
   module: 'models/nodelist',
-  hash: '53e4ed2186a93d850a862811dab11c3f18ba3310a57f4f31681ebee038c60490',
+  hash: 'e5a18c56c43a8422fe722db2010b7122abe11b5b39417b019d1df60d2fef34aa',
   config: settingsOfSilence.fields,
   phases: [],
   state: rulesOfSilence.state,

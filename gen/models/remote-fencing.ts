@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'models/remote-fencing',
-  hash: '76352e49f4c58a21f55ed9ef26ec4b6de3e03129af712e45cd3af5b047575960',
+  hash: '398cab8c7ec85201ae249c5578bab662098bebd7f1d4feea45bd3a596aec51e8',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -73,28 +73,28 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum.ts'
 const file = 'spec/models/remote-world.mu'
 const { int, itemAt, min, replaceAt, within } = partialOps(file)
 
-/** spec/models/remote-world.mu:52 */
+/** spec/models/remote-world.mu:42 */
 export type Knock = Rec & { readonly kind: 'Knock'; readonly ring: Ring }
 
-/** spec/models/remote-world.mu:53 */
+/** spec/models/remote-world.mu:43 */
 export type Opened = Rec & { readonly kind: 'Opened'; readonly ring: Ring }
 
-/** The satellite has started, or has seen its connection break. (spec/models/remote-world.mu:55) */
+/** The satellite has started, or has seen its connection break. (spec/models/remote-world.mu:45) */
 export type Listening = Rec & { readonly kind: 'Listening' }
 
-/** spec/models/remote-world.mu:56 */
+/** spec/models/remote-world.mu:46 */
 export type Closed = Rec & { readonly kind: 'Closed' }
 
 /**
  * Faults at the satellite: its connection breaks; the same, and it stays out of reach; it is back in reach.
- * (spec/models/remote-world.mu:59)
+ * (spec/models/remote-world.mu:49)
  */
 export type Snap = Rec & { readonly kind: 'Snap' }
 
-/** spec/models/remote-world.mu:60 */
+/** spec/models/remote-world.mu:50 */
 export type Isolate = Rec & { readonly kind: 'Isolate' }
 
-/** spec/models/remote-world.mu:61 */
+/** spec/models/remote-world.mu:51 */
 export type Reconnect = Rec & { readonly kind: 'Reconnect' }
 
 export const KnockShape: RecordShape = {
@@ -144,26 +144,26 @@ export const outpost: NodeId = 1
 
 export const seats: SortedMap<NodeId, number> = mapOf<NodeId, number>([[1, 0], [3, 1], [4, 2], [5, 3]])
 
-/** The satellite is `a`, and so the first choice for `web`. (spec/models/remote-world.mu:37) */
+/** The satellite is `a`, and so the first choice for `web`. (spec/models/remote-world.mu:27) */
 export function withSatellite(members: number): Cluster {
-  let cib: Cib = trial(take(List.of<string>('a', 'b', 'c', 'd'), int(members + 1, '38:46')), true, List.of<number>())
+  let cib: Cib = trial(take(List.of<string>('a', 'b', 'c', 'd'), int(members + 1, '28:46')), true, List.of<number>())
   cib = alter(cib, {
     nodes: replaceAt(
       cib.nodes,
       0,
-      alter(itemAt(cib.nodes, 0, '39:3'), {
+      alter(itemAt(cib.nodes, 0, '29:3'), {
         permanent: concat(
-          itemAt(cib.nodes, 0, '39:29').permanent,
+          itemAt(cib.nodes, 0, '29:29').permanent,
           set(mapOf<string, Value>([['#satellite', value('true', null, null)]])),
         ),
       }),
-      '39:3',
+      '29:3',
     ),
   })
   return Cluster$({ source: '', cib, hosts: keepPairs(seats, (n, h) => h <= members) })
 }
 
-/** `web` is banned from the satellite. (spec/models/remote-world.mu:44) */
+/** `web` is banned from the satellite. (spec/models/remote-world.mu:34) */
 export function besideSatellite(members: number): Cluster {
   let cluster: Cluster = withSatellite(members)
   const there = Attribute$({
@@ -234,16 +234,16 @@ function reactOfAdopter(name: string): Reaction<AdopterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/remote-world.mu:69 */
+/** spec/models/remote-world.mu:59 */
 function onRegular(x: AdopterWork, { ring }: Regular): void {
   const { state } = x
   state.formed = x.wrote(2, ring)
 }
 
-/** spec/models/remote-world.mu:70 */
+/** spec/models/remote-world.mu:60 */
 function onQuorumChanged(x: AdopterWork, { quorate, members }: QuorumChanged): void {
   const { self, state } = x
-  state.chosen = x.wrote(3, quorate && self === min(members, '71:35'))
+  state.chosen = x.wrote(3, quorate && self === min(members, '61:35'))
   if (x.asked(4, state.chosen && !state.open)) {
     x.send(Knock$({ kind: 'Knock', ring: state.formed }), outpost)
   }
@@ -252,7 +252,7 @@ function onQuorumChanged(x: AdopterWork, { quorate, members }: QuorumChanged): v
   close(x)
 }
 
-/** spec/models/remote-world.mu:77 */
+/** spec/models/remote-world.mu:67 */
 function onOpened(x: AdopterWork): void {
   const { state } = x
   close(x)
@@ -264,7 +264,7 @@ function onOpened(x: AdopterWork): void {
   }
 }
 
-/** spec/models/remote-world.mu:82 */
+/** spec/models/remote-world.mu:72 */
 function onListening(x: AdopterWork): void {
   const { state } = x
   close(x)
@@ -273,19 +273,19 @@ function onListening(x: AdopterWork): void {
   }
 }
 
-/** spec/models/remote-world.mu:86 */
+/** spec/models/remote-world.mu:76 */
 function onGone(x: AdopterWork, { peer }: Gone): void {
   if (x.asked(9, peer === outpost)) {
     close(x)
   }
 }
 
-/** spec/models/remote-world.mu:93 */
+/** spec/models/remote-world.mu:83 */
 function onPrepare(x: AdopterWork, { satellite, tenure, directive, notice }: Prepare): void {
   x.emit(Prepared$({ kind: 'Prepared', satellite, tenure, directive, notice, call: '' }))
 }
 
-/** spec/models/remote-world.mu:89 */
+/** spec/models/remote-world.mu:79 */
 function close(x: AdopterWork): void {
   const { state } = x
   if (x.asked(0, state.open)) {
@@ -301,16 +301,16 @@ const settingsOfAdopter: Settings<AdopterConfig> = {
 }
 
 const sitesOfAdopter: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 90, column: 8, text: 'open' },
-  /* 1 */ { kind: 'assign', file, line: 91, column: 5, text: 'open := false', field: 'open' },
-  /* 2 */ { kind: 'assign', file, line: 69, column: 22, text: 'formed := ring', field: 'formed' },
-  /* 3 */ { kind: 'assign', file, line: 71, column: 5, text: 'chosen := quorate and self == min(members)', field: 'chosen' },
-  /* 4 */ { kind: 'if', file, line: 72, column: 8, text: 'chosen and not open' },
-  /* 5 */ { kind: 'when', file, line: 73, column: 10, text: 'open and not chosen', reason: 'it keeps what it has' },
-  /* 6 */ { kind: 'assign', file, line: 79, column: 5, text: 'open := chosen', field: 'open' },
-  /* 7 */ { kind: 'if', file, line: 80, column: 8, text: 'chosen' },
-  /* 8 */ { kind: 'if', file, line: 84, column: 8, text: 'chosen' },
-  /* 9 */ { kind: 'if', file, line: 87, column: 8, text: 'peer == outpost' },
+  /* 0 */ { kind: 'if', file, line: 80, column: 8, text: 'open' },
+  /* 1 */ { kind: 'assign', file, line: 81, column: 5, text: 'open := false', field: 'open' },
+  /* 2 */ { kind: 'assign', file, line: 59, column: 22, text: 'formed := ring', field: 'formed' },
+  /* 3 */ { kind: 'assign', file, line: 61, column: 5, text: 'chosen := quorate and self == min(members)', field: 'chosen' },
+  /* 4 */ { kind: 'if', file, line: 62, column: 8, text: 'chosen and not open' },
+  /* 5 */ { kind: 'when', file, line: 63, column: 10, text: 'open and not chosen', reason: 'it keeps what it has' },
+  /* 6 */ { kind: 'assign', file, line: 69, column: 5, text: 'open := chosen', field: 'open' },
+  /* 7 */ { kind: 'if', file, line: 70, column: 8, text: 'chosen' },
+  /* 8 */ { kind: 'if', file, line: 74, column: 8, text: 'chosen' },
+  /* 9 */ { kind: 'if', file, line: 77, column: 8, text: 'peer == outpost' },
 ]
 
 const rulesOfAdopter: Rules<AdopterConfig, AdopterState> = {
@@ -324,7 +324,7 @@ const rulesOfAdopter: Rules<AdopterConfig, AdopterState> = {
   draft: (before, write) => produce<AdopterState, Open<AdopterState>>(before, write),
 }
 
-/** spec/models/remote-world.mu:63 */
+/** spec/models/remote-world.mu:53 */
 export const Adopter: Machine<AdopterConfig, AdopterState, {
   hears: Regular | QuorumChanged | Gone | Prepare,
   emits: Unlinked | Linked | Prepared,
@@ -333,7 +333,7 @@ export const Adopter: Machine<AdopterConfig, AdopterState, {
   kind: 'machine',
   name: 'Adopter',
   module: 'models/remote-world',
-  hash: '496b4d7c3b5b1462e0ce2c601e7189f85941724b1ef810b506b589c66124bdd5',
+  hash: '00d6b8a813021161f311d634d860526dae2651ca3b7ea60332da8c48b4258d56',
   config: settingsOfAdopter.fields,
   phases: [],
   state: rulesOfAdopter.state,
@@ -406,13 +406,13 @@ function reactOfOutpost(name: string): Reaction<OutpostWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/remote-world.mu:114 */
+/** spec/models/remote-world.mu:101 */
 function onStart(x: OutpostWork): void {
   const { config } = x
   x.send(Here$({ kind: 'Here' }), config.room)
 }
 
-/** spec/models/remote-world.mu:115 */
+/** spec/models/remote-world.mu:102 */
 function onWelcome(x: OutpostWork, { boots }: Welcome): void {
   const { config, state } = x
   state.welcomed = x.wrote(4, true)
@@ -420,7 +420,7 @@ function onWelcome(x: OutpostWork, { boots }: Welcome): void {
   x.send(Listening$({ kind: 'Listening' }), config.members)
 }
 
-/** spec/models/remote-world.mu:120 */
+/** spec/models/remote-world.mu:107 */
 function onKnock(x: OutpostWork, { ring }: Knock, peer: NodeId): void {
   const { state } = x
   // it is not reached, or has a later bond
@@ -431,29 +431,29 @@ function onKnock(x: OutpostWork, { ring }: Knock, peer: NodeId): void {
   x.emit(Attached$({ kind: 'Attached', parent: peer, bond: Place$({ ring, index: 0, part: null }) }))
 }
 
-/** spec/models/remote-world.mu:127 */
+/** spec/models/remote-world.mu:114 */
 function onClosed(x: OutpostWork, peer: NodeId): void {
   detach(x, peer)
 }
 
-/** spec/models/remote-world.mu:128 */
+/** spec/models/remote-world.mu:115 */
 function onGoneOfOutpost(x: OutpostWork, { peer }: Gone): void {
   detach(x, peer)
 }
 
-/** spec/models/remote-world.mu:134 */
+/** spec/models/remote-world.mu:121 */
 function onSnap(x: OutpostWork): void {
   snap(x)
 }
 
-/** spec/models/remote-world.mu:135 */
+/** spec/models/remote-world.mu:122 */
 function onIsolate(x: OutpostWork): void {
   const { state } = x
   state.isolated = x.wrote(8, true)
   snap(x)
 }
 
-/** spec/models/remote-world.mu:144 */
+/** spec/models/remote-world.mu:131 */
 function onReconnect(x: OutpostWork): void {
   const { config, state } = x
   if (!x.asked(9, state.isolated)) return x.refuse(9) // it is in reach
@@ -461,22 +461,22 @@ function onReconnect(x: OutpostWork): void {
   x.send(Listening$({ kind: 'Listening' }), config.members)
 }
 
-/** spec/models/remote-world.mu:149 */
+/** spec/models/remote-world.mu:136 */
 function onKillDaemon(x: OutpostWork): void {
   end(x)
 }
 
-/** spec/models/remote-world.mu:150 */
+/** spec/models/remote-world.mu:137 */
 function onKill(x: OutpostWork): void {
   end(x)
 }
 
-/** spec/models/remote-world.mu:151 */
+/** spec/models/remote-world.mu:138 */
 function onReleased(x: OutpostWork): void {
   end(x)
 }
 
-/** spec/models/remote-world.mu:129 */
+/** spec/models/remote-world.mu:116 */
 function detach(x: OutpostWork, peer: NodeId): void {
   const { state } = x
   if (!x.asked(0, state.parent === peer)) return // an earlier parent
@@ -484,7 +484,7 @@ function detach(x: OutpostWork, peer: NodeId): void {
   x.emit(Detached$({ kind: 'Detached' }))
 }
 
-/** spec/models/remote-world.mu:139 */
+/** spec/models/remote-world.mu:126 */
 function snap(x: OutpostWork): void {
   const { self, state } = x
   if (!x.asked(2, state.parent !== null)) return // it has no connection
@@ -492,7 +492,7 @@ function snap(x: OutpostWork): void {
   detach(x, state.parent ?? self)
 }
 
-/** spec/models/remote-world.mu:152 */
+/** spec/models/remote-world.mu:139 */
 function end(x: OutpostWork): void {
   const { state } = x
   if (!x.asked(3, state.welcomed)) return // for an earlier incarnation
@@ -509,17 +509,17 @@ const settingsOfOutpost: Settings<OutpostConfig> = {
 }
 
 const sitesOfOutpost: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 130, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 1 */ { kind: 'assign', file, line: 131, column: 5, text: 'parent := None', field: 'parent' },
-  /* 2 */ { kind: 'when', file, line: 140, column: 10, text: 'parent != None', reason: 'it has no connection' },
-  /* 3 */ { kind: 'when', file, line: 153, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
-  /* 4 */ { kind: 'assign', file, line: 116, column: 5, text: 'welcomed := true', field: 'welcomed' },
-  /* 5 */ { kind: 'when', file, line: 121, column: 10, text: 'welcomed and not isolated and ring.seq >= latest', reason: 'it is not reached, or has a later bond' },
-  /* 6 */ { kind: 'assign', file, line: 122, column: 5, text: 'latest := ring.seq', field: 'latest' },
-  /* 7 */ { kind: 'assign', file, line: 123, column: 5, text: 'parent := Some(peer)', field: 'parent' },
-  /* 8 */ { kind: 'assign', file, line: 136, column: 5, text: 'isolated := true', field: 'isolated' },
-  /* 9 */ { kind: 'when', file, line: 145, column: 10, text: 'isolated', reason: 'it is in reach' },
-  /* 10 */ { kind: 'assign', file, line: 146, column: 5, text: 'isolated := false', field: 'isolated' },
+  /* 0 */ { kind: 'when', file, line: 117, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
+  /* 1 */ { kind: 'assign', file, line: 118, column: 5, text: 'parent := None', field: 'parent' },
+  /* 2 */ { kind: 'when', file, line: 127, column: 10, text: 'parent != None', reason: 'it has no connection' },
+  /* 3 */ { kind: 'when', file, line: 140, column: 10, text: 'welcomed', reason: 'for an earlier incarnation' },
+  /* 4 */ { kind: 'assign', file, line: 103, column: 5, text: 'welcomed := true', field: 'welcomed' },
+  /* 5 */ { kind: 'when', file, line: 108, column: 10, text: 'welcomed and not isolated and ring.seq >= latest', reason: 'it is not reached, or has a later bond' },
+  /* 6 */ { kind: 'assign', file, line: 109, column: 5, text: 'latest := ring.seq', field: 'latest' },
+  /* 7 */ { kind: 'assign', file, line: 110, column: 5, text: 'parent := Some(peer)', field: 'parent' },
+  /* 8 */ { kind: 'assign', file, line: 123, column: 5, text: 'isolated := true', field: 'isolated' },
+  /* 9 */ { kind: 'when', file, line: 132, column: 10, text: 'isolated', reason: 'it is in reach' },
+  /* 10 */ { kind: 'assign', file, line: 133, column: 5, text: 'isolated := false', field: 'isolated' },
 ]
 
 const rulesOfOutpost: Rules<OutpostConfig, OutpostState> = {
@@ -534,7 +534,7 @@ const rulesOfOutpost: Rules<OutpostConfig, OutpostState> = {
   draft: (before, write) => produce<OutpostState, Open<OutpostState>>(before, write),
 }
 
-/** spec/models/remote-world.mu:101 */
+/** spec/models/remote-world.mu:88 */
 export const Outpost: Machine<OutpostConfig, OutpostState, {
   hears: Gone | Snap | Isolate | Reconnect | Kill | Released,
   emits: Detached | Dark | Booted | Attached,
@@ -543,7 +543,7 @@ export const Outpost: Machine<OutpostConfig, OutpostState, {
   kind: 'machine',
   name: 'Outpost',
   module: 'models/remote-world',
-  hash: 'b1bb9cf37791d4f41ff3ede83a0c97dbaedf9da3e44832076e80f4302b1d8c30',
+  hash: '5da2cab7a28fc130c7692c9b06918891d7ed757b4f81aad440a5062247072bd2',
   config: settingsOfOutpost.fields,
   phases: [],
   state: rulesOfOutpost.state,
@@ -609,7 +609,7 @@ function reactOfOnSatellite(name: string): Reaction<OnSatelliteWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/remote-world.mu:180 */
+/** spec/models/remote-world.mu:157 */
 function onRun(x: OnSatelliteWork, { job }: Run, node: NodeId): void {
   const { state } = x
   if (!x.asked(0, node === outpost)) return x.refuse(0) // it is a member
@@ -619,15 +619,15 @@ function onRun(x: OnSatelliteWork, { job }: Run, node: NodeId): void {
   }
 }
 
-/** spec/models/remote-world.mu:185 */
+/** spec/models/remote-world.mu:162 */
 function onActivated(x: OnSatelliteWork, node: NodeId): void {
   const { state } = x
   if (!x.asked(4, node === outpost)) return x.refuse(4) // it is a member
   state.running = x.wrote(5, true)
-  state.starts = x.wrote(6, within(state.starts === 0 ? 1 : 2, 0, 2, '188:5'))
+  state.starts = x.wrote(6, within(state.starts === 0 ? 1 : 2, 0, 2, '165:5'))
 }
 
-/** spec/models/remote-world.mu:190 */
+/** spec/models/remote-world.mu:167 */
 function onDeactivated(x: OnSatelliteWork, node: NodeId): void {
   const { state } = x
   if (x.asked(7, node === outpost)) {
@@ -635,7 +635,7 @@ function onDeactivated(x: OnSatelliteWork, node: NodeId): void {
   }
 }
 
-/** spec/models/remote-world.mu:193 */
+/** spec/models/remote-world.mu:170 */
 function onPoweredOff(x: OnSatelliteWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   if (x.asked(9, machine === outpost)) {
@@ -643,7 +643,7 @@ function onPoweredOff(x: OnSatelliteWork, { machine }: PoweredOff, node: NodeId)
   }
 }
 
-/** spec/models/remote-world.mu:196 */
+/** spec/models/remote-world.mu:173 */
 function onShoot(x: OnSatelliteWork, { node: target }: Shoot, node: NodeId): void {
   const { state } = x
   if (x.asked(11, target === outpost)) {
@@ -651,7 +651,7 @@ function onShoot(x: OnSatelliteWork, { node: target }: Shoot, node: NodeId): voi
   }
 }
 
-/** spec/models/remote-world.mu:199 */
+/** spec/models/remote-world.mu:176 */
 function onTwice(x: OnSatelliteWork, node: NodeId): void {
   x.assert(13, 'oneAtATime', false)
 }
@@ -663,20 +663,20 @@ const settingsOfOnSatellite: Settings<OnSatelliteConfig> = {
 }
 
 const sitesOfOnSatellite: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 181, column: 10, text: 'node == outpost', reason: 'it is a member' },
-  /* 1 */ { kind: 'assert', file, line: 182, column: 25, text: 'job.task != "start" or not running' },
-  /* 2 */ { kind: 'if', file, line: 183, column: 8, text: 'job.task == "stop"' },
-  /* 3 */ { kind: 'assign', file, line: 183, column: 29, text: 'stopped := true', field: 'stopped' },
-  /* 4 */ { kind: 'when', file, line: 186, column: 10, text: 'node == outpost', reason: 'it is a member' },
-  /* 5 */ { kind: 'assign', file, line: 187, column: 5, text: 'running := true', field: 'running' },
-  /* 6 */ { kind: 'assign', file, line: 188, column: 5, text: 'starts := if starts == 0 then 1 else 2', field: 'starts' },
-  /* 7 */ { kind: 'if', file, line: 191, column: 8, text: 'node == outpost' },
-  /* 8 */ { kind: 'assign', file, line: 191, column: 26, text: 'running := false', field: 'running' },
-  /* 9 */ { kind: 'if', file, line: 194, column: 8, text: 'machine == outpost' },
-  /* 10 */ { kind: 'assign', file, line: 194, column: 29, text: 'running := false', field: 'running' },
-  /* 11 */ { kind: 'if', file, line: 197, column: 8, text: 'target == outpost' },
-  /* 12 */ { kind: 'assign', file, line: 197, column: 28, text: 'shot := true', field: 'shot' },
-  /* 13 */ { kind: 'assert', file, line: 199, column: 41, text: 'false' },
+  /* 0 */ { kind: 'when', file, line: 158, column: 10, text: 'node == outpost', reason: 'it is a member' },
+  /* 1 */ { kind: 'assert', file, line: 159, column: 25, text: 'job.task != "start" or not running' },
+  /* 2 */ { kind: 'if', file, line: 160, column: 8, text: 'job.task == "stop"' },
+  /* 3 */ { kind: 'assign', file, line: 160, column: 29, text: 'stopped := true', field: 'stopped' },
+  /* 4 */ { kind: 'when', file, line: 163, column: 10, text: 'node == outpost', reason: 'it is a member' },
+  /* 5 */ { kind: 'assign', file, line: 164, column: 5, text: 'running := true', field: 'running' },
+  /* 6 */ { kind: 'assign', file, line: 165, column: 5, text: 'starts := if starts == 0 then 1 else 2', field: 'starts' },
+  /* 7 */ { kind: 'if', file, line: 168, column: 8, text: 'node == outpost' },
+  /* 8 */ { kind: 'assign', file, line: 168, column: 26, text: 'running := false', field: 'running' },
+  /* 9 */ { kind: 'if', file, line: 171, column: 8, text: 'machine == outpost' },
+  /* 10 */ { kind: 'assign', file, line: 171, column: 29, text: 'running := false', field: 'running' },
+  /* 11 */ { kind: 'if', file, line: 174, column: 8, text: 'target == outpost' },
+  /* 12 */ { kind: 'assign', file, line: 174, column: 28, text: 'shot := true', field: 'shot' },
+  /* 13 */ { kind: 'assert', file, line: 176, column: 41, text: 'false' },
 ]
 
 const rulesOfOnSatellite: Rules<OnSatelliteConfig, OnSatelliteState> = {
@@ -691,12 +691,12 @@ const rulesOfOnSatellite: Rules<OnSatelliteConfig, OnSatelliteState> = {
   draft: (before, write) => produce<OnSatelliteState, Open<OnSatelliteState>>(before, write),
 }
 
-/** What has happened to the satellite and its resource. (spec/models/remote-world.mu:173) */
+/** What has happened to the satellite and its resource. (spec/models/remote-world.mu:150) */
 export const OnSatellite: Machine<OnSatelliteConfig, OnSatelliteState> = {
   kind: 'monitor',
   name: 'OnSatellite',
   module: 'models/remote-world',
-  hash: '8b72d8bdbfc03f8974fc7cfcbe86fec178ec7bf67777a3f38db93b5ca72c40e7',
+  hash: 'e86fa1aa581309aad90758c4425416aad14604e4506483875e3e3bf99e9ac615',
   config: settingsOfOnSatellite.fields,
   phases: [],
   state: rulesOfOnSatellite.state,

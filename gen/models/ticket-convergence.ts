@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'models/ticket-convergence',
-  hash: '8e6c053f402db96c02adfabf89fa40b325722369c912ba4099dc9f1099d00a1c',
+  hash: 'e43b808a28301474e81c825f59b151860756c63b090028b4de78dc1f0ccbad5d',
   config: settings.fields,
   phases: [],
   state: rules.state,

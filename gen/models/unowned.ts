@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'models/unowned',
-  hash: 'ed72acaf494fc39c2716de9b82fff51c89a0aa44e8e616d6eaff2fdca28fdfbe',
+  hash: '3df56b998e36f7315f0342d15f0c816c9eb04197c80f119ea77b708bfa342a21',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ function onCarry(x: SequencerWork, { message }: Carry, peer: NodeId): void {
     Sequenced$({ kind: 'Sequenced', message, from: peer }),
     setOf<NodeId>(
       pairs(state.rings).filter(
-        ([n, r]) => same(r, valueAt(state.rings, peer, '81:43')) && has(state.apart, n) === has(state.apart, peer)
+        ([n, r]) => same(r, valueAt(state.rings, peer, '79:43')) && has(state.apart, n) === has(state.apart, peer)
       ).map(([n, r]) => n),
     ),
   )
@@ -371,7 +371,7 @@ function reactOfTeller(name: string): Reaction<TellerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/view-filter-apart.mu:86 */
+/** spec/models/view-filter-apart.mu:84 */
 function onQuorumFound(x: TellerWork, { ring, members, quorate }: QuorumFound): void {
   x.send(QuorumTold$({ kind: 'QuorumTold', ring, quorate }), members)
 }
@@ -391,7 +391,7 @@ const rulesOfTeller: Rules<TellerConfig, TellerState> = {
   draft: (before, write) => produce<TellerState, Open<TellerState>>(before, write),
 }
 
-/** spec/models/view-filter-apart.mu:85 */
+/** spec/models/view-filter-apart.mu:83 */
 export const Teller: Machine<TellerConfig, TellerState, {
   hears: never,
   emits: never,
@@ -454,18 +454,18 @@ function reactOfPort(name: string): Reaction<PortWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/view-filter-apart.mu:94 */
+/** spec/models/view-filter-apart.mu:92 */
 function onCast(x: PortWork, { message }: Cast): void {
   const { config } = x
   x.send(Carry$({ kind: 'Carry', message }), config.sequencer)
 }
 
-/** spec/models/view-filter-apart.mu:95 */
+/** spec/models/view-filter-apart.mu:93 */
 function onSequenced(x: PortWork, { message, from: from2 }: Sequenced): void {
   x.emit(Heard$({ kind: 'Heard', message, from: from2 }))
 }
 
-/** spec/models/view-filter-apart.mu:96 */
+/** spec/models/view-filter-apart.mu:94 */
 function onRingFormed(x: PortWork, { ring, along, members, quorate: told }: RingFormed): void {
   x.emit(CameAlong$({ kind: 'CameAlong', ring, members: along }))
   x.emit(RingInstalled$({ kind: 'RingInstalled', ring, members }))
@@ -476,7 +476,7 @@ function onRingFormed(x: PortWork, { ring, along, members, quorate: told }: Ring
   }
 }
 
-/** spec/models/view-filter-apart.mu:104 */
+/** spec/models/view-filter-apart.mu:102 */
 function onQuorumTold(x: PortWork, { ring, quorate }: QuorumTold): void {
   x.emit(Quorum$({ kind: 'Quorum', ring, quorate }))
 }
@@ -498,7 +498,7 @@ const rulesOfPort: Rules<PortConfig, PortState> = {
   draft: (before, write) => produce<PortState, Open<PortState>>(before, write),
 }
 
-/** A node's end of the connections. (spec/models/view-filter-apart.mu:90) */
+/** A node's end of the connections. (spec/models/view-filter-apart.mu:88) */
 export const Port: Machine<PortConfig, PortState, {
   hears: Cast,
   emits: Heard | CameAlong | RingInstalled | Quorum,

@@ -96,43 +96,43 @@ const { int, maxOf, min, valueAt } = partialOps(file)
 
 /**
  * What rides on the abstract membership: who comes from where, and the filters' own messages.
- * (spec/models/view-filter.mu:31)
+ * (spec/models/view-filter.mu:16)
  */
 export type Greeting = Rec & { readonly ring: Ring | null; readonly highest: number }
 
-/** spec/models/view-filter.mu:32 */
+/** spec/models/view-filter.mu:17 */
 export type Wire =
   | Rec & { readonly kind: 'Hello'; readonly ring: Ring | null; readonly highest: number }
   | Rec & { readonly kind: 'Group'; readonly message: GroupMessage }
 
-/** spec/models/view-filter.mu:34 */
+/** spec/models/view-filter.mu:19 */
 export type Installed = Rec & { readonly kind: 'Installed'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/** spec/models/view-filter.mu:35 */
+/** spec/models/view-filter.mu:20 */
 export type Multicast = Rec & { readonly kind: 'Multicast'; readonly payload: Wire }
 
-/** spec/models/view-filter.mu:36 */
+/** spec/models/view-filter.mu:21 */
 export type Deliver = Rec & { readonly kind: 'Deliver'; readonly payload: Wire; readonly from: NodeId }
 
-/** Choices of the world: the process sends something; it starts anew. (spec/models/view-filter.mu:90) */
+/** Choices of the world: the process sends something; it starts anew. (spec/models/view-filter.mu:75) */
 export type Say = Rec & { readonly kind: 'Say'; readonly body: string }
 
-/** spec/models/view-filter.mu:91 */
+/** spec/models/view-filter.mu:76 */
 export type Reset = Rec & { readonly kind: 'Reset' }
 
-/** A process that keeps its state wherever it goes, and comes back with it. (spec/models/view-filter.mu:100) */
+/** A process that keeps its state wherever it goes, and comes back with it. (spec/models/view-filter.mu:85) */
 export type Back = Rec & { readonly kind: 'Back' }
 
-/** spec/models/view-filter.mu:160 */
+/** spec/models/view-filter.mu:145 */
 export type Member = Rec & { readonly node: NodeId; readonly incarnation: number }
 
-/** spec/models/view-filter.mu:161 */
+/** spec/models/view-filter.mu:146 */
 export type Message = Rec & { readonly from: NodeId; readonly body: string }
 
-/** Where a node comes from that goes on to a view. (spec/models/view-filter.mu:163) */
+/** Where a node comes from that goes on to a view. (spec/models/view-filter.mu:148) */
 export type Origin = Rec & { readonly view: ViewId; readonly along: SortedSet<NodeId> }
 
-/** spec/models/view-filter.mu:164 */
+/** spec/models/view-filter.mu:149 */
 export type Step = Rec & { readonly old: ViewId; readonly new: ViewId }
 
 export const GreetingShape: RecordShape = {
@@ -233,14 +233,14 @@ const Origin$ = maker<Origin>('view', 'along')
 const Step$ = maker<Step>('old', 'new')
 const power$ = maker<Named>('kind')
 
-/** spec/models/view-filter.mu:166 */
+/** spec/models/view-filter.mu:151 */
 export function isLater(a: ViewId, b: ViewId): boolean {
   return a.lineage.ring.seq > b.lineage.ring.seq ||
     same(a.lineage.ring, b.lineage.ring) &&
       (a.lineage.round > b.lineage.round || a.lineage.round === b.lineage.round && a.generation > b.generation)
 }
 
-/** spec/models/view-filter.mu:342 */
+/** spec/models/view-filter.mu:324 */
 export function follows(a: Stamp, b: Stamp): boolean {
   return a.ring.seq > b.ring.seq || same(a.ring, b.ring) && a.round > b.round
 }
@@ -300,7 +300,7 @@ function reactOfRings(name: string): Reaction<RingsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/view-filter.mu:58 */
+/** spec/models/view-filter.mu:43 */
 function onInstalled(x: RingsWork, { members }: Installed): void {
   const { state } = x
   state.gathered = x.wrote(4, members)
@@ -311,7 +311,7 @@ function onInstalled(x: RingsWork, { members }: Installed): void {
   }))
 }
 
-/** spec/models/view-filter.mu:64 */
+/** spec/models/view-filter.mu:49 */
 function onDeliver(x: RingsWork, { payload, from: peer }: Deliver): void {
   const { state } = x
   if (payload.kind === 'Hello') {
@@ -326,17 +326,17 @@ function onDeliver(x: RingsWork, { payload, from: peer }: Deliver): void {
   }
 }
 
-/** spec/models/view-filter.mu:86 */
+/** spec/models/view-filter.mu:71 */
 function onCast(x: RingsWork, { message }: Cast): void {
   x.emit(Multicast$({ kind: 'Multicast', payload: Group$({ kind: 'Group', message }) }))
 }
 
-/** spec/models/view-filter.mu:74 */
+/** spec/models/view-filter.mu:59 */
 function install(x: RingsWork): void {
   const { config, state } = x
   const ring = Ring$({
-    rep: min(state.gathered, '75:26'),
-    seq: int(1 + maxOf(valuesOf(state.hellos).items, h => h.highest, [], '75:50'), '75:46'),
+    rep: min(state.gathered, '60:26'),
+    seq: int(1 + maxOf(valuesOf(state.hellos).items, h => h.highest, [], '60:50'), '60:46'),
   })
   const along = setOf<NodeId>(
     pairs(state.hellos).filter(([n, h2]) => state.current !== null && same(h2.ring, state.current)).map(([n, h2]) => n),
@@ -362,14 +362,14 @@ const settingsOfRings: Settings<RingsConfig> = {
 }
 
 const sitesOfRings: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 77, column: 5, text: 'hellos := {}', field: 'hellos' },
-  /* 1 */ { kind: 'assign', file, line: 78, column: 5, text: 'highest := ring.seq', field: 'highest' },
-  /* 2 */ { kind: 'assign', file, line: 79, column: 5, text: 'current := Some(ring)', field: 'current' },
-  /* 3 */ { kind: 'assign', file, line: 82, column: 5, text: 'met := met or size(gathered) >= config.all', field: 'met' },
-  /* 4 */ { kind: 'assign', file, line: 59, column: 5, text: 'gathered := members', field: 'gathered' },
-  /* 5 */ { kind: 'assign', file, line: 60, column: 5, text: 'hellos := {}', field: 'hellos' },
-  /* 6 */ { kind: 'assign', file, line: 67, column: 9, text: 'hellos[peer] := Greeting(ring: ring, highest: seq)', field: 'hellos' },
-  /* 7 */ { kind: 'if', file, line: 68, column: 12, text: 'gathered subset keys(hellos)' },
+  /* 0 */ { kind: 'assign', file, line: 62, column: 5, text: 'hellos := {}', field: 'hellos' },
+  /* 1 */ { kind: 'assign', file, line: 63, column: 5, text: 'highest := ring.seq', field: 'highest' },
+  /* 2 */ { kind: 'assign', file, line: 64, column: 5, text: 'current := Some(ring)', field: 'current' },
+  /* 3 */ { kind: 'assign', file, line: 67, column: 5, text: 'met := met or size(gathered) >= config.all', field: 'met' },
+  /* 4 */ { kind: 'assign', file, line: 44, column: 5, text: 'gathered := members', field: 'gathered' },
+  /* 5 */ { kind: 'assign', file, line: 45, column: 5, text: 'hellos := {}', field: 'hellos' },
+  /* 6 */ { kind: 'assign', file, line: 52, column: 9, text: 'hellos[peer] := Greeting(ring: ring, highest: seq)', field: 'hellos' },
+  /* 7 */ { kind: 'if', file, line: 53, column: 12, text: 'gathered subset keys(hellos)' },
 ]
 
 const rulesOfRings: Rules<RingsConfig, RingsState> = {
@@ -387,7 +387,7 @@ const rulesOfRings: Rules<RingsConfig, RingsState> = {
 
 /**
  * A membership protocol in one exchange: of each installed view it makes a ring with an id of its own, a transitional
- * configuration, and a verdict of quorum by a number of nodes. (spec/models/view-filter.mu:40)
+ * configuration, and a verdict of quorum by a number of nodes. (spec/models/view-filter.mu:25)
  */
 export const Rings: Machine<RingsConfig, RingsState, {
   hears: Installed | Deliver | Cast,
@@ -447,12 +447,12 @@ function reactOfSpeaker(name: string): Reaction<SpeakerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/view-filter.mu:95 */
+/** spec/models/view-filter.mu:80 */
 function onSay(x: SpeakerWork, { body: body2 }: Say): void {
   x.emit(ToGroup$({ kind: 'ToGroup', body: body2 }))
 }
 
-/** spec/models/view-filter.mu:96 */
+/** spec/models/view-filter.mu:81 */
 function onReset(x: SpeakerWork): void {
   x.emit(Restarted$({ kind: 'Restarted' }))
 }
@@ -472,7 +472,7 @@ const rulesOfSpeaker: Rules<SpeakerConfig, SpeakerState> = {
   draft: (before, write) => produce<SpeakerState, Open<SpeakerState>>(before, write),
 }
 
-/** The process above a filter. (spec/models/view-filter.mu:94) */
+/** The process above a filter. (spec/models/view-filter.mu:79) */
 export const Speaker: Machine<SpeakerConfig, SpeakerState, {
   hears: Say | Reset,
   emits: ToGroup | Restarted,
@@ -544,13 +544,13 @@ function reactOfKeeper(name: string): Reaction<KeeperWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/view-filter.mu:107 */
+/** spec/models/view-filter.mu:92 */
 function onGone(x: KeeperWork): void {
   const { state } = x
   state.out = x.wrote(0, true)
 }
 
-/** spec/models/view-filter.mu:108 */
+/** spec/models/view-filter.mu:93 */
 function onPublished(x: KeeperWork, { event }: Published): void {
   const { state } = x
   if (event.kind === 'Installs') {
@@ -561,7 +561,7 @@ function onPublished(x: KeeperWork, { event }: Published): void {
   }
 }
 
-/** spec/models/view-filter.mu:114 */
+/** spec/models/view-filter.mu:99 */
 function onBack(x: KeeperWork): void {
   const { state } = x
   if (!x.asked(2, state.out)) return x.refuse(2) // it is there
@@ -574,7 +574,7 @@ function onBack(x: KeeperWork): void {
   }
 }
 
-/** spec/models/view-filter.mu:124 */
+/** spec/models/view-filter.mu:109 */
 function onResetOfKeeper(x: KeeperWork): void {
   const { state } = x
   state.kept = x.wrote(4, null)
@@ -589,12 +589,12 @@ const settingsOfKeeper: Settings<KeeperConfig> = {
 }
 
 const sitesOfKeeper: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 107, column: 13, text: 'out := true', field: 'out' },
-  /* 1 */ { kind: 'assign', file, line: 110, column: 25, text: 'kept := Some(view.id)', field: 'kept' },
-  /* 2 */ { kind: 'when', file, line: 115, column: 10, text: 'out', reason: 'it is there' },
-  /* 3 */ { kind: 'assign', file, line: 119, column: 9, text: 'out := false', field: 'out' },
-  /* 4 */ { kind: 'assign', file, line: 125, column: 5, text: 'kept := None', field: 'kept' },
-  /* 5 */ { kind: 'assign', file, line: 126, column: 5, text: 'out := false', field: 'out' },
+  /* 0 */ { kind: 'assign', file, line: 92, column: 13, text: 'out := true', field: 'out' },
+  /* 1 */ { kind: 'assign', file, line: 95, column: 25, text: 'kept := Some(view.id)', field: 'kept' },
+  /* 2 */ { kind: 'when', file, line: 100, column: 10, text: 'out', reason: 'it is there' },
+  /* 3 */ { kind: 'assign', file, line: 104, column: 9, text: 'out := false', field: 'out' },
+  /* 4 */ { kind: 'assign', file, line: 110, column: 5, text: 'kept := None', field: 'kept' },
+  /* 5 */ { kind: 'assign', file, line: 111, column: 5, text: 'out := false', field: 'out' },
 ]
 
 const rulesOfKeeper: Rules<KeeperConfig, KeeperState> = {
@@ -607,7 +607,7 @@ const rulesOfKeeper: Rules<KeeperConfig, KeeperState> = {
   draft: (before, write) => produce<KeeperState, Open<KeeperState>>(before, write),
 }
 
-/** spec/models/view-filter.mu:102 */
+/** spec/models/view-filter.mu:87 */
 export const Keeper: Machine<KeeperConfig, KeeperState, {
   hears: Gone | Published | Back | Reset,
   emits: Returns | Restarted,
@@ -674,7 +674,7 @@ function reactOfSurvivor(name: string): Reaction<SurvivorWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/view-filter.mu:136 */
+/** spec/models/view-filter.mu:121 */
 function onStart(x: SurvivorWork): void {
   const { state } = x
   const view = state.kept
@@ -685,7 +685,7 @@ function onStart(x: SurvivorWork): void {
   }
 }
 
-/** spec/models/view-filter.mu:142 */
+/** spec/models/view-filter.mu:127 */
 function onPublishedOfSurvivor(x: SurvivorWork, { event }: Published): void {
   const { state } = x
   if (event.kind === 'Installs') {
@@ -696,7 +696,7 @@ function onPublishedOfSurvivor(x: SurvivorWork, { event }: Published): void {
   }
 }
 
-/** spec/models/view-filter.mu:148 */
+/** spec/models/view-filter.mu:133 */
 function onResetOfSurvivor(x: SurvivorWork): void {
   const { state } = x
   state.kept = x.wrote(1, null)
@@ -710,8 +710,8 @@ const settingsOfSurvivor: Settings<SurvivorConfig> = {
 }
 
 const sitesOfSurvivor: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 144, column: 25, text: 'kept := Some(view.id)', field: 'kept' },
-  /* 1 */ { kind: 'assign', file, line: 149, column: 5, text: 'kept := None', field: 'kept' },
+  /* 0 */ { kind: 'assign', file, line: 129, column: 25, text: 'kept := Some(view.id)', field: 'kept' },
+  /* 1 */ { kind: 'assign', file, line: 134, column: 5, text: 'kept := None', field: 'kept' },
 ]
 
 const rulesOfSurvivor: Rules<SurvivorConfig, SurvivorState> = {
@@ -725,7 +725,7 @@ const rulesOfSurvivor: Rules<SurvivorConfig, SurvivorState> = {
 
 /**
  * One that outlives its node: when that is up again, it comes with what it has.
- * (spec/models/view-filter.mu:132)
+ * (spec/models/view-filter.mu:117)
  */
 export const Survivor: Machine<SurvivorConfig, SurvivorState, {
   hears: Published | Reset,
@@ -826,7 +826,7 @@ function reactOfSynchrony(name: string): Reaction<SynchronyWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/view-filter.mu:190 */
+/** spec/models/view-filter.mu:172 */
 function onCameAlong(x: SynchronyWork, { members }: CameAlong, node: NodeId): void {
   const { state } = x
   state.along = x.wrote(
@@ -839,7 +839,7 @@ function onCameAlong(x: SynchronyWork, { members }: CameAlong, node: NodeId): vo
   )
 }
 
-/** spec/models/view-filter.mu:192 */
+/** spec/models/view-filter.mu:174 */
 function onPublishedOfSynchrony(x: SynchronyWork, { event }: Published, node: NodeId): void {
   const { state } = x
   if (event.kind === 'Nodes') {
@@ -857,7 +857,7 @@ function onPublishedOfSynchrony(x: SynchronyWork, { event }: Published, node: No
     const { view: winner } = event
     state.open = x.wrote(28, without(state.open, setOf<NodeId>([node])))
     if (x.asked(29, has(keysOf(state.last), node))) {
-      const key = Member$({ node, incarnation: valueAt(valueAt(state.last, node, '203:51').members, node, '203:51') })
+      const key = Member$({ node, incarnation: valueAt(valueAt(state.last, node, '185:51').members, node, '185:51') })
       state.evicted = x.wrote(30, put(state.evicted, key, winner.id))
     }
   } else {
@@ -866,7 +866,7 @@ function onPublishedOfSynchrony(x: SynchronyWork, { event }: Published, node: No
   }
 }
 
-/** spec/models/view-filter.mu:256 */
+/** spec/models/view-filter.mu:238 */
 function onCastOfSynchrony(x: SynchronyWork, { message }: Cast, node: NodeId): void {
   const { state } = x
   if (message.kind === 'App') {
@@ -876,7 +876,7 @@ function onCastOfSynchrony(x: SynchronyWork, { message }: Cast, node: NodeId): v
   }
 }
 
-/** spec/models/view-filter.mu:266 */
+/** spec/models/view-filter.mu:248 */
 function onReceived(x: SynchronyWork, { view, body: body2, from: from2 }: Received, node: NodeId): void {
   const { state } = x
   x.assert(32, 'receivesWhenOpen', has(state.open, node))
@@ -891,19 +891,19 @@ function onReceived(x: SynchronyWork, { view, body: body2, from: from2 }: Receiv
   )
 }
 
-/** spec/models/view-filter.mu:277 */
+/** spec/models/view-filter.mu:259 */
 function onCrash(x: SynchronyWork, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(35, without(state.quorate, setOf<NodeId>([node])))
   forget(x, node)
 }
 
-/** spec/models/view-filter.mu:281 */
+/** spec/models/view-filter.mu:263 */
 function onRestarted(x: SynchronyWork, node: NodeId): void {
   forget(x, node)
 }
 
-/** What it comes with is that view, and nobody else's way from there. (spec/models/view-filter.mu:283) */
+/** What it comes with is that view, and nobody else's way from there. (spec/models/view-filter.mu:265) */
 function onReturns(x: SynchronyWork, { known: view }: Returns, node: NodeId): void {
   const { state } = x
   state.last = x.wrote(
@@ -924,7 +924,7 @@ function onReturns(x: SynchronyWork, { known: view }: Returns, node: NodeId): vo
   state.received = x.wrote(38, put(state.received, node, List.of<Message>()))
 }
 
-/** spec/models/view-filter.mu:210 */
+/** spec/models/view-filter.mu:192 */
 function installOfSynchrony(x: SynchronyWork, node: NodeId, view: View): void {
   const { state } = x
   x.assert(0, 'oneView', same(get(state.views, view.id) ?? view, view))
@@ -936,7 +936,7 @@ function installOfSynchrony(x: SynchronyWork, node: NodeId, view: View): void {
     'joinedClean',
     view.joined.items.every(
       n => given(
-        get(state.dirty, Member$({ node: n, incarnation: valueAt(view.members, n, '219:55') })),
+        get(state.dirty, Member$({ node: n, incarnation: valueAt(view.members, n, '201:55') })),
         it => it === null ? true : same(it, view.id) || isLater(it, view.id),
       )
     ),
@@ -955,7 +955,7 @@ function installOfSynchrony(x: SynchronyWork, node: NodeId, view: View): void {
   if (x.asked(6, !has(view.joined, node))) {
     goOn(x, node, view)
   }
-  const me = Member$({ node, incarnation: valueAt(view.members, node, '232:46') })
+  const me = Member$({ node, incarnation: valueAt(view.members, node, '214:46') })
   state.dirty = x.wrote(7, put(state.dirty, me, get(state.dirty, me) ?? view.id))
   state.last = x.wrote(8, put(state.last, node, view))
   state.along = x.wrote(9, put(state.along, node, keysOf(view.members)))
@@ -963,14 +963,14 @@ function installOfSynchrony(x: SynchronyWork, node: NodeId, view: View): void {
   state.open = x.wrote(11, union(state.open, setOf<NodeId>([node])))
 }
 
-/** spec/models/view-filter.mu:240 */
+/** spec/models/view-filter.mu:222 */
 function goOn(x: SynchronyWork, node: NodeId, view: View): void {
   const { state } = x
   x.assert(12, 'comesFromOne', has(keysOf(state.last), node))
   if (!x.asked(13, has(keysOf(state.last), node))) return // it has not been anywhere
-  const old = valueAt(state.last, node, '243:15').id
+  const old = valueAt(state.last, node, '225:15').id
   x.assert(14, 'rises', isLater(view.id, old))
-  const origin = Origin$({ view: old, along: valueAt(state.along, node, '247:43') })
+  const origin = Origin$({ view: old, along: valueAt(state.along, node, '229:43') })
   x.assert(15, 'oneOrigin', same(get(state.origins, view.id) ?? origin, origin))
   const key = view.id
   state.origins = x.wrote(16, put(state.origins, key, origin))
@@ -978,12 +978,12 @@ function goOn(x: SynchronyWork, node: NodeId, view: View): void {
   x.assert(
     17,
     'sameMessages',
-    same(get(state.closed, step) ?? valueAt(state.received, node, '252:47'), valueAt(state.received, node, '252:65')),
+    same(get(state.closed, step) ?? valueAt(state.received, node, '234:47'), valueAt(state.received, node, '234:65')),
   )
-  state.closed = x.wrote(18, put(state.closed, step, valueAt(state.received, node, '253:21')))
+  state.closed = x.wrote(18, put(state.closed, step, valueAt(state.received, node, '235:21')))
 }
 
-/** spec/models/view-filter.mu:289 */
+/** spec/models/view-filter.mu:271 */
 function forget(x: SynchronyWork, node: NodeId): void {
   const { state } = x
   state.open = x.wrote(19, without(state.open, setOf<NodeId>([node])))
@@ -999,45 +999,45 @@ const settingsOfSynchrony: Settings<SynchronyConfig> = {
 }
 
 const sitesOfSynchrony: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 212, column: 21, text: 'get(views, view.id) ?? view == view' },
-  /* 1 */ { kind: 'assign', file, line: 213, column: 5, text: 'views[view.id] := view', field: 'views' },
-  /* 2 */ { kind: 'assert', file, line: 215, column: 21, text: 'node in quorate' },
-  /* 3 */ { kind: 'assert', file, line: 218, column: 7, text: 'forall n in view.joined: match get(dirty, Member(node: n, incarnation: view.members[n])) { None => true Some(since) => since == view.id or isLater(since, view.id) }' },
-  /* 4 */ { kind: 'assert', file, line: 224, column: 7, text: 'no n, i in view.members: match get(evicted, Member(node: n, incarnation: i)) { None => false Some(winner) => not isLater(winner, view.id) }' },
-  /* 5 */ { kind: 'assert', file, line: 230, column: 22, text: 'view.id.generation == 1 or not keys(view.members) subset view.joined' },
-  /* 6 */ { kind: 'if', file, line: 231, column: 8, text: 'node not in view.joined' },
-  /* 7 */ { kind: 'assign', file, line: 233, column: 5, text: 'dirty[me] := get(dirty, me) ?? view.id', field: 'dirty' },
-  /* 8 */ { kind: 'assign', file, line: 234, column: 5, text: 'last[node] := view', field: 'last' },
-  /* 9 */ { kind: 'assign', file, line: 235, column: 5, text: 'along[node] := keys(view.members)', field: 'along' },
-  /* 10 */ { kind: 'assign', file, line: 236, column: 5, text: 'received[node] := []', field: 'received' },
-  /* 11 */ { kind: 'assign', file, line: 237, column: 5, text: 'open := open + { node }', field: 'open' },
-  /* 12 */ { kind: 'assert', file, line: 241, column: 26, text: 'node in keys(last)' },
-  /* 13 */ { kind: 'when', file, line: 242, column: 10, text: 'node in keys(last)', reason: 'it has not been anywhere' },
-  /* 14 */ { kind: 'assert', file, line: 245, column: 19, text: 'isLater(view.id, old)' },
-  /* 15 */ { kind: 'assert', file, line: 248, column: 23, text: 'get(origins, view.id) ?? origin == origin' },
-  /* 16 */ { kind: 'assign', file, line: 249, column: 5, text: 'origins[view.id] := origin', field: 'origins' },
-  /* 17 */ { kind: 'assert', file, line: 252, column: 26, text: 'get(closed, step) ?? received[node] == received[node]' },
-  /* 18 */ { kind: 'assign', file, line: 253, column: 5, text: 'closed[step] := received[node]', field: 'closed' },
-  /* 19 */ { kind: 'assign', file, line: 290, column: 5, text: 'open := open - { node }', field: 'open' },
-  /* 20 */ { kind: 'assign', file, line: 291, column: 5, text: 'last := last - { node }', field: 'last' },
-  /* 21 */ { kind: 'assign', file, line: 292, column: 5, text: 'along := along - { node }', field: 'along' },
-  /* 22 */ { kind: 'assign', file, line: 293, column: 5, text: 'received := received - { node }', field: 'received' },
-  /* 23 */ { kind: 'assign', file, line: 190, column: 35, text: 'along[node] := (get(along, node) ?? {}) & (members + { node })', field: 'along' },
-  /* 24 */ { kind: 'assign', file, line: 195, column: 9, text: 'open := open - { node }', field: 'open' },
-  /* 25 */ { kind: 'assign', file, line: 196, column: 9, text: 'quorate := quorate - { node }', field: 'quorate' },
-  /* 26 */ { kind: 'assign', file, line: 198, column: 24, text: 'quorate := if yes then quorate + { node } else quorate - { node }', field: 'quorate' },
-  /* 27 */ { kind: 'assign', file, line: 199, column: 20, text: 'open := open - { node }', field: 'open' },
-  /* 28 */ { kind: 'assign', file, line: 201, column: 9, text: 'open := open - { node }', field: 'open' },
-  /* 29 */ { kind: 'if', file, line: 202, column: 12, text: 'node in keys(last)' },
-  /* 30 */ { kind: 'assign', file, line: 203, column: 11, text: 'evicted[Member(node: node, incarnation: last[node].members[node])] := winner.id', field: 'evicted' },
-  /* 31 */ { kind: 'assert', file, line: 260, column: 30, text: 'node in open' },
-  /* 32 */ { kind: 'assert', file, line: 268, column: 30, text: 'node in open' },
-  /* 33 */ { kind: 'assert', file, line: 270, column: 23, text: 'match get(last, node) { None => false Some(v) => v.id == view }' },
-  /* 34 */ { kind: 'assign', file, line: 274, column: 5, text: 'received[node] := append(get(received, node) ?? [], Message(from: from, body: body))', field: 'received' },
-  /* 35 */ { kind: 'assign', file, line: 278, column: 5, text: 'quorate := quorate - { node }', field: 'quorate' },
-  /* 36 */ { kind: 'assign', file, line: 284, column: 5, text: 'last[node] := get(views, view) ?? View(view, members: { node: 0 }, joined: {}, left: {})', field: 'last' },
-  /* 37 */ { kind: 'assign', file, line: 285, column: 5, text: 'along[node] := { node }', field: 'along' },
-  /* 38 */ { kind: 'assign', file, line: 286, column: 5, text: 'received[node] := []', field: 'received' },
+  /* 0 */ { kind: 'assert', file, line: 194, column: 21, text: 'get(views, view.id) ?? view == view' },
+  /* 1 */ { kind: 'assign', file, line: 195, column: 5, text: 'views[view.id] := view', field: 'views' },
+  /* 2 */ { kind: 'assert', file, line: 197, column: 21, text: 'node in quorate' },
+  /* 3 */ { kind: 'assert', file, line: 200, column: 7, text: 'forall n in view.joined: match get(dirty, Member(node: n, incarnation: view.members[n])) { None => true Some(since) => since == view.id or isLater(since, view.id) }' },
+  /* 4 */ { kind: 'assert', file, line: 206, column: 7, text: 'no n, i in view.members: match get(evicted, Member(node: n, incarnation: i)) { None => false Some(winner) => not isLater(winner, view.id) }' },
+  /* 5 */ { kind: 'assert', file, line: 212, column: 22, text: 'view.id.generation == 1 or not keys(view.members) subset view.joined' },
+  /* 6 */ { kind: 'if', file, line: 213, column: 8, text: 'node not in view.joined' },
+  /* 7 */ { kind: 'assign', file, line: 215, column: 5, text: 'dirty[me] := get(dirty, me) ?? view.id', field: 'dirty' },
+  /* 8 */ { kind: 'assign', file, line: 216, column: 5, text: 'last[node] := view', field: 'last' },
+  /* 9 */ { kind: 'assign', file, line: 217, column: 5, text: 'along[node] := keys(view.members)', field: 'along' },
+  /* 10 */ { kind: 'assign', file, line: 218, column: 5, text: 'received[node] := []', field: 'received' },
+  /* 11 */ { kind: 'assign', file, line: 219, column: 5, text: 'open := open + { node }', field: 'open' },
+  /* 12 */ { kind: 'assert', file, line: 223, column: 26, text: 'node in keys(last)' },
+  /* 13 */ { kind: 'when', file, line: 224, column: 10, text: 'node in keys(last)', reason: 'it has not been anywhere' },
+  /* 14 */ { kind: 'assert', file, line: 227, column: 19, text: 'isLater(view.id, old)' },
+  /* 15 */ { kind: 'assert', file, line: 230, column: 23, text: 'get(origins, view.id) ?? origin == origin' },
+  /* 16 */ { kind: 'assign', file, line: 231, column: 5, text: 'origins[view.id] := origin', field: 'origins' },
+  /* 17 */ { kind: 'assert', file, line: 234, column: 26, text: 'get(closed, step) ?? received[node] == received[node]' },
+  /* 18 */ { kind: 'assign', file, line: 235, column: 5, text: 'closed[step] := received[node]', field: 'closed' },
+  /* 19 */ { kind: 'assign', file, line: 272, column: 5, text: 'open := open - { node }', field: 'open' },
+  /* 20 */ { kind: 'assign', file, line: 273, column: 5, text: 'last := last - { node }', field: 'last' },
+  /* 21 */ { kind: 'assign', file, line: 274, column: 5, text: 'along := along - { node }', field: 'along' },
+  /* 22 */ { kind: 'assign', file, line: 275, column: 5, text: 'received := received - { node }', field: 'received' },
+  /* 23 */ { kind: 'assign', file, line: 172, column: 35, text: 'along[node] := (get(along, node) ?? {}) & (members + { node })', field: 'along' },
+  /* 24 */ { kind: 'assign', file, line: 177, column: 9, text: 'open := open - { node }', field: 'open' },
+  /* 25 */ { kind: 'assign', file, line: 178, column: 9, text: 'quorate := quorate - { node }', field: 'quorate' },
+  /* 26 */ { kind: 'assign', file, line: 180, column: 24, text: 'quorate := if yes then quorate + { node } else quorate - { node }', field: 'quorate' },
+  /* 27 */ { kind: 'assign', file, line: 181, column: 20, text: 'open := open - { node }', field: 'open' },
+  /* 28 */ { kind: 'assign', file, line: 183, column: 9, text: 'open := open - { node }', field: 'open' },
+  /* 29 */ { kind: 'if', file, line: 184, column: 12, text: 'node in keys(last)' },
+  /* 30 */ { kind: 'assign', file, line: 185, column: 11, text: 'evicted[Member(node: node, incarnation: last[node].members[node])] := winner.id', field: 'evicted' },
+  /* 31 */ { kind: 'assert', file, line: 242, column: 30, text: 'node in open' },
+  /* 32 */ { kind: 'assert', file, line: 250, column: 30, text: 'node in open' },
+  /* 33 */ { kind: 'assert', file, line: 252, column: 23, text: 'match get(last, node) { None => false Some(v) => v.id == view }' },
+  /* 34 */ { kind: 'assign', file, line: 256, column: 5, text: 'received[node] := append(get(received, node) ?? [], Message(from: from, body: body))', field: 'received' },
+  /* 35 */ { kind: 'assign', file, line: 260, column: 5, text: 'quorate := quorate - { node }', field: 'quorate' },
+  /* 36 */ { kind: 'assign', file, line: 266, column: 5, text: 'last[node] := get(views, view) ?? View(view, members: { node: 0 }, joined: {}, left: {})', field: 'last' },
+  /* 37 */ { kind: 'assign', file, line: 267, column: 5, text: 'along[node] := { node }', field: 'along' },
+  /* 38 */ { kind: 'assign', file, line: 268, column: 5, text: 'received[node] := []', field: 'received' },
 ]
 
 const rulesOfSynchrony: Rules<SynchronyConfig, SynchronyState> = {
@@ -1066,7 +1066,7 @@ const rulesOfSynchrony: Rules<SynchronyConfig, SynchronyState> = {
   draft: (before, write) => produce<SynchronyState, Open<SynchronyState>>(before, write),
 }
 
-/** VS1 to VS4, and VS6 as far as it is about receiving. (spec/models/view-filter.mu:175) */
+/** VS1 to VS4, and VS6 as far as it is about receiving. (spec/models/view-filter.mu:157) */
 export const Synchrony: Machine<SynchronyConfig, SynchronyState> = {
   kind: 'monitor',
   name: 'Synchrony',
@@ -1146,7 +1146,7 @@ function reactOfLineages(name: string): Reaction<LineagesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/view-filter.mu:306 */
+/** spec/models/view-filter.mu:288 */
 function onPublishedOfLineages(x: LineagesWork, { position, event }: Published, node: NodeId): void {
   const { state } = x
   matched: {
@@ -1187,14 +1187,14 @@ const settingsOfLineages: Settings<LineagesConfig> = {
 }
 
 const sitesOfLineages: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 309, column: 26, text: 'match top { None => true Some(id) => id == view.id or isLater(view.id, id) }' },
-  /* 1 */ { kind: 'assert', file, line: 314, column: 11, text: 'view.id.generation == 1 or node in view.joined or top == Some(view.id) or get(last, node) == top' },
-  /* 2 */ { kind: 'assign', file, line: 315, column: 9, text: 'top := Some(view.id)', field: 'top' },
-  /* 3 */ { kind: 'assign', file, line: 316, column: 9, text: 'last[node] := view.id', field: 'last' },
-  /* 4 */ { kind: 'assign', file, line: 317, column: 9, text: 'installedIn := Some(position.at)', field: 'installedIn' },
-  /* 5 */ { kind: 'assign', file, line: 318, column: 9, text: 'fruitless := fruitless - { position.at }', field: 'fruitless' },
-  /* 6 */ { kind: 'where', file, line: 320, column: 26, text: 'installedIn != Some(position.at)' },
-  /* 7 */ { kind: 'assign', file, line: 320, column: 62, text: 'fruitless := fruitless + { position.at }', field: 'fruitless' },
+  /* 0 */ { kind: 'assert', file, line: 291, column: 26, text: 'match top { None => true Some(id) => id == view.id or isLater(view.id, id) }' },
+  /* 1 */ { kind: 'assert', file, line: 296, column: 11, text: 'view.id.generation == 1 or node in view.joined or top == Some(view.id) or get(last, node) == top' },
+  /* 2 */ { kind: 'assign', file, line: 297, column: 9, text: 'top := Some(view.id)', field: 'top' },
+  /* 3 */ { kind: 'assign', file, line: 298, column: 9, text: 'last[node] := view.id', field: 'last' },
+  /* 4 */ { kind: 'assign', file, line: 299, column: 9, text: 'installedIn := Some(position.at)', field: 'installedIn' },
+  /* 5 */ { kind: 'assign', file, line: 300, column: 9, text: 'fruitless := fruitless - { position.at }', field: 'fruitless' },
+  /* 6 */ { kind: 'where', file, line: 302, column: 26, text: 'installedIn != Some(position.at)' },
+  /* 7 */ { kind: 'assign', file, line: 302, column: 62, text: 'fruitless := fruitless + { position.at }', field: 'fruitless' },
 ]
 
 const rulesOfLineages: Rules<LineagesConfig, LineagesState> = {
@@ -1211,7 +1211,7 @@ const rulesOfLineages: Rules<LineagesConfig, LineagesState> = {
 
 /**
  * VS5: one lineage goes on at a time, and never from a view that is not the last. Only where no node lags behind another.
- * (spec/models/view-filter.mu:298)
+ * (spec/models/view-filter.mu:280)
  */
 export const Lineages: Machine<LineagesConfig, LineagesState> = {
   kind: 'monitor',
@@ -1269,7 +1269,7 @@ function reactOfStampOrder(name: string): Reaction<StampOrderWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/view-filter.mu:331 */
+/** spec/models/view-filter.mu:313 */
 function onPublishedOfStampOrder(x: StampOrderWork, { position }: Published, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -1281,7 +1281,7 @@ function onPublishedOfStampOrder(x: StampOrderWork, { position }: Published, nod
         it === null
           ? true
           : same(it.at, position.at)
-              ? position.position === int(it.position + 1, '335:58')
+              ? position.position === int(it.position + 1, '317:58')
               : position.position === 1 && follows(position.at, it.at),
     ),
   )
@@ -1295,8 +1295,8 @@ const settingsOfStampOrder: Settings<StampOrderConfig> = {
 }
 
 const sitesOfStampOrder: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 332, column: 21, text: 'match get(last, node) { None => true Some(l) => if l.at == position.at then position.position == l.position + 1 else position.position == 1 and follows(position.at, l.at) }' },
-  /* 1 */ { kind: 'assign', file, line: 338, column: 5, text: 'last[node] := position', field: 'last' },
+  /* 0 */ { kind: 'assert', file, line: 314, column: 21, text: 'match get(last, node) { None => true Some(l) => if l.at == position.at then position.position == l.position + 1 else position.position == 1 and follows(position.at, l.at) }' },
+  /* 1 */ { kind: 'assign', file, line: 320, column: 5, text: 'last[node] := position', field: 'last' },
 ]
 
 const rulesOfStampOrder: Rules<StampOrderConfig, StampOrderState> = {
@@ -1310,7 +1310,7 @@ const rulesOfStampOrder: Rules<StampOrderConfig, StampOrderState> = {
 
 /**
  * VS7, VS8: all that a process hears of membership is in one order, from whatever source it comes.
- * (spec/models/view-filter.mu:327)
+ * (spec/models/view-filter.mu:309)
  */
 export const StampOrder: Machine<StampOrderConfig, StampOrderState> = {
   kind: 'monitor',
@@ -1371,7 +1371,7 @@ function reactOfSameVerdict(name: string): Reaction<SameVerdictWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/view-filter.mu:350 */
+/** spec/models/view-filter.mu:332 */
 function onJudged(x: SameVerdictWork, { at: at2, foreign }: Judged, node: NodeId): void {
   const { state } = x
   if (x.asked(0, !same(state.stamp, at2))) {
@@ -1395,11 +1395,11 @@ const settingsOfSameVerdict: Settings<SameVerdictConfig> = {
 }
 
 const sitesOfSameVerdict: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 351, column: 8, text: 'stamp != Some(at)' },
-  /* 1 */ { kind: 'assign', file, line: 351, column: 28, text: 'judged := {}', field: 'judged' },
-  /* 2 */ { kind: 'assign', file, line: 352, column: 5, text: 'stamp := Some(at)', field: 'stamp' },
-  /* 3 */ { kind: 'assign', file, line: 353, column: 5, text: 'judged[node] := foreign', field: 'judged' },
-  /* 4 */ { kind: 'assert', file, line: 354, column: 23, text: 'forall a, theirs in judged: forall b, others in judged: (b in theirs) == (a in others)' },
+  /* 0 */ { kind: 'if', file, line: 333, column: 8, text: 'stamp != Some(at)' },
+  /* 1 */ { kind: 'assign', file, line: 333, column: 28, text: 'judged := {}', field: 'judged' },
+  /* 2 */ { kind: 'assign', file, line: 334, column: 5, text: 'stamp := Some(at)', field: 'stamp' },
+  /* 3 */ { kind: 'assign', file, line: 335, column: 5, text: 'judged[node] := foreign', field: 'judged' },
+  /* 4 */ { kind: 'assert', file, line: 336, column: 23, text: 'forall a, theirs in judged: forall b, others in judged: (b in theirs) == (a in others)' },
 ]
 
 const rulesOfSameVerdict: Rules<SameVerdictConfig, SameVerdictState> = {
@@ -1416,7 +1416,7 @@ const rulesOfSameVerdict: Rules<SameVerdictConfig, SameVerdictState> = {
   draft: (before, write) => produce<SameVerdictState, Open<SameVerdictState>>(before, write),
 }
 
-/** VS9: who takes another for foreign is taken for foreign. (spec/models/view-filter.mu:345) */
+/** VS9: who takes another for foreign is taken for foreign. (spec/models/view-filter.mu:327) */
 export const SameVerdict: Machine<SameVerdictConfig, SameVerdictState> = {
   kind: 'monitor',
   name: 'SameVerdict',
@@ -1476,7 +1476,7 @@ function reactOfOutstanding(name: string): Reaction<OutstandingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/view-filter.mu:363 */
+/** spec/models/view-filter.mu:345 */
 function onToGroup(x: OutstandingWork, { body: body2 }: ToGroup, node: NodeId): void {
   const { state } = x
   state.outstanding = x.wrote(
@@ -1485,21 +1485,21 @@ function onToGroup(x: OutstandingWork, { body: body2 }: ToGroup, node: NodeId): 
   )
 }
 
-/** spec/models/view-filter.mu:364 */
+/** spec/models/view-filter.mu:346 */
 function onReceivedOfOutstanding(x: OutstandingWork, { from: from2, body: body2 }: Received, node: NodeId): void {
   const { state } = x
   if (!x.asked(1, from2 === node)) return x.refuse(1)
   x.assert(2, 'inTurn', first(get(state.outstanding, node) ?? List.of<string>()) === body2)
-  state.outstanding = x.wrote(3, put(state.outstanding, node, drop(valueAt(state.outstanding, node, '367:31'), 1)))
+  state.outstanding = x.wrote(3, put(state.outstanding, node, drop(valueAt(state.outstanding, node, '349:31'), 1)))
 }
 
-/** spec/models/view-filter.mu:369 */
+/** spec/models/view-filter.mu:351 */
 function onDropped(x: OutstandingWork, node: NodeId): void {
   const { state } = x
   state.outstanding = x.wrote(4, dropKeys(state.outstanding, setOf<NodeId>([node])))
 }
 
-/** spec/models/view-filter.mu:370 */
+/** spec/models/view-filter.mu:352 */
 function onCrashOfOutstanding(x: OutstandingWork, node: NodeId): void {
   const { state } = x
   state.outstanding = x.wrote(5, dropKeys(state.outstanding, setOf<NodeId>([node])))
@@ -1512,12 +1512,12 @@ const settingsOfOutstanding: Settings<OutstandingConfig> = {
 }
 
 const sitesOfOutstanding: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 363, column: 30, text: 'outstanding[node] := append(get(outstanding, node) ?? [], body)', field: 'outstanding' },
-  /* 1 */ { kind: 'when', file, line: 365, column: 10, text: 'from == node' },
-  /* 2 */ { kind: 'assert', file, line: 366, column: 20, text: 'first(get(outstanding, node) ?? []) == Some(body)' },
-  /* 3 */ { kind: 'assign', file, line: 367, column: 5, text: 'outstanding[node] := drop(outstanding[node], 1)', field: 'outstanding' },
-  /* 4 */ { kind: 'assign', file, line: 369, column: 24, text: 'outstanding := outstanding - { node }', field: 'outstanding' },
-  /* 5 */ { kind: 'assign', file, line: 370, column: 22, text: 'outstanding := outstanding - { node }', field: 'outstanding' },
+  /* 0 */ { kind: 'assign', file, line: 345, column: 30, text: 'outstanding[node] := append(get(outstanding, node) ?? [], body)', field: 'outstanding' },
+  /* 1 */ { kind: 'when', file, line: 347, column: 10, text: 'from == node' },
+  /* 2 */ { kind: 'assert', file, line: 348, column: 20, text: 'first(get(outstanding, node) ?? []) == Some(body)' },
+  /* 3 */ { kind: 'assign', file, line: 349, column: 5, text: 'outstanding[node] := drop(outstanding[node], 1)', field: 'outstanding' },
+  /* 4 */ { kind: 'assign', file, line: 351, column: 24, text: 'outstanding := outstanding - { node }', field: 'outstanding' },
+  /* 5 */ { kind: 'assign', file, line: 352, column: 22, text: 'outstanding := outstanding - { node }', field: 'outstanding' },
 ]
 
 const rulesOfOutstanding: Rules<OutstandingConfig, OutstandingState> = {
@@ -1533,7 +1533,7 @@ const rulesOfOutstanding: Rules<OutstandingConfig, OutstandingState> = {
   draft: (before, write) => produce<OutstandingState, Open<OutstandingState>>(before, write),
 }
 
-/** VS6: what was sent is received, still kept, or reported as lost. (spec/models/view-filter.mu:359) */
+/** VS6: what was sent is received, still kept, or reported as lost. (spec/models/view-filter.mu:341) */
 export const Outstanding: Machine<OutstandingConfig, OutstandingState> = {
   kind: 'monitor',
   name: 'Outstanding',
@@ -1595,7 +1595,7 @@ function reactOfPowerSwitch(name: string): Reaction<PowerSwitchWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/view-filter.mu:537 */
+/** spec/models/view-filter.mu:519 */
 function onPublishedOfPowerSwitch(x: PowerSwitchWork, { event }: Published): void {
   if (event.kind === 'Evicts') {
     x.arm(power, 1000)
@@ -1604,7 +1604,7 @@ function onPublishedOfPowerSwitch(x: PowerSwitchWork, { event }: Published): voi
   }
 }
 
-/** spec/models/view-filter.mu:543 */
+/** spec/models/view-filter.mu:525 */
 function onPower(x: PowerSwitchWork): void {
   x.emit(Restarted$({ kind: 'Restarted' }))
 }
@@ -1624,7 +1624,7 @@ const rulesOfPowerSwitch: Rules<PowerSwitchConfig, PowerSwitchState> = {
   draft: (before, write) => produce<PowerSwitchState, Open<PowerSwitchState>>(before, write),
 }
 
-/** Starts anew whoever is evicted: the power switch. (spec/models/view-filter.mu:535) */
+/** Starts anew whoever is evicted: the power switch. (spec/models/view-filter.mu:517) */
 export const PowerSwitch: Machine<PowerSwitchConfig, PowerSwitchState, {
   hears: Published,
   emits: Restarted,

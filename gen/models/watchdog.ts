@@ -257,27 +257,27 @@ function reactOfWatchdogPeers(name: string): Reaction<WatchdogPeersWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/watchdog.mu:60 */
+/** spec/models/watchdog.mu:58 */
 function onDeafen(x: WatchdogPeersWork): void {
   const { state } = x
   state.deaf = x.wrote(5, true)
 }
 
-/** The world does not number its views, so the members agree on a number first. (spec/models/watchdog.mu:63) */
+/** The world does not number its views, so the members agree on a number first. (spec/models/watchdog.mu:61) */
 function onNewView(x: WatchdogPeersWork, { members }: NewView): void {
   const { state } = x
   if (!x.asked(6, !state.deaf)) return x.refuse(6) // it stays on its ring
   state.view = x.wrote(7, members)
   state.reported = x.wrote(8, emptySet<NodeId>())
-  x.emit(CastWord$({ kind: 'CastWord', payload: Ticks$({ kind: 'Ticks', now: int(state.seq + 1, '67:39') }) }))
+  x.emit(CastWord$({ kind: 'CastWord', payload: Ticks$({ kind: 'Ticks', now: int(state.seq + 1, '65:39') }) }))
 }
 
-/** spec/models/watchdog.mu:96 */
+/** spec/models/watchdog.mu:94 */
 function onAnnounce(x: WatchdogPeersWork, { word }: Announce): void {
   x.emit(CastWord$({ kind: 'CastWord', payload: word }))
 }
 
-/** spec/models/watchdog.mu:97 */
+/** spec/models/watchdog.mu:95 */
 function onGotWord(x: WatchdogPeersWork, { payload, from: from2 }: GotWord): void {
   const { config, self, state } = x
   if (!x.asked(9, !state.deaf || from2 === self)) return x.refuse(9) // it is not of its ring
@@ -292,7 +292,7 @@ function onGotWord(x: WatchdogPeersWork, { payload, from: from2 }: GotWord): voi
         kind: 'AwaitsReset',
         ring,
         node,
-        time: div(int(time * int(100 - config.drift, '102:59'), '102:51'), int(100 + config.drift, '102:84'), '102:51'),
+        time: div(int(time * int(100 - config.drift, '100:59'), '100:51'), int(100 + config.drift, '100:84'), '100:51'),
       }),
       from: from2,
     }))
@@ -306,41 +306,41 @@ function onGotWord(x: WatchdogPeersWork, { payload, from: from2 }: GotWord): voi
   }
 }
 
-/** spec/models/watchdog.mu:112 */
+/** spec/models/watchdog.mu:110 */
 function onSelfFencing(x: WatchdogPeersWork, { nodes }: SelfFencing): void {
   const { self, state } = x
-  if (x.asked(13, has(nodes, 1) && self !== 1 && self === max(state.view, '113:45'))) {
+  if (x.asked(13, has(nodes, 1) && self !== 1 && self === max(state.view, '111:45'))) {
     x.emit(AwaitReset$({ kind: 'AwaitReset', node: 1 }))
   }
 }
 
-/** spec/models/watchdog.mu:115 */
+/** spec/models/watchdog.mu:113 */
 function onDepart(x: WatchdogPeersWork, { vacant }: Depart): void {
   x.emit(Departing$({ kind: 'Departing', vacant }))
 }
 
-/** spec/models/watchdog.mu:116 */
+/** spec/models/watchdog.mu:114 */
 function onCondemn(x: WatchdogPeersWork): void {
   x.emit(AwaitReset$({ kind: 'AwaitReset', node: 1 }))
 }
 
-/** spec/models/watchdog.mu:117 */
+/** spec/models/watchdog.mu:115 */
 function onResetOver(x: WatchdogPeersWork, { done: done2 }: ResetOver): void {
   const { state } = x
   state.believes = x.wrote(14, done2)
 }
 
-/** spec/models/watchdog.mu:69 */
+/** spec/models/watchdog.mu:67 */
 function propose(x: WatchdogPeersWork, number2: number): void {
   const { state } = x
   state.proposals = x.wrote(0, append(state.proposals, number2))
   if (!x.asked(1, size(state.proposals) === size(state.view))) return // not all have proposed one
-  state.seq = x.wrote(2, max(state.proposals, '72:12'))
+  state.seq = x.wrote(2, max(state.proposals, '70:12'))
   state.proposals = x.wrote(3, List.of<number>())
-  install(x, Ring$({ rep: min(state.view, '74:23'), seq: state.seq }), state.view)
+  install(x, Ring$({ rep: min(state.view, '72:23'), seq: state.seq }), state.view)
 }
 
-/** spec/models/watchdog.mu:76 */
+/** spec/models/watchdog.mu:74 */
 function install(x: WatchdogPeersWork, ring: Ring, members: SortedSet<NodeId>): void {
   const { config, state } = x
   state.seen = x.wrote(
@@ -389,21 +389,21 @@ const settingsOfWatchdogPeers: Settings<WatchdogPeersConfig> = {
 }
 
 const sitesOfWatchdogPeers: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 70, column: 5, text: 'proposals := append(proposals, number)', field: 'proposals' },
-  /* 1 */ { kind: 'when', file, line: 71, column: 10, text: 'size(proposals) == size(view)', reason: 'not all have proposed one' },
-  /* 2 */ { kind: 'assign', file, line: 72, column: 5, text: 'seq := max(proposals)', field: 'seq' },
-  /* 3 */ { kind: 'assign', file, line: 73, column: 5, text: 'proposals := []', field: 'proposals' },
-  /* 4 */ { kind: 'assign', file, line: 77, column: 5, text: 'seen := seen + { n: ring.seq for n in members & { 1 } }', field: 'seen' },
-  /* 5 */ { kind: 'assign', file, line: 60, column: 15, text: 'deaf := true', field: 'deaf' },
-  /* 6 */ { kind: 'when', file, line: 64, column: 10, text: 'not deaf', reason: 'it stays on its ring' },
-  /* 7 */ { kind: 'assign', file, line: 65, column: 5, text: 'view := members', field: 'view' },
-  /* 8 */ { kind: 'assign', file, line: 66, column: 5, text: 'reported := {}', field: 'reported' },
-  /* 9 */ { kind: 'when', file, line: 98, column: 10, text: 'not deaf or from == self', reason: 'it is not of its ring' },
-  /* 10 */ { kind: 'when', file, line: 107, column: 10, text: 'payload is Brings(_, _)', reason: 'it is no report' },
-  /* 11 */ { kind: 'assign', file, line: 108, column: 5, text: 'reported := reported + { from }', field: 'reported' },
-  /* 12 */ { kind: 'if', file, line: 109, column: 8, text: 'reported == view' },
-  /* 13 */ { kind: 'if', file, line: 113, column: 8, text: '1 in nodes and self != 1 and self == max(view)' },
-  /* 14 */ { kind: 'assign', file, line: 117, column: 24, text: 'believes := done', field: 'believes' },
+  /* 0 */ { kind: 'assign', file, line: 68, column: 5, text: 'proposals := append(proposals, number)', field: 'proposals' },
+  /* 1 */ { kind: 'when', file, line: 69, column: 10, text: 'size(proposals) == size(view)', reason: 'not all have proposed one' },
+  /* 2 */ { kind: 'assign', file, line: 70, column: 5, text: 'seq := max(proposals)', field: 'seq' },
+  /* 3 */ { kind: 'assign', file, line: 71, column: 5, text: 'proposals := []', field: 'proposals' },
+  /* 4 */ { kind: 'assign', file, line: 75, column: 5, text: 'seen := seen + { n: ring.seq for n in members & { 1 } }', field: 'seen' },
+  /* 5 */ { kind: 'assign', file, line: 58, column: 15, text: 'deaf := true', field: 'deaf' },
+  /* 6 */ { kind: 'when', file, line: 62, column: 10, text: 'not deaf', reason: 'it stays on its ring' },
+  /* 7 */ { kind: 'assign', file, line: 63, column: 5, text: 'view := members', field: 'view' },
+  /* 8 */ { kind: 'assign', file, line: 64, column: 5, text: 'reported := {}', field: 'reported' },
+  /* 9 */ { kind: 'when', file, line: 96, column: 10, text: 'not deaf or from == self', reason: 'it is not of its ring' },
+  /* 10 */ { kind: 'when', file, line: 105, column: 10, text: 'payload is Brings(_, _)', reason: 'it is no report' },
+  /* 11 */ { kind: 'assign', file, line: 106, column: 5, text: 'reported := reported + { from }', field: 'reported' },
+  /* 12 */ { kind: 'if', file, line: 107, column: 8, text: 'reported == view' },
+  /* 13 */ { kind: 'if', file, line: 111, column: 8, text: '1 in nodes and self != 1 and self == max(view)' },
+  /* 14 */ { kind: 'assign', file, line: 115, column: 24, text: 'believes := done', field: 'believes' },
 ]
 
 const rulesOfWatchdogPeers: Rules<WatchdogPeersConfig, WatchdogPeersState> = {
@@ -421,7 +421,7 @@ const rulesOfWatchdogPeers: Rules<WatchdogPeersConfig, WatchdogPeersState> = {
   draft: (before, write) => produce<WatchdogPeersState, Open<WatchdogPeersState>>(before, write),
 }
 
-/** In place of the ring, the controller and the fencer. (spec/models/watchdog.mu:42) */
+/** In place of the ring, the controller and the fencer. (spec/models/watchdog.mu:40) */
 export const WatchdogPeers: Machine<WatchdogPeersConfig, WatchdogPeersState, {
   hears: Deafen | NewView | Announce | GotWord | SelfFencing | Depart | Condemn | ResetOver,
   emits: Regular | SyncDone | Synchronized | CastWord | Announced | Serving | AwaitReset | Departing,
@@ -430,7 +430,7 @@ export const WatchdogPeers: Machine<WatchdogPeersConfig, WatchdogPeersState, {
   kind: 'machine',
   name: 'WatchdogPeers',
   module: 'models/watchdog',
-  hash: '2f5646f75710c6a6cab6233b3357c062f313bc487789db6537f6397b9b76f0f1',
+  hash: 'fd7c846a812dbb9faae8ded86e7027b71b6c779939e4911a677f98958a59392f',
   config: settingsOfWatchdogPeers.fields,
   phases: [],
   state: rulesOfWatchdogPeers.state,
@@ -517,12 +517,12 @@ function reactOfWatchdogChip(name: string, phase: WatchdogChipPhase): Reaction<W
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/watchdog.mu:130 */
+/** spec/models/watchdog.mu:128 */
 function onStart(x: WatchdogChipWork): void {
   x.arm(boot, 1000)
 }
 
-/** spec/models/watchdog.mu:136 */
+/** spec/models/watchdog.mu:134 */
 function onArmWatchdog(x: WatchdogChipWork): void {
   const { config, state } = x
   if (!x.asked(1, state.phase === 'Writing')) return x.refuse(1) // the daemon does not run
@@ -530,7 +530,7 @@ function onArmWatchdog(x: WatchdogChipWork): void {
   x.emit(WatchdogArmed$({ kind: 'WatchdogArmed' }))
 }
 
-/** spec/models/watchdog.mu:141 */
+/** spec/models/watchdog.mu:139 */
 function onFeedWatchdog(x: WatchdogChipWork): void {
   const { state } = x
   if (x.asked(2, state.phase === 'Writing')) {
@@ -541,12 +541,12 @@ function onFeedWatchdog(x: WatchdogChipWork): void {
   }
 }
 
-/** spec/models/watchdog.mu:145 */
+/** spec/models/watchdog.mu:143 */
 function onDisarmWatchdog(x: WatchdogChipWork): void {
   x.cancel(bite)
 }
 
-/** spec/models/watchdog.mu:146 */
+/** spec/models/watchdog.mu:144 */
 function onStall(x: WatchdogChipWork): void {
   const { state } = x
   if (x.asked(5, state.phase === 'Writing')) {
@@ -554,7 +554,7 @@ function onStall(x: WatchdogChipWork): void {
   }
 }
 
-/** spec/models/watchdog.mu:149 */
+/** spec/models/watchdog.mu:147 */
 function onProceed(x: WatchdogChipWork): void {
   const { state } = x
   if (!x.asked(7, state.phase === 'Stalled')) return x.refuse(7) // no write is waiting
@@ -562,7 +562,7 @@ function onProceed(x: WatchdogChipWork): void {
   feed(x)
 }
 
-/** spec/models/watchdog.mu:154 */
+/** spec/models/watchdog.mu:152 */
 function onPerish(x: WatchdogChipWork): void {
   const { config } = x
   x.become(9, 'Closed')
@@ -573,19 +573,19 @@ function onPerish(x: WatchdogChipWork): void {
   }
 }
 
-/** spec/models/watchdog.mu:158 */
+/** spec/models/watchdog.mu:156 */
 function onMeddle(x: WatchdogChipWork): void {
   feed(x)
 }
 
-/** spec/models/watchdog.mu:159 */
+/** spec/models/watchdog.mu:157 */
 function onBite(x: WatchdogChipWork): void {
   const { self } = x
   x.emit(PoweredOff$({ kind: 'PoweredOff', machine: self }))
   x.emit(Bitten$({ kind: 'Bitten' }))
 }
 
-/** spec/models/watchdog.mu:133 */
+/** spec/models/watchdog.mu:131 */
 function feed(x: WatchdogChipWork): void {
   const { config, state } = x
   if (x.asked(0, has(state.armed, bite))) {
@@ -605,17 +605,17 @@ const settingsOfWatchdogChip: Settings<WatchdogChipConfig> = {
 }
 
 const sitesOfWatchdogChip: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 134, column: 8, text: 'armed(bite)' },
-  /* 1 */ { kind: 'when', file, line: 137, column: 10, text: 'phase == Writing', reason: 'the daemon does not run' },
-  /* 2 */ { kind: 'if', file, line: 142, column: 8, text: 'phase == Writing' },
-  /* 3 */ { kind: 'if', file, line: 143, column: 8, text: 'phase == Stalling' },
-  /* 4 */ { kind: 'assign', file, line: 143, column: 28, text: 'become Stalled', field: 'phase' },
-  /* 5 */ { kind: 'if', file, line: 147, column: 8, text: 'phase == Writing' },
-  /* 6 */ { kind: 'assign', file, line: 147, column: 27, text: 'become Stalling', field: 'phase' },
-  /* 7 */ { kind: 'when', file, line: 150, column: 10, text: 'phase == Stalled', reason: 'no write is waiting' },
-  /* 8 */ { kind: 'assign', file, line: 151, column: 5, text: 'become Writing', field: 'phase' },
-  /* 9 */ { kind: 'assign', file, line: 155, column: 5, text: 'become Closed', field: 'phase' },
-  /* 10 */ { kind: 'if', file, line: 156, column: 8, text: 'config.magicClose' },
+  /* 0 */ { kind: 'if', file, line: 132, column: 8, text: 'armed(bite)' },
+  /* 1 */ { kind: 'when', file, line: 135, column: 10, text: 'phase == Writing', reason: 'the daemon does not run' },
+  /* 2 */ { kind: 'if', file, line: 140, column: 8, text: 'phase == Writing' },
+  /* 3 */ { kind: 'if', file, line: 141, column: 8, text: 'phase == Stalling' },
+  /* 4 */ { kind: 'assign', file, line: 141, column: 28, text: 'become Stalled', field: 'phase' },
+  /* 5 */ { kind: 'if', file, line: 145, column: 8, text: 'phase == Writing' },
+  /* 6 */ { kind: 'assign', file, line: 145, column: 27, text: 'become Stalling', field: 'phase' },
+  /* 7 */ { kind: 'when', file, line: 148, column: 10, text: 'phase == Stalled', reason: 'no write is waiting' },
+  /* 8 */ { kind: 'assign', file, line: 149, column: 5, text: 'become Writing', field: 'phase' },
+  /* 9 */ { kind: 'assign', file, line: 153, column: 5, text: 'become Closed', field: 'phase' },
+  /* 10 */ { kind: 'if', file, line: 154, column: 8, text: 'config.magicClose' },
 ]
 
 const rulesOfWatchdogChip: Rules<WatchdogChipConfig, WatchdogChipState> = {
@@ -625,7 +625,7 @@ const rulesOfWatchdogChip: Rules<WatchdogChipConfig, WatchdogChipState> = {
   draft: (before, write) => produce<WatchdogChipState, Open<WatchdogChipState>>(before, write),
 }
 
-/** The device and Linux's driver. (spec/models/watchdog.mu:121) */
+/** The device and Linux's driver. (spec/models/watchdog.mu:119) */
 export const WatchdogChip: Machine<WatchdogChipConfig, WatchdogChipState, {
   hears: ArmWatchdog | FeedWatchdog | DisarmWatchdog | Stall | Proceed | Perish | Meddle,
   emits: WatchdogArmed | PoweredOff | Bitten,
@@ -634,7 +634,7 @@ export const WatchdogChip: Machine<WatchdogChipConfig, WatchdogChipState, {
   kind: 'machine',
   name: 'WatchdogChip',
   module: 'models/watchdog',
-  hash: '8f6d1d14dc615a0cd7749dfbcd08da23432772b1f5561a5e236533a6b507931e',
+  hash: 'b9cdc46f47fd002f39199170ce735590faee84aab9e0be1e9f2b40a6bcc0040e',
   config: settingsOfWatchdogChip.fields,
   phases: ['Writing', 'Stalling', 'Stalled', 'Closed'],
   state: rulesOfWatchdogChip.state,

@@ -11,14 +11,17 @@ import { instancesIn } from '../policy/replicas.ts'
 import { interleaved } from '../policy/resources.ts'
 import { type Bond, type Task, type Work_, promoted, roleOf, started, stopped, unknown_ } from '../policy/state.ts'
 
-/** What one action means for another that comes after it, bond by bond. */
+/**
+ * Applies the flags (`Bond`s) of one ordering relation to its two actions, making them required, unrunnable or unmigratable.
+ * This gives ordering constraints their effect (`kind` and `symmetrical`), and implements the clone option `interleave`.
+ */
 
 const file = 'spec/policy/bonds.mu'
 const { itemAt, nested, replaceAt } = partialOps(file)
 
 const Bond$Implies$Implied$Restarts = setOf<Bond>(['Implies', 'Implied', 'Restarts'])
 
-/** In the order in which they count. */
+/** The flags that can change an action, in the order in which they are applied. */
 export const binding: List<Bond> = List.of<Bond>(
   'Implies',
   'Restarts',
@@ -30,7 +33,10 @@ export const binding: List<Bond> = List.of<Bond>(
   'OneWay',
 )
 
-/** All bonds of a tie. (spec/policy/bonds.mu:15) */
+/**
+ * Applies all flags of a relation. `flags` and `nextFlags` are the effective flags of `first` and `next` (see flags.mu).
+ * (spec/policy/bonds.mu:16)
+ */
 export function byBonds(
   given2: Work_,
   first2: number,
@@ -40,9 +46,9 @@ export function byBonds(
   nextFlags: Flags,
 ): Work_ {
   let work: Work_ = given2
-  const host = itemAt(work.actions, next, '17:14').host
+  const host = itemAt(work.actions, next, '18:14').host
   if (has(bonds, 'ImpliesThere')) {
-    work = through(work, first2, next, itemAt(work.actions, first2, '19:40').host, flags, 'Implies')
+    work = through(work, first2, next, itemAt(work.actions, first2, '20:40').host, flags, 'Implies')
   }
   for (const bond of binding.items) {
     if (has(bonds, bond)) {
@@ -55,7 +61,7 @@ export function byBonds(
   if (has(bonds, 'Unsettled')) {
     work = through(work, first2, next, host, flags, 'Blocks')
   }
-  const a = itemAt(work.actions, first2, '28:11')
+  const a = itemAt(work.actions, first2, '29:11')
   if (has(bonds, 'ShowsNext') && a.runnable && !flags.optional) {
     work = show(work, next)
   }
@@ -68,27 +74,30 @@ export function byBonds(
       a.resource,
       it =>
         it !== null
-          ? itemAt(work.resources, it, '35:20').blocked && !itemAt(work.resources, it, '35:54').managed
+          ? itemAt(work.resources, it, '36:20').blocked && !itemAt(work.resources, it, '36:54').managed
           : false,
     )
   return unstoppable && meets(bonds, Bond$Implies$Implied$Restarts)
-    ? impossible(work, next, itemAt(work.actions, next, '39:95').reason)
+    ? impossible(work, next, itemAt(work.actions, next, '40:95').reason)
     : work
 }
 
-/** spec/policy/bonds.mu:43 */
+/** Puts an action in the graph even if it is optional. (spec/policy/bonds.mu:45) */
 export function show(given2: Work_, a: number): Work_ {
-  if (itemAt(given2.actions, a, '44:6').shown) {
+  if (itemAt(given2.actions, a, '46:6').shown) {
     return given2
   }
   let work: Work_ = given2
   work = alter(work, {
-    actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '46:3'), { shown: true }), '46:3'),
+    actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '48:3'), { shown: true }), '48:3'),
   })
   return work
 }
 
-/** Through the members of a group or a clone, too. (spec/policy/bonds.mu:51) */
+/**
+ * Applies one flag, and passes it on to the members or instances if the resource is a group, clone or bundle.
+ * (spec/policy/bonds.mu:53)
+ */
 export function through(
   given2: Work_,
   first2: number,
@@ -100,19 +109,19 @@ export function through(
   return nested(
     () => {
       const concerned: number | null = (bond === 'Implied'
-        ? itemAt(given2.actions, first2, '52:43').resource
-        : itemAt(given2.actions, next, '52:78').resource) as number | null
+        ? itemAt(given2.actions, first2, '54:43').resource
+        : itemAt(given2.actions, next, '54:78').resource) as number | null
       if (concerned === null) return plainly(given2, first2, next, flags, bond)
-      const it = itemAt(given2.resources, concerned, '55:22').sort
+      const it = itemAt(given2.resources, concerned, '57:22').sort
       if (it === 'Primitive') return apply(given2, first2, next, flags, bond)
       if (it === 'Group') return toMembers(apply(given2, first2, next, flags, bond), first2, next, host, flags, bond)
       return toInstances(given2, first2, next, host, flags, bond)
     },
-    '51:1',
+    '53:1',
   )
 }
 
-/** Where no resource is concerned. (spec/policy/bonds.mu:64) */
+/** Applies one flag to an action that belongs to no resource. (spec/policy/bonds.mu:66) */
 export function plainly(given2: Work_, first2: number, next: number, flags: Flags, bond: Bond): Work_ {
   if (bond === 'Implies' && !flags.optional) {
     return require(given2, next, next)
@@ -123,14 +132,14 @@ export function plainly(given2: Work_, first2: number, next: number, flags: Flag
   return bond === 'Implied' && !flags.optional ? prevent(given2, first2, next) : given2
 }
 
-/** spec/policy/bonds.mu:70 */
+/** The members or instances of the resource of `next`. (spec/policy/bonds.mu:73) */
 export function membersAfter(work: Work_, next: number): List<number> {
-  const r = itemAt(work.actions, next, '70:59').resource
+  const r = itemAt(work.actions, next, '73:59').resource
   if (r !== null) return instancesIn(work, r)
   return List.of<number>()
 }
 
-/** spec/policy/bonds.mu:75 */
+/** spec/policy/bonds.mu:78 */
 export function toMembers(
   given2: Work_,
   first2: number,
@@ -143,7 +152,7 @@ export function toMembers(
     () => {
       let work: Work_ = given2
       for (const m of membersAfter(work, next).items) {
-        const a = latest(work, m, itemAt(work.actions, next, '78:27').task, host)
+        const a = latest(work, m, itemAt(work.actions, next, '81:27').task, host)
         if (a !== null) {
           work = through(work, first2, a, host, flags, bond)
         } else {
@@ -152,11 +161,11 @@ export function toMembers(
       }
       return work
     },
-    '75:1',
+    '78:1',
   )
 }
 
-/** spec/policy/bonds.mu:86 */
+/** spec/policy/bonds.mu:89 */
 export function toInstances(
   given2: Work_,
   first2: number,
@@ -167,7 +176,7 @@ export function toInstances(
 ): Work_ {
   return nested(
     () => {
-      if (itemAt(given2.actions, next, '87:6').resource === null) {
+      if (itemAt(given2.actions, next, '90:6').resource === null) {
         return given2
       }
       if (interleaves(given2, first2, next)) {
@@ -175,51 +184,57 @@ export function toInstances(
       }
       let work: Work_ = apply(given2, first2, next, flags, bond)
       for (const i of membersAfter(work, next).items) {
-        const a = latest(work, i, itemAt(work.actions, next, '91:27').task, host)
+        const a = latest(work, i, itemAt(work.actions, next, '94:27').task, host)
         if (a !== null) {
-          const seen = flagsOf(work, a, host)
-          work = seen.flags.runnable ? through(seen.work, first2, a, host, flags, bond) : seen.work
+          const effective = flagsOf(work, a, host)
+          work = effective.flags.runnable ? through(effective.work, first2, a, host, flags, bond) : effective.work
         } else {
           // it does not do that
         }
       }
       return work
     },
-    '86:1',
+    '89:1',
   )
 }
 
-/** spec/policy/bonds.mu:102 */
+/**
+ * Whether a relation between two clones or bundles is interleaved. The dependent's option decides: that is the resource of
+ * `first` when stopping or demoting, and that of `next` otherwise. (spec/policy/bonds.mu:108)
+ */
 export function interleaves(work: Work_, first2: number, next: number): boolean {
-  const r = itemAt(work.actions, first2, '103:11').resource ?? -1
-  const s = itemAt(work.actions, next, '104:11').resource ?? -1
+  const r = itemAt(work.actions, first2, '109:11').resource ?? -1
+  const s = itemAt(work.actions, next, '110:11').resource ?? -1
   if (r < 0 || s < 0 || r === s || !several(work, r) || !several(work, s)) {
     return false
   }
-  const task = itemAt(work.actions, next, '106:14').task
+  const task = itemAt(work.actions, next, '112:14').task
   return interleaved(work, task === 'Stop' || task === 'Demote' ? r : s)
 }
 
-/** spec/policy/bonds.mu:110 */
+/** Whether a resource has instances. (spec/policy/bonds.mu:117) */
 export function several(work: Work_, r: number): boolean {
-  return itemAt(work.resources, r, '110:40').sort === 'Clone' || itemAt(work.resources, r, '110:75').sort === 'Bundle'
+  return itemAt(work.resources, r, '117:40').sort === 'Clone' || itemAt(work.resources, r, '117:75').sort === 'Bundle'
 }
 
-/** Each instance waits for the one beside it alone. (spec/policy/bonds.mu:113) */
+/**
+ * Applies an interleaved ordering: each instance is ordered only after the other resource's instance on the same node.
+ * (spec/policy/bonds.mu:120)
+ */
 export function pairwise(given2: Work_, first2: number, next: number, host: number | null, bond: Bond): Work_ {
   return nested(
     () => {
       let work: Work_ = given2
-      const r = itemAt(work.actions, first2, '115:11').resource ?? 0
-      const action = itemAt(work.actions, first2, '116:16')
-      const now = action.task === 'Stopped' || action.task === 'Demoted'
+      const r = itemAt(work.actions, first2, '122:11').resource ?? 0
+      const action = itemAt(work.actions, first2, '123:16')
+      const useCurrent = action.task === 'Stopped' || action.task === 'Demoted'
       const task = ownTask(
         work,
-        itemAt(itemAt(work.resources, r, '118:28').members, 0, '118:28'),
+        itemAt(itemAt(work.resources, r, '125:28').members, 0, '125:28'),
         action.key.about ?? action.task,
       )
       for (const i of membersAfter(work, next).items) {
-        const other = compatible(work, i, r, unknown_, now)
+        const other = compatible(work, i, r, unknown_, useCurrent)
         if (other !== null) {
           work = pair(
             work,
@@ -227,31 +242,31 @@ export function pairwise(given2: Work_, first2: number, next: number, host: numb
             ownAct(
               work,
               i,
-              itemAt(work.actions, next, '124:25').task,
+              itemAt(work.actions, next, '131:25').task,
               host,
-              isOfRole(itemAt(work.actions, next, '124:65').task),
+              isOfRole(itemAt(work.actions, next, '131:65').task),
             ),
             host,
             bond,
           )
         } else {
-          if (!now && (bond === 'Blocks' || bond === 'Implies')) {
+          if (!useCurrent && (bond === 'Blocks' || bond === 'Implies')) {
             work = unplaced(work, i, next)
           }
         }
       }
       return work
     },
-    '113:1',
+    '120:1',
   )
 }
 
 /**
- * Whoever follows a bundle waits for what runs inside of its containers, which is also what is promoted.
- * (spec/policy/bonds.mu:137)
+ * The action of an instance that an interleaved ordering uses. With `inside`, a bundle's container is replaced by the resource
+ * in it. (spec/policy/bonds.mu:147)
  */
 export function ownAct(work: Work_, r: number, task: Task, host: number | null, inside: boolean): number | null {
-  const i = itemAt(work.resources, r, '137:83').inside
+  const i = itemAt(work.resources, r, '147:83').inside
   if (i !== null) {
     if (inside) {
       return latest(work, i, task, null)
@@ -262,12 +277,12 @@ export function ownAct(work: Work_, r: number, task: Task, host: number | null, 
   }
 }
 
-/** spec/policy/bonds.mu:142 */
+/** spec/policy/bonds.mu:152 */
 export function isOfRole(task: Task): boolean {
   return task === 'Promote' || task === 'Promoted' || task === 'Demote' || task === 'Demoted'
 }
 
-/** spec/policy/bonds.mu:144 */
+/** spec/policy/bonds.mu:154 */
 export function pair(
   given2: Work_,
   first2: number | null,
@@ -281,11 +296,11 @@ export function pair(
       return given2
       return given2
     },
-    '144:1',
+    '154:1',
   )
 }
 
-/** spec/policy/bonds.mu:152 */
+/** Orders the actions of two interleaved instances, and applies the flag to them. (spec/policy/bonds.mu:163) */
 export function paired(given2: Work_, a: number, b: number, host: number | null, bond: Bond): Work_ {
   return nested(
     () => {
@@ -294,16 +309,19 @@ export function paired(given2: Work_, a: number, b: number, host: number | null,
       if (size(work.ties) > count) {
         work = alter(work, { moved: append(work.moved, b) })
       }
-      const seen = flagsOf(work, a, host)
-      return through(seen.work, a, b, host, seen.flags, bond)
+      const effective = flagsOf(work, a, host)
+      return through(effective.work, a, b, host, effective.flags, bond)
     },
-    '152:1',
+    '163:1',
   )
 }
 
-/** Beside it there will be nobody. (spec/policy/bonds.mu:161) */
+/**
+ * Unassigns and stops an instance that has no partner for a mandatory interleaved ordering.
+ * (spec/policy/bonds.mu:172)
+ */
 export function unplaced(given2: Work_, i: number, next: number): Work_ {
-  const before2 = itemAt(given2.resources, i, '162:16').place
+  const before2 = itemAt(given2.resources, i, '173:16').place
   let work: Work_ = put_(given2, i, null, true, true)
   if (before2 !== null) {
     work = alter(work, {
@@ -313,10 +331,10 @@ export function unplaced(given2: Work_, i: number, next: number): Work_ {
   return work
 }
 
-/** Between two actions themselves. (spec/policy/bonds.mu:169) */
+/** Applies one flag to the two actions themselves, ignoring members. (spec/policy/bonds.mu:180) */
 export function apply(given2: Work_, first2: number, next: number, flags: Flags, bond: Bond): Work_ {
-  const a = itemAt(given2.actions, first2, '170:11')
-  const b = itemAt(given2.actions, next, '171:11')
+  const a = itemAt(given2.actions, first2, '181:11')
+  const b = itemAt(given2.actions, next, '182:11')
   if (bond === 'Implies') return b.optional && !flags.optional && !a.migratable ? require(given2, next, first2) : given2
   if (bond === 'Restarts') return restart(given2, first2, next)
   if (bond === 'Implied') return implied(given2, first2, next, flags)
@@ -332,21 +350,21 @@ export function apply(given2: Work_, first2: number, next: number, flags: Flags,
   return given2
 }
 
-/** spec/policy/bonds.mu:187 */
+/** spec/policy/bonds.mu:198 */
 export function roleAt(work: Work_, a: number): number {
-  const r = itemAt(work.actions, a, '187:44').resource
-  if (r !== null) return itemAt(work.resources, r, '188:14').role
+  const r = itemAt(work.actions, a, '198:44').resource
+  if (r !== null) return itemAt(work.resources, r, '199:14').role
   return unknown_
 }
 
-/** spec/policy/bonds.mu:192 */
+/** Makes `first` unmigratable if `next` is. (spec/policy/bonds.mu:204) */
 export function follows(work: Work_, first2: number, next: number): Work_ {
-  return itemAt(work.actions, next, '196:14').migratable ? work : pin(work, first2, next)
+  return itemAt(work.actions, next, '205:6').migratable ? work : pin(work, first2, next)
 }
 
-/** spec/policy/bonds.mu:198 */
+/** spec/policy/bonds.mu:207 */
 export function implied(given2: Work_, first2: number, next: number, flags: Flags): Work_ {
-  const b = itemAt(given2.actions, next, '199:11')
+  const b = itemAt(given2.actions, next, '208:11')
   if (b.optional) {
     return given2
   }
@@ -354,47 +372,53 @@ export function implied(given2: Work_, first2: number, next: number, flags: Flag
   return flags.migratable ? follows(work, first2, next) : work
 }
 
-/** spec/policy/bonds.mu:205 */
+/** spec/policy/bonds.mu:214 */
 export function migrates(given2: Work_, first2: number, next: number): Work_ {
-  const b = itemAt(given2.actions, next, '206:11')
+  const b = itemAt(given2.actions, next, '215:11')
   const work = b.migratable && b.runnable ? given2 : prevent(given2, first2, next)
   return b.optional ? work : require(work, first2, next)
 }
 
-/** spec/policy/bonds.mu:211 */
+/** Turns a pseudo-action into a real action. (spec/policy/bonds.mu:221) */
 export function real(given2: Work_, a: number): Work_ {
-  if (!itemAt(given2.actions, a, '212:10').pseudo) {
+  if (!itemAt(given2.actions, a, '222:10').pseudo) {
     return given2
   }
   let work: Work_ = given2
   work = alter(work, {
-    actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '214:3'), { pseudo: false }), '214:3'),
+    actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '224:3'), { pseudo: false }), '224:3'),
   })
   work = alter(work, { moved: append(work.moved, a) })
   return work
 }
 
-/** A start that is needed, or that cannot be, needs the stop before it. (spec/policy/bonds.mu:220) */
+/**
+ * Applies `Restarts`. The stop `first` becomes required if `next` is required, or if `next` is an unrunnable action of the same
+ * managed resource. A required stop that is unrunnable blocks `next`. (spec/policy/bonds.mu:231)
+ */
 export function restart(given2: Work_, first2: number, next: number): Work_ {
-  const b = itemAt(given2.actions, next, '221:11')
-  const same2 = itemAt(given2.actions, first2, '222:14').resource === b.resource
-  const managed: boolean = given(b.resource, it => it !== null ? itemAt(given2.resources, it, '224:16').managed : false)
+  const b = itemAt(given2.actions, next, '232:11')
+  const same2 = itemAt(given2.actions, first2, '233:14').resource === b.resource
+  const managed: boolean = given(b.resource, it => it !== null ? itemAt(given2.resources, it, '235:16').managed : false)
   if (b.optional && (b.runnable || !managed || !same2)) {
     return given2
   }
   let work: Work_ = given2
-  if (itemAt(work.actions, first2, '229:6').runnable || !b.optional) {
+  if (itemAt(work.actions, first2, '240:6').runnable || !b.optional) {
     work = require(work, first2, next)
   }
   work = follows(work, first2, next)
-  const a = itemAt(work.actions, first2, '231:11')
+  const a = itemAt(work.actions, first2, '242:11')
   return !a.optional && !a.runnable ? prevent(work, next, first2) : work
 }
 
-/** Who is there already needs nobody to come first. (spec/policy/bonds.mu:236) */
+/**
+ * Applies an asymmetric ordering. An unrunnable `first` blocks `next`, unless `next` is optional and its resource is already
+ * stopped, or started on that node, as `next` would leave it. (spec/policy/bonds.mu:248)
+ */
 export function oneWay(given2: Work_, first2: number, next: number): Work_ {
-  const b = itemAt(given2.actions, next, '237:11')
-  if (itemAt(given2.actions, first2, '238:6').runnable) {
+  const b = itemAt(given2.actions, next, '249:11')
+  if (itemAt(given2.actions, first2, '250:6').runnable) {
     return given2
   }
   const done2 = b.optional &&
@@ -406,12 +430,12 @@ export function oneWay(given2: Work_, first2: number, next: number): Work_ {
           : b.task === 'Stop' && roleOf(given2, it) === stopped ||
               b.task === 'Start' &&
                 roleOf(given2, it) >= started &&
-                same(itemAt(given2.resources, it, '245:73').active, oneOf(b.host)),
+                same(itemAt(given2.resources, it, '257:73').active, oneOf(b.host)),
     )
   return done2 ? given2 : prevent(require(given2, next, first2), next, first2)
 }
 
-/** spec/policy/bonds.mu:250 */
+/** spec/policy/bonds.mu:262 */
 export function oneOf(host: number | null): List<number> | null {
   if (host !== null) return List.of<number>(host)
   return null

@@ -3,9 +3,12 @@
 import type { EnumShape } from '../../src/core/shape.ts'
 import type { Rec } from '../../src/core/value.ts'
 
-/** Why an action is needed or impossible, and why a node is fenced. */
+/**
+ * The reasons that the scheduler reports for a required or unrunnable action, and for fencing a node. They correspond to the
+ * "due to" and "because" texts in the transition summary of crm_simulate.
+ */
 
-/** spec/policy/causes.mu:3 */
+/** spec/policy/causes.mu:4 */
 export type Cause =
   | Rec & { readonly kind: 'ByRequired'; readonly action: number }
   | Rec & { readonly kind: 'ByUnrunnable'; readonly action: number }

@@ -14,14 +14,15 @@ import { actionsAt } from '../policy/ties.ts'
 import { letIn } from '../policy/unfencing.ts'
 
 /**
- * A probe may find its resource running. Whatever would then have to wait for a stop, or would be restarted for nothing, waits for
- * the probe.
+ * Orders actions after probes. A probe may find its resource active, so actions that would then have to wait for its stop, or
+ * that would restart another resource needlessly, wait for the probe. Pacemaker adds these orderings implicitly; they have no
+ * option.
  */
 
 const file = 'spec/policy/caution.mu'
 const { itemAt, round } = partialOps(file)
 
-/** An action that waits for all probes of a resource. (spec/policy/caution.mu:14) */
+/** An ordering of `action` after all probes of `resource`. (spec/policy/caution.mu:15) */
 export type Caution = Rec & { readonly resource: number; readonly action: number; readonly bonds: SortedSet<Bond> }
 
 export const CautionShape: RecordShape = {
@@ -43,14 +44,14 @@ const Bond$Room = setOf<Bond>(['Room'])
 const Bond$Unmigrated$SameNode = setOf<Bond>(['Unmigrated', 'SameNode'])
 const Bond$After$Blocks = setOf<Bond>(['After', 'Blocks'])
 
-/** spec/policy/caution.mu:16 */
+/** spec/policy/caution.mu:17 */
 export function probesOf(work: Work_, r: number): List<number> {
   return those(work, r, plain('Monitor'), null)
 }
 
 /**
- * They are found before orderings settle, which replaces ties, and tied afterwards: most concern what does not happen.
- * (spec/policy/caution.mu:19)
+ * Collects the probe orderings. This must precede `settled`, which replaces relations. They are added after it, because most of
+ * them concern actions that turn out to be optional. (spec/policy/caution.mu:21)
  */
 export function cautions(work: Work_): List<Caution> {
   if (!work.options.probes) {
@@ -59,7 +60,7 @@ export function cautions(work: Work_): List<Caution> {
   const probed = new List<boolean>(indices(work.resources).items.map(r => size(probesOf(work, r)) !== 0))
   let all: List<Caution> = List.of<Caution>()
   if (work.resources.items.some(r2 => size(r2.active) !== 0)) {
-    for (const r4 of indices(probed).items.filter(r3 => itemAt(probed, r3, '24:48'))) {
+    for (const r4 of indices(probed).items.filter(r3 => itemAt(probed, r3, '26:48'))) {
       for (const a of restartsBy(work, r4).items) {
         all = append(all, Caution$({ resource: r4, action: a, bonds: Bond$After }))
       }
@@ -70,7 +71,7 @@ export function cautions(work: Work_): List<Caution> {
     const r5 = first2.resource
     matched: {
       if (r5 !== null) {
-        if (first2.task === 'Stop' && itemAt(probed, r5, '33:44') && !isOwn(work, r5, subject(work, o.next))) {
+        if (first2.task === 'Stop' && itemAt(probed, r5, '35:44') && !isOwn(work, r5, subject(work, o.next))) {
           const bonds = same(o.bonds, Bond$SameNodeRequired) || same(o.bonds, Bond$Room)
             ? o.bonds
             : union(intersect(o.bonds, Bond$Unmigrated$SameNode), Bond$After)
@@ -89,46 +90,52 @@ export function cautions(work: Work_): List<Caution> {
   return all
 }
 
-/** Of the resource itself, or the stop of what it runs in. (spec/policy/caution.mu:48) */
+/** Whether `next` is an action of `r` itself, or the stop of its container. (spec/policy/caution.mu:50) */
 export function isOwn(work: Work_, r: number, next: Subject): boolean {
-  return next.resource === r || next.task === 'Stop' && next.resource === itemAt(work.resources, r, '52:78').container
+  return next.resource === r || next.task === 'Stop' && next.resource === itemAt(work.resources, r, '51:70').container
 }
 
-/** Stops and demotions of others that a start of this resource brings about. (spec/policy/caution.mu:55) */
+/**
+ * The stops and demotions of other primitives that a start of `r` could cause through orderings.
+ * (spec/policy/caution.mu:54)
+ */
 export function restartsBy(work: Work_, r: number): List<number> {
-  let open: SortedSet<number> = emptySet<number>()
+  let frontier: SortedSet<number> = emptySet<number>()
   for (const p of probesOf(work, r).items) {
-    open = union(open, setOf<number>(itemAt(work.after, p, '57:76').items.map(t => itemAt(work.ties, t, '57:49').next)))
+    frontier = union(
+      frontier,
+      setOf<number>(itemAt(work.after, p, '56:84').items.map(t => itemAt(work.ties, t, '56:57').next)),
+    )
   }
-  let seen: SortedSet<number> = open
+  let seen: SortedSet<number> = frontier
   const limit = size(work.actions)
-  for (let turn = 0; size(open) !== 0; turn++) {
-    round(turn, limit, '59:3')
+  for (let turn = 0; size(frontier) !== 0; turn++) {
+    round(turn, limit, '58:3')
     let more: SortedSet<number> = emptySet<number>()
-    for (const a of open.items) {
+    for (const a of frontier.items) {
       more = union(
         more,
         setOf<number>(
-          itemAt(work.after, a, '62:51').items.filter(t2 => drags(work, r, itemAt(work.ties, t2, '62:86'))).map(
-            t2 => itemAt(work.ties, t2, '62:24').next
+          itemAt(work.after, a, '61:51').items.filter(t2 => drags(work, r, itemAt(work.ties, t2, '61:86'))).map(
+            t2 => itemAt(work.ties, t2, '61:24').next
           ),
         ),
       )
     }
-    open = without(more, seen)
+    frontier = without(more, seen)
     seen = union(seen, more)
   }
   let all: List<number> = List.of<number>()
   for (const a2 of seen.items) {
-    const task = itemAt(work.actions, a2, '69:16').task
-    const s = itemAt(work.actions, a2, '70:11').resource
+    const task = itemAt(work.actions, a2, '68:16').task
+    const s = itemAt(work.actions, a2, '69:11').resource
     matched: {
       if (s !== null) {
-        if (s !== r && itemAt(work.resources, s, '72:13').sort === 'Primitive' && rises(task)) {
+        if (s !== r && itemAt(work.resources, s, '70:32').sort === 'Primitive' && rises(task)) {
           all = concat(
             all,
             new List<number>(
-              those(work, s, plain(inverse(task)), null).items.filter(b => !itemAt(work.actions, b, '75:92').pseudo),
+              those(work, s, plain(inverse(task)), null).items.filter(b => !itemAt(work.actions, b, '71:80').pseudo),
             ),
           )
           break matched
@@ -144,33 +151,35 @@ export function restartsBy(work: Work_, r: number): List<number> {
 }
 
 /**
- * Whether a restart travels along a tie: by an order, or from a whole to its members.
- * (spec/policy/caution.mu:83)
+ * Whether a restart propagates along a relation: through `Implies`, or from a collective resource to a member.
+ * (spec/policy/caution.mu:79)
  */
 export function drags(work: Work_, r: number, tied: Tie): boolean {
   if (has(tied.bonds, 'Implies')) {
     return true
   }
-  const whole = itemAt(work.actions, tied.first, '85:15').resource ?? -1
-  const member = itemAt(work.actions, tied.next, '86:16').resource ?? -1
+  const collective = itemAt(work.actions, tied.first, '81:20').resource ?? -1
+  const member = itemAt(work.actions, tied.next, '82:16').resource ?? -1
   if (member < 0 ||
-    itemAt(work.resources, member, '88:8').parent !== whole ||
-    itemAt(work.resources, r, '89:8').parent === whole ||
+    itemAt(work.resources, member, '84:8').parent !== collective ||
+    itemAt(work.resources, r, '85:8').parent === collective ||
     several(work, member)) {
     return false
   }
-  return !several(work, whole) || !interleaved(work, whole) || compatible(work, r, whole, unknown_, false) === member
+  return !several(work, collective) ||
+    !interleaved(work, collective) ||
+    compatible(work, r, collective, unknown_, false) === member
 }
 
-/** spec/policy/caution.mu:99 */
+/** Adds the collected orderings for the actions that are required or shown. (spec/policy/caution.mu:96) */
 export function withCautions(given2: Work_, all: List<Caution>): Work_ {
   let work: Work_ = given2
   for (const c of all.items) {
-    const next = itemAt(work.actions, c.action, '102:16')
+    const next = itemAt(work.actions, c.action, '99:16')
     if (!next.optional || next.shown) {
       for (const p of probesOf(work, c.resource).items) {
-        const apart = next.host !== null && next.host !== itemAt(work.actions, p, '105:56').host
-        const needless: boolean = (apart
+        const onOtherNode = next.host !== null && next.host !== itemAt(work.actions, p, '102:62').host
+        const needless: boolean = (onOtherNode
           ? next.task === 'Shutdown' || has(c.bonds, 'SameNode')
           : same(next.key, letIn)) as boolean
         if (!needless) {
@@ -183,20 +192,20 @@ export function withCautions(given2: Work_, all: List<Caution>): Work_ {
 }
 
 /**
- * While a node cannot be asked, a clone that runs goes on, but no further instance starts.
- * (spec/policy/caution.mu:115)
+ * If a probe of an active clone is unrunnable, blocks the starts of its inactive instances. Active instances keep running.
+ * (spec/policy/caution.mu:112)
  */
 export function withoutBlindStarts(given2: Work_): Work_ {
   let work: Work_ = given2
   for (const p of indices(given2.actions).items.filter(
-    a => !itemAt(given2.actions, a, '120:15').runnable &&
-      same(itemAt(given2.actions, a, '120:45').key, plain('Monitor'))
+    a => !itemAt(given2.actions, a, '117:15').runnable &&
+      same(itemAt(given2.actions, a, '117:45').key, plain('Monitor'))
   )) {
-    const clone = topOf(work, itemAt(work.actions, p, '122:29').resource ?? 0)
-    if (itemAt(work.resources, clone, '123:8').sort === 'Clone' &&
-      size(itemAt(work.resources, clone, '123:48').active) !== 0) {
-      for (const i2 of itemAt(work.resources, clone, '124:28').members.items.filter(
-        i => size(itemAt(work.resources, i, '124:64').active) === 0
+    const clone = topOf(work, itemAt(work.actions, p, '119:29').resource ?? 0)
+    if (itemAt(work.resources, clone, '120:8').sort === 'Clone' &&
+      size(itemAt(work.resources, clone, '120:48').active) !== 0) {
+      for (const i2 of itemAt(work.resources, clone, '121:28').members.items.filter(
+        i => size(itemAt(work.resources, i, '121:64').active) === 0
       )) {
         for (const a2 of those(work, i2, plain('Start'), null).items) {
           work = tie(work, p, a2, Bond$After$Blocks)

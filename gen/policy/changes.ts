@@ -15,18 +15,20 @@ import { type Bond, type End, type Resource, type Work_, allNamed, available } f
 import { unfenced } from '../policy/unfencing.ts'
 
 /**
- * What changed in the configuration since an action was recorded: agents, parameters, and operations that are gone.
+ * Compares operation history with the current configuration. A changed agent or parameter causes a restart or a reload
+ * ("Reloading an Agent After a Definition Change" in Pacemaker Explained), and monitors that are no longer configured are
+ * cancelled (stop-orphan-actions).
  */
 
 const file = 'spec/policy/changes.mu'
 const { int, itemAt, replaceAt } = partialOps(file)
 
-/** What a digest that was recorded says of the parameters of today. (spec/policy/changes.mu:13) */
+/** How a recorded digest compares with the digest of the current parameters. (spec/policy/changes.mu:15) */
 export type Match = 'Missing' | 'Equal' | 'Other'
 
 /**
- * Of all parameters, of those that want a restart, and of those that are no secret.
- * (spec/policy/changes.mu:15)
+ * The comparisons for op-digest (`all`), op-restart-digest (`restart`) and op-secure-digest (`open`), which omits private
+ * parameters. (spec/policy/changes.mu:18)
  */
 export type Digests = Rec & { readonly all: Match; readonly restart: Match; readonly open: Match }
 
@@ -56,7 +58,10 @@ const Redefined$ = maker<Cause>('kind')
 const Bond$After = setOf<Bond>(['After'])
 const Bond$After$Cancels = setOf<Bond>(['After', 'Cancels'])
 
-/** `own`: the operation has parameters of its own, which no reload brings in. (spec/policy/changes.mu:18) */
+/**
+ * Classifies a parameter change. `own` means that the operation has parameters of its own, which a reload cannot apply.
+ * (spec/policy/changes.mu:21)
+ */
 export function changeOf(digests: Digests, own: boolean): Change {
   if (digests.restart !== 'Other' && digests.all === 'Equal') {
     return 'Same'
@@ -73,22 +78,22 @@ export function changeOf(digests: Digests, own: boolean): Change {
   return own || digests.restart === 'Missing' ? 'Restarting' : 'Reloadable'
 }
 
-/** spec/policy/changes.mu:26 */
+/** Checks the history on every node that is available or in maintenance. (spec/policy/changes.mu:30) */
 export function withChanges(given2: Work_): Work_ {
   let work: Work_ = given2
   for (const h of indices(work.cib.nodes).items) {
-    const p = itemAt(work.cib.nodes, h, '29:11').peer
+    const p = itemAt(work.cib.nodes, h, '33:11').peer
     matched: {
       if (p !== null) {
-        if (itemAt(work.hosts, h, '30:21').maintenance || available(itemAt(work.hosts, h, '30:60'))) {
-          for (const one of p.histories.items) {
-            const e = get(work.entries, one.name) ?? -1
-            const alike = e >= 0 && !hasOtherAgent(itemAt(work.cib.resources, e, '34:52'), one)
-            for (const r of allNamed(work, one.name).items) {
-              const resource = itemAt(work.resources, r, '36:28')
-              const idle = alike && resource.entry === e && !resource.removed && !includes(resource.active, h)
-              if (!idle && size(one.outcomes) !== 0 && answersTo(resource, one.number)) {
-                work = compared(work, r, h, one)
+        if (itemAt(work.hosts, h, '34:21').maintenance || available(itemAt(work.hosts, h, '34:60'))) {
+          for (const history of p.histories.items) {
+            const e = get(work.entries, history.name) ?? -1
+            const sameAgent = e >= 0 && !hasOtherAgent(itemAt(work.cib.resources, e, '38:56'), history)
+            for (const r of allNamed(work, history.name).items) {
+              const resource = itemAt(work.resources, r, '40:28')
+              const idle = sameAgent && resource.entry === e && !resource.removed && !includes(resource.active, h)
+              if (!idle && size(history.outcomes) !== 0 && answersTo(resource, history.number)) {
+                work = compared(work, r, h, history)
               }
             }
           }
@@ -104,63 +109,73 @@ export function withChanges(given2: Work_): Work_ {
   return work
 }
 
-/** Whether history calls it by this number. (spec/policy/changes.mu:51) */
+/** Whether a primitive is recorded in history under this instance number. (spec/policy/changes.mu:55) */
 export function answersTo(resource: Resource, number2: number | null): boolean {
   return size(resource.members) === 0 && (resource.renamed ? resource.alias : resource.number) === number2
 }
 
-/** spec/policy/changes.mu:56 */
-export function hasOtherAgent(entry: ResourceEntry, one: History): boolean {
-  return entry.class !== one.class || entry.provider !== one.provider || entry.type !== one.type
+/** spec/policy/changes.mu:58 */
+export function hasOtherAgent(entry: ResourceEntry, history: History): boolean {
+  return entry.class !== history.class || entry.provider !== history.provider || entry.type !== history.type
 }
 
-/** spec/policy/changes.mu:61 */
-export function compared(given2: Work_, r: number, h: number, one: History): Work_ {
-  const resource = itemAt(given2.resources, r, '62:18')
+/**
+ * Checks one resource's history on a node. The history is deleted for a top-level orphan or a changed agent, and an active
+ * resource with a changed agent is restarted. The operations since the last start are then checked one by one.
+ * (spec/policy/changes.mu:63)
+ */
+export function compared(given2: Work_, r: number, h: number, history: History): Work_ {
+  const resource = itemAt(given2.resources, r, '64:18')
   if (resource.removed) {
     return resource.parent === null ? cleaned(given2, r, h) : given2
   }
-  const other = hasOtherAgent(itemAt(given2.cib.resources, resource.entry, '64:29'), one)
+  const agentChanged = hasOtherAgent(itemAt(given2.cib.resources, resource.entry, '66:36'), history)
   if (!includes(resource.active, h)) {
-    return other ? cleaned(given2, r, h) : given2
+    return agentChanged ? cleaned(given2, r, h) : given2
   }
   let work: Work_ = given2
-  if (other) {
+  if (agentChanged) {
     work = cleaned(act(work, r, plain('Stop'), h, false).work, r, h)
     work = alter(work, {
-      resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '69:5'), { starting: true }), '69:5'),
+      resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '71:5'), { starting: true }), '71:5'),
     })
   }
-  const since = sinceStart(one.outcomes)
+  const since = sinceStart(history.outcomes)
   if (since > 0 &&
-    itemAt(one.outcomes, int(since - 1, '73:22'), '73:9').task === 'stop' &&
-    !drop(one.outcomes, since).items.some(o => o.code === 0 || o.code === 8 || o.task === 'start')) {
+    itemAt(history.outcomes, int(since - 1, '75:26'), '75:9').task === 'stop' &&
+    !drop(history.outcomes, since).items.some(o => o.code === 0 || o.code === 8 || o.task === 'start')) {
     return work
   }
-  for (const i of indices(one.outcomes).items) {
+  for (const i of indices(history.outcomes).items) {
     if (i >= since) {
-      work = withOutcome(work, r, h, itemAt(one.outcomes, i, '78:53'))
+      work = withOutcome(work, r, h, itemAt(history.outcomes, i, '80:53'))
     }
   }
   return work
 }
 
-/** Its history on a node is deleted, after a stop and before a start. (spec/policy/changes.mu:84) */
+/**
+ * Schedules the deletion of a resource's history on a node, after its stop and before its start.
+ * (spec/policy/changes.mu:86)
+ */
 export function cleaned(given2: Work_, r: number, h: number): Work_ {
-  if (itemAt(given2.resources, r, '85:6').failed ||
-    itemAt(given2.hosts, h, '85:35').unclean ||
-    !itemAt(given2.hosts, h, '85:65').online) {
+  if (itemAt(given2.resources, r, '87:6').failed ||
+    itemAt(given2.hosts, h, '87:35').unclean ||
+    !itemAt(given2.hosts, h, '87:65').online) {
     return given2
   }
   const work = orderTasks(act(given2, r, plain('Delete'), h, false).work, r, 'Stop', r, 'Delete', Bond$After)
   return orderTasks(work, r, 'Delete', r, 'Start', Bond$After)
 }
 
-/** spec/policy/changes.mu:92 */
+/**
+ * Checks one recorded operation. A recurring one is cancelled in maintenance or if it is no longer configured; changed
+ * parameters are handled by `adapted`. (spec/policy/changes.mu:96)
+ */
 export function withOutcome(given2: Work_, r: number, h: number, o: Outcome): Work_ {
-  const resource = itemAt(given2.resources, r, '93:18')
+  const resource = itemAt(given2.resources, r, '97:18')
   const repeats = o.interval > 0
-  if (repeats && (resource.maintenance || itemAt(given2.hosts, h, '95:43').maintenance)) {
+  if (repeats && (resource.maintenance || itemAt(given2.hosts, h, '99:43').maintenance)) {
     return ended(given2, r, h, o.interval)
   }
   if (!repeats && !(o.task === 'monitor' || o.task === 'start' || o.task === 'promote' || o.task === 'migrate_from')) {
@@ -179,14 +194,17 @@ export function withOutcome(given2: Work_, r: number, h: number, o: Outcome): Wo
   return forgotten(adapted(given2, r, h, o), r, h)
 }
 
-/** Failures of what was configured otherwise say nothing of today. (spec/policy/changes.mu:115) */
+/**
+ * Schedules clearing of the fail count, if there is one, because the failures occurred under an earlier definition.
+ * (spec/policy/changes.mu:119)
+ */
 export function forgotten(work: Work_, r: number, h: number): Work_ {
   return unexpired(work, r, h, timeoutOf(work, r)).count === 0
     ? work
     : act(work, r, plain('ClearFailures'), h, false).work
 }
 
-/** spec/policy/changes.mu:123 */
+/** Cancels a recurring monitor, after any stop of its resource. (spec/policy/changes.mu:124) */
 export function ended(given2: Work_, r: number, h: number, interval: number): Work_ {
   const work = cancelMonitor(given2, r, interval, h)
   return order(
@@ -197,16 +215,16 @@ export function ended(given2: Work_, r: number, h: number, interval: number): Wo
   )
 }
 
-/** Nor do those of what is not configured any more. (spec/policy/changes.mu:129) */
+/** Schedules clearing of the fail counts of orphaned resources. (spec/policy/changes.mu:130) */
 export function withoutOldFailures(given2: Work_): Work_ {
   let work: Work_ = given2
   if (!work.options.stopRemoved) {
     return work
   }
   for (const r of work.top.items) {
-    if (itemAt(work.resources, r, '133:8').removed) {
+    if (itemAt(work.resources, r, '134:8').removed) {
       for (const h of indices(work.hosts).items) {
-        if (itemAt(work.hosts, h, '135:12').online && unexpired(work, r, h, timeoutOf(work, r)).count > 0) {
+        if (itemAt(work.hosts, h, '136:12').online && unexpired(work, r, h, timeoutOf(work, r)).count > 0) {
           const made = act(work, r, plain('ClearFailures'), h, false)
           work = order(
             made.work,
@@ -222,8 +240,8 @@ export function withoutOldFailures(given2: Work_): Work_ {
 }
 
 /**
- * Other parameters: a monitor begins anew, an agent reloads if it can, and restarts if it has to.
- * (spec/policy/changes.mu:146)
+ * Reacts to changed parameters: a recurring monitor is rescheduled, and otherwise the resource is reloaded if possible or else
+ * restarted. A changed fence device also causes unfencing. (spec/policy/changes.mu:148)
  */
 export function adapted(given2: Work_, r: number, h: number, o: Outcome): Work_ {
   if (o.interval > 0) {
@@ -231,12 +249,12 @@ export function adapted(given2: Work_, r: number, h: number, o: Outcome): Work_ 
     let work: Work_ = made.work
     const key = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '150:5'), { anew: true }), '150:5'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '152:5'), { anew: true }), '152:5'),
     })
     return work
   }
   const reloads = o.parameters === 'Reloadable'
-  const work2 = itemAt(given2.resources, r, '154:17').device
+  const work2 = itemAt(given2.resources, r, '156:17').device
     ? unfenced(given2, h, DeviceChanged$({ kind: 'DeviceChanged', reload: reloads }))
     : given2
   return reloads
@@ -244,9 +262,12 @@ export function adapted(given2: Work_, r: number, h: number, o: Outcome): Work_ 
     : because(act(work2, r, plain('Start'), null, false), Redefined$({ kind: 'Redefined' }))
 }
 
-/** spec/policy/changes.mu:158 */
+/**
+ * Schedules a reload, which a required stop or demotion cancels. A resource with a pending start is restarted instead.
+ * (spec/policy/changes.mu:161)
+ */
 export function reloaded(given2: Work_, r: number, h: number): Work_ {
-  const resource = itemAt(given2.resources, r, '159:18')
+  const resource = itemAt(given2.resources, r, '162:18')
   if (!resource.managed || resource.failed) {
     return given2
   }

@@ -5,16 +5,16 @@ import type { List, Rec, SortedMap } from '../../src/core/value.ts'
 import { type Block, BlockShape, type Rule, RuleShape, type Value, ValueShape } from '../policy/values.ts'
 
 /**
- * What the policy engine decides about: a CIB as it was read. Nodes are named by their place in the order of their names,
- * resources by theirs in the configuration, with members behind their parent.
+ * The scheduler's input: a parsed CIB. A node is referred to by its index in name order. A resource is referred to by its index
+ * in configuration order, in which members follow their parent.
  */
 
-/** spec/policy/cib.mu:6 */
+/** The variant of a resource. (spec/policy/cib.mu:7) */
 export type Sort = 'Primitive' | 'Group' | 'Clone' | 'Bundle'
 
 /**
- * An operation as configured; `role` is a role's number (see `state`), 0 without one. `values` are its own attributes.
- * (spec/policy/cib.mu:9)
+ * A configured `op`. `role` is a role constant of state.mu, or 0 for none. `values` are the element's own XML attributes.
+ * (spec/policy/cib.mu:10)
  */
 export type Operation = Rec & {
   readonly name: string
@@ -24,7 +24,7 @@ export type Operation = Rec & {
   readonly blocks: List<Block>
 }
 
-/** spec/policy/cib.mu:11 */
+/** spec/policy/cib.mu:12 */
 export type ResourceEntry = Rec & {
   readonly name: string
   readonly sort: Sort
@@ -38,8 +38,9 @@ export type ResourceEntry = Rec & {
 }
 
 /**
- * What was recorded of one action. `code` is its exit code, `expected` the one that it was to have, -1 if that is not known.
- * `latest` is set for the failure that is kept beside newer successes. (spec/policy/cib.mu:25)
+ * One entry of operation history (`lrm_rsc_op`). `code` is the agent's exit code and `expected` the expected one, or -1 if
+ * unknown. `status` is the execution status, `call` the call ID and `changed` last-rc-change. `latest` marks the last_failure
+ * entry. `source` and `target` are the nodes of a migration. (spec/policy/cib.mu:27)
  */
 export type Outcome = Rec & {
   readonly task: string
@@ -56,14 +57,15 @@ export type Outcome = Rec & {
 }
 
 /**
- * Whether an action ran with the parameters that it has today: all but secret ones, for example. What changed may need a restart;
- * of some actions nothing was kept to compare with. (spec/policy/cib.mu:41)
+ * How the current parameters compare with an operation's recorded digests: unchanged, different only in private parameters, no
+ * digest recorded, changed so that a reload suffices, or changed so that a restart is needed.
+ * (spec/policy/cib.mu:43)
  */
 export type Change = 'Same' | 'Secret' | 'Unrecorded' | 'Reloadable' | 'Restarting'
 
 /**
- * The history of a resource on a node, oldest first. Instances of a clone have a number.
- * (spec/policy/cib.mu:44)
+ * The operation history of a resource on a node, oldest first. `number` is the instance number of a clone instance.
+ * (spec/policy/cib.mu:46)
  */
 export type History = Rec & {
   readonly name: string
@@ -75,8 +77,8 @@ export type History = Rec & {
 }
 
 /**
- * How often an operation of a resource failed on a node, and when it last did. The operation and the agent's `reason` are for
- * operators: the scheduler adds the counts up. (spec/policy/cib.mu:48)
+ * The fail count of one operation on a node, and the time of its last failure. The operation and the agent's exit `reason` are
+ * only for display: the scheduler adds the counts up. (spec/policy/cib.mu:50)
  */
 export type Failures = Rec & {
   readonly name: string
@@ -88,12 +90,12 @@ export type Failures = Rec & {
   readonly reason: string
 }
 
-/** How much an agent would like to be promoted on a node. (spec/policy/cib.mu:59) */
+/** A promotion score that an agent has set on a node. (spec/policy/cib.mu:61) */
 export type Promotion = Rec & { readonly name: string; readonly number: number | null; readonly score: number }
 
 /**
- * What the membership knows of a node. `member` and `online` are when it began (0: it is not; -1: it never was).
- * (spec/policy/cib.mu:62)
+ * A node's `node_state`. `member` and `online` are the times at which it joined the cluster and the controller group (0: it is
+ * not in it; -1: it never was). (spec/policy/cib.mu:65)
  */
 export type Peer = Rec & {
   readonly member: number
@@ -103,7 +105,7 @@ export type Peer = Rec & {
   readonly histories: List<History>
 }
 
-/** spec/policy/cib.mu:64 */
+/** A node with its attributes and status. (spec/policy/cib.mu:68) */
 export type NodeEntry = Rec & {
   readonly name: string
   readonly permanent: List<Block>
@@ -114,12 +116,12 @@ export type NodeEntry = Rec & {
   readonly peer: Peer | null
 }
 
-/** One end of a constraint; a role's number, 0 without one. (spec/policy/cib.mu:76) */
+/** One side of a colocation. `role` is 0 if none is given. (spec/policy/cib.mu:80) */
 export type Party = Rec & { readonly resource: number; readonly role: number }
 
 /**
- * `node` and `score`, or a rule with its score, which may be the value of an attribute.
- * (spec/policy/cib.mu:79)
+ * A location constraint; the form with `node` is also expressed as a rule. `attribute` is the rule's score-attribute.
+ * (spec/policy/cib.mu:83)
  */
 export type Location = Rec & {
   readonly name: string
@@ -131,7 +133,7 @@ export type Location = Rec & {
   readonly discovery: string
 }
 
-/** spec/policy/cib.mu:80 */
+/** spec/policy/cib.mu:84 */
 export type Colocation = Rec & {
   readonly name: string
   readonly dependent: Party
@@ -141,10 +143,13 @@ export type Colocation = Rec & {
   readonly influence: boolean | null
 }
 
-/** spec/policy/cib.mu:81 */
+/** The `kind` of an ordering constraint. (spec/policy/cib.mu:86) */
 export type Strength = 'Mandatory' | 'Optional' | 'Serialize'
 
-/** Of `least` instances of a clone that comes first; 0: of all. (spec/policy/cib.mu:83) */
+/**
+ * An ordering constraint; `next` is Pacemaker's "then". Without `requireAll`, one instance of a `first` clone suffices.
+ * (spec/policy/cib.mu:88)
+ */
 export type Order = Rec & {
   readonly name: string
   readonly first: number
@@ -157,9 +162,9 @@ export type Order = Rec & {
 }
 
 /**
- * An order between members of two sets, where one member is enough of the set that is named: of `firstSet` on the way up, of
- * `nextSet` on the way down. Otherwise it counts only for `neighbours`, the members at which the sets meet.
- * (spec/policy/cib.mu:95)
+ * An ordering between members of two resource sets. `firstSet` and `nextSet` are the IDs of sets with require-all=false, which
+ * matter for the forward and the inverse ordering respectively. Otherwise the ordering applies only if the two members are
+ * `neighbours`, at which the sets meet. (spec/policy/cib.mu:101)
  */
 export type Among = Rec & {
   readonly order: Order
@@ -168,7 +173,7 @@ export type Among = Rec & {
   readonly neighbours: boolean
 }
 
-/** spec/policy/cib.mu:96 */
+/** A ticket constraint (`rsc_ticket`); `loss` is its loss-policy. (spec/policy/cib.mu:103) */
 export type Ticket = Rec & {
   readonly ticket: string
   readonly resource: number
@@ -176,7 +181,10 @@ export type Ticket = Rec & {
   readonly loss: string
 }
 
-/** spec/policy/cib.mu:97 */
+/**
+ * `Places` is a location, `Together` a colocation and `Needs` a ticket constraint. For `Unowned`, see unowned.mu.
+ * (spec/policy/cib.mu:105)
+ */
 export type Constraint =
   | Rec & { readonly kind: 'Places'; readonly _1: Location }
   | Rec & { readonly kind: 'Together'; readonly _1: Colocation }
@@ -185,7 +193,10 @@ export type Constraint =
   | Rec & { readonly kind: 'Needs'; readonly _1: Ticket }
   | Rec & { readonly kind: 'Unowned'; readonly _1: Ticket }
 
-/** spec/policy/cib.mu:105 */
+/**
+ * `panics` is no-quorum-panic, `coordinator` is the DC, and `settings` are the cluster options.
+ * (spec/policy/cib.mu:114)
+ */
 export type Cib = Rec & {
   readonly now: number
   readonly quorate: boolean

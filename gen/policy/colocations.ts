@@ -41,14 +41,19 @@ import {
   unpromoted,
 } from '../policy/state.ts'
 
-/** Colocations: whom they concern, and how wishes travel along them. */
+/**
+ * Records colocations (`Pull`s), finds those that apply to a resource, and adds the preferences of dependents to the scores of
+ * their primary. This implements the colocation attributes `influence` and `node-attribute` and the meta-attribute `critical`.
+ * together.mu handles the other direction, from primary to dependent.
+ */
 
 const file = 'spec/policy/colocations.mu'
 const { fdiv, float, itemAt, max, nested, replaceAt } = partialOps(file)
 
 /**
- * `active`: nothing counts that would leave no node. `gentle`: no node that was good becomes a bad one.
- * `upwards`: from dependents to their primaries, and not the other way. (spec/policy/colocations.mu:188)
+ * Options for `spread`. `upwards` follows colocations from dependent to primary, rather than the reverse. `active` discards a
+ * contribution that would leave no allowed node. `gentle` never turns a non-negative score into a negative one.
+ * (spec/policy/colocations.mu:188)
  */
 export type Spread = Rec & { readonly upwards: boolean; readonly active: boolean; readonly gentle: boolean }
 
@@ -78,9 +83,13 @@ const Spread$ = maker<Spread>('upwards', 'active', 'gentle')
 
 const Bond$SameNodeRequired = setOf<Bond>(['SameNodeRequired'])
 
+/** Marks a positive score that a `gentle` propagation would have made negative. It becomes 1 at the end. */
 export const spoilt: number = -100000000
 
-/** spec/policy/colocations.mu:11 */
+/**
+ * Adds a configured colocation. Its influence defaults to the dependent's `critical`.
+ * (spec/policy/colocations.mu:14)
+ */
 export function withColocation(given2: Work_, c: Colocation): Work_ {
   return pulled(
     given2,
@@ -93,12 +102,15 @@ export function withColocation(given2: Work_, c: Colocation): Work_ {
       score: c.score,
       attribute: c.attribute,
       explicit: true,
-      influence: c.influence ?? itemAt(given2.resources, c.dependent.resource, '25:31').critical,
+      influence: c.influence ?? itemAt(given2.resources, c.dependent.resource, '26:33').critical,
     }),
   )
 }
 
-/** One that nobody configured: where the other one is, and in any role. (spec/policy/colocations.mu:30) */
+/**
+ * A mandatory colocation that the scheduler itself creates, for any role. `why` serves as its ID.
+ * (spec/policy/colocations.mu:31)
+ */
 export function together(why: string, dependent: number, primary: number): Pull {
   return Pull$({
     name: why,
@@ -113,12 +125,15 @@ export function together(why: string, dependent: number, primary: number): Pull 
   })
 }
 
-/** Whoever is started is meant in any role. (spec/policy/colocations.mu:47) */
+/** A colocation for the Started role (2) applies to every role. (spec/policy/colocations.mu:45) */
 export function roleFor(role: number): number {
   return role === 2 ? unknown_ : role
 }
 
-/** spec/policy/colocations.mu:49 */
+/**
+ * Records a colocation unless its score is 0. A mandatory anti-colocation also gets orderings in both directions.
+ * (spec/policy/colocations.mu:48)
+ */
 export function pulled(given2: Work_, c: Pull): Work_ {
   if (c.score === 0) {
     return given2
@@ -128,11 +143,11 @@ export function pulled(given2: Work_, c: Pull): Work_ {
   work = alter(work, { colocations: append(work.colocations, c) })
   const key = c.dependent
   work = alter(work, {
-    wishes: replaceAt(work.wishes, key, append(itemAt(work.wishes, c.dependent, '54:38'), i), '54:3'),
+    wishes: replaceAt(work.wishes, key, append(itemAt(work.wishes, c.dependent, '53:38'), i), '53:3'),
   })
   const key2 = c.primary
   work = alter(work, {
-    followers: replaceAt(work.followers, key2, append(itemAt(work.followers, c.primary, '55:39'), i), '55:3'),
+    followers: replaceAt(work.followers, key2, append(itemAt(work.followers, c.primary, '54:39'), i), '54:3'),
   })
   if (c.score > negate(infinity)) {
     return work
@@ -141,7 +156,10 @@ export function pulled(given2: Work_, c: Pull): Work_ {
   return apart(work, c.primary, c.primaryRole, c.dependent, c.dependentRole)
 }
 
-/** Of two that must not meet, one leaves a node before the other comes. (spec/policy/colocations.mu:62) */
+/**
+ * Orders the actions by which `first` leaves its role before those by which `next` enters its role on the same node.
+ * (spec/policy/colocations.mu:61)
+ */
 export function apart(given2: Work_, first2: number, firstRole: number, next: number, nextRole: number): Work_ {
   const leaves = firstRole === promoted
     ? List.of<Task>('Demote')
@@ -158,7 +176,10 @@ export function apart(given2: Work_, first2: number, firstRole: number, next: nu
   return work
 }
 
-/** spec/policy/colocations.mu:76 */
+/**
+ * Sorts colocations by their dependents or their primaries: higher priority first, then bundles, clones, groups and primitives,
+ * promotable before other clones, then by ID. (spec/policy/colocations.mu:77)
+ */
 export function sorted(work: Work_, all: List<number>, dependents: boolean): List<number> {
   return size(all) < 2
     ? all
@@ -177,16 +198,16 @@ export function sorted(work: Work_, all: List<number>, dependents: boolean): Lis
       )
 }
 
-/** spec/policy/colocations.mu:95 */
+/** The dependent or the primary of a colocation. (spec/policy/colocations.mu:93) */
 export function who(work: Work_, i: number, dependent: boolean): Resource {
   return itemAt(
     work.resources,
-    dependent ? itemAt(work.colocations, i, '99:48').dependent : itemAt(work.colocations, i, '99:83').primary,
-    '99:15',
+    dependent ? itemAt(work.colocations, i, '94:36').dependent : itemAt(work.colocations, i, '94:71').primary,
+    '94:3',
   )
 }
 
-/** spec/policy/colocations.mu:101 */
+/** spec/policy/colocations.mu:96 */
 export function breadth(s: Sort): number {
   if (s === 'Primitive') return 0
   if (s === 'Group') return 1
@@ -194,118 +215,129 @@ export function breadth(s: Sort): number {
   return 3
 }
 
-/** spec/policy/colocations.mu:108 */
+/** spec/policy/colocations.mu:103 */
 export function explicit(work: Work_, all: List<number>): List<number> {
-  return new List<number>(all.items.filter(i => itemAt(work.colocations, i, '108:76').explicit))
+  return new List<number>(all.items.filter(i => itemAt(work.colocations, i, '103:76').explicit))
 }
 
 /**
- * Colocations with others that concern a resource, its parents' included, the most important first.
- * (spec/policy/colocations.mu:111)
+ * The colocations in which a resource is the dependent ("this with"), including inherited ones, in the order of application.
+ * (spec/policy/colocations.mu:106)
  */
 export function wishesOf(work: Work_, r: number): List<number> {
   return sorted(work, wishesFor(work, r, r), false)
 }
 
-/** Colocations of others with a resource. (spec/policy/colocations.mu:113) */
+/**
+ * The colocations in which a resource is the primary ("with this"), including inherited ones, in the order of application.
+ * (spec/policy/colocations.mu:108)
+ */
 export function followersOf(work: Work_, r: number): List<number> {
   return sorted(work, followersFor(work, r, r), true)
 }
 
-/** spec/policy/colocations.mu:115 */
-export function wishesFor(work: Work_, r: number, asked: number): List<number> {
+/**
+ * The "this with" colocations that `r` contributes to `origin`, which is `r` itself or a descendant.
+ * (spec/policy/colocations.mu:111)
+ */
+export function wishesFor(work: Work_, r: number, origin: number): List<number> {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '116:18')
-      const above = given(resource.parent, it => it !== null ? wishesFor(work, it, asked) : List.of<number>())
+      const resource = itemAt(work.resources, r, '112:18')
+      const inherited = given(resource.parent, it => it !== null ? wishesFor(work, it, origin) : List.of<number>())
       if (resource.sort === 'Primitive') {
-        return r === asked
-          ? concat(itemAt(work.wishes, r, '122:31'), above)
-          : explicit(work, itemAt(work.wishes, r, '122:74'))
+        return r === origin
+          ? concat(itemAt(work.wishes, r, '118:32'), inherited)
+          : explicit(work, itemAt(work.wishes, r, '118:79'))
       }
       if (resource.sort === 'Clone') {
-        return concat(itemAt(work.wishes, r, '124:38'), above)
+        return concat(itemAt(work.wishes, r, '120:38'), inherited)
       }
       if (resource.sort === 'Bundle') {
-        return concerns(work, r, asked) ? itemAt(work.wishes, r, '125:72') : List.of<number>()
+        return concerns(work, r, origin) ? itemAt(work.wishes, r, '121:73') : List.of<number>()
       }
-      if (r !== asked && asked !== itemAt(resource.members, 0, '126:30')) {
-        return behindUnmanaged(work, r, asked)
+      if (r !== origin && origin !== itemAt(resource.members, 0, '122:32')) {
+        return behindUnmanaged(work, r, origin)
       }
-      let all: List<number> = concat(itemAt(work.wishes, r, '127:13'), above)
+      let all: List<number> = concat(itemAt(work.wishes, r, '123:13'), inherited)
       if (colocated(work, r)) {
         for (const m of resource.members.items) {
-          if (m !== asked) {
-            all = concat(all, explicit(work, itemAt(work.wishes, m, '130:51')))
+          if (m !== origin) {
+            all = concat(all, explicit(work, itemAt(work.wishes, m, '126:52')))
           }
         }
       }
       return all
     },
-    '115:1',
+    '111:1',
   )
 }
 
 /**
- * A later member of a group follows the first, unless one before it stays where it is whatever happens.
- * (spec/policy/colocations.mu:137)
+ * A later member of a group normally gets the group's colocations through the first member. If an earlier member is unmanaged,
+ * and so cannot move, the mandatory ones apply to it directly. (spec/policy/colocations.mu:134)
  */
 export function behindUnmanaged(work: Work_, group: number, member: number): List<number> {
-  const before2 = before(itemAt(work.resources, group, '138:23').members, member)
-  return before2.items.some(m => !itemAt(work.resources, m, '140:32').managed)
+  const before2 = before(itemAt(work.resources, group, '135:23').members, member)
+  return before2.items.some(m => !itemAt(work.resources, m, '137:32').managed)
     ? new List<number>(
-        itemAt(work.wishes, group, '141:24').items.filter(i => itemAt(work.colocations, i, '141:49').score >= infinity),
+        itemAt(work.wishes, group, '138:24').items.filter(i => itemAt(work.colocations, i, '138:49').score >= infinity),
       )
     : List.of<number>()
 }
 
-/** spec/policy/colocations.mu:145 */
-export function followersFor(work: Work_, r: number, asked: number): List<number> {
+/**
+ * The "with this" colocations that `r` contributes to `origin`. A group passes them on to its last member only.
+ * (spec/policy/colocations.mu:143)
+ */
+export function followersFor(work: Work_, r: number, origin: number): List<number> {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '146:18')
-      if (resource.sort === 'Group' && r !== asked && last(resource.members) !== asked) {
+      const resource = itemAt(work.resources, r, '144:18')
+      if (resource.sort === 'Group' && r !== origin && last(resource.members) !== origin) {
         return List.of<number>()
       }
       if (resource.sort === 'Bundle') {
-        return concerns(work, r, asked) ? itemAt(work.followers, r, '148:72') : List.of<number>()
+        return concerns(work, r, origin) ? itemAt(work.followers, r, '146:73') : List.of<number>()
       }
-      const above = given(resource.parent, it => it !== null ? followersFor(work, it, asked) : List.of<number>())
+      const inherited = given(resource.parent, it => it !== null ? followersFor(work, it, origin) : List.of<number>())
       if (resource.sort === 'Primitive') {
-        return r === asked
-          ? concat(itemAt(work.followers, r, '154:31'), above)
-          : explicit(work, itemAt(work.followers, r, '154:77'))
+        return r === origin
+          ? concat(itemAt(work.followers, r, '152:32'), inherited)
+          : explicit(work, itemAt(work.followers, r, '152:82'))
       }
-      let all: List<number> = concat(itemAt(work.followers, r, '156:13'), above)
+      let all: List<number> = concat(itemAt(work.followers, r, '154:13'), inherited)
       if (resource.sort === 'Group' && colocated(work, r)) {
         for (const m of resource.members.items) {
-          if (m !== asked) {
-            all = concat(all, explicit(work, itemAt(work.followers, m, '159:51')))
+          if (m !== origin) {
+            all = concat(all, explicit(work, itemAt(work.followers, m, '157:52')))
           }
         }
       }
       return all
     },
-    '145:1',
+    '143:1',
   )
 }
 
 /**
- * What is said of a bundle concerns its containers, and what runs inside once roles are chosen.
- * (spec/policy/colocations.mu:166)
+ * Whether a bundle's colocations apply to `origin`. They apply to its containers, and to a promotable inner clone once roles are
+ * being chosen. (spec/policy/colocations.mu:165)
  */
-export function concerns(work: Work_, bundle: number, asked: number): boolean {
-  if (asked === bundle || has(toSet(containers(work, bundle)), asked)) {
+export function concerns(work: Work_, bundle: number, origin: number): boolean {
+  if (origin === bundle || has(toSet(containers(work, bundle)), origin)) {
     return true
   }
-  const clone = topOf(work, asked)
-  return itemAt(work.resources, clone, '170:5').promotable &&
-    (asked === clone ? itemAt(work.resources, clone, '171:34').cast : itemAt(work.resources, asked, '171:66').assigned)
+  const clone = topOf(work, origin)
+  return itemAt(work.resources, clone, '169:5').promotable &&
+    (origin === clone
+      ? itemAt(work.resources, clone, '170:35').cast
+      : itemAt(work.resources, origin, '170:67').assigned)
 }
 
 /**
- * Who runs already is not moved for somebody who has no say, nor a container for the connection into it.
- * (spec/policy/colocations.mu:175)
+ * Whether the dependent's preferences count for the primary. Without `influence` they count only if the primary is inactive. A
+ * bundle's connection never moves a healthy, active container. (spec/policy/colocations.mu:175)
  */
 export function influences(work: Work_, c: Pull, primary: number): boolean {
   const dependent = itemAt(work.resources, c.dependent, '176:19')
@@ -316,24 +348,25 @@ export function influences(work: Work_, c: Pull, primary: number): boolean {
   return c.influence || size(other.active) === 0
 }
 
-/** spec/policy/colocations.mu:190 */
+/** Whether some available node has a non-negative score. (spec/policy/colocations.mu:191) */
 export function anyLeft(work: Work_, scores: List<number | null>): boolean {
   return indices(scores).items.some(
-    h => available(itemAt(work.hosts, h, '193:50')) && (itemAt(scores, h, '193:69') ?? -1) >= 0
+    h => available(itemAt(work.hosts, h, '192:42')) && (itemAt(scores, h, '192:61') ?? -1) >= 0
   )
 }
 
 /**
- * The scores of a target with those of `source` added as far as a colocation hands them on, and so on from there.
- * (spec/policy/colocations.mu:198)
+ * Adds the node scores of `source`, multiplied by `weight`, to `scores`, and recurses through the colocations of `source`. Each
+ * step multiplies the weight by the colocation's score divided by INFINITY. `seen` breaks cycles.
+ * (spec/policy/colocations.mu:199)
  */
 export function spread(
   work: Work_,
   source: number,
   scores: List<number | null>,
   c: Pull,
-  of2: number,
-  how: Spread,
+  weight: number,
+  mode: Spread,
   seen: SortedSet<number>,
 ): List<number | null> {
   return nested(
@@ -341,93 +374,107 @@ export function spread(
       if (has(seen, source)) {
         return scores
       }
-      const resource = itemAt(work.resources, source, '200:18')
+      const resource = itemAt(work.resources, source, '209:18')
       if (resource.sort === 'Group') {
         return spread(
           work,
-          itemAt(resource.members, 0, '202:25'),
+          itemAt(resource.members, 0, '211:25'),
           scores,
           c,
-          of2,
-          how,
+          weight,
+          mode,
           union(seen, setOf<number>([source])),
         )
       }
-      let result: List<number | null> = added(work, source, scores, c, of2, how.gentle)
+      let result: List<number | null> = added(work, source, scores, c, weight, mode.gentle)
       if (anyLeft(work, result)) {
-        for (const i of (how.upwards ? wishesOf(work, source) : followersOf(work, source)).items) {
-          const next = itemAt(work.colocations, i, '207:18')
-          if (how.upwards || influences(work, next, next.primary)) {
-            const less = fdiv(float(of2 * float32(next.score), '209:20'), float32(infinity), '209:20')
+        for (const i of (mode.upwards ? wishesOf(work, source) : followersOf(work, source)).items) {
+          const next = itemAt(work.colocations, i, '216:18')
+          if (mode.upwards || influences(work, next, next.primary)) {
+            const nextWeight = fdiv(float(weight * float32(next.score), '218:26'), float32(infinity), '218:26')
             result = spread(
               work,
-              how.upwards ? next.primary : next.dependent,
+              mode.upwards ? next.primary : next.dependent,
               result,
               next,
-              less,
-              alter(how, { active: true }),
+              nextWeight,
+              alter(mode, { active: true }),
               union(seen, setOf<number>([source])),
             )
           }
         }
-      } else if (how.active) {
+      } else if (mode.active) {
         return scores
       }
-      return !how.gentle ? result : new List<number | null>(result.items.map(s => s === spoilt ? 1 : s))
+      return !mode.gentle ? result : new List<number | null>(result.items.map(s => s === spoilt ? 1 : s))
     },
-    '198:1',
+    '199:1',
   )
 }
 
-/** spec/policy/colocations.mu:227 */
+/**
+ * One step of `spread`: adds to each node the best score of `source` among the nodes that match it in the colocation's
+ * attribute. (spec/policy/colocations.mu:238)
+ */
 export function added(
   work: Work_,
   source: number,
   scores: List<number | null>,
   c: Pull,
-  of2: number,
+  weight: number,
   gentle: boolean,
 ): List<number | null> {
-  const theirs = scoresFor(work, source, c)
+  const sourceScores = scoresFor(work, source, c)
   return new List<number | null>(
     indices(scores).items.map(
       h => given(
-        itemAt(scores, h, '230:11'),
+        itemAt(scores, h, '241:11'),
         it =>
           it !== null && it !== spoilt
-            ? withWish(work, it, bestLike(work, theirs, c.attribute, seat(work, h) ?? h), c, of2, gentle)
+            ? withWish(work, it, bestLike(work, sourceScores, c.attribute, seat(work, h) ?? h), c, weight, gentle)
             : it,
       )
     ),
   )
 }
 
-/** Two dislikes make no wish, unless the dependent has a single node left. (spec/policy/colocations.mu:242) */
-export function withWish(work: Work_, own: number, wish: number, c: Pull, of2: number, gentle: boolean): number {
-  const stays = of2 < 0 &&
-    wish < 0 &&
-    (itemAt(work.resources, c.primary, '247:9').stickiness >= negate(wish) ||
+/**
+ * Adds one weighted score. A negative score with a negative weight would attract the primary. It counts only if it exceeds the
+ * primary's stickiness, the colocation has influence, and the dependent has a single allowed node.
+ * (spec/policy/colocations.mu:254)
+ */
+export function withWish(
+  work: Work_,
+  own: number,
+  sourceScore: number,
+  c: Pull,
+  weight: number,
+  gentle: boolean,
+): number {
+  const ignored = weight < 0 &&
+    sourceScore < 0 &&
+    (itemAt(work.resources, c.primary, '259:9').stickiness >= negate(sourceScore) ||
       !influences(work, c, c.primary) ||
-      !onlyOne(itemAt(work.resources, c.dependent, '249:26').scores))
-  if (wish === 0 || stays) {
+      !onlyOne(itemAt(work.resources, c.dependent, '261:26').scores))
+  if (sourceScore === 0 || ignored) {
     return own
   }
-  const after = plus(share(wish, of2), own)
+  const after = plus(share(sourceScore, weight), own)
   return !gentle || after >= 0 || own < 0 ? after : own > 0 ? spoilt : own
 }
 
 /**
- * A later member of a group has the group's locations, where somebody is asked to run with it alone.
- * (spec/policy/colocations.mu:257)
+ * The scores that `r` contributes. A later group member that is the dependent of an explicit colocation also has the group's
+ * location scores. (spec/policy/colocations.mu:270)
  */
 export function scoresFor(work: Work_, r: number, c: Pull): List<number | null> {
-  const resource = itemAt(work.resources, r, '258:18')
+  const resource = itemAt(work.resources, r, '271:18')
   const p = resource.parent
   if (p !== null) {
     if (c.explicit &&
       c.dependent === r &&
-      itemAt(work.resources, p, '262:11').sort === 'Group' &&
-      itemAt(itemAt(work.resources, p, '263:11').members, 0, '263:11') !== r) {
+      itemAt(work.resources, p, '275:11').sort === 'Group' &&
+      itemAt(itemAt(work.resources, p, '276:11').members, 0, '276:11') !== r) {
       return withGroup(work, r, p)
     }
   }
@@ -436,16 +483,16 @@ export function scoresFor(work: Work_, r: number, c: Pull): List<number | null> 
   }
 }
 
-/** spec/policy/colocations.mu:268 */
+/** spec/policy/colocations.mu:281 */
 export function withGroup(work: Work_, r: number, group: number): List<number | null> {
-  let scores: List<number | null> = itemAt(work.resources, r, '269:16').scores
-  for (const l of itemAt(work.resources, group, '270:12').locations.items) {
+  let scores: List<number | null> = itemAt(work.resources, r, '282:16').scores
+  for (const l of itemAt(work.resources, group, '283:12').locations.items) {
     if (l.role === unknown_) {
       scores = new List<number | null>(
         indices(scores).items.map(
           h => given(
-            itemAt(l.scores, h, '273:15'),
-            it => it !== null ? plus(itemAt(scores, h, '274:32') ?? 0, it) : itemAt(scores, h, '275:19'),
+            itemAt(l.scores, h, '286:15'),
+            it => it !== null ? plus(itemAt(scores, h, '287:32') ?? 0, it) : itemAt(scores, h, '288:19'),
           )
         ),
       )
@@ -454,12 +501,12 @@ export function withGroup(work: Work_, r: number, group: number): List<number | 
   return scores
 }
 
-/** spec/policy/colocations.mu:284 */
+/** spec/policy/colocations.mu:297 */
 export function onlyOne(scores: List<number | null>): boolean {
   return size(new List<number | null>(scores.items.filter(s => (s ?? -1) >= 0))) === 1
 }
 
-/** spec/policy/colocations.mu:286 */
+/** Whether two nodes have the same value of an attribute, or both lack it. (spec/policy/colocations.mu:300) */
 export function like(a: Host, b: Host, attribute: string): boolean {
   const v = get(a.attributes, attribute)
   if (v !== null) {
@@ -471,13 +518,13 @@ export function like(a: Host, b: Host, attribute: string): boolean {
 }
 
 /**
- * The best score on nodes that are like this one; usually that is the node itself.
- * (spec/policy/colocations.mu:295)
+ * The best score among the available nodes that match `h` in an attribute. For #uname that is only `h` itself.
+ * (spec/policy/colocations.mu:309)
  */
 export function bestLike(work: Work_, scores: List<number | null>, attribute: string, h: number): number {
   if (attribute === '#uname') {
-    return available(itemAt(work.hosts, h, '297:25'))
-      ? Math.max(negate(infinity), itemAt(scores, h, '297:60') ?? negate(infinity))
+    return available(itemAt(work.hosts, h, '311:25'))
+      ? Math.max(negate(infinity), itemAt(scores, h, '311:60') ?? negate(infinity))
       : negate(infinity)
   }
   return max(
@@ -485,32 +532,35 @@ export function bestLike(work: Work_, scores: List<number | null>, attribute: st
       List.of<number>(negate(infinity)),
       new List<number>(
         indices(scores).items.filter(
-          other => available(itemAt(work.hosts, other, '304:25')) &&
-            like(itemAt(work.hosts, h, '304:53'), itemAt(work.hosts, other, '304:68'), attribute)
-        ).map(other => itemAt(scores, other, '302:9') ?? negate(infinity)),
+          other => available(itemAt(work.hosts, other, '318:25')) &&
+            like(itemAt(work.hosts, h, '318:53'), itemAt(work.hosts, other, '318:68'), attribute)
+        ).map(other => itemAt(scores, other, '316:9') ?? negate(infinity)),
       ),
     ),
-    '299:10',
+    '313:10',
   )
 }
 
-/** What those who are to run with a resource would like. (spec/policy/colocations.mu:310) */
+/**
+ * Adds the preferences of the dependent of colocation `i` to the scores of `r`, if the colocation has influence.
+ * (spec/policy/colocations.mu:324)
+ */
 export function withFollower(given2: Work_, r: number, i: number): Work_ {
-  const c = itemAt(given2.colocations, i, '311:11')
+  const c = itemAt(given2.colocations, i, '325:11')
   if (!influences(given2, c, c.primary)) {
     return given2
   }
-  const how = Spread$({ upwards: false, active: true, gentle: itemAt(given2.resources, r, '313:58').sort === 'Clone' })
+  const mode = Spread$({ upwards: false, active: true, gentle: itemAt(given2.resources, r, '327:59').sort === 'Clone' })
   return replaced(
     given2,
     r,
     spread(
       given2,
       c.dependent,
-      itemAt(given2.resources, r, '314:56').scores,
+      itemAt(given2.resources, r, '328:56').scores,
       c,
       factor(c.score),
-      how,
+      mode,
       emptySet<number>(),
     ),
     c.name,

@@ -10,15 +10,16 @@ import { containerOf, lost } from '../policy/remotes.ts'
 import { type Bond, type End, type Work_, current, stopped } from '../policy/state.ts'
 
 /**
- * What is done on a node beyond the ring is done while it is connected: after a start of the connection, and before its stop.
+ * Orders the actions on remote and guest nodes after the start of the node's connection resource or before its stop, and fences
+ * remote nodes whose connection is unrecoverable. These are the implicit orderings of Pacemaker Remote.
  */
 
 const file = 'spec/policy/contact.mu'
 const { itemAt, replaceAt } = partialOps(file)
 
 /**
- * What becomes of a connection: it holds, or has to be made first, or made anew; or it ends, or is lost for good.
- * (spec/policy/contact.mu:8)
+ * The state of a connection in this transition: it stays up (`Holds`), must be started first (`Comes`), must be recovered first
+ * (`Renews`), stops cleanly (`Ends`), or is unrecoverable (`Breaks`). (spec/policy/contact.mu:10)
  */
 export type Contact = 'Holds' | 'Comes' | 'Renews' | 'Ends' | 'Breaks'
 
@@ -46,26 +47,26 @@ const Bond$Implies = setOf<Bond>(['Implies'])
 const Bond$Implied = setOf<Bond>(['Implied'])
 const Bond$Blocks = setOf<Bond>(['Blocks'])
 
-/** spec/policy/contact.mu:10 */
+/** Classifies the connection resource `r` of node `h`. (spec/policy/contact.mu:13) */
 export function contact(work: Work_, r: number, h: number): Contact {
-  const resource = itemAt(work.resources, r, '11:18')
-  const now = current(work, r)
-  const dark: boolean = now !== null ? itemAt(work.hosts, now, '14:16').unclean : false
+  const resource = itemAt(work.resources, r, '14:18')
+  const currentNode = current(work, r)
+  const onUncleanNode: boolean = currentNode !== null ? itemAt(work.hosts, currentNode, '17:16').unclean : false
   if (resource.next === stopped || resource.place === null) {
-    if (dark) {
+    if (onUncleanNode) {
       return 'Breaks'
     }
     if (!resource.failed) {
       return 'Ends'
     }
-    const pauses = resource.next === stopped && resource.pause > 0 && itemAt(work.hosts, h, '21:70').fenced
-    return pauses && !itemAt(work.hosts, h, '22:30').shutdown ? 'Comes' : 'Breaks'
+    const awaitsReconnect = resource.next === stopped && resource.pause > 0 && itemAt(work.hosts, h, '24:79').fenced
+    return awaitsReconnect && !itemAt(work.hosts, h, '25:39').shutdown ? 'Comes' : 'Breaks'
   }
-  if (now === null) {
+  if (currentNode === null) {
     return 'Comes'
   }
-  if (now !== null) {
-    if (dark || !itemAt(work.hosts, now, '26:31').online) {
+  if (currentNode !== null) {
+    if (onUncleanNode || !itemAt(work.hosts, currentNode, '29:40').online) {
       return 'Renews'
     }
   }
@@ -74,25 +75,28 @@ export function contact(work: Work_, r: number, h: number): Contact {
   }
 }
 
-/** Whether nobody can reach a remote node any more. (spec/policy/contact.mu:32) */
+/** Whether `h` is a remote node whose connection is unrecoverable. (spec/policy/contact.mu:35) */
 export function cutOff(work: Work_, h: number): boolean {
-  const r = itemAt(work.hosts, h, '32:45').connection
-  if (r !== null) return itemAt(work.hosts, h, '33:14').reach === 'Remote' && contact(work, r, h) === 'Breaks'
+  const r = itemAt(work.hosts, h, '35:45').connection
+  if (r !== null) return itemAt(work.hosts, h, '36:14').reach === 'Remote' && contact(work, r, h) === 'Breaks'
   return false
 }
 
-/** spec/policy/contact.mu:37 */
+/**
+ * Adds the orderings for all actions. A connection's fail count is cleared before the connection starts.
+ * (spec/policy/contact.mu:41)
+ */
 export function withContact(given2: Work_): Work_ {
   if (!given2.hosts.items.some(host => host.connection !== null)) {
     return given2
   }
   let work: Work_ = given2
   for (const a of reverse(indices(given2.actions)).items) {
-    const action = itemAt(given2.actions, a, '41:18')
+    const action = itemAt(given2.actions, a, '45:18')
     const r = action.resource
     matched: {
       if (r !== null) {
-        if (action.task === 'ClearFailures' && itemAt(given2.resources, r, '44:13').connects !== null) {
+        if (action.task === 'ClearFailures' && itemAt(given2.resources, r, '47:54').connects !== null) {
           work = order(
             work,
             Done$({ kind: 'Done', action: a }),
@@ -106,7 +110,7 @@ export function withContact(given2: Work_): Work_ {
         if (!action.pseudo) {
           const h = action.host
           if (h !== null) {
-            const c = itemAt(work.hosts, h, '46:26').connection
+            const c = itemAt(work.hosts, h, '54:26').connection
             if (c !== null) {
               work = across(work, a, r, h, c)
             } else {
@@ -127,7 +131,10 @@ export function withContact(given2: Work_): Work_ {
   return work
 }
 
-/** Whether nodes beyond the ring are in maintenance is noted in their state. (spec/policy/contact.mu:59) */
+/**
+ * Adds the maintenance_update pseudo-action if the maintenance state of a remote or guest node differs from the recorded one.
+ * (spec/policy/contact.mu:67)
+ */
 export function withMaintenance(given2: Work_): Work_ {
   if (!given2.hosts.items.some(host => host.reach !== 'Member' && host.maintenance !== host.maintained)) {
     return given2
@@ -135,17 +142,17 @@ export function withMaintenance(given2: Work_): Work_ {
   const a = size(given2.actions)
   let work: Work_ = withAction(given2, null, plain('Maintained'), null, false)
   work = alter(work, {
-    actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '65:3'), { pseudo: true }), '65:3'),
+    actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '73:3'), { pseudo: true }), '73:3'),
   })
   return work
 }
 
-/** spec/policy/contact.mu:69 */
+/** Orders action `a` of resource `r` on the remote or guest node `h`. (spec/policy/contact.mu:78) */
 export function across(given2: Work_, a: number, r: number, h: number, connection: number): Work_ {
   let work: Work_ = given2
-  if (itemAt(given2.actions, a, '71:6').task === 'Start') {
-    for (const b of itemAt(given2.acts, r, '73:14').items) {
-      if (itemAt(given2.actions, b, '74:10').task === 'Stop' && itemAt(given2.actions, b, '74:44').host !== h) {
+  if (itemAt(given2.actions, a, '80:6').task === 'Start') {
+    for (const b of itemAt(given2.acts, r, '82:14').items) {
+      if (itemAt(given2.actions, b, '83:10').task === 'Stop' && itemAt(given2.actions, b, '83:44').host !== h) {
         work = order(
           work,
           Any$({ kind: 'Any', resource: connection, key: plain('Start') }),
@@ -160,7 +167,10 @@ export function across(given2: Work_, a: number, r: number, h: number, connectio
   return onRemote(work, a, h, connection)
 }
 
-/** spec/policy/contact.mu:85 */
+/**
+ * Orders an action after the start of a connection or container. An unrunnable start blocks it.
+ * (spec/policy/contact.mu:95)
+ */
 export function behind(work: Work_, connection: number, a: number, bonds: SortedSet<Bond>): Work_ {
   return order(
     work,
@@ -170,7 +180,7 @@ export function behind(work: Work_, connection: number, a: number, bonds: Sorted
   )
 }
 
-/** spec/policy/contact.mu:92 */
+/** Orders an action before the stop of a connection. (spec/policy/contact.mu:99) */
 export function ahead(work: Work_, a: number, connection: number, bonds: SortedSet<Bond>): Work_ {
   return order(
     work,
@@ -180,11 +190,14 @@ export function ahead(work: Work_, a: number, connection: number, bonds: SortedS
   )
 }
 
-/** spec/policy/contact.mu:99 */
+/**
+ * Orders an action on a remote node. A stop or migration that needs an unrecoverable connection causes fencing.
+ * (spec/policy/contact.mu:103)
+ */
 export function onRemote(given2: Work_, a: number, h: number, connection: number): Work_ {
-  const action = itemAt(given2.actions, a, '100:16')
+  const action = itemAt(given2.actions, a, '104:16')
   const state2 = contact(given2, connection, h)
-  const ends = itemAt(given2.resources, connection, '102:14').next === stopped
+  const ends = itemAt(given2.resources, connection, '106:14').next === stopped
   if (action.key.interval > 0) {
     return behind(given2, connection, a, Bond$Implies)
   }
@@ -204,11 +217,11 @@ export function onRemote(given2: Work_, a: number, h: number, connection: number
 }
 
 /**
- * Probes, notifications and the like. Of what cannot be looked for any more nobody knows whether it runs.
- * (spec/policy/contact.mu:118)
+ * Orders probes, notifications and other actions. If a probe needs an unrecoverable connection, the resource's state cannot be
+ * determined, so the node is fenced. (spec/policy/contact.mu:123)
  */
 export function onceConnected(given2: Work_, a: number, h: number, connection: number, state2: Contact): Work_ {
-  const work = state2 === 'Breaks' && itemAt(given2.actions, a, '119:37').task === 'Monitor'
+  const work = state2 === 'Breaks' && itemAt(given2.actions, a, '124:37').task === 'Monitor'
     ? lost(given2, h, CutOffUnprobed$({ kind: 'CutOffUnprobed' }))
     : given2
   return current(work, connection) !== null && state2 === 'Ends'
@@ -216,17 +229,17 @@ export function onceConnected(given2: Work_, a: number, h: number, connection: n
     : behind(work, connection, a, emptySet<Bond>())
 }
 
-/** spec/policy/contact.mu:125 */
+/** Orders an action on a guest node relative to its connection and container. (spec/policy/contact.mu:131) */
 export function inGuest(given2: Work_, a: number, connection: number, container: number): Work_ {
-  const task = itemAt(given2.actions, a, '126:14').task
-  if (itemAt(given2.actions, a, '127:6').key.interval > 0) {
+  const task = itemAt(given2.actions, a, '132:14').task
+  if (itemAt(given2.actions, a, '133:6').key.interval > 0) {
     return task === 'Monitor' ? behind(given2, connection, a, Bond$Implies) : given2
   }
   if (task === 'Start' || task === 'Promote') {
     return behind(behind(given2, container, a, Bond$Implies), connection, a, emptySet<Bond>())
   }
   if (task === 'Stop' || task === 'Demote' || task === 'MigrateTo' || task === 'MigrateFrom') {
-    return itemAt(given2.resources, container, '135:15').failed
+    return itemAt(given2.resources, container, '141:15').failed
       ? given2
       : ahead(given2, a, connection, emptySet<Bond>())
   }

@@ -11,8 +11,9 @@ import { infinity } from '../policy/scores.ts'
 import type { Bond, Work_ } from '../policy/state.ts'
 
 /**
- * What runs inside of another resource goes where that one is: it starts behind it, and stops before it. Where the other one is a
- * node of its own, it runs on that node.
+ * Implicit constraints for a resource that runs inside another (the `container` meta-attribute, guest nodes and bundles). It is
+ * colocated with its container, starts after it and stops before it. If the container provides a guest node, the resource is
+ * restricted to that node instead.
  */
 
 const file = 'spec/policy/containers.mu'
@@ -22,23 +23,23 @@ const Bond$After = setOf<Bond>(['After'])
 const Bond$Implies$Blocks = setOf<Bond>(['Implies', 'Blocks'])
 const Bond$Implied = setOf<Bond>(['Implied'])
 
-/** The connection to the node that a resource is, or has inside. (spec/policy/containers.mu:12) */
+/** The connection resource that `r` is or contains, if any. (spec/policy/containers.mu:13) */
 export function connectionTo(work: Work_, r: number): number | null {
-  return itemAt(work.resources, r, '16:6').connects !== null
+  return itemAt(work.resources, r, '14:6').connects !== null
     ? r
     : first(
         new List<number>(
-          itemAt(work.resources, r, '17:26').contents.items.filter(
-            c => itemAt(work.resources, c, '17:59').connects !== null
+          itemAt(work.resources, r, '15:26').contents.items.filter(
+            c => itemAt(work.resources, c, '15:59').connects !== null
           ),
         ),
       )
 }
 
-/** spec/policy/containers.mu:19 */
+/** Adds the constraints between `r` and its container. (spec/policy/containers.mu:18) */
 export function insideOf(given2: Work_, r: number, container: number): Work_ {
-  if (itemAt(given2.resources, r, '20:6').connects !== null) {
-    const bundled = itemAt(given2.resources, r, '22:19').bundle !== null
+  if (itemAt(given2.resources, r, '19:6').connects !== null) {
+    const bundled = itemAt(given2.resources, r, '21:19').bundle !== null
     const work = orderTasks(bundled ? given2 : onRing(given2, container), container, 'Monitor', r, 'Stop', Bond$After)
     return beside(work, r, container, bundled ? 10000 : infinity)
   }
@@ -47,7 +48,7 @@ export function insideOf(given2: Work_, r: number, container: number): Work_ {
   return beside(given2, r, container, infinity)
 }
 
-/** spec/policy/containers.mu:33 */
+/** Bans a resource from all nodes except that of `connection`. (spec/policy/containers.mu:33) */
 export function onNodeOf(given2: Work_, r: number, connection: number): Work_ {
   let work: Work_ = given2
   for (const h of indices(given2.hosts).items) {
@@ -59,9 +60,9 @@ export function onNodeOf(given2: Work_, r: number, connection: number): Work_ {
   return work
 }
 
-/** spec/policy/containers.mu:43 */
-export function beside(given2: Work_, r: number, container: number, much: number): Work_ {
+/** Orders and colocates a resource with its container. (spec/policy/containers.mu:44) */
+export function beside(given2: Work_, r: number, container: number, strength: number): Work_ {
   let work: Work_ = orderTasks(given2, container, 'Start', r, 'Start', Bond$Implies$Blocks)
   work = orderTasks(work, r, 'Stop', container, 'Stop', Bond$Implied)
-  return pulled(work, alter(together('it runs inside', r, container), { score: much }))
+  return pulled(work, alter(together('it runs inside', r, container), { score: strength }))
 }

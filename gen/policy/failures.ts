@@ -9,12 +9,15 @@ import { plus } from '../policy/scores.ts'
 import { type Work_, promoted, started, stopped, unpromoted } from '../policy/state.ts'
 import { type Value, merged, nobody, time, word } from '../policy/values.ts'
 
-/** What a failure of an operation means: what is to be done about it, and how many there were. */
+/**
+ * Failure policy and fail counts: the operation option `on-fail` with its defaults, and the meta-attributes migration-threshold
+ * and failure-timeout. A "remedy" is the effective on-fail value.
+ */
 
 const file = 'spec/policy/failures.mu'
 const { div, int, itemAt, max, sum } = partialOps(file)
 
-/** spec/policy/failures.mu:114 */
+/** A fail count, and the time of the last failure. (spec/policy/failures.mu:109) */
 export type Count = Rec & { readonly count: number; readonly last: number }
 
 export const CountShape: RecordShape = {
@@ -27,8 +30,9 @@ export const CountShape: RecordShape = {
 const Count$ = maker<Count>('count', 'last')
 
 /**
- * The values of on-fail, as they override each other. With `reset` a remote node is fenced and connected to again, with `container` what
- * it runs in is started again. (spec/policy/failures.mu:10)
+ * Ranks remedies; the more severe one overrides the other, and fence is the highest. `reset` fences a remote node and
+ * reconnects, `container` restarts the resource's container, and `ban` is on-fail=migrate.
+ * (spec/policy/failures.mu:11)
  */
 export function severity(remedy: string): number {
   if (remedy === 'ignore') return 0
@@ -43,10 +47,13 @@ export function severity(remedy: string): number {
   return 9
 }
 
-/** The values of an operation; its own attributes come first. (spec/policy/failures.mu:24) */
+/**
+ * The options of an operation. Its XML attributes override its meta-attributes, which override op_defaults.
+ * (spec/policy/failures.mu:25)
+ */
 export function valuesOf_(work: Work_, r: number, task: string, interval: number): SortedMap<string, Value> {
-  const resource = itemAt(work.resources, r, '25:18')
-  const entry = itemAt(work.cib.resources, resource.entry, '26:15')
+  const resource = itemAt(work.resources, r, '26:18')
+  const entry = itemAt(work.cib.resources, resource.entry, '27:15')
   const about = alter(nobody, {
     class: entry.class,
     provider: entry.provider,
@@ -61,31 +68,34 @@ export function valuesOf_(work: Work_, r: number, task: string, interval: number
   return merge(merged(work.cib.operationDefaults, about), own)
 }
 
-/** What on-fail says, or its default. (spec/policy/failures.mu:42) */
+/**
+ * The effective on-fail of an operation. The default is restart; for a stop it is fence, or block if fencing is disabled.
+ * (spec/policy/failures.mu:43)
+ */
 export function remedyOf(work: Work_, r: number, task: string, interval: number): string {
-  const said = word(valuesOf_(work, r, task, interval), 'on-fail', '')
+  const configured = word(valuesOf_(work, r, task, interval), 'on-fail', '')
   const fencing = work.options.fencing
-  const inherited: string = task === 'demote' ? ofPromoted(itemAt(work.resources, r, '45:55').operations) : ''
-  const forced = breaks(work, r, task, interval) && !itemAt(work.resources, r, '46:56').managed
-  const usual = usualRemedy(work, r, task, interval)
-  if (usual !== '' && (said === '' && inherited === '' || said === 'restart-container' || forced)) {
-    return usual
+  const inherited: string = task === 'demote' ? ofPromoted(itemAt(work.resources, r, '46:55').operations) : ''
+  const forced = breaks(work, r, task, interval) && !itemAt(work.resources, r, '47:56').managed
+  const fallback = usualRemedy(work, r, task, interval)
+  if (fallback !== '' && (configured === '' && inherited === '' || configured === 'restart-container' || forced)) {
+    return fallback
   }
   if (task === 'stop') {
-    if (said === 'ignore' || said === 'nothing') {
+    if (configured === 'ignore' || configured === 'nothing') {
       return 'ignore'
     }
-    if (said === 'block') {
+    if (configured === 'block') {
       return 'block'
     }
-    if (said === 'restart' || said === 'migrate') {
-      return said === 'migrate' ? 'ban' : 'restart'
+    if (configured === 'restart' || configured === 'migrate') {
+      return configured === 'migrate' ? 'ban' : 'restart'
     }
-    return fencing ? 'fence' : said === 'fence' ? 'stop' : 'block'
+    return fencing ? 'fence' : configured === 'fence' ? 'stop' : 'block'
   }
-  const wanted: string = said === '' ? inherited : said
+  const wanted: string = configured === '' ? inherited : configured
   const demotes = task === 'promote' ||
-    itemAt(work.resources, r, '62:22').operations.items.some(
+    itemAt(work.resources, r, '63:22').operations.items.some(
       o => o.name === task && o.interval === interval && o.role === promoted && interval > 0
     )
   if (wanted === 'block') return 'block'
@@ -99,25 +109,34 @@ export function remedyOf(work: Work_, r: number, task: string, interval: number)
   return 'restart'
 }
 
-/** What is done about failures that are no matter of the resource alone. (spec/policy/failures.mu:78) */
+/**
+ * The default remedy for a resource in a container or a remote connection, or "" for other resources.
+ * (spec/policy/failures.mu:79)
+ */
 export function usualRemedy(work: Work_, r: number, task: string, interval: number): string {
-  return itemAt(work.resources, r, '84:6').container !== null
+  return itemAt(work.resources, r, '80:6').container !== null
     ? 'container'
-    : !breaks(work, r, task, interval) ? '' : itemAt(work.resources, r, '86:11').managed ? 'reset' : 'stop'
+    : !breaks(work, r, task, interval) ? '' : itemAt(work.resources, r, '82:11').managed ? 'reset' : 'stop'
 }
 
-/** Whether a failure drops the connection to a remote node. (spec/policy/failures.mu:90) */
+/**
+ * Whether the failure of this operation means that the connection to a remote node is lost.
+ * (spec/policy/failures.mu:86)
+ */
 export function breaks(work: Work_, r: number, task: string, interval: number): boolean {
-  const h = itemAt(work.resources, r, '90:72').connects
-  if (h !== null) return itemAt(work.hosts, h, '91:14').reach === 'Remote' &&
+  const h = itemAt(work.resources, r, '86:72').connects
+  if (h !== null) return itemAt(work.hosts, h, '87:14').reach === 'Remote' &&
     task !== 'start' &&
     (task !== 'monitor' || interval > 0)
   return false
 }
 
-/** A failed demotion is treated as a failure of the promoted instance. (spec/policy/failures.mu:96) */
+/**
+ * The on-fail that a demote inherits: that of the last recurring monitor for the promoted role, unless it is demote.
+ * (spec/policy/failures.mu:92)
+ */
 export function ofPromoted(operations: List<Operation>): string {
-  const asked = new List<string>(
+  const policies = new List<string>(
     operations.items.filter(
       o => o.name === 'monitor' &&
         o.interval > 0 &&
@@ -125,22 +144,22 @@ export function ofPromoted(operations: List<Operation>): string {
         word(o.values, 'on-fail', 'demote') !== 'demote'
     ).map(o => word(o.values, 'on-fail', '')),
   )
-  return last(asked) ?? ''
+  return last(policies) ?? ''
 }
 
-/** The highest role that is left after a failure. (spec/policy/failures.mu:109) */
+/** The role that a resource should have after a failure. (spec/policy/failures.mu:105) */
 export function roleAfter(task: string, remedy: string): number {
   return remedy === 'stop' ? stopped : task === 'promote' ? unpromoted : started
 }
 
 /**
- * The failures of a resource on a node; of an anonymous clone those of all instances.
- * (spec/policy/failures.mu:117)
+ * The total fail count of a resource on a node. For an anonymous clone it covers all instances.
+ * (spec/policy/failures.mu:112)
  */
 export function failuresOn(work: Work_, r: number, h: number): Count {
-  const resource = itemAt(work.resources, r, '118:18')
+  const resource = itemAt(work.resources, r, '113:18')
   const mine = new List<Failures>(
-    itemAt(work.cib.nodes, h, '121:14').failures.items.filter(
+    itemAt(work.cib.nodes, h, '116:14').failures.items.filter(
       f => f.name === resource.name && (!resource.unique || f.number === resource.number)
     ),
   )
@@ -150,60 +169,66 @@ export function failuresOn(work: Work_, r: number, h: number): Count {
   }
   return Count$({
     count,
-    last: max(concat(List.of<number>(0), new List<number>(mine.items.map(f3 => f3.last ?? 0))), '126:36'),
+    last: max(concat(List.of<number>(0), new List<number>(mine.items.map(f3 => f3.last ?? 0))), '121:36'),
   })
 }
 
-/** After how many seconds a failure is over. (spec/policy/failures.mu:130) */
+/**
+ * The failure-timeout in seconds, or 0 for none. A connection's reconnect_interval overrides it.
+ * (spec/policy/failures.mu:125)
+ */
 export function timeoutOf(work: Work_, r: number): number {
-  const resource = itemAt(work.resources, r, '131:18')
+  const resource = itemAt(work.resources, r, '126:18')
   const ms: number = resource.pause > 0 ? resource.pause : time(resource.meta, 'failure-timeout', 0)
-  return div(int(ms + 500, '133:11'), 1000, '133:10')
+  return div(int(ms + 500, '128:11'), 1000, '128:10')
 }
 
-/** Whether it failed too often on a node, with all that runs inside of it. (spec/policy/failures.mu:137) */
+/**
+ * Whether a resource has reached its migration-threshold on a node. Except in bundles, failures of the resources inside it count
+ * too. (spec/policy/failures.mu:133)
+ */
 export function isTired(work: Work_, r: number, h: number): boolean {
-  const resource = itemAt(work.resources, r, '138:18')
+  const resource = itemAt(work.resources, r, '134:18')
   if (resource.threshold === 0 || resource.ignoresFailures) {
     return false
   }
   const all = resource.bundle === null ? concat(List.of<number>(r), resource.contents) : List.of<number>(r)
-  const count = sum(all.items.map(i => unexpired(work, i, h, timeoutOf(work, i)).count), '141:15')
+  const count = sum(all.items.map(i => unexpired(work, i, h, timeoutOf(work, i)).count), '137:15')
   return count > 0 && count >= resource.threshold
 }
 
 /**
- * Without those that are over. A failure that blocks its resource is never over.
- * (spec/policy/failures.mu:146)
+ * The fail count after applying failure-timeout. A failure with on-fail=block never expires.
+ * (spec/policy/failures.mu:142)
  */
 export function unexpired(work: Work_, r: number, h: number, timeout: number): Count {
   const all = failuresOn(work, r, h)
-  const over = timeout > 0 && all.last > 0 && work.cib.now > int(all.last + timeout, '148:62') && !blocks(work, r, h)
-  return over ? Count$({ count: 0, last: 0 }) : all
+  const expired = timeout > 0 && all.last > 0 && work.cib.now > int(all.last + timeout, '144:65') && !blocks(work, r, h)
+  return expired ? Count$({ count: 0, last: 0 }) : all
 }
 
-/** spec/policy/failures.mu:152 */
+/** Whether an operation with on-fail=block has failed on the node. (spec/policy/failures.mu:149) */
 export function blocks(work: Work_, r: number, h: number): boolean {
-  const held = new List<Operation>(
-    itemAt(work.resources, r, '153:26').operations.items.filter(o => word(o.values, 'on-fail', '') === 'block'),
+  const blocking = new List<Operation>(
+    itemAt(work.resources, r, '150:30').operations.items.filter(o => word(o.values, 'on-fail', '') === 'block'),
   )
-  return held.items.some(
+  return blocking.items.some(
     o2 => recorded(work, r, h).items.some(
       f => o2.name === f.task && o2.interval === f.interval && (f.latest || f.code !== f.expected)
     )
   )
 }
 
-/** What happened to a resource on a node, the oldest first. (spec/policy/failures.mu:160) */
+/** The operation history of a resource on a node, oldest first. (spec/policy/failures.mu:157) */
 export function recorded(work: Work_, r: number, h: number): List<Outcome> {
-  const resource = itemAt(work.resources, r, '161:18')
-  const p = itemAt(work.cib.nodes, h, '162:16').peer
+  const resource = itemAt(work.resources, r, '158:18')
+  const p = itemAt(work.cib.nodes, h, '159:16').peer
   if (p === null) return List.of<Outcome>()
   const outcomes = first(
     new List<List<Outcome>>(
       p.histories.items.filter(
-        one => one.name === resource.name && (!resource.unique || one.number === resource.number)
-      ).map(one => one.outcomes),
+        history => history.name === resource.name && (!resource.unique || history.number === resource.number)
+      ).map(history => history.outcomes),
     ),
   )
   if (outcomes !== null) return outcomes

@@ -9,7 +9,10 @@ import { toldOfFencing } from '../policy/notices.ts'
 import { containerOf, mayFence } from '../policy/remotes.ts'
 import { type Bond, type End, type Work_, isOnRing, topOf } from '../policy/state.ts'
 
-/** Nodes that nobody can tell the state of are fenced; nodes that were asked to, shut down. */
+/**
+ * Schedules the fencing of unclean nodes and the shutdown of nodes that requested it, and orders resource actions around both.
+ * This implements the "Fencing" chapter of Pacemaker Explained, with concurrent-fencing, priority-fencing-delay and `requires`.
+ */
 
 const file = 'spec/policy/fencing.mu'
 const { itemAt, max, min, replaceAt } = partialOps(file)
@@ -26,21 +29,24 @@ const Bond$After$Blocks = setOf<Bond>(['After', 'Blocks'])
 const Bond$OnlyOrder = setOf<Bond>(['OnlyOrder'])
 const Bond$After$OnlyOrder = setOf<Bond>(['After', 'OnlyOrder'])
 
-/** spec/policy/fencing.mu:8 */
+/** spec/policy/fencing.mu:9 */
 export function anyManaged(work: Work_): boolean {
   return work.resources.items.some(r => r.managed)
 }
 
-/** spec/policy/fencing.mu:10 */
+/**
+ * Schedules all fencing and shutdowns. No node is fenced unless some resource is managed.
+ * (spec/policy/fencing.mu:12)
+ */
 export function withFencing(given2: Work_): Work_ {
   let work: Work_ = given2
   let fencing: List<number> = List.of<number>()
-  let leaving: List<number> = List.of<number>()
-  let coordinator: number | null = null as number | null
+  let shutdowns: List<number> = List.of<number>()
+  let dcAction: number | null = null as number | null
   const managed = anyManaged(work)
   for (const h of indices(work.hosts).items) {
-    const host = itemAt(work.hosts, h, '17:16')
-    const first2 = work.cib.coordinator === h
+    const host = itemAt(work.hosts, h, '19:16')
+    const isDc = work.cib.coordinator === h
     if (host.reach === 'Guest') {
       if (host.renewed && managed && mayFence(work, h)) {
         work = withGuest(work, h)
@@ -55,13 +61,13 @@ export function withFencing(given2: Work_): Work_ {
           actions: replaceAt(
             work.actions,
             key,
-            alter(itemAt(work.actions, key, '25:34'), { delay: work.options.priorityDelay }),
-            '25:34',
+            alter(itemAt(work.actions, key, '27:34'), { delay: work.options.priorityDelay }),
+            '27:34',
           ),
         })
       }
-      if (first2) {
-        coordinator = made.action
+      if (isDc) {
+        dcAction = made.action
       } else {
         const before2 = last(fencing)
         matched: {
@@ -81,21 +87,21 @@ export function withFencing(given2: Work_): Work_ {
     } else if (host.online && host.shutdown && host.reach === 'Member') {
       const a = size(work.actions)
       work = behindStops(withAction(work, null, plain('Shutdown'), h, false), a, h)
-      if (first2) {
-        coordinator = a
+      if (isDc) {
+        dcAction = a
       } else {
-        leaving = append(leaving, a)
+        shutdowns = append(shutdowns, a)
       }
     }
   }
-  if (coordinator !== null) {
-    if (itemAt(work.actions, coordinator, '44:10').task === 'Shutdown') {
-      for (const b of leaving.items) {
-        work = tie(work, b, coordinator, Bond$After)
+  if (dcAction !== null) {
+    if (itemAt(work.actions, dcAction, '46:10').task === 'Shutdown') {
+      for (const b of shutdowns.items) {
+        work = tie(work, b, dcAction, Bond$After)
       }
     }
     for (const b2 of (work.options.concurrentFencing ? fencing : drop(fencing, size(fencing) - 1)).items) {
-      work = tie(work, b2, coordinator, Bond$After)
+      work = tie(work, b2, dcAction, Bond$After)
     }
   } else {
     // it stays
@@ -104,13 +110,13 @@ export function withFencing(given2: Work_): Work_ {
 }
 
 /**
- * The failures of a connection that rests are not forgotten before its node is fenced.
- * (spec/policy/fencing.mu:56)
+ * With a reconnect_interval, the connection's fail count is cleared only after its node has been fenced.
+ * (spec/policy/fencing.mu:58)
  */
 export function beforeReconnecting(given2: Work_, fencing: number, h: number): Work_ {
-  const c = itemAt(given2.hosts, h, '56:72').connection
+  const c = itemAt(given2.hosts, h, '58:72').connection
   if (c !== null) {
-    if (itemAt(given2.resources, c, '57:17').pause > 0) {
+    if (itemAt(given2.resources, c, '59:17').pause > 0) {
       return order(
         given2,
         Done$({ kind: 'Done', action: fencing }),
@@ -125,25 +131,28 @@ export function beforeReconnecting(given2: Work_, fencing: number, h: number): W
 }
 
 /**
- * Where we are no majority, the other side may be fencing us: it is to win if it has the most important resources.
- * (spec/policy/fencing.mu:62)
+ * Whether priority-fencing-delay applies to fencing `h`: it has left the membership, this partition has no majority, and `h` has
+ * the highest total resource priority. The delay lets `h` win a fencing race. (spec/policy/fencing.mu:65)
  */
 export function hasHeadStart(work: Work_, h: number): boolean {
   if (work.options.priorityDelay === 0 ||
-    !same(itemAt(work.hosts, h, '63:41').cause, Departed$({ kind: 'Departed' })) ||
-    !isOnRing(itemAt(work.hosts, h, '63:95'))) {
+    !same(itemAt(work.hosts, h, '66:41').cause, Departed$({ kind: 'Departed' })) ||
+    !isOnRing(itemAt(work.hosts, h, '66:95'))) {
     return false
   }
-  const members = new List<number>(indices(work.hosts).items.filter(n => isOnRing(itemAt(work.hosts, n, '66:64'))))
-  const weights = new List<number>(members.items.map(n2 => itemAt(work.hosts, n2, '67:18').importance))
-  const majority = 2 * size(new List<number>(members.items.filter(n3 => itemAt(work.hosts, n3, '68:53').online))) >
+  const members = new List<number>(indices(work.hosts).items.filter(n => isOnRing(itemAt(work.hosts, n, '69:64'))))
+  const weights = new List<number>(members.items.map(n2 => itemAt(work.hosts, n2, '70:18').importance))
+  const majority = 2 * size(new List<number>(members.items.filter(n3 => itemAt(work.hosts, n3, '71:53').online))) >
     size(members)
   return !majority &&
-    min(weights, '69:27') < max(weights, '69:42') &&
-    itemAt(work.hosts, h, '69:59').importance === max(weights, '69:87')
+    min(weights, '72:27') < max(weights, '72:42') &&
+    itemAt(work.hosts, h, '72:59').importance === max(weights, '72:87')
 }
 
-/** A guest is fenced by what is done to its container: an event stands for that. (spec/policy/fencing.mu:73) */
+/**
+ * Fences a guest node. The fencing is a pseudo-action that follows the stop of its container, or the fencing of the container's
+ * node. (spec/policy/fencing.mu:77)
+ */
 export function withGuest(given2: Work_, h: number): Work_ {
   const c = containerOf(given2, h) ?? 0
   const stop = latest(given2, c, 'Stop', null)
@@ -151,31 +160,31 @@ export function withGuest(given2: Work_, h: number): Work_ {
   let work: Work_ = made.work
   const key = made.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '78:3'), { pseudo: true }), '78:3'),
+    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '82:3'), { pseudo: true }), '82:3'),
   })
   const key2 = made.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '79:3'), { runnable: true }), '79:3'),
+    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '83:3'), { runnable: true }), '83:3'),
   })
   const key3 = made.action
   work = alter(work, {
     actions: replaceAt(
       work.actions,
       key3,
-      alter(itemAt(work.actions, key3, '80:3'), {
-        key: alter(itemAt(work.actions, key3, '80:3').key, {
+      alter(itemAt(work.actions, key3, '84:3'), {
+        key: alter(itemAt(work.actions, key3, '84:3').key, {
           moment: latest(given2, c, 'Start', null) === null ? 'off' : 'reboot',
         }),
       }),
-      '80:3',
+      '84:3',
     ),
   })
   if (stop !== null) {
-    const host = itemAt(work.actions, stop, '83:18').host ?? 0
-    const first2 = itemAt(work.actions, stop, '84:22').pseudo ? fence(work, host) : Made$({ work, action: stop })
+    const host = itemAt(work.actions, stop, '87:18').host ?? 0
+    const first2 = itemAt(work.actions, stop, '88:22').pseudo ? fence(work, host) : Made$({ work, action: stop })
     work = tie(first2.work, first2.action, made.action, Bond$Implies$Blocks)
   } else {
-    const a = latest(work, itemAt(work.hosts, h, '88:26').connection ?? 0, 'Stop', null)
+    const a = latest(work, itemAt(work.hosts, h, '92:26').connection ?? 0, 'Stop', null)
     if (a !== null) {
       work = tie(work, a, made.action, Bond$After)
     } else {
@@ -185,25 +194,28 @@ export function withGuest(given2: Work_, h: number): Work_ {
   return around(work, made.action, h)
 }
 
-/** spec/policy/fencing.mu:97 */
+/**
+ * Makes the stops on a node required, and orders them before its shutdown. Resources in maintenance are left running, as are
+ * unmanaged ones that are not blocked. (spec/policy/fencing.mu:103)
+ */
 export function behindStops(given2: Work_, shutdown: number, h: number): Work_ {
   let work: Work_ = given2
   for (const a of indices(given2.actions).items) {
-    const action = itemAt(given2.actions, a, '100:18')
+    const action = itemAt(given2.actions, a, '106:18')
     const r = action.resource
     matched: {
       if (r !== null) {
         if (action.task === 'Stop' && action.host === h) {
-          const resource = itemAt(work.resources, r, '103:24')
+          const resource = itemAt(work.resources, r, '109:24')
           if (!resource.maintenance &&
-            !itemAt(work.hosts, h, '104:45').maintenance &&
+            !itemAt(work.hosts, h, '110:45').maintenance &&
             (resource.managed || resource.blocked)) {
             work = alter(work, {
               actions: replaceAt(
                 work.actions,
                 a,
-                alter(itemAt(work.actions, a, '105:11'), { optional: false }),
-                '105:11',
+                alter(itemAt(work.actions, a, '111:11'), { optional: false }),
+                '111:11',
               ),
             })
             work = order(
@@ -225,34 +237,40 @@ export function behindStops(given2: Work_, shutdown: number, h: number): Work_ {
   return work
 }
 
-/** What depends on the fencing of a node. (spec/policy/fencing.mu:116) */
+/**
+ * Orders the actions of all managed primitives relative to the fencing of a node.
+ * (spec/policy/fencing.mu:122)
+ */
 export function around(given2: Work_, fencing: number, h: number): Work_ {
   let work: Work_ = given2
   for (const r of indices(given2.resources).items) {
-    if (size(itemAt(work.resources, r, '119:8').members) === 0 && itemAt(work.resources, r, '119:44').managed) {
+    if (size(itemAt(work.resources, r, '125:8').members) === 0 && itemAt(work.resources, r, '125:44').managed) {
       work = stopsAfter(startsAfter(work, r, fencing, h), r, fencing, h)
     }
   }
   return work
 }
 
-/** spec/policy/fencing.mu:126 */
+/**
+ * Orders after the fencing all actions that require fencing. A start that requires only quorum also waits if the resource is
+ * allowed on the fenced node and its state there is unknown. (spec/policy/fencing.mu:134)
+ */
 export function startsAfter(given2: Work_, r: number, fencing: number, h: number): Work_ {
   let work: Work_ = given2
-  for (const a of itemAt(work.acts, r, '128:12').items) {
-    const action = itemAt(work.actions, a, '129:18')
-    const resource = itemAt(work.resources, r, '130:20')
+  for (const a of itemAt(work.acts, r, '136:12').items) {
+    const action = itemAt(work.actions, a, '137:18')
+    const resource = itemAt(work.resources, r, '138:20')
     const known = has(resource.probed, h) ||
       given(
         resource.parent,
-        it => it !== null ? !resource.unique && has(itemAt(work.resources, it, '134:51').probed, h) : false,
+        it => it !== null ? !resource.unique && has(itemAt(work.resources, it, '142:51').probed, h) : false,
       )
     if (action.needs === 'Fencing') {
       work = tie(work, fencing, a, Bond$After)
     }
     if (action.needs === 'Quorum' &&
       action.task === 'Start' &&
-      itemAt(resource.scores, h, '138:60') !== null &&
+      itemAt(resource.scores, h, '146:60') !== null &&
       !known) {
       work = tie(work, fencing, a, Bond$After$Blocks)
     }
@@ -260,43 +278,46 @@ export function startsAfter(given2: Work_, r: number, fencing: number, h: number
   return work
 }
 
-/** A stop on a fenced node need not be done: it follows from the fencing. (spec/policy/fencing.mu:146) */
+/**
+ * Turns stops and demotions on a fenced node into pseudo-actions, because the fencing implies them.
+ * (spec/policy/fencing.mu:154)
+ */
 export function stopsAfter(given2: Work_, r: number, fencing: number, h: number): Work_ {
   let work: Work_ = given2
-  const bundled = itemAt(work.resources, r, '149:17').bundle !== null
-  const waits = itemAt(work.resources, r, '150:15').needs === 'Fencing' ||
-    itemAt(work.hosts, h, '150:53').reach === 'Guest'
+  const bundled = itemAt(work.resources, r, '157:17').bundle !== null
+  const waits = itemAt(work.resources, r, '158:15').needs === 'Fencing' ||
+    itemAt(work.hosts, h, '158:53').reach === 'Guest'
   for (const a of those(work, r, plain('Stop'), h).items) {
     work = alter(work, {
-      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '152:5'), { pseudo: true }), '152:5'),
+      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '160:5'), { pseudo: true }), '160:5'),
     })
     work = alter(work, {
-      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '153:5'), { runnable: true }), '153:5'),
+      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '161:5'), { runnable: true }), '161:5'),
     })
     if (waits) {
       if (!bundled) {
         work = tie(work, fencing, a, Bond$OnlyOrder)
       }
-      const whole = latest(work, topOf(work, r), 'Stop', null)
-      if (whole !== null) {
-        work = tie(work, fencing, whole, Bond$OnlyOrder)
+      const parentStop = latest(work, topOf(work, r), 'Stop', null)
+      if (parentStop !== null) {
+        work = tie(work, fencing, parentStop, Bond$OnlyOrder)
       } else {
         // it has no parent
       }
     }
-    if (itemAt(work.resources, r, '161:8').notify) {
+    if (itemAt(work.resources, r, '169:8').notify) {
       work = toldOfFencing(work, r, fencing)
     }
   }
   for (const a2 of those(work, r, plain('Demote'), h).items) {
-    if (!itemAt(work.hosts, h, '164:12').online ||
-      itemAt(work.hosts, h, '164:36').unclean ||
-      itemAt(work.resources, r, '164:61').failed) {
+    if (!itemAt(work.hosts, h, '172:12').online ||
+      itemAt(work.hosts, h, '172:36').unclean ||
+      itemAt(work.resources, r, '172:61').failed) {
       work = alter(work, {
-        actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '165:7'), { pseudo: true }), '165:7'),
+        actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '173:7'), { pseudo: true }), '173:7'),
       })
       work = alter(work, {
-        actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '166:7'), { runnable: true }), '166:7'),
+        actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '174:7'), { runnable: true }), '174:7'),
       })
       if (waits && !bundled) {
         work = tie(work, fencing, a2, Bond$After$OnlyOrder)

@@ -8,15 +8,21 @@ import { latest } from '../policy/actions.ts'
 import { cloneIn, containers } from '../policy/replicas.ts'
 import { type Task, WorkShape, type Work_ } from '../policy/state.ts'
 
-/** What an action of a group or a clone is like, by the actions of its members. */
+/**
+ * Computes the effective flags of a pseudo-action of a group, clone or bundle from the actions of its members. Orderings use
+ * these flags: as in Pacemaker, a group has started only if all its members can start, and a clone if any instance can.
+ */
 
 const file = 'spec/policy/flags.mu'
 const { itemAt, nested, replaceAt } = partialOps(file)
 
-/** spec/policy/flags.mu:7 */
+/** spec/policy/flags.mu:8 */
 export type Flags = Rec & { readonly optional: boolean; readonly runnable: boolean; readonly migratable: boolean }
 
-/** Looking at an action of a whole may change it. (spec/policy/flags.mu:9) */
+/**
+ * Effective flags, with the working set, because computing them may update the pseudo-action.
+ * (spec/policy/flags.mu:10)
+ */
 export type Seen = Rec & { readonly work: Work_; readonly flags: Flags }
 
 export const FlagsShape: RecordShape = {
@@ -40,7 +46,7 @@ export const SeenShape: RecordShape = {
 const Flags$ = maker<Flags>('optional', 'runnable', 'migratable')
 const Seen$ = maker<Seen>('work', 'flags')
 
-/** The task of a primitive behind what its group or clone says is done. (spec/policy/flags.mu:12) */
+/** The task whose completion a pseudo-action marks, such as `Start` for `Running`. (spec/policy/flags.mu:13) */
 export function begun(task: Task): Task {
   if (task === 'Running') return 'Start'
   if (task === 'Stopped') return 'Stop'
@@ -49,56 +55,59 @@ export function begun(task: Task): Task {
   return task
 }
 
-/** spec/policy/flags.mu:20 */
+/** The task of member `r` that corresponds to a task of its parent. (spec/policy/flags.mu:22) */
 export function ownTask(work: Work_, r: number, task: Task): Task {
-  return size(itemAt(work.resources, r, '20:55').members) === 0 ? begun(task) : task
+  return size(itemAt(work.resources, r, '22:55').members) === 0 ? begun(task) : task
 }
 
-/** spec/policy/flags.mu:22 */
+/** The flags stored in the action itself. (spec/policy/flags.mu:25) */
 export function raw(work: Work_, a: number): Flags {
-  const action = itemAt(work.actions, a, '23:16')
+  const action = itemAt(work.actions, a, '26:16')
   return Flags$({ optional: action.optional, runnable: action.runnable, migratable: action.migratable })
 }
 
-/** spec/policy/flags.mu:27 */
+/** The effective flags of an action, on one node or, with None, on any. (spec/policy/flags.mu:31) */
 export function flagsOf(work: Work_, a: number, host: number | null): Seen {
   return nested(
     () => {
-      const r = itemAt(work.actions, a, '27:58').resource
+      const r = itemAt(work.actions, a, '31:58').resource
       if (r === null) return Seen$({ work, flags: raw(work, a) })
-      const it = itemAt(work.resources, r, '29:20').sort
+      const it = itemAt(work.resources, r, '33:20').sort
       if (it === 'Primitive') return Seen$({ work, flags: raw(work, a) })
       if (it === 'Group') return ofGroup(work, a, r, host)
-      if (it === 'Clone') return ofClone(work, a, itemAt(work.resources, r, '32:31').members, host)
+      if (it === 'Clone') return ofClone(work, a, itemAt(work.resources, r, '36:31').members, host)
       return ofClone(work, a, doers(work, a, r), host)
     },
-    '27:1',
+    '31:1',
   )
 }
 
-/** Required if any member's is; impossible if any member's is. (spec/policy/flags.mu:38) */
+/**
+ * A group's action is required if any member's is. It is unrunnable if a member lacks the action (except a stop or demote), or
+ * if it marks completion and a member's action is unrunnable. (spec/policy/flags.mu:43)
+ */
 export function ofGroup(given2: Work_, a: number, r: number, host: number | null): Seen {
   let work: Work_ = given2
-  const task = itemAt(work.actions, a, '40:14').task
+  const task = itemAt(work.actions, a, '45:14').task
   let flags: Flags = Flags$({ optional: true, runnable: true, migratable: false })
-  for (const m of itemAt(work.resources, r, '42:12').members.items) {
+  for (const m of itemAt(work.resources, r, '47:12').members.items) {
     const own = ownTask(work, m, task)
     const b = latest(work, m, own, host)
     if (b !== null) {
-      const action = itemAt(work.actions, b, '46:22')
+      const action = itemAt(work.actions, b, '51:22')
       if (!action.optional) {
         flags = alter(flags, { optional: false })
-        if (itemAt(work.actions, a, '49:14').optional) {
+        if (itemAt(work.actions, a, '54:14').optional) {
           work = alter(work, {
-            actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '49:41'), { optional: false }), '49:41'),
+            actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '54:41'), { optional: false }), '54:41'),
           })
         }
       }
       if (own !== task && flags.runnable && !action.runnable) {
         flags = alter(flags, { runnable: false })
-        if (itemAt(work.actions, a, '53:14').runnable) {
+        if (itemAt(work.actions, a, '58:14').runnable) {
           work = alter(work, {
-            actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '53:41'), { runnable: false }), '53:41'),
+            actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '58:41'), { runnable: false }), '58:41'),
           })
         }
       }
@@ -111,13 +120,16 @@ export function ofGroup(given2: Work_, a: number, r: number, host: number | null
   return Seen$({ work, flags })
 }
 
-/** Containers start and stop; what runs inside of them does the rest. (spec/policy/flags.mu:65) */
+/**
+ * The instances that perform a bundle's action: the containers for start and stop, and otherwise the inner clone's instances.
+ * (spec/policy/flags.mu:70)
+ */
 export function doers(work: Work_, a: number, bundle: number): List<number> {
-  const task = begun(itemAt(work.actions, a, '66:20').task)
+  const task = begun(itemAt(work.actions, a, '71:20').task)
   const clone = cloneIn(work, bundle)
   if (clone !== null) {
     if (task !== 'Start' && task !== 'Stop') {
-      return itemAt(work.resources, clone, '68:57').members
+      return itemAt(work.resources, clone, '73:57').members
     }
   }
   {
@@ -125,64 +137,70 @@ export function doers(work: Work_, a: number, bundle: number): List<number> {
   }
 }
 
-/** Required if any instance's is; possible if any instance's is. (spec/policy/flags.mu:74) */
+/**
+ * A clone's action is required if any instance's is, and runnable if any instance's is.
+ * (spec/policy/flags.mu:79)
+ */
 export function ofClone(given2: Work_, a: number, members: List<number>, host: number | null): Seen {
   return nested(
     () => {
       let work: Work_ = given2
-      const action = itemAt(work.actions, a, '76:16')
-      const task = ownTask(work, itemAt(members, 0, '77:28'), action.key.about ?? action.task)
-      let any2: boolean = false as boolean
+      const action = itemAt(work.actions, a, '81:16')
+      const task = ownTask(work, itemAt(members, 0, '82:28'), action.key.about ?? action.task)
+      let anyRunnable: boolean = false as boolean
       let optional: boolean = true as boolean
       for (const i of members.items) {
-        const at2: number | null = (size(itemAt(work.resources, i, '81:17').members) === 0
+        const at2: number | null = (size(itemAt(work.resources, i, '86:17').members) === 0
           ? host
           : null) as number | null
         const b = latest(work, i, task, at2)
         if (b !== null) {
-          const seen = flagsOf(work, b, host)
-          work = seen.work
-          if (!seen.flags.optional) {
+          const effective = flagsOf(work, b, host)
+          work = effective.work
+          if (!effective.flags.optional) {
             optional = false as boolean
-            if (itemAt(work.actions, a, '88:14').optional) {
+            if (itemAt(work.actions, a, '93:14').optional) {
               work = alter(work, {
                 actions: replaceAt(
                   work.actions,
                   a,
-                  alter(itemAt(work.actions, a, '88:41'), { optional: false }),
-                  '88:41',
+                  alter(itemAt(work.actions, a, '93:41'), { optional: false }),
+                  '93:41',
                 ),
               })
             }
           }
-          any2 = any2 || seen.flags.runnable
-          if (any2 && !optional && itemAt(work.resources, i, '92:37').sort === 'Primitive') {
+          anyRunnable = anyRunnable || effective.flags.runnable
+          if (anyRunnable && !optional && itemAt(work.resources, i, '97:45').sort === 'Primitive') {
             return Seen$({ work, flags: Flags$({ optional: false, runnable: true, migratable: false }) })
           }
         } else {
           // it has none
         }
       }
-      if (!any2 && host === null && itemAt(work.actions, a, '99:35').runnable) {
+      if (!anyRunnable && host === null && itemAt(work.actions, a, '104:43').runnable) {
         work = alter(work, {
-          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '99:62'), { runnable: false }), '99:62'),
+          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '105:5'), { runnable: false }), '105:5'),
         })
       }
-      return Seen$({ work, flags: Flags$({ optional, runnable: any2, migratable: false }) })
+      return Seen$({ work, flags: Flags$({ optional, runnable: anyRunnable, migratable: false }) })
     },
-    '74:1',
+    '79:1',
   )
 }
 
-/** For who waits, a clone can do what one of its instances can do anywhere. (spec/policy/flags.mu:104) */
+/**
+ * The flags of an action as an ordering sees them on `host`. A clone's action is runnable if it is runnable on any node.
+ * (spec/policy/flags.mu:111)
+ */
 export function flagsFor(work: Work_, a: number, host: number | null): Seen {
   const all = flagsOf(work, a, null)
   const clone: boolean = given(
-    itemAt(work.actions, a, '106:21').resource,
+    itemAt(work.actions, a, '113:21').resource,
     it =>
       it !== null
-        ? itemAt(work.resources, it, '107:16').sort === 'Clone' ||
-            itemAt(work.resources, it, '107:51').sort === 'Bundle'
+        ? itemAt(work.resources, it, '114:16').sort === 'Clone' ||
+            itemAt(work.resources, it, '114:51').sort === 'Bundle'
         : false,
   )
   if (host === null || !clone) {

@@ -50,18 +50,39 @@ import { withTicket } from '../policy/tickets.ts'
 import { tied } from '../policy/ties.ts'
 import { withUnowned } from '../policy/unowned.ts'
 
-/** The whole way from a CIB to the transition graph. */
+/**
+ * The scheduler's entry point: `schedule` computes a transition graph from a CIB, as pacemaker-schedulerd does. Each stage takes
+ * the working set (`Work`, in state.mu) and returns an updated one. The stages run in this order, which affects the result:
+ * 1. `found` unpacks options, nodes and resources (options.mu, hosts.mu, resources.mu, replicas.mu).
+ * 2. `withHistory` unpacks operation history (history.mu, outcomes.mu, migrations.mu, failures.mu, remedies.mu, remotes.mu).
+ * 3. `withConstraints` applies node health, constraints, shutdown locks and stickiness (health.mu, locations.mu,
+ * colocations.mu, orders.mu, tickets.mu, unowned.mu, locks.mu).
+ * 4. `withLimits` applies migration-threshold and exclusive resource discovery (this file).
+ * 5. `withInner` adds implicit constraints (inner.mu, containers.mu, unfencing.mu).
+ * 6. `withChanges` handles changed resource definitions (changes.mu).
+ * 7. `assigned` assigns resources to nodes and chooses roles (assign.mu, together.mu, ranking.mu, room.mu, placing.mu,
+ * promotion.mu).
+ * 8. `withProbes` schedules probes (probes.mu); `withoutOldFailures` clears fail counts of removed resources (changes.mu).
+ * 9. `planned` schedules the actions of each resource (plan.mu, moves.mu, recurring.mu).
+ * 10. `withContact` orders actions around Pacemaker Remote connections (contact.mu).
+ * 11. `withFencing` schedules fencing and node shutdowns (fencing.mu).
+ * 12. `tied` expands orderings into relations between actions (ties.mu); `withoutBlindStarts` adds some for probes (caution.mu).
+ * 13. `settled` propagates action flags along the relations to a fixed point (settle.mu, bonds.mu, flags.mu, effects.mu).
+ * 14. `withCautions` adds the other probe orderings (caution.mu); `withoutDeadlocks` breaks migration cycles (synapses.mu).
+ * 15. `withNotices` schedules clone notifications (notices.mu); `withMaintenance` updates remote nodes' state (contact.mu).
+ * 16. `graphOrder` and `synapse` select the actions of the graph and their inputs (synapses.mu).
+ */
 
 const file = 'spec/policy/graph.mu'
 const { itemAt } = partialOps(file)
 
 /**
- * An action, and those that have to be over before it. It would wait in vain for the `missing` ones, which are not in the graph.
- * (spec/policy/graph.mu:34)
+ * An action of the graph, with the `inputs` that must complete before it. `missing` are inputs that are not in the graph, so the
+ * action can never run. (spec/policy/graph.mu:54)
  */
 export type Synapse = Rec & { readonly action: number; readonly inputs: List<number>; readonly missing: List<number> }
 
-/** spec/policy/graph.mu:35 */
+/** The scheduler's result: the final working set and the transition graph. (spec/policy/graph.mu:56) */
 export type Transition = Rec & { readonly work: Work_; readonly synapses: List<Synapse> }
 
 export const SynapseShape: RecordShape = {
@@ -112,18 +133,18 @@ const Work$ = maker<Work_>(
   'shifts',
 )
 
-/** spec/policy/graph.mu:37 */
+/** spec/policy/graph.mu:58 */
 export function schedule(cib: Cib): Transition {
   const placed = assigned(withChanges(withInner(withLimits(withConstraints(withHistory(found(cib)))))))
-  const drafted = withoutBlindStarts(tied(withFencing(withContact(planned(withoutOldFailures(withProbes(placed)))))))
-  const careful = cautions(drafted)
-  const work = withMaintenance(withNotices(withoutDeadlocks(withCautions(settled(drafted), careful))))
+  const unsettled = withoutBlindStarts(tied(withFencing(withContact(planned(withoutOldFailures(withProbes(placed)))))))
+  const probeOrderings = cautions(unsettled)
+  const work = withMaintenance(withNotices(withoutDeadlocks(withCautions(settled(unsettled), probeOrderings))))
   return Transition$({ work, synapses: new List<Synapse>(graphOrder(work).items.map(a => synapse(work, a))) })
 }
 
-/** spec/policy/graph.mu:45 */
+/** spec/policy/graph.mu:66 */
 export function synapse(work: Work_, a: number): Synapse {
-  const all = size(itemAt(work.before, a, '46:16')) === 0
+  const all = size(itemAt(work.before, a, '67:16')) === 0
     ? nothing
     : new List<number>(tiesBefore(work, a).items.filter(t => waits(work, t)).map(t => t.first))
   if (all.items.every(b => kept(work, b))) {
@@ -136,7 +157,10 @@ export function synapse(work: Work_, a: number): Synapse {
   })
 }
 
-/** The cluster as configured, before anything is known of its state. (spec/policy/graph.mu:56) */
+/**
+ * Builds the initial working set from the options, nodes and resources, before any operation history is read.
+ * (spec/policy/graph.mu:77)
+ */
 export function found(cib: Cib): Work_ {
   const options = optionsOf(cib)
   let work: Work_ = Work$({
@@ -145,7 +169,7 @@ export function found(cib: Cib): Work_ {
     hosts: hostsOf(cib, options),
     resources: List.of<Resource>(),
     entries: mapOf<string, number>(
-      indices(cib.resources).items.map(e => [itemAt(cib.resources, e, '82:16').name, e] as const),
+      indices(cib.resources).items.map(e => [itemAt(cib.resources, e, '103:16').name, e] as const),
     ),
     namesakes: new List<List<number>>(cib.resources.items.map(() => nothing)),
     top: List.of<number>(),
@@ -169,17 +193,20 @@ export function found(cib: Cib): Work_ {
     shifts: List.of<Shift>(),
   })
   for (const e2 of indices(cib.resources).items) {
-    if (itemAt(cib.resources, e2, '86:8').parent === null) {
+    if (itemAt(cib.resources, e2, '107:8').parent === null) {
       work = withResource(work, e2, null, null, false)
     }
   }
   work = alter(work, {
-    top: new List<number>(sortBy(work.top.items, r => [negate(itemAt(work.resources, r, '88:40').priority)])),
+    top: new List<number>(sortBy(work.top.items, r => [negate(itemAt(work.resources, r, '109:40').priority)])),
   })
   return withContainers(work)
 }
 
-/** spec/policy/graph.mu:92 */
+/**
+ * Applies node health, unpacks the constraints in CIB order, and then applies shutdown locks, location scores and stickiness.
+ * (spec/policy/graph.mu:114)
+ */
 export function withConstraints(given2: Work_): Work_ {
   let work: Work_ = withHealth(given2)
   for (const c of work.cib.constraints.items) {
@@ -247,19 +274,19 @@ export function withConstraints(given2: Work_): Work_ {
 }
 
 /**
- * Whom a constraint means by a resource as configured. An instance of a clone stands for the clone, once it is known by name.
- * (spec/policy/graph.mu:135)
+ * Resolves the CIB entry `e` that a constraint names to a resource. A primitive inside an anonymous clone resolves to the clone,
+ * but only if history records an instance under the bare name. (spec/policy/graph.mu:159)
  */
 export function named(work: Work_, e: number): number | null {
   const all = new List<number>(
-    itemAt(work.namesakes, e, '136:25').items.filter(r => itemAt(work.resources, r, '136:49').entry === e),
+    itemAt(work.namesakes, e, '160:25').items.filter(r => itemAt(work.resources, r, '160:49').entry === e),
   )
-  const r2 = first(new List<number>(all.items.filter(r3 => itemAt(work.resources, r3, '137:44').number === null)))
+  const r2 = first(new List<number>(all.items.filter(r3 => itemAt(work.resources, r3, '161:44').number === null)))
   if (r2 !== null) return r2
   const r4 = first(
     new List<number>(
       all.items.filter(
-        r5 => itemAt(work.resources, r5, '139:47').renamed && itemAt(work.resources, r5, '139:77').alias === null
+        r5 => itemAt(work.resources, r5, '163:47').renamed && itemAt(work.resources, r5, '163:77').alias === null
       ),
     ),
   )
@@ -268,38 +295,38 @@ export function named(work: Work_, e: number): number | null {
 }
 
 /**
- * Who failed too often somewhere may not run there, and who is not looked for somewhere, neither.
- * (spec/policy/graph.mu:147)
+ * Bans each resource from the nodes where it has reached its migration-threshold. A resource with resource-discovery=exclusive
+ * is also banned from every node that is not marked exclusive for it. (spec/policy/graph.mu:172)
  */
 export function withLimits(given2: Work_): Work_ {
   let work: Work_ = given2
-  const troubled = new List<number>(
-    indices(work.hosts).items.filter(h => size(itemAt(work.cib.nodes, h, '149:56').failures) !== 0),
+  const failingNodes = new List<number>(
+    indices(work.hosts).items.filter(h => size(itemAt(work.cib.nodes, h, '174:60').failures) !== 0),
   )
   let discovery: SortedMap<number, Discovery> | null = null as SortedMap<number, Discovery> | null
-  let asked: List<boolean> = List.of<boolean>()
+  let isMarked: List<boolean> = List.of<boolean>()
   for (const r of indices(work.resources).items) {
-    const resource = itemAt(work.resources, r, '154:20')
-    for (const h2 of troubled.items) {
+    const resource = itemAt(work.resources, r, '179:20')
+    for (const h2 of failingNodes.items) {
       if (size(resource.members) === 0 && isTired(work, r, h2) && latest(work, r, 'ClearFailures', h2) === null) {
-        const whole: number = resource.unique ? r : topOf(work, r)
-        work = prefer(work, whole, h2, negate(infinity), 'it failed there too often')
+        const banned: number = resource.unique ? r : topOf(work, r)
+        work = prefer(work, banned, h2, negate(infinity), 'it failed there too often')
       }
     }
-    if (resource.exclusive || itemAt(work.resources, topOf(work, r), '161:30').exclusive) {
+    if (resource.exclusive || itemAt(work.resources, topOf(work, r), '186:30').exclusive) {
       if (!same(discovery, resource.discovery)) {
         discovery = resource.discovery
-        asked = new List<boolean>(indices(work.hosts).items.map(h3 => get(resource.discovery, h3) === 'Exclusive'))
+        isMarked = new List<boolean>(indices(work.hosts).items.map(h3 => get(resource.discovery, h3) === 'Exclusive'))
       }
-      const scores = itemAt(work.resources, r, '166:20').scores
-      const left = new List<number | null>(
+      const scores = itemAt(work.resources, r, '191:20').scores
+      const limited = new List<number | null>(
         indices(scores).items.map(
-          h4 => itemAt(asked, h4, '167:22') || itemAt(scores, h4, '167:34') === null
-            ? itemAt(scores, h4, '167:57')
+          h4 => itemAt(isMarked, h4, '192:25') || itemAt(scores, h4, '192:40') === null
+            ? itemAt(scores, h4, '192:63')
             : negate(infinity)
         ),
       )
-      work = replaced(work, r, left, 'resource-discovery is exclusive')
+      work = replaced(work, r, limited, 'resource-discovery is exclusive')
     }
   }
   return work

@@ -7,14 +7,17 @@ import { infinity, plus } from '../policy/scores.ts'
 import { type Spot, type Work_, unknown_ } from '../policy/state.ts'
 import { type Value, merged, nobody, score, truth, word } from '../policy/values.ts'
 
-/** Nodes that agents found to be in bad health are avoided. */
+/**
+ * Turns the #health attributes of each node into a location score for every resource. This implements node-health-strategy and
+ * allow-unhealthy-nodes ("Tracking Node Health" in Pacemaker Explained).
+ */
 
 const file = 'spec/policy/health.mu'
 const { itemAt } = partialOps(file)
 
 const Spot$ = maker<Spot>('name', 'resource', 'role', 'scores', 'discovery')
 
-/** spec/policy/health.mu:7 */
+/** spec/policy/health.mu:8 */
 export function withHealth(given2: Work_): Work_ {
   const settings = merged(given2.cib.settings, nobody)
   const strategy = word(settings, 'node-health-strategy', 'none')
@@ -24,7 +27,7 @@ export function withHealth(given2: Work_): Work_ {
   const healths = new List<number>(given2.cib.nodes.items.map(n => healthOf(settings, strategy, n.health)))
   let work: Work_ = given2
   for (const r of work.top.items) {
-    const bears = truth(itemAt(work.resources, r, '14:23').meta, 'allow-unhealthy-nodes', false)
+    const allowsUnhealthy = truth(itemAt(work.resources, r, '15:33').meta, 'allow-unhealthy-nodes', false)
     work = alter(work, {
       locations: append(
         work.locations,
@@ -32,7 +35,7 @@ export function withHealth(given2: Work_): Work_ {
           name: 'node health',
           resource: r,
           role: unknown_,
-          scores: new List<number | null>(healths.items.map(h => h === 0 || bears && h < 0 ? null : h)),
+          scores: new List<number | null>(healths.items.map(h => h === 0 || allowsUnhealthy && h < 0 ? null : h)),
           discovery: 'Always',
         }),
       ),
@@ -41,7 +44,10 @@ export function withHealth(given2: Work_): Work_ {
   return work
 }
 
-/** spec/policy/health.mu:29 */
+/**
+ * The sum of a node's health attributes, plus node-health-base under the progressive strategy.
+ * (spec/policy/health.mu:31)
+ */
 export function healthOf(settings: SortedMap<string, Value>, strategy: string, found: List<Value>): number {
   let sum2: number = strategy === 'progressive' ? score(settings, 'node-health-base', 0) : 0
   for (const v of found.items) {
@@ -50,14 +56,17 @@ export function healthOf(settings: SortedMap<string, Value>, strategy: string, f
   return sum2
 }
 
-/** What a colour is worth depends on the strategy; a number is worth itself. (spec/policy/health.mu:36) */
+/**
+ * The score of one health attribute. The strategy gives the score of a colour; a number is its own score.
+ * (spec/policy/health.mu:38)
+ */
 export function worth(settings: SortedMap<string, Value>, strategy: string, v: Value): number {
-  const free = strategy === 'progressive' || strategy === 'custom'
+  const tunable = strategy === 'progressive' || strategy === 'custom'
   const it = v.text
-  if (it === 'red') return free ? score(settings, 'node-health-red', 0) : negate(infinity)
-  if (it === 'yellow') return free
+  if (it === 'red') return tunable ? score(settings, 'node-health-red', 0) : negate(infinity)
+  if (it === 'yellow') return tunable
     ? score(settings, 'node-health-yellow', 0)
     : strategy === 'only-green' ? negate(infinity) : 0
-  if (it === 'green') return free ? score(settings, 'node-health-green', 0) : 0
+  if (it === 'green') return tunable ? score(settings, 'node-health-green', 0) : 0
   return v.score ?? 0
 }

@@ -45,12 +45,16 @@ import {
 } from '../policy/state.ts'
 import { type Block, score } from '../policy/values.ts'
 
-/** The state that resources are in, by what was recorded on each node. */
+/**
+ * Unpacks the operation history in the CIB's status section, to find each resource's current role, active nodes and failures.
+ * This implements "Resource History" in Pacemaker Explained, the matching of anonymous clone instances to history, and
+ * stop-orphan-resources. outcomes.mu interprets the individual entries.
+ */
 
 const file = 'spec/policy/history.mu'
 const { int, itemAt, nested, replaceAt, round } = partialOps(file)
 
-/** spec/policy/history.mu:110 */
+/** spec/policy/history.mu:109 */
 export type Found = Rec & { readonly work: Work_; readonly resource: number | null }
 
 export const FoundShape: RecordShape = {
@@ -75,26 +79,26 @@ const ResourceEntry$ = maker<ResourceEntry>(
 const Reading$ = maker<Reading_>('work', 'r', 'h', 'remedy', 'failure')
 
 /**
- * All histories of nodes that may run something: without fencing, what runs on a lost node is as good as gone.
- * (spec/policy/history.mu:16)
+ * Reads the history of all nodes that may be running resources. Offline cluster nodes are skipped if both fencing and shutdown
+ * locks are disabled. (spec/policy/history.mu:19)
  */
 export function withHistory(given2: Work_): Work_ {
   let work: Work_ = given2
   let unread: List<number> = new List<number>(
-    sortBy(indices(work.cib.nodes).items, h => [score(itemAt(work.hosts, h, '19:61').attributes, '#state', 0)]),
+    sortBy(indices(work.cib.nodes).items, h => [score(itemAt(work.hosts, h, '22:61').attributes, '#state', 0)]),
   )
   work = alter(work, {
-    losses: new List<number>(unread.items.filter(h2 => itemAt(work.hosts, h2, '20:43').cause !== null)),
+    losses: new List<number>(unread.items.filter(h2 => itemAt(work.hosts, h2, '23:43').cause !== null)),
   })
   let more: boolean = true as boolean
   for (let turn = 0; more; turn++) {
-    round(turn, 1000, '23:3')
+    round(turn, 1000, '26:3')
     more = false as boolean
     for (const h3 of unread.items) {
-      const now: boolean = (itemAt(work.hosts, h3, '27:12').reach === 'Member'
-        ? work.options.fencing || work.options.shutdownLock !== null || itemAt(work.hosts, h3, '28:77').online
+      const readable: boolean = (itemAt(work.hosts, h3, '30:12').reach === 'Member'
+        ? work.options.fencing || work.options.shutdownLock !== null || itemAt(work.hosts, h3, '31:77').online
         : legible(work, h3)) as boolean
-      if (now && itemAt(work.cib.nodes, h3, '30:18').peer !== null) {
+      if (readable && itemAt(work.cib.nodes, h3, '33:23').peer !== null) {
         work = withNode(work, h3)
         unread = new List<number>(unread.items.filter(o => o !== h3))
         more = true as boolean
@@ -105,7 +109,7 @@ export function withHistory(given2: Work_): Work_ {
     for (const h4 of unread.items) {
       work = withNode(work, h4)
     }
-    unread = new List<number>(unread.items.filter(h5 => itemAt(work.cib.nodes, h5, '39:40').peer === null))
+    unread = new List<number>(unread.items.filter(h5 => itemAt(work.cib.nodes, h5, '42:40').peer === null))
   }
   for (const c of work.broken.items) {
     work = stoppedWhere(work, c)
@@ -113,52 +117,61 @@ export function withHistory(given2: Work_): Work_ {
   return withConnections(withAbsences(work), unread)
 }
 
-/** spec/policy/history.mu:46 */
+/** Schedules a stop of a container on its current node. (spec/policy/history.mu:50) */
 export function stoppedWhere(work: Work_, container: number): Work_ {
   const h = current(work, container)
   if (h !== null) return act(work, container, plain('Stop'), h, false).work
   return work
 }
 
-/** spec/policy/history.mu:51 */
+/** spec/policy/history.mu:55 */
 export function withNode(given2: Work_, h: number): Work_ {
-  const p = itemAt(given2.cib.nodes, h, '51:48').peer
+  const p = itemAt(given2.cib.nodes, h, '55:48').peer
   if (p === null) return given2
   return withHistories(
-    itemAt(given2.hosts, h, '54:8').reach === 'Member' ? given2 : heard(reached(given2, h), h),
+    itemAt(given2.hosts, h, '58:22').reach === 'Member' ? given2 : heard(reached(given2, h), h),
     h,
     p.histories,
   )
 }
 
-/** spec/policy/history.mu:60 */
+/**
+ * Reads all resource histories of one node. Those with only a negative probe take a fast path (see `withAbsences`).
+ * (spec/policy/history.mu:62)
+ */
 export function withHistories(given2: Work_, h: number, histories: List<History>): Work_ {
   let work: Work_ = given2
   let absent: List<number> = List.of<number>()
-  const failing = setOf<string>(itemAt(work.cib.nodes, h, '63:35').failures.items.map(f => f.name))
-  for (const one of histories.items) {
-    const named = allNamed(work, one.name)
+  const failing = setOf<string>(itemAt(work.cib.nodes, h, '65:35').failures.items.map(f => f.name))
+  for (const history of histories.items) {
+    const named = allNamed(work, history.name)
     if (size(named) === 1 &&
-      isNegativeProbe(one.outcomes) &&
-      !has(failing, one.name) &&
-      isUnremarkable(itemAt(work.resources, itemAt(named, 0, '69:41'), '69:26'), one)) {
-      absent = append(absent, itemAt(named, 0, '70:32'))
-    } else if (size(one.outcomes) !== 0) {
-      work = withOne(work, h, one)
+      isNegativeProbe(history.outcomes) &&
+      !has(failing, history.name) &&
+      isUnremarkable(itemAt(work.resources, itemAt(named, 0, '71:41'), '71:26'), history)) {
+      absent = append(absent, itemAt(named, 0, '72:32'))
+    } else if (size(history.outcomes) !== 0) {
+      work = withOne(work, h, history)
     }
   }
   work = alter(work, {
-    hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '75:3'), { absent: toSet(absent) }), '75:3'),
+    hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '77:3'), { absent: toSet(absent) }), '77:3'),
   })
   return withFormerGuests(work)
 }
 
-/** Nearly all histories of a large cluster: somebody looked, and it was not there. (spec/policy/history.mu:80) */
+/**
+ * Whether a history is a single probe that found the resource stopped, as nearly all are in a large cluster.
+ * (spec/policy/history.mu:82)
+ */
 export function isNegativeProbe(outcomes: List<Outcome>): boolean {
   return size(outcomes) === 1 && outcomes.items.every(o => isProbe(o) && o.status === 0 && o.code === 7 && !o.latest)
 }
 
-/** Such a history changes nothing about it, except that it has been probed. (spec/policy/history.mu:85) */
+/**
+ * Whether a negative probe would change nothing about a resource except to mark it as probed.
+ * (spec/policy/history.mu:86)
+ */
 export function isUnremarkable(resource: Resource, history: History): boolean {
   return resource.sort === 'Primitive' &&
     resource.unique &&
@@ -169,10 +182,10 @@ export function isUnremarkable(resource: Resource, history: History): boolean {
     size(resource.contents) === 0
 }
 
-/** spec/policy/history.mu:97 */
+/** Marks the resources of the fast path as probed, in one pass. (spec/policy/history.mu:96) */
 export function withAbsences(given2: Work_): Work_ {
   const hosts = setOf<number>(
-    indices(given2.hosts).items.filter(h => size(itemAt(given2.hosts, h, '98:55').absent) !== 0),
+    indices(given2.hosts).items.filter(h => size(itemAt(given2.hosts, h, '97:55').absent) !== 0),
   )
   if (size(hosts) === 0) {
     return given2
@@ -180,10 +193,10 @@ export function withAbsences(given2: Work_): Work_ {
   return alter(given2, {
     resources: new List<Resource>(
       indices(given2.resources).items.map(
-        r => alter(itemAt(given2.resources, r, '102:7'), {
+        r => alter(itemAt(given2.resources, r, '101:7'), {
           probed: union(
-            itemAt(given2.resources, r, '103:17').probed,
-            only(hosts, h2 => has(itemAt(given2.hosts, h2, '103:75').absent, r)),
+            itemAt(given2.resources, r, '102:17').probed,
+            only(hosts, h2 => has(itemAt(given2.hosts, h2, '102:75').absent, r)),
           ),
         })
       ),
@@ -191,7 +204,10 @@ export function withAbsences(given2: Work_): Work_ {
   })
 }
 
-/** spec/policy/history.mu:112 */
+/**
+ * Reads one resource's history on a node, and creates an orphan if no resource matches it.
+ * (spec/policy/history.mu:112)
+ */
 export function withOne(given2: Work_, h: number, history: History): Work_ {
   const found = find(given2, h, history)
   const known = given(found.resource, it => it !== null ? found : unconfigured(found.work, history))
@@ -201,7 +217,7 @@ export function withOne(given2: Work_, h: number, history: History): Work_ {
 }
 
 /**
- * The resource that a history is of: instances of an anonymous clone are told apart by where they run.
+ * The resource that a history belongs to. An instance of an anonymous clone is chosen by node, not by number.
  * (spec/policy/history.mu:125)
  */
 export function find(work: Work_, h: number, history: History): Found {
@@ -211,14 +227,14 @@ export function find(work: Work_, h: number, history: History): Found {
   const anonymous = first(new List<number>(named.items.filter(r2 => !itemAt(work.resources, r2, '127:53').unique)))
   if (anonymous !== null) return called(
     given(
-      itemAt(work.resources, anonymous, '130:13').bundle,
+      itemAt(work.resources, anonymous, '131:15').bundle,
       it =>
         it !== null
           ? Found$({
               work,
               resource: first(
                 new List<number>(
-                  itemAt(work.resources, it, '133:53').replicas.items.filter(p => p.host === h).map(
+                  itemAt(work.resources, it, '135:57').replicas.items.filter(p => p.host === h).map(
                     p => p.instance ?? anonymous
                   ),
                 ),
@@ -231,32 +247,35 @@ export function find(work: Work_, h: number, history: History): Found {
   return Found$({
     work,
     resource: first(
-      new List<number>(named.items.filter(r3 => itemAt(work.resources, r3, '139:71').number === history.number)),
+      new List<number>(named.items.filter(r3 => itemAt(work.resources, r3, '141:71').number === history.number)),
     ),
   })
 }
 
-/** History may know an instance by another name. (spec/policy/history.mu:144) */
+/**
+ * Records the instance number that history uses, if it differs from the instance's own.
+ * (spec/policy/history.mu:146)
+ */
 export function called(given2: Found, history: History): Found {
   let work: Work_ = given2.work
   const r = given2.resource
   matched: {
     if (r !== null) {
-      if (itemAt(work.resources, r, '147:19').number !== history.number) {
+      if (itemAt(work.resources, r, '149:19').number !== history.number) {
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             r,
-            alter(itemAt(work.resources, r, '148:7'), { renamed: true }),
-            '148:7',
+            alter(itemAt(work.resources, r, '150:7'), { renamed: true }),
+            '150:7',
           ),
         })
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             r,
-            alter(itemAt(work.resources, r, '149:7'), { alias: history.number }),
-            '149:7',
+            alter(itemAt(work.resources, r, '151:7'), { alias: history.number }),
+            '151:7',
           ),
         })
         break matched
@@ -271,63 +290,63 @@ export function called(given2: Found, history: History): Found {
 }
 
 /**
- * The member of this name in the instance that runs on the node already, or in the first that runs nowhere.
- * (spec/policy/history.mu:157)
+ * Chooses the primitive of an anonymous clone for a history on node `h`: from the instance that is already active there, or else
+ * from the first inactive instance, or else from a new orphan instance. (spec/policy/history.mu:160)
  */
 export function instanceOn(given2: Work_, clone: number, h: number, name2: string): Found {
-  let idle: number | null = null as number | null
+  let inactive: number | null = null as number | null
   let here: number | null = null as number | null
   let skip: boolean = false as boolean
-  for (const i of itemAt(given2.resources, clone, '161:12').members.items) {
-    if (here === null && !isBeside(itemAt(given2.resources, i, '162:38'), h, idle !== null)) {
+  for (const i of itemAt(given2.resources, clone, '164:12').members.items) {
+    if (here === null && !isBeside(itemAt(given2.resources, i, '165:38'), h, inactive !== null)) {
       const r = memberNamed(given2, i, name2)
       const at2 = seenOn(given2, i)
       if (size(at2) !== 0) {
-        if (itemAt(at2, 0, '166:12') === h) {
-          if (size(itemAt(given2.resources, r, '167:14').active) === 0) {
+        if (itemAt(at2, 0, '169:12') === h) {
+          if (size(itemAt(given2.resources, r, '170:14').active) === 0) {
             here = r
           } else {
             skip = true as boolean
           }
         }
-      } else if (!skip && idle === null && !itemAt(given2.resources, i, '169:51').blocked) {
-        if ((itemAt(given2.resources, r, '170:12').pendingAt ?? h) === h) {
-          idle = r
+      } else if (!skip && inactive === null && !itemAt(given2.resources, i, '172:55').blocked) {
+        if ((itemAt(given2.resources, r, '173:12').pendingAt ?? h) === h) {
+          inactive = r
         }
       }
     }
   }
-  const chosen: number | null = (here === null && !skip ? idle : here) as number | null
-  const host = itemAt(given2.hosts, h, '175:14')
-  const lost: boolean = chosen !== null
-    ? itemAt(given2.resources, chosen, '178:7').needs !== 'Fencing' &&
+  const chosen: number | null = (here === null && !skip ? inactive : here) as number | null
+  const host = itemAt(given2.hosts, h, '178:14')
+  const needsOrphan: boolean = chosen !== null
+    ? itemAt(given2.resources, chosen, '181:7').needs !== 'Fencing' &&
         (!host.online || host.unclean) &&
         host.reach !== 'Guest' &&
         size(
           new List<number>(
-            itemAt(given2.resources, clone, '181:30').members.items.filter(
-              i2 => !itemAt(given2.resources, i2, '181:71').removed
+            itemAt(given2.resources, clone, '184:30').members.items.filter(
+              i2 => !itemAt(given2.resources, i2, '184:71').removed
             ),
           ),
         ) !==
           size(given2.hosts)
     : true
-  if (!lost) {
+  if (!needsOrphan) {
     return Found$({ work: given2, resource: chosen })
   }
   const entry = itemAt(
-    itemAt(given2.cib.resources, itemAt(given2.resources, clone, '186:35').entry, '186:15').members,
+    itemAt(given2.cib.resources, itemAt(given2.resources, clone, '189:35').entry, '189:15').members,
     0,
-    '186:15',
+    '189:15',
   )
   const made = size(given2.resources)
-  const work = withResource(given2, entry, clone, size(itemAt(given2.resources, clone, '188:64').members), true)
+  const work = withResource(given2, entry, clone, size(itemAt(given2.resources, clone, '191:64').members), true)
   return Found$({ work, resource: memberNamed(work, made, name2) })
 }
 
 /**
- * Nearly all instances of a large clone: a primitive that runs elsewhere, or is idle when one such has been `found`.
- * (spec/policy/history.mu:193)
+ * Whether `instanceOn` can skip a primitive instance: it is active elsewhere, or it is inactive and an inactive one was already
+ * `found`. (spec/policy/history.mu:197)
  */
 export function isBeside(instance: Resource, h: number, found: boolean): boolean {
   return size(instance.members) === 0 &&
@@ -336,23 +355,23 @@ export function isBeside(instance: Resource, h: number, found: boolean): boolean
 
 /** spec/policy/history.mu:201 */
 export function memberNamed(work: Work_, r: number, name2: string): number {
-  return size(itemAt(work.resources, r, '206:6').members) === 0
+  return size(itemAt(work.resources, r, '202:6').members) === 0
     ? r
     : first(
         new List<number>(
-          itemAt(work.resources, r, '207:26').members.items.filter(
-            m => itemAt(work.resources, m, '207:58').name === name2
+          itemAt(work.resources, r, '203:26').members.items.filter(
+            m => itemAt(work.resources, m, '203:58').name === name2
           ),
         ),
       ) ??
         r
 }
 
-/** spec/policy/history.mu:209 */
+/** The nodes on which a resource is active or has a pending operation. (spec/policy/history.mu:206) */
 export function seenOn(work: Work_, r: number): List<number> {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '210:18')
+      const resource = itemAt(work.resources, r, '207:18')
       if (size(resource.members) === 0) {
         const h = resource.pendingAt
         if (h !== null) {
@@ -370,13 +389,16 @@ export function seenOn(work: Work_, r: number): List<number> {
       }
       return all
     },
-    '209:1',
+    '206:1',
   )
 }
 
-/** A resource that only history knows is stopped, or left alone. (spec/policy/history.mu:223) */
+/**
+ * Creates an orphan for a history that matches no configured resource. It is banned everywhere, or left unmanaged if
+ * stop-orphan-resources is false. (spec/policy/history.mu:221)
+ */
 export function unconfigured(given2: Work_, history: History): Found {
-  if (allNamed(given2, history.name).items.some(r => size(itemAt(given2.resources, r, '224:49').members) !== 0)) {
+  if (allNamed(given2, history.name).items.some(r => size(itemAt(given2.resources, r, '222:49').members) !== 0)) {
     return Found$({ work: given2, resource: null })
   }
   let work: Work_ = given2
@@ -399,10 +421,10 @@ export function unconfigured(given2: Work_, history: History): Found {
   work = alter(work, { cib: alter(work.cib, { resources: append(work.cib.resources, entry) }) })
   const r2 = size(work.resources)
   work = withResource(work, size(work.cib.resources) - 1, null, history.number, true)
-  const h = itemAt(work.resources, r2, '244:9').connects
+  const h = itemAt(work.resources, r2, '242:9').connects
   if (h !== null) {
     work = alter(work, {
-      hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '245:16'), { shutdown: true }), '245:16'),
+      hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '243:16'), { shutdown: true }), '243:16'),
     })
   } else {
     // it makes no node
@@ -411,18 +433,21 @@ export function unconfigured(given2: Work_, history: History): Found {
     work = prefer(work, r2, null, negate(infinity), 'it is not configured any more')
   } else {
     work = alter(work, {
-      resources: replaceAt(work.resources, r2, alter(itemAt(work.resources, r2, '251:5'), { managed: false }), '251:5'),
+      resources: replaceAt(work.resources, r2, alter(itemAt(work.resources, r2, '249:5'), { managed: false }), '249:5'),
     })
   }
   return Found$({ work, resource: r2 })
 }
 
-/** spec/policy/history.mu:256 */
+/**
+ * Replays a resource's operations on one node and applies the result. The resource keeps its highest role across all nodes.
+ * (spec/policy/history.mu:255)
+ */
 export function withOutcomes(given2: Work_, r: number, h: number, history: History): Work_ {
   let work: Work_ = given2
-  const before2 = itemAt(work.resources, r, '258:16').role
+  const before2 = itemAt(work.resources, r, '257:16').role
   work = alter(work, {
-    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '259:3'), { role: unknown_ }), '259:3'),
+    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '258:3'), { role: unknown_ }), '258:3'),
   })
   let reading: Reading_ = Reading$({ work, r, h, remedy: 'ignore', failure: null })
   for (const o of history.outcomes.items) {
@@ -430,30 +455,33 @@ export function withOutcomes(given2: Work_, r: number, h: number, history: Histo
   }
   work = withMonitors(reading.work, r, h, history.outcomes)
   work = withState(work, r, h, reading.remedy)
-  const target = itemAt(work.resources, r, '264:16').target
-  const next = itemAt(work.resources, r, '265:14').next
+  const target = itemAt(work.resources, r, '263:16').target
+  const next = itemAt(work.resources, r, '264:14').next
   if (target !== unknown_ && (next === unknown_ || target < next)) {
     work = alter(work, {
-      resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '266:65'), { next: target }), '266:65'),
+      resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '265:65'), { next: target }), '265:65'),
     })
   }
-  if (before2 > itemAt(work.resources, r, '267:15').role) {
+  if (before2 > itemAt(work.resources, r, '266:15').role) {
     work = alter(work, {
-      resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '267:40'), { role: before2 }), '267:40'),
+      resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '266:40'), { role: before2 }), '266:40'),
     })
   }
   return work
 }
 
-/** Recurring monitors that run since the last start. (spec/policy/history.mu:272) */
+/**
+ * Creates optional actions for the recurring monitors that have been running since the last start.
+ * (spec/policy/history.mu:271)
+ */
 export function withMonitors(given2: Work_, r: number, h: number, outcomes: List<Outcome>): Work_ {
   let work: Work_ = given2
-  if (!itemAt(work.hosts, h, '274:10').online) {
+  if (!itemAt(work.hosts, h, '273:10').online) {
     return work
   }
   const since = sinceStart(outcomes)
   for (const i of indices(outcomes).items) {
-    const o = itemAt(outcomes, i, '277:13')
+    const o = itemAt(outcomes, i, '276:13')
     if (i >= since && o.interval > 0 && o.status !== -1 && o.task === 'monitor') {
       work = act(work, r, recurring(o.interval), h, true).work
     }
@@ -462,8 +490,8 @@ export function withMonitors(given2: Work_, r: number, h: number, outcomes: List
 }
 
 /**
- * Where the history of today's life begins; a start may be known only by what followed from it.
- * (spec/policy/history.mu:286)
+ * The index at which the history of the current run begins. Without a recorded start, a promotion, demotion or successful
+ * monitor implies one. (spec/policy/history.mu:286)
  */
 export function sinceStart(outcomes: List<Outcome>): number {
   let stop: number = -1
@@ -488,25 +516,28 @@ export function sinceStart(outcomes: List<Outcome>): number {
   return begin < stop ? Math.max(begin, int(stop + 1, '304:42')) : begin
 }
 
-/** What is to be done about failures, and where it runs. (spec/policy/history.mu:308) */
-export function withState(given2: Work_, r: number, h: number, asked: string): Work_ {
+/**
+ * Applies the result of a node's history: records where the resource is probed and active, and schedules recovery by `onFail`.
+ * On an unclean node, fencing replaces that recovery. (spec/policy/history.mu:309)
+ */
+export function withState(given2: Work_, r: number, h: number, onFail: string): Work_ {
   let work: Work_ = given2
-  const host = itemAt(work.hosts, h, '310:14')
-  const known = itemAt(work.resources, r, '311:15').role > stopped
-  if (itemAt(work.resources, r, '312:6').role !== unknown_) {
+  const host = itemAt(work.hosts, h, '311:14')
+  const isActive = itemAt(work.resources, r, '312:18').role > stopped
+  if (itemAt(work.resources, r, '313:6').role !== unknown_) {
     work = withProbe(work, r, h)
   }
-  if (known && !host.online && !host.maintenance && itemAt(work.resources, r, '313:61').managed) {
+  if (isActive && !host.online && !host.maintenance && itemAt(work.resources, r, '314:64').managed) {
     work = withLoss(work, r, h)
   }
-  const remedy: string = itemAt(work.hosts, h, '316:19').unclean ? 'ignore' : asked
-  work = remedied(work, r, h, remedy, known)
-  const n = itemAt(work.resources, r, '318:9').connects
+  const remedy: string = itemAt(work.hosts, h, '317:19').unclean ? 'ignore' : onFail
+  work = remedied(work, r, h, remedy, isActive)
+  const n = itemAt(work.resources, r, '319:9').connects
   matched: {
     if (n !== null) {
-      if (itemAt(work.resources, r, '319:19').failed && itemAt(work.hosts, n, '319:48').unclean) {
+      if (itemAt(work.resources, r, '320:19').failed && itemAt(work.hosts, n, '320:48').unclean) {
         work = alter(work, {
-          hosts: replaceAt(work.hosts, n, alter(itemAt(work.hosts, n, '319:73'), { heard: true }), '319:73'),
+          hosts: replaceAt(work.hosts, n, alter(itemAt(work.hosts, n, '320:73'), { heard: true }), '320:73'),
         })
         break matched
       }
@@ -516,45 +547,45 @@ export function withState(given2: Work_, r: number, h: number, asked: string): W
       break matched
     }
   }
-  if (known) {
-    work = runsOn(asked === 'ignore' ? withImportance(work, r, h) : work, r, h)
+  if (isActive) {
+    work = runsOn(onFail === 'ignore' ? withImportance(work, r, h) : work, r, h)
     if (remedy !== 'ignore') {
       work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '325:7'), { failed: true }), '325:7'),
+        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '326:7'), { failed: true }), '326:7'),
       })
       if (remedy !== 'demote' && remedy !== 'block') {
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             r,
-            alter(itemAt(work.resources, r, '326:53'), { stops: true }),
-            '326:53',
+            alter(itemAt(work.resources, r, '327:53'), { stops: true }),
+            '327:53',
           ),
         })
       }
     }
   } else {
-    for (const a of itemAt(work.acts, r, '329:14').items) {
-      if (itemAt(work.actions, a, '330:10').task === 'Stop' && itemAt(work.actions, a, '330:43').host === h) {
+    for (const a of itemAt(work.acts, r, '330:14').items) {
+      if (itemAt(work.actions, a, '331:10').task === 'Stop' && itemAt(work.actions, a, '331:43').host === h) {
         work = alter(work, {
-          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '331:9'), { optional: true }), '331:9'),
+          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '332:9'), { optional: true }), '332:9'),
         })
       }
     }
-    if (itemAt(work.resources, r, '334:8').alias !== null && itemAt(work.resources, r, '334:44').number !== null) {
+    if (itemAt(work.resources, r, '335:8').alias !== null && itemAt(work.resources, r, '335:44').number !== null) {
       work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '335:7'), { renamed: false }), '335:7'),
+        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '336:7'), { renamed: false }), '336:7'),
       })
       work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '336:7'), { alias: null }), '336:7'),
+        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '337:7'), { alias: null }), '337:7'),
       })
     }
   }
-  const m = itemAt(work.resources, r, '339:16').migration
+  const m = itemAt(work.resources, r, '340:16').migration
   if (m !== null) {
     if (m.source === h &&
-      itemAt(work.resources, r, '341:11').role === stopped &&
-      size(itemAt(work.resources, r, '342:11').active) !== 0) {
+      itemAt(work.resources, r, '341:37').role === stopped &&
+      size(itemAt(work.resources, r, '341:75').active) !== 0) {
       return withRole(work, r, started)
     }
   }
@@ -563,46 +594,52 @@ export function withState(given2: Work_, r: number, h: number, asked: string): W
   }
 }
 
-/** A promoted instance counts for a little more. (spec/policy/history.mu:348) */
+/**
+ * Adds a resource's priority, plus 1 if it is promoted, to its node's total for priority-fencing-delay. A guest's resources
+ * count for the node of its container. (spec/policy/history.mu:349)
+ */
 export function withImportance(given2: Work_, r: number, h: number): Work_ {
-  const resource = itemAt(given2.resources, r, '349:18')
+  const resource = itemAt(given2.resources, r, '350:18')
   if (resource.priority === 0) {
     return given2
   }
   let work: Work_ = given2
-  const carriers = given(
+  const nodes = given(
     containerOf(work, h),
-    it => it !== null ? itemAt(work.resources, it, '353:16').active : List.of<number>(h),
+    it => it !== null ? itemAt(work.resources, it, '354:16').active : List.of<number>(h),
   )
-  for (const n of carriers.items) {
+  for (const n of nodes.items) {
     work = alter(work, {
       hosts: replaceAt(
         work.hosts,
         n,
-        alter(itemAt(work.hosts, n, '357:5'), {
+        alter(itemAt(work.hosts, n, '358:5'), {
           importance: int(
-            int(itemAt(work.hosts, n, '358:7').importance + resource.priority, '358:7') +
+            int(itemAt(work.hosts, n, '359:7').importance + resource.priority, '359:7') +
               (resource.role === promoted ? 1 : 0),
-            '358:7',
+            '359:7',
           ),
         }),
-        '357:5',
+        '358:5',
       ),
     })
   }
   return work
 }
 
-/** spec/policy/history.mu:363 */
+/** spec/policy/history.mu:364 */
 export function withRole(given2: Work_, r: number, role: number): Work_ {
   let work: Work_ = given2
   work = alter(work, {
-    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '365:3'), { role }), '365:3'),
+    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '366:3'), { role }), '366:3'),
   })
   return work
 }
 
-/** What is known of an instance is known of its anonymous clone. (spec/policy/history.mu:370) */
+/**
+ * Marks a resource as probed on a node. For an anonymous instance, its ancestors are marked too.
+ * (spec/policy/history.mu:371)
+ */
 export function withProbe(given2: Work_, r: number, h: number): Work_ {
   return nested(
     () => {
@@ -611,15 +648,15 @@ export function withProbe(given2: Work_, r: number, h: number): Work_ {
         resources: replaceAt(
           work.resources,
           r,
-          alter(itemAt(work.resources, r, '372:3'), {
-            probed: union(itemAt(work.resources, r, '372:31').probed, setOf<number>([h])),
+          alter(itemAt(work.resources, r, '373:3'), {
+            probed: union(itemAt(work.resources, r, '373:31').probed, setOf<number>([h])),
           }),
-          '372:3',
+          '373:3',
         ),
       })
-      const p = itemAt(work.resources, r, '373:16').parent
+      const p = itemAt(work.resources, r, '374:16').parent
       if (p !== null) {
-        if (!itemAt(work.resources, r, '374:23').unique) {
+        if (!itemAt(work.resources, r, '375:23').unique) {
           return withProbe(work, p, h)
         }
       }
@@ -627,6 +664,6 @@ export function withProbe(given2: Work_, r: number, h: number): Work_ {
         return work
       }
     },
-    '370:1',
+    '371:1',
   )
 }

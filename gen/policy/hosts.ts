@@ -8,7 +8,11 @@ import type { Cib, NodeEntry, Peer, ResourceEntry } from '../policy/cib.ts'
 import type { Host, Options, Reach } from '../policy/state.ts'
 import { type Value, merged, nobody, room, score, truth, word } from '../policy/values.ts'
 
-/** In which state each node is, by what the membership knows of it and by its attributes. */
+/**
+ * Determines whether each cluster node is online, pending, in standby, shutting down or unclean, from its `node_state` and
+ * attributes. This implements "Node State" in Pacemaker Explained, with startup-fencing and node-pending-timeout. remotes.mu
+ * does the same for remote and guest nodes.
+ */
 
 const file = 'spec/policy/hosts.mu'
 const { int, itemAt } = partialOps(file)
@@ -47,22 +51,23 @@ const JoinTimedOut$ = maker<Cause>('kind')
 const Departed$ = maker<Cause>('kind')
 const UnknownState$ = maker<Cause>('kind')
 
-/** spec/policy/hosts.mu:8 */
+/** spec/policy/hosts.mu:10 */
 export function hostsOf(cib: Cib, options: Options): List<Host> {
   return new List<Host>(cib.nodes.items.map(n => hostOf(cib, options, n)))
 }
 
 /**
- * A remote node that no resource connects. It joins, leaves and is lost as a member is, but has no part in fencing.
- * (spec/policy/hosts.mu:11)
+ * Whether a node is a satellite: a remote node without a connection resource, which is an extension of Muster. It joins, leaves
+ * and is lost like a cluster node, but does not run fence devices. (spec/policy/hosts.mu:14)
  */
 export function isSatellite(node: NodeEntry): boolean {
   return node.permanent.items.some(block => has(block.values, '#satellite'))
 }
 
 /**
- * In its entry a satellite has another `#kind`. A release that knows none then takes it for a lost member and fences it, where it would
- * take a remote node for stopped. (spec/policy/hosts.mu:15)
+ * A node's attributes; transient ones override permanent ones. A satellite's `#kind` is set to remote only here. Its CIB entry
+ * has another kind, so that a release without satellites fences it as a lost cluster node instead of assuming that it is
+ * stopped. (spec/policy/hosts.mu:19)
  */
 export function attributesOf(node: NodeEntry): SortedMap<string, Value> {
   const all = merge(merged(node.permanent, nobody), merged(node.transient, nobody))
@@ -70,7 +75,7 @@ export function attributesOf(node: NodeEntry): SortedMap<string, Value> {
   return isSatellite(node) ? merge(all, mapOf<string, Value>([['#kind', remote]])) : all
 }
 
-/** spec/policy/hosts.mu:21 */
+/** spec/policy/hosts.mu:25 */
 export function hostOf(cib: Cib, options: Options, n: NodeEntry): Host {
   const attributes = attributesOf(n)
   const reach: Reach = (isSatellite(n) ? 'Member' : reachOf(word(attributes, '#kind', 'cluster'))) as Reach
@@ -109,19 +114,22 @@ export function hostOf(cib: Cib, options: Options, n: NodeEntry): Host {
   }
 }
 
-/** spec/policy/hosts.mu:55 */
+/** spec/policy/hosts.mu:59 */
 export function inBundle(cib: Cib, e: ResourceEntry): boolean {
   const p = e.parent
-  if (p !== null) return itemAt(cib.resources, p, '56:14').sort === 'Bundle'
+  if (p !== null) return itemAt(cib.resources, p, '60:14').sort === 'Bundle'
   return false
 }
 
-/** spec/policy/hosts.mu:60 */
+/** spec/policy/hosts.mu:64 */
 export function reachOf(kind: string): Reach {
   return kind === 'remote' ? 'Remote' : kind === 'container' ? 'Guest' : 'Member'
 }
 
-/** spec/policy/hosts.mu:62 */
+/**
+ * Applies a cluster node's `node_state`. With no-quorum-policy=fence, the online nodes of an inquorate partition are unclean.
+ * (spec/policy/hosts.mu:67)
+ */
 export function seen(cib: Cib, options: Options, fresh: Host, p: Peer): Host {
   const host = alter(fresh, {
     unclean: false,
@@ -135,7 +143,7 @@ export function seen(cib: Cib, options: Options, fresh: Host, p: Peer): Host {
     : found
 }
 
-/** spec/policy/hosts.mu:74 */
+/** The state of a node when fencing is disabled. (spec/policy/hosts.mu:80) */
 export function withoutFencing(host: Host, p: Peer): Host {
   if (p.member <= 0) {
     return host
@@ -146,7 +154,10 @@ export function withoutFencing(host: Host, p: Peer): Host {
   return p.expected === 'member' && !host.shutdown ? unclean(host, ControllerDown$({ kind: 'ControllerDown' })) : host
 }
 
-/** spec/policy/hosts.mu:80 */
+/**
+ * The state of a node when fencing is enabled. A node that is expected to be a member but has left is unclean; one that is still
+ * joining is pending. (spec/policy/hosts.mu:88)
+ */
 export function withFencing(cib: Cib, options: Options, host: Host, p: Peer): Host {
   if (host.shutdown) {
     return alter(host, { online: p.online > 0 })
@@ -155,11 +166,11 @@ export function withFencing(cib: Cib, options: Options, host: Host, p: Peer): Ho
     return unclean(host, NeverSeen$({ kind: 'NeverSeen' }))
   }
   const seen2 = alter(host, { online: p.member > 0 })
-  const asked = truth(host.attributes, 'terminate', compare(word(host.attributes, 'terminate', '0'), '0') > 0)
+  const terminate = truth(host.attributes, 'terminate', compare(word(host.attributes, 'terminate', '0'), '0') > 0)
   if (p.join === 'nack' || p.join === 'banned') {
     return unclean(seen2, Rejected$({ kind: 'Rejected' }))
   }
-  if (asked) {
+  if (terminate) {
     return p.member <= 0 && p.online <= 0 && p.join === 'down'
       ? seen2
       : unclean(seen2, Requested$({ kind: 'Requested' }))
@@ -168,7 +179,7 @@ export function withFencing(cib: Cib, options: Options, host: Host, p: Peer): Ho
     const late = options.pending > 0 &&
       p.member > 0 &&
       p.online <= 0 &&
-      cib.now >= int(p.member + options.pending, '90:86')
+      cib.now >= int(p.member + options.pending, '98:86')
     if (late) {
       return unclean(seen2, JoinTimedOut$({ kind: 'JoinTimedOut' }))
     }
@@ -189,7 +200,7 @@ export function withFencing(cib: Cib, options: Options, host: Host, p: Peer): Ho
     : unclean(seen2, UnknownState$({ kind: 'UnknownState' }))
 }
 
-/** spec/policy/hosts.mu:103 */
+/** Marks a node as unclean, keeping the first cause. (spec/policy/hosts.mu:112) */
 export function unclean(host: Host, cause: Cause): Host {
   return alter(host, { unclean: true, cause: host.cause ?? cause })
 }

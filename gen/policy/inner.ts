@@ -12,7 +12,11 @@ import { colocated, ordered } from '../policy/resources.ts'
 import { type Bond, type End, type Pull, type Replica, type Work_, topOf, unpromoted } from '../policy/state.ts'
 import { aroundUnfencing } from '../policy/unfencing.ts'
 
-/** Orders and colocations that nobody configures: within a primitive, a group, a clone. */
+/**
+ * Adds the implicit orderings and colocations that Pacemaker creates for each resource: stop before start, the chain of group
+ * members, and the pseudo-actions around clone instances and bundle replicas. This implements "Collective Resources" in
+ * Pacemaker Explained, including the `ordered` option.
+ */
 
 const file = 'spec/policy/inner.mu'
 const { int, itemAt, nested } = partialOps(file)
@@ -38,7 +42,7 @@ const Bond$Implied$Blocks = setOf<Bond>(['Implied', 'Blocks'])
 const Bond$Blocks$ShowsFirst = setOf<Bond>(['Blocks', 'ShowsFirst'])
 const Bond$Implied = setOf<Bond>(['Implied'])
 
-/** spec/policy/inner.mu:12 */
+/** spec/policy/inner.mu:14 */
 export function withInner(given2: Work_): Work_ {
   let work: Work_ = given2
   for (const r of work.top.items) {
@@ -47,25 +51,31 @@ export function withInner(given2: Work_): Work_ {
   return work
 }
 
-/** spec/policy/inner.mu:18 */
+/**
+ * Adds the implicit constraints of a resource and its members. An unmanaged primitive has none.
+ * (spec/policy/inner.mu:21)
+ */
 export function within_(work: Work_, r: number): Work_ {
   return nested(
     () => {
-      const it = itemAt(work.resources, r, '18:45').sort
-      if (it === 'Primitive') return itemAt(work.resources, r, '19:19').managed ? ofPrimitive(work, r) : work
+      const it = itemAt(work.resources, r, '21:45').sort
+      if (it === 'Primitive') return itemAt(work.resources, r, '22:19').managed ? ofPrimitive(work, r) : work
       if (it === 'Group') return ofGroup(work, r)
       if (it === 'Clone') return ofClone(work, r)
       return ofBundle(work, r)
     },
-    '18:1',
+    '21:1',
   )
 }
 
-/** spec/policy/inner.mu:25 */
+/**
+ * Orders demote, stop, start and promote, and adds the constraints for unfencing, containers and utilization.
+ * (spec/policy/inner.mu:29)
+ */
 export function ofPrimitive(given2: Work_, r: number): Work_ {
   let work: Work_ = orderTasks(given2, r, 'Stop', r, 'Start', Bond$After$Implies$Restarts)
-  if (itemAt(work.resources, topOf(work, r), '27:6').promotable ||
-    itemAt(work.resources, r, '27:51').role > unpromoted) {
+  if (itemAt(work.resources, topOf(work, r), '31:6').promotable ||
+    itemAt(work.resources, r, '31:51').role > unpromoted) {
     work = orderTasks(work, r, 'Demote', r, 'Stop', Bond$ImpliedPromoted)
     work = orderTasks(work, r, 'Start', r, 'Promote', Bond$Blocks)
   }
@@ -73,24 +83,27 @@ export function ofPrimitive(given2: Work_, r: number): Work_ {
     work = orderTasks(work, r, 'ClearHistory', r, 'Monitor', Bond$SameNode$Cancels)
   }
   work = aroundUnfencing(work, r)
-  if (itemAt(work.resources, r, '35:6').connects !== null || itemAt(work.resources, r, '35:44').device) {
+  if (itemAt(work.resources, r, '39:6').connects !== null || itemAt(work.resources, r, '39:44').device) {
     work = onRing(work, r)
   }
-  const c = itemAt(work.resources, r, '36:9').container
+  const c = itemAt(work.resources, r, '40:9').container
   if (c !== null) {
     work = insideOf(work, r, c)
   } else {
     // it runs on a node
   }
-  return work.options.placement === 'ByScore' || size(itemAt(work.resources, r, '40:50').uses) === 0
+  return work.options.placement === 'ByScore' || size(itemAt(work.resources, r, '44:50').uses) === 0
     ? work
     : makingRoom(work, r)
 }
 
-/** What leaves a node goes before what comes. (spec/policy/inner.mu:44) */
+/**
+ * For utilization, orders stops before a node's load_stopped pseudo-action, and starts and migrations after it.
+ * (spec/policy/inner.mu:48)
+ */
 export function makingRoom(given2: Work_, r: number): Work_ {
   let work: Work_ = given2
-  for (const h of itemAt(given2.resources, r, '46:12').active.items) {
+  for (const h of itemAt(given2.resources, r, '50:12').active.items) {
     const made = unloaded(work, h)
     work = order(
       made.work,
@@ -100,7 +113,7 @@ export function makingRoom(given2: Work_, r: number): Work_ {
     )
   }
   for (const h2 of indices(given2.hosts).items) {
-    if (itemAt(itemAt(given2.resources, r, '51:8').scores, h2, '51:8') !== null) {
+    if (itemAt(itemAt(given2.resources, r, '55:8').scores, h2, '55:8') !== null) {
       const made2 = unloaded(work, h2)
       work = order(
         made2.work,
@@ -119,28 +132,30 @@ export function makingRoom(given2: Work_, r: number): Work_ {
   return work
 }
 
-/** What begins and ends a group or a clone as a whole. (spec/policy/inner.mu:61) */
+/** Orders a group's pseudo-actions: stop, stopped, start, running. (spec/policy/inner.mu:65) */
 export function ends(given2: Work_, r: number): Work_ {
   let work: Work_ = orderTasks(given2, r, 'Stop', r, 'Stopped', Bond$Blocks)
   work = orderTasks(work, r, 'Stopped', r, 'Start', Bond$After)
   return orderTasks(work, r, 'Start', r, 'Running', Bond$Blocks)
 }
 
-/** spec/policy/inner.mu:67 */
+/** spec/policy/inner.mu:71 */
 export function ofGroup(given2: Work_, r: number): Work_ {
   return nested(
     () => {
       let work: Work_ = ends(given2, r)
-      const promotable = itemAt(work.resources, topOf(work, r), '69:20').promotable
-      let before2: number | null = null as number | null
-      let active: number | null = null as number | null
-      for (const m of itemAt(work.resources, r, '72:12').members.items) {
-        work = withMember(within_(work, m), r, m, before2, promotable)
-        if (size(itemAt(work.resources, m, '74:8').active) !== 0) {
+      const promotable = itemAt(work.resources, topOf(work, r), '73:20').promotable
+      let previous: number | null = null as number | null
+      let lastActive: number | null = null as number | null
+      for (const m of itemAt(work.resources, r, '76:12').members.items) {
+        work = withMember(within_(work, m), r, m, previous, promotable)
+        if (size(itemAt(work.resources, m, '78:8').active) !== 0) {
           matched: {
-            if (before2 !== null) {
-              if (ordered(work, r) && size(itemAt(work.resources, before2, '77:15').active) === 0 && active !== null) {
-                work = orderTasks(work, m, 'Stop', active ?? before2, 'Stop', Bond$After)
+            if (previous !== null) {
+              if (ordered(work, r) &&
+                size(itemAt(work.resources, previous, '80:44').active) === 0 &&
+                lastActive !== null) {
+                work = orderTasks(work, m, 'Stop', lastActive ?? previous, 'Stop', Bond$After)
                 break matched
               }
             }
@@ -149,27 +164,30 @@ export function ofGroup(given2: Work_, r: number): Work_ {
               break matched
             }
           }
-          active = m
+          lastActive = m
         }
-        before2 = m
+        previous = m
       }
       return work
     },
-    '67:1',
+    '71:1',
   )
 }
 
-/** spec/policy/inner.mu:88 */
-export function withMember(given2: Work_, r: number, m: number, before2: number | null, promotable: boolean): Work_ {
-  const chained = ordered(given2, r)
-  const leads = chained && before2 === null
+/**
+ * Colocates member `m` with the `previous` member, and orders its actions between the pseudo-actions of group `r`.
+ * (spec/policy/inner.mu:98)
+ */
+export function withMember(given2: Work_, r: number, m: number, previous: number | null, promotable: boolean): Work_ {
+  const isOrdered = ordered(given2, r)
+  const leads = isOrdered && previous === null
   const down = leads ? Bond$After$ShowsFirst : Bond$ShowsFirst
   const isDown = leads ? Bond$Implies : Bond$ShowsNext
   const isUp = Bond$Blocks$Implies$ShowsNext
   const loose = Bond$Implies$Blocks$ShowsFirst
   let work: Work_ = given2
-  if (before2 !== null && colocated(work, r)) {
-    work = pulled(work, withNext(work, m, before2 ?? m))
+  if (previous !== null && colocated(work, r)) {
+    work = pulled(work, withNext(work, m, previous ?? m))
   }
   if (promotable) {
     work = orderTasks(work, r, 'Demote', m, 'Demote', down)
@@ -181,27 +199,30 @@ export function withMember(given2: Work_, r: number, m: number, before2: number 
   work = orderTasks(work, m, 'Stop', r, 'Stopped', isDown)
   work = orderTasks(work, r, 'Start', m, 'Start', Bond$ShowsFirst)
   work = orderTasks(work, m, 'Start', r, 'Running', isUp)
-  if (!chained) {
+  if (!isOrdered) {
     work = orderTasks(work, r, 'Start', m, 'Start', loose)
     return promotable ? orderTasks(work, r, 'Promote', m, 'Promote', loose) : work
   }
-  if (before2 === null) return work
-  return behind(work, before2, m, promotable)
+  if (previous === null) return work
+  return behind(work, previous, m, promotable)
 }
 
-/** A member of a group runs with the one before it. (spec/policy/inner.mu:118) */
+/** The implicit colocation of a group member with the previous member. (spec/policy/inner.mu:130) */
 export function withNext(work: Work_, m: number, before2: number): Pull {
   return alter(together('it stays with its group', m, before2), {
     explicit: false,
-    influence: itemAt(work.resources, m, '122:93').critical,
+    influence: itemAt(work.resources, m, '131:85').critical,
   })
 }
 
-/** One after the other; down in the opposite order. (spec/policy/inner.mu:125) */
+/**
+ * Orders member `m` after the previous member `b` for start and promote, and before it for stop and demote.
+ * (spec/policy/inner.mu:134)
+ */
 export function behind(given2: Work_, b: number, m: number, promotable: boolean): Work_ {
   let work: Work_ = orderTasks(given2, b, 'Start', m, 'Start', Bond$Implies$Blocks)
   work = orderTasks(work, m, 'Stop', b, 'Stop', Bond$After$Restarts)
-  if (size(itemAt(work.resources, m, '128:6').active) !== 0 && size(itemAt(work.resources, b, '128:41').active) === 0) {
+  if (size(itemAt(work.resources, m, '137:6').active) !== 0 && size(itemAt(work.resources, b, '137:41').active) === 0) {
     work = orderTasks(work, m, 'Stop', b, 'Start', Bond$Implied$Blocks)
   }
   if (!promotable) {
@@ -211,28 +232,28 @@ export function behind(given2: Work_, b: number, m: number, promotable: boolean)
   return orderTasks(work, m, 'Demote', b, 'Demote', Bond$After)
 }
 
-/** spec/policy/inner.mu:136 */
+/** Orders a clone's pseudo-actions, and the actions of its instances between them. (spec/policy/inner.mu:146) */
 export function ofClone(given2: Work_, r: number): Work_ {
   return nested(
     () => {
       let work: Work_ = orderTasks(given2, r, 'Stopped', r, 'Start', Bond$After)
       work = orderTasks(work, r, 'Start', r, 'Running', Bond$Blocks)
       work = orderTasks(work, r, 'Stop', r, 'Stopped', Bond$Blocks)
-      const promotable = itemAt(work.resources, r, '140:20').promotable
+      const promotable = itemAt(work.resources, r, '150:20').promotable
       if (promotable) {
         work = orderTasks(work, r, 'Demoted', r, 'Stop', Bond$After)
         work = orderTasks(work, r, 'Running', r, 'Promote', Bond$Blocks)
       }
-      const members = itemAt(work.resources, r, '145:17').members
+      const members = itemAt(work.resources, r, '155:17').members
       for (const at2 of indices(members).items) {
-        const i = itemAt(members, at2, '147:13')
+        const i = itemAt(members, at2, '157:13')
         work = within_(work, i)
         work = orderTasks(work, r, 'Start', i, 'Start', Bond$Blocks$ShowsFirst)
         work = orderTasks(work, i, 'Start', r, 'Running', Bond$ShowsNext)
         work = orderTasks(work, r, 'Stop', i, 'Stop', Bond$ShowsFirst)
         work = orderTasks(work, i, 'Stop', r, 'Stopped', Bond$ShowsNext)
         if (ordered(work, r)) {
-          for (const later of drop(members, int(at2 + 1, '154:34')).items) {
+          for (const later of drop(members, int(at2 + 1, '164:34')).items) {
             work = orderTasks(work, i, 'Start', later, 'Start', Bond$After)
             work = orderTasks(work, later, 'Stop', i, 'Stop', Bond$After)
           }
@@ -240,11 +261,14 @@ export function ofClone(given2: Work_, r: number): Work_ {
       }
       return promotable ? ofPromotable(work, r) : work
     },
-    '136:1',
+    '146:1',
   )
 }
 
-/** Down before up. (spec/policy/inner.mu:164) */
+/**
+ * Orders the pseudo-actions of a promotable clone or bundle: demotion precedes start, and promotion comes last.
+ * (spec/policy/inner.mu:174)
+ */
 export function turned(given2: Work_, r: number): Work_ {
   let work: Work_ = orderTasks(given2, r, 'Stopped', r, 'Promote', Bond$After)
   work = orderTasks(work, r, 'Demoted', r, 'Start', Bond$After)
@@ -253,23 +277,26 @@ export function turned(given2: Work_, r: number): Work_ {
   return orderTasks(work, r, 'Demote', r, 'Demoted', Bond$After)
 }
 
-/** spec/policy/inner.mu:172 */
+/** spec/policy/inner.mu:182 */
 export function ofBundle(given2: Work_, r: number): Work_ {
   return nested(
     () => {
       let work: Work_ = given2
-      for (const p of itemAt(work.resources, r, '174:12').replicas.items) {
+      for (const p of itemAt(work.resources, r, '184:12').replicas.items) {
         work = ofReplica(work, r, p)
       }
       const c = cloneIn(work, r)
       if (c !== null) return aroundClone(work, r, c)
       return work
     },
-    '172:1',
+    '182:1',
   )
 }
 
-/** spec/policy/inner.mu:181 */
+/**
+ * Orders a replica's container between the bundle's pseudo-actions, and orders and colocates its IP address with it.
+ * (spec/policy/inner.mu:192)
+ */
 export function ofReplica(given2: Work_, r: number, p: Replica): Work_ {
   return nested(
     () => {
@@ -296,11 +323,11 @@ export function ofReplica(given2: Work_, r: number, p: Replica): Work_ {
       if (c !== null) return within_(work, c)
       return work
     },
-    '181:1',
+    '192:1',
   )
 }
 
-/** spec/policy/inner.mu:205 */
+/** Orders the pseudo-actions of a bundle's inner clone between those of the bundle. (spec/policy/inner.mu:217) */
 export function aroundClone(given2: Work_, r: number, clone: number): Work_ {
   return nested(
     () => {
@@ -308,7 +335,7 @@ export function aroundClone(given2: Work_, r: number, clone: number): Work_ {
       work = orderTasks(work, clone, 'Running', r, 'Running', Bond$ShowsNext)
       work = orderTasks(work, r, 'Stop', clone, 'Stop', Bond$ShowsFirst)
       work = within_(orderTasks(work, clone, 'Stopped', r, 'Stopped', Bond$ShowsNext), clone)
-      if (!itemAt(work.resources, clone, '210:10').promotable) {
+      if (!itemAt(work.resources, clone, '222:10').promotable) {
         return work
       }
       work = orderTasks(
@@ -324,25 +351,28 @@ export function aroundClone(given2: Work_, r: number, clone: number): Work_ {
       work = orderTasks(work, r, 'Promote', clone, 'Promote', Bond$ShowsFirst)
       return orderTasks(work, clone, 'Promoted', r, 'Promoted', Bond$ShowsNext)
     },
-    '205:1',
+    '217:1',
   )
 }
 
-/** spec/policy/inner.mu:218 */
+/**
+ * Orders the promotions and demotions of instances between the clone's pseudo-actions, and in sequence if the clone is
+ * `ordered`. (spec/policy/inner.mu:232)
+ */
 export function ofPromotable(given2: Work_, r: number): Work_ {
   let work: Work_ = turned(given2, r)
-  let before2: number | null = null as number | null
-  for (const i of itemAt(work.resources, r, '221:12').members.items) {
+  let previous: number | null = null as number | null
+  for (const i of itemAt(work.resources, r, '235:12').members.items) {
     work = orderTasks(work, i, 'Demote', i, 'Promote', Bond$After)
     work = orderTasks(work, r, 'Promote', i, 'Promote', Bond$After)
     work = orderTasks(work, i, 'Promote', r, 'Promoted', Bond$After)
     work = orderTasks(work, r, 'Demote', i, 'Demote', Bond$ShowsFirst)
     work = orderTasks(work, i, 'Demote', r, 'Demoted', Bond$ShowsNext)
     matched: {
-      if (before2 !== null) {
+      if (previous !== null) {
         if (ordered(work, r)) {
-          work = orderTasks(work, before2, 'Promote', i, 'Promote', Bond$After)
-          work = orderTasks(work, i, 'Demote', before2, 'Demote', Bond$After)
+          work = orderTasks(work, previous, 'Promote', i, 'Promote', Bond$After)
+          work = orderTasks(work, i, 'Demote', previous, 'Demote', Bond$After)
           break matched
         }
       }
@@ -351,7 +381,7 @@ export function ofPromotable(given2: Work_, r: number): Work_ {
         break matched
       }
     }
-    before2 = i
+    previous = i
   }
   return work
 }

@@ -10,14 +10,20 @@ import { colocated } from '../policy/resources.ts'
 import { type Discovery, type Resource, type Spot, type Work_, promoted, stopped, unknown_ } from '../policy/state.ts'
 import { holdsOn } from '../policy/values.ts'
 
-/** Location constraints: what they say of each node, and to whom. */
+/**
+ * Turns location constraints and stickiness into node scores. This implements "Deciding Which Nodes a Resource Can Run On" in
+ * Pacemaker Explained, with location rules, resource-discovery and resource-stickiness.
+ */
 
 const file = 'spec/policy/locations.mu'
 const { itemAt, nested, replaceAt } = partialOps(file)
 
 const Spot$ = maker<Spot>('name', 'resource', 'role', 'scores', 'discovery')
 
-/** spec/policy/locations.mu:10 */
+/**
+ * Evaluates a location constraint on every node, and records it as a `Spot`. `withLocations` applies the scores later.
+ * (spec/policy/locations.mu:12)
+ */
 export function withLocation(given2: Work_, l: Location): Work_ {
   const scores = new List<number | null>(
     given2.hosts.items.map(
@@ -43,8 +49,8 @@ export function withLocation(given2: Work_, l: Location): Work_ {
       resources: replaceAt(
         work.resources,
         key,
-        alter(itemAt(work.resources, key, '32:36'), { exclusive: true }),
-        '32:36',
+        alter(itemAt(work.resources, key, '34:36'), { exclusive: true }),
+        '34:36',
       ),
     })
   }
@@ -54,16 +60,16 @@ export function withLocation(given2: Work_, l: Location): Work_ {
     resources: replaceAt(
       work.resources,
       key2,
-      alter(itemAt(work.resources, key2, '34:3'), {
-        locations: append(itemAt(work.resources, l.resource, '34:50').locations, spot),
+      alter(itemAt(work.resources, key2, '36:3'), {
+        locations: append(itemAt(work.resources, l.resource, '36:50').locations, spot),
       }),
-      '34:3',
+      '36:3',
     ),
   })
   return work
 }
 
-/** All locations, the last first. (spec/policy/locations.mu:39) */
+/** Applies all location constraints, in reverse order of creation. (spec/policy/locations.mu:41) */
 export function withLocations(given2: Work_): Work_ {
   let work: Work_ = given2
   for (const l of reverse(work.locations).items) {
@@ -73,63 +79,63 @@ export function withLocations(given2: Work_): Work_ {
 }
 
 /**
- * Members of a group follow the first, so the others only learn where they may run.
- * (spec/policy/locations.mu:46)
+ * Applies a location to a resource and its members. Without `addScores` it only allows the nodes. That is the case for the later
+ * members of a colocated group, which follow the first. (spec/policy/locations.mu:49)
  */
-export function applied(given2: Work_, r: number, l: Spot, counts: boolean): Work_ {
+export function applied(given2: Work_, r: number, l: Spot, addScores: boolean): Work_ {
   return nested(
     () => {
-      let work: Work_ = speaks(given2, r, l, counts)
-      const resource = itemAt(work.resources, r, '48:18')
+      let work: Work_ = speaks(given2, r, l, addScores)
+      const resource = itemAt(work.resources, r, '51:18')
       if (resource.sort === 'Bundle') {
         return onBundle(work, r, l)
       }
       if (resource.sort === 'Clone') {
-        return onInstances(work, resource.members, l, counts)
+        return onInstances(work, resource.members, l, addScores)
       }
       const chained = resource.sort === 'Group' && colocated(work, r)
       for (const i of indices(resource.members).items) {
-        work = applied(work, itemAt(resource.members, i, '54:29'), l, counts && (i === 0 || !chained))
+        work = applied(work, itemAt(resource.members, i, '57:29'), l, addScores && (i === 0 || !chained))
       }
       return work
     },
-    '46:1',
+    '49:1',
   )
 }
 
 /**
- * Instances that were alike stay so, and share their scores: a clone on many nodes has as many instances.
- * (spec/policy/locations.mu:59)
+ * Applies a location to the instances of a clone. As an optimisation for large clones, an instance in the same state as an
+ * earlier one copies its result, unless that involved a logged score change. (spec/policy/locations.mu:63)
  */
-export function onInstances(given2: Work_, members: List<number>, l: Spot, counts: boolean): Work_ {
+export function onInstances(given2: Work_, members: List<number>, l: Spot, addScores: boolean): Work_ {
   return nested(
     () => {
       let work: Work_ = given2
-      let model: number | null = null as number | null
+      let template: number | null = null as number | null
       for (const i of members.items) {
         matched: {
-          if (model !== null) {
-            if (isAlike(itemAt(given2.resources, model, '64:29'), itemAt(given2.resources, i, '64:49'))) {
-              const told = itemAt(work.resources, model, '65:20')
+          if (template !== null) {
+            if (isAlike(itemAt(given2.resources, template, '68:29'), itemAt(given2.resources, i, '68:49'))) {
+              const updated = itemAt(work.resources, template, '69:23')
               work = alter(work, {
                 resources: replaceAt(
                   work.resources,
                   i,
-                  alter(itemAt(work.resources, i, '66:30'), {
-                    exclusive: told.exclusive,
-                    discovery: told.discovery,
-                    scores: told.scores,
+                  alter(itemAt(work.resources, i, '70:30'), {
+                    exclusive: updated.exclusive,
+                    discovery: updated.discovery,
+                    scores: updated.scores,
                   }),
-                  '66:9',
+                  '70:9',
                 ),
               })
               break matched
             }
           }
           {
-            const reasons = size(work.shifts)
-            work = applied(work, i, l, counts)
-            model = (itemAt(work.resources, i, '75:21').sort === 'Primitive' && size(work.shifts) === reasons
+            const logged = size(work.shifts)
+            work = applied(work, i, l, addScores)
+            template = (itemAt(work.resources, i, '79:24').sort === 'Primitive' && size(work.shifts) === logged
               ? i
               : null) as number | null
             break matched
@@ -138,11 +144,11 @@ export function onInstances(given2: Work_, members: List<number>, l: Spot, count
       }
       return work
     },
-    '59:1',
+    '63:1',
   )
 }
 
-/** spec/policy/locations.mu:82 */
+/** Whether a location would have the same effect on two resources. (spec/policy/locations.mu:87) */
 export function isAlike(one: Resource, other: Resource): boolean {
   return one.next === other.next &&
     one.exclusive === other.exclusive &&
@@ -151,14 +157,14 @@ export function isAlike(one: Resource, other: Resource): boolean {
 }
 
 /**
- * It is for the containers, with their addresses; what it says of roles is for what runs inside.
- * (spec/policy/locations.mu:92)
+ * Applies a location to a bundle's containers and IP addresses. One for the promoted role also applies to the inner clone.
+ * (spec/policy/locations.mu:94)
  */
 export function onBundle(given2: Work_, bundle: number, l: Spot): Work_ {
   return nested(
     () => {
       let work: Work_ = given2
-      for (const p of itemAt(work.resources, bundle, '94:12').replicas.items) {
+      for (const p of itemAt(work.resources, bundle, '96:12').replicas.items) {
         work = speaks(work, p.container, l, true)
         const a = p.address
         if (a !== null) {
@@ -177,39 +183,42 @@ export function onBundle(given2: Work_, bundle: number, l: Spot): Work_ {
         return work
       }
     },
-    '92:1',
+    '94:1',
   )
 }
 
-/** spec/policy/locations.mu:107 */
-export function speaks(given2: Work_, r: number, l: Spot, counts: boolean): Work_ {
-  if (l.role !== unknown_ && l.role !== itemAt(given2.resources, r, '108:38').next) {
+/**
+ * Applies a location to one resource, if the role matches: allows the nodes, adds the scores and sets the discovery mode.
+ * (spec/policy/locations.mu:110)
+ */
+export function speaks(given2: Work_, r: number, l: Spot, addScores: boolean): Work_ {
+  if (l.role !== unknown_ && l.role !== itemAt(given2.resources, r, '111:38').next) {
     return given2
   }
   let work: Work_ = given2
-  const resource = itemAt(given2.resources, r, '110:18')
-  const hosts = new List<number>(indices(l.scores).items.filter(h => itemAt(l.scores, h, '111:51') !== null))
-  if (hosts.items.some(h2 => itemAt(resource.scores, h2, '113:25') === null)) {
+  const resource = itemAt(given2.resources, r, '113:18')
+  const hosts = new List<number>(indices(l.scores).items.filter(h => itemAt(l.scores, h, '114:51') !== null))
+  if (hosts.items.some(h2 => itemAt(resource.scores, h2, '116:25') === null)) {
     work = alter(work, {
       resources: replaceAt(
         work.resources,
         r,
-        alter(itemAt(work.resources, r, '114:5'), {
+        alter(itemAt(work.resources, r, '117:5'), {
           scores: new List<number | null>(
             indices(l.scores).items.map(
-              h3 => itemAt(resource.scores, h3, '115:10') === null && itemAt(l.scores, h3, '115:41') !== null
+              h3 => itemAt(resource.scores, h3, '118:10') === null && itemAt(l.scores, h3, '118:41') !== null
                 ? 0
-                : itemAt(resource.scores, h3, '115:79')
+                : itemAt(resource.scores, h3, '118:79')
             ),
           ),
         }),
-        '114:5',
+        '117:5',
       ),
     })
   }
   for (const h4 of hosts.items) {
-    if (counts && itemAt(l.scores, h4, '120:19') !== 0) {
-      work = preferOne(work, r, h4, itemAt(l.scores, h4, '120:74') ?? 0, l.name)
+    if (addScores && itemAt(l.scores, h4, '123:22') !== 0) {
+      work = preferOne(work, r, h4, itemAt(l.scores, h4, '124:37') ?? 0, l.name)
     }
   }
   if (l.discovery === 'Always') {
@@ -228,8 +237,8 @@ export function speaks(given2: Work_, r: number, l: Spot, counts: boolean): Work
       resources: replaceAt(
         work.resources,
         r,
-        alter(itemAt(work.resources, r, '125:33'), { exclusive: true }),
-        '125:33',
+        alter(itemAt(work.resources, r, '130:33'), { exclusive: true }),
+        '130:33',
       ),
     })
   }
@@ -237,28 +246,31 @@ export function speaks(given2: Work_, r: number, l: Spot, counts: boolean): Work
     resources: replaceAt(
       work.resources,
       r,
-      alter(itemAt(work.resources, r, '126:3'), { discovery: merge(resource.discovery, raised) }),
-      '126:3',
+      alter(itemAt(work.resources, r, '131:3'), { discovery: merge(resource.discovery, raised) }),
+      '131:3',
     ),
   })
   return work
 }
 
-/** spec/policy/locations.mu:130 */
+/** The precedence of discovery modes: the highest wins. (spec/policy/locations.mu:136) */
 export function rank(d: Discovery): number {
   if (d === 'Always') return 0
   if (d === 'Never') return 1
   return 2
 }
 
-/** Where it runs, a managed resource would like to stay. (spec/policy/locations.mu:137) */
+/**
+ * Adds resource-stickiness to the current node of each managed primitive that is active on exactly one node.
+ * (spec/policy/locations.mu:143)
+ */
 export function withStickiness(given2: Work_): Work_ {
   let work: Work_ = given2
   for (const r of indices(work.resources).items) {
-    const resource = itemAt(work.resources, r, '140:20')
+    const resource = itemAt(work.resources, r, '146:20')
     if (size(resource.members) === 0 && resource.managed && resource.stickiness > 0 && size(resource.active) === 1) {
-      const h = itemAt(resource.active, 0, '142:15')
-      if (work.options.symmetric || itemAt(resource.scores, h, '143:36') !== null) {
+      const h = itemAt(resource.active, 0, '148:15')
+      if (work.options.symmetric || itemAt(resource.scores, h, '149:36') !== null) {
         work = preferOne(work, r, h, resource.stickiness, 'stickiness')
       }
     }

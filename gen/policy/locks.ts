@@ -10,21 +10,27 @@ import { infinity } from '../policy/scores.ts'
 import type { Work_ } from '../policy/state.ts'
 import { word } from '../policy/values.ts'
 
-/** Shutdown locks: what ran on a node that was shut down waits for it, instead of moving. */
+/**
+ * Shutdown locks: a resource that was active on a node that shut down cleanly stays stopped until the node returns, instead of
+ * moving. This implements shutdown-lock and shutdown-lock-limit.
+ */
 
 const file = 'spec/policy/locks.mu'
 const { int, itemAt, replaceAt } = partialOps(file)
 
-/** spec/policy/locks.mu:10 */
+/**
+ * Applies locks to primitives, except clone instances, parts of bundles, fence devices and connection resources.
+ * (spec/policy/locks.mu:12)
+ */
 export function withLocks(given2: Work_): Work_ {
   let work: Work_ = given2
-  const patience = work.options.shutdownLock
-  if (patience !== null) {
+  const lockLimit = work.options.shutdownLock
+  if (lockLimit !== null) {
     for (const r of indices(work.resources).items) {
-      const resource = itemAt(work.resources, r, '15:24')
+      const resource = itemAt(work.resources, r, '17:24')
       const single = resource.sort === 'Primitive' && resource.number === null && resource.bundle === null
       if (single && !resource.device && resource.connects === null) {
-        work = withLock(work, r, patience)
+        work = withLock(work, r, lockLimit)
       }
     }
   } else {
@@ -34,26 +40,26 @@ export function withLocks(given2: Work_): Work_ {
 }
 
 /**
- * A lock that was recorded ends when its time is over, or when the resource runs again.
- * (spec/policy/locks.mu:28)
+ * Locks a resource to the node of its recorded lock, or to its current node if that is shutting down. A recorded lock is cleared
+ * when `lockLimit` seconds have passed or the resource is active again. (spec/policy/locks.mu:31)
  */
-export function withLock(work: Work_, r: number, patience: number): Work_ {
-  const resource = itemAt(work.resources, r, '29:18')
+export function withLock(work: Work_, r: number, lockLimit: number): Work_ {
+  const resource = itemAt(work.resources, r, '32:18')
   const since = numberOf(get(resource.meta, '#locked-since')) ?? 0
-  const over = size(resource.active) !== 0 || patience > 0 && work.cib.now > int(since + patience, '31:71')
+  const expired = size(resource.active) !== 0 || lockLimit > 0 && work.cib.now > int(since + lockLimit, '34:75')
   const h = first(
     new List<number>(
       indices(work.hosts).items.filter(
-        h2 => word(itemAt(work.hosts, h2, '36:18').attributes, '#uname', '') === word(resource.meta, '#locked-to', '')
+        h2 => word(itemAt(work.hosts, h2, '39:18').attributes, '#uname', '') === word(resource.meta, '#locked-to', '')
       ),
     ),
   )
-  if (h !== null) return over ? act(work, r, plain('ClearHistory'), h, false).work : locked(work, r, h)
+  if (h !== null) return expired ? act(work, r, plain('ClearHistory'), h, false).work : locked(work, r, h)
   const h3 = first(resource.active)
   if (h3 !== null) {
     if (size(resource.active) === 1 &&
-      itemAt(work.hosts, h3, '42:13').shutdown &&
-      !itemAt(work.hosts, h3, '43:17').unclean) {
+      itemAt(work.hosts, h3, '44:52').shutdown &&
+      !itemAt(work.hosts, h3, '44:83').unclean) {
       return locked(work, r, h3)
     }
   }
@@ -62,14 +68,14 @@ export function withLock(work: Work_, r: number, patience: number): Work_ {
   }
 }
 
-/** spec/policy/locks.mu:49 */
-export function locked(given2: Work_, r: number, there: number): Work_ {
+/** Bans a resource from all nodes except the one it is locked to. (spec/policy/locks.mu:52) */
+export function locked(given2: Work_, r: number, lockNode: number): Work_ {
   let work: Work_ = given2
   work = alter(work, {
-    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '51:3'), { lock: there }), '51:3'),
+    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '54:3'), { lock: lockNode }), '54:3'),
   })
   for (const h of indices(work.hosts).items) {
-    if (h !== there) {
+    if (h !== lockNode) {
       work = preferOne(work, r, h, negate(infinity), 'shutdown-lock')
     }
   }

@@ -8,7 +8,10 @@ import { cloneIn } from '../policy/replicas.ts'
 import { infinity } from '../policy/scores.ts'
 import { type Bond, type Key, type Task, type Work_, stopped, topOf } from '../policy/state.ts'
 
-/** Notifications: instances of a clone hear of what the others are about to do, and of what they did. */
+/**
+ * Schedules clone notifications: instances are notified before and after any instance is started, stopped, promoted or demoted.
+ * This implements the clone option `notify` ("Clone Notifications" in Pacemaker's manuals).
+ */
 
 const file = 'spec/policy/notices.mu'
 const { itemAt, nested, replaceAt } = partialOps(file)
@@ -18,12 +21,18 @@ const Key$ = maker<Key>('task', 'interval', 'about', 'moment')
 const Bond$After = setOf<Bond>(['After'])
 const Bond$Implies = setOf<Bond>(['Implies'])
 
-/** spec/policy/notices.mu:8 */
+/**
+ * The key of a notification action. `moment` is pre, confirmed-pre, post or confirmed-post.
+ * (spec/policy/notices.mu:10)
+ */
 export function notice(task: Task, moment: string): Key {
   return Key$({ task: moment === 'pre' || moment === 'post' ? 'Notify' : 'Notified', interval: 0, about: task, moment })
 }
 
-/** What a task is called once it is done. (spec/policy/notices.mu:19) */
+/**
+ * The pseudo-action that marks the completion of a task, such as `Running` for `Start`.
+ * (spec/policy/notices.mu:19)
+ */
 export function over(task: Task): Task {
   if (task === 'Start') return 'Running'
   if (task === 'Stop') return 'Stopped'
@@ -32,59 +41,62 @@ export function over(task: Task): Task {
   return task
 }
 
-/** spec/policy/notices.mu:27 */
-export function pseudo(given2: Work_, r: number, key: Key, of2: number): Work_ {
-  const made = act(given2, r, key, null, itemAt(given2.actions, of2, '28:39').optional)
+/**
+ * Creates a notification pseudo-action, which is optional if the action `trigger` is.
+ * (spec/policy/notices.mu:28)
+ */
+export function pseudo(given2: Work_, r: number, key: Key, trigger: number): Work_ {
+  const made = act(given2, r, key, null, itemAt(given2.actions, trigger, '29:39').optional)
   let work: Work_ = made.work
   const key2 = made.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '30:3'), { pseudo: true }), '30:3'),
+    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '31:3'), { pseudo: true }), '31:3'),
   })
   const key3 = made.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key3, alter(itemAt(work.actions, key3, '31:3'), { runnable: true }), '31:3'),
+    actions: replaceAt(work.actions, key3, alter(itemAt(work.actions, key3, '32:3'), { runnable: true }), '32:3'),
   })
   return work
 }
 
-/** spec/policy/notices.mu:35 */
+/** spec/policy/notices.mu:36 */
 export function find(work: Work_, r: number, key: Key): number | null {
   return first(those(work, r, key, null))
 }
 
 /**
- * Around what a clone does: pre, confirmed-pre, the actions, post, confirmed-post.
- * (spec/policy/notices.mu:38)
+ * Creates and orders the pseudo-actions around a clone's task: pre, confirmed-pre, `begin`, and `end`, post, confirmed-post.
+ * (spec/policy/notices.mu:39)
  */
 export function announced(given2: Work_, r: number, task: Task, begin: number | null, end: number | null): Work_ {
   let work: Work_ = given2
   if (begin !== null) {
     work = pseudo(pseudo(work, r, notice(task, 'pre'), begin), r, notice(task, 'confirmed-pre'), begin)
     const pre = find(work, r, notice(task, 'pre')) ?? begin
-    const heard = find(work, r, notice(task, 'confirmed-pre')) ?? begin
-    work = tie(tie(work, pre, heard, Bond$After), heard, begin, Bond$After)
+    const confirmed = find(work, r, notice(task, 'confirmed-pre')) ?? begin
+    work = tie(tie(work, pre, confirmed, Bond$After), confirmed, begin, Bond$After)
   } else {
     // nobody can be told before
   }
   if (end !== null) {
-    const what = itemAt(work.actions, end, '51:18').task
-    work = pseudo(pseudo(work, r, notice(what, 'post'), end), r, notice(what, 'confirmed-post'), end)
-    const post = find(work, r, notice(what, 'post')) ?? end
-    const heard2 = find(work, r, notice(what, 'confirmed-post')) ?? end
-    for (const one of List.of<number>(post, heard2).items) {
+    const endTask = itemAt(work.actions, end, '52:21').task
+    work = pseudo(pseudo(work, r, notice(endTask, 'post'), end), r, notice(endTask, 'confirmed-post'), end)
+    const post = find(work, r, notice(endTask, 'post')) ?? end
+    const confirmed2 = find(work, r, notice(endTask, 'confirmed-post')) ?? end
+    for (const one of List.of<number>(post, confirmed2).items) {
       work = alter(work, {
-        actions: replaceAt(work.actions, one, alter(itemAt(work.actions, one, '56:9'), { priority: infinity }), '56:9'),
+        actions: replaceAt(work.actions, one, alter(itemAt(work.actions, one, '57:9'), { priority: infinity }), '57:9'),
       })
       work = alter(work, {
         actions: replaceAt(
           work.actions,
           one,
-          alter(itemAt(work.actions, one, '57:9'), { runnable: itemAt(work.actions, end, '57:39').runnable }),
-          '57:9',
+          alter(itemAt(work.actions, one, '58:9'), { runnable: itemAt(work.actions, end, '58:39').runnable }),
+          '58:9',
         ),
       })
     }
-    work = tie(tie(work, end, post, Bond$Implies), post, heard2, Bond$Implies)
+    work = tie(tie(work, end, post, Bond$Implies), post, confirmed2, Bond$Implies)
     const before2 = find(work, r, notice(task, 'confirmed-pre'))
     matched: {
       if (before2 !== null) {
@@ -104,7 +116,10 @@ export function announced(given2: Work_, r: number, task: Task, begin: number | 
   return work
 }
 
-/** All have heard of one thing before the next is announced. (spec/policy/notices.mu:71) */
+/**
+ * Orders the confirmed-post notification of one task before the pre notification of the next.
+ * (spec/policy/notices.mu:72)
+ */
 export function betweenNotices(work: Work_, r: number, before2: Task, next: Task): Work_ {
   const a = find(work, r, notice(over(before2), 'confirmed-post'))
   if (a !== null) {
@@ -115,7 +130,7 @@ export function betweenNotices(work: Work_, r: number, before2: Task, next: Task
   return work
 }
 
-/** All instances hear of a stop that follows from fencing. (spec/policy/notices.mu:85) */
+/** Notifies the clone's instances after fencing has implied the stop of `r`. (spec/policy/notices.mu:86) */
 export function toldOfFencing(given2: Work_, r: number, fencing: number): Work_ {
   let work: Work_ = announced(given2, r, 'Stop', null, fencing)
   for (const one of leaves(work, topOf(work, r)).items) {
@@ -124,16 +139,16 @@ export function toldOfFencing(given2: Work_, r: number, fencing: number): Work_ 
   return work
 }
 
-/** The notifications themselves, to each instance that can hear. (spec/policy/notices.mu:94) */
+/** Schedules the notify actions of the instances of every clone with notify=true. (spec/policy/notices.mu:95) */
 export function withNotices(given2: Work_): Work_ {
   let work: Work_ = given2
   for (const top of work.top.items) {
     const r = cloneIn(work, top) ?? top
-    if (itemAt(work.resources, r, '98:8').sort === 'Clone' && itemAt(work.resources, r, '98:44').notify) {
+    if (itemAt(work.resources, r, '99:8').sort === 'Clone' && itemAt(work.resources, r, '99:44').notify) {
       for (const task of List.of<Task>('Start', 'Stop').items) {
         work = told(work, r, task, task, over(task))
       }
-      if (itemAt(work.resources, r, '100:10').promotable) {
+      if (itemAt(work.resources, r, '101:10').promotable) {
         for (const task2 of List.of<Task>('Promote', 'Demote').items) {
           work = told(work, r, task2, task2, over(task2))
         }
@@ -143,40 +158,46 @@ export function withNotices(given2: Work_): Work_ {
   return work
 }
 
-/** spec/policy/notices.mu:108 */
+/** The primitives within a resource. (spec/policy/notices.mu:110) */
 export function leaves(work: Work_, r: number): List<number> {
   return nested(
     () => {
-      if (size(itemAt(work.resources, r, '109:6').members) === 0) {
+      if (size(itemAt(work.resources, r, '111:6').members) === 0) {
         return List.of<number>(r)
       }
       let all: List<number> = List.of<number>()
-      for (const m of itemAt(work.resources, r, '111:12').members.items) {
+      for (const m of itemAt(work.resources, r, '113:12').members.items) {
         all = concat(all, leaves(work, m))
       }
       return all
     },
-    '108:1',
+    '110:1',
   )
 }
 
-/** Instances that will do this; who stops on a lost node counts, too. (spec/policy/notices.mu:116) */
+/**
+ * Whether a resource will perform a task. A stop on an unclean node counts although it is unrunnable.
+ * (spec/policy/notices.mu:118)
+ */
 export function doing(work: Work_, r: number, task: Task): boolean {
-  return itemAt(work.acts, r, '116:62').items.some(a => does(work, a, task))
+  return itemAt(work.acts, r, '118:62').items.some(a => does(work, a, task))
 }
 
-/** spec/policy/notices.mu:118 */
+/** spec/policy/notices.mu:120 */
 export function does(work: Work_, a: number, task: Task): boolean {
-  const action = itemAt(work.actions, a, '119:16')
+  const action = itemAt(work.actions, a, '121:16')
   return action.task === task &&
     !action.optional &&
     given(
       action.host,
-      it => it === null ? false : action.runnable || task === 'Stop' && itemAt(work.hosts, it, '125:56').unclean,
+      it => it === null ? false : action.runnable || task === 'Stop' && itemAt(work.hosts, it, '127:56').unclean,
     )
 }
 
-/** What is announced happens; what cannot happen is not announced. (spec/policy/notices.mu:130) */
+/**
+ * Makes the notification pseudo-actions of a clone's `event` required or unrunnable if the event is.
+ * (spec/policy/notices.mu:132)
+ */
 export function asEvent(given2: Work_, clone: number, event: Task, about: Task, moment: string): Work_ {
   let work: Work_ = given2
   const e = latest(given2, clone, event, null)
@@ -184,23 +205,23 @@ export function asEvent(given2: Work_, clone: number, event: Task, about: Task, 
     for (const m of List.of<string>(moment, moment === 'pre' ? 'confirmed-pre' : 'confirmed-post').items) {
       const a = find(given2, clone, notice(about, m))
       if (a !== null) {
-        if (!itemAt(work.actions, e, '137:20').optional) {
+        if (!itemAt(work.actions, e, '139:20').optional) {
           work = alter(work, {
             actions: replaceAt(
               work.actions,
               a,
-              alter(itemAt(work.actions, a, '137:47'), { optional: false }),
-              '137:47',
+              alter(itemAt(work.actions, a, '139:47'), { optional: false }),
+              '139:47',
             ),
           })
         }
-        if (!itemAt(work.actions, e, '138:20').runnable) {
+        if (!itemAt(work.actions, e, '140:20').runnable) {
           work = alter(work, {
             actions: replaceAt(
               work.actions,
               a,
-              alter(itemAt(work.actions, a, '138:47'), { runnable: false }),
-              '138:47',
+              alter(itemAt(work.actions, a, '140:47'), { runnable: false }),
+              '140:47',
             ),
           })
         }
@@ -214,12 +235,15 @@ export function asEvent(given2: Work_, clone: number, event: Task, about: Task, 
   return work
 }
 
-/** spec/policy/notices.mu:149 */
+/**
+ * Schedules the notifications of one task of a clone. They are required if any instance performs the task.
+ * (spec/policy/notices.mu:152)
+ */
 export function told(given2: Work_, clone: number, task: Task, begin: Task | null, end: Task): Work_ {
   let work: Work_ = asEvent(asEvent(given2, clone, task, task, 'pre'), clone, end, end, 'post')
   const all = leaves(work, clone)
-  const some = all.items.some(r => doing(work, r, task))
-  if (some) {
+  const anyInstanceActs = all.items.some(r => doing(work, r, task))
+  if (anyInstanceActs) {
     for (const key of List.of<Key>(
       notice(task, 'pre'),
       notice(task, 'confirmed-pre'),
@@ -229,14 +253,14 @@ export function told(given2: Work_, clone: number, task: Task, begin: Task | nul
       const a = find(work, clone, key)
       if (a !== null) {
         work = alter(work, {
-          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '161:20'), { optional: false }), '161:20'),
+          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '164:20'), { optional: false }), '164:20'),
         })
       } else {
         // nobody announces it
       }
     }
   }
-  if (some || task === 'Stop') {
+  if (anyInstanceActs || task === 'Stop') {
     for (const r2 of all.items) {
       work = hears(work, clone, r2, task, end)
     }
@@ -244,16 +268,19 @@ export function told(given2: Work_, clone: number, task: Task, begin: Task | nul
   return work
 }
 
-/** spec/policy/notices.mu:173 */
+/**
+ * Schedules the notifications of one primitive: on its active nodes for stop and demote, and otherwise on its assigned node. An
+ * instance that stops gets no post-stop notification. (spec/policy/notices.mu:178)
+ */
 export function hears(given2: Work_, clone: number, r: number, task: Task, end: Task): Work_ {
   let work: Work_ = given2
-  const resource = itemAt(work.resources, r, '175:18')
+  const resource = itemAt(work.resources, r, '180:18')
   if (resource.role !== stopped && (task === 'Stop' || task === 'Demote')) {
     const stop = latest(work, r, 'Stop', null)
-    const lost: boolean = stop !== null ? itemAt(work.actions, stop, '179:18').pseudo : false
-    const stays: boolean = stop !== null ? itemAt(work.actions, stop, '183:18').optional : true
+    const stopIsImplied: boolean = stop !== null ? itemAt(work.actions, stop, '184:18').pseudo : false
+    const stays: boolean = stop !== null ? itemAt(work.actions, stop, '188:18').optional : true
     for (const h of resource.active.items) {
-      if (!(lost && (itemAt(work.hosts, h, '187:25').unclean || itemAt(work.hosts, h, '187:50').renewed))) {
+      if (!(stopIsImplied && (itemAt(work.hosts, h, '192:34').unclean || itemAt(work.hosts, h, '192:59').renewed))) {
         work = hear(work, clone, r, h, task, notice(task, 'pre'), notice(task, 'confirmed-pre'))
         if (task === 'Demote' || stays) {
           work = hear(work, clone, r, h, task, notice(end, 'post'), notice(end, 'confirmed-post'))
@@ -269,13 +296,16 @@ export function hears(given2: Work_, clone: number, r: number, task: Task, end: 
   return comes(work, clone, r, h2, task, end)
 }
 
-/** Nobody can be told on a node that cannot be connected to. (spec/policy/notices.mu:203) */
+/**
+ * Whether `r` is to start on a remote or guest node whose connection cannot start, so that it cannot be notified.
+ * (spec/policy/notices.mu:208)
+ */
 export function blockedByConnection(work: Work_, r: number, h: number): boolean {
-  const c = itemAt(work.hosts, h, '203:66').connection
+  const c = itemAt(work.hosts, h, '208:66').connection
   if (c !== null) {
     if (latest(work, r, 'Start', null) !== null) {
       const a = latest(work, c, 'Start', null)
-      if (a !== null) return !itemAt(work.actions, a, '205:20').runnable
+      if (a !== null) return !itemAt(work.actions, a, '210:20').runnable
       return false
     }
   }
@@ -284,60 +314,74 @@ export function blockedByConnection(work: Work_, r: number, h: number): boolean 
   }
 }
 
-/** Who starts hears only of what was done. (spec/policy/notices.mu:212) */
+/**
+ * Schedules the notifications of a start or promotion. An instance that is itself starting gets no pre-start notification.
+ * (spec/policy/notices.mu:217)
+ */
 export function comes(given2: Work_, clone: number, r: number, h: number, task: Task, end: Task): Work_ {
-  const here: boolean = given(
+  const alreadyStarted: boolean = given(
     latest(given2, r, 'Start', null),
-    it => it !== null ? itemAt(given2.actions, it, '214:16').optional : true,
+    it => it !== null ? itemAt(given2.actions, it, '219:16').optional : true,
   )
   if (blockedByConnection(given2, r, h)) {
     return given2
   }
-  const before2 = task !== 'Start' || here
+  const before2 = task !== 'Start' || alreadyStarted
     ? hear(given2, clone, r, h, task, notice(task, 'pre'), notice(task, 'confirmed-pre'))
     : given2
   return hear(before2, clone, r, h, task, notice(end, 'post'), notice(end, 'confirmed-post'))
 }
 
-/** spec/policy/notices.mu:224 */
-export function hear(given2: Work_, clone: number, r: number, h: number, task: Task, said: Key, heard: Key): Work_ {
-  const a = find(given2, clone, said) ?? -1
-  const b = find(given2, clone, heard) ?? -1
-  if (a < 0 || b < 0 || !itemAt(given2.hosts, h, '227:28').online) {
+/**
+ * Schedules one notify action on `h`, between the pseudo-actions `triggerKey` and `confirmKey`. Recurring monitors wait for the
+ * confirmation of a post notification. (spec/policy/notices.mu:232)
+ */
+export function hear(
+  given2: Work_,
+  clone: number,
+  r: number,
+  h: number,
+  task: Task,
+  triggerKey: Key,
+  confirmKey: Key,
+): Work_ {
+  const a = find(given2, clone, triggerKey) ?? -1
+  const b = find(given2, clone, confirmKey) ?? -1
+  if (a < 0 || b < 0 || !itemAt(given2.hosts, h, '235:28').online) {
     return given2
   }
   let work: Work_ = given2
-  if (itemAt(work.actions, a, '229:6').runnable) {
-    const made = act(work, r, alter(said, { about: task }), h, itemAt(work.actions, a, '230:71').optional)
+  if (itemAt(work.actions, a, '237:6').runnable) {
+    const made = act(work, r, alter(triggerKey, { about: task }), h, itemAt(work.actions, a, '238:77').optional)
     work = tie(tie(made.work, a, made.action, Bond$After), made.action, b, Bond$After)
-    if (itemAt(work.actions, made.action, '232:8').occasion === null) {
+    if (itemAt(work.actions, made.action, '240:8').occasion === null) {
       const key = made.action
       work = alter(work, {
         actions: replaceAt(
           work.actions,
           key,
-          alter(itemAt(work.actions, key, '233:7'), { occasion: said.about }),
-          '233:7',
+          alter(itemAt(work.actions, key, '241:7'), { occasion: triggerKey.about }),
+          '241:7',
         ),
       })
     }
-    if (said.moment === 'post') {
+    if (triggerKey.moment === 'post') {
       const key2 = made.action
       work = alter(work, {
         actions: replaceAt(
           work.actions,
           key2,
-          alter(itemAt(work.actions, key2, '235:32'), { priority: infinity }),
-          '235:32',
+          alter(itemAt(work.actions, key2, '243:38'), { priority: infinity }),
+          '243:38',
         ),
       })
     }
   }
-  if (said.moment !== 'post') {
+  if (triggerKey.moment !== 'post') {
     return work
   }
-  for (const m of itemAt(work.acts, r, '238:12').items) {
-    if (itemAt(work.actions, m, '239:8').key.interval > 0 && itemAt(work.actions, m, '239:45').task !== 'Cancel') {
+  for (const m of itemAt(work.acts, r, '246:12').items) {
+    if (itemAt(work.actions, m, '247:8').key.interval > 0 && itemAt(work.actions, m, '247:45').task !== 'Cancel') {
       work = tie(work, b, m, Bond$After)
     }
   }

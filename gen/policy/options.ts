@@ -6,7 +6,10 @@ import type { Cib } from '../policy/cib.ts'
 import type { Options, Placement, Policy } from '../policy/state.ts'
 import { type Block, merged, nobody, time, truth, word } from '../policy/values.ts'
 
-/** Cluster options, with their defaults; some have an older name, too. */
+/**
+ * Reads the cluster options, with their defaults ("Cluster Options" in Pacemaker Explained). Where Pacemaker has renamed an
+ * option, the new name takes precedence over the old one.
+ */
 
 const file = 'spec/policy/options.mu'
 const { div, int } = partialOps(file)
@@ -33,7 +36,7 @@ const Options$ = maker<Options>(
   'pending',
 )
 
-/** spec/policy/options.mu:7 */
+/** spec/policy/options.mu:8 */
 export function optionsOf(cib: Cib): Options {
   const given2 = merged(cib.settings, nobody)
   const fencing = truth(given2, 'fencing-enabled', truth(given2, 'stonith-enabled', true))
@@ -44,9 +47,9 @@ export function optionsOf(cib: Cib): Options {
     devices: truth(given2, 'have-watchdog', false) || cib.resources.items.some(r => r.class === 'stonith'),
     startupFencing: fencing && truth(given2, 'startup-fencing', true),
     unfencing: unfences(cib),
-    priorityDelay: div(int(time(given2, 'priority-fencing-delay', 0) + 500, '17:21'), 1000, '17:20'),
+    priorityDelay: div(int(time(given2, 'priority-fencing-delay', 0) + 500, '18:21'), 1000, '18:20'),
     shutdownLock: truth(given2, 'shutdown-lock', false)
-      ? div(int(time(given2, 'shutdown-lock-limit', 0) + 500, '19:18'), 1000, '19:17')
+      ? div(int(time(given2, 'shutdown-lock-limit', 0) + 500, '20:18'), 1000, '20:17')
       : null,
     fencesRemote: truth(given2, 'fence-remote-without-quorum', false),
     concurrentFencing: truth(given2, 'concurrent-fencing', true),
@@ -58,16 +61,19 @@ export function optionsOf(cib: Cib): Options {
     stopRemoved: truth(given2, 'stop-removed-resources', truth(given2, 'stop-orphan-resources', true)),
     cancelRemoved: truth(given2, 'cancel-removed-actions', truth(given2, 'stop-orphan-actions', true)),
     placement: placementOf(word(given2, 'placement-strategy', 'default')),
-    pending: div(time(given2, 'node-pending-timeout', 0), 1000, '31:14'),
+    pending: div(time(given2, 'node-pending-timeout', 0), 1000, '32:14'),
   })
 }
 
-/** Fencing is on, and nothing can do it: then nothing is touched. (spec/policy/options.mu:36) */
+/**
+ * Whether fencing is enabled without any fence device. All resources are then unmanaged.
+ * (spec/policy/options.mu:37)
+ */
 export function unarmed(options: Options): boolean {
   return options.fencing && !options.devices
 }
 
-/** spec/policy/options.mu:38 */
+/** spec/policy/options.mu:39 */
 export function placementOf(name2: string): Placement {
   if (name2 === 'utilization') return 'ByRoom'
   if (name2 === 'balanced') return 'Balanced'
@@ -75,7 +81,10 @@ export function placementOf(name2: string): Placement {
   return 'ByScore'
 }
 
-/** Nodes without quorum fence each other only if they are told to, or once had it. (spec/policy/options.mu:46) */
+/**
+ * Parses no-quorum-policy. The value fence falls back to stop unless fencing is enabled and the partition has quorum or
+ * no-quorum-panic is set. (spec/policy/options.mu:48)
+ */
 export function policyOf(cib: Cib, name2: string, fencing: boolean): Policy {
   if (name2 === 'ignore') {
     return 'Ignore'
@@ -89,15 +98,12 @@ export function policyOf(cib: Cib, name2: string, fencing: boolean): Policy {
   return (name2 === 'fence' || name2 === 'suicide') && fencing && (cib.panics || cib.quorate) ? 'FenceAll' : 'Halt'
 }
 
-/**
- * It is enough that one device provides unfencing, or that one resource asks for it.
- * (spec/policy/options.mu:54)
- */
+/** Whether any resource, or rsc_defaults, provides or requires unfencing. (spec/policy/options.mu:56) */
 export function unfences(cib: Cib): boolean {
   return namesUnfencing(cib.resourceDefaults) || cib.resources.items.some(r => namesUnfencing(r.meta))
 }
 
-/** spec/policy/options.mu:56 */
+/** spec/policy/options.mu:58 */
 export function namesUnfencing(blocks: List<Block>): boolean {
   return blocks.items.some(
     b => word(b.values, 'provides', '') === 'unfencing' || word(b.values, 'requires', '') === 'unfencing'

@@ -8,7 +8,10 @@ import type { Among, Order } from '../policy/cib.ts'
 import type { Bond, End, Key, Task, Work_ } from '../policy/state.ts'
 import { score } from '../policy/values.ts'
 
-/** Order constraints. */
+/**
+ * Turns ordering constraints into orderings with flags (`Bond`s). This implements "Specifying the Order in which Resources
+ * Should Start/Stop" in Pacemaker Explained: `kind`, `symmetrical`, `require-all` and the clone option clone-min.
+ */
 
 const file = 'spec/policy/orders.mu'
 const { itemAt, replaceAt } = partialOps(file)
@@ -25,7 +28,7 @@ const Bond$After$Implied = setOf<Bond>(['After', 'Implied'])
 const Bond$Counts$ShowsNext = setOf<Bond>(['Counts', 'ShowsNext'])
 const Bond$Blocks = setOf<Bond>(['Blocks'])
 
-/** spec/policy/orders.mu:8 */
+/** spec/policy/orders.mu:9 */
 export function taskOf(name2: string): Task {
   if (name2 === 'start') return 'Start'
   if (name2 === 'stop') return 'Stop'
@@ -34,7 +37,7 @@ export function taskOf(name2: string): Task {
   return 'Monitor'
 }
 
-/** spec/policy/orders.mu:16 */
+/** spec/policy/orders.mu:17 */
 export function inverse(task: Task): Task {
   if (task === 'Start') return 'Stop'
   if (task === 'Stop') return 'Start'
@@ -42,10 +45,7 @@ export function inverse(task: Task): Task {
   return 'Promote'
 }
 
-/**
- * Unless it says otherwise, an order holds the other way round when things go down.
- * (spec/policy/orders.mu:24)
- */
+/** Adds an ordering constraint, and its inverse if it is symmetrical. (spec/policy/orders.mu:25) */
 export function withOrder(given2: Work_, o: Order): Work_ {
   const first2 = taskOf(o.firstTask)
   const next = taskOf(o.nextTask)
@@ -57,7 +57,7 @@ export function withOrder(given2: Work_, o: Order): Work_ {
         alter(plain('Enough'), { moment: o.name }),
         least2,
         new List<End>(
-          itemAt(given2.resources, o.first, '34:38').members.items.map(
+          itemAt(given2.resources, o.first, '35:38').members.items.map(
             i => Any$({ kind: 'Any', resource: i, key: plain(first2) })
           ),
         ),
@@ -67,7 +67,10 @@ export function withOrder(given2: Work_, o: Order): Work_ {
   return orderTasks(up, o.next, inverse(next), o.first, inverse(first2), backwards(o))
 }
 
-/** spec/policy/orders.mu:41 */
+/**
+ * Adds the ordering between two members of adjacent resource sets, and its inverse.
+ * (spec/policy/orders.mu:43)
+ */
 export function withOrderAmong(given2: Work_, among2: Among): Work_ {
   const o = among2.order
   const first2 = taskOf(o.firstTask)
@@ -92,7 +95,10 @@ export function withOrderAmong(given2: Work_, among2: Among): Work_ {
   )
 }
 
-/** What stops is waited for in whole, whatever the set says. (spec/policy/orders.mu:58) */
+/**
+ * Adds one direction of an ordering between sets. `name` is the ID of a set with require-all=false, of which one member
+ * suffices. That applies only to start and promote, not to stop and demote. (spec/policy/orders.mu:61)
+ */
 export function oneOfSet(
   work: Work_,
   name2: string | null,
@@ -119,12 +125,12 @@ export function oneOfSet(
   }
 }
 
-/** spec/policy/orders.mu:72 */
+/** spec/policy/orders.mu:75 */
 export function rises(task: Task): boolean {
   return task === 'Start' || task === 'Promote'
 }
 
-/** spec/policy/orders.mu:74 */
+/** The flags of the ordering as configured. (spec/policy/orders.mu:78) */
 export function forwards(o: Order): SortedSet<Bond> {
   const it = o.strength
   if (it === 'Mandatory') return !(o.symmetrical ?? true)
@@ -134,23 +140,32 @@ export function forwards(o: Order): SortedSet<Bond> {
   return Bond$Serial
 }
 
-/** spec/policy/orders.mu:83 */
+/**
+ * The flags of the inverse ordering; none if it is asymmetric or of kind Serialize.
+ * (spec/policy/orders.mu:88)
+ */
 export function backwards(o: Order): SortedSet<Bond> {
   return o.strength === 'Serialize' || !(o.symmetrical ?? true)
     ? emptySet<Bond>()
     : o.strength === 'Mandatory' ? Bond$After$Implied : Bond$After
 }
 
-/** spec/policy/orders.mu:90 */
+/**
+ * The number of instances of the `first` clone that must be runnable, or 0 for an ordinary ordering.
+ * (spec/policy/orders.mu:94)
+ */
 export function leastOf(work: Work_, o: Order): number {
-  const resource = itemAt(work.resources, o.first, '91:18')
+  const resource = itemAt(work.resources, o.first, '95:18')
   if (resource.sort !== 'Clone') {
     return 0
   }
   return score(resource.meta, 'clone-min', o.requireAll ? 0 : 1)
 }
 
-/** An event for when so many of these are there. (spec/policy/orders.mu:97) */
+/**
+ * Orders `next` after a pseudo-action that is runnable if at least `least` of `firsts` are.
+ * (spec/policy/orders.mu:101)
+ */
 export function enough(
   given2: Work_,
   key: Key,
@@ -165,8 +180,8 @@ export function enough(
     actions: replaceAt(
       work.actions,
       a,
-      alter(itemAt(work.actions, a, '100:22'), { pseudo: true, least: least2 }),
-      '100:3',
+      alter(itemAt(work.actions, a, '104:22'), { pseudo: true, least: least2 }),
+      '104:3',
     ),
   })
   for (const first2 of firsts.items) {

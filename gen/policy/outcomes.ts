@@ -13,14 +13,17 @@ import { mayFence } from '../policy/remotes.ts'
 import { infinity } from '../policy/scores.ts'
 import { WorkShape, type Work_, promoted, started, stopped, topOf, unknown_, unpromoted } from '../policy/state.ts'
 
-/** What a recorded action says of its resource: its role, and what is to be done if the action failed. */
+/**
+ * Interprets one entry of operation history: the role that it implies, and the recovery that a failure requires. This implements
+ * Pacemaker's handling of OCF exit codes (soft, hard and fatal errors), on-fail and failure-timeout.
+ */
 
 const file = 'spec/policy/outcomes.mu'
 const { int, itemAt, nested, replaceAt } = partialOps(file)
 
 /**
- * A resource on a node while its history is read. `remedy` is what the worst failure so far asks for.
- * (spec/policy/outcomes.mu:13)
+ * The state while the history of resource `r` on node `h` is replayed. `remedy` is the most severe outstanding on-fail (see
+ * failures.mu), and `failure` is the last failed operation. (spec/policy/outcomes.mu:15)
  */
 export type Reading_ = Rec & {
   readonly work: Work_
@@ -31,12 +34,12 @@ export type Reading_ = Rec & {
 }
 
 /**
- * `over`: it is so old that it does not count; `clears`: the failures that were counted are to be forgotten.
- * (spec/policy/outcomes.mu:74)
+ * `over`: the entry has expired. `clears`: the resource's fail count on the node is to be cleared.
+ * (spec/policy/outcomes.mu:82)
  */
 export type Age = Rec & { readonly over: boolean; readonly clears: boolean }
 
-/** spec/policy/outcomes.mu:123 */
+/** An entry's status and exit code after remapping. (spec/policy/outcomes.mu:126) */
 export type Meaning = Rec & { readonly reading: Reading_; readonly status: number; readonly code: number }
 
 export const ReadingShape: RecordShape = {
@@ -73,6 +76,10 @@ export const MeaningShape: RecordShape = {
 const Age$ = maker<Age>('over', 'clears')
 const Meaning$ = maker<Meaning>('reading', 'status', 'code')
 
+/**
+ * Execution statuses (op-status). `absent` is "not installed". The code also uses 1 (cancelled), 3 (not supported), 4 (error),
+ * 10 (no fence device) and 11 (no secrets).
+ */
 export const pending: number = -1
 
 export const done_: number = 0
@@ -85,6 +92,10 @@ export const absent: number = 7
 
 export const unconnected: number = 8
 
+/**
+ * OCF exit codes. The code also uses 2 (invalid parameter), 3 (unimplemented), 4 (insufficient privileges) and 6 (not
+ * configured).
+ */
 export const ok: number = 0
 
 export const notInstalled: number = 5
@@ -95,54 +106,57 @@ export const runsPromoted: number = 8
 
 export const failedPromoted: number = 9
 
-/** spec/policy/outcomes.mu:28 */
+/** spec/policy/outcomes.mu:34 */
 export function isProbe(o: Outcome): boolean {
   return o.task === 'monitor' && o.interval === 0
 }
 
 /**
- * A probe that cannot even run says that nothing does; but in a bundle it has to.
- * (spec/policy/outcomes.mu:31)
+ * Whether an entry is a masked probe failure: the agent is not installed or a parameter is invalid, so the resource counts as
+ * stopped. Failures in bundles are never masked. (spec/policy/outcomes.mu:38)
  */
 export function masked(given2: Reading_, o: Outcome): boolean {
-  return itemAt(given2.work.resources, given2.r, '35:3').bundle === null &&
+  return itemAt(given2.work.resources, given2.r, '39:3').bundle === null &&
     isProbe(o) &&
     (o.code === notInstalled || o.code === 2 || o.status === absent)
 }
 
-/** Agents may say that a resource works, but not well. (spec/policy/outcomes.mu:40) */
+/** Maps the degraded exit codes, 190 and 191, to the corresponding successes. (spec/policy/outcomes.mu:44) */
 export function effective(code: number): number {
   return code === 190 ? ok : code === 191 ? runsPromoted : code
 }
 
-/** spec/policy/outcomes.mu:42 */
+/**
+ * Applies one history entry. Cancelled operations are skipped, and so are most expired failures.
+ * (spec/policy/outcomes.mu:47)
+ */
 export function read(given2: Reading_, o: Outcome): Reading_ {
   if (o.status < pending || o.status === 1 || !matters(o.task)) {
     return given2
   }
   const age = ageOf(given2, o)
-  const over = age.over && !(isProbe(o) && isSuccess(effective(o.code)))
-  const now = meaning(age.clears ? withoutFailures(given2) : given2, o, over)
-  if (over && masked(given2, o) && o.code !== o.expected) {
-    return itemAt(now.reading.work.resources, given2.r, '48:15').role <= stopped
-      ? withRole(now.reading, unknown_)
-      : now.reading
+  const expired = age.over && !(isProbe(o) && isSuccess(effective(o.code)))
+  const remapped = meaning(age.clears ? withoutFailures(given2) : given2, o, expired)
+  if (expired && masked(given2, o) && o.code !== o.expected) {
+    return itemAt(remapped.reading.work.resources, given2.r, '54:10').role <= stopped
+      ? withRole(remapped.reading, unknown_)
+      : remapped.reading
   }
-  const well = itemAt(given2.work.hosts, given2.h, '50:14').online &&
-    !itemAt(given2.work.hosts, given2.h, '50:55').unclean
-  if (over && now.code !== o.expected && (o.interval === 0 || well)) {
-    return now.reading
+  const nodeIsUp = itemAt(given2.work.hosts, given2.h, '57:18').online &&
+    !itemAt(given2.work.hosts, given2.h, '57:59').unclean
+  if (expired && remapped.code !== o.expected && (o.interval === 0 || nodeIsUp)) {
+    return remapped.reading
   }
   if (masked(given2, o)) {
-    return withMasked(now.reading, o)
+    return withMasked(remapped.reading, o)
   }
-  const it = now.status
-  if (it === -1) return begun(now.reading, o)
-  if (it === 0) return succeeded(now.reading, o, now.code)
-  return failed(now.reading, o, now.status, now.code)
+  const it = remapped.status
+  if (it === -1) return begun(remapped.reading, o)
+  if (it === 0) return succeeded(remapped.reading, o, remapped.code)
+  return failed(remapped.reading, o, remapped.status, remapped.code)
 }
 
-/** spec/policy/outcomes.mu:60 */
+/** Whether a task can affect the state of a resource. (spec/policy/outcomes.mu:70) */
 export function matters(task: string): boolean {
   return task === 'monitor' ||
     task === 'start' ||
@@ -153,33 +167,39 @@ export function matters(task: string): boolean {
     task === 'migrate_from'
 }
 
-/** spec/policy/outcomes.mu:71 */
+/** spec/policy/outcomes.mu:79 */
 export function isSuccess(code: number): boolean {
   return code === ok || code === notRunning || code === runsPromoted
 }
 
-/** Only failures expire, and only all at once. (spec/policy/outcomes.mu:77) */
+/**
+ * Applies failure-timeout to an entry. It expires only once the whole fail count has. With fencing and a reconnect_interval, a
+ * connection's recurring monitor does not expire until its node has been fenced. (spec/policy/outcomes.mu:86)
+ */
 export function ageOf(given2: Reading_, o: Outcome): Age {
   if (o.status === absent) {
     return Age$({ over: false, clears: false })
   }
   const timeout = timeoutOf(given2.work, given2.r)
-  const resource = itemAt(given2.work.resources, given2.r, '80:18')
-  const waits = resource.pause > 0 &&
+  const resource = itemAt(given2.work.resources, given2.r, '89:18')
+  const awaitsFencing = resource.pause > 0 &&
     given2.work.options.fencing &&
     o.interval > 0 &&
-    given(resource.connects, it => it !== null ? !itemAt(given2.work.hosts, it, '86:24').fenced : false)
-  const old = !waits &&
+    given(resource.connects, it => it !== null ? !itemAt(given2.work.hosts, it, '95:24').fenced : false)
+  const old = !awaitsFencing &&
     timeout > 0 &&
     o.changed !== null &&
-    given2.work.cib.now >= int((o.changed ?? 0) + timeout, '89:87')
-  const all = failuresOn(given2.work, given2.r, given2.h).count
-  const left = unexpired(given2.work, given2.r, given2.h, timeout).count
-  const over = old && (all === 0 || left === 0)
-  return Age$({ over, clears: over ? all > 0 || o.latest && resource.pause > 0 : isStale(given2, o) })
+    given2.work.cib.now >= int((o.changed ?? 0) + timeout, '98:95')
+  const failCount = failuresOn(given2.work, given2.r, given2.h).count
+  const unexpiredCount = unexpired(given2.work, given2.r, given2.h, timeout).count
+  const over = old && (failCount === 0 || unexpiredCount === 0)
+  return Age$({ over, clears: over ? failCount > 0 || o.latest && resource.pause > 0 : isStale(given2, o) })
 }
 
-/** The last failure says little of parameters that have changed since. (spec/policy/outcomes.mu:97) */
+/**
+ * Whether the last failure is a start or monitor whose parameters have since changed.
+ * (spec/policy/outcomes.mu:106)
+ */
 export function isStale(given2: Reading_, o: Outcome): boolean {
   return o.latest &&
     (o.task === 'start' || o.task === 'monitor') &&
@@ -187,36 +207,42 @@ export function isStale(given2: Reading_, o: Outcome): boolean {
     o.parameters !== 'Unrecorded'
 }
 
-/** spec/policy/outcomes.mu:103 */
+/** spec/policy/outcomes.mu:109 */
 export function withoutFailures(given2: Reading_): Reading_ {
   return alter(given2, { work: act(given2.work, given2.r, plain('ClearFailures'), given2.h, false).work })
 }
 
-/** spec/policy/outcomes.mu:107 */
+/** spec/policy/outcomes.mu:112 */
 export function withRole(given2: Reading_, role: number): Reading_ {
   let work: Work_ = given2.work
   const key = given2.r
   work = alter(work, {
-    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '109:3'), { role }), '109:3'),
+    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '114:3'), { role }), '114:3'),
   })
   return alter(given2, { work })
 }
 
-/** spec/policy/outcomes.mu:113 */
+/**
+ * The resource to ban after a failure: the whole clone for an anonymous instance, and otherwise `r` itself.
+ * (spec/policy/outcomes.mu:119)
+ */
 export function isAnonymousTop(work: Work_, r: number): number {
-  return itemAt(work.resources, r, '113:49').unique ? r : topOf(work, r)
+  return itemAt(work.resources, r, '119:49').unique ? r : topOf(work, r)
 }
 
-/** Active, in the lowest role that its clone knows. (spec/policy/outcomes.mu:116) */
+/** Sets the role to Unpromoted in a promotable clone, and otherwise to Started. (spec/policy/outcomes.mu:122) */
 export function running(given2: Reading_): Reading_ {
   return withRole(
     given2,
-    itemAt(given2.work.resources, topOf(given2.work, given2.r), '120:6').promotable ? unpromoted : started,
+    itemAt(given2.work.resources, topOf(given2.work, given2.r), '123:22').promotable ? unpromoted : started,
   )
 }
 
-/** What an exit code means, whatever the status says. (spec/policy/outcomes.mu:126) */
-export function meaning(given2: Reading_, o: Outcome, over: boolean): Meaning {
+/**
+ * Remaps the status of an entry by its exit code, to success or a soft, hard or fatal error. Some codes also set the role.
+ * (spec/policy/outcomes.mu:129)
+ */
+export function meaning(given2: Reading_, o: Outcome, expired: boolean): Meaning {
   if (masked(given2, o)) {
     return Meaning$({ reading: given2, status: done_, code: notRunning })
   }
@@ -228,7 +254,7 @@ export function meaning(given2: Reading_, o: Outcome, over: boolean): Meaning {
     return Meaning$({ reading: given2, status: o.status, code })
   }
   const usual: number = o.expected >= 0 && code === o.expected ? done_ : 4
-  const managed = itemAt(given2.work.resources, given2.r, '134:17').managed
+  const managed = itemAt(given2.work.resources, given2.r, '137:17').managed
   if (code === ok) {
     return Meaning$({ reading: given2, status: isProbe(o) ? done_ : usual, code })
   }
@@ -236,11 +262,11 @@ export function meaning(given2: Reading_, o: Outcome, over: boolean): Meaning {
     return Meaning$({ reading: atRest(given2), status: done_, code })
   }
   if (code === runsPromoted) {
-    const seen = over && code !== o.expected ? given2 : withRole(given2, promoted)
+    const seen = expired && code !== o.expected ? given2 : withRole(given2, promoted)
     return Meaning$({ reading: seen, status: isProbe(o) ? done_ : usual, code })
   }
   if (code === failedPromoted) {
-    return Meaning$({ reading: over ? given2 : withRole(given2, promoted), status: 4, code })
+    return Meaning$({ reading: expired ? given2 : withRole(given2, promoted), status: 4, code })
   }
   if (code === 6) {
     return Meaning$({ reading: given2, status: fatal, code })
@@ -249,33 +275,36 @@ export function meaning(given2: Reading_, o: Outcome, over: boolean): Meaning {
     return Meaning$({ reading: given2, status: 3, code })
   }
   if (code === 2 || code === 3 || code === 4 || code === notInstalled) {
-    return Meaning$({ reading: over ? given2 : held(given2, o), status: hard, code })
+    return Meaning$({ reading: expired ? given2 : held(given2, o), status: hard, code })
   }
   return Meaning$({ reading: given2, status: 4, code })
 }
 
-/** It does not run, as it should be; whatever went wrong before is over. (spec/policy/outcomes.mu:157) */
+/**
+ * Records that the resource is cleanly stopped, which cancels any outstanding recovery.
+ * (spec/policy/outcomes.mu:160)
+ */
 export function atRest(given2: Reading_): Reading_ {
   let work: Work_ = given2.work
   const key = given2.r
   work = alter(work, {
-    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '159:3'), { role: stopped }), '159:3'),
+    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '162:3'), { role: stopped }), '162:3'),
   })
   const key2 = given2.r
   work = alter(work, {
     resources: replaceAt(
       work.resources,
       key2,
-      alter(itemAt(work.resources, key2, '160:3'), { next: unknown_ }),
-      '160:3',
+      alter(itemAt(work.resources, key2, '163:3'), { next: unknown_ }),
+      '163:3',
     ),
   })
   return alter(given2, { work, remedy: 'ignore' })
 }
 
 /**
- * A stop that cannot work leaves a resource in an unknown state; only fencing could mend that.
- * (spec/policy/outcomes.mu:165)
+ * Blocks a resource whose stop failed with a hard error, if its node cannot be fenced.
+ * (spec/policy/outcomes.mu:168)
  */
 export function held(given2: Reading_, o: Outcome): Reading_ {
   if (o.task !== 'stop' || mayFence(given2.work, given2.h)) {
@@ -284,21 +313,24 @@ export function held(given2: Reading_, o: Outcome): Reading_ {
   let work: Work_ = given2.work
   const key = given2.r
   work = alter(work, {
-    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '168:3'), { managed: false }), '168:3'),
+    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '171:3'), { managed: false }), '171:3'),
   })
   const key2 = given2.r
   work = alter(work, {
     resources: replaceAt(
       work.resources,
       key2,
-      alter(itemAt(work.resources, key2, '169:3'), { blocked: true }),
-      '169:3',
+      alter(itemAt(work.resources, key2, '172:3'), { blocked: true }),
+      '172:3',
     ),
   })
   return alter(given2, { work })
 }
 
-/** spec/policy/outcomes.mu:173 */
+/**
+ * Applies a masked probe failure: the resource counts as stopped, and is banned from the node.
+ * (spec/policy/outcomes.mu:177)
+ */
 export function withMasked(given2: Reading_, o: Outcome): Reading_ {
   const seen = succeeded(given2, o, o.expected)
   return alter(seen, {
@@ -306,7 +338,10 @@ export function withMasked(given2: Reading_, o: Outcome): Reading_ {
   })
 }
 
-/** An action that is under way. (spec/policy/outcomes.mu:181) */
+/**
+ * Applies a pending operation, unless a failure of the same operation is at least as recent.
+ * (spec/policy/outcomes.mu:185)
+ */
 export function begun(given2: Reading_, o: Outcome): Reading_ {
   const newer: boolean = given(
     given2.failure,
@@ -325,8 +360,8 @@ export function begun(given2: Reading_, o: Outcome): Reading_ {
         resources: replaceAt(
           reading.work.resources,
           key,
-          alter(itemAt(reading.work.resources, key, '190:5'), { starting: true }),
-          '190:5',
+          alter(itemAt(reading.work.resources, key, '194:5'), { starting: true }),
+          '194:5',
         ),
       }),
     })
@@ -337,7 +372,7 @@ export function begun(given2: Reading_, o: Outcome): Reading_ {
   const t = hostNamed(given2.work, o.target)
   matched: {
     if (t !== null) {
-      if (o.task === 'migrate_to' && itemAt(given2.work.hosts, given2.h, '196:11').unclean) {
+      if (o.task === 'migrate_to' && itemAt(given2.work.hosts, given2.h, '199:46').unclean) {
         reading = alter(reading, { work: act(reading.work, given2.r, plain('Stop'), t, false).work })
         break matched
       }
@@ -347,15 +382,15 @@ export function begun(given2: Reading_, o: Outcome): Reading_ {
       break matched
     }
   }
-  if (itemAt(reading.work.resources, given2.r, '200:6').pendingAt === null && !isProbe(o)) {
+  if (itemAt(reading.work.resources, given2.r, '203:6').pendingAt === null && !isProbe(o)) {
     const key2 = given2.r
     reading = alter(reading, {
       work: alter(reading.work, {
         resources: replaceAt(
           reading.work.resources,
           key2,
-          alter(itemAt(reading.work.resources, key2, '201:5'), { pendingAt: given2.h }),
-          '201:5',
+          alter(itemAt(reading.work.resources, key2, '204:5'), { pendingAt: given2.h }),
+          '204:5',
         ),
       }),
     })
@@ -363,7 +398,7 @@ export function begun(given2: Reading_, o: Outcome): Reading_ {
   return reading
 }
 
-/** spec/policy/outcomes.mu:206 */
+/** Applies a successful operation. (spec/policy/outcomes.mu:210) */
 export function succeeded(given2: Reading_, o: Outcome, code: number): Reading_ {
   if (code === notInstalled || masked(given2, o)) {
     return withRole(given2, stopped)
@@ -371,7 +406,7 @@ export function succeeded(given2: Reading_, o: Outcome, code: number): Reading_ 
   if (code === notRunning) {
     return forgiven(given2)
   }
-  const role = itemAt(given2.work.resources, given2.r, '209:14').role
+  const role = itemAt(given2.work.resources, given2.r, '213:14').role
   const it = o.task
   if (it === 'monitor') {
     const f = given2.failure
@@ -395,8 +430,8 @@ export function succeeded(given2: Reading_, o: Outcome, code: number): Reading_ 
 }
 
 /**
- * A success ends what an earlier failure asked for, unless that was meant to last.
- * (spec/policy/outcomes.mu:226)
+ * Cancels the recovery from an earlier failure after a success. The remedies stop, ban, standby and fence remain in force.
+ * (spec/policy/outcomes.mu:230)
  */
 export function forgiven(given2: Reading_): Reading_ {
   const remedy = given2.remedy
@@ -406,23 +441,26 @@ export function forgiven(given2: Reading_): Reading_ {
   let work: Work_ = given2.work
   const key = given2.r
   work = alter(work, {
-    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '232:3'), { next: unknown_ }), '232:3'),
+    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '236:3'), { next: unknown_ }), '236:3'),
   })
   return alter(given2, { work, remedy: 'ignore' })
 }
 
-/** Who could not be reached is connected to again. (spec/policy/outcomes.mu:237) */
+/**
+ * Marks the managed connection of the node as failed, after an operation could not reach its executor.
+ * (spec/policy/outcomes.mu:241)
+ */
 export function withoutConnection(given2: Reading_): Reading_ {
   let work: Work_ = given2.work
-  const c = itemAt(work.hosts, given2.h, '239:9').connection
+  const c = itemAt(work.hosts, given2.h, '243:9').connection
   matched: {
     if (c !== null) {
-      if (itemAt(work.resources, c, '240:19').managed) {
+      if (itemAt(work.resources, c, '244:19').managed) {
         work = alter(work, {
-          resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '241:7'), { failed: true }), '241:7'),
+          resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '245:7'), { failed: true }), '245:7'),
         })
         work = alter(work, {
-          resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '242:7'), { stops: true }), '242:7'),
+          resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '246:7'), { stops: true }), '246:7'),
         })
         break matched
       }
@@ -435,7 +473,10 @@ export function withoutConnection(given2: Reading_): Reading_ {
   return alter(given2, { work })
 }
 
-/** spec/policy/outcomes.mu:249 */
+/**
+ * Applies a failed operation. With on-fail=ignore it counts as a success. A hard error bans the resource from the node, and a
+ * fatal error bans it from all nodes. (spec/policy/outcomes.mu:255)
+ */
 export function failed(given2: Reading_, o: Outcome, status: number, code: number): Reading_ {
   return nested(
     () => {
@@ -443,8 +484,8 @@ export function failed(given2: Reading_, o: Outcome, status: number, code: numbe
         return failed(withoutConnection(given2), o, 4, code)
       }
       const remedy = remedyOf(given2.work, given2.r, o.task, o.interval)
-      const ends = remedy === 'container' && o.task === 'stop'
-      if ((remedy === 'ignore' || ends) && status !== absent) {
+      const stopsWithContainer = remedy === 'container' && o.task === 'stop'
+      if ((remedy === 'ignore' || stopsWithContainer) && status !== absent) {
         let reading: Reading_ = succeeded(given2, o, o.expected)
         const key = given2.r
         reading = alter(reading, {
@@ -452,38 +493,41 @@ export function failed(given2: Reading_, o: Outcome, status: number, code: numbe
             resources: replaceAt(
               reading.work.resources,
               key,
-              alter(itemAt(reading.work.resources, key, '256:5'), { ignoresFailures: true }),
-              '256:5',
+              alter(itemAt(reading.work.resources, key, '262:5'), { ignoresFailures: true }),
+              '262:5',
             ),
           }),
         })
-        if (ends && severity(reading.remedy) <= severity('restart')) {
+        if (stopsWithContainer && severity(reading.remedy) <= severity('restart')) {
           reading = alter(reading, { remedy })
         }
         return reading
       }
       let reading2: Reading_ = withFailure(given2, o, code, remedy)
-      const whom = isAnonymousTop(reading2.work, given2.r)
+      const banned = isAnonymousTop(reading2.work, given2.r)
       if (status === absent && remedy === 'ignore') {
         reading2 = alter(reading2, { remedy: 'ban' })
       }
       if (status === hard || status === absent) {
         reading2 = alter(reading2, {
-          work: prefer(reading2.work, whom, given2.h, negate(infinity), 'it cannot work there'),
+          work: prefer(reading2.work, banned, given2.h, negate(infinity), 'it cannot work there'),
         })
       }
       if (status === fatal) {
         reading2 = alter(reading2, {
-          work: prefer(reading2.work, whom, null, negate(infinity), 'it is configured wrongly'),
+          work: prefer(reading2.work, banned, null, negate(infinity), 'it is configured wrongly'),
         })
       }
       return reading2
     },
-    '249:1',
+    '255:1',
   )
 }
 
-/** spec/policy/outcomes.mu:272 */
+/**
+ * Records a failure and its remedy, and sets the current and next role accordingly. A failed stop bans the resource from the
+ * node. (spec/policy/outcomes.mu:282)
+ */
 export function withFailure(given2: Reading_, o: Outcome, code: number, remedy: string): Reading_ {
   let reading: Reading_ = alter(given2, {
     failure: o,
@@ -507,8 +551,8 @@ export function withFailure(given2: Reading_, o: Outcome, code: number, remedy: 
           resources: replaceAt(
             reading.work.resources,
             r,
-            alter(itemAt(reading.work.resources, r, '288:30'), { next: stopped }),
-            '288:30',
+            alter(itemAt(reading.work.resources, r, '298:30'), { next: stopped }),
+            '298:30',
           ),
         }),
       })
@@ -518,19 +562,19 @@ export function withFailure(given2: Reading_, o: Outcome, code: number, remedy: 
   }
   if (isProbe(o) && code === notInstalled) {
     reading = withRole(reading, stopped)
-  } else if (itemAt(reading.work.resources, r, '294:13').role < started) {
+  } else if (itemAt(reading.work.resources, r, '304:13').role < started) {
     reading = running(reading)
   }
-  const pauses = remedy === 'reset' && itemAt(reading.work.resources, r, '297:38').pause > 0
+  const pauses = remedy === 'reset' && itemAt(reading.work.resources, r, '307:38').pause > 0
   const after: number = pauses ? stopped : roleAfter(o.task, remedy)
-  if (after !== started && itemAt(reading.work.resources, r, '299:27').next < after) {
+  if (after !== started && itemAt(reading.work.resources, r, '309:27').next < after) {
     reading = alter(reading, {
       work: alter(reading.work, {
         resources: replaceAt(
           reading.work.resources,
           r,
-          alter(itemAt(reading.work.resources, r, '300:5'), { next: after }),
-          '300:5',
+          alter(itemAt(reading.work.resources, r, '310:5'), { next: after }),
+          '310:5',
         ),
       }),
     })

@@ -11,12 +11,19 @@ import { cloneIn, instancesIn } from '../policy/replicas.ts'
 import { infinity } from '../policy/scores.ts'
 import type { Action, Task, Work_ } from '../policy/state.ts'
 
-/** All actions of the cluster: of primitives, and the events of groups and clones. */
+/**
+ * Schedules the actions of all resources after assignment. Primitives get theirs from moves.mu. Groups, clones and bundles get
+ * the pseudo-actions by which Pacemaker orders them as a whole: start, running, stop, stopped, and the same for promote and
+ * demote.
+ */
 
 const file = 'spec/policy/plan.mu'
 const { itemAt, nested, replaceAt } = partialOps(file)
 
-/** What its instances are going to do. (spec/policy/plan.mu:64) */
+/**
+ * A summary of the required actions of a collective's instances. `runs` means that one is currently active.
+ * (spec/policy/plan.mu:66)
+ */
 export type Doings = Rec & {
   readonly starts: boolean
   readonly stops: boolean
@@ -42,7 +49,7 @@ export const DoingsShape: RecordShape = {
 
 const Doings$ = maker<Doings>('starts', 'stops', 'restarts', 'runs', 'promotes', 'demotes')
 
-/** spec/policy/plan.mu:10 */
+/** spec/policy/plan.mu:12 */
 export function planned(given2: Work_): Work_ {
   let work: Work_ = given2
   for (const r of work.top.items) {
@@ -51,11 +58,11 @@ export function planned(given2: Work_): Work_ {
   return work
 }
 
-/** spec/policy/plan.mu:16 */
+/** spec/policy/plan.mu:18 */
 export function plan(given2: Work_, r: number): Work_ {
   return nested(
     () => {
-      const resource = itemAt(given2.resources, r, '17:18')
+      const resource = itemAt(given2.resources, r, '19:18')
       if (resource.sort === 'Primitive') {
         return withMoves(given2, r)
       }
@@ -68,17 +75,17 @@ export function plan(given2: Work_, r: number): Work_ {
       }
       return resource.sort === 'Group' ? ofGroup(work, r) : ofClone(work, r)
     },
-    '16:1',
+    '18:1',
   )
 }
 
-/** spec/policy/plan.mu:25 */
+/** spec/policy/plan.mu:27 */
 export function ofGroup(given2: Work_, r: number): Work_ {
   let work: Work_ = given2
   for (const task of List.of<Task>('Start', 'Running', 'Stop', 'Stopped').items) {
     work = event(work, r, task, true, true).work
   }
-  if (itemAt(work.resources, r, '28:6').promotable) {
+  if (itemAt(work.resources, r, '30:6').promotable) {
     for (const task2 of List.of<Task>('Demote', 'Demoted', 'Promote', 'Promoted').items) {
       work = event(work, r, task2, true, true).work
     }
@@ -86,12 +93,12 @@ export function ofGroup(given2: Work_, r: number): Work_ {
   return work
 }
 
-/** spec/policy/plan.mu:36 */
+/** spec/policy/plan.mu:38 */
 export function ofBundle(given2: Work_, r: number): Work_ {
   return nested(
     () => {
       let work: Work_ = given2
-      for (const p of itemAt(work.resources, r, '38:12').replicas.items) {
+      for (const p of itemAt(work.resources, r, '40:12').replicas.items) {
         for (const part of List.of<number | null>(p.address, p.container, p.connection).items) {
           if (part !== null) {
             work = plan(work, part)
@@ -104,7 +111,7 @@ export function ofBundle(given2: Work_, r: number): Work_ {
       const c = cloneIn(work, r)
       if (c !== null) {
         work = plan(work, c)
-        if (itemAt(work.resources, c, '50:10').promotable) {
+        if (itemAt(work.resources, c, '52:10').promotable) {
           for (const task of List.of<Task>('Promote', 'Promoted', 'Demote', 'Demoted').items) {
             const made = event(work, r, task, true, true)
             work = made.work
@@ -114,8 +121,8 @@ export function ofBundle(given2: Work_, r: number): Work_ {
                 actions: replaceAt(
                   work.actions,
                   key,
-                  alter(itemAt(work.actions, key, '54:52'), { priority: infinity }),
-                  '54:52',
+                  alter(itemAt(work.actions, key, '56:52'), { priority: infinity }),
+                  '56:52',
                 ),
               })
             }
@@ -126,15 +133,15 @@ export function ofBundle(given2: Work_, r: number): Work_ {
       }
       return work
     },
-    '36:1',
+    '38:1',
   )
 }
 
-/** spec/policy/plan.mu:66 */
+/** spec/policy/plan.mu:68 */
 export function doings(work: Work_, r: number): Doings {
   return nested(
     () => {
-      if (size(itemAt(work.resources, r, '67:6').members) === 0) {
+      if (size(itemAt(work.resources, r, '69:6').members) === 0) {
         return doingsOf(work, r)
       }
       const all = new List<Doings>(instancesIn(work, r).items.map(m => doings(work, m)))
@@ -147,15 +154,15 @@ export function doings(work: Work_, r: number): Doings {
         demotes: all.items.some(d6 => d6.demotes),
       })
     },
-    '66:1',
+    '68:1',
   )
 }
 
-/** spec/policy/plan.mu:79 */
+/** spec/policy/plan.mu:81 */
 export function doingsOf(work: Work_, r: number): Doings {
   const needed = new List<Action>(
-    itemAt(work.acts, r, '80:42').items.filter(a => !itemAt(work.actions, a, '80:65').optional).map(
-      a => itemAt(work.actions, a, '80:17')
+    itemAt(work.acts, r, '82:42').items.filter(a => !itemAt(work.actions, a, '82:65').optional).map(
+      a => itemAt(work.actions, a, '82:17')
     ),
   )
   const starts = needed.items.some(a2 => a2.task === 'Start' && a2.runnable)
@@ -164,13 +171,16 @@ export function doingsOf(work: Work_, r: number): Doings {
     starts,
     stops,
     restarts: starts && stops,
-    runs: size(itemAt(work.resources, r, '87:11').active) !== 0,
+    runs: size(itemAt(work.resources, r, '89:11').active) !== 0,
     promotes: needed.items.some(a4 => a4.task === 'Promote'),
     demotes: needed.items.some(a5 => a5.task === 'Demote'),
   })
 }
 
-/** spec/policy/plan.mu:93 */
+/**
+ * Creates the start and stop pseudo-actions of a clone or bundle, required if an instance starts or stops, and their
+ * notifications. (spec/policy/plan.mu:97)
+ */
 export function ofClone(given2: Work_, r: number): Work_ {
   const d = doings(given2, r)
   const start = event(given2, r, 'Start', !d.starts, true)
@@ -180,11 +190,11 @@ export function ofClone(given2: Work_, r: number): Work_ {
   let work: Work_ = stopped.work
   const key = started.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '100:3'), { priority: infinity }), '100:3'),
+    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '104:3'), { priority: infinity }), '104:3'),
   })
   const key2 = stopped.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '101:3'), { priority: infinity }), '101:3'),
+    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '105:3'), { priority: infinity }), '105:3'),
   })
   if (!d.restarts) {
     const key3 = stop.action
@@ -192,21 +202,24 @@ export function ofClone(given2: Work_, r: number): Work_ {
       actions: replaceAt(
         work.actions,
         key3,
-        alter(itemAt(work.actions, key3, '102:23'), { migratable: true }),
-        '102:23',
+        alter(itemAt(work.actions, key3, '106:23'), { migratable: true }),
+        '106:23',
       ),
     })
   }
-  const notify = itemAt(work.resources, r, '103:16').notify && itemAt(work.resources, r, '103:45').sort === 'Clone'
+  const notify = itemAt(work.resources, r, '107:16').notify && itemAt(work.resources, r, '107:45').sort === 'Clone'
   if (notify) {
     work = announced(work, r, 'Start', start.action, started.action)
     work = announced(work, r, 'Stop', stop.action, stopped.action)
     work = betweenNotices(work, r, 'Stop', 'Start')
   }
-  return itemAt(work.resources, r, '109:13').promotable ? ofPromotable(work, r, d) : work
+  return itemAt(work.resources, r, '113:13').promotable ? ofPromotable(work, r, d) : work
 }
 
-/** spec/policy/plan.mu:112 */
+/**
+ * Creates the promote and demote pseudo-actions and their notifications, and resets the instances' priorities.
+ * (spec/policy/plan.mu:117)
+ */
 export function ofPromotable(given2: Work_, r: number, d: Doings): Work_ {
   const promote = event(given2, r, 'Promote', !d.promotes, true)
   const promoted = event(promote.work, r, 'Promoted', !d.promotes, true)
@@ -215,23 +228,23 @@ export function ofPromotable(given2: Work_, r: number, d: Doings): Work_ {
   let work: Work_ = demoted.work
   const key = promoted.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '118:3'), { priority: infinity }), '118:3'),
+    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '123:3'), { priority: infinity }), '123:3'),
   })
   const key2 = demoted.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '119:3'), { priority: infinity }), '119:3'),
+    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '124:3'), { priority: infinity }), '124:3'),
   })
-  for (const i of itemAt(work.resources, r, '120:12').members.items) {
+  for (const i of itemAt(work.resources, r, '125:12').members.items) {
     work = alter(work, {
       resources: replaceAt(
         work.resources,
         i,
-        alter(itemAt(work.resources, i, '120:40'), { priority: itemAt(work.resources, r, '120:70').priority }),
-        '120:40',
+        alter(itemAt(work.resources, i, '125:40'), { priority: itemAt(work.resources, r, '125:70').priority }),
+        '125:40',
       ),
     })
   }
-  if (!itemAt(work.resources, r, '121:10').notify) {
+  if (!itemAt(work.resources, r, '126:10').notify) {
     return work
   }
   work = announced(work, r, 'Promote', promote.action, promoted.action)

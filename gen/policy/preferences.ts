@@ -6,7 +6,10 @@ import { List, maker, same } from '../../src/core/value.ts'
 import { infinity, plus } from '../policy/scores.ts'
 import type { Reason, Shift, Work_ } from '../policy/state.ts'
 
-/** Who would like a resource on which node, and how much. */
+/**
+ * Changes the node scores of resources, and logs each change with a reason so that a placement can be explained. Scores add up
+ * as "Scores" in Pacemaker Explained describes; -INFINITY is a ban.
+ */
 
 const file = 'spec/policy/preferences.mu'
 const { int, itemAt, nested, replaceAt } = partialOps(file)
@@ -16,25 +19,25 @@ const OnOne$ = maker<Shift>('kind', 'reason')
 const OnAll$ = maker<Shift>('kind', 'resource', 'old', 'new', 'because')
 
 /**
- * Adds to the scores of a resource and its members, on one node or on all. Who may be nowhere is nowhere.
- * (spec/policy/preferences.mu:7)
+ * Adds to the score of a resource and its members on one node, or on all with None. A ban from all nodes also clears its
+ * assigned node. (spec/policy/preferences.mu:9)
  */
 export function prefer(given2: Work_, r: number, host: number | null, amount: number, because: string): Work_ {
   let work: Work_ = preferAll(given2, r, host, amount, because)
   if (host === null && amount <= negate(infinity)) {
     work = alter(work, {
-      resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '9:45'), { place: null }), '9:45'),
+      resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '11:45'), { place: null }), '11:45'),
     })
   }
   return work
 }
 
-/** spec/policy/preferences.mu:13 */
+/** spec/policy/preferences.mu:15 */
 export function preferAll(given2: Work_, r: number, host: number | null, amount: number, because: string): Work_ {
   return nested(
     () => {
       let work: Work_ = given2
-      for (const m of itemAt(work.resources, r, '15:12').members.items) {
+      for (const m of itemAt(work.resources, r, '17:12').members.items) {
         work = preferAll(work, m, host, amount, because)
       }
       for (const h of (host === null ? indices(work.hosts) : List.of<number>(host ?? 0)).items) {
@@ -42,18 +45,18 @@ export function preferAll(given2: Work_, r: number, host: number | null, amount:
       }
       return work
     },
-    '13:1',
+    '15:1',
   )
 }
 
 /**
- * Of a node that nobody has spoken of, nothing is known but whether it is there.
- * (spec/policy/preferences.mu:23)
+ * Adds to one resource's score on one node. A node that was not yet allowed starts at 0, or at -INFINITY if it is a bundle node
+ * or a cluster node that is offline or shutting down. (spec/policy/preferences.mu:26)
  */
 export function preferOne(given2: Work_, r: number, h: number, amount: number, because: string): Work_ {
   let work: Work_ = given2
-  const before2 = itemAt(itemAt(work.resources, r, '25:16').scores, h, '25:16')
-  const host = itemAt(work.hosts, h, '26:14')
+  const before2 = itemAt(itemAt(work.resources, r, '28:16').scores, h, '28:16')
+  const host = itemAt(work.hosts, h, '29:14')
   const usual: number = host.closed
     ? negate(infinity)
     : host.reach !== 'Member' || host.online && !host.shutdown ? 0 : negate(infinity)
@@ -63,10 +66,10 @@ export function preferOne(given2: Work_, r: number, h: number, amount: number, b
       resources: replaceAt(
         work.resources,
         r,
-        alter(itemAt(work.resources, r, '32:30'), {
-          scores: replaceAt(itemAt(work.resources, r, '32:30').scores, h, after, '32:30'),
+        alter(itemAt(work.resources, r, '35:30'), {
+          scores: replaceAt(itemAt(work.resources, r, '35:30').scores, h, after, '35:30'),
         }),
-        '32:30',
+        '35:30',
       ),
     })
   }
@@ -81,14 +84,14 @@ export function preferOne(given2: Work_, r: number, h: number, amount: number, b
   return work
 }
 
-/** Nowhere at all, whatever was said of it before. (spec/policy/preferences.mu:40) */
+/** Sets a resource's score to -INFINITY on all nodes. (spec/policy/preferences.mu:43) */
 export function forbid(work: Work_, r: number, because: string): Work_ {
   return replaced(work, r, new List<number | null>(work.hosts.items.map(() => negate(infinity))), because)
 }
 
-/** New scores on all nodes. (spec/policy/preferences.mu:43) */
+/** Replaces all scores of a resource. (spec/policy/preferences.mu:46) */
 export function replaced(given2: Work_, r: number, scores: List<number | null>, because: string): Work_ {
-  const old = itemAt(given2.resources, r, '44:13').scores
+  const old = itemAt(given2.resources, r, '47:13').scores
   if (same(old, scores)) {
     return given2
   }
@@ -96,12 +99,12 @@ export function replaced(given2: Work_, r: number, scores: List<number | null>, 
     shifts: append(given2.shifts, OnAll$({ kind: 'OnAll', resource: r, old, new: scores, because })),
   })
   work = alter(work, {
-    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '47:3'), { scores }), '47:3'),
+    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '50:3'), { scores }), '50:3'),
   })
   return work
 }
 
-/** All that was said for and against a resource, node by node. (spec/policy/preferences.mu:52) */
+/** All logged contributions to a resource's scores, in order. (spec/policy/preferences.mu:55) */
 export function reasonsOf(work: Work_, r: number): List<Reason> {
   let all: List<Reason> = List.of<Reason>()
   for (const shift of work.shifts.items) {
@@ -114,16 +117,16 @@ export function reasonsOf(work: Work_, r: number): List<Reason> {
         }
       }
       if (shift.kind === 'OnAll') {
-        const { resource: whose, old, new: scores, because } = shift
-        if (whose === r) {
+        const { resource: owner, old, new: scores, because } = shift
+        if (owner === r) {
           all = concat(
             all,
             new List<Reason>(
-              indices(old).items.filter(h => itemAt(old, h, '63:19') !== itemAt(scores, h, '63:29')).map(
+              indices(old).items.filter(h => itemAt(old, h, '65:19') !== itemAt(scores, h, '65:29')).map(
                 h => Reason$({
                   resource: r,
                   host: h,
-                  score: gain(itemAt(old, h, '61:54') ?? 0, itemAt(scores, h, '61:67') ?? 0),
+                  score: gain(itemAt(old, h, '63:54') ?? 0, itemAt(scores, h, '63:67') ?? 0),
                   because,
                 })
               ),
@@ -141,7 +144,7 @@ export function reasonsOf(work: Work_, r: number): List<Reason> {
   return all
 }
 
-/** spec/policy/preferences.mu:71 */
+/** The contribution that changed a score from `old` to `score`. (spec/policy/preferences.mu:74) */
 export function gain(old: number, score: number): number {
-  return abs(score) >= infinity ? score : int(score - old, '71:80')
+  return abs(score) >= infinity ? score : int(score - old, '74:80')
 }

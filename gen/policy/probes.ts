@@ -27,7 +27,10 @@ import { type Bond, type End, type Work_, isOnRing, placeOf, stopped, topOf } fr
 import { afterUnfencing } from '../policy/unfencing.ts'
 import { truth } from '../policy/values.ts'
 
-/** Probes: on each node somebody has to look whether a resource runs there, before it is started anywhere. */
+/**
+ * Schedules probes: a one-time monitor on each online node where a resource's state is unknown, ordered before the resource's
+ * start. This implements enable-startup-probes, resource-discovery and the node attribute resource-discovery-enabled.
+ */
 
 const file = 'spec/policy/probes.mu'
 const { itemAt, nested, replaceAt, valueAt } = partialOps(file)
@@ -41,35 +44,38 @@ const Bond$Unsettled = setOf<Bond>(['Unsettled'])
 const Bond$After = setOf<Bond>(['After'])
 const Bond$After$Blocks = setOf<Bond>(['After', 'Blocks'])
 
-/** spec/policy/probes.mu:13 */
+/**
+ * Schedules all probes, after restoring the instances of clones to their original order. An offline remote node with an
+ * unrecoverable connection is marked for fencing. (spec/policy/probes.mu:16)
+ */
 export function withProbes(given2: Work_): Work_ {
   let work: Work_ = given2
   if (!work.options.probes) {
     return work
   }
   for (const r of work.top.items) {
-    if (itemAt(work.resources, r, '17:8').sort === 'Clone') {
+    if (itemAt(work.resources, r, '20:8').sort === 'Clone') {
       work = alter(work, {
         resources: replaceAt(
           work.resources,
           r,
-          alter(itemAt(work.resources, r, '18:7'), {
-            members: new List<number>(sortBy(itemAt(work.resources, r, '18:48').members.items, i => [i])),
+          alter(itemAt(work.resources, r, '21:7'), {
+            members: new List<number>(sortBy(itemAt(work.resources, r, '21:48').members.items, i => [i])),
           }),
-          '18:7',
+          '21:7',
         ),
       })
     }
   }
-  const open = new List<number>(work.top.items.filter(r2 => !knownEverywhere(work, r2)))
-  const done2 = mapOf<number, SortedSet<number>>(open.items.map(r3 => [r3, settledOn(work, r3)] as const))
+  const unprobed = new List<number>(work.top.items.filter(r2 => !knownEverywhere(work, r2)))
+  const done2 = mapOf<number, SortedSet<number>>(unprobed.items.map(r3 => [r3, settledOn(work, r3)] as const))
   for (const h of indices(work.hosts).items) {
-    if (!itemAt(work.hosts, h, '24:12').online && cutOff(work, h)) {
+    if (!itemAt(work.hosts, h, '27:12').online && cutOff(work, h)) {
       work = lost(work, h, CutOff$({ kind: 'CutOff' }))
     }
-    if (itemAt(work.hosts, h, '25:8').online && !itemAt(work.hosts, h, '25:37').unclean && !spared(work, h)) {
-      for (const r4 of open.items) {
-        if (!has(valueAt(done2, r4, '27:21'), h)) {
+    if (itemAt(work.hosts, h, '28:8').online && !itemAt(work.hosts, h, '28:37').unclean && !spared(work, h)) {
+      for (const r4 of unprobed.items) {
+        if (!has(valueAt(done2, r4, '30:21'), h)) {
           work = probe(work, r4, h)
         }
       }
@@ -79,63 +85,63 @@ export function withProbes(given2: Work_): Work_ {
 }
 
 /**
- * Of an anonymous clone of primitives, the nodes where it is looked for and was. It saves a search of all instances for each node.
- * (spec/policy/probes.mu:35)
+ * The nodes on which an anonymous clone of primitives needs no further probe. This avoids searching all instances for each node.
+ * (spec/policy/probes.mu:38)
  */
 export function settledOn(work: Work_, r: number): SortedSet<number> {
-  const clone = itemAt(work.resources, r, '36:15')
+  const clone = itemAt(work.resources, r, '39:15')
   if (clone.sort !== 'Clone' || clone.unique) {
     return emptySet<number>()
   }
   let hosts: SortedSet<number> = emptySet<number>()
   for (const i of clone.members.items) {
-    if (itemAt(work.resources, i, '40:8').sort !== 'Primitive') {
+    if (itemAt(work.resources, i, '43:8').sort !== 'Primitive') {
       return emptySet<number>()
     }
-    hosts = union(hosts, itemAt(work.resources, i, '41:22').probed)
+    hosts = union(hosts, itemAt(work.resources, i, '44:22').probed)
   }
   return only(hosts, h => !clone.exclusive || get(clone.discovery, h) === 'Exclusive')
 }
 
-/** spec/policy/probes.mu:46 */
+/** spec/policy/probes.mu:49 */
 export function knownEverywhere(work: Work_, r: number): boolean {
   return nested(
     () => {
-      const it = itemAt(work.resources, r, '46:54').sort
-      if (it === 'Primitive') return size(itemAt(work.resources, r, '47:21').probed) === size(work.hosts)
-      if (it === 'Group') return itemAt(work.resources, r, '48:24').members.items.every(m => knownEverywhere(work, m))
+      const it = itemAt(work.resources, r, '49:54').sort
+      if (it === 'Primitive') return size(itemAt(work.resources, r, '50:21').probed) === size(work.hosts)
+      if (it === 'Group') return itemAt(work.resources, r, '51:24').members.items.every(m => knownEverywhere(work, m))
       return false
     },
-    '46:1',
+    '49:1',
   )
 }
 
 /**
- * Nobody looks for anything on nodes beyond the ring that say so, if they can be fenced.
- * (spec/policy/probes.mu:53)
+ * Whether resource-discovery-enabled=false disables probes on a node. It applies to guests, and to remote nodes if fencing is
+ * enabled. (spec/policy/probes.mu:57)
  */
 export function spared(work: Work_, h: number): boolean {
-  const host = itemAt(work.hosts, h, '54:14')
+  const host = itemAt(work.hosts, h, '58:14')
   return !isOnRing(host) &&
     (host.reach === 'Guest' || work.options.fencing) &&
     !truth(host.attributes, 'resource-discovery-enabled', true)
 }
 
-/** spec/policy/probes.mu:61 */
+/** Schedules the probes of a resource and its members on one node. (spec/policy/probes.mu:66) */
 export function probe(given2: Work_, r: number, h: number): Work_ {
   return nested(
     () => {
-      const resource = itemAt(given2.resources, r, '62:18')
+      const resource = itemAt(given2.resources, r, '67:18')
       if (resource.sort === 'Clone' && resource.exclusive && (get(resource.discovery, h) ?? 'Always') !== 'Exclusive') {
         let work: Work_ = given2
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             r,
-            alter(itemAt(work.resources, r, '66:5'), {
-              scores: replaceAt(itemAt(work.resources, r, '66:5').scores, h, null, '66:5'),
+            alter(itemAt(work.resources, r, '71:5'), {
+              scores: replaceAt(itemAt(work.resources, r, '71:5').scores, h, null, '71:5'),
             }),
-            '66:5',
+            '71:5',
           ),
         })
         return work
@@ -155,16 +161,16 @@ export function probe(given2: Work_, r: number, h: number): Work_ {
       }
       return work2
     },
-    '61:1',
+    '66:1',
   )
 }
 
-/** spec/policy/probes.mu:79 */
+/** spec/policy/probes.mu:84 */
 export function inBundle(given2: Work_, bundle: number, h: number): Work_ {
   return nested(
     () => {
       let work: Work_ = given2
-      for (const p of itemAt(work.resources, bundle, '81:12').replicas.items) {
+      for (const p of itemAt(work.resources, bundle, '86:12').replicas.items) {
         const a = p.address
         if (a !== null) {
           work = probe(work, a, h)
@@ -194,13 +200,13 @@ export function inBundle(given2: Work_, bundle: number, h: number): Work_ {
       }
       return work
     },
-    '79:1',
+    '84:1',
   )
 }
 
 /**
- * Where a node has room for one replica, nobody starts there before it is known that no other runs there.
- * (spec/policy/probes.mu:100)
+ * If only one replica may run per node, orders the probe of a container before the starts of the others on that node.
+ * (spec/policy/probes.mu:105)
  */
 export function apart(given2: Work_, bundle: number, container: number, h: number): Work_ {
   if (perNode(given2, bundle) > 1 || size(those(given2, container, plain('Monitor'), h)) === 0) {
@@ -215,10 +221,7 @@ export function apart(given2: Work_, bundle: number, container: number, h: numbe
   return work
 }
 
-/**
- * It has to be known where a container is before anybody looks who is connected to it.
- * (spec/policy/probes.mu:114)
- */
+/** Orders the probe of a replica's connection after the start of its container. (spec/policy/probes.mu:119) */
 export function afterContainer(given2: Work_, container: number, connection: number, h: number): Work_ {
   let work: Work_ = given2
   for (const a of those(given2, connection, plain('Monitor'), h).items) {
@@ -233,37 +236,40 @@ export function afterContainer(given2: Work_, container: number, connection: num
 }
 
 /**
- * Of an anonymous clone one instance is enough: one that was looked for there, one that will be there, or the first.
- * (spec/policy/probes.mu:126)
+ * The one instance of an anonymous clone to probe on a node: one already probed there, one assigned there, or the first.
+ * (spec/policy/probes.mu:131)
  */
 export function anyInstance(work: Work_, clone: number, h: number): number {
-  const all = itemAt(work.resources, clone, '127:13').members
+  const all = itemAt(work.resources, clone, '132:13').members
   const seen = first(new List<number>(all.items.filter(i => probedOn(work, i, h))))
-  return seen ?? first(new List<number>(all.items.filter(i2 => placeOf(work, i2) === h))) ?? itemAt(all, 0, '129:79')
+  return seen ?? first(new List<number>(all.items.filter(i2 => placeOf(work, i2) === h))) ?? itemAt(all, 0, '134:79')
 }
 
-/** spec/policy/probes.mu:132 */
+/** spec/policy/probes.mu:137 */
 export function probedOn(work: Work_, r: number, h: number): boolean {
   return nested(
     () => {
-      return size(itemAt(work.resources, r, '137:6').members) === 0
-        ? has(itemAt(work.resources, r, '137:48').probed, h)
-        : itemAt(work.resources, r, '138:20').members.items.some(m => probedOn(work, m, h))
+      return size(itemAt(work.resources, r, '138:6').members) === 0
+        ? has(itemAt(work.resources, r, '138:48').probed, h)
+        : itemAt(work.resources, r, '139:20').members.items.some(m => probedOn(work, m, h))
     },
-    '132:1',
+    '137:1',
   )
 }
 
-/** spec/policy/probes.mu:140 */
+/**
+ * Whether a primitive needs no probe on a node, because its state is known, it cannot run there, or discovery is disabled.
+ * (spec/policy/probes.mu:142)
+ */
 export function known(work: Work_, r: number, h: number): boolean {
-  const resource = itemAt(work.resources, r, '141:18')
-  const discovery = get(resource.discovery, h) ?? (itemAt(work.hosts, h, '142:53').closed ? 'Never' : 'Always')
-  const exclusive = resource.exclusive || itemAt(work.resources, topOf(work, r), '143:41').exclusive
-  const onRing = resource.device || resource.connects !== null
-  if (onRing && !isOnRing(itemAt(work.hosts, h, '145:30'))) {
+  const resource = itemAt(work.resources, r, '143:18')
+  const discovery = get(resource.discovery, h) ?? (itemAt(work.hosts, h, '144:53').closed ? 'Never' : 'Always')
+  const exclusive = resource.exclusive || itemAt(work.resources, topOf(work, r), '145:41').exclusive
+  const needsClusterNode = resource.device || resource.connects !== null
+  if (needsClusterNode && !isOnRing(itemAt(work.hosts, h, '147:40'))) {
     return true
   }
-  if (itemAt(work.hosts, h, '146:6').reach === 'Guest' && connectionTo(work, r) !== null) {
+  if (itemAt(work.hosts, h, '148:6').reach === 'Guest' && connectionTo(work, r) !== null) {
     return true
   }
   const inside = resource.container !== null && resource.connects === null
@@ -275,22 +281,25 @@ export function known(work: Work_, r: number, h: number): boolean {
 }
 
 /**
- * In a guest that stops nothing runs any more, and in one that is stopped nothing does; it has to be known first that it is.
- * (spec/policy/probes.mu:153)
+ * Probes a primitive, unless the node is a guest that is stopped or will stop. The resource's start then waits for the
+ * container's probe or stop instead. (spec/policy/probes.mu:156)
  */
 export function probeIn(given2: Work_, r: number, h: number): Work_ {
   const c = containerOf(given2, h)
   if (c === null) return probeOne(given2, r, h)
-  return itemAt(given2.resources, c, '156:8').role === stopped
+  return itemAt(given2.resources, c, '159:8').role === stopped
     ? behindProbe(given2, c, topOf(given2, r))
     : ends(given2, c, h) ? orderTasks(given2, c, 'Stop', topOf(given2, r), 'Start', Bond$After) : probeOne(given2, r, h)
 }
 
-/** spec/policy/probes.mu:161 */
+/**
+ * Orders the start of `r` after the probe of a container whose state on its assigned node is unknown.
+ * (spec/policy/probes.mu:165)
+ */
 export function behindProbe(work: Work_, container: number, r: number): Work_ {
-  const h = itemAt(work.resources, container, '161:66').place
+  const h = itemAt(work.resources, container, '165:66').place
   if (h !== null) {
-    if (!has(itemAt(work.resources, container, '162:26').probed, h)) {
+    if (!has(itemAt(work.resources, container, '166:26').probed, h)) {
       return orderTasks(work, container, 'Monitor', r, 'Start', Bond$After)
     }
   }
@@ -299,46 +308,52 @@ export function behindProbe(work: Work_, container: number, r: number): Work_ {
   }
 }
 
-/** spec/policy/probes.mu:166 */
+/**
+ * Whether the guest node `h` will stop in this transition, because it or its container `c` fails, stops or moves.
+ * (spec/policy/probes.mu:171)
+ */
 export function ends(work: Work_, c: number, h: number): boolean {
-  const container = itemAt(work.resources, c, '167:19')
+  const container = itemAt(work.resources, c, '172:19')
   const moves: boolean = given(
     container.place,
     it => it !== null ? container.role > stopped && !includes(container.active, it) : false,
   )
-  return itemAt(work.hosts, h, '172:10').renewed ||
-    itemAt(work.hosts, h, '172:35').unclean ||
+  return itemAt(work.hosts, h, '177:10').renewed ||
+    itemAt(work.hosts, h, '177:35').unclean ||
     container.failed ||
     container.next === stopped ||
     moves
 }
 
-/** spec/policy/probes.mu:175 */
+/**
+ * Creates a probe, and orders it before the start and reload of the resource or its clone. An unrunnable probe blocks the start,
+ * unless the resource or clone is already active. (spec/policy/probes.mu:182)
+ */
 export function probeOne(given2: Work_, r: number, h: number): Work_ {
   const made = act(given2, r, plain('Monitor'), h, false)
   let work: Work_ = afterUnfencing(made.work, r, made.action, 'After')
-  if (itemAt(work.actions, made.action, '178:6').optional) {
+  if (itemAt(work.actions, made.action, '185:6').optional) {
     const key = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '178:43'), { optional: false }), '178:43'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '185:43'), { optional: false }), '185:43'),
     })
   }
   const top = topOf(work, r)
-  const whole: number = itemAt(work.resources, top, '180:18').sort === 'Clone' ? top : r
-  const bonds = itemAt(work.actions, made.action, '182:8').runnable ||
-    size(itemAt(work.resources, whole, '182:46').active) !== 0
+  const toStart: number = itemAt(work.resources, top, '187:20').sort === 'Clone' ? top : r
+  const bonds = itemAt(work.actions, made.action, '189:8').runnable ||
+    size(itemAt(work.resources, toStart, '189:46').active) !== 0
     ? Bond$After
     : Bond$After$Blocks
   work = order(
     work,
     Done$({ kind: 'Done', action: made.action }),
-    Any$({ kind: 'Any', resource: whole, key: plain('Start') }),
+    Any$({ kind: 'Any', resource: toStart, key: plain('Start') }),
     bonds,
   )
-  if (size(itemAt(work.resources, whole, '184:6').active) === 0) {
+  if (size(itemAt(work.resources, toStart, '191:6').active) === 0) {
     return work
   }
-  for (const a of those(work, whole, plain('Reload'), null).items) {
+  for (const a of those(work, toStart, plain('Reload'), null).items) {
     work = tie(work, made.action, a, Bond$After)
   }
   return work

@@ -42,7 +42,10 @@ import { withoutPromotion } from '../policy/tickets.ts'
 import { follow } from '../policy/together.ts'
 import { word } from '../policy/values.ts'
 
-/** Which instances of a promotable clone are promoted. */
+/**
+ * Chooses the instances of a promotable clone to promote, from promotion scores and from constraints on the promoted role. This
+ * implements "Determining Which Instance is Promoted" in Pacemaker Explained, with promoted-max and promoted-node-max.
+ */
 
 const file = 'spec/policy/promotion.mu'
 const { int, itemAt, nested, replaceAt, sum } = partialOps(file)
@@ -50,65 +53,71 @@ const { int, itemAt, nested, replaceAt, sum } = partialOps(file)
 const Chosen$ = maker<Chosen>('resource', 'host', 'score')
 const Spread$ = maker<Spread>('upwards', 'active', 'gentle')
 
-/** What agents said; none is no wish to be promoted. (spec/policy/promotion.mu:27) */
+/**
+ * The promotion score of an instance on a node, summed over members for a group, or None if there is none.
+ * (spec/policy/promotion.mu:17)
+ */
 export function wish(work: Work_, r: number, h: number): number | null {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '28:18')
+      const resource = itemAt(work.resources, r, '18:18')
       if (size(resource.members) !== 0) {
         const all = new List<number | null>(resource.members.items.map(m => wish(work, m, h)))
-        return !all.items.some(s => s !== null) ? null : sum(all.items.map(s2 => s2 ?? 0), '31:58')
+        return !all.items.some(s => s !== null) ? null : sum(all.items.map(s2 => s2 ?? 0), '21:58')
       }
-      const said = new List<Promotion>(
-        itemAt(work.cib.nodes, speaker(work, r, h), '33:26').promotions.items.filter(p => p.name === resource.name),
+      const candidates = new List<Promotion>(
+        itemAt(work.cib.nodes, speaker(work, r, h), '23:32').promotions.items.filter(p => p.name === resource.name),
       )
-      if (size(said) === 0 || !counts(work, r, h)) {
+      if (size(candidates) === 0 || !counts(work, r, h)) {
         return null
       }
-      const called: number | null = (resource.renamed ? resource.alias : resource.number) as number | null
-      const own = first(new List<number>(said.items.filter(p2 => p2.number === called).map(p2 => p2.score)))
+      const historyNumber: number | null = (resource.renamed ? resource.alias : resource.number) as number | null
+      const own = first(
+        new List<number>(candidates.items.filter(p2 => p2.number === historyNumber).map(p2 => p2.score)),
+      )
       return own !== null || resource.unique
         ? own
-        : first(new List<number>(said.items.filter(p3 => p3.number === null).map(p3 => p3.score)))
+        : first(new List<number>(candidates.items.filter(p3 => p3.number === null).map(p3 => p3.score)))
     },
-    '27:1',
+    '17:1',
   )
 }
 
 /**
- * Wishes of what runs in a container may be those of the node that the container runs on.
- * (spec/policy/promotion.mu:41)
+ * The node whose attributes hold the promotion score. With container-attribute-target=host, that is the container's node.
+ * (spec/policy/promotion.mu:31)
  */
 export function speaker(work: Work_, r: number, h: number): number {
-  const resource = itemAt(work.resources, r, '42:18')
+  const resource = itemAt(work.resources, r, '32:18')
   if (word(resource.meta, 'container-attribute-target', '') !== 'host') {
     return h
   }
   const c = containerOf(work, h)
-  if (c !== null) return (resource.assigned ? itemAt(work.resources, c, '45:43').place : current(work, c)) ?? h
+  if (c !== null) return (resource.assigned ? itemAt(work.resources, c, '35:43').place : current(work, c)) ?? h
   return h
 }
 
 /**
- * Of an anonymous clone the score belongs to whichever instance runs there, or to any if none does.
- * (spec/policy/promotion.mu:51)
+ * Whether a promotion score on a node applies to `r`. It must be allowed there, and be active or probed there or not yet probed
+ * anywhere. For an anonymous clone, another instance's probe suffices if no instance is active on the node.
+ * (spec/policy/promotion.mu:42)
  */
 export function counts(work: Work_, r: number, h: number): boolean {
-  const resource = itemAt(work.resources, r, '52:18')
-  if ((itemAt(resource.scores, h, '53:6') ?? -1) < 0) {
+  const resource = itemAt(work.resources, r, '43:18')
+  if ((itemAt(resource.scores, h, '44:6') ?? -1) < 0) {
     return false
   }
   const alike = new List<number>(
-    siblings(work, topOf(work, r)).items.filter(s => itemAt(work.resources, s, '54:64').name === resource.name),
+    siblings(work, topOf(work, r)).items.filter(s => itemAt(work.resources, s, '45:64').name === resource.name),
   )
   const active = first(
-    new List<number>(alike.items.filter(s2 => includes(itemAt(work.resources, s2, '55:51').active, h))),
+    new List<number>(alike.items.filter(s2 => includes(itemAt(work.resources, s2, '46:51').active, h))),
   )
   if (!resource.unique) {
     if (active === r) {
       return true
     }
-    if (active === null && alike.items.some(s3 => has(itemAt(work.resources, s3, '58:51').probed, h))) {
+    if (active === null && alike.items.some(s3 => has(itemAt(work.resources, s3, '49:51').probed, h))) {
       return true
     }
   }
@@ -118,38 +127,38 @@ export function counts(work: Work_, r: number, h: number): boolean {
   return has(resource.probed, h) || includes(resource.active, h)
 }
 
-/** spec/policy/promotion.mu:64 */
+/** The primitives within a resource. (spec/policy/promotion.mu:56) */
 export function siblings(work: Work_, r: number): List<number> {
   return nested(
     () => {
-      if (size(itemAt(work.resources, r, '65:6').members) === 0) {
+      if (size(itemAt(work.resources, r, '57:6').members) === 0) {
         return List.of<number>(r)
       }
       let all: List<number> = List.of<number>()
-      for (const m of itemAt(work.resources, r, '67:12').members.items) {
+      for (const m of itemAt(work.resources, r, '59:12').members.items) {
         all = concat(all, siblings(work, m))
       }
       return all
     },
-    '64:1',
+    '56:1',
   )
 }
 
 /**
- * Before instances are assigned: they would rather run where they could be promoted.
- * (spec/policy/promotion.mu:72)
+ * Before assignment, adds positive promotion scores to the instances' node scores, and raises their priorities to match.
+ * (spec/policy/promotion.mu:64)
  */
 export function withWishes(given2: Work_, clone: number): Work_ {
   let work: Work_ = given2
-  const asked = new List<number>(
+  const nodes = new List<number>(
     indices(work.hosts).items.filter(
-      h => available(itemAt(work.hosts, h, '77:21')) &&
-        (size(itemAt(work.cib.nodes, h, '77:41').promotions) !== 0 || itemAt(work.hosts, h, '77:79').reach === 'Guest')
+      h => available(itemAt(work.hosts, h, '69:21')) &&
+        (size(itemAt(work.cib.nodes, h, '69:41').promotions) !== 0 || itemAt(work.hosts, h, '69:79').reach === 'Guest')
     ),
   )
-  for (const i of itemAt(work.resources, clone, '79:12').members.items) {
-    for (const h2 of asked.items) {
-      const s: number = itemAt(itemAt(work.resources, i, '81:18').scores, h2, '81:18') !== null
+  for (const i of itemAt(work.resources, clone, '71:12').members.items) {
+    for (const h2 of nodes.items) {
+      const s: number = itemAt(itemAt(work.resources, i, '73:18').scores, h2, '73:18') !== null
         ? wish(work, i, h2) ?? 0
         : 0
       if (s > 0) {
@@ -157,21 +166,21 @@ export function withWishes(given2: Work_, clone: number): Work_ {
           resources: replaceAt(
             work.resources,
             i,
-            alter(itemAt(work.resources, i, '82:18'), {
+            alter(itemAt(work.resources, i, '74:18'), {
               scores: replaceAt(
-                itemAt(work.resources, i, '82:18').scores,
+                itemAt(work.resources, i, '74:18').scores,
                 h2,
-                plus(itemAt(itemAt(work.resources, i, '82:59').scores, h2, '82:59') ?? 0, s),
-                '82:18',
+                plus(itemAt(itemAt(work.resources, i, '74:59').scores, h2, '74:59') ?? 0, s),
+                '74:18',
               ),
             }),
-            '82:18',
+            '74:18',
           ),
         })
       }
-      if (s > itemAt(work.resources, i, '83:14').priority) {
+      if (s > itemAt(work.resources, i, '75:14').priority) {
         work = alter(work, {
-          resources: replaceAt(work.resources, i, alter(itemAt(work.resources, i, '83:43'), { priority: s }), '83:43'),
+          resources: replaceAt(work.resources, i, alter(itemAt(work.resources, i, '75:43'), { priority: s }), '75:43'),
         })
       }
     }
@@ -179,50 +188,53 @@ export function withWishes(given2: Work_, clone: number): Work_ {
   return work
 }
 
-/** After instances are assigned. (spec/policy/promotion.mu:90) */
+/**
+ * After assignment, ranks the instances and promotes the best eligible ones, up to promoted-max.
+ * (spec/policy/promotion.mu:82)
+ */
 export function withRoles(given2: Work_, clone: number): Work_ {
   let work: Work_ = given2
   work = alter(work, {
     resources: replaceAt(
       work.resources,
       clone,
-      alter(itemAt(work.resources, clone, '92:3'), { counts: new List<number>(work.hosts.items.map(() => 0)) }),
-      '92:3',
+      alter(itemAt(work.resources, clone, '84:3'), { counts: new List<number>(work.hosts.items.map(() => 0)) }),
+      '84:3',
     ),
   })
-  for (const i of itemAt(work.resources, clone, '93:12').members.items) {
+  for (const i of itemAt(work.resources, clone, '85:12').members.items) {
     work = withPriority(work, clone, i)
   }
   work = ranked(work, clone)
   let count: number = 0
-  for (const i2 of itemAt(work.resources, clone, '96:12').members.items) {
-    const resource = itemAt(work.resources, i2, '97:20')
+  for (const i2 of itemAt(work.resources, clone, '88:12').members.items) {
+    const resource = itemAt(work.resources, i2, '89:20')
     const place = placeOf(work, i2)
     work = alter(work, {
       chosen: append(work.chosen, Chosen$({ resource: i2, host: place, score: resource.promotion })),
     })
-    const free = resource.promotion >= 0 &&
-      (count < promotions(work, clone) || !itemAt(work.resources, clone, '100:84').managed)
+    const eligible = resource.promotion >= 0 &&
+      (count < promotions(work, clone) || !itemAt(work.resources, clone, '92:88').managed)
     const frozen = resource.role < promoted && !work.options.quorate && work.options.policy === 'Freeze'
     const h = place ?? 0
-    if (free && promotable(work, clone, i2) && !frozen) {
+    if (eligible && promotable(work, clone, i2) && !frozen) {
       work = alter(work, {
         resources: replaceAt(
           work.resources,
           clone,
-          alter(itemAt(work.resources, clone, '104:7'), {
+          alter(itemAt(work.resources, clone, '96:7'), {
             counts: replaceAt(
-              itemAt(work.resources, clone, '104:7').counts,
+              itemAt(work.resources, clone, '96:7').counts,
               h,
-              int(itemAt(itemAt(work.resources, clone, '104:42').counts, h, '104:42') + 1, '104:42'),
-              '104:7',
+              int(itemAt(itemAt(work.resources, clone, '96:42').counts, h, '96:42') + 1, '96:42'),
+              '96:7',
             ),
           }),
-          '104:7',
+          '96:7',
         ),
       })
       work = promote(work, i2)
-      count = int(count + 1, '106:16')
+      count = int(count + 1, '98:16')
     } else {
       work = leave(work, i2)
     }
@@ -230,11 +242,14 @@ export function withRoles(given2: Work_, clone: number): Work_ {
   return work
 }
 
-/** spec/policy/promotion.mu:114 */
+/**
+ * Whether an instance may be promoted on its assigned node. An unmanaged one only keeps a promoted role that it already has.
+ * (spec/policy/promotion.mu:107)
+ */
 export function promotable(work: Work_, clone: number, r: number): boolean {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '115:18')
+      const resource = itemAt(work.resources, r, '108:18')
       const fine = resource.members.items.every(m => promotable(work, clone, m))
       return fine &&
         given(
@@ -245,49 +260,52 @@ export function promotable(work: Work_, clone: number, r: number): boolean {
               : !resource.managed
                   ? roleOf(work, r) === promoted
                   : resource.priority >= 0 &&
-                      available(itemAt(work.hosts, it, '124:27')) &&
+                      available(itemAt(work.hosts, it, '117:27')) &&
                       comes(work, it) &&
-                      itemAt(itemAt(work.resources, clone, '126:17').scores, it, '126:17') !== null &&
-                      itemAt(itemAt(work.resources, clone, '127:17').counts, it, '127:17') <
+                      itemAt(itemAt(work.resources, clone, '119:17').scores, it, '119:17') !== null &&
+                      itemAt(itemAt(work.resources, clone, '120:17').counts, it, '120:17') <
                         promotionsPerNode(work, clone),
         )
     },
-    '114:1',
+    '107:1',
   )
 }
 
-/** A guest will be there if what it runs in will be. (spec/policy/promotion.mu:132) */
+/** False for a guest node whose container is not assigned to any node. (spec/policy/promotion.mu:125) */
 export function comes(work: Work_, h: number): boolean {
   const c = containerOf(work, h)
-  if (c !== null) return itemAt(work.resources, c, '133:14').place !== null
+  if (c !== null) return itemAt(work.resources, c, '126:14').place !== null
   return true
 }
 
-/** spec/policy/promotion.mu:137 */
+/** Sets the next role to Promoted, unless it is already decided. (spec/policy/promotion.mu:131) */
 export function promote(given2: Work_, r: number): Work_ {
   return nested(
     () => {
       let work: Work_ = given2
-      if (itemAt(work.resources, r, '139:6').next === unknown_) {
+      if (itemAt(work.resources, r, '133:6').next === unknown_) {
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             r,
-            alter(itemAt(work.resources, r, '139:42'), { next: promoted }),
-            '139:42',
+            alter(itemAt(work.resources, r, '133:42'), { next: promoted }),
+            '133:42',
           ),
         })
       }
-      for (const m of itemAt(work.resources, r, '140:12').members.items) {
+      for (const m of itemAt(work.resources, r, '134:12').members.items) {
         work = promote(work, m)
       }
       return work
     },
-    '137:1',
+    '131:1',
   )
 }
 
-/** spec/policy/promotion.mu:144 */
+/**
+ * Sets the next role of an instance that is not promoted: Unpromoted, or Stopped if it has no node.
+ * (spec/policy/promotion.mu:139)
+ */
 export function leave(given2: Work_, r: number): Work_ {
   return nested(
     () => {
@@ -296,58 +314,61 @@ export function leave(given2: Work_, r: number): Work_ {
         resources: replaceAt(
           work.resources,
           r,
-          alter(itemAt(work.resources, r, '146:3'), {
+          alter(itemAt(work.resources, r, '141:3'), {
             next: placeOf(work, r) === null && noPlace(work, r) ? stopped : unpromoted,
           }),
-          '146:3',
+          '141:3',
         ),
       })
-      for (const m of itemAt(work.resources, r, '147:12').members.items) {
+      for (const m of itemAt(work.resources, r, '142:12').members.items) {
         work = leave(work, m)
       }
       return work
     },
-    '144:1',
+    '139:1',
   )
 }
 
-/** spec/policy/promotion.mu:151 */
+/** spec/policy/promotion.mu:146 */
 export function noPlace(work: Work_, r: number): boolean {
   return nested(
     () => {
-      return size(itemAt(work.resources, r, '155:6').members) === 0
-        ? itemAt(work.resources, r, '155:43').place === null
-        : itemAt(work.resources, r, '156:20').members.items.every(m => noPlace(work, m))
+      return size(itemAt(work.resources, r, '147:6').members) === 0
+        ? itemAt(work.resources, r, '147:43').place === null
+        : itemAt(work.resources, r, '148:20').members.items.every(m => noPlace(work, m))
+    },
+    '146:1',
+  )
+}
+
+/** Changes a current role of Started to Unpromoted. (spec/policy/promotion.mu:151) */
+export function asUnpromoted(given2: Work_, r: number): Work_ {
+  return nested(
+    () => {
+      let work: Work_ = given2
+      if (itemAt(work.resources, r, '153:6').role === started) {
+        work = alter(work, {
+          resources: replaceAt(
+            work.resources,
+            r,
+            alter(itemAt(work.resources, r, '153:42'), { role: unpromoted }),
+            '153:42',
+          ),
+        })
+      }
+      for (const m of itemAt(work.resources, r, '154:12').members.items) {
+        work = asUnpromoted(work, m)
+      }
+      return work
     },
     '151:1',
   )
 }
 
-/** spec/policy/promotion.mu:158 */
-export function asUnpromoted(given2: Work_, r: number): Work_ {
-  return nested(
-    () => {
-      let work: Work_ = given2
-      if (itemAt(work.resources, r, '160:6').role === started) {
-        work = alter(work, {
-          resources: replaceAt(
-            work.resources,
-            r,
-            alter(itemAt(work.resources, r, '160:42'), { role: unpromoted }),
-            '160:42',
-          ),
-        })
-      }
-      for (const m of itemAt(work.resources, r, '161:12').members.items) {
-        work = asUnpromoted(work, m)
-      }
-      return work
-    },
-    '158:1',
-  )
-}
-
-/** Its agent's wish, then what locations and colocations make of it. (spec/policy/promotion.mu:166) */
+/**
+ * Computes an instance's promotion priority: its promotion score (-1 if none), adjusted by locations for the promoted role and
+ * by its colocations. (spec/policy/promotion.mu:160)
+ */
 export function withPriority(given2: Work_, clone: number, i: number): Work_ {
   let work: Work_ = roleOf(given2, i) === started ? asUnpromoted(given2, i) : given2
   const place = placeOf(work, i)
@@ -361,8 +382,8 @@ export function withPriority(given2: Work_, clone: number, i: number): Work_ {
       resources: replaceAt(
         work.resources,
         i,
-        alter(itemAt(work.resources, i, '172:43'), { priority: wish(work, i, h) ?? -1 }),
-        '172:43',
+        alter(itemAt(work.resources, i, '166:43'), { priority: wish(work, i, h) ?? -1 }),
+        '166:43',
       ),
     })
   }
@@ -371,75 +392,76 @@ export function withPriority(given2: Work_, clone: number, i: number): Work_ {
       resources: replaceAt(
         work.resources,
         i,
-        alter(itemAt(work.resources, i, '173:46'), { priority: negate(infinity) }),
-        '173:46',
+        alter(itemAt(work.resources, i, '167:46'), { priority: negate(infinity) }),
+        '167:46',
       ),
     })
   }
   for (const l of itemAt(
     work.resources,
-    itemAt(work.resources, clone, '174:27').bundle ?? clone,
-    '174:12',
+    itemAt(work.resources, clone, '168:27').bundle ?? clone,
+    '168:12',
   ).locations.items) {
     if (l.role === promoted) {
       work = alter(work, {
         resources: replaceAt(
           work.resources,
           i,
-          alter(itemAt(work.resources, i, '176:7'), {
-            priority: plus(itemAt(work.resources, i, '176:42').priority, itemAt(l.scores, h, '176:70') ?? 0),
+          alter(itemAt(work.resources, i, '170:7'), {
+            priority: plus(itemAt(work.resources, i, '170:42').priority, itemAt(l.scores, h, '170:70') ?? 0),
           }),
-          '176:7',
+          '170:7',
         ),
       })
     }
   }
   for (const c of wishesOf(work, i).items) {
-    work = follow(work, i, itemAt(work.colocations, c, '180:29').primary, itemAt(work.colocations, c, '180:58')).work
+    work = follow(work, i, itemAt(work.colocations, c, '174:29').primary, itemAt(work.colocations, c, '174:58')).work
   }
   work = alter(work, {
     resources: replaceAt(
       work.resources,
       i,
-      alter(itemAt(work.resources, i, '182:3'), {
-        promotion: next === promoted ? infinity : itemAt(work.resources, i, '182:73').priority,
+      alter(itemAt(work.resources, i, '176:3'), {
+        promotion: next === promoted ? infinity : itemAt(work.resources, i, '176:73').priority,
       }),
-      '182:3',
+      '176:3',
     ),
   })
   return work
 }
 
 /**
- * By the scores of the nodes that they are on, with the wishes of those who are to run with a promoted instance.
- * (spec/policy/promotion.mu:187)
+ * Sorts the instances for promotion. Their priorities are added to the clone's node scores, the preferences of resources
+ * colocated with the promoted role are added too, and the results are read back as the final priorities.
+ * (spec/policy/promotion.mu:182)
  */
 export function ranked(given2: Work_, clone: number): Work_ {
   let work: Work_ = given2
   work = alter(work, {
-    resources: replaceAt(work.resources, clone, alter(itemAt(work.resources, clone, '189:3'), { cast: true }), '189:3'),
+    resources: replaceAt(work.resources, clone, alter(itemAt(work.resources, clone, '184:3'), { cast: true }), '184:3'),
   })
-  for (const i of itemAt(work.resources, clone, '190:12').members.items) {
+  for (const i of itemAt(work.resources, clone, '185:12').members.items) {
     const h = placeOf(work, i)
     matched: {
       if (h !== null) {
-        if (itemAt(work.resources, i, '192:21').promotion >= 0) {
+        if (itemAt(work.resources, i, '187:21').promotion >= 0) {
           work = alter(work, {
             resources: replaceAt(
               work.resources,
               clone,
-              alter(itemAt(work.resources, clone, '193:17'), {
+              alter(itemAt(work.resources, clone, '187:57'), {
                 scores: replaceAt(
-                  itemAt(work.resources, clone, '193:17').scores,
+                  itemAt(work.resources, clone, '187:57').scores,
                   h,
                   plus(
-                    itemAt(work.resources, i, '194:14').promotion,
-                    itemAt(itemAt(work.resources, clone, '194:43').scores, h, '194:43') ?? 0,
+                    itemAt(work.resources, i, '188:14').promotion,
+                    itemAt(itemAt(work.resources, clone, '188:43').scores, h, '188:43') ?? 0,
                   ),
-                  '193:17',
+                  '187:57',
                 ),
               }),
-              '193:17',
+              '187:57',
             ),
           })
           break matched
@@ -452,25 +474,25 @@ export function ranked(given2: Work_, clone: number): Work_ {
     }
   }
   for (const i2 of followersOf(work, clone).items) {
-    const c = itemAt(work.colocations, i2, '200:13')
+    const c = itemAt(work.colocations, i2, '194:13')
     if (c.primaryRole === promoted && influences(work, c, c.primary)) {
-      const how = Spread$({ upwards: false, active: true, gentle: true })
+      const mode = Spread$({ upwards: false, active: true, gentle: true })
       work = alter(work, {
         resources: replaceAt(
           work.resources,
           clone,
-          alter(itemAt(work.resources, clone, '203:7'), {
+          alter(itemAt(work.resources, clone, '197:7'), {
             scores: spread(
               work,
               c.dependent,
-              itemAt(work.resources, clone, '206:9').scores,
+              itemAt(work.resources, clone, '200:9').scores,
               c,
               factor(c.score),
-              how,
+              mode,
               setOf<number>([clone]),
             ),
           }),
-          '203:7',
+          '197:7',
         ),
       })
     }
@@ -478,36 +500,39 @@ export function ranked(given2: Work_, clone: number): Work_ {
   if (withoutPromotion(work, clone)) {
     work = prefer(work, clone, null, negate(infinity), 'no ticket to promote it')
   }
-  for (const i3 of itemAt(work.resources, clone, '217:12').members.items) {
+  for (const i3 of itemAt(work.resources, clone, '211:12').members.items) {
     work = settled(work, clone, i3)
   }
-  const order = byInstance(work, itemAt(work.resources, clone, '218:32').members)
+  const order = byInstance(work, itemAt(work.resources, clone, '212:32').members)
   work = alter(work, {
     resources: replaceAt(
       work.resources,
       clone,
-      alter(itemAt(work.resources, clone, '219:3'), {
+      alter(itemAt(work.resources, clone, '213:3'), {
         members: new List<number>(
-          sortBy(order.items, i4 => [negate(itemAt(work.resources, i4, '219:58').promotion), negate(roleOf(work, i4))]),
+          sortBy(order.items, i4 => [negate(itemAt(work.resources, i4, '213:58').promotion), negate(roleOf(work, i4))]),
         ),
       }),
-      '219:3',
+      '213:3',
     ),
   })
   return work
 }
 
-/** spec/policy/promotion.mu:223 */
+/**
+ * Reads an instance's final promotion priority from the clone's score on its node. A negative priority is kept.
+ * (spec/policy/promotion.mu:218)
+ */
 export function settled(given2: Work_, clone: number, i: number): Work_ {
   let work: Work_ = given2
-  const resource = itemAt(work.resources, i, '225:18')
+  const resource = itemAt(work.resources, i, '220:18')
   if (!resource.managed && resource.next === promoted) {
     work = alter(work, {
       resources: replaceAt(
         work.resources,
         i,
-        alter(itemAt(work.resources, i, '227:5'), { promotion: infinity }),
-        '227:5',
+        alter(itemAt(work.resources, i, '222:5'), { promotion: infinity }),
+        '222:5',
       ),
     })
     return work
@@ -518,8 +543,8 @@ export function settled(given2: Work_, clone: number, i: number): Work_ {
       resources: replaceAt(
         work.resources,
         i,
-        alter(itemAt(work.resources, i, '231:13'), { promotion: negate(infinity) }),
-        '231:13',
+        alter(itemAt(work.resources, i, '226:13'), { promotion: negate(infinity) }),
+        '226:13',
       ),
     })
   } else {
@@ -528,10 +553,10 @@ export function settled(given2: Work_, clone: number, i: number): Work_ {
         resources: replaceAt(
           work.resources,
           i,
-          alter(itemAt(work.resources, i, '234:9'), {
-            promotion: itemAt(itemAt(work.resources, clone, '234:40').scores, h, '234:40') ?? 0,
+          alter(itemAt(work.resources, i, '229:9'), {
+            promotion: itemAt(itemAt(work.resources, clone, '229:40').scores, h, '229:40') ?? 0,
           }),
-          '234:9',
+          '229:9',
         ),
       })
     }

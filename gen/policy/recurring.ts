@@ -18,7 +18,10 @@ import {
 } from '../policy/state.ts'
 import { truth } from '../policy/values.ts'
 
-/** Monitors that repeat: which run, which begin, which end. */
+/**
+ * Schedules and cancels the recurring monitors of a primitive. This implements "Monitoring Resources for Failure" in Pacemaker
+ * Explained, with the operation options `role` (including role=Stopped) and `enabled`.
+ */
 
 const file = 'spec/policy/recurring.mu'
 const { itemAt, replaceAt } = partialOps(file)
@@ -30,18 +33,18 @@ const Bond$Implies$Blocks = setOf<Bond>(['Implies', 'Blocks'])
 const Bond$After$Blocks = setOf<Bond>(['After', 'Blocks'])
 const Bond$Blocks = setOf<Bond>(['Blocks'])
 
-/** spec/policy/recurring.mu:8 */
+/** spec/policy/recurring.mu:9 */
 export function enabled(o: Operation): boolean {
   return truth(o.values, 'enabled', true)
 }
 
 /**
- * What repeats as configured. Two with one interval are a mistake, and neither runs.
- * (spec/policy/recurring.mu:11)
+ * The enabled recurring monitors of a resource. Two with the same interval are a configuration error, and neither runs.
+ * (spec/policy/recurring.mu:12)
  */
 export function configured(work: Work_, r: number): List<Operation> {
   const all = new List<Operation>(
-    itemAt(work.resources, r, '12:25').operations.items.filter(o => o.name === 'monitor' && o.interval > 0),
+    itemAt(work.resources, r, '13:25').operations.items.filter(o => o.name === 'monitor' && o.interval > 0),
   )
   return new List<Operation>(
     all.items.filter(
@@ -50,28 +53,31 @@ export function configured(work: Work_, r: number): List<Operation> {
   )
 }
 
-/** Ends a monitor on a node. (spec/policy/recurring.mu:17) */
+/**
+ * Turns the action of a recurring monitor on a node into a required cancellation.
+ * (spec/policy/recurring.mu:18)
+ */
 export function cancelMonitor(given2: Work_, r: number, interval: number, h: number): Work_ {
   const made = act(given2, r, recurring(interval), h, false)
   let work: Work_ = made.work
   const key = made.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '20:3'), { task: 'Cancel' }), '20:3'),
+    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '21:3'), { task: 'Cancel' }), '21:3'),
   })
   return work
 }
 
-/** spec/policy/recurring.mu:24 */
+/** The action that `cancelMonitor` created. (spec/policy/recurring.mu:26) */
 export function cancelled(work: Work_, r: number, interval: number, h: number): number {
   return first(those(work, r, recurring(interval), h)) ?? 0
 }
 
-/** spec/policy/recurring.mu:26 */
+/** Schedules the monitors of a resource, unless it is blocked or in maintenance. (spec/policy/recurring.mu:29) */
 export function withRecurring(given2: Work_, r: number): Work_ {
-  const resource = itemAt(given2.resources, r, '27:18')
+  const resource = itemAt(given2.resources, r, '30:18')
   const inMaintenance: boolean = given(
     resource.place,
-    it => it !== null ? itemAt(given2.hosts, it, '29:16').maintenance : false,
+    it => it !== null ? itemAt(given2.hosts, it, '32:16').maintenance : false,
   )
   if (resource.blocked || resource.maintenance) {
     return given2
@@ -93,8 +99,8 @@ export function withRecurring(given2: Work_, r: number): Work_ {
 }
 
 /**
- * Monitors with a role run in that role alone, others in any but the promoted one.
- * (spec/policy/recurring.mu:47)
+ * Schedules a monitor on the assigned node, or cancels it if it is running for the wrong role. A monitor without a role runs in
+ * every role but Promoted. One that is already running is optional. (spec/policy/recurring.mu:51)
  */
 export function whileActive(given2: Work_, r: number, o: Operation, h: number): Work_ {
   if (o.role === stopped) {
@@ -104,21 +110,21 @@ export function whileActive(given2: Work_, r: number, o: Operation, h: number): 
   let work: Work_ = started.work
   const start = started.action
   const known = those(work, r, recurring(o.interval), h)
-  const optional = itemAt(work.actions, start, '53:18').optional &&
+  const optional = itemAt(work.actions, start, '57:18').optional &&
     size(known) !== 0 &&
-    !known.items.some(a => itemAt(work.actions, a, '53:82').anew)
-  const resource = itemAt(work.resources, r, '54:18')
+    !known.items.some(a => itemAt(work.actions, a, '57:82').anew)
+  const resource = itemAt(work.resources, r, '58:18')
   const fits: boolean = (o.role === unknown_ ? resource.next !== promoted : resource.next === o.role) as boolean
   if (!fits) {
     return optional ? ended(work, r, o, h) : work
   }
   const made = act(work, r, recurring(o.interval), h, optional)
   work = made.work
-  const host = itemAt(work.hosts, h, '59:14')
-  if (!itemAt(work.actions, start, '60:10').runnable || !host.online || host.unclean) {
+  const host = itemAt(work.hosts, h, '63:14')
+  if (!itemAt(work.actions, start, '64:10').runnable || !host.online || host.unclean) {
     const key = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '61:5'), { runnable: false }), '61:5'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '65:5'), { runnable: false }), '65:5'),
     })
   }
   if (!resource.managed) {
@@ -156,11 +162,11 @@ export function whileActive(given2: Work_, r: number, o: Operation, h: number): 
     : work
 }
 
-/** It ends before the role changes. (spec/policy/recurring.mu:76) */
+/** Cancels a monitor before the action that changes the role. (spec/policy/recurring.mu:80) */
 export function ended(given2: Work_, r: number, o: Operation, h: number): Work_ {
   const work = cancelMonitor(given2, r, o.interval, h)
   const a = cancelled(work, r, o.interval, h)
-  const resource = itemAt(work.resources, r, '79:18')
+  const resource = itemAt(work.resources, r, '83:18')
   const before2: Task | null = (resource.role === promoted
     ? 'Demote'
     : resource.role !== started && resource.role !== unpromoted
@@ -175,16 +181,19 @@ export function ended(given2: Work_, r: number, o: Operation, h: number): Work_ 
   return work
 }
 
-/** Monitors that make sure that it does not run, on all other nodes. (spec/policy/recurring.mu:93) */
+/**
+ * Schedules a role=Stopped monitor on every node but the assigned one, where it is cancelled.
+ * (spec/policy/recurring.mu:97)
+ */
 export function whileStopped(given2: Work_, r: number, o: Operation): Work_ {
   let work: Work_ = given2
   for (const h of indices(work.hosts).items) {
     const known = those(work, r, recurring(o.interval), h)
-    if (itemAt(work.resources, r, '97:8').place === h) {
+    if (itemAt(work.resources, r, '101:8').place === h) {
       if (size(known) !== 0) {
         work = cancelMonitor(work, r, o.interval, h)
-        if (itemAt(work.resources, r, '100:12').next === started ||
-          itemAt(work.resources, r, '100:49').next === unpromoted) {
+        if (itemAt(work.resources, r, '104:12').next === started ||
+          itemAt(work.resources, r, '104:49').next === unpromoted) {
           work = order(
             work,
             Done$({ kind: 'Done', action: cancelled(work, r, o.interval, h) }),
@@ -201,34 +210,34 @@ export function whileStopped(given2: Work_, r: number, o: Operation): Work_ {
   return work
 }
 
-/** spec/policy/recurring.mu:112 */
+/** Orders a role=Stopped monitor after the probe and the stop on its node. (spec/policy/recurring.mu:117) */
 export function behindStop(given2: Work_, r: number, a: number, h: number): Work_ {
   let work: Work_ = given2
-  const managed = itemAt(work.resources, r, '114:17').managed
+  const managed = itemAt(work.resources, r, '119:17').managed
   if (managed) {
     for (const p of those(work, r, plain('Monitor'), h).items) {
       work = tie(work, p, a, Bond$Blocks)
     }
   }
   for (const s of those(work, r, plain('Stop'), h).items) {
-    const stop = itemAt(work.actions, s, '119:16')
+    const stop = itemAt(work.actions, s, '124:16')
     if (!stop.optional && !managed) {
       work = alter(work, {
-        actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '120:44'), { optional: true }), '120:44'),
+        actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '125:44'), { optional: true }), '125:44'),
       })
     }
     if (!stop.runnable) {
       work = alter(work, {
-        actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '121:28'), { runnable: false }), '121:28'),
+        actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '126:28'), { runnable: false }), '126:28'),
       })
     }
     if (managed) {
       work = order(work, Done$({ kind: 'Done', action: s }), Done$({ kind: 'Done', action: a }), Bond$Implies$Blocks)
     }
   }
-  if (!itemAt(work.hosts, h, '124:10').online || itemAt(work.hosts, h, '124:34').unclean) {
+  if (!itemAt(work.hosts, h, '129:10').online || itemAt(work.hosts, h, '129:34').unclean) {
     work = alter(work, {
-      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '124:58'), { runnable: false }), '124:58'),
+      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '129:58'), { runnable: false }), '129:58'),
     })
   }
   return work

@@ -6,12 +6,18 @@ import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec } from '../../src/core/value.ts'
 import { infinity } from '../policy/scores.ts'
 
-/** A transition graph carried out by nobody: each action is over as soon as it begins. */
+/**
+ * Simulates the execution of a transition graph, as `crm_simulate --simulate` does: each action completes as soon as it starts.
+ * This is not a stage of `schedule`.
+ */
 
 const file = 'spec/policy/rehearsal.mu'
 const { itemAt, replaceAt, round } = partialOps(file)
 
-/** An action of the graph; `inputs` are the places of those that it waits for. (spec/policy/rehearsal.mu:6) */
+/**
+ * An action of the graph. `inputs` are the indices of the actions that it waits for, and `fails` injects a failure.
+ * (spec/policy/rehearsal.mu:7)
+ */
 export type Cue = Rec & {
   readonly inputs: List<number>
   readonly pseudo: boolean
@@ -32,9 +38,9 @@ export const CueShape: RecordShape = {
 }
 
 /**
- * The places of the actions in the order in which they happen. The graph is gone through until nothing more can be done. A
- * failure aborts the transition: after it only events happen, and what has infinite priority, as notifications of what was done.
- * (spec/policy/rehearsal.mu:10)
+ * The indices of the actions in execution order. The graph is scanned until no further action can run. A failure aborts the
+ * transition: after it, only pseudo-actions and actions of infinite priority, such as post notifications, still run.
+ * (spec/policy/rehearsal.mu:11)
  */
 export function rehearsed(cues: List<Cue>): List<number> {
   let over: List<boolean> = new List<boolean>(cues.items.map(() => false))
@@ -43,19 +49,19 @@ export function rehearsed(cues: List<Cue>): List<number> {
   let aborted: boolean = false as boolean
   let before2: number = -1
   for (let turn = 0; size(order) > before2; turn++) {
-    round(turn, 1000000, '16:3')
+    round(turn, 1000000, '17:3')
     before2 = size(order)
     for (const i of waiting.items) {
-      const cue = itemAt(cues, i, '19:17')
+      const cue = itemAt(cues, i, '20:17')
       const urgent = cue.priority >= infinity
       if ((urgent || cue.pseudo || !aborted) &&
-        cue.inputs.items.every(j => itemAt(over, j, '21:76') && (urgent || !itemAt(cues, j, '21:103').fails))) {
-        over = replaceAt(over, i, true, '22:9')
+        cue.inputs.items.every(j => itemAt(over, j, '22:76') && (urgent || !itemAt(cues, j, '22:103').fails))) {
+        over = replaceAt(over, i, true, '23:9')
         order = append(order, i)
         aborted = aborted || cue.fails
       }
     }
-    waiting = new List<number>(waiting.items.filter(i2 => !itemAt(over, i2, '27:46')))
+    waiting = new List<number>(waiting.items.filter(i2 => !itemAt(over, i2, '28:46')))
   }
   return order
 }

@@ -11,53 +11,63 @@ import { type Host, type Options, type Resource, type Work_, allNamed, started, 
 import { merged, nobody, truth, word } from '../policy/values.ts'
 
 /**
- * Nodes beyond the ring. A resource connects each of them, so what is known of it tells how they are. A guest runs inside another
- * resource, too, and begins anew with it.
+ * The state of Pacemaker Remote nodes, which follows from that of their connection resource (ocf:pacemaker:remote) and, for a
+ * guest node, its container. This file also marks nodes of any kind as unclean, and decides whether they can be fenced
+ * (fence-remote-without-quorum).
  */
 
 const file = 'spec/policy/remotes.mu'
 const { itemAt, replaceAt } = partialOps(file)
 
-/** spec/policy/remotes.mu:10 */
+/** The resource that runs a guest node, or None for other nodes. (spec/policy/remotes.mu:12) */
 export function containerOf(work: Work_, h: number): number | null {
-  const r = itemAt(work.hosts, h, '10:50').connection
-  if (r !== null) return itemAt(work.resources, r, '11:14').container
+  const r = itemAt(work.hosts, h, '12:50').connection
+  if (r !== null) return itemAt(work.resources, r, '13:14').container
   return null
 }
 
-/** Who is there, or will be as soon as its container is. (spec/policy/remotes.mu:16) */
+/**
+ * Whether actions can run on a node: it is online, or it is a guest that needs no reset and so comes up with its container.
+ * (spec/policy/remotes.mu:18)
+ */
 export function reachable(h: Host): boolean {
   return h.online || h.reach === 'Guest' && !h.renewed
 }
 
-/** Its history says something once its connection is known to be up. (spec/policy/remotes.mu:21) */
+/**
+ * Whether the history of a remote or guest node can be read yet: its connection, and any container, must be known to be started.
+ * With shutdown locks, a remote node's history is always read. (spec/policy/remotes.mu:24)
+ */
 export function legible(work: Work_, h: number): boolean {
-  const r = itemAt(work.hosts, h, '21:46').connection
+  const r = itemAt(work.hosts, h, '24:46').connection
   if (r === null) return false
-  const c = itemAt(work.resources, r, '23:20').container
-  if (c !== null) return itemAt(work.resources, r, '24:16').role === started &&
-    itemAt(work.resources, c, '24:54').role === started
-  return itemAt(work.resources, r, '25:13').role === started || work.options.shutdownLock !== null
+  const c = itemAt(work.resources, r, '26:20').container
+  if (c !== null) return itemAt(work.resources, r, '27:16').role === started &&
+    itemAt(work.resources, c, '27:54').role === started
+  return itemAt(work.resources, r, '28:13').role === started || work.options.shutdownLock !== null
 }
 
-/** What its connection says of a node. (spec/policy/remotes.mu:30) */
+/** Updates a node's state from that of its connection. (spec/policy/remotes.mu:33) */
 export function reached(given2: Work_, h: number): Work_ {
-  const r = itemAt(given2.hosts, h, '30:47').connection
+  const r = itemAt(given2.hosts, h, '33:47').connection
   if (r === null) return given2
   return withHost(
     given2,
     h,
-    byConnection(given2, itemAt(given2.hosts, h, '32:53'), itemAt(given2.resources, r, '32:69')),
+    byConnection(given2, itemAt(given2.hosts, h, '35:53'), itemAt(given2.resources, r, '35:69')),
   )
 }
 
-/** spec/policy/remotes.mu:35 */
+/**
+ * A node is online if its connection is started, and neither that nor its container has failed or stopped. A guest needs a reset
+ * if its container has failed or its connection runs on a lost node. (spec/policy/remotes.mu:40)
+ */
 export function byConnection(work: Work_, host: Host, connection: Resource): Host {
   const up = connection.role === started
   const seen = alter(host, { online: host.online || up, shutdown: host.shutdown || up && connection.next === stopped })
   const inside = given(
     connection.container,
-    it => it !== null ? List.of<Resource>(itemAt(work.resources, it, '39:17')) : List.of<Resource>(),
+    it => it !== null ? List.of<Resource>(itemAt(work.resources, it, '44:17')) : List.of<Resource>(),
   )
   if (inside.items.some(c => c.failed)) {
     return alter(seen, { online: false, renewed: true })
@@ -70,16 +80,19 @@ export function byConnection(work: Work_, host: Host, connection: Resource): Hos
   }
   const lost2 = size(inside) !== 0 &&
     size(connection.active) === 1 &&
-    connection.active.items.every(n => itemAt(work.hosts, n, '50:42').unclean && !itemAt(work.hosts, n, '50:72').online)
+    connection.active.items.every(n => itemAt(work.hosts, n, '55:42').unclean && !itemAt(work.hosts, n, '55:72').online)
   return lost2 ? alter(seen, { online: false, renewed: true }) : seen
 }
 
-/** What its own state says of it. (spec/policy/remotes.mu:55) */
+/**
+ * Marks a remote or guest node as seen, and applies its attributes. An unmanaged connection puts the node in maintenance.
+ * (spec/policy/remotes.mu:60)
+ */
 export function heard(given2: Work_, h: number): Work_ {
-  const host = itemAt(given2.hosts, h, '56:14')
+  const host = itemAt(given2.hosts, h, '61:14')
   const managed: boolean = given(
     host.connection,
-    it => it !== null ? itemAt(given2.resources, it, '58:16').managed : true,
+    it => it !== null ? itemAt(given2.resources, it, '63:16').managed : true,
   )
   const clean = host.renewed ? host : alter(host, { unclean: false, heard: true })
   return withHost(
@@ -94,26 +107,29 @@ export function heard(given2: Work_, h: number): Work_ {
   )
 }
 
-/** spec/policy/remotes.mu:74 */
+/** spec/policy/remotes.mu:79 */
 export function withHost(given2: Work_, h: number, host: Host): Work_ {
   let work: Work_ = given2
-  work = alter(work, { hosts: replaceAt(work.hosts, h, host, '76:3') })
+  work = alter(work, { hosts: replaceAt(work.hosts, h, host, '81:3') })
   return work
 }
 
-/** Who is to shut down is disconnected. (spec/policy/remotes.mu:81) */
+/**
+ * Stops the connections of nodes that are shutting down, and sets the state of the nodes whose history was `unread`.
+ * (spec/policy/remotes.mu:86)
+ */
 export function withConnections(given2: Work_, unread: List<number>): Work_ {
   let work: Work_ = given2
   for (const h of indices(given2.hosts).items) {
-    const r = itemAt(work.hosts, h, '84:11').connection
+    const r = itemAt(work.hosts, h, '89:11').connection
     if (r !== null) {
-      if (itemAt(work.hosts, h, '86:12').shutdown) {
+      if (itemAt(work.hosts, h, '91:12').shutdown) {
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             r,
-            alter(itemAt(work.resources, r, '86:37'), { next: stopped }),
-            '86:37',
+            alter(itemAt(work.resources, r, '91:37'), { next: stopped }),
+            '91:37',
           ),
         })
       }
@@ -127,17 +143,17 @@ export function withConnections(given2: Work_, unread: List<number>): Work_ {
   return work
 }
 
-/** What agents once said there does not count. (spec/policy/remotes.mu:96) */
+/** Discards a node's transient attributes, promotion scores and fail counts. (spec/policy/remotes.mu:101) */
 export function unheard(given2: Work_, h: number): Work_ {
   let work: Work_ = given2
-  const node = itemAt(work.cib.nodes, h, '98:14')
+  const node = itemAt(work.cib.nodes, h, '103:14')
   work = alter(work, {
     cib: alter(work.cib, {
       nodes: replaceAt(
         work.cib.nodes,
         h,
         alter(node, { promotions: List.of<Promotion>(), failures: List.of<Failures>() }),
-        '99:3',
+        '104:3',
       ),
     }),
   })
@@ -145,41 +161,41 @@ export function unheard(given2: Work_, h: number): Work_ {
     hosts: replaceAt(
       work.hosts,
       h,
-      alter(itemAt(work.hosts, h, '100:3'), { attributes: merged(node.permanent, nobody) }),
-      '100:3',
+      alter(itemAt(work.hosts, h, '105:3'), { attributes: merged(node.permanent, nobody) }),
+      '105:3',
     ),
   })
   return work
 }
 
 /**
- * A guest that is configured no more is known to be one when history has named its connection and what it runs in.
- * (spec/policy/remotes.mu:105)
+ * Recognises a guest node that was removed from the configuration, once both its connection and its container exist as
+ * resources. (spec/policy/remotes.mu:111)
  */
 export function withFormerGuests(given2: Work_): Work_ {
   let work: Work_ = given2
   for (const h2 of indices(given2.hosts).items.filter(
-    h => itemAt(given2.hosts, h, '110:11').reach === 'Remote' && itemAt(given2.hosts, h, '110:46').connection !== null
+    h => itemAt(given2.hosts, h, '116:11').reach === 'Remote' && itemAt(given2.hosts, h, '116:46').connection !== null
   )) {
-    const r = itemAt(given2.hosts, h2, '112:13').connection ?? 0
-    for (const name3 of pairs(itemAt(given2.hosts, h2, '113:38').attributes).filter(
+    const r = itemAt(given2.hosts, h2, '118:13').connection ?? 0
+    for (const name3 of pairs(itemAt(given2.hosts, h2, '119:38').attributes).filter(
       ([name2, v]) => v.text === '#launcher'
     ).map(([name2, v]) => name2)) {
       for (const c of take(allNamed(work, name3), 1).items) {
         work = alter(work, {
-          hosts: replaceAt(work.hosts, h2, alter(itemAt(work.hosts, h2, '115:9'), { reach: 'Guest' }), '115:9'),
+          hosts: replaceAt(work.hosts, h2, alter(itemAt(work.hosts, h2, '121:9'), { reach: 'Guest' }), '121:9'),
         })
         work = alter(work, {
-          resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '116:9'), { container: c }), '116:9'),
+          resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '122:9'), { container: c }), '122:9'),
         })
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             c,
-            alter(itemAt(work.resources, c, '117:9'), {
-              contents: append(itemAt(work.resources, c, '117:46').contents, r),
+            alter(itemAt(work.resources, c, '123:9'), {
+              contents: append(itemAt(work.resources, c, '123:46').contents, r),
             }),
-            '117:9',
+            '123:9',
           ),
         })
       }
@@ -189,55 +205,59 @@ export function withFormerGuests(given2: Work_): Work_ {
 }
 
 /**
- * A node that nobody can tell the state of. A guest is fenced by a new start of what it runs in.
- * (spec/policy/remotes.mu:127)
+ * Marks a node as unclean, so that it is fenced. For a guest node, its managed container is marked as failed instead.
+ * (spec/policy/remotes.mu:133)
  */
 export function lost(given2: Work_, h: number, cause: Cause): Work_ {
   let work: Work_ = given2
   const c = containerOf(given2, h)
   if (c !== null) {
-    const container = itemAt(work.resources, c, '131:23')
+    const container = itemAt(work.resources, c, '137:23')
     if (!container.failed && container.managed) {
       work = alter(work, {
-        hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '133:9'), { renewed: true }), '133:9'),
+        hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '139:9'), { renewed: true }), '139:9'),
       })
       work = alter(work, {
-        resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '134:9'), { failed: true }), '134:9'),
+        resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '140:9'), { failed: true }), '140:9'),
       })
       work = alter(work, {
-        resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '135:9'), { stops: true }), '135:9'),
+        resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '141:9'), { stops: true }), '141:9'),
       })
     }
   } else {
-    const host = itemAt(work.hosts, h, '139:18')
+    const host = itemAt(work.hosts, h, '145:18')
     if (host.cause === null && (host.reach === 'Remote' || !host.unclean)) {
-      work = alter(work, { hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '141:9'), { cause }), '141:9') })
+      work = alter(work, { hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '147:9'), { cause }), '147:9') })
       work = alter(work, { losses: append(work.losses, h) })
     }
     work = alter(work, {
-      hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '144:7'), { unclean: true }), '144:7'),
+      hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '150:7'), { unclean: true }), '150:7'),
     })
-    if (itemAt(work.hosts, h, '145:10').reach === 'Remote') {
+    if (itemAt(work.hosts, h, '151:10').reach === 'Remote') {
       work = alter(work, {
-        hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '145:42'), { renewed: true }), '145:42'),
+        hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '151:42'), { renewed: true }), '151:42'),
       })
     }
   }
   return work
 }
 
-/** spec/policy/remotes.mu:151 */
+/**
+ * Whether a node can be fenced. A guest can if each node that runs its container is online or can be fenced.
+ * (spec/policy/remotes.mu:158)
+ */
 export function mayFence(work: Work_, h: number): boolean {
   const c = containerOf(work, h)
-  if (c !== null) return itemAt(work.resources, c, '152:26').active.items.every(
-    n => itemAt(work.hosts, n, '152:52').online || byDevice(work, work.options, n)
+  if (c !== null) return itemAt(work.resources, c, '159:26').active.items.every(
+    n => itemAt(work.hosts, n, '159:52').online || byDevice(work, work.options, n)
   )
   return byDevice(work, work.options, h)
 }
 
 /**
- * Without quorum only who is with us; others may have connected to a remote node by now.
- * (spec/policy/remotes.mu:157)
+ * Whether a fence device may fence a node. Without quorum, unless no-quorum-policy=ignore, only online nodes may be fenced. A
+ * remote node also needs fence-remote-without-quorum, or all allowed nodes of its connection online, since another partition may
+ * have connected to it. (spec/policy/remotes.mu:166)
  */
 export function byDevice(work: Work_, options: Options, h: number): boolean {
   if (!options.fencing || !options.devices) {
@@ -246,41 +266,47 @@ export function byDevice(work: Work_, options: Options, h: number): boolean {
   if (options.quorate || options.policy === 'Ignore') {
     return true
   }
-  return itemAt(work.hosts, h, '161:5').online &&
+  return itemAt(work.hosts, h, '170:5').online &&
     given(
-      itemAt(work.hosts, h, '162:17').connection,
+      itemAt(work.hosts, h, '171:17').connection,
       it =>
         it !== null
           ? options.fencesRemote ||
               indices(work.hosts).items.every(
-                n => itemAt(itemAt(work.resources, it, '165:49').scores, n, '165:49') === null ||
-                  itemAt(work.hosts, n, '165:88').online
+                n => itemAt(itemAt(work.resources, it, '174:49').scores, n, '174:49') === null ||
+                  itemAt(work.hosts, n, '174:88').online
               )
           : true,
     )
 }
 
-/** Only nodes on the ring can connect to others, or fence. (spec/policy/remotes.mu:173) */
+/**
+ * Bans a resource from remote, guest and satellite nodes. Only cluster nodes can run connections and fence devices.
+ * (spec/policy/remotes.mu:182)
+ */
 export function onRing(given2: Work_, r: number): Work_ {
   let work: Work_ = given2
   for (const h of indices(given2.hosts).items) {
-    if ((itemAt(given2.hosts, h, '176:9').connection !== null ||
-      has(itemAt(given2.hosts, h, '176:62').attributes, '#satellite')) &&
-      itemAt(itemAt(given2.resources, r, '177:11').scores, h, '177:11') !== null) {
+    if ((itemAt(given2.hosts, h, '185:9').connection !== null ||
+      has(itemAt(given2.hosts, h, '185:62').attributes, '#satellite')) &&
+      itemAt(itemAt(given2.resources, r, '186:11').scores, h, '186:11') !== null) {
       work = preferOne(work, r, h, negate(infinity), 'it has to run on the ring')
     }
   }
   return work
 }
 
-/** Once it is known where a connection goes, its node will be there, or will not. (spec/policy/remotes.mu:185) */
+/**
+ * After a connection is assigned, marks its node as online, or as shutting down if the connection will not run.
+ * (spec/policy/remotes.mu:194)
+ */
 export function connected(given2: Work_, r: number): Work_ {
-  const h = itemAt(given2.resources, r, '185:49').connects
+  const h = itemAt(given2.resources, r, '194:49').connects
   if (h === null) return given2
-  return withHost(given2, h, expected(itemAt(given2.hosts, h, '187:42'), itemAt(given2.resources, r, '187:58')))
+  return withHost(given2, h, expected(itemAt(given2.hosts, h, '196:42'), itemAt(given2.resources, r, '196:58')))
 }
 
-/** spec/policy/remotes.mu:190 */
+/** spec/policy/remotes.mu:199 */
 export function expected(host: Host, connection: Resource): Host {
   return connection.place === null || connection.next === stopped
     ? alter(host, { shutdown: true })

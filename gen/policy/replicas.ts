@@ -8,8 +8,8 @@ import type { Replica, Work_ } from '../policy/state.ts'
 import { type Value, score, word } from '../policy/values.ts'
 
 /**
- * Bundles: each replica is a container with the address that it may have, the connection into it, and an instance of what runs
- * inside. Containers are to a bundle what instances are to a clone.
+ * Links the parts of a bundle into replicas ("Bundles" in Pacemaker Explained). A replica is a container with an optional IP
+ * address, connection resource and instance of the bundled resource. The containers play the part of a clone's instances.
  */
 
 const file = 'spec/policy/replicas.mu'
@@ -17,7 +17,7 @@ const { itemAt, replaceAt } = partialOps(file)
 
 const Replica$ = maker<Replica>('container', 'address', 'connection', 'instance', 'host')
 
-/** The parts of a bundle, told apart by the number of their replica. (spec/policy/replicas.mu:9) */
+/** Groups the members of a bundle by their replica number. (spec/policy/replicas.mu:9) */
 export function withReplicas(given2: Work_, bundle: number): Work_ {
   let work: Work_ = given2
   const members = itemAt(given2.resources, bundle, '11:17').members
@@ -88,7 +88,7 @@ export function partOf(meta: SortedMap<string, Value>): string {
   return word(meta, '#part', '')
 }
 
-/** An instance runs in its container alone. (spec/policy/replicas.mu:47) */
+/** Restricts a bundled instance, and its probes, to its own bundle node. (spec/policy/replicas.mu:47) */
 export function onlyThere(given2: Work_, instance: number | null, host: number | null): Work_ {
   if (instance === null || host === null) {
     return given2
@@ -138,37 +138,43 @@ export function containers(work: Work_, bundle: number): List<number> {
   return new List<number>(itemAt(work.resources, bundle, '59:75').replicas.items.map(p => p.container))
 }
 
-/** What a bundle or a clone has several of. (spec/policy/replicas.mu:62) */
+/** The containers of a bundle, or the members of any other resource. (spec/policy/replicas.mu:62) */
 export function instancesIn(work: Work_, r: number): List<number> {
-  return itemAt(work.resources, r, '65:19').sort === 'Bundle'
+  return itemAt(work.resources, r, '63:6').sort === 'Bundle'
     ? containers(work, r)
-    : itemAt(work.resources, r, '65:82').members
+    : itemAt(work.resources, r, '63:69').members
 }
 
-/** The clone of what runs inside. (spec/policy/replicas.mu:68) */
+/** The clone of the resource that runs inside a bundle's containers. (spec/policy/replicas.mu:66) */
 export function cloneIn(work: Work_, bundle: number): number | null {
   return last(
     new List<number>(
-      itemAt(work.resources, bundle, '71:28').members.items.filter(
-        m => itemAt(work.resources, m, '71:65').sort === 'Clone'
+      itemAt(work.resources, bundle, '67:20').members.items.filter(
+        m => itemAt(work.resources, m, '67:57').sort === 'Clone'
       ),
     ),
   )
 }
 
-/** Who has a role: not a container, but what runs inside. (spec/policy/replicas.mu:74) */
+/**
+ * The resource whose role counts for `r`: the instance inside it if it is a bundle's container, and otherwise `r`.
+ * (spec/policy/replicas.mu:70)
+ */
 export function actor(work: Work_, r: number): number {
-  return itemAt(work.resources, r, '74:37').inside ?? r
+  return itemAt(work.resources, r, '70:37').inside ?? r
 }
 
-/** For those outside, what runs in a container is where that is. (spec/policy/replicas.mu:77) */
+/**
+ * Maps a bundle node to the node that its container is assigned to. Other nodes map to themselves.
+ * (spec/policy/replicas.mu:73)
+ */
 export function seat(work: Work_, h: number | null): number | null {
   if (h !== null) {
-    if (itemAt(work.hosts, h, '78:21').closed) {
-      const c = itemAt(work.hosts, h, '78:55').connection
+    if (itemAt(work.hosts, h, '74:21').closed) {
+      const c = itemAt(work.hosts, h, '74:55').connection
       if (c !== null) {
-        const container = itemAt(work.resources, c, '79:22').container
-        if (container !== null) return itemAt(work.resources, container, '80:26').place
+        const container = itemAt(work.resources, c, '75:22').container
+        if (container !== null) return itemAt(work.resources, container, '76:26').place
         return h
       }
       return h

@@ -22,7 +22,10 @@ import {
 } from '../policy/state.ts'
 import { type Value, merged, nobody, room, score, time, truth, word } from '../policy/values.ts'
 
-/** Resources as their meta-attributes make them, and the instances of clones. */
+/**
+ * Creates resources and clone instances from the CIB. This implements the resource meta-attributes, with their inheritance from
+ * parents and rsc_defaults, and the clone options of Pacemaker Explained. Names that begin with # are added by the CIB reader.
+ */
 
 const file = 'spec/policy/resources.mu'
 const { int, itemAt, nested, range, replaceAt, round, valueAt } = partialOps(file)
@@ -87,7 +90,7 @@ const Resource$ = maker<Resource>(
   'busy',
 )
 
-/** A resource with its members, behind all others. (spec/policy/resources.mu:10) */
+/** Appends the resource for CIB entry `e`, with all its members or instances. (spec/policy/resources.mu:11) */
 export function withResource(
   given2: Work_,
   e: number,
@@ -99,11 +102,11 @@ export function withResource(
     () => {
       return withMade(given2, alter(resourceOf(given2, e, parent, number2), { removed }))
     },
-    '10:1',
+    '11:1',
   )
 }
 
-/** spec/policy/resources.mu:18 */
+/** spec/policy/resources.mu:14 */
 export function withMade(given2: Work_, resource: Resource): Work_ {
   return nested(
     () => {
@@ -115,9 +118,9 @@ export function withMade(given2: Work_, resource: Resource): Work_ {
         wishes: append(work.wishes, nothing),
         followers: append(work.followers, nothing),
       })
-      const entry = valueAt(work.entries, resource.name, '27:15')
+      const entry = valueAt(work.entries, resource.name, '23:15')
       work = alter(work, {
-        namesakes: replaceAt(work.namesakes, entry, append(itemAt(work.namesakes, entry, '28:35'), r), '28:3'),
+        namesakes: replaceAt(work.namesakes, entry, append(itemAt(work.namesakes, entry, '24:35'), r), '24:3'),
       })
       const p = resource.parent
       if (p !== null) {
@@ -125,10 +128,10 @@ export function withMade(given2: Work_, resource: Resource): Work_ {
           resources: replaceAt(
             work.resources,
             p,
-            alter(itemAt(work.resources, p, '30:16'), {
-              members: append(itemAt(work.resources, p, '30:52').members, r),
+            alter(itemAt(work.resources, p, '26:16'), {
+              members: append(itemAt(work.resources, p, '26:52').members, r),
             }),
-            '30:16',
+            '26:16',
           ),
         })
       } else {
@@ -137,25 +140,25 @@ export function withMade(given2: Work_, resource: Resource): Work_ {
       const h = resource.connects
       if (h !== null) {
         work = alter(work, {
-          hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '35:7'), { connection: r }), '35:7'),
+          hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '31:7'), { connection: r }), '31:7'),
         })
         work = alter(work, {
           hosts: replaceAt(
             work.hosts,
             h,
-            alter(itemAt(work.hosts, h, '37:7'), {
-              unclean: work.options.startupFencing && itemAt(work.hosts, h, '37:64').reach === 'Remote',
+            alter(itemAt(work.hosts, h, '33:7'), {
+              unclean: work.options.startupFencing && itemAt(work.hosts, h, '33:64').reach === 'Remote',
             }),
-            '37:7',
+            '33:7',
           ),
         })
       } else {
         // it makes no node
       }
-      const members = itemAt(work.cib.resources, resource.entry, '41:17').members
+      const members = itemAt(work.cib.resources, resource.entry, '37:17').members
       if (resource.sort === 'Clone') {
-        const instance = resourceOf(work, itemAt(members, 0, '43:37'), r, 0)
-        for (const i of range(0, int(Math.max(1, instances(work, r)) - 1, '44:19'), '44:14').items) {
+        const instance = resourceOf(work, itemAt(members, 0, '39:37'), r, 0)
+        for (const i of range(0, int(Math.max(1, instances(work, r)) - 1, '40:19'), '40:14').items) {
           work = withMade(work, alter(instance, { number: i }))
         }
       } else {
@@ -165,22 +168,25 @@ export function withMade(given2: Work_, resource: Resource): Work_ {
       }
       return resource.sort === 'Bundle' ? withReplicas(work, r) : work
     },
-    '18:1',
+    '14:1',
   )
 }
 
-/** spec/policy/resources.mu:53 */
+/**
+ * The initial state of a resource: stopped, unassigned, and allowed on all ordinary nodes if the cluster is symmetric.
+ * (spec/policy/resources.mu:50)
+ */
 export function resourceOf(work: Work_, e: number, parent: number | null, number2: number | null): Resource {
-  const entry = itemAt(work.cib.resources, e, '54:15')
+  const entry = itemAt(work.cib.resources, e, '51:15')
   const options = work.options
   const meta = metaOf(work, entry, parent)
-  const within2: boolean = parent !== null && itemAt(work.resources, parent, '58:19').sort !== 'Bundle'
-    ? itemAt(work.resources, parent, '58:55').unique
+  const isUnique: boolean = parent !== null && itemAt(work.resources, parent, '55:19').sort !== 'Bundle'
+    ? itemAt(work.resources, parent, '55:55').unique
     : entry.sort !== 'Clone' || unique(work.cib, entry, meta)
   const maintenance = options.maintenance || truth(meta, 'maintenance', false)
   const device = entry.class === 'stonith'
   const connects = nodeOf(work, entry)
-  const remote: boolean = connects !== null ? itemAt(work.hosts, connects, '65:16').reach === 'Remote' : false
+  const remote: boolean = connects !== null ? itemAt(work.hosts, connects, '62:16').reach === 'Remote' : false
   const promotable = truth(meta, 'promotable', false) && (entry.sort === 'Clone' || number2 !== null)
   return Resource$({
     name: entry.name,
@@ -202,7 +208,7 @@ export function resourceOf(work: Work_, e: number, parent: number | null, number
     failed: false,
     stops: false,
     starting: false,
-    unique: within2,
+    unique: isUnique,
     notify: truth(meta, 'notify', false),
     promotable,
     migratable: truth(meta, 'allow-migrate', remote),
@@ -213,9 +219,9 @@ export function resourceOf(work: Work_, e: number, parent: number | null, number
     container: null,
     contents: List.of<number>(),
     bundle: parent !== null
-      ? itemAt(work.resources, parent, '100:21').sort === 'Bundle'
+      ? itemAt(work.resources, parent, '97:21').sort === 'Bundle'
           ? parent
-          : itemAt(work.resources, parent, '100:71').bundle
+          : itemAt(work.resources, parent, '97:71').bundle
       : null,
     replicas: List.of<Replica>(),
     inside: null,
@@ -256,50 +262,53 @@ export function resourceOf(work: Work_, e: number, parent: number | null, number
   })
 }
 
-/** The node that a resource connects to has its name. (spec/policy/resources.mu:142) */
+/** The node of a connection resource, which has the same name as the resource. (spec/policy/resources.mu:139) */
 export function nodeOf(work: Work_, entry: ResourceEntry): number | null {
   return entry.type !== 'remote' || entry.provider !== 'pacemaker'
     ? null
     : first(
         new List<number>(
           indices(work.hosts).items.filter(
-            h => itemAt(work.hosts, h, '147:52').name === entry.name &&
-              itemAt(work.hosts, h, '147:89').reach !== 'Member'
+            h => itemAt(work.hosts, h, '141:52').name === entry.name &&
+              itemAt(work.hosts, h, '141:89').reach !== 'Member'
           ),
         ),
       )
 }
 
-/** spec/policy/resources.mu:149 */
+/** spec/policy/resources.mu:143 */
 export function numberOf(value: Value | null): number | null {
   if (value !== null) return value.number
   return null
 }
 
-/** What runs inside of what. Groups and clones do so by their members. (spec/policy/resources.mu:155) */
+/**
+ * Links each primitive to the container that it runs in. The members of groups and clones inherit the setting.
+ * (spec/policy/resources.mu:149)
+ */
 export function withContainers(given2: Work_): Work_ {
   let work: Work_ = given2
   for (const r of indices(given2.resources).items) {
-    const place = numberOf(get(itemAt(given2.resources, r, '158:30').meta, '#container'))
-    if (place !== null && size(itemAt(given2.resources, r, '159:26').members) === 0) {
-      for (const c of itemAt(given2.namesakes, place ?? 0, '160:16').items) {
+    const place = numberOf(get(itemAt(given2.resources, r, '152:30').meta, '#container'))
+    if (place !== null && size(itemAt(given2.resources, r, '153:26').members) === 0) {
+      for (const c of itemAt(given2.namesakes, place ?? 0, '154:16').items) {
         if (c !== r) {
           work = alter(work, {
             resources: replaceAt(
               work.resources,
               r,
-              alter(itemAt(work.resources, r, '162:11'), { container: c }),
-              '162:11',
+              alter(itemAt(work.resources, r, '156:11'), { container: c }),
+              '156:11',
             ),
           })
           work = alter(work, {
             resources: replaceAt(
               work.resources,
               c,
-              alter(itemAt(work.resources, c, '163:11'), {
-                contents: append(itemAt(work.resources, c, '163:48').contents, r),
+              alter(itemAt(work.resources, c, '157:11'), {
+                contents: append(itemAt(work.resources, c, '157:48').contents, r),
               }),
-              '163:11',
+              '157:11',
             ),
           })
         }
@@ -309,55 +318,64 @@ export function withContainers(given2: Work_): Work_ {
   return work
 }
 
-/** spec/policy/resources.mu:171 */
+/** spec/policy/resources.mu:165 */
 export function thresholdOf(given2: number): number {
   return given2 < 0 ? infinity : given2
 }
 
-/** Its own values, then its parents', then the defaults. (spec/policy/resources.mu:174) */
+/**
+ * The meta-attributes of a resource. Its own override those of its ancestors, which override rsc_defaults.
+ * (spec/policy/resources.mu:168)
+ */
 export function metaOf(work: Work_, entry: ResourceEntry, parent: number | null): SortedMap<string, Value> {
   const about = alter(nobody, { class: entry.class, provider: entry.provider, type: entry.type })
-  const inherited = parent !== null ? itemAt(work.resources, parent, '177:16').meta : emptyMap<string, Value>()
+  const inherited = parent !== null ? itemAt(work.resources, parent, '171:16').meta : emptyMap<string, Value>()
   let own: SortedMap<string, Value> = merged(entry.meta, about)
   let above: number | null = entry.parent
   for (let turn = 0; above !== null; turn++) {
-    round(turn, 10, '182:3')
-    const e = itemAt(work.cib.resources, above ?? 0, '183:13')
+    round(turn, 10, '176:3')
+    const e = itemAt(work.cib.resources, above ?? 0, '177:13')
     own = merge(merged(e.meta, about), own)
     above = e.parent
   }
   return merge(merge(inherited, merged(work.cib.resourceDefaults, about)), own)
 }
 
-/** Whether its instances differ from each other. (spec/policy/resources.mu:191) */
+/**
+ * Whether a clone is globally unique. The default is true if clone-node-max is above 1.
+ * (spec/policy/resources.mu:185)
+ */
 export function unique(cib: Cib, clone: ResourceEntry, meta: SortedMap<string, Value>): boolean {
   return truth(meta, 'globally-unique', score(meta, 'clone-node-max', 1) > 1) && mayDiffer(cib, clone)
 }
 
-/** Only OCF agents and fencing know of instances that differ. (spec/policy/resources.mu:198) */
+/** Only OCF and fence agents support globally unique clones. (spec/policy/resources.mu:189) */
 export function mayDiffer(cib: Cib, entry: ResourceEntry): boolean {
   return nested(
     () => {
       return size(entry.members) === 0
         ? entry.class === 'ocf' || entry.class === 'stonith'
-        : entry.members.items.every(m => mayDiffer(cib, itemAt(cib.resources, m, '203:50')))
+        : entry.members.items.every(m => mayDiffer(cib, itemAt(cib.resources, m, '191:50')))
     },
-    '198:1',
+    '189:1',
   )
 }
 
-/** Fencing itself cannot wait for fencing, nor can connections. (spec/policy/resources.mu:206) */
-export function needOf(options: Options, asked: string, device: boolean): Need {
-  if (asked === 'nothing') {
+/**
+ * The effective `requires`. Fence devices and connections (`device`) default to quorum, because they cannot wait for fencing.
+ * (spec/policy/resources.mu:194)
+ */
+export function needOf(options: Options, requires: string, device: boolean): Need {
+  if (requires === 'nothing') {
     return 'Nothing'
   }
-  if (asked === 'quorum') {
+  if (requires === 'quorum') {
     return 'Quorum'
   }
-  if (asked === 'fencing') {
+  if (requires === 'fencing') {
     return 'Fencing'
   }
-  if (device || asked === 'unfencing' && !options.fencing) {
+  if (device || requires === 'unfencing' && !options.fencing) {
     return 'Quorum'
   }
   if (options.fencing) {
@@ -366,7 +384,7 @@ export function needOf(options: Options, asked: string, device: boolean): Need {
   return options.policy === 'Ignore' ? 'Nothing' : 'Quorum'
 }
 
-/** The role that target-role holds it to; `unknown` when it may have any. (spec/policy/resources.mu:216) */
+/** The highest role that target-role allows, or `unknown` if there is no limit. (spec/policy/resources.mu:204) */
 export function targetOf(meta: SortedMap<string, Value>, promotable: boolean): number {
   const role = word(meta, 'target-role', 'started')
   if (role === 'stopped') {
@@ -376,11 +394,11 @@ export function targetOf(meta: SortedMap<string, Value>, promotable: boolean): n
 }
 
 /**
- * As many as there are nodes, if it does not say; those of bundles further on do not count.
- * (spec/policy/resources.mu:225)
+ * clone-max, or a bundle's number of replicas. The default is the number of nodes, excluding removed remote nodes and the nodes
+ * of bundles that are configured after the clone. (spec/policy/resources.mu:214)
  */
 export function instances(work: Work_, clone: number): number {
-  const resource = itemAt(work.resources, clone, '226:18')
+  const resource = itemAt(work.resources, clone, '215:18')
   if (resource.sort === 'Bundle') {
     return size(resource.replicas)
   }
@@ -397,45 +415,48 @@ export function instances(work: Work_, clone: number): number {
   )
 }
 
-/** spec/policy/resources.mu:237 */
+/**
+ * clone-node-max, which is 1 for an anonymous clone, or a bundle's replicas-per-host.
+ * (spec/policy/resources.mu:227)
+ */
 export function perNode(work: Work_, clone: number): number {
-  const resource = itemAt(work.resources, clone, '238:18')
+  const resource = itemAt(work.resources, clone, '228:18')
   if (resource.sort === 'Bundle') {
     return score(resource.meta, '#replicas-per-host', 1)
   }
   return resource.unique ? Math.max(0, score(resource.meta, 'clone-node-max', 1)) : 1
 }
 
-/** spec/policy/resources.mu:243 */
+/** spec/policy/resources.mu:233 */
 export function promotions(work: Work_, clone: number): number {
-  const meta = itemAt(work.resources, clone, '244:14').meta
+  const meta = itemAt(work.resources, clone, '234:14').meta
   return Math.max(0, score(meta, 'promoted-max', score(meta, 'master-max', 1)))
 }
 
-/** spec/policy/resources.mu:248 */
+/** spec/policy/resources.mu:238 */
 export function promotionsPerNode(work: Work_, clone: number): number {
-  const meta = itemAt(work.resources, clone, '249:14').meta
+  const meta = itemAt(work.resources, clone, '239:14').meta
   return Math.max(0, score(meta, 'promoted-node-max', score(meta, 'master-node-max', 1)))
 }
 
 /**
- * Members of a group run together and one after the other, unless its deprecated options say otherwise.
- * (spec/policy/resources.mu:254)
+ * Whether the members of a group are colocated. They are colocated and ordered unless its deprecated options disable that.
+ * (spec/policy/resources.mu:244)
  */
 export function colocated(work: Work_, group: number): boolean {
-  return truth(itemAt(work.resources, group, '254:52').meta, 'collocated', true)
+  return truth(itemAt(work.resources, group, '244:52').meta, 'collocated', true)
 }
 
-/** spec/policy/resources.mu:255 */
+/** spec/policy/resources.mu:245 */
 export function ordered(work: Work_, r: number): boolean {
   return truth(
-    itemAt(work.resources, r, '255:46').meta,
+    itemAt(work.resources, r, '245:46').meta,
     'ordered',
-    itemAt(work.resources, r, '255:81').sort === 'Group',
+    itemAt(work.resources, r, '245:81').sort === 'Group',
   )
 }
 
-/** spec/policy/resources.mu:256 */
+/** spec/policy/resources.mu:246 */
 export function interleaved(work: Work_, clone: number): boolean {
-  return truth(itemAt(work.resources, clone, '256:54').meta, 'interleave', false)
+  return truth(itemAt(work.resources, clone, '246:54').meta, 'interleave', false)
 }

@@ -26,15 +26,16 @@ import { infinity } from '../policy/scores.ts'
 import { type Pull, WorkShape, type Work_, available, unknown_ } from '../policy/state.ts'
 
 /**
- * Room on nodes: what resources use of it, and where there is enough. Only counted where `placement-strategy` says so.
+ * Bans resources from nodes without enough free capacity. This implements utilization attributes ("Utilization and Placement
+ * Strategy" in Pacemaker Explained), which count only under a non-default placement-strategy.
  */
 
 const file = 'spec/policy/room.mu'
 const { int, itemAt, nested } = partialOps(file)
 
 /**
- * `host`: the node with the most room, if none has enough for all that are to run together.
- * (spec/policy/room.mu:12)
+ * If no node can hold the resource with all that are colocated with it, `host` is the node with the most free capacity.
+ * (spec/policy/room.mu:13)
  */
 export type Room = Rec & { readonly work: Work_; readonly host: number | null }
 
@@ -48,50 +49,53 @@ export const RoomShape: RecordShape = {
 const Room$ = maker<Room>('work', 'host')
 
 /**
- * A resource may not run where there is no room for it and all that have to run with it; if there is no such node, where
- * there is none for it alone. (spec/policy/room.mu:16)
+ * Bans a resource from the nodes that cannot hold it together with its mandatory colocations. If no node can, it is banned only
+ * from those that cannot hold it alone. (spec/policy/room.mu:17)
  */
 export function withRoom(given2: Work_, r: number): Room {
   if (given2.options.placement === 'ByScore') {
     return Room$({ work: given2, host: null })
   }
-  const scores = itemAt(given2.resources, r, '18:16').scores
-  const open = new List<number>(
+  const scores = itemAt(given2.resources, r, '19:16').scores
+  const usable = new List<number>(
     indices(given2.hosts).items.filter(
-      h => available(itemAt(given2.hosts, h, '19:63')) && (itemAt(scores, h, '19:83') ?? -1) >= 0
+      h => available(itemAt(given2.hosts, h, '20:65')) && (itemAt(scores, h, '20:85') ?? -1) >= 0
     ),
   )
-  const together = needs(given2, chained(given2, r, r, emptySet<number>()))
-  const any2 = open.items.some(h2 => enough(itemAt(given2.hosts, h2, '21:38').free, together))
-  const wanted = any2 ? together : itemAt(given2.resources, r, '22:42').uses
+  const combined = needs(given2, chained(given2, r, r, emptySet<number>()))
+  const anyFits = usable.items.some(h2 => enough(itemAt(given2.hosts, h2, '22:44').free, combined))
+  const wanted = anyFits ? combined : itemAt(given2.resources, r, '23:46').uses
   let work: Work_ = given2
-  for (const h3 of open.items) {
-    if (!enough(itemAt(given2.hosts, h3, '25:19').free, wanted)) {
+  for (const h3 of usable.items) {
+    if (!enough(itemAt(given2.hosts, h3, '26:19').free, wanted)) {
       work = prefer(work, r, h3, negate(infinity), 'there is no room for it')
     }
   }
-  if (any2) {
+  if (anyFits) {
     return Room$({ work, host: null })
   }
   return Room$({
     work,
     host: first(
       new List<number>(
-        open.items.filter(
-          h4 => !open.items.some(o => roomier(itemAt(given2.hosts, o, '30:84'), itemAt(given2.hosts, h4, '30:100')))
+        usable.items.filter(
+          h4 => !usable.items.some(o => roomier(itemAt(given2.hosts, o, '33:66'), itemAt(given2.hosts, h4, '33:82')))
         ),
       ),
     ),
   })
 }
 
-/** spec/policy/room.mu:33 */
+/** spec/policy/room.mu:37 */
 export function enough(free: SortedMap<string, number>, wanted: SortedMap<string, number>): boolean {
-  return pairs(wanted).every(([what, much]) => much <= (get(free, what) ?? 0))
+  return pairs(wanted).every(([attribute, amount]) => amount <= (get(free, attribute) ?? 0))
 }
 
-/** All that have to run with a resource, and with those. (spec/policy/room.mu:39) */
-export function chained(work: Work_, r: number, asked: number, seen: SortedSet<number>): SortedSet<number> {
+/**
+ * The resources that are linked to `r` by mandatory colocations, transitively. The search began at `origin`.
+ * (spec/policy/room.mu:41)
+ */
+export function chained(work: Work_, r: number, origin: number, seen: SortedSet<number>): SortedSet<number> {
   return nested(
     () => {
       if (has(seen, r)) {
@@ -99,45 +103,45 @@ export function chained(work: Work_, r: number, asked: number, seen: SortedSet<n
       }
       let all: SortedSet<number> = union(seen, setOf<number>([r]))
       if (whole(work, r)) {
-        for (const m of itemAt(work.resources, r, '43:14').members.items) {
-          all = chained(work, m, asked, all)
+        for (const m of itemAt(work.resources, r, '45:14').members.items) {
+          all = chained(work, m, origin, all)
         }
         return all
       }
       for (const i of wishesOf(work, r).items) {
-        const c = itemAt(work.colocations, i, '47:13')
-        if (c.primary !== asked && binds(work, c)) {
-          all = chained(work, c.primary, asked, all)
+        const c = itemAt(work.colocations, i, '49:13')
+        if (c.primary !== origin && binds(work, c)) {
+          all = chained(work, c.primary, origin, all)
         }
       }
       for (const i2 of followersOf(work, r).items) {
-        const c2 = itemAt(work.colocations, i2, '51:13')
-        const vague = itemAt(work.resources, r, '53:17').sort === 'Clone' &&
-          itemAt(work.resources, c2.dependent, '53:53').sort !== 'Clone'
-        if (c2.dependent !== asked && !vague && binds(work, c2)) {
-          all = chained(work, c2.dependent, asked, all)
+        const c2 = itemAt(work.colocations, i2, '53:13')
+        const anyInstance = itemAt(work.resources, r, '55:23').sort === 'Clone' &&
+          itemAt(work.resources, c2.dependent, '55:59').sort !== 'Clone'
+        if (c2.dependent !== origin && !anyInstance && binds(work, c2)) {
+          all = chained(work, c2.dependent, origin, all)
         }
       }
       return all
     },
-    '39:1',
+    '41:1',
   )
 }
 
-/** A group whose members run on one node. (spec/policy/room.mu:62) */
+/** Whether `r` is a group whose members run on one node. (spec/policy/room.mu:64) */
 export function whole(work: Work_, r: number): boolean {
-  return itemAt(work.resources, r, '65:11').sort === 'Group' &&
-    (colocated(work, r) || itemAt(work.resources, r, '65:70').parent !== null)
+  return itemAt(work.resources, r, '65:3').sort === 'Group' &&
+    (colocated(work, r) || itemAt(work.resources, r, '65:62').parent !== null)
 }
 
-/** spec/policy/room.mu:67 */
+/** Whether a colocation is mandatory and applies to the next roles of both resources. (spec/policy/room.mu:68) */
 export function binds(work: Work_, c: Pull): boolean {
   return c.score >= infinity &&
-    (c.dependentRole === unknown_ || c.dependentRole === itemAt(work.resources, c.dependent, '72:59').next) &&
-    (c.primaryRole === unknown_ || c.primaryRole === itemAt(work.resources, c.primary, '73:55').next)
+    (c.dependentRole === unknown_ || c.dependentRole === itemAt(work.resources, c.dependent, '70:59').next) &&
+    (c.primaryRole === unknown_ || c.primaryRole === itemAt(work.resources, c.primary, '71:55').next)
 }
 
-/** What those use of them that have no place yet. (spec/policy/room.mu:76) */
+/** The total utilization of those resources that are not yet assigned. (spec/policy/room.mu:74) */
 export function needs(work: Work_, all: SortedSet<number>): SortedMap<string, number> {
   let sum2: SortedMap<string, number> = emptyMap<string, number>()
   for (const r of all.items) {
@@ -146,7 +150,10 @@ export function needs(work: Work_, all: SortedSet<number>): SortedMap<string, nu
   return sum2
 }
 
-/** spec/policy/room.mu:82 */
+/**
+ * Adds the utilization of one resource. A clone or bundle counts as one instance, and members that are in `all` are not counted
+ * twice. (spec/policy/room.mu:82)
+ */
 export function plusNeeds(
   work: Work_,
   r: number,
@@ -162,8 +169,8 @@ export function plusNeeds(
       let sum2: SortedMap<string, number> = before2
       const it = resource.sort
       if (it === 'Primitive') {
-        for (const [what, much] of pairs(resource.uses)) {
-          sum2 = put(sum2, what, int((get(sum2, what) ?? 0) + much, '88:54'))
+        for (const [attribute, amount] of pairs(resource.uses)) {
+          sum2 = put(sum2, attribute, int((get(sum2, attribute) ?? 0) + amount, '89:27'))
         }
       } else if (it === 'Group') {
         for (const m of (whole(work, r) ? resource.members : take(resource.members, 1)).items) {
@@ -180,7 +187,7 @@ export function plusNeeds(
       } else {
         const near = new List<number>(
           resource.members.items.filter(
-            i => itemAt(work.resources, i, '101:65').members.items.some(m2 => has(all, m2))
+            i => itemAt(work.resources, i, '103:65').members.items.some(m2 => has(all, m2))
           ),
         )
         for (const i2 of near.items) {

@@ -4,44 +4,53 @@ import { float32, has, indices, negate, rounded } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { List, type SortedSet } from '../../src/core/value.ts'
 
-/** Scores, as the policy engine adds and multiplies them. */
+/**
+ * Score arithmetic, as in "Infinity Math" of Pacemaker Explained. Colocation weights are 32-bit floats, so that they round as
+ * Pacemaker's do.
+ */
 
 const file = 'spec/policy/scores.mu'
 const { fdiv, float, int, itemAt } = partialOps(file)
 
 export const infinity: number = 1000000
 
-/** spec/policy/scores.mu:5 */
+/** spec/policy/scores.mu:6 */
 export function clamped(a: number): number {
   return Math.max(negate(infinity), Math.min(infinity, a))
 }
 
-/** What forbids wins over what demands. (spec/policy/scores.mu:8) */
+/**
+ * Adds two scores, saturating at INFINITY. -INFINITY takes precedence over +INFINITY.
+ * (spec/policy/scores.mu:9)
+ */
 export function plus(a: number, b: number): number {
   return a <= negate(infinity) || b <= negate(infinity)
     ? negate(infinity)
-    : a >= infinity || b >= infinity ? infinity : clamped(int(a + b, '14:16'))
+    : a >= infinity || b >= infinity ? infinity : clamped(int(a + b, '12:16'))
 }
 
-/** How much of a score is handed on through a colocation with this score. (spec/policy/scores.mu:17) */
-export function factor(through: number): number {
-  return fdiv(float32(through), float32(infinity), '17:36')
+/** The weight with which a colocation of this score passes preferences on. (spec/policy/scores.mu:15) */
+export function factor(score: number): number {
+  return fdiv(float32(score), float32(infinity), '15:34')
 }
 
-/** A share of a score: never nothing of something. (spec/policy/scores.mu:20) */
-export function share(score: number, of2: number): number {
-  const part = rounded(float(of2 * float32(score), '21:22'))
-  if (part !== 0 || score === 0 || of2 === 0) {
+/**
+ * Multiplies a score by a weight. If neither is zero, a product that rounds to zero becomes 1 or -1, by the sign of the weight.
+ * (spec/policy/scores.mu:18)
+ */
+export function share(score: number, weight: number): number {
+  const part = rounded(float(weight * float32(score), '19:22'))
+  if (part !== 0 || score === 0 || weight === 0) {
     return clamped(part)
   }
-  return of2 > 0 ? 1 : -1
+  return weight > 0 ? 1 : -1
 }
 
-/** Banned from all nodes but these. (spec/policy/scores.mu:27) */
+/** Sets the scores of all allowed nodes except `nodes` to -INFINITY. (spec/policy/scores.mu:25) */
 export function onlyOn(scores: List<number | null>, nodes: SortedSet<number | null>): List<number | null> {
   return new List<number | null>(
     indices(scores).items.map(
-      h => itemAt(scores, h, '30:21') === null || has(nodes, h) ? itemAt(scores, h, '30:64') : negate(infinity)
+      h => itemAt(scores, h, '26:7') === null || has(nodes, h) ? itemAt(scores, h, '26:50') : negate(infinity)
     ),
   )
 }

@@ -25,14 +25,17 @@ import { begun, flagsFor, raw } from '../policy/flags.ts'
 import { notice, over } from '../policy/notices.ts'
 import { type Action, ActionShape, type Bond, type Task, WorkShape, type Work_, placeOf } from '../policy/state.ts'
 
-/** What follows from what, until nothing changes any more. */
+/**
+ * Propagates action flags along the ordering relations (`Tie`s) to a fixed point. This is Pacemaker's update of actions for
+ * orderings, by which a mandatory ordering restarts or blocks its dependents. bonds.mu has the rule for each flag.
+ */
 
 const file = 'spec/policy/settle.mu'
 const { int, itemAt, replaceAt, round } = partialOps(file)
 
 /**
- * `calm`: by optional event of a clone, all actions as they were when `isCalm` last held for it.
- * (spec/policy/settle.mu:45)
+ * `calm` is a cache: for an optional pseudo-action of a clone, it holds the list of all actions at the time `isCalm` last held.
+ * (spec/policy/settle.mu:47)
  */
 export type Swept = Rec & { readonly work: Work_; readonly calm: SortedMap<number, List<Action>> }
 
@@ -52,11 +55,17 @@ const Bond$After$Blocks$ShowsFirst = setOf<Bond>(['After', 'Blocks', 'ShowsFirst
 const Bond$After$ShowsNext = setOf<Bond>(['After', 'ShowsNext'])
 const Bond$After = setOf<Bond>(['After'])
 
+/**
+ * The flags of relations from a clone's pseudo-action to an instance's action. `closing` has those of the opposite direction.
+ */
 export const opening: SortedSet<Bond> = Bond$After$Blocks$ShowsFirst
 
 export const closing: SortedSet<Bond> = Bond$After$ShowsNext
 
-/** spec/policy/settle.mu:10 */
+/**
+ * Blocks the dependents of unrunnable starts and promotions, and then visits actions from a worklist until none changes.
+ * (spec/policy/settle.mu:12)
+ */
 export function settled(given2: Work_): Work_ {
   let work: Work_ = given2
   for (const a of reverse(indices(work.actions)).items) {
@@ -69,11 +78,11 @@ export function settled(given2: Work_): Work_ {
   let calm: SortedMap<number, List<Action>> = emptyMap<number, List<Action>>()
   const limit = 10000 + 100 * (size(work.actions) + size(work.ties))
   for (let turn = 0; left > 0; turn++) {
-    round(turn, limit, '19:3')
-    left = int(left - 1, '20:13')
-    const a2 = itemAt(stack, left, '21:13')
-    if (itemAt(waiting, a2, '22:8') && size(itemAt(work.before, a2, '22:23')) !== 0) {
-      waiting = replaceAt(waiting, a2, false, '23:7')
+    round(turn, limit, '21:3')
+    left = int(left - 1, '22:13')
+    const a2 = itemAt(stack, left, '23:13')
+    if (itemAt(waiting, a2, '24:8') && size(itemAt(work.before, a2, '24:23')) !== 0) {
+      waiting = replaceAt(waiting, a2, false, '25:7')
       const swept = sweep(work, a2, calm)
       work = swept.work
       calm = swept.calm
@@ -81,16 +90,16 @@ export function settled(given2: Work_): Work_ {
         ? List.of<number>()
         : concat(List.of<number>(a2), reverse(work.moved))).items) {
         for (const c of append(
-          reverse(new List<number>(itemAt(work.after, b, '28:61').items.map(t => itemAt(work.ties, t, '28:34').next))),
+          reverse(new List<number>(itemAt(work.after, b, '30:61').items.map(t => itemAt(work.ties, t, '30:34').next))),
           b,
         ).items) {
-          waiting = replaceAt(waiting, c, true, '29:11')
+          waiting = replaceAt(waiting, c, true, '31:11')
           if (left < size(stack)) {
-            stack = replaceAt(stack, left, c, '30:35')
+            stack = replaceAt(stack, left, c, '32:35')
           } else {
             stack = append(stack, c)
           }
-          left = int(left + 1, '31:19')
+          left = int(left + 1, '33:19')
         }
       }
       work = alter(work, { moved: List.of<number>() })
@@ -99,27 +108,28 @@ export function settled(given2: Work_): Work_ {
   return work
 }
 
-/** spec/policy/settle.mu:42 */
+/** spec/policy/settle.mu:44 */
 export function update(given2: Work_, next: number): Work_ {
   return sweep(given2, next, emptyMap<number, List<Action>>()).work
 }
 
 /**
- * A clone has a tie to each instance, and to look at all instances for each tie would take the square of their number.
- * (spec/policy/settle.mu:48)
+ * Applies all relations that lead to the action `next`. A clone has a relation with each instance, and computing its effective
+ * flags for each would take quadratic time, so that is skipped while `isCalm` holds.
+ * (spec/policy/settle.mu:51)
  */
 export function sweep(given2: Work_, next: number, known: SortedMap<number, List<Action>>): Swept {
-  if (itemAt(given2.actions, next, '49:6').least > 0) {
+  if (itemAt(given2.actions, next, '52:6').least > 0) {
     return Swept$({ work: counted(given2, next), calm: known })
   }
   let work: Work_ = given2
   let calm: SortedMap<number, List<Action>> = known
-  for (const t of reverse(itemAt(work.before, next, '52:20')).items) {
-    const tied = itemAt(work.ties, t, '53:16')
+  for (const t of reverse(itemAt(work.before, next, '55:20')).items) {
+    const tied = itemAt(work.ties, t, '56:16')
     const event = shownBy(work, t) ?? -1
-    const still = event >= 0 && itemAt(work.actions, event, '55:32').optional && same(get(calm, event), work.actions)
-    if (still || event >= 0 && isCalm(work, event)) {
-      if (!still && itemAt(work.actions, event, '57:24').optional) {
+    const cached = event >= 0 && itemAt(work.actions, event, '58:33').optional && same(get(calm, event), work.actions)
+    if (cached || event >= 0 && isCalm(work, event)) {
+      if (!cached && itemAt(work.actions, event, '60:25').optional) {
         calm = put(calm, event, work.actions)
       }
       work = byBonds(
@@ -138,11 +148,11 @@ export function sweep(given2: Work_, next: number, known: SortedMap<number, List
 }
 
 /**
- * The event of a clone of primitives, if this ties it to one of its instances and needs only to know that it is runnable.
- * (spec/policy/settle.mu:77)
+ * If relation `t` links a clone's pseudo-action with an action of one of its primitive instances, and has only `opening` or
+ * `closing` flags, returns the pseudo-action. (spec/policy/settle.mu:82)
  */
 export function shownBy(work: Work_, t: number): number | null {
-  const tied = itemAt(work.ties, t, '78:14')
+  const tied = itemAt(work.ties, t, '83:14')
   if (has(tied.bonds, 'ShowsFirst') && subset(tied.bonds, opening) && isOfInstance(work, tied.next, tied.first)) {
     return tied.first
   }
@@ -152,66 +162,69 @@ export function shownBy(work: Work_, t: number): number | null {
   return closes ? tied.next : null
 }
 
-/** spec/policy/settle.mu:86 */
+/** spec/policy/settle.mu:91 */
 export function isOfInstance(work: Work_, a: number, event: number): boolean {
-  const r = itemAt(work.actions, a, '87:11').resource ?? -1
-  const clone = itemAt(work.actions, event, '88:15').resource ?? -1
+  const r = itemAt(work.actions, a, '92:11').resource ?? -1
+  const clone = itemAt(work.actions, event, '93:15').resource ?? -1
   return r >= 0 &&
     clone >= 0 &&
-    itemAt(work.resources, r, '92:11').sort === 'Primitive' &&
-    itemAt(work.resources, r, '93:11').parent === clone &&
-    itemAt(work.resources, clone, '94:11').sort === 'Clone'
+    itemAt(work.resources, r, '97:11').sort === 'Primitive' &&
+    itemAt(work.resources, r, '98:11').parent === clone &&
+    itemAt(work.resources, clone, '99:11').sort === 'Clone'
 }
 
 /**
- * Whether `flagsFor` would leave this event of a clone of primitives as it is, and call it runnable, for any node.
- * (spec/policy/settle.mu:98)
+ * Whether `flagsFor` would leave this pseudo-action of a clone of primitives unchanged and report it as runnable, on any node.
+ * (spec/policy/settle.mu:103)
  */
 export function isCalm(work: Work_, event: number): boolean {
-  const action = itemAt(work.actions, event, '99:16')
-  const members = itemAt(work.resources, action.resource ?? 0, '100:17').members
+  const action = itemAt(work.actions, event, '104:16')
+  const members = itemAt(work.resources, action.resource ?? 0, '105:17').members
   const task = begun(action.key.about ?? action.task)
   const becomesRequired = action.optional &&
     members.items.some(
-      i => itemAt(work.acts, i, '104:44').items.some(
-        b => itemAt(work.actions, b, '104:58').task === task && !itemAt(work.actions, b, '104:95').optional
+      i => itemAt(work.acts, i, '109:44').items.some(
+        b => itemAt(work.actions, b, '109:58').task === task && !itemAt(work.actions, b, '109:95').optional
       )
     )
   return !becomesRequired && members.items.some(i2 => canDo(work, i2, task))
 }
 
-/** spec/policy/settle.mu:108 */
+/** spec/policy/settle.mu:113 */
 export function canDo(work: Work_, r: number, task: Task): boolean {
   const a = latest(work, r, task, null)
-  if (a !== null) return itemAt(work.actions, a, '109:14').runnable
+  if (a !== null) return itemAt(work.actions, a, '114:14').runnable
   return false
 }
 
-/** An event that needs some of those before it. (spec/policy/settle.mu:114) */
+/**
+ * Updates a pseudo-action for clone-min or require-all=false: it is runnable if at least `least` predecessors are.
+ * (spec/policy/settle.mu:119)
+ */
 export function counted(given2: Work_, next: number): Work_ {
   let work: Work_ = given2
   let ready: number = 0
-  for (const t of itemAt(given2.before, next, '117:12').items) {
-    const first2 = itemAt(work.ties, t, '118:17').first
+  for (const t of itemAt(given2.before, next, '122:12').items) {
+    const first2 = itemAt(work.ties, t, '123:17').first
     const seen = flagsFor(work, first2, null)
     work = seen.work
-    if (seen.flags.runnable && has(itemAt(work.ties, t, '121:42').bonds, 'Counts')) {
-      ready = int(ready + 1, '121:72')
+    if (seen.flags.runnable && has(itemAt(work.ties, t, '126:42').bonds, 'Counts')) {
+      ready = int(ready + 1, '126:72')
     }
-    if (itemAt(work.actions, first2, '122:8').runnable && !seen.flags.optional) {
+    if (itemAt(work.actions, first2, '127:8').runnable && !seen.flags.optional) {
       work = alter(work, {
-        actions: replaceAt(work.actions, next, alter(itemAt(work.actions, next, '122:67'), { shown: true }), '122:67'),
+        actions: replaceAt(work.actions, next, alter(itemAt(work.actions, next, '127:67'), { shown: true }), '127:67'),
       })
     }
   }
-  const possible = ready >= itemAt(work.actions, next, '124:27').least
-  if (possible !== itemAt(work.actions, next, '125:18').runnable) {
+  const possible = ready >= itemAt(work.actions, next, '129:27').least
+  if (possible !== itemAt(work.actions, next, '130:18').runnable) {
     work = alter(work, {
       actions: replaceAt(
         work.actions,
         next,
-        alter(itemAt(work.actions, next, '126:5'), { runnable: possible }),
-        '126:5',
+        alter(itemAt(work.actions, next, '131:5'), { runnable: possible }),
+        '131:5',
       ),
     })
     work = alter(work, { moved: append(work.moved, next) })
@@ -219,12 +232,15 @@ export function counted(given2: Work_, next: number): Work_ {
   return work
 }
 
-/** spec/policy/settle.mu:132 */
+/**
+ * The node of an action. A group's start counts as being on the group's assigned node.
+ * (spec/policy/settle.mu:138)
+ */
 export function hostOf(work: Work_, a: number): number | null {
-  const action = itemAt(work.actions, a, '133:16')
+  const action = itemAt(work.actions, a, '139:16')
   const r = action.resource
   if (r !== null) {
-    if (itemAt(work.resources, r, '135:19').sort === 'Group' && action.task === 'Start') {
+    if (itemAt(work.resources, r, '141:19').sort === 'Group' && action.task === 'Start') {
       return placeOf(work, r)
     }
   }
@@ -233,32 +249,35 @@ export function hostOf(work: Work_, a: number): number | null {
   }
 }
 
-/** spec/policy/settle.mu:140 */
+/**
+ * Applies one relation. It is disabled if it does not apply, and replaced if `completed` gives a different first action.
+ * (spec/policy/settle.mu:147)
+ */
 export function byTie(given2: Work_, t: number): Work_ {
-  const tied = itemAt(given2.ties, t, '141:14')
+  const tied = itemAt(given2.ties, t, '148:14')
   if (size(tied.bonds) === 0 ||
-    itemAt(given2.actions, tied.first, '143:26').task === 'Monitor' && same(tied.bonds, Bond$After)) {
+    itemAt(given2.actions, tied.first, '150:26').task === 'Monitor' && same(tied.bonds, Bond$After)) {
     return given2
   }
   let work: Work_ = given2
-  const at2 = hostOf(work, tied.first)
-  const there = hostOf(work, tied.next)
-  if (has(tied.bonds, 'SameNode') && at2 !== null && there !== null && at2 !== there) {
+  const firstNode = hostOf(work, tied.first)
+  const nextNode = hostOf(work, tied.next)
+  if (has(tied.bonds, 'SameNode') && firstNode !== null && nextNode !== null && firstNode !== nextNode) {
     work = alter(work, {
-      ties: replaceAt(work.ties, t, alter(itemAt(work.ties, t, '150:5'), { bonds: emptySet<Bond>() }), '150:5'),
+      ties: replaceAt(work.ties, t, alter(itemAt(work.ties, t, '157:5'), { bonds: emptySet<Bond>() }), '157:5'),
     })
     return work
   }
-  if (has(tied.bonds, 'Unsettled') && !itemAt(work.actions, tied.first, '153:38').runnable && runs(work, tied.first)) {
+  if (has(tied.bonds, 'Unsettled') && !itemAt(work.actions, tied.first, '160:38').runnable && runs(work, tied.first)) {
     work = alter(work, {
-      ties: replaceAt(work.ties, t, alter(itemAt(work.ties, t, '154:5'), { bonds: emptySet<Bond>() }), '154:5'),
+      ties: replaceAt(work.ties, t, alter(itemAt(work.ties, t, '161:5'), { bonds: emptySet<Bond>() }), '161:5'),
     })
     return work
   }
-  if (has(tied.bonds, 'Cancels') && !itemAt(work.actions, tied.next, '157:36').optional) {
+  if (has(tied.bonds, 'Cancels') && !itemAt(work.actions, tied.next, '164:36').optional) {
     const key = tied.first
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '158:5'), { optional: true }), '158:5'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '165:5'), { optional: true }), '165:5'),
     })
   }
   const first2 = completed(work, tied.first, tied.next)
@@ -267,7 +286,7 @@ export function byTie(given2: Work_, t: number): Work_ {
     work = tie(work, first2, tied.next, tied.bonds)
     if (size(work.ties) > count) {
       work = alter(work, {
-        ties: replaceAt(work.ties, t, alter(itemAt(work.ties, t, '165:7'), { bonds: emptySet<Bond>() }), '165:7'),
+        ties: replaceAt(work.ties, t, alter(itemAt(work.ties, t, '172:7'), { bonds: emptySet<Bond>() }), '172:7'),
       })
       work = alter(work, { moved: append(work.moved, tied.next) })
     }
@@ -276,37 +295,37 @@ export function byTie(given2: Work_, t: number): Work_ {
   if (isPrimitive(work, first2) && isPrimitive(work, tied.next)) {
     return byBonds(work, first2, tied.next, tied.bonds, raw(work, first2), raw(work, tied.next))
   }
-  const firstSeen = flagsFor(work, first2, there)
-  const nextSeen = flagsFor(firstSeen.work, tied.next, at2)
+  const firstSeen = flagsFor(work, first2, nextNode)
+  const nextSeen = flagsFor(firstSeen.work, tied.next, firstNode)
   return byBonds(nextSeen.work, first2, tied.next, tied.bonds, firstSeen.flags, nextSeen.flags)
 }
 
-/** spec/policy/settle.mu:178 */
+/** spec/policy/settle.mu:185 */
 export function isPrimitive(work: Work_, a: number): boolean {
-  const r = itemAt(work.actions, a, '178:50').resource
-  if (r !== null) return itemAt(work.resources, r, '179:14').sort === 'Primitive'
+  const r = itemAt(work.actions, a, '185:50').resource
+  if (r !== null) return itemAt(work.resources, r, '186:14').sort === 'Primitive'
   return true
 }
 
-/** spec/policy/settle.mu:183 */
+/** spec/policy/settle.mu:190 */
 export function runs(work: Work_, a: number): boolean {
-  const r = itemAt(work.actions, a, '183:43').resource
-  if (r !== null) return size(itemAt(work.resources, r, '184:14').active) !== 0
+  const r = itemAt(work.actions, a, '190:43').resource
+  if (r !== null) return size(itemAt(work.resources, r, '191:14').active) !== 0
   return false
 }
 
 /**
- * Who waits for another group or clone waits until all of it is done, and has been told.
- * (spec/policy/settle.mu:189)
+ * The action that `next` really waits for. An ordering after another collective's task waits for its completion (running instead
+ * of start), or for the confirmed post notification if there is one. (spec/policy/settle.mu:197)
  */
 export function completed(work: Work_, first2: number, next: number): number {
-  const action = itemAt(work.actions, first2, '190:16')
+  const action = itemAt(work.actions, first2, '198:16')
   const r = action.resource ?? -1
-  const s = itemAt(work.actions, next, '192:11').resource ?? -1
+  const s = itemAt(work.actions, next, '200:11').resource ?? -1
   if (r < 0 || s < 0 || r === s || above(work, s, r)) {
     return first2
   }
-  const resource = itemAt(work.resources, r, '194:18')
+  const resource = itemAt(work.resources, r, '202:18')
   if (size(resource.members) === 0 || action.key.about !== null || action.key.interval > 0) {
     return first2
   }

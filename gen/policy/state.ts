@@ -18,23 +18,25 @@ import {
 import { type Value, ValueShape } from '../policy/values.ts'
 
 /**
- * What the policy engine works on: the cluster as it was found and as it is to be, the actions between the two, and what orders
- * them.
+ * The scheduler's working set (`Work`) and the types in it. Nodes, resources, actions and colocations are referred to by their
+ * index in its lists. By convention `h` is a node, `r` and `s` are resources, `m` is a member, and `a` and `b` are actions.
+ * Several names differ from Pacemaker's: a `Host` is a node, a `Spot` a location constraint, a `Pull` a colocation, a `Tie` an
+ * ordering relation between two actions, a `Bond` one of its flags, and an event a pseudo-action.
  */
 
 const file = 'spec/policy/state.mu'
 const { itemAt, max, nested, round } = partialOps(file)
 
-/** spec/policy/state.mu:17 */
+/** The values of no-quorum-policy: ignore, freeze, stop (`Halt`), demote and fence. (spec/policy/state.mu:20) */
 export type Policy = 'Ignore' | 'Freeze' | 'Halt' | 'DemoteAll' | 'FenceAll'
 
 /**
- * What decides between nodes of the same score: how many resources they have; also that there is room; how much room there is;
- * nothing but their names, so that few nodes are used. (spec/policy/state.mu:21)
+ * The values of placement-strategy: default (`ByScore`), utilization (`ByRoom`), balanced and minimal.
+ * (spec/policy/state.mu:23)
  */
 export type Placement = 'ByScore' | 'ByRoom' | 'Balanced' | 'Minimal'
 
-/** spec/policy/state.mu:23 */
+/** The cluster options; options.mu maps each to its name in the CIB. (spec/policy/state.mu:26) */
 export type Options = Rec & {
   readonly quorate: boolean
   readonly policy: Policy
@@ -58,12 +60,12 @@ export type Options = Rec & {
 }
 
 /**
- * Members are on the ring. A resource connects to those that are not; guests run inside another one, too.
- * (spec/policy/state.mu:52)
+ * The kind of a node: a cluster node (`Member`), a remote node, or a guest node, which includes bundle nodes.
+ * (spec/policy/state.mu:55)
  */
 export type Reach = 'Member' | 'Remote' | 'Guest'
 
-/** spec/policy/state.mu:56 */
+/** A node and its state. (spec/policy/state.mu:61) */
 export type Host = Rec & {
   readonly name: string
   readonly reach: Reach
@@ -89,12 +91,12 @@ export type Host = Rec & {
   readonly free: SortedMap<string, number>
 }
 
-/** spec/policy/state.mu:89 */
+/** The values of resource-discovery. (spec/policy/state.mu:100) */
 export type Discovery = 'Always' | 'Never' | 'Exclusive'
 
 /**
- * A primitive, group or clone, or an instance of one, which has a number. Of a score that is absent nobody has spoken: the
- * resource may not run there. (spec/policy/state.mu:93)
+ * A primitive, group, clone or bundle. Each instance of a clone is a resource of its own, with an instance `number`.
+ * (spec/policy/state.mu:103)
  */
 export type Resource = Rec & {
   readonly name: string
@@ -156,7 +158,10 @@ export type Resource = Rec & {
   readonly busy: boolean
 }
 
-/** A container of a bundle with what belongs to it, and the node that it is. (spec/policy/state.mu:164) */
+/**
+ * One replica of a bundle: its container, IP address, connection resource, the instance inside it, and its bundle node.
+ * (spec/policy/state.mu:191)
+ */
 export type Replica = Rec & {
   readonly container: number
   readonly address: number | null
@@ -165,13 +170,19 @@ export type Replica = Rec & {
   readonly host: number | null
 }
 
-/** spec/policy/state.mu:166 */
+/** spec/policy/state.mu:193 */
 export type Migration = Rec & { readonly source: number; readonly target: number }
 
-/** What a start needs: the nodes that are lost to be fenced, or quorum. (spec/policy/state.mu:168) */
+/**
+ * The `requires` meta-attribute: the precondition for starting or promoting a resource.
+ * (spec/policy/state.mu:195)
+ */
 export type Need = 'Nothing' | 'Quorum' | 'Fencing'
 
-/** spec/policy/state.mu:170 */
+/**
+ * The operation of an action. `Running`, `Stopped`, `Promoted`, `Demoted` and `Notified` are pseudo-actions that mark
+ * completion. (spec/policy/state.mu:199)
+ */
 export type Task =
   | 'Monitor'
   | 'Start'
@@ -199,9 +210,10 @@ export type Task =
   | 'Maintained'
 
 /**
- * An action is found by its key. A notification is `about` a task, at a moment: pre, post, confirmed-pre or confirmed-post. An
- * event that counts how many came before it has a name, and the fencing of a guest says whether it comes back: off or reboot.
- * Unfencing is a fencing at the moment `on`. (spec/policy/state.mu:203)
+ * An operation key, which identifies an action of a resource or node. For a notification, `about` is the notified task and
+ * `moment` is pre, post, confirmed-pre or confirmed-post. `moment` also holds the constraint or set ID for `Enough` and
+ * `OneOfSet`, off or reboot for the fencing of a guest node, and `on` for unfencing.
+ * (spec/policy/state.mu:232)
  */
 export type Key = Rec & {
   readonly task: Task
@@ -210,10 +222,13 @@ export type Key = Rec & {
   readonly moment: string
 }
 
-/** spec/policy/state.mu:205 */
+/** Identifies an action that belongs to no resource, such as fencing or a shutdown. (spec/policy/state.mu:235) */
 export type Event = Rec & { readonly host: number | null; readonly key: Key }
 
-/** spec/policy/state.mu:207 */
+/**
+ * An action that may become part of the graph. It is required unless `optional` is set.
+ * (spec/policy/state.mu:238)
+ */
 export type Action = Rec & {
   readonly resource: number | null
   readonly key: Key
@@ -234,7 +249,10 @@ export type Action = Rec & {
   readonly reason: Cause | null
 }
 
-/** What follows from one action for another that comes after it. (spec/policy/state.mu:235) */
+/**
+ * A flag of an ordering relation between the actions `first` and `next` (Pacemaker's "first" and "then"). bonds.mu and settle.mu
+ * apply the flags, and synapses.mu reads them to choose inputs. (spec/policy/state.mu:267)
+ */
 export type Bond =
   | 'After'
   | 'Implies'
@@ -258,21 +276,24 @@ export type Bond =
   | 'SameNodeRequired'
   | 'Unmigrated'
 
-/** spec/policy/state.mu:273 */
+/**
+ * An ordering relation between two actions, with its flags. A relation without flags is disabled.
+ * (spec/policy/state.mu:312)
+ */
 export type Tie = Rec & { readonly first: number; readonly next: number; readonly bonds: SortedSet<Bond> }
 
 /**
- * One end of an ordering that will be tied when all actions are known: an action, or all of a resource with a key.
- * (spec/policy/state.mu:276)
+ * One end of an ordering: a particular action (`Done`), or all actions of a resource that have a key (`Any`).
+ * (spec/policy/state.mu:315)
  */
 export type End =
   | Rec & { readonly kind: 'Done'; readonly action: number }
   | Rec & { readonly kind: 'Any'; readonly resource: number; readonly key: Key }
 
-/** spec/policy/state.mu:277 */
+/** An ordering that ties.mu expands into `Tie`s once all actions exist. (spec/policy/state.mu:317) */
 export type Ordering = Rec & { readonly first: End; readonly next: End; readonly bonds: SortedSet<Bond> }
 
-/** A location constraint, with its score on each node that it speaks of. (spec/policy/state.mu:280) */
+/** A location constraint, evaluated to a score for each node that it matches. (spec/policy/state.mu:320) */
 export type Spot = Rec & {
   readonly name: string
   readonly resource: number
@@ -282,8 +303,9 @@ export type Spot = Rec & {
 }
 
 /**
- * A colocation. `explicit` are those that somebody configured; with `influence` the dependent has a say in where the primary
- * goes. (spec/policy/state.mu:284)
+ * A colocation of `dependent` with `primary`, on nodes with the same value of `attribute`. `explicit` is false for the implicit
+ * colocations between group members. With `influence`, the dependent's preferences count even if the primary is already active.
+ * (spec/policy/state.mu:324)
  */
 export type Pull = Rec & {
   readonly name: string
@@ -297,13 +319,16 @@ export type Pull = Rec & {
   readonly influence: boolean
 }
 
-/** Scores as they stood when a resource was assigned. (spec/policy/state.mu:297) */
+/**
+ * The scores of a resource at the time of an assignment, as `crm_simulate --show-scores` prints them.
+ * (spec/policy/state.mu:337)
+ */
 export type Shown = Rec & { readonly sort: Sort; readonly resource: number; readonly scores: List<number | null> }
 
-/** spec/policy/state.mu:298 */
+/** The node and the final promotion score of a clone instance, for the same output. (spec/policy/state.mu:339) */
 export type Chosen = Rec & { readonly resource: number; readonly host: number | null; readonly score: number }
 
-/** Why a resource has a score on a node. (spec/policy/state.mu:301) */
+/** One contribution to a resource's score on a node, with its explanation. (spec/policy/state.mu:342) */
 export type Reason = Rec & {
   readonly resource: number
   readonly host: number
@@ -311,7 +336,7 @@ export type Reason = Rec & {
   readonly because: string
 }
 
-/** What was said of one node, or how the scores on all of them changed at once. (spec/policy/state.mu:304) */
+/** A logged change of a resource's scores: on one node, or on all nodes at once. (spec/policy/state.mu:345) */
 export type Shift =
   | Rec & { readonly kind: 'OnOne'; readonly reason: Reason }
   | Rec & {
@@ -322,7 +347,7 @@ export type Shift =
     readonly because: string
   }
 
-/** spec/policy/state.mu:306 */
+/** The working set that passes through all stages. (spec/policy/state.mu:348) */
 export type Work_ = Rec & {
   readonly cib: Cib
   readonly options: Options
@@ -782,7 +807,7 @@ export const WorkShape: RecordShape = {
   ],
 }
 
-/** Roles are numbers, for they have an order. */
+/** Roles are integers, so that they can be compared: a higher role is more active. */
 export const unknown_: number = 0
 
 export const stopped: number = 1
@@ -795,40 +820,46 @@ export const promoted: number = 4
 
 export const nothing: List<number> = List.of<number>()
 
-/** spec/policy/state.mu:54 */
+/**
+ * Whether a node is a full cluster node, in the corosync membership. A satellite (see hosts.mu) is a `Member` that is not in it.
+ * (spec/policy/state.mu:58)
+ */
 export function isOnRing(host: Host): boolean {
   return host.reach === 'Member' && !has(host.attributes, '#satellite')
 }
 
-/** spec/policy/state.mu:343 */
+/** All resources with this ID: several if it is cloned. (spec/policy/state.mu:387) */
 export function allNamed(work: Work_, name2: string): List<number> {
   const e = get(work.entries, name2)
-  if (e !== null) return itemAt(work.namesakes, e, '344:14')
+  if (e !== null) return itemAt(work.namesakes, e, '388:14')
   return List.of<number>()
 }
 
-/** Its highest parent, or itself. The parts of a bundle stand for themselves. (spec/policy/state.mu:349) */
+/**
+ * The outermost ancestor of a resource, or the resource itself. The search stops below a bundle.
+ * (spec/policy/state.mu:393)
+ */
 export function topOf(work: Work_, r: number): number {
   let at2: number = r
-  for (let turn = 0; itemAt(work.resources, at2, '351:9').parent !==
-    itemAt(work.resources, at2, '351:38').bundle; turn++) {
-    round(turn, 10, '351:3')
-    at2 = itemAt(work.resources, at2, '352:11').parent ?? at2
+  for (let turn = 0; itemAt(work.resources, at2, '395:9').parent !==
+    itemAt(work.resources, at2, '395:38').bundle; turn++) {
+    round(turn, 10, '395:3')
+    at2 = itemAt(work.resources, at2, '396:11').parent ?? at2
   }
   return at2
 }
 
-/** spec/policy/state.mu:357 */
+/** Whether a node can run resources. (spec/policy/state.mu:402) */
 export function available(h: Host): boolean {
   return h.online && !h.shutdown && !h.unclean && !h.standby && !h.maintenance
 }
 
 /**
- * Where a resource runs now: of several nodes the first that is well, unless its start would wait for fencing.
- * (spec/policy/state.mu:360)
+ * The node on which a resource counts as active: the source of a partial migration, or else its first active node. Unless the
+ * resource requires fencing, a clean online node is preferred. (spec/policy/state.mu:406)
  */
 export function current(work: Work_, r: number): number | null {
-  const resource = itemAt(work.resources, r, '361:18')
+  const resource = itemAt(work.resources, r, '407:18')
   const m = resource.migration
   if (m !== null) {
     if (includes(resource.active, m.source)) {
@@ -842,7 +873,7 @@ export function current(work: Work_, r: number): number | null {
     const h = first(
       new List<number>(
         resource.active.items.filter(
-          h2 => itemAt(work.hosts, h2, '366:58').online && !itemAt(work.hosts, h2, '366:87').unclean
+          h2 => itemAt(work.hosts, h2, '412:58').online && !itemAt(work.hosts, h2, '412:87').unclean
         ),
       ),
     )
@@ -851,45 +882,48 @@ export function current(work: Work_, r: number): number | null {
   }
 }
 
-/** The role of a primitive, or the highest among members. (spec/policy/state.mu:374) */
+/**
+ * The current role of a primitive, or the highest role among the members of a group or clone.
+ * (spec/policy/state.mu:420)
+ */
 export function roleOf(work: Work_, r: number): number {
   return nested(
     () => {
-      return itemAt(work.resources, r, '378:6').sort === 'Bundle'
+      return itemAt(work.resources, r, '421:6').sort === 'Bundle'
         ? unknown_
-        : size(itemAt(work.resources, r, '379:11').members) === 0
-            ? itemAt(work.resources, r, '379:48').role
+        : size(itemAt(work.resources, r, '422:11').members) === 0
+            ? itemAt(work.resources, r, '422:48').role
             : max(
-                new List<number>(itemAt(work.resources, r, '380:38').members.items.map(m => roleOf(work, m))),
-                '380:8',
+                new List<number>(itemAt(work.resources, r, '423:38').members.items.map(m => roleOf(work, m))),
+                '423:8',
               )
     },
-    '374:1',
+    '420:1',
   )
 }
 
-/** spec/policy/state.mu:382 */
+/** Like `roleOf`, for the role after the transition. (spec/policy/state.mu:426) */
 export function nextOf(work: Work_, r: number): number {
   return nested(
     () => {
-      return itemAt(work.resources, r, '386:6').sort === 'Bundle'
+      return itemAt(work.resources, r, '427:6').sort === 'Bundle'
         ? unknown_
-        : size(itemAt(work.resources, r, '387:11').members) === 0
-            ? itemAt(work.resources, r, '387:48').next
+        : size(itemAt(work.resources, r, '428:11').members) === 0
+            ? itemAt(work.resources, r, '428:48').next
             : max(
-                new List<number>(itemAt(work.resources, r, '388:38').members.items.map(m => nextOf(work, m))),
-                '388:8',
+                new List<number>(itemAt(work.resources, r, '429:38').members.items.map(m => nextOf(work, m))),
+                '429:8',
               )
     },
-    '382:1',
+    '426:1',
   )
 }
 
-/** Where the primitives of a resource are assigned to. (spec/policy/state.mu:391) */
+/** The nodes to which the primitives of a resource are assigned. (spec/policy/state.mu:432) */
 export function placesOf(work: Work_, r: number): List<number> {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '392:18')
+      const resource = itemAt(work.resources, r, '433:18')
       if (size(resource.members) === 0) {
         const h = resource.place
         if (h !== null) return List.of<number>(h)
@@ -905,15 +939,15 @@ export function placesOf(work: Work_, r: number): List<number> {
       }
       return all
     },
-    '391:1',
+    '432:1',
   )
 }
 
-/** Its place, if all primitives of a resource have the same. (spec/policy/state.mu:409) */
+/** The assigned node of a resource, or None unless there is exactly one. (spec/policy/state.mu:450) */
 export function placeOf(work: Work_, r: number): number | null {
-  if (size(itemAt(work.resources, r, '410:6').members) === 0) {
-    return itemAt(work.resources, r, '410:47').place
+  if (size(itemAt(work.resources, r, '451:6').members) === 0) {
+    return itemAt(work.resources, r, '451:47').place
   }
   const all = placesOf(work, r)
-  return size(all) === 1 ? itemAt(all, 0, '412:38') : null
+  return size(all) === 1 ? itemAt(all, 0, '453:38') : null
 }

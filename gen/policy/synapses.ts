@@ -25,7 +25,10 @@ import { plain } from '../policy/actions.ts'
 import { containerOf } from '../policy/remotes.ts'
 import type { Bond, Tie, Work_ } from '../policy/state.ts'
 
-/** Which actions are in the graph, in which order, and what each waits for. */
+/**
+ * Selects the actions of the transition graph, their order, and the inputs of each. It follows Pacemaker's rules for omitting
+ * optional and unrunnable actions and inputs, so that the graph can be compared with that of `crm_simulate --save-graph`.
+ */
 
 const file = 'spec/policy/synapses.mu'
 const { int, itemAt, nested, replaceAt, round } = partialOps(file)
@@ -34,11 +37,15 @@ const Bond$After$ShowsFirst$ShowsNext = setOf<Bond>(['After', 'ShowsFirst', 'Sho
 const Bond$After = setOf<Bond>(['After'])
 const Bond$Room = setOf<Bond>(['Room'])
 
+/** The flags that do not make an action wait for an unrunnable predecessor. */
 export const loose: SortedSet<Bond> = Bond$After$ShowsFirst$ShowsNext
 
-/** Whether an action is done: needed, possible, and where it can be done. (spec/policy/synapses.mu:8) */
+/**
+ * Whether an action is in the graph. It must be runnable, and required or shown. An unmanaged resource keeps only its monitors,
+ * and an agent action needs a usable node. (spec/policy/synapses.mu:10)
+ */
 export function kept(work: Work_, a: number): boolean {
-  const action = itemAt(work.actions, a, '9:16')
+  const action = itemAt(work.actions, a, '11:16')
   if (!action.runnable || action.optional && !action.shown) {
     return false
   }
@@ -46,7 +53,7 @@ export function kept(work: Work_, a: number): boolean {
     action.resource,
     it =>
       it !== null
-        ? itemAt(work.resources, it, '12:16').managed || action.task === 'Monitor' || action.key.interval > 0
+        ? itemAt(work.resources, it, '14:16').managed || action.task === 'Monitor' || action.key.interval > 0
         : true,
   )
   if (!managed) {
@@ -56,38 +63,41 @@ export function kept(work: Work_, a: number): boolean {
     return true
   }
   const h = action.host
-  if (h !== null) return itemAt(work.hosts, h, '21:7').reach === 'Guest' && !itemAt(work.hosts, h, '21:44').renewed ||
-    itemAt(work.hosts, h, '21:69').online && !itemAt(work.hosts, h, '21:98').unclean
+  if (h !== null) return itemAt(work.hosts, h, '23:7').reach === 'Guest' && !itemAt(work.hosts, h, '23:44').renewed ||
+    itemAt(work.hosts, h, '23:69').online && !itemAt(work.hosts, h, '23:98').unclean
   return false
 }
 
 /**
- * Resource by resource, the newest action first; then the events of bundles and nodes, with lost nodes last.
- * (spec/policy/synapses.mu:27)
+ * The actions of the graph: resource by resource, newest first, and then those of bundles and nodes, with the fencing of lost
+ * nodes last. (spec/policy/synapses.mu:30)
  */
 export function graphOrder(work: Work_): List<number> {
   let all: List<number> = List.of<number>()
   let rest: List<number> = valuesOf(work.events)
   for (const top of work.top.items) {
     for (const r of parts(work, top).items) {
-      for (const a of reverse(itemAt(work.acts, r, '32:24')).items) {
+      for (const a of reverse(itemAt(work.acts, r, '35:24')).items) {
         if (kept(work, a)) {
           all = append(all, a)
         }
       }
     }
-    if (itemAt(work.resources, top, '36:8').sort === 'Bundle') {
-      rest = concat(rest, itemAt(work.acts, top, '36:60'))
+    if (itemAt(work.resources, top, '39:8').sort === 'Bundle') {
+      rest = concat(rest, itemAt(work.acts, top, '39:60'))
     }
   }
   return concat(all, new List<number>(sortBy(rest.items.filter(a2 => kept(work, a2)), a2 => [negate(age(work, a2))])))
 }
 
-/** spec/policy/synapses.mu:41 */
+/**
+ * The creation order of an action. The fencing of a node in `losses` counts as older than all other actions.
+ * (spec/policy/synapses.mu:45)
+ */
 export function age(work: Work_, a: number): number {
-  const h = itemAt(work.actions, a, '41:41').host
+  const h = itemAt(work.actions, a, '45:41').host
   if (h !== null) {
-    if (same(itemAt(work.actions, a, '42:17').key, plain('Fence')) && includes(work.losses, h)) {
+    if (same(itemAt(work.actions, a, '46:17').key, plain('Fence')) && includes(work.losses, h)) {
       return size(before(work.losses, h)) - size(work.losses)
     }
   }
@@ -96,17 +106,20 @@ export function age(work: Work_, a: number): number {
   }
 }
 
-/** spec/policy/synapses.mu:47 */
+/**
+ * A resource and its descendants, in the order in which their actions enter the graph. A bundle itself is omitted.
+ * (spec/policy/synapses.mu:52)
+ */
 export function parts(work: Work_, r: number): List<number> {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '48:18')
+      const resource = itemAt(work.resources, r, '53:18')
       if (resource.sort === 'Primitive' || resource.sort === 'Group') {
         return concat(List.of<number>(r), resource.members)
       }
       let all: List<number> = List.of<number>()
       for (const m of resource.members.items) {
-        if (resource.sort === 'Clone' || itemAt(work.resources, m, '52:34').sort === 'Clone') {
+        if (resource.sort === 'Clone' || itemAt(work.resources, m, '57:34').sort === 'Clone') {
           all = concat(all, parts(work, m))
         }
       }
@@ -122,35 +135,35 @@ export function parts(work: Work_, r: number): List<number> {
       }
       return resource.sort === 'Clone' ? append(all, r) : all
     },
-    '47:1',
+    '52:1',
   )
 }
 
 /**
- * What comes before an action: one tie for each other action, with all bonds between the two.
- * (spec/policy/synapses.mu:61)
+ * The valid relations that lead to an action, merged into one for each predecessor.
+ * (spec/policy/synapses.mu:66)
  */
 export function tiesBefore(work: Work_, a: number): List<Tie> {
   const ties = new List<Tie>(
     sortBy(
-      itemAt(work.before, a, '62:49').items.map(t => itemAt(work.ties, t, '62:27')).filter(t2 => valid(work, t2)),
+      itemAt(work.before, a, '67:49').items.map(t => itemAt(work.ties, t, '67:27')).filter(t2 => valid(work, t2)),
       t2 => [t2.first],
     ),
   )
   if (!indices(ties).items.some(
-    i => i > 0 && itemAt(ties, i, '63:39').first === itemAt(ties, int(i - 1, '63:61'), '63:56').first
+    i => i > 0 && itemAt(ties, i, '68:39').first === itemAt(ties, int(i - 1, '68:61'), '68:56').first
   )) {
     return ties
   }
   let all: List<Tie> = List.of<Tie>()
   for (const tied of ties.items) {
     const end = size(all) - 1
-    if (end >= 0 && itemAt(all, end, '67:21').first === tied.first) {
+    if (end >= 0 && itemAt(all, end, '72:21').first === tied.first) {
       all = replaceAt(
         all,
         end,
-        alter(itemAt(all, end, '68:7'), { bonds: union(itemAt(all, end, '68:25').bonds, tied.bonds) }),
-        '68:7',
+        alter(itemAt(all, end, '73:7'), { bonds: union(itemAt(all, end, '73:25').bonds, tied.bonds) }),
+        '73:7',
       )
     } else {
       all = append(all, tied)
@@ -159,10 +172,13 @@ export function tiesBefore(work: Work_, a: number): List<Tie> {
   return all
 }
 
-/** Nobody can make a container wait for what happens inside of it. (spec/policy/synapses.mu:77) */
+/**
+ * Whether a relation is enabled and permitted. Only `OnlyOrder` may order a container after an action on its own guest node.
+ * (spec/policy/synapses.mu:82)
+ */
 export function valid(work: Work_, tied: Tie): boolean {
-  const first2 = itemAt(work.actions, tied.first, '78:15')
-  const next = itemAt(work.actions, tied.next, '79:14').resource
+  const first2 = itemAt(work.actions, tied.first, '83:15')
+  const next = itemAt(work.actions, tied.next, '84:14').resource
   return size(tied.bonds) !== 0 &&
     given(
       first2.host,
@@ -173,9 +189,12 @@ export function valid(work: Work_, tied: Tie): boolean {
     )
 }
 
-/** Whether the second action of a tie waits for the first, which may never come. (spec/policy/synapses.mu:91) */
+/**
+ * Whether the first action of a relation is an input of the second, even if it is not itself in the graph.
+ * (spec/policy/synapses.mu:97)
+ */
 export function waits(work: Work_, tied: Tie): boolean {
-  const first2 = itemAt(work.actions, tied.first, '92:15')
+  const first2 = itemAt(work.actions, tied.first, '98:15')
   const bonds = tied.bonds
   if (!first2.runnable && (subset(bonds, loose) || has(bonds, 'Counts') || has(bonds, 'Migrates'))) {
     return false
@@ -189,38 +208,47 @@ export function waits(work: Work_, tied: Tie): boolean {
   return (!first2.optional || first2.shown) && !(first2.task === 'Stop' && isAbandoned(work, tied))
 }
 
-/** spec/policy/synapses.mu:104 */
+/**
+ * Whether a relation exists only for utilization or anti-colocation, and so applies only on one node.
+ * (spec/policy/synapses.mu:111)
+ */
 export function isLocal(tied: Tie): boolean {
   return size(tied.bonds) === 1 && (has(tied.bonds, 'Room') || has(tied.bonds, 'SameNodeRequired'))
 }
 
-/** Room that is made on one node is of no use to who goes to another. (spec/policy/synapses.mu:107) */
+/**
+ * Whether both actions concern the same node. For utilization, a migrate_to counts on its target.
+ * (spec/policy/synapses.mu:114)
+ */
 export function onOneNode(work: Work_, tied: Tie): boolean {
-  const next = itemAt(work.actions, tied.next, '108:14')
-  const here = itemAt(work.actions, tied.first, '109:14').host
+  const next = itemAt(work.actions, tied.next, '115:14')
+  const here = itemAt(work.actions, tied.first, '116:14').host
   if (!has(tied.bonds, 'Room')) {
     return here === null || next.host === null || here === next.host
   }
   return here ===
     given(
       next.resource,
-      it => it !== null && next.task === 'MigrateTo' ? itemAt(work.resources, it, '114:49').place : next.host,
+      it => it !== null && next.task === 'MigrateTo' ? itemAt(work.resources, it, '121:49').place : next.host,
     )
 }
 
-/** A clone does not wait for what failed and is left alone. (spec/policy/synapses.mu:120) */
+/**
+ * Whether a clone's action follows that of a failed, unmanaged resource. The clone does not wait for such a stop.
+ * (spec/policy/synapses.mu:127)
+ */
 export function isAbandoned(work: Work_, tied: Tie): boolean {
-  const r = itemAt(work.actions, tied.first, '121:11').resource ?? -1
-  const s = itemAt(work.actions, tied.next, '122:11').resource ?? r
+  const r = itemAt(work.actions, tied.first, '128:11').resource ?? -1
+  const s = itemAt(work.actions, tied.next, '129:11').resource ?? r
   return r !== s &&
-    itemAt(work.resources, r, '123:21').failed &&
-    !itemAt(work.resources, r, '123:54').managed &&
-    itemAt(work.resources, s, '123:84').sort === 'Clone'
+    itemAt(work.resources, r, '130:21').failed &&
+    !itemAt(work.resources, r, '130:54').managed &&
+    itemAt(work.resources, s, '130:84').sort === 'Clone'
 }
 
 /**
- * Two that change places by migration cannot both wait for the room of the other.
- * (spec/policy/synapses.mu:127)
+ * Disables the utilization orderings that would form a cycle, as when two resources swap nodes by migration.
+ * (spec/policy/synapses.mu:134)
  */
 export function withoutDeadlocks(given2: Work_): Work_ {
   let work: Work_ = given2
@@ -228,13 +256,13 @@ export function withoutDeadlocks(given2: Work_): Work_ {
     return work
   }
   for (const a2 of reverse(
-    new List<number>(indices(work.actions).items.filter(a => itemAt(work.actions, a, '130:60').task === 'MigrateTo')),
+    new List<number>(indices(work.actions).items.filter(a => itemAt(work.actions, a, '137:60').task === 'MigrateTo')),
   ).items) {
-    for (const t of itemAt(work.before, a2, '131:14').items) {
-      const tied = itemAt(work.ties, t, '132:18')
+    for (const t of itemAt(work.before, a2, '138:14').items) {
+      const tied = itemAt(work.ties, t, '139:18')
       if (same(tied.bonds, Bond$Room) && waits(work, tied) && waitsInTheEnd(work, tied.first, a2)) {
         work = alter(work, {
-          ties: replaceAt(work.ties, t, alter(itemAt(work.ties, t, '134:9'), { bonds: emptySet<Bond>() }), '134:9'),
+          ties: replaceAt(work.ties, t, alter(itemAt(work.ties, t, '141:9'), { bonds: emptySet<Bond>() }), '141:9'),
         })
       }
     }
@@ -242,25 +270,25 @@ export function withoutDeadlocks(given2: Work_): Work_ {
   return work
 }
 
-/** spec/policy/synapses.mu:141 */
+/** Whether `a` waits for `other`, directly or transitively. (spec/policy/synapses.mu:149) */
 export function waitsInTheEnd(work: Work_, a: number, other: number): boolean {
-  let open: SortedSet<number> = setOf<number>([a])
-  let seen: SortedSet<number> = open
+  let frontier: SortedSet<number> = setOf<number>([a])
+  let seen: SortedSet<number> = frontier
   const limit = size(work.actions)
-  for (let turn = 0; size(open) !== 0 && !has(seen, other); turn++) {
-    round(turn, limit, '144:3')
+  for (let turn = 0; size(frontier) !== 0 && !has(seen, other); turn++) {
+    round(turn, limit, '152:3')
     let more: SortedSet<number> = emptySet<number>()
-    for (const b of open.items) {
+    for (const b of frontier.items) {
       more = union(
         more,
         setOf<number>(
-          itemAt(work.before, b, '149:43').items.filter(
-            t => valid(work, itemAt(work.ties, t, '149:76')) && waits(work, itemAt(work.ties, t, '149:106'))
-          ).map(t => itemAt(work.ties, t, '149:15').first),
+          itemAt(work.before, b, '157:43').items.filter(
+            t => valid(work, itemAt(work.ties, t, '157:76')) && waits(work, itemAt(work.ties, t, '157:106'))
+          ).map(t => itemAt(work.ties, t, '157:15').first),
         ),
       )
     }
-    open = without(more, seen)
+    frontier = without(more, seen)
     seen = union(seen, more)
   }
   return has(seen, other)

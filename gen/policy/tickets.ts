@@ -11,7 +11,10 @@ import { infinity } from '../policy/scores.ts'
 import { type Work_, promoted, unknown_ } from '../policy/state.ts'
 import { promotionHeld } from '../policy/unowned.ts'
 
-/** Tickets: what may run only where a site has been granted something. */
+/**
+ * Applies ticket constraints: a resource may run, or be promoted, only while its ticket is granted to this site. This implements
+ * `rsc_ticket` and its loss-policy ("Multi-Site Clusters and Tickets" in Pacemaker Explained).
+ */
 
 const file = 'spec/policy/tickets.mu'
 const { itemAt, nested, replaceAt } = partialOps(file)
@@ -19,8 +22,8 @@ const { itemAt, nested, replaceAt } = partialOps(file)
 const TicketLost$ = maker<Cause>('kind')
 
 /**
- * What is to be done when a ticket is lost; usually a promoted instance is demoted, and anything else stopped.
- * (spec/policy/tickets.mu:11)
+ * The effective loss-policy. The default is demote for the promoted role, and otherwise stop. Without fencing, fence becomes
+ * stop. (spec/policy/tickets.mu:13)
  */
 export function lossOf(work: Work_, t: Ticket): string {
   if (t.loss === 'fence') {
@@ -32,28 +35,32 @@ export function lossOf(work: Work_, t: Ticket): string {
   return t.role === promoted ? 'demote' : 'stop'
 }
 
-/** spec/policy/tickets.mu:17 */
+/** spec/policy/tickets.mu:19 */
 export function granted(work: Work_, t: Ticket): boolean {
   return get(work.cib.tickets, t.ticket) !== null
 }
 
-/** spec/policy/tickets.mu:18 */
+/** Whether a ticket is granted and not in standby. (spec/policy/tickets.mu:21) */
 export function usable(work: Work_, t: Ticket): boolean {
   return get(work.cib.tickets, t.ticket) === false
 }
 
-/** spec/policy/tickets.mu:20 */
+/** spec/policy/tickets.mu:23 */
 export function withTicket(given2: Work_, t: Ticket): Work_ {
   const work = alter(given2, { tickets: append(given2.tickets, t) })
   return usable(work, t) ? work : without_(work, t.resource, t)
 }
 
-/** spec/policy/tickets.mu:25 */
+/**
+ * Applies a ticket that is revoked or in standby. The loss-policy applies only to active resources whose ticket is revoked.
+ * Otherwise the resource is banned, unless only its promotion depends on the ticket.
+ * (spec/policy/tickets.mu:30)
+ */
 export function without_(given2: Work_, r: number, t: Ticket): Work_ {
   return nested(
     () => {
       let work: Work_ = given2
-      const resource = itemAt(work.resources, r, '27:18')
+      const resource = itemAt(work.resources, r, '32:18')
       if (size(resource.members) !== 0) {
         for (const m of resource.members.items) {
           work = without_(work, m, t)
@@ -84,27 +91,27 @@ export function without_(given2: Work_, r: number, t: Ticket): Work_ {
             resources: replaceAt(
               work.resources,
               r,
-              alter(itemAt(work.resources, r, '50:9'), { managed: false }),
-              '50:9',
+              alter(itemAt(work.resources, r, '55:9'), { managed: false }),
+              '55:9',
             ),
           })
           work = alter(work, {
             resources: replaceAt(
               work.resources,
               r,
-              alter(itemAt(work.resources, r, '51:9'), { blocked: true }),
-              '51:9',
+              alter(itemAt(work.resources, r, '56:9'), { blocked: true }),
+              '56:9',
             ),
           })
         }
       }
       return work
     },
-    '25:1',
+    '30:1',
   )
 }
 
-/** Whether a clone may promote nobody. (spec/policy/tickets.mu:59) */
+/** Whether a ticket forbids the promotion of all instances of a clone. (spec/policy/tickets.mu:64) */
 export function withoutPromotion(work: Work_, clone: number): boolean {
   return promotionHeld(work, clone) ||
     work.tickets.items.some(t => t.resource === clone && t.role === promoted && !usable(work, t))

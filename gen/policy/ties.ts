@@ -15,14 +15,17 @@ import {
   unpromoted,
 } from '../policy/state.ts'
 
-/** From what is ordered to which actions are tied. */
+/**
+ * Expands each `Ordering`, whose ends may name a resource and an operation key, into `Tie`s: relations between particular
+ * actions. As in Pacemaker, this happens in order of creation, once all actions have been scheduled.
+ */
 
 const file = 'spec/policy/ties.mu'
 const { itemAt } = partialOps(file)
 
 const Bond$Implies = setOf<Bond>(['Implies'])
 
-/** spec/policy/ties.mu:6 */
+/** spec/policy/ties.mu:7 */
 export function tied(given2: Work_): Work_ {
   let work: Work_ = given2
   for (const o of given2.orderings.items) {
@@ -31,17 +34,17 @@ export function tied(given2: Work_): Work_ {
   return work
 }
 
-/** spec/policy/ties.mu:12 */
+/** spec/policy/ties.mu:13 */
 export function resourceAt(work: Work_, end: End): number | null {
   if (end.kind === 'Done') {
     const { action: a } = end
-    return itemAt(work.actions, a, '13:14').resource
+    return itemAt(work.actions, a, '14:14').resource
   }
   const { resource: r } = end
   return r
 }
 
-/** spec/policy/ties.mu:17 */
+/** spec/policy/ties.mu:18 */
 export function actionsAt(work: Work_, end: End): List<number> {
   if (end.kind === 'Done') {
     const { action: a } = end
@@ -51,7 +54,10 @@ export function actionsAt(work: Work_, end: End): List<number> {
   return those(work, r, key, null)
 }
 
-/** spec/policy/ties.mu:22 */
+/**
+ * Relates every matching first action to every matching next action. The stop of a dangling migration does not make its own
+ * resource restart. (spec/policy/ties.mu:25)
+ */
 export function expand(given2: Work_, o: Ordering): Work_ {
   let work: Work_ = given2
   let firsts: List<number> = actionsAt(work, o.first)
@@ -75,7 +81,7 @@ export function expand(given2: Work_, o: Ordering): Work_ {
   }
   const nexts = actionsAt(work, o.next)
   for (const first2 of firsts.items) {
-    const bonds = itemAt(work.actions, first2, '38:31').aborts && r === s ? without(o.bonds, Bond$Implies) : o.bonds
+    const bonds = itemAt(work.actions, first2, '41:31').aborts && r === s ? without(o.bonds, Bond$Implies) : o.bonds
     for (const next of nexts.items) {
       work = tie(work, first2, next, bonds)
     }
@@ -83,7 +89,10 @@ export function expand(given2: Work_, o: Ordering): Work_ {
   return work
 }
 
-/** Nothing to stop, nothing to demote. (spec/policy/ties.mu:45) */
+/**
+ * Whether a stop or demotion is unnecessary, because the resource already has the resulting role.
+ * (spec/policy/ties.mu:48)
+ */
 export function idle(work: Work_, r: number, task: Task): boolean {
   const role = roleOf(work, r)
   return role === stopped && task === 'Stop' || role === unpromoted && task === 'Demote'

@@ -22,12 +22,16 @@ import {
   unpromoted,
 } from '../policy/state.ts'
 
-/** What a colocation does to a resource, once it is known where the other one is. */
+/**
+ * Applies a colocation (`Pull`) to its dependent, once the primary is assigned. It changes the dependent's node scores or, for
+ * an assigned instance of a promotable clone, its promotion priority. This implements "Placing Resources Relative to other
+ * Resources" in Pacemaker Explained, with roles and `interleave`.
+ */
 
 const file = 'spec/policy/together.mu'
 const { itemAt, nested, replaceAt, round } = partialOps(file)
 
-/** `delta` is what it changed about the priority for promotion. (spec/policy/together.mu:12) */
+/** `delta` is the change in the dependent's promotion priority. (spec/policy/together.mu:14) */
 export type Applied = Rec & { readonly work: Work_; readonly delta: number }
 
 export const AppliedShape: RecordShape = {
@@ -39,18 +43,21 @@ export const AppliedShape: RecordShape = {
 
 const Applied$ = maker<Applied>('work', 'delta')
 
-/** On behalf of the dependent; a group follows by its first member. (spec/policy/together.mu:15) */
+/**
+ * Applies a colocation according to the variant of the dependent. A colocated group is represented by its first member.
+ * (spec/policy/together.mu:17)
+ */
 export function follow(given2: Work_, dependent: number, primary: number, c: Pull): Applied {
   return nested(
     () => {
-      const resource = itemAt(given2.resources, dependent, '16:18')
+      const resource = itemAt(given2.resources, dependent, '18:18')
       if (resource.sort !== 'Group') {
         return meet(given2, dependent, primary, c)
       }
       if (!colocated(given2, dependent)) {
         return Applied$({ work: given2, delta: 0 })
       }
-      const first2 = follow(given2, itemAt(resource.members, 0, '19:29'), primary, c)
+      const first2 = follow(given2, itemAt(resource.members, 0, '21:29'), primary, c)
       if (first2.delta === 0) {
         return first2
       }
@@ -59,23 +66,26 @@ export function follow(given2: Work_, dependent: number, primary: number, c: Pul
         resources: replaceAt(
           work.resources,
           dependent,
-          alter(itemAt(work.resources, dependent, '22:3'), {
-            priority: plus(first2.delta, itemAt(work.resources, dependent, '22:59').priority),
+          alter(itemAt(work.resources, dependent, '24:3'), {
+            priority: plus(first2.delta, itemAt(work.resources, dependent, '24:59').priority),
           }),
-          '22:3',
+          '24:3',
         ),
       })
       return Applied$({ work, delta: first2.delta })
     },
-    '15:1',
+    '17:1',
   )
 }
 
-/** spec/policy/together.mu:26 */
+/**
+ * Applies a colocation according to the variant of the primary. A group is represented by its last member if the score is
+ * INFINITY, so that all members must be able to run, and otherwise by its first. (spec/policy/together.mu:30)
+ */
 export function meet(given2: Work_, dependent: number, primary: number, c: Pull): Applied {
   return nested(
     () => {
-      const other = itemAt(given2.resources, primary, '27:15')
+      const other = itemAt(given2.resources, primary, '31:15')
       if (!other.assigned) {
         return Applied$({ work: given2, delta: 0 })
       }
@@ -85,87 +95,90 @@ export function meet(given2: Work_, dependent: number, primary: number, c: Pull)
         ? meet(
             given2,
             dependent,
-            c.score >= infinity ? last(other.members) ?? primary : itemAt(other.members, 0, '33:101'),
+            c.score >= infinity ? last(other.members) ?? primary : itemAt(other.members, 0, '37:101'),
             c,
           )
         : Applied$({ work: given2, delta: 0 })
       if (it === 'Clone') return meetClone(given2, dependent, primary, c)
       return meetBundle(given2, dependent, primary, c)
     },
-    '26:1',
+    '30:1',
   )
 }
 
-/** spec/policy/together.mu:40 */
+/** Applies a colocation with a primitive, if the roles match. (spec/policy/together.mu:45) */
 export function meetOne(given2: Work_, dependent: number, primary: number, c: Pull): Applied {
-  const resource = itemAt(given2.resources, dependent, '41:18')
-  const own = itemAt(given2.resources, actor(given2, dependent), '42:13')
+  const resource = itemAt(given2.resources, dependent, '46:18')
+  const own = itemAt(given2.resources, actor(given2, dependent), '47:13')
   const byRole = c.dependentRole >= unpromoted && own.promotable && own.parent !== null
   if (byRole && own.assigned) {
     return promotes(given2, dependent, primary, c)
   }
   const fits = (c.dependentRole === unknown_ || c.dependentRole === own.next) &&
-    (c.primaryRole === unknown_ || c.primaryRole === itemAt(given2.resources, actor(given2, primary), '47:57').next)
+    (c.primaryRole === unknown_ || c.primaryRole === itemAt(given2.resources, actor(given2, primary), '52:57').next)
   if (resource.assigned || !fits) {
     return Applied$({ work: given2, delta: 0 })
   }
-  return Applied$({ work: places(given2, dependent, itemAt(given2.resources, primary, '49:49').place, c), delta: 0 })
+  return Applied$({ work: places(given2, dependent, itemAt(given2.resources, primary, '54:49').place, c), delta: 0 })
 }
 
 /**
- * The dependent goes where the primary is, or away from there. What is only wished for leaves somewhere to go.
- * (spec/policy/together.mu:53)
+ * Updates the dependent's scores for a primary that is assigned to `place`. An optional colocation is skipped if it would leave
+ * no allowed node. (spec/policy/together.mu:59)
  */
 export function places(given2: Work_, r: number, place: number | null, c: Pull): Work_ {
   if (place === null && c.score < 0) {
     return given2
   }
-  const before2 = itemAt(given2.resources, r, '55:16').scores
+  const before2 = itemAt(given2.resources, r, '61:16').scores
   const after = new List<number | null>(
     indices(before2).items.map(
-      h => given(itemAt(before2, h, '57:11'), it => it === null ? null : beside(given2, it, h, place, c))
+      h => given(itemAt(before2, h, '63:11'), it => it === null ? null : beside(given2, it, h, place, c))
     ),
   )
   if (abs(c.score) < infinity &&
     !indices(after).items.some(
-      h2 => available(itemAt(given2.hosts, h2, '63:68')) && (itemAt(after, h2, '63:88') ?? -1) >= 0
+      h2 => available(itemAt(given2.hosts, h2, '69:68')) && (itemAt(after, h2, '69:88') ?? -1) >= 0
     )) {
     return given2
   }
   return replaced(given2, r, after, c.name)
 }
 
-/** spec/policy/together.mu:69 */
+/**
+ * The dependent's new score on node `h`. A finite or negative score is added on matching nodes, and INFINITY bans the others. If
+ * the primary has no node, the score is subtracted everywhere. (spec/policy/together.mu:77)
+ */
 export function beside(work: Work_, score: number, h: number, place: number | null, c: Pull): number {
   if (place === null) return plus(negate(c.score), score)
   return h === place && c.attribute === '#uname' ||
-    c.attribute !== '#uname' && like(itemAt(work.hosts, h, '72:79'), itemAt(work.hosts, place, '72:94'), c.attribute)
+    c.attribute !== '#uname' && like(itemAt(work.hosts, h, '80:79'), itemAt(work.hosts, place, '80:94'), c.attribute)
     ? c.score < infinity ? plus(c.score, score) : score
     : c.score >= infinity ? negate(infinity) : score
 }
 
-/** For instances that have their place, it counts for promotion. (spec/policy/together.mu:79) */
+/** Applies a colocation to the promotion priority of an assigned instance. (spec/policy/together.mu:87) */
 export function promotes(given2: Work_, r: number, primary: number, c: Pull): Applied {
-  const resource = itemAt(given2.resources, r, '80:18')
-  const other = itemAt(given2.resources, primary, '81:15')
-  const elsewhere = other.place !== null &&
+  const resource = itemAt(given2.resources, r, '88:18')
+  const other = itemAt(given2.resources, primary, '89:15')
+  const wrongRole = other.place !== null &&
     c.primaryRole !== unknown_ &&
-    c.primaryRole !== itemAt(given2.resources, actor(given2, primary), '83:75').next
-  if (resource.place === null || elsewhere) {
+    c.primaryRole !== itemAt(given2.resources, actor(given2, primary), '91:75').next
+  if (resource.place === null || wrongRole) {
     return Applied$({ work: given2, delta: 0 })
   }
   const there = seat(given2, resource.place) ?? -1
-  const together: boolean = given(
+  const colocatedHere: boolean = given(
     seat(given2, other.place),
     it =>
       it !== null
         ? it === there ||
             c.attribute !== '#uname' &&
               there >= 0 &&
-              like(itemAt(given2.hosts, it, '88:69'), itemAt(given2.hosts, there, '88:85'), c.attribute)
+              like(itemAt(given2.hosts, it, '96:69'), itemAt(given2.hosts, there, '96:85'), c.attribute)
         : false,
   )
-  const delta: number = together
+  const delta: number = colocatedHere
     ? c.dependentRole === unpromoted ? negate(c.score) : c.score
     : c.score >= infinity && c.dependentRole === promoted ? negate(infinity) : 0
   let work: Work_ = given2
@@ -173,19 +186,22 @@ export function promotes(given2: Work_, r: number, primary: number, c: Pull): Ap
     resources: replaceAt(
       work.resources,
       r,
-      alter(itemAt(work.resources, r, '96:3'), { priority: plus(delta, resource.priority) }),
-      '96:3',
+      alter(itemAt(work.resources, r, '104:3'), { priority: plus(delta, resource.priority) }),
+      '104:3',
     ),
   })
   return Applied$({ work, delta })
 }
 
-/** spec/policy/together.mu:100 */
+/**
+ * Applies a colocation with a clone: with the instances in a role, with one interleaved instance, or with all instances.
+ * (spec/policy/together.mu:109)
+ */
 export function meetClone(given2: Work_, r: number, clone: number, c: Pull): Applied {
   return nested(
     () => {
-      const resource = itemAt(given2.resources, r, '101:18')
-      if (itemAt(given2.resources, clone, '102:6').promotable && c.primaryRole !== unknown_) {
+      const resource = itemAt(given2.resources, r, '110:18')
+      if (itemAt(given2.resources, clone, '111:6').promotable && c.primaryRole !== unknown_) {
         if (!resource.assigned) {
           return Applied$({ work: besideRole(given2, r, clone, c), delta: 0 })
         }
@@ -200,28 +216,31 @@ export function meetClone(given2: Work_, r: number, clone: number, c: Pull): App
       }
       if (c.score >= infinity) {
         const near = setOf<number | null>(
-          itemAt(given2.resources, clone, '113:45').members.items.filter(i2 => !anyBlocked(given2, i2)).map(
+          itemAt(given2.resources, clone, '122:45').members.items.filter(i2 => !anyBlocked(given2, i2)).map(
             i2 => placeOf(given2, i2)
           ),
         )
         return Applied$({ work: onlyNear(given2, r, near, c), delta: 0 })
       }
       let all: Applied = Applied$({ work: given2, delta: 0 })
-      for (const i3 of itemAt(given2.resources, clone, '117:12').members.items) {
+      for (const i3 of itemAt(given2.resources, clone, '126:12').members.items) {
         const one = meet(all.work, r, i3, c)
         all = Applied$({ work: one.work, delta: plus(all.delta, one.delta) })
       }
       return all
     },
-    '100:1',
+    '109:1',
   )
 }
 
-/** For others, a bundle is where its containers are. (spec/policy/together.mu:125) */
+/**
+ * Applies a colocation with a bundle, which is located where its containers are.
+ * (spec/policy/together.mu:134)
+ */
 export function meetBundle(given2: Work_, r: number, bundle: number, c: Pull): Applied {
   return nested(
     () => {
-      const dependent = itemAt(given2.resources, c.dependent, '126:19').sort
+      const dependent = itemAt(given2.resources, c.dependent, '135:19').sort
       if (dependent === 'Clone' || dependent === 'Bundle') {
         const i = compatible(given2, r, bundle, unknown_, false)
         if (i !== null) return follow(given2, r, i, c)
@@ -237,50 +256,56 @@ export function meetBundle(given2: Work_, r: number, bundle: number, c: Pull): A
       }
       const near = setOf<number | null>(
         containers(given2, bundle).items.filter(
-          i3 => !itemAt(given2.resources, i3, '144:15').blocked &&
-            (c.primaryRole !== promoted || itemAt(given2.resources, actor(given2, i3), '145:41').next === promoted)
-        ).map(i3 => itemAt(given2.resources, i3, '142:5').place),
+          i3 => !itemAt(given2.resources, i3, '153:15').blocked &&
+            (c.primaryRole !== promoted || itemAt(given2.resources, actor(given2, i3), '154:41').next === promoted)
+        ).map(i3 => itemAt(given2.resources, i3, '151:5').place),
       )
       return Applied$({ work: onlyNear(given2, r, near, c), delta: 0 })
     },
-    '125:1',
+    '134:1',
   )
 }
 
-/** spec/policy/together.mu:150 */
+/** Bans a resource from all nodes except `near`. (spec/policy/together.mu:160) */
 export function onlyNear(work: Work_, r: number, near: SortedSet<number | null>, c: Pull): Work_ {
-  return replaced(work, r, onlyOn(itemAt(work.resources, r, '155:36').scores, near), c.name)
+  return replaced(work, r, onlyOn(itemAt(work.resources, r, '161:28').scores, near), c.name)
 }
 
-/** spec/policy/together.mu:157 */
+/**
+ * Whether a colocation pairs instances: the dependent is interleaved, and both sides allow equally many instances per node.
+ * (spec/policy/together.mu:164)
+ */
 export function interleaves(work: Work_, c: Pull): boolean {
-  return (itemAt(work.resources, c.dependent, '161:4').sort === 'Clone' ||
-    itemAt(work.resources, c.dependent, '161:49').sort === 'Bundle') &&
+  return (itemAt(work.resources, c.dependent, '165:4').sort === 'Clone' ||
+    itemAt(work.resources, c.dependent, '165:49').sort === 'Bundle') &&
     interleaved(work, c.dependent) &&
     perNode(work, c.dependent) === perNode(work, c.primary)
 }
 
-/** Beside the instances that will have the role. (spec/policy/together.mu:166) */
+/**
+ * Updates the scores of an unassigned dependent from the instances that will have the primary's role.
+ * (spec/policy/together.mu:170)
+ */
 export function besideRole(given2: Work_, r: number, clone: number, c: Pull): Work_ {
   const instances = new List<number>(
-    itemAt(given2.resources, clone, '169:14').members.items.filter(
+    itemAt(given2.resources, clone, '173:14').members.items.filter(
       i => placeOf(given2, i) !== null && nextOf(given2, i) === c.primaryRole
     ),
   )
-  let scores: List<number | null> = itemAt(given2.resources, r, '172:16').scores
+  let scores: List<number | null> = itemAt(given2.resources, r, '176:16').scores
   if (c.score < infinity) {
     for (const i2 of instances.items) {
       const p = placeOf(given2, i2)
       scores = new List<number | null>(
         indices(scores).items.map(
           h => given(
-            itemAt(scores, h, '177:15'),
+            itemAt(scores, h, '181:15'),
             it =>
               it !== null && (p === h ||
                 c.attribute !== '#uname' &&
-                  like(itemAt(given2.hosts, h, '180:24'), itemAt(given2.hosts, p ?? 0, '180:40'), c.attribute))
+                  like(itemAt(given2.hosts, h, '183:49'), itemAt(given2.hosts, p ?? 0, '183:65'), c.attribute))
                 ? plus(it, c.score)
-                : itemAt(scores, h, '181:16'),
+                : itemAt(scores, h, '185:16'),
           )
         ),
       )
@@ -292,7 +317,7 @@ export function besideRole(given2: Work_, r: number, clone: number, c: Pull): Wo
     scores = new List<number | null>(
       indices(scores).items.map(
         h2 => given(
-          itemAt(scores, h2, '189:13'),
+          itemAt(scores, h2, '193:13'),
           it2 => it2 === null ? null : given(get(near, h2), it3 => it3 !== null ? plus(it2, it3) : negate(infinity)),
         )
       ),
@@ -301,19 +326,22 @@ export function besideRole(given2: Work_, r: number, clone: number, c: Pull): Wo
   return replaced(given2, r, scores, c.name)
 }
 
-/** How much an instance wanted the place that it got. (spec/policy/together.mu:205) */
+/** The score of an instance, or of its first member, on its assigned node. (spec/policy/together.mu:210) */
 export function scoreThere(work: Work_, i: number): number {
   let r: number = i
-  for (let turn = 0; size(itemAt(work.resources, r, '207:9').members) !== 0; turn++) {
-    round(turn, 10, '207:3')
-    r = itemAt(itemAt(work.resources, r, '207:57').members, 0, '207:57')
+  for (let turn = 0; size(itemAt(work.resources, r, '212:9').members) !== 0; turn++) {
+    round(turn, 10, '212:3')
+    r = itemAt(itemAt(work.resources, r, '212:57').members, 0, '212:57')
   }
-  const h = itemAt(work.resources, r, '208:16').place
-  if (h !== null) return itemAt(itemAt(work.resources, r, '209:16').scores, h, '209:16') ?? 0
+  const h = itemAt(work.resources, r, '213:16').place
+  if (h !== null) return itemAt(itemAt(work.resources, r, '214:16').scores, h, '214:16') ?? 0
   return 0
 }
 
-/** spec/policy/together.mu:214 */
+/**
+ * Adds the colocation's score to the promotion priority of `r` if it has a partner instance. Without one, a mandatory colocation
+ * prevents its promotion. (spec/policy/together.mu:221)
+ */
 export function promotesWith(given2: Work_, r: number, clone: number, c: Pull): Applied {
   const other = partner(given2, r, clone, c.primaryRole, c.attribute)
   if (other === null && c.score < infinity) {
@@ -325,16 +353,19 @@ export function promotesWith(given2: Work_, r: number, clone: number, c: Pull): 
     resources: replaceAt(
       work.resources,
       r,
-      alter(itemAt(work.resources, r, '219:3'), {
-        priority: other === null ? delta : plus(itemAt(work.resources, r, '219:71').priority, delta),
+      alter(itemAt(work.resources, r, '226:3'), {
+        priority: other === null ? delta : plus(itemAt(work.resources, r, '226:71').priority, delta),
       }),
-      '219:3',
+      '226:3',
     ),
   })
   return Applied$({ work, delta })
 }
 
-/** The instance of a clone on the node of a resource, or on one that is like it. (spec/policy/together.mu:224) */
+/**
+ * The instance of a clone that has the role and is on the node of `r`, or on a node that matches it in the attribute.
+ * (spec/policy/together.mu:231)
+ */
 export function partner(work: Work_, r: number, clone: number, role: number, attribute: string): number | null {
   const p = placeOf(work, r)
   if (p !== null) {
@@ -342,7 +373,7 @@ export function partner(work: Work_, r: number, clone: number, role: number, att
       return first(
         new List<number>(
           indices(work.hosts).items.filter(
-            h => like(itemAt(work.hosts, h, '230:18'), itemAt(work.hosts, p, '230:33'), attribute) &&
+            h => like(itemAt(work.hosts, h, '237:20'), itemAt(work.hosts, p, '237:35'), attribute) &&
               instanceAt(work, clone, h, role, false) !== null
           ).map(h => instanceAt(work, clone, h, role, false) ?? r),
         ),

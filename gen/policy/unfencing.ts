@@ -10,7 +10,8 @@ import type { Bond, End, Key, Work_ } from '../policy/state.ts'
 import { truth, word } from '../policy/values.ts'
 
 /**
- * Unfencing: where fencing takes disks or a network from a node, the node has to be given them before anything runs there.
+ * Unfencing: with fabric fencing, a node's access to storage or the network must be restored before resources are probed or
+ * started there. This implements provides=unfencing and requires=unfencing ("Unfencing" in Pacemaker Explained).
  */
 
 const file = 'spec/policy/unfencing.mu'
@@ -26,11 +27,12 @@ const Bond$Implied = setOf<Bond>(['Implied'])
 const Bond$After$SameNode = setOf<Bond>(['After', 'SameNode'])
 const Bond$ImpliesThere$SameNode = setOf<Bond>(['ImpliesThere', 'SameNode'])
 
+/** The key of an unfencing action: fencing with the action `on`. */
 export const letIn: Key = Key$({ task: 'Fence', interval: 0, about: null, moment: 'on' })
 
 /**
- * The unfencing of a node. It is needed by itself where a device is not what it was at the last one.
- * (spec/policy/unfencing.mu:12)
+ * Finds or creates the unfencing of a node. It is optional, unless a device's definition has changed since the last unfencing.
+ * (spec/policy/unfencing.mu:14)
  */
 export function unfence(work: Work_, h: number): Made {
   const a = eventOn(work, letIn, h)
@@ -41,51 +43,54 @@ export function unfence(work: Work_, h: number): Made {
       null,
       letIn,
       h,
-      !(truth(itemAt(work.hosts, h, '20:18').attributes, '#device-changed', false) && mayFence(work, h)),
+      !(truth(itemAt(work.hosts, h, '23:20').attributes, '#device-changed', false) && mayFence(work, h)),
     ),
     action: size(work.actions),
   })
 }
 
-/** Only a node that is there, and stays, is let in. (spec/policy/unfencing.mu:27) */
+/**
+ * Requires the unfencing of a node, if it is online, clean and not shutting down.
+ * (spec/policy/unfencing.mu:30)
+ */
 export function unfenced(given2: Work_, h: number, cause: Cause): Work_ {
-  const host = itemAt(given2.hosts, h, '28:14')
+  const host = itemAt(given2.hosts, h, '31:14')
   if (!given2.options.unfencing || !host.online || host.unclean || host.shutdown) {
     return given2
   }
   const made = unfence(given2, h)
-  let work: Work_ = because(made, itemAt(made.work.actions, made.action, '33:28').reason ?? cause)
+  let work: Work_ = because(made, itemAt(made.work.actions, made.action, '36:28').reason ?? cause)
   if (mayFence(work, h)) {
     const key = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '34:26'), { optional: false }), '34:26'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '37:26'), { optional: false }), '37:26'),
     })
   }
   return work
 }
 
 /**
- * A probe or a start waits for it, and asks for it where the node has not been let in since it booted.
- * (spec/policy/unfencing.mu:39)
+ * Orders a probe or start after unfencing, and requires the unfencing if the node has not been unfenced yet.
+ * (spec/policy/unfencing.mu:42)
  */
 export function afterUnfencing(given2: Work_, r: number, a: number, bond: Bond): Work_ {
-  if (!given2.options.unfencing || itemAt(given2.actions, a, '40:37').host === null) {
+  if (!given2.options.unfencing || itemAt(given2.actions, a, '43:37').host === null) {
     return given2
   }
-  if (!itemAt(given2.resources, r, '41:10').device && !itemAt(given2.resources, r, '41:44').needsUnfencing) {
+  if (!itemAt(given2.resources, r, '44:10').device && !itemAt(given2.resources, r, '44:44').needsUnfencing) {
     return given2
   }
-  const h = itemAt(given2.actions, a, '42:11').host ?? 0
+  const h = itemAt(given2.actions, a, '45:11').host ?? 0
   const made = unfence(given2, h)
   const work = tie(made.work, made.action, a, setOf<Bond>([bond]))
-  return word(itemAt(work.hosts, h, '45:18').attributes, '#node-unfenced', '0') === '0'
+  return word(itemAt(work.hosts, h, '48:18').attributes, '#node-unfenced', '0') === '0'
     ? unfenced(work, h, NeededFor$({ kind: 'NeededFor', action: a }))
     : work
 }
 
-/** spec/policy/unfencing.mu:48 */
+/** Orders a stop before the unfencing of its node, with the flag `Implied`. (spec/policy/unfencing.mu:52) */
 export function beforeUnfencing(work: Work_, r: number, stop: number, h: number): Work_ {
-  if (!itemAt(work.resources, r, '49:10').needsUnfencing) {
+  if (!itemAt(work.resources, r, '53:10').needsUnfencing) {
     return work
   }
   const made = unfence(work, h)
@@ -93,16 +98,16 @@ export function beforeUnfencing(work: Work_, r: number, stop: number, h: number)
 }
 
 /**
- * What runs on a node that is let in anew stops before that, and starts after it.
- * (spec/policy/unfencing.mu:55)
+ * Orders a resource's stop before, and its start after, the unfencing of each allowed node. Unfencing a node therefore restarts
+ * the resource there. (spec/policy/unfencing.mu:60)
  */
 export function aroundUnfencing(given2: Work_, r: number): Work_ {
-  if (!itemAt(given2.resources, r, '56:10').needsUnfencing) {
+  if (!itemAt(given2.resources, r, '61:10').needsUnfencing) {
     return given2
   }
   let work: Work_ = given2
   for (const h2 of indices(given2.hosts).items.filter(
-    h => itemAt(itemAt(given2.resources, r, '58:51').scores, h, '58:51') !== null
+    h => itemAt(itemAt(given2.resources, r, '63:51').scores, h, '63:51') !== null
   )) {
     const made = unfence(work, h2)
     work = order(

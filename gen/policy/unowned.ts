@@ -10,14 +10,15 @@ import { infinity } from '../policy/scores.ts'
 import { type Resource, type Work_, promoted, topOf } from '../policy/state.ts'
 
 /**
- * Dependence on not owning a ticket, written `ticket="not.NAME"`. What needs a ticket and what needs its absence are
- * opposites: neither starts until the other has stopped. So a site counts as not owning only after the confirmed stop.
+ * Constraints on not owning a ticket, written `ticket="not.NAME"`: an extension of Pacemaker's `rsc_ticket`. A resource that
+ * needs a ticket and one that needs its absence are opposites: neither starts until the other has stopped. A site therefore
+ * counts as not owning the ticket only after the confirmed stop.
  */
 
 const file = 'spec/policy/unowned.mu'
 const { itemAt, nested } = partialOps(file)
 
-/** `waiter` may become active only while `other` is not. (spec/policy/unowned.mu:10) */
+/** `waiter` may become active only while `other` is not. (spec/policy/unowned.mu:11) */
 export type Opposites = Rec & { readonly waiter: Ticket; readonly other: Ticket }
 
 export const OppositesShape: RecordShape = {
@@ -29,7 +30,7 @@ export const OppositesShape: RecordShape = {
 
 const Opposites$ = maker<Opposites>('waiter', 'other')
 
-/** spec/policy/unowned.mu:12 */
+/** spec/policy/unowned.mu:13 */
 export function unownedIn(cib: Cib): List<Ticket> {
   let all: List<Ticket> = List.of<Ticket>()
   for (const constraint of cib.constraints.items) {
@@ -43,7 +44,7 @@ export function unownedIn(cib: Cib): List<Ticket> {
   return all
 }
 
-/** spec/policy/unowned.mu:23 */
+/** spec/policy/unowned.mu:24 */
 export function oppositesIn(cib: Cib): List<Opposites> {
   let all: List<Opposites> = List.of<Opposites>()
   for (const u of unownedIn(cib).items) {
@@ -69,16 +70,16 @@ export function oppositesIn(cib: Cib): List<Opposites> {
   return all
 }
 
-/** spec/policy/unowned.mu:39 */
+/** The resources that a ticket constraint names. (spec/policy/unowned.mu:40) */
 export function subjectsOf(work: Work_, t: Ticket): List<number> {
   return new List<number>(
-    itemAt(work.namesakes, t.resource, '42:28').items.filter(
-      r => itemAt(work.resources, r, '42:61').entry === t.resource
+    itemAt(work.namesakes, t.resource, '41:15').items.filter(
+      r => itemAt(work.resources, r, '41:48').entry === t.resource
     ),
   )
 }
 
-/** spec/policy/unowned.mu:44 */
+/** spec/policy/unowned.mu:43 */
 export function leavesOf(work: Work_, resources: List<number>): List<number> {
   return nested(
     () => {
@@ -86,35 +87,44 @@ export function leavesOf(work: Work_, resources: List<number>): List<number> {
       for (const r of resources.items) {
         all = concat(
           all,
-          size(itemAt(work.resources, r, '47:22').members) === 0
+          size(itemAt(work.resources, r, '46:22').members) === 0
             ? List.of<number>(r)
-            : leavesOf(work, itemAt(work.resources, r, '47:83').members),
+            : leavesOf(work, itemAt(work.resources, r, '46:83').members),
         )
       }
       return all
     },
-    '44:1',
+    '43:1',
   )
 }
 
-/** After a failure the role is unknown. (spec/policy/unowned.mu:53) */
+/**
+ * Whether a constrained resource may be active in the constraint's role. A failed resource may have any role.
+ * (spec/policy/unowned.mu:52)
+ */
 export function mayBeActive(work: Work_, t: Ticket): boolean {
-  return leavesOf(work, subjectsOf(work, t)).items.map(i => itemAt(work.resources, i, '57:16')).some(
+  return leavesOf(work, subjectsOf(work, t)).items.map(i => itemAt(work.resources, i, '53:16')).some(
     r => size(r.active) !== 0 && (t.role !== promoted || r.role === promoted || r.failed)
   )
 }
 
-/** A ticket in standby is still owned. (spec/policy/unowned.mu:61) */
+/**
+ * The `not.` constraints whose ticket is granted. A ticket in standby is still owned.
+ * (spec/policy/unowned.mu:57)
+ */
 export function excludedIn(cib: Cib): List<Ticket> {
   return new List<Ticket>(unownedIn(cib).items.filter(t => has(keysOf(cib.tickets), t.ticket)))
 }
 
-/** spec/policy/unowned.mu:63 */
+/** The constraints whose opposite may still be active. (spec/policy/unowned.mu:60) */
 export function waitingIn(work: Work_): List<Ticket> {
   return new List<Ticket>(oppositesIn(work.cib).items.filter(o => mayBeActive(work, o.other)).map(o => o.waiter))
 }
 
-/** A grant has no deadline, so it never fences or freezes. (spec/policy/unowned.mu:66) */
+/**
+ * Bans the resources that a granted ticket excludes, and the inactive ones that wait for their opposite. A grant has no
+ * deadline, so it never causes fencing or a freeze. (spec/policy/unowned.mu:64)
+ */
 export function withUnowned(given2: Work_): Work_ {
   let work: Work_ = given2
   for (const t of excludedIn(given2.cib).items.filter(u => u.role !== promoted || u.loss === 'stop')) {
@@ -124,7 +134,7 @@ export function withUnowned(given2: Work_): Work_ {
   }
   for (const t2 of waitingIn(given2).items.filter(w => w.role !== promoted)) {
     for (const r2 of leavesOf(given2, subjectsOf(given2, t2)).items.filter(
-      i => size(itemAt(given2.resources, i, '80:13').active) === 0
+      i => size(itemAt(given2.resources, i, '78:13').active) === 0
     )) {
       work = prefer(work, r2, null, negate(infinity), 'a resource with the opposite ticket constraint is active')
     }
@@ -132,12 +142,15 @@ export function withUnowned(given2: Work_): Work_ {
   return work
 }
 
-/** Whether a clone may promote no instance. Waiting demotes none. (spec/policy/unowned.mu:89) */
+/**
+ * Whether these constraints forbid the promotion of a clone. Waiting for an opposite never demotes a promoted instance.
+ * (spec/policy/unowned.mu:87)
+ */
 export function promotionHeld(work: Work_, clone: number): boolean {
-  const leads = leavesOf(work, List.of<number>(clone)).items.some(
-    r => itemAt(work.resources, r, '90:52').role === promoted
+  const anyPromoted = leavesOf(work, List.of<number>(clone)).items.some(
+    r => itemAt(work.resources, r, '88:58').role === promoted
   )
-  return concat(excludedIn(work.cib), leads ? List.of<Ticket>() : waitingIn(work)).items.some(
+  return concat(excludedIn(work.cib), anyPromoted ? List.of<Ticket>() : waitingIn(work)).items.some(
     t => t.role === promoted &&
       includes(new List<number>(subjectsOf(work, t).items.map(r2 => topOf(work, r2))), topOf(work, clone))
   )

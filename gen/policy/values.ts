@@ -5,14 +5,17 @@ import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { type List, type Rec, type SortedMap, compare, maker, mapOf } from '../../src/core/value.ts'
 
-/** Values of a CIB, and the rules that say when they count. */
+/**
+ * Name-value sets of the CIB, and the rules that decide when they apply. This implements node attribute, resource and operation
+ * expressions ("Rules" in Pacemaker Explained). The CIB reader parses the values and evaluates date expressions beforehand.
+ */
 
 const file = 'spec/policy/values.mu'
 const { int, nested } = partialOps(file)
 
 /**
- * One value, in lower case, and in each way that it can be read in: `number` is what it begins with, `thousandths` what it is as a
- * decimal. (spec/policy/values.mu:5)
+ * A value in lower case, with each interpretation that it permits: as a boolean, a score, a duration in milliseconds, its
+ * leading integer (`number`), and a decimal number times 1,000 (`thousandths`). (spec/policy/values.mu:6)
  */
 export type Value = Rec & {
   readonly text: string
@@ -23,13 +26,19 @@ export type Value = Rec & {
   readonly thousandths: number | null
 }
 
-/** As what two values are compared, where both can be read so. (spec/policy/values.mu:8) */
+/**
+ * The `type` of a comparison: string, integer or number. Values that cannot be parsed so are compared as strings.
+ * (spec/policy/values.mu:9)
+ */
 export type Kind = 'Text' | 'Whole' | 'Decimal'
 
-/** spec/policy/values.mu:10 */
+/** spec/policy/values.mu:11 */
 export type Test = 'Defined' | 'Undefined' | 'Equal' | 'Unequal' | 'Less' | 'AtMost' | 'More' | 'AtLeast'
 
-/** `Known` is what was found out before: whether a date is past, for example. (spec/policy/values.mu:13) */
+/**
+ * A rule or expression. `Known` is one that was evaluated beforehand, such as a date expression.
+ * (spec/policy/values.mu:14)
+ */
 export type Rule =
   | Rec & { readonly kind: 'All'; readonly parts: List<Rule> }
   | Rec & { readonly kind: 'Any'; readonly parts: List<Rule> }
@@ -49,7 +58,10 @@ export type Rule =
   }
   | Rec & { readonly kind: 'Operation'; readonly name: string; readonly interval: number | null }
 
-/** What a rule is asked about. (spec/policy/values.mu:22) */
+/**
+ * The context in which a rule is evaluated: node attributes, a resource agent and an operation.
+ * (spec/policy/values.mu:23)
+ */
 export type About = Rec & {
   readonly attributes: SortedMap<string, Value>
   readonly class: string
@@ -59,10 +71,7 @@ export type About = Rec & {
   readonly interval: number
 }
 
-/**
- * A set of values that counts when its rule holds. Of several sets the first that names a value gives it.
- * (spec/policy/values.mu:25)
- */
+/** A name-value set, which applies if its rule holds. (spec/policy/values.mu:26) */
 export type Block = Rec & { readonly rule: Rule; readonly values: SortedMap<string, Value> }
 
 export const ValueShape: RecordShape = {
@@ -160,6 +169,7 @@ export const BlockShape: RecordShape = {
 
 const About$ = maker<About>('attributes', 'class', 'provider', 'type', 'operation', 'interval')
 
+/** The empty context. */
 export const nobody: About = About$({
   attributes: emptyMap<string, Value>(),
   class: '',
@@ -169,7 +179,7 @@ export const nobody: About = About$({
   interval: 0,
 })
 
-/** spec/policy/values.mu:29 */
+/** spec/policy/values.mu:31 */
 export function holds(rule: Rule, about: About): boolean {
   return nested(
     () => {
@@ -198,11 +208,14 @@ export function holds(rule: Rule, about: About): boolean {
       const { name: name3, interval } = rule
       return name3 === about.operation && (interval ?? about.interval) === about.interval
     },
-    '29:1',
+    '31:1',
   )
 }
 
-/** Of a node. Most rules ask for its name, and nothing else. (spec/policy/values.mu:42) */
+/**
+ * Evaluates a rule for a node. A single attribute expression, the usual case, needs no context to be built.
+ * (spec/policy/values.mu:44)
+ */
 export function holdsOn(rule: Rule, attributes: SortedMap<string, Value>): boolean {
   if (rule.kind === 'Attribute') {
     const { name: name2, test, than, as: as2 } = rule
@@ -211,7 +224,7 @@ export function holdsOn(rule: Rule, attributes: SortedMap<string, Value>): boole
   return holds(rule, alter(nobody, { attributes }))
 }
 
-/** spec/policy/values.mu:47 */
+/** spec/policy/values.mu:49 */
 export function passes(value: Value | null, test: Test, than: Value, as2: Kind): boolean {
   if (value === null) return test === 'Undefined' || test === 'Unequal'
   if (test === 'Defined') return true
@@ -224,17 +237,20 @@ export function passes(value: Value | null, test: Test, than: Value, as2: Kind):
   return order(value, than, as2) >= 0
 }
 
-/** Below 0 when `a` comes first. (spec/policy/values.mu:62) */
+/** Compares two values; the result is negative if `a` is less. (spec/policy/values.mu:64) */
 export function order(a: Value, b: Value, as2: Kind): number {
   const x2: number | null = (as2 === 'Whole' ? a.number : as2 === 'Decimal' ? a.thousandths : null) as number | null
   const y: number | null = (as2 === 'Whole' ? b.number : as2 === 'Decimal' ? b.thousandths : null) as number | null
   if (x2 !== null && y !== null) {
-    return int((x2 ?? 0) - (y ?? 0), '65:39')
+    return int((x2 ?? 0) - (y ?? 0), '67:39')
   }
   return a.text === b.text ? 0 : compare(a.text, b.text) < 0 ? -1 : 1
 }
 
-/** spec/policy/values.mu:69 */
+/**
+ * Merges the sets whose rules hold. The first set that defines a name gives its value.
+ * (spec/policy/values.mu:72)
+ */
 export function merged(blocks: List<Block>, about: About): SortedMap<string, Value> {
   let all: SortedMap<string, Value> = emptyMap<string, Value>()
   for (const block of blocks.items) {
@@ -245,7 +261,10 @@ export function merged(blocks: List<Block>, about: About): SortedMap<string, Val
   return all
 }
 
-/** Utilization stands among other values, with `#utilization:` before its name. (spec/policy/values.mu:78) */
+/**
+ * Extracts the utilization attributes, which are stored among other values with the prefix `#utilization:`.
+ * (spec/policy/values.mu:81)
+ */
 export function room(values: SortedMap<string, Value>): SortedMap<string, number> {
   return mapOf<string, number>(
     pairs(values).filter(
@@ -254,28 +273,31 @@ export function room(values: SortedMap<string, Value>): SortedMap<string, number
   )
 }
 
-/** spec/policy/values.mu:86 */
+/**
+ * Reads a boolean, with a default. `score`, `time` (in milliseconds) and `word` (as text) do the same for their types.
+ * (spec/policy/values.mu:85)
+ */
 export function truth(values: SortedMap<string, Value>, name2: string, otherwise: boolean): boolean {
   const v = get(values, name2)
   if (v !== null) return v.truth ?? otherwise
   return otherwise
 }
 
-/** spec/policy/values.mu:91 */
+/** spec/policy/values.mu:90 */
 export function score(values: SortedMap<string, Value>, name2: string, otherwise: number): number {
   const v = get(values, name2)
   if (v !== null) return v.score ?? otherwise
   return otherwise
 }
 
-/** spec/policy/values.mu:96 */
+/** spec/policy/values.mu:95 */
 export function time(values: SortedMap<string, Value>, name2: string, otherwise: number): number {
   const v = get(values, name2)
   if (v !== null) return v.ms ?? otherwise
   return otherwise
 }
 
-/** spec/policy/values.mu:101 */
+/** spec/policy/values.mu:100 */
 export function word(values: SortedMap<string, Value>, name2: string, otherwise: string): string {
   const v = get(values, name2)
   if (v !== null) return v.text

@@ -9,15 +9,15 @@ import { type Place, PlaceShape, earlier } from '../satellite/satellite.ts'
 import { type GroupPid, GroupPidShape, type Payload, PayloadShape, type Ring, RingShape } from '../types.ts'
 
 /**
- * What satellites are told, and who is told what. A satellite hears only of groups in which it has a process, so that one
- * more satellite costs as much as its groups are large, and not as the cluster is.
+ * The entries of a parent's event log (its *news*), and the index of process groups that determines their recipients. A satellite
+ * receives only the traffic of groups in which it has a process, so its cost depends on the size of those groups, not of the cluster.
  */
 
 const file = 'spec/satellite/news.mu'
 const { div, int, itemAt, round, valueAt } = partialOps(file)
 
 /**
- * The processes of ring nodes and satellites, and by group the nodes that have one in it.
+ * The group membership of ring members and satellites: the processes of each node, and the nodes with a process in each group.
  * (spec/satellite/news.mu:8)
  */
 export type Directory = Rec & {
@@ -25,10 +25,7 @@ export type Directory = Rec & {
   readonly byGroup: SortedMap<string, SortedSet<NodeId>>
 }
 
-/**
- * A node said something; a ring was installed; a satellite enters a group and has to know its members.
- * (spec/satellite/news.mu:11)
- */
+/** An event for satellites. (spec/satellite/news.mu:11) */
 export type News =
   | Rec & {
     readonly kind: 'Said'
@@ -52,7 +49,7 @@ export type News =
     readonly processes: SortedMap<NodeId, SortedSet<GroupPid>>
   }
 
-/** spec/satellite/news.mu:15 */
+/** An event with its sequence number. (spec/satellite/news.mu:19) */
 export type Entry = Rec & { readonly place: Place; readonly news: News }
 
 export const DirectoryShape: RecordShape = {
@@ -106,22 +103,22 @@ export const EntryShape: RecordShape = {
   fields: [{ name: 'place', shape: PlaceShape }, { name: 'news', shape: NewsShape }],
 }
 
-/** spec/satellite/news.mu:17 */
+/** spec/satellite/news.mu:21 */
 export function groupsOf(own: SortedSet<GroupPid>): SortedSet<string> {
   return setOf<string>(own.items.map(p => p.group))
 }
 
-/** spec/satellite/news.mu:18 */
+/** spec/satellite/news.mu:22 */
 export function ownIn(directory: Directory, node: NodeId): SortedSet<GroupPid> {
   return get(directory.byNode, node) ?? emptySet<GroupPid>()
 }
 
-/** spec/satellite/news.mu:19 */
+/** spec/satellite/news.mu:23 */
 export function nodesIn(directory: Directory, group: string): SortedSet<NodeId> {
   return get(directory.byGroup, group) ?? emptySet<NodeId>()
 }
 
-/** With these as the processes of a node. (spec/satellite/news.mu:22) */
+/** Replaces a node's processes. (spec/satellite/news.mu:26) */
 export function withOwn(directory: Directory, node: NodeId, own: SortedSet<GroupPid>): Directory {
   if (same(own, ownIn(directory, node))) {
     return directory
@@ -148,25 +145,28 @@ export function withOwn(directory: Directory, node: NodeId, own: SortedSet<Group
   return result
 }
 
-/** spec/satellite/news.mu:38 */
+/** The membership of these groups. (spec/satellite/news.mu:43) */
 export function processesIn(directory: Directory, groups: SortedSet<string>): SortedMap<NodeId, SortedSet<GroupPid>> {
   let nodes: SortedSet<NodeId> = emptySet<NodeId>()
   for (const group of groups.items) {
     nodes = union(nodes, nodesIn(directory, group))
   }
   return mapOf<NodeId, SortedSet<GroupPid>>(
-    nodes.items.map(n => [n, within_(valueAt(directory.byNode, n, '41:22'), groups)] as const),
+    nodes.items.map(n => [n, within_(valueAt(directory.byNode, n, '46:22'), groups)] as const),
   )
 }
 
-/** Mostly all of them: the rosters that a parent keeps then share the set. (spec/satellite/news.mu:45) */
+/**
+ * The processes that are in these groups. Usually that is all of them, and returning `own` itself lets logged snapshots share the set.
+ * (spec/satellite/news.mu:50)
+ */
 export function within_(own: SortedSet<GroupPid>, groups: SortedSet<string>): SortedSet<GroupPid> {
   return own.items.every(p => has(groups, p.group)) ? own : only(own, p2 => has(groups, p2.group))
 }
 
 /**
- * Satellites with the same groups get the same roster, which is then made and encoded once.
- * (spec/satellite/news.mu:51)
+ * Partitions satellites by their sets of groups, so that each distinct `Roster` is built and encoded once.
+ * (spec/satellite/news.mu:54)
  */
 export function byGroups(
   directory: Directory,
@@ -180,7 +180,7 @@ export function byGroups(
   return alike
 }
 
-/** spec/satellite/news.mu:60 */
+/** spec/satellite/news.mu:63 */
 export function groupOf(payload: Payload): string | null {
   if (payload.kind === 'ProcJoin') {
     const { group } = payload
@@ -202,14 +202,14 @@ export function groupOf(payload: Payload): string | null {
 }
 
 /**
- * What satellites hear of: process groups, and notes in models. Nothing else may come from them either.
- * (spec/satellite/news.mu:69)
+ * Whether a payload is relayed to and from satellites. Only CPG messages are, and the `Note`s that models use.
+ * (spec/satellite/news.mu:72)
  */
 export function carried(payload: Payload): boolean {
   return groupOf(payload) !== null || payload.kind === 'Note'
 }
 
-/** In bytes; what has no body weighs next to nothing. (spec/satellite/news.mu:72) */
+/** The payload size of an event, in bytes. Events without a body count as 0. (spec/satellite/news.mu:75) */
 export function weightOf(news: News): number {
   if (news.kind === 'Said' && news.payload.kind === 'GroupMcast') {
     const bytes = news.payload.size
@@ -222,23 +222,23 @@ export function weightOf(news: News): number {
   return 0
 }
 
-/** How many entries are not later than a place. (spec/satellite/news.mu:79) */
+/** The number of entries up to and including `place`, by binary search. (spec/satellite/news.mu:82) */
 export function countUpTo(news: List<Entry>, place: Place): number {
   let low: number = 0
   let high: number = size(news)
   for (let turn = 0; low < high; turn++) {
-    round(turn, 64, '82:3')
-    const middle = div(int(low + high, '83:19'), 2, '83:18')
-    if (earlier(place, itemAt(news, middle, '84:23').place)) {
+    round(turn, 64, '85:3')
+    const middle = div(int(low + high, '86:19'), 2, '86:18')
+    if (earlier(place, itemAt(news, middle, '87:23').place)) {
       high = middle
     } else {
-      low = int(middle + 1, '84:76')
+      low = int(middle + 1, '87:76')
     }
   }
   return low
 }
 
-/** spec/satellite/news.mu:89 */
+/** Whether the satellite is a recipient of the event. (spec/satellite/news.mu:93) */
 export function isFor(news: News, satellite: NodeId): boolean {
   if (news.kind === 'Said') {
     const { audience } = news

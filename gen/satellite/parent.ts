@@ -172,21 +172,54 @@ import {
 import { type QuorumChanged, QuorumChangedShape } from '../votequorum.ts'
 
 /**
- * A node of the ring that has satellites.
+ * The parent: a ring member that relays process group (CPG) traffic to and from satellites, which are nodes outside the ring.
  *
- * All parents know the same of each satellite at each place of the order. Who is without a parent is due to the one that all
- * of them compute, which claims a few at a time; a claim counts where it is delivered, and that place names the bond. On a new
- * ring every parent says where it stands, and the latest knowledge goes on; it is sent only if somebody lacks it. Without
- * quorum nobody claims or keeps a satellite. What a satellite says is told as if it were a node of the ring, so that process
- * groups take it as they are.
+ * The parents form a replicated state machine. They apply the same messages (`Word`, in `satellite/words`) in the ring's total order,
+ * so all of them have the same table of satellites (`known`) and compute the same parent for each. Without quorum, a parent neither
+ * claims nor serves satellites. The messages between a parent and a satellite are in `satellite/satellite`.
  *
- * Only a new ring, a reload, a command and the timer `again` go through all satellites.
+ * Vocabulary:
+ *
+ * - A `Place` is a sequence number in the ring's total order.
+ * - A *bond* identifies a session between a parent and a satellite. It is the `Place` at which the parent's claim was delivered, and
+ * acts as a fencing token: a satellite accepts only increasing bonds.
+ * - A `Saying` is a numbered message from a satellite, and a *life* is one incarnation of a satellite's daemon.
+ * - The *news* are a bounded log of recent events, which is replayed to a satellite that changes its parent.
+ *
+ * A normal run:
+ *
+ * 1. On a new ring, each parent multicasts a summary of its state (`Brings`). If the summaries differ, the parent with the latest
+ * state sends its table (`Knows`). With quorum, the parents enter `Acting`.
+ * 2. Each satellite without a parent is assigned to one (`Due`). That parent multicasts `Claim` for a batch of satellites.
+ * 3. When the claim is delivered (`Claimed`), the parent sends `Hello` to the satellite, which answers with `Owes` and `Welcome`.
+ * 4. The parent multicasts `Binds`. When that is delivered (`Held`), it sends the satellite the log entries that it missed, or else a
+ * snapshot (`Roster`).
+ * 5. The parent forwards the traffic of the satellite's groups (`Down`, `Relayed`), and multicasts the satellite's messages (`Up`,
+ * then `Says`). Every parent delivers those to its local CPG service as if the satellite were a ring member.
+ * 6. If the connection breaks, the parent multicasts `Unbind`, and the next parent tries. When all have failed, the satellite is lost,
+ * and its processes leave their groups.
+ *
+ * Invariants, with their property names. `SatelliteRules` (models/satellite) declares the first five, and derived models such as
+ * `Satellites32` and `SatellitesPart` check them. The specs reference page has the full list, SAT1 to SAT12.
+ *
+ * - Parents at the same sequence number agree on the owner of each satellite (`agreed`), and each session stems from a claim
+ * (`claimed`).
+ * - Only the owner serves a satellite (`serves`), and only with quorum (`quorate`).
+ * - Messages are delivered at most once (`once`), and in each sender's order (`inOrder`).
+ * - A satellite misses no message without being notified of a gap (`unbroken`).
+ * - The log and the number of claims in progress are bounded (`bounded`).
+ * - Liveness: a satellite that loses its parent gets another (`adopted`, in `SatellitesAdopted`).
+ *
+ * There may be thousands of satellites. Only a new ring, a reload, a command and the timer `again` iterate over all of them.
  */
 
 const file = 'spec/satellite/parent.mu'
 const { div, int, itemAt, max, min, mod, round, valueAt } = partialOps(file)
 
-/** A connection to a satellite that we claimed, and what it said of itself. (spec/satellite/parent.mu:43) */
+/**
+ * A connection to a satellite that this parent has claimed. `life` and `last` come from its `Welcome` (`life` is 0 until then). `debt`
+ * holds its `Owes` until the `Welcome` arrives. (spec/satellite/parent.mu:59)
+ */
 export type Session = Rec & {
   readonly bond: Place
   readonly life: number
@@ -265,8 +298,9 @@ const Linked$ = maker<Linked>('kind', 'satellite')
 const Room$ = maker<Room>('load', 'capacity')
 
 /**
- * A long message that was begun on an earlier ring is finished on the new one, and delivered only by those who came along. A parent
- * says where it stands only after that: until all have, places are counted from here, and name their part of the ring.
+ * The first index on a new ring, until the parents have exchanged their state. A fragmented message that was begun on the previous
+ * ring is completed on the new one, but delivered only by the nodes that came from that ring. Parents report only after such messages,
+ * so until all have reported, their counts may differ: indices are negative, and each `Place` names its `part`.
  */
 export const unsynchronised: number = -1000000000
 
@@ -279,95 +313,137 @@ export const nothing: Knowledge = Knowledge$({
 export type ParentPhase = 'Waiting' | 'Acting' | 'Idle'
 
 export interface ParentConfig {
-  /** The satellites, each with the parents that it is to have if they are there, the best first. */
+  /** The satellites, each with its preferred parents, the most preferred first. */
   readonly satellites: SortedMap<NodeId, List<NodeId>>
-  /** The parents with their capacities; no other member is waited for. If empty: all members, without limit. */
+  /**
+   * The parents and their capacities. Reports of other members are not waited for. If empty, every member is a parent without limit.
+   */
   readonly parents: SortedMap<NodeId, number>
-  /** So many satellites are claimed and not yet bound at a time. */
+  /** The limit on satellites that this parent has claimed and not yet bound. */
   readonly window: number
   /**
-   * So many absent satellites a parent tries each time, on average: the more are absent, the longer each one waits.
+   * How many absent satellites each parent tries per period of `again`, on average. With more absent, each is tried less often.
    */
   readonly retries: number
-  /** At most so many news, and of so many bytes, are kept for those who change their parent. */
+  /** The limit on entries in the log. */
   readonly history: number
+  /** The limit on payload bytes in the log. */
   readonly weight: number
-  /** After so many news, or a quarter of those bytes, satellites are told that there was nothing more for them. */
+  /**
+   * After this many entries, or a quarter of `weight`, satellites get a `Mark`, so that an idle one's position stays within the log.
+   */
   readonly mark: number
 }
 
 export interface ParentState {
   readonly phase: ParentPhase
+  /** The current ring. */
   readonly ring: Ring
+  /** Its members. They never include satellites. */
   readonly members: SortedSet<NodeId>
+  /** The index of the current `Place`. It counts the parents' messages and the events for the log. */
   readonly index: number
+  /**
+   * The `part` of the current `Place`: the lowest id in `alike`, from a transitional configuration until the next state exchange
+   * ends.
+   */
   readonly part: NodeId | null
-  /** While places name their part: the nodes that have been told the same as we. */
+  /** While `part` is set, the nodes that have delivered the same messages as this one. */
   readonly alike: SortedSet<NodeId>
-  /** Between the transitional configuration and the next ring. */
+  /** True between a transitional configuration and the next ring. */
   readonly ending: boolean
-  /** What is delivered now is not delivered to all members. */
+  /** The message now being delivered is not delivered by all members. */
   readonly straggling: boolean
   /**
-   * Added to the ring's sequence in places. Ring ids go back if their nodes lose their state, but satellites never do.
+   * An offset added to the ring's sequence number in each `Place`. Ring ids restart if the members lose their stored state, but
+   * satellites accept only increasing bonds (see `overtake`).
    */
   readonly lead: number
+  /** The local votequorum's verdict. Decisions use `quorum()` instead. */
   readonly quorate: boolean
-  /** The index at which parents last began to say where they stand; the configuration with which we did. */
+  /** Identifies the current state exchange on this ring: 0 for the first, otherwise the index at which it began. */
   readonly round: number
+  /** The value of `config.parents` in this parent's report, or `None` if it has not reported in this round. */
   readonly offered: SortedMap<NodeId, number> | null
+  /** The parents' reports in this round. */
   readonly reports: SortedMap<NodeId, Stance>
-  /** Members that speak the earlier protocol. */
+  /** Members that use the earlier protocol between parents. */
   readonly older: SortedSet<NodeId>
-  /** The latest place at which we knew all that a quorate ring knew. */
+  /** The latest sequence number at which this parent had the complete state of a quorate ring. */
   readonly at: Place
+  /** The table is still as it was at `at`. The loss of quorum makes this false. */
   readonly intact: boolean
-  /** The latest news before this round. */
+  /**
+   * The sequence number of the latest log entry before this round, or `lapsed` if that is later. It is reported as `heard`.
+   */
   readonly came: Place
   /**
-   * The latest that satellites may have missed since we last acted. A parent that was not there learns of it by `came`.
+   * The latest point at which satellites may have missed an event since this parent was last `Acting`. Other parents learn of it
+   * through `came`.
    */
   readonly lapsed: Place | null
+  /** Replicated: the owner and state of each satellite. */
   readonly known: SortedMap<NodeId, Known>
+  /** Replicated: each satellite's preferred parents. */
   readonly prefers: SortedMap<NodeId, List<NodeId>>
+  /** Replicated: the parents that an operator has drained. */
   readonly drained: SortedSet<NodeId>
-  /** Our configuration's satellites, and those that a reload took from it but that are still known. */
+  /** The satellites in this node's own configuration. */
   readonly configured: SortedMap<NodeId, List<NodeId>>
+  /** Satellites that a reload removed from `configured`, but that are still in `known`. */
   readonly unlisted: SortedSet<NodeId>
+  /** The satellites that this parent has claimed or holds. */
   readonly sessions: SortedMap<NodeId, Session>
-  /** Those of them that have all news up to now. */
+  /** Those of them that are up to date, and receive each new log entry. */
   readonly open: SortedSet<NodeId>
-  /** Those that know `Relayed`. */
+  /** Those of them that sent `Owes`, and so understand `Relayed`. */
   readonly stamping: SortedSet<NodeId>
-  /** They move away. Their connections stay until the next parent has them, so that they are never without one. */
+  /**
+   * Satellites that are moving to another parent. Their connections stay open until that parent's claim has ended, so that a move
+   * does not leave them without a parent.
+   */
   readonly parting: SortedSet<NodeId>
+  /** The log of recent events, oldest first. */
   readonly news: List<Entry>
+  /** The payload bytes in the log. */
   readonly weight: number
+  /** The number of entries logged since the last `Mark`. */
   readonly unmarked: number
+  /** Their payload bytes. */
   readonly unmarkedWeight: number
-  /** The latest of what is kept no longer. */
+  /** The latest sequence number that the log no longer covers. */
   readonly dropped: Place
+  /** The process group membership of all members and satellites. */
   readonly directory: Directory
-  /** The processes that members list in a synchronisation. */
+  /** The processes that members list during the synchronisation of the CPG service. */
   readonly listed: SortedMap<NodeId, SortedSet<GroupPid>>
-  /** The last of each satellite that was delivered on this node. */
+  /** For each satellite, the latest of its messages that was delivered on this node, to suppress duplicates. */
   readonly delivered: SortedMap<NodeId, Stamp>
+  /** The ids of local operator commands that await their delivery. */
   readonly requests: SortedSet<number>
-  /** The first report says whose are waited for, so that all wait for the same. */
+  /**
+   * The parents whose reports are needed. The first report determines the set, so that it is the same on all parents.
+   */
   readonly awaited: SortedSet<NodeId>
-  /** Whose knowledge is under way, and what has come of it. */
+  /** The parent whose table is being transferred. */
   readonly source: NodeId | null
+  /** The parts of that table that have arrived. */
   readonly incoming: Knowledge
+  /** For each parent, the number of satellites that are assigned to, claimed by or held by it. */
   readonly load: SortedMap<NodeId, number>
+  /** The reported capacities, without those of 0. */
   readonly capacity: SortedMap<NodeId, number>
-  /** Due to us, and claimed by us but not bound yet. */
+  /** Satellites that are assigned to this parent and not claimed yet. */
   readonly queue: List<NodeId>
+  /** Satellites that this parent has claimed and not bound yet. */
   readonly pending: SortedSet<NodeId>
   /**
-   * Of the first parent: the absent one that was tried last, how often all were, and how many have answered since.
+   * The absent satellite that was retried last. Only the parent with the lowest id drives retries, and uses this and the next two.
    */
   readonly cursor: NodeId | null
+  /** The number of passes over all absent satellites, modulo 4. */
   readonly sweep: number
+  /** The number of absent satellites that have returned since the last retry. */
   readonly found: number
   readonly armed: SortedSet<Named>
 }
@@ -376,16 +452,16 @@ type ParentGiven = Given<ParentConfig>
 type ParentReading = Reading<ParentConfig, ParentState>
 type ParentWork = Work<ParentConfig, ParentState>
 
-/** Those whom nobody reaches are tried again. */
+/** The period at which unreachable satellites are retried. */
 const again: Named = again$({ kind: 'again' })
 
 /**
- * Connections that neither succeed nor fail hold up the queue for no longer than this. Any progress restarts it: else a parent
- * that is merely slow would claim more and more.
+ * How long connection attempts that neither succeed nor fail may block the queue. Any progress restarts the timer; otherwise a slow
+ * parent would claim ever more satellites.
  */
 const stalled: Named = stalled$({ kind: 'stalled' })
 
-/** Without quorum for so long a partition takes satellites for gone. */
+/** How long a partition must be without quorum before it regards the satellites as gone. */
 const grace: Named = grace$({ kind: 'grace' })
 
 /** The state before `start`. */
@@ -597,7 +673,7 @@ function react(name: string, phase: ParentPhase): Reaction<ParentWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/parent.mu:172 */
+/** spec/satellite/parent.mu:224 */
 function onTransitional(x: ParentWork, { members: along }: Transitional): void {
   const { state } = x
   state.alike = x.wrote(164, size(state.alike) === 0 ? along : intersect(state.alike, along))
@@ -605,13 +681,13 @@ function onTransitional(x: ParentWork, { members: along }: Transitional): void {
   state.ending = x.wrote(166, true)
 }
 
-/** spec/satellite/parent.mu:177 */
+/** spec/satellite/parent.mu:229 */
 function onStraggling(x: ParentWork, { now }: Straggling): void {
   const { state } = x
   state.straggling = x.wrote(167, now)
 }
 
-/** spec/satellite/parent.mu:178 */
+/** spec/satellite/parent.mu:230 */
 function onRegular(x: ParentWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   state.ring = x.wrote(168, installed)
@@ -623,7 +699,10 @@ function onRegular(x: ParentWork, { ring: installed, members: all }: Regular): v
   regroup(x)
 }
 
-/** Behind the synchronisation of services, so that all know of their quorum. (spec/satellite/parent.mu:204) */
+/**
+ * The report follows the synchronisation of services, so that votequorum has decided for this ring.
+ * (spec/satellite/parent.mu:257)
+ */
 function onSyncDone(x: ParentWork, { ring: done2 }: SyncDone): void {
   const { state } = x
   if (!x.asked(174, same(done2, state.ring))) return x.refuse(174) // of an earlier ring
@@ -631,7 +710,7 @@ function onSyncDone(x: ParentWork, { ring: done2 }: SyncDone): void {
   report(x)
 }
 
-/** spec/satellite/parent.mu:224 */
+/** spec/satellite/parent.mu:278 */
 function onQuorumChanged(x: ParentWork, { quorate: now }: QuorumChanged): void {
   const { state } = x
   if (!x.asked(176, now !== state.quorate)) return x.refuse(176) // it is as it was
@@ -641,11 +720,11 @@ function onQuorumChanged(x: ParentWork, { quorate: now }: QuorumChanged): void {
   }
 }
 
-/** spec/satellite/parent.mu:230 */
+/** spec/satellite/parent.mu:284 */
 function onToldInWaiting(x: ParentWork, { word, from: from2 }: Told): void {
   const { state } = x
   if (!x.asked(179, !uneven(x))) return x.refuse(179) // of an earlier ring
-  state.index = x.wrote(180, int(state.index + 1, '232:14'))
+  state.index = x.wrote(180, int(state.index + 1, '286:14'))
   if (word.kind === 'Brings') {
     const { ring: theirs, round: since, stance } = word
     // of an earlier round, or not waited for
@@ -673,7 +752,7 @@ function onToldInWaiting(x: ParentWork, { word, from: from2 }: Told): void {
       }),
     )
     if (x.asked(187, complete)) {
-      settle(x, valueAt(state.reports, from2, '245:30'), state.incoming)
+      settle(x, valueAt(state.reports, from2, '299:30'), state.incoming)
     }
   } else if (word.kind === 'Standing') {
     const { ring: theirs3, report: report2 } = word
@@ -689,7 +768,7 @@ function onToldInWaiting(x: ParentWork, { word, from: from2 }: Told): void {
   }
 }
 
-/** spec/satellite/parent.mu:384 */
+/** spec/satellite/parent.mu:445 */
 function onGrace(x: ParentWork): void {
   const { state } = x
   for (const s of keysOf(state.known).items) {
@@ -702,11 +781,11 @@ function onGrace(x: ParentWork): void {
   lapse(x)
 }
 
-/** spec/satellite/parent.mu:391 */
+/** spec/satellite/parent.mu:452 */
 function onToldInIdle(x: ParentWork, { word, from: from2 }: Told): void {
   const { state } = x
   if (!x.asked(190, !uneven(x))) return x.refuse(190) // of an earlier ring
-  state.index = x.wrote(191, int(state.index + 1, '393:14'))
+  state.index = x.wrote(191, int(state.index + 1, '454:14'))
   if (word.kind === 'HasQuorum') {
     const { quorate: now } = word
     hearQuorum(x, from2, now)
@@ -723,11 +802,11 @@ function onToldInIdle(x: ParentWork, { word, from: from2 }: Told): void {
   }
 }
 
-/** spec/satellite/parent.mu:423 */
+/** spec/satellite/parent.mu:484 */
 function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
   const { self, state } = x
   if (!x.asked(193, !uneven(x))) return x.refuse(193) // of an earlier ring
-  state.index = x.wrote(194, int(state.index + 1, '425:14'))
+  state.index = x.wrote(194, int(state.index + 1, '486:14'))
   state.at = x.wrote(195, here(x))
   matched: {
     if (word.kind === 'Says') {
@@ -760,8 +839,8 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
           put(
             state.known,
             s4,
-            alter(valueAt(state.known, s4, '433:9'), {
-              tried: union(valueAt(state.known, s4, '433:27').tried, setOf<NodeId>([from2])),
+            alter(valueAt(state.known, s4, '494:9'), {
+              tried: union(valueAt(state.known, s4, '494:27').tried, setOf<NodeId>([from2])),
             }),
           ),
         )
@@ -776,7 +855,7 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
         free(x, s5)
         state.known = x.wrote(
           201,
-          put(state.known, s5, alter(valueAt(state.known, s5, '439:21'), { tried: state.members, gone: true })),
+          put(state.known, s5, alter(valueAt(state.known, s5, '500:21'), { tried: state.members, gone: true })),
         )
         x.emit(SatelliteLeft$({ kind: 'SatelliteLeft', satellite: s5 }))
         retryLater(x)
@@ -849,7 +928,7 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
   }
 }
 
-/** spec/satellite/parent.mu:516 */
+/** spec/satellite/parent.mu:576 */
 function onStalled(x: ParentWork): void {
   const { state } = x
   state.pending = x.wrote(207, emptySet<NodeId>())
@@ -857,8 +936,9 @@ function onStalled(x: ParentWork): void {
 }
 
 /**
- * The next few in turn, and more for each that answered. Of many, mostly one parent tries each.
- * (spec/satellite/parent.mu:628)
+ * Retries the next batch of absent satellites, round robin. The batch grows with the number that returned. In a `thorough` retry
+ * every parent tries each satellite. If many are absent, only every fourth pass can be thorough; otherwise one parent tries each.
+ * (spec/satellite/parent.mu:695)
  */
 function onAgain(x: ParentWork): void {
   const { config, state } = x
@@ -871,8 +951,8 @@ function onAgain(x: ParentWork): void {
   const most = Math.min(
     2000,
     int(
-      int(4 * state.found, '631:27') + int(config.retries * (thorough ? 1 : size(state.capacity)), '631:39'),
-      '631:27',
+      int(4 * state.found, '698:27') + int(config.retries * (thorough ? 1 : size(state.capacity)), '698:39'),
+      '698:27',
     ),
   )
   state.found = x.wrote(208, 0)
@@ -883,25 +963,25 @@ function onAgain(x: ParentWork): void {
   const ahead = new List<NodeId>(
     absent.items.filter(s2 => size(absent) <= most || state.cursor === null || s2 > (state.cursor ?? s2)),
   )
-  state.cursor = x.wrote(211, size(ahead) > most ? itemAt(ahead, int(most - 1, '637:53'), '637:47') : null)
+  state.cursor = x.wrote(211, size(ahead) > most ? itemAt(ahead, int(most - 1, '704:53'), '704:47') : null)
   if (x.asked(212, size(absent) > config.retries && state.cursor === null)) {
-    state.sweep = x.wrote(213, mod(int(state.sweep + 1, '638:69'), 4, '638:68'))
+    state.sweep = x.wrote(213, mod(int(state.sweep + 1, '705:69'), 4, '705:68'))
   }
   x.emit(Tell$({ kind: 'Tell', word: Retry$({ kind: 'Retry', satellites: toSet(take(ahead, most)), thorough }) }))
 }
 
-/** spec/satellite/parent.mu:652 */
+/** spec/satellite/parent.mu:720 */
 function onSatellitesReloadedInActing(x: ParentWork, { satellites }: SatellitesReloaded): void {
   reread(x, satellites)
   announce(x)
 }
 
-/** spec/satellite/parent.mu:656 */
+/** spec/satellite/parent.mu:724 */
 function onSatellitesReloadedInWaiting(x: ParentWork, { satellites }: SatellitesReloaded): void {
   reread(x, satellites)
 }
 
-/** spec/satellite/parent.mu:657 */
+/** spec/satellite/parent.mu:725 */
 function onSatellitesReloadedInIdle(x: ParentWork, { satellites }: SatellitesReloaded): void {
   const { config, state } = x
   reread(x, satellites)
@@ -910,14 +990,14 @@ function onSatellitesReloadedInIdle(x: ParentWork, { satellites }: SatellitesRel
   }
 }
 
-/** spec/satellite/parent.mu:699 */
+/** spec/satellite/parent.mu:768 */
 function onSteerSatellitesInActing(x: ParentWork, { request, steering }: SteerSatellites): void {
   const { state } = x
   state.requests = x.wrote(215, union(state.requests, setOf<number>([request])))
   x.emit(Tell$({ kind: 'Tell', word: Steers$({ kind: 'Steers', request, steering }) }))
 }
 
-/** spec/satellite/parent.mu:703 */
+/** spec/satellite/parent.mu:772 */
 function onSteerSatellitesInWaiting(x: ParentWork, { request }: SteerSatellites): void {
   x.emit(SatellitesSteered$({
     kind: 'SatellitesSteered',
@@ -927,7 +1007,7 @@ function onSteerSatellitesInWaiting(x: ParentWork, { request }: SteerSatellites)
   }))
 }
 
-/** spec/satellite/parent.mu:708 */
+/** spec/satellite/parent.mu:775 */
 function onSteerSatellitesInIdle(x: ParentWork, { request }: SteerSatellites): void {
   x.emit(SatellitesSteered$({
     kind: 'SatellitesSteered',
@@ -937,7 +1017,7 @@ function onSteerSatellitesInIdle(x: ParentWork, { request }: SteerSatellites): v
   }))
 }
 
-/** spec/satellite/parent.mu:789 */
+/** During the state exchange, group traffic is logged but not forwarded. (spec/satellite/parent.mu:859) */
 function onDeliverInWaiting(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   if (!x.asked(216, has(state.members, from2))) return x.refuse(216) // a satellite's: it was told in its place
@@ -947,7 +1027,7 @@ function onDeliverInWaiting(x: ParentWork, { payload, from: from2 }: Deliver): v
     skip(x, payload, from2)
     return
   }
-  state.index = x.wrote(219, int(state.index + 1, '798:14'))
+  state.index = x.wrote(219, int(state.index + 1, '868:14'))
   if (!x.asked(220, isHeard(x, payload, from2))) return x.refuse(220) // no satellite is to hear it
   record(
     x,
@@ -958,7 +1038,7 @@ function onDeliverInWaiting(x: ParentWork, { payload, from: from2 }: Deliver): v
   )
 }
 
-/** spec/satellite/parent.mu:802 */
+/** spec/satellite/parent.mu:872 */
 function onDeliverInActing(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   if (!x.asked(221, has(state.members, from2))) return x.refuse(221) // a satellite's: it was told in its place
@@ -973,22 +1053,22 @@ function onDeliverInActing(x: ParentWork, { payload, from: from2 }: Deliver): vo
   }
 }
 
-/** spec/satellite/parent.mu:814 */
+/** Without quorum, group traffic is neither logged nor forwarded. (spec/satellite/parent.mu:885) */
 function onDeliverInIdle(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   if (!x.asked(225, has(state.members, from2))) return x.refuse(225) // a satellite's: it was told in its place
   hearNode(x, payload, from2)
   if (!x.asked(226, carried(payload))) return x.refuse(226) // satellites do not hear of it
   if (x.asked(227, !uneven(x))) {
-    state.index = x.wrote(228, int(state.index + 1, '818:32'))
+    state.index = x.wrote(228, int(state.index + 1, '889:32'))
   }
   if (!x.asked(229, isHeard(x, payload, from2))) return x.refuse(229) // no satellite is to hear it
   lapse(x)
 }
 
 /**
- * In their synchronisation process groups forget whom no node lists: satellites are listed here.
- * (spec/satellite/parent.mu:847)
+ * Service 2 is CPG. Its synchronisation removes every process that no node lists, so each parent lists the satellites' processes
+ * locally. (spec/satellite/parent.mu:921)
  */
 function onTurn(x: ParentWork, { service }: Turn): void {
   const { state } = x
@@ -1000,7 +1080,10 @@ function onTurn(x: ParentWork, { service }: Turn): void {
   }
 }
 
-/** spec/satellite/parent.mu:853 */
+/**
+ * At the end of that synchronisation, the members' lists replace their entries in the directory.
+ * (spec/satellite/parent.mu:928)
+ */
 function onActivate(x: ParentWork, { service }: Activate): void {
   const { state } = x
   if (!x.asked(232, service === 2)) return x.refuse(232) // another service had its turn
@@ -1009,16 +1092,16 @@ function onActivate(x: ParentWork, { service }: Activate): void {
   }
 }
 
-/** spec/satellite/parent.mu:938 */
+/** spec/satellite/parent.mu:1017 */
 function onOwes(x: ParentWork, { debt }: Owes, peer: NodeId): void {
   const { state } = x
   // it is not being bound
   if (!x.asked(234, get(state.sessions, peer) !== null && !has(state.open, peer))) return x.refuse(234)
-  state.sessions = x.wrote(235, put(state.sessions, peer, alter(valueAt(state.sessions, peer, '940:5'), { debt })))
+  state.sessions = x.wrote(235, put(state.sessions, peer, alter(valueAt(state.sessions, peer, '1019:5'), { debt })))
   state.stamping = x.wrote(236, union(state.stamping, setOf<NodeId>([peer])))
 }
 
-/** spec/satellite/parent.mu:943 */
+/** spec/satellite/parent.mu:1022 */
 function onWelcome(x: ParentWork, { bond, life, last: last2, own }: Welcome, peer: NodeId): void {
   const { state } = x
   const session = get(state.sessions, peer)
@@ -1038,7 +1121,7 @@ function onWelcome(x: ParentWork, { bond, life, last: last2, own }: Welcome, pee
   }
 }
 
-/** spec/satellite/parent.mu:953 */
+/** spec/satellite/parent.mu:1032 */
 function onUp(x: ParentWork, { saying }: Up, peer: NodeId): void {
   const { state } = x
   if (!x.asked(239, carried(saying.payload))) return x.refuse(239) // it is not for satellites to say
@@ -1057,7 +1140,7 @@ function onUp(x: ParentWork, { saying }: Up, peer: NodeId): void {
   }
 }
 
-/** spec/satellite/parent.mu:960 */
+/** spec/satellite/parent.mu:1039 */
 function onLeaving(x: ParentWork, peer: NodeId): void {
   const { state } = x
   const session = get(state.sessions, peer)
@@ -1068,35 +1151,35 @@ function onLeaving(x: ParentWork, peer: NodeId): void {
   }
 }
 
-/** spec/satellite/parent.mu:966 */
+/** spec/satellite/parent.mu:1045 */
 function onTaken(x: ParentWork, { bond }: Taken, peer: NodeId): void {
   const { state } = x
   // of an earlier bond
   if (!x.asked(
     241,
-    get(state.sessions, peer) === null || same(valueAt(state.sessions, peer, '967:41').bond, bond),
+    get(state.sessions, peer) === null || same(valueAt(state.sessions, peer, '1046:41').bond, bond),
   )) return x.refuse(241)
   x.send(Release$({ kind: 'Release' }), peer)
   lose(x, peer)
 }
 
-/** spec/satellite/parent.mu:971 */
+/** spec/satellite/parent.mu:1050 */
 function onLost(x: ParentWork, { peer }: Lost): void {
   lose(x, peer)
 }
 
-/** spec/satellite/parent.mu:972 */
+/** spec/satellite/parent.mu:1051 */
 function onAhead(x: ParentWork, { bond, reached }: Ahead, peer: NodeId): void {
   const { state } = x
   // of an earlier bond
   if (!x.asked(
     242,
-    get(state.sessions, peer) !== null && same(valueAt(state.sessions, peer, '973:45').bond, bond),
+    get(state.sessions, peer) !== null && same(valueAt(state.sessions, peer, '1052:45').bond, bond),
   )) return x.refuse(242)
   x.emit(Tell$({ kind: 'Tell', word: Overtakes$({ kind: 'Overtakes', satellite: peer, bond, reached }) }))
 }
 
-/** spec/satellite/parent.mu:188 */
+/** Begins a new round of the state exchange. (spec/satellite/parent.mu:241) */
 function regroup(x: ParentWork): void {
   const { state } = x
   x.become(0, 'Waiting')
@@ -1113,7 +1196,10 @@ function regroup(x: ParentWork): void {
   abandonRequests(x)
 }
 
-/** spec/satellite/parent.mu:209 */
+/**
+ * Multicasts the summary of this parent's state. For its own id in `keeps`, see `knowsLastResort`.
+ * (spec/satellite/parent.mu:263)
+ */
 function report(x: ParentWork): void {
   const { config, self, state } = x
   state.offered = x.wrote(8, config.parents)
@@ -1131,7 +1217,10 @@ function report(x: ParentWork): void {
   x.emit(Tell$({ kind: 'Tell', word: Brings$({ kind: 'Brings', ring: state.ring, round: state.round, stance }) }))
 }
 
-/** Who knows the latest place tells what goes on. (spec/satellite/parent.mu:257) */
+/**
+ * Once all reports have arrived, ends the exchange if they show equal state. Otherwise the parent with the latest state sends its
+ * table. (spec/satellite/parent.mu:312)
+ */
 function compareOfParent(x: ParentWork): void {
   const { self, state } = x
   // not all have said where they stand
@@ -1143,11 +1232,11 @@ function compareOfParent(x: ParentWork): void {
   if (x.asked(
     10,
     subset(without(state.members, state.older), keysOf(state.reports)) &&
-      state.reports.values.every(one => one.intact && same(one.at, valueAt(state.reports, best, '260:100').at)),
+      state.reports.values.every(one => one.intact && same(one.at, valueAt(state.reports, best, '315:100').at)),
   )) {
     settle(
       x,
-      valueAt(state.reports, best, '261:14'),
+      valueAt(state.reports, best, '316:14'),
       Knowledge$({ known: state.known, prefers: state.prefers, drained: state.drained }),
     )
   } else {
@@ -1156,8 +1245,8 @@ function compareOfParent(x: ParentWork): void {
     const parts = inParts(keysOf(state.known))
     for (const i of indices(parts).items) {
       const some = Knowledge$({
-        known: keepKeys(state.known, itemAt(parts, i, '267:45')),
-        prefers: keepKeys(state.prefers, itemAt(parts, i, '267:74')),
+        known: keepKeys(state.known, itemAt(parts, i, '322:45')),
+        prefers: keepKeys(state.prefers, itemAt(parts, i, '322:74')),
         drained: state.drained,
       })
       x.emit(Tell$({
@@ -1167,14 +1256,17 @@ function compareOfParent(x: ParentWork): void {
           ring: state.ring,
           round: state.round,
           part: some,
-          complete: int(i + 1, '268:73') === size(parts),
+          complete: int(i + 1, '323:73') === size(parts),
         }),
       }))
     }
   }
 }
 
-/** spec/satellite/parent.mu:273 */
+/**
+ * Ends the state exchange: adopts the table `all` of the parent that reported `best`, and enters `Acting` or `Idle`.
+ * (spec/satellite/parent.mu:329)
+ */
 function settle(x: ParentWork, best: Stance, all: Knowledge): void {
   const { state } = x
   if (x.asked(13, state.index < 0)) {
@@ -1187,7 +1279,7 @@ function settle(x: ParentWork, best: Stance, all: Knowledge): void {
   if (x.asked(18, quorum(x))) {
     state.lead = x.wrote(
       19,
-      max(union(setOf<number>(state.reports.values.map(stance => stance.lead)), setOf<number>([state.lead])), '279:27'),
+      max(union(setOf<number>(state.reports.values.map(stance => stance.lead)), setOf<number>([state.lead])), '335:27'),
     )
   }
   if (x.asked(20, !same(best.at, state.at) || !same(best.heard, state.came))) {
@@ -1218,19 +1310,19 @@ function settle(x: ParentWork, best: Stance, all: Knowledge): void {
   }
 }
 
-/** spec/satellite/parent.mu:306 */
+/** spec/satellite/parent.mu:363 */
 function hearQuorum(x: ParentWork, from2: NodeId, now: boolean): void {
   const { state } = x
   if (!x.asked(27, has(keysOf(state.reports), from2))) return // of an earlier round
   state.reports = x.wrote(
     28,
-    put(state.reports, from2, alter(valueAt(state.reports, from2, '308:5'), { quorate: now })),
+    put(state.reports, from2, alter(valueAt(state.reports, from2, '365:5'), { quorate: now })),
   )
 }
 
 /**
- * It hears its own report back from us, without quorum, and so releases its satellites and claims none.
- * (spec/satellite/parent.mu:312)
+ * Handles the report of a parent that uses the earlier protocol. The answer is a report in that protocol which denies quorum, so
+ * that the old parent releases its satellites and claims none. (spec/satellite/parent.mu:370)
  */
 function hearOlder(x: ParentWork, theirs: Ring, report2: Report, from2: NodeId): void {
   const { state } = x
@@ -1257,7 +1349,10 @@ function hearOlder(x: ParentWork, theirs: Ring, report2: Report, from2: NodeId):
   x.emit(OlderParent$({ kind: 'OlderParent', node: from2 }))
 }
 
-/** spec/satellite/parent.mu:322 */
+/**
+ * Enters `Acting`: brings the remaining sessions up to date, and assigns the satellites that have no parent. `before` is the table
+ * with the claims that the state exchange interrupted. (spec/satellite/parent.mu:382)
+ */
 function begin(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
   const { self, state } = x
   x.become(32, 'Acting')
@@ -1301,7 +1396,7 @@ function begin(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
     const it = k.whose
     if (it.kind === 'Held') {
       const { parent, bond } = it
-      state.load = x.wrote(40, put(state.load, parent, int(valueAt(state.load, parent, '345:27') + 1, '345:27')))
+      state.load = x.wrote(40, put(state.load, parent, int(valueAt(state.load, parent, '405:27') + 1, '405:27')))
       if (x.asked(41, parent === self && !has(state.open, s4))) {
         x.emit(Tell$({ kind: 'Tell', word: Unbind$({ kind: 'Unbind', satellite: s4, bond }) }))
       }
@@ -1314,8 +1409,8 @@ function begin(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
     matched: {
       if (it2.kind === 'Claimed') {
         const { parent: parent2 } = it2
-        if (x.asked(42, size(valueAt(state.known, s5, '355:34').tried) === 0 && !has(state.members, s5))) {
-          placeBy(x, s5, concat(valueAt(state.prefers, s5, '355:90'), List.of<NodeId>(parent2)))
+        if (x.asked(42, size(valueAt(state.known, s5, '415:34').tried) === 0 && !has(state.members, s5))) {
+          placeBy(x, s5, concat(valueAt(state.prefers, s5, '415:90'), List.of<NodeId>(parent2)))
           break matched
         }
       }
@@ -1346,8 +1441,8 @@ function begin(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
 }
 
 /**
- * Satellites go to where quorum is. Quorum may be back at once: only then are they gone to this partition, as lost nodes are.
- * (spec/satellite/parent.mu:376)
+ * Enters `Idle`, and releases all satellites so that a quorate partition can claim them. Quorum may return soon, so their processes
+ * leave the local groups only when `grace` expires. (spec/satellite/parent.mu:437)
  */
 function end(x: ParentWork): void {
   const { state } = x
@@ -1361,13 +1456,16 @@ function end(x: ParentWork): void {
   x.arm(grace, 10000)
 }
 
-/** spec/satellite/parent.mu:405 */
+/** spec/satellite/parent.mu:466 */
 function startOver(x: ParentWork): void {
   regroup(x)
   report(x)
 }
 
-/** Process groups on this node learn which processes a satellite has. (spec/satellite/parent.mu:411) */
+/**
+ * Delivers the joins and leaves that bring the local CPG service's view of a satellite's processes to `now`.
+ * (spec/satellite/parent.mu:472)
+ */
 function show(x: ParentWork, satellite: NodeId, now: SortedSet<GroupPid>): void {
   const { state } = x
   const was = ownIn(state.directory, satellite)
@@ -1389,24 +1487,24 @@ function show(x: ParentWork, satellite: NodeId, now: SortedSet<GroupPid>): void 
   state.directory = x.wrote(51, withOwn(state.directory, satellite, now))
 }
 
-/** spec/satellite/parent.mu:471 */
+/** Changes a satellite's owner, and updates `load` and `queue`. (spec/satellite/parent.mu:531) */
 function give(x: ParentWork, satellite: NodeId, now: Whose): void {
   const { self, state } = x
-  const p = parentOf(valueAt(state.known, satellite, '472:20').whose)
+  const p = parentOf(valueAt(state.known, satellite, '532:20').whose)
   if (p !== null) {
-    state.load = x.wrote(52, put(state.load, p, int(valueAt(state.load, p, '473:29') - 1, '473:29')))
+    state.load = x.wrote(52, put(state.load, p, int(valueAt(state.load, p, '533:29') - 1, '533:29')))
   } else {
     // it was nobody's
   }
   const p2 = parentOf(now)
   if (p2 !== null) {
-    state.load = x.wrote(53, put(state.load, p2, int(valueAt(state.load, p2, '477:29') + 1, '477:29')))
+    state.load = x.wrote(53, put(state.load, p2, int(valueAt(state.load, p2, '537:29') + 1, '537:29')))
   } else {
     // it is nobody's
   }
   state.known = x.wrote(
     54,
-    put(state.known, satellite, alter(valueAt(state.known, satellite, '480:5'), { whose: now })),
+    put(state.known, satellite, alter(valueAt(state.known, satellite, '540:5'), { whose: now })),
   )
   if (x.asked(55, same(now, Due$({ kind: 'Due', parent: self })))) {
     state.queue = x.wrote(56, append(state.queue, satellite))
@@ -1414,15 +1512,15 @@ function give(x: ParentWork, satellite: NodeId, now: Whose): void {
 }
 
 /**
- * With a parent that has not tried yet. If there is none, the satellite is lost.
- * (spec/satellite/parent.mu:485)
+ * Assigns a satellite to a parent that has not tried to reach it yet. If there is none, the satellite is lost.
+ * (spec/satellite/parent.mu:545)
  */
 function place(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  placeBy(x, satellite, valueAt(state.prefers, satellite, '485:55'))
+  placeBy(x, satellite, valueAt(state.prefers, satellite, '545:55'))
 }
 
-/** spec/satellite/parent.mu:486 */
+/** spec/satellite/parent.mu:546 */
 function placeBy(x: ParentWork, satellite: NodeId, preferred: List<NodeId>): void {
   const { state } = x
   give(x, satellite, Nobodys$({ kind: 'Nobodys' }))
@@ -1430,28 +1528,28 @@ function placeBy(x: ParentWork, satellite: NodeId, preferred: List<NodeId>): voi
     x.emit(SatelliteIdTaken$({ kind: 'SatelliteIdTaken', satellite }))
     return
   }
-  const parent = nextParent(x, valueAt(state.known, satellite, '492:22').tried, preferred)
+  const parent = nextParent(x, valueAt(state.known, satellite, '552:22').tried, preferred)
   if (parent !== null) {
     give(x, satellite, Due$({ kind: 'Due', parent }))
   } else {
-    if (x.asked(58, !valueAt(state.known, satellite, '495:16').gone)) {
+    if (x.asked(58, !valueAt(state.known, satellite, '555:16').gone)) {
       x.emit(SatelliteLost$({ kind: 'SatelliteLost', satellite }))
     }
     dismiss(x, satellite)
     state.known = x.wrote(
       59,
-      put(state.known, satellite, alter(valueAt(state.known, satellite, '497:9'), { gone: true })),
+      put(state.known, satellite, alter(valueAt(state.known, satellite, '557:9'), { gone: true })),
     )
     retryLater(x)
   }
 }
 
-/** The next batch, once half of the window is free. (spec/satellite/parent.mu:504) */
+/** Claims the next batch from the queue, once half of the window is free. (spec/satellite/parent.mu:564) */
 function claim(x: ParentWork): void {
   const { config, self, state } = x
   if (!x.asked(60, size(state.queue) > 0)) return // none is due to us
   if (x.asked(61, 2 * size(state.pending) <= config.window)) {
-    const most = int(config.window - size(state.pending), '507:18')
+    const most = int(config.window - size(state.pending), '567:18')
     const batch = setOf<NodeId>(
       take(state.queue, most).items.filter(s => same(whose(x, s), Due$({ kind: 'Due', parent: self }))),
     )
@@ -1465,7 +1563,10 @@ function claim(x: ParentWork): void {
   }
 }
 
-/** spec/satellite/parent.mu:522 */
+/**
+ * Applies a delivered claim, whose sequence number becomes the bond. The claimant then connects, unless its own configuration lacks
+ * the satellite. (spec/satellite/parent.mu:584)
+ */
 function claimed(x: ParentWork, satellite: NodeId, from2: NodeId): void {
   const { self, state } = x
   // it is not due to that parent
@@ -1475,7 +1576,7 @@ function claimed(x: ParentWork, satellite: NodeId, from2: NodeId): void {
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, '524:5'), {
+      alter(valueAt(state.known, satellite, '586:5'), {
         whose: Claimed$({ kind: 'Claimed', parent: from2, bond: here(x) }),
       }),
     ),
@@ -1495,13 +1596,14 @@ function claimed(x: ParentWork, satellite: NodeId, from2: NodeId): void {
 }
 
 /**
- * This ring has quorum and has delivered no later claim, so what the satellite has reached is of rings that are no more.
- * (spec/satellite/parent.mu:537)
+ * Handles a satellite that refused a bond because it has `reached` a later sequence number. This ring is quorate and has delivered
+ * no later claim, so that number is from a ring that no longer exists. The parents raise `lead` beyond it, and claim again.
+ * (spec/satellite/parent.mu:600)
  */
 function overtake(x: ParentWork, satellite: NodeId, reached: Place): void {
   const { state } = x
   if (x.asked(71, !earlier(reached, here(x)))) {
-    state.lead = x.wrote(72, int(int(reached.ring.seq + 1, '538:47') - state.ring.seq, '538:47'))
+    state.lead = x.wrote(72, int(int(reached.ring.seq + 1, '601:47') - state.ring.seq, '601:47'))
   }
   state.at = x.wrote(73, here(x))
   if (x.asked(74, get(state.sessions, satellite) !== null)) {
@@ -1511,7 +1613,10 @@ function overtake(x: ParentWork, satellite: NodeId, reached: Place): void {
   place(x, satellite)
 }
 
-/** A claim has come to its end, one way or the other. (spec/satellite/parent.mu:546) */
+/**
+ * Cleans up after a claim has succeeded or failed: frees its slot in the window, and releases a satellite that was moving away.
+ * (spec/satellite/parent.mu:609)
+ */
 function settled(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   if (x.asked(75, has(state.pending, satellite))) {
@@ -1523,10 +1628,13 @@ function settled(x: ParentWork, satellite: NodeId): void {
   }
 }
 
-/** spec/satellite/parent.mu:552 */
+/**
+ * Applies a delivered `Binds`: the satellite is now held by `parent`. Its processes leave and rejoin their groups if it has
+ * restarted, was regarded as gone, or is ahead of the table. (spec/satellite/parent.mu:617)
+ */
 function bound(x: ParentWork, satellite: NodeId, parent: NodeId, bond: Place, arrival: Arrival): void {
   const { self, state } = x
-  const prior = valueAt(state.known, satellite, '553:17')
+  const prior = valueAt(state.known, satellite, '618:17')
   let born: Place | null = null as Place | null
   let back: number = arrival.resumes ? uncounted : 0
   let changes: List<Saying> = List.of<Saying>()
@@ -1563,7 +1671,7 @@ function bound(x: ParentWork, satellite: NodeId, parent: NodeId, bond: Place, ar
         tried: emptySet<NodeId>(),
         life: arrival.life,
         told,
-        own: valueAt(state.known, satellite, '582:12').own,
+        own: valueAt(state.known, satellite, '647:12').own,
         gone: false,
         born,
       }),
@@ -1575,40 +1683,43 @@ function bound(x: ParentWork, satellite: NodeId, parent: NodeId, bond: Place, ar
   if (x.asked(81, parent === self && get(state.sessions, satellite) !== null)) {
     resume(x, satellite, missed)
   }
-  if (x.asked(82, prior.gone && self === min(keysOf(state.reports), '591:31'))) {
+  if (x.asked(82, prior.gone && self === min(keysOf(state.reports), '656:31'))) {
     if (x.asked(83, state.found === 0)) {
       x.arm(again, 250)
     }
-    state.found = x.wrote(84, int(state.found + 1, '593:16'))
+    state.found = x.wrote(84, int(state.found + 1, '658:16'))
   }
   if (x.asked(85, has(state.drained, parent))) {
     moveOnAmong(x, satellite, size(reserves(x)) === 0 ? takers(x) : without(takers(x), prior.tried))
   }
 }
 
-/** Sent again to a new parent, it may come twice. (spec/satellite/parent.mu:601) */
+/**
+ * Applies a satellite's message if it is the next in sequence. Duplicates occur because a satellite resends to each new parent.
+ * (spec/satellite/parent.mu:666)
+ */
 function hearSaying(x: ParentWork, satellite: NodeId, life: number, saying: Saying): void {
   const { state } = x
   const k = get(state.known, satellite) ?? unknown_()
   if (!x.asked(86, k.life === life && !k.gone)) return // of another life, or of one that is gone
   // it was told already
-  if (!x.asked(87, saying.number === int(k.told + 1, '604:27') || k.told === uncounted)) return
+  if (!x.asked(87, saying.number === int(k.told + 1, '669:27') || k.told === uncounted)) return
   state.known = x.wrote(
     88,
-    put(state.known, satellite, alter(valueAt(state.known, satellite, '605:5'), { told: saying.number })),
+    put(state.known, satellite, alter(valueAt(state.known, satellite, '670:5'), { told: saying.number })),
   )
   tell(x, satellite, saying.payload, saying.number)
 }
 
-/** spec/satellite/parent.mu:609 */
+/** Makes all processes of a satellite leave their groups. (spec/satellite/parent.mu:675) */
 function dismiss(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  for (const p of valueAt(state.known, satellite, '610:14').own.items) {
+  for (const p of valueAt(state.known, satellite, '676:14').own.items) {
     tell(x, satellite, ProcLeave$({ kind: 'ProcLeave', group: p.group, pid: p.pid, reason: 'NodeDown' }), 0)
   }
 }
 
-/** It is to have no parent. (spec/satellite/parent.mu:614) */
+/** Leaves a satellite without a parent and without processes. (spec/satellite/parent.mu:680) */
 function free(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   if (x.asked(89, get(state.sessions, satellite) !== null)) {
@@ -1619,15 +1730,18 @@ function free(x: ParentWork, satellite: NodeId): void {
   dismiss(x, satellite)
 }
 
-/** spec/satellite/parent.mu:623 */
+/** spec/satellite/parent.mu:689 */
 function retryLater(x: ParentWork): void {
   const { self, state } = x
-  if (x.asked(90, self === min(keysOf(state.reports), '624:16') && !has(state.armed, again))) {
+  if (x.asked(90, self === min(keysOf(state.reports), '690:16') && !has(state.armed, again))) {
     x.arm(again, 5000)
   }
 }
 
-/** spec/satellite/parent.mu:643 */
+/**
+ * Assigns an absent satellite again. Unless `thorough`, all parents but the best count as having tried.
+ * (spec/satellite/parent.mu:711)
+ */
 function retry(x: ParentWork, satellite: NodeId, thorough: boolean): void {
   const { state } = x
   // it has a parent, or is not listed
@@ -1635,13 +1749,13 @@ function retry(x: ParentWork, satellite: NodeId, thorough: boolean): void {
     91,
     get(state.known, satellite) !== null && same(whose(x, satellite), Nobodys$({ kind: 'Nobodys' })),
   )) return
-  const best = nextParent(x, emptySet<NodeId>(), valueAt(state.prefers, satellite, '645:31'))
+  const best = nextParent(x, emptySet<NodeId>(), valueAt(state.prefers, satellite, '713:31'))
   state.known = x.wrote(
     92,
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, '646:5'), {
+      alter(valueAt(state.known, satellite, '714:5'), {
         tried: only(union(takers(x), reserves(x)), p => !thorough && p !== best),
       }),
     ),
@@ -1649,7 +1763,7 @@ function retry(x: ParentWork, satellite: NodeId, thorough: boolean): void {
   place(x, satellite)
 }
 
-/** spec/satellite/parent.mu:661 */
+/** spec/satellite/parent.mu:729 */
 function reread(x: ParentWork, satellites: SortedMap<NodeId, List<NodeId>>): void {
   const { state } = x
   state.unlisted = x.wrote(93, without(union(state.unlisted, keysOf(state.configured)), keysOf(satellites)))
@@ -1657,8 +1771,8 @@ function reread(x: ParentWork, satellites: SortedMap<NodeId, List<NodeId>>): voi
 }
 
 /**
- * Only a reload removes a satellite: a parent that starts with an old file takes none from the others.
- * (spec/satellite/parent.mu:667)
+ * Multicasts the differences between the local configuration and the replicated table. Only a reload removes a satellite, so a
+ * parent that starts with an old file removes none. (spec/satellite/parent.mu:736)
  */
 function announce(x: ParentWork): void {
   const { config, state } = x
@@ -1679,7 +1793,10 @@ function announce(x: ParentWork): void {
   }
 }
 
-/** Another reload came while our word about these was on its way. (spec/satellite/parent.mu:678) */
+/**
+ * Corrects a `Lists` or `Unlists` of this parent that another reload made obsolete before it was delivered.
+ * (spec/satellite/parent.mu:747)
+ */
 function revoke(x: ParentWork, satellites: SortedSet<NodeId>): void {
   const { state } = x
   if (!x.asked(99, size(satellites) !== 0)) return // our word still holds
@@ -1687,7 +1804,7 @@ function revoke(x: ParentWork, satellites: SortedSet<NodeId>): void {
   announce(x)
 }
 
-/** spec/satellite/parent.mu:684 */
+/** spec/satellite/parent.mu:753 */
 function enlist(x: ParentWork, satellite: NodeId, parents: List<NodeId>): void {
   const { state } = x
   state.prefers = x.wrote(101, put(state.prefers, satellite, parents))
@@ -1696,7 +1813,7 @@ function enlist(x: ParentWork, satellite: NodeId, parents: List<NodeId>): void {
   place(x, satellite)
 }
 
-/** spec/satellite/parent.mu:691 */
+/** spec/satellite/parent.mu:760 */
 function unlist(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   if (!x.asked(104, get(state.known, satellite) !== null)) return // another parent said so first
@@ -1706,7 +1823,7 @@ function unlist(x: ParentWork, satellite: NodeId): void {
   state.unlisted = x.wrote(107, without(state.unlisted, setOf<NodeId>([satellite])))
 }
 
-/** spec/satellite/parent.mu:713 */
+/** spec/satellite/parent.mu:778 */
 function abandonRequests(x: ParentWork): void {
   const { state } = x
   for (const request of state.requests.items) {
@@ -1720,7 +1837,10 @@ function abandonRequests(x: ParentWork): void {
   state.requests = x.wrote(108, emptySet<number>())
 }
 
-/** spec/satellite/parent.mu:720 */
+/**
+ * Applies an operator's command on every parent. The parent that received the command answers it.
+ * (spec/satellite/parent.mu:786)
+ */
 function steer(x: ParentWork, request: number, steering: Steering, from2: NodeId): void {
   const { self, state } = x
   const was = state.known
@@ -1757,27 +1877,27 @@ function steer(x: ParentWork, request: number, steering: Steering, from2: NodeId
     kind: 'SatellitesSteered',
     request,
     moving: setOf<NodeId>(
-      pairs(state.known).filter(([s5, k3]) => !same(k3.whose, valueAt(was, s5, '741:84').whose)).map(([s5, k3]) => s5),
+      pairs(state.known).filter(([s5, k3]) => !same(k3.whose, valueAt(was, s5, '807:84').whose)).map(([s5, k3]) => s5),
     ),
     refusal,
   }))
 }
 
 /**
- * To a better parent, if there is one. Who is being claimed is looked at when it is bound.
- * (spec/satellite/parent.mu:745)
+ * Moves a satellite to a better parent, if there is one. A satellite that is being claimed is skipped; `bound` moves it later if its
+ * parent is drained. (spec/satellite/parent.mu:812)
  */
 function moveOn(x: ParentWork, satellite: NodeId): void {
   moveOnAmong(x, satellite, takers(x))
 }
 
-/** spec/satellite/parent.mu:746 */
+/** spec/satellite/parent.mu:813 */
 function moveOnAmong(x: ParentWork, satellite: NodeId, parents: SortedSet<NodeId>): void {
   const { state } = x
   if (!x.asked(117, whose(x, satellite).kind !== 'Claimed')) return // it is being claimed
   const holder = parentOf(whose(x, satellite))
   if (holder !== null) {
-    const parent = better(room(x), parents, valueAt(state.prefers, satellite, '749:53'), holder)
+    const parent = better(room(x), parents, valueAt(state.prefers, satellite, '816:53'), holder)
     if (parent !== null) {
       move(x, satellite, parent)
     } else {
@@ -1788,7 +1908,10 @@ function moveOnAmong(x: ParentWork, satellite: NodeId, parents: SortedSet<NodeId
   }
 }
 
-/** spec/satellite/parent.mu:757 */
+/**
+ * Reassigns a satellite. The old parent stops serving it, but keeps the connection (see `parting`).
+ * (spec/satellite/parent.mu:825)
+ */
 function move(x: ParentWork, satellite: NodeId, parent: NodeId): void {
   const { state } = x
   if (x.asked(118, get(state.sessions, satellite) !== null)) {
@@ -1798,10 +1921,14 @@ function move(x: ParentWork, satellite: NodeId, parent: NodeId): void {
   give(x, satellite, Due$({ kind: 'Due', parent }))
 }
 
-/** What a satellite says is said in its name, here and to satellites. (spec/satellite/parent.mu:768) */
+/**
+ * Delivers a message with the satellite as its sender, locally and to other satellites. `number` is 0 for a join or leave that the
+ * parents generate. A satellite that joins a new group first receives that group's membership.
+ * (spec/satellite/parent.mu:837)
+ */
 function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: number): void {
   const { state } = x
-  const was = valueAt(state.known, satellite, '769:15').own
+  const was = valueAt(state.known, satellite, '838:15').own
   const own = changed(was, payload)
   if (x.asked(120, isChange(payload) && !subset(groupsOf(own), groupsOf(was)))) {
     keep(
@@ -1816,9 +1943,9 @@ function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: numbe
       state.open,
     )
   }
-  state.known = x.wrote(121, put(state.known, satellite, alter(valueAt(state.known, satellite, '774:5'), { own })))
+  state.known = x.wrote(121, put(state.known, satellite, alter(valueAt(state.known, satellite, '843:5'), { own })))
   state.directory = x.wrote(122, withOwn(state.directory, satellite, own))
-  const life = number2 > 0 ? valueAt(state.known, satellite, '776:35').born : null
+  const life = number2 > 0 ? valueAt(state.known, satellite, '845:35').born : null
   keep(
     x,
     Said$({
@@ -1842,12 +1969,15 @@ function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: numbe
   x.emit(Deliver$({ kind: 'Deliver', payload, from: satellite }))
 }
 
-/** It has no place, so satellites are told that they have missed something. (spec/satellite/parent.mu:824) */
+/**
+ * Handles a message that only some members deliver. It cannot have a sequence number, so its audience is notified of a gap.
+ * (spec/satellite/parent.mu:895)
+ */
 function skip(x: ParentWork, payload: Payload, from2: NodeId): void {
   const { state } = x
   if (!x.asked(125, isHeard(x, payload, from2))) return // no satellite is to hear it
   forget(x)
-  state.dropped = x.wrote(126, alter(here(x), { index: int(state.index + 1, '827:37') }))
+  state.dropped = x.wrote(126, alter(here(x), { index: int(state.index + 1, '898:37') }))
   if (x.asked(127, state.phase === 'Acting')) {
     for (const s of intersect(state.open, audience(x, payload, from2)).items) {
       snapshot(x, s, true)
@@ -1855,14 +1985,14 @@ function skip(x: ParentWork, payload: Payload, from2: NodeId): void {
   }
 }
 
-/** spec/satellite/parent.mu:832 */
+/** Discards the log, and records that satellites have missed an event here. (spec/satellite/parent.mu:904) */
 function lapse(x: ParentWork): void {
   const { state } = x
   forget(x)
   state.lapsed = x.wrote(128, here(x))
 }
 
-/** spec/satellite/parent.mu:837 */
+/** Tracks the group membership of a ring member's processes. (spec/satellite/parent.mu:910) */
 function hearNode(x: ParentWork, payload: Payload, from2: NodeId): void {
   const { state } = x
   if (payload.kind === 'JoinList') {
@@ -1875,56 +2005,62 @@ function hearNode(x: ParentWork, payload: Payload, from2: NodeId): void {
   }
 }
 
-/** At a place of its own, and handed to those who are there now. (spec/satellite/parent.mu:868) */
+/**
+ * Logs an event under a new sequence number, and forwards it to those of the satellites `now` that it concerns.
+ * (spec/satellite/parent.mu:944)
+ */
 function keep(x: ParentWork, what: News, now: SortedSet<NodeId>): void {
   const { config, state } = x
-  state.index = x.wrote(132, int(state.index + 1, '869:14'))
+  state.index = x.wrote(132, int(state.index + 1, '945:14'))
   state.at = x.wrote(133, here(x))
   const entry = Entry$({ place: state.at, news: what })
   record(x, entry)
   hand(x, entry, now)
   // all have a place that is still kept
-  if (!x.asked(134, state.unmarked >= config.mark || int(4 * state.unmarkedWeight, '874:37') >= config.weight)) return
+  if (!x.asked(134, state.unmarked >= config.mark || int(4 * state.unmarkedWeight, '950:37') >= config.weight)) return
   x.send(Mark$({ kind: 'Mark', place: state.at }), now)
   state.unmarked = x.wrote(135, 0)
   state.unmarkedWeight = x.wrote(136, 0)
 }
 
-/** spec/satellite/parent.mu:879 */
+/** Appends an entry to the log. (spec/satellite/parent.mu:956) */
 function record(x: ParentWork, entry: Entry): void {
   const { config, state } = x
   const bytes = weightOf(entry.news)
   state.news = x.wrote(137, append(state.news, entry))
-  state.weight = x.wrote(138, int(state.weight + bytes, '882:15'))
-  state.unmarked = x.wrote(139, int(state.unmarked + 1, '883:17'))
-  state.unmarkedWeight = x.wrote(140, int(state.unmarkedWeight + bytes, '884:23'))
+  state.weight = x.wrote(138, int(state.weight + bytes, '959:15'))
+  state.unmarked = x.wrote(139, int(state.unmarked + 1, '960:17'))
+  state.unmarkedWeight = x.wrote(140, int(state.unmarkedWeight + bytes, '961:23'))
   if (x.asked(141, size(state.news) > config.history || state.weight > config.weight)) {
     trim(x)
   }
 }
 
-/** By a sixteenth more than is needed, so that most messages cost no trimming. (spec/satellite/parent.mu:888) */
+/**
+ * Drops the oldest entries until the log is a sixteenth below its limits, so that most messages need no trimming.
+ * (spec/satellite/parent.mu:965)
+ */
 function trim(x: ParentWork): void {
   const { config, state } = x
-  const most = int(config.history - div(config.history, 16, '889:33'), '889:16')
-  const heaviest = int(config.weight - div(config.weight, 16, '890:36'), '890:20')
+  const most = int(config.history - div(config.history, 16, '966:33'), '966:16')
+  const heaviest = int(config.weight - div(config.weight, 16, '967:36'), '967:20')
   let rest: number = state.weight
   let old: number = 0
   for (let turn = 0; x.asked(
     142,
-    int(old + 1, '893:11') < size(state.news) && (int(size(state.news) - old, '893:37') > most || rest > heaviest),
+    int(old + 1, '970:11') < size(state.news) && (int(size(state.news) - old, '970:37') > most || rest > heaviest),
   ); turn++) {
-    round(turn, 100000, '893:5')
-    rest = int(rest - weightOf(itemAt(state.news, old, '894:31').news), '894:15')
-    old = int(old + 1, '895:14')
+    round(turn, 100000, '970:5')
+    rest = int(rest - weightOf(itemAt(state.news, old, '971:31').news), '971:15')
+    old = int(old + 1, '972:14')
   }
   if (!x.asked(143, old > 0)) return // the latest is always kept
   state.weight = x.wrote(144, rest)
-  state.dropped = x.wrote(145, itemAt(state.news, int(old - 1, '899:21'), '899:16').place)
+  state.dropped = x.wrote(145, itemAt(state.news, int(old - 1, '976:21'), '976:16').place)
   state.news = x.wrote(146, drop(state.news, old))
 }
 
-/** spec/satellite/parent.mu:902 */
+/** Discards the log. (spec/satellite/parent.mu:980) */
 function forget(x: ParentWork): void {
   const { state } = x
   state.news = x.wrote(147, List.of<Entry>())
@@ -1933,7 +2069,7 @@ function forget(x: ParentWork): void {
   state.unmarkedWeight = x.wrote(150, 0)
 }
 
-/** spec/satellite/parent.mu:909 */
+/** Sends a log entry to those of the satellites `whom` that it concerns. (spec/satellite/parent.mu:988) */
 function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
   const { state } = x
   const it = entry.news
@@ -1992,7 +2128,7 @@ function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
   }
 }
 
-/** spec/satellite/parent.mu:977 */
+/** Ends a session that broke or was refused, and reports that to all parents. (spec/satellite/parent.mu:1057) */
 function lose(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   state.parting = x.wrote(154, without(state.parting, setOf<NodeId>([satellite])))
@@ -2005,7 +2141,7 @@ function lose(x: ParentWork, satellite: NodeId): void {
   }
 }
 
-/** spec/satellite/parent.mu:987 */
+/** Ends a session, and notifies the satellite. (spec/satellite/parent.mu:1068) */
 function release(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   close(x, satellite)
@@ -2013,7 +2149,7 @@ function release(x: ParentWork, satellite: NodeId): void {
   x.send(Release$({ kind: 'Release' }), satellite)
 }
 
-/** spec/satellite/parent.mu:992 */
+/** Removes a session from the local state. (spec/satellite/parent.mu:1074) */
 function close(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   if (x.asked(156, has(state.open, satellite))) {
@@ -2025,14 +2161,14 @@ function close(x: ParentWork, satellite: NodeId): void {
 }
 
 /**
- * What it has not heard yet, if that is all still here; else how things are now, and that something is missing.
- * (spec/satellite/parent.mu:1000)
+ * Brings a newly bound satellite up to date. If the log still has its last position, the later entries are replayed. Otherwise it
+ * gets a snapshot, which reports a gap unless it is the satellite's first. (spec/satellite/parent.mu:1083)
  */
 function resume(x: ParentWork, satellite: NodeId, missed: boolean): void {
   const { state } = x
-  const last2 = valueAt(state.sessions, satellite, '1001:16').last
+  const last2 = valueAt(state.sessions, satellite, '1084:16').last
   const had = countUpTo(state.news, last2 ?? state.at)
-  if (x.asked(160, !missed && had > 0 && same(itemAt(state.news, int(had - 1, '1003:45'), '1003:40').place, last2))) {
+  if (x.asked(160, !missed && had > 0 && same(itemAt(state.news, int(had - 1, '1086:45'), '1086:40').place, last2))) {
     for (const entry of drop(state.news, had).items) {
       if (x.asked(161, isFor(entry.news, satellite))) {
         hand(x, entry, setOf<NodeId>([satellite]))
@@ -2048,10 +2184,10 @@ function resume(x: ParentWork, satellite: NodeId, missed: boolean): void {
   x.emit(Linked$({ kind: 'Linked', satellite }))
 }
 
-/** spec/satellite/parent.mu:1015 */
+/** Sends a satellite the ring and the current membership of its groups. (spec/satellite/parent.mu:1099) */
 function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
   const { state } = x
-  const processes = processesIn(state.directory, groupsOf(valueAt(state.known, satellite, '1016:53').own))
+  const processes = processesIn(state.directory, groupsOf(valueAt(state.known, satellite, '1100:53').own))
   x.send(
     Roster$({
       kind: 'Roster',
@@ -2059,56 +2195,59 @@ function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
       ring: state.ring,
       members: state.members,
       processes,
-      told: valueAt(state.known, satellite, '1017:70').told,
+      told: valueAt(state.known, satellite, '1101:70').told,
       gap,
     }),
     satellite,
   )
 }
 
-/** spec/satellite/parent.mu:152 */
+/** The current sequence number. (spec/satellite/parent.mu:201) */
 function here(x: ParentReading): Place {
   const { state } = x
   return Place$({ ring: leading(x), index: state.index, part: state.part })
 }
 
-/** Mostly the ring itself, which all places that are kept then share. (spec/satellite/parent.mu:154) */
+/**
+ * The ring id with `lead` added. Without a lead it returns `ring` itself, so that stored `Place`s share one value.
+ * (spec/satellite/parent.mu:203)
+ */
 function leading({ state }: ParentReading): Ring {
-  return state.lead === 0 ? state.ring : alter(state.ring, { seq: int(state.ring.seq + state.lead, '154:69') })
+  return state.lead === 0 ? state.ring : alter(state.ring, { seq: int(state.ring.seq + state.lead, '203:69') })
 }
 
 /**
- * To count this delivery would put our places out of step with those of other members.
- * (spec/satellite/parent.mu:156)
+ * Whether counting the current delivery would make this parent's index differ from those of other members.
+ * (spec/satellite/parent.mu:205)
  */
 function uneven({ state }: ParentReading): boolean {
   return state.straggling && state.index >= 0
 }
 
-/** spec/satellite/parent.mu:157 */
+/** The sequence number of the newest log entry. (spec/satellite/parent.mu:207) */
 function latest({ state }: ParentReading): Place {
-  return size(state.news) === 0 ? state.at : itemAt(state.news, size(state.news) - 1, '157:56').place
+  return size(state.news) === 0 ? state.at : itemAt(state.news, size(state.news) - 1, '207:56').place
 }
 
-/** spec/satellite/parent.mu:158 */
+/** spec/satellite/parent.mu:208 */
 function whose({ state }: ParentReading, satellite: NodeId): Whose {
   return (get(state.known, satellite) ?? unknown_()).whose
 }
 
-/** spec/satellite/parent.mu:159 */
+/** spec/satellite/parent.mu:209 */
 function room({ state }: ParentReading): Room {
   return Room$({ load: state.load, capacity: state.capacity })
 }
 
-/** spec/satellite/parent.mu:160 */
+/** The parents that accept satellites. (spec/satellite/parent.mu:211) */
 function takers({ state }: ParentReading): SortedSet<NodeId> {
   return without(keysOf(state.capacity), state.drained)
 }
 
 /**
- * Drained parents adopt a satellite that no other parent reaches or has room for: it would otherwise be lost, and maybe fenced.
- * All parents have to decide alike, so that needs all of them to know the rule.
- * (spec/satellite/parent.mu:163)
+ * The drained parents, which as a last resort adopt a satellite that no other parent can reach or has capacity for. It would
+ * otherwise be lost, and perhaps fenced. All parents must decide alike, so the set is empty unless all of them support this rule.
+ * (spec/satellite/parent.mu:214)
  */
 function reserves({ state }: ParentReading): SortedSet<NodeId> {
   return size(state.drained) !== 0 && pairs(state.reports).every(([p, stance]) => knowsLastResort(p, stance))
@@ -2116,18 +2255,21 @@ function reserves({ state }: ParentReading): SortedSet<NodeId> {
     : emptySet<NodeId>()
 }
 
-/** spec/satellite/parent.mu:165 */
+/** The best parent that has free capacity and has not `tried` yet. (spec/satellite/parent.mu:217) */
 function nextParent(x: ParentReading, tried: SortedSet<NodeId>, preferred: List<NodeId>): NodeId | null {
   const parent = choice(room(x), without(takers(x), tried), preferred)
   if (parent === null) return choice(room(x), without(reserves(x), tried), preferred)
   return parent
 }
 
-/** spec/satellite/parent.mu:298 */
+/**
+ * A satellite keeps its owner across a state exchange only if that parent reported an open session with it.
+ * (spec/satellite/parent.mu:355)
+ */
 function kept({ state }: ParentReading, satellite: NodeId, was: Whose): Whose {
   if (was.kind === 'Held') {
     const { parent } = was
-    if (has(keysOf(state.reports), parent) && has(valueAt(state.reports, parent, '299:68').keeps, satellite)) {
+    if (has(keysOf(state.reports), parent) && has(valueAt(state.reports, parent, '356:68').keeps, satellite)) {
       return was
     }
   }
@@ -2136,12 +2278,15 @@ function kept({ state }: ParentReading, satellite: NodeId, was: Whose): Whose {
   }
 }
 
-/** All members see at the same place whether they have quorum. (spec/satellite/parent.mu:304) */
+/**
+ * The ring is quorate if every report says so. All parents therefore see a change at the same sequence number.
+ * (spec/satellite/parent.mu:361)
+ */
 function quorum({ state }: ParentReading): boolean {
   return state.reports.values.every(stance => stance.quorate)
 }
 
-/** spec/satellite/parent.mu:465 */
+/** Whether the parent has claimed or holds the satellite under this bond. (spec/satellite/parent.mu:527) */
 function hasOfParent(x: ParentReading, parent: NodeId, satellite: NodeId, bond: Place): boolean {
   return has(
     setOf<Whose>([Claimed$({ kind: 'Claimed', parent, bond }), Held$({ kind: 'Held', parent, bond })]),
@@ -2149,14 +2294,17 @@ function hasOfParent(x: ParentReading, parent: NodeId, satellite: NodeId, bond: 
   )
 }
 
-/** Those with a process in its group, and whoever sent it. (spec/satellite/parent.mu:861) */
+/**
+ * The recipients of a message: its sender, and the nodes that have a process in its group.
+ * (spec/satellite/parent.mu:936)
+ */
 function audience({ state }: ParentReading, payload: Payload, from2: NodeId): SortedSet<NodeId> {
   const group = groupOf(payload)
   if (group === null) return keysOf(state.known)
   return union(nodesIn(state.directory, group), setOf<NodeId>([from2]))
 }
 
-/** spec/satellite/parent.mu:865 */
+/** Whether a satellite is among the recipients. (spec/satellite/parent.mu:941) */
 function isHeard(x: ParentReading, payload: Payload, from2: NodeId): boolean {
   const { state } = x
   return carried(payload) && !subset(audience(x, payload, from2), state.members)
@@ -2188,249 +2336,249 @@ const settings: Settings<ParentConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 189, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 190, column: 5, text: 'came := if earlier(latest(), lapsed ?? latest()) then lapsed ?? at else latest()', field: 'came' },
-  /* 2 */ { kind: 'assign', file, line: 191, column: 5, text: 'round := index', field: 'round' },
-  /* 3 */ { kind: 'assign', file, line: 192, column: 5, text: 'offered := None', field: 'offered' },
-  /* 4 */ { kind: 'assign', file, line: 193, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 5 */ { kind: 'assign', file, line: 194, column: 5, text: 'awaited := {}', field: 'awaited' },
-  /* 6 */ { kind: 'assign', file, line: 195, column: 5, text: 'source := None', field: 'source' },
-  /* 7 */ { kind: 'assign', file, line: 196, column: 5, text: 'incoming := nothing', field: 'incoming' },
-  /* 8 */ { kind: 'assign', file, line: 210, column: 5, text: 'offered := Some(config.parents)', field: 'offered' },
-  /* 9 */ { kind: 'when', file, line: 258, column: 10, text: 'reports != {} and awaited - older subset keys(reports)', reason: 'not all have said where they stand' },
-  /* 10 */ { kind: 'if', file, line: 260, column: 8, text: 'members - older subset keys(reports) and forall _, one in reports: one.intact and one.at == reports[best].at' },
-  /* 11 */ { kind: 'assign', file, line: 263, column: 7, text: 'source := Some(best)', field: 'source' },
-  /* 12 */ { kind: 'when', file, line: 264, column: 12, text: 'best == self', reason: 'another one knows best' },
-  /* 13 */ { kind: 'if', file, line: 274, column: 8, text: 'index < 0' },
-  /* 14 */ { kind: 'assign', file, line: 274, column: 20, text: 'index := 0', field: 'index' },
-  /* 15 */ { kind: 'if', file, line: 275, column: 8, text: 'not ending' },
-  /* 16 */ { kind: 'assign', file, line: 276, column: 7, text: 'alike := {}', field: 'alike' },
-  /* 17 */ { kind: 'assign', file, line: 277, column: 7, text: 'part := None', field: 'part' },
-  /* 18 */ { kind: 'if', file, line: 279, column: 8, text: 'quorum()' },
-  /* 19 */ { kind: 'assign', file, line: 279, column: 19, text: 'lead := max({ stance.lead for _, stance in reports } + { lead })', field: 'lead' },
-  /* 20 */ { kind: 'if', file, line: 281, column: 8, text: 'best.at != at or best.heard != came' },
-  /* 21 */ { kind: 'assign', file, line: 283, column: 7, text: 'dropped := here()', field: 'dropped' },
-  /* 22 */ { kind: 'if', file, line: 289, column: 10, text: 'theirs.told > ours.told or theirs.born != ours.born' },
-  /* 23 */ { kind: 'assign', file, line: 292, column: 5, text: 'known := { s: k with { whose: kept(s, k.whose), tried: if k.gone then k.tried else {} } for s, k in all.known }', field: 'known' },
-  /* 24 */ { kind: 'assign', file, line: 293, column: 5, text: 'prefers := all.prefers', field: 'prefers' },
-  /* 25 */ { kind: 'assign', file, line: 294, column: 5, text: 'drained := all.drained & members', field: 'drained' },
-  /* 26 */ { kind: 'if', file, line: 295, column: 8, text: 'quorum()' },
-  /* 27 */ { kind: 'when', file, line: 307, column: 10, text: 'from in keys(reports)', reason: 'of an earlier round' },
-  /* 28 */ { kind: 'assign', file, line: 308, column: 5, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 29 */ { kind: 'when', file, line: 313, column: 10, text: 'theirs == ring and report.at.index >= 0', reason: 'of an earlier ring, or an answer like ours' },
-  /* 30 */ { kind: 'if', file, line: 314, column: 8, text: 'older == {}' },
-  /* 31 */ { kind: 'assign', file, line: 318, column: 5, text: 'older := older + { from }', field: 'older' },
-  /* 32 */ { kind: 'assign', file, line: 323, column: 5, text: 'become Acting', field: 'phase' },
-  /* 33 */ { kind: 'assign', file, line: 327, column: 5, text: 'intact := true', field: 'intact' },
-  /* 34 */ { kind: 'assign', file, line: 328, column: 5, text: 'lapsed := None', field: 'lapsed' },
-  /* 35 */ { kind: 'assign', file, line: 329, column: 5, text: 'capacity := { p: stance.capacity for p, stance in reports where stance.capacity > 0 }', field: 'capacity' },
-  /* 36 */ { kind: 'assign', file, line: 330, column: 5, text: 'load := { p: 0 for p, _ in reports }', field: 'load' },
-  /* 37 */ { kind: 'if', file, line: 332, column: 10, text: 'whose(s) != Held(parent: self, bond: session.bond)' },
-  /* 38 */ { kind: 'if', file, line: 335, column: 8, text: 'whole' },
-  /* 39 */ { kind: 'if', file, line: 339, column: 8, text: 'not whole' },
-  /* 40 */ { kind: 'assign', file, line: 345, column: 11, text: 'load[parent] := load[parent] + 1', field: 'load' },
-  /* 41 */ { kind: 'if', file, line: 347, column: 14, text: 'parent == self and s not in open' },
-  /* 42 */ { kind: 'where', file, line: 355, column: 34, text: 'known[s].tried == {} and s not in members' },
-  /* 43 */ { kind: 'if', file, line: 360, column: 10, text: 'k.whose == Nobodys' },
-  /* 44 */ { kind: 'if', file, line: 362, column: 12, text: 'k.tried == {}' },
-  /* 45 */ { kind: 'if', file, line: 366, column: 8, text: 'reserves() != {}' },
-  /* 46 */ { kind: 'if', file, line: 368, column: 12, text: 'k.whose is Held(_, _) and parentOf(k.whose) ?? self in drained' },
-  /* 47 */ { kind: 'assign', file, line: 377, column: 5, text: 'become Idle', field: 'phase' },
-  /* 48 */ { kind: 'assign', file, line: 378, column: 5, text: 'intact := false', field: 'intact' },
-  /* 49 */ { kind: 'assign', file, line: 380, column: 5, text: 'known := { s: k with { whose: Nobodys } for s, k in known }', field: 'known' },
-  /* 50 */ { kind: 'when', file, line: 413, column: 10, text: 'was != now', reason: 'they know' },
-  /* 51 */ { kind: 'assign', file, line: 418, column: 5, text: 'directory := withOwn(directory, satellite, now)', field: 'directory' },
-  /* 52 */ { kind: 'assign', file, line: 473, column: 18, text: 'load[p] := load[p] - 1', field: 'load' },
-  /* 53 */ { kind: 'assign', file, line: 477, column: 18, text: 'load[p] := load[p] + 1', field: 'load' },
-  /* 54 */ { kind: 'assign', file, line: 480, column: 5, text: 'known[satellite].whose := now', field: 'known' },
-  /* 55 */ { kind: 'if', file, line: 481, column: 8, text: 'now == Due(self)' },
-  /* 56 */ { kind: 'assign', file, line: 481, column: 27, text: 'queue := append(queue, satellite)', field: 'queue' },
-  /* 57 */ { kind: 'if', file, line: 488, column: 8, text: 'satellite in members' },
-  /* 58 */ { kind: 'if', file, line: 495, column: 12, text: 'not known[satellite].gone' },
-  /* 59 */ { kind: 'assign', file, line: 497, column: 9, text: 'known[satellite].gone := true', field: 'known' },
-  /* 60 */ { kind: 'when', file, line: 505, column: 10, text: 'size(queue) > 0', reason: 'none is due to us' },
-  /* 61 */ { kind: 'if', file, line: 506, column: 8, text: '2 * size(pending) <= config.window' },
-  /* 62 */ { kind: 'assign', file, line: 509, column: 7, text: 'queue := drop(queue, most)', field: 'queue' },
-  /* 63 */ { kind: 'assign', file, line: 510, column: 7, text: 'pending := pending + batch', field: 'pending' },
-  /* 64 */ { kind: 'if', file, line: 514, column: 8, text: 'size(queue) > 0 and not armed(stalled)' },
-  /* 65 */ { kind: 'when', file, line: 523, column: 10, text: 'whose(satellite) == Due(from)', reason: 'it is not due to that parent' },
-  /* 66 */ { kind: 'assign', file, line: 524, column: 5, text: 'known[satellite].whose := Claimed(parent: from, bond: here())', field: 'known' },
-  /* 67 */ { kind: 'when', file, line: 525, column: 10, text: 'from == self', reason: 'it is another\'s' },
-  /* 68 */ { kind: 'if', file, line: 527, column: 8, text: 'get(configured, satellite) == None' },
-  /* 69 */ { kind: 'assign', file, line: 530, column: 7, text: 'parting := parting - { satellite }', field: 'parting' },
-  /* 70 */ { kind: 'assign', file, line: 531, column: 7, text: 'sessions[satellite] := Session(bond: here(), life: 0, last: None, debt: None)', field: 'sessions' },
-  /* 71 */ { kind: 'if', file, line: 538, column: 8, text: 'not earlier(reached, here())' },
-  /* 72 */ { kind: 'assign', file, line: 538, column: 39, text: 'lead := reached.ring.seq + 1 - ring.seq', field: 'lead' },
-  /* 73 */ { kind: 'assign', file, line: 539, column: 5, text: 'at := here()', field: 'at' },
-  /* 74 */ { kind: 'if', file, line: 540, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 75 */ { kind: 'if', file, line: 547, column: 8, text: 'satellite in pending' },
-  /* 76 */ { kind: 'assign', file, line: 548, column: 5, text: 'pending := pending - { satellite }', field: 'pending' },
-  /* 77 */ { kind: 'if', file, line: 549, column: 8, text: 'satellite in parting' },
-  /* 78 */ { kind: 'if', file, line: 571, column: 10, text: 'change.number <= told' },
-  /* 79 */ { kind: 'if', file, line: 573, column: 8, text: 'anew or doubt or prior.gone' },
-  /* 80 */ { kind: 'assign', file, line: 577, column: 5, text: 'known[satellite] := Known( Held(parent, bond), tried: {}, life: arrival.life, told: told, own: known[satellite].own, gone: false, born: born )', field: 'known' },
-  /* 81 */ { kind: 'if', file, line: 590, column: 8, text: 'parent == self and get(sessions, satellite) is Some(_)' },
-  /* 82 */ { kind: 'if', file, line: 591, column: 8, text: 'prior.gone and self == min(keys(reports))' },
-  /* 83 */ { kind: 'if', file, line: 592, column: 10, text: 'found == 0' },
-  /* 84 */ { kind: 'assign', file, line: 593, column: 7, text: 'found := found + 1', field: 'found' },
-  /* 85 */ { kind: 'if', file, line: 595, column: 8, text: 'parent in drained' },
-  /* 86 */ { kind: 'when', file, line: 603, column: 10, text: 'k.life == life and not k.gone', reason: 'of another life, or of one that is gone' },
-  /* 87 */ { kind: 'when', file, line: 604, column: 10, text: 'saying.number == k.told + 1 or k.told == uncounted', reason: 'it was told already' },
-  /* 88 */ { kind: 'assign', file, line: 605, column: 5, text: 'known[satellite].told := saying.number', field: 'known' },
-  /* 89 */ { kind: 'if', file, line: 615, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 90 */ { kind: 'if', file, line: 624, column: 8, text: 'self == min(keys(reports)) and not armed(again)' },
-  /* 91 */ { kind: 'when', file, line: 644, column: 10, text: 'get(known, satellite) is Some(_) and whose(satellite) == Nobodys', reason: 'it has a parent, or is not listed' },
-  /* 92 */ { kind: 'assign', file, line: 646, column: 5, text: 'known[satellite].tried := { p for p in takers() + reserves() where not thorough and Some(p) != best }', field: 'known' },
-  /* 93 */ { kind: 'assign', file, line: 662, column: 5, text: 'unlisted := unlisted + keys(configured) - keys(satellites)', field: 'unlisted' },
-  /* 94 */ { kind: 'assign', file, line: 663, column: 5, text: 'configured := satellites', field: 'configured' },
-  /* 95 */ { kind: 'assign', file, line: 668, column: 5, text: 'unlisted := unlisted & keys(known)', field: 'unlisted' },
-  /* 96 */ { kind: 'if', file, line: 671, column: 10, text: 'some != {}' },
-  /* 97 */ { kind: 'if', file, line: 673, column: 8, text: 'unlisted != {}' },
-  /* 98 */ { kind: 'if', file, line: 674, column: 8, text: 'offered != Some(config.parents)' },
-  /* 99 */ { kind: 'when', file, line: 679, column: 10, text: 'satellites != {}', reason: 'our word still holds' },
-  /* 100 */ { kind: 'assign', file, line: 680, column: 5, text: 'unlisted := unlisted + satellites - keys(configured)', field: 'unlisted' },
-  /* 101 */ { kind: 'assign', file, line: 685, column: 5, text: 'prefers[satellite] := parents', field: 'prefers' },
-  /* 102 */ { kind: 'when', file, line: 686, column: 10, text: 'get(known, satellite) == None', reason: 'it is known' },
-  /* 103 */ { kind: 'assign', file, line: 687, column: 5, text: 'known[satellite] := unknown()', field: 'known' },
-  /* 104 */ { kind: 'when', file, line: 692, column: 10, text: 'get(known, satellite) is Some(_)', reason: 'another parent said so first' },
-  /* 105 */ { kind: 'assign', file, line: 694, column: 5, text: 'known := known - { satellite }', field: 'known' },
-  /* 106 */ { kind: 'assign', file, line: 695, column: 5, text: 'prefers := prefers - { satellite }', field: 'prefers' },
-  /* 107 */ { kind: 'assign', file, line: 696, column: 5, text: 'unlisted := unlisted - { satellite }', field: 'unlisted' },
-  /* 108 */ { kind: 'assign', file, line: 717, column: 5, text: 'requests := {}', field: 'requests' },
-  /* 109 */ { kind: 'if', file, line: 723, column: 8, text: 'refusal == None' },
-  /* 110 */ { kind: 'if', file, line: 725, column: 40, text: 'parentOf(whose(s)) != Some(parent)' },
-  /* 111 */ { kind: 'assign', file, line: 727, column: 11, text: 'drained := drained + { parent }', field: 'drained' },
-  /* 112 */ { kind: 'if', file, line: 729, column: 16, text: 'parentOf(k.whose) == Some(parent)' },
-  /* 113 */ { kind: 'if', file, line: 731, column: 14, text: 'exists s, k in known: k.whose is Held(_, _) and parentOf(k.whose) == Some(parent)' },
-  /* 114 */ { kind: 'assign', file, line: 735, column: 34, text: 'drained := drained - { parent }', field: 'drained' },
-  /* 115 */ { kind: 'when', file, line: 739, column: 10, text: 'from == self and request in requests', reason: 'another node was asked' },
-  /* 116 */ { kind: 'assign', file, line: 740, column: 5, text: 'requests := requests - { request }', field: 'requests' },
-  /* 117 */ { kind: 'when', file, line: 747, column: 10, text: 'not whose(satellite) is Claimed(_, _)', reason: 'it is being claimed' },
-  /* 118 */ { kind: 'if', file, line: 758, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 119 */ { kind: 'assign', file, line: 760, column: 7, text: 'parting := parting + { satellite }', field: 'parting' },
-  /* 120 */ { kind: 'if', file, line: 771, column: 8, text: 'isChange(payload) and not groupsOf(own) subset groupsOf(was)' },
-  /* 121 */ { kind: 'assign', file, line: 774, column: 5, text: 'known[satellite].own := own', field: 'known' },
-  /* 122 */ { kind: 'assign', file, line: 775, column: 5, text: 'directory := withOwn(directory, satellite, own)', field: 'directory' },
-  /* 123 */ { kind: 'when', file, line: 781, column: 14, text: 'not isRepeated(get(delivered, satellite), stamp, payload)', reason: 'it was delivered here on another ring' },
-  /* 124 */ { kind: 'assign', file, line: 782, column: 9, text: 'delivered[satellite] := furthest(get(delivered, satellite), stamp)', field: 'delivered' },
-  /* 125 */ { kind: 'when', file, line: 825, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
-  /* 126 */ { kind: 'assign', file, line: 827, column: 5, text: 'dropped := here() with { index: index + 1 }', field: 'dropped' },
-  /* 127 */ { kind: 'if', file, line: 828, column: 8, text: 'phase == Acting' },
-  /* 128 */ { kind: 'assign', file, line: 834, column: 5, text: 'lapsed := Some(here())', field: 'lapsed' },
-  /* 129 */ { kind: 'assign', file, line: 839, column: 27, text: 'listed[from] := theirs', field: 'listed' },
-  /* 130 */ { kind: 'if', file, line: 840, column: 15, text: 'isChange(payload)' },
-  /* 131 */ { kind: 'assign', file, line: 841, column: 9, text: 'directory := withOwn(directory, from, changed(ownIn(directory, from), payload))', field: 'directory' },
-  /* 132 */ { kind: 'assign', file, line: 869, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 133 */ { kind: 'assign', file, line: 870, column: 5, text: 'at := here()', field: 'at' },
-  /* 134 */ { kind: 'when', file, line: 874, column: 10, text: 'unmarked >= config.mark or 4 * unmarkedWeight >= config.weight', reason: 'all have a place that is still kept' },
-  /* 135 */ { kind: 'assign', file, line: 876, column: 5, text: 'unmarked := 0', field: 'unmarked' },
-  /* 136 */ { kind: 'assign', file, line: 877, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
-  /* 137 */ { kind: 'assign', file, line: 881, column: 5, text: 'news := append(news, entry)', field: 'news' },
-  /* 138 */ { kind: 'assign', file, line: 882, column: 5, text: 'weight := weight + bytes', field: 'weight' },
-  /* 139 */ { kind: 'assign', file, line: 883, column: 5, text: 'unmarked := unmarked + 1', field: 'unmarked' },
-  /* 140 */ { kind: 'assign', file, line: 884, column: 5, text: 'unmarkedWeight := unmarkedWeight + bytes', field: 'unmarkedWeight' },
-  /* 141 */ { kind: 'if', file, line: 885, column: 8, text: 'size(news) > config.history or weight > config.weight' },
-  /* 142 */ { kind: 'while', file, line: 893, column: 11, text: 'old + 1 < size(news) and (size(news) - old > most or rest > heaviest)' },
-  /* 143 */ { kind: 'when', file, line: 897, column: 10, text: 'old > 0', reason: 'the latest is always kept' },
-  /* 144 */ { kind: 'assign', file, line: 898, column: 5, text: 'weight := rest', field: 'weight' },
-  /* 145 */ { kind: 'assign', file, line: 899, column: 5, text: 'dropped := news[old - 1].place', field: 'dropped' },
-  /* 146 */ { kind: 'assign', file, line: 900, column: 5, text: 'news := drop(news, old)', field: 'news' },
-  /* 147 */ { kind: 'assign', file, line: 903, column: 5, text: 'news := []', field: 'news' },
-  /* 148 */ { kind: 'assign', file, line: 904, column: 5, text: 'weight := 0', field: 'weight' },
-  /* 149 */ { kind: 'assign', file, line: 905, column: 5, text: 'unmarked := 0', field: 'unmarked' },
-  /* 150 */ { kind: 'assign', file, line: 906, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
-  /* 151 */ { kind: 'where', file, line: 914, column: 28, text: 'there meets stamping' },
-  /* 152 */ { kind: 'if', file, line: 920, column: 12, text: 'there != {}' },
-  /* 153 */ { kind: 'if', file, line: 930, column: 59, text: 'satellite in whom' },
-  /* 154 */ { kind: 'assign', file, line: 978, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
-  /* 155 */ { kind: 'assign', file, line: 989, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
-  /* 156 */ { kind: 'if', file, line: 993, column: 8, text: 'satellite in open' },
-  /* 157 */ { kind: 'assign', file, line: 994, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
-  /* 158 */ { kind: 'assign', file, line: 995, column: 5, text: 'open := open - { satellite }', field: 'open' },
-  /* 159 */ { kind: 'assign', file, line: 996, column: 5, text: 'stamping := stamping - { satellite }', field: 'stamping' },
-  /* 160 */ { kind: 'if', file, line: 1003, column: 8, text: 'not missed and had > 0 and Some(news[had - 1].place) == last' },
-  /* 161 */ { kind: 'if', file, line: 1005, column: 12, text: 'isFor(entry.news, satellite)' },
-  /* 162 */ { kind: 'if', file, line: 1008, column: 10, text: 'lead > 0' },
-  /* 163 */ { kind: 'assign', file, line: 1012, column: 5, text: 'open := open + { satellite }', field: 'open' },
-  /* 164 */ { kind: 'assign', file, line: 173, column: 5, text: 'alike := if alike == {} then along else alike & along', field: 'alike' },
-  /* 165 */ { kind: 'assign', file, line: 174, column: 5, text: 'part := first(alike)', field: 'part' },
-  /* 166 */ { kind: 'assign', file, line: 175, column: 5, text: 'ending := true', field: 'ending' },
-  /* 167 */ { kind: 'assign', file, line: 177, column: 24, text: 'straggling := now', field: 'straggling' },
-  /* 168 */ { kind: 'assign', file, line: 179, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 169 */ { kind: 'assign', file, line: 180, column: 5, text: 'members := all', field: 'members' },
-  /* 170 */ { kind: 'assign', file, line: 181, column: 5, text: 'index := unsynchronised', field: 'index' },
-  /* 171 */ { kind: 'assign', file, line: 182, column: 5, text: 'ending := false', field: 'ending' },
-  /* 172 */ { kind: 'assign', file, line: 183, column: 5, text: 'listed := {}', field: 'listed' },
-  /* 173 */ { kind: 'assign', file, line: 184, column: 5, text: 'older := {}', field: 'older' },
-  /* 174 */ { kind: 'when', file, line: 205, column: 10, text: 'done == ring', reason: 'of an earlier ring' },
-  /* 175 */ { kind: 'assign', file, line: 206, column: 5, text: 'round := 0', field: 'round' },
-  /* 176 */ { kind: 'when', file, line: 225, column: 10, text: 'now != quorate', reason: 'it is as it was' },
-  /* 177 */ { kind: 'assign', file, line: 226, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 178 */ { kind: 'if', file, line: 227, column: 8, text: 'offered is Some(_)' },
-  /* 179 */ { kind: 'when', file, line: 231, column: 10, text: 'not uneven()', reason: 'of an earlier ring' },
-  /* 180 */ { kind: 'assign', file, line: 232, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 181 */ { kind: 'when', file, line: 235, column: 14, text: 'theirs == ring and since == round and source == None', reason: 'of an earlier round, or not waited for' },
-  /* 182 */ { kind: 'if', file, line: 236, column: 12, text: 'reports == {}' },
-  /* 183 */ { kind: 'assign', file, line: 237, column: 11, text: 'awaited := if stance.parents == {} then members else members & stance.parents', field: 'awaited' },
-  /* 184 */ { kind: 'assign', file, line: 239, column: 9, text: 'reports[from] := stance', field: 'reports' },
-  /* 185 */ { kind: 'when', file, line: 243, column: 14, text: 'theirs == ring and since == round and source == Some(from)', reason: 'of an earlier round' },
-  /* 186 */ { kind: 'assign', file, line: 244, column: 9, text: 'incoming := some with { known: incoming.known + some.known, prefers: incoming.prefers + some.prefers }', field: 'incoming' },
-  /* 187 */ { kind: 'if', file, line: 245, column: 12, text: 'complete' },
-  /* 188 */ { kind: 'if', file, line: 249, column: 12, text: 'source == None' },
-  /* 189 */ { kind: 'assign', file, line: 386, column: 5, text: 'known := { s: k with { tried: {}, own: {}, gone: true } for s, k in known }', field: 'known' },
-  /* 190 */ { kind: 'when', file, line: 392, column: 10, text: 'not uneven()', reason: 'of an earlier ring' },
-  /* 191 */ { kind: 'assign', file, line: 393, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 192 */ { kind: 'if', file, line: 398, column: 12, text: 'quorum()' },
-  /* 193 */ { kind: 'when', file, line: 424, column: 10, text: 'not uneven()', reason: 'of an earlier ring' },
-  /* 194 */ { kind: 'assign', file, line: 425, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 195 */ { kind: 'assign', file, line: 426, column: 5, text: 'at := here()', field: 'at' },
-  /* 196 */ { kind: 'where', file, line: 430, column: 37, text: 'whose(s) == Claimed(parent: from, bond: bond)' },
-  /* 197 */ { kind: 'where', file, line: 431, column: 29, text: 'has(from, s, bond)' },
-  /* 198 */ { kind: 'if', file, line: 432, column: 12, text: 'whose(s) is Held(_, _)' },
-  /* 199 */ { kind: 'assign', file, line: 433, column: 9, text: 'known[s].tried := known[s].tried + { from }', field: 'known' },
-  /* 200 */ { kind: 'where', file, line: 437, column: 28, text: 'has(from, s, bond)' },
-  /* 201 */ { kind: 'assign', file, line: 439, column: 9, text: 'known[s] := known[s] with { tried: members, gone: true }', field: 'known' },
-  /* 202 */ { kind: 'where', file, line: 443, column: 41, text: 'has(from, s, bond) and part == None' },
-  /* 203 */ { kind: 'if', file, line: 447, column: 12, text: 'from == self' },
-  /* 204 */ { kind: 'if', file, line: 451, column: 12, text: 'from == self' },
-  /* 205 */ { kind: 'if', file, line: 456, column: 12, text: 'not quorum()' },
-  /* 206 */ { kind: 'if', file, line: 462, column: 8, text: 'intact and word != Regroup' },
-  /* 207 */ { kind: 'assign', file, line: 517, column: 5, text: 'pending := {}', field: 'pending' },
-  /* 208 */ { kind: 'assign', file, line: 632, column: 5, text: 'found := 0', field: 'found' },
-  /* 209 */ { kind: 'when', file, line: 633, column: 10, text: 'size(absent) > 0', reason: 'all have a parent' },
-  /* 210 */ { kind: 'when', file, line: 635, column: 10, text: 'withRoom(room(), takers() + reserves()) != {}', reason: 'no parent has room' },
-  /* 211 */ { kind: 'assign', file, line: 637, column: 5, text: 'cursor := if size(ahead) > most then Some(ahead[most - 1]) else None', field: 'cursor' },
-  /* 212 */ { kind: 'if', file, line: 638, column: 8, text: 'size(absent) > config.retries and cursor == None' },
-  /* 213 */ { kind: 'assign', file, line: 638, column: 59, text: 'sweep := (sweep + 1) mod 4', field: 'sweep' },
-  /* 214 */ { kind: 'if', file, line: 659, column: 8, text: 'offered != Some(config.parents)' },
-  /* 215 */ { kind: 'assign', file, line: 700, column: 5, text: 'requests := requests + { request }', field: 'requests' },
-  /* 216 */ { kind: 'when', file, line: 790, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 217 */ { kind: 'when', file, line: 792, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
-  /* 218 */ { kind: 'if', file, line: 793, column: 8, text: 'uneven()' },
-  /* 219 */ { kind: 'assign', file, line: 798, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 220 */ { kind: 'when', file, line: 799, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
-  /* 221 */ { kind: 'when', file, line: 803, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 222 */ { kind: 'when', file, line: 805, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
-  /* 223 */ { kind: 'when', file, line: 807, column: 10, text: 'not hearers subset members', reason: 'no satellite is to hear it' },
-  /* 224 */ { kind: 'if', file, line: 808, column: 8, text: 'uneven()' },
-  /* 225 */ { kind: 'when', file, line: 815, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 226 */ { kind: 'when', file, line: 817, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
-  /* 227 */ { kind: 'if', file, line: 818, column: 8, text: 'not uneven()' },
-  /* 228 */ { kind: 'assign', file, line: 818, column: 23, text: 'index := index + 1', field: 'index' },
-  /* 229 */ { kind: 'when', file, line: 820, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
-  /* 230 */ { kind: 'when', file, line: 848, column: 10, text: 'service == 2', reason: 'another service has its turn' },
-  /* 231 */ { kind: 'if', file, line: 850, column: 10, text: 'k.own != {}' },
-  /* 232 */ { kind: 'when', file, line: 854, column: 10, text: 'service == 2', reason: 'another service had its turn' },
-  /* 233 */ { kind: 'assign', file, line: 857, column: 24, text: 'directory := withOwn(directory, n, get(listed, n) ?? {})', field: 'directory' },
-  /* 234 */ { kind: 'when', file, line: 939, column: 10, text: 'get(sessions, peer) is Some(_) and peer not in open', reason: 'it is not being bound' },
-  /* 235 */ { kind: 'assign', file, line: 940, column: 5, text: 'sessions[peer].debt := Some(debt)', field: 'sessions' },
-  /* 236 */ { kind: 'assign', file, line: 941, column: 5, text: 'stamping := stamping + { peer }', field: 'stamping' },
-  /* 237 */ { kind: 'where', file, line: 945, column: 27, text: 'session.bond == bond' },
-  /* 238 */ { kind: 'assign', file, line: 946, column: 9, text: 'sessions[peer] := session with { life: life, last: last, debt: None }', field: 'sessions' },
-  /* 239 */ { kind: 'when', file, line: 954, column: 10, text: 'carried(saying.payload)', reason: 'it is not for satellites to say' },
-  /* 240 */ { kind: 'where', file, line: 956, column: 27, text: 'session.life > 0' },
-  /* 241 */ { kind: 'when', file, line: 967, column: 10, text: 'get(sessions, peer) == None or sessions[peer].bond == bond', reason: 'of an earlier bond' },
-  /* 242 */ { kind: 'when', file, line: 973, column: 10, text: 'get(sessions, peer) is Some(_) and sessions[peer].bond == bond', reason: 'of an earlier bond' },
+  /* 0 */ { kind: 'assign', file, line: 242, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 243, column: 5, text: 'came := if earlier(latest(), lapsed ?? latest()) then lapsed ?? at else latest()', field: 'came' },
+  /* 2 */ { kind: 'assign', file, line: 244, column: 5, text: 'round := index', field: 'round' },
+  /* 3 */ { kind: 'assign', file, line: 245, column: 5, text: 'offered := None', field: 'offered' },
+  /* 4 */ { kind: 'assign', file, line: 246, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 5 */ { kind: 'assign', file, line: 247, column: 5, text: 'awaited := {}', field: 'awaited' },
+  /* 6 */ { kind: 'assign', file, line: 248, column: 5, text: 'source := None', field: 'source' },
+  /* 7 */ { kind: 'assign', file, line: 249, column: 5, text: 'incoming := nothing', field: 'incoming' },
+  /* 8 */ { kind: 'assign', file, line: 264, column: 5, text: 'offered := Some(config.parents)', field: 'offered' },
+  /* 9 */ { kind: 'when', file, line: 313, column: 10, text: 'reports != {} and awaited - older subset keys(reports)', reason: 'not all have said where they stand' },
+  /* 10 */ { kind: 'if', file, line: 315, column: 8, text: 'members - older subset keys(reports) and forall _, one in reports: one.intact and one.at == reports[best].at' },
+  /* 11 */ { kind: 'assign', file, line: 318, column: 7, text: 'source := Some(best)', field: 'source' },
+  /* 12 */ { kind: 'when', file, line: 319, column: 12, text: 'best == self', reason: 'another one knows best' },
+  /* 13 */ { kind: 'if', file, line: 330, column: 8, text: 'index < 0' },
+  /* 14 */ { kind: 'assign', file, line: 330, column: 20, text: 'index := 0', field: 'index' },
+  /* 15 */ { kind: 'if', file, line: 331, column: 8, text: 'not ending' },
+  /* 16 */ { kind: 'assign', file, line: 332, column: 7, text: 'alike := {}', field: 'alike' },
+  /* 17 */ { kind: 'assign', file, line: 333, column: 7, text: 'part := None', field: 'part' },
+  /* 18 */ { kind: 'if', file, line: 335, column: 8, text: 'quorum()' },
+  /* 19 */ { kind: 'assign', file, line: 335, column: 19, text: 'lead := max({ stance.lead for _, stance in reports } + { lead })', field: 'lead' },
+  /* 20 */ { kind: 'if', file, line: 337, column: 8, text: 'best.at != at or best.heard != came' },
+  /* 21 */ { kind: 'assign', file, line: 339, column: 7, text: 'dropped := here()', field: 'dropped' },
+  /* 22 */ { kind: 'if', file, line: 345, column: 10, text: 'theirs.told > ours.told or theirs.born != ours.born' },
+  /* 23 */ { kind: 'assign', file, line: 348, column: 5, text: 'known := { s: k with { whose: kept(s, k.whose), tried: if k.gone then k.tried else {} } for s, k in all.known }', field: 'known' },
+  /* 24 */ { kind: 'assign', file, line: 349, column: 5, text: 'prefers := all.prefers', field: 'prefers' },
+  /* 25 */ { kind: 'assign', file, line: 350, column: 5, text: 'drained := all.drained & members', field: 'drained' },
+  /* 26 */ { kind: 'if', file, line: 351, column: 8, text: 'quorum()' },
+  /* 27 */ { kind: 'when', file, line: 364, column: 10, text: 'from in keys(reports)', reason: 'of an earlier round' },
+  /* 28 */ { kind: 'assign', file, line: 365, column: 5, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 29 */ { kind: 'when', file, line: 371, column: 10, text: 'theirs == ring and report.at.index >= 0', reason: 'of an earlier ring, or an answer like ours' },
+  /* 30 */ { kind: 'if', file, line: 372, column: 8, text: 'older == {}' },
+  /* 31 */ { kind: 'assign', file, line: 376, column: 5, text: 'older := older + { from }', field: 'older' },
+  /* 32 */ { kind: 'assign', file, line: 383, column: 5, text: 'become Acting', field: 'phase' },
+  /* 33 */ { kind: 'assign', file, line: 387, column: 5, text: 'intact := true', field: 'intact' },
+  /* 34 */ { kind: 'assign', file, line: 388, column: 5, text: 'lapsed := None', field: 'lapsed' },
+  /* 35 */ { kind: 'assign', file, line: 389, column: 5, text: 'capacity := { p: stance.capacity for p, stance in reports where stance.capacity > 0 }', field: 'capacity' },
+  /* 36 */ { kind: 'assign', file, line: 390, column: 5, text: 'load := { p: 0 for p, _ in reports }', field: 'load' },
+  /* 37 */ { kind: 'if', file, line: 392, column: 10, text: 'whose(s) != Held(parent: self, bond: session.bond)' },
+  /* 38 */ { kind: 'if', file, line: 395, column: 8, text: 'whole' },
+  /* 39 */ { kind: 'if', file, line: 399, column: 8, text: 'not whole' },
+  /* 40 */ { kind: 'assign', file, line: 405, column: 11, text: 'load[parent] := load[parent] + 1', field: 'load' },
+  /* 41 */ { kind: 'if', file, line: 407, column: 14, text: 'parent == self and s not in open' },
+  /* 42 */ { kind: 'where', file, line: 415, column: 34, text: 'known[s].tried == {} and s not in members' },
+  /* 43 */ { kind: 'if', file, line: 420, column: 10, text: 'k.whose == Nobodys' },
+  /* 44 */ { kind: 'if', file, line: 422, column: 12, text: 'k.tried == {}' },
+  /* 45 */ { kind: 'if', file, line: 426, column: 8, text: 'reserves() != {}' },
+  /* 46 */ { kind: 'if', file, line: 428, column: 12, text: 'k.whose is Held(_, _) and parentOf(k.whose) ?? self in drained' },
+  /* 47 */ { kind: 'assign', file, line: 438, column: 5, text: 'become Idle', field: 'phase' },
+  /* 48 */ { kind: 'assign', file, line: 439, column: 5, text: 'intact := false', field: 'intact' },
+  /* 49 */ { kind: 'assign', file, line: 441, column: 5, text: 'known := { s: k with { whose: Nobodys } for s, k in known }', field: 'known' },
+  /* 50 */ { kind: 'when', file, line: 474, column: 10, text: 'was != now', reason: 'they know' },
+  /* 51 */ { kind: 'assign', file, line: 479, column: 5, text: 'directory := withOwn(directory, satellite, now)', field: 'directory' },
+  /* 52 */ { kind: 'assign', file, line: 533, column: 18, text: 'load[p] := load[p] - 1', field: 'load' },
+  /* 53 */ { kind: 'assign', file, line: 537, column: 18, text: 'load[p] := load[p] + 1', field: 'load' },
+  /* 54 */ { kind: 'assign', file, line: 540, column: 5, text: 'known[satellite].whose := now', field: 'known' },
+  /* 55 */ { kind: 'if', file, line: 541, column: 8, text: 'now == Due(self)' },
+  /* 56 */ { kind: 'assign', file, line: 541, column: 27, text: 'queue := append(queue, satellite)', field: 'queue' },
+  /* 57 */ { kind: 'if', file, line: 548, column: 8, text: 'satellite in members' },
+  /* 58 */ { kind: 'if', file, line: 555, column: 12, text: 'not known[satellite].gone' },
+  /* 59 */ { kind: 'assign', file, line: 557, column: 9, text: 'known[satellite].gone := true', field: 'known' },
+  /* 60 */ { kind: 'when', file, line: 565, column: 10, text: 'size(queue) > 0', reason: 'none is due to us' },
+  /* 61 */ { kind: 'if', file, line: 566, column: 8, text: '2 * size(pending) <= config.window' },
+  /* 62 */ { kind: 'assign', file, line: 569, column: 7, text: 'queue := drop(queue, most)', field: 'queue' },
+  /* 63 */ { kind: 'assign', file, line: 570, column: 7, text: 'pending := pending + batch', field: 'pending' },
+  /* 64 */ { kind: 'if', file, line: 574, column: 8, text: 'size(queue) > 0 and not armed(stalled)' },
+  /* 65 */ { kind: 'when', file, line: 585, column: 10, text: 'whose(satellite) == Due(from)', reason: 'it is not due to that parent' },
+  /* 66 */ { kind: 'assign', file, line: 586, column: 5, text: 'known[satellite].whose := Claimed(parent: from, bond: here())', field: 'known' },
+  /* 67 */ { kind: 'when', file, line: 587, column: 10, text: 'from == self', reason: 'it is another\'s' },
+  /* 68 */ { kind: 'if', file, line: 589, column: 8, text: 'get(configured, satellite) == None' },
+  /* 69 */ { kind: 'assign', file, line: 592, column: 7, text: 'parting := parting - { satellite }', field: 'parting' },
+  /* 70 */ { kind: 'assign', file, line: 593, column: 7, text: 'sessions[satellite] := Session(bond: here(), life: 0, last: None, debt: None)', field: 'sessions' },
+  /* 71 */ { kind: 'if', file, line: 601, column: 8, text: 'not earlier(reached, here())' },
+  /* 72 */ { kind: 'assign', file, line: 601, column: 39, text: 'lead := reached.ring.seq + 1 - ring.seq', field: 'lead' },
+  /* 73 */ { kind: 'assign', file, line: 602, column: 5, text: 'at := here()', field: 'at' },
+  /* 74 */ { kind: 'if', file, line: 603, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 75 */ { kind: 'if', file, line: 610, column: 8, text: 'satellite in pending' },
+  /* 76 */ { kind: 'assign', file, line: 611, column: 5, text: 'pending := pending - { satellite }', field: 'pending' },
+  /* 77 */ { kind: 'if', file, line: 612, column: 8, text: 'satellite in parting' },
+  /* 78 */ { kind: 'if', file, line: 636, column: 10, text: 'change.number <= told' },
+  /* 79 */ { kind: 'if', file, line: 638, column: 8, text: 'anew or doubt or prior.gone' },
+  /* 80 */ { kind: 'assign', file, line: 642, column: 5, text: 'known[satellite] := Known( Held(parent, bond), tried: {}, life: arrival.life, told: told, own: known[satellite].own, gone: false, born: born )', field: 'known' },
+  /* 81 */ { kind: 'if', file, line: 655, column: 8, text: 'parent == self and get(sessions, satellite) is Some(_)' },
+  /* 82 */ { kind: 'if', file, line: 656, column: 8, text: 'prior.gone and self == min(keys(reports))' },
+  /* 83 */ { kind: 'if', file, line: 657, column: 10, text: 'found == 0' },
+  /* 84 */ { kind: 'assign', file, line: 658, column: 7, text: 'found := found + 1', field: 'found' },
+  /* 85 */ { kind: 'if', file, line: 660, column: 8, text: 'parent in drained' },
+  /* 86 */ { kind: 'when', file, line: 668, column: 10, text: 'k.life == life and not k.gone', reason: 'of another life, or of one that is gone' },
+  /* 87 */ { kind: 'when', file, line: 669, column: 10, text: 'saying.number == k.told + 1 or k.told == uncounted', reason: 'it was told already' },
+  /* 88 */ { kind: 'assign', file, line: 670, column: 5, text: 'known[satellite].told := saying.number', field: 'known' },
+  /* 89 */ { kind: 'if', file, line: 681, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 90 */ { kind: 'if', file, line: 690, column: 8, text: 'self == min(keys(reports)) and not armed(again)' },
+  /* 91 */ { kind: 'when', file, line: 712, column: 10, text: 'get(known, satellite) is Some(_) and whose(satellite) == Nobodys', reason: 'it has a parent, or is not listed' },
+  /* 92 */ { kind: 'assign', file, line: 714, column: 5, text: 'known[satellite].tried := { p for p in takers() + reserves() where not thorough and Some(p) != best }', field: 'known' },
+  /* 93 */ { kind: 'assign', file, line: 730, column: 5, text: 'unlisted := unlisted + keys(configured) - keys(satellites)', field: 'unlisted' },
+  /* 94 */ { kind: 'assign', file, line: 731, column: 5, text: 'configured := satellites', field: 'configured' },
+  /* 95 */ { kind: 'assign', file, line: 737, column: 5, text: 'unlisted := unlisted & keys(known)', field: 'unlisted' },
+  /* 96 */ { kind: 'if', file, line: 740, column: 10, text: 'some != {}' },
+  /* 97 */ { kind: 'if', file, line: 742, column: 8, text: 'unlisted != {}' },
+  /* 98 */ { kind: 'if', file, line: 743, column: 8, text: 'offered != Some(config.parents)' },
+  /* 99 */ { kind: 'when', file, line: 748, column: 10, text: 'satellites != {}', reason: 'our word still holds' },
+  /* 100 */ { kind: 'assign', file, line: 749, column: 5, text: 'unlisted := unlisted + satellites - keys(configured)', field: 'unlisted' },
+  /* 101 */ { kind: 'assign', file, line: 754, column: 5, text: 'prefers[satellite] := parents', field: 'prefers' },
+  /* 102 */ { kind: 'when', file, line: 755, column: 10, text: 'get(known, satellite) == None', reason: 'it is known' },
+  /* 103 */ { kind: 'assign', file, line: 756, column: 5, text: 'known[satellite] := unknown()', field: 'known' },
+  /* 104 */ { kind: 'when', file, line: 761, column: 10, text: 'get(known, satellite) is Some(_)', reason: 'another parent said so first' },
+  /* 105 */ { kind: 'assign', file, line: 763, column: 5, text: 'known := known - { satellite }', field: 'known' },
+  /* 106 */ { kind: 'assign', file, line: 764, column: 5, text: 'prefers := prefers - { satellite }', field: 'prefers' },
+  /* 107 */ { kind: 'assign', file, line: 765, column: 5, text: 'unlisted := unlisted - { satellite }', field: 'unlisted' },
+  /* 108 */ { kind: 'assign', file, line: 782, column: 5, text: 'requests := {}', field: 'requests' },
+  /* 109 */ { kind: 'if', file, line: 789, column: 8, text: 'refusal == None' },
+  /* 110 */ { kind: 'if', file, line: 791, column: 40, text: 'parentOf(whose(s)) != Some(parent)' },
+  /* 111 */ { kind: 'assign', file, line: 793, column: 11, text: 'drained := drained + { parent }', field: 'drained' },
+  /* 112 */ { kind: 'if', file, line: 795, column: 16, text: 'parentOf(k.whose) == Some(parent)' },
+  /* 113 */ { kind: 'if', file, line: 797, column: 14, text: 'exists s, k in known: k.whose is Held(_, _) and parentOf(k.whose) == Some(parent)' },
+  /* 114 */ { kind: 'assign', file, line: 801, column: 34, text: 'drained := drained - { parent }', field: 'drained' },
+  /* 115 */ { kind: 'when', file, line: 805, column: 10, text: 'from == self and request in requests', reason: 'another node was asked' },
+  /* 116 */ { kind: 'assign', file, line: 806, column: 5, text: 'requests := requests - { request }', field: 'requests' },
+  /* 117 */ { kind: 'when', file, line: 814, column: 10, text: 'not whose(satellite) is Claimed(_, _)', reason: 'it is being claimed' },
+  /* 118 */ { kind: 'if', file, line: 826, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 119 */ { kind: 'assign', file, line: 828, column: 7, text: 'parting := parting + { satellite }', field: 'parting' },
+  /* 120 */ { kind: 'if', file, line: 840, column: 8, text: 'isChange(payload) and not groupsOf(own) subset groupsOf(was)' },
+  /* 121 */ { kind: 'assign', file, line: 843, column: 5, text: 'known[satellite].own := own', field: 'known' },
+  /* 122 */ { kind: 'assign', file, line: 844, column: 5, text: 'directory := withOwn(directory, satellite, own)', field: 'directory' },
+  /* 123 */ { kind: 'when', file, line: 850, column: 14, text: 'not isRepeated(get(delivered, satellite), stamp, payload)', reason: 'it was delivered here on another ring' },
+  /* 124 */ { kind: 'assign', file, line: 851, column: 9, text: 'delivered[satellite] := furthest(get(delivered, satellite), stamp)', field: 'delivered' },
+  /* 125 */ { kind: 'when', file, line: 896, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
+  /* 126 */ { kind: 'assign', file, line: 898, column: 5, text: 'dropped := here() with { index: index + 1 }', field: 'dropped' },
+  /* 127 */ { kind: 'if', file, line: 899, column: 8, text: 'phase == Acting' },
+  /* 128 */ { kind: 'assign', file, line: 906, column: 5, text: 'lapsed := Some(here())', field: 'lapsed' },
+  /* 129 */ { kind: 'assign', file, line: 912, column: 27, text: 'listed[from] := theirs', field: 'listed' },
+  /* 130 */ { kind: 'if', file, line: 913, column: 15, text: 'isChange(payload)' },
+  /* 131 */ { kind: 'assign', file, line: 914, column: 9, text: 'directory := withOwn(directory, from, changed(ownIn(directory, from), payload))', field: 'directory' },
+  /* 132 */ { kind: 'assign', file, line: 945, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 133 */ { kind: 'assign', file, line: 946, column: 5, text: 'at := here()', field: 'at' },
+  /* 134 */ { kind: 'when', file, line: 950, column: 10, text: 'unmarked >= config.mark or 4 * unmarkedWeight >= config.weight', reason: 'all have a place that is still kept' },
+  /* 135 */ { kind: 'assign', file, line: 952, column: 5, text: 'unmarked := 0', field: 'unmarked' },
+  /* 136 */ { kind: 'assign', file, line: 953, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
+  /* 137 */ { kind: 'assign', file, line: 958, column: 5, text: 'news := append(news, entry)', field: 'news' },
+  /* 138 */ { kind: 'assign', file, line: 959, column: 5, text: 'weight := weight + bytes', field: 'weight' },
+  /* 139 */ { kind: 'assign', file, line: 960, column: 5, text: 'unmarked := unmarked + 1', field: 'unmarked' },
+  /* 140 */ { kind: 'assign', file, line: 961, column: 5, text: 'unmarkedWeight := unmarkedWeight + bytes', field: 'unmarkedWeight' },
+  /* 141 */ { kind: 'if', file, line: 962, column: 8, text: 'size(news) > config.history or weight > config.weight' },
+  /* 142 */ { kind: 'while', file, line: 970, column: 11, text: 'old + 1 < size(news) and (size(news) - old > most or rest > heaviest)' },
+  /* 143 */ { kind: 'when', file, line: 974, column: 10, text: 'old > 0', reason: 'the latest is always kept' },
+  /* 144 */ { kind: 'assign', file, line: 975, column: 5, text: 'weight := rest', field: 'weight' },
+  /* 145 */ { kind: 'assign', file, line: 976, column: 5, text: 'dropped := news[old - 1].place', field: 'dropped' },
+  /* 146 */ { kind: 'assign', file, line: 977, column: 5, text: 'news := drop(news, old)', field: 'news' },
+  /* 147 */ { kind: 'assign', file, line: 981, column: 5, text: 'news := []', field: 'news' },
+  /* 148 */ { kind: 'assign', file, line: 982, column: 5, text: 'weight := 0', field: 'weight' },
+  /* 149 */ { kind: 'assign', file, line: 983, column: 5, text: 'unmarked := 0', field: 'unmarked' },
+  /* 150 */ { kind: 'assign', file, line: 984, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
+  /* 151 */ { kind: 'where', file, line: 993, column: 28, text: 'there meets stamping' },
+  /* 152 */ { kind: 'if', file, line: 999, column: 12, text: 'there != {}' },
+  /* 153 */ { kind: 'if', file, line: 1009, column: 59, text: 'satellite in whom' },
+  /* 154 */ { kind: 'assign', file, line: 1058, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
+  /* 155 */ { kind: 'assign', file, line: 1070, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
+  /* 156 */ { kind: 'if', file, line: 1075, column: 8, text: 'satellite in open' },
+  /* 157 */ { kind: 'assign', file, line: 1076, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
+  /* 158 */ { kind: 'assign', file, line: 1077, column: 5, text: 'open := open - { satellite }', field: 'open' },
+  /* 159 */ { kind: 'assign', file, line: 1078, column: 5, text: 'stamping := stamping - { satellite }', field: 'stamping' },
+  /* 160 */ { kind: 'if', file, line: 1086, column: 8, text: 'not missed and had > 0 and Some(news[had - 1].place) == last' },
+  /* 161 */ { kind: 'if', file, line: 1088, column: 12, text: 'isFor(entry.news, satellite)' },
+  /* 162 */ { kind: 'if', file, line: 1091, column: 10, text: 'lead > 0' },
+  /* 163 */ { kind: 'assign', file, line: 1095, column: 5, text: 'open := open + { satellite }', field: 'open' },
+  /* 164 */ { kind: 'assign', file, line: 225, column: 5, text: 'alike := if alike == {} then along else alike & along', field: 'alike' },
+  /* 165 */ { kind: 'assign', file, line: 226, column: 5, text: 'part := first(alike)', field: 'part' },
+  /* 166 */ { kind: 'assign', file, line: 227, column: 5, text: 'ending := true', field: 'ending' },
+  /* 167 */ { kind: 'assign', file, line: 229, column: 24, text: 'straggling := now', field: 'straggling' },
+  /* 168 */ { kind: 'assign', file, line: 231, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 169 */ { kind: 'assign', file, line: 232, column: 5, text: 'members := all', field: 'members' },
+  /* 170 */ { kind: 'assign', file, line: 233, column: 5, text: 'index := unsynchronised', field: 'index' },
+  /* 171 */ { kind: 'assign', file, line: 234, column: 5, text: 'ending := false', field: 'ending' },
+  /* 172 */ { kind: 'assign', file, line: 235, column: 5, text: 'listed := {}', field: 'listed' },
+  /* 173 */ { kind: 'assign', file, line: 236, column: 5, text: 'older := {}', field: 'older' },
+  /* 174 */ { kind: 'when', file, line: 258, column: 10, text: 'done == ring', reason: 'of an earlier ring' },
+  /* 175 */ { kind: 'assign', file, line: 259, column: 5, text: 'round := 0', field: 'round' },
+  /* 176 */ { kind: 'when', file, line: 279, column: 10, text: 'now != quorate', reason: 'it is as it was' },
+  /* 177 */ { kind: 'assign', file, line: 280, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 178 */ { kind: 'if', file, line: 281, column: 8, text: 'offered is Some(_)' },
+  /* 179 */ { kind: 'when', file, line: 285, column: 10, text: 'not uneven()', reason: 'of an earlier ring' },
+  /* 180 */ { kind: 'assign', file, line: 286, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 181 */ { kind: 'when', file, line: 289, column: 14, text: 'theirs == ring and since == round and source == None', reason: 'of an earlier round, or not waited for' },
+  /* 182 */ { kind: 'if', file, line: 290, column: 12, text: 'reports == {}' },
+  /* 183 */ { kind: 'assign', file, line: 291, column: 11, text: 'awaited := if stance.parents == {} then members else members & stance.parents', field: 'awaited' },
+  /* 184 */ { kind: 'assign', file, line: 293, column: 9, text: 'reports[from] := stance', field: 'reports' },
+  /* 185 */ { kind: 'when', file, line: 297, column: 14, text: 'theirs == ring and since == round and source == Some(from)', reason: 'of an earlier round' },
+  /* 186 */ { kind: 'assign', file, line: 298, column: 9, text: 'incoming := some with { known: incoming.known + some.known, prefers: incoming.prefers + some.prefers }', field: 'incoming' },
+  /* 187 */ { kind: 'if', file, line: 299, column: 12, text: 'complete' },
+  /* 188 */ { kind: 'if', file, line: 303, column: 12, text: 'source == None' },
+  /* 189 */ { kind: 'assign', file, line: 447, column: 5, text: 'known := { s: k with { tried: {}, own: {}, gone: true } for s, k in known }', field: 'known' },
+  /* 190 */ { kind: 'when', file, line: 453, column: 10, text: 'not uneven()', reason: 'of an earlier ring' },
+  /* 191 */ { kind: 'assign', file, line: 454, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 192 */ { kind: 'if', file, line: 459, column: 12, text: 'quorum()' },
+  /* 193 */ { kind: 'when', file, line: 485, column: 10, text: 'not uneven()', reason: 'of an earlier ring' },
+  /* 194 */ { kind: 'assign', file, line: 486, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 195 */ { kind: 'assign', file, line: 487, column: 5, text: 'at := here()', field: 'at' },
+  /* 196 */ { kind: 'where', file, line: 491, column: 37, text: 'whose(s) == Claimed(parent: from, bond: bond)' },
+  /* 197 */ { kind: 'where', file, line: 492, column: 29, text: 'has(from, s, bond)' },
+  /* 198 */ { kind: 'if', file, line: 493, column: 12, text: 'whose(s) is Held(_, _)' },
+  /* 199 */ { kind: 'assign', file, line: 494, column: 9, text: 'known[s].tried := known[s].tried + { from }', field: 'known' },
+  /* 200 */ { kind: 'where', file, line: 498, column: 28, text: 'has(from, s, bond)' },
+  /* 201 */ { kind: 'assign', file, line: 500, column: 9, text: 'known[s] := known[s] with { tried: members, gone: true }', field: 'known' },
+  /* 202 */ { kind: 'where', file, line: 504, column: 41, text: 'has(from, s, bond) and part == None' },
+  /* 203 */ { kind: 'if', file, line: 508, column: 12, text: 'from == self' },
+  /* 204 */ { kind: 'if', file, line: 512, column: 12, text: 'from == self' },
+  /* 205 */ { kind: 'if', file, line: 517, column: 12, text: 'not quorum()' },
+  /* 206 */ { kind: 'if', file, line: 523, column: 8, text: 'intact and word != Regroup' },
+  /* 207 */ { kind: 'assign', file, line: 577, column: 5, text: 'pending := {}', field: 'pending' },
+  /* 208 */ { kind: 'assign', file, line: 699, column: 5, text: 'found := 0', field: 'found' },
+  /* 209 */ { kind: 'when', file, line: 700, column: 10, text: 'size(absent) > 0', reason: 'all have a parent' },
+  /* 210 */ { kind: 'when', file, line: 702, column: 10, text: 'withRoom(room(), takers() + reserves()) != {}', reason: 'no parent has room' },
+  /* 211 */ { kind: 'assign', file, line: 704, column: 5, text: 'cursor := if size(ahead) > most then Some(ahead[most - 1]) else None', field: 'cursor' },
+  /* 212 */ { kind: 'if', file, line: 705, column: 8, text: 'size(absent) > config.retries and cursor == None' },
+  /* 213 */ { kind: 'assign', file, line: 705, column: 59, text: 'sweep := (sweep + 1) mod 4', field: 'sweep' },
+  /* 214 */ { kind: 'if', file, line: 727, column: 8, text: 'offered != Some(config.parents)' },
+  /* 215 */ { kind: 'assign', file, line: 769, column: 5, text: 'requests := requests + { request }', field: 'requests' },
+  /* 216 */ { kind: 'when', file, line: 860, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
+  /* 217 */ { kind: 'when', file, line: 862, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
+  /* 218 */ { kind: 'if', file, line: 863, column: 8, text: 'uneven()' },
+  /* 219 */ { kind: 'assign', file, line: 868, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 220 */ { kind: 'when', file, line: 869, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
+  /* 221 */ { kind: 'when', file, line: 873, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
+  /* 222 */ { kind: 'when', file, line: 875, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
+  /* 223 */ { kind: 'when', file, line: 877, column: 10, text: 'not hearers subset members', reason: 'no satellite is to hear it' },
+  /* 224 */ { kind: 'if', file, line: 878, column: 8, text: 'uneven()' },
+  /* 225 */ { kind: 'when', file, line: 886, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
+  /* 226 */ { kind: 'when', file, line: 888, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
+  /* 227 */ { kind: 'if', file, line: 889, column: 8, text: 'not uneven()' },
+  /* 228 */ { kind: 'assign', file, line: 889, column: 23, text: 'index := index + 1', field: 'index' },
+  /* 229 */ { kind: 'when', file, line: 891, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
+  /* 230 */ { kind: 'when', file, line: 922, column: 10, text: 'service == 2', reason: 'another service has its turn' },
+  /* 231 */ { kind: 'if', file, line: 924, column: 10, text: 'k.own != {}' },
+  /* 232 */ { kind: 'when', file, line: 929, column: 10, text: 'service == 2', reason: 'another service had its turn' },
+  /* 233 */ { kind: 'assign', file, line: 932, column: 24, text: 'directory := withOwn(directory, n, get(listed, n) ?? {})', field: 'directory' },
+  /* 234 */ { kind: 'when', file, line: 1018, column: 10, text: 'get(sessions, peer) is Some(_) and peer not in open', reason: 'it is not being bound' },
+  /* 235 */ { kind: 'assign', file, line: 1019, column: 5, text: 'sessions[peer].debt := Some(debt)', field: 'sessions' },
+  /* 236 */ { kind: 'assign', file, line: 1020, column: 5, text: 'stamping := stamping + { peer }', field: 'stamping' },
+  /* 237 */ { kind: 'where', file, line: 1024, column: 27, text: 'session.bond == bond' },
+  /* 238 */ { kind: 'assign', file, line: 1025, column: 9, text: 'sessions[peer] := session with { life: life, last: last, debt: None }', field: 'sessions' },
+  /* 239 */ { kind: 'when', file, line: 1033, column: 10, text: 'carried(saying.payload)', reason: 'it is not for satellites to say' },
+  /* 240 */ { kind: 'where', file, line: 1035, column: 27, text: 'session.life > 0' },
+  /* 241 */ { kind: 'when', file, line: 1046, column: 10, text: 'get(sessions, peer) == None or sessions[peer].bond == bond', reason: 'of an earlier bond' },
+  /* 242 */ { kind: 'when', file, line: 1052, column: 10, text: 'get(sessions, peer) is Some(_) and sessions[peer].bond == bond', reason: 'of an earlier bond' },
 ]
 
 const rules: Rules<ParentConfig, ParentState> = {
@@ -2512,7 +2660,7 @@ const rules: Rules<ParentConfig, ParentState> = {
   draft: (before, write) => produce<ParentState, Open<ParentState>>(before, write),
 }
 
-/** spec/satellite/parent.mu:51 */
+/** spec/satellite/parent.mu:68 */
 export const Parent: Machine<ParentConfig, ParentState, {
   hears: Transitional
     | Straggling

@@ -6,12 +6,12 @@ import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, setOf } from '../../src/core/value.ts'
 
-/** Which parent a satellite is to have. All parents compute the same. */
+/** Chooses a parent for a satellite. The choice is deterministic, so all parents agree on it. */
 
 const file = 'spec/satellite/placement.mu'
 const { div, int, valueAt } = partialOps(file)
 
-/** By parent, how many satellites it has or is due, and how many it may have. (spec/satellite/placement.mu:7) */
+/** For each parent, the number of satellites assigned to it, and its limit. (spec/satellite/placement.mu:7) */
 export type Room = Rec & { readonly load: SortedMap<NodeId, number>; readonly capacity: SortedMap<NodeId, number> }
 
 export const RoomShape: RecordShape = {
@@ -27,7 +27,10 @@ export const RoomShape: RecordShape = {
 /** The capacity of a parent that has no limit. */
 export const unlimited: number = 1000000
 
-/** How full a parent would be with so many more. (spec/satellite/placement.mu:10) */
+/**
+ * A parent's utilisation with `more` further satellites, in millionths of its capacity.
+ * (spec/satellite/placement.mu:10)
+ */
 export function share(room: Room, parent: NodeId, more: number): number {
   return div(
     int(int(valueAt(room.load, parent, '10:55') + more, '10:55') * unlimited, '10:54'),
@@ -36,12 +39,15 @@ export function share(room: Room, parent: NodeId, more: number): number {
   )
 }
 
-/** spec/satellite/placement.mu:12 */
+/** The parents that have free capacity. (spec/satellite/placement.mu:13) */
 export function withRoom(room: Room, among2: SortedSet<NodeId>): SortedSet<NodeId> {
-  return only(among2, p => valueAt(room.load, p, '12:81') < valueAt(room.capacity, p, '12:96'))
+  return only(among2, p => valueAt(room.load, p, '13:81') < valueAt(room.capacity, p, '13:96'))
 }
 
-/** The most preferred, else the least full, else the first. (spec/satellite/placement.mu:15) */
+/**
+ * Among the parents with free capacity: the most preferred, or else the least utilised, with ties going to the lowest id.
+ * (spec/satellite/placement.mu:16)
+ */
 export function choice(room: Room, among2: SortedSet<NodeId>, prefers: List<NodeId>): NodeId | null {
   const free = withRoom(room, among2)
   return first(
@@ -53,8 +59,9 @@ export function choice(room: Room, among2: SortedSet<NodeId>, prefers: List<Node
 }
 
 /**
- * A more preferred parent, or, for a satellite that is with none that it prefers, one that would still be less full.
- * (spec/satellite/placement.mu:21)
+ * The parent to which a satellite should move from `holder`, if any. It moves if `holder` is not eligible or is over capacity, or if a
+ * more preferred parent is available. If `holder` is not a preferred parent, it also moves to one that would still be less utilised.
+ * (spec/satellite/placement.mu:23)
  */
 export function better(room: Room, among2: SortedSet<NodeId>, prefers: List<NodeId>, holder: NodeId): NodeId | null {
   const others = without(among2, setOf<NodeId>([holder]))
@@ -63,7 +70,7 @@ export function better(room: Room, among2: SortedSet<NodeId>, prefers: List<Node
     return null
   }
   if (p !== null) {
-    if (!has(among2, holder) || valueAt(room.load, holder, '25:42') > valueAt(room.capacity, holder, '25:62')) {
+    if (!has(among2, holder) || valueAt(room.load, holder, '27:42') > valueAt(room.capacity, holder, '27:62')) {
       return p
     }
   }

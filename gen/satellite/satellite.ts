@@ -52,53 +52,66 @@ import {
 import { type RingQuorum, RingQuorumShape } from '../votequorum.ts'
 
 /**
- * Satellites: nodes beyond the ring. A satellite has no vote and is in no membership. One node of the ring, its parent, hands it
- * what process groups say, in the ring's one order, and says for it what its own processes have to say.
+ * Satellites: nodes outside the ring that take part in process groups (CPG). A satellite has no vote and is in no membership. One ring
+ * member, its parent, forwards the traffic of its groups in the ring's total order, and multicasts on its behalf.
  *
- * Between a parent and a satellite is a connection that keeps the order and loses nothing until it breaks (`Lost`). The
- * satellite listens and parents connect: an orphan knows nobody, and chooses among two that want it.
+ * The connection between the two is reliable and ordered until it breaks (`Lost`). The satellite listens and parents connect, so a
+ * satellite needs no list of parents. If two parents claim it, the later claim wins. This module has the satellite, the messages on
+ * the connection, and the signals of both ends; `satellite/parent` has the parent. Released versions read these messages, so new ones
+ * may be added but none changed. A peer drops messages that it does not know.
  *
- * This module has the satellite, the messages on its connection, and the signals of both ends; `satellite/parent` has the parent.
- * Released versions read these messages: they are only ever added to, and a peer drops those that it does not know.
+ * A normal run:
+ *
+ * 1. A parent sends `Hello` with a *bond*, the sequence number of its claim. The satellite accepts a bond that is later than every
+ * sequence number it has seen, and answers with `Owes` and `Welcome`.
+ * 2. The parent sends a snapshot (`Roster`), or replays the events that the satellite missed. New events follow as `Down` or
+ * `Relayed`.
+ * 3. The satellite numbers each message of its own processes and sends it in `Up`. It keeps the message until it is delivered back.
+ * 4. If the parent is lost, the satellite reports that it has no quorum. It resends its undelivered messages to the next parent.
+ *
+ * Invariants, checked by `SatelliteRules` and the models derived from it (models/satellite): bonds only increase (`later`), as do the
+ * sequence numbers of deliveries (`onwards`); no message is delivered twice (`once`); a sent message is retained until it is delivered
+ * back (`kept`); and a satellite without a parent is not quorate (`isolated`).
  */
 
 const file = 'spec/satellite/satellite.mu'
 const { int, itemAt } = partialOps(file)
 
 /**
- * A place in the order of what the nodes of a ring were told, counted from its synchronisation. What a node was told after it had
- * lost members others may have been told differently: `part` is the least of those who were told the same.
- * (spec/satellite/satellite.mu:16)
+ * A sequence number in the ring's total order: a ring id, and an index counted from the parents' state exchange on that ring. During a
+ * membership change, different partitions may deliver different messages under the same index. `part` then tells them apart: it is the
+ * lowest id among the nodes that delivered the same messages. (spec/satellite/satellite.mu:29)
  */
 export type Place = Rec & { readonly ring: Ring; readonly index: number; readonly part: NodeId | null }
 
 /**
- * What a satellite's processes said: `number` counts it in this life of the satellite, from 1.
- * (spec/satellite/satellite.mu:19)
+ * A message from a satellite's processes. `number` counts from 1 in each incarnation (*life*) of the satellite.
+ * (spec/satellite/satellite.mu:32)
  */
 export type Saying = Rec & { readonly number: number; readonly payload: Payload }
 
 /**
- * A satellite's first bond in this life, which names the life even if its state was lost; how far its sayings have come back to
- * it; and which of the others join or leave a group. (spec/satellite/satellite.mu:26)
+ * The state of a satellite's outgoing messages. `born` is the first bond of this incarnation, which identifies it even if the stored
+ * counter `life` was lost. All messages up to number `settled` have been delivered back. `changes` lists the joins and leaves among
+ * the rest. (spec/satellite/satellite.mu:40)
  */
 export type Debt = Rec & { readonly born: Place; readonly settled: number; readonly changes: List<Saying> }
 
 /**
- * Names a saying of a satellite for good. One that was told in a part of a ring, or by parents that have all restarted since, is
- * told again, and whoever has heard it knows it by this. (spec/satellite/satellite.mu:30)
+ * The unique id of a satellite's message. A message is multicast again if only one partition delivered it, or if all parents have
+ * restarted since. Receivers recognise the duplicate by its stamp. (spec/satellite/satellite.mu:44)
  */
 export type Stamp = Rec & { readonly born: Place; readonly number: number }
 
 /**
- * From a parent: it has claimed the satellite at this place of the order, which names their bond.
- * (spec/satellite/satellite.mu:35)
+ * From a parent: it has claimed the satellite. `bond` is the sequence number of the claim, and identifies the session.
+ * (spec/satellite/satellite.mu:49)
  */
 export type Hello = Rec & { readonly kind: 'Hello'; readonly bond: Place }
 
 /**
- * To the parent: the satellite is its own. `life` tells one start of it from the next, `last` is the last place of which it
- * has everything, `own` are its processes as it knows them. (spec/satellite/satellite.mu:38)
+ * To the parent: the satellite accepts the bond. `life` is its incarnation number, `last` is the sequence number up to which it has
+ * received everything, and `own` lists its processes. (spec/satellite/satellite.mu:52)
  */
 export type Welcome = Rec & {
   readonly kind: 'Welcome'
@@ -108,15 +121,12 @@ export type Welcome = Rec & {
   readonly own: SortedSet<GroupPid>
 }
 
-/**
- * To a parent that comes too late, or had the satellite until now: a later claim has the satellite.
- * (spec/satellite/satellite.mu:40)
- */
+/** To a parent: its bond is refused or superseded. (spec/satellite/satellite.mu:54) */
 export type Taken = Rec & { readonly kind: 'Taken'; readonly bond: Place }
 
 /**
- * From the parent: what a node said, the satellite itself included; then with the number that it gave it, otherwise with 0.
- * (spec/satellite/satellite.mu:42)
+ * From the parent: a delivered message. `number` is the `Saying`'s number if a satellite sent it, and otherwise 0.
+ * (spec/satellite/satellite.mu:56)
  */
 export type Down = Rec & {
   readonly kind: 'Down'
@@ -127,8 +137,9 @@ export type Down = Rec & {
 }
 
 /**
- * From the parent: the ring, the processes of its groups at this place, and how much of what it said has been told. With `gap`
- * something before this place is missing. (spec/satellite/satellite.mu:45)
+ * From the parent: a snapshot of the ring and of the satellite's groups at `place`. The satellite's own messages up to number `told`
+ * have been delivered. `gap`: the satellite has missed events before `place`.
+ * (spec/satellite/satellite.mu:59)
  */
 export type Roster = Rec & {
   readonly kind: 'Roster'
@@ -141,27 +152,33 @@ export type Roster = Rec & {
 }
 
 /**
- * From the parent: up to this place there was nothing more for the satellite.
- * (spec/satellite/satellite.mu:47)
+ * From the parent: there are no further events for the satellite up to `place`.
+ * (spec/satellite/satellite.mu:61)
  */
 export type Mark = Rec & { readonly kind: 'Mark'; readonly place: Place }
 
 /**
- * From the parent: it has no quorum any more, or another one has the satellite.
- * (spec/satellite/satellite.mu:49)
+ * From the parent: the session is over, for example because quorum is lost or another parent has the satellite.
+ * (spec/satellite/satellite.mu:63)
  */
 export type Release = Rec & { readonly kind: 'Release' }
 
-/** To the parent: say this to all. (spec/satellite/satellite.mu:51) */
+/** To the parent: a message to multicast. (spec/satellite/satellite.mu:65) */
 export type Up = Rec & { readonly kind: 'Up'; readonly saying: Saying }
 
-/** To the parent, before `Welcome`. (spec/satellite/satellite.mu:53) */
+/**
+ * To the parent, before `Welcome`: the state of the satellite's outgoing messages. Earlier releases do not send it.
+ * (spec/satellite/satellite.mu:67)
+ */
 export type Owes = Rec & { readonly kind: 'Owes'; readonly debt: Debt }
 
-/** To the parent: the satellite stops. (spec/satellite/satellite.mu:55) */
+/** To the parent: the satellite is shutting down. (spec/satellite/satellite.mu:69) */
 export type Leaving = Rec & { readonly kind: 'Leaving' }
 
-/** From the parent, in place of `Down`, if both satellites have sent `Owes`. (spec/satellite/satellite.mu:57) */
+/**
+ * From the parent: `Down` with a stamp, used if both the sending and the receiving satellite have sent `Owes`.
+ * (spec/satellite/satellite.mu:71)
+ */
 export type Relayed = Rec & {
   readonly kind: 'Relayed'
   readonly place: Place
@@ -171,107 +188,116 @@ export type Relayed = Rec & {
 }
 
 /**
- * Before `Taken`, from a satellite that has no other parent: it takes a bond that is later than this place.
- * (spec/satellite/satellite.mu:59)
+ * To a parent, before `Taken`, if the satellite has no other parent: it would accept a bond later than `reached`.
+ * (spec/satellite/satellite.mu:73)
  */
 export type Ahead = Rec & { readonly kind: 'Ahead'; readonly bond: Place; readonly reached: Place }
 
-/** To both: the connection with this node broke, or could not be made. (spec/satellite/satellite.mu:62) */
+/**
+ * At either end: the connection to `peer` broke, or could not be established.
+ * (spec/satellite/satellite.mu:76)
+ */
 export type Lost = Rec & { readonly kind: 'Lost'; readonly peer: NodeId }
 
-/** It has a parent, under this bond. (spec/satellite/satellite.mu:67) */
+/** The satellite has accepted a parent. (spec/satellite/satellite.mu:81) */
 export type Attached = Rec & { readonly kind: 'Attached'; readonly parent: NodeId; readonly bond: Place }
 
 /**
- * It has none: what it knows is of the past, and it has no part in a quorate partition.
- * (spec/satellite/satellite.mu:69)
+ * The satellite has no parent. Its view may be outdated, and it belongs to no quorate partition.
+ * (spec/satellite/satellite.mu:83)
  */
 export type Detached = Rec & { readonly kind: 'Detached' }
 
 /**
- * Quorum, for clients. Only a quorate parent claims a satellite or sends it a ring, so no message of its own is needed.
- * (spec/satellite/satellite.mu:71)
+ * The quorum state for local clients. It needs no message of its own, since only a quorate parent claims a satellite or sends it a
+ * ring. (spec/satellite/satellite.mu:86)
  */
 export type QuorumForwarded = Rec & { readonly kind: 'QuorumForwarded'; readonly verdict: RingQuorum }
 
-/** It has heard all that was for it up to this place. (spec/satellite/satellite.mu:73) */
+/** The satellite has received all its events up to this sequence number. (spec/satellite/satellite.mu:88) */
 export type Reached = Rec & { readonly kind: 'Reached'; readonly place: Place }
 
 /**
- * What was said between the last delivery and this place is missing, for good.
- * (spec/satellite/satellite.mu:75)
+ * The events between the last delivery and this sequence number are permanently lost to this satellite.
+ * (spec/satellite/satellite.mu:90)
  */
 export type Missed = Rec & { readonly kind: 'Missed'; readonly place: Place }
 
-/**
- * From the host: it is about to stop. And back, when the ring knows or cannot be told.
- * (spec/satellite/satellite.mu:77)
- */
+/** From the runtime: the daemon is about to stop. (spec/satellite/satellite.mu:92) */
 export type LeaveParent = Rec & { readonly kind: 'LeaveParent' }
 
-/** spec/satellite/satellite.mu:78 */
+/** The answer to `LeaveParent`: the ring has been informed, or cannot be. (spec/satellite/satellite.mu:94) */
 export type ParentLeft = Rec & { readonly kind: 'ParentLeft' }
 
-/**
- * On all parents: which node has a satellite now, and that its connection broke.
- * (spec/satellite/satellite.mu:83)
- */
+/** On all parents: the satellite is now held by `parent`. (spec/satellite/satellite.mu:99) */
 export type Adopted = Rec & { readonly kind: 'Adopted'; readonly satellite: NodeId; readonly parent: NodeId }
 
-/** spec/satellite/satellite.mu:84 */
+/** On all parents: the satellite's connection to its parent has broken. (spec/satellite/satellite.mu:101) */
 export type Orphaned = Rec & { readonly kind: 'Orphaned'; readonly satellite: NodeId }
 
 /**
- * On all parents: none reaches it or has room for it, or it has said that it stops. Its processes have left their groups.
- * (spec/satellite/satellite.mu:86)
+ * On all parents: no parent can reach the satellite or has capacity for it. Its processes leave their groups.
+ * (spec/satellite/satellite.mu:103)
  */
 export type SatelliteLost = Rec & { readonly kind: 'SatelliteLost'; readonly satellite: NodeId }
 
-/** spec/satellite/satellite.mu:87 */
+/**
+ * On all parents: the satellite has shut down. Its processes have left their groups.
+ * (spec/satellite/satellite.mu:105)
+ */
 export type SatelliteLeft = Rec & { readonly kind: 'SatelliteLeft'; readonly satellite: NodeId }
 
-/** On its own parent: their session begins, and ends. (spec/satellite/satellite.mu:89) */
+/**
+ * On the satellite's own parent: their session has opened. `Unlinked` reports its end.
+ * (spec/satellite/satellite.mu:107)
+ */
 export type Linked = Rec & { readonly kind: 'Linked'; readonly satellite: NodeId }
 
-/** spec/satellite/satellite.mu:90 */
+/** spec/satellite/satellite.mu:108 */
 export type Unlinked = Rec & { readonly kind: 'Unlinked'; readonly satellite: NodeId }
 
-/** A member of the ring has this satellite's id, and keeps it. (spec/satellite/satellite.mu:92) */
+/**
+ * A ring member has this satellite's node id, so the satellite is not adopted.
+ * (spec/satellite/satellite.mu:110)
+ */
 export type SatelliteIdTaken = Rec & { readonly kind: 'SatelliteIdTaken'; readonly satellite: NodeId }
 
 /**
- * This member speaks an earlier protocol among parents. It is made to release its satellites.
- * (spec/satellite/satellite.mu:94)
+ * This member uses an earlier protocol between parents, and is made to release its satellites.
+ * (spec/satellite/satellite.mu:112)
  */
 export type OlderParent = Rec & { readonly kind: 'OlderParent'; readonly node: NodeId }
 
 /**
- * From the host: it has changed the parent's configuration, which now lists these.
- * (spec/satellite/satellite.mu:97)
+ * From the runtime: the parent's configuration was reloaded, and now lists these satellites with their preferred parents.
+ * (spec/satellite/satellite.mu:115)
  */
 export type SatellitesReloaded = Rec & {
   readonly kind: 'SatellitesReloaded'
   readonly satellites: SortedMap<NodeId, List<NodeId>>
 }
 
-/** spec/satellite/satellite.mu:98 */
+/**
+ * An operator's command: move one satellite, move all satellites off a parent and assign it no more, undo that, or even out the load.
+ * (spec/satellite/satellite.mu:117)
+ */
 export type Steering =
   | Rec & { readonly kind: 'MoveSatellite'; readonly satellite: NodeId; readonly parent: NodeId }
   | Rec & { readonly kind: 'DrainParent'; readonly parent: NodeId }
   | Rec & { readonly kind: 'UndrainParent'; readonly parent: NodeId }
   | Rec & { readonly kind: 'Rebalance' }
 
-/**
- * From an operator. And back: who is on its way to another parent, or why not all are that should be.
- * (spec/satellite/satellite.mu:104)
- */
+/** Submits an operator's command. (spec/satellite/satellite.mu:123) */
 export type SteerSatellites = Rec & {
   readonly kind: 'SteerSatellites'
   readonly request: number
   readonly steering: Steering
 }
 
-/** spec/satellite/satellite.mu:105 */
+/**
+ * The answer: the satellites that are moving, and the reason if the command was refused or only partly carried out.
+ * (spec/satellite/satellite.mu:125)
+ */
 export type SatellitesSteered = Rec & {
   readonly kind: 'SatellitesSteered'
   readonly request: number
@@ -576,7 +602,7 @@ const QuorumForwarded$ = maker<QuorumForwarded>('kind', 'verdict')
 const Saying$ = maker<Saying>('number', 'payload')
 const Up$ = maker<Up>('kind', 'saying')
 
-/** Whether one place comes before another. (spec/satellite/satellite.mu:108) */
+/** The order of sequence numbers: by ring id, then by index. (spec/satellite/satellite.mu:128) */
 export function earlier(one: Place, other: Place): boolean {
   return one.ring.seq !== other.ring.seq
     ? one.ring.seq < other.ring.seq
@@ -584,8 +610,8 @@ export function earlier(one: Place, other: Place): boolean {
 }
 
 /**
- * A fragment travels in the form in which the ring delivers one, which parents and satellites of all releases read.
- * (spec/satellite/satellite.mu:117)
+ * Converts a fragment to the form in which the ring delivers it, which parents and satellites of all releases can read.
+ * (spec/satellite/satellite.mu:134)
  */
 export function asDelivered(payload: Payload): Payload {
   if (payload.kind === 'GroupFragmentOf') {
@@ -595,7 +621,7 @@ export function asDelivered(payload: Payload): Payload {
   return payload
 }
 
-/** spec/satellite/satellite.mu:122 */
+/** Applies a join or leave to a node's set of processes. (spec/satellite/satellite.mu:140) */
 export function changed(own: SortedSet<GroupPid>, payload: Payload): SortedSet<GroupPid> {
   if (payload.kind === 'ProcJoin') {
     const { group, pid } = payload
@@ -608,18 +634,21 @@ export function changed(own: SortedSet<GroupPid>, payload: Payload): SortedSet<G
   return own
 }
 
-/** spec/satellite/satellite.mu:128 */
+/** spec/satellite/satellite.mu:146 */
 export function isChange(payload: Payload): boolean {
   return payload.kind === 'ProcJoin' || payload.kind === 'ProcLeave'
 }
 
-/** Joins and leaves are taken again, since they may have been undone. (spec/satellite/satellite.mu:131) */
+/**
+ * Whether a message is a duplicate, given the latest stamp `heard` from its sender. Joins and leaves are always applied again, because
+ * they may have been undone since. (spec/satellite/satellite.mu:150)
+ */
 export function isRepeated(heard: Stamp | null, stamp: Stamp, payload: Payload): boolean {
   if (heard !== null) return same(heard.born, stamp.born) && stamp.number <= heard.number && !isChange(payload)
   return false
 }
 
-/** spec/satellite/satellite.mu:135 */
+/** The stamp to remember after a delivery. (spec/satellite/satellite.mu:155) */
 export function furthest(heard: Stamp | null, stamp: Stamp): Stamp {
   if (heard !== null) {
     if (same(heard.born, stamp.born) && heard.number > stamp.number) {
@@ -637,22 +666,29 @@ export interface SatelliteConfig {}
 
 export interface SatelliteState {
   readonly phase: SatellitePhase
+  /** The incarnation number, incremented at each start. */
   readonly life: number
-  /** The latest bond: no earlier one is accepted again, also after a restart. */
+  /** The latest accepted bond. No earlier one is accepted, even after a restart. */
   readonly bond: Place
+  /** The current parent. */
   readonly parent: NodeId | null
+  /** The latest sequence number received from a parent; `None` until the first `Roster`. */
   readonly last: Place | null
-  /** The ring and its members, as they were told last. */
+  /** The ring in the last `Roster`. */
   readonly latest: Ring
+  /** The members of that ring. */
   readonly members: SortedSet<NodeId>
-  /** Processes of this satellite that are in groups. */
+  /** This satellite's processes that are in groups. */
   readonly own: SortedSet<GroupPid>
-  /** What its processes said, and what of that has not come back yet. */
+  /** The number of the last message that its processes sent. */
   readonly count: number
+  /** Its messages that have not been delivered back yet, oldest first. */
   readonly owed: List<Saying>
+  /** The first bond of this incarnation. */
   readonly born: Place | null
-  /** The last of each satellite that was delivered here. */
+  /** For each satellite, the latest of its messages that was delivered here, to suppress duplicates. */
   readonly heard: SortedMap<NodeId, Stamp>
+  /** The satellite is shutting down, and accepts no new parent. */
   readonly leaving: boolean
   readonly armed: SortedSet<Named>
 }
@@ -661,7 +697,9 @@ type SatelliteGiven = Given<SatelliteConfig>
 type SatelliteReading = Reading<SatelliteConfig, SatelliteState>
 type SatelliteWork = Work<SatelliteConfig, SatelliteState>
 
-/** A parent may be between rings, or too old to know `Leaving`. */
+/**
+ * Limits the wait for an answer to `Leaving`. The parent may be in a membership change, or too old to know that message.
+ */
 const farewell: Named = farewell$({ kind: 'farewell' })
 
 /** The state before `start`. */
@@ -739,13 +777,13 @@ function react(name: string, phase: SatellitePhase): Reaction<SatelliteWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/satellite.mu:166 */
+/** spec/satellite/satellite.mu:194 */
 function onStart(x: SatelliteWork): void {
   const { state } = x
-  state.life = x.wrote(8, int(state.life + 1, '166:22'))
+  state.life = x.wrote(8, int(state.life + 1, '194:22'))
 }
 
-/** spec/satellite/satellite.mu:168 */
+/** spec/satellite/satellite.mu:196 */
 function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void {
   const { state } = x
   const reached = earlier(state.bond, state.last ?? state.bond) ? state.last ?? state.bond : state.bond
@@ -762,7 +800,7 @@ function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void 
     x.become(14, 'Bound')
     const settled: number = size(state.owed) === 0
       ? state.count
-      : int(itemAt(state.owed, 0, '179:51').number - 1, '179:51')
+      : int(itemAt(state.owed, 0, '207:51').number - 1, '207:51')
     const changes = new List<Saying>(state.owed.items.filter(s => isChange(s.payload)))
     state.born = x.wrote(15, state.born ?? theirs)
     x.send(Owes$({ kind: 'Owes', debt: Debt$({ born: state.born ?? theirs, settled, changes }) }), peer)
@@ -779,21 +817,21 @@ function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void 
   }
 }
 
-/** spec/satellite/satellite.mu:192 */
+/** spec/satellite/satellite.mu:220 */
 function onRelease(x: SatelliteWork, peer: NodeId): void {
   const { state } = x
   if (!x.asked(17, state.parent === peer)) return x.refuse(17) // an earlier parent
   leave(x)
 }
 
-/** spec/satellite/satellite.mu:197 */
+/** spec/satellite/satellite.mu:225 */
 function onLost(x: SatelliteWork, { peer }: Lost): void {
   const { state } = x
   if (!x.asked(18, state.parent === peer)) return x.refuse(18) // an earlier parent
   leave(x)
 }
 
-/** spec/satellite/satellite.mu:214 */
+/** spec/satellite/satellite.mu:243 */
 function onLeaveParent(x: SatelliteWork): void {
   const { state } = x
   if (!x.asked(19, !state.leaving)) return x.refuse(19) // it is leaving already
@@ -807,12 +845,12 @@ function onLeaveParent(x: SatelliteWork): void {
   }
 }
 
-/** spec/satellite/satellite.mu:225 */
+/** spec/satellite/satellite.mu:254 */
 function onFarewell(x: SatelliteWork): void {
   x.emit(ParentLeft$({ kind: 'ParentLeft' }))
 }
 
-/** spec/satellite/satellite.mu:233 */
+/** spec/satellite/satellite.mu:262 */
 function onMulticast(x: SatelliteWork, { payload }: Multicast): void {
   const { self } = x
   if (payload.kind === 'ShutdownNode') {
@@ -826,7 +864,7 @@ function onMulticast(x: SatelliteWork, { payload }: Multicast): void {
   }
 }
 
-/** spec/satellite/satellite.mu:261 */
+/** spec/satellite/satellite.mu:290 */
 function onDown(x: SatelliteWork, { place, payload, from: from2, number: number2 }: Down, peer: NodeId): void {
   const { self, state } = x
   if (!x.asked(21, state.parent === peer)) return x.refuse(21) // an earlier parent
@@ -838,7 +876,7 @@ function onDown(x: SatelliteWork, { place, payload, from: from2, number: number2
   x.emit(Deliver$({ kind: 'Deliver', payload, from: from2 }))
 }
 
-/** spec/satellite/satellite.mu:268 */
+/** spec/satellite/satellite.mu:297 */
 function onRelayed(x: SatelliteWork, { place, payload, from: from2, stamp }: Relayed, peer: NodeId): void {
   const { self, state } = x
   if (!x.asked(24, state.parent === peer)) return x.refuse(24) // an earlier parent
@@ -853,7 +891,7 @@ function onRelayed(x: SatelliteWork, { place, payload, from: from2, stamp }: Rel
   x.emit(Deliver$({ kind: 'Deliver', payload, from: from2 }))
 }
 
-/** spec/satellite/satellite.mu:284 */
+/** spec/satellite/satellite.mu:314 */
 function onMark(x: SatelliteWork, { place }: Mark, peer: NodeId): void {
   const { state } = x
   if (!x.asked(29, state.parent === peer)) return x.refuse(29) // an earlier parent
@@ -861,8 +899,8 @@ function onMark(x: SatelliteWork, { place }: Mark, peer: NodeId): void {
 }
 
 /**
- * Groups are synchronised here in one step, with what the nodes of the ring found out in theirs.
- * (spec/satellite/satellite.mu:291)
+ * Presents a snapshot to the local CPG service as a complete synchronisation, in one step. Service 2 is CPG.
+ * (spec/satellite/satellite.mu:321)
  */
 function onRoster(x: SatelliteWork, { place, ring, members: all, processes, told, gap }: Roster, peer: NodeId): void {
   const { self, state } = x
@@ -900,7 +938,7 @@ function onRoster(x: SatelliteWork, { place, ring, members: all, processes, told
   }
 }
 
-/** spec/satellite/satellite.mu:203 */
+/** Ends the session, and reports the loss of quorum to local clients. (spec/satellite/satellite.mu:232) */
 function leave(x: SatelliteWork): void {
   const { state } = x
   state.parent = x.wrote(0, null)
@@ -913,7 +951,7 @@ function leave(x: SatelliteWork): void {
   }
 }
 
-/** spec/satellite/satellite.mu:227 */
+/** spec/satellite/satellite.mu:256 */
 function forward(x: SatelliteWork, quorate: boolean): void {
   const { state } = x
   x.emit(QuorumForwarded$({
@@ -923,20 +961,20 @@ function forward(x: SatelliteWork, quorate: boolean): void {
 }
 
 /**
- * Kept until it has come back: whoever is the parent then says it, and what comes twice is dropped by all.
- * (spec/satellite/satellite.mu:244)
+ * Numbers a message, and keeps it until it is delivered back. It is resent to each new parent, and the parents drop duplicates.
+ * (spec/satellite/satellite.mu:273)
  */
 function owe(x: SatelliteWork, payload: Payload): void {
   const { state } = x
-  state.count = x.wrote(3, int(state.count + 1, '245:14'))
+  state.count = x.wrote(3, int(state.count + 1, '274:14'))
   const saying = Saying$({ number: state.count, payload: asDelivered(payload) })
   state.owed = x.wrote(4, append(state.owed, saying))
   say(x, saying)
 }
 
 /**
- * Not before the first roster: it would come back in that, and out of its place.
- * (spec/satellite/satellite.mu:252)
+ * Sends a message to the parent, but not before the first `Roster`, which could otherwise acknowledge it out of order.
+ * (spec/satellite/satellite.mu:281)
  */
 function say(x: SatelliteWork, saying: Saying): void {
   const { state } = x
@@ -955,7 +993,10 @@ function say(x: SatelliteWork, saying: Saying): void {
   }
 }
 
-/** spec/satellite/satellite.mu:279 */
+/**
+ * Handles one of this satellite's own messages that has been delivered back.
+ * (spec/satellite/satellite.mu:309)
+ */
 function settle(x: SatelliteWork, payload: Payload, number2: number): void {
   const { state } = x
   state.owed = x.wrote(6, new List<Saying>(state.owed.items.filter(s => s.number !== number2)))
@@ -969,46 +1010,46 @@ const settings: Settings<SatelliteConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 204, column: 5, text: 'parent := None', field: 'parent' },
-  /* 1 */ { kind: 'assign', file, line: 205, column: 5, text: 'become Alone', field: 'phase' },
-  /* 2 */ { kind: 'if', file, line: 208, column: 8, text: 'armed(farewell)' },
-  /* 3 */ { kind: 'assign', file, line: 245, column: 5, text: 'count := count + 1', field: 'count' },
-  /* 4 */ { kind: 'assign', file, line: 247, column: 5, text: 'owed := append(owed, saying)', field: 'owed' },
-  /* 5 */ { kind: 'where', file, line: 254, column: 21, text: 'last is Some(_)' },
-  /* 6 */ { kind: 'assign', file, line: 280, column: 5, text: 'owed := [s for s in owed where s.number != number]', field: 'owed' },
-  /* 7 */ { kind: 'assign', file, line: 281, column: 5, text: 'own := changed(own, payload)', field: 'own' },
-  /* 8 */ { kind: 'assign', file, line: 166, column: 14, text: 'life := life + 1', field: 'life' },
-  /* 9 */ { kind: 'if', file, line: 171, column: 8, text: 'earlier(reached, theirs) and not leaving' },
-  /* 10 */ { kind: 'if', file, line: 173, column: 10, text: 'other != None' },
-  /* 11 */ { kind: 'assign', file, line: 174, column: 7, text: 'bond := theirs', field: 'bond' },
-  /* 12 */ { kind: 'if', file, line: 176, column: 10, text: 'parent == None and theirs.ring == latest' },
-  /* 13 */ { kind: 'assign', file, line: 177, column: 7, text: 'parent := Some(peer)', field: 'parent' },
-  /* 14 */ { kind: 'assign', file, line: 178, column: 7, text: 'become Bound', field: 'phase' },
-  /* 15 */ { kind: 'assign', file, line: 181, column: 7, text: 'born := Some(born ?? theirs)', field: 'born' },
-  /* 16 */ { kind: 'if', file, line: 187, column: 10, text: 'other == None and not leaving' },
-  /* 17 */ { kind: 'when', file, line: 193, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 18 */ { kind: 'when', file, line: 198, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 19 */ { kind: 'when', file, line: 215, column: 10, text: 'not leaving', reason: 'it is leaving already' },
-  /* 20 */ { kind: 'assign', file, line: 216, column: 5, text: 'leaving := true', field: 'leaving' },
-  /* 21 */ { kind: 'when', file, line: 262, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 22 */ { kind: 'assign', file, line: 263, column: 5, text: 'last := Some(place)', field: 'last' },
-  /* 23 */ { kind: 'if', file, line: 265, column: 8, text: 'from == self' },
-  /* 24 */ { kind: 'when', file, line: 269, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 25 */ { kind: 'assign', file, line: 270, column: 5, text: 'last := Some(place)', field: 'last' },
-  /* 26 */ { kind: 'when', file, line: 272, column: 10, text: 'not isRepeated(get(heard, from), stamp, payload)', reason: 'it was delivered before a gap' },
-  /* 27 */ { kind: 'assign', file, line: 273, column: 5, text: 'heard[from] := furthest(get(heard, from), stamp)', field: 'heard' },
-  /* 28 */ { kind: 'if', file, line: 274, column: 8, text: 'from == self' },
-  /* 29 */ { kind: 'when', file, line: 285, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 30 */ { kind: 'assign', file, line: 286, column: 5, text: 'last := Some(place)', field: 'last' },
-  /* 31 */ { kind: 'when', file, line: 292, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 32 */ { kind: 'assign', file, line: 293, column: 5, text: 'last := Some(place)', field: 'last' },
-  /* 33 */ { kind: 'if', file, line: 294, column: 8, text: 'gap' },
-  /* 34 */ { kind: 'if', file, line: 297, column: 10, text: 'saying.number <= told' },
-  /* 35 */ { kind: 'if', file, line: 300, column: 12, text: 'gap' },
-  /* 36 */ { kind: 'if', file, line: 305, column: 8, text: 'fresh' },
-  /* 37 */ { kind: 'assign', file, line: 309, column: 5, text: 'latest := ring', field: 'latest' },
-  /* 38 */ { kind: 'assign', file, line: 310, column: 5, text: 'members := all', field: 'members' },
-  /* 39 */ { kind: 'if', file, line: 314, column: 8, text: 'fresh' },
+  /* 0 */ { kind: 'assign', file, line: 233, column: 5, text: 'parent := None', field: 'parent' },
+  /* 1 */ { kind: 'assign', file, line: 234, column: 5, text: 'become Alone', field: 'phase' },
+  /* 2 */ { kind: 'if', file, line: 237, column: 8, text: 'armed(farewell)' },
+  /* 3 */ { kind: 'assign', file, line: 274, column: 5, text: 'count := count + 1', field: 'count' },
+  /* 4 */ { kind: 'assign', file, line: 276, column: 5, text: 'owed := append(owed, saying)', field: 'owed' },
+  /* 5 */ { kind: 'where', file, line: 283, column: 21, text: 'last is Some(_)' },
+  /* 6 */ { kind: 'assign', file, line: 310, column: 5, text: 'owed := [s for s in owed where s.number != number]', field: 'owed' },
+  /* 7 */ { kind: 'assign', file, line: 311, column: 5, text: 'own := changed(own, payload)', field: 'own' },
+  /* 8 */ { kind: 'assign', file, line: 194, column: 14, text: 'life := life + 1', field: 'life' },
+  /* 9 */ { kind: 'if', file, line: 199, column: 8, text: 'earlier(reached, theirs) and not leaving' },
+  /* 10 */ { kind: 'if', file, line: 201, column: 10, text: 'other != None' },
+  /* 11 */ { kind: 'assign', file, line: 202, column: 7, text: 'bond := theirs', field: 'bond' },
+  /* 12 */ { kind: 'if', file, line: 204, column: 10, text: 'parent == None and theirs.ring == latest' },
+  /* 13 */ { kind: 'assign', file, line: 205, column: 7, text: 'parent := Some(peer)', field: 'parent' },
+  /* 14 */ { kind: 'assign', file, line: 206, column: 7, text: 'become Bound', field: 'phase' },
+  /* 15 */ { kind: 'assign', file, line: 209, column: 7, text: 'born := Some(born ?? theirs)', field: 'born' },
+  /* 16 */ { kind: 'if', file, line: 215, column: 10, text: 'other == None and not leaving' },
+  /* 17 */ { kind: 'when', file, line: 221, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
+  /* 18 */ { kind: 'when', file, line: 226, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
+  /* 19 */ { kind: 'when', file, line: 244, column: 10, text: 'not leaving', reason: 'it is leaving already' },
+  /* 20 */ { kind: 'assign', file, line: 245, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 21 */ { kind: 'when', file, line: 291, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
+  /* 22 */ { kind: 'assign', file, line: 292, column: 5, text: 'last := Some(place)', field: 'last' },
+  /* 23 */ { kind: 'if', file, line: 294, column: 8, text: 'from == self' },
+  /* 24 */ { kind: 'when', file, line: 298, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
+  /* 25 */ { kind: 'assign', file, line: 299, column: 5, text: 'last := Some(place)', field: 'last' },
+  /* 26 */ { kind: 'when', file, line: 301, column: 10, text: 'not isRepeated(get(heard, from), stamp, payload)', reason: 'it was delivered before a gap' },
+  /* 27 */ { kind: 'assign', file, line: 302, column: 5, text: 'heard[from] := furthest(get(heard, from), stamp)', field: 'heard' },
+  /* 28 */ { kind: 'if', file, line: 303, column: 8, text: 'from == self' },
+  /* 29 */ { kind: 'when', file, line: 315, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
+  /* 30 */ { kind: 'assign', file, line: 316, column: 5, text: 'last := Some(place)', field: 'last' },
+  /* 31 */ { kind: 'when', file, line: 322, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
+  /* 32 */ { kind: 'assign', file, line: 323, column: 5, text: 'last := Some(place)', field: 'last' },
+  /* 33 */ { kind: 'if', file, line: 324, column: 8, text: 'gap' },
+  /* 34 */ { kind: 'if', file, line: 327, column: 10, text: 'saying.number <= told' },
+  /* 35 */ { kind: 'if', file, line: 330, column: 12, text: 'gap' },
+  /* 36 */ { kind: 'if', file, line: 335, column: 8, text: 'fresh' },
+  /* 37 */ { kind: 'assign', file, line: 339, column: 5, text: 'latest := ring', field: 'latest' },
+  /* 38 */ { kind: 'assign', file, line: 340, column: 5, text: 'members := all', field: 'members' },
+  /* 39 */ { kind: 'if', file, line: 344, column: 8, text: 'fresh' },
 ]
 
 const rules: Rules<SatelliteConfig, SatelliteState> = {
@@ -1031,7 +1072,7 @@ const rules: Rules<SatelliteConfig, SatelliteState> = {
   draft: (before, write) => produce<SatelliteState, Open<SatelliteState>>(before, write),
 }
 
-/** spec/satellite/satellite.mu:140 */
+/** spec/satellite/satellite.mu:160 */
 export const Satellite: Machine<SatelliteConfig, SatelliteState, {
   hears: Lost | LeaveParent | Multicast,
   emits: Detached

@@ -8,12 +8,15 @@ import { type Room, withRoom } from '../satellite/placement.ts'
 import type { Steering } from '../satellite/satellite.ts'
 import { type Known, parentOf } from '../satellite/words.ts'
 
-/** Which of an operator's commands parents refuse, and with which words. */
+/** Validates an operator's commands for satellites. */
 
 const file = 'spec/satellite/steering.mu'
 const { valueAt } = partialOps(file)
 
-/** `present`: the parents on this ring, also those without capacity. (spec/satellite/steering.mu:8) */
+/**
+ * The reason to refuse a command, if any. `present` lists the parents on this ring, including those without capacity.
+ * (spec/satellite/steering.mu:8)
+ */
 export function objection(
   steering: Steering,
   known: SortedMap<NodeId, Known>,

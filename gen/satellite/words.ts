@@ -18,14 +18,18 @@ import {
 } from '../satellite/satellite.ts'
 import { type GroupPid, GroupPidShape, type Ring, RingShape } from '../types.ts'
 
-/** What parents know of satellites, and what they say to each other in the ring's order. */
+/**
+ * The state that parents replicate, and the messages that they multicast in the ring's total order. `satellite/parent` has the
+ * protocol.
+ */
 
 const file = 'spec/satellite/words.mu'
 const { div, int, min, range, valueAt } = partialOps(file)
 
 /**
- * Whose a satellite is. It is due to a parent, then claimed by it, then held, under the bond that the claim's place names.
- * (spec/satellite/words.mu:7)
+ * The owner of a satellite. It starts without one (`Nobodys`), is assigned to a parent (`Due`), is claimed by that parent (`Claimed`),
+ * and is held once it has accepted (`Held`). `bond` is the sequence number of the claim.
+ * (spec/satellite/words.mu:9)
  */
 export type Whose =
   | Rec & { readonly kind: 'Nobodys' }
@@ -34,9 +38,14 @@ export type Whose =
   | Rec & { readonly kind: 'Due'; readonly parent: NodeId }
 
 /**
- * What all parents know of a satellite: whose it is, who tried to reach it in vain since it had a parent, in which life it is,
- * how much of what it said in this life was told, and which processes it has. `gone`: those were told as gone, as nobody
- * reached it. `born`: see `Debt`. (spec/satellite/words.mu:12)
+ * A satellite's entry in the replicated table.
+ *
+ * - `tried`: the parents that have failed to reach it since it last had one.
+ * - `life`, `born`: its incarnation (see `Debt`).
+ * - `told`: the number of its last delivered message in this incarnation.
+ * - `own`: its processes that are in groups.
+ * - `gone`: it is unreachable, has shut down or was given up without quorum, and its processes have left their groups.
+ * (spec/satellite/words.mu:18)
  */
 export type Known = Rec & {
   readonly whose: Whose
@@ -48,7 +57,7 @@ export type Known = Rec & {
   readonly born: Place | null
 }
 
-/** All that parents agree on, or a part of it. (spec/satellite/words.mu:18) */
+/** The replicated state, or one part of it during a transfer. (spec/satellite/words.mu:25) */
 export type Knowledge = Rec & {
   readonly known: SortedMap<NodeId, Known>
   readonly prefers: SortedMap<NodeId, List<NodeId>>
@@ -56,9 +65,13 @@ export type Knowledge = Rec & {
 }
 
 /**
- * What a member brings to a new ring. `at` is the latest place at which it knew all, and it is `intact` if it has changed
- * nothing since. `heard` is its latest news, `keeps` are its satellites, and `parents` those whom its configuration lists.
- * Its places are ahead of their rings by `lead`. (spec/satellite/words.mu:23)
+ * A parent's report in the state exchange.
+ *
+ * - `at`: the latest sequence number at which it had the complete state. `intact`: its table has not changed since.
+ * - `heard`: the sequence number of the latest event that it logged or missed.
+ * - `keeps`: the satellites with which it has an open session.
+ * - `capacity`, `parents`: its own limit, and the parents that its configuration lists.
+ * - `lead`: the offset that it adds to ring sequence numbers. (spec/satellite/words.mu:34)
  */
 export type Stance = Rec & {
   readonly quorate: boolean
@@ -71,7 +84,7 @@ export type Stance = Rec & {
   readonly lead: number
 }
 
-/** What a parent of the earlier protocol brings. (spec/satellite/words.mu:44) */
+/** The report of a parent that uses the earlier protocol. (spec/satellite/words.mu:54) */
 export type Report = Rec & {
   readonly quorate: boolean
   readonly at: Place
@@ -80,7 +93,7 @@ export type Report = Rec & {
   readonly known: SortedMap<NodeId, Reported>
 }
 
-/** spec/satellite/words.mu:45 */
+/** spec/satellite/words.mu:55 */
 export type Reported = Rec & {
   readonly whose: Whose
   readonly tried: SortedSet<NodeId>
@@ -91,8 +104,8 @@ export type Reported = Rec & {
 }
 
 /**
- * What a satellite said of itself. It `resumes` if it has had a roster in this life.
- * (spec/satellite/words.mu:48)
+ * The contents of a satellite's `Welcome` and `Owes`. `resumes`: it has received a `Roster` in this incarnation.
+ * (spec/satellite/words.mu:58)
  */
 export type Arrival = Rec & {
   readonly life: number
@@ -101,10 +114,7 @@ export type Arrival = Rec & {
   readonly debt: Debt | null
 }
 
-/**
- * A parent of the earlier protocol reads `Standing`, and never acts on a ring on which one of those denies quorum.
- * (spec/satellite/words.mu:51)
- */
+/** The messages between parents. (spec/satellite/words.mu:61) */
 export type Word =
   | Rec & { readonly kind: 'Standing'; readonly ring: Ring; readonly report: Report }
   | Rec & { readonly kind: 'Claim'; readonly satellites: SortedSet<NodeId> }
@@ -128,10 +138,10 @@ export type Word =
   | Rec & { readonly kind: 'Steers'; readonly request: number; readonly steering: Steering }
   | Rec & { readonly kind: 'Overtakes'; readonly satellite: NodeId; readonly bond: Place; readonly reached: Place }
 
-/** Down: say this to all nodes of the ring, ourselves included. Up: one said it. (spec/satellite/words.mu:69) */
+/** Multicasts a message to all ring members, including this one. (spec/satellite/words.mu:94) */
 export type Tell = Rec & { readonly kind: 'Tell'; readonly word: Word }
 
-/** spec/satellite/words.mu:70 */
+/** Delivers a message, in the ring's total order. (spec/satellite/words.mu:96) */
 export type Told = Rec & { readonly kind: 'Told'; readonly word: Word; readonly from: NodeId }
 
 export const WhoseShape: EnumShape = {
@@ -315,26 +325,33 @@ export const ToldShape: RecordShape = {
 const Nobodys$ = maker<Whose>('kind')
 const Known$ = maker<Known>('whose', 'tried', 'life', 'told', 'own', 'gone', 'born')
 
-/** For `Known.told`, of a satellite that sends no `Owes` and that the parents have forgotten. */
+/**
+ * The value of `Known.told` for a satellite that sends no `Owes` and whose count the parents have lost. Its next message is accepted
+ * with any number.
+ */
 export const uncounted: number = -1
 
-/** So many satellites go into one word, which has to fit into a message of the ring. */
+/** The limit on satellites in one `Knows` or `Lists`, which must fit into a message of the ring. */
 export const perWord: number = 250
 
 /**
- * A parent lists its own id in `keeps` to show that it lets drained parents adopt as a last resort. Earlier releases do not, ignore
- * that id, and could not read a report with a further field. (spec/satellite/words.mu:36)
+ * Whether a parent supports adoption by drained parents as a last resort. It shows this by listing its own id in `keeps`. Earlier
+ * releases ignore that id, whereas they could not decode a report with an additional field.
+ * (spec/satellite/words.mu:47)
  */
 export function knowsLastResort(parent: NodeId, stance: Stance): boolean {
   return has(stance.keeps, parent)
 }
 
-/** Without the lead, which one side of a partition may have raised alone. (spec/satellite/words.mu:39) */
+/**
+ * A report's `at` without the lead, which one side of a partition may have raised on its own.
+ * (spec/satellite/words.mu:50)
+ */
 export function onRing(stance: Stance): Place {
-  return alter(stance.at, { ring: alter(stance.at.ring, { seq: int(stance.at.ring.seq - stance.lead, '41:62') }) })
+  return alter(stance.at, { ring: alter(stance.at.ring, { seq: int(stance.at.ring.seq - stance.lead, '51:53') }) })
 }
 
-/** spec/satellite/words.mu:72 */
+/** The entry of a satellite that has never been adopted. (spec/satellite/words.mu:99) */
 export function unknown_(): Known {
   return Known$({
     whose: Nobodys$({ kind: 'Nobodys' }),
@@ -347,7 +364,7 @@ export function unknown_(): Known {
   })
 }
 
-/** spec/satellite/words.mu:74 */
+/** spec/satellite/words.mu:101 */
 export function parentOf(whose: Whose): NodeId | null {
   if (whose.kind === 'Nobodys') return null
   if (whose.kind === 'Due') {
@@ -363,13 +380,13 @@ export function parentOf(whose: Whose): NodeId | null {
 }
 
 /**
- * Who knows the latest place; of several the first, since they may have parted there.
- * (spec/satellite/words.mu:82)
+ * The parent with the latest state: by `at`, then by `heard`. Ties go to the lowest id, so that all choose the same table even if the
+ * tied parents have diverged. (spec/satellite/words.mu:110)
  */
 export function furthestOf(reports: SortedMap<NodeId, Stance>): NodeId {
-  let best: NodeId = min(keysOf(reports), '83:14')
+  let best: NodeId = min(keysOf(reports), '111:14')
   for (const [n, theirs] of pairs(reports)) {
-    const ours = valueAt(reports, best, '85:16')
+    const ours = valueAt(reports, best, '113:16')
     if (earlier(onRing(ours), onRing(theirs)) || same(ours.at, theirs.at) && earlier(ours.heard, theirs.heard)) {
       best = n
     }
@@ -377,12 +394,15 @@ export function furthestOf(reports: SortedMap<NodeId, Stance>): NodeId {
   return best
 }
 
-/** At least one part, perhaps empty. (spec/satellite/words.mu:97) */
+/**
+ * Splits a set into parts of at most `perWord`. The empty set gives one empty part.
+ * (spec/satellite/words.mu:125)
+ */
 export function inParts(satellites: SortedSet<NodeId>): List<SortedSet<NodeId>> {
   const all = toList(satellites)
   return new List<SortedSet<NodeId>>(
-    range(0, div(Math.max(0, size(all) - 1), perWord, '99:71'), '99:65').items.map(
-      i => toSet(take(drop(all, int(i * perWord, '99:32')), perWord))
+    range(0, div(Math.max(0, size(all) - 1), perWord, '127:71'), '127:65').items.map(
+      i => toSet(take(drop(all, int(i * perWord, '127:32')), perWord))
     ),
   )
 }

@@ -239,7 +239,7 @@ export function isRepair(event: Event): boolean {
     same(event, FailuresExpire$({ kind: 'FailuresExpire' }))
 }
 
-/** spec/survival/faults.mu:82 */
+/** spec/survival/faults.mu:80 */
 export function befallen(at2: Situation, survey: Survey, site: Site_, event: Event): Situation {
   if (event.kind === 'NodeLost') {
     const { host: h } = event
@@ -304,7 +304,7 @@ export function befallen(at2: Situation, survey: Survey, site: Site_, event: Eve
   return alter(at2, { silent: union(at2.silent, setOf<string>([d])) })
 }
 
-/** The cluster as its CIB records it, once what was under way is over. (spec/survival/faults.mu:104) */
+/** The cluster as its CIB records it, once what was under way is over. (spec/survival/faults.mu:102) */
 export function asRecorded(cib: Cib): Situation {
   return alter(situationOf(alter(cib, { nodes: new List<NodeEntry>(cib.nodes.items.map(n => rested(n))) })), {
     silent: setOf<string>(
@@ -313,25 +313,25 @@ export function asRecorded(cib: Cib): Situation {
   })
 }
 
-/** A device that no node could start will not answer either. (spec/survival/faults.mu:111) */
+/** A device that no node could start will not answer either. (spec/survival/faults.mu:108) */
 export function failedEverywhere(cib: Cib, name2: string): boolean {
   return size(members(cib)) !== 0 &&
     members(cib).items.every(
-      h => itemAt(cib.nodes, h, '116:47').failures.items.some(f => f.name === name2 && f.count >= infinity)
+      h => itemAt(cib.nodes, h, '110:47').failures.items.some(f => f.name === name2 && f.count >= infinity)
     )
 }
 
 /**
  * With all nodes up and all tickets granted. Failures, standby and maintenance stay.
- * (spec/survival/faults.mu:119)
+ * (spec/survival/faults.mu:113)
  */
 export function gathered(given2: Situation, site: Site_): Situation {
   let at2: Situation = given2
   const satellites = setOf<number>(
-    indices(at2.cib.nodes).items.filter(h => isSatellite(itemAt(at2.cib.nodes, h, '121:73'))),
+    indices(at2.cib.nodes).items.filter(h => isSatellite(itemAt(at2.cib.nodes, h, '115:73'))),
   )
   for (const h2 of union(onRing(at2.cib), satellites).items) {
-    if (!isUp(itemAt(at2.cib.nodes, h2, '123:17'))) {
+    if (!isUp(itemAt(at2.cib.nodes, h2, '117:17'))) {
       at2 = returned(at2, site, h2)
     }
   }
@@ -342,15 +342,15 @@ export function gathered(given2: Situation, site: Site_): Situation {
           at2.cib.nodes,
           h3,
           present(
-            itemAt(at2.cib.nodes, h3, '128:7'),
+            itemAt(at2.cib.nodes, h3, '122:7'),
             alter(ownAt(at2, h3), {
               transient: lacking(
-                concat(itemAt(at2.cib.nodes, h3, '132:35').transient, itemAt(site.attributes, h3, '132:63')),
+                concat(itemAt(at2.cib.nodes, h3, '126:35').transient, itemAt(site.attributes, h3, '126:63')),
                 setOf<string>(['shutdown', 'terminate']),
               ),
             }),
           ),
-          '127:5',
+          '121:5',
         ),
       }),
     })
@@ -364,7 +364,7 @@ export function gathered(given2: Situation, site: Site_): Situation {
 
 /**
  * The same state under another configuration, which may have fewer resources. If it has lost its fence devices, the engine is told
- * of a watchdog instead: whether a fencing succeeds is the fencer's to say. (spec/survival/faults.mu:142)
+ * of a watchdog instead: whether a fencing succeeds is the fencer's to say. (spec/survival/faults.mu:136)
  */
 export function confined(at2: Situation, other: Cib): Situation {
   const gone = without(
@@ -387,7 +387,7 @@ export function confined(at2: Situation, other: Cib): Situation {
   })
 }
 
-/** spec/survival/faults.mu:157 */
+/** spec/survival/faults.mu:151 */
 export function unaware(node: NodeEntry, names: SortedSet<string>): NodeEntry {
   return alter(node, {
     failures: new List<Failures>(node.failures.items.filter(f => !has(names, f.name))),
@@ -402,7 +402,7 @@ export function unaware(node: NodeEntry, names: SortedSet<string>): NodeEntry {
   })
 }
 
-/** spec/survival/faults.mu:166 */
+/** spec/survival/faults.mu:161 */
 export function ticketsOf(cib: Cib): SortedSet<string> {
   let all: SortedSet<string> = emptySet<string>()
   for (const c of cib.constraints.items) {
@@ -421,7 +421,7 @@ export function ticketsOf(cib: Cib): SortedSet<string> {
 
 /**
  * The numbers of past calls mean nothing beside what comes now; the order says enough.
- * (spec/survival/faults.mu:179)
+ * (spec/survival/faults.mu:174)
  */
 export function rested(node: NodeEntry): NodeEntry {
   const p = node.peer
@@ -435,18 +435,18 @@ export function rested(node: NodeEntry): NodeEntry {
   return node
 }
 
-/** spec/survival/faults.mu:185 */
+/** spec/survival/faults.mu:181 */
 export function over(o: Outcome): Outcome {
   return o.status === -1 ? alter(o, { status: 0, code: Math.max(o.expected, 0), call: 0 }) : alter(o, { call: 0 })
 }
 
-/** The part of a cluster that has these nodes, once it hears none of the others. (spec/survival/faults.mu:192) */
+/** The part of a cluster that has these nodes, once it hears none of the others. (spec/survival/faults.mu:187) */
 export function parted(given2: Situation, side: SortedSet<number>): Situation {
   const others = without(members(given2.cib), side)
   let at2: Situation = alter(given2, { away: union(given2.away, others) })
   for (const h of others.items) {
     at2 = alter(at2, {
-      cib: alter(at2.cib, { nodes: replaceAt(at2.cib.nodes, h, absent(itemAt(at2.cib.nodes, h, '195:47')), '195:21') }),
+      cib: alter(at2.cib, { nodes: replaceAt(at2.cib.nodes, h, absent(itemAt(at2.cib.nodes, h, '190:47')), '190:21') }),
     })
   }
   return recounted(at2)
@@ -454,13 +454,13 @@ export function parted(given2: Situation, side: SortedSet<number>): Situation {
 
 /**
  * The connection to a node beyond the ring fails. A guest comes back with its container; a remote node stays away.
- * (spec/survival/faults.mu:200)
+ * (spec/survival/faults.mu:195)
  */
 export function disconnected(given2: Situation, survey: Survey, h: number): Situation {
   let at2: Situation = given2
-  const node = itemAt(at2.cib.nodes, h, '202:14')
+  const node = itemAt(at2.cib.nodes, h, '197:14')
   if (isSatellite(node)) {
-    at2 = alter(at2, { cib: alter(at2.cib, { nodes: replaceAt(at2.cib.nodes, h, absent(node), '205:5') }) })
+    at2 = alter(at2, { cib: alter(at2.cib, { nodes: replaceAt(at2.cib.nodes, h, absent(node), '200:5') }) })
     return alter(at2, { away: union(at2.away, setOf<number>([h])) })
   }
   for (const [name2, service] of pairs(keepKeys(survey.services, setOf<string>([node.name])))) {
@@ -469,7 +469,7 @@ export function disconnected(given2: Situation, survey: Survey, h: number): Situ
     }
   }
   if (!optionsOf(at2.cib).fencing) {
-    at2 = alter(at2, { cib: alter(at2.cib, { nodes: replaceAt(at2.cib.nodes, h, down(node), '211:38') }) })
+    at2 = alter(at2, { cib: alter(at2.cib, { nodes: replaceAt(at2.cib.nodes, h, down(node), '206:38') }) })
   }
   return kindOf(node) === 'remote'
     ? broken(alter(at2, { away: union(at2.away, setOf<number>([h])) }), node.name, onRing(at2.cib), 'start')
@@ -478,10 +478,10 @@ export function disconnected(given2: Situation, survey: Survey, h: number): Situ
 
 /**
  * It remembers nothing. Whoever brings a remote node back cleans up its connection.
- * (spec/survival/faults.mu:218)
+ * (spec/survival/faults.mu:213)
  */
 export function returned(given2: Situation, site: Site_, h: number): Situation {
-  const node = itemAt(given2.cib.nodes, h, '219:14')
+  const node = itemAt(given2.cib.nodes, h, '214:14')
   let at2: Situation = alter(given2, {
     away: without(given2.away, setOf<number>([h])),
     defects: only(given2.defects, d => d.host !== h && d.name !== node.name),
@@ -495,30 +495,30 @@ export function returned(given2: Situation, site: Site_, h: number): Situation {
           alter(node, { promotions: List.of<Promotion>() }),
           alter(untouched, {
             transient: lacking(
-              itemAt(site.attributes, h, '226:41'),
+              itemAt(site.attributes, h, '221:41'),
               setOf<string>(['shutdown', 'terminate', 'standby', '#node-unfenced']),
             ),
           }),
         ),
-        '224:3',
+        '219:3',
       ),
     }),
   })
   return kindOf(node) === 'cluster' ? recounted(at2) : cleaned(at2, setOf<string>([node.name]))
 }
 
-/** spec/survival/faults.mu:231 */
+/** spec/survival/faults.mu:226 */
 export function marked(given2: Situation, h: number, name2: string, raised: boolean): Situation {
   let at2: Situation = given2
   at2 = alter(at2, {
     cib: alter(at2.cib, {
-      nodes: replaceAt(at2.cib.nodes, h, flagged(itemAt(at2.cib.nodes, h, '233:30'), name2, raised), '233:3'),
+      nodes: replaceAt(at2.cib.nodes, h, flagged(itemAt(at2.cib.nodes, h, '228:30'), name2, raised), '228:3'),
     }),
   })
   return at2
 }
 
-/** spec/survival/faults.mu:239 */
+/** spec/survival/faults.mu:234 */
 export function broken(at2: Situation, name2: string, hosts: SortedSet<number>, task: string): Situation {
   return alter(at2, {
     defects: union(at2.defects, setOf<Defect>(hosts.items.map(h => Defect$({ name: name2, host: h, task })))),
@@ -527,7 +527,7 @@ export function broken(at2: Situation, name2: string, hosts: SortedSet<number>, 
 
 /**
  * The monitor that would notice a failure. A connection that breaks is noticed without one.
- * (spec/survival/faults.mu:247)
+ * (spec/survival/faults.mu:238)
  */
 export function monitorOf(at2: Situation, name2: string, h: number): Job | null {
   const history = first(
@@ -543,7 +543,7 @@ export function monitorOf(at2: Situation, name2: string, h: number): Job | null 
   return null
 }
 
-/** spec/survival/faults.mu:259 */
+/** spec/survival/faults.mu:250 */
 export function monitoring(of2: History, interval: number, expected: number): Job {
   return Job$({
     name: of2.name,
@@ -559,7 +559,7 @@ export function monitoring(of2: History, interval: number, expected: number): Jo
   })
 }
 
-/** With the exit code for a generic error, or for that of a promoted instance. (spec/survival/faults.mu:277) */
+/** With the exit code for a generic error, or for that of a promoted instance. (spec/survival/faults.mu:265) */
 export function crashed(at2: Situation, name2: string, h: number): Situation {
   const job = monitorOf(at2, name2, h)
   if (job !== null) return knowing(
@@ -575,7 +575,7 @@ export function crashed(at2: Situation, name2: string, h: number): Situation {
   return at2
 }
 
-/** A failed stop does not expire. (spec/survival/faults.mu:287) */
+/** A failed stop does not expire. (spec/survival/faults.mu:281) */
 export function expiring(at2: Situation, survey: Survey): SortedSet<string> {
   return setOf<string>(
     pairs(survey.services).filter(
@@ -586,13 +586,13 @@ export function expiring(at2: Situation, survey: Survey): SortedSet<string> {
   )
 }
 
-/** As after `crm_resource --cleanup`. (spec/survival/faults.mu:299) */
+/** As after `crm_resource --cleanup`. (spec/survival/faults.mu:291) */
 export function cleaned(given2: Situation, names: SortedSet<string>): Situation {
   let at2: Situation = given2
   for (const h of indices(at2.cib.nodes).items) {
     for (const name2 of intersect(
       names,
-      setOf<string>(ownOf(itemAt(at2.cib.nodes, h, '303:33')).failures.items.map(f => f.name)),
+      setOf<string>(ownOf(itemAt(at2.cib.nodes, h, '295:33')).failures.items.map(f => f.name)),
     ).items) {
       at2 = knowing(at2, h, forgiven(ownAt(at2, h), name2))
     }

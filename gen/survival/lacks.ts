@@ -346,33 +346,33 @@ export function isGivenUp(work: Work_, r: number): boolean {
   )
 }
 
-/** spec/survival/lacks.mu:177 */
+/** spec/survival/lacks.mu:174 */
 export function barsToPromotion(work: Work_, r: number): List<Bar> {
   const all = new List<Resource>(
-    work.resources.items.filter(i => i.entry === itemAt(work.resources, r, '178:57').entry && size(i.active) !== 0),
+    work.resources.items.filter(i => i.entry === itemAt(work.resources, r, '175:57').entry && size(i.active) !== 0),
   )
   return new List<Bar>(
-    setOf<number>(all.items.map(i2 => itemAt(i2.active, 0, '181:16'))).items.filter(
-      h => available(itemAt(work.hosts, h, '182:21'))
+    setOf<number>(all.items.map(i2 => itemAt(i2.active, 0, '178:16'))).items.filter(
+      h => available(itemAt(work.hosts, h, '179:21'))
     ).map(h => Bar$({ host: h, obstacle: unpromotedOn(work, r, h) })),
   )
 }
 
-/** spec/survival/lacks.mu:186 */
+/** spec/survival/lacks.mu:183 */
 export function unpromotedOn(work: Work_, r: number, h: number): Obstacle {
   const line = lineOf(work, r)
-  if (!itemAt(work.cib.nodes, h, '188:14').promotions.items.some(
-    p => p.name === itemAt(work.resources, r, '188:54').name && p.score >= 0
+  if (!itemAt(work.cib.nodes, h, '185:14').promotions.items.some(
+    p => p.name === itemAt(work.resources, r, '185:54').name && p.score >= 0
   )) {
     return Unwilling$({ kind: 'Unwilling' })
   }
   const bans = new List<string>(
     work.locations.items.filter(
-      l => has(line, l.resource) && l.role === promoted && (itemAt(l.scores, h, '191:98') ?? 0) < 0
+      l => has(line, l.resource) && l.role === promoted && (itemAt(l.scores, h, '188:98') ?? 0) < 0
     ).map(l => l.name),
   )
   if (size(bans) !== 0) {
-    return Banned$({ kind: 'Banned', constraint: itemAt(bans, 0, '192:45') })
+    return Banned$({ kind: 'Banned', constraint: itemAt(bans, 0, '189:45') })
   }
   const pulls = new List<string>(
     sortBy(
@@ -385,14 +385,14 @@ export function unpromotedOn(work: Work_, r: number, h: number): Obstacle {
   )
   return size(pulls) === 0
     ? Unexplained$({ kind: 'Unexplained' })
-    : Colocated$({ kind: 'Colocated', constraint: itemAt(pulls, 0, '200:69') })
+    : Colocated$({ kind: 'Colocated', constraint: itemAt(pulls, 0, '197:69') })
 }
 
-/** spec/survival/lacks.mu:205 */
+/** spec/survival/lacks.mu:202 */
 export function needs(work: Work_, goal: Goal, r: number): List<Goal> {
-  const line = setOf<number>(lineOf(work, r).items.map(i => itemAt(work.resources, i, '206:16').entry))
+  const line = setOf<number>(lineOf(work, r).items.map(i => itemAt(work.resources, i, '203:16').entry))
   let all: List<Goal> = new List<Goal>(
-    beneath(work, r).items.map(i2 => Goal$({ name: itemAt(work.resources, i2, '207:25').name, leads: false })),
+    beneath(work, r).items.map(i2 => Goal$({ name: itemAt(work.resources, i2, '204:25').name, leads: false })),
   )
   for (const c of work.cib.constraints.items) {
     matched: {
@@ -417,9 +417,9 @@ export function needs(work: Work_, goal: Goal, r: number): List<Goal> {
   return new List<Goal>(all.items.filter(g => !same(g, goal)))
 }
 
-/** The mandatory orders that its start or promotion waits for. (spec/survival/lacks.mu:227) */
+/** The mandatory orders that its start or promotion waits for. (spec/survival/lacks.mu:223) */
 export function ordersBefore(work: Work_, r: number): List<Order> {
-  const line = setOf<number>(lineOf(work, r).items.map(i => itemAt(work.resources, i, '228:16').entry))
+  const line = setOf<number>(lineOf(work, r).items.map(i => itemAt(work.resources, i, '224:16').entry))
   let all: List<Order> = List.of<Order>()
   for (const c of work.cib.constraints.items) {
     matched: {
@@ -451,24 +451,24 @@ export function ordersBefore(work: Work_, r: number): List<Order> {
   )
 }
 
-/** The members before it in its group, and what it runs inside of. (spec/survival/lacks.mu:241) */
+/** The members before it in its group, and what it runs inside of. (spec/survival/lacks.mu:237) */
 export function beneath(work: Work_, r: number): List<number> {
-  const resource = itemAt(work.resources, r, '242:18')
-  const parent = itemAt(work.resources, resource.parent ?? r, '243:16')
+  const resource = itemAt(work.resources, r, '238:18')
+  const parent = itemAt(work.resources, resource.parent ?? r, '239:16')
   return concat(
     concat(
       parent.sort === 'Group' ? before(parent.members, r) : List.of<number>(),
-      new List<number>(itemAt(work.resources, resource.bundle ?? r, '246:31').replicas.items.map(p => p.container)),
+      new List<number>(itemAt(work.resources, resource.bundle ?? r, '242:31').replicas.items.map(p => p.container)),
     ),
     List.of<number>(resource.container ?? r),
   )
 }
 
-/** spec/survival/lacks.mu:250 */
+/** spec/survival/lacks.mu:246 */
 export function goalsOf(cib: Cib, e: number, leads: boolean): List<Goal> {
   return nested(
     () => {
-      const entry = itemAt(cib.resources, e, '251:15')
+      const entry = itemAt(cib.resources, e, '247:15')
       let all: List<Goal> = new List<Goal>(
         setOf<boolean>([false, leads]).items.map(role => Goal$({ name: entry.name, leads: role })),
       )
@@ -477,6 +477,6 @@ export function goalsOf(cib: Cib, e: number, leads: boolean): List<Goal> {
       }
       return all
     },
-    '250:1',
+    '246:1',
   )
 }

@@ -167,28 +167,28 @@ export function doubled(survey: Survey): List<Violation> {
   )
 }
 
-/** spec/survival/promises.mu:57 */
+/** spec/survival/promises.mu:56 */
 export function isMet(survey: Survey, goal: Goal): boolean {
   return !survey.lacks.items.some(l => l.goal.name === goal.name && (goal.leads || !l.goal.leads)) &&
     size(
       goal.leads
-        ? valueAt(survey.services, goal.name, '62:29').leaders
-        : valueAt(survey.services, goal.name, '62:69').hosts,
+        ? valueAt(survey.services, goal.name, '58:29').leaders
+        : valueAt(survey.services, goal.name, '58:69').hosts,
     ) !==
       0
 }
 
-/** spec/survival/promises.mu:64 */
+/** spec/survival/promises.mu:60 */
 export function isUnmeant(lack: Lack): boolean {
   return !same(lack.cause, Disabled$({ kind: 'Disabled' })) || size(lack.followers) !== 0
 }
 
 /**
  * Whether a node could run it. To stop without quorum or ticket is right, and so is to leave alone what is in maintenance.
- * (spec/survival/promises.mu:67)
+ * (spec/survival/promises.mu:63)
  */
 export function isAvoidable(scene: Scene, lack: Lack): boolean {
-  const service = valueAt(scene.survey.services, lack.goal.name, '68:17')
+  const service = valueAt(scene.survey.services, lack.goal.name, '64:17')
   if (service.auxiliary || !service.critical || size(scene.at.maintenance) !== 0) {
     return false
   }
@@ -201,7 +201,7 @@ export function isAvoidable(scene: Scene, lack: Lack): boolean {
   return false
 }
 
-/** The resource, or one that it has to be with, really cannot run there. (spec/survival/promises.mu:78) */
+/** The resource, or one that it has to be with, really cannot run there. (spec/survival/promises.mu:74) */
 export function isDefective(scene: Scene, bar: Bar): boolean {
   const it = bar.obstacle
   if (it.kind === 'Threshold') {
@@ -213,19 +213,19 @@ export function isDefective(scene: Scene, bar: Bar): boolean {
   return scene.at.defects.items.some(d2 => d2.host === bar.host)
 }
 
-/** It goes away by itself. (spec/survival/promises.mu:86) */
+/** It goes away by itself. (spec/survival/promises.mu:82) */
 export function passes(scene: Scene, bar: Bar): boolean {
   const it = bar.obstacle
   if (it.kind === 'Threshold') {
     const { name: name2 } = it
-    return valueAt(scene.survey.services, name2, '87:22').expires && !isDefective(scene, bar)
+    return valueAt(scene.survey.services, name2, '83:22').expires && !isDefective(scene, bar)
   }
   return false
 }
 
 /**
  * Resources that an event did not strike, and that were interrupted all the same. Each is reported only if a small change of the
- * CIB avoids it. (spec/survival/promises.mu:95)
+ * CIB avoids it. (spec/survival/promises.mu:91)
  */
 export function disturbances(was: Scene, event: Event, now: Scene): List<Violation> {
   if (!same(now.finish, Rests$({ kind: 'Rests' })) ||
@@ -237,8 +237,8 @@ export function disturbances(was: Scene, event: Event, now: Scene): List<Violati
   let all: SortedSet<Violation> = emptySet<Violation>()
   for (const c of interrupted(now.done).items) {
     if (has(keysOf(was.survey.services), c.name) && has(now.survey.available, c.host)) {
-      const old = valueAt(was.survey.services, c.name, '105:17')
-      const new2 = valueAt(now.survey.services, c.name, '106:17')
+      const old = valueAt(was.survey.services, c.name, '101:17')
+      const new2 = valueAt(now.survey.services, c.name, '102:17')
       if (has(old.hosts, c.host) && !old.auxiliary && size(new2.hosts) !== 0) {
         const stays = has(new2.hosts, c.host) && has(old.leaders, c.host) === has(new2.leaders, c.host)
         if (stays &&
@@ -259,14 +259,14 @@ export function disturbances(was: Scene, event: Event, now: Scene): List<Violati
   return toList(all)
 }
 
-/** spec/survival/promises.mu:120 */
+/** spec/survival/promises.mu:116 */
 export function outages(survey: Survey): SortedSet<Goal> {
   return setOf<Goal>(
-    survey.lacks.items.filter(l => !valueAt(survey.services, l.goal.name, '122:57').auxiliary).map(l => l.goal),
+    survey.lacks.items.filter(l => !valueAt(survey.services, l.goal.name, '117:44').auxiliary).map(l => l.goal),
   )
 }
 
-/** spec/survival/promises.mu:124 */
+/** spec/survival/promises.mu:119 */
 export function isBystander(survey: Survey, event: Event, c: Copy, stays: boolean): boolean {
   if (event.kind === 'NodeLost') {
     const { host: h } = event
@@ -279,14 +279,14 @@ export function isBystander(survey: Survey, event: Event, c: Copy, stays: boolea
   if (event.kind === 'Fails') {
     const { name: name2, host: h3 } = event
     return c.host !== h3 ||
-      stays && valueAt(survey.services, name2, '127:46').top !== valueAt(survey.services, c.name, '127:75').top
+      stays && valueAt(survey.services, name2, '122:46').top !== valueAt(survey.services, c.name, '122:75').top
   }
   return isRepair(event)
 }
 
 /**
  * Whether what it does then matters: the others do not kill it, or it may kill them first. `others` have not reacted yet.
- * (spec/survival/promises.mu:134)
+ * (spec/survival/promises.mu:129)
  */
 export function mayGoOn(fencer: Fencer, others: Situation, h: number): boolean {
   return has(onRing(others.cib), h) &&
@@ -294,7 +294,7 @@ export function mayGoOn(fencer: Fencer, others: Situation, h: number): boolean {
     (!isKilled(fencer, others, h) || size(members(others.cib)) === 1)
 }
 
-/** spec/survival/promises.mu:143 */
+/** spec/survival/promises.mu:134 */
 export function isKilled(fencer: Fencer, side: Situation, h: number): boolean {
   const options = optionsOf(side.cib)
   return options.fencing && (options.quorate || options.policy === 'Ignore') && kills(fencer, side, h)
@@ -302,7 +302,7 @@ export function isKilled(fencer: Fencer, side: Situation, h: number): boolean {
 
 /**
  * Both sides have reacted: `others` without the node `h`, and that node `alone`.
- * (spec/survival/promises.mu:149)
+ * (spec/survival/promises.mu:140)
  */
 export function violationsApart(fencer: Fencer, was: Scene, h: number, others: Scene, alone: Scene): List<Violation> {
   const shot = isKilled(fencer, others.at, h)
@@ -314,8 +314,8 @@ export function violationsApart(fencer: Fencer, was: Scene, h: number, others: S
   }
   let all: List<Violation> = List.of<Violation>()
   for (const [name2, old] of pairs(was.survey.services)) {
-    const there = sole(valueAt(others.survey.services, name2, '157:22'))
-    const both = union(there, sole(valueAt(alone.survey.services, name2, '158:29')))
+    const there = sole(valueAt(others.survey.services, name2, '148:22'))
+    const both = union(there, sole(valueAt(alone.survey.services, name2, '149:29')))
     if (!old.auxiliary && size(both) > Math.max(size(there), size(sole(old)), 1)) {
       all = append(all, SplitBrain$({ kind: 'SplitBrain', name: name2 }))
     } else if (!old.auxiliary && has(sole(old), h) && size(without(there, sole(old))) !== 0) {
@@ -325,14 +325,14 @@ export function violationsApart(fencer: Fencer, was: Scene, h: number, others: S
   return all
 }
 
-/** Where it is in the role that not all nodes may have at once. (spec/survival/promises.mu:169) */
+/** Where it is in the role that not all nodes may have at once. (spec/survival/promises.mu:160) */
 export function sole(service: Service): SortedSet<number> {
   return service.cloned ? service.leaders : service.hosts
 }
 
 /**
  * Some single events are two mishaps: a split in which both shots land, a failure and then a failed recovery. That these cost
- * a service is told only to whoever asks about two faults. (spec/survival/promises.mu:173)
+ * a service is told only to whoever asks about two faults. (spec/survival/promises.mu:164)
  */
 export function leastFaults(violation: Violation, events: List<Event>): number {
   return same(violation, FenceRace$({ kind: 'FenceRace' })) ||

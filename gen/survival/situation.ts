@@ -74,22 +74,22 @@ export function situationOf(cib: Cib): Situation {
   })
 }
 
-/** spec/survival/situation.mu:37 */
+/** spec/survival/situation.mu:27 */
 export function kindOf(node: NodeEntry): string {
   return isSatellite(node) ? 'remote' : word(merged(take(node.permanent, 1), nobody), '#kind', 'cluster')
 }
 
-/** Nodes on the ring; others are there when their connection is. (spec/survival/situation.mu:42) */
+/** Nodes on the ring; others are there when their connection is. (spec/survival/situation.mu:31) */
 export function onRing(cib: Cib): SortedSet<number> {
-  return setOf<number>(indices(cib.nodes).items.filter(h => kindOf(itemAt(cib.nodes, h, '42:78')) === 'cluster'))
+  return setOf<number>(indices(cib.nodes).items.filter(h => kindOf(itemAt(cib.nodes, h, '31:78')) === 'cluster'))
 }
 
-/** spec/survival/situation.mu:44 */
+/** spec/survival/situation.mu:33 */
 export function members(cib: Cib): SortedSet<number> {
-  return only(onRing(cib), h => isUp(itemAt(cib.nodes, h, '44:70')))
+  return only(onRing(cib), h => isUp(itemAt(cib.nodes, h, '33:70')))
 }
 
-/** spec/survival/situation.mu:46 */
+/** spec/survival/situation.mu:35 */
 export function isUp(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.online > 0 && p.member > 0
@@ -98,7 +98,7 @@ export function isUp(node: NodeEntry): boolean {
 
 /**
  * Quorum and coordinator after the membership has changed. Of two nodes each is quorate, as with corosync's `two_node`.
- * (spec/survival/situation.mu:52)
+ * (spec/survival/situation.mu:41)
  */
 export function recounted(given2: Situation): Situation {
   let at2: Situation = given2
@@ -113,21 +113,21 @@ export function recounted(given2: Situation): Situation {
           nodes: replaceAt(
             at2.cib.nodes,
             h,
-            alter(itemAt(at2.cib.nodes, h, '60:7'), {
+            alter(itemAt(at2.cib.nodes, h, '49:7'), {
               permanent: replaceAt(
-                itemAt(at2.cib.nodes, h, '60:7').permanent,
+                itemAt(at2.cib.nodes, h, '49:7').permanent,
                 0,
-                alter(itemAt(itemAt(at2.cib.nodes, h, '60:7').permanent, 0, '60:7'), {
+                alter(itemAt(itemAt(at2.cib.nodes, h, '49:7').permanent, 0, '49:7'), {
                   values: put(
-                    itemAt(itemAt(at2.cib.nodes, h, '60:7').permanent, 0, '60:7').values,
+                    itemAt(itemAt(at2.cib.nodes, h, '49:7').permanent, 0, '49:7').values,
                     '#is_dc',
                     said(h === first(up)),
                   ),
                 }),
-                '60:7',
+                '49:7',
               ),
             }),
-            '60:7',
+            '49:7',
           ),
         }),
       })
@@ -136,19 +136,19 @@ export function recounted(given2: Situation): Situation {
   return at2
 }
 
-/** spec/survival/situation.mu:66 */
+/** spec/survival/situation.mu:55 */
 export function said(truth: boolean): Value {
   return Value$({ text: truth ? 'true' : 'false', truth, score: null, ms: null, number: null, thousandths: null })
 }
 
-/** spec/survival/situation.mu:86 */
+/** spec/survival/situation.mu:74 */
 export function lacking(blocks: List<Block>, names: SortedSet<string>): List<Block> {
   return new List<Block>(blocks.items.map(b => alter(b, { values: dropKeys(b.values, names) })))
 }
 
 /**
  * Sets or deletes an attribute that outlasts a reboot. The first block has the built-in attributes, and always counts.
- * (spec/survival/situation.mu:89)
+ * (spec/survival/situation.mu:77)
  */
 export function flagged(given2: NodeEntry, name2: string, raised: boolean): NodeEntry {
   let node: NodeEntry = alter(given2, {
@@ -160,10 +160,10 @@ export function flagged(given2: NodeEntry, name2: string, raised: boolean): Node
       permanent: replaceAt(
         node.permanent,
         0,
-        alter(itemAt(node.permanent, 0, '91:15'), {
-          values: put(itemAt(node.permanent, 0, '91:15').values, name2, yes),
+        alter(itemAt(node.permanent, 0, '79:15'), {
+          values: put(itemAt(node.permanent, 0, '79:15').values, name2, yes),
         }),
-        '91:15',
+        '79:15',
       ),
     })
   }

@@ -186,29 +186,29 @@ export function missing(work: Work_, services: SortedMap<string, Service>): Sort
   )
 }
 
-/** It failed, and the cluster may not touch it. (spec/survival/survey.mu:103) */
+/** It failed, and the cluster may not touch it. (spec/survival/survey.mu:100) */
 export function isStuck(work: Work_, service: Service): boolean {
-  const resource = itemAt(work.resources, service.instance, '104:18')
+  const resource = itemAt(work.resources, service.instance, '101:18')
   return resource.blocked &&
     !service.cloned &&
     service.hosts.items.some(
-      h => itemAt(work.cib.nodes, h, '108:50').failures.items.some(f => f.name === resource.name)
+      h => itemAt(work.cib.nodes, h, '105:50').failures.items.some(f => f.name === resource.name)
     )
 }
 
 /**
  * A bundle does with any one replica; its first container stands for all of them.
- * (spec/survival/survey.mu:112)
+ * (spec/survival/survey.mu:109)
  */
 export function isSpare(work: Work_, service: Service): boolean {
   const replicas = itemAt(
     work.resources,
-    itemAt(work.resources, service.instance, '113:33').bundle ?? service.instance,
-    '113:18',
+    itemAt(work.resources, service.instance, '110:33').bundle ?? service.instance,
+    '110:18',
   ).replicas
   if (size(replicas) === 0) {
     return false
   }
-  const running = replicas.items.some(p => size(itemAt(work.resources, p.container, '115:39').active) !== 0)
-  return service.cloned ? !running : running || itemAt(replicas, 0, '116:61').container !== service.instance
+  const running = replicas.items.some(p => size(itemAt(work.resources, p.container, '112:39').active) !== 0)
+  return service.cloned ? !running : running || itemAt(replicas, 0, '113:61').container !== service.instance
 }

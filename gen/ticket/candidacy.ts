@@ -314,14 +314,14 @@ function react(name: string): Reaction<CandidacyWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/candidacy.mu:134 */
+/** spec/ticket/candidacy.mu:132 */
 function onStart(x: CandidacyWork): void {
   const { config } = x
   if (!x.asked(15, !config.floating)) return x.refuse(15) // what it has stored may be outdated
   changed(x)
 }
 
-/** spec/ticket/candidacy.mu:138 */
+/** spec/ticket/candidacy.mu:136 */
 function onRestore(x: CandidacyWork, { bid: stored, attributes: all }: Restore): void {
   const { state } = x
   state.bid = x.wrote(16, stored)
@@ -329,14 +329,14 @@ function onRestore(x: CandidacyWork, { bid: stored, attributes: all }: Restore):
   changed(x)
 }
 
-/** spec/ticket/candidacy.mu:143 */
+/** spec/ticket/candidacy.mu:141 */
 function onSetBid(x: CandidacyWork, { bid: next }: SetBid): void {
   const { state } = x
   state.bid = x.wrote(18, next)
   changed(x)
 }
 
-/** spec/ticket/candidacy.mu:147 */
+/** spec/ticket/candidacy.mu:145 */
 function onSetAttribute(x: CandidacyWork, { name: name2, value }: SetAttribute): void {
   const { state } = x
   state.attributes = x.wrote(
@@ -348,7 +348,7 @@ function onSetAttribute(x: CandidacyWork, { name: name2, value }: SetAttribute):
   publish(x)
 }
 
-/** spec/ticket/candidacy.mu:159 */
+/** spec/ticket/candidacy.mu:157 */
 function onPartitionIs(x: CandidacyWork, { partition: now }: PartitionIs): void {
   const { state } = x
   if (now !== null) {
@@ -361,7 +361,7 @@ function onPartitionIs(x: CandidacyWork, { partition: now }: PartitionIs): void 
   consult(x, false)
 }
 
-/** spec/ticket/candidacy.mu:168 */
+/** spec/ticket/candidacy.mu:166 */
 function onReport(x: CandidacyWork): void {
   const { state } = x
   observe(x, null, state.unavailable)
@@ -369,7 +369,7 @@ function onReport(x: CandidacyWork): void {
 
 /**
  * A site without a cluster must not win an election, whether it bids or not: the service would run nowhere.
- * (spec/ticket/candidacy.mu:188)
+ * (spec/ticket/candidacy.mu:186)
  */
 function onConsult(x: CandidacyWork, { byOperator }: Consult): void {
   const { config, state } = x
@@ -386,20 +386,20 @@ function onConsult(x: CandidacyWork, { byOperator }: Consult): void {
 
 /**
  * The renewal does not wait for it: an owner whose handler fails or hangs releases the ticket cleanly.
- * (spec/ticket/candidacy.mu:207)
+ * (spec/ticket/candidacy.mu:205)
  */
 function onRenewing(x: CandidacyWork): void {
   runHandler(x)
 }
 
-/** A site that could not take the ticket must not ask for a fail-back. (spec/ticket/candidacy.mu:209) */
+/** A site that could not take the ticket must not ask for a fail-back. (spec/ticket/candidacy.mu:207) */
 function onProbe(x: CandidacyWork): void {
   if (x.asked(24, bidValue(x) > 0)) {
     runHandler(x)
   }
 }
 
-/** spec/ticket/candidacy.mu:219 */
+/** spec/ticket/candidacy.mu:217 */
 function onHandlerEnded(x: CandidacyWork, { run: which, passed: now }: HandlerEnded): void {
   const { state } = x
   if (!x.asked(25, which === state.run && has(state.armed, deadline))) return x.refuse(25) // it was killed
@@ -407,18 +407,18 @@ function onHandlerEnded(x: CandidacyWork, { run: which, passed: now }: HandlerEn
   conclude(x, now)
 }
 
-/** spec/ticket/candidacy.mu:224 */
+/** spec/ticket/candidacy.mu:222 */
 function onDeadline(x: CandidacyWork): void {
   x.emit(KillHandler$({ kind: 'KillHandler' }))
   conclude(x, false)
 }
 
-/** spec/ticket/candidacy.mu:236 */
+/** spec/ticket/candidacy.mu:234 */
 function onRecent(x: CandidacyWork): void {
   x.ignore('it only measures the time')
 }
 
-/** spec/ticket/candidacy.mu:122 */
+/** spec/ticket/candidacy.mu:120 */
 function publish(x: CandidacyWork): void {
   const { state } = x
   x.emit(Standing$({
@@ -433,7 +433,7 @@ function publish(x: CandidacyWork): void {
   }))
 }
 
-/** spec/ticket/candidacy.mu:154 */
+/** spec/ticket/candidacy.mu:152 */
 function changed(x: CandidacyWork): void {
   publish(x)
   if (x.asked(0, bidValue(x) > 0)) {
@@ -441,7 +441,7 @@ function changed(x: CandidacyWork): void {
   }
 }
 
-/** spec/ticket/candidacy.mu:169 */
+/** spec/ticket/candidacy.mu:167 */
 function observe(x: CandidacyWork, now: Partition | null, down: boolean): void {
   const { config, state } = x
   const before2 = state.principal
@@ -459,7 +459,7 @@ function observe(x: CandidacyWork, now: Partition | null, down: boolean): void {
   publish(x)
 }
 
-/** spec/ticket/candidacy.mu:192 */
+/** spec/ticket/candidacy.mu:190 */
 function consult(x: CandidacyWork, byOperator: boolean): void {
   const { config, state } = x
   if (x.asked(7, obstacle(x, byOperator) !== null || !config.handler)) {
@@ -472,7 +472,7 @@ function consult(x: CandidacyWork, byOperator: boolean): void {
   }
 }
 
-/** spec/ticket/candidacy.mu:202 */
+/** spec/ticket/candidacy.mu:200 */
 function answer(x: CandidacyWork): void {
   const { state } = x
   x.emit(Consulted$({
@@ -482,16 +482,16 @@ function answer(x: CandidacyWork): void {
   }))
 }
 
-/** spec/ticket/candidacy.mu:213 */
+/** spec/ticket/candidacy.mu:211 */
 function runHandler(x: CandidacyWork): void {
   const { config, state } = x
   if (!x.asked(10, config.handler && !has(state.armed, deadline))) return // there is none, or it is running
-  state.run = x.wrote(11, mod(int(state.run + 1, '215:13'), config.runs, '215:12'))
+  state.run = x.wrote(11, mod(int(state.run + 1, '213:13'), config.runs, '213:12'))
   x.arm(deadline, config.renewalFreq)
   x.emit(RunHandler$({ kind: 'RunHandler', run: state.run }))
 }
 
-/** spec/ticket/candidacy.mu:228 */
+/** spec/ticket/candidacy.mu:226 */
 function conclude(x: CandidacyWork, now: boolean): void {
   const { config, state } = x
   state.passed = x.wrote(12, now)
@@ -504,23 +504,23 @@ function conclude(x: CandidacyWork, now: boolean): void {
   state.waiting = x.wrote(14, false)
 }
 
-/** spec/ticket/candidacy.mu:90 */
+/** spec/ticket/candidacy.mu:87 */
 function bidValue({ state }: CandidacyReading): number {
   return (state.bid ?? Bid$({ value: 0, failback: false })).value
 }
 
-/** spec/ticket/candidacy.mu:91 */
+/** spec/ticket/candidacy.mu:88 */
 function isWithdrawn(x: CandidacyReading): boolean {
   const { state } = x
   return state.bid !== null && bidValue(x) === 0
 }
 
-/** Whether the site is surveyed all the time, and not only before elections. (spec/ticket/candidacy.mu:93) */
+/** Whether the site is surveyed all the time, and not only before elections. (spec/ticket/candidacy.mu:90) */
 function isWatched({ config, state }: CandidacyReading): boolean {
   return state.bid !== null || config.floating
 }
 
-/** spec/ticket/candidacy.mu:94 */
+/** spec/ticket/candidacy.mu:91 */
 function isAvailable(x: CandidacyReading): boolean {
   const { config, state } = x
   const p = state.partition
@@ -528,7 +528,7 @@ function isAvailable(x: CandidacyReading): boolean {
   return !config.watches || !isWatched(x) && !state.unavailable
 }
 
-/** What stands in the way, apart from the handler. (spec/ticket/candidacy.mu:100) */
+/** What stands in the way, apart from the handler. (spec/ticket/candidacy.mu:97) */
 function obstacle(x: CandidacyReading, byOperator: boolean): Obstacle | null {
   const { config, state } = x
   const name2 = unmet(config.prerequisites, state.attributes, byOperator)
@@ -548,10 +548,10 @@ function obstacle(x: CandidacyReading, byOperator: boolean): Obstacle | null {
   if (name2 === null) {
     return null
   }
-  return unmatched('100:46')
+  return unmatched('97:46')
 }
 
-/** spec/ticket/candidacy.mu:108 */
+/** spec/ticket/candidacy.mu:105 */
 function offer(x: CandidacyReading): Offer | null {
   const { config, state } = x
   const b = state.bid
@@ -590,32 +590,32 @@ const settings: Settings<CandidacyConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 156, column: 8, text: 'bidValue() > 0' },
-  /* 1 */ { kind: 'assign', file, line: 174, column: 9, text: 'fencing := p.fencing', field: 'fencing' },
-  /* 2 */ { kind: 'assign', file, line: 175, column: 9, text: 'principal := not config.floating or isPrincipal(p)', field: 'principal' },
-  /* 3 */ { kind: 'assign', file, line: 177, column: 15, text: 'principal := not config.floating or fencing', field: 'principal' },
-  /* 4 */ { kind: 'when', file, line: 179, column: 10, text: 'now != partition or principal != before or down != unavailable', reason: 'nothing has changed' },
-  /* 5 */ { kind: 'assign', file, line: 180, column: 5, text: 'partition := now', field: 'partition' },
-  /* 6 */ { kind: 'assign', file, line: 181, column: 5, text: 'unavailable := down', field: 'unavailable' },
-  /* 7 */ { kind: 'if', file, line: 193, column: 8, text: 'obstacle(byOperator) is Some(_) or not config.handler' },
-  /* 8 */ { kind: 'if', file, line: 195, column: 15, text: 'armed(recent) and not byOperator' },
-  /* 9 */ { kind: 'assign', file, line: 198, column: 7, text: 'waiting := true', field: 'waiting' },
-  /* 10 */ { kind: 'when', file, line: 214, column: 10, text: 'config.handler and not armed(deadline)', reason: 'there is none, or it is running' },
-  /* 11 */ { kind: 'assign', file, line: 215, column: 5, text: 'run := (run + 1) mod config.runs', field: 'run' },
-  /* 12 */ { kind: 'assign', file, line: 229, column: 5, text: 'passed := Some(now)', field: 'passed' },
-  /* 13 */ { kind: 'if', file, line: 233, column: 8, text: 'waiting' },
-  /* 14 */ { kind: 'assign', file, line: 234, column: 5, text: 'waiting := false', field: 'waiting' },
-  /* 15 */ { kind: 'when', file, line: 135, column: 10, text: 'not config.floating', reason: 'what it has stored may be outdated' },
-  /* 16 */ { kind: 'assign', file, line: 139, column: 5, text: 'bid := stored', field: 'bid' },
-  /* 17 */ { kind: 'assign', file, line: 140, column: 5, text: 'attributes := all', field: 'attributes' },
-  /* 18 */ { kind: 'assign', file, line: 144, column: 5, text: 'bid := next', field: 'bid' },
-  /* 19 */ { kind: 'assign', file, line: 148, column: 5, text: 'attributes := match value { Some(text) => attributes + { name: text } None => attributes - { name } }', field: 'attributes' },
-  /* 20 */ { kind: 'when', file, line: 164, column: 10, text: 'surveying', reason: 'no election waits' },
-  /* 21 */ { kind: 'assign', file, line: 165, column: 5, text: 'surveying := false', field: 'surveying' },
-  /* 22 */ { kind: 'assign', file, line: 189, column: 5, text: 'surveying := config.watches and not byOperator and not config.floating and (bid == None or partition == None)', field: 'surveying' },
-  /* 23 */ { kind: 'if', file, line: 190, column: 8, text: 'surveying' },
-  /* 24 */ { kind: 'if', file, line: 210, column: 8, text: 'bidValue() > 0' },
-  /* 25 */ { kind: 'when', file, line: 220, column: 10, text: 'which == run and armed(deadline)', reason: 'it was killed' },
+  /* 0 */ { kind: 'if', file, line: 154, column: 8, text: 'bidValue() > 0' },
+  /* 1 */ { kind: 'assign', file, line: 172, column: 9, text: 'fencing := p.fencing', field: 'fencing' },
+  /* 2 */ { kind: 'assign', file, line: 173, column: 9, text: 'principal := not config.floating or isPrincipal(p)', field: 'principal' },
+  /* 3 */ { kind: 'assign', file, line: 175, column: 15, text: 'principal := not config.floating or fencing', field: 'principal' },
+  /* 4 */ { kind: 'when', file, line: 177, column: 10, text: 'now != partition or principal != before or down != unavailable', reason: 'nothing has changed' },
+  /* 5 */ { kind: 'assign', file, line: 178, column: 5, text: 'partition := now', field: 'partition' },
+  /* 6 */ { kind: 'assign', file, line: 179, column: 5, text: 'unavailable := down', field: 'unavailable' },
+  /* 7 */ { kind: 'if', file, line: 191, column: 8, text: 'obstacle(byOperator) is Some(_) or not config.handler' },
+  /* 8 */ { kind: 'if', file, line: 193, column: 15, text: 'armed(recent) and not byOperator' },
+  /* 9 */ { kind: 'assign', file, line: 196, column: 7, text: 'waiting := true', field: 'waiting' },
+  /* 10 */ { kind: 'when', file, line: 212, column: 10, text: 'config.handler and not armed(deadline)', reason: 'there is none, or it is running' },
+  /* 11 */ { kind: 'assign', file, line: 213, column: 5, text: 'run := (run + 1) mod config.runs', field: 'run' },
+  /* 12 */ { kind: 'assign', file, line: 227, column: 5, text: 'passed := Some(now)', field: 'passed' },
+  /* 13 */ { kind: 'if', file, line: 231, column: 8, text: 'waiting' },
+  /* 14 */ { kind: 'assign', file, line: 232, column: 5, text: 'waiting := false', field: 'waiting' },
+  /* 15 */ { kind: 'when', file, line: 133, column: 10, text: 'not config.floating', reason: 'what it has stored may be outdated' },
+  /* 16 */ { kind: 'assign', file, line: 137, column: 5, text: 'bid := stored', field: 'bid' },
+  /* 17 */ { kind: 'assign', file, line: 138, column: 5, text: 'attributes := all', field: 'attributes' },
+  /* 18 */ { kind: 'assign', file, line: 142, column: 5, text: 'bid := next', field: 'bid' },
+  /* 19 */ { kind: 'assign', file, line: 146, column: 5, text: 'attributes := match value { Some(text) => attributes + { name: text } None => attributes - { name } }', field: 'attributes' },
+  /* 20 */ { kind: 'when', file, line: 162, column: 10, text: 'surveying', reason: 'no election waits' },
+  /* 21 */ { kind: 'assign', file, line: 163, column: 5, text: 'surveying := false', field: 'surveying' },
+  /* 22 */ { kind: 'assign', file, line: 187, column: 5, text: 'surveying := config.watches and not byOperator and not config.floating and (bid == None or partition == None)', field: 'surveying' },
+  /* 23 */ { kind: 'if', file, line: 188, column: 8, text: 'surveying' },
+  /* 24 */ { kind: 'if', file, line: 208, column: 8, text: 'bidValue() > 0' },
+  /* 25 */ { kind: 'when', file, line: 218, column: 10, text: 'which == run and armed(deadline)', reason: 'it was killed' },
 ]
 
 const rules: Rules<CandidacyConfig, CandidacyState> = {
@@ -636,7 +636,7 @@ const rules: Rules<CandidacyConfig, CandidacyState> = {
   draft: (before, write) => produce<CandidacyState, Open<CandidacyState>>(before, write),
 }
 
-/** spec/ticket/candidacy.mu:49 */
+/** spec/ticket/candidacy.mu:46 */
 export const Candidacy: Machine<CandidacyConfig, CandidacyState, {
   hears: Restore | SetBid | SetAttribute | PartitionIs | Consult | Renewing | HandlerEnded,
   emits: Standing | Consulted | RunHandler | SurveyCluster | KillHandler,

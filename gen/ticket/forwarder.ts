@@ -155,8 +155,8 @@ function onForwarded(x: ForwarderWork, { command, progress }: Forwarded, peer: N
           put(
             state.errands,
             command,
-            alter(valueAt(state.errands, command, '47:24'), {
-              owners: without(valueAt(state.errands, command, '47:51').owners, setOf<NodeId>([peer])),
+            alter(valueAt(state.errands, command, '46:61'), {
+              owners: without(valueAt(state.errands, command, '47:9').owners, setOf<NodeId>([peer])),
             }),
           ),
         )
@@ -222,7 +222,7 @@ const sites: readonly Site[] = [
   /* 3 */ { kind: 'when', file, line: 40, column: 10, text: 'command in keys(errands) and peer in errands[command].owners', reason: 'nobody waits for it' },
   /* 4 */ { kind: 'assign', file, line: 43, column: 9, text: 'errands[command].silences := -1', field: 'errands' },
   /* 5 */ { kind: 'where', file, line: 46, column: 22, text: 'errands[command].owners != { peer }' },
-  /* 6 */ { kind: 'assign', file, line: 47, column: 24, text: 'errands[command].owners := errands[command].owners - { peer }', field: 'errands' },
+  /* 6 */ { kind: 'assign', file, line: 46, column: 61, text: 'errands[command].owners := errands[command].owners - { peer }', field: 'errands' },
   /* 7 */ { kind: 'if', file, line: 58, column: 12, text: 'command == ToRevoke' },
 ]
 

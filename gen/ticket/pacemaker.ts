@@ -23,7 +23,7 @@ const Partition$ = maker<Partition>('members', 'configured', 'quorate', 'fencing
 export function partitionIn(cib: Cib, ids: SortedMap<number, NodeId>, inFile: boolean): Partition {
   return Partition$({
     members: setOf<NodeId>(
-      pairs(ids).filter(([h, id]) => isMember(itemAt(cib.nodes, h, '14:49'))).map(([h, id]) => id),
+      pairs(ids).filter(([h, id]) => isMember(itemAt(cib.nodes, h, '11:51'))).map(([h, id]) => id),
     ),
     configured: toSet(valuesOf(ids)),
     quorate: cib.quorate,
@@ -32,7 +32,7 @@ export function partitionIn(cib: Cib, ids: SortedMap<number, NodeId>, inFile: bo
   })
 }
 
-/** spec/ticket/pacemaker.mu:21 */
+/** spec/ticket/pacemaker.mu:18 */
 export function isMember(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.member > 0
@@ -41,7 +41,7 @@ export function isMember(node: NodeEntry): boolean {
 
 /**
  * Whether nothing that depends on the ticket is or may be active. It may be on a node that is unclean, or that is offline for a
- * partition without quorum. (spec/ticket/pacemaker.mu:28)
+ * partition without quorum. (spec/ticket/pacemaker.mu:25)
  */
 export function dependentsStopped(work: Work_, ticket: string): boolean {
   const unseen = work.hosts.items.some(host => host.unclean || !work.options.quorate && !host.online)
@@ -50,17 +50,17 @@ export function dependentsStopped(work: Work_, ticket: string): boolean {
 
 /**
  * After a failed demote the role is unknown, so a failed resource counts as promoted.
- * (spec/ticket/pacemaker.mu:34)
+ * (spec/ticket/pacemaker.mu:31)
  */
 export function hasRole(work: Work_, r: number, role: number): boolean {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '35:18')
+      const resource = itemAt(work.resources, r, '32:18')
       if (size(resource.members) !== 0) {
         return resource.members.items.some(m => hasRole(work, m, role))
       }
       return size(resource.active) !== 0 && (role !== promoted || resource.role === promoted || resource.failed)
     },
-    '34:1',
+    '31:1',
   )
 }

@@ -132,10 +132,9 @@ machine Attributes {
   }
   on WithdrawUpdate(id) { updates := updates - { id } }
 
-  routine submit(
-    id: int,
-    p: PendingUpdate
-  ) { emit Announce(word: AttributeSet(attributeRing, id: id, update: p.update, since: p.since)) }
+  routine submit(id: int, p: PendingUpdate) {
+    emit Announce(word: AttributeSet(attributeRing, id: id, update: p.update, since: p.since))
+  }
   routine conclude(id: int, result: UpdateResult) {
     updates := updates - { id }
     emit AttributeUpdated(id, result: result)

@@ -29,8 +29,5 @@ fn departureOf(cib: Cib, host: int, unprobed: set<text>): Departure {
   return departure
 }
 
-fn stopsOnLoss(
-  work: Work,
-  t: Ticket,
-  names: set<text>
-): bool = t.loss != "freeze" and no r in work.resources: r.name in names and (not r.managed or r.blocked)
+fn stopsOnLoss(work: Work, t: Ticket, names: set<text>): bool =
+  t.loss != "freeze" and no r in work.resources: r.name in names and (not r.managed or r.blocked)

@@ -19,11 +19,8 @@ fn subject(job: Job): Instance = Instance(name: job.name, number: job.number)
 /// Operations by resource instance. `beside` returns those of a job's instance, and `replaced` sets them.
 type Jobs = map<Instance, list<Job>>
 fn beside(jobs: Jobs, job: Job): list<Job> = get(jobs, subject(job)) ?? []
-fn replaced(
-  jobs: Jobs,
-  job: Job,
-  now: list<Job>
-): Jobs = if now == [] then jobs - { subject(job) } else jobs + { subject(job): now }
+fn replaced(jobs: Jobs, job: Job, now: list<Job>): Jobs =
+  if now == [] then jobs - { subject(job) } else jobs + { subject(job): now }
 fn has(jobs: Jobs, job: Job): bool = exists j in beside(jobs, job): j == job
 fn plus(jobs: Jobs, job: Job): Jobs = replaced(jobs, job, append(beside(jobs, job), job))
 fn minus(jobs: Jobs, job: Job): Jobs = replaced(jobs, job, [j for j in beside(jobs, job) where j != job])

@@ -38,10 +38,8 @@ fn usersOf(work: Work, name: text): set<int> {
 }
 
 /// The devices that a host may not use.
-fn barredOn(
-  work: Work,
-  host: int
-): set<text> = { e.name for e in work.cib.resources where e.class == "stonith" and host not in usersOf(work, e.name) }
+fn barredOn(work: Work, host: int): set<text> =
+  { e.name for e in work.cib.resources where e.class == "stonith" and host not in usersOf(work, e.name) }
 
 /// The device's `pcmk_host_check`, with Pacemaker's default. An agent without metadata is assumed to support `list`.
 fn checkOf(device: Device): text {
@@ -55,20 +53,17 @@ fn checkOf(device: Device): text {
 }
 
 /// Whether the device may be able to fence the target, as far as is known without calling it.
-fn mayReach(
-  device: Device
-): bool =
+fn mayReach(device: Device): bool =
   if checkOf(device) == "static-list" then device.listed == Some(true)
   else checkOf(device) in { "dynamic-list", "status", "none" } and not device.elsewhere
 
 /// The calls that ask the devices of a level whether they can fence the target.
-fn queriesOf(
-  level: list<Device>
-): list<Call> = [
-  Call(device: d.name, action: if checkOf(d) == "status" then "status" else "list", required: true)
-  for d in level
-  where checkOf(d) in { "dynamic-list", "status" }
-]
+fn queriesOf(level: list<Device>): list<Call> =
+  [
+    Call(device: d.name, action: if checkOf(d) == "status" then "status" else "list", required: true)
+    for d in level
+    where checkOf(d) in { "dynamic-list", "status" }
+  ]
 
 /// The usable levels, lowest first. Without a topology, each device is its own level. Unfencing uses all devices that provide it.
 fn levelsOf(topology: Topology, action: text): list<list<Device>> {

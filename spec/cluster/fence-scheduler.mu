@@ -51,10 +51,7 @@ machine FenceScheduler {
 
   /// The order in which members try. The target comes last, because it could not report its own success and would be fenced again. A
   /// member unfences itself, as disk reservations require.
-  fn fencersOf(
-    node: Node,
-    action: text
-  ): list<Node> =
+  fn fencersOf(node: Node, action: text): list<Node> =
     if action == "on" and node in joined then [node] else toList(joined - { node }) + toList(joined & { node })
 
   on FencingNeeded(requests) {
@@ -107,12 +104,7 @@ machine FenceScheduler {
   }
   on retry(node) { takeTurn(node, 0) }
 
-  on FencingOver(
-    node,
-    action,
-    done,
-    succeeded
-  ) {
+  on FencingOver(node, action, done, succeeded) {
     emit Announce(
       word: if action == "on" then Unfenced(node, done: done) else Fenced(node, done: done, succeeded: succeeded)
     )

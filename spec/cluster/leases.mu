@@ -66,9 +66,8 @@ machine Leases {
     publish()
   }
   /// The grants that are later than their ticket's last revocation.
-  fn valid(
-    some: map<text, Grant>
-  ): map<text, Grant> = { t: g for t, g in some where t not in keys(revocations) or earlier(revocations[t], g.place) }
+  fn valid(some: map<text, Grant>): map<text, Grant> =
+    { t: g for t, g in some where t not in keys(revocations) or earlier(revocations[t], g.place) }
   routine publish() { emit TicketsAre(tickets: { t: g.standby for t, g in grants }) }
 
   on Ask(order) {

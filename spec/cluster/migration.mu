@@ -39,10 +39,7 @@ fn concerns(step: Step, names: set<text>): bool = match step.deed {
 fn isReprobe(step: Step): bool = step.action < 0
 
 /// Whether there is an unclean node that this transition does not fence. It may still be migrating a resource.
-fn hasUnfenced(
-  steps: map<int, Step>,
-  work: Work
-): bool =
+fn hasUnfenced(steps: map<int, Step>, work: Work): bool =
   work.options.fencing
     and exists h in indices(work.hosts):
       work.hosts[h].unclean and no _, s in steps: s.deed == Fences(host: h, action: work.options.fenceAction)
@@ -104,10 +101,8 @@ fn seemsInactive(work: Work, host: int, probe: Job, ahead: map<int, Step>): bool
 
 /// The `migrate_from` steps that follow a successful `migrate_to`. They run even after an abort, which must not leave the resource
 /// paused.
-fn arrivals(
-  steps: map<int, Step>,
-  job: Job
-): set<int> = { id for id, s in steps where taskOf(s) == "migrate_from" and concerns(s, { job.name }) }
+fn arrivals(steps: map<int, Step>, job: Job): set<int> =
+  { id for id, s in steps where taskOf(s) == "migrate_from" and concerns(s, { job.name }) }
 
 /// Disables migration where a resource must move by stop and start. A resource that depends on a ticket could arrive unnoticed in a
 /// partition that has just lost the ticket. A resource with changed parameters must restart anyway. Satellites do not record
@@ -127,18 +122,14 @@ fn withSafeMigrations(cib: Cib): Cib {
 type Route = { source: text, target: text }
 
 /// The route of each `migrate_to` and `migrate_from` step.
-fn routesOf(
-  steps: map<int, Step>,
-  work: Work
-): map<int, Route> = {
-  id: routeOf(work, work.actions[s.action].resource ?? 0)
-  for id, s in steps
-  where taskOf(s) in { "migrate_to", "migrate_from" }
-}
-fn routeOf(
-  work: Work,
-  r: int
-): Route = Route(source: work.hosts[current(work, r) ?? 0].name, target: work.hosts[work.resources[r].place ?? 0].name)
+fn routesOf(steps: map<int, Step>, work: Work): map<int, Route> =
+  {
+    id: routeOf(work, work.actions[s.action].resource ?? 0)
+    for id, s in steps
+    where taskOf(s) in { "migrate_to", "migrate_from" }
+  }
+fn routeOf(work: Work, r: int): Route =
+  Route(source: work.hosts[current(work, r) ?? 0].name, target: work.hosts[work.resources[r].place ?? 0].name)
 
 /// Adds the route to a pending operation. If the parameters changed during the migration, the resource arrives with the old ones.
 fn routed(own: Own, job: Job, route: Route, cib: Cib): Own {

@@ -36,24 +36,22 @@ type Ending = { status: int, code: int, at: int, reason: text = "" }
 type Own = { transient: list<Block>, failures: list<Failures>, histories: list<History> }
 const untouched: Own = Own(transient: [], failures: [], histories: [])
 
-fn ownOf(node: NodeEntry): Own = Own(
-  transient: node.transient,
-  failures: node.failures,
-  histories: match node.peer {
-    Some(p) => p.histories
-    None => []
-  }
-)
+fn ownOf(node: NodeEntry): Own =
+  Own(
+    transient: node.transient,
+    failures: node.failures,
+    histories: match node.peer {
+      Some(p) => p.histories
+      None => []
+    }
+  )
 
 fn sameResource(one: Job, other: Job): bool = one.name == other.name and one.number == other.number
 
 fn isProbe(job: Job): bool = job.task == "monitor" and job.interval == 0
 
 /// Whether the CIB has the job's resource, with the same agent.
-fn isConfigured(
-  job: Job,
-  cib: Cib
-): bool =
+fn isConfigured(job: Job, cib: Cib): bool =
   exists r in cib.resources:
     r.name == job.name and r.class == job.class and r.provider == job.provider and r.type == job.type
 
@@ -65,32 +63,25 @@ fn failed(job: Job, ending: Ending): bool {
   return ending.status != 0 or code != job.expected and not answered
 }
 
-fn outcome(
-  job: Job,
-  status: int,
-  code: int,
-  at: int,
-  latest: bool
-): Outcome = Outcome(
-  task: job.task,
-  interval: job.interval,
-  status: status,
-  code: code,
-  expected: job.expected,
-  call: 0,
-  changed: Some(at),
-  latest: latest,
-  source: None,
-  target: None,
-  parameters: Same
-)
+fn outcome(job: Job, status: int, code: int, at: int, latest: bool): Outcome =
+  Outcome(
+    task: job.task,
+    interval: job.interval,
+    status: status,
+    code: code,
+    expected: job.expected,
+    call: 0,
+    changed: Some(at),
+    latest: latest,
+    source: None,
+    target: None,
+    parameters: Same
+  )
 
 /// Whether a result of `job` replaces this entry. A history keeps the last non-recurring operation, the last result of each recurring
 /// operation, and the last failure.
-fn replaces(
-  o: Outcome,
-  job: Job
-): bool = not o.latest and o.interval == job.interval and (job.interval == 0 or o.task == job.task)
+fn replaces(o: Outcome, job: Job): bool =
+  not o.latest and o.interval == job.interval and (job.interval == 0 or o.task == job.task)
 
 /// Sorts histories that were read from a file.
 fn sorted(own: Own): Own = own with { histories: [h for h in own.histories by h.name] }
@@ -169,18 +160,14 @@ fn inheriting(own: Own, job: Job, now: Outcome): Outcome {
 
 /// Marks an entry as having outdated parameters. The scheduler does not compare the parameters of a demotion, so a successful one is
 /// recorded as a start, which leaves the same role.
-fn restarting(
-  o: Outcome
-): Outcome = o with {
-  parameters: Restarting,
-  task: if o.task == "demote" and o.status == 0 and o.code == 0 then "start" else o.task
-}
+fn restarting(o: Outcome): Outcome =
+  o with {
+    parameters: Restarting,
+    task: if o.task == "demote" and o.status == 0 and o.code == 0 then "start" else o.task
+  }
 
 /// Records an operation as pending. Notifications are not recorded. A stop, demotion or `migrate_to` cancels the pending monitors.
-fn begun(
-  own: Own,
-  job: Job
-): Own =
+fn begun(own: Own, job: Job): Own =
   if job.task == "notify" then own
   else if job.task == "reload-agent"
     then withOutcomes(own, job, append(outcomesOf(own, job), outcome(job, -1, -1, 0, false)))
@@ -242,10 +229,8 @@ fn counted(own: Own, job: Job, ending: Ending, fatal: bool): Own {
   let others = [f for f in own.failures where not isOf(f, job)]
   return own with { failures: [f for f in append(others, now) by f.name] }
 }
-fn isOf(
-  f: Failures,
-  job: Job
-): bool = f.name == job.name and f.number == job.number and f.task == job.task and f.interval == job.interval
+fn isOf(f: Failures, job: Job): bool =
+  f.name == job.name and f.number == job.number and f.task == job.task and f.interval == job.interval
 
 /// Records the result of a reload. The role is unchanged, so the last action stays in the history. Its parameters count as current if
 /// the reload succeeded and they have not changed again since it began.
@@ -274,79 +259,61 @@ fn withRoute(
 }
 
 /// Clears a resource's fail counts and its record of the last failure.
-fn forgiven(
-  own: Own,
-  name: text
-): Own = own with {
-  failures: [f for f in own.failures where f.name != name],
-  histories: [
-    if h.name == name then h with { outcomes: [o for o in h.outcomes where not o.latest] } else h
-    for h in own.histories
-  ]
-}
+fn forgiven(own: Own, name: text): Own =
+  own with {
+    failures: [f for f in own.failures where f.name != name],
+    histories: [
+      if h.name == name then h with { outcomes: [o for o in h.outcomes where not o.latest] } else h
+      for h in own.histories
+    ]
+  }
 
 /// Marks the histories of these resources as having outdated parameters.
-fn outdated(
-  own: Own,
-  names: set<text>
-): Own = own with {
-  histories: [
-    if h.name in names then h with { outcomes: [restarting(o) for o in h.outcomes] } else h
-    for h in own.histories
-  ]
-}
+fn outdated(own: Own, names: set<text>): Own =
+  own with {
+    histories: [
+      if h.name in names then h with { outcomes: [restarting(o) for o in h.outcomes] } else h
+      for h in own.histories
+    ]
+  }
 
 /// Deletes a resource's history and fail counts, so that the scheduler probes it again.
-fn forgotten(
-  own: Own,
-  name: text
-): Own = own with {
-  failures: [f for f in own.failures where f.name != name],
-  histories: [h for h in own.histories where h.name != name]
-}
+fn forgotten(own: Own, name: text): Own =
+  own with {
+    failures: [f for f in own.failures where f.name != name],
+    histories: [h for h in own.histories where h.name != name]
+  }
 
 /// Applies a cleanup: deletes the histories and fail counts of these resources, except for the `spared` histories.
-fn cleaned(
-  own: Own,
-  names: set<text>,
-  pinned: set<text>,
-  cib: Cib
-): Own = erased(own, names, spared(own, names, pinned, cib))
+fn cleaned(own: Own, names: set<text>, pinned: set<text>, cib: Cib): Own =
+  erased(own, names, spared(own, names, pinned, cib))
 /// The instances whose history survives a cleanup: those that may be active with an agent or parameters that the CIB no longer has,
 /// since no probe would find them, and those that are `pinned` and running.
-fn spared(
-  own: Own,
-  names: set<text>,
-  pinned: set<text>,
-  cib: Cib
-): set<Instance> = {
-  Instance(name: h.name, number: h.number)
-  for h in own.histories
-  where h.name in names and (isObsolete(h, cib) or h.name in pinned and runs(h.outcomes))
-}
-/// Deletes the fail counts of these resources, and their histories except for the `kept` instances.
-fn erased(
-  own: Own,
-  names: set<text>,
-  kept: set<Instance>
-): Own = own with {
-  failures: [f for f in own.failures where f.name not in names],
-  histories: [
-    if h.name in names then stopAgain(h) else h
+fn spared(own: Own, names: set<text>, pinned: set<text>, cib: Cib): set<Instance> =
+  {
+    Instance(name: h.name, number: h.number)
     for h in own.histories
-    where h.name not in names or Instance(name: h.name, number: h.number) in kept
-  ]
-}
+    where h.name in names and (isObsolete(h, cib) or h.name in pinned and runs(h.outcomes))
+  }
+/// Deletes the fail counts of these resources, and their histories except for the `kept` instances.
+fn erased(own: Own, names: set<text>, kept: set<Instance>): Own =
+  own with {
+    failures: [f for f in own.failures where f.name not in names],
+    histories: [
+      if h.name in names then stopAgain(h) else h
+      for h in own.histories
+      where h.name not in names or Instance(name: h.name, number: h.number) in kept
+    ]
+  }
 /// Removes the record of the last failure, and rewrites a stop as a successful start, so that a failed stop is scheduled again.
-fn stopAgain(
-  h: History
-): History = h with {
-  outcomes: [
-    if o.task == "stop" then o with { task: "start", status: 0, code: 0 } else o
-    for o in h.outcomes
-    where not o.latest
-  ]
-}
+fn stopAgain(h: History): History =
+  h with {
+    outcomes: [
+      if o.task == "stop" then o with { task: "start", status: 0, code: 0 } else o
+      for o in h.outcomes
+      where not o.latest
+    ]
+  }
 /// Whether the resource may be active with an agent or parameters that the CIB no longer has.
 fn isObsolete(h: History, cib: Cib): bool {
   let configured =
@@ -357,14 +324,8 @@ fn isObsolete(h: History, cib: Cib): bool {
 }
 
 /// Removes the entries of a cancelled recurring operation.
-fn unwatched(
-  own: Own,
-  job: Job
-): Own = withOutcomes(
-  own,
-  job,
-  [o for o in outcomesOf(own, job) where o.interval != job.interval or o.task != job.task]
-)
+fn unwatched(own: Own, job: Job): Own =
+  withOutcomes(own, job, [o for o in outcomesOf(own, job) where o.interval != job.interval or o.task != job.task])
 
 /// Sets a transient attribute, or removes it with `None`.
 fn marked(own: Own, name: text, value: Value?): Own {

@@ -24,10 +24,8 @@ fn isOnline(node: NodeEntry): bool = match node.peer {
   None => false
 }
 
-fn absenceOf(
-  node: NodeEntry,
-  seq: int
-): Absence = Absence(seq: seq, clean: isClean(node), active: activeIn(ownOf(node)))
+fn absenceOf(node: NodeEntry, seq: int): Absence =
+  Absence(seq: seq, clean: isClean(node), active: activeIn(ownOf(node)))
 
 /// The state of an absent node, from the latest of the members' `accounts`. It is clean only if that account is no older than the last
 /// ring on which any member has `seen` it. Without an account it has no state, and startup fencing applies.
@@ -42,25 +40,23 @@ fn accounted(
   Some(a) => offline(node, a.clean and a.seq >= seen, a.active)
 }
 
-fn offline(
-  node: NodeEntry,
-  clean: bool,
-  active: list<History>
-): NodeEntry = node with {
-  transient: [],
-  failures: [],
-  peer: Some(
-    Peer(member: 0, online: 0, join: "down", expected: Some(if clean then "down" else "member"), histories: active)
-  )
-}
+fn offline(node: NodeEntry, clean: bool, active: list<History>): NodeEntry =
+  node with {
+    transient: [],
+    failures: [],
+    peer: Some(
+      Peer(member: 0, online: 0, join: "down", expected: Some(if clean then "down" else "member"), histories: active)
+    )
+  }
 
 /// Marks a node as lost. It keeps its history, and is unclean unless it had shut down.
-fn absent(node: NodeEntry): NodeEntry = node with {
-  peer: match node.peer {
-    Some(p) => Some(p with { member: 0, online: 0, join: "down" })
-    None => None
+fn absent(node: NodeEntry): NodeEntry =
+  node with {
+    peer: match node.peer {
+      Some(p) => Some(p with { member: 0, online: 0, join: "down" })
+      None => None
+    }
   }
-}
 
 /// Marks a node as fenced.
 fn down(node: NodeEntry): NodeEntry = offline(node, true, [])
@@ -68,22 +64,16 @@ fn down(node: NodeEntry): NodeEntry = offline(node, true, [])
 fn departed(node: NodeEntry): NodeEntry = offline(node, true, activeIn(ownOf(node)))
 
 /// Marks a node as online, with the history that it reported.
-fn present(
-  node: NodeEntry,
-  own: Own
-): NodeEntry = node with {
-  transient: own.transient,
-  failures: own.failures,
-  peer: Some(Peer(member: 1, online: 1, join: "member", expected: Some("member"), histories: own.histories))
-}
+fn present(node: NodeEntry, own: Own): NodeEntry =
+  node with {
+    transient: own.transient,
+    failures: own.failures,
+    peer: Some(Peer(member: 1, online: 1, join: "member", expected: Some("member"), histories: own.histories))
+  }
 
 /// Replaces the history of an online node. Results that arrive after a node was fenced are ignored.
 fn updated(node: NodeEntry, own: Own): NodeEntry = match node.peer {
-  Some(p) where p.online
-    > 0 => node with {
-    transient: own.transient,
-    failures: own.failures,
-    peer: Some(p with { histories: own.histories })
-  }
+  Some(p) where p.online > 0 =>
+    node with { transient: own.transient, failures: own.failures, peer: Some(p with { histories: own.histories }) }
   _ => node
 }

@@ -10,9 +10,7 @@ use policy/cib: History, NodeEntry
 fn instanceOf(h: History): Instance = Instance(name: h.name, number: h.number)
 
 /// Whether an OCF resource is running with other parameters than the CIB has.
-fn isOutdated(
-  h: History
-): bool =
+fn isOutdated(h: History): bool =
   h.class == "ocf"
     and (exists o in h.outcomes: o.parameters == Restarting and o.interval == 0 and not o.latest)
     and runs(h.outcomes)
@@ -29,8 +27,5 @@ fn withReloads(node: NodeEntry, reloadable: set<Instance>): NodeEntry {
   )
 }
 
-fn reloading(
-  h: History
-): History = h with {
-  outcomes: [if o.parameters == Restarting then o with { parameters: Reloadable } else o for o in h.outcomes]
-}
+fn reloading(h: History): History =
+  h with { outcomes: [if o.parameters == Restarting then o with { parameters: Reloadable } else o for o in h.outcomes] }

@@ -10,19 +10,8 @@
 use satellite/satellite: Attached, Detached
 use cluster: Execute, CancelRecurring, Finished, Drain, Inherited, ShutdownEscalated, FencedAlive, flag
 use cluster/executor: Noticed
-use cluster/outcomes: Job,
-  Own,
-  untouched,
-  begun,
-  ended,
-  erased,
-  forgiven,
-  forgotten,
-  isNews,
-  marked,
-  outdated,
-  unfenced,
-  unwatched
+use cluster/outcomes: Job, Own, untouched, begun, ended, erased, forgiven, forgotten, isNews, marked, outdated,
+  unfenced, unwatched
 use cluster/peers: activeIn
 use cluster/remote-messages: Tenure, Account, Enquire, Direct, Render
 use cluster/revisions: Revision

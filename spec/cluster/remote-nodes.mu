@@ -25,21 +25,8 @@
 
 use types: Ring, Regular, Transitional
 use satellite/satellite: Linked, Unlinked
-use cluster: Announce,
-  Announced,
-  Planned,
-  Synchronized,
-  AllKnowSatellites,
-  Expecting,
-  Directed,
-  RemoteFound,
-  RemoteLost,
-  RemoteRan,
-  RemoteRetires,
-  RemotesSeen,
-  RemotesSettled,
-  Proceed,
-  satellitesOf
+use cluster: Announce, Announced, Planned, Synchronized, AllKnowSatellites, Expecting, Directed, RemoteFound,
+  RemoteLost, RemoteRan, RemoteRetires, RemotesSeen, RemotesSettled, Proceed, satellitesOf
 use cluster/fencer: SwitchedOffLate
 use cluster/outcomes: Job
 use cluster/recovery: Notice, noticesOn
@@ -373,10 +360,9 @@ machine RemoteNodes {
 
   // ---------------------------------------------------------------- the transition
 
-  on Planned(
-    transition,
-    cluster
-  ) in Tracking { notices := { s: noticesOn(transition, h) for s, h in cluster.hosts & linked } }
+  on Planned(transition, cluster) in Tracking {
+    notices := { s: noticesOn(transition, h) for s, h in cluster.hosts & linked }
+  }
 
   /// Every member sees each command, and the satellite's parent forwards it. `Dismiss` also ends the tenure.
   on Directed(node, directive) in Tracking {
@@ -398,13 +384,7 @@ machine RemoteNodes {
   }
   ignore Planned, Directed in Dormant because "the CIB has no satellites"
 
-  on Prepared(
-    satellite,
-    tenure,
-    directive,
-    notice,
-    call
-  ) {
+  on Prepared(satellite, tenure, directive, notice, call) {
     send Direct(tenure, directive: directive, notice: notice, call: call) to { satellite } & linked
   }
 }

@@ -26,8 +26,6 @@ fn mayBeBusy(cib: Cib, host: int): bool {
 
 /// The satellites of the CIB that a reload removes from the parents' list. The parents would disconnect them, and the cluster would
 /// then fence healthy machines.
-fn unlistedWhileNeeded(
-  cluster: Cluster,
-  listed: set<Node>,
-  next: set<Node>
-): set<Node> { return satellitesOf(cluster) & (listed - next) }
+fn unlistedWhileNeeded(cluster: Cluster, listed: set<Node>, next: set<Node>): set<Node> {
+  return satellitesOf(cluster) & (listed - next)
+}

@@ -20,22 +20,8 @@ use types: Ring, Regular, SyncDone, Transitional
 use promises: Revised, Acknowledged, Superseded, InForce
 use nodelist: Amend
 use policy/values: Block, merged, nobody, truth
-use cluster: Cluster,
-  Configuration,
-  Order,
-  Announce,
-  Announced,
-  Ask,
-  Answer,
-  Withdraw,
-  FirstCib,
-  Loaded,
-  Synchronized,
-  Reconfigured,
-  Serving,
-  Obey,
-  flag,
-  ringNodesOf
+use cluster: Cluster, Configuration, Order, Announce, Announced, Ask, Answer, Withdraw, FirstCib, Loaded, Synchronized,
+  Reconfigured, Serving, Obey, flag, ringNodesOf
 use cluster/edits: Edit, logged, noEdits, tookEffect
 use cluster/revisions: Revision, descends, extended, older
 use cluster/roster: Seating, reseated
@@ -97,23 +83,16 @@ fn effective(configuration: Configuration): Cluster {
 }
 
 /// The nodes that the CIB itself puts in standby.
-fn standbyIn(
-  cluster: Cluster
-): set<Node> = {
-  n
-  for n, h in cluster.hosts
-  where truth(merged(cluster.cib.nodes[h].permanent, nobody), "standby", false)
-}
+fn standbyIn(cluster: Cluster): set<Node> =
+  { n for n, h in cluster.hosts where truth(merged(cluster.cib.nodes[h].permanent, nobody), "standby", false) }
 
 /// The resources whose parameters differ between two configurations.
-fn redefined(
-  before: Configuration,
-  after: Configuration
-): set<text> = {
-  name
-  for name in keys(before.defined) + keys(after.defined)
-  where get(before.defined, name) != get(after.defined, name)
-}
+fn redefined(before: Configuration, after: Configuration): set<text> =
+  {
+    name
+    for name in keys(before.defined) + keys(after.defined)
+    where get(before.defined, name) != get(after.defined, name)
+  }
 
 /// The CIB after an edit, or an empty list if the edit does not apply.
 fn edited(cluster: Cluster, edit: Edit): list<Cluster> = match edit.content {
@@ -415,14 +394,12 @@ machine Replicator {
   }
 
   /// The configuration with a new CIB, in which the `changed` resources are marked as redefined by the next revision.
-  fn redefining(
-    cluster: Cluster,
-    changed: set<text>
-  ): Configuration = configuration() with {
-    cluster: cluster,
-    defined: (configuration().defined + { name: next() for name in changed })
-      & { r.name for r in cluster.cib.resources }
-  }
+  fn redefining(cluster: Cluster, changed: set<text>): Configuration =
+    configuration() with {
+      cluster: cluster,
+      defined: (configuration().defined + { name: next() for name in changed })
+        & { r.name for r in cluster.cib.resources }
+    }
 
   routine forgetConflicts() {
     discarded := []

@@ -9,10 +9,7 @@ type Revision = { ring: Ring, epoch: int }
 
 /// The order of revisions. An unchanged initial CIB is older than any other. Otherwise the ring counts before the epoch, as the term
 /// does in Raft: any number of changes that a partition interrupted lose to one change that a later ring acknowledged.
-fn older(
-  one: Revision,
-  other: Revision
-): bool =
+fn older(one: Revision, other: Revision): bool =
   if (one.epoch == 0) != (other.epoch == 0) then one.epoch == 0
   else if one.ring.seq != other.ring.seq then one.ring.seq < other.ring.seq
   else one.epoch < other.epoch
@@ -22,18 +19,10 @@ fn older(
 const longestLineage: int = 100
 
 /// A lineage with a new latest revision.
-fn extended(
-  lineage: list<Revision>,
-  revision: Revision
-): list<Revision> = take(
-  [revision] + [r for r in lineage where r.ring != revision.ring and r.epoch > 0],
-  longestLineage
-)
+fn extended(lineage: list<Revision>, revision: Revision): list<Revision> =
+  take([revision] + [r for r in lineage where r.ring != revision.ring and r.epoch > 0], longestLineage)
 
 /// Whether the latest revision of the lineage derives from `ancestor`. Every revision derives from an initial CIB.
-fn descends(
-  lineage: list<Revision>,
-  ancestor: Revision
-): bool =
+fn descends(lineage: list<Revision>, ancestor: Revision): bool =
   ancestor.epoch == 0
     or lineage[0] != ancestor and exists r in lineage: r.ring == ancestor.ring and r.epoch >= ancestor.epoch

@@ -9,15 +9,12 @@ use policy/state: Options
 type Seating = { nodes: list<NodeEntry>, hosts: map<Node, int> }
 
 /// The input for `nodelist`: quorum, the nodes' names, and the absent nodes that can safely be removed.
-fn rosterOf(
-  cib: Cib,
-  hosts: map<Node, int>,
-  members: set<Node>
-): Roster = Roster(
-  quorate: cib.quorate,
-  names: { n: cib.nodes[h].name for n, h in hosts },
-  gone: { n for n, h in hosts - members where runsNothing(cib.nodes[h], optionsOf(cib)) }
-)
+fn rosterOf(cib: Cib, hosts: map<Node, int>, members: set<Node>): Roster =
+  Roster(
+    quorate: cib.quorate,
+    names: { n: cib.nodes[h].name for n, h in hosts },
+    gone: { n for n, h in hosts - members where runsNothing(cib.nodes[h], optionsOf(cib)) }
+  )
 
 /// Whether an absent node is assumed to run no resources: it was fenced, it shut down, or the cluster would not fence it anyway.
 fn runsNothing(node: NodeEntry, options: Options): bool =

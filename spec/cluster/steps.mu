@@ -74,33 +74,28 @@ fn canonicalSteps(transition: Transition): map<int, Step> {
 }
 
 fn identityOf(work: Work, action: Action): Identity = match action.resource {
-  Some(r) => Identity(
-    name: work.resources[r].name,
-    number: work.resources[r].number,
-    key: action.key,
-    host: action.host
-  )
+  Some(r) =>
+    Identity(name: work.resources[r].name, number: work.resources[r].number, key: action.key, host: action.host)
   None => Identity(name: "", number: None, key: action.key, host: action.host)
 }
 
 /// The notifications and pseudo-actions of infinite priority, which run even after an abort. As in Pacemaker, a clone's instances are
 /// still notified of completed actions. This matters because agents often abort transitions by setting promotion scores.
-fn unabortable(
-  steps: map<int, Step>,
-  work: Work
-): set<int> = {
-  id
-  for id, s in steps
-  where id >= 0 and (s.deed == Passes or taskOf(s) == "notify") and work.actions[s.action].priority == infinity
-}
+fn unabortable(steps: map<int, Step>, work: Work): set<int> =
+  {
+    id
+    for id, s in steps
+    where id >= 0 and (s.deed == Passes or taskOf(s) == "notify") and work.actions[s.action].priority == infinity
+  }
 
 /// The operations in flight, with their host indices mapped by `moves` after the CIB's node list has changed.
 fn carriedOver(steps: map<int, Step>, moves: map<int, int>): map<int, Step> {
   var kept: map<int, Step> = {}
   for id, step in steps {
     match step.deed {
-      Runs(h, job) where step.begun
-        and h in keys(moves) => kept[id] := step with { deed: Runs(host: moves[h], job: job) }
+      Runs(h, job) where step.begun and h in keys(moves) => kept[id] := step with {
+        deed: Runs(host: moves[h], job: job)
+      }
       _ => ignore "the next graph decides anew"
     }
   }
@@ -120,14 +115,15 @@ fn inFlight(steps: map<int, Step>): list<Step> = [s for _, s in steps where s.be
 
 /// Orders each promotion after all probes of its resource. The scheduler does so for starts, but not for the promotion of an instance
 /// that is already running. A probe may find another promoted instance on a node whose daemon has restarted.
-fn promotingAfterProbes(steps: map<int, Step>): map<int, Step> = {
-  id: match s.deed {
-    Runs(_, job) where job.task
-      == "promote" => s with { after: s.after + { p for p, other in steps where probed(other) == Some(job.name) } }
-    _ => s
+fn promotingAfterProbes(steps: map<int, Step>): map<int, Step> =
+  {
+    id: match s.deed {
+      Runs(_, job) where job.task == "promote" =>
+        s with { after: s.after + { p for p, other in steps where probed(other) == Some(job.name) } }
+      _ => s
+    }
+    for id, s in steps
   }
-  for id, s in steps
-}
 /// The resource that a step probes, if it is a probe.
 fn probed(step: Step): text? = match step.deed {
   Runs(_, job) where isProbe(job) => Some(job.name)

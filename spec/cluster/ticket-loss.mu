@@ -24,14 +24,12 @@ fn dependencies(cib: Cib): list<Ticket> {
 }
 
 /// The primitives to which a ticket constraint applies.
-fn dependents(
-  cib: Cib,
-  t: Ticket
-): set<text> = {
-  cib.resources[e].name
-  for e in indices(cib.resources)
-  where cib.resources[e].sort == Primitive and t.resource in lineage(cib, e)
-}
+fn dependents(cib: Cib, t: Ticket): set<text> =
+  {
+    cib.resources[e].name
+    for e in indices(cib.resources)
+    where cib.resources[e].sort == Primitive and t.resource in lineage(cib, e)
+  }
 
 fn dependentsOfAll(cib: Cib, tickets: list<Ticket>): set<text> {
   var names: set<text> = {}
@@ -39,18 +37,13 @@ fn dependentsOfAll(cib: Cib, tickets: list<Ticket>): set<text> {
   return names
 }
 /// The primitives that depend on a ticket that is not granted.
-fn withoutTicket(
-  cib: Cib
-): set<text> = dependentsOfAll(cib, [t for t in dependencies(cib) where t.ticket not in keys(cib.tickets)])
+fn withoutTicket(cib: Cib): set<text> =
+  dependentsOfAll(cib, [t for t in dependencies(cib) where t.ticket not in keys(cib.tickets)])
 
 /// The resources with `loss-policy=fence`. Their nodes are fenced as soon as the ticket is lost, which cannot wait for a probe, so a
 /// cleanup keeps the record of where they run.
-fn underDeadman(
-  cib: Cib
-): set<text> = dependentsOfAll(
-  cib,
-  [t for t in dependencies(cib) where t.loss == "fence" and not optionsOf(cib).maintenance]
-)
+fn underDeadman(cib: Cib): set<text> =
+  dependentsOfAll(cib, [t for t in dependencies(cib) where t.loss == "fence" and not optionsOf(cib).maintenance])
 
 /// Whether a resource may be active although its ticket is not granted.
 fn overdue(cib: Cib): bool {
@@ -71,23 +64,21 @@ fn mayHave(node: NodeEntry, names: set<text>): bool {
 
 /// Treats each pending action as completed, with its resource in the higher of the roles before and after it. The scheduler then plans
 /// the stops that will be needed.
-fn assumingActive(
-  cib: Cib
-): Cib = cib with {
-  nodes: [
-    updated(n, ownOf(n) with { histories: [h with { outcomes: atWorst(h.outcomes) } for h in ownOf(n).histories] })
-    for n in cib.nodes
-  ]
-}
+fn assumingActive(cib: Cib): Cib =
+  cib with {
+    nodes: [
+      updated(n, ownOf(n) with { histories: [h with { outcomes: atWorst(h.outcomes) } for h in ownOf(n).histories] })
+      for n in cib.nodes
+    ]
+  }
 
-fn atWorst(
-  outcomes: list<Outcome>
-): list<Outcome> = [
-  if o.status != -1 then o
-  else o with { task: if o.task in { "promote", "demote" } then "promote" else "start", status: 0, code: 0 }
-  for o in outcomes
-  where o.status != -1 or o.task not in { "monitor", "reload-agent" }
-]
+fn atWorst(outcomes: list<Outcome>): list<Outcome> =
+  [
+    if o.status != -1 then o
+    else o with { task: if o.task in { "promote", "demote" } then "promote" else "start", status: 0, code: 0 }
+    for o in outcomes
+    where o.status != -1 or o.task not in { "monitor", "reload-agent" }
+  ]
 
 /// The stops, demotions, fencing and probes of a graph that need not wait for the actions in flight, with their predecessors.
 /// Notifications in flight from the `earlier` graph are kept under negative ids, because no history records them.
@@ -110,8 +101,7 @@ fn urgentSteps(steps: map<int, Step>, earlier: map<int, Step>, cib: Cib): map<in
 
 /// Whether a step is left to a later transition. `names` lists the resources that have lost their ticket.
 fn mustWait(step: Step, cib: Cib, names: set<text>): bool = match step.deed {
-  Runs(host, job) where probed(step)
-    != None =>
+  Runs(host, job) where probed(step) != None =>
     job.name not in names or exists h in ownOf(cib.nodes[host]).histories: h.name == job.name and h.number == job.number
   Runs(host, job) =>
     job.task not in { "stop", "demote", "notify" }
@@ -123,11 +113,7 @@ fn mustWait(step: Step, cib: Cib, names: set<text>): bool = match step.deed {
 
 /// Whether another site may take over the ticket. That needs quorum, no unclean node, no outstanding stop or demotion, and no dependent
 /// resource that is active or unprobed.
-fn vacated(
-  work: Work,
-  steps: map<int, Step>,
-  ticket: text
-): bool =
+fn vacated(work: Work, steps: map<int, Step>, ticket: text): bool =
   work.cib.quorate
     and (no host in work.hosts: host.unclean)
     and (no _, s in steps: taskOf(s) in { "stop", "demote" })
@@ -156,12 +142,9 @@ fn afterOpposites(given: map<int, Step>, cib: Cib): map<int, Step> {
     let waiters = dependents(cib, o.waiter)
     for id, s in given {
       match s.deed {
-        Runs(_, job) where job.name in waiters
-          and job.task
-            in {
-              "start",
-              "promote"
-            } => { steps[id].after := steps[id].after + (probes - withSuccessors(steps, { id })) }
+        Runs(_, job) where job.name in waiters and job.task in { "start", "promote" } => {
+          steps[id].after := steps[id].after + (probes - withSuccessors(steps, { id }))
+        }
         _ => ignore "it activates no opposite"
       }
     }
@@ -171,7 +154,5 @@ fn afterOpposites(given: map<int, Step>, cib: Cib): map<int, Step> {
 
 /// Whether these steps may stop a resource for which one with the opposite constraint is waiting. Only a further transition can start
 /// that one.
-fn handsOver(
-  work: Work,
-  steps: map<int, Step>
-): bool = waitingIn(work) != [] and exists _, s in steps: taskOf(s) in { "stop", "demote" }
+fn handsOver(work: Work, steps: map<int, Step>): bool =
+  waitingIn(work) != [] and exists _, s in steps: taskOf(s) in { "stop", "demote" }

@@ -23,7 +23,5 @@ type TicketSituation = { wanted: bool?, until: int?, ring: int, acting: bool, qu
 fn isInEffect(now: TicketSituation, done: TicketSituation?): bool = done == Some(now) and now.entry == now.wanted
 
 /// Whether the answer says that the resources have stopped. `vacant` is the controller's entry for the ticket.
-fn answersStopped(
-  order: Order,
-  vacant: bool?
-): bool? = if entryAfter(order) == Some(false) then None else Some(vacant ?? false)
+fn answersStopped(order: Order, vacant: bool?): bool? =
+  if entryAfter(order) == Some(false) then None else Some(vacant ?? false)

@@ -41,8 +41,10 @@ machine Versions {
 
   on Deliver(payload, from: peer) {
     match payload {
-      GroupMcast(group, version, _, _) where group == versionGroup
-        and version != protocolVersion => note(peer, Some(version))
+      GroupMcast(group, version, _, _) where group == versionGroup and version != protocolVersion => note(
+        peer,
+        Some(version)
+      )
       GroupMcast(group, _, body, _) where group == versionGroup and body == "" => unable := unable + { peer }
       GroupMcast(group, _, _, _) where group == unversionedGroup => note(peer, None)
       _ => ignore "it shows no other version"

@@ -57,10 +57,8 @@ fn termsOf(cluster: Cluster): Terms {
 fn deadlineOf(lease: duration, device: duration): duration = (lease + device * 3) * 11 div 10
 
 /// Whether a node with this deadline can be fenced by its watchdog.
-fn fits(
-  terms: Terms,
-  deadline: duration
-): bool = terms.hindrance == None and (terms.timeout < 0s or deadline <= terms.timeout)
+fn fits(terms: Terms, deadline: duration): bool =
+  terms.hindrance == None and (terms.timeout < 0s or deadline <= terms.timeout)
 fn isMajority(some: set<Node>, terms: Terms): bool = 2 * size(some & terms.hosts) > size(terms.hosts)
 
 /// Renews this node's lease and feeds its device.

@@ -17,9 +17,8 @@ use models/cluster-world: RoomPort, FragileDisk, Trials, Rooms, Gone, Dark, Kill
 signal SetScore(node: Node)
 signal SetPing(private: bool)
 
-fn unscored(
-  given: Cluster
-): Cluster = given with { cib: given.cib with { nodes: [n with { promotions: [] } for n in given.cib.nodes] } }
+fn unscored(given: Cluster): Cluster =
+  given with { cib: given.cib with { nodes: [n with { promotions: [] } for n in given.cib.nodes] } }
 
 fn one(): AttributeValue = AttributeValue(exact: "1", parsed: raised)
 
@@ -44,9 +43,7 @@ machine AttributeCalls {
     update(AttributeUpdate(node: node, name: "master-web", assignment: Assign(value)))
   }
   on SetScore(node) { score(node) }
-  on SetPing(
-    private
-  ) {
+  on SetPing(private) {
     update(AttributeUpdate(node: self, name: "pingd", assignment: Assign(one()), private: private, dampen: Some(5s)))
   }
   on Run(job) {
@@ -65,15 +62,7 @@ machine AttributeCalls {
   }
 }
 
-stack Attributed = RoomPort,
-  FragileDisk,
-  Replicator,
-  Attributes,
-  FenceScheduler,
-  Fencer,
-  Controller,
-  Executor,
-  Trials,
+stack Attributed = RoomPort, FragileDisk, Replicator, Attributes, FenceScheduler, Fencer, Controller, Executor, Trials,
   AttributeCalls
 
 model AttributeRules {

@@ -1,19 +1,8 @@
 /// The cfg service with clients that ask, reply, stay silent and disconnect in any order.
 
 use types: Multicast, Deliver, Regular
-use cfg: Cfg,
-  ShutdownMode,
-  AskKill,
-  AskReload,
-  AskShutdown,
-  ReplyToShutdown,
-  CfgAnswered,
-  TrackShutdowns,
-  UntrackShutdowns,
-  CfgClientGone,
-  KillOrdered,
-  ReloadOrdered,
-  ShutdownOrdered
+use cfg: Cfg, ShutdownMode, AskKill, AskReload, AskShutdown, ReplyToShutdown, CfgAnswered, TrackShutdowns,
+  UntrackShutdowns, CfgClientGone, KillOrdered, ReloadOrdered, ShutdownOrdered
 
 /// What a client does next. Clients are synchronous: one that waits for an answer can only disconnect.
 type CfgDeed = Tracks | Untracks | Agrees | Refuses | Disconnects | Proposes | Forces | Reloads

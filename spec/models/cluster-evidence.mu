@@ -84,9 +84,7 @@ monitor RecordedFencing {
     survivors: map<Node, Node> = {}
     isolates: bool = false
   }
-  on Planned(
-    transition
-  ) at node {
+  on Planned(transition) at node {
     isolates := transition.work.options.unfencing or transition.work.options.fenceAction != "reboot"
   }
   on Shoot(node: target, action) at node {
@@ -105,10 +103,7 @@ monitor RecordedFencing {
   on Regular(members) at node {
     assert staysAway: node not in keys(survivors) or survivors[node] not in members
   }
-  on Finished(
-    job,
-    ending
-  ) at node {
+  on Finished(job, ending) at node {
     assert runsNothing: node not in keys(survivors) or job.interval == 0 or ending.code not in { 0, 8 }
   }
   on Released at node { assert neverExits: node not in keys(survivors) }

@@ -5,25 +5,8 @@
 use promises: ActiveOnce, ChangesKept, FencedIsOff, placesOf, recovered
 use models/cluster-cibs: sized, bare, promotable, ticketed, frozen, inMaintenance, withDisabled, withOption, withStuck
 use models/cluster-cibs: unpromoted
-use models/cluster-world: Controlled,
-  Rooms,
-  ExecutorRules,
-  Gone,
-  Dark,
-  Part,
-  Tear,
-  Mend,
-  Unplug,
-  Kill,
-  KillAll,
-  LoseDisk,
-  Fail,
-  Command,
-  Wish,
-  web,
-  primary,
-  twoSupplies,
-  outdatedList
+use models/cluster-world: Controlled, Rooms, ExecutorRules, Gone, Dark, Part, Tear, Mend, Unplug, Kill, KillAll,
+  LoseDisk, Fail, Command, Wish, web, primary, twoSupplies, outdatedList
 
 model ClusterGuarantees {
   nodes members: 3 of Controlled {

@@ -15,16 +15,11 @@ use models/satellite: Bonds, Forwarded
 
 /// What runs on a node, by what it knows of itself, and may run only once. The source of a live migration is stopped after the
 /// target has taken over, so only `RecordedActivity` checks a resource that can migrate.
-fn alone(
-  own: Own,
-  cib: Cib
-): set<text> =
+fn alone(own: Own, cib: Cib): set<text> =
   { h.name for h in own.histories where runs(h.outcomes) and not isPrecaution(h.outcomes) and isSingle(h.name, cib) }
     - migratable(cib)
 /// A stop after a failed probe: nothing has shown that the resource runs there.
-fn isPrecaution(
-  outcomes: list<Outcome>
-): bool =
+fn isPrecaution(outcomes: list<Outcome>): bool =
   (exists o in outcomes: o.latest and o.task == "monitor" and o.interval == 0)
     and exists o in outcomes: o.task == "stop" and o.status == -1
 fn isSingle(name: text, cib: Cib): bool =

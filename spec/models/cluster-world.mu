@@ -5,20 +5,8 @@ use types: Ring, SyncDone, Regular
 use votequorum: QuorumChanged
 use promises: Role, Activated, Deactivated, PoweredOff, PoweredOn, QuorumsIntersect
 use cluster/outcomes: Job, Ending
-use cluster: Cluster,
-  Controller,
-  CibWord,
-  Announce,
-  Announced,
-  Run,
-  Ended,
-  Ask,
-  Answer,
-  Released,
-  Reconfigured,
-  CompareParameters,
-  ParametersCompared,
-  Inherited
+use cluster: Cluster, Controller, CibWord, Announce, Announced, Run, Ended, Ask, Answer, Released, Reconfigured,
+  CompareParameters, ParametersCompared, Inherited
 use cluster/executor: Executor
 use cluster/fence-levels: Device, Level, Topology
 use cluster/fence-scheduler: FenceScheduler
@@ -64,9 +52,7 @@ type Wish = Replace | Redefine | Lenient | Maintain | Resume | Standby | Shutdow
 signal Command(wish: Wish)
 
 /// Every member sends these once, and their order does not matter: a whole round is one step.
-fn isRound(
-  word: CibWord
-): bool =
+fn isRound(word: CibWord): bool =
   word is Offers(_, _, _)
     or word is Brings(_, _)
     or word is Applied(_, _)
@@ -461,15 +447,7 @@ machine Console {
   }
 }
 
-stack Controlled = RoomPort,
-  FragileDisk,
-  Replicator,
-  Leases,
-  FenceScheduler,
-  Fencer,
-  Controller,
-  Executor,
-  Trials,
+stack Controlled = RoomPort, FragileDisk, Replicator, Leases, FenceScheduler, Fencer, Controller, Executor, Trials,
   Console
 stack Rooms = Room
 

@@ -113,10 +113,7 @@ monitor Calls {
     next[ear] := (heard[0] + 1) mod size(words)
   }
 
-  on Tick(
-    quiet,
-    parts
-  ) at node {
+  on Tick(quiet, parts) at node {
     assert groupsSettle:
       quiet < 10s or forall part in parts: forall n in part & keys(views): views[n] == part & keys(views)
   }

@@ -116,19 +116,18 @@ fn listedVotes(n: Voting): int = sum([v for m, v in n.config.votes])
 /// What `corosync-quorumtool -s` says of a node.
 type Status = { quorate: bool, expected: int, highest: int, total: int, quorum: int, flags: list<text> }
 
-fn status(
-  n: Voting
-): Status = Status(
-  quorate: n.quorate,
-  expected: n.mine.expected,
-  highest: n.highestExpected,
-  total: n.total,
-  quorum: n.quorum,
-  flags: flag(n.pair, "2Node")
-    + flag(n.quorate, "Quorate")
-    + flag(n.waits, "WaitForAll")
-    + flag(n.standing, "LastManStanding")
-    + flag(not n.tieBreaker is Off, "AutoTieBreaker")
-    + flag(n.registered, "Qdevice")
-)
+fn status(n: Voting): Status =
+  Status(
+    quorate: n.quorate,
+    expected: n.mine.expected,
+    highest: n.highestExpected,
+    total: n.total,
+    quorum: n.quorum,
+    flags: flag(n.pair, "2Node")
+      + flag(n.quorate, "Quorate")
+      + flag(n.waits, "WaitForAll")
+      + flag(n.standing, "LastManStanding")
+      + flag(not n.tieBreaker is Off, "AutoTieBreaker")
+      + flag(n.registered, "Qdevice")
+  )
 fn flag(shown: bool, name: text): list<text> = if shown then [name] else []

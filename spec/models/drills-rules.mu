@@ -31,12 +31,8 @@ monitor Mates {
   }
 }
 
-fn parted(
-  before: map<Node, set<Node>>,
-  now: map<Node, set<Node>>,
-  a: Node,
-  b: Node
-): bool = b in get(before, a) ?? {} and b not in get(now, a) ?? { b }
+fn parted(before: map<Node, set<Node>>, now: map<Node, set<Node>>, a: Node, b: Node): bool =
+  b in get(before, a) ?? {} and b not in get(now, a) ?? { b }
 
 /// One node does not hear one other, and no two of a ring are parted that all hear each other: whom a stranger accuses, as it
 /// does not hear them, is no worse for that. (There is one cut: what was connected is, as long as it lasts.)

@@ -72,11 +72,7 @@ monitor ServicesFirst {
 }
 
 /// Each of these parts in one ring, and nobody else in it.
-fn together(
-  parts: list<set<Node>>,
-  rings: map<Node, Ring>,
-  members: map<Node, set<Node>>
-): bool =
+fn together(parts: list<set<Node>>, rings: map<Node, Ring>, members: map<Node, set<Node>>): bool =
   forall part in parts: forall n in part: get(members, n) == Some(part) and get(rings, n) == get(rings, min(part))
 
 /// Rings form in time, and stay.

@@ -2,19 +2,7 @@
 /// and as late as it likes, or never; it makes up datagrams, but no tag. What was ever sent may come again, to a node in its
 /// next life too.
 
-use envelope: Sessions,
-  Nonce,
-  Sealed,
-  Content,
-  Outgoing,
-  Arrived,
-  Rekey,
-  Draw,
-  Drawn,
-  Greet,
-  Seal,
-  Admitted,
-  Dropped,
+use envelope: Sessions, Nonce, Sealed, Content, Outgoing, Arrived, Rekey, Draw, Drawn, Greet, Seal, Admitted, Dropped,
   Acquainted
 
 message Datagram(sender: Node, key: int, content: Content)

@@ -1,28 +1,8 @@
 /// Two nodes over knet. Node 1 says numbered things to node 2, while datagrams are lost, a link is cut, or a node restarts.
 /// Timers go off in any order, but only while nothing is under way: a datagram is faster than a ping interval.
 
-use knet: Links,
-  PathMtu,
-  Rekeying,
-  Path,
-  LinkOptions,
-  Submit,
-  Carry,
-  GotData,
-  Accepted,
-  Discarded,
-  SendPing,
-  GotPing,
-  SendPong,
-  GotPong,
-  LinkUp,
-  LinkDown,
-  SendProbe,
-  GotProbe,
-  SendProbeReply,
-  GotProbeReply,
-  KeyLoaded,
-  KeyUsed,
+use knet: Links, PathMtu, Rekeying, Path, LinkOptions, Submit, Carry, GotData, Accepted, Discarded, SendPing, GotPing,
+  SendPong, GotPong, LinkUp, LinkDown, SendProbe, GotProbe, SendProbeReply, GotProbeReply, KeyLoaded, KeyUsed,
   KeysRetired
 
 message KnetPing(link: int, stamp: int, seq: int)

@@ -13,11 +13,8 @@ use models/cluster-world: Room, RoomPort, FragileDisk, Console, Command, Wish, G
 message GuestCall(job: Job, target: Node)
 message GuestResult(job: Job, code: int)
 
-fn migrating(
-  given: Cluster
-): Cluster = given with {
-  cib: given.cib with { resourceDefaults: set({ "allow-migrate": value("true", Some(true), None) }) }
-}
+fn migrating(given: Cluster): Cluster =
+  given with { cib: given.cib with { resourceDefaults: set({ "allow-migrate": value("true", Some(true), None) }) } }
 
 /// Where the guest really runs. After `Fail`, a half of a migration does its work and reports a failure.
 machine Hypervisors {
@@ -68,10 +65,7 @@ machine GuestAgent {
   }
   timer copies(job: Job) = 1s
 
-  on Planned(
-    transition,
-    cluster
-  ) {
+  on Planned(transition, cluster) {
     target := first([n for n, h in cluster.hosts where Some(h) == transition.work.resources[0].place]) ?? self
   }
   on Run(job) {

@@ -97,9 +97,8 @@ monitor NodelistLaws {
     removals: bool = false
   }
   fn file(node: Node): Listing = get(files, node) ?? original
-  fn deciding(
-    node: Node
-  ): set<set<Node>> = { file(n).ids for n in rings[node] where no m in rings[node]: file(m).version > file(n).version }
+  fn deciding(node: Node): set<set<Node>> =
+    { file(n).ids for n in rings[node] where no m in rings[node]: file(m).version > file(n).version }
 
   on Regular(members) at node {
     rings[node] := members

@@ -17,17 +17,7 @@ use policy/scores: infinity
 use policy/values: Rule
 use promises: Activated, Deactivated, PoweredOff
 use models/cluster-cibs: set, trial, value
-use models/cluster-world: RoomPort,
-  FragileDisk,
-  Trials,
-  Console,
-  Here,
-  Welcome,
-  KillDaemon,
-  Kill,
-  Booted,
-  Dark,
-  Gone,
+use models/cluster-world: RoomPort, FragileDisk, Trials, Console, Here, Welcome, KillDaemon, Kill, Booted, Dark, Gone,
   Twice
 
 const outpost: Node = 1
@@ -90,12 +80,9 @@ machine Adopter {
     if open { emit Unlinked(satellite: outpost) }
     open := false
   }
-  on Prepare(
-    satellite,
-    tenure,
-    directive,
-    notice
-  ) { emit Prepared(satellite, tenure: tenure, directive: directive, notice: notice, call: "") }
+  on Prepare(satellite, tenure, directive, notice) {
+    emit Prepared(satellite, tenure: tenure, directive: directive, notice: notice, call: "")
+  }
 }
 
 machine Outpost {
@@ -155,18 +142,8 @@ machine Outpost {
   }
 }
 
-stack Adopting = RoomPort,
-  Adopter,
-  FragileDisk,
-  Replicator,
-  Leases,
-  FenceScheduler,
-  Fencer,
-  RemoteNodes,
-  Controller,
-  Executor,
-  Trials,
-  Console
+stack Adopting = RoomPort, Adopter, FragileDisk, Replicator, Leases, FenceScheduler, Fencer, RemoteNodes, Controller,
+  Executor, Trials, Console
 stack Outposts = Outpost, RemoteExecutor, Executor, Trials
 
 /// What has happened to the satellite and its resource.

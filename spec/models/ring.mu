@@ -24,10 +24,7 @@ fn ringToken(n: Evs): Token? = match n.saved {
 
 /// Nobody sends a message of its own on a ring that a member has yet to install: what that member still owes to those of
 /// its old ring would come behind it.
-fn recoveredFirst(
-  a: Evs,
-  b: Evs
-): bool =
+fn recoveredFirst(a: Evs, b: Evs): bool =
   a.phase == Operational and b.id in a.members and installed(b).seq < a.ring.seq
     implies no s, m in a.store: m.ring == a.ring and isPlain(m)
 
@@ -63,10 +60,8 @@ fn sentOn(n: Evs, ring: Ring): int = if n.ring == ring then n.sentLast else 0
 
 /// Whoever is forming a ring agreed on its members, and with all who form it or are on it.
 fn agreedOn(n: Evs): bool = n.phase != Commit and n.phase != Recovery or { m for m in n.joining } == n.proc - n.failed
-fn oneMembership(
-  a: Evs,
-  b: Evs
-): bool = a.joining == [] or b.joining == [] or a.ring != b.ring or a.joining == b.joining
+fn oneMembership(a: Evs, b: Evs): bool =
+  a.joining == [] or b.joining == [] or a.ring != b.ring or a.joining == b.joining
 
 fn ringOf(n: Evs): Ring = n.ring
 fn windowOf(n: Evs): int = n.config.window

@@ -171,9 +171,7 @@ monitor Forwarded {
   state {
     quorate: map<Node, RingQuorum> = {}
   }
-  on QuorumForwarded(
-    verdict
-  ) at node {
+  on QuorumForwarded(verdict) at node {
     quorate := if verdict.quorate then quorate + { node: verdict } else quorate - { node }
   }
   on crash at node { quorate := quorate - { node } }

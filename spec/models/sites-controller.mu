@@ -41,15 +41,7 @@ machine TicketRequests {
   }
 }
 
-stack ControlledSite = RoomPort,
-  FragileDisk,
-  Replicator,
-  Leases,
-  FenceScheduler,
-  Fencer,
-  Controller,
-  Executor,
-  Trials,
+stack ControlledSite = RoomPort, FragileDisk, Replicator, Leases, FenceScheduler, Fencer, Controller, Executor, Trials,
   TicketRequests
 
 /// The owner's member gets SIGTERM, and may be killed before or during the handover.

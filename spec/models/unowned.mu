@@ -38,15 +38,7 @@ machine TwoAgents {
   }
 }
 
-stack ReplicaSite = RoomPort,
-  FragileDisk,
-  Replicator,
-  Leases,
-  FenceScheduler,
-  Fencer,
-  Controller,
-  Executor,
-  TwoAgents,
+stack ReplicaSite = RoomPort, FragileDisk, Replicator, Leases, FenceScheduler, Fencer, Controller, Executor, TwoAgents,
   Console
 
 /// The ticket comes and goes at any time, and the daemon restarts without it.

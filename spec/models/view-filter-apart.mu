@@ -72,9 +72,7 @@ machine Sequencer {
   }
 
   /// A broken ring that has not noticed yet still orders what its members say, on each side for itself.
-  on Carry(
-    message
-  ) from peer {
+  on Carry(message) from peer {
     send Sequenced(
       message,
       from: peer

@@ -7,23 +7,8 @@
 /// someoneStays. In the end: together.
 
 use types: Ring, GroupMessage, Stamp, ViewId, View
-use view-filter: ViewFilter,
-  Position,
-  Cast,
-  Heard,
-  CameAlong,
-  RingInstalled,
-  Quorum,
-  ToGroup,
-  LeaveGroup,
-  Returns,
-  Gone,
-  Restarted,
-  Name,
-  Received,
-  Dropped,
-  Published,
-  Judged
+use view-filter: ViewFilter, Position, Cast, Heard, CameAlong, RingInstalled, Quorum, ToGroup, LeaveGroup, Returns,
+  Gone, Restarted, Name, Received, Dropped, Published, Judged
 
 // ---------------------------------------------------------------- rings over views
 
@@ -163,10 +148,7 @@ type Message = { from: Node, body: text }
 type Origin = { view: ViewId, along: set<Node> }
 type Step = { old: ViewId, new: ViewId }
 
-fn isLater(
-  a: ViewId,
-  b: ViewId
-): bool =
+fn isLater(a: ViewId, b: ViewId): bool =
   a.lineage.ring.seq > b.lineage.ring.seq
     or a.lineage.ring == b.lineage.ring
       and (a.lineage.round > b.lineage.round or a.lineage.round == b.lineage.round and a.generation > b.generation)

@@ -2,19 +2,8 @@
 
 use types: Ring, Payload, Regular, Multicast, Deliver, Leave
 use sync: Sync
-use votequorum: Votequorum,
-  Device,
-  Settings,
-  SetExpectedVotes,
-  SetNodeVotes,
-  CancelWaitForAll,
-  Reload,
-  ShutDown,
-  RegisterDevice,
-  PollDevice,
-  SetMasterWins,
-  QuorumChanged,
-  Answered
+use votequorum: Votequorum, Device, Settings, SetExpectedVotes, SetNodeVotes, CancelWaitForAll, Reload, ShutDown,
+  RegisterDevice, PollDevice, SetMasterWins, QuorumChanged, Answered
 use quorum-laws: QuorumOfItsRing
 use models/conf: Conf, Uniqueness, Voting, Formed
 

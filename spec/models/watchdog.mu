@@ -25,18 +25,16 @@ signal Condemn
 signal Depart(vacant: bool)
 signal Bitten
 
-fn withTimeout(
-  all: set<Node>,
-  ms: int
-): Cluster = Cluster(
-  source: "",
-  cib: trial(
-    ["a"],
-    true,
-    []
-  ) with { resources: [], settings: set({ "stonith-watchdog-timeout": value("", None, Some(ms)) }) },
-  hosts: { n: 0 for n in all }
-)
+fn withTimeout(all: set<Node>, ms: int): Cluster =
+  Cluster(
+    source: "",
+    cib: trial(
+      ["a"],
+      true,
+      []
+    ) with { resources: [], settings: set({ "stonith-watchdog-timeout": value("", None, Some(ms)) }) },
+    hosts: { n: 0 for n in all }
+  )
 
 /// In place of the ring, the controller and the fencer.
 machine WatchdogPeers {

@@ -11,33 +11,10 @@ use models/cluster-edits: TwoWriters
 use models/cluster-words: WordsInParts
 use models/fencer: FencerLevels
 use models/cluster: ClusterCatchesUp, ClusterPart, ClusterWatched
-use models/cluster-faults: PairChanges,
-  FrozenProbe,
-  LeaseUnprobed,
-  StartupOrphan,
-  CleanupInFlight,
-  PairPrimaryRestarts,
-  PairOrphan,
-  ChangeInFlight,
-  ChangeCorrects,
-  ChangeDemotes,
-  PairFaults,
-  PairWindow,
-  PairRejoins,
-  PairRevokes,
-  ClusterDisabledDevice,
-  ClusterSplitLevel,
-  ClusterTornChange,
-  ClusterLostDisk,
-  PairStandby,
-  ClusterRestartsAll,
-  PairMaintenance,
-  ClusterShutdown,
-  ClusterOneFencer,
-  PairFailingNotify,
-  PairLease,
-  LeaseBesideStuck,
-  GrantAfterReboot
+use models/cluster-faults: PairChanges, FrozenProbe, LeaseUnprobed, StartupOrphan, CleanupInFlight, PairPrimaryRestarts,
+  PairOrphan, ChangeInFlight, ChangeCorrects, ChangeDemotes, PairFaults, PairWindow, PairRejoins, PairRevokes,
+  ClusterDisabledDevice, ClusterSplitLevel, ClusterTornChange, ClusterLostDisk, PairStandby, ClusterRestartsAll,
+  PairMaintenance, ClusterShutdown, ClusterOneFencer, PairFailingNotify, PairLease, LeaseBesideStuck, GrantAfterReboot
 
 // ---------------------------------------------------------------- replication
 

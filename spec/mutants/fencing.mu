@@ -3,14 +3,8 @@
 use cluster/fence-history: FenceHistory
 use cluster/watchdog: Watchdog, WatchdogWitness
 use models/fence-history: FenceHistories
-use models/watchdog: WatchdogSplit,
-  WatchdogSpares,
-  WatchdogLate,
-  WatchdogDeserted,
-  WatchdogDeparts,
-  WatchdogDepartsAlone,
-  WatchdogForcedQuorum,
-  WatchdogUnfit
+use models/watchdog: WatchdogSplit, WatchdogSpares, WatchdogLate, WatchdogDeserted, WatchdogDeparts,
+  WatchdogDepartsAlone, WatchdogForcedQuorum, WatchdogUnfit
 
 mutant FeedsWithoutLease of Watchdog on WatchdogSplit {
   change `left(held) > 0s` to `true`

@@ -2,16 +2,8 @@
 
 use ticket: Ticket
 use ticket/candidacy: Candidacy
-use models/registry: RegistryElects,
-  RegistryWithdraws,
-  RegistryWithdrawsEarly,
-  RegistryWithdrawsRestarts,
-  RegistryStays,
-  RegistryRevokesCut,
-  RegistryMoves,
-  RegistryReleases,
-  RegistryGrantWaits,
-  RegistrySplits
+use models/registry: RegistryElects, RegistryWithdraws, RegistryWithdrawsEarly, RegistryWithdrawsRestarts,
+  RegistryStays, RegistryRevokesCut, RegistryMoves, RegistryReleases, RegistryGrantWaits, RegistrySplits
 use models/registry-assumptions: SiteSplits
 
 /// Whoever asks first wins.

@@ -3,15 +3,8 @@
 use ticket: Ticket
 use cluster: Controller
 use models/sites-controller: SitesController
-use models/sites: SiteCluster,
-  SitesKill,
-  SitesShutdown,
-  SitesRevoke,
-  SitesWriteFails,
-  SitesReboot,
-  SitesRegroup,
-  SitesOwnerWiped,
-  SitesArbitratorWiped
+use models/sites: SiteCluster, SitesKill, SitesShutdown, SitesRevoke, SitesWriteFails, SitesReboot, SitesRegroup,
+  SitesOwnerWiped, SitesArbitratorWiped
 
 /// At a shutdown the other site may start while this one still stops.
 mutant StepsDownAtOnce of Ticket on SitesShutdown {

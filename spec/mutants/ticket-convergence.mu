@@ -5,17 +5,10 @@ use ticket: Ticket
 use ticket/candidacy: Candidacy
 use ticket/cib-writer: TicketWriter
 use ticket/manual: ManualTicket
-use models/site-outages: OutageInMaintenance,
-  OutageMemberRestarts,
-  OutageSiteShutDown,
-  OutageAfterReboot,
+use models/site-outages: OutageInMaintenance, OutageMemberRestarts, OutageSiteShutDown, OutageAfterReboot,
   OutageEverywhere
-use models/ticket-convergence: ConvergesAfterMissedRevoke,
-  ConvergesAfterMissedGrant,
-  ConvergesAfterSiteMissedGrant,
-  ConvergesAfterSiteCutOff,
-  ConvergesAfterRestart,
-  ConvergesManual
+use models/ticket-convergence: ConvergesAfterMissedRevoke, ConvergesAfterMissedGrant, ConvergesAfterSiteMissedGrant,
+  ConvergesAfterSiteCutOff, ConvergesAfterRestart, ConvergesManual
 
 /// A site that has missed a revoke takes the term of its own election for revoked, and drops the heartbeats of the next owner.
 mutant RevokesOwnTerm of Ticket on ConvergesAfterMissedRevoke {

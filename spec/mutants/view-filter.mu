@@ -2,14 +2,7 @@
 
 use view-filter: ViewFilter
 use views: Views
-use models/view-filter: Views2Of3,
-  Views3,
-  Views3Crashes,
-  Views2Survivors,
-  Views3Leave,
-  Views3Says,
-  Views4,
-  Views4Twice,
+use models/view-filter: Views2Of3, Views3, Views3Crashes, Views2Survivors, Views3Leave, Views3Says, Views4, Views4Twice,
   Pair
 use models/views: Viewed2Says
 use models/view-filter-apart: Late2, Late2Leaves, Late2Resets, Late2Says

@@ -5,17 +5,8 @@ use models/conf-device: DeviceClient
 use models/votequorum-device: Device4, DeviceLast3
 use models/votequorum: TieBreakerGuard, Even, Majority3, WaitsForAll
 use models/votequorum-laws: Kept
-use models/votequorum-options: ReloadWaits,
-  Grows,
-  Evens,
-  TooFew,
-  Device2,
-  DeviceTwice,
-  ReloadFails,
-  MasterWins,
-  PairTieBreaker,
-  Strangers,
-  Believing
+use models/votequorum-options: ReloadWaits, Grows, Evens, TooFew, Device2, DeviceTwice, ReloadFails, MasterWins,
+  PairTieBreaker, Strangers, Believing
 
 /// Upstream until 2015: a tie-breaker did not ask whether the other side could have quorum.
 mutant TieBreakerIgnoresOthers of Votequorum on TieBreakerGuard {

@@ -9,11 +9,8 @@ use policy/state: Action, Bond, End, Event, Key, Ordering, Resource, Task, Tie, 
 const frequent: set<Task> = { Monitor, Start, Running, Stop, Stopped, Promote, Promoted, Demote, Demoted, Reload }
 const plainKeys: map<Task, Key> = { task: Key(task: task, interval: 0, about: None, moment: "") for task in frequent }
 
-fn fits(
-  action: Action,
-  key: Key,
-  host: int?
-): bool = action.key.task == key.task and (host == None or action.host == host) and action.key == key
+fn fits(action: Action, key: Key, host: int?): bool =
+  action.key.task == key.task and (host == None or action.host == host) and action.key == key
 
 /// The updated working set, and the action that was found or created.
 type Made = { work: Work, action: int }
@@ -23,12 +20,8 @@ fn plain(task: Task): Key = get(plainKeys, task) ?? plainKeys[Monitor] with { ta
 fn recurring(interval: int): Key = Key(task: Monitor, interval: interval, about: None, moment: "")
 
 /// The actions of a resource with this key, oldest first. A `host` of None matches any node.
-fn those(
-  work: Work,
-  r: int,
-  key: Key,
-  host: int?
-): list<int> = [a for a in work.acts[r] where fits(work.actions[a], key, host)]
+fn those(work: Work, r: int, key: Key, host: int?): list<int> =
+  [a for a in work.acts[r] where fits(work.actions[a], key, host)]
 
 /// The newest action of a resource with this task. A `host` of None matches any node.
 fn latest(work: Work, r: int, task: Task, host: int?): int? {
@@ -155,10 +148,8 @@ fn byQuorum(given: Work, a: int, r: int): Work {
 }
 
 /// Whether a resource is active on a node that is online or unclean. An unmanaged resource counts on any node.
-fn active(
-  work: Work,
-  resource: Resource
-): bool = exists h in resource.active: work.hosts[h].unclean or work.hosts[h].online or not resource.managed
+fn active(work: Work, resource: Resource): bool =
+  exists h in resource.active: work.hosts[h].unclean or work.hosts[h].online or not resource.managed
 
 /// Finds or creates a pseudo-action of a group, clone or bundle.
 fn event(given: Work, r: int, task: Task, optional: bool, runnable: bool): Made {
@@ -233,9 +224,8 @@ fn order(given: Work, first: End, next: End, bonds: set<Bond>): Work {
   let a = subject(work, first)
   return match a.resource {
     Some(r) => match b.resource {
-      Some(s) where r != s
-        and not above(work, r, s)
-        and not above(work, s, r) => withMigrations(work, r, a.task, s, b.task)
+      Some(s) where r != s and not above(work, r, s) and not above(work, s, r) =>
+        withMigrations(work, r, a.task, s, b.task)
       _ => work
     }
     None => work
@@ -243,14 +233,8 @@ fn order(given: Work, first: End, next: End, bonds: set<Bond>): Work {
 }
 
 /// Orders `task` of resource `r` before task `next` of resource `s`.
-fn orderTasks(
-  work: Work,
-  r: int,
-  task: Task,
-  s: int,
-  next: Task,
-  bonds: set<Bond>
-): Work = order(work, Any(r, plain(task)), Any(s, plain(next)), bonds)
+fn orderTasks(work: Work, r: int, task: Task, s: int, next: Task, bonds: set<Bond>): Work =
+  order(work, Any(r, plain(task)), Any(s, plain(next)), bonds)
 
 /// The resource and task at one end of an ordering.
 type Subject = { resource: int?, task: Task }

@@ -41,9 +41,8 @@ fn assign(work: Work, r: int, preferred: int?, stopIfUnassigned: bool): Work {
   let resource = work.resources[r]
   if resource.assigned or resource.busy { return work }
   return match resource.parent {
-    Some(p) where resource.sort == Primitive
-      and not work.resources[p].busy
-      and not work.resources[p].assigned => assign(work, p, preferred, stopIfUnassigned)
+    Some(p) where resource.sort == Primitive and not work.resources[p].busy and not work.resources[p].assigned =>
+      assign(work, p, preferred, stopIfUnassigned)
     _ => match resource.sort {
       Primitive => assignPrimitive(work, r, preferred, stopIfUnassigned)
       Group => assignGroup(work, r, preferred, stopIfUnassigned)
@@ -116,7 +115,9 @@ fn beside(given: Work, r: int, c: Pull): Work {
   let oldScores = work.resources[r].scores
   var next = follow(work, r, c.primary, c).work
   let revocable = c.dependentRole >= promoted or c.score < 0 and c.score > -infinity
-  if revocable and not anyLeft(next, next.resources[r].scores) { next.resources[r].scores := oldScores }
+  if revocable and not anyLeft(next, next.resources[r].scores) {
+    next.resources[r].scores := oldScores
+  }
   return next
 }
 
@@ -132,7 +133,9 @@ fn best(work: Work, r: int, preferred: int?): int? {
   // Find the highest score first, so that only the nodes that have it need to be compared.
   var topScore = -infinity
   for h in indices(scores) {
-    if scores[h] ?? topScore > topScore and available(hosts[h]) { topScore := scores[h] ?? topScore }
+    if scores[h] ?? topScore > topScore and available(hosts[h]) {
+      topScore := scores[h] ?? topScore
+    }
   }
   for h in indices(scores) {
     let nodeScore = scores[h]
@@ -197,7 +200,9 @@ fn assignClone(given: Work, r: int, preferred: int?, stopIfUnassigned: bool): Wo
   var work = given
   work.resources[r].busy := true
   if work.resources[r].promotable { work := withWishes(work, r) }
-  for i in wishesOf(work, r) { work := assign(work, work.colocations[i].primary, preferred, stopIfUnassigned) }
+  for i in wishesOf(work, r) {
+    work := assign(work, work.colocations[i].primary, preferred, stopIfUnassigned)
+  }
   for i in followersOf(work, r) { work := withFollower(work, r, i) }
   work := showing(work, r, Clone)
   work.resources[r].members := byInstance(work, work.resources[r].members)
@@ -214,7 +219,9 @@ fn assignBundle(given: Work, r: int, preferred: int?, stopIfUnassigned: bool): W
   work.resources[r].busy := true
   work := showing(work, r, Bundle)
   work := assignInstances(work, r, byInstance(work, containers(work, r)))
-  for p in work.resources[r].replicas { work := assignReplica(work, p, preferred, stopIfUnassigned) }
+  for p in work.resources[r].replicas {
+    work := assignReplica(work, p, preferred, stopIfUnassigned)
+  }
   match cloneIn(work, r) {
     Some(c) => {
       let nodes = { p.host for p in work.resources[r].replicas }
@@ -315,9 +322,8 @@ fn assignInstances(given: Work, r: int, all: list<int>): Work {
 
 /// The current node of an instance, if the instance has not failed and the node is available and below its even share.
 fn home(work: Work, r: int, i: int, evenShare: int): int? = match current(work, i) {
-  Some(h) where not work.resources[i].failed
-    and available(work.hosts[h])
-    and work.resources[r].counts[h] < evenShare => Some(h)
+  Some(h) where not work.resources[i].failed and available(work.hosts[h]) and work.resources[r].counts[h] < evenShare =>
+    Some(h)
   _ => None
 }
 

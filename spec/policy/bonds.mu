@@ -133,7 +133,9 @@ fn pairwise(given: Work, first: int, next: int, host: int?, bond: Bond): Work {
         bond
       )
       None => {
-        if not useCurrent and (bond == Blocks or bond == Implies) { work := unplaced(work, i, next) }
+        if not useCurrent and (bond == Blocks or bond == Implies) {
+          work := unplaced(work, i, next)
+        }
       }
     }
   }
@@ -199,11 +201,8 @@ fn roleAt(work: Work, a: int): int = match work.actions[a].resource {
 }
 
 /// Makes `first` unmigratable if `next` is.
-fn follows(
-  work: Work,
-  first: int,
-  next: int
-): Work = if work.actions[next].migratable then work else pin(work, first, next)
+fn follows(work: Work, first: int, next: int): Work =
+  if work.actions[next].migratable then work else pin(work, first, next)
 
 fn implied(given: Work, first: int, next: int, flags: Flags): Work {
   let b = given.actions[next]

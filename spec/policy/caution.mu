@@ -47,11 +47,8 @@ fn cautions(work: Work): list<Caution> {
 }
 
 /// Whether `next` is an action of `r` itself, or the stop of its container.
-fn isOwn(
-  work: Work,
-  r: int,
-  next: Subject
-): bool = next.resource == Some(r) or next.task == Stop and next.resource == work.resources[r].container
+fn isOwn(work: Work, r: int, next: Subject): bool =
+  next.resource == Some(r) or next.task == Stop and next.resource == work.resources[r].container
 
 /// The stops and demotions of other primitives that a start of `r` could cause through orderings.
 fn restartsBy(work: Work, r: int): list<int> {
@@ -70,11 +67,8 @@ fn restartsBy(work: Work, r: int): list<int> {
   for a in seen {
     let task = work.actions[a].task
     match work.actions[a].resource {
-      Some(s) where s != r
-        and work.resources[s].sort == Primitive
-        and rises(
-          task
-        ) => all := all + [b for b in those(work, s, plain(inverse(task)), None) where not work.actions[b].pseudo]
+      Some(s) where s != r and work.resources[s].sort == Primitive and rises(task) => all :=
+        all + [b for b in those(work, s, plain(inverse(task)), None) where not work.actions[b].pseudo]
       _ => ignore "nothing goes down for it"
     }
   }

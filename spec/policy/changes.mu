@@ -52,15 +52,11 @@ fn withChanges(given: Work): Work {
 }
 
 /// Whether a primitive is recorded in history under this instance number.
-fn answersTo(
-  resource: Resource,
-  number: int?
-): bool = resource.members == [] and (if resource.renamed then resource.alias else resource.number) == number
+fn answersTo(resource: Resource, number: int?): bool =
+  resource.members == [] and (if resource.renamed then resource.alias else resource.number) == number
 
-fn hasOtherAgent(
-  entry: ResourceEntry,
-  history: History
-): bool = entry.class != history.class or entry.provider != history.provider or entry.type != history.type
+fn hasOtherAgent(entry: ResourceEntry, history: History): bool =
+  entry.class != history.class or entry.provider != history.provider or entry.type != history.type
 
 /// Checks one resource's history on a node. The history is deleted for a top-level orphan or a changed agent, and an active
 /// resource with a changed agent is restarted. The operations since the last start are then checked one by one.
@@ -120,11 +116,7 @@ fn withOutcome(given: Work, r: int, h: int, o: Outcome): Work {
 }
 
 /// Schedules clearing of the fail count, if there is one, because the failures occurred under an earlier definition.
-fn forgotten(
-  work: Work,
-  r: int,
-  h: int
-): Work =
+fn forgotten(work: Work, r: int, h: int): Work =
   if unexpired(work, r, h, timeoutOf(work, r)).count == 0 then work
   else act(work, r, plain(ClearFailures), Some(h), false).work
 

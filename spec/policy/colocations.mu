@@ -11,40 +11,35 @@ use policy/scores: factor, infinity, plus, share
 use policy/state: Host, Pull, Resource, Task, Work, available, promoted, topOf, unknown, unpromoted
 
 /// Adds a configured colocation. Its influence defaults to the dependent's `critical`.
-fn withColocation(
-  given: Work,
-  c: Colocation
-): Work = pulled(
-  given,
-  Pull(
-    name: c.name,
-    dependent: c.dependent.resource,
-    dependentRole: roleFor(c.dependent.role),
-    primary: c.primary.resource,
-    primaryRole: roleFor(c.primary.role),
-    score: c.score,
-    attribute: c.attribute,
-    explicit: true,
-    influence: c.influence ?? given.resources[c.dependent.resource].critical
+fn withColocation(given: Work, c: Colocation): Work =
+  pulled(
+    given,
+    Pull(
+      name: c.name,
+      dependent: c.dependent.resource,
+      dependentRole: roleFor(c.dependent.role),
+      primary: c.primary.resource,
+      primaryRole: roleFor(c.primary.role),
+      score: c.score,
+      attribute: c.attribute,
+      explicit: true,
+      influence: c.influence ?? given.resources[c.dependent.resource].critical
+    )
   )
-)
 
 /// A mandatory colocation that the scheduler itself creates, for any role. `why` serves as its ID.
-fn together(
-  why: text,
-  dependent: int,
-  primary: int
-): Pull = Pull(
-  name: why,
-  dependent: dependent,
-  dependentRole: unknown,
-  primary: primary,
-  primaryRole: unknown,
-  score: infinity,
-  attribute: "#uname",
-  explicit: true,
-  influence: true
-)
+fn together(why: text, dependent: int, primary: int): Pull =
+  Pull(
+    name: why,
+    dependent: dependent,
+    dependentRole: unknown,
+    primary: primary,
+    primaryRole: unknown,
+    score: infinity,
+    attribute: "#uname",
+    explicit: true,
+    influence: true
+  )
 
 /// A colocation for the Started role (2) applies to every role.
 fn roleFor(role: int): int = if role == 2 then unknown else role
@@ -79,11 +74,7 @@ fn apart(given: Work, first: int, firstRole: int, next: int, nextRole: int): Wor
 
 /// Sorts colocations by their dependents or their primaries: higher priority first, then bundles, clones, groups and primitives,
 /// promotable before other clones, then by ID.
-fn sorted(
-  work: Work,
-  all: list<int>,
-  dependents: bool
-): list<int> =
+fn sorted(work: Work, all: list<int>, dependents: bool): list<int> =
   if size(all) < 2 then all
   else [
     i
@@ -99,11 +90,8 @@ fn sorted(
   ]
 
 /// The dependent or the primary of a colocation.
-fn who(
-  work: Work,
-  i: int,
-  dependent: bool
-): Resource = work.resources[if dependent then work.colocations[i].dependent else work.colocations[i].primary]
+fn who(work: Work, i: int, dependent: bool): Resource =
+  work.resources[if dependent then work.colocations[i].dependent else work.colocations[i].primary]
 
 fn breadth(s: Sort): int = match s {
   Primitive => 0
@@ -200,10 +188,8 @@ fn influences(work: Work, c: Pull, primary: int): bool {
 type Spread = { upwards: bool, active: bool, gentle: bool }
 
 /// Whether some available node has a non-negative score.
-fn anyLeft(
-  work: Work,
-  scores: list<int?>
-): bool = exists h in indices(scores): available(work.hosts[h]) and scores[h] ?? -1 >= 0
+fn anyLeft(work: Work, scores: list<int?>): bool =
+  exists h in indices(scores): available(work.hosts[h]) and scores[h] ?? -1 >= 0
 
 /// Marks a positive score that a `gentle` propagation would have made negative. It becomes 1 at the end.
 const spoilt: int = -100_000_000
@@ -253,10 +239,10 @@ fn added(work: Work, source: int, scores: list<int?>, c: Pull, weight: float32, 
   let sourceScores = scoresFor(work, source, c)
   return [
     match scores[h] {
-      Some(own) where own
-        != spoilt => Some(
-        withWish(work, own, bestLike(work, sourceScores, c.attribute, seat(work, Some(h)) ?? h), c, weight, gentle)
-      )
+      Some(own) where own != spoilt =>
+        Some(
+          withWish(work, own, bestLike(work, sourceScores, c.attribute, seat(work, Some(h)) ?? h), c, weight, gentle)
+        )
       other => other
     }
     for h in indices(scores)

@@ -44,8 +44,12 @@ fn withContact(given: Work): Work {
   for a in reverse(indices(given.actions)) {
     let action = given.actions[a]
     match action.resource {
-      Some(r) where action.task == ClearFailures
-        and given.resources[r].connects != None => work := order(work, Done(a), Any(r, plain(Start)), { After })
+      Some(r) where action.task == ClearFailures and given.resources[r].connects != None => work := order(
+        work,
+        Done(a),
+        Any(r, plain(Start)),
+        { After }
+      )
       Some(r) where not action.pseudo => match action.host {
         Some(h) => match work.hosts[h].connection {
           Some(c) => work := across(work, a, r, h, c)
@@ -88,20 +92,12 @@ fn across(given: Work, a: int, r: int, h: int, connection: int): Work {
 }
 
 /// Orders an action after the start of a connection or container. An unrunnable start blocks it.
-fn behind(
-  work: Work,
-  connection: int,
-  a: int,
-  bonds: set<Bond>
-): Work = order(work, Any(connection, plain(Start)), Done(a), { OnlyOrder, Blocks } + bonds)
+fn behind(work: Work, connection: int, a: int, bonds: set<Bond>): Work =
+  order(work, Any(connection, plain(Start)), Done(a), { OnlyOrder, Blocks } + bonds)
 
 /// Orders an action before the stop of a connection.
-fn ahead(
-  work: Work,
-  a: int,
-  connection: int,
-  bonds: set<Bond>
-): Work = order(work, Done(a), Any(connection, plain(Stop)), { OnlyOrder } + bonds)
+fn ahead(work: Work, a: int, connection: int, bonds: set<Bond>): Work =
+  order(work, Done(a), Any(connection, plain(Stop)), { OnlyOrder } + bonds)
 
 /// Orders an action on a remote node. A stop or migration that needs an unrecoverable connection causes fencing.
 fn onRemote(given: Work, a: int, h: int, connection: int): Work {

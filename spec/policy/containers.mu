@@ -10,10 +10,7 @@ use policy/scores: infinity
 use policy/state: Work
 
 /// The connection resource that `r` is or contains, if any.
-fn connectionTo(
-  work: Work,
-  r: int
-): int? =
+fn connectionTo(work: Work, r: int): int? =
   if work.resources[r].connects != None then Some(r)
   else first([c for c in work.resources[r].contents where work.resources[c].connects != None])
 

@@ -76,12 +76,7 @@ fn remedyOf(work: Work, r: int, task: text, interval: int): text {
 }
 
 /// The default remedy for a resource in a container or a remote connection, or "" for other resources.
-fn usualRemedy(
-  work: Work,
-  r: int,
-  task: text,
-  interval: int
-): text =
+fn usualRemedy(work: Work, r: int, task: text, interval: int): text =
   if work.resources[r].container != None then "container"
   else if not breaks(work, r, task, interval) then ""
   else if work.resources[r].managed then "reset"
@@ -107,10 +102,8 @@ fn ofPromoted(operations: list<Operation>): text {
 }
 
 /// The role that a resource should have after a failure.
-fn roleAfter(
-  task: text,
-  remedy: text
-): int = if remedy == "stop" then stopped else if task == "promote" then unpromoted else started
+fn roleAfter(task: text, remedy: text): int =
+  if remedy == "stop" then stopped else if task == "promote" then unpromoted else started
 
 /// A fail count, and the time of the last failure.
 type Count = { count: int, last: int }

@@ -101,7 +101,9 @@ fn ofClone(given: Work, a: int, members: list<int>, host: int?): Seen {
       None => ignore "it has none"
     }
   }
-  if not anyRunnable and host == None and work.actions[a].runnable { work.actions[a].runnable := false }
+  if not anyRunnable and host == None and work.actions[a].runnable {
+    work.actions[a].runnable := false
+  }
   return Seen(work: work, flags: Flags(optional: optional, runnable: anyRunnable, migratable: false))
 }
 

@@ -121,10 +121,11 @@ fn withConstraints(given: Work): Work {
       }
       Together(t) => match named(work, t.dependent.resource) {
         Some(r) => match named(work, t.primary.resource) {
-          Some(s) => withColocation(
-            work,
-            t with { dependent: t.dependent with { resource: r }, primary: t.primary with { resource: s } }
-          )
+          Some(s) =>
+            withColocation(
+              work,
+              t with { dependent: t.dependent with { resource: r }, primary: t.primary with { resource: s } }
+            )
           None => work
         }
         None => work

@@ -54,11 +54,8 @@ fn stoppedWhere(work: Work, container: int): Work = match current(work, containe
 
 fn withNode(given: Work, h: int): Work = match given.cib.nodes[h].peer {
   None => given
-  Some(p) => withHistories(
-    if given.hosts[h].reach == Member then given else heard(reached(given, h), h),
-    h,
-    p.histories
-  )
+  Some(p) =>
+    withHistories(if given.hosts[h].reach == Member then given else heard(reached(given, h), h), h, p.histories)
 }
 
 /// Reads all resource histories of one node. Those with only a negative probe take a fast path (see `withAbsences`).
@@ -82,15 +79,11 @@ fn withHistories(given: Work, h: int, histories: list<History>): Work {
 }
 
 /// Whether a history is a single probe that found the resource stopped, as nearly all are in a large cluster.
-fn isNegativeProbe(
-  outcomes: list<Outcome>
-): bool = size(outcomes) == 1 and forall o in outcomes: isProbe(o) and o.status == 0 and o.code == 7 and not o.latest
+fn isNegativeProbe(outcomes: list<Outcome>): bool =
+  size(outcomes) == 1 and forall o in outcomes: isProbe(o) and o.status == 0 and o.code == 7 and not o.latest
 
 /// Whether a negative probe would change nothing about a resource except to mark it as probed.
-fn isUnremarkable(
-  resource: Resource,
-  history: History
-): bool =
+fn isUnremarkable(resource: Resource, history: History): bool =
   resource.sort == Primitive
     and resource.unique
     and resource.number == history.number
@@ -133,16 +126,18 @@ fn find(work: Work, h: int, history: History): Found {
   let named = [r for r in allNamed(work, history.name) where work.resources[r].members == []]
   let anonymous = first([r for r in named where not work.resources[r].unique])
   return match anonymous {
-    Some(r) => called(
-      match work.resources[r].bundle {
-        Some(b) => Found(
-          work: work,
-          resource: first([p.instance ?? r for p in work.resources[b].replicas where p.host == Some(h)])
-        )
-        None => instanceOn(work, topOf(work, r), h, history.name)
-      },
-      history
-    )
+    Some(r) =>
+      called(
+        match work.resources[r].bundle {
+          Some(b) =>
+            Found(
+              work: work,
+              resource: first([p.instance ?? r for p in work.resources[b].replicas where p.host == Some(h)])
+            )
+          None => instanceOn(work, topOf(work, r), h, history.name)
+        },
+        history
+      )
     None => Found(work: work, resource: first([r for r in named where work.resources[r].number == history.number]))
   }
 }
@@ -199,19 +194,11 @@ fn instanceOn(given: Work, clone: int, h: int, name: text): Found {
 
 /// Whether `instanceOn` can skip a primitive instance: it is active elsewhere, or it is inactive and an inactive one was already
 /// `found`.
-fn isBeside(
-  instance: Resource,
-  h: int,
-  found: bool
-): bool =
+fn isBeside(instance: Resource, h: int, found: bool): bool =
   instance.members == []
     and if instance.active == [] then found and instance.pendingAt == None else instance.active[0] != h
 
-fn memberNamed(
-  work: Work,
-  r: int,
-  name: text
-): int =
+fn memberNamed(work: Work, r: int, name: text): int =
   if work.resources[r].members == [] then r
   else first([m for m in work.resources[r].members where work.resources[m].name == name]) ?? r
 
@@ -351,9 +338,8 @@ fn withState(given: Work, r: int, h: int, onFail: text): Work {
     }
   }
   return match work.resources[r].migration {
-    Some(m) where m.source == h
-      and work.resources[r].role == stopped
-      and work.resources[r].active != [] => withRole(work, r, started)
+    Some(m) where m.source == h and work.resources[r].role == stopped and work.resources[r].active != [] =>
+      withRole(work, r, started)
     _ => work
   }
 }

@@ -77,9 +77,14 @@ fn ofGroup(given: Work, r: int): Work {
     work := withMember(within(work, m), r, m, previous, promotable)
     if work.resources[m].active != [] {
       match previous {
-        Some(b) where ordered(work, r)
-          and work.resources[b].active == []
-          and lastActive != None => work := orderTasks(work, m, Stop, lastActive ?? b, Stop, { After })
+        Some(b) where ordered(work, r) and work.resources[b].active == [] and lastActive != None => work := orderTasks(
+          work,
+          m,
+          Stop,
+          lastActive ?? b,
+          Stop,
+          { After }
+        )
         _ => ignore "none was left out"
       }
       lastActive := Some(m)
@@ -98,7 +103,9 @@ fn withMember(given: Work, r: int, m: int, previous: int?, promotable: bool): Wo
   let isUp: set<Bond> = { Blocks, Implies, ShowsNext }
   let loose: set<Bond> = { Implies, Blocks, ShowsFirst }
   var work = given
-  if previous != None and colocated(work, r) { work := pulled(work, withNext(work, m, previous ?? m)) }
+  if previous != None and colocated(work, r) {
+    work := pulled(work, withNext(work, m, previous ?? m))
+  }
   if promotable {
     work := orderTasks(work, r, Demote, m, Demote, down)
     work := orderTasks(work, m, Demote, r, Demoted, isDown)
@@ -120,11 +127,8 @@ fn withMember(given: Work, r: int, m: int, previous: int?, promotable: bool): Wo
 }
 
 /// The implicit colocation of a group member with the previous member.
-fn withNext(
-  work: Work,
-  m: int,
-  before: int
-): Pull = together("it stays with its group", m, before) with { explicit: false, influence: work.resources[m].critical }
+fn withNext(work: Work, m: int, before: int): Pull =
+  together("it stays with its group", m, before) with { explicit: false, influence: work.resources[m].critical }
 
 /// Orders member `m` after the previous member `b` for start and promote, and before it for stop and demote.
 fn behind(given: Work, b: int, m: int, promotable: bool): Work {

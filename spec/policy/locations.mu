@@ -84,10 +84,7 @@ fn onInstances(given: Work, members: list<int>, l: Spot, addScores: bool): Work 
 }
 
 /// Whether a location would have the same effect on two resources.
-fn isAlike(
-  one: Resource,
-  other: Resource
-): bool =
+fn isAlike(one: Resource, other: Resource): bool =
   one.next == other.next
     and one.exclusive == other.exclusive
     and one.discovery == other.discovery
@@ -123,7 +120,9 @@ fn speaks(given: Work, r: int, l: Spot, addScores: bool): Work {
     ]
   }
   for h in hosts {
-    if addScores and l.scores[h] != Some(0) { work := preferOne(work, r, h, l.scores[h] ?? 0, l.name) }
+    if addScores and l.scores[h] != Some(0) {
+      work := preferOne(work, r, h, l.scores[h] ?? 0, l.name)
+    }
   }
   if l.discovery == Always { return work }
   let raised = { h: l.discovery for h in hosts where rank(l.discovery) > rank(get(resource.discovery, h) ?? Always) }

@@ -41,9 +41,8 @@ fn withLock(work: Work, r: int, lockLimit: int): Work {
   ) {
     Some(h) => if expired then act(work, r, plain(ClearHistory), Some(h), false).work else locked(work, r, h)
     None => match first(resource.active) {
-      Some(h) where size(resource.active) == 1
-        and work.hosts[h].shutdown
-        and not work.hosts[h].unclean => locked(work, r, h)
+      Some(h) where size(resource.active) == 1 and work.hosts[h].shutdown and not work.hosts[h].unclean =>
+        locked(work, r, h)
       _ => work
     }
   }

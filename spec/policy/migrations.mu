@@ -8,10 +8,8 @@ use policy/scores: infinity
 use policy/state: Migration, Resource, Work, started, stopped
 use policy/values: word
 
-fn hostNamed(
-  work: Work,
-  name: text?
-): int? = first([h for h in indices(work.hosts) where Some(work.hosts[h].name) == name])
+fn hostNamed(work: Work, name: text?): int? =
+  first([h for h in indices(work.hosts) where Some(work.hosts[h].name) == name])
 
 /// Whether `a` happened after `b`: by call ID on the same node, and otherwise by timestamp. A pending operation is the newest.
 fn newer(a: Outcome, b: Outcome, sameNode: bool): bool {
@@ -22,26 +20,14 @@ fn newer(a: Outcome, b: Outcome, sameNode: bool): bool {
 }
 
 /// Whether node `h` has a start, stop or migration that is newer than the operation `than` of node `from`.
-fn movedAfter(
-  work: Work,
-  r: int,
-  h: int,
-  than: Outcome,
-  from: int
-): bool =
+fn movedAfter(work: Work, r: int, h: int, than: Outcome, from: int): bool =
   exists o in recorded(work, r, h):
     o != than
       and (o.task == "start" or o.task == "stop" or o.task == "migrate_to" or o.task == "migrate_from")
       and newer(o, than, h == from)
 
 /// Whether a monitor on `h` found the resource stopped after the operation `than` of node `from`.
-fn stoppedAfter(
-  work: Work,
-  r: int,
-  h: int,
-  than: Outcome,
-  from: int
-): bool =
+fn stoppedAfter(work: Work, r: int, h: int, than: Outcome, from: int): bool =
   exists o in recorded(work, r, h): o.task == "monitor" and o.code == 7 and o.status == 0 and newer(o, than, h == from)
 
 /// Interprets a successful migrate_to on `h`, unless newer operations supersede it. If migrate_from succeeded, the migration is

@@ -7,15 +7,13 @@ use policy/scores: infinity
 use policy/state: Key, Task, Work, stopped, topOf
 
 /// The key of a notification action. `moment` is pre, confirmed-pre, post or confirmed-post.
-fn notice(
-  task: Task,
-  moment: text
-): Key = Key(
-  task: if moment == "pre" or moment == "post" then Notify else Notified,
-  interval: 0,
-  about: Some(task),
-  moment: moment
-)
+fn notice(task: Task, moment: text): Key =
+  Key(
+    task: if moment == "pre" or moment == "post" then Notify else Notified,
+    interval: 0,
+    about: Some(task),
+    moment: moment
+  )
 
 /// The pseudo-action that marks the completion of a task, such as `Running` for `Start`.
 fn over(task: Task): Task = match task {

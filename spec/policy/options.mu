@@ -55,7 +55,5 @@ fn policyOf(cib: Cib, name: text, fencing: bool): Policy {
 /// Whether any resource, or rsc_defaults, provides or requires unfencing.
 fn unfences(cib: Cib): bool = namesUnfencing(cib.resourceDefaults) or exists r in cib.resources: namesUnfencing(r.meta)
 
-fn namesUnfencing(
-  blocks: list<Block>
-): bool =
+fn namesUnfencing(blocks: list<Block>): bool =
   exists b in blocks: word(b.values, "provides", "") == "unfencing" or word(b.values, "requires", "") == "unfencing"

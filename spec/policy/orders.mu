@@ -67,8 +67,8 @@ fn oneOfSet(
   next: End,
   bonds: set<Bond>
 ): Work = match name {
-  Some(named) where rises(task)
-    and bonds != {} => enough(work, plain(OneOfSet) with { moment: named }, 1, [Any(r, plain(task))], next, bonds)
+  Some(named) where rises(task) and bonds != {} =>
+    enough(work, plain(OneOfSet) with { moment: named }, 1, [Any(r, plain(task))], next, bonds)
   _ => if neighbours then order(work, Any(r, plain(task)), next, bonds) else work
 }
 
@@ -85,9 +85,7 @@ fn forwards(o: Order): set<Bond> = match o.strength {
 }
 
 /// The flags of the inverse ordering; none if it is asymmetric or of kind Serialize.
-fn backwards(
-  o: Order
-): set<Bond> =
+fn backwards(o: Order): set<Bond> =
   if o.strength == Serialize or not o.symmetrical ?? true then {}
   else if o.strength == Mandatory then { After, Implied }
   else { After }

@@ -35,10 +35,7 @@ fn isProbe(o: Outcome): bool = o.task == "monitor" and o.interval == 0
 
 /// Whether an entry is a masked probe failure: the agent is not installed or a parameter is invalid, so the resource counts as
 /// stopped. Failures in bundles are never masked.
-fn masked(
-  given: Reading,
-  o: Outcome
-): bool =
+fn masked(given: Reading, o: Outcome): bool =
   given.work.resources[given.r].bundle == None
     and isProbe(o)
     and (o.code == notInstalled or o.code == 2 or o.status == absent)
@@ -58,7 +55,9 @@ fn read(given: Reading, o: Outcome): Reading {
       else remapped.reading
   }
   let nodeIsUp = given.work.hosts[given.h].online and not given.work.hosts[given.h].unclean
-  if expired and remapped.code != o.expected and (o.interval == 0 or nodeIsUp) { return remapped.reading }
+  if expired and remapped.code != o.expected and (o.interval == 0 or nodeIsUp) {
+    return remapped.reading
+  }
   if masked(given, o) { return withMasked(remapped.reading, o) }
   return match remapped.status {
     -1 => begun(remapped.reading, o)
@@ -68,9 +67,7 @@ fn read(given: Reading, o: Outcome): Reading {
 }
 
 /// Whether a task can affect the state of a resource.
-fn matters(
-  task: text
-): bool =
+fn matters(task: text): bool =
   task == "monitor"
     or task == "start"
     or task == "stop"
@@ -106,15 +103,11 @@ fn ageOf(given: Reading, o: Outcome): Age {
 }
 
 /// Whether the last failure is a start or monitor whose parameters have since changed.
-fn isStale(
-  given: Reading,
-  o: Outcome
-): bool =
+fn isStale(given: Reading, o: Outcome): bool =
   o.latest and (o.task == "start" or o.task == "monitor") and o.parameters != Same and o.parameters != Unrecorded
 
-fn withoutFailures(
-  given: Reading
-): Reading = given with { work: act(given.work, given.r, plain(ClearFailures), Some(given.h), false).work }
+fn withoutFailures(given: Reading): Reading =
+  given with { work: act(given.work, given.r, plain(ClearFailures), Some(given.h), false).work }
 
 fn withRole(given: Reading, role: int): Reading {
   var work = given.work
@@ -126,12 +119,8 @@ fn withRole(given: Reading, role: int): Reading {
 fn isAnonymousTop(work: Work, r: int): int = if work.resources[r].unique then r else topOf(work, r)
 
 /// Sets the role to Unpromoted in a promotable clone, and otherwise to Started.
-fn running(
-  given: Reading
-): Reading = withRole(
-  given,
-  if given.work.resources[topOf(given.work, given.r)].promotable then unpromoted else started
-)
+fn running(given: Reading): Reading =
+  withRole(given, if given.work.resources[topOf(given.work, given.r)].promotable then unpromoted else started)
 
 /// An entry's status and exit code after remapping.
 type Meaning = { reading: Reading, status: int, code: int }
@@ -207,8 +196,7 @@ fn begun(given: Reading, o: Outcome): Reading {
   if o.task == "promote" { reading := withRole(reading, promoted) }
   match hostNamed(given.work, o.target) {
     // The source is unclean, so the migration's result will never be known: stop the resource on the target.
-    Some(t) where o.task == "migrate_to"
-      and given.work.hosts[given.h].unclean => reading.work :=
+    Some(t) where o.task == "migrate_to" and given.work.hosts[given.h].unclean => reading.work :=
       act(reading.work, given.r, plain(Stop), Some(t), false).work
     _ => ignore "it will be heard of"
   }
@@ -225,8 +213,8 @@ fn succeeded(given: Reading, o: Outcome, code: int): Reading {
   let role = given.work.resources[given.r].role
   return match o.task {
     "monitor" => match given.failure {
-      Some(f) where f.task == o.task
-        and f.interval == o.interval => forgiven(if role < started then running(given) else given)
+      Some(f) where f.task == o.task and f.interval == o.interval =>
+        forgiven(if role < started then running(given) else given)
       _ => if role < started then running(given) else given
     }
     "start" => forgiven(withRole(given, started))
@@ -272,7 +260,9 @@ fn failed(given: Reading, o: Outcome, status: int, code: int): Reading {
   if (remedy == "ignore" or stopsWithContainer) and status != absent {
     var reading = succeeded(given, o, o.expected)
     reading.work.resources[given.r].ignoresFailures := true
-    if stopsWithContainer and severity(reading.remedy) <= severity("restart") { reading.remedy := remedy }
+    if stopsWithContainer and severity(reading.remedy) <= severity("restart") {
+      reading.remedy := remedy
+    }
     return reading
   }
   var reading = withFailure(given, o, code, remedy)

@@ -75,10 +75,8 @@ fn taken(given: Work, r: int): Work {
 
 // ---------------------------------------------------------------- instances
 
-fn anyBlocked(
-  work: Work,
-  r: int
-): bool = work.resources[r].blocked or exists m in work.resources[r].members: anyBlocked(work, m)
+fn anyBlocked(work: Work, r: int): bool =
+  work.resources[r].blocked or exists m in work.resources[r].members: anyBlocked(work, m)
 
 /// The single node of a resource: its current node if `useCurrent`, and otherwise its assigned node.
 fn wholePlace(work: Work, r: int, useCurrent: bool): int? = if useCurrent then placeNow(work, r) else placeOf(work, r)
@@ -112,32 +110,25 @@ fn compatible(work: Work, r: int, clone: int, role: int, useCurrent: bool): int?
 }
 
 /// The first unblocked instance on node `h` that has the role; `unknown` matches any role.
-fn instanceAt(
-  work: Work,
-  clone: int,
-  h: int,
-  role: int,
-  useCurrent: bool
-): int? = first(
-  [
-    i
-    for i in instancesIn(work, clone)
-    where (role == unknown or role == (if useCurrent then roleOf(work, i) else nextOf(work, i)))
-      and not anyBlocked(work, i)
-      and wholePlace(work, i, useCurrent) == Some(h)
-  ]
-)
+fn instanceAt(work: Work, clone: int, h: int, role: int, useCurrent: bool): int? =
+  first(
+    [
+      i
+      for i in instancesIn(work, clone)
+      where (role == unknown or role == (if useCurrent then roleOf(work, i) else nextOf(work, i)))
+        and not anyBlocked(work, i)
+        and wholePlace(work, i, useCurrent) == Some(h)
+    ]
+  )
 
 /// The allowed nodes, best first.
-fn ranked(
-  work: Work,
-  scores: list<int?>
-): list<int> = [
-  h
-  for h in indices(scores)
-  where scores[h] != None
-  by if available(work.hosts[h]) then -(scores[h] ?? 0) else infinity, crowd(work, h), work.hosts[h].name
-]
+fn ranked(work: Work, scores: list<int?>): list<int> =
+  [
+    h
+    for h in indices(scores)
+    where scores[h] != None
+    by if available(work.hosts[h]) then -(scores[h] ?? 0) else infinity, crowd(work, h), work.hosts[h].name
+  ]
 
 /// The sort key for nodes with equal scores: more free capacity first (balanced only), then fewer resources (except minimal).
 fn crowd(work: Work, h: int): list<int> = match work.options.placement {

@@ -57,8 +57,7 @@ fn reasonsOf(work: Work, r: int): list<Reason> {
   for shift in work.shifts {
     match shift {
       OnOne(reason) where reason.resource == r => all := append(all, reason)
-      OnAll(owner, old, scores, because) where owner
-        == r => all :=
+      OnAll(owner, old, scores, because) where owner == r => all :=
         all
           + [
             Reason(resource: r, host: h, score: gain(old[h] ?? 0, scores[h] ?? 0), because: because)

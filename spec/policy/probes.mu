@@ -134,11 +134,7 @@ fn anyInstance(work: Work, clone: int, h: int): int {
   return seen ?? first([i for i in all where placeOf(work, i) == Some(h)]) ?? all[0]
 }
 
-fn probedOn(
-  work: Work,
-  r: int,
-  h: int
-): bool =
+fn probedOn(work: Work, r: int, h: int): bool =
   if work.resources[r].members == [] then h in work.resources[r].probed
   else exists m in work.resources[r].members: probedOn(work, m, h)
 
@@ -193,6 +189,8 @@ fn probeOne(given: Work, r: int, h: int): Work {
     if work.actions[made.action].runnable or work.resources[toStart].active != [] then { After } else { After, Blocks }
   work := order(work, Done(made.action), Any(toStart, plain(Start)), bonds)
   if work.resources[toStart].active == [] { return work }
-  for a in those(work, toStart, plain(Reload), None) { work := tie(work, made.action, a, { After }) }
+  for a in those(work, toStart, plain(Reload), None) {
+    work := tie(work, made.action, a, { After })
+  }
   return work
 }

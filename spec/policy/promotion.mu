@@ -7,18 +7,7 @@ use policy/ranking: byInstance
 use policy/remotes: containerOf
 use policy/resources: promotions, promotionsPerNode
 use policy/scores: factor, infinity, plus
-use policy/state: Chosen,
-  Work,
-  available,
-  current,
-  nextOf,
-  placeOf,
-  promoted,
-  roleOf,
-  started,
-  stopped,
-  topOf,
-  unknown,
+use policy/state: Chosen, Work, available, current, nextOf, placeOf, promoted, roleOf, started, stopped, topOf, unknown,
   unpromoted
 use policy/tickets: withoutPromotion
 use policy/together: follow
@@ -154,10 +143,7 @@ fn leave(given: Work, r: int): Work {
   return work
 }
 
-fn noPlace(
-  work: Work,
-  r: int
-): bool =
+fn noPlace(work: Work, r: int): bool =
   if work.resources[r].members == [] then work.resources[r].place == None
   else forall m in work.resources[r].members: noPlace(work, m)
 
@@ -198,8 +184,7 @@ fn ranked(given: Work, clone: int): Work {
   work.resources[clone].cast := true
   for i in work.resources[clone].members {
     match placeOf(work, i) {
-      Some(h) where work.resources[i].promotion
-        >= 0 => work.resources[clone].scores[h] := Some(
+      Some(h) where work.resources[i].promotion >= 0 => work.resources[clone].scores[h] := Some(
         plus(work.resources[i].promotion, work.resources[clone].scores[h] ?? 0)
       )
       _ => ignore "it is not promoted anyway"

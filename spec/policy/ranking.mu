@@ -12,37 +12,34 @@ fn stays(work: Work, i: int): int? = match current(work, i) {
   _ => None
 }
 
-fn didFail(
-  work: Work,
-  r: int
-): bool = work.resources[r].failed or exists m in work.resources[r].members: didFail(work, m)
+fn didFail(work: Work, r: int): bool =
+  work.resources[r].failed or exists m in work.resources[r].members: didFail(work, m)
 
 /// Sorts instances. Those that are multiply active, or active on a disallowed node, come last. Then priority and `standing`
 /// decide.
-fn byInstance(
-  work: Work,
-  instances: list<int>
-): list<int> = [
-  i
-  for i in instances
-  by max(
-    1,
-    size(work.resources[i].active)
-  ), if current(work, i) != None and stays(work, i) == None then 1
-  else 0, -work.resources[i].priority, standing(work, i)
-]
+fn byInstance(work: Work, instances: list<int>): list<int> =
+  [
+    i
+    for i in instances
+    by max(
+      1,
+      size(work.resources[i].active)
+    ), if current(work, i) != None and stays(work, i) == None then 1
+    else 0, -work.resources[i].priority, standing(work, i)
+  ]
 
 /// A sort key that prefers, in this order: active on an allowed node, that node available, not failed, a higher colocation score
 /// there, and a lower instance number.
 fn standing(work: Work, i: int): list<int> = match stays(work, i) {
   None => [1]
-  Some(h) => [
-    0,
-    if available(work.hosts[h]) then 0 else 1,
-    if didFail(work, i) then 1 else 0,
-    -wanted(work, i, h),
-    work.resources[i].number ?? 0
-  ]
+  Some(h) =>
+    [
+      0,
+      if available(work.hosts[h]) then 0 else 1,
+      if didFail(work, i) then 1 else 0,
+      -wanted(work, i, h),
+      work.resources[i].number ?? 0
+    ]
 }
 
 /// The score that the colocations of `r`, in both directions, give to node `h`.

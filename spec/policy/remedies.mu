@@ -44,9 +44,11 @@ fn disconnected(given: Work, r: int, h: int, isActive: bool): Work {
   work.resources[r].failed := true
   work.resources[r].stops := true
   match work.resources[r].connects {
-    Some(n) where work.options.fencing
-      and work.hosts[n].reach == Remote
-      and not work.hosts[n].fenced => work := lost(work, n, ConnectionFailed)
+    Some(n) where work.options.fencing and work.hosts[n].reach == Remote and not work.hosts[n].fenced => work := lost(
+      work,
+      n,
+      ConnectionFailed
+    )
     _ => ignore "it is not fenced, or was already"
   }
   if isActive { work := act(work, r, plain(Stop), Some(h), false).work }

@@ -196,9 +196,6 @@ fn connected(given: Work, r: int): Work = match given.resources[r].connects {
   Some(h) => withHost(given, h, expected(given.hosts[h], given.resources[r]))
 }
 
-fn expected(
-  host: Host,
-  connection: Resource
-): Host =
+fn expected(host: Host, connection: Resource): Host =
   if connection.place == None or connection.next == stopped then host with { shutdown: true }
   else host with { online: true, unclean: host.unclean and host.heard }

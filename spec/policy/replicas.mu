@@ -59,16 +59,12 @@ fn onlyThere(given: Work, instance: int?, host: int?): Work {
 fn containers(work: Work, bundle: int): list<int> = [p.container for p in work.resources[bundle].replicas]
 
 /// The containers of a bundle, or the members of any other resource.
-fn instancesIn(
-  work: Work,
-  r: int
-): list<int> = if work.resources[r].sort == Bundle then containers(work, r) else work.resources[r].members
+fn instancesIn(work: Work, r: int): list<int> =
+  if work.resources[r].sort == Bundle then containers(work, r) else work.resources[r].members
 
 /// The clone of the resource that runs inside a bundle's containers.
-fn cloneIn(
-  work: Work,
-  bundle: int
-): int? = last([m for m in work.resources[bundle].members where work.resources[m].sort == Clone])
+fn cloneIn(work: Work, bundle: int): int? =
+  last([m for m in work.resources[bundle].members where work.resources[m].sort == Clone])
 
 /// The resource whose role counts for `r`: the instance inside it if it is a bundle's container, and otherwise `r`.
 fn actor(work: Work, r: int): int = work.resources[r].inside ?? r

@@ -8,13 +8,8 @@ use policy/state: Need, Options, Resource, Work, nothing, stopped, unknown, unpr
 use policy/values: Value, merged, nobody, room, score, time, truth, word
 
 /// Appends the resource for CIB entry `e`, with all its members or instances.
-fn withResource(
-  given: Work,
-  e: int,
-  parent: int?,
-  number: int?,
-  removed: bool
-): Work = withMade(given, resourceOf(given, e, parent, number) with { removed: removed })
+fn withResource(given: Work, e: int, parent: int?, number: int?, removed: bool): Work =
+  withMade(given, resourceOf(given, e, parent, number) with { removed: removed })
 
 fn withMade(given: Work, resource: Resource): Work {
   var work = given
@@ -141,10 +136,7 @@ fn resourceOf(work: Work, e: int, parent: int?, number: int?): Resource {
 }
 
 /// The node of a connection resource, which has the same name as the resource.
-fn nodeOf(
-  work: Work,
-  entry: ResourceEntry
-): int? =
+fn nodeOf(work: Work, entry: ResourceEntry): int? =
   if entry.type != "remote" or entry.provider != "pacemaker" then None
   else first([h for h in indices(work.hosts) where work.hosts[h].name == entry.name and work.hosts[h].reach != Member])
 
@@ -190,17 +182,11 @@ fn metaOf(work: Work, entry: ResourceEntry, parent: int?): map<text, Value> {
 }
 
 /// Whether a clone is globally unique. The default is true if clone-node-max is above 1.
-fn unique(
-  cib: Cib,
-  clone: ResourceEntry,
-  meta: map<text, Value>
-): bool = truth(meta, "globally-unique", score(meta, "clone-node-max", 1) > 1) and mayDiffer(cib, clone)
+fn unique(cib: Cib, clone: ResourceEntry, meta: map<text, Value>): bool =
+  truth(meta, "globally-unique", score(meta, "clone-node-max", 1) > 1) and mayDiffer(cib, clone)
 
 /// Only OCF and fence agents support globally unique clones.
-fn mayDiffer(
-  cib: Cib,
-  entry: ResourceEntry
-): bool =
+fn mayDiffer(cib: Cib, entry: ResourceEntry): bool =
   if entry.members == [] then entry.class == "ocf" or entry.class == "stonith"
   else forall m in entry.members: mayDiffer(cib, cib.resources[m])
 

@@ -34,10 +34,8 @@ fn withRoom(given: Work, r: int): Room {
   )
 }
 
-fn enough(
-  free: map<text, int>,
-  wanted: map<text, int>
-): bool = forall attribute, amount in wanted: amount <= get(free, attribute) ?? 0
+fn enough(free: map<text, int>, wanted: map<text, int>): bool =
+  forall attribute, amount in wanted: amount <= get(free, attribute) ?? 0
 
 /// The resources that are linked to `r` by mandatory colocations, transitively. The search began at `origin`.
 fn chained(work: Work, r: int, origin: int, seen: set<int>): set<int> {
@@ -63,16 +61,11 @@ fn chained(work: Work, r: int, origin: int, seen: set<int>): set<int> {
 }
 
 /// Whether `r` is a group whose members run on one node.
-fn whole(
-  work: Work,
-  r: int
-): bool = work.resources[r].sort == Group and (colocated(work, r) or work.resources[r].parent != None)
+fn whole(work: Work, r: int): bool =
+  work.resources[r].sort == Group and (colocated(work, r) or work.resources[r].parent != None)
 
 /// Whether a colocation is mandatory and applies to the next roles of both resources.
-fn binds(
-  work: Work,
-  c: Pull
-): bool =
+fn binds(work: Work, c: Pull): bool =
   c.score >= infinity
     and (c.dependentRole == unknown or c.dependentRole == work.resources[c.dependent].next)
     and (c.primaryRole == unknown or c.primaryRole == work.resources[c.primary].next)
@@ -92,7 +85,9 @@ fn plusNeeds(work: Work, r: int, all: set<int>, before: map<text, int>): map<tex
   var sum = before
   match resource.sort {
     Primitive => {
-      for attribute, amount in resource.uses { sum[attribute] := (get(sum, attribute) ?? 0) + amount }
+      for attribute, amount in resource.uses {
+        sum[attribute] := (get(sum, attribute) ?? 0) + amount
+      }
     }
     Group => {
       for m in if whole(work, r) then resource.members else take(resource.members, 1) {

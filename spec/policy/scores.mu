@@ -6,10 +6,7 @@ const infinity: int = 1_000_000
 fn clamped(a: int): int = max(-infinity, min(infinity, a))
 
 /// Adds two scores, saturating at INFINITY. -INFINITY takes precedence over +INFINITY.
-fn plus(
-  a: int,
-  b: int
-): int =
+fn plus(a: int, b: int): int =
   if a <= -infinity or b <= -infinity then -infinity
   else if a >= infinity or b >= infinity then infinity
   else clamped(a + b)
@@ -25,7 +22,5 @@ fn share(score: int, weight: float32): int {
 }
 
 /// Sets the scores of all allowed nodes except `nodes` to -INFINITY.
-fn onlyOn(
-  scores: list<int?>,
-  nodes: set<int?>
-): list<int?> = [if scores[h] == None or Some(h) in nodes then scores[h] else Some(-infinity) for h in indices(scores)]
+fn onlyOn(scores: list<int?>, nodes: set<int?>): list<int?> =
+  [if scores[h] == None or Some(h) in nodes then scores[h] else Some(-infinity) for h in indices(scores)]

@@ -417,19 +417,13 @@ fn current(work: Work, r: int): int? {
 }
 
 /// The current role of a primitive, or the highest role among the members of a group or clone.
-fn roleOf(
-  work: Work,
-  r: int
-): int =
+fn roleOf(work: Work, r: int): int =
   if work.resources[r].sort == Bundle then unknown
   else if work.resources[r].members == [] then work.resources[r].role
   else max([roleOf(work, m) for m in work.resources[r].members])
 
 /// Like `roleOf`, for the role after the transition.
-fn nextOf(
-  work: Work,
-  r: int
-): int =
+fn nextOf(work: Work, r: int): int =
   if work.resources[r].sort == Bundle then unknown
   else if work.resources[r].members == [] then work.resources[r].next
   else max([nextOf(work, m) for m in work.resources[r].members])

@@ -43,8 +43,8 @@ fn graphOrder(work: Work): list<int> {
 
 /// The creation order of an action. The fencing of a node in `losses` counts as older than all other actions.
 fn age(work: Work, a: int): int = match work.actions[a].host {
-  Some(h) where work.actions[a].key == plain(Fence)
-    and h in work.losses => size(before(work.losses, h)) - size(work.losses)
+  Some(h) where work.actions[a].key == plain(Fence) and h in work.losses =>
+    size(before(work.losses, h)) - size(work.losses)
   _ => a
 }
 

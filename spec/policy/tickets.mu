@@ -61,9 +61,6 @@ fn without(given: Work, r: int, t: Ticket): Work {
 }
 
 /// Whether a ticket forbids the promotion of all instances of a clone.
-fn withoutPromotion(
-  work: Work,
-  clone: int
-): bool =
+fn withoutPromotion(work: Work, clone: int): bool =
   promotionHeld(work, clone)
     or exists t in work.tickets: t.resource == clone and t.role == promoted and not usable(work, t)

@@ -157,18 +157,11 @@ fn meetBundle(given: Work, r: int, bundle: int, c: Pull): Applied {
 }
 
 /// Bans a resource from all nodes except `near`.
-fn onlyNear(
-  work: Work,
-  r: int,
-  near: set<int?>,
-  c: Pull
-): Work = replaced(work, r, onlyOn(work.resources[r].scores, near), c.name)
+fn onlyNear(work: Work, r: int, near: set<int?>, c: Pull): Work =
+  replaced(work, r, onlyOn(work.resources[r].scores, near), c.name)
 
 /// Whether a colocation pairs instances: the dependent is interleaved, and both sides allow equally many instances per node.
-fn interleaves(
-  work: Work,
-  c: Pull
-): bool =
+fn interleaves(work: Work, c: Pull): bool =
   (work.resources[c.dependent].sort == Clone or work.resources[c.dependent].sort == Bundle)
     and interleaved(work, c.dependent)
     and perNode(work, c.dependent) == perNode(work, c.primary)
@@ -187,8 +180,8 @@ fn besideRole(given: Work, r: int, clone: int, c: Pull): Work {
       scores := [
         match scores[h] {
           Some(s) where p == Some(h)
-            or c.attribute != "#uname"
-              and like(given.hosts[h], given.hosts[p ?? 0], c.attribute) => Some(plus(s, c.score))
+            or c.attribute != "#uname" and like(given.hosts[h], given.hosts[p ?? 0], c.attribute) =>
+            Some(plus(s, c.score))
           _ => scores[h]
         }
         for h in indices(scores)
@@ -199,12 +192,13 @@ fn besideRole(given: Work, r: int, clone: int, c: Pull): Work {
     scores := [
       match scores[h] {
         None => None
-        Some(s) => Some(
-          match get(near, h) {
-            Some(theirs) => plus(s, theirs)
-            None => -infinity
-          }
-        )
+        Some(s) =>
+          Some(
+            match get(near, h) {
+              Some(theirs) => plus(s, theirs)
+              None => -infinity
+            }
+          )
       }
       for h in indices(scores)
     ]
@@ -235,13 +229,13 @@ fn promotesWith(given: Work, r: int, clone: int, c: Pull): Applied {
 
 /// The instance of a clone that has the role and is on the node of `r`, or on a node that matches it in the attribute.
 fn partner(work: Work, r: int, clone: int, role: int, attribute: text): int? = match placeOf(work, r) {
-  Some(p) where attribute
-    != "#uname" => first(
-    [
-      instanceAt(work, clone, h, role, false) ?? r
-      for h in indices(work.hosts)
-      where like(work.hosts[h], work.hosts[p], attribute) and instanceAt(work, clone, h, role, false) != None
-    ]
-  )
+  Some(p) where attribute != "#uname" =>
+    first(
+      [
+        instanceAt(work, clone, h, role, false) ?? r
+        for h in indices(work.hosts)
+        where like(work.hosts[h], work.hosts[p], attribute) and instanceAt(work, clone, h, role, false) != None
+      ]
+    )
   _ => compatible(work, r, clone, role, false)
 }

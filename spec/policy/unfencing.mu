@@ -13,16 +13,17 @@ const letIn: Key = Key(task: Fence, interval: 0, about: None, moment: "on")
 /// Finds or creates the unfencing of a node. It is optional, unless a device's definition has changed since the last unfencing.
 fn unfence(work: Work, h: int): Made = match eventOn(work, letIn, Some(h)) {
   Some(a) => Made(work: work, action: a)
-  None => Made(
-    work: withAction(
-      work,
-      None,
-      letIn,
-      Some(h),
-      not (truth(work.hosts[h].attributes, "#device-changed", false) and mayFence(work, h))
-    ),
-    action: size(work.actions)
-  )
+  None =>
+    Made(
+      work: withAction(
+        work,
+        None,
+        letIn,
+        Some(h),
+        not (truth(work.hosts[h].attributes, "#device-changed", false) and mayFence(work, h))
+      ),
+      action: size(work.actions)
+    )
 }
 
 /// Requires the unfencing of a node, if it is online, clean and not shutting down.

@@ -26,8 +26,7 @@ fn oppositesIn(cib: Cib): list<Opposites> {
   for u in unownedIn(cib) {
     for constraint in cib.constraints {
       match constraint {
-        Needs(t) where t.ticket
-          == u.ticket => {
+        Needs(t) where t.ticket == u.ticket => {
           all := all + [Opposites(waiter: t, other: u), Opposites(waiter: u, other: t)]
         }
         _ => ignore "it does not need that ticket"
@@ -38,10 +37,8 @@ fn oppositesIn(cib: Cib): list<Opposites> {
 }
 
 /// The resources that a ticket constraint names.
-fn subjectsOf(
-  work: Work,
-  t: Ticket
-): list<int> = [r for r in work.namesakes[t.resource] where work.resources[r].entry == t.resource]
+fn subjectsOf(work: Work, t: Ticket): list<int> =
+  [r for r in work.namesakes[t.resource] where work.resources[r].entry == t.resource]
 
 fn leavesOf(work: Work, resources: list<int>): list<int> {
   var all: list<int> = []
@@ -52,10 +49,7 @@ fn leavesOf(work: Work, resources: list<int>): list<int> {
 }
 
 /// Whether a constrained resource may be active in the constraint's role. A failed resource may have any role.
-fn mayBeActive(
-  work: Work,
-  t: Ticket
-): bool =
+fn mayBeActive(work: Work, t: Ticket): bool =
   exists r in [work.resources[i] for i in leavesOf(work, subjectsOf(work, t))]:
     r.active != [] and (t.role != promoted or r.role == promoted or r.failed)
 

@@ -78,13 +78,8 @@ fn merged(blocks: list<Block>, about: About): map<text, Value> {
 }
 
 /// Extracts the utilization attributes, which are stored among other values with the prefix `#utilization:`.
-fn room(
-  values: map<text, Value>
-): map<text, int> = {
-  name: v.number ?? 0
-  for name, v in values
-  where name > "#utilization:" and name < "#utilization;"
-}
+fn room(values: map<text, Value>): map<text, int> =
+  { name: v.number ?? 0 for name, v in values where name > "#utilization:" and name < "#utilization;" }
 
 /// Reads a boolean, with a default. `score`, `time` (in milliseconds) and `word` (as text) do the same for their types.
 fn truth(values: map<text, Value>, name: text, otherwise: bool): bool = match get(values, name) {

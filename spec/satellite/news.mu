@@ -47,10 +47,8 @@ fn processesIn(directory: Directory, groups: set<text>): Processes {
 }
 
 /// The processes that are in these groups. Usually that is all of them, and returning `own` itself lets logged snapshots share the set.
-fn within(
-  own: set<GroupPid>,
-  groups: set<text>
-): set<GroupPid> = if forall p in own: p.group in groups then own else { p for p in own where p.group in groups }
+fn within(own: set<GroupPid>, groups: set<text>): set<GroupPid> =
+  if forall p in own: p.group in groups then own else { p for p in own where p.group in groups }
 
 /// Partitions satellites by their sets of groups, so that each distinct `Roster` is built and encoded once.
 fn byGroups(directory: Directory, satellites: set<Node>): map<set<text>, set<Node>> {

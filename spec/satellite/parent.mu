@@ -41,25 +41,10 @@
 use types: Ring, GroupPid, Payload, SyncDone, Deliver, Straggling, Transitional, Regular
 use sync: Turn, Activate
 use votequorum: QuorumChanged
-use satellite/satellite: Place,
-  Saying,
-  Debt,
-  Stamp,
-  Processes,
-  Steering,
-  earlier,
-  changed,
-  isChange,
-  isRepeated,
+use satellite/satellite: Place, Saying, Debt, Stamp, Processes, Steering, earlier, changed, isChange, isRepeated,
   furthest
 use satellite/satellite: Hello, Welcome, Taken, Down, Relayed, Roster, Mark, Release, Up, Owes, Leaving, Ahead, Lost
-use satellite/satellite: Adopted,
-  Orphaned,
-  SatelliteLost,
-  SatelliteLeft,
-  Linked,
-  Unlinked,
-  SatelliteIdTaken,
+use satellite/satellite: Adopted, Orphaned, SatelliteLost, SatelliteLeft, Linked, Unlinked, SatelliteIdTaken,
   OlderParent
 use satellite/satellite: SatellitesReloaded, SteerSatellites, SatellitesSteered
 use satellite/news: Directory, News, Entry, groupsOf, ownIn, nodesIn, withOwn, processesIn, byGroups
@@ -539,11 +524,8 @@ machine Parent {
   }
 
   /// Whether the parent has claimed or holds the satellite under this bond.
-  fn has(
-    parent: Node,
-    satellite: Node,
-    bond: Place
-  ): bool = whose(satellite) in { Claimed(parent: parent, bond: bond), Held(parent: parent, bond: bond) }
+  fn has(parent: Node, satellite: Node, bond: Place): bool =
+    whose(satellite) in { Claimed(parent: parent, bond: bond), Held(parent: parent, bond: bond) }
 
   /// Changes a satellite's owner, and updates `load` and `queue`.
   routine give(satellite: Node, now: Whose) {
@@ -787,14 +769,10 @@ machine Parent {
     requests := requests + { request }
     emit Tell(word: Steers(request, steering: steering))
   }
-  on SteerSatellites(
-    request
-  ) in Waiting {
+  on SteerSatellites(request) in Waiting {
     emit SatellitesSteered(request, moving: {}, refusal: Some("the ring is changing: try again"))
   }
-  on SteerSatellites(
-    request
-  ) in Idle {
+  on SteerSatellites(request) in Idle {
     emit SatellitesSteered(request, moving: {}, refusal: Some("this partition has no quorum"))
   }
   routine abandonRequests() {

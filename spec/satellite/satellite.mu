@@ -125,10 +125,7 @@ signal SteerSatellites(request: int, steering: Steering)
 signal SatellitesSteered(request: int, moving: set<Node>, refusal: text?)
 
 /// The order of sequence numbers: by ring id, then by index.
-fn earlier(
-  one: Place,
-  other: Place
-): bool =
+fn earlier(one: Place, other: Place): bool =
   if one.ring.seq != other.ring.seq then one.ring.seq < other.ring.seq
   else if one.ring.rep != other.ring.rep then one.ring.rep < other.ring.rep
   else one.index < other.index
@@ -256,9 +253,9 @@ machine Satellite {
   }
   on farewell { emit ParentLeft }
 
-  routine forward(
-    quorate: bool
-  ) { emit QuorumForwarded(verdict: RingQuorum(ring: latest, members: members, quorate: quorate)) }
+  routine forward(quorate: bool) {
+    emit QuorumForwarded(verdict: RingQuorum(ring: latest, members: members, quorate: quorate))
+  }
 
   // ---------------------------------------------------------------- outgoing messages
 

@@ -47,9 +47,8 @@ type Stance = {
 fn knowsLastResort(parent: Node, stance: Stance): bool = parent in stance.keeps
 
 /// A report's `at` without the lead, which one side of a partition may have raised on its own.
-fn onRing(
-  stance: Stance
-): Place = stance.at with { ring: stance.at.ring with { seq: stance.at.ring.seq - stance.lead } }
+fn onRing(stance: Stance): Place =
+  stance.at with { ring: stance.at.ring with { seq: stance.at.ring.seq - stance.lead } }
 
 /// The report of a parent that uses the earlier protocol.
 type Report = { quorate: bool, at: Place, heard: Place, keeps: set<Node>, known: map<Node, Reported> }

@@ -69,9 +69,7 @@ fn repairsAt(at: Situation, survey: Survey): list<Event> {
   return if expiring(at, survey) == {} then all else append(all, FailuresExpire)
 }
 
-fn isRepair(
-  event: Event
-): bool =
+fn isRepair(event: Event): bool =
   event is NodeBack(_)
     or event is StandbyOver(_)
     or event is MaintenanceOver(_)
@@ -101,17 +99,13 @@ fn befallen(at: Situation, survey: Survey, site: Site, event: Event): Situation 
 // ------------------------------------------------------------------ where a search begins
 
 /// The cluster as its CIB records it, once what was under way is over.
-fn asRecorded(
-  cib: Cib
-): Situation = situationOf(
-  cib with { nodes: [rested(n) for n in cib.nodes] }
-) with { silent: { r.name for r in cib.resources where r.class == "stonith" and failedEverywhere(cib, r.name) } }
+fn asRecorded(cib: Cib): Situation =
+  situationOf(
+    cib with { nodes: [rested(n) for n in cib.nodes] }
+  ) with { silent: { r.name for r in cib.resources where r.class == "stonith" and failedEverywhere(cib, r.name) } }
 
 /// A device that no node could start will not answer either.
-fn failedEverywhere(
-  cib: Cib,
-  name: text
-): bool =
+fn failedEverywhere(cib: Cib, name: text): bool =
   members(cib) != {}
     and forall h in members(cib): exists f in cib.nodes[h].failures: f.name == name and f.count >= infinity
 
@@ -154,14 +148,15 @@ fn confined(at: Situation, other: Cib): Situation {
   }
 }
 
-fn unaware(node: NodeEntry, names: set<text>): NodeEntry = node with {
-  failures: [f for f in node.failures where f.name not in names],
-  promotions: [p for p in node.promotions where p.name not in names],
-  peer: match node.peer {
-    Some(p) => Some(p with { histories: [h for h in p.histories where h.name not in names] })
-    None => None
+fn unaware(node: NodeEntry, names: set<text>): NodeEntry =
+  node with {
+    failures: [f for f in node.failures where f.name not in names],
+    promotions: [p for p in node.promotions where p.name not in names],
+    peer: match node.peer {
+      Some(p) => Some(p with { histories: [h for h in p.histories where h.name not in names] })
+      None => None
+    }
   }
-}
 
 fn ticketsOf(cib: Cib): set<text> {
   var all: set<text> = {}
@@ -177,14 +172,14 @@ fn ticketsOf(cib: Cib): set<text> {
 
 /// The numbers of past calls mean nothing beside what comes now; the order says enough.
 fn rested(node: NodeEntry): NodeEntry = match node.peer {
-  Some(p) => node with {
-    peer: Some(p with { histories: [h with { outcomes: [over(o) for o in h.outcomes] } for h in p.histories] })
-  }
+  Some(p) =>
+    node with {
+      peer: Some(p with { histories: [h with { outcomes: [over(o) for o in h.outcomes] } for h in p.histories] })
+    }
   None => node
 }
-fn over(
-  o: Outcome
-): Outcome = if o.status == -1 then o with { status: 0, code: max(o.expected, 0), call: 0 } else o with { call: 0 }
+fn over(o: Outcome): Outcome =
+  if o.status == -1 then o with { status: 0, code: max(o.expected, 0), call: 0 } else o with { call: 0 }
 
 // ------------------------------------------------------------------ nodes
 
@@ -236,12 +231,8 @@ fn marked(given: Situation, h: int, name: text, raised: bool): Situation {
 
 // ------------------------------------------------------------------ resources
 
-fn broken(
-  at: Situation,
-  name: text,
-  hosts: set<int>,
-  task: text
-): Situation = at with { defects: at.defects + { Defect(name: name, host: h, task: task) for h in hosts } }
+fn broken(at: Situation, name: text, hosts: set<int>, task: text): Situation =
+  at with { defects: at.defects + { Defect(name: name, host: h, task: task) for h in hosts } }
 
 /// The monitor that would notice a failure. A connection that breaks is noticed without one.
 fn monitorOf(
@@ -256,44 +247,45 @@ fn monitorOf(
   None => None
 }
 
-fn monitoring(
-  of: History,
-  interval: int,
-  expected: int
-): Job = Job(
-  notifies: None,
-  name: of.name,
-  number: of.number,
-  class: of.class,
-  provider: of.provider,
-  type: of.type,
-  task: "monitor",
-  interval: interval,
-  timeout: 0,
-  expected: expected
-)
+fn monitoring(of: History, interval: int, expected: int): Job =
+  Job(
+    notifies: None,
+    name: of.name,
+    number: of.number,
+    class: of.class,
+    provider: of.provider,
+    type: of.type,
+    task: "monitor",
+    interval: interval,
+    timeout: 0,
+    expected: expected
+  )
 
 /// With the exit code for a generic error, or for that of a promoted instance.
 fn crashed(at: Situation, name: text, h: int): Situation = match monitorOf(at, name, h) {
-  Some(job) => knowing(
-    at,
-    h,
-    ended(sorted(ownAt(at, h)), job, Ending(status: 0, code: if job.expected == 8 then 9 else 1, at: at.cib.now), false)
-  )
+  Some(job) =>
+    knowing(
+      at,
+      h,
+      ended(
+        sorted(ownAt(at, h)),
+        job,
+        Ending(status: 0, code: if job.expected == 8 then 9 else 1, at: at.cib.now),
+        false
+      )
+    )
   None => at
 }
 
 /// A failed stop does not expire.
-fn expiring(
-  at: Situation,
-  survey: Survey
-): set<text> = {
-  name
-  for name, s in survey.services
-  where s.expires
-    and (no d in at.defects: d.name == name and d.task == "stop")
-    and exists n in at.cib.nodes: isUp(n) and exists f in n.failures: f.name == name
-}
+fn expiring(at: Situation, survey: Survey): set<text> =
+  {
+    name
+    for name, s in survey.services
+    where s.expires
+      and (no d in at.defects: d.name == name and d.task == "stop")
+      and exists n in at.cib.nodes: isUp(n) and exists f in n.failures: f.name == name
+  }
 
 /// As after `crm_resource --cleanup`.
 fn cleaned(given: Situation, names: set<text>): Situation {

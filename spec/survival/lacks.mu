@@ -167,10 +167,7 @@ fn obstacleOn(work: Work, r: int, h: int, said: list<Reason>): Obstacle {
   }
 }
 
-fn isGivenUp(
-  work: Work,
-  r: int
-): bool =
+fn isGivenUp(work: Work, r: int): bool =
   exists h in indices(work.hosts):
     exists o in recorded(work, r, h): o.latest and remedyOf(work, r, o.task, o.interval) == "stop"
 
@@ -209,9 +206,8 @@ fn needs(work: Work, goal: Goal, r: int): list<Goal> {
     match c {
       Together(t) where t.dependent.resource in line
         and t.score >= infinity
-        and (
-          goal.leads or t.dependent.role != promoted
-        ) => all := all + goalsOf(work.cib, t.primary.resource, t.primary.role == promoted)
+        and (goal.leads or t.dependent.role != promoted) => all :=
+        all + goalsOf(work.cib, t.primary.resource, t.primary.role == promoted)
       _ => ignore "it can do without"
     }
   }

@@ -50,14 +50,10 @@ fn violationsIn(scene: Scene, start: Survey?): list<Violation> = match scene.fin
       ]
 }
 
-fn doubled(
-  survey: Survey
-): list<Violation> = [Doubled(name: name) for name, s in survey.services where not s.cloned and size(s.hosts) > 1]
+fn doubled(survey: Survey): list<Violation> =
+  [Doubled(name: name) for name, s in survey.services where not s.cloned and size(s.hosts) > 1]
 
-fn isMet(
-  survey: Survey,
-  goal: Goal
-): bool =
+fn isMet(survey: Survey, goal: Goal): bool =
   (no l in survey.lacks: l.goal.name == goal.name and (goal.leads or not l.goal.leads))
     and (if goal.leads then survey.services[goal.name].leaders else survey.services[goal.name].hosts) != {}
 
@@ -117,9 +113,8 @@ fn disturbances(was: Scene, event: Event, now: Scene): list<Violation> {
   return toList(all)
 }
 
-fn outages(
-  survey: Survey
-): set<Goal> = { l.goal for l in survey.lacks where not survey.services[l.goal.name].auxiliary }
+fn outages(survey: Survey): set<Goal> =
+  { l.goal for l in survey.lacks where not survey.services[l.goal.name].auxiliary }
 
 fn isBystander(survey: Survey, event: Event, c: Copy, stays: bool): bool = match event {
   NodeLost(h) => c.host != h
@@ -131,11 +126,7 @@ fn isBystander(survey: Survey, event: Event, c: Copy, stays: bool): bool = match
 // ------------------------------------------------------------------ a node that is lost may only be cut off
 
 /// Whether what it does then matters: the others do not kill it, or it may kill them first. `others` have not reacted yet.
-fn mayGoOn(
-  fencer: Fencer,
-  others: Situation,
-  h: int
-): bool =
+fn mayGoOn(fencer: Fencer, others: Situation, h: int): bool =
   h in onRing(others.cib)
     and not unarmed(optionsOf(others.cib))
     and (not isKilled(fencer, others, h) or size(members(others.cib)) == 1)
@@ -170,10 +161,7 @@ fn sole(service: Service): set<int> = if service.cloned then service.leaders els
 
 /// Some single events are two mishaps: a split in which both shots land, a failure and then a failed recovery. That these cost
 /// a service is told only to whoever asks about two faults.
-fn leastFaults(
-  violation: Violation,
-  events: list<Event>
-): int =
+fn leastFaults(violation: Violation, events: list<Event>): int =
   if violation == FenceRace
     or violation is Stranded(_) and exists e in events: e is CannotStart(_, _) or e is CannotStop(_, _)
     then 2

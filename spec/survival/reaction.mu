@@ -121,8 +121,8 @@ fn interrupted(done: list<Deed>): set<Copy> {
   var migrated: set<Copy> = {}
   for deed in done {
     match deed {
-      Runs(h, job) where job.task == "stop"
-        or job.task == "demote" => ceased := ceased + { Copy(name: job.name, host: h) }
+      Runs(h, job) where job.task == "stop" or job.task == "demote" => ceased :=
+        ceased + { Copy(name: job.name, host: h) }
       Runs(h, job) where job.task == "migrate_to" => migrated := migrated + { Copy(name: job.name, host: h) }
       _ => ignore "nobody notices"
     }
@@ -235,8 +235,5 @@ fn broke(at: Situation, h: int, job: Job, survey: Survey): Situation {
   return knowing(at, h, if fatal then own else withCount(own, job.name, max(1, survey.services[job.name].threshold)))
 }
 
-fn withCount(
-  own: Own,
-  name: text,
-  count: int
-): Own = own with { failures: [if f.name == name then f with { count: count } else f for f in own.failures] }
+fn withCount(own: Own, name: text, count: int): Own =
+  own with { failures: [if f.name == name then f with { count: count } else f for f in own.failures] }

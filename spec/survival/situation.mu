@@ -21,22 +21,11 @@ type Situation = {
   outvoted: bool
 }
 
-fn situationOf(
-  cib: Cib
-): Situation = Situation(
-  cib: cib,
-  defects: {},
-  silent: {},
-  away: {},
-  standby: {},
-  maintenance: {},
-  revoked: {},
-  outvoted: false
-)
+fn situationOf(cib: Cib): Situation =
+  Situation(cib: cib, defects: {}, silent: {}, away: {}, standby: {}, maintenance: {}, revoked: {}, outvoted: false)
 
-fn kindOf(
-  node: NodeEntry
-): text = if isSatellite(node) then "remote" else word(merged(take(node.permanent, 1), nobody), "#kind", "cluster")
+fn kindOf(node: NodeEntry): text =
+  if isSatellite(node) then "remote" else word(merged(take(node.permanent, 1), nobody), "#kind", "cluster")
 
 /// Nodes on the ring; others are there when their connection is.
 fn onRing(cib: Cib): set<int> = { h for h in indices(cib.nodes) where kindOf(cib.nodes[h]) == "cluster" }
@@ -63,16 +52,15 @@ fn recounted(given: Situation): Situation {
   return at
 }
 
-fn said(
-  truth: bool
-): Value = Value(
-  text: if truth then "true" else "false",
-  truth: Some(truth),
-  score: None,
-  ms: None,
-  number: None,
-  thousandths: None
-)
+fn said(truth: bool): Value =
+  Value(
+    text: if truth then "true" else "false",
+    truth: Some(truth),
+    score: None,
+    ms: None,
+    number: None,
+    thousandths: None
+  )
 
 const yes: Value = Value(
   text: "1",

@@ -84,10 +84,7 @@ fn serviceOf(work: Work, r: int): Service {
   )
 }
 
-fn missing(
-  work: Work,
-  services: map<text, Service>
-): map<Goal, int> =
+fn missing(work: Work, services: map<text, Service>): map<Goal, int> =
   {
     Goal(name: name, leads: false): s.instance
     for name, s in services

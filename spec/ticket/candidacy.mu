@@ -34,17 +34,14 @@ fn isPrincipal(p: Partition): bool {
 fn canRun(p: Partition): bool = p.quorate or not p.needsQuorum
 
 /// A missing attribute equals no value.
-fn unmet(
-  prerequisites: list<Prerequisite>,
-  attributes: map<text, text>,
-  byOperator: bool
-): text? = first(
-  [
-    p.name
-    for p in prerequisites
-    where p.byOperator == byOperator and (get(attributes, p.name) == Some(p.value)) != p.equal
-  ]
-)
+fn unmet(prerequisites: list<Prerequisite>, attributes: map<text, text>, byOperator: bool): text? =
+  first(
+    [
+      p.name
+      for p in prerequisites
+      where p.byOperator == byOperator and (get(attributes, p.name) == Some(p.value)) != p.equal
+    ]
+  )
 
 machine Candidacy {
   config {
@@ -107,16 +104,17 @@ machine Candidacy {
 
   fn offer(): Offer? = match bid {
     None => None
-    Some(b) => Some(
-      Offer(
-        value: if obstacle(false) == None and passed ?? (not config.handler) then b.value else 0,
-        failback: b.failback,
-        nodes: match partition {
-          Some(p) => size(p.members)
-          None => 1
-        }
+    Some(b) =>
+      Some(
+        Offer(
+          value: if obstacle(false) == None and passed ?? (not config.handler) then b.value else 0,
+          failback: b.failback,
+          nodes: match partition {
+            Some(p) => size(p.members)
+            None => 1
+          }
+        )
       )
-    )
   }
 
   routine publish() {

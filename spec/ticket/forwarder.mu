@@ -43,8 +43,8 @@ machine Forwarder {
         errands[command].silences := -1
         arm poll(command) for min(config.timeout, config.follow)
       }
-      NotOwner where errands[command].owners
-        != { peer } => errands[command].owners := errands[command].owners - { peer }
+      NotOwner where errands[command].owners != { peer } => errands[command].owners :=
+        errands[command].owners - { peer }
       NotOwner => {
         finish(command)
         emit Answered(result: Redirect(peer))

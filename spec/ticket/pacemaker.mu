@@ -6,17 +6,14 @@ use policy/state: Work, promoted
 use ticket/candidacy: Partition
 
 /// `ids` has the node id of each ring node in `cib.nodes`. A `CIB_file` belongs to no running cluster, so it needs no quorum.
-fn partitionIn(
-  cib: Cib,
-  ids: map<int, Node>,
-  inFile: bool
-): Partition = Partition(
-  members: { id for h, id in ids where isMember(cib.nodes[h]) },
-  configured: toSet(values(ids)),
-  quorate: cib.quorate,
-  fencing: optionsOf(cib).fencing,
-  needsQuorum: optionsOf(cib).policy != Ignore and not inFile
-)
+fn partitionIn(cib: Cib, ids: map<int, Node>, inFile: bool): Partition =
+  Partition(
+    members: { id for h, id in ids where isMember(cib.nodes[h]) },
+    configured: toSet(values(ids)),
+    quorate: cib.quorate,
+    fencing: optionsOf(cib).fencing,
+    needsQuorum: optionsOf(cib).policy != Ignore and not inFile
+  )
 
 fn isMember(node: NodeEntry): bool = match node.peer {
   Some(p) => p.member > 0

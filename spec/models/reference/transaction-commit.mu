@@ -42,9 +42,7 @@ model TransactionCommit {
   expect holds, distinct 34
 }
 
-fn outcomeOf(
-  r: Resource
-): Outcome =
+fn outcomeOf(r: Resource): Outcome =
   if r.phase == Working then Undecided
   else if r.phase == Ready then Willing
   else if r.phase == Committed then Done
