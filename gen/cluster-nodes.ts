@@ -249,7 +249,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: '96ddc49f1f2a520678fc8763afd282eca88e7ab5600a7d91e11a694a1b7392fb',
+  hash: 'd0302e4c9c4bc47d4f03c15018dcc54df70da14997363e2b6e69084639617e8a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1156,7 +1156,7 @@ machine Controller {
       when not unreachable else "an aborted transition notifies a satellite that was lost meanwhile"
     } else {
       steps[id].begun := true
-      index := withBegun(index, id, step.deed)
+      withBegun(index, id, step.deed)
     }
     match step.deed {
       Runs(h, job) => {

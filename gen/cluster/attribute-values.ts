@@ -138,31 +138,31 @@ export function writtenOf(attributes: SortedMap<string, NodeAttribute>): SortedM
 }
 
 /** Transient attributes override permanent ones of the same name. (spec/cluster/attribute-values.mu:40) */
-export function withAttributes(given2: NodeEntry, values: SortedMap<string, AttributeValue>): NodeEntry {
-  let node: NodeEntry = given2
+export function withAttributes(node: NodeEntry, values: SortedMap<string, AttributeValue>): NodeEntry {
+  let node2: NodeEntry = node
   const block = Block$({ rule: Known$({ kind: 'Known', holds: true }), values: mapValues(values, v => v.parsed) })
-  node = alter(node, { transient: append(node.transient, block) })
+  node2 = alter(node2, { transient: append(node2.transient, block) })
   for (const [name2, value] of pairs(values)) {
     const score = value.promotion
     if (score !== null) {
-      node = alter(node, { promotions: concat(List.of<Promotion>(score), node.promotions) })
+      node2 = alter(node2, { promotions: concat(List.of<Promotion>(score), node2.promotions) })
     } else {
       // it is no promotion score
     }
     if (value.health) {
-      const old = get(merged(node.permanent, nobody), name2)
+      const old = get(merged(node2.permanent, nobody), name2)
       const at2 = first(
-        new List<number>(indices(node.health).items.filter(i => same(itemAt(node.health, i, '51:66'), old))),
+        new List<number>(indices(node2.health).items.filter(i => same(itemAt(node2.health, i, '50:66'), old))),
       )
-      node = alter(node, {
+      node2 = alter(node2, {
         health: append(
           new List<Value>(
-            indices(node.health).items.filter(i2 => i2 !== at2).map(i2 => itemAt(node.health, i2, '52:30')),
+            indices(node2.health).items.filter(i2 => i2 !== at2).map(i2 => itemAt(node2.health, i2, '51:30')),
           ),
           value.parsed,
         ),
       })
     }
   }
-  return node
+  return node2
 }

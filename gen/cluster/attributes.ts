@@ -645,7 +645,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'f333d95a9a4f083d5892c4db1c50a3d21d8466f2a643da64acc7d40bfad171a1',
+  hash: '29b71c9f5277a54ec7a6ca590e736cac7a238c9e6aaf2cbdc11493fa8c191bce',
   config: settings.fields,
   phases: ['Collecting', 'Sharing'],
   state: rules.state,

@@ -437,7 +437,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'e0e55f66d7b48f67076b7ad9a339123008e00f843a8a82637c3d3a191f07b4df',
+  hash: '46edb3f04bd51c7caaa569e0d8bf845d1ae0cb54084790ac2eeb1966457485e4',
   config: settings.fields,
   phases: [],
   state: rules.state,

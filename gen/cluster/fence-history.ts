@@ -378,7 +378,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'dedc68579551c1213ddd3dbcdb5c40699a75a9a798374fac56e8ec0e3e032585',
+  hash: 'ad2f5836647edb5e64d225a0a0dd1e48df2e77eebb8f05059315bbcb168d7fc6',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -717,7 +717,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'ea6527cf2f3557ddf00b5f81393518fe94c281290e9e7f4313c0a07cd8943121',
+  hash: 'a7ecf6191490f4d1e89fb6c9b2deb5eb0ae2c8bee60bcd7e32b3159593307d77',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -397,7 +397,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '3a09013bf71ba2056582e8dc09f5a597fab940b638880f9101e8f4a1ae29b500',
+  hash: 'f502a091db009c13c9dc6238d312fc6f3133ae51f5f4ea327379bd16d08b36e9',
   config: settings.fields,
   phases: [],
   state: rules.state,

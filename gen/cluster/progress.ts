@@ -122,18 +122,18 @@ export function loaded(load: SortedMap<number, number>, deed: Deed, more: number
 }
 
 /** The index after a step has begun. (spec/cluster/progress.mu:56) */
-export function withBegun(given2: StepIndex, id: number, deed: Deed): StepIndex {
-  let index: StepIndex = given2
+export function withBegun(index: StepIndex, id: number, deed: Deed): StepIndex {
+  let index2: StepIndex = index
   if (deed.kind === 'Runs') {
-    index = alter(index, {
-      flying: put(index.flying, deed, union(get(index.flying, deed) ?? emptySet<number>(), setOf<number>([id]))),
+    index2 = alter(index2, {
+      flying: put(index2.flying, deed, union(get(index2.flying, deed) ?? emptySet<number>(), setOf<number>([id]))),
     })
   }
-  index = alter(index, { load: loaded(index.load, deed, 1) })
-  return index
+  index2 = alter(index2, { load: loaded(index2.load, deed, 1) })
+  return index2
 }
 
-/** The index after a step has finished. (spec/cluster/progress.mu:64) */
+/** The index after a step has finished. (spec/cluster/progress.mu:62) */
 export function withoutStep(index: StepIndex, id: number, step: Step): StepIndex {
   const deed = step.deed
   const others = without(get(index.flying, deed) ?? emptySet<number>(), setOf<number>([id]))

@@ -1152,7 +1152,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '8df367d5284acd29bb5be27f99f205a2c15ac51fe5617e43619eeaec6d8bdff1',
+  hash: '630ad09210e717f9a0d6b8d4f92fb0a5616b0580587780eac7786879a6b38c0b',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'models/cluster-edits',
-  hash: '52800bf83d23f549f46063e5f723e4496afccbdcf3f097712c7a33e60f974489',
+  hash: '90127539e15e99b759ff969f37b8d4bffa8499f817c5d43b6b2d33c8ddd216d0',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -212,7 +212,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'models/cluster-ring',
-  hash: 'df3fa161c0006dc0291b45d5efd4d264914d61ac4e05281d29d83a764b5add9d',
+  hash: 'd8f76c648d3c7f9b526ed98eb8d508ad487d0d80d2e4203cd5e1db3e6b417fe0',
   config: settings.fields,
   phases: [],
   state: rules.state,

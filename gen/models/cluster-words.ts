@@ -141,7 +141,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'models/cluster-words',
-  hash: '1ee62960c17428a5705ccec76f7f622f71f4adae0dbf56bebbf33981031791fc',
+  hash: 'f5fb971d43642c4df649af2a32f5a35ff37b71ed822ee28745798cbbe3158a0c',
   config: settings.fields,
   phases: [],
   state: rules.state,

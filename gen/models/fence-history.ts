@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'models/fence-history',
-  hash: '0f931c434ac606ba77dbc0ac77bb1f581c2a3316191de1a05bb1fe69a902116c',
+  hash: '89b2f8bcec0baecff4c22fc4deb1d1c90f78ec154a2439719451bf73b73cf51d',
   config: settings.fields,
   phases: [],
   state: rules.state,

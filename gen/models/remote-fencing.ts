@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'models/remote-fencing',
-  hash: '398cab8c7ec85201ae249c5578bab662098bebd7f1d4feea45bd3a596aec51e8',
+  hash: 'b7cb403323c2391d3ad8f7204d1f5691f77c1a03e2c08e2e18bd08f8cd1c406d',
   config: settings.fields,
   phases: [],
   state: rules.state,

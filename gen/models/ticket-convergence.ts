@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'models/ticket-convergence',
-  hash: 'e43b808a28301474e81c825f59b151860756c63b090028b4de78dc1f0ccbad5d',
+  hash: 'f129bbb7b7fa792fc99dde1a5f9df43d5ab0d2caca343c5658bbab2b6beb5e0c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'models/unowned',
-  hash: '3df56b998e36f7315f0342d15f0c816c9eb04197c80f119ea77b708bfa342a21',
+  hash: 'b380b1f5d032c398a78d7df69d9fcfe79aad59a9594ad28e39c0bf1ebb251f56',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -34,7 +34,7 @@ const { int, itemAt, nested, replaceAt, round, valueAt } = partialOps(file)
 /** The updated working set, and the action that was found or created. (spec/policy/actions.mu:16) */
 export type Made = Rec & { readonly work: Work_; readonly action: number }
 
-/** The resource and task at one end of an ordering. (spec/policy/actions.mu:240) */
+/** The resource and task at one end of an ordering. (spec/policy/actions.mu:236) */
 export type Subject = Rec & { readonly resource: number | null; readonly task: Task }
 
 export const MadeShape: RecordShape = {
@@ -216,136 +216,136 @@ export function withAction(given2: Work_, r: number | null, key: Key, host: numb
  * Updates whether an action is runnable, from its node's state and from quorum. A node on which a managed resource must be
  * stopped but which is unreachable is marked for fencing. (spec/policy/actions.mu:100)
  */
-export function possible(given2: Work_, a: number): Work_ {
-  let work: Work_ = given2
-  const action = itemAt(work.actions, a, '102:16')
+export function possible(work: Work_, a: number): Work_ {
+  let work2: Work_ = work
+  const action = itemAt(work2.actions, a, '101:16')
   const r = action.resource ?? 0
   if (action.pseudo || action.task === 'ClearHistory') {
-    return work
+    return work2
   }
   const h = action.host
   if (h === null) {
-    work = alter(work, {
-      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '106:13'), { runnable: false }), '106:13'),
+    work2 = alter(work2, {
+      actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '105:13'), { runnable: false }), '105:13'),
     })
   } else {
-    const host = itemAt(work.hosts, h, '108:18')
+    const host = itemAt(work2.hosts, h, '107:18')
     if (!reachable(host)) {
-      work = alter(work, {
-        actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '110:9'), { runnable: false }), '110:9'),
+      work2 = alter(work2, {
+        actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '109:9'), { runnable: false }), '109:9'),
       })
-      if (action.task === 'Stop' && itemAt(work.resources, r, '111:36').managed && !host.unclean) {
-        work = lost(work, h, Unstoppable$({ kind: 'Unstoppable' }))
+      if (action.task === 'Stop' && itemAt(work2.resources, r, '110:36').managed && !host.unclean) {
+        work2 = lost(work2, h, Unstoppable$({ kind: 'Unstoppable' }))
       }
     } else if (host.pending) {
-      work = alter(work, {
-        actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '115:9'), { runnable: false }), '115:9'),
+      work2 = alter(work2, {
+        actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '114:9'), { runnable: false }), '114:9'),
       })
     } else if (action.needs === 'Nothing') {
       if (action.reason !== null) {
-        work = alter(work, {
-          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '118:36'), { reason: null }), '118:36'),
+        work2 = alter(work2, {
+          actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '117:36'), { reason: null }), '117:36'),
         })
       }
-      const runnable = host.reach !== 'Guest' || mayFence(work, h)
+      const runnable = host.reach !== 'Guest' || mayFence(work2, h)
       if (runnable !== action.runnable) {
-        work = alter(work, {
-          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '120:42'), { runnable }), '120:42'),
+        work2 = alter(work2, {
+          actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '119:42'), { runnable }), '119:42'),
         })
       }
     } else {
-      work = byQuorum(work, a, r)
+      work2 = byQuorum(work2, a, r)
     }
   }
-  return work
+  return work2
 }
 
-/** Applies no-quorum-policy to an action that requires quorum or fencing. (spec/policy/actions.mu:130) */
-export function byQuorum(given2: Work_, a: number, r: number): Work_ {
-  let work: Work_ = given2
-  const resource = itemAt(work.resources, r, '132:18')
-  const options = work.options
+/** Applies no-quorum-policy to an action that requires quorum or fencing. (spec/policy/actions.mu:128) */
+export function byQuorum(work: Work_, a: number, r: number): Work_ {
+  let work2: Work_ = work
+  const resource = itemAt(work2.resources, r, '129:18')
+  const options = work2.options
   const hasPromotableRole = resource.role >= unpromoted
   if (options.quorate || options.policy === 'Ignore' || options.policy === 'FenceAll') {
-    work = alter(work, {
-      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '136:5'), { runnable: true }), '136:5'),
+    work2 = alter(work2, {
+      actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '133:5'), { runnable: true }), '133:5'),
     })
   } else if (options.policy === 'DemoteAll' && hasPromotableRole) {
     if (resource.next > unpromoted) {
-      work = alter(work, {
+      work2 = alter(work2, {
         resources: replaceAt(
-          work.resources,
+          work2.resources,
           r,
-          alter(itemAt(work.resources, r, '138:37'), { next: unpromoted }),
-          '138:37',
+          alter(itemAt(work2.resources, r, '135:37'), { next: unpromoted }),
+          '135:37',
         ),
       })
     }
-    work = alter(work, {
-      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '139:5'), { runnable: true }), '139:5'),
+    work2 = alter(work2, {
+      actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '136:5'), { runnable: true }), '136:5'),
     })
   } else if (options.policy === 'Freeze') {
-    if (!active(work, resource) || resource.next > resource.role) {
-      work = alter(work, {
+    if (!active(work2, resource) || resource.next > resource.role) {
+      work2 = alter(work2, {
         actions: replaceAt(
-          work.actions,
+          work2.actions,
           a,
-          alter(itemAt(work.actions, a, '142:26'), {
+          alter(itemAt(work2.actions, a, '139:26'), {
             runnable: false,
             reason: QuorumFrozen$({ kind: 'QuorumFrozen' }),
           }),
-          '142:7',
+          '139:7',
         ),
       })
     }
   } else {
-    work = alter(work, {
+    work2 = alter(work2, {
       actions: replaceAt(
-        work.actions,
+        work2.actions,
         a,
-        alter(itemAt(work.actions, a, '145:24'), { runnable: false, reason: NoQuorum$({ kind: 'NoQuorum' }) }),
-        '145:5',
+        alter(itemAt(work2.actions, a, '142:24'), { runnable: false, reason: NoQuorum$({ kind: 'NoQuorum' }) }),
+        '142:5',
       ),
     })
   }
-  return work
+  return work2
 }
 
 /**
  * Whether a resource is active on a node that is online or unclean. An unmanaged resource counts on any node.
- * (spec/policy/actions.mu:151)
+ * (spec/policy/actions.mu:147)
  */
 export function active(work: Work_, resource: Resource): boolean {
   return resource.active.items.some(
-    h => itemAt(work.hosts, h, '152:32').unclean || itemAt(work.hosts, h, '152:57').online || !resource.managed
+    h => itemAt(work.hosts, h, '148:32').unclean || itemAt(work.hosts, h, '148:57').online || !resource.managed
   )
 }
 
-/** Finds or creates a pseudo-action of a group, clone or bundle. (spec/policy/actions.mu:155) */
+/** Finds or creates a pseudo-action of a group, clone or bundle. (spec/policy/actions.mu:151) */
 export function event(given2: Work_, r: number, task: Task, optional: boolean, runnable: boolean): Made {
   const made = act(given2, r, plain(task), null, optional)
   let work: Work_ = made.work
   const key = made.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '158:3'), { pseudo: true }), '158:3'),
+    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '154:3'), { pseudo: true }), '154:3'),
   })
   if (runnable) {
     const key2 = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '159:17'), { runnable: true }), '159:17'),
+      actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '155:17'), { runnable: true }), '155:17'),
     })
   }
   return Made$({ work, action: made.action })
 }
 
-/** spec/policy/actions.mu:163 */
+/** spec/policy/actions.mu:159 */
 export function eventOn(work: Work_, key: Key, host: number | null): number | null {
   return get(work.events, Event$({ host, key }))
 }
 
 /**
  * Finds or creates a node's load_stopped pseudo-action, which is always required.
- * (spec/policy/actions.mu:166)
+ * (spec/policy/actions.mu:162)
  */
 export function unloaded(given2: Work_, h: number): Made {
   const known = eventOn(given2, plain('Unloaded'), h)
@@ -355,14 +355,14 @@ export function unloaded(given2: Work_, h: number): Made {
   }
   let work: Work_ = withAction(given2, null, plain('Unloaded'), h, false)
   work = alter(work, {
-    actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '171:3'), { pseudo: true }), '171:3'),
+    actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '167:3'), { pseudo: true }), '167:3'),
   })
   return Made$({ work, action: a })
 }
 
 /**
  * Finds or creates the fencing action of a node. It is required if the node can be fenced.
- * (spec/policy/actions.mu:176)
+ * (spec/policy/actions.mu:172)
  */
 export function fence(given2: Work_, h: number): Made {
   let work: Work_ = given2
@@ -371,61 +371,61 @@ export function fence(given2: Work_, h: number): Made {
   if (known === null) {
     work = withAction(work, null, plain('Fence'), h, true)
   }
-  const host = itemAt(work.hosts, h, '181:14')
+  const host = itemAt(work.hosts, h, '177:14')
   const usual = host.reach === 'Guest' ? GuestUnclean$({ kind: 'GuestUnclean' }) : Unclean$({ kind: 'Unclean' })
   work = alter(work, {
     actions: replaceAt(
       work.actions,
       a,
-      alter(itemAt(work.actions, a, '183:3'), { reason: host.cause ?? usual }),
-      '183:3',
+      alter(itemAt(work.actions, a, '179:3'), { reason: host.cause ?? usual }),
+      '179:3',
     ),
   })
   if (mayFence(work, h)) {
     work = alter(work, {
-      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '184:26'), { optional: false }), '184:26'),
+      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '180:26'), { optional: false }), '180:26'),
     })
   }
   return Made$({ work, action: a })
 }
 
-/** Sets the reason of an action, replacing any earlier one. (spec/policy/actions.mu:189) */
+/** Sets the reason of an action, replacing any earlier one. (spec/policy/actions.mu:185) */
 export function because(made: Made, cause: Cause): Work_ {
   let work: Work_ = made.work
   const key = made.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '191:3'), { reason: cause }), '191:3'),
+    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '187:3'), { reason: cause }), '187:3'),
   })
   return work
 }
 
 /**
  * Adds an ordering relation between two actions, unless they already have one with any of these flags.
- * (spec/policy/actions.mu:198)
+ * (spec/policy/actions.mu:194)
  */
 export function tie(given2: Work_, first2: number, next: number, bonds: SortedSet<Bond>): Work_ {
-  const fewer = size(itemAt(given2.after, first2, '200:23')) < size(itemAt(given2.before, next, '200:50'))
-    ? itemAt(given2.after, first2, '200:75')
-    : itemAt(given2.before, next, '200:99')
+  const fewer = size(itemAt(given2.after, first2, '196:23')) < size(itemAt(given2.before, next, '196:50'))
+    ? itemAt(given2.after, first2, '196:75')
+    : itemAt(given2.before, next, '196:99')
   if (size(bonds) === 0 ||
     fewer.items.some(
-      t => itemAt(given2.ties, t, '203:7').next === next &&
-        itemAt(given2.ties, t, '203:38').first === first2 &&
-        meets(itemAt(given2.ties, t, '203:71').bonds, bonds)
+      t => itemAt(given2.ties, t, '199:7').next === next &&
+        itemAt(given2.ties, t, '199:38').first === first2 &&
+        meets(itemAt(given2.ties, t, '199:71').bonds, bonds)
     )) {
     return given2
   }
   const t2 = size(given2.ties)
   let after: List<List<number>> = given2.after
   let before2: List<List<number>> = given2.before
-  after = replaceAt(after, first2, append(itemAt(after, first2, '209:26'), t2), '209:3')
-  before2 = replaceAt(before2, next, append(itemAt(before2, next, '210:26'), t2), '210:3')
+  after = replaceAt(after, first2, append(itemAt(after, first2, '205:26'), t2), '205:3')
+  before2 = replaceAt(before2, next, append(itemAt(before2, next, '206:26'), t2), '206:3')
   return alter(given2, { ties: append(given2.ties, Tie$({ first: first2, next, bonds })), after, before: before2 })
 }
 
 /**
  * Records an ordering for later expansion. If the second resource can migrate, matching orderings for its migration are added.
- * (spec/policy/actions.mu:219)
+ * (spec/policy/actions.mu:215)
  */
 export function order(given2: Work_, first2: End, next: End, bonds: SortedSet<Bond>): Work_ {
   return nested(
@@ -435,7 +435,7 @@ export function order(given2: Work_, first2: End, next: End, bonds: SortedSet<Bo
       }
       const work = alter(given2, { orderings: append(given2.orderings, Ordering$({ first: first2, next, bonds })) })
       const b = subject(work, next)
-      if (b.resource === null || !itemAt(work.resources, b.resource ?? 0, '223:32').migratable) {
+      if (b.resource === null || !itemAt(work.resources, b.resource ?? 0, '219:32').migratable) {
         return work
       }
       const a = subject(work, first2)
@@ -453,11 +453,11 @@ export function order(given2: Work_, first2: End, next: End, bonds: SortedSet<Bo
       }
       return work
     },
-    '219:1',
+    '215:1',
   )
 }
 
-/** Orders `task` of resource `r` before task `next` of resource `s`. (spec/policy/actions.mu:236) */
+/** Orders `task` of resource `r` before task `next` of resource `s`. (spec/policy/actions.mu:232) */
 export function orderTasks(work: Work_, r: number, task: Task, s: number, next: Task, bonds: SortedSet<Bond>): Work_ {
   return nested(
     () => {
@@ -468,43 +468,43 @@ export function orderTasks(work: Work_, r: number, task: Task, s: number, next: 
         bonds,
       )
     },
-    '236:1',
+    '232:1',
   )
 }
 
-/** spec/policy/actions.mu:242 */
+/** spec/policy/actions.mu:238 */
 export function subject(work: Work_, end: End): Subject {
   if (end.kind === 'Done') {
     const { action: a } = end
     return Subject$({
-      resource: itemAt(work.actions, a, '243:32').resource,
-      task: itemAt(work.actions, a, '243:64').task,
+      resource: itemAt(work.actions, a, '239:32').resource,
+      task: itemAt(work.actions, a, '239:64').task,
     })
   }
   const { resource: r, key } = end
   return Subject$({ resource: r, task: key.task })
 }
 
-/** Whether `s` is an ancestor of `r`. (spec/policy/actions.mu:248) */
+/** Whether `s` is an ancestor of `r`. (spec/policy/actions.mu:244) */
 export function above(work: Work_, r: number, s: number): boolean {
   return nested(
     () => {
-      const p = itemAt(work.resources, r, '248:52').parent
+      const p = itemAt(work.resources, r, '244:52').parent
       if (p === null) return false
       return p === s || above(work, p, s)
     },
-    '248:1',
+    '244:1',
   )
 }
 
 /**
  * Extends an ordering of starts or stops to the migrate_to and migrate_from actions that may replace them.
- * (spec/policy/actions.mu:254)
+ * (spec/policy/actions.mu:250)
  */
 export function withMigrations(work: Work_, r: number, task: Task, s: number, next: Task): Work_ {
   return nested(
     () => {
-      const firstMigrates = itemAt(work.resources, r, '255:23').migratable
+      const firstMigrates = itemAt(work.resources, r, '251:23').migratable
       const startStopBonds = firstMigrates ? Bond$After$Unmigrated : Bond$After
       if (task === 'Start' && next === 'Start') {
         const both = firstMigrates ? orderTasks(work, r, 'MigrateFrom', s, 'MigrateTo', Bond$After) : work
@@ -513,7 +513,7 @@ export function withMigrations(work: Work_, r: number, task: Task, s: number, ne
       if (task === 'Promote' && next === 'Start') {
         return orderTasks(work, r, 'Promote', s, 'MigrateTo', Bond$After)
       }
-      const partial = itemAt(work.resources, s, '265:17').migration !== null
+      const partial = itemAt(work.resources, s, '261:17').migration !== null
       if (next === 'Stop' && (task === 'Stop' || task === 'Demote')) {
         const bonds = task === 'Stop' ? startStopBonds : Bond$After
         const ahead = orderTasks(work, r, task, s, 'MigrateTo', bonds)
@@ -521,6 +521,6 @@ export function withMigrations(work: Work_, r: number, task: Task, s: number, ne
       }
       return work
     },
-    '254:1',
+    '250:1',
   )
 }

@@ -38,35 +38,35 @@ export const binding: List<Bond> = List.of<Bond>(
  * (spec/policy/bonds.mu:16)
  */
 export function byBonds(
-  given2: Work_,
+  work: Work_,
   first2: number,
   next: number,
   bonds: SortedSet<Bond>,
   flags: Flags,
   nextFlags: Flags,
 ): Work_ {
-  let work: Work_ = given2
-  const host = itemAt(work.actions, next, '18:14').host
+  let work2: Work_ = work
+  const host = itemAt(work2.actions, next, '17:14').host
   if (has(bonds, 'ImpliesThere')) {
-    work = through(work, first2, next, itemAt(work.actions, first2, '20:40').host, flags, 'Implies')
+    work2 = through(work2, first2, next, itemAt(work2.actions, first2, '19:40').host, flags, 'Implies')
   }
   for (const bond of binding.items) {
     if (has(bonds, bond)) {
-      work = through(work, first2, next, host, flags, bond)
+      work2 = through(work2, first2, next, host, flags, bond)
     }
   }
-  if (has(bonds, 'After') && interleaves(work, first2, next)) {
-    work = pairwise(work, first2, next, host, 'After')
+  if (has(bonds, 'After') && interleaves(work2, first2, next)) {
+    work2 = pairwise(work2, first2, next, host, 'After')
   }
   if (has(bonds, 'Unsettled')) {
-    work = through(work, first2, next, host, flags, 'Blocks')
+    work2 = through(work2, first2, next, host, flags, 'Blocks')
   }
-  const a = itemAt(work.actions, first2, '29:11')
+  const a = itemAt(work2.actions, first2, '26:11')
   if (has(bonds, 'ShowsNext') && a.runnable && !flags.optional) {
-    work = show(work, next)
+    work2 = show(work2, next)
   }
   if (has(bonds, 'ShowsFirst') && !nextFlags.optional) {
-    work = show(work, first2)
+    work2 = show(work2, first2)
   }
   const unstoppable = a.task === 'Stop' &&
     !a.runnable &&
@@ -74,29 +74,30 @@ export function byBonds(
       a.resource,
       it =>
         it !== null
-          ? itemAt(work.resources, it, '36:20').blocked && !itemAt(work.resources, it, '36:54').managed
+          ? itemAt(work2.resources, it, '33:20').blocked && !itemAt(work2.resources, it, '33:54').managed
           : false,
     )
-  return unstoppable && meets(bonds, Bond$Implies$Implied$Restarts)
-    ? impossible(work, next, itemAt(work.actions, next, '40:95').reason)
-    : work
+  work2 = unstoppable && meets(bonds, Bond$Implies$Implied$Restarts)
+    ? impossible(work2, next, itemAt(work2.actions, next, '37:95').reason)
+    : work2
+  return work2
 }
 
-/** Puts an action in the graph even if it is optional. (spec/policy/bonds.mu:45) */
-export function show(given2: Work_, a: number): Work_ {
-  if (itemAt(given2.actions, a, '46:6').shown) {
-    return given2
+/** Puts an action in the graph even if it is optional. (spec/policy/bonds.mu:42) */
+export function show(work: Work_, a: number): Work_ {
+  let work2: Work_ = work
+  if (itemAt(work2.actions, a, '43:6').shown) {
+    return work2
   }
-  let work: Work_ = given2
-  work = alter(work, {
-    actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '48:3'), { shown: true }), '48:3'),
+  work2 = alter(work2, {
+    actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '44:3'), { shown: true }), '44:3'),
   })
-  return work
+  return work2
 }
 
 /**
  * Applies one flag, and passes it on to the members or instances if the resource is a group, clone or bundle.
- * (spec/policy/bonds.mu:53)
+ * (spec/policy/bonds.mu:48)
  */
 export function through(
   given2: Work_,
@@ -109,19 +110,19 @@ export function through(
   return nested(
     () => {
       const concerned: number | null = (bond === 'Implied'
-        ? itemAt(given2.actions, first2, '54:43').resource
-        : itemAt(given2.actions, next, '54:78').resource) as number | null
+        ? itemAt(given2.actions, first2, '49:43').resource
+        : itemAt(given2.actions, next, '49:78').resource) as number | null
       if (concerned === null) return plainly(given2, first2, next, flags, bond)
-      const it = itemAt(given2.resources, concerned, '57:22').sort
+      const it = itemAt(given2.resources, concerned, '52:22').sort
       if (it === 'Primitive') return apply(given2, first2, next, flags, bond)
       if (it === 'Group') return toMembers(apply(given2, first2, next, flags, bond), first2, next, host, flags, bond)
       return toInstances(given2, first2, next, host, flags, bond)
     },
-    '53:1',
+    '48:1',
   )
 }
 
-/** Applies one flag to an action that belongs to no resource. (spec/policy/bonds.mu:66) */
+/** Applies one flag to an action that belongs to no resource. (spec/policy/bonds.mu:61) */
 export function plainly(given2: Work_, first2: number, next: number, flags: Flags, bond: Bond): Work_ {
   if (bond === 'Implies' && !flags.optional) {
     return require(given2, next, next)
@@ -132,16 +133,16 @@ export function plainly(given2: Work_, first2: number, next: number, flags: Flag
   return bond === 'Implied' && !flags.optional ? prevent(given2, first2, next) : given2
 }
 
-/** The members or instances of the resource of `next`. (spec/policy/bonds.mu:73) */
+/** The members or instances of the resource of `next`. (spec/policy/bonds.mu:68) */
 export function membersAfter(work: Work_, next: number): List<number> {
-  const r = itemAt(work.actions, next, '73:59').resource
+  const r = itemAt(work.actions, next, '68:59').resource
   if (r !== null) return instancesIn(work, r)
   return List.of<number>()
 }
 
-/** spec/policy/bonds.mu:78 */
+/** spec/policy/bonds.mu:73 */
 export function toMembers(
-  given2: Work_,
+  work: Work_,
   first2: number,
   next: number,
   host: number | null,
@@ -150,22 +151,22 @@ export function toMembers(
 ): Work_ {
   return nested(
     () => {
-      let work: Work_ = given2
-      for (const m of membersAfter(work, next).items) {
-        const a = latest(work, m, itemAt(work.actions, next, '81:27').task, host)
+      let work2: Work_ = work
+      for (const m of membersAfter(work2, next).items) {
+        const a = latest(work2, m, itemAt(work2.actions, next, '75:27').task, host)
         if (a !== null) {
-          work = through(work, first2, a, host, flags, bond)
+          work2 = through(work2, first2, a, host, flags, bond)
         } else {
           // it does not do that
         }
       }
-      return work
+      return work2
     },
-    '78:1',
+    '73:1',
   )
 }
 
-/** spec/policy/bonds.mu:89 */
+/** spec/policy/bonds.mu:82 */
 export function toInstances(
   given2: Work_,
   first2: number,
@@ -176,7 +177,7 @@ export function toInstances(
 ): Work_ {
   return nested(
     () => {
-      if (itemAt(given2.actions, next, '90:6').resource === null) {
+      if (itemAt(given2.actions, next, '83:6').resource === null) {
         return given2
       }
       if (interleaves(given2, first2, next)) {
@@ -184,7 +185,7 @@ export function toInstances(
       }
       let work: Work_ = apply(given2, first2, next, flags, bond)
       for (const i of membersAfter(work, next).items) {
-        const a = latest(work, i, itemAt(work.actions, next, '94:27').task, host)
+        const a = latest(work, i, itemAt(work.actions, next, '87:27').task, host)
         if (a !== null) {
           const effective = flagsOf(work, a, host)
           work = effective.flags.runnable ? through(effective.work, first2, a, host, flags, bond) : effective.work
@@ -194,79 +195,79 @@ export function toInstances(
       }
       return work
     },
-    '89:1',
+    '82:1',
   )
 }
 
 /**
  * Whether a relation between two clones or bundles is interleaved. The dependent's option decides: that is the resource of
- * `first` when stopping or demoting, and that of `next` otherwise. (spec/policy/bonds.mu:108)
+ * `first` when stopping or demoting, and that of `next` otherwise. (spec/policy/bonds.mu:101)
  */
 export function interleaves(work: Work_, first2: number, next: number): boolean {
-  const r = itemAt(work.actions, first2, '109:11').resource ?? -1
-  const s = itemAt(work.actions, next, '110:11').resource ?? -1
+  const r = itemAt(work.actions, first2, '102:11').resource ?? -1
+  const s = itemAt(work.actions, next, '103:11').resource ?? -1
   if (r < 0 || s < 0 || r === s || !several(work, r) || !several(work, s)) {
     return false
   }
-  const task = itemAt(work.actions, next, '112:14').task
+  const task = itemAt(work.actions, next, '105:14').task
   return interleaved(work, task === 'Stop' || task === 'Demote' ? r : s)
 }
 
-/** Whether a resource has instances. (spec/policy/bonds.mu:117) */
+/** Whether a resource has instances. (spec/policy/bonds.mu:110) */
 export function several(work: Work_, r: number): boolean {
-  return itemAt(work.resources, r, '117:40').sort === 'Clone' || itemAt(work.resources, r, '117:75').sort === 'Bundle'
+  return itemAt(work.resources, r, '110:40').sort === 'Clone' || itemAt(work.resources, r, '110:75').sort === 'Bundle'
 }
 
 /**
  * Applies an interleaved ordering: each instance is ordered only after the other resource's instance on the same node.
- * (spec/policy/bonds.mu:120)
+ * (spec/policy/bonds.mu:113)
  */
-export function pairwise(given2: Work_, first2: number, next: number, host: number | null, bond: Bond): Work_ {
+export function pairwise(work: Work_, first2: number, next: number, host: number | null, bond: Bond): Work_ {
   return nested(
     () => {
-      let work: Work_ = given2
-      const r = itemAt(work.actions, first2, '122:11').resource ?? 0
-      const action = itemAt(work.actions, first2, '123:16')
+      let work2: Work_ = work
+      const r = itemAt(work2.actions, first2, '114:11').resource ?? 0
+      const action = itemAt(work2.actions, first2, '115:16')
       const useCurrent = action.task === 'Stopped' || action.task === 'Demoted'
       const task = ownTask(
-        work,
-        itemAt(itemAt(work.resources, r, '125:28').members, 0, '125:28'),
+        work2,
+        itemAt(itemAt(work2.resources, r, '117:28').members, 0, '117:28'),
         action.key.about ?? action.task,
       )
-      for (const i of membersAfter(work, next).items) {
-        const other = compatible(work, i, r, unknown_, useCurrent)
+      for (const i of membersAfter(work2, next).items) {
+        const other = compatible(work2, i, r, unknown_, useCurrent)
         if (other !== null) {
-          work = pair(
-            work,
-            ownAct(work, other, task, host, task !== 'Stop'),
+          work2 = pair(
+            work2,
+            ownAct(work2, other, task, host, task !== 'Stop'),
             ownAct(
-              work,
+              work2,
               i,
-              itemAt(work.actions, next, '131:25').task,
+              itemAt(work2.actions, next, '123:25').task,
               host,
-              isOfRole(itemAt(work.actions, next, '131:65').task),
+              isOfRole(itemAt(work2.actions, next, '123:65').task),
             ),
             host,
             bond,
           )
         } else {
           if (!useCurrent && (bond === 'Blocks' || bond === 'Implies')) {
-            work = unplaced(work, i, next)
+            work2 = unplaced(work2, i, next)
           }
         }
       }
-      return work
+      return work2
     },
-    '120:1',
+    '113:1',
   )
 }
 
 /**
  * The action of an instance that an interleaved ordering uses. With `inside`, a bundle's container is replaced by the resource
- * in it. (spec/policy/bonds.mu:147)
+ * in it. (spec/policy/bonds.mu:138)
  */
 export function ownAct(work: Work_, r: number, task: Task, host: number | null, inside: boolean): number | null {
-  const i = itemAt(work.resources, r, '147:83').inside
+  const i = itemAt(work.resources, r, '138:83').inside
   if (i !== null) {
     if (inside) {
       return latest(work, i, task, null)
@@ -277,12 +278,12 @@ export function ownAct(work: Work_, r: number, task: Task, host: number | null, 
   }
 }
 
-/** spec/policy/bonds.mu:152 */
+/** spec/policy/bonds.mu:143 */
 export function isOfRole(task: Task): boolean {
   return task === 'Promote' || task === 'Promoted' || task === 'Demote' || task === 'Demoted'
 }
 
-/** spec/policy/bonds.mu:154 */
+/** spec/policy/bonds.mu:145 */
 export function pair(
   given2: Work_,
   first2: number | null,
@@ -296,11 +297,11 @@ export function pair(
       return given2
       return given2
     },
-    '154:1',
+    '145:1',
   )
 }
 
-/** Orders the actions of two interleaved instances, and applies the flag to them. (spec/policy/bonds.mu:163) */
+/** Orders the actions of two interleaved instances, and applies the flag to them. (spec/policy/bonds.mu:154) */
 export function paired(given2: Work_, a: number, b: number, host: number | null, bond: Bond): Work_ {
   return nested(
     () => {
@@ -312,16 +313,16 @@ export function paired(given2: Work_, a: number, b: number, host: number | null,
       const effective = flagsOf(work, a, host)
       return through(effective.work, a, b, host, effective.flags, bond)
     },
-    '163:1',
+    '154:1',
   )
 }
 
 /**
  * Unassigns and stops an instance that has no partner for a mandatory interleaved ordering.
- * (spec/policy/bonds.mu:172)
+ * (spec/policy/bonds.mu:163)
  */
 export function unplaced(given2: Work_, i: number, next: number): Work_ {
-  const before2 = itemAt(given2.resources, i, '173:16').place
+  const before2 = itemAt(given2.resources, i, '164:16').place
   let work: Work_ = put_(given2, i, null, true, true)
   if (before2 !== null) {
     work = alter(work, {
@@ -331,10 +332,10 @@ export function unplaced(given2: Work_, i: number, next: number): Work_ {
   return work
 }
 
-/** Applies one flag to the two actions themselves, ignoring members. (spec/policy/bonds.mu:180) */
+/** Applies one flag to the two actions themselves, ignoring members. (spec/policy/bonds.mu:171) */
 export function apply(given2: Work_, first2: number, next: number, flags: Flags, bond: Bond): Work_ {
-  const a = itemAt(given2.actions, first2, '181:11')
-  const b = itemAt(given2.actions, next, '182:11')
+  const a = itemAt(given2.actions, first2, '172:11')
+  const b = itemAt(given2.actions, next, '173:11')
   if (bond === 'Implies') return b.optional && !flags.optional && !a.migratable ? require(given2, next, first2) : given2
   if (bond === 'Restarts') return restart(given2, first2, next)
   if (bond === 'Implied') return implied(given2, first2, next, flags)
@@ -350,21 +351,21 @@ export function apply(given2: Work_, first2: number, next: number, flags: Flags,
   return given2
 }
 
-/** spec/policy/bonds.mu:198 */
+/** spec/policy/bonds.mu:189 */
 export function roleAt(work: Work_, a: number): number {
-  const r = itemAt(work.actions, a, '198:44').resource
-  if (r !== null) return itemAt(work.resources, r, '199:14').role
+  const r = itemAt(work.actions, a, '189:44').resource
+  if (r !== null) return itemAt(work.resources, r, '190:14').role
   return unknown_
 }
 
-/** Makes `first` unmigratable if `next` is. (spec/policy/bonds.mu:204) */
+/** Makes `first` unmigratable if `next` is. (spec/policy/bonds.mu:195) */
 export function follows(work: Work_, first2: number, next: number): Work_ {
-  return itemAt(work.actions, next, '205:6').migratable ? work : pin(work, first2, next)
+  return itemAt(work.actions, next, '196:6').migratable ? work : pin(work, first2, next)
 }
 
-/** spec/policy/bonds.mu:207 */
+/** spec/policy/bonds.mu:198 */
 export function implied(given2: Work_, first2: number, next: number, flags: Flags): Work_ {
-  const b = itemAt(given2.actions, next, '208:11')
+  const b = itemAt(given2.actions, next, '199:11')
   if (b.optional) {
     return given2
   }
@@ -372,53 +373,54 @@ export function implied(given2: Work_, first2: number, next: number, flags: Flag
   return flags.migratable ? follows(work, first2, next) : work
 }
 
-/** spec/policy/bonds.mu:214 */
+/** spec/policy/bonds.mu:205 */
 export function migrates(given2: Work_, first2: number, next: number): Work_ {
-  const b = itemAt(given2.actions, next, '215:11')
+  const b = itemAt(given2.actions, next, '206:11')
   const work = b.migratable && b.runnable ? given2 : prevent(given2, first2, next)
   return b.optional ? work : require(work, first2, next)
 }
 
-/** Turns a pseudo-action into a real action. (spec/policy/bonds.mu:221) */
-export function real(given2: Work_, a: number): Work_ {
-  if (!itemAt(given2.actions, a, '222:10').pseudo) {
-    return given2
+/** Turns a pseudo-action into a real action. (spec/policy/bonds.mu:212) */
+export function real(work: Work_, a: number): Work_ {
+  let work2: Work_ = work
+  if (!itemAt(work2.actions, a, '213:10').pseudo) {
+    return work2
   }
-  let work: Work_ = given2
-  work = alter(work, {
-    actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '224:3'), { pseudo: false }), '224:3'),
+  work2 = alter(work2, {
+    actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '214:3'), { pseudo: false }), '214:3'),
   })
-  work = alter(work, { moved: append(work.moved, a) })
-  return work
+  work2 = alter(work2, { moved: append(work2.moved, a) })
+  return work2
 }
 
 /**
  * Applies `Restarts`. The stop `first` becomes required if `next` is required, or if `next` is an unrunnable action of the same
- * managed resource. A required stop that is unrunnable blocks `next`. (spec/policy/bonds.mu:231)
+ * managed resource. A required stop that is unrunnable blocks `next`. (spec/policy/bonds.mu:220)
  */
-export function restart(given2: Work_, first2: number, next: number): Work_ {
-  const b = itemAt(given2.actions, next, '232:11')
-  const same2 = itemAt(given2.actions, first2, '233:14').resource === b.resource
-  const managed: boolean = given(b.resource, it => it !== null ? itemAt(given2.resources, it, '235:16').managed : false)
+export function restart(work: Work_, first2: number, next: number): Work_ {
+  let work2: Work_ = work
+  const b = itemAt(work2.actions, next, '221:11')
+  const same2 = itemAt(work2.actions, first2, '222:14').resource === b.resource
+  const managed: boolean = given(b.resource, it => it !== null ? itemAt(work2.resources, it, '224:16').managed : false)
   if (b.optional && (b.runnable || !managed || !same2)) {
-    return given2
+    return work2
   }
-  let work: Work_ = given2
-  if (itemAt(work.actions, first2, '240:6').runnable || !b.optional) {
-    work = require(work, first2, next)
+  if (itemAt(work2.actions, first2, '228:6').runnable || !b.optional) {
+    work2 = require(work2, first2, next)
   }
-  work = follows(work, first2, next)
-  const a = itemAt(work.actions, first2, '242:11')
-  return !a.optional && !a.runnable ? prevent(work, next, first2) : work
+  work2 = follows(work2, first2, next)
+  const a = itemAt(work2.actions, first2, '230:11')
+  work2 = !a.optional && !a.runnable ? prevent(work2, next, first2) : work2
+  return work2
 }
 
 /**
  * Applies an asymmetric ordering. An unrunnable `first` blocks `next`, unless `next` is optional and its resource is already
- * stopped, or started on that node, as `next` would leave it. (spec/policy/bonds.mu:248)
+ * stopped, or started on that node, as `next` would leave it. (spec/policy/bonds.mu:236)
  */
 export function oneWay(given2: Work_, first2: number, next: number): Work_ {
-  const b = itemAt(given2.actions, next, '249:11')
-  if (itemAt(given2.actions, first2, '250:6').runnable) {
+  const b = itemAt(given2.actions, next, '237:11')
+  if (itemAt(given2.actions, first2, '238:6').runnable) {
     return given2
   }
   const done2 = b.optional &&
@@ -430,12 +432,12 @@ export function oneWay(given2: Work_, first2: number, next: number): Work_ {
           : b.task === 'Stop' && roleOf(given2, it) === stopped ||
               b.task === 'Start' &&
                 roleOf(given2, it) >= started &&
-                same(itemAt(given2.resources, it, '257:73').active, oneOf(b.host)),
+                same(itemAt(given2.resources, it, '245:73').active, oneOf(b.host)),
     )
   return done2 ? given2 : prevent(require(given2, next, first2), next, first2)
 }
 
-/** spec/policy/bonds.mu:262 */
+/** spec/policy/bonds.mu:250 */
 export function oneOf(host: number | null): List<number> | null {
   if (host !== null) return List.of<number>(host)
   return null

@@ -172,40 +172,40 @@ export function drags(work: Work_, r: number, tied: Tie): boolean {
 }
 
 /** Adds the collected orderings for the actions that are required or shown. (spec/policy/caution.mu:96) */
-export function withCautions(given2: Work_, all: List<Caution>): Work_ {
-  let work: Work_ = given2
+export function withCautions(work: Work_, all: List<Caution>): Work_ {
+  let work2: Work_ = work
   for (const c of all.items) {
-    const next = itemAt(work.actions, c.action, '99:16')
+    const next = itemAt(work2.actions, c.action, '98:16')
     if (!next.optional || next.shown) {
-      for (const p of probesOf(work, c.resource).items) {
-        const onOtherNode = next.host !== null && next.host !== itemAt(work.actions, p, '102:62').host
+      for (const p of probesOf(work2, c.resource).items) {
+        const onOtherNode = next.host !== null && next.host !== itemAt(work2.actions, p, '101:62').host
         const needless: boolean = (onOtherNode
           ? next.task === 'Shutdown' || has(c.bonds, 'SameNode')
           : same(next.key, letIn)) as boolean
         if (!needless) {
-          work = tie(work, p, c.action, c.bonds)
+          work2 = tie(work2, p, c.action, c.bonds)
         }
       }
     }
   }
-  return work
+  return work2
 }
 
 /**
  * If a probe of an active clone is unrunnable, blocks the starts of its inactive instances. Active instances keep running.
- * (spec/policy/caution.mu:112)
+ * (spec/policy/caution.mu:110)
  */
 export function withoutBlindStarts(given2: Work_): Work_ {
   let work: Work_ = given2
   for (const p of indices(given2.actions).items.filter(
-    a => !itemAt(given2.actions, a, '117:15').runnable &&
-      same(itemAt(given2.actions, a, '117:45').key, plain('Monitor'))
+    a => !itemAt(given2.actions, a, '115:15').runnable &&
+      same(itemAt(given2.actions, a, '115:45').key, plain('Monitor'))
   )) {
-    const clone = topOf(work, itemAt(work.actions, p, '119:29').resource ?? 0)
-    if (itemAt(work.resources, clone, '120:8').sort === 'Clone' &&
-      size(itemAt(work.resources, clone, '120:48').active) !== 0) {
-      for (const i2 of itemAt(work.resources, clone, '121:28').members.items.filter(
-        i => size(itemAt(work.resources, i, '121:64').active) === 0
+    const clone = topOf(work, itemAt(work.actions, p, '117:29').resource ?? 0)
+    if (itemAt(work.resources, clone, '118:8').sort === 'Clone' &&
+      size(itemAt(work.resources, clone, '118:48').active) !== 0) {
+      for (const i2 of itemAt(work.resources, clone, '119:28').members.items.filter(
+        i => size(itemAt(work.resources, i, '119:64').active) === 0
       )) {
         for (const a2 of those(work, i2, plain('Start'), null).items) {
           work = tie(work, p, a2, Bond$After$Blocks)

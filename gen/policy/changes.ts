@@ -79,21 +79,21 @@ export function changeOf(digests: Digests, own: boolean): Change {
 }
 
 /** Checks the history on every node that is available or in maintenance. (spec/policy/changes.mu:30) */
-export function withChanges(given2: Work_): Work_ {
-  let work: Work_ = given2
-  for (const h of indices(work.cib.nodes).items) {
-    const p = itemAt(work.cib.nodes, h, '33:11').peer
+export function withChanges(work: Work_): Work_ {
+  let work2: Work_ = work
+  for (const h of indices(work2.cib.nodes).items) {
+    const p = itemAt(work2.cib.nodes, h, '32:11').peer
     matched: {
       if (p !== null) {
-        if (itemAt(work.hosts, h, '34:21').maintenance || available(itemAt(work.hosts, h, '34:60'))) {
+        if (itemAt(work2.hosts, h, '33:21').maintenance || available(itemAt(work2.hosts, h, '33:60'))) {
           for (const history of p.histories.items) {
-            const e = get(work.entries, history.name) ?? -1
-            const sameAgent = e >= 0 && !hasOtherAgent(itemAt(work.cib.resources, e, '38:56'), history)
-            for (const r of allNamed(work, history.name).items) {
-              const resource = itemAt(work.resources, r, '40:28')
+            const e = get(work2.entries, history.name) ?? -1
+            const sameAgent = e >= 0 && !hasOtherAgent(itemAt(work2.cib.resources, e, '37:56'), history)
+            for (const r of allNamed(work2, history.name).items) {
+              const resource = itemAt(work2.resources, r, '39:28')
               const idle = sameAgent && resource.entry === e && !resource.removed && !includes(resource.active, h)
               if (!idle && size(history.outcomes) !== 0 && answersTo(resource, history.number)) {
-                work = compared(work, r, h, history)
+                work2 = compared(work2, r, h, history)
               }
             }
           }
@@ -106,15 +106,15 @@ export function withChanges(given2: Work_): Work_ {
       }
     }
   }
-  return work
+  return work2
 }
 
-/** Whether a primitive is recorded in history under this instance number. (spec/policy/changes.mu:55) */
+/** Whether a primitive is recorded in history under this instance number. (spec/policy/changes.mu:53) */
 export function answersTo(resource: Resource, number2: number | null): boolean {
   return size(resource.members) === 0 && (resource.renamed ? resource.alias : resource.number) === number2
 }
 
-/** spec/policy/changes.mu:58 */
+/** spec/policy/changes.mu:56 */
 export function hasOtherAgent(entry: ResourceEntry, history: History): boolean {
   return entry.class !== history.class || entry.provider !== history.provider || entry.type !== history.type
 }
@@ -122,46 +122,48 @@ export function hasOtherAgent(entry: ResourceEntry, history: History): boolean {
 /**
  * Checks one resource's history on a node. The history is deleted for a top-level orphan or a changed agent, and an active
  * resource with a changed agent is restarted. The operations since the last start are then checked one by one.
- * (spec/policy/changes.mu:63)
+ * (spec/policy/changes.mu:61)
  */
-export function compared(given2: Work_, r: number, h: number, history: History): Work_ {
-  const resource = itemAt(given2.resources, r, '64:18')
+export function compared(work: Work_, r: number, h: number, history: History): Work_ {
+  let work2: Work_ = work
+  const resource = itemAt(work2.resources, r, '62:18')
   if (resource.removed) {
-    return resource.parent === null ? cleaned(given2, r, h) : given2
+    work2 = resource.parent === null ? cleaned(work2, r, h) : work2
+    return work2
   }
-  const agentChanged = hasOtherAgent(itemAt(given2.cib.resources, resource.entry, '66:36'), history)
+  const agentChanged = hasOtherAgent(itemAt(work2.cib.resources, resource.entry, '67:36'), history)
   if (!includes(resource.active, h)) {
-    return agentChanged ? cleaned(given2, r, h) : given2
+    work2 = agentChanged ? cleaned(work2, r, h) : work2
+    return work2
   }
-  let work: Work_ = given2
   if (agentChanged) {
-    work = cleaned(act(work, r, plain('Stop'), h, false).work, r, h)
-    work = alter(work, {
-      resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '71:5'), { starting: true }), '71:5'),
+    work2 = cleaned(act(work2, r, plain('Stop'), h, false).work, r, h)
+    work2 = alter(work2, {
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '74:5'), { starting: true }), '74:5'),
     })
   }
   const since = sinceStart(history.outcomes)
   if (since > 0 &&
-    itemAt(history.outcomes, int(since - 1, '75:26'), '75:9').task === 'stop' &&
+    itemAt(history.outcomes, int(since - 1, '78:26'), '78:9').task === 'stop' &&
     !drop(history.outcomes, since).items.some(o => o.code === 0 || o.code === 8 || o.task === 'start')) {
-    return work
+    return work2
   }
   for (const i of indices(history.outcomes).items) {
     if (i >= since) {
-      work = withOutcome(work, r, h, itemAt(history.outcomes, i, '80:53'))
+      work2 = withOutcome(work2, r, h, itemAt(history.outcomes, i, '83:53'))
     }
   }
-  return work
+  return work2
 }
 
 /**
  * Schedules the deletion of a resource's history on a node, after its stop and before its start.
- * (spec/policy/changes.mu:86)
+ * (spec/policy/changes.mu:88)
  */
 export function cleaned(given2: Work_, r: number, h: number): Work_ {
-  if (itemAt(given2.resources, r, '87:6').failed ||
-    itemAt(given2.hosts, h, '87:35').unclean ||
-    !itemAt(given2.hosts, h, '87:65').online) {
+  if (itemAt(given2.resources, r, '89:6').failed ||
+    itemAt(given2.hosts, h, '89:35').unclean ||
+    !itemAt(given2.hosts, h, '89:65').online) {
     return given2
   }
   const work = orderTasks(act(given2, r, plain('Delete'), h, false).work, r, 'Stop', r, 'Delete', Bond$After)
@@ -170,12 +172,12 @@ export function cleaned(given2: Work_, r: number, h: number): Work_ {
 
 /**
  * Checks one recorded operation. A recurring one is cancelled in maintenance or if it is no longer configured; changed
- * parameters are handled by `adapted`. (spec/policy/changes.mu:96)
+ * parameters are handled by `adapted`. (spec/policy/changes.mu:98)
  */
 export function withOutcome(given2: Work_, r: number, h: number, o: Outcome): Work_ {
-  const resource = itemAt(given2.resources, r, '97:18')
+  const resource = itemAt(given2.resources, r, '99:18')
   const repeats = o.interval > 0
-  if (repeats && (resource.maintenance || itemAt(given2.hosts, h, '99:43').maintenance)) {
+  if (repeats && (resource.maintenance || itemAt(given2.hosts, h, '101:43').maintenance)) {
     return ended(given2, r, h, o.interval)
   }
   if (!repeats && !(o.task === 'monitor' || o.task === 'start' || o.task === 'promote' || o.task === 'migrate_from')) {
@@ -196,7 +198,7 @@ export function withOutcome(given2: Work_, r: number, h: number, o: Outcome): Wo
 
 /**
  * Schedules clearing of the fail count, if there is one, because the failures occurred under an earlier definition.
- * (spec/policy/changes.mu:119)
+ * (spec/policy/changes.mu:121)
  */
 export function forgotten(work: Work_, r: number, h: number): Work_ {
   return unexpired(work, r, h, timeoutOf(work, r)).count === 0
@@ -204,7 +206,7 @@ export function forgotten(work: Work_, r: number, h: number): Work_ {
     : act(work, r, plain('ClearFailures'), h, false).work
 }
 
-/** Cancels a recurring monitor, after any stop of its resource. (spec/policy/changes.mu:124) */
+/** Cancels a recurring monitor, after any stop of its resource. (spec/policy/changes.mu:126) */
 export function ended(given2: Work_, r: number, h: number, interval: number): Work_ {
   const work = cancelMonitor(given2, r, interval, h)
   return order(
@@ -215,18 +217,18 @@ export function ended(given2: Work_, r: number, h: number, interval: number): Wo
   )
 }
 
-/** Schedules clearing of the fail counts of orphaned resources. (spec/policy/changes.mu:130) */
-export function withoutOldFailures(given2: Work_): Work_ {
-  let work: Work_ = given2
-  if (!work.options.stopRemoved) {
-    return work
+/** Schedules clearing of the fail counts of orphaned resources. (spec/policy/changes.mu:132) */
+export function withoutOldFailures(work: Work_): Work_ {
+  let work2: Work_ = work
+  if (!work2.options.stopRemoved) {
+    return work2
   }
-  for (const r of work.top.items) {
-    if (itemAt(work.resources, r, '134:8').removed) {
-      for (const h of indices(work.hosts).items) {
-        if (itemAt(work.hosts, h, '136:12').online && unexpired(work, r, h, timeoutOf(work, r)).count > 0) {
-          const made = act(work, r, plain('ClearFailures'), h, false)
-          work = order(
+  for (const r of work2.top.items) {
+    if (itemAt(work2.resources, r, '135:8').removed) {
+      for (const h of indices(work2.hosts).items) {
+        if (itemAt(work2.hosts, h, '137:12').online && unexpired(work2, r, h, timeoutOf(work2, r)).count > 0) {
+          const made = act(work2, r, plain('ClearFailures'), h, false)
+          work2 = order(
             made.work,
             Done$({ kind: 'Done', action: made.action }),
             Any$({ kind: 'Any', resource: r, key: plain('Stop') }),
@@ -236,7 +238,7 @@ export function withoutOldFailures(given2: Work_): Work_ {
       }
     }
   }
-  return work
+  return work2
 }
 
 /**

@@ -34,55 +34,55 @@ export function reasonFor(work: Work_, a: number, other: number, cause: Cause): 
 }
 
 /** Replaces an action, and queues it to be revisited. (spec/policy/effects.mu:17) */
-export function altered(given2: Work_, a: number, action: Action): Work_ {
-  let work: Work_ = given2
-  work = alter(work, { actions: replaceAt(work.actions, a, action, '19:3') })
-  work = alter(work, { moved: append(work.moved, a) })
-  return work
+export function altered(work: Work_, a: number, action: Action): Work_ {
+  let work2: Work_ = work
+  work2 = alter(work2, { actions: replaceAt(work2.actions, a, action, '18:3') })
+  work2 = alter(work2, { moved: append(work2.moved, a) })
+  return work2
 }
 
-/** Makes `a` required because of the action `other`. (spec/policy/effects.mu:25) */
+/** Makes `a` required because of the action `other`. (spec/policy/effects.mu:23) */
 export function require(work: Work_, a: number, other: number): Work_ {
-  if (!itemAt(work.actions, a, '26:10').optional) {
+  if (!itemAt(work.actions, a, '24:10').optional) {
     return work
   }
   return altered(
     work,
     a,
-    alter(itemAt(work.actions, a, '30:5'), {
+    alter(itemAt(work.actions, a, '28:5'), {
       optional: false,
       reason: reasonFor(work, a, other, ByRequired$({ kind: 'ByRequired', action: other })),
     }),
   )
 }
 
-/** Makes `a` unrunnable because of the action `other`. (spec/policy/effects.mu:35) */
+/** Makes `a` unrunnable because of the action `other`. (spec/policy/effects.mu:33) */
 export function prevent(work: Work_, a: number, other: number): Work_ {
   return impossible(work, a, reasonFor(work, a, other, ByUnrunnable$({ kind: 'ByUnrunnable', action: other })))
 }
 
-/** Makes `a` unrunnable, and blocks the colocated dependents of its resource. (spec/policy/effects.mu:38) */
+/** Makes `a` unrunnable, and blocks the colocated dependents of its resource. (spec/policy/effects.mu:36) */
 export function impossible(work: Work_, a: number, reason: Cause | null): Work_ {
   return nested(
     () => {
-      if (!itemAt(work.actions, a, '39:10').runnable) {
+      if (!itemAt(work.actions, a, '37:10').runnable) {
         return work
       }
-      return blockFollowers(altered(work, a, alter(itemAt(work.actions, a, '40:42'), { runnable: false, reason })), a)
+      return blockFollowers(altered(work, a, alter(itemAt(work.actions, a, '38:42'), { runnable: false, reason })), a)
     },
-    '38:1',
+    '36:1',
   )
 }
 
-/** Makes `a` unmigratable because of the action `other`. (spec/policy/effects.mu:44) */
+/** Makes `a` unmigratable because of the action `other`. (spec/policy/effects.mu:42) */
 export function pin(work: Work_, a: number, other: number): Work_ {
-  if (!itemAt(work.actions, a, '45:10').migratable) {
+  if (!itemAt(work.actions, a, '43:10').migratable) {
     return work
   }
   return altered(
     work,
     a,
-    alter(itemAt(work.actions, a, '49:5'), {
+    alter(itemAt(work.actions, a, '47:5'), {
       migratable: false,
       reason: reasonFor(work, a, other, ByUnmigratable$({ kind: 'ByUnmigratable', action: other })),
     }),
@@ -91,12 +91,12 @@ export function pin(work: Work_, a: number, other: number): Work_ {
 
 /**
  * If `a` is an unrunnable start or promotion, blocks the mandatory dependents of its outermost resource.
- * (spec/policy/effects.mu:54)
+ * (spec/policy/effects.mu:52)
  */
 export function blockFollowers(given2: Work_, a: number): Work_ {
   return nested(
     () => {
-      const action = itemAt(given2.actions, a, '55:16')
+      const action = itemAt(given2.actions, a, '53:16')
       const task = action.task
       if (action.runnable || task !== 'Start' && task !== 'Promote') {
         return given2
@@ -105,59 +105,56 @@ export function blockFollowers(given2: Work_, a: number): Work_ {
       if (r === null) return given2
       return blockAll(
         given2,
-        itemAt(given2.resources, r, '60:32').bundle ?? topOf(given2, r),
+        itemAt(given2.resources, r, '58:32').bundle ?? topOf(given2, r),
         task,
         ByColocation$({ kind: 'ByColocation', resource: r }),
       )
     },
-    '54:1',
+    '52:1',
   )
 }
 
 /**
  * Blocks the mandatory dependents of `top`, provided that the task is unrunnable for all its members.
- * (spec/policy/effects.mu:65)
+ * (spec/policy/effects.mu:63)
  */
-export function blockAll(given2: Work_, top: number, task: Task, cause: Cause): Work_ {
+export function blockAll(work: Work_, top: number, task: Task, cause: Cause): Work_ {
   return nested(
     () => {
-      const possible = itemAt(given2.resources, top, '67:17').members.items.some(
-        m => given(
-          latest(given2, m, task, null),
-          it => it !== null ? itemAt(given2.actions, it, '69:20').runnable : true,
-        )
+      let work2: Work_ = work
+      const possible = itemAt(work2.resources, top, '65:17').members.items.some(
+        m => given(latest(work2, m, task, null), it => it !== null ? itemAt(work2.actions, it, '67:20').runnable : true)
       )
       if (possible) {
-        return given2
+        return work2
       }
-      let work: Work_ = given2
-      for (const i of followersOf(work, top).items) {
-        const c = itemAt(work.colocations, i, '75:13')
+      for (const i of followersOf(work2, top).items) {
+        const c = itemAt(work2.colocations, i, '72:13')
         if (c.score >= infinity && (task === 'Start' || c.primaryRole === promoted)) {
-          work = blocked(work, c.dependent, c.dependentRole === promoted ? 'Promote' : 'Start', cause)
+          work2 = blocked(work2, c.dependent, c.dependentRole === promoted ? 'Promote' : 'Start', cause)
         }
       }
-      return work
+      return work2
     },
-    '65:1',
+    '63:1',
   )
 }
 
-/** Makes a task unrunnable for a resource and all its members. (spec/policy/effects.mu:84) */
-export function blocked(given2: Work_, r: number, task: Task, cause: Cause): Work_ {
+/** Makes a task unrunnable for a resource and all its members. (spec/policy/effects.mu:80) */
+export function blocked(work: Work_, r: number, task: Task, cause: Cause): Work_ {
   return nested(
     () => {
-      let work: Work_ = given2
-      for (const a of itemAt(work.acts, r, '86:12').items) {
-        if (itemAt(work.actions, a, '87:8').task === task) {
-          work = impossible(work, a, itemAt(work.actions, a, '88:40').reason ?? cause)
+      let work2: Work_ = work
+      for (const a of itemAt(work2.acts, r, '81:12').items) {
+        if (itemAt(work2.actions, a, '82:8').task === task) {
+          work2 = impossible(work2, a, itemAt(work2.actions, a, '83:40').reason ?? cause)
         }
       }
-      for (const m of itemAt(work.resources, r, '91:12').members.items) {
-        work = blocked(work, m, task, cause)
+      for (const m of itemAt(work2.resources, r, '86:12').members.items) {
+        work2 = blocked(work2, m, task, cause)
       }
-      return work
+      return work2
     },
-    '84:1',
+    '80:1',
   )
 }

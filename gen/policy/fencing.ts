@@ -38,31 +38,31 @@ export function anyManaged(work: Work_): boolean {
  * Schedules all fencing and shutdowns. No node is fenced unless some resource is managed.
  * (spec/policy/fencing.mu:12)
  */
-export function withFencing(given2: Work_): Work_ {
-  let work: Work_ = given2
+export function withFencing(work: Work_): Work_ {
+  let work2: Work_ = work
   let fencing: List<number> = List.of<number>()
   let shutdowns: List<number> = List.of<number>()
   let dcAction: number | null = null as number | null
-  const managed = anyManaged(work)
-  for (const h of indices(work.hosts).items) {
-    const host = itemAt(work.hosts, h, '19:16')
-    const isDc = work.cib.coordinator === h
+  const managed = anyManaged(work2)
+  for (const h of indices(work2.hosts).items) {
+    const host = itemAt(work2.hosts, h, '18:16')
+    const isDc = work2.cib.coordinator === h
     if (host.reach === 'Guest') {
-      if (host.renewed && managed && mayFence(work, h)) {
-        work = withGuest(work, h)
+      if (host.renewed && managed && mayFence(work2, h)) {
+        work2 = withGuest(work2, h)
       }
-    } else if (host.unclean && managed && mayFence(work, h)) {
-      const made = fence(work, h)
-      work = around(made.work, made.action, h)
-      work = beforeReconnecting(work, made.action, h)
-      if (hasHeadStart(work, h)) {
+    } else if (host.unclean && managed && mayFence(work2, h)) {
+      const made = fence(work2, h)
+      work2 = around(made.work, made.action, h)
+      work2 = beforeReconnecting(work2, made.action, h)
+      if (hasHeadStart(work2, h)) {
         const key = made.action
-        work = alter(work, {
+        work2 = alter(work2, {
           actions: replaceAt(
-            work.actions,
+            work2.actions,
             key,
-            alter(itemAt(work.actions, key, '27:34'), { delay: work.options.priorityDelay }),
-            '27:34',
+            alter(itemAt(work2.actions, key, '26:34'), { delay: work2.options.priorityDelay }),
+            '26:34',
           ),
         })
       }
@@ -72,8 +72,8 @@ export function withFencing(given2: Work_): Work_ {
         const before2 = last(fencing)
         matched: {
           if (before2 !== null) {
-            if (!work.options.concurrentFencing) {
-              work = tie(work, before2, made.action, Bond$After)
+            if (!work2.options.concurrentFencing) {
+              work2 = tie(work2, before2, made.action, Bond$After)
               break matched
             }
           }
@@ -85,8 +85,8 @@ export function withFencing(given2: Work_): Work_ {
         fencing = append(fencing, made.action)
       }
     } else if (host.online && host.shutdown && host.reach === 'Member') {
-      const a = size(work.actions)
-      work = behindStops(withAction(work, null, plain('Shutdown'), h, false), a, h)
+      const a = size(work2.actions)
+      work2 = behindStops(withAction(work2, null, plain('Shutdown'), h, false), a, h)
       if (isDc) {
         dcAction = a
       } else {
@@ -95,28 +95,28 @@ export function withFencing(given2: Work_): Work_ {
     }
   }
   if (dcAction !== null) {
-    if (itemAt(work.actions, dcAction, '46:10').task === 'Shutdown') {
+    if (itemAt(work2.actions, dcAction, '45:10').task === 'Shutdown') {
       for (const b of shutdowns.items) {
-        work = tie(work, b, dcAction, Bond$After)
+        work2 = tie(work2, b, dcAction, Bond$After)
       }
     }
-    for (const b2 of (work.options.concurrentFencing ? fencing : drop(fencing, size(fencing) - 1)).items) {
-      work = tie(work, b2, dcAction, Bond$After)
+    for (const b2 of (work2.options.concurrentFencing ? fencing : drop(fencing, size(fencing) - 1)).items) {
+      work2 = tie(work2, b2, dcAction, Bond$After)
     }
   } else {
     // it stays
   }
-  return work
+  return work2
 }
 
 /**
  * With a reconnect_interval, the connection's fail count is cleared only after its node has been fenced.
- * (spec/policy/fencing.mu:58)
+ * (spec/policy/fencing.mu:56)
  */
 export function beforeReconnecting(given2: Work_, fencing: number, h: number): Work_ {
-  const c = itemAt(given2.hosts, h, '58:72').connection
+  const c = itemAt(given2.hosts, h, '56:72').connection
   if (c !== null) {
-    if (itemAt(given2.resources, c, '59:17').pause > 0) {
+    if (itemAt(given2.resources, c, '57:17').pause > 0) {
       return order(
         given2,
         Done$({ kind: 'Done', action: fencing }),
@@ -132,26 +132,26 @@ export function beforeReconnecting(given2: Work_, fencing: number, h: number): W
 
 /**
  * Whether priority-fencing-delay applies to fencing `h`: it has left the membership, this partition has no majority, and `h` has
- * the highest total resource priority. The delay lets `h` win a fencing race. (spec/policy/fencing.mu:65)
+ * the highest total resource priority. The delay lets `h` win a fencing race. (spec/policy/fencing.mu:63)
  */
 export function hasHeadStart(work: Work_, h: number): boolean {
   if (work.options.priorityDelay === 0 ||
-    !same(itemAt(work.hosts, h, '66:41').cause, Departed$({ kind: 'Departed' })) ||
-    !isOnRing(itemAt(work.hosts, h, '66:95'))) {
+    !same(itemAt(work.hosts, h, '64:41').cause, Departed$({ kind: 'Departed' })) ||
+    !isOnRing(itemAt(work.hosts, h, '64:95'))) {
     return false
   }
-  const members = new List<number>(indices(work.hosts).items.filter(n => isOnRing(itemAt(work.hosts, n, '69:64'))))
-  const weights = new List<number>(members.items.map(n2 => itemAt(work.hosts, n2, '70:18').importance))
-  const majority = 2 * size(new List<number>(members.items.filter(n3 => itemAt(work.hosts, n3, '71:53').online))) >
+  const members = new List<number>(indices(work.hosts).items.filter(n => isOnRing(itemAt(work.hosts, n, '67:64'))))
+  const weights = new List<number>(members.items.map(n2 => itemAt(work.hosts, n2, '68:18').importance))
+  const majority = 2 * size(new List<number>(members.items.filter(n3 => itemAt(work.hosts, n3, '69:53').online))) >
     size(members)
   return !majority &&
-    min(weights, '72:27') < max(weights, '72:42') &&
-    itemAt(work.hosts, h, '72:59').importance === max(weights, '72:87')
+    min(weights, '70:27') < max(weights, '70:42') &&
+    itemAt(work.hosts, h, '70:59').importance === max(weights, '70:87')
 }
 
 /**
  * Fences a guest node. The fencing is a pseudo-action that follows the stop of its container, or the fencing of the container's
- * node. (spec/policy/fencing.mu:77)
+ * node. (spec/policy/fencing.mu:75)
  */
 export function withGuest(given2: Work_, h: number): Work_ {
   const c = containerOf(given2, h) ?? 0
@@ -160,31 +160,31 @@ export function withGuest(given2: Work_, h: number): Work_ {
   let work: Work_ = made.work
   const key = made.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '82:3'), { pseudo: true }), '82:3'),
+    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '80:3'), { pseudo: true }), '80:3'),
   })
   const key2 = made.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '83:3'), { runnable: true }), '83:3'),
+    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '81:3'), { runnable: true }), '81:3'),
   })
   const key3 = made.action
   work = alter(work, {
     actions: replaceAt(
       work.actions,
       key3,
-      alter(itemAt(work.actions, key3, '84:3'), {
-        key: alter(itemAt(work.actions, key3, '84:3').key, {
+      alter(itemAt(work.actions, key3, '82:3'), {
+        key: alter(itemAt(work.actions, key3, '82:3').key, {
           moment: latest(given2, c, 'Start', null) === null ? 'off' : 'reboot',
         }),
       }),
-      '84:3',
+      '82:3',
     ),
   })
   if (stop !== null) {
-    const host = itemAt(work.actions, stop, '87:18').host ?? 0
-    const first2 = itemAt(work.actions, stop, '88:22').pseudo ? fence(work, host) : Made$({ work, action: stop })
+    const host = itemAt(work.actions, stop, '85:18').host ?? 0
+    const first2 = itemAt(work.actions, stop, '86:22').pseudo ? fence(work, host) : Made$({ work, action: stop })
     work = tie(first2.work, first2.action, made.action, Bond$Implies$Blocks)
   } else {
-    const a = latest(work, itemAt(work.hosts, h, '92:26').connection ?? 0, 'Stop', null)
+    const a = latest(work, itemAt(work.hosts, h, '90:26').connection ?? 0, 'Stop', null)
     if (a !== null) {
       work = tie(work, a, made.action, Bond$After)
     } else {
@@ -196,26 +196,26 @@ export function withGuest(given2: Work_, h: number): Work_ {
 
 /**
  * Makes the stops on a node required, and orders them before its shutdown. Resources in maintenance are left running, as are
- * unmanaged ones that are not blocked. (spec/policy/fencing.mu:103)
+ * unmanaged ones that are not blocked. (spec/policy/fencing.mu:101)
  */
 export function behindStops(given2: Work_, shutdown: number, h: number): Work_ {
   let work: Work_ = given2
   for (const a of indices(given2.actions).items) {
-    const action = itemAt(given2.actions, a, '106:18')
+    const action = itemAt(given2.actions, a, '104:18')
     const r = action.resource
     matched: {
       if (r !== null) {
         if (action.task === 'Stop' && action.host === h) {
-          const resource = itemAt(work.resources, r, '109:24')
+          const resource = itemAt(work.resources, r, '107:24')
           if (!resource.maintenance &&
-            !itemAt(work.hosts, h, '110:45').maintenance &&
+            !itemAt(work.hosts, h, '108:45').maintenance &&
             (resource.managed || resource.blocked)) {
             work = alter(work, {
               actions: replaceAt(
                 work.actions,
                 a,
-                alter(itemAt(work.actions, a, '111:11'), { optional: false }),
-                '111:11',
+                alter(itemAt(work.actions, a, '109:11'), { optional: false }),
+                '109:11',
               ),
             })
             work = order(
@@ -239,12 +239,12 @@ export function behindStops(given2: Work_, shutdown: number, h: number): Work_ {
 
 /**
  * Orders the actions of all managed primitives relative to the fencing of a node.
- * (spec/policy/fencing.mu:122)
+ * (spec/policy/fencing.mu:120)
  */
 export function around(given2: Work_, fencing: number, h: number): Work_ {
   let work: Work_ = given2
   for (const r of indices(given2.resources).items) {
-    if (size(itemAt(work.resources, r, '125:8').members) === 0 && itemAt(work.resources, r, '125:44').managed) {
+    if (size(itemAt(work.resources, r, '123:8').members) === 0 && itemAt(work.resources, r, '123:44').managed) {
       work = stopsAfter(startsAfter(work, r, fencing, h), r, fencing, h)
     }
   }
@@ -253,76 +253,76 @@ export function around(given2: Work_, fencing: number, h: number): Work_ {
 
 /**
  * Orders after the fencing all actions that require fencing. A start that requires only quorum also waits if the resource is
- * allowed on the fenced node and its state there is unknown. (spec/policy/fencing.mu:134)
+ * allowed on the fenced node and its state there is unknown. (spec/policy/fencing.mu:132)
  */
-export function startsAfter(given2: Work_, r: number, fencing: number, h: number): Work_ {
-  let work: Work_ = given2
-  for (const a of itemAt(work.acts, r, '136:12').items) {
-    const action = itemAt(work.actions, a, '137:18')
-    const resource = itemAt(work.resources, r, '138:20')
+export function startsAfter(work: Work_, r: number, fencing: number, h: number): Work_ {
+  let work2: Work_ = work
+  for (const a of itemAt(work2.acts, r, '133:12').items) {
+    const action = itemAt(work2.actions, a, '134:18')
+    const resource = itemAt(work2.resources, r, '135:20')
     const known = has(resource.probed, h) ||
       given(
         resource.parent,
-        it => it !== null ? !resource.unique && has(itemAt(work.resources, it, '142:51').probed, h) : false,
+        it => it !== null ? !resource.unique && has(itemAt(work2.resources, it, '139:51').probed, h) : false,
       )
     if (action.needs === 'Fencing') {
-      work = tie(work, fencing, a, Bond$After)
+      work2 = tie(work2, fencing, a, Bond$After)
     }
     if (action.needs === 'Quorum' &&
       action.task === 'Start' &&
-      itemAt(resource.scores, h, '146:60') !== null &&
+      itemAt(resource.scores, h, '143:60') !== null &&
       !known) {
-      work = tie(work, fencing, a, Bond$After$Blocks)
+      work2 = tie(work2, fencing, a, Bond$After$Blocks)
     }
   }
-  return work
+  return work2
 }
 
 /**
  * Turns stops and demotions on a fenced node into pseudo-actions, because the fencing implies them.
- * (spec/policy/fencing.mu:154)
+ * (spec/policy/fencing.mu:150)
  */
-export function stopsAfter(given2: Work_, r: number, fencing: number, h: number): Work_ {
-  let work: Work_ = given2
-  const bundled = itemAt(work.resources, r, '157:17').bundle !== null
-  const waits = itemAt(work.resources, r, '158:15').needs === 'Fencing' ||
-    itemAt(work.hosts, h, '158:53').reach === 'Guest'
-  for (const a of those(work, r, plain('Stop'), h).items) {
-    work = alter(work, {
-      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '160:5'), { pseudo: true }), '160:5'),
+export function stopsAfter(work: Work_, r: number, fencing: number, h: number): Work_ {
+  let work2: Work_ = work
+  const bundled = itemAt(work2.resources, r, '152:17').bundle !== null
+  const waits = itemAt(work2.resources, r, '153:15').needs === 'Fencing' ||
+    itemAt(work2.hosts, h, '153:53').reach === 'Guest'
+  for (const a of those(work2, r, plain('Stop'), h).items) {
+    work2 = alter(work2, {
+      actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '155:5'), { pseudo: true }), '155:5'),
     })
-    work = alter(work, {
-      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '161:5'), { runnable: true }), '161:5'),
+    work2 = alter(work2, {
+      actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '156:5'), { runnable: true }), '156:5'),
     })
     if (waits) {
       if (!bundled) {
-        work = tie(work, fencing, a, Bond$OnlyOrder)
+        work2 = tie(work2, fencing, a, Bond$OnlyOrder)
       }
-      const parentStop = latest(work, topOf(work, r), 'Stop', null)
+      const parentStop = latest(work2, topOf(work2, r), 'Stop', null)
       if (parentStop !== null) {
-        work = tie(work, fencing, parentStop, Bond$OnlyOrder)
+        work2 = tie(work2, fencing, parentStop, Bond$OnlyOrder)
       } else {
         // it has no parent
       }
     }
-    if (itemAt(work.resources, r, '169:8').notify) {
-      work = toldOfFencing(work, r, fencing)
+    if (itemAt(work2.resources, r, '164:8').notify) {
+      work2 = toldOfFencing(work2, r, fencing)
     }
   }
-  for (const a2 of those(work, r, plain('Demote'), h).items) {
-    if (!itemAt(work.hosts, h, '172:12').online ||
-      itemAt(work.hosts, h, '172:36').unclean ||
-      itemAt(work.resources, r, '172:61').failed) {
-      work = alter(work, {
-        actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '173:7'), { pseudo: true }), '173:7'),
+  for (const a2 of those(work2, r, plain('Demote'), h).items) {
+    if (!itemAt(work2.hosts, h, '167:12').online ||
+      itemAt(work2.hosts, h, '167:36').unclean ||
+      itemAt(work2.resources, r, '167:61').failed) {
+      work2 = alter(work2, {
+        actions: replaceAt(work2.actions, a2, alter(itemAt(work2.actions, a2, '168:7'), { pseudo: true }), '168:7'),
       })
-      work = alter(work, {
-        actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '174:7'), { runnable: true }), '174:7'),
+      work2 = alter(work2, {
+        actions: replaceAt(work2.actions, a2, alter(itemAt(work2.actions, a2, '169:7'), { runnable: true }), '169:7'),
       })
       if (waits && !bundled) {
-        work = tie(work, fencing, a2, Bond$After$OnlyOrder)
+        work2 = tie(work2, fencing, a2, Bond$After$OnlyOrder)
       }
     }
   }
-  return work
+  return work2
 }

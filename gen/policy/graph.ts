@@ -298,36 +298,36 @@ export function named(work: Work_, e: number): number | null {
  * Bans each resource from the nodes where it has reached its migration-threshold. A resource with resource-discovery=exclusive
  * is also banned from every node that is not marked exclusive for it. (spec/policy/graph.mu:172)
  */
-export function withLimits(given2: Work_): Work_ {
-  let work: Work_ = given2
+export function withLimits(work: Work_): Work_ {
+  let work2: Work_ = work
   const failingNodes = new List<number>(
-    indices(work.hosts).items.filter(h => size(itemAt(work.cib.nodes, h, '174:60').failures) !== 0),
+    indices(work2.hosts).items.filter(h => size(itemAt(work2.cib.nodes, h, '173:60').failures) !== 0),
   )
   let discovery: SortedMap<number, Discovery> | null = null as SortedMap<number, Discovery> | null
   let isMarked: List<boolean> = List.of<boolean>()
-  for (const r of indices(work.resources).items) {
-    const resource = itemAt(work.resources, r, '179:20')
+  for (const r of indices(work2.resources).items) {
+    const resource = itemAt(work2.resources, r, '178:20')
     for (const h2 of failingNodes.items) {
-      if (size(resource.members) === 0 && isTired(work, r, h2) && latest(work, r, 'ClearFailures', h2) === null) {
-        const banned: number = resource.unique ? r : topOf(work, r)
-        work = prefer(work, banned, h2, negate(infinity), 'it failed there too often')
+      if (size(resource.members) === 0 && isTired(work2, r, h2) && latest(work2, r, 'ClearFailures', h2) === null) {
+        const banned: number = resource.unique ? r : topOf(work2, r)
+        work2 = prefer(work2, banned, h2, negate(infinity), 'it failed there too often')
       }
     }
-    if (resource.exclusive || itemAt(work.resources, topOf(work, r), '186:30').exclusive) {
+    if (resource.exclusive || itemAt(work2.resources, topOf(work2, r), '185:30').exclusive) {
       if (!same(discovery, resource.discovery)) {
         discovery = resource.discovery
-        isMarked = new List<boolean>(indices(work.hosts).items.map(h3 => get(resource.discovery, h3) === 'Exclusive'))
+        isMarked = new List<boolean>(indices(work2.hosts).items.map(h3 => get(resource.discovery, h3) === 'Exclusive'))
       }
-      const scores = itemAt(work.resources, r, '191:20').scores
+      const scores = itemAt(work2.resources, r, '190:20').scores
       const limited = new List<number | null>(
         indices(scores).items.map(
-          h4 => itemAt(isMarked, h4, '192:25') || itemAt(scores, h4, '192:40') === null
-            ? itemAt(scores, h4, '192:63')
+          h4 => itemAt(isMarked, h4, '191:25') || itemAt(scores, h4, '191:40') === null
+            ? itemAt(scores, h4, '191:63')
             : negate(infinity)
         ),
       )
-      work = replaced(work, r, limited, 'resource-discovery is exclusive')
+      work2 = replaced(work2, r, limited, 'resource-discovery is exclusive')
     }
   }
-  return work
+  return work2
 }

@@ -18,19 +18,19 @@ const { itemAt } = partialOps(file)
 const Spot$ = maker<Spot>('name', 'resource', 'role', 'scores', 'discovery')
 
 /** spec/policy/health.mu:8 */
-export function withHealth(given2: Work_): Work_ {
-  const settings = merged(given2.cib.settings, nobody)
+export function withHealth(work: Work_): Work_ {
+  let work2: Work_ = work
+  const settings = merged(work2.cib.settings, nobody)
   const strategy = word(settings, 'node-health-strategy', 'none')
   if (strategy === 'none') {
-    return given2
+    return work2
   }
-  const healths = new List<number>(given2.cib.nodes.items.map(n => healthOf(settings, strategy, n.health)))
-  let work: Work_ = given2
-  for (const r of work.top.items) {
-    const allowsUnhealthy = truth(itemAt(work.resources, r, '15:33').meta, 'allow-unhealthy-nodes', false)
-    work = alter(work, {
+  const healths = new List<number>(work2.cib.nodes.items.map(n => healthOf(settings, strategy, n.health)))
+  for (const r of work2.top.items) {
+    const allowsUnhealthy = truth(itemAt(work2.resources, r, '14:33').meta, 'allow-unhealthy-nodes', false)
+    work2 = alter(work2, {
       locations: append(
-        work.locations,
+        work2.locations,
         Spot$({
           name: 'node health',
           resource: r,
@@ -41,12 +41,12 @@ export function withHealth(given2: Work_): Work_ {
       ),
     })
   }
-  return work
+  return work2
 }
 
 /**
  * The sum of a node's health attributes, plus node-health-base under the progressive strategy.
- * (spec/policy/health.mu:31)
+ * (spec/policy/health.mu:29)
  */
 export function healthOf(settings: SortedMap<string, Value>, strategy: string, found: List<Value>): number {
   let sum2: number = strategy === 'progressive' ? score(settings, 'node-health-base', 0) : 0
@@ -58,7 +58,7 @@ export function healthOf(settings: SortedMap<string, Value>, strategy: string, f
 
 /**
  * The score of one health attribute. The strategy gives the score of a colour; a number is its own score.
- * (spec/policy/health.mu:38)
+ * (spec/policy/health.mu:36)
  */
 export function worth(settings: SortedMap<string, Value>, strategy: string, v: Value): number {
   const tunable = strategy === 'progressive' || strategy === 'custom'

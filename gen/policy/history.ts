@@ -54,7 +54,7 @@ import { type Block, score } from '../policy/values.ts'
 const file = 'spec/policy/history.mu'
 const { int, itemAt, nested, replaceAt, round } = partialOps(file)
 
-/** spec/policy/history.mu:109 */
+/** spec/policy/history.mu:107 */
 export type Found = Rec & { readonly work: Work_; readonly resource: number | null }
 
 export const FoundShape: RecordShape = {
@@ -82,54 +82,55 @@ const Reading$ = maker<Reading_>('work', 'r', 'h', 'remedy', 'failure')
  * Reads the history of all nodes that may be running resources. Offline cluster nodes are skipped if both fencing and shutdown
  * locks are disabled. (spec/policy/history.mu:19)
  */
-export function withHistory(given2: Work_): Work_ {
-  let work: Work_ = given2
+export function withHistory(work: Work_): Work_ {
+  let work2: Work_ = work
   let unread: List<number> = new List<number>(
-    sortBy(indices(work.cib.nodes).items, h => [score(itemAt(work.hosts, h, '22:61').attributes, '#state', 0)]),
+    sortBy(indices(work2.cib.nodes).items, h => [score(itemAt(work2.hosts, h, '21:61').attributes, '#state', 0)]),
   )
-  work = alter(work, {
-    losses: new List<number>(unread.items.filter(h2 => itemAt(work.hosts, h2, '23:43').cause !== null)),
+  work2 = alter(work2, {
+    losses: new List<number>(unread.items.filter(h2 => itemAt(work2.hosts, h2, '22:43').cause !== null)),
   })
   let more: boolean = true as boolean
   for (let turn = 0; more; turn++) {
-    round(turn, 1000, '26:3')
+    round(turn, 1000, '25:3')
     more = false as boolean
     for (const h3 of unread.items) {
-      const readable: boolean = (itemAt(work.hosts, h3, '30:12').reach === 'Member'
-        ? work.options.fencing || work.options.shutdownLock !== null || itemAt(work.hosts, h3, '31:77').online
-        : legible(work, h3)) as boolean
-      if (readable && itemAt(work.cib.nodes, h3, '33:23').peer !== null) {
-        work = withNode(work, h3)
+      const readable: boolean = (itemAt(work2.hosts, h3, '29:12').reach === 'Member'
+        ? work2.options.fencing || work2.options.shutdownLock !== null || itemAt(work2.hosts, h3, '30:77').online
+        : legible(work2, h3)) as boolean
+      if (readable && itemAt(work2.cib.nodes, h3, '32:23').peer !== null) {
+        work2 = withNode(work2, h3)
         unread = new List<number>(unread.items.filter(o => o !== h3))
         more = true as boolean
       }
     }
   }
-  if (work.options.fencing) {
+  if (work2.options.fencing) {
     for (const h4 of unread.items) {
-      work = withNode(work, h4)
+      work2 = withNode(work2, h4)
     }
-    unread = new List<number>(unread.items.filter(h5 => itemAt(work.cib.nodes, h5, '42:40').peer === null))
+    unread = new List<number>(unread.items.filter(h5 => itemAt(work2.cib.nodes, h5, '41:40').peer === null))
   }
-  for (const c of work.broken.items) {
-    work = stoppedWhere(work, c)
+  for (const c of work2.broken.items) {
+    work2 = stoppedWhere(work2, c)
   }
-  return withConnections(withAbsences(work), unread)
+  work2 = withConnections(withAbsences(work2), unread)
+  return work2
 }
 
-/** Schedules a stop of a container on its current node. (spec/policy/history.mu:50) */
+/** Schedules a stop of a container on its current node. (spec/policy/history.mu:49) */
 export function stoppedWhere(work: Work_, container: number): Work_ {
   const h = current(work, container)
   if (h !== null) return act(work, container, plain('Stop'), h, false).work
   return work
 }
 
-/** spec/policy/history.mu:55 */
+/** spec/policy/history.mu:54 */
 export function withNode(given2: Work_, h: number): Work_ {
-  const p = itemAt(given2.cib.nodes, h, '55:48').peer
+  const p = itemAt(given2.cib.nodes, h, '54:48').peer
   if (p === null) return given2
   return withHistories(
-    itemAt(given2.hosts, h, '58:22').reach === 'Member' ? given2 : heard(reached(given2, h), h),
+    itemAt(given2.hosts, h, '57:22').reach === 'Member' ? given2 : heard(reached(given2, h), h),
     h,
     p.histories,
   )
@@ -137,32 +138,33 @@ export function withNode(given2: Work_, h: number): Work_ {
 
 /**
  * Reads all resource histories of one node. Those with only a negative probe take a fast path (see `withAbsences`).
- * (spec/policy/history.mu:62)
+ * (spec/policy/history.mu:61)
  */
-export function withHistories(given2: Work_, h: number, histories: List<History>): Work_ {
-  let work: Work_ = given2
+export function withHistories(work: Work_, h: number, histories: List<History>): Work_ {
+  let work2: Work_ = work
   let absent: List<number> = List.of<number>()
-  const failing = setOf<string>(itemAt(work.cib.nodes, h, '65:35').failures.items.map(f => f.name))
+  const failing = setOf<string>(itemAt(work2.cib.nodes, h, '63:35').failures.items.map(f => f.name))
   for (const history of histories.items) {
-    const named = allNamed(work, history.name)
+    const named = allNamed(work2, history.name)
     if (size(named) === 1 &&
       isNegativeProbe(history.outcomes) &&
       !has(failing, history.name) &&
-      isUnremarkable(itemAt(work.resources, itemAt(named, 0, '71:41'), '71:26'), history)) {
-      absent = append(absent, itemAt(named, 0, '72:32'))
+      isUnremarkable(itemAt(work2.resources, itemAt(named, 0, '69:41'), '69:26'), history)) {
+      absent = append(absent, itemAt(named, 0, '70:32'))
     } else if (size(history.outcomes) !== 0) {
-      work = withOne(work, h, history)
+      work2 = withOne(work2, h, history)
     }
   }
-  work = alter(work, {
-    hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '77:3'), { absent: toSet(absent) }), '77:3'),
+  work2 = alter(work2, {
+    hosts: replaceAt(work2.hosts, h, alter(itemAt(work2.hosts, h, '75:3'), { absent: toSet(absent) }), '75:3'),
   })
-  return withFormerGuests(work)
+  work2 = withFormerGuests(work2)
+  return work2
 }
 
 /**
  * Whether a history is a single probe that found the resource stopped, as nearly all are in a large cluster.
- * (spec/policy/history.mu:82)
+ * (spec/policy/history.mu:80)
  */
 export function isNegativeProbe(outcomes: List<Outcome>): boolean {
   return size(outcomes) === 1 && outcomes.items.every(o => isProbe(o) && o.status === 0 && o.code === 7 && !o.latest)
@@ -170,7 +172,7 @@ export function isNegativeProbe(outcomes: List<Outcome>): boolean {
 
 /**
  * Whether a negative probe would change nothing about a resource except to mark it as probed.
- * (spec/policy/history.mu:86)
+ * (spec/policy/history.mu:84)
  */
 export function isUnremarkable(resource: Resource, history: History): boolean {
   return resource.sort === 'Primitive' &&
@@ -182,10 +184,10 @@ export function isUnremarkable(resource: Resource, history: History): boolean {
     size(resource.contents) === 0
 }
 
-/** Marks the resources of the fast path as probed, in one pass. (spec/policy/history.mu:96) */
+/** Marks the resources of the fast path as probed, in one pass. (spec/policy/history.mu:94) */
 export function withAbsences(given2: Work_): Work_ {
   const hosts = setOf<number>(
-    indices(given2.hosts).items.filter(h => size(itemAt(given2.hosts, h, '97:55').absent) !== 0),
+    indices(given2.hosts).items.filter(h => size(itemAt(given2.hosts, h, '95:55').absent) !== 0),
   )
   if (size(hosts) === 0) {
     return given2
@@ -193,10 +195,10 @@ export function withAbsences(given2: Work_): Work_ {
   return alter(given2, {
     resources: new List<Resource>(
       indices(given2.resources).items.map(
-        r => alter(itemAt(given2.resources, r, '101:7'), {
+        r => alter(itemAt(given2.resources, r, '99:7'), {
           probed: union(
-            itemAt(given2.resources, r, '102:17').probed,
-            only(hosts, h2 => has(itemAt(given2.hosts, h2, '102:75').absent, r)),
+            itemAt(given2.resources, r, '100:17').probed,
+            only(hosts, h2 => has(itemAt(given2.hosts, h2, '100:75').absent, r)),
           ),
         })
       ),
@@ -206,7 +208,7 @@ export function withAbsences(given2: Work_): Work_ {
 
 /**
  * Reads one resource's history on a node, and creates an orphan if no resource matches it.
- * (spec/policy/history.mu:112)
+ * (spec/policy/history.mu:110)
  */
 export function withOne(given2: Work_, h: number, history: History): Work_ {
   const found = find(given2, h, history)
@@ -218,23 +220,23 @@ export function withOne(given2: Work_, h: number, history: History): Work_ {
 
 /**
  * The resource that a history belongs to. An instance of an anonymous clone is chosen by node, not by number.
- * (spec/policy/history.mu:125)
+ * (spec/policy/history.mu:123)
  */
 export function find(work: Work_, h: number, history: History): Found {
   const named = new List<number>(
-    allNamed(work, history.name).items.filter(r => size(itemAt(work.resources, r, '126:62').members) === 0),
+    allNamed(work, history.name).items.filter(r => size(itemAt(work.resources, r, '124:62').members) === 0),
   )
-  const anonymous = first(new List<number>(named.items.filter(r2 => !itemAt(work.resources, r2, '127:53').unique)))
+  const anonymous = first(new List<number>(named.items.filter(r2 => !itemAt(work.resources, r2, '125:53').unique)))
   if (anonymous !== null) return called(
     given(
-      itemAt(work.resources, anonymous, '131:15').bundle,
+      itemAt(work.resources, anonymous, '129:15').bundle,
       it =>
         it !== null
           ? Found$({
               work,
               resource: first(
                 new List<number>(
-                  itemAt(work.resources, it, '135:57').replicas.items.filter(p => p.host === h).map(
+                  itemAt(work.resources, it, '133:57').replicas.items.filter(p => p.host === h).map(
                     p => p.instance ?? anonymous
                   ),
                 ),
@@ -247,35 +249,35 @@ export function find(work: Work_, h: number, history: History): Found {
   return Found$({
     work,
     resource: first(
-      new List<number>(named.items.filter(r3 => itemAt(work.resources, r3, '141:71').number === history.number)),
+      new List<number>(named.items.filter(r3 => itemAt(work.resources, r3, '139:71').number === history.number)),
     ),
   })
 }
 
 /**
  * Records the instance number that history uses, if it differs from the instance's own.
- * (spec/policy/history.mu:146)
+ * (spec/policy/history.mu:144)
  */
 export function called(given2: Found, history: History): Found {
   let work: Work_ = given2.work
   const r = given2.resource
   matched: {
     if (r !== null) {
-      if (itemAt(work.resources, r, '149:19').number !== history.number) {
+      if (itemAt(work.resources, r, '147:19').number !== history.number) {
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             r,
-            alter(itemAt(work.resources, r, '150:7'), { renamed: true }),
-            '150:7',
+            alter(itemAt(work.resources, r, '148:7'), { renamed: true }),
+            '148:7',
           ),
         })
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             r,
-            alter(itemAt(work.resources, r, '151:7'), { alias: history.number }),
-            '151:7',
+            alter(itemAt(work.resources, r, '149:7'), { alias: history.number }),
+            '149:7',
           ),
         })
         break matched
@@ -291,41 +293,41 @@ export function called(given2: Found, history: History): Found {
 
 /**
  * Chooses the primitive of an anonymous clone for a history on node `h`: from the instance that is already active there, or else
- * from the first inactive instance, or else from a new orphan instance. (spec/policy/history.mu:160)
+ * from the first inactive instance, or else from a new orphan instance. (spec/policy/history.mu:158)
  */
 export function instanceOn(given2: Work_, clone: number, h: number, name2: string): Found {
   let inactive: number | null = null as number | null
   let here: number | null = null as number | null
   let skip: boolean = false as boolean
-  for (const i of itemAt(given2.resources, clone, '164:12').members.items) {
-    if (here === null && !isBeside(itemAt(given2.resources, i, '165:38'), h, inactive !== null)) {
+  for (const i of itemAt(given2.resources, clone, '162:12').members.items) {
+    if (here === null && !isBeside(itemAt(given2.resources, i, '163:38'), h, inactive !== null)) {
       const r = memberNamed(given2, i, name2)
       const at2 = seenOn(given2, i)
       if (size(at2) !== 0) {
-        if (itemAt(at2, 0, '169:12') === h) {
-          if (size(itemAt(given2.resources, r, '170:14').active) === 0) {
+        if (itemAt(at2, 0, '167:12') === h) {
+          if (size(itemAt(given2.resources, r, '168:14').active) === 0) {
             here = r
           } else {
             skip = true as boolean
           }
         }
-      } else if (!skip && inactive === null && !itemAt(given2.resources, i, '172:55').blocked) {
-        if ((itemAt(given2.resources, r, '173:12').pendingAt ?? h) === h) {
+      } else if (!skip && inactive === null && !itemAt(given2.resources, i, '170:55').blocked) {
+        if ((itemAt(given2.resources, r, '171:12').pendingAt ?? h) === h) {
           inactive = r
         }
       }
     }
   }
   const chosen: number | null = (here === null && !skip ? inactive : here) as number | null
-  const host = itemAt(given2.hosts, h, '178:14')
+  const host = itemAt(given2.hosts, h, '176:14')
   const needsOrphan: boolean = chosen !== null
-    ? itemAt(given2.resources, chosen, '181:7').needs !== 'Fencing' &&
+    ? itemAt(given2.resources, chosen, '179:7').needs !== 'Fencing' &&
         (!host.online || host.unclean) &&
         host.reach !== 'Guest' &&
         size(
           new List<number>(
-            itemAt(given2.resources, clone, '184:30').members.items.filter(
-              i2 => !itemAt(given2.resources, i2, '184:71').removed
+            itemAt(given2.resources, clone, '182:30').members.items.filter(
+              i2 => !itemAt(given2.resources, i2, '182:71').removed
             ),
           ),
         ) !==
@@ -335,43 +337,43 @@ export function instanceOn(given2: Work_, clone: number, h: number, name2: strin
     return Found$({ work: given2, resource: chosen })
   }
   const entry = itemAt(
-    itemAt(given2.cib.resources, itemAt(given2.resources, clone, '189:35').entry, '189:15').members,
+    itemAt(given2.cib.resources, itemAt(given2.resources, clone, '187:35').entry, '187:15').members,
     0,
-    '189:15',
+    '187:15',
   )
   const made = size(given2.resources)
-  const work = withResource(given2, entry, clone, size(itemAt(given2.resources, clone, '191:64').members), true)
+  const work = withResource(given2, entry, clone, size(itemAt(given2.resources, clone, '189:64').members), true)
   return Found$({ work, resource: memberNamed(work, made, name2) })
 }
 
 /**
  * Whether `instanceOn` can skip a primitive instance: it is active elsewhere, or it is inactive and an inactive one was already
- * `found`. (spec/policy/history.mu:197)
+ * `found`. (spec/policy/history.mu:195)
  */
 export function isBeside(instance: Resource, h: number, found: boolean): boolean {
   return size(instance.members) === 0 &&
-    (size(instance.active) === 0 ? found && instance.pendingAt === null : itemAt(instance.active, 0, '199:81') !== h)
+    (size(instance.active) === 0 ? found && instance.pendingAt === null : itemAt(instance.active, 0, '197:81') !== h)
 }
 
-/** spec/policy/history.mu:201 */
+/** spec/policy/history.mu:199 */
 export function memberNamed(work: Work_, r: number, name2: string): number {
-  return size(itemAt(work.resources, r, '202:6').members) === 0
+  return size(itemAt(work.resources, r, '200:6').members) === 0
     ? r
     : first(
         new List<number>(
-          itemAt(work.resources, r, '203:26').members.items.filter(
-            m => itemAt(work.resources, m, '203:58').name === name2
+          itemAt(work.resources, r, '201:26').members.items.filter(
+            m => itemAt(work.resources, m, '201:58').name === name2
           ),
         ),
       ) ??
         r
 }
 
-/** The nodes on which a resource is active or has a pending operation. (spec/policy/history.mu:206) */
+/** The nodes on which a resource is active or has a pending operation. (spec/policy/history.mu:204) */
 export function seenOn(work: Work_, r: number): List<number> {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '207:18')
+      const resource = itemAt(work.resources, r, '205:18')
       if (size(resource.members) === 0) {
         const h = resource.pendingAt
         if (h !== null) {
@@ -389,16 +391,16 @@ export function seenOn(work: Work_, r: number): List<number> {
       }
       return all
     },
-    '206:1',
+    '204:1',
   )
 }
 
 /**
  * Creates an orphan for a history that matches no configured resource. It is banned everywhere, or left unmanaged if
- * stop-orphan-resources is false. (spec/policy/history.mu:221)
+ * stop-orphan-resources is false. (spec/policy/history.mu:219)
  */
 export function unconfigured(given2: Work_, history: History): Found {
-  if (allNamed(given2, history.name).items.some(r => size(itemAt(given2.resources, r, '222:49').members) !== 0)) {
+  if (allNamed(given2, history.name).items.some(r => size(itemAt(given2.resources, r, '220:49').members) !== 0)) {
     return Found$({ work: given2, resource: null })
   }
   let work: Work_ = given2
@@ -421,10 +423,10 @@ export function unconfigured(given2: Work_, history: History): Found {
   work = alter(work, { cib: alter(work.cib, { resources: append(work.cib.resources, entry) }) })
   const r2 = size(work.resources)
   work = withResource(work, size(work.cib.resources) - 1, null, history.number, true)
-  const h = itemAt(work.resources, r2, '242:9').connects
+  const h = itemAt(work.resources, r2, '240:9').connects
   if (h !== null) {
     work = alter(work, {
-      hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '243:16'), { shutdown: true }), '243:16'),
+      hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '241:16'), { shutdown: true }), '241:16'),
     })
   } else {
     // it makes no node
@@ -433,7 +435,7 @@ export function unconfigured(given2: Work_, history: History): Found {
     work = prefer(work, r2, null, negate(infinity), 'it is not configured any more')
   } else {
     work = alter(work, {
-      resources: replaceAt(work.resources, r2, alter(itemAt(work.resources, r2, '249:5'), { managed: false }), '249:5'),
+      resources: replaceAt(work.resources, r2, alter(itemAt(work.resources, r2, '247:5'), { managed: false }), '247:5'),
     })
   }
   return Found$({ work, resource: r2 })
@@ -441,57 +443,62 @@ export function unconfigured(given2: Work_, history: History): Found {
 
 /**
  * Replays a resource's operations on one node and applies the result. The resource keeps its highest role across all nodes.
- * (spec/policy/history.mu:255)
+ * (spec/policy/history.mu:253)
  */
-export function withOutcomes(given2: Work_, r: number, h: number, history: History): Work_ {
-  let work: Work_ = given2
-  const before2 = itemAt(work.resources, r, '257:16').role
-  work = alter(work, {
-    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '258:3'), { role: unknown_ }), '258:3'),
+export function withOutcomes(work: Work_, r: number, h: number, history: History): Work_ {
+  let work2: Work_ = work
+  const before2 = itemAt(work2.resources, r, '254:16').role
+  work2 = alter(work2, {
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '255:3'), { role: unknown_ }), '255:3'),
   })
-  let reading: Reading_ = Reading$({ work, r, h, remedy: 'ignore', failure: null })
+  let reading: Reading_ = Reading$({ work: work2, r, h, remedy: 'ignore', failure: null })
   for (const o of history.outcomes.items) {
     reading = read(reading, o)
   }
-  work = withMonitors(reading.work, r, h, history.outcomes)
-  work = withState(work, r, h, reading.remedy)
-  const target = itemAt(work.resources, r, '263:16').target
-  const next = itemAt(work.resources, r, '264:14').next
+  work2 = withMonitors(reading.work, r, h, history.outcomes)
+  work2 = withState(work2, r, h, reading.remedy)
+  const target = itemAt(work2.resources, r, '260:16').target
+  const next = itemAt(work2.resources, r, '261:14').next
   if (target !== unknown_ && (next === unknown_ || target < next)) {
-    work = alter(work, {
-      resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '265:65'), { next: target }), '265:65'),
+    work2 = alter(work2, {
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '262:65'), { next: target }), '262:65'),
     })
   }
-  if (before2 > itemAt(work.resources, r, '266:15').role) {
-    work = alter(work, {
-      resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '266:40'), { role: before2 }), '266:40'),
+  if (before2 > itemAt(work2.resources, r, '263:15').role) {
+    work2 = alter(work2, {
+      resources: replaceAt(
+        work2.resources,
+        r,
+        alter(itemAt(work2.resources, r, '263:40'), { role: before2 }),
+        '263:40',
+      ),
     })
   }
-  return work
+  return work2
 }
 
 /**
  * Creates optional actions for the recurring monitors that have been running since the last start.
- * (spec/policy/history.mu:271)
+ * (spec/policy/history.mu:267)
  */
-export function withMonitors(given2: Work_, r: number, h: number, outcomes: List<Outcome>): Work_ {
-  let work: Work_ = given2
-  if (!itemAt(work.hosts, h, '273:10').online) {
-    return work
+export function withMonitors(work: Work_, r: number, h: number, outcomes: List<Outcome>): Work_ {
+  let work2: Work_ = work
+  if (!itemAt(work2.hosts, h, '268:10').online) {
+    return work2
   }
   const since = sinceStart(outcomes)
   for (const i of indices(outcomes).items) {
-    const o = itemAt(outcomes, i, '276:13')
+    const o = itemAt(outcomes, i, '271:13')
     if (i >= since && o.interval > 0 && o.status !== -1 && o.task === 'monitor') {
-      work = act(work, r, recurring(o.interval), h, true).work
+      work2 = act(work2, r, recurring(o.interval), h, true).work
     }
   }
-  return work
+  return work2
 }
 
 /**
  * The index at which the history of the current run begins. Without a recorded start, a promotion, demotion or successful
- * monitor implies one. (spec/policy/history.mu:286)
+ * monitor implies one. (spec/policy/history.mu:280)
  */
 export function sinceStart(outcomes: List<Outcome>): number {
   let stop: number = -1
@@ -499,7 +506,7 @@ export function sinceStart(outcomes: List<Outcome>): number {
   let monitor: number = -1
   let change: number = -1
   for (const i of indices(outcomes).items) {
-    const o = itemAt(outcomes, i, '292:13')
+    const o = itemAt(outcomes, i, '286:13')
     if (o.task === 'stop' && o.status === 0) {
       stop = i
     } else if (o.task === 'start' || o.task === 'migrate_from') {
@@ -513,31 +520,31 @@ export function sinceStart(outcomes: List<Outcome>): number {
     }
   }
   const begin: number = start !== -1 ? start : change !== -1 ? change : monitor
-  return begin < stop ? Math.max(begin, int(stop + 1, '304:42')) : begin
+  return begin < stop ? Math.max(begin, int(stop + 1, '298:42')) : begin
 }
 
 /**
  * Applies the result of a node's history: records where the resource is probed and active, and schedules recovery by `onFail`.
- * On an unclean node, fencing replaces that recovery. (spec/policy/history.mu:309)
+ * On an unclean node, fencing replaces that recovery. (spec/policy/history.mu:303)
  */
-export function withState(given2: Work_, r: number, h: number, onFail: string): Work_ {
-  let work: Work_ = given2
-  const host = itemAt(work.hosts, h, '311:14')
-  const isActive = itemAt(work.resources, r, '312:18').role > stopped
-  if (itemAt(work.resources, r, '313:6').role !== unknown_) {
-    work = withProbe(work, r, h)
+export function withState(work: Work_, r: number, h: number, onFail: string): Work_ {
+  let work2: Work_ = work
+  const host = itemAt(work2.hosts, h, '304:14')
+  const isActive = itemAt(work2.resources, r, '305:18').role > stopped
+  if (itemAt(work2.resources, r, '306:6').role !== unknown_) {
+    work2 = withProbe(work2, r, h)
   }
-  if (isActive && !host.online && !host.maintenance && itemAt(work.resources, r, '314:64').managed) {
-    work = withLoss(work, r, h)
+  if (isActive && !host.online && !host.maintenance && itemAt(work2.resources, r, '307:64').managed) {
+    work2 = withLoss(work2, r, h)
   }
-  const remedy: string = itemAt(work.hosts, h, '317:19').unclean ? 'ignore' : onFail
-  work = remedied(work, r, h, remedy, isActive)
-  const n = itemAt(work.resources, r, '319:9').connects
+  const remedy: string = itemAt(work2.hosts, h, '310:19').unclean ? 'ignore' : onFail
+  work2 = remedied(work2, r, h, remedy, isActive)
+  const n = itemAt(work2.resources, r, '312:9').connects
   matched: {
     if (n !== null) {
-      if (itemAt(work.resources, r, '320:19').failed && itemAt(work.hosts, n, '320:48').unclean) {
-        work = alter(work, {
-          hosts: replaceAt(work.hosts, n, alter(itemAt(work.hosts, n, '320:73'), { heard: true }), '320:73'),
+      if (itemAt(work2.resources, r, '313:19').failed && itemAt(work2.hosts, n, '313:48').unclean) {
+        work2 = alter(work2, {
+          hosts: replaceAt(work2.hosts, n, alter(itemAt(work2.hosts, n, '313:73'), { heard: true }), '313:73'),
         })
         break matched
       }
@@ -548,122 +555,122 @@ export function withState(given2: Work_, r: number, h: number, onFail: string): 
     }
   }
   if (isActive) {
-    work = runsOn(onFail === 'ignore' ? withImportance(work, r, h) : work, r, h)
+    work2 = runsOn(onFail === 'ignore' ? withImportance(work2, r, h) : work2, r, h)
     if (remedy !== 'ignore') {
-      work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '326:7'), { failed: true }), '326:7'),
+      work2 = alter(work2, {
+        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '319:7'), { failed: true }), '319:7'),
       })
       if (remedy !== 'demote' && remedy !== 'block') {
-        work = alter(work, {
+        work2 = alter(work2, {
           resources: replaceAt(
-            work.resources,
+            work2.resources,
             r,
-            alter(itemAt(work.resources, r, '327:53'), { stops: true }),
-            '327:53',
+            alter(itemAt(work2.resources, r, '320:53'), { stops: true }),
+            '320:53',
           ),
         })
       }
     }
   } else {
-    for (const a of itemAt(work.acts, r, '330:14').items) {
-      if (itemAt(work.actions, a, '331:10').task === 'Stop' && itemAt(work.actions, a, '331:43').host === h) {
-        work = alter(work, {
-          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '332:9'), { optional: true }), '332:9'),
+    for (const a of itemAt(work2.acts, r, '323:14').items) {
+      if (itemAt(work2.actions, a, '324:10').task === 'Stop' && itemAt(work2.actions, a, '324:43').host === h) {
+        work2 = alter(work2, {
+          actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '325:9'), { optional: true }), '325:9'),
         })
       }
     }
-    if (itemAt(work.resources, r, '335:8').alias !== null && itemAt(work.resources, r, '335:44').number !== null) {
-      work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '336:7'), { renamed: false }), '336:7'),
+    if (itemAt(work2.resources, r, '328:8').alias !== null && itemAt(work2.resources, r, '328:44').number !== null) {
+      work2 = alter(work2, {
+        resources: replaceAt(
+          work2.resources,
+          r,
+          alter(itemAt(work2.resources, r, '329:7'), { renamed: false }),
+          '329:7',
+        ),
       })
-      work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '337:7'), { alias: null }), '337:7'),
+      work2 = alter(work2, {
+        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '330:7'), { alias: null }), '330:7'),
       })
     }
   }
-  const m = itemAt(work.resources, r, '340:16').migration
-  if (m !== null) {
-    if (m.source === h &&
-      itemAt(work.resources, r, '341:37').role === stopped &&
-      size(itemAt(work.resources, r, '341:75').active) !== 0) {
-      return withRole(work, r, started)
-    }
-  }
-  {
-    return work
-  }
+  work2 = given(
+    itemAt(work2.resources, r, '333:17').migration,
+    it =>
+      it !== null && (it.source === h &&
+        itemAt(work2.resources, r, '334:37').role === stopped &&
+        size(itemAt(work2.resources, r, '334:75').active) !== 0)
+        ? withRole(work2, r, started)
+        : work2,
+  )
+  return work2
 }
 
 /**
  * Adds a resource's priority, plus 1 if it is promoted, to its node's total for priority-fencing-delay. A guest's resources
- * count for the node of its container. (spec/policy/history.mu:349)
+ * count for the node of its container. (spec/policy/history.mu:342)
  */
-export function withImportance(given2: Work_, r: number, h: number): Work_ {
-  const resource = itemAt(given2.resources, r, '350:18')
+export function withImportance(work: Work_, r: number, h: number): Work_ {
+  let work2: Work_ = work
+  const resource = itemAt(work2.resources, r, '343:18')
   if (resource.priority === 0) {
-    return given2
+    return work2
   }
-  let work: Work_ = given2
   const nodes = given(
-    containerOf(work, h),
-    it => it !== null ? itemAt(work.resources, it, '354:16').active : List.of<number>(h),
+    containerOf(work2, h),
+    it => it !== null ? itemAt(work2.resources, it, '346:16').active : List.of<number>(h),
   )
   for (const n of nodes.items) {
-    work = alter(work, {
+    work2 = alter(work2, {
       hosts: replaceAt(
-        work.hosts,
+        work2.hosts,
         n,
-        alter(itemAt(work.hosts, n, '358:5'), {
+        alter(itemAt(work2.hosts, n, '350:5'), {
           importance: int(
-            int(itemAt(work.hosts, n, '359:7').importance + resource.priority, '359:7') +
+            int(itemAt(work2.hosts, n, '351:7').importance + resource.priority, '351:7') +
               (resource.role === promoted ? 1 : 0),
-            '359:7',
+            '351:7',
           ),
         }),
-        '358:5',
+        '350:5',
       ),
     })
   }
-  return work
+  return work2
 }
 
-/** spec/policy/history.mu:364 */
-export function withRole(given2: Work_, r: number, role: number): Work_ {
-  let work: Work_ = given2
-  work = alter(work, {
-    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '366:3'), { role }), '366:3'),
+/** spec/policy/history.mu:355 */
+export function withRole(work: Work_, r: number, role: number): Work_ {
+  let work2: Work_ = work
+  work2 = alter(work2, {
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '355:52'), { role }), '355:52'),
   })
-  return work
+  return work2
 }
 
 /**
  * Marks a resource as probed on a node. For an anonymous instance, its ancestors are marked too.
- * (spec/policy/history.mu:371)
+ * (spec/policy/history.mu:358)
  */
-export function withProbe(given2: Work_, r: number, h: number): Work_ {
+export function withProbe(work: Work_, r: number, h: number): Work_ {
   return nested(
     () => {
-      let work: Work_ = given2
-      work = alter(work, {
+      let work2: Work_ = work
+      work2 = alter(work2, {
         resources: replaceAt(
-          work.resources,
+          work2.resources,
           r,
-          alter(itemAt(work.resources, r, '373:3'), {
-            probed: union(itemAt(work.resources, r, '373:31').probed, setOf<number>([h])),
+          alter(itemAt(work2.resources, r, '359:3'), {
+            probed: union(itemAt(work2.resources, r, '359:31').probed, setOf<number>([h])),
           }),
-          '373:3',
+          '359:3',
         ),
       })
-      const p = itemAt(work.resources, r, '374:16').parent
-      if (p !== null) {
-        if (!itemAt(work.resources, r, '375:23').unique) {
-          return withProbe(work, p, h)
-        }
-      }
-      {
-        return work
-      }
+      work2 = given(
+        itemAt(work2.resources, r, '360:17').parent,
+        it => it !== null && !itemAt(work2.resources, r, '361:23').unique ? withProbe(work2, it, h) : work2,
+      )
+      return work2
     },
-    '371:1',
+    '358:1',
   )
 }

@@ -1,6 +1,6 @@
 // Written by `npm run gen` from spec/policy/inner.mu. Do not edit.
 
-import { alter, drop, emptyMap, indices, size } from '../../src/core/ops.ts'
+import { alter, drop, emptyMap, given, indices, size } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { List, maker, setOf } from '../../src/core/value.ts'
 import { order, orderTasks, plain, unloaded } from '../policy/actions.ts'
@@ -43,39 +43,39 @@ const Bond$Blocks$ShowsFirst = setOf<Bond>(['Blocks', 'ShowsFirst'])
 const Bond$Implied = setOf<Bond>(['Implied'])
 
 /** spec/policy/inner.mu:14 */
-export function withInner(given2: Work_): Work_ {
-  let work: Work_ = given2
-  for (const r of work.top.items) {
-    work = within_(work, r)
+export function withInner(work: Work_): Work_ {
+  let work2: Work_ = work
+  for (const r of work2.top.items) {
+    work2 = within_(work2, r)
   }
-  return work
+  return work2
 }
 
 /**
  * Adds the implicit constraints of a resource and its members. An unmanaged primitive has none.
- * (spec/policy/inner.mu:21)
+ * (spec/policy/inner.mu:19)
  */
 export function within_(work: Work_, r: number): Work_ {
   return nested(
     () => {
-      const it = itemAt(work.resources, r, '21:45').sort
-      if (it === 'Primitive') return itemAt(work.resources, r, '22:19').managed ? ofPrimitive(work, r) : work
+      const it = itemAt(work.resources, r, '19:45').sort
+      if (it === 'Primitive') return itemAt(work.resources, r, '20:19').managed ? ofPrimitive(work, r) : work
       if (it === 'Group') return ofGroup(work, r)
       if (it === 'Clone') return ofClone(work, r)
       return ofBundle(work, r)
     },
-    '21:1',
+    '19:1',
   )
 }
 
 /**
  * Orders demote, stop, start and promote, and adds the constraints for unfencing, containers and utilization.
- * (spec/policy/inner.mu:29)
+ * (spec/policy/inner.mu:27)
  */
 export function ofPrimitive(given2: Work_, r: number): Work_ {
   let work: Work_ = orderTasks(given2, r, 'Stop', r, 'Start', Bond$After$Implies$Restarts)
-  if (itemAt(work.resources, topOf(work, r), '31:6').promotable ||
-    itemAt(work.resources, r, '31:51').role > unpromoted) {
+  if (itemAt(work.resources, topOf(work, r), '29:6').promotable ||
+    itemAt(work.resources, r, '29:51').role > unpromoted) {
     work = orderTasks(work, r, 'Demote', r, 'Stop', Bond$ImpliedPromoted)
     work = orderTasks(work, r, 'Start', r, 'Promote', Bond$Blocks)
   }
@@ -83,27 +83,27 @@ export function ofPrimitive(given2: Work_, r: number): Work_ {
     work = orderTasks(work, r, 'ClearHistory', r, 'Monitor', Bond$SameNode$Cancels)
   }
   work = aroundUnfencing(work, r)
-  if (itemAt(work.resources, r, '39:6').connects !== null || itemAt(work.resources, r, '39:44').device) {
+  if (itemAt(work.resources, r, '37:6').connects !== null || itemAt(work.resources, r, '37:44').device) {
     work = onRing(work, r)
   }
-  const c = itemAt(work.resources, r, '40:9').container
+  const c = itemAt(work.resources, r, '38:9').container
   if (c !== null) {
     work = insideOf(work, r, c)
   } else {
     // it runs on a node
   }
-  return work.options.placement === 'ByScore' || size(itemAt(work.resources, r, '44:50').uses) === 0
+  return work.options.placement === 'ByScore' || size(itemAt(work.resources, r, '42:50').uses) === 0
     ? work
     : makingRoom(work, r)
 }
 
 /**
  * For utilization, orders stops before a node's load_stopped pseudo-action, and starts and migrations after it.
- * (spec/policy/inner.mu:48)
+ * (spec/policy/inner.mu:46)
  */
 export function makingRoom(given2: Work_, r: number): Work_ {
   let work: Work_ = given2
-  for (const h of itemAt(given2.resources, r, '50:12').active.items) {
+  for (const h of itemAt(given2.resources, r, '48:12').active.items) {
     const made = unloaded(work, h)
     work = order(
       made.work,
@@ -113,7 +113,7 @@ export function makingRoom(given2: Work_, r: number): Work_ {
     )
   }
   for (const h2 of indices(given2.hosts).items) {
-    if (itemAt(itemAt(given2.resources, r, '55:8').scores, h2, '55:8') !== null) {
+    if (itemAt(itemAt(given2.resources, r, '53:8').scores, h2, '53:8') !== null) {
       const made2 = unloaded(work, h2)
       work = order(
         made2.work,
@@ -132,28 +132,28 @@ export function makingRoom(given2: Work_, r: number): Work_ {
   return work
 }
 
-/** Orders a group's pseudo-actions: stop, stopped, start, running. (spec/policy/inner.mu:65) */
+/** Orders a group's pseudo-actions: stop, stopped, start, running. (spec/policy/inner.mu:63) */
 export function ends(given2: Work_, r: number): Work_ {
   let work: Work_ = orderTasks(given2, r, 'Stop', r, 'Stopped', Bond$Blocks)
   work = orderTasks(work, r, 'Stopped', r, 'Start', Bond$After)
   return orderTasks(work, r, 'Start', r, 'Running', Bond$Blocks)
 }
 
-/** spec/policy/inner.mu:71 */
+/** spec/policy/inner.mu:69 */
 export function ofGroup(given2: Work_, r: number): Work_ {
   return nested(
     () => {
       let work: Work_ = ends(given2, r)
-      const promotable = itemAt(work.resources, topOf(work, r), '73:20').promotable
+      const promotable = itemAt(work.resources, topOf(work, r), '71:20').promotable
       let previous: number | null = null as number | null
       let lastActive: number | null = null as number | null
-      for (const m of itemAt(work.resources, r, '76:12').members.items) {
+      for (const m of itemAt(work.resources, r, '74:12').members.items) {
         work = withMember(within_(work, m), r, m, previous, promotable)
-        if (size(itemAt(work.resources, m, '78:8').active) !== 0) {
+        if (size(itemAt(work.resources, m, '76:8').active) !== 0) {
           matched: {
             if (previous !== null) {
               if (ordered(work, r) &&
-                size(itemAt(work.resources, previous, '80:44').active) === 0 &&
+                size(itemAt(work.resources, previous, '78:44').active) === 0 &&
                 lastActive !== null) {
                 work = orderTasks(work, m, 'Stop', lastActive ?? previous, 'Stop', Bond$After)
                 break matched
@@ -170,59 +170,60 @@ export function ofGroup(given2: Work_, r: number): Work_ {
       }
       return work
     },
-    '71:1',
+    '69:1',
   )
 }
 
 /**
  * Colocates member `m` with the `previous` member, and orders its actions between the pseudo-actions of group `r`.
- * (spec/policy/inner.mu:98)
+ * (spec/policy/inner.mu:96)
  */
-export function withMember(given2: Work_, r: number, m: number, previous: number | null, promotable: boolean): Work_ {
-  const isOrdered = ordered(given2, r)
+export function withMember(work: Work_, r: number, m: number, previous: number | null, promotable: boolean): Work_ {
+  let work2: Work_ = work
+  const isOrdered = ordered(work2, r)
   const leads = isOrdered && previous === null
   const down = leads ? Bond$After$ShowsFirst : Bond$ShowsFirst
   const isDown = leads ? Bond$Implies : Bond$ShowsNext
   const isUp = Bond$Blocks$Implies$ShowsNext
   const loose = Bond$Implies$Blocks$ShowsFirst
-  let work: Work_ = given2
-  if (previous !== null && colocated(work, r)) {
-    work = pulled(work, withNext(work, m, previous ?? m))
+  if (previous !== null && colocated(work2, r)) {
+    work2 = pulled(work2, withNext(work2, m, previous ?? m))
   }
   if (promotable) {
-    work = orderTasks(work, r, 'Demote', m, 'Demote', down)
-    work = orderTasks(work, m, 'Demote', r, 'Demoted', isDown)
-    work = orderTasks(work, m, 'Promote', r, 'Promoted', isUp)
-    work = orderTasks(work, r, 'Promote', m, 'Promote', Bond$ShowsFirst)
+    work2 = orderTasks(work2, r, 'Demote', m, 'Demote', down)
+    work2 = orderTasks(work2, m, 'Demote', r, 'Demoted', isDown)
+    work2 = orderTasks(work2, m, 'Promote', r, 'Promoted', isUp)
+    work2 = orderTasks(work2, r, 'Promote', m, 'Promote', Bond$ShowsFirst)
   }
-  work = orderTasks(work, r, 'Stop', m, 'Stop', down)
-  work = orderTasks(work, m, 'Stop', r, 'Stopped', isDown)
-  work = orderTasks(work, r, 'Start', m, 'Start', Bond$ShowsFirst)
-  work = orderTasks(work, m, 'Start', r, 'Running', isUp)
+  work2 = orderTasks(work2, r, 'Stop', m, 'Stop', down)
+  work2 = orderTasks(work2, m, 'Stop', r, 'Stopped', isDown)
+  work2 = orderTasks(work2, r, 'Start', m, 'Start', Bond$ShowsFirst)
+  work2 = orderTasks(work2, m, 'Start', r, 'Running', isUp)
   if (!isOrdered) {
-    work = orderTasks(work, r, 'Start', m, 'Start', loose)
-    return promotable ? orderTasks(work, r, 'Promote', m, 'Promote', loose) : work
+    work2 = orderTasks(work2, r, 'Start', m, 'Start', loose)
+    work2 = promotable ? orderTasks(work2, r, 'Promote', m, 'Promote', loose) : work2
+    return work2
   }
-  if (previous === null) return work
-  return behind(work, previous, m, promotable)
+  work2 = previous === null ? work2 : behind(work2, previous, m, promotable)
+  return work2
 }
 
-/** The implicit colocation of a group member with the previous member. (spec/policy/inner.mu:130) */
+/** The implicit colocation of a group member with the previous member. (spec/policy/inner.mu:126) */
 export function withNext(work: Work_, m: number, before2: number): Pull {
   return alter(together('it stays with its group', m, before2), {
     explicit: false,
-    influence: itemAt(work.resources, m, '131:85').critical,
+    influence: itemAt(work.resources, m, '127:85').critical,
   })
 }
 
 /**
  * Orders member `m` after the previous member `b` for start and promote, and before it for stop and demote.
- * (spec/policy/inner.mu:134)
+ * (spec/policy/inner.mu:130)
  */
 export function behind(given2: Work_, b: number, m: number, promotable: boolean): Work_ {
   let work: Work_ = orderTasks(given2, b, 'Start', m, 'Start', Bond$Implies$Blocks)
   work = orderTasks(work, m, 'Stop', b, 'Stop', Bond$After$Restarts)
-  if (size(itemAt(work.resources, m, '137:6').active) !== 0 && size(itemAt(work.resources, b, '137:41').active) === 0) {
+  if (size(itemAt(work.resources, m, '133:6').active) !== 0 && size(itemAt(work.resources, b, '133:41').active) === 0) {
     work = orderTasks(work, m, 'Stop', b, 'Start', Bond$Implied$Blocks)
   }
   if (!promotable) {
@@ -232,28 +233,28 @@ export function behind(given2: Work_, b: number, m: number, promotable: boolean)
   return orderTasks(work, m, 'Demote', b, 'Demote', Bond$After)
 }
 
-/** Orders a clone's pseudo-actions, and the actions of its instances between them. (spec/policy/inner.mu:146) */
+/** Orders a clone's pseudo-actions, and the actions of its instances between them. (spec/policy/inner.mu:142) */
 export function ofClone(given2: Work_, r: number): Work_ {
   return nested(
     () => {
       let work: Work_ = orderTasks(given2, r, 'Stopped', r, 'Start', Bond$After)
       work = orderTasks(work, r, 'Start', r, 'Running', Bond$Blocks)
       work = orderTasks(work, r, 'Stop', r, 'Stopped', Bond$Blocks)
-      const promotable = itemAt(work.resources, r, '150:20').promotable
+      const promotable = itemAt(work.resources, r, '146:20').promotable
       if (promotable) {
         work = orderTasks(work, r, 'Demoted', r, 'Stop', Bond$After)
         work = orderTasks(work, r, 'Running', r, 'Promote', Bond$Blocks)
       }
-      const members = itemAt(work.resources, r, '155:17').members
+      const members = itemAt(work.resources, r, '151:17').members
       for (const at2 of indices(members).items) {
-        const i = itemAt(members, at2, '157:13')
+        const i = itemAt(members, at2, '153:13')
         work = within_(work, i)
         work = orderTasks(work, r, 'Start', i, 'Start', Bond$Blocks$ShowsFirst)
         work = orderTasks(work, i, 'Start', r, 'Running', Bond$ShowsNext)
         work = orderTasks(work, r, 'Stop', i, 'Stop', Bond$ShowsFirst)
         work = orderTasks(work, i, 'Stop', r, 'Stopped', Bond$ShowsNext)
         if (ordered(work, r)) {
-          for (const later of drop(members, int(at2 + 1, '164:34')).items) {
+          for (const later of drop(members, int(at2 + 1, '160:34')).items) {
             work = orderTasks(work, i, 'Start', later, 'Start', Bond$After)
             work = orderTasks(work, later, 'Stop', i, 'Stop', Bond$After)
           }
@@ -261,13 +262,13 @@ export function ofClone(given2: Work_, r: number): Work_ {
       }
       return promotable ? ofPromotable(work, r) : work
     },
-    '146:1',
+    '142:1',
   )
 }
 
 /**
  * Orders the pseudo-actions of a promotable clone or bundle: demotion precedes start, and promotion comes last.
- * (spec/policy/inner.mu:174)
+ * (spec/policy/inner.mu:170)
  */
 export function turned(given2: Work_, r: number): Work_ {
   let work: Work_ = orderTasks(given2, r, 'Stopped', r, 'Promote', Bond$After)
@@ -277,25 +278,24 @@ export function turned(given2: Work_, r: number): Work_ {
   return orderTasks(work, r, 'Demote', r, 'Demoted', Bond$After)
 }
 
-/** spec/policy/inner.mu:182 */
-export function ofBundle(given2: Work_, r: number): Work_ {
+/** spec/policy/inner.mu:178 */
+export function ofBundle(work: Work_, r: number): Work_ {
   return nested(
     () => {
-      let work: Work_ = given2
-      for (const p of itemAt(work.resources, r, '184:12').replicas.items) {
-        work = ofReplica(work, r, p)
+      let work2: Work_ = work
+      for (const p of itemAt(work2.resources, r, '179:12').replicas.items) {
+        work2 = ofReplica(work2, r, p)
       }
-      const c = cloneIn(work, r)
-      if (c !== null) return aroundClone(work, r, c)
-      return work
+      work2 = given(cloneIn(work2, r), it => it !== null ? aroundClone(work2, r, it) : work2)
+      return work2
     },
-    '182:1',
+    '178:1',
   )
 }
 
 /**
  * Orders a replica's container between the bundle's pseudo-actions, and orders and colocates its IP address with it.
- * (spec/policy/inner.mu:192)
+ * (spec/policy/inner.mu:187)
  */
 export function ofReplica(given2: Work_, r: number, p: Replica): Work_ {
   return nested(
@@ -323,11 +323,11 @@ export function ofReplica(given2: Work_, r: number, p: Replica): Work_ {
       if (c !== null) return within_(work, c)
       return work
     },
-    '192:1',
+    '187:1',
   )
 }
 
-/** Orders the pseudo-actions of a bundle's inner clone between those of the bundle. (spec/policy/inner.mu:217) */
+/** Orders the pseudo-actions of a bundle's inner clone between those of the bundle. (spec/policy/inner.mu:212) */
 export function aroundClone(given2: Work_, r: number, clone: number): Work_ {
   return nested(
     () => {
@@ -335,7 +335,7 @@ export function aroundClone(given2: Work_, r: number, clone: number): Work_ {
       work = orderTasks(work, clone, 'Running', r, 'Running', Bond$ShowsNext)
       work = orderTasks(work, r, 'Stop', clone, 'Stop', Bond$ShowsFirst)
       work = within_(orderTasks(work, clone, 'Stopped', r, 'Stopped', Bond$ShowsNext), clone)
-      if (!itemAt(work.resources, clone, '222:10').promotable) {
+      if (!itemAt(work.resources, clone, '217:10').promotable) {
         return work
       }
       work = orderTasks(
@@ -351,18 +351,18 @@ export function aroundClone(given2: Work_, r: number, clone: number): Work_ {
       work = orderTasks(work, r, 'Promote', clone, 'Promote', Bond$ShowsFirst)
       return orderTasks(work, clone, 'Promoted', r, 'Promoted', Bond$ShowsNext)
     },
-    '217:1',
+    '212:1',
   )
 }
 
 /**
  * Orders the promotions and demotions of instances between the clone's pseudo-actions, and in sequence if the clone is
- * `ordered`. (spec/policy/inner.mu:232)
+ * `ordered`. (spec/policy/inner.mu:227)
  */
 export function ofPromotable(given2: Work_, r: number): Work_ {
   let work: Work_ = turned(given2, r)
   let previous: number | null = null as number | null
-  for (const i of itemAt(work.resources, r, '235:12').members.items) {
+  for (const i of itemAt(work.resources, r, '230:12').members.items) {
     work = orderTasks(work, i, 'Demote', i, 'Promote', Bond$After)
     work = orderTasks(work, r, 'Promote', i, 'Promote', Bond$After)
     work = orderTasks(work, i, 'Promote', r, 'Promoted', Bond$After)

@@ -24,9 +24,10 @@ const Spot$ = maker<Spot>('name', 'resource', 'role', 'scores', 'discovery')
  * Evaluates a location constraint on every node, and records it as a `Spot`. `withLocations` applies the scores later.
  * (spec/policy/locations.mu:12)
  */
-export function withLocation(given2: Work_, l: Location): Work_ {
+export function withLocation(work: Work_, l: Location): Work_ {
+  let work2: Work_ = work
   const scores = new List<number | null>(
-    given2.hosts.items.map(
+    work2.hosts.items.map(
       h => holdsOn(l.rule, h.attributes)
         ? given(
             l.attribute,
@@ -42,51 +43,50 @@ export function withLocation(given2: Work_, l: Location): Work_ {
     scores,
     discovery: l.discovery === 'never' ? 'Never' : l.discovery === 'exclusive' ? 'Exclusive' : 'Always',
   })
-  let work: Work_ = given2
   if (spot.discovery === 'Exclusive') {
     const key = l.resource
-    work = alter(work, {
+    work2 = alter(work2, {
       resources: replaceAt(
-        work.resources,
+        work2.resources,
         key,
-        alter(itemAt(work.resources, key, '34:36'), { exclusive: true }),
-        '34:36',
+        alter(itemAt(work2.resources, key, '33:36'), { exclusive: true }),
+        '33:36',
       ),
     })
   }
-  work = alter(work, { locations: append(work.locations, spot) })
+  work2 = alter(work2, { locations: append(work2.locations, spot) })
   const key2 = l.resource
-  work = alter(work, {
+  work2 = alter(work2, {
     resources: replaceAt(
-      work.resources,
+      work2.resources,
       key2,
-      alter(itemAt(work.resources, key2, '36:3'), {
-        locations: append(itemAt(work.resources, l.resource, '36:50').locations, spot),
+      alter(itemAt(work2.resources, key2, '35:3'), {
+        locations: append(itemAt(work2.resources, l.resource, '35:50').locations, spot),
       }),
-      '36:3',
+      '35:3',
     ),
   })
-  return work
+  return work2
 }
 
-/** Applies all location constraints, in reverse order of creation. (spec/policy/locations.mu:41) */
-export function withLocations(given2: Work_): Work_ {
-  let work: Work_ = given2
-  for (const l of reverse(work.locations).items) {
-    work = applied(work, l.resource, l, true)
+/** Applies all location constraints, in reverse order of creation. (spec/policy/locations.mu:39) */
+export function withLocations(work: Work_): Work_ {
+  let work2: Work_ = work
+  for (const l of reverse(work2.locations).items) {
+    work2 = applied(work2, l.resource, l, true)
   }
-  return work
+  return work2
 }
 
 /**
  * Applies a location to a resource and its members. Without `addScores` it only allows the nodes. That is the case for the later
- * members of a colocated group, which follow the first. (spec/policy/locations.mu:49)
+ * members of a colocated group, which follow the first. (spec/policy/locations.mu:45)
  */
 export function applied(given2: Work_, r: number, l: Spot, addScores: boolean): Work_ {
   return nested(
     () => {
       let work: Work_ = speaks(given2, r, l, addScores)
-      const resource = itemAt(work.resources, r, '51:18')
+      const resource = itemAt(work.resources, r, '47:18')
       if (resource.sort === 'Bundle') {
         return onBundle(work, r, l)
       }
@@ -95,17 +95,17 @@ export function applied(given2: Work_, r: number, l: Spot, addScores: boolean): 
       }
       const chained = resource.sort === 'Group' && colocated(work, r)
       for (const i of indices(resource.members).items) {
-        work = applied(work, itemAt(resource.members, i, '57:29'), l, addScores && (i === 0 || !chained))
+        work = applied(work, itemAt(resource.members, i, '53:29'), l, addScores && (i === 0 || !chained))
       }
       return work
     },
-    '49:1',
+    '45:1',
   )
 }
 
 /**
  * Applies a location to the instances of a clone. As an optimisation for large clones, an instance in the same state as an
- * earlier one copies its result, unless that involved a logged score change. (spec/policy/locations.mu:63)
+ * earlier one copies its result, unless that involved a logged score change. (spec/policy/locations.mu:59)
  */
 export function onInstances(given2: Work_, members: List<number>, l: Spot, addScores: boolean): Work_ {
   return nested(
@@ -115,18 +115,18 @@ export function onInstances(given2: Work_, members: List<number>, l: Spot, addSc
       for (const i of members.items) {
         matched: {
           if (template !== null) {
-            if (isAlike(itemAt(given2.resources, template, '68:29'), itemAt(given2.resources, i, '68:49'))) {
-              const updated = itemAt(work.resources, template, '69:23')
+            if (isAlike(itemAt(given2.resources, template, '64:29'), itemAt(given2.resources, i, '64:49'))) {
+              const updated = itemAt(work.resources, template, '65:23')
               work = alter(work, {
                 resources: replaceAt(
                   work.resources,
                   i,
-                  alter(itemAt(work.resources, i, '70:30'), {
+                  alter(itemAt(work.resources, i, '66:30'), {
                     exclusive: updated.exclusive,
                     discovery: updated.discovery,
                     scores: updated.scores,
                   }),
-                  '70:9',
+                  '66:9',
                 ),
               })
               break matched
@@ -135,7 +135,7 @@ export function onInstances(given2: Work_, members: List<number>, l: Spot, addSc
           {
             const logged = size(work.shifts)
             work = applied(work, i, l, addScores)
-            template = (itemAt(work.resources, i, '79:24').sort === 'Primitive' && size(work.shifts) === logged
+            template = (itemAt(work.resources, i, '75:24').sort === 'Primitive' && size(work.shifts) === logged
               ? i
               : null) as number | null
             break matched
@@ -144,11 +144,11 @@ export function onInstances(given2: Work_, members: List<number>, l: Spot, addSc
       }
       return work
     },
-    '63:1',
+    '59:1',
   )
 }
 
-/** Whether a location would have the same effect on two resources. (spec/policy/locations.mu:87) */
+/** Whether a location would have the same effect on two resources. (spec/policy/locations.mu:83) */
 export function isAlike(one: Resource, other: Resource): boolean {
   return one.next === other.next &&
     one.exclusive === other.exclusive &&
@@ -158,67 +158,63 @@ export function isAlike(one: Resource, other: Resource): boolean {
 
 /**
  * Applies a location to a bundle's containers and IP addresses. One for the promoted role also applies to the inner clone.
- * (spec/policy/locations.mu:94)
+ * (spec/policy/locations.mu:90)
  */
-export function onBundle(given2: Work_, bundle: number, l: Spot): Work_ {
+export function onBundle(work: Work_, bundle: number, l: Spot): Work_ {
   return nested(
     () => {
-      let work: Work_ = given2
-      for (const p of itemAt(work.resources, bundle, '96:12').replicas.items) {
-        work = speaks(work, p.container, l, true)
+      let work2: Work_ = work
+      for (const p of itemAt(work2.resources, bundle, '91:12').replicas.items) {
+        work2 = speaks(work2, p.container, l, true)
         const a = p.address
         if (a !== null) {
-          work = speaks(work, a, l, true)
+          work2 = speaks(work2, a, l, true)
         } else {
           // it has none of its own
         }
       }
-      const c = cloneIn(work, bundle)
-      if (c !== null) {
-        if (l.role === promoted) {
-          return applied(work, c, l, true)
-        }
-      }
-      {
-        return work
-      }
+      work2 = given(
+        cloneIn(work2, bundle),
+        it => it !== null && l.role === promoted ? applied(work2, it, l, true) : work2,
+      )
+      return work2
     },
-    '94:1',
+    '90:1',
   )
 }
 
 /**
  * Applies a location to one resource, if the role matches: allows the nodes, adds the scores and sets the discovery mode.
- * (spec/policy/locations.mu:110)
+ * (spec/policy/locations.mu:105)
  */
 export function speaks(given2: Work_, r: number, l: Spot, addScores: boolean): Work_ {
-  if (l.role !== unknown_ && l.role !== itemAt(given2.resources, r, '111:38').next) {
+  if (l.role !== unknown_ && l.role !== itemAt(given2.resources, r, '106:38').next) {
     return given2
   }
   let work: Work_ = given2
-  const resource = itemAt(given2.resources, r, '113:18')
-  const hosts = new List<number>(indices(l.scores).items.filter(h => itemAt(l.scores, h, '114:51') !== null))
-  if (hosts.items.some(h2 => itemAt(resource.scores, h2, '116:25') === null)) {
+  const resource = itemAt(given2.resources, r, '108:18')
+  const hosts = new List<number>(indices(l.scores).items.filter(h => itemAt(l.scores, h, '109:51') !== null))
+  if (hosts.items.some(h2 => itemAt(resource.scores, h2, '111:25') === null)) {
     work = alter(work, {
       resources: replaceAt(
         work.resources,
         r,
-        alter(itemAt(work.resources, r, '117:5'), {
+        alter(itemAt(work.resources, r, '112:5'), {
           scores: new List<number | null>(
             indices(l.scores).items.map(
-              h3 => itemAt(resource.scores, h3, '118:10') === null && itemAt(l.scores, h3, '118:41') !== null
+              h3 => itemAt(resource.scores, h3, '113:10') === null && itemAt(l.scores, h3, '113:41') !== null
                 ? 0
-                : itemAt(resource.scores, h3, '118:79')
+                : itemAt(resource.scores, h3, '113:79')
             ),
           ),
         }),
-        '117:5',
+        '112:5',
       ),
     })
   }
   for (const h4 of hosts.items) {
-    if (addScores && itemAt(l.scores, h4, '123:22') !== 0) {
-      work = preferOne(work, r, h4, itemAt(l.scores, h4, '124:37') ?? 0, l.name)
+    if (addScores && itemAt(l.scores, h4, '118:22') !== 0) {
+      work = preferOne(work, r, h4, itemAt(l.scores, h4, '118:69') ?? 0, l.name)
     }
   }
   if (l.discovery === 'Always') {
@@ -237,8 +233,8 @@ export function speaks(given2: Work_, r: number, l: Spot, addScores: boolean): W
       resources: replaceAt(
         work.resources,
         r,
-        alter(itemAt(work.resources, r, '130:33'), { exclusive: true }),
-        '130:33',
+        alter(itemAt(work.resources, r, '123:33'), { exclusive: true }),
+        '123:33',
       ),
     })
   }
@@ -246,14 +242,14 @@ export function speaks(given2: Work_, r: number, l: Spot, addScores: boolean): W
     resources: replaceAt(
       work.resources,
       r,
-      alter(itemAt(work.resources, r, '131:3'), { discovery: merge(resource.discovery, raised) }),
-      '131:3',
+      alter(itemAt(work.resources, r, '124:3'), { discovery: merge(resource.discovery, raised) }),
+      '124:3',
     ),
   })
   return work
 }
 
-/** The precedence of discovery modes: the highest wins. (spec/policy/locations.mu:136) */
+/** The precedence of discovery modes: the highest wins. (spec/policy/locations.mu:129) */
 export function rank(d: Discovery): number {
   if (d === 'Always') return 0
   if (d === 'Never') return 1
@@ -262,18 +258,18 @@ export function rank(d: Discovery): number {
 
 /**
  * Adds resource-stickiness to the current node of each managed primitive that is active on exactly one node.
- * (spec/policy/locations.mu:143)
+ * (spec/policy/locations.mu:136)
  */
-export function withStickiness(given2: Work_): Work_ {
-  let work: Work_ = given2
-  for (const r of indices(work.resources).items) {
-    const resource = itemAt(work.resources, r, '146:20')
+export function withStickiness(work: Work_): Work_ {
+  let work2: Work_ = work
+  for (const r of indices(work2.resources).items) {
+    const resource = itemAt(work2.resources, r, '138:20')
     if (size(resource.members) === 0 && resource.managed && resource.stickiness > 0 && size(resource.active) === 1) {
-      const h = itemAt(resource.active, 0, '148:15')
-      if (work.options.symmetric || itemAt(resource.scores, h, '149:36') !== null) {
-        work = preferOne(work, r, h, resource.stickiness, 'stickiness')
+      const h = itemAt(resource.active, 0, '140:15')
+      if (work2.options.symmetric || itemAt(resource.scores, h, '141:36') !== null) {
+        work2 = preferOne(work2, r, h, resource.stickiness, 'stickiness')
       }
     }
   }
-  return work
+  return work2
 }

@@ -22,35 +22,35 @@ const { int, itemAt, replaceAt } = partialOps(file)
  * Applies locks to primitives, except clone instances, parts of bundles, fence devices and connection resources.
  * (spec/policy/locks.mu:12)
  */
-export function withLocks(given2: Work_): Work_ {
-  let work: Work_ = given2
-  const lockLimit = work.options.shutdownLock
+export function withLocks(work: Work_): Work_ {
+  let work2: Work_ = work
+  const lockLimit = work2.options.shutdownLock
   if (lockLimit !== null) {
-    for (const r of indices(work.resources).items) {
-      const resource = itemAt(work.resources, r, '17:24')
+    for (const r of indices(work2.resources).items) {
+      const resource = itemAt(work2.resources, r, '16:24')
       const single = resource.sort === 'Primitive' && resource.number === null && resource.bundle === null
       if (single && !resource.device && resource.connects === null) {
-        work = withLock(work, r, lockLimit)
+        work2 = withLock(work2, r, lockLimit)
       }
     }
   } else {
     // resources move
   }
-  return work
+  return work2
 }
 
 /**
  * Locks a resource to the node of its recorded lock, or to its current node if that is shutting down. A recorded lock is cleared
- * when `lockLimit` seconds have passed or the resource is active again. (spec/policy/locks.mu:31)
+ * when `lockLimit` seconds have passed or the resource is active again. (spec/policy/locks.mu:29)
  */
 export function withLock(work: Work_, r: number, lockLimit: number): Work_ {
-  const resource = itemAt(work.resources, r, '32:18')
+  const resource = itemAt(work.resources, r, '30:18')
   const since = numberOf(get(resource.meta, '#locked-since')) ?? 0
-  const expired = size(resource.active) !== 0 || lockLimit > 0 && work.cib.now > int(since + lockLimit, '34:75')
+  const expired = size(resource.active) !== 0 || lockLimit > 0 && work.cib.now > int(since + lockLimit, '32:75')
   const h = first(
     new List<number>(
       indices(work.hosts).items.filter(
-        h2 => word(itemAt(work.hosts, h2, '39:18').attributes, '#uname', '') === word(resource.meta, '#locked-to', '')
+        h2 => word(itemAt(work.hosts, h2, '37:18').attributes, '#uname', '') === word(resource.meta, '#locked-to', '')
       ),
     ),
   )
@@ -58,8 +58,8 @@ export function withLock(work: Work_, r: number, lockLimit: number): Work_ {
   const h3 = first(resource.active)
   if (h3 !== null) {
     if (size(resource.active) === 1 &&
-      itemAt(work.hosts, h3, '44:52').shutdown &&
-      !itemAt(work.hosts, h3, '44:83').unclean) {
+      itemAt(work.hosts, h3, '42:52').shutdown &&
+      !itemAt(work.hosts, h3, '42:83').unclean) {
       return locked(work, r, h3)
     }
   }
@@ -68,16 +68,16 @@ export function withLock(work: Work_, r: number, lockLimit: number): Work_ {
   }
 }
 
-/** Bans a resource from all nodes except the one it is locked to. (spec/policy/locks.mu:52) */
-export function locked(given2: Work_, r: number, lockNode: number): Work_ {
-  let work: Work_ = given2
-  work = alter(work, {
-    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '54:3'), { lock: lockNode }), '54:3'),
+/** Bans a resource from all nodes except the one it is locked to. (spec/policy/locks.mu:50) */
+export function locked(work: Work_, r: number, lockNode: number): Work_ {
+  let work2: Work_ = work
+  work2 = alter(work2, {
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '51:3'), { lock: lockNode }), '51:3'),
   })
-  for (const h of indices(work.hosts).items) {
+  for (const h of indices(work2.hosts).items) {
     if (h !== lockNode) {
-      work = preferOne(work, r, h, negate(infinity), 'shutdown-lock')
+      work2 = preferOne(work2, r, h, negate(infinity), 'shutdown-lock')
     }
   }
-  return work
+  return work2
 }

@@ -69,112 +69,124 @@ export function stoppedAfter(work: Work_, r: number, h: number, than: Outcome, f
  * dangling: the source must still be stopped. If it is pending or absent, the migration is partial. If it failed, the resource
  * may be active on both nodes. (spec/policy/migrations.mu:36)
  */
-export function migrated(given2: Work_, r: number, h: number, o: Outcome): Work_ {
-  let work: Work_ = given2
-  const target = hostNamed(work, o.target)
+export function migrated(work: Work_, r: number, h: number, o: Outcome): Work_ {
+  let work2: Work_ = work
+  const target = hostNamed(work2, o.target)
   if (target === null) {
-    return work
+    return work2
   }
   const t = target ?? 0
   const arrival = first(
-    new List<Outcome>(recorded(work, r, t).items.filter(a => a.task === 'migrate_from' && a.source === o.source)),
+    new List<Outcome>(recorded(work2, r, t).items.filter(a => a.task === 'migrate_from' && a.source === o.source)),
   )
-  const newerOnSource = movedAfter(work, r, h, o, h)
+  const newerOnSource = movedAfter(work2, r, h, o, h)
   if (arrival !== null && newerOnSource) {
-    return work
+    return work2
   }
   const than = arrival ?? o
   const at2: number = arrival === null ? h : t
-  const newerOnTarget = movedAfter(work, r, t, than, at2) || stoppedAfter(work, r, t, than, at2)
+  const newerOnTarget = movedAfter(work2, r, t, than, at2) || stoppedAfter(work2, r, t, than, at2)
   if (newerOnSource && newerOnTarget) {
-    return work
+    return work2
   }
   matched: {
     if (arrival !== null) {
       if (arrival.status === 0 && arrival.code === 0) {
-        work = alter(work, {
-          resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '50:7'), { role: stopped }), '50:7'),
-        })
-        work = alter(work, {
+        work2 = alter(work2, {
           resources: replaceAt(
-            work.resources,
+            work2.resources,
             r,
-            alter(itemAt(work.resources, r, '51:7'), {
-              dangling: append(itemAt(work.resources, r, '51:44').dangling, h),
-            }),
-            '51:7',
+            alter(itemAt(work2.resources, r, '49:7'), { role: stopped }),
+            '49:7',
           ),
         })
-        return work
+        work2 = alter(work2, {
+          resources: replaceAt(
+            work2.resources,
+            r,
+            alter(itemAt(work2.resources, r, '50:7'), {
+              dangling: append(itemAt(work2.resources, r, '50:44').dangling, h),
+            }),
+            '50:7',
+          ),
+        })
+        return work2
         break matched
       }
     }
     {
-      work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '54:10'), { role: started }), '54:10'),
+      work2 = alter(work2, {
+        resources: replaceAt(
+          work2.resources,
+          r,
+          alter(itemAt(work2.resources, r, '53:10'), { role: started }),
+          '53:10',
+        ),
       })
       break matched
     }
   }
-  const activeOnTarget = !newerOnTarget && itemAt(work.hosts, t, '56:46').online
+  const activeOnTarget = !newerOnTarget && itemAt(work2.hosts, t, '55:46').online
   const failed: boolean = arrival !== null ? arrival.status !== -1 : false
   if (failed) {
-    return activeOnTarget ? runsOn(work, r, t) : lost(work, r)
+    work2 = activeOnTarget ? runsOn(work2, r, t) : lost(work2, r)
+    return work2
   }
-  if (itemAt(work.hosts, t, '62:6').online && size(recorded(work, r, t)) === 0) {
-    return work
+  if (itemAt(work2.hosts, t, '64:6').online && size(recorded(work2, r, t)) === 0) {
+    return work2
   }
   if (activeOnTarget) {
-    work = runsOn(work, r, t)
-    if (itemAt(work.hosts, h, '65:8').online) {
-      work = alter(work, {
+    work2 = runsOn(work2, r, t)
+    if (itemAt(work2.hosts, h, '67:8').online) {
+      work2 = alter(work2, {
         resources: replaceAt(
-          work.resources,
+          work2.resources,
           r,
-          alter(itemAt(work.resources, r, '65:31'), { migration: Migration$({ source: h, target: t }) }),
-          '65:31',
+          alter(itemAt(work2.resources, r, '67:31'), { migration: Migration$({ source: h, target: t }) }),
+          '67:31',
         ),
       })
     }
-    return work
+    return work2
   }
-  return newerOnSource ? work : lost(work, r)
+  work2 = newerOnSource ? work2 : lost(work2, r)
+  return work2
 }
 
 /**
  * Marks a resource as failed and unmigratable, so that it is recovered by a stop and a start.
- * (spec/policy/migrations.mu:72)
+ * (spec/policy/migrations.mu:74)
  */
-export function lost(given2: Work_, r: number): Work_ {
-  let work: Work_ = given2
-  work = alter(work, {
-    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '74:3'), { failed: true }), '74:3'),
+export function lost(work: Work_, r: number): Work_ {
+  let work2: Work_ = work
+  work2 = alter(work2, {
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '75:3'), { failed: true }), '75:3'),
   })
-  work = alter(work, {
-    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '75:3'), { stops: true }), '75:3'),
+  work2 = alter(work2, {
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '76:3'), { stops: true }), '76:3'),
   })
-  work = alter(work, {
-    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '76:3'), { migratable: false }), '76:3'),
+  work2 = alter(work2, {
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '77:3'), { migratable: false }), '77:3'),
   })
-  return work
+  return work2
 }
 
 /**
  * Interprets a failed migrate_to or migrate_from on `h`. The resource counts as active on the other node too, if that is online
  * and has history for it, none of it newer. (spec/policy/migrations.mu:82)
  */
-export function leftOver(given2: Work_, r: number, h: number, o: Outcome): Work_ {
-  let work: Work_ = given2
+export function leftOver(work: Work_, r: number, h: number, o: Outcome): Work_ {
+  let work2: Work_ = work
   const onSource = o.task === 'migrate_to'
-  const found = hostNamed(work, onSource ? o.target : o.source)
+  const found = hostNamed(work2, onSource ? o.target : o.source)
   if (found === null) {
-    return work
+    return work2
   }
   const other = found ?? 0
-  work = alter(work, {
-    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '88:3'), { role: started }), '88:3'),
+  work2 = alter(work2, {
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '87:3'), { role: started }), '87:3'),
   })
-  const history = recorded(work, r, other)
+  const history = recorded(work2, r, other)
   const matching = first(
     new List<Outcome>(
       history.items.filter(
@@ -187,103 +199,105 @@ export function leftOver(given2: Work_, r: number, h: number, o: Outcome): Work_
   )
   const than = matching ?? o
   const at2: number = matching === null ? h : other
-  const superseded = movedAfter(work, r, other, than, at2) || stoppedAfter(work, r, other, than, at2)
+  const superseded = movedAfter(work2, r, other, than, at2) || stoppedAfter(work2, r, other, than, at2)
   if (size(history) !== 0 && !superseded) {
-    return itemAt(work.hosts, other, '104:15').online ? runsOn(work, r, other) : work
+    work2 = itemAt(work2.hosts, other, '103:16').online ? runsOn(work2, r, other) : work2
+    return work2
   }
-  if (onSource && !movedAfter(work, r, h, o, h)) {
-    work = alter(work, {
+  if (onSource && !movedAfter(work2, r, h, o, h)) {
+    work2 = alter(work2, {
       resources: replaceAt(
-        work.resources,
+        work2.resources,
         r,
-        alter(itemAt(work.resources, r, '107:5'), {
-          dangling: append(itemAt(work.resources, r, '107:42').dangling, h),
+        alter(itemAt(work2.resources, r, '107:5'), {
+          dangling: append(itemAt(work2.resources, r, '107:42').dangling, h),
         }),
         '107:5',
       ),
     })
   }
-  return work
+  return work2
 }
 
 /**
  * Records that a resource and its ancestors are active on a node. A primitive on a node in maintenance becomes unmanaged.
- * (spec/policy/migrations.mu:113)
+ * (spec/policy/migrations.mu:112)
  */
-export function runsOn(given2: Work_, r: number, h: number): Work_ {
+export function runsOn(work: Work_, r: number, h: number): Work_ {
   return nested(
     () => {
-      if (includes(itemAt(given2.resources, r, '114:11').active, h)) {
-        return given2
+      let work2: Work_ = work
+      if (includes(itemAt(work2.resources, r, '113:11').active, h)) {
+        return work2
       }
-      let work: Work_ = given2
-      work = alter(work, {
+      work2 = alter(work2, {
         resources: replaceAt(
-          work.resources,
+          work2.resources,
           r,
-          alter(itemAt(work.resources, r, '116:3'), { active: append(itemAt(work.resources, r, '116:38').active, h) }),
-          '116:3',
+          alter(itemAt(work2.resources, r, '114:3'), {
+            active: append(itemAt(work2.resources, r, '114:38').active, h),
+          }),
+          '114:3',
         ),
       })
-      if (itemAt(work.resources, r, '117:6').sort === 'Primitive' && itemAt(work.hosts, h, '117:46').maintenance) {
-        work = alter(work, {
+      if (itemAt(work2.resources, r, '115:6').sort === 'Primitive' && itemAt(work2.hosts, h, '115:46').maintenance) {
+        work2 = alter(work2, {
           resources: replaceAt(
-            work.resources,
+            work2.resources,
             r,
-            alter(itemAt(work.resources, r, '118:5'), { managed: false }),
-            '118:5',
+            alter(itemAt(work2.resources, r, '116:5'), { managed: false }),
+            '116:5',
           ),
         })
-        work = alter(work, {
+        work2 = alter(work2, {
           resources: replaceAt(
-            work.resources,
+            work2.resources,
             r,
-            alter(itemAt(work.resources, r, '119:5'), { maintenance: true }),
-            '119:5',
+            alter(itemAt(work2.resources, r, '117:5'), { maintenance: true }),
+            '117:5',
           ),
         })
       }
-      const resource = itemAt(work.resources, r, '121:18')
+      const resource = itemAt(work2.resources, r, '119:18')
       if (!resource.managed) {
-        work = prefer(work, r, h, infinity, 'it is not managed, and runs there')
+        work2 = prefer(work2, r, h, infinity, 'it is not managed, and runs there')
         let above: number | null = resource.parent
         for (let turn = 0; above !== null; turn++) {
-          round(turn, 10, '125:5')
+          round(turn, 10, '123:5')
           const p = above ?? 0
-          work = alter(work, {
+          work2 = alter(work2, {
             resources: replaceAt(
-              work.resources,
+              work2.resources,
               p,
-              alter(itemAt(work.resources, p, '127:7'), {
-                active: append(itemAt(work.resources, p, '127:42').active, h),
+              alter(itemAt(work2.resources, p, '125:7'), {
+                active: append(itemAt(work2.resources, p, '125:42').active, h),
               }),
-              '127:7',
+              '125:7',
             ),
           })
-          above = itemAt(work.resources, p, '128:16').parent
+          above = itemAt(work2.resources, p, '126:16').parent
         }
-        return work
+        return work2
       }
-      if (resource.sort === 'Primitive' && severally(work, resource)) {
-        work = tooOften(work, r)
+      if (resource.sort === 'Primitive' && severally(work2, resource)) {
+        work2 = tooOften(work2, r)
       }
-      const p2 = resource.parent
-      if (p2 !== null) return runsOn(work, p2, h)
-      return work
+      work2 = given(resource.parent, it => it !== null ? runsOn(work2, it, h) : work2)
+      return work2
     },
-    '113:1',
+    '112:1',
   )
 }
 
 /**
  * Whether a resource is active on several nodes. Unless it requires fencing, only clean online nodes count.
- * (spec/policy/migrations.mu:140)
+ * (spec/policy/migrations.mu:138)
  */
 export function severally(work: Work_, resource: Resource): boolean {
   const counted = new List<number>(
     resource.active.items.filter(
       h => resource.needs === 'Fencing' ||
-        itemAt(work.hosts, h, '144:40').online && !itemAt(work.hosts, h, '144:69').unclean
+        itemAt(work.hosts, h, '142:40').online && !itemAt(work.hosts, h, '142:69').unclean
     ),
   )
   return size(counted) > 1
@@ -291,35 +305,35 @@ export function severally(work: Work_, resource: Resource): boolean {
 
 /**
  * Applies multiple-active=stop_only or block. moves.mu handles the values that restart the resource.
- * (spec/policy/migrations.mu:150)
+ * (spec/policy/migrations.mu:148)
  */
-export function tooOften(given2: Work_, r: number): Work_ {
-  let work: Work_ = given2
-  const policy = get(itemAt(work.resources, r, '152:20').meta, 'multiple-active')
+export function tooOften(work: Work_, r: number): Work_ {
+  let work2: Work_ = work
+  const policy = get(itemAt(work2.resources, r, '149:20').meta, 'multiple-active')
   matched: {
     if (policy !== null) {
       if (policy.text === 'stop_only') {
-        work = forbid(work, r, 'it runs twice, and multiple-active says to stop')
+        work2 = forbid(work2, r, 'it runs twice, and multiple-active says to stop')
         break matched
       }
     }
     if (policy !== null) {
       if (policy.text === 'block') {
         const affected = given(
-          itemAt(work.resources, r, '156:28').parent,
+          itemAt(work2.resources, r, '153:28').parent,
           it =>
-            it !== null && (itemAt(work.resources, it, '157:23').sort !== 'Clone' &&
-              word(itemAt(work.resources, it, '158:20').meta, 'multiple-active', '') === 'block')
-              ? itemAt(work.resources, it, '158:81').members
+            it !== null && (itemAt(work2.resources, it, '154:23').sort !== 'Clone' &&
+              word(itemAt(work2.resources, it, '155:20').meta, 'multiple-active', '') === 'block')
+              ? itemAt(work2.resources, it, '155:81').members
               : List.of<number>(r),
         )
         for (const m of affected.items) {
-          work = alter(work, {
+          work2 = alter(work2, {
             resources: replaceAt(
-              work.resources,
+              work2.resources,
               m,
-              alter(itemAt(work.resources, m, '162:30'), { managed: false, blocked: true }),
-              '162:9',
+              alter(itemAt(work2.resources, m, '159:30'), { managed: false, blocked: true }),
+              '159:9',
             ),
           })
         }
@@ -331,5 +345,5 @@ export function tooOften(given2: Work_, r: number): Work_ {
       break matched
     }
   }
-  return work
+  return work2
 }

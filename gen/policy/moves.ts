@@ -30,38 +30,38 @@ const Bond$After$Migrates$Else = setOf<Bond>(['After', 'Migrates', 'Else'])
  * Schedules all actions of a primitive: stops for dangling migrations, a restart, role changes, monitors and a migration.
  * (spec/policy/moves.mu:12)
  */
-export function withMoves(given2: Work_, r: number): Work_ {
-  let work: Work_ = given2
-  if (itemAt(work.resources, r, '14:6').next === unknown_) {
-    work = alter(work, {
+export function withMoves(work: Work_, r: number): Work_ {
+  let work2: Work_ = work
+  if (itemAt(work2.resources, r, '13:6').next === unknown_) {
+    work2 = alter(work2, {
       resources: replaceAt(
-        work.resources,
+        work2.resources,
         r,
-        alter(itemAt(work.resources, r, '15:5'), {
-          next: itemAt(work.resources, r, '15:34').place === null ? stopped : started,
+        alter(itemAt(work2.resources, r, '14:5'), {
+          next: itemAt(work2.resources, r, '14:34').place === null ? stopped : started,
         }),
-        '15:5',
+        '14:5',
       ),
     })
   }
-  const currentNode = current(work, r)
-  for (const h of itemAt(work.resources, r, '18:12').dangling.items) {
-    const made = act(work, r, plain('Stop'), h, false)
-    work = made.work
+  const currentNode = current(work2, r)
+  for (const h of itemAt(work2.resources, r, '17:12').dangling.items) {
+    const made = act(work2, r, plain('Stop'), h, false)
+    work2 = made.work
     const key = made.action
-    work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '21:5'), { aborts: true }), '21:5'),
+    work2 = alter(work2, {
+      actions: replaceAt(work2.actions, key, alter(itemAt(work2.actions, key, '20:5'), { aborts: true }), '20:5'),
     })
   }
-  const resource = itemAt(work.resources, r, '23:18')
+  const resource = itemAt(work2.resources, r, '22:18')
   const moves = currentNode !== null &&
     resource.place !== null &&
     currentNode !== resource.place &&
     resource.next >= started
-  let migrates: boolean = moves && mayMigrate(work, r, currentNode ?? 0)
+  let migrates: boolean = moves && mayMigrate(work2, r, currentNode ?? 0)
   const clean = new List<number>(
     resource.active.items.filter(
-      h2 => itemAt(work.hosts, h2, '27:49').online && !itemAt(work.hosts, h2, '27:78').unclean
+      h2 => itemAt(work2.hosts, h2, '26:49').online && !itemAt(work2.hosts, h2, '26:78').unclean
     ),
   )
   const multiplyActive: boolean = (resource.needs === 'Fencing'
@@ -85,8 +85,13 @@ export function withMoves(given2: Work_, r: number): Work_ {
     if (m !== null) {
       restarts = true as boolean
       migrates = false as boolean
-      work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '46:7'), { migration: null }), '46:7'),
+      work2 = alter(work2, {
+        resources: replaceAt(
+          work2.resources,
+          r,
+          alter(itemAt(work2.resources, r, '45:7'), { migration: null }),
+          '45:7',
+        ),
       })
       break matched
     }
@@ -96,14 +101,14 @@ export function withMoves(given2: Work_, r: number): Work_ {
       }
       break matched
     }
-    unmatched('38:3')
+    unmatched('37:3')
   }
   if (resource.starting) {
-    const made2 = act(work, r, plain('Start'), resource.place, true)
-    work = made2.work
+    const made2 = act(work2, r, plain('Start'), resource.place, true)
+    work2 = made2.work
     const key2 = made2.action
-    work = alter(work, {
-      actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '57:5'), { shown: true }), '57:5'),
+    work2 = alter(work2, {
+      actions: replaceAt(work2.actions, key2, alter(itemAt(work2.actions, key2, '56:5'), { shown: true }), '56:5'),
     })
   }
   if (!moves) {
@@ -112,75 +117,70 @@ export function withMoves(given2: Work_, r: number): Work_ {
     } else if (resource.blocked) {
       restarts = true as boolean
     } else if (resource.role > started && currentNode !== null && resource.place !== null) {
-      const made3 = act(work, r, plain('Start'), resource.place, true)
-      work = made3.work
-      restarts = restarts || !itemAt(work.actions, made3.action, '67:35').optional
+      const made3 = act(work2, r, plain('Start'), resource.place, true)
+      work2 = made3.work
+      restarts = restarts || !itemAt(work2.actions, made3.action, '66:35').optional
     }
   }
   const again2 = !moves && resource.failed && !resource.stops && resource.next === promoted
-  work = restarted(work, r, restarts, again2, spared)
-  work = changed(work, r)
-  work = withRecurring(work, r)
-  return migrates ? migrate(work, r, currentNode ?? 0) : work
+  work2 = restarted(work2, r, restarts, again2, spared)
+  work2 = changed(work2, r)
+  work2 = withRecurring(work2, r)
+  work2 = migrates ? migrate(work2, r, currentNode ?? 0) : work2
+  return work2
 }
 
-/** Whether multiple-active asks for a restart. (spec/policy/moves.mu:78) */
+/** Whether multiple-active asks for a restart. (spec/policy/moves.mu:77) */
 export function again(meta: SortedMap<string, Value>): boolean {
   const policy = word(meta, 'multiple-active', 'stop_start')
   return policy === 'stop_start' || policy === 'stop_unexpected'
 }
 
-/** spec/policy/moves.mu:83 */
+/** spec/policy/moves.mu:82 */
 export function mayMigrate(work: Work_, r: number, from2: number): boolean {
-  const resource = itemAt(work.resources, r, '84:18')
+  const resource = itemAt(work.resources, r, '83:18')
   return resource.migratable &&
     resource.managed &&
     !resource.failed &&
     !resource.starting &&
-    !itemAt(work.hosts, from2, '90:15').unclean &&
-    given(resource.place, it => it !== null ? !itemAt(work.hosts, it, '92:24').unclean : false)
+    !itemAt(work.hosts, from2, '89:15').unclean &&
+    given(resource.place, it => it !== null ? !itemAt(work.hosts, it, '91:24').unclean : false)
 }
 
 /**
  * Schedules a restart: down to Stopped and back to the current role. Its actions are optional unless `required`, so that
  * orderings can require them later. `promotes` requires only the promotion. Nothing is stopped on the node `spared`.
- * (spec/policy/moves.mu:99)
+ * (spec/policy/moves.mu:98)
  */
-export function restarted(
-  given2: Work_,
-  r: number,
-  required: boolean,
-  promotes: boolean,
-  spared: number | null,
-): Work_ {
-  const resource = itemAt(given2.resources, r, '100:18')
-  let work: Work_ = given2
+export function restarted(work: Work_, r: number, required: boolean, promotes: boolean, spared: number | null): Work_ {
+  let work2: Work_ = work
+  const resource = itemAt(work2.resources, r, '99:18')
   if (resource.role === promoted) {
-    work = demote(work, r, !required, spared)
+    work2 = demote(work2, r, !required, spared)
   }
   if (resource.role > stopped) {
-    work = stop(work, r, !required, spared)
+    work2 = stop(work2, r, !required, spared)
   }
   if (resource.role > resource.next || resource.role <= stopped || resource.blocked) {
-    return work
+    return work2
   }
-  work = start(work, r, !required)
-  if (resource.role === promoted && itemAt(work.resources, r, '107:36').next === promoted) {
-    work = promote(work, r, !(required || promotes))
+  work2 = start(work2, r, !required)
+  if (resource.role === promoted && itemAt(work2.resources, r, '105:36').next === promoted) {
+    work2 = promote(work2, r, !(required || promotes))
   }
   if (spared !== null) {
-    for (const a of concat(those(work, r, plain('Start'), spared), those(work, r, plain('Promote'), spared)).items) {
-      work = alter(work, {
-        actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '112:50'), { pseudo: true }), '112:50'),
+    for (const a of concat(those(work2, r, plain('Start'), spared), those(work2, r, plain('Promote'), spared)).items) {
+      work2 = alter(work2, {
+        actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '110:50'), { pseudo: true }), '110:50'),
       })
     }
   }
-  return work
+  return work2
 }
 
-/** Schedules the required actions that lead from the current role to the next. (spec/policy/moves.mu:118) */
+/** Schedules the required actions that lead from the current role to the next. (spec/policy/moves.mu:115) */
 export function changed(given2: Work_, r: number): Work_ {
-  const resource = itemAt(given2.resources, r, '119:18')
+  const resource = itemAt(given2.resources, r, '116:18')
   const from2 = Math.max(stopped, resource.role)
   const next = resource.next
   if (from2 === next) {
@@ -188,7 +188,7 @@ export function changed(given2: Work_, r: number): Work_ {
   }
   if (from2 === stopped) {
     const up = start(given2, r, false)
-    return itemAt(up.resources, r, '125:15').next === promoted ? promote(up, r, false) : up
+    return itemAt(up.resources, r, '122:15').next === promoted ? promote(up, r, false) : up
   }
   if (from2 === promoted) {
     const down = demote(given2, r, false, null)
@@ -200,7 +200,7 @@ export function changed(given2: Work_, r: number): Work_ {
   return from2 === started && next === unpromoted ? given2 : stopFor(given2, r, next)
 }
 
-/** Schedules a stop, followed by a start if the next role is Started. (spec/policy/moves.mu:136) */
+/** Schedules a stop, followed by a start if the next role is Started. (spec/policy/moves.mu:133) */
 export function stopFor(given2: Work_, r: number, next: number): Work_ {
   const down = stop(given2, r, false, null)
   return next === started ? start(down, r, false) : down
@@ -208,79 +208,79 @@ export function stopFor(given2: Work_, r: number, next: number): Work_ {
 
 /**
  * Schedules a stop on every active node, except `spared` and the target of a partial migration that continues.
- * (spec/policy/moves.mu:142)
+ * (spec/policy/moves.mu:139)
  */
-export function stop(given2: Work_, r: number, optional: boolean, spared: number | null): Work_ {
-  let work: Work_ = given2
-  const resource = itemAt(work.resources, r, '144:18')
+export function stop(work: Work_, r: number, optional: boolean, spared: number | null): Work_ {
+  let work2: Work_ = work
+  const resource = itemAt(work2.resources, r, '140:18')
   for (const h of resource.active.items) {
     const arrives: boolean = given(
       resource.migration,
       it => it !== null ? it.target === h && resource.place === h : false,
     )
     if (!arrives && h !== spared) {
-      const made = act(work, r, plain('Stop'), h, optional && resource.migration === null)
-      work = resource.place === null
+      const made = act(work2, r, plain('Stop'), h, optional && resource.migration === null)
+      work2 = resource.place === null
         ? because(made, NoNode$({ kind: 'NoNode' }))
         : spared !== null ? because(made, MultiplyActive$({ kind: 'MultiplyActive' })) : made.work
       if (!resource.managed) {
         const key = made.action
-        work = alter(work, {
+        work2 = alter(work2, {
           actions: replaceAt(
-            work.actions,
+            work2.actions,
             key,
-            alter(itemAt(work.actions, key, '156:33'), { runnable: false }),
-            '156:33',
+            alter(itemAt(work2.actions, key, '152:33'), { runnable: false }),
+            '152:33',
           ),
         })
       }
-      work = beforeUnfencing(work, r, made.action, h)
+      work2 = beforeUnfencing(work2, r, made.action, h)
     }
   }
-  return work
+  return work2
 }
 
 /**
  * Schedules a start on the assigned node. An unrunnable start is not made required.
- * (spec/policy/moves.mu:164)
+ * (spec/policy/moves.mu:159)
  */
 export function start(given2: Work_, r: number, optional: boolean): Work_ {
-  const made = act(given2, r, plain('Start'), itemAt(given2.resources, r, '165:42').place, true)
+  const made = act(given2, r, plain('Start'), itemAt(given2.resources, r, '160:42').place, true)
   let work: Work_ = afterUnfencing(made.work, r, made.action, 'Implies')
-  if (itemAt(work.actions, made.action, '167:6').runnable && !optional) {
+  if (itemAt(work.actions, made.action, '162:6').runnable && !optional) {
     const key = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '168:5'), { optional: false }), '168:5'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '163:5'), { optional: false }), '163:5'),
     })
   }
   return work
 }
 
-/** spec/policy/moves.mu:173 */
-export function demote(given2: Work_, r: number, optional: boolean, spared: number | null): Work_ {
-  let work: Work_ = given2
-  for (const h of itemAt(work.resources, r, '175:12').active.items) {
+/** spec/policy/moves.mu:168 */
+export function demote(work: Work_, r: number, optional: boolean, spared: number | null): Work_ {
+  let work2: Work_ = work
+  for (const h of itemAt(work2.resources, r, '169:12').active.items) {
     if (h !== spared) {
-      work = act(work, r, plain('Demote'), h, optional).work
+      work2 = act(work2, r, plain('Demote'), h, optional).work
     }
   }
-  return work
+  return work2
 }
 
 /**
  * Schedules a promotion, unless the start on that node is unrunnable; existing promotions then become unrunnable too.
- * (spec/policy/moves.mu:182)
+ * (spec/policy/moves.mu:175)
  */
 export function promote(given2: Work_, r: number, optional: boolean): Work_ {
-  const place = itemAt(given2.resources, r, '183:15').place
+  const place = itemAt(given2.resources, r, '176:15').place
   const starts = place === null ? List.of<number>() : those(given2, r, plain('Start'), place)
-  if (starts.items.every(a => itemAt(given2.actions, a, '185:26').runnable)) {
+  if (starts.items.every(a => itemAt(given2.actions, a, '178:26').runnable)) {
     return act(given2, r, plain('Promote'), place, optional).work
   }
   let work: Work_ = given2
   for (const a2 of those(work, r, plain('Promote'), place).items) {
     work = alter(work, {
-      actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '189:52'), { runnable: false }), '189:52'),
+      actions: replaceAt(work.actions, a2, alter(itemAt(work.actions, a2, '182:52'), { runnable: false }), '182:52'),
     })
   }
   return work
@@ -288,11 +288,11 @@ export function promote(given2: Work_, r: number, optional: boolean): Work_ {
 
 /**
  * Schedules a live migration: migrate_to (unless it has already run), migrate_from, a stop on the source and a pseudo start.
- * (spec/policy/moves.mu:194)
+ * (spec/policy/moves.mu:187)
  */
 export function migrate(given2: Work_, r: number, from2: number): Work_ {
-  const place = itemAt(given2.resources, r, '195:15').place
-  const partial = itemAt(given2.resources, r, '196:17').migration !== null
+  const place = itemAt(given2.resources, r, '188:15').place
+  const partial = itemAt(given2.resources, r, '189:17').migration !== null
   const start2 = act(given2, r, plain('Start'), place, true)
   const stop2 = act(start2.work, r, plain('Stop'), from2, true)
   let work: Work_ = stop2.work
@@ -301,15 +301,15 @@ export function migrate(given2: Work_, r: number, from2: number): Work_ {
     work = migrateTo.work
     const key = migrateTo.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '203:5'), { migratable: true }), '203:5'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '196:5'), { migratable: true }), '196:5'),
     })
     const key2 = migrateTo.action
     work = alter(work, {
       actions: replaceAt(
         work.actions,
         key2,
-        alter(itemAt(work.actions, key2, '204:5'), { needs: itemAt(work.actions, start2.action, '204:45').needs }),
-        '204:5',
+        alter(itemAt(work.actions, key2, '197:5'), { needs: itemAt(work.actions, start2.action, '197:45').needs }),
+        '197:5',
       ),
     })
   }
@@ -317,19 +317,19 @@ export function migrate(given2: Work_, r: number, from2: number): Work_ {
   work = migrateFrom.work
   const key3 = migrateFrom.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key3, alter(itemAt(work.actions, key3, '208:3'), { migratable: true }), '208:3'),
+    actions: replaceAt(work.actions, key3, alter(itemAt(work.actions, key3, '201:3'), { migratable: true }), '201:3'),
   })
   const key4 = start2.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key4, alter(itemAt(work.actions, key4, '209:3'), { migratable: true }), '209:3'),
+    actions: replaceAt(work.actions, key4, alter(itemAt(work.actions, key4, '202:3'), { migratable: true }), '202:3'),
   })
   const key5 = stop2.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key5, alter(itemAt(work.actions, key5, '210:3'), { migratable: true }), '210:3'),
+    actions: replaceAt(work.actions, key5, alter(itemAt(work.actions, key5, '203:3'), { migratable: true }), '203:3'),
   })
   const key6 = start2.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key6, alter(itemAt(work.actions, key6, '211:3'), { pseudo: true }), '211:3'),
+    actions: replaceAt(work.actions, key6, alter(itemAt(work.actions, key6, '204:3'), { pseudo: true }), '204:3'),
   })
   if (partial) {
     const key7 = migrateFrom.action
@@ -337,8 +337,8 @@ export function migrate(given2: Work_, r: number, from2: number): Work_ {
       actions: replaceAt(
         work.actions,
         key7,
-        alter(itemAt(work.actions, key7, '213:5'), { needs: itemAt(work.actions, start2.action, '213:47').needs }),
-        '213:5',
+        alter(itemAt(work.actions, key7, '206:5'), { needs: itemAt(work.actions, start2.action, '206:47').needs }),
+        '206:5',
       ),
     })
     work = orderTasks(work, r, 'Monitor', r, 'MigrateFrom', Bond$After)

@@ -68,40 +68,45 @@ export function find(work: Work_, r: number, key: Key): number | null {
  * Creates and orders the pseudo-actions around a clone's task: pre, confirmed-pre, `begin`, and `end`, post, confirmed-post.
  * (spec/policy/notices.mu:39)
  */
-export function announced(given2: Work_, r: number, task: Task, begin: number | null, end: number | null): Work_ {
-  let work: Work_ = given2
+export function announced(work: Work_, r: number, task: Task, begin: number | null, end: number | null): Work_ {
+  let work2: Work_ = work
   if (begin !== null) {
-    work = pseudo(pseudo(work, r, notice(task, 'pre'), begin), r, notice(task, 'confirmed-pre'), begin)
-    const pre = find(work, r, notice(task, 'pre')) ?? begin
-    const confirmed = find(work, r, notice(task, 'confirmed-pre')) ?? begin
-    work = tie(tie(work, pre, confirmed, Bond$After), confirmed, begin, Bond$After)
+    work2 = pseudo(pseudo(work2, r, notice(task, 'pre'), begin), r, notice(task, 'confirmed-pre'), begin)
+    const pre = find(work2, r, notice(task, 'pre')) ?? begin
+    const confirmed = find(work2, r, notice(task, 'confirmed-pre')) ?? begin
+    work2 = tie(tie(work2, pre, confirmed, Bond$After), confirmed, begin, Bond$After)
   } else {
     // nobody can be told before
   }
   if (end !== null) {
-    const endTask = itemAt(work.actions, end, '52:21').task
-    work = pseudo(pseudo(work, r, notice(endTask, 'post'), end), r, notice(endTask, 'confirmed-post'), end)
-    const post = find(work, r, notice(endTask, 'post')) ?? end
-    const confirmed2 = find(work, r, notice(endTask, 'confirmed-post')) ?? end
+    const endTask = itemAt(work2.actions, end, '51:21').task
+    work2 = pseudo(pseudo(work2, r, notice(endTask, 'post'), end), r, notice(endTask, 'confirmed-post'), end)
+    const post = find(work2, r, notice(endTask, 'post')) ?? end
+    const confirmed2 = find(work2, r, notice(endTask, 'confirmed-post')) ?? end
     for (const one of List.of<number>(post, confirmed2).items) {
-      work = alter(work, {
-        actions: replaceAt(work.actions, one, alter(itemAt(work.actions, one, '57:9'), { priority: infinity }), '57:9'),
-      })
-      work = alter(work, {
+      work2 = alter(work2, {
         actions: replaceAt(
-          work.actions,
+          work2.actions,
           one,
-          alter(itemAt(work.actions, one, '58:9'), { runnable: itemAt(work.actions, end, '58:39').runnable }),
-          '58:9',
+          alter(itemAt(work2.actions, one, '56:9'), { priority: infinity }),
+          '56:9',
+        ),
+      })
+      work2 = alter(work2, {
+        actions: replaceAt(
+          work2.actions,
+          one,
+          alter(itemAt(work2.actions, one, '57:9'), { runnable: itemAt(work2.actions, end, '57:39').runnable }),
+          '57:9',
         ),
       })
     }
-    work = tie(tie(work, end, post, Bond$Implies), post, confirmed2, Bond$Implies)
-    const before2 = find(work, r, notice(task, 'confirmed-pre'))
+    work2 = tie(tie(work2, end, post, Bond$Implies), post, confirmed2, Bond$Implies)
+    const before2 = find(work2, r, notice(task, 'confirmed-pre'))
     matched: {
       if (before2 !== null) {
         if (begin !== null) {
-          work = tie(work, before2, post, Bond$After)
+          work2 = tie(work2, before2, post, Bond$After)
           break matched
         }
       }
@@ -113,12 +118,12 @@ export function announced(given2: Work_, r: number, task: Task, begin: number | 
   } else {
     // nobody is told after
   }
-  return work
+  return work2
 }
 
 /**
  * Orders the confirmed-post notification of one task before the pre notification of the next.
- * (spec/policy/notices.mu:72)
+ * (spec/policy/notices.mu:70)
  */
 export function betweenNotices(work: Work_, r: number, before2: Task, next: Task): Work_ {
   const a = find(work, r, notice(over(before2), 'confirmed-post'))
@@ -130,7 +135,7 @@ export function betweenNotices(work: Work_, r: number, before2: Task, next: Task
   return work
 }
 
-/** Notifies the clone's instances after fencing has implied the stop of `r`. (spec/policy/notices.mu:86) */
+/** Notifies the clone's instances after fencing has implied the stop of `r`. (spec/policy/notices.mu:84) */
 export function toldOfFencing(given2: Work_, r: number, fencing: number): Work_ {
   let work: Work_ = announced(given2, r, 'Stop', null, fencing)
   for (const one of leaves(work, topOf(work, r)).items) {
@@ -139,64 +144,64 @@ export function toldOfFencing(given2: Work_, r: number, fencing: number): Work_ 
   return work
 }
 
-/** Schedules the notify actions of the instances of every clone with notify=true. (spec/policy/notices.mu:95) */
-export function withNotices(given2: Work_): Work_ {
-  let work: Work_ = given2
-  for (const top of work.top.items) {
-    const r = cloneIn(work, top) ?? top
-    if (itemAt(work.resources, r, '99:8').sort === 'Clone' && itemAt(work.resources, r, '99:44').notify) {
+/** Schedules the notify actions of the instances of every clone with notify=true. (spec/policy/notices.mu:93) */
+export function withNotices(work: Work_): Work_ {
+  let work2: Work_ = work
+  for (const top of work2.top.items) {
+    const r = cloneIn(work2, top) ?? top
+    if (itemAt(work2.resources, r, '96:8').sort === 'Clone' && itemAt(work2.resources, r, '96:44').notify) {
       for (const task of List.of<Task>('Start', 'Stop').items) {
-        work = told(work, r, task, task, over(task))
+        work2 = told(work2, r, task, task, over(task))
       }
-      if (itemAt(work.resources, r, '101:10').promotable) {
+      if (itemAt(work2.resources, r, '98:10').promotable) {
         for (const task2 of List.of<Task>('Promote', 'Demote').items) {
-          work = told(work, r, task2, task2, over(task2))
+          work2 = told(work2, r, task2, task2, over(task2))
         }
       }
     }
   }
-  return work
+  return work2
 }
 
-/** The primitives within a resource. (spec/policy/notices.mu:110) */
+/** The primitives within a resource. (spec/policy/notices.mu:106) */
 export function leaves(work: Work_, r: number): List<number> {
   return nested(
     () => {
-      if (size(itemAt(work.resources, r, '111:6').members) === 0) {
+      if (size(itemAt(work.resources, r, '107:6').members) === 0) {
         return List.of<number>(r)
       }
       let all: List<number> = List.of<number>()
-      for (const m of itemAt(work.resources, r, '113:12').members.items) {
+      for (const m of itemAt(work.resources, r, '109:12').members.items) {
         all = concat(all, leaves(work, m))
       }
       return all
     },
-    '110:1',
+    '106:1',
   )
 }
 
 /**
  * Whether a resource will perform a task. A stop on an unclean node counts although it is unrunnable.
- * (spec/policy/notices.mu:118)
+ * (spec/policy/notices.mu:114)
  */
 export function doing(work: Work_, r: number, task: Task): boolean {
-  return itemAt(work.acts, r, '118:62').items.some(a => does(work, a, task))
+  return itemAt(work.acts, r, '114:62').items.some(a => does(work, a, task))
 }
 
-/** spec/policy/notices.mu:120 */
+/** spec/policy/notices.mu:116 */
 export function does(work: Work_, a: number, task: Task): boolean {
-  const action = itemAt(work.actions, a, '121:16')
+  const action = itemAt(work.actions, a, '117:16')
   return action.task === task &&
     !action.optional &&
     given(
       action.host,
-      it => it === null ? false : action.runnable || task === 'Stop' && itemAt(work.hosts, it, '127:56').unclean,
+      it => it === null ? false : action.runnable || task === 'Stop' && itemAt(work.hosts, it, '123:56').unclean,
     )
 }
 
 /**
  * Makes the notification pseudo-actions of a clone's `event` required or unrunnable if the event is.
- * (spec/policy/notices.mu:132)
+ * (spec/policy/notices.mu:128)
  */
 export function asEvent(given2: Work_, clone: number, event: Task, about: Task, moment: string): Work_ {
   let work: Work_ = given2
@@ -205,23 +210,23 @@ export function asEvent(given2: Work_, clone: number, event: Task, about: Task, 
     for (const m of List.of<string>(moment, moment === 'pre' ? 'confirmed-pre' : 'confirmed-post').items) {
       const a = find(given2, clone, notice(about, m))
       if (a !== null) {
-        if (!itemAt(work.actions, e, '139:20').optional) {
+        if (!itemAt(work.actions, e, '135:20').optional) {
           work = alter(work, {
             actions: replaceAt(
               work.actions,
               a,
-              alter(itemAt(work.actions, a, '139:47'), { optional: false }),
-              '139:47',
+              alter(itemAt(work.actions, a, '135:47'), { optional: false }),
+              '135:47',
             ),
           })
         }
-        if (!itemAt(work.actions, e, '140:20').runnable) {
+        if (!itemAt(work.actions, e, '136:20').runnable) {
           work = alter(work, {
             actions: replaceAt(
               work.actions,
               a,
-              alter(itemAt(work.actions, a, '140:47'), { runnable: false }),
-              '140:47',
+              alter(itemAt(work.actions, a, '136:47'), { runnable: false }),
+              '136:47',
             ),
           })
         }
@@ -237,7 +242,7 @@ export function asEvent(given2: Work_, clone: number, event: Task, about: Task, 
 
 /**
  * Schedules the notifications of one task of a clone. They are required if any instance performs the task.
- * (spec/policy/notices.mu:152)
+ * (spec/policy/notices.mu:148)
  */
 export function told(given2: Work_, clone: number, task: Task, begin: Task | null, end: Task): Work_ {
   let work: Work_ = asEvent(asEvent(given2, clone, task, task, 'pre'), clone, end, end, 'post')
@@ -253,7 +258,7 @@ export function told(given2: Work_, clone: number, task: Task, begin: Task | nul
       const a = find(work, clone, key)
       if (a !== null) {
         work = alter(work, {
-          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '164:20'), { optional: false }), '164:20'),
+          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '160:20'), { optional: false }), '160:20'),
         })
       } else {
         // nobody announces it
@@ -270,42 +275,41 @@ export function told(given2: Work_, clone: number, task: Task, begin: Task | nul
 
 /**
  * Schedules the notifications of one primitive: on its active nodes for stop and demote, and otherwise on its assigned node. An
- * instance that stops gets no post-stop notification. (spec/policy/notices.mu:178)
+ * instance that stops gets no post-stop notification. (spec/policy/notices.mu:174)
  */
-export function hears(given2: Work_, clone: number, r: number, task: Task, end: Task): Work_ {
-  let work: Work_ = given2
-  const resource = itemAt(work.resources, r, '180:18')
+export function hears(work: Work_, clone: number, r: number, task: Task, end: Task): Work_ {
+  let work2: Work_ = work
+  const resource = itemAt(work2.resources, r, '175:18')
   if (resource.role !== stopped && (task === 'Stop' || task === 'Demote')) {
-    const stop = latest(work, r, 'Stop', null)
-    const stopIsImplied: boolean = stop !== null ? itemAt(work.actions, stop, '184:18').pseudo : false
-    const stays: boolean = stop !== null ? itemAt(work.actions, stop, '188:18').optional : true
+    const stop = latest(work2, r, 'Stop', null)
+    const stopIsImplied: boolean = stop !== null ? itemAt(work2.actions, stop, '179:18').pseudo : false
+    const stays: boolean = stop !== null ? itemAt(work2.actions, stop, '183:18').optional : true
     for (const h of resource.active.items) {
-      if (!(stopIsImplied && (itemAt(work.hosts, h, '192:34').unclean || itemAt(work.hosts, h, '192:59').renewed))) {
-        work = hear(work, clone, r, h, task, notice(task, 'pre'), notice(task, 'confirmed-pre'))
+      if (!(stopIsImplied && (itemAt(work2.hosts, h, '187:34').unclean || itemAt(work2.hosts, h, '187:59').renewed))) {
+        work2 = hear(work2, clone, r, h, task, notice(task, 'pre'), notice(task, 'confirmed-pre'))
         if (task === 'Demote' || stays) {
-          work = hear(work, clone, r, h, task, notice(end, 'post'), notice(end, 'confirmed-post'))
+          work2 = hear(work2, clone, r, h, task, notice(end, 'post'), notice(end, 'confirmed-post'))
         }
       }
     }
   }
   if (resource.next === stopped || task === 'Stop' || task === 'Demote') {
-    return work
+    return work2
   }
-  const h2 = resource.place
-  if (h2 === null) return work
-  return comes(work, clone, r, h2, task, end)
+  work2 = given(resource.place, it => it === null ? work2 : comes(work2, clone, r, it, task, end))
+  return work2
 }
 
 /**
  * Whether `r` is to start on a remote or guest node whose connection cannot start, so that it cannot be notified.
- * (spec/policy/notices.mu:208)
+ * (spec/policy/notices.mu:203)
  */
 export function blockedByConnection(work: Work_, r: number, h: number): boolean {
-  const c = itemAt(work.hosts, h, '208:66').connection
+  const c = itemAt(work.hosts, h, '203:66').connection
   if (c !== null) {
     if (latest(work, r, 'Start', null) !== null) {
       const a = latest(work, c, 'Start', null)
-      if (a !== null) return !itemAt(work.actions, a, '210:20').runnable
+      if (a !== null) return !itemAt(work.actions, a, '205:20').runnable
       return false
     }
   }
@@ -316,12 +320,12 @@ export function blockedByConnection(work: Work_, r: number, h: number): boolean 
 
 /**
  * Schedules the notifications of a start or promotion. An instance that is itself starting gets no pre-start notification.
- * (spec/policy/notices.mu:217)
+ * (spec/policy/notices.mu:212)
  */
 export function comes(given2: Work_, clone: number, r: number, h: number, task: Task, end: Task): Work_ {
   const alreadyStarted: boolean = given(
     latest(given2, r, 'Start', null),
-    it => it !== null ? itemAt(given2.actions, it, '219:16').optional : true,
+    it => it !== null ? itemAt(given2.actions, it, '214:16').optional : true,
   )
   if (blockedByConnection(given2, r, h)) {
     return given2
@@ -334,10 +338,10 @@ export function comes(given2: Work_, clone: number, r: number, h: number, task: 
 
 /**
  * Schedules one notify action on `h`, between the pseudo-actions `triggerKey` and `confirmKey`. Recurring monitors wait for the
- * confirmation of a post notification. (spec/policy/notices.mu:232)
+ * confirmation of a post notification. (spec/policy/notices.mu:227)
  */
 export function hear(
-  given2: Work_,
+  work: Work_,
   clone: number,
   r: number,
   h: number,
@@ -345,45 +349,45 @@ export function hear(
   triggerKey: Key,
   confirmKey: Key,
 ): Work_ {
-  const a = find(given2, clone, triggerKey) ?? -1
-  const b = find(given2, clone, confirmKey) ?? -1
-  if (a < 0 || b < 0 || !itemAt(given2.hosts, h, '235:28').online) {
-    return given2
+  let work2: Work_ = work
+  const a = find(work2, clone, triggerKey) ?? -1
+  const b = find(work2, clone, confirmKey) ?? -1
+  if (a < 0 || b < 0 || !itemAt(work2.hosts, h, '230:28').online) {
+    return work2
   }
-  let work: Work_ = given2
-  if (itemAt(work.actions, a, '237:6').runnable) {
-    const made = act(work, r, alter(triggerKey, { about: task }), h, itemAt(work.actions, a, '238:77').optional)
-    work = tie(tie(made.work, a, made.action, Bond$After), made.action, b, Bond$After)
-    if (itemAt(work.actions, made.action, '240:8').occasion === null) {
+  if (itemAt(work2.actions, a, '231:6').runnable) {
+    const made = act(work2, r, alter(triggerKey, { about: task }), h, itemAt(work2.actions, a, '232:77').optional)
+    work2 = tie(tie(made.work, a, made.action, Bond$After), made.action, b, Bond$After)
+    if (itemAt(work2.actions, made.action, '234:8').occasion === null) {
       const key = made.action
-      work = alter(work, {
+      work2 = alter(work2, {
         actions: replaceAt(
-          work.actions,
+          work2.actions,
           key,
-          alter(itemAt(work.actions, key, '241:7'), { occasion: triggerKey.about }),
-          '241:7',
+          alter(itemAt(work2.actions, key, '235:7'), { occasion: triggerKey.about }),
+          '235:7',
         ),
       })
     }
     if (triggerKey.moment === 'post') {
       const key2 = made.action
-      work = alter(work, {
+      work2 = alter(work2, {
         actions: replaceAt(
-          work.actions,
+          work2.actions,
           key2,
-          alter(itemAt(work.actions, key2, '243:38'), { priority: infinity }),
-          '243:38',
+          alter(itemAt(work2.actions, key2, '237:38'), { priority: infinity }),
+          '237:38',
         ),
       })
     }
   }
   if (triggerKey.moment !== 'post') {
-    return work
+    return work2
   }
-  for (const m of itemAt(work.acts, r, '246:12').items) {
-    if (itemAt(work.actions, m, '247:8').key.interval > 0 && itemAt(work.actions, m, '247:45').task !== 'Cancel') {
-      work = tie(work, b, m, Bond$After)
+  for (const m of itemAt(work2.acts, r, '240:12').items) {
+    if (itemAt(work2.actions, m, '241:8').key.interval > 0 && itemAt(work2.actions, m, '241:45').task !== 'Cancel') {
+      work2 = tie(work2, b, m, Bond$After)
     }
   }
-  return work
+  return work2
 }

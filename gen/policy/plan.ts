@@ -22,7 +22,7 @@ const { itemAt, nested, replaceAt } = partialOps(file)
 
 /**
  * A summary of the required actions of a collective's instances. `runs` means that one is currently active.
- * (spec/policy/plan.mu:66)
+ * (spec/policy/plan.mu:65)
  */
 export type Doings = Rec & {
   readonly starts: boolean
@@ -50,78 +50,81 @@ export const DoingsShape: RecordShape = {
 const Doings$ = maker<Doings>('starts', 'stops', 'restarts', 'runs', 'promotes', 'demotes')
 
 /** spec/policy/plan.mu:12 */
-export function planned(given2: Work_): Work_ {
-  let work: Work_ = given2
-  for (const r of work.top.items) {
-    work = plan(work, r)
+export function planned(work: Work_): Work_ {
+  let work2: Work_ = work
+  for (const r of work2.top.items) {
+    work2 = plan(work2, r)
   }
-  return work
+  return work2
 }
 
-/** spec/policy/plan.mu:18 */
-export function plan(given2: Work_, r: number): Work_ {
+/** spec/policy/plan.mu:16 */
+export function plan(work: Work_, r: number): Work_ {
   return nested(
     () => {
-      const resource = itemAt(given2.resources, r, '19:18')
+      let work2: Work_ = work
+      const resource = itemAt(work2.resources, r, '17:18')
       if (resource.sort === 'Primitive') {
-        return withMoves(given2, r)
+        work2 = withMoves(work2, r)
+        return work2
       }
       if (resource.sort === 'Bundle') {
-        return ofBundle(given2, r)
+        work2 = ofBundle(work2, r)
+        return work2
       }
-      let work: Work_ = given2
       for (const m of resource.members.items) {
-        work = plan(work, m)
+        work2 = plan(work2, m)
       }
-      return resource.sort === 'Group' ? ofGroup(work, r) : ofClone(work, r)
+      work2 = resource.sort === 'Group' ? ofGroup(work2, r) : ofClone(work2, r)
+      return work2
     },
-    '18:1',
+    '16:1',
   )
 }
 
-/** spec/policy/plan.mu:27 */
-export function ofGroup(given2: Work_, r: number): Work_ {
-  let work: Work_ = given2
+/** spec/policy/plan.mu:30 */
+export function ofGroup(work: Work_, r: number): Work_ {
+  let work2: Work_ = work
   for (const task of List.of<Task>('Start', 'Running', 'Stop', 'Stopped').items) {
-    work = event(work, r, task, true, true).work
+    work2 = event(work2, r, task, true, true).work
   }
-  if (itemAt(work.resources, r, '30:6').promotable) {
+  if (itemAt(work2.resources, r, '32:6').promotable) {
     for (const task2 of List.of<Task>('Demote', 'Demoted', 'Promote', 'Promoted').items) {
-      work = event(work, r, task2, true, true).work
+      work2 = event(work2, r, task2, true, true).work
     }
   }
-  return work
+  return work2
 }
 
-/** spec/policy/plan.mu:38 */
-export function ofBundle(given2: Work_, r: number): Work_ {
+/** spec/policy/plan.mu:39 */
+export function ofBundle(work: Work_, r: number): Work_ {
   return nested(
     () => {
-      let work: Work_ = given2
-      for (const p of itemAt(work.resources, r, '40:12').replicas.items) {
+      let work2: Work_ = work
+      for (const p of itemAt(work2.resources, r, '40:12').replicas.items) {
         for (const part of List.of<number | null>(p.address, p.container, p.connection).items) {
           if (part !== null) {
-            work = plan(work, part)
+            work2 = plan(work2, part)
           } else {
             // it has none
           }
         }
       }
-      work = ofClone(work, r)
-      const c = cloneIn(work, r)
+      work2 = ofClone(work2, r)
+      const c = cloneIn(work2, r)
       if (c !== null) {
-        work = plan(work, c)
-        if (itemAt(work.resources, c, '52:10').promotable) {
+        work2 = plan(work2, c)
+        if (itemAt(work2.resources, c, '52:10').promotable) {
           for (const task of List.of<Task>('Promote', 'Promoted', 'Demote', 'Demoted').items) {
-            const made = event(work, r, task, true, true)
-            work = made.work
+            const made = event(work2, r, task, true, true)
+            work2 = made.work
             if (task === 'Promoted' || task === 'Demoted') {
               const key = made.action
-              work = alter(work, {
+              work2 = alter(work2, {
                 actions: replaceAt(
-                  work.actions,
+                  work2.actions,
                   key,
-                  alter(itemAt(work.actions, key, '56:52'), { priority: infinity }),
+                  alter(itemAt(work2.actions, key, '56:52'), { priority: infinity }),
                   '56:52',
                 ),
               })
@@ -131,17 +134,17 @@ export function ofBundle(given2: Work_, r: number): Work_ {
       } else {
         // nothing that the cluster knows of runs inside
       }
-      return work
+      return work2
     },
-    '38:1',
+    '39:1',
   )
 }
 
-/** spec/policy/plan.mu:68 */
+/** spec/policy/plan.mu:67 */
 export function doings(work: Work_, r: number): Doings {
   return nested(
     () => {
-      if (size(itemAt(work.resources, r, '69:6').members) === 0) {
+      if (size(itemAt(work.resources, r, '68:6').members) === 0) {
         return doingsOf(work, r)
       }
       const all = new List<Doings>(instancesIn(work, r).items.map(m => doings(work, m)))
@@ -154,15 +157,15 @@ export function doings(work: Work_, r: number): Doings {
         demotes: all.items.some(d6 => d6.demotes),
       })
     },
-    '68:1',
+    '67:1',
   )
 }
 
-/** spec/policy/plan.mu:81 */
+/** spec/policy/plan.mu:80 */
 export function doingsOf(work: Work_, r: number): Doings {
   const needed = new List<Action>(
-    itemAt(work.acts, r, '82:42').items.filter(a => !itemAt(work.actions, a, '82:65').optional).map(
-      a => itemAt(work.actions, a, '82:17')
+    itemAt(work.acts, r, '81:42').items.filter(a => !itemAt(work.actions, a, '81:65').optional).map(
+      a => itemAt(work.actions, a, '81:17')
     ),
   )
   const starts = needed.items.some(a2 => a2.task === 'Start' && a2.runnable)
@@ -171,7 +174,7 @@ export function doingsOf(work: Work_, r: number): Doings {
     starts,
     stops,
     restarts: starts && stops,
-    runs: size(itemAt(work.resources, r, '89:11').active) !== 0,
+    runs: size(itemAt(work.resources, r, '88:11').active) !== 0,
     promotes: needed.items.some(a4 => a4.task === 'Promote'),
     demotes: needed.items.some(a5 => a5.task === 'Demote'),
   })
@@ -179,7 +182,7 @@ export function doingsOf(work: Work_, r: number): Doings {
 
 /**
  * Creates the start and stop pseudo-actions of a clone or bundle, required if an instance starts or stops, and their
- * notifications. (spec/policy/plan.mu:97)
+ * notifications. (spec/policy/plan.mu:96)
  */
 export function ofClone(given2: Work_, r: number): Work_ {
   const d = doings(given2, r)
@@ -190,11 +193,11 @@ export function ofClone(given2: Work_, r: number): Work_ {
   let work: Work_ = stopped.work
   const key = started.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '104:3'), { priority: infinity }), '104:3'),
+    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '103:3'), { priority: infinity }), '103:3'),
   })
   const key2 = stopped.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '105:3'), { priority: infinity }), '105:3'),
+    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '104:3'), { priority: infinity }), '104:3'),
   })
   if (!d.restarts) {
     const key3 = stop.action
@@ -202,23 +205,23 @@ export function ofClone(given2: Work_, r: number): Work_ {
       actions: replaceAt(
         work.actions,
         key3,
-        alter(itemAt(work.actions, key3, '106:23'), { migratable: true }),
-        '106:23',
+        alter(itemAt(work.actions, key3, '105:23'), { migratable: true }),
+        '105:23',
       ),
     })
   }
-  const notify = itemAt(work.resources, r, '107:16').notify && itemAt(work.resources, r, '107:45').sort === 'Clone'
+  const notify = itemAt(work.resources, r, '106:16').notify && itemAt(work.resources, r, '106:45').sort === 'Clone'
   if (notify) {
     work = announced(work, r, 'Start', start.action, started.action)
     work = announced(work, r, 'Stop', stop.action, stopped.action)
     work = betweenNotices(work, r, 'Stop', 'Start')
   }
-  return itemAt(work.resources, r, '113:13').promotable ? ofPromotable(work, r, d) : work
+  return itemAt(work.resources, r, '112:13').promotable ? ofPromotable(work, r, d) : work
 }
 
 /**
  * Creates the promote and demote pseudo-actions and their notifications, and resets the instances' priorities.
- * (spec/policy/plan.mu:117)
+ * (spec/policy/plan.mu:116)
  */
 export function ofPromotable(given2: Work_, r: number, d: Doings): Work_ {
   const promote = event(given2, r, 'Promote', !d.promotes, true)
@@ -228,23 +231,23 @@ export function ofPromotable(given2: Work_, r: number, d: Doings): Work_ {
   let work: Work_ = demoted.work
   const key = promoted.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '123:3'), { priority: infinity }), '123:3'),
+    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '122:3'), { priority: infinity }), '122:3'),
   })
   const key2 = demoted.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '124:3'), { priority: infinity }), '124:3'),
+    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '123:3'), { priority: infinity }), '123:3'),
   })
-  for (const i of itemAt(work.resources, r, '125:12').members.items) {
+  for (const i of itemAt(work.resources, r, '124:12').members.items) {
     work = alter(work, {
       resources: replaceAt(
         work.resources,
         i,
-        alter(itemAt(work.resources, i, '125:40'), { priority: itemAt(work.resources, r, '125:70').priority }),
-        '125:40',
+        alter(itemAt(work.resources, i, '124:40'), { priority: itemAt(work.resources, r, '124:70').priority }),
+        '124:40',
       ),
     })
   }
-  if (!itemAt(work.resources, r, '126:10').notify) {
+  if (!itemAt(work.resources, r, '125:10').notify) {
     return work
   }
   work = announced(work, r, 'Promote', promote.action, promoted.action)

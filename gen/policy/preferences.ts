@@ -33,17 +33,17 @@ export function prefer(given2: Work_, r: number, host: number | null, amount: nu
 }
 
 /** spec/policy/preferences.mu:15 */
-export function preferAll(given2: Work_, r: number, host: number | null, amount: number, because: string): Work_ {
+export function preferAll(work: Work_, r: number, host: number | null, amount: number, because: string): Work_ {
   return nested(
     () => {
-      let work: Work_ = given2
-      for (const m of itemAt(work.resources, r, '17:12').members.items) {
-        work = preferAll(work, m, host, amount, because)
+      let work2: Work_ = work
+      for (const m of itemAt(work2.resources, r, '16:12').members.items) {
+        work2 = preferAll(work2, m, host, amount, because)
       }
-      for (const h of (host === null ? indices(work.hosts) : List.of<number>(host ?? 0)).items) {
-        work = preferOne(work, r, h, amount, because)
+      for (const h of (host === null ? indices(work2.hosts) : List.of<number>(host ?? 0)).items) {
+        work2 = preferOne(work2, r, h, amount, because)
       }
-      return work
+      return work2
     },
     '15:1',
   )
@@ -51,47 +51,47 @@ export function preferAll(given2: Work_, r: number, host: number | null, amount:
 
 /**
  * Adds to one resource's score on one node. A node that was not yet allowed starts at 0, or at -INFINITY if it is a bundle node
- * or a cluster node that is offline or shutting down. (spec/policy/preferences.mu:26)
+ * or a cluster node that is offline or shutting down. (spec/policy/preferences.mu:24)
  */
-export function preferOne(given2: Work_, r: number, h: number, amount: number, because: string): Work_ {
-  let work: Work_ = given2
-  const before2 = itemAt(itemAt(work.resources, r, '28:16').scores, h, '28:16')
-  const host = itemAt(work.hosts, h, '29:14')
+export function preferOne(work: Work_, r: number, h: number, amount: number, because: string): Work_ {
+  let work2: Work_ = work
+  const before2 = itemAt(itemAt(work2.resources, r, '25:16').scores, h, '25:16')
+  const host = itemAt(work2.hosts, h, '26:14')
   const usual: number = host.closed
     ? negate(infinity)
     : host.reach !== 'Member' || host.online && !host.shutdown ? 0 : negate(infinity)
   const after = plus(before2 ?? usual, amount)
   if (before2 !== after) {
-    work = alter(work, {
+    work2 = alter(work2, {
       resources: replaceAt(
-        work.resources,
+        work2.resources,
         r,
-        alter(itemAt(work.resources, r, '35:30'), {
-          scores: replaceAt(itemAt(work.resources, r, '35:30').scores, h, after, '35:30'),
+        alter(itemAt(work2.resources, r, '32:30'), {
+          scores: replaceAt(itemAt(work2.resources, r, '32:30').scores, h, after, '32:30'),
         }),
-        '35:30',
+        '32:30',
       ),
     })
   }
   if (amount !== 0) {
-    work = alter(work, {
+    work2 = alter(work2, {
       shifts: append(
-        work.shifts,
+        work2.shifts,
         OnOne$({ kind: 'OnOne', reason: Reason$({ resource: r, host: h, score: amount, because }) }),
       ),
     })
   }
-  return work
+  return work2
 }
 
-/** Sets a resource's score to -INFINITY on all nodes. (spec/policy/preferences.mu:43) */
+/** Sets a resource's score to -INFINITY on all nodes. (spec/policy/preferences.mu:39) */
 export function forbid(work: Work_, r: number, because: string): Work_ {
   return replaced(work, r, new List<number | null>(work.hosts.items.map(() => negate(infinity))), because)
 }
 
-/** Replaces all scores of a resource. (spec/policy/preferences.mu:46) */
+/** Replaces all scores of a resource. (spec/policy/preferences.mu:42) */
 export function replaced(given2: Work_, r: number, scores: List<number | null>, because: string): Work_ {
-  const old = itemAt(given2.resources, r, '47:13').scores
+  const old = itemAt(given2.resources, r, '43:13').scores
   if (same(old, scores)) {
     return given2
   }
@@ -99,12 +99,12 @@ export function replaced(given2: Work_, r: number, scores: List<number | null>, 
     shifts: append(given2.shifts, OnAll$({ kind: 'OnAll', resource: r, old, new: scores, because })),
   })
   work = alter(work, {
-    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '50:3'), { scores }), '50:3'),
+    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '46:3'), { scores }), '46:3'),
   })
   return work
 }
 
-/** All logged contributions to a resource's scores, in order. (spec/policy/preferences.mu:55) */
+/** All logged contributions to a resource's scores, in order. (spec/policy/preferences.mu:51) */
 export function reasonsOf(work: Work_, r: number): List<Reason> {
   let all: List<Reason> = List.of<Reason>()
   for (const shift of work.shifts.items) {
@@ -122,11 +122,11 @@ export function reasonsOf(work: Work_, r: number): List<Reason> {
           all = concat(
             all,
             new List<Reason>(
-              indices(old).items.filter(h => itemAt(old, h, '65:19') !== itemAt(scores, h, '65:29')).map(
+              indices(old).items.filter(h => itemAt(old, h, '61:19') !== itemAt(scores, h, '61:29')).map(
                 h => Reason$({
                   resource: r,
                   host: h,
-                  score: gain(itemAt(old, h, '63:54') ?? 0, itemAt(scores, h, '63:67') ?? 0),
+                  score: gain(itemAt(old, h, '59:54') ?? 0, itemAt(scores, h, '59:67') ?? 0),
                   because,
                 })
               ),
@@ -144,7 +144,7 @@ export function reasonsOf(work: Work_, r: number): List<Reason> {
   return all
 }
 
-/** The contribution that changed a score from `old` to `score`. (spec/policy/preferences.mu:74) */
+/** The contribution that changed a score from `old` to `score`. (spec/policy/preferences.mu:70) */
 export function gain(old: number, score: number): number {
-  return abs(score) >= infinity ? score : int(score - old, '74:80')
+  return abs(score) >= infinity ? score : int(score - old, '70:80')
 }

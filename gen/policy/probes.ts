@@ -48,100 +48,100 @@ const Bond$After$Blocks = setOf<Bond>(['After', 'Blocks'])
  * Schedules all probes, after restoring the instances of clones to their original order. An offline remote node with an
  * unrecoverable connection is marked for fencing. (spec/policy/probes.mu:16)
  */
-export function withProbes(given2: Work_): Work_ {
-  let work: Work_ = given2
-  if (!work.options.probes) {
-    return work
+export function withProbes(work: Work_): Work_ {
+  let work2: Work_ = work
+  if (!work2.options.probes) {
+    return work2
   }
-  for (const r of work.top.items) {
-    if (itemAt(work.resources, r, '20:8').sort === 'Clone') {
-      work = alter(work, {
+  for (const r of work2.top.items) {
+    if (itemAt(work2.resources, r, '19:8').sort === 'Clone') {
+      work2 = alter(work2, {
         resources: replaceAt(
-          work.resources,
+          work2.resources,
           r,
-          alter(itemAt(work.resources, r, '21:7'), {
-            members: new List<number>(sortBy(itemAt(work.resources, r, '21:48').members.items, i => [i])),
+          alter(itemAt(work2.resources, r, '20:7'), {
+            members: new List<number>(sortBy(itemAt(work2.resources, r, '20:48').members.items, i => [i])),
           }),
-          '21:7',
+          '20:7',
         ),
       })
     }
   }
-  const unprobed = new List<number>(work.top.items.filter(r2 => !knownEverywhere(work, r2)))
-  const done2 = mapOf<number, SortedSet<number>>(unprobed.items.map(r3 => [r3, settledOn(work, r3)] as const))
-  for (const h of indices(work.hosts).items) {
-    if (!itemAt(work.hosts, h, '27:12').online && cutOff(work, h)) {
-      work = lost(work, h, CutOff$({ kind: 'CutOff' }))
+  const unprobed = new List<number>(work2.top.items.filter(r2 => !knownEverywhere(work2, r2)))
+  const done2 = mapOf<number, SortedSet<number>>(unprobed.items.map(r3 => [r3, settledOn(work2, r3)] as const))
+  for (const h of indices(work2.hosts).items) {
+    if (!itemAt(work2.hosts, h, '26:12').online && cutOff(work2, h)) {
+      work2 = lost(work2, h, CutOff$({ kind: 'CutOff' }))
     }
-    if (itemAt(work.hosts, h, '28:8').online && !itemAt(work.hosts, h, '28:37').unclean && !spared(work, h)) {
+    if (itemAt(work2.hosts, h, '27:8').online && !itemAt(work2.hosts, h, '27:37').unclean && !spared(work2, h)) {
       for (const r4 of unprobed.items) {
-        if (!has(valueAt(done2, r4, '30:21'), h)) {
-          work = probe(work, r4, h)
+        if (!has(valueAt(done2, r4, '29:21'), h)) {
+          work2 = probe(work2, r4, h)
         }
       }
     }
   }
-  return work
+  return work2
 }
 
 /**
  * The nodes on which an anonymous clone of primitives needs no further probe. This avoids searching all instances for each node.
- * (spec/policy/probes.mu:38)
+ * (spec/policy/probes.mu:36)
  */
 export function settledOn(work: Work_, r: number): SortedSet<number> {
-  const clone = itemAt(work.resources, r, '39:15')
+  const clone = itemAt(work.resources, r, '37:15')
   if (clone.sort !== 'Clone' || clone.unique) {
     return emptySet<number>()
   }
   let hosts: SortedSet<number> = emptySet<number>()
   for (const i of clone.members.items) {
-    if (itemAt(work.resources, i, '43:8').sort !== 'Primitive') {
+    if (itemAt(work.resources, i, '41:8').sort !== 'Primitive') {
       return emptySet<number>()
     }
-    hosts = union(hosts, itemAt(work.resources, i, '44:22').probed)
+    hosts = union(hosts, itemAt(work.resources, i, '42:22').probed)
   }
   return only(hosts, h => !clone.exclusive || get(clone.discovery, h) === 'Exclusive')
 }
 
-/** spec/policy/probes.mu:49 */
+/** spec/policy/probes.mu:47 */
 export function knownEverywhere(work: Work_, r: number): boolean {
   return nested(
     () => {
-      const it = itemAt(work.resources, r, '49:54').sort
-      if (it === 'Primitive') return size(itemAt(work.resources, r, '50:21').probed) === size(work.hosts)
-      if (it === 'Group') return itemAt(work.resources, r, '51:24').members.items.every(m => knownEverywhere(work, m))
+      const it = itemAt(work.resources, r, '47:54').sort
+      if (it === 'Primitive') return size(itemAt(work.resources, r, '48:21').probed) === size(work.hosts)
+      if (it === 'Group') return itemAt(work.resources, r, '49:24').members.items.every(m => knownEverywhere(work, m))
       return false
     },
-    '49:1',
+    '47:1',
   )
 }
 
 /**
  * Whether resource-discovery-enabled=false disables probes on a node. It applies to guests, and to remote nodes if fencing is
- * enabled. (spec/policy/probes.mu:57)
+ * enabled. (spec/policy/probes.mu:55)
  */
 export function spared(work: Work_, h: number): boolean {
-  const host = itemAt(work.hosts, h, '58:14')
+  const host = itemAt(work.hosts, h, '56:14')
   return !isOnRing(host) &&
     (host.reach === 'Guest' || work.options.fencing) &&
     !truth(host.attributes, 'resource-discovery-enabled', true)
 }
 
-/** Schedules the probes of a resource and its members on one node. (spec/policy/probes.mu:66) */
+/** Schedules the probes of a resource and its members on one node. (spec/policy/probes.mu:64) */
 export function probe(given2: Work_, r: number, h: number): Work_ {
   return nested(
     () => {
-      const resource = itemAt(given2.resources, r, '67:18')
+      const resource = itemAt(given2.resources, r, '65:18')
       if (resource.sort === 'Clone' && resource.exclusive && (get(resource.discovery, h) ?? 'Always') !== 'Exclusive') {
         let work: Work_ = given2
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             r,
-            alter(itemAt(work.resources, r, '71:5'), {
-              scores: replaceAt(itemAt(work.resources, r, '71:5').scores, h, null, '71:5'),
+            alter(itemAt(work.resources, r, '69:5'), {
+              scores: replaceAt(itemAt(work.resources, r, '69:5').scores, h, null, '69:5'),
             }),
-            '71:5',
+            '69:5',
           ),
         })
         return work
@@ -161,19 +161,19 @@ export function probe(given2: Work_, r: number, h: number): Work_ {
       }
       return work2
     },
-    '66:1',
+    '64:1',
   )
 }
 
-/** spec/policy/probes.mu:84 */
-export function inBundle(given2: Work_, bundle: number, h: number): Work_ {
+/** spec/policy/probes.mu:82 */
+export function inBundle(work: Work_, bundle: number, h: number): Work_ {
   return nested(
     () => {
-      let work: Work_ = given2
-      for (const p of itemAt(work.resources, bundle, '86:12').replicas.items) {
+      let work2: Work_ = work
+      for (const p of itemAt(work2.resources, bundle, '83:12').replicas.items) {
         const a = p.address
         if (a !== null) {
-          work = probe(work, a, h)
+          work2 = probe(work2, a, h)
         } else {
           // it has none of its own
         }
@@ -181,7 +181,7 @@ export function inBundle(given2: Work_, bundle: number, h: number): Work_ {
         matched: {
           if (i !== null) {
             if (p.host === h) {
-              work = probe(work, i, h)
+              work2 = probe(work2, i, h)
               break matched
             }
           }
@@ -190,23 +190,23 @@ export function inBundle(given2: Work_, bundle: number, h: number): Work_ {
             break matched
           }
         }
-        work = apart(probe(work, p.container, h), bundle, p.container, h)
+        work2 = apart(probe(work2, p.container, h), bundle, p.container, h)
         const c = p.connection
         if (c !== null) {
-          work = afterContainer(probe(work, c, h), p.container, c, h)
+          work2 = afterContainer(probe(work2, c, h), p.container, c, h)
         } else {
           // nothing runs inside
         }
       }
-      return work
+      return work2
     },
-    '84:1',
+    '82:1',
   )
 }
 
 /**
  * If only one replica may run per node, orders the probe of a container before the starts of the others on that node.
- * (spec/policy/probes.mu:105)
+ * (spec/policy/probes.mu:101)
  */
 export function apart(given2: Work_, bundle: number, container: number, h: number): Work_ {
   if (perNode(given2, bundle) > 1 || size(those(given2, container, plain('Monitor'), h)) === 0) {
@@ -221,7 +221,7 @@ export function apart(given2: Work_, bundle: number, container: number, h: numbe
   return work
 }
 
-/** Orders the probe of a replica's connection after the start of its container. (spec/policy/probes.mu:119) */
+/** Orders the probe of a replica's connection after the start of its container. (spec/policy/probes.mu:115) */
 export function afterContainer(given2: Work_, container: number, connection: number, h: number): Work_ {
   let work: Work_ = given2
   for (const a of those(given2, connection, plain('Monitor'), h).items) {
@@ -237,39 +237,39 @@ export function afterContainer(given2: Work_, container: number, connection: num
 
 /**
  * The one instance of an anonymous clone to probe on a node: one already probed there, one assigned there, or the first.
- * (spec/policy/probes.mu:131)
+ * (spec/policy/probes.mu:127)
  */
 export function anyInstance(work: Work_, clone: number, h: number): number {
-  const all = itemAt(work.resources, clone, '132:13').members
+  const all = itemAt(work.resources, clone, '128:13').members
   const seen = first(new List<number>(all.items.filter(i => probedOn(work, i, h))))
-  return seen ?? first(new List<number>(all.items.filter(i2 => placeOf(work, i2) === h))) ?? itemAt(all, 0, '134:79')
+  return seen ?? first(new List<number>(all.items.filter(i2 => placeOf(work, i2) === h))) ?? itemAt(all, 0, '130:79')
 }
 
-/** spec/policy/probes.mu:137 */
+/** spec/policy/probes.mu:133 */
 export function probedOn(work: Work_, r: number, h: number): boolean {
   return nested(
     () => {
-      return size(itemAt(work.resources, r, '138:6').members) === 0
-        ? has(itemAt(work.resources, r, '138:48').probed, h)
-        : itemAt(work.resources, r, '139:20').members.items.some(m => probedOn(work, m, h))
+      return size(itemAt(work.resources, r, '134:6').members) === 0
+        ? has(itemAt(work.resources, r, '134:48').probed, h)
+        : itemAt(work.resources, r, '135:20').members.items.some(m => probedOn(work, m, h))
     },
-    '137:1',
+    '133:1',
   )
 }
 
 /**
  * Whether a primitive needs no probe on a node, because its state is known, it cannot run there, or discovery is disabled.
- * (spec/policy/probes.mu:142)
+ * (spec/policy/probes.mu:138)
  */
 export function known(work: Work_, r: number, h: number): boolean {
-  const resource = itemAt(work.resources, r, '143:18')
-  const discovery = get(resource.discovery, h) ?? (itemAt(work.hosts, h, '144:53').closed ? 'Never' : 'Always')
-  const exclusive = resource.exclusive || itemAt(work.resources, topOf(work, r), '145:41').exclusive
+  const resource = itemAt(work.resources, r, '139:18')
+  const discovery = get(resource.discovery, h) ?? (itemAt(work.hosts, h, '140:53').closed ? 'Never' : 'Always')
+  const exclusive = resource.exclusive || itemAt(work.resources, topOf(work, r), '141:41').exclusive
   const needsClusterNode = resource.device || resource.connects !== null
-  if (needsClusterNode && !isOnRing(itemAt(work.hosts, h, '147:40'))) {
+  if (needsClusterNode && !isOnRing(itemAt(work.hosts, h, '143:40'))) {
     return true
   }
-  if (itemAt(work.hosts, h, '148:6').reach === 'Guest' && connectionTo(work, r) !== null) {
+  if (itemAt(work.hosts, h, '144:6').reach === 'Guest' && connectionTo(work, r) !== null) {
     return true
   }
   const inside = resource.container !== null && resource.connects === null
@@ -282,24 +282,24 @@ export function known(work: Work_, r: number, h: number): boolean {
 
 /**
  * Probes a primitive, unless the node is a guest that is stopped or will stop. The resource's start then waits for the
- * container's probe or stop instead. (spec/policy/probes.mu:156)
+ * container's probe or stop instead. (spec/policy/probes.mu:152)
  */
 export function probeIn(given2: Work_, r: number, h: number): Work_ {
   const c = containerOf(given2, h)
   if (c === null) return probeOne(given2, r, h)
-  return itemAt(given2.resources, c, '159:8').role === stopped
+  return itemAt(given2.resources, c, '155:8').role === stopped
     ? behindProbe(given2, c, topOf(given2, r))
     : ends(given2, c, h) ? orderTasks(given2, c, 'Stop', topOf(given2, r), 'Start', Bond$After) : probeOne(given2, r, h)
 }
 
 /**
  * Orders the start of `r` after the probe of a container whose state on its assigned node is unknown.
- * (spec/policy/probes.mu:165)
+ * (spec/policy/probes.mu:161)
  */
 export function behindProbe(work: Work_, container: number, r: number): Work_ {
-  const h = itemAt(work.resources, container, '165:66').place
+  const h = itemAt(work.resources, container, '161:66').place
   if (h !== null) {
-    if (!has(itemAt(work.resources, container, '166:26').probed, h)) {
+    if (!has(itemAt(work.resources, container, '162:26').probed, h)) {
       return orderTasks(work, container, 'Monitor', r, 'Start', Bond$After)
     }
   }
@@ -310,16 +310,16 @@ export function behindProbe(work: Work_, container: number, r: number): Work_ {
 
 /**
  * Whether the guest node `h` will stop in this transition, because it or its container `c` fails, stops or moves.
- * (spec/policy/probes.mu:171)
+ * (spec/policy/probes.mu:167)
  */
 export function ends(work: Work_, c: number, h: number): boolean {
-  const container = itemAt(work.resources, c, '172:19')
+  const container = itemAt(work.resources, c, '168:19')
   const moves: boolean = given(
     container.place,
     it => it !== null ? container.role > stopped && !includes(container.active, it) : false,
   )
-  return itemAt(work.hosts, h, '177:10').renewed ||
-    itemAt(work.hosts, h, '177:35').unclean ||
+  return itemAt(work.hosts, h, '173:10').renewed ||
+    itemAt(work.hosts, h, '173:35').unclean ||
     container.failed ||
     container.next === stopped ||
     moves
@@ -327,21 +327,21 @@ export function ends(work: Work_, c: number, h: number): boolean {
 
 /**
  * Creates a probe, and orders it before the start and reload of the resource or its clone. An unrunnable probe blocks the start,
- * unless the resource or clone is already active. (spec/policy/probes.mu:182)
+ * unless the resource or clone is already active. (spec/policy/probes.mu:178)
  */
 export function probeOne(given2: Work_, r: number, h: number): Work_ {
   const made = act(given2, r, plain('Monitor'), h, false)
   let work: Work_ = afterUnfencing(made.work, r, made.action, 'After')
-  if (itemAt(work.actions, made.action, '185:6').optional) {
+  if (itemAt(work.actions, made.action, '181:6').optional) {
     const key = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '185:43'), { optional: false }), '185:43'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '181:43'), { optional: false }), '181:43'),
     })
   }
   const top = topOf(work, r)
-  const toStart: number = itemAt(work.resources, top, '187:20').sort === 'Clone' ? top : r
-  const bonds = itemAt(work.actions, made.action, '189:8').runnable ||
-    size(itemAt(work.resources, toStart, '189:46').active) !== 0
+  const toStart: number = itemAt(work.resources, top, '183:20').sort === 'Clone' ? top : r
+  const bonds = itemAt(work.actions, made.action, '185:8').runnable ||
+    size(itemAt(work.resources, toStart, '185:46').active) !== 0
     ? Bond$After
     : Bond$After$Blocks
   work = order(
@@ -350,7 +350,7 @@ export function probeOne(given2: Work_, r: number, h: number): Work_ {
     Any$({ kind: 'Any', resource: toStart, key: plain('Start') }),
     bonds,
   )
-  if (size(itemAt(work.resources, toStart, '191:6').active) === 0) {
+  if (size(itemAt(work.resources, toStart, '187:6').active) === 0) {
     return work
   }
   for (const a of those(work, toStart, plain('Reload'), null).items) {

@@ -148,108 +148,114 @@ export function siblings(work: Work_, r: number): List<number> {
  * Before assignment, adds positive promotion scores to the instances' node scores, and raises their priorities to match.
  * (spec/policy/promotion.mu:64)
  */
-export function withWishes(given2: Work_, clone: number): Work_ {
-  let work: Work_ = given2
+export function withWishes(work: Work_, clone: number): Work_ {
+  let work2: Work_ = work
   const nodes = new List<number>(
-    indices(work.hosts).items.filter(
-      h => available(itemAt(work.hosts, h, '69:21')) &&
-        (size(itemAt(work.cib.nodes, h, '69:41').promotions) !== 0 || itemAt(work.hosts, h, '69:79').reach === 'Guest')
+    indices(work2.hosts).items.filter(
+      h => available(itemAt(work2.hosts, h, '68:21')) &&
+        (size(itemAt(work2.cib.nodes, h, '68:41').promotions) !== 0 ||
+          itemAt(work2.hosts, h, '68:79').reach === 'Guest')
     ),
   )
-  for (const i of itemAt(work.resources, clone, '71:12').members.items) {
+  for (const i of itemAt(work2.resources, clone, '70:12').members.items) {
     for (const h2 of nodes.items) {
-      const s: number = itemAt(itemAt(work.resources, i, '73:18').scores, h2, '73:18') !== null
-        ? wish(work, i, h2) ?? 0
+      const s: number = itemAt(itemAt(work2.resources, i, '72:18').scores, h2, '72:18') !== null
+        ? wish(work2, i, h2) ?? 0
         : 0
       if (s > 0) {
-        work = alter(work, {
+        work2 = alter(work2, {
           resources: replaceAt(
-            work.resources,
+            work2.resources,
             i,
-            alter(itemAt(work.resources, i, '74:18'), {
+            alter(itemAt(work2.resources, i, '73:18'), {
               scores: replaceAt(
-                itemAt(work.resources, i, '74:18').scores,
+                itemAt(work2.resources, i, '73:18').scores,
                 h2,
-                plus(itemAt(itemAt(work.resources, i, '74:59').scores, h2, '74:59') ?? 0, s),
-                '74:18',
+                plus(itemAt(itemAt(work2.resources, i, '73:59').scores, h2, '73:59') ?? 0, s),
+                '73:18',
               ),
             }),
-            '74:18',
+            '73:18',
           ),
         })
       }
-      if (s > itemAt(work.resources, i, '75:14').priority) {
-        work = alter(work, {
-          resources: replaceAt(work.resources, i, alter(itemAt(work.resources, i, '75:43'), { priority: s }), '75:43'),
+      if (s > itemAt(work2.resources, i, '74:14').priority) {
+        work2 = alter(work2, {
+          resources: replaceAt(
+            work2.resources,
+            i,
+            alter(itemAt(work2.resources, i, '74:43'), { priority: s }),
+            '74:43',
+          ),
         })
       }
     }
   }
-  return work
+  return work2
 }
 
 /**
  * After assignment, ranks the instances and promotes the best eligible ones, up to promoted-max.
- * (spec/policy/promotion.mu:82)
+ * (spec/policy/promotion.mu:80)
  */
-export function withRoles(given2: Work_, clone: number): Work_ {
-  let work: Work_ = given2
-  work = alter(work, {
+export function withRoles(work: Work_, clone: number): Work_ {
+  let work2: Work_ = work
+  work2 = alter(work2, {
     resources: replaceAt(
-      work.resources,
+      work2.resources,
       clone,
-      alter(itemAt(work.resources, clone, '84:3'), { counts: new List<number>(work.hosts.items.map(() => 0)) }),
-      '84:3',
+      alter(itemAt(work2.resources, clone, '81:3'), { counts: new List<number>(work2.hosts.items.map(() => 0)) }),
+      '81:3',
     ),
   })
-  for (const i of itemAt(work.resources, clone, '85:12').members.items) {
-    work = withPriority(work, clone, i)
+  for (const i of itemAt(work2.resources, clone, '82:12').members.items) {
+    work2 = withPriority(work2, clone, i)
   }
-  work = ranked(work, clone)
+  work2 = ranked(work2, clone)
   let count: number = 0
-  for (const i2 of itemAt(work.resources, clone, '88:12').members.items) {
-    const resource = itemAt(work.resources, i2, '89:20')
-    const place = placeOf(work, i2)
-    work = alter(work, {
-      chosen: append(work.chosen, Chosen$({ resource: i2, host: place, score: resource.promotion })),
+  for (const i2 of itemAt(work2.resources, clone, '85:12').members.items) {
+    const resource = itemAt(work2.resources, i2, '86:20')
+    const place = placeOf(work2, i2)
+    work2 = alter(work2, {
+      chosen: append(work2.chosen, Chosen$({ resource: i2, host: place, score: resource.promotion })),
     })
     const eligible = resource.promotion >= 0 &&
-      (count < promotions(work, clone) || !itemAt(work.resources, clone, '92:88').managed)
-    const frozen = resource.role < promoted && !work.options.quorate && work.options.policy === 'Freeze'
+      (count < promotions(work2, clone) || !itemAt(work2.resources, clone, '89:88').managed)
+    const frozen = resource.role < promoted && !work2.options.quorate && work2.options.policy === 'Freeze'
     const h = place ?? 0
-    if (eligible && promotable(work, clone, i2) && !frozen) {
-      work = alter(work, {
+    if (eligible && promotable(work2, clone, i2) && !frozen) {
+      work2 = alter(work2, {
         resources: replaceAt(
-          work.resources,
+          work2.resources,
           clone,
-          alter(itemAt(work.resources, clone, '96:7'), {
+          alter(itemAt(work2.resources, clone, '93:7'), {
             counts: replaceAt(
-              itemAt(work.resources, clone, '96:7').counts,
+              itemAt(work2.resources, clone, '93:7').counts,
               h,
-              int(itemAt(itemAt(work.resources, clone, '96:42').counts, h, '96:42') + 1, '96:42'),
-              '96:7',
+              int(itemAt(itemAt(work2.resources, clone, '93:42').counts, h, '93:42') + 1, '93:42'),
+              '93:7',
             ),
           }),
-          '96:7',
+          '93:7',
         ),
       })
-      work = promote(work, i2)
-      count = int(count + 1, '98:16')
+      work2 = promote(work2, i2)
+      count = int(count + 1, '95:16')
     } else {
-      work = leave(work, i2)
+      work2 = leave(work2, i2)
     }
   }
-  return work
+  return work2
 }
 
 /**
  * Whether an instance may be promoted on its assigned node. An unmanaged one only keeps a promoted role that it already has.
- * (spec/policy/promotion.mu:107)
+ * (spec/policy/promotion.mu:103)
  */
 export function promotable(work: Work_, clone: number, r: number): boolean {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '108:18')
+      const resource = itemAt(work.resources, r, '104:18')
       const fine = resource.members.items.every(m => promotable(work, clone, m))
       return fine &&
         given(
@@ -260,114 +266,114 @@ export function promotable(work: Work_, clone: number, r: number): boolean {
               : !resource.managed
                   ? roleOf(work, r) === promoted
                   : resource.priority >= 0 &&
-                      available(itemAt(work.hosts, it, '117:27')) &&
+                      available(itemAt(work.hosts, it, '113:27')) &&
                       comes(work, it) &&
-                      itemAt(itemAt(work.resources, clone, '119:17').scores, it, '119:17') !== null &&
-                      itemAt(itemAt(work.resources, clone, '120:17').counts, it, '120:17') <
+                      itemAt(itemAt(work.resources, clone, '115:17').scores, it, '115:17') !== null &&
+                      itemAt(itemAt(work.resources, clone, '116:17').counts, it, '116:17') <
                         promotionsPerNode(work, clone),
         )
     },
-    '107:1',
+    '103:1',
   )
 }
 
-/** False for a guest node whose container is not assigned to any node. (spec/policy/promotion.mu:125) */
+/** False for a guest node whose container is not assigned to any node. (spec/policy/promotion.mu:121) */
 export function comes(work: Work_, h: number): boolean {
   const c = containerOf(work, h)
-  if (c !== null) return itemAt(work.resources, c, '126:14').place !== null
+  if (c !== null) return itemAt(work.resources, c, '122:14').place !== null
   return true
 }
 
-/** Sets the next role to Promoted, unless it is already decided. (spec/policy/promotion.mu:131) */
-export function promote(given2: Work_, r: number): Work_ {
+/** Sets the next role to Promoted, unless it is already decided. (spec/policy/promotion.mu:127) */
+export function promote(work: Work_, r: number): Work_ {
   return nested(
     () => {
-      let work: Work_ = given2
-      if (itemAt(work.resources, r, '133:6').next === unknown_) {
-        work = alter(work, {
+      let work2: Work_ = work
+      if (itemAt(work2.resources, r, '128:6').next === unknown_) {
+        work2 = alter(work2, {
           resources: replaceAt(
-            work.resources,
+            work2.resources,
             r,
-            alter(itemAt(work.resources, r, '133:42'), { next: promoted }),
-            '133:42',
+            alter(itemAt(work2.resources, r, '128:42'), { next: promoted }),
+            '128:42',
           ),
         })
       }
-      for (const m of itemAt(work.resources, r, '134:12').members.items) {
-        work = promote(work, m)
+      for (const m of itemAt(work2.resources, r, '129:12').members.items) {
+        work2 = promote(work2, m)
       }
-      return work
+      return work2
     },
-    '131:1',
+    '127:1',
   )
 }
 
 /**
  * Sets the next role of an instance that is not promoted: Unpromoted, or Stopped if it has no node.
- * (spec/policy/promotion.mu:139)
+ * (spec/policy/promotion.mu:133)
  */
-export function leave(given2: Work_, r: number): Work_ {
+export function leave(work: Work_, r: number): Work_ {
   return nested(
     () => {
-      let work: Work_ = given2
-      work = alter(work, {
+      let work2: Work_ = work
+      work2 = alter(work2, {
         resources: replaceAt(
-          work.resources,
+          work2.resources,
           r,
-          alter(itemAt(work.resources, r, '141:3'), {
-            next: placeOf(work, r) === null && noPlace(work, r) ? stopped : unpromoted,
+          alter(itemAt(work2.resources, r, '134:3'), {
+            next: placeOf(work2, r) === null && noPlace(work2, r) ? stopped : unpromoted,
           }),
-          '141:3',
+          '134:3',
         ),
       })
-      for (const m of itemAt(work.resources, r, '142:12').members.items) {
-        work = leave(work, m)
+      for (const m of itemAt(work2.resources, r, '135:12').members.items) {
+        work2 = leave(work2, m)
       }
-      return work
+      return work2
     },
-    '139:1',
+    '133:1',
   )
 }
 
-/** spec/policy/promotion.mu:146 */
+/** spec/policy/promotion.mu:138 */
 export function noPlace(work: Work_, r: number): boolean {
   return nested(
     () => {
-      return size(itemAt(work.resources, r, '147:6').members) === 0
-        ? itemAt(work.resources, r, '147:43').place === null
-        : itemAt(work.resources, r, '148:20').members.items.every(m => noPlace(work, m))
+      return size(itemAt(work.resources, r, '139:6').members) === 0
+        ? itemAt(work.resources, r, '139:43').place === null
+        : itemAt(work.resources, r, '140:20').members.items.every(m => noPlace(work, m))
     },
-    '146:1',
+    '138:1',
   )
 }
 
-/** Changes a current role of Started to Unpromoted. (spec/policy/promotion.mu:151) */
-export function asUnpromoted(given2: Work_, r: number): Work_ {
+/** Changes a current role of Started to Unpromoted. (spec/policy/promotion.mu:143) */
+export function asUnpromoted(work: Work_, r: number): Work_ {
   return nested(
     () => {
-      let work: Work_ = given2
-      if (itemAt(work.resources, r, '153:6').role === started) {
-        work = alter(work, {
+      let work2: Work_ = work
+      if (itemAt(work2.resources, r, '144:6').role === started) {
+        work2 = alter(work2, {
           resources: replaceAt(
-            work.resources,
+            work2.resources,
             r,
-            alter(itemAt(work.resources, r, '153:42'), { role: unpromoted }),
-            '153:42',
+            alter(itemAt(work2.resources, r, '144:42'), { role: unpromoted }),
+            '144:42',
           ),
         })
       }
-      for (const m of itemAt(work.resources, r, '154:12').members.items) {
-        work = asUnpromoted(work, m)
+      for (const m of itemAt(work2.resources, r, '145:12').members.items) {
+        work2 = asUnpromoted(work2, m)
       }
-      return work
+      return work2
     },
-    '151:1',
+    '143:1',
   )
 }
 
 /**
  * Computes an instance's promotion priority: its promotion score (-1 if none), adjusted by locations for the promoted role and
- * by its colocations. (spec/policy/promotion.mu:160)
+ * by its colocations. (spec/policy/promotion.mu:150)
  */
 export function withPriority(given2: Work_, clone: number, i: number): Work_ {
   let work: Work_ = roleOf(given2, i) === started ? asUnpromoted(given2, i) : given2
@@ -382,8 +388,8 @@ export function withPriority(given2: Work_, clone: number, i: number): Work_ {
       resources: replaceAt(
         work.resources,
         i,
-        alter(itemAt(work.resources, i, '166:43'), { priority: wish(work, i, h) ?? -1 }),
-        '166:43',
+        alter(itemAt(work.resources, i, '156:43'), { priority: wish(work, i, h) ?? -1 }),
+        '156:43',
       ),
     })
   }
@@ -392,40 +398,40 @@ export function withPriority(given2: Work_, clone: number, i: number): Work_ {
       resources: replaceAt(
         work.resources,
         i,
-        alter(itemAt(work.resources, i, '167:46'), { priority: negate(infinity) }),
-        '167:46',
+        alter(itemAt(work.resources, i, '157:46'), { priority: negate(infinity) }),
+        '157:46',
       ),
     })
   }
   for (const l of itemAt(
     work.resources,
-    itemAt(work.resources, clone, '168:27').bundle ?? clone,
-    '168:12',
+    itemAt(work.resources, clone, '158:27').bundle ?? clone,
+    '158:12',
   ).locations.items) {
     if (l.role === promoted) {
       work = alter(work, {
         resources: replaceAt(
           work.resources,
           i,
-          alter(itemAt(work.resources, i, '170:7'), {
-            priority: plus(itemAt(work.resources, i, '170:42').priority, itemAt(l.scores, h, '170:70') ?? 0),
+          alter(itemAt(work.resources, i, '160:7'), {
+            priority: plus(itemAt(work.resources, i, '160:42').priority, itemAt(l.scores, h, '160:70') ?? 0),
           }),
-          '170:7',
+          '160:7',
         ),
       })
     }
   }
   for (const c of wishesOf(work, i).items) {
-    work = follow(work, i, itemAt(work.colocations, c, '174:29').primary, itemAt(work.colocations, c, '174:58')).work
+    work = follow(work, i, itemAt(work.colocations, c, '164:29').primary, itemAt(work.colocations, c, '164:58')).work
   }
   work = alter(work, {
     resources: replaceAt(
       work.resources,
       i,
-      alter(itemAt(work.resources, i, '176:3'), {
-        promotion: next === promoted ? infinity : itemAt(work.resources, i, '176:73').priority,
+      alter(itemAt(work.resources, i, '166:3'), {
+        promotion: next === promoted ? infinity : itemAt(work.resources, i, '166:73').priority,
       }),
-      '176:3',
+      '166:3',
     ),
   })
   return work
@@ -434,34 +440,39 @@ export function withPriority(given2: Work_, clone: number, i: number): Work_ {
 /**
  * Sorts the instances for promotion. Their priorities are added to the clone's node scores, the preferences of resources
  * colocated with the promoted role are added too, and the results are read back as the final priorities.
- * (spec/policy/promotion.mu:182)
+ * (spec/policy/promotion.mu:172)
  */
-export function ranked(given2: Work_, clone: number): Work_ {
-  let work: Work_ = given2
-  work = alter(work, {
-    resources: replaceAt(work.resources, clone, alter(itemAt(work.resources, clone, '184:3'), { cast: true }), '184:3'),
+export function ranked(work: Work_, clone: number): Work_ {
+  let work2: Work_ = work
+  work2 = alter(work2, {
+    resources: replaceAt(
+      work2.resources,
+      clone,
+      alter(itemAt(work2.resources, clone, '173:3'), { cast: true }),
+      '173:3',
+    ),
   })
-  for (const i of itemAt(work.resources, clone, '185:12').members.items) {
-    const h = placeOf(work, i)
+  for (const i of itemAt(work2.resources, clone, '174:12').members.items) {
+    const h = placeOf(work2, i)
     matched: {
       if (h !== null) {
-        if (itemAt(work.resources, i, '187:21').promotion >= 0) {
-          work = alter(work, {
+        if (itemAt(work2.resources, i, '176:21').promotion >= 0) {
+          work2 = alter(work2, {
             resources: replaceAt(
-              work.resources,
+              work2.resources,
               clone,
-              alter(itemAt(work.resources, clone, '187:57'), {
+              alter(itemAt(work2.resources, clone, '176:57'), {
                 scores: replaceAt(
-                  itemAt(work.resources, clone, '187:57').scores,
+                  itemAt(work2.resources, clone, '176:57').scores,
                   h,
                   plus(
-                    itemAt(work.resources, i, '188:14').promotion,
-                    itemAt(itemAt(work.resources, clone, '188:43').scores, h, '188:43') ?? 0,
+                    itemAt(work2.resources, i, '177:14').promotion,
+                    itemAt(itemAt(work2.resources, clone, '177:43').scores, h, '177:43') ?? 0,
                   ),
-                  '187:57',
+                  '176:57',
                 ),
               }),
-              '187:57',
+              '176:57',
             ),
           })
           break matched
@@ -473,93 +484,96 @@ export function ranked(given2: Work_, clone: number): Work_ {
       }
     }
   }
-  for (const i2 of followersOf(work, clone).items) {
-    const c = itemAt(work.colocations, i2, '194:13')
-    if (c.primaryRole === promoted && influences(work, c, c.primary)) {
+  for (const i2 of followersOf(work2, clone).items) {
+    const c = itemAt(work2.colocations, i2, '183:13')
+    if (c.primaryRole === promoted && influences(work2, c, c.primary)) {
       const mode = Spread$({ upwards: false, active: true, gentle: true })
-      work = alter(work, {
+      work2 = alter(work2, {
         resources: replaceAt(
-          work.resources,
+          work2.resources,
           clone,
-          alter(itemAt(work.resources, clone, '197:7'), {
+          alter(itemAt(work2.resources, clone, '186:7'), {
             scores: spread(
-              work,
+              work2,
               c.dependent,
-              itemAt(work.resources, clone, '200:9').scores,
+              itemAt(work2.resources, clone, '189:9').scores,
               c,
               factor(c.score),
               mode,
               setOf<number>([clone]),
             ),
           }),
-          '197:7',
+          '186:7',
         ),
       })
     }
   }
-  if (withoutPromotion(work, clone)) {
-    work = prefer(work, clone, null, negate(infinity), 'no ticket to promote it')
+  if (withoutPromotion(work2, clone)) {
+    work2 = prefer(work2, clone, null, negate(infinity), 'no ticket to promote it')
   }
-  for (const i3 of itemAt(work.resources, clone, '211:12').members.items) {
-    work = settled(work, clone, i3)
+  for (const i3 of itemAt(work2.resources, clone, '200:12').members.items) {
+    work2 = settled(work2, clone, i3)
   }
-  const order = byInstance(work, itemAt(work.resources, clone, '212:32').members)
-  work = alter(work, {
+  const order = byInstance(work2, itemAt(work2.resources, clone, '201:32').members)
+  work2 = alter(work2, {
     resources: replaceAt(
-      work.resources,
+      work2.resources,
       clone,
-      alter(itemAt(work.resources, clone, '213:3'), {
+      alter(itemAt(work2.resources, clone, '202:3'), {
         members: new List<number>(
-          sortBy(order.items, i4 => [negate(itemAt(work.resources, i4, '213:58').promotion), negate(roleOf(work, i4))]),
+          sortBy(
+            order.items,
+            i4 => [negate(itemAt(work2.resources, i4, '202:58').promotion), negate(roleOf(work2, i4))],
+          ),
         ),
       }),
-      '213:3',
+      '202:3',
     ),
   })
-  return work
+  return work2
 }
 
 /**
  * Reads an instance's final promotion priority from the clone's score on its node. A negative priority is kept.
- * (spec/policy/promotion.mu:218)
+ * (spec/policy/promotion.mu:206)
  */
-export function settled(given2: Work_, clone: number, i: number): Work_ {
-  let work: Work_ = given2
-  const resource = itemAt(work.resources, i, '220:18')
+export function settled(work: Work_, clone: number, i: number): Work_ {
+  let work2: Work_ = work
+  const resource = itemAt(work2.resources, i, '207:18')
   if (!resource.managed && resource.next === promoted) {
-    work = alter(work, {
+    work2 = alter(work2, {
       resources: replaceAt(
-        work.resources,
+        work2.resources,
         i,
-        alter(itemAt(work.resources, i, '222:5'), { promotion: infinity }),
-        '222:5',
+        alter(itemAt(work2.resources, i, '209:5'), { promotion: infinity }),
+        '209:5',
       ),
     })
-    return work
+    return work2
   }
-  const h = placeOf(work, i)
+  const h = placeOf(work2, i)
   if (h === null) {
-    work = alter(work, {
+    work2 = alter(work2, {
       resources: replaceAt(
-        work.resources,
+        work2.resources,
         i,
-        alter(itemAt(work.resources, i, '226:13'), { promotion: negate(infinity) }),
-        '226:13',
+        alter(itemAt(work2.resources, i, '213:13'), { promotion: negate(infinity) }),
+        '213:13',
       ),
     })
   } else {
     if (resource.promotion >= 0) {
-      work = alter(work, {
+      work2 = alter(work2, {
         resources: replaceAt(
-          work.resources,
+          work2.resources,
           i,
-          alter(itemAt(work.resources, i, '229:9'), {
-            promotion: itemAt(itemAt(work.resources, clone, '229:40').scores, h, '229:40') ?? 0,
+          alter(itemAt(work2.resources, i, '216:9'), {
+            promotion: itemAt(itemAt(work2.resources, clone, '216:40').scores, h, '216:40') ?? 0,
           }),
-          '229:9',
+          '216:9',
         ),
       })
     }
   }
-  return work
+  return work2
 }

@@ -73,34 +73,34 @@ export function cancelled(work: Work_, r: number, interval: number, h: number): 
 }
 
 /** Schedules the monitors of a resource, unless it is blocked or in maintenance. (spec/policy/recurring.mu:29) */
-export function withRecurring(given2: Work_, r: number): Work_ {
-  const resource = itemAt(given2.resources, r, '30:18')
+export function withRecurring(work: Work_, r: number): Work_ {
+  let work2: Work_ = work
+  const resource = itemAt(work2.resources, r, '30:18')
   const inMaintenance: boolean = given(
     resource.place,
-    it => it !== null ? itemAt(given2.hosts, it, '32:16').maintenance : false,
+    it => it !== null ? itemAt(work2.hosts, it, '32:16').maintenance : false,
   )
   if (resource.blocked || resource.maintenance) {
-    return given2
+    return work2
   }
-  let work: Work_ = given2
   const runs = resource.place !== null && !inMaintenance && (resource.next !== stopped || !resource.managed)
   if (runs && resource.role > resource.next) {
-    work = act(work, r, plain('Start'), resource.place, true).work
+    work2 = act(work2, r, plain('Start'), resource.place, true).work
   }
-  for (const o of configured(work, r).items) {
+  for (const o of configured(work2, r).items) {
     if (runs) {
-      work = whileActive(work, r, o, resource.place ?? 0)
+      work2 = whileActive(work2, r, o, resource.place ?? 0)
     }
     if (o.role === stopped && resource.unique) {
-      work = whileStopped(work, r, o)
+      work2 = whileStopped(work2, r, o)
     }
   }
-  return work
+  return work2
 }
 
 /**
  * Schedules a monitor on the assigned node, or cancels it if it is running for the wrong role. A monitor without a role runs in
- * every role but Promoted. One that is already running is optional. (spec/policy/recurring.mu:51)
+ * every role but Promoted. One that is already running is optional. (spec/policy/recurring.mu:49)
  */
 export function whileActive(given2: Work_, r: number, o: Operation, h: number): Work_ {
   if (o.role === stopped) {
@@ -110,21 +110,21 @@ export function whileActive(given2: Work_, r: number, o: Operation, h: number): 
   let work: Work_ = started.work
   const start = started.action
   const known = those(work, r, recurring(o.interval), h)
-  const optional = itemAt(work.actions, start, '57:18').optional &&
+  const optional = itemAt(work.actions, start, '55:18').optional &&
     size(known) !== 0 &&
-    !known.items.some(a => itemAt(work.actions, a, '57:82').anew)
-  const resource = itemAt(work.resources, r, '58:18')
+    !known.items.some(a => itemAt(work.actions, a, '55:82').anew)
+  const resource = itemAt(work.resources, r, '56:18')
   const fits: boolean = (o.role === unknown_ ? resource.next !== promoted : resource.next === o.role) as boolean
   if (!fits) {
     return optional ? ended(work, r, o, h) : work
   }
   const made = act(work, r, recurring(o.interval), h, optional)
   work = made.work
-  const host = itemAt(work.hosts, h, '63:14')
-  if (!itemAt(work.actions, start, '64:10').runnable || !host.online || host.unclean) {
+  const host = itemAt(work.hosts, h, '61:14')
+  if (!itemAt(work.actions, start, '62:10').runnable || !host.online || host.unclean) {
     const key = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '65:5'), { runnable: false }), '65:5'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '63:5'), { runnable: false }), '63:5'),
     })
   }
   if (!resource.managed) {
@@ -162,11 +162,11 @@ export function whileActive(given2: Work_, r: number, o: Operation, h: number): 
     : work
 }
 
-/** Cancels a monitor before the action that changes the role. (spec/policy/recurring.mu:80) */
+/** Cancels a monitor before the action that changes the role. (spec/policy/recurring.mu:78) */
 export function ended(given2: Work_, r: number, o: Operation, h: number): Work_ {
   const work = cancelMonitor(given2, r, o.interval, h)
   const a = cancelled(work, r, o.interval, h)
-  const resource = itemAt(work.resources, r, '83:18')
+  const resource = itemAt(work.resources, r, '81:18')
   const before2: Task | null = (resource.role === promoted
     ? 'Demote'
     : resource.role !== started && resource.role !== unpromoted
@@ -183,62 +183,62 @@ export function ended(given2: Work_, r: number, o: Operation, h: number): Work_ 
 
 /**
  * Schedules a role=Stopped monitor on every node but the assigned one, where it is cancelled.
- * (spec/policy/recurring.mu:97)
+ * (spec/policy/recurring.mu:95)
  */
-export function whileStopped(given2: Work_, r: number, o: Operation): Work_ {
-  let work: Work_ = given2
-  for (const h of indices(work.hosts).items) {
-    const known = those(work, r, recurring(o.interval), h)
-    if (itemAt(work.resources, r, '101:8').place === h) {
+export function whileStopped(work: Work_, r: number, o: Operation): Work_ {
+  let work2: Work_ = work
+  for (const h of indices(work2.hosts).items) {
+    const known = those(work2, r, recurring(o.interval), h)
+    if (itemAt(work2.resources, r, '98:8').place === h) {
       if (size(known) !== 0) {
-        work = cancelMonitor(work, r, o.interval, h)
-        if (itemAt(work.resources, r, '104:12').next === started ||
-          itemAt(work.resources, r, '104:49').next === unpromoted) {
-          work = order(
-            work,
-            Done$({ kind: 'Done', action: cancelled(work, r, o.interval, h) }),
+        work2 = cancelMonitor(work2, r, o.interval, h)
+        if (itemAt(work2.resources, r, '101:12').next === started ||
+          itemAt(work2.resources, r, '101:49').next === unpromoted) {
+          work2 = order(
+            work2,
+            Done$({ kind: 'Done', action: cancelled(work2, r, o.interval, h) }),
             Any$({ kind: 'Any', resource: r, key: plain('Start') }),
             Bond$Blocks,
           )
         }
       }
     } else {
-      const made = act(work, r, recurring(o.interval), h, size(known) !== 0)
-      work = behindStop(made.work, r, made.action, h)
+      const made = act(work2, r, recurring(o.interval), h, size(known) !== 0)
+      work2 = behindStop(made.work, r, made.action, h)
     }
   }
-  return work
+  return work2
 }
 
-/** Orders a role=Stopped monitor after the probe and the stop on its node. (spec/policy/recurring.mu:117) */
-export function behindStop(given2: Work_, r: number, a: number, h: number): Work_ {
-  let work: Work_ = given2
-  const managed = itemAt(work.resources, r, '119:17').managed
+/** Orders a role=Stopped monitor after the probe and the stop on its node. (spec/policy/recurring.mu:113) */
+export function behindStop(work: Work_, r: number, a: number, h: number): Work_ {
+  let work2: Work_ = work
+  const managed = itemAt(work2.resources, r, '114:17').managed
   if (managed) {
-    for (const p of those(work, r, plain('Monitor'), h).items) {
-      work = tie(work, p, a, Bond$Blocks)
+    for (const p of those(work2, r, plain('Monitor'), h).items) {
+      work2 = tie(work2, p, a, Bond$Blocks)
     }
   }
-  for (const s of those(work, r, plain('Stop'), h).items) {
-    const stop = itemAt(work.actions, s, '124:16')
+  for (const s of those(work2, r, plain('Stop'), h).items) {
+    const stop = itemAt(work2.actions, s, '119:16')
     if (!stop.optional && !managed) {
-      work = alter(work, {
-        actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '125:44'), { optional: true }), '125:44'),
+      work2 = alter(work2, {
+        actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '120:44'), { optional: true }), '120:44'),
       })
     }
     if (!stop.runnable) {
-      work = alter(work, {
-        actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '126:28'), { runnable: false }), '126:28'),
+      work2 = alter(work2, {
+        actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '121:28'), { runnable: false }), '121:28'),
       })
     }
     if (managed) {
-      work = order(work, Done$({ kind: 'Done', action: s }), Done$({ kind: 'Done', action: a }), Bond$Implies$Blocks)
+      work2 = order(work2, Done$({ kind: 'Done', action: s }), Done$({ kind: 'Done', action: a }), Bond$Implies$Blocks)
     }
   }
-  if (!itemAt(work.hosts, h, '129:10').online || itemAt(work.hosts, h, '129:34').unclean) {
-    work = alter(work, {
-      actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '129:58'), { runnable: false }), '129:58'),
+  if (!itemAt(work2.hosts, h, '124:10').online || itemAt(work2.hosts, h, '124:34').unclean) {
+    work2 = alter(work2, {
+      actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '124:58'), { runnable: false }), '124:58'),
     })
   }
-  return work
+  return work2
 }

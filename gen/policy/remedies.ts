@@ -26,76 +26,76 @@ const ActiveThere$ = maker<Cause>('kind', 'resource', 'revocable')
  * Applies a remedy to resource `r` on node `h`. `isActive` means that history shows it as active there.
  * (spec/policy/remedies.mu:11)
  */
-export function remedied(given2: Work_, r: number, h: number, remedy: string, isActive: boolean): Work_ {
-  let work: Work_ = given2
+export function remedied(work: Work_, r: number, h: number, remedy: string, isActive: boolean): Work_ {
+  let work2: Work_ = work
   if (remedy === 'demote') {
-    work = alter(work, {
-      resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '15:7'), { failed: true }), '15:7'),
+    work2 = alter(work2, {
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '14:7'), { failed: true }), '14:7'),
     })
-    work = act(work, r, plain('Demote'), h, false).work
+    work2 = act(work2, r, plain('Demote'), h, false).work
   } else if (remedy === 'fence') {
-    work = lost(work, h, FailedThere$({ kind: 'FailedThere', resource: r }))
+    work2 = lost(work2, h, FailedThere$({ kind: 'FailedThere', resource: r }))
   } else if (remedy === 'reset') {
-    work = disconnected(work, r, h, isActive)
+    work2 = disconnected(work2, r, h, isActive)
   } else if (remedy === 'container') {
-    work = contained(work, r, h, isActive)
+    work2 = contained(work2, r, h, isActive)
   } else if (remedy === 'standby') {
-    work = alter(work, {
+    work2 = alter(work2, {
       hosts: replaceAt(
-        work.hosts,
+        work2.hosts,
         h,
-        alter(itemAt(work.hosts, h, '21:35'), { standby: true, failStandby: true }),
-        '21:18',
+        alter(itemAt(work2.hosts, h, '20:35'), { standby: true, failStandby: true }),
+        '20:18',
       ),
     })
   } else if (remedy === 'block') {
-    work = alter(work, {
-      resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '23:7'), { managed: false }), '23:7'),
+    work2 = alter(work2, {
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '22:7'), { managed: false }), '22:7'),
     })
-    work = alter(work, {
-      resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '24:7'), { blocked: true }), '24:7'),
+    work2 = alter(work2, {
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '23:7'), { blocked: true }), '23:7'),
     })
   } else if (remedy === 'ban') {
-    work = prefer(work, r, h, negate(infinity), 'it failed there')
+    work2 = prefer(work2, r, h, negate(infinity), 'it failed there')
   } else if (remedy === 'stop') {
-    work = alter(work, {
-      resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '27:15'), { next: stopped }), '27:15'),
+    work2 = alter(work2, {
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '26:15'), { next: stopped }), '26:15'),
     })
   } else if (remedy === 'restart') {
     if (isActive) {
-      work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '30:9'), { failed: true }), '30:9'),
+      work2 = alter(work2, {
+        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '29:9'), { failed: true }), '29:9'),
       })
-      work = alter(work, {
-        resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '31:9'), { stops: true }), '31:9'),
+      work2 = alter(work2, {
+        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '30:9'), { stops: true }), '30:9'),
       })
-      work = act(work, r, plain('Stop'), h, false).work
+      work2 = act(work2, r, plain('Stop'), h, false).work
     }
   } else {
     // all is well
   }
-  return work
+  return work2
 }
 
 /**
  * Recovers a failed remote connection: the node is fenced and the connection is restarted, or left stopped if it has a
- * reconnect_interval. (spec/policy/remedies.mu:42)
+ * reconnect_interval. (spec/policy/remedies.mu:40)
  */
-export function disconnected(given2: Work_, r: number, h: number, isActive: boolean): Work_ {
-  let work: Work_ = given2
-  work = alter(work, {
-    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '44:3'), { failed: true }), '44:3'),
+export function disconnected(work: Work_, r: number, h: number, isActive: boolean): Work_ {
+  let work2: Work_ = work
+  work2 = alter(work2, {
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '41:3'), { failed: true }), '41:3'),
   })
-  work = alter(work, {
-    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '45:3'), { stops: true }), '45:3'),
+  work2 = alter(work2, {
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '42:3'), { stops: true }), '42:3'),
   })
-  const n = itemAt(work.resources, r, '46:9').connects
+  const n = itemAt(work2.resources, r, '43:9').connects
   matched: {
     if (n !== null) {
-      if (work.options.fencing &&
-        itemAt(work.hosts, n, '47:44').reach === 'Remote' &&
-        !itemAt(work.hosts, n, '47:82').fenced) {
-        work = lost(work, n, ConnectionFailed$({ kind: 'ConnectionFailed' }))
+      if (work2.options.fencing &&
+        itemAt(work2.hosts, n, '44:44').reach === 'Remote' &&
+        !itemAt(work2.hosts, n, '44:82').fenced) {
+        work2 = lost(work2, n, ConnectionFailed$({ kind: 'ConnectionFailed' }))
         break matched
       }
     }
@@ -105,60 +105,65 @@ export function disconnected(given2: Work_, r: number, h: number, isActive: bool
     }
   }
   if (isActive) {
-    work = act(work, r, plain('Stop'), h, false).work
+    work2 = act(work2, r, plain('Stop'), h, false).work
   }
-  if (itemAt(work.resources, r, '55:6').pause > 0) {
-    work = alter(work, {
-      resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '55:36'), { next: stopped }), '55:36'),
+  if (itemAt(work2.resources, r, '52:6').pause > 0) {
+    work2 = alter(work2, {
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '52:36'), { next: stopped }), '52:36'),
     })
   }
-  return work
+  return work2
 }
 
-/** Recovers a resource by restarting its container. (spec/policy/remedies.mu:60) */
-export function contained(given2: Work_, r: number, h: number, isActive: boolean): Work_ {
-  let work: Work_ = given2
-  work = alter(work, {
-    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '62:3'), { failed: true }), '62:3'),
+/** Recovers a resource by restarting its container. (spec/policy/remedies.mu:56) */
+export function contained(work: Work_, r: number, h: number, isActive: boolean): Work_ {
+  let work2: Work_ = work
+  work2 = alter(work2, {
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '57:3'), { failed: true }), '57:3'),
   })
-  work = alter(work, {
-    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '63:3'), { stops: true }), '63:3'),
+  work2 = alter(work2, {
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '58:3'), { stops: true }), '58:3'),
   })
-  const c = itemAt(work.resources, r, '64:16').container
-  if (c !== null) return itemAt(work.resources, r, '66:10').bundle !== null
-    ? alter(work, { broken: append(work.broken, c) })
-    : act(work, c, plain('Stop'), h, false).work
-  return isActive ? act(work, r, plain('Stop'), h, false).work : work
+  work2 = given(
+    itemAt(work2.resources, r, '59:17').container,
+    it =>
+      it !== null
+        ? itemAt(work2.resources, r, '61:10').bundle !== null
+            ? alter(work2, { broken: append(work2.broken, it) })
+            : act(work2, it, plain('Stop'), h, false).work
+        : isActive ? act(work2, r, plain('Stop'), h, false).work : work2,
+  )
+  return work2
 }
 
 /**
  * Handles a resource that is active on an offline node. A guest is recovered through its container, and any other node is fenced
- * if fencing is enabled. (spec/policy/remedies.mu:74)
+ * if fencing is enabled. (spec/policy/remedies.mu:69)
  */
-export function withLoss(given2: Work_, r: number, h: number): Work_ {
-  let work: Work_ = given2
-  const it = itemAt(work.hosts, h, '76:9').reach
+export function withLoss(work: Work_, r: number, h: number): Work_ {
+  let work2: Work_ = work
+  const it = itemAt(work2.hosts, h, '70:9').reach
   if (it === 'Guest') {
-    work = alter(work, {
-      resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '78:7'), { failed: true }), '78:7'),
+    work2 = alter(work2, {
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '72:7'), { failed: true }), '72:7'),
     })
-    work = alter(work, {
-      resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '79:7'), { stops: true }), '79:7'),
+    work2 = alter(work2, {
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '73:7'), { stops: true }), '73:7'),
     })
-    work = lost(work, h, ActiveThere$({ kind: 'ActiveThere', resource: r, revocable: false }))
+    work2 = lost(work2, h, ActiveThere$({ kind: 'ActiveThere', resource: r, revocable: false }))
   } else {
-    if (work.options.fencing) {
+    if (work2.options.fencing) {
       const fails: boolean = given(
-        itemAt(work.hosts, h, '84:27').connection,
-        it2 => it2 !== null ? itemAt(work.resources, it2, '85:22').failed : true,
+        itemAt(work2.hosts, h, '78:27').connection,
+        it2 => it2 !== null ? itemAt(work2.resources, it2, '79:22').failed : true,
       )
       if (!fails) {
-        work = alter(work, {
-          hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '89:24'), { heard: false }), '89:24'),
+        work2 = alter(work2, {
+          hosts: replaceAt(work2.hosts, h, alter(itemAt(work2.hosts, h, '83:24'), { heard: false }), '83:24'),
         })
       }
-      work = lost(work, h, ActiveThere$({ kind: 'ActiveThere', resource: r, revocable: !fails }))
+      work2 = lost(work2, h, ActiveThere$({ kind: 'ActiveThere', resource: r, revocable: !fails }))
     }
   }
-  return work
+  return work2
 }

@@ -89,68 +89,68 @@ export function partOf(meta: SortedMap<string, Value>): string {
 }
 
 /** Restricts a bundled instance, and its probes, to its own bundle node. (spec/policy/replicas.mu:47) */
-export function onlyThere(given2: Work_, instance: number | null, host: number | null): Work_ {
+export function onlyThere(work: Work_, instance: number | null, host: number | null): Work_ {
+  let work2: Work_ = work
   if (instance === null || host === null) {
-    return given2
+    return work2
   }
-  let work: Work_ = given2
   const i = instance ?? 0
   const there = host ?? 0
-  work = alter(work, {
-    resources: replaceAt(work.resources, i, alter(itemAt(work.resources, i, '52:3'), { exclusive: true }), '52:3'),
+  work2 = alter(work2, {
+    resources: replaceAt(work2.resources, i, alter(itemAt(work2.resources, i, '51:3'), { exclusive: true }), '51:3'),
   })
-  work = alter(work, {
+  work2 = alter(work2, {
     resources: replaceAt(
-      work.resources,
+      work2.resources,
       i,
-      alter(itemAt(work.resources, i, '53:3'), {
-        discovery: put(itemAt(work.resources, i, '53:3').discovery, there, 'Exclusive'),
+      alter(itemAt(work2.resources, i, '52:3'), {
+        discovery: put(itemAt(work2.resources, i, '52:3').discovery, there, 'Exclusive'),
+      }),
+      '52:3',
+    ),
+  })
+  work2 = alter(work2, {
+    resources: replaceAt(
+      work2.resources,
+      i,
+      alter(itemAt(work2.resources, i, '53:3'), {
+        scores: new List<number | null>(indices(work2.hosts).items.map(h => h === there ? 500 : null)),
       }),
       '53:3',
     ),
   })
-  work = alter(work, {
+  const key = itemAt(work2.resources, i, '54:18').parent ?? i
+  work2 = alter(work2, {
     resources: replaceAt(
-      work.resources,
-      i,
-      alter(itemAt(work.resources, i, '54:3'), {
-        scores: new List<number | null>(indices(work.hosts).items.map(h => h === there ? 500 : null)),
+      work2.resources,
+      key,
+      alter(itemAt(work2.resources, key, '54:3'), {
+        scores: replaceAt(itemAt(work2.resources, key, '54:3').scores, there, negate(infinity), '54:3'),
       }),
       '54:3',
     ),
   })
-  const key = itemAt(work.resources, i, '55:18').parent ?? i
-  work = alter(work, {
-    resources: replaceAt(
-      work.resources,
-      key,
-      alter(itemAt(work.resources, key, '55:3'), {
-        scores: replaceAt(itemAt(work.resources, key, '55:3').scores, there, negate(infinity), '55:3'),
-      }),
-      '55:3',
-    ),
-  })
-  return work
+  return work2
 }
 
-/** spec/policy/replicas.mu:59 */
+/** spec/policy/replicas.mu:57 */
 export function containers(work: Work_, bundle: number): List<number> {
-  return new List<number>(itemAt(work.resources, bundle, '59:75').replicas.items.map(p => p.container))
+  return new List<number>(itemAt(work.resources, bundle, '57:75').replicas.items.map(p => p.container))
 }
 
-/** The containers of a bundle, or the members of any other resource. (spec/policy/replicas.mu:62) */
+/** The containers of a bundle, or the members of any other resource. (spec/policy/replicas.mu:60) */
 export function instancesIn(work: Work_, r: number): List<number> {
-  return itemAt(work.resources, r, '63:6').sort === 'Bundle'
+  return itemAt(work.resources, r, '61:6').sort === 'Bundle'
     ? containers(work, r)
-    : itemAt(work.resources, r, '63:69').members
+    : itemAt(work.resources, r, '61:69').members
 }
 
-/** The clone of the resource that runs inside a bundle's containers. (spec/policy/replicas.mu:66) */
+/** The clone of the resource that runs inside a bundle's containers. (spec/policy/replicas.mu:64) */
 export function cloneIn(work: Work_, bundle: number): number | null {
   return last(
     new List<number>(
-      itemAt(work.resources, bundle, '67:20').members.items.filter(
-        m => itemAt(work.resources, m, '67:57').sort === 'Clone'
+      itemAt(work.resources, bundle, '65:20').members.items.filter(
+        m => itemAt(work.resources, m, '65:57').sort === 'Clone'
       ),
     ),
   )
@@ -158,23 +158,23 @@ export function cloneIn(work: Work_, bundle: number): number | null {
 
 /**
  * The resource whose role counts for `r`: the instance inside it if it is a bundle's container, and otherwise `r`.
- * (spec/policy/replicas.mu:70)
+ * (spec/policy/replicas.mu:68)
  */
 export function actor(work: Work_, r: number): number {
-  return itemAt(work.resources, r, '70:37').inside ?? r
+  return itemAt(work.resources, r, '68:37').inside ?? r
 }
 
 /**
  * Maps a bundle node to the node that its container is assigned to. Other nodes map to themselves.
- * (spec/policy/replicas.mu:73)
+ * (spec/policy/replicas.mu:71)
  */
 export function seat(work: Work_, h: number | null): number | null {
   if (h !== null) {
-    if (itemAt(work.hosts, h, '74:21').closed) {
-      const c = itemAt(work.hosts, h, '74:55').connection
+    if (itemAt(work.hosts, h, '72:21').closed) {
+      const c = itemAt(work.hosts, h, '72:55').connection
       if (c !== null) {
-        const container = itemAt(work.resources, c, '75:22').container
-        if (container !== null) return itemAt(work.resources, container, '76:26').place
+        const container = itemAt(work.resources, c, '73:22').container
+        if (container !== null) return itemAt(work.resources, container, '74:26').place
         return h
       }
       return h

@@ -35,7 +35,7 @@ const { int, itemAt, replaceAt, round } = partialOps(file)
 
 /**
  * `calm` is a cache: for an optional pseudo-action of a clone, it holds the list of all actions at the time `isCalm` last held.
- * (spec/policy/settle.mu:47)
+ * (spec/policy/settle.mu:45)
  */
 export type Swept = Rec & { readonly work: Work_; readonly calm: SortedMap<number, List<Action>> }
 
@@ -66,49 +66,51 @@ export const closing: SortedSet<Bond> = Bond$After$ShowsNext
  * Blocks the dependents of unrunnable starts and promotions, and then visits actions from a worklist until none changes.
  * (spec/policy/settle.mu:12)
  */
-export function settled(given2: Work_): Work_ {
-  let work: Work_ = given2
-  for (const a of reverse(indices(work.actions)).items) {
-    work = blockFollowers(work, a)
+export function settled(work: Work_): Work_ {
+  let work2: Work_ = work
+  for (const a of reverse(indices(work2.actions)).items) {
+    work2 = blockFollowers(work2, a)
   }
-  work = alter(work, { moved: List.of<number>() })
-  let stack: List<number> = indices(work.actions)
+  work2 = alter(work2, { moved: List.of<number>() })
+  let stack: List<number> = indices(work2.actions)
   let left: number = size(stack)
   let waiting: List<boolean> = new List<boolean>(stack.items.map(() => true))
   let calm: SortedMap<number, List<Action>> = emptyMap<number, List<Action>>()
-  const limit = 10000 + 100 * (size(work.actions) + size(work.ties))
+  const limit = 10000 + 100 * (size(work2.actions) + size(work2.ties))
   for (let turn = 0; left > 0; turn++) {
-    round(turn, limit, '21:3')
-    left = int(left - 1, '22:13')
-    const a2 = itemAt(stack, left, '23:13')
-    if (itemAt(waiting, a2, '24:8') && size(itemAt(work.before, a2, '24:23')) !== 0) {
-      waiting = replaceAt(waiting, a2, false, '25:7')
-      const swept = sweep(work, a2, calm)
-      work = swept.work
+    round(turn, limit, '20:3')
+    left = int(left - 1, '21:13')
+    const a2 = itemAt(stack, left, '22:13')
+    if (itemAt(waiting, a2, '23:8') && size(itemAt(work2.before, a2, '23:23')) !== 0) {
+      waiting = replaceAt(waiting, a2, false, '24:7')
+      const swept = sweep(work2, a2, calm)
+      work2 = swept.work
       calm = swept.calm
-      for (const b of (size(work.moved) === 0
+      for (const b of (size(work2.moved) === 0
         ? List.of<number>()
-        : concat(List.of<number>(a2), reverse(work.moved))).items) {
+        : concat(List.of<number>(a2), reverse(work2.moved))).items) {
         for (const c of append(
-          reverse(new List<number>(itemAt(work.after, b, '30:61').items.map(t => itemAt(work.ties, t, '30:34').next))),
+          reverse(
+            new List<number>(itemAt(work2.after, b, '29:61').items.map(t => itemAt(work2.ties, t, '29:34').next)),
+          ),
           b,
         ).items) {
-          waiting = replaceAt(waiting, c, true, '31:11')
+          waiting = replaceAt(waiting, c, true, '30:11')
           if (left < size(stack)) {
-            stack = replaceAt(stack, left, c, '32:35')
+            stack = replaceAt(stack, left, c, '31:35')
           } else {
             stack = append(stack, c)
           }
-          left = int(left + 1, '33:19')
+          left = int(left + 1, '32:19')
         }
       }
-      work = alter(work, { moved: List.of<number>() })
+      work2 = alter(work2, { moved: List.of<number>() })
     }
   }
-  return work
+  return work2
 }
 
-/** spec/policy/settle.mu:44 */
+/** spec/policy/settle.mu:42 */
 export function update(given2: Work_, next: number): Work_ {
   return sweep(given2, next, emptyMap<number, List<Action>>()).work
 }
@@ -116,20 +118,20 @@ export function update(given2: Work_, next: number): Work_ {
 /**
  * Applies all relations that lead to the action `next`. A clone has a relation with each instance, and computing its effective
  * flags for each would take quadratic time, so that is skipped while `isCalm` holds.
- * (spec/policy/settle.mu:51)
+ * (spec/policy/settle.mu:49)
  */
 export function sweep(given2: Work_, next: number, known: SortedMap<number, List<Action>>): Swept {
-  if (itemAt(given2.actions, next, '52:6').least > 0) {
+  if (itemAt(given2.actions, next, '50:6').least > 0) {
     return Swept$({ work: counted(given2, next), calm: known })
   }
   let work: Work_ = given2
   let calm: SortedMap<number, List<Action>> = known
-  for (const t of reverse(itemAt(work.before, next, '55:20')).items) {
-    const tied = itemAt(work.ties, t, '56:16')
+  for (const t of reverse(itemAt(work.before, next, '53:20')).items) {
+    const tied = itemAt(work.ties, t, '54:16')
     const event = shownBy(work, t) ?? -1
-    const cached = event >= 0 && itemAt(work.actions, event, '58:33').optional && same(get(calm, event), work.actions)
+    const cached = event >= 0 && itemAt(work.actions, event, '56:33').optional && same(get(calm, event), work.actions)
     if (cached || event >= 0 && isCalm(work, event)) {
-      if (!cached && itemAt(work.actions, event, '60:25').optional) {
+      if (!cached && itemAt(work.actions, event, '58:25').optional) {
         calm = put(calm, event, work.actions)
       }
       work = byBonds(
@@ -149,10 +151,10 @@ export function sweep(given2: Work_, next: number, known: SortedMap<number, List
 
 /**
  * If relation `t` links a clone's pseudo-action with an action of one of its primitive instances, and has only `opening` or
- * `closing` flags, returns the pseudo-action. (spec/policy/settle.mu:82)
+ * `closing` flags, returns the pseudo-action. (spec/policy/settle.mu:73)
  */
 export function shownBy(work: Work_, t: number): number | null {
-  const tied = itemAt(work.ties, t, '83:14')
+  const tied = itemAt(work.ties, t, '74:14')
   if (has(tied.bonds, 'ShowsFirst') && subset(tied.bonds, opening) && isOfInstance(work, tied.next, tied.first)) {
     return tied.first
   }
@@ -162,69 +164,69 @@ export function shownBy(work: Work_, t: number): number | null {
   return closes ? tied.next : null
 }
 
-/** spec/policy/settle.mu:91 */
+/** spec/policy/settle.mu:82 */
 export function isOfInstance(work: Work_, a: number, event: number): boolean {
-  const r = itemAt(work.actions, a, '92:11').resource ?? -1
-  const clone = itemAt(work.actions, event, '93:15').resource ?? -1
+  const r = itemAt(work.actions, a, '83:11').resource ?? -1
+  const clone = itemAt(work.actions, event, '84:15').resource ?? -1
   return r >= 0 &&
     clone >= 0 &&
-    itemAt(work.resources, r, '97:11').sort === 'Primitive' &&
-    itemAt(work.resources, r, '98:11').parent === clone &&
-    itemAt(work.resources, clone, '99:11').sort === 'Clone'
+    itemAt(work.resources, r, '88:11').sort === 'Primitive' &&
+    itemAt(work.resources, r, '89:11').parent === clone &&
+    itemAt(work.resources, clone, '90:11').sort === 'Clone'
 }
 
 /**
  * Whether `flagsFor` would leave this pseudo-action of a clone of primitives unchanged and report it as runnable, on any node.
- * (spec/policy/settle.mu:103)
+ * (spec/policy/settle.mu:94)
  */
 export function isCalm(work: Work_, event: number): boolean {
-  const action = itemAt(work.actions, event, '104:16')
-  const members = itemAt(work.resources, action.resource ?? 0, '105:17').members
+  const action = itemAt(work.actions, event, '95:16')
+  const members = itemAt(work.resources, action.resource ?? 0, '96:17').members
   const task = begun(action.key.about ?? action.task)
   const becomesRequired = action.optional &&
     members.items.some(
-      i => itemAt(work.acts, i, '109:44').items.some(
-        b => itemAt(work.actions, b, '109:58').task === task && !itemAt(work.actions, b, '109:95').optional
+      i => itemAt(work.acts, i, '100:44').items.some(
+        b => itemAt(work.actions, b, '100:58').task === task && !itemAt(work.actions, b, '100:95').optional
       )
     )
   return !becomesRequired && members.items.some(i2 => canDo(work, i2, task))
 }
 
-/** spec/policy/settle.mu:113 */
+/** spec/policy/settle.mu:104 */
 export function canDo(work: Work_, r: number, task: Task): boolean {
   const a = latest(work, r, task, null)
-  if (a !== null) return itemAt(work.actions, a, '114:14').runnable
+  if (a !== null) return itemAt(work.actions, a, '105:14').runnable
   return false
 }
 
 /**
  * Updates a pseudo-action for clone-min or require-all=false: it is runnable if at least `least` predecessors are.
- * (spec/policy/settle.mu:119)
+ * (spec/policy/settle.mu:110)
  */
 export function counted(given2: Work_, next: number): Work_ {
   let work: Work_ = given2
   let ready: number = 0
-  for (const t of itemAt(given2.before, next, '122:12').items) {
-    const first2 = itemAt(work.ties, t, '123:17').first
+  for (const t of itemAt(given2.before, next, '113:12').items) {
+    const first2 = itemAt(work.ties, t, '114:17').first
     const seen = flagsFor(work, first2, null)
     work = seen.work
-    if (seen.flags.runnable && has(itemAt(work.ties, t, '126:42').bonds, 'Counts')) {
-      ready = int(ready + 1, '126:72')
+    if (seen.flags.runnable && has(itemAt(work.ties, t, '117:42').bonds, 'Counts')) {
+      ready = int(ready + 1, '117:72')
     }
-    if (itemAt(work.actions, first2, '127:8').runnable && !seen.flags.optional) {
+    if (itemAt(work.actions, first2, '118:8').runnable && !seen.flags.optional) {
       work = alter(work, {
-        actions: replaceAt(work.actions, next, alter(itemAt(work.actions, next, '127:67'), { shown: true }), '127:67'),
+        actions: replaceAt(work.actions, next, alter(itemAt(work.actions, next, '118:67'), { shown: true }), '118:67'),
       })
     }
   }
-  const possible = ready >= itemAt(work.actions, next, '129:27').least
-  if (possible !== itemAt(work.actions, next, '130:18').runnable) {
+  const possible = ready >= itemAt(work.actions, next, '120:27').least
+  if (possible !== itemAt(work.actions, next, '121:18').runnable) {
     work = alter(work, {
       actions: replaceAt(
         work.actions,
         next,
-        alter(itemAt(work.actions, next, '131:5'), { runnable: possible }),
-        '131:5',
+        alter(itemAt(work.actions, next, '122:5'), { runnable: possible }),
+        '122:5',
       ),
     })
     work = alter(work, { moved: append(work.moved, next) })
@@ -234,13 +236,13 @@ export function counted(given2: Work_, next: number): Work_ {
 
 /**
  * The node of an action. A group's start counts as being on the group's assigned node.
- * (spec/policy/settle.mu:138)
+ * (spec/policy/settle.mu:129)
  */
 export function hostOf(work: Work_, a: number): number | null {
-  const action = itemAt(work.actions, a, '139:16')
+  const action = itemAt(work.actions, a, '130:16')
   const r = action.resource
   if (r !== null) {
-    if (itemAt(work.resources, r, '141:19').sort === 'Group' && action.task === 'Start') {
+    if (itemAt(work.resources, r, '132:19').sort === 'Group' && action.task === 'Start') {
       return placeOf(work, r)
     }
   }
@@ -251,81 +253,85 @@ export function hostOf(work: Work_, a: number): number | null {
 
 /**
  * Applies one relation. It is disabled if it does not apply, and replaced if `completed` gives a different first action.
- * (spec/policy/settle.mu:147)
+ * (spec/policy/settle.mu:138)
  */
-export function byTie(given2: Work_, t: number): Work_ {
-  const tied = itemAt(given2.ties, t, '148:14')
+export function byTie(work: Work_, t: number): Work_ {
+  let work2: Work_ = work
+  const tied = itemAt(work2.ties, t, '139:14')
   if (size(tied.bonds) === 0 ||
-    itemAt(given2.actions, tied.first, '150:26').task === 'Monitor' && same(tied.bonds, Bond$After)) {
-    return given2
+    itemAt(work2.actions, tied.first, '141:26').task === 'Monitor' && same(tied.bonds, Bond$After)) {
+    return work2
   }
-  let work: Work_ = given2
-  const firstNode = hostOf(work, tied.first)
-  const nextNode = hostOf(work, tied.next)
+  const firstNode = hostOf(work2, tied.first)
+  const nextNode = hostOf(work2, tied.next)
   if (has(tied.bonds, 'SameNode') && firstNode !== null && nextNode !== null && firstNode !== nextNode) {
-    work = alter(work, {
-      ties: replaceAt(work.ties, t, alter(itemAt(work.ties, t, '157:5'), { bonds: emptySet<Bond>() }), '157:5'),
+    work2 = alter(work2, {
+      ties: replaceAt(work2.ties, t, alter(itemAt(work2.ties, t, '147:5'), { bonds: emptySet<Bond>() }), '147:5'),
     })
-    return work
+    return work2
   }
-  if (has(tied.bonds, 'Unsettled') && !itemAt(work.actions, tied.first, '160:38').runnable && runs(work, tied.first)) {
-    work = alter(work, {
-      ties: replaceAt(work.ties, t, alter(itemAt(work.ties, t, '161:5'), { bonds: emptySet<Bond>() }), '161:5'),
+  if (has(tied.bonds, 'Unsettled') &&
+    !itemAt(work2.actions, tied.first, '150:38').runnable &&
+    runs(work2, tied.first)) {
+    work2 = alter(work2, {
+      ties: replaceAt(work2.ties, t, alter(itemAt(work2.ties, t, '151:5'), { bonds: emptySet<Bond>() }), '151:5'),
     })
-    return work
+    return work2
   }
-  if (has(tied.bonds, 'Cancels') && !itemAt(work.actions, tied.next, '164:36').optional) {
+  if (has(tied.bonds, 'Cancels') && !itemAt(work2.actions, tied.next, '154:36').optional) {
     const key = tied.first
-    work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '165:5'), { optional: true }), '165:5'),
+    work2 = alter(work2, {
+      actions: replaceAt(work2.actions, key, alter(itemAt(work2.actions, key, '155:5'), { optional: true }), '155:5'),
     })
   }
-  const first2 = completed(work, tied.first, tied.next)
+  const first2 = completed(work2, tied.first, tied.next)
   if (first2 !== tied.first) {
-    const count = size(work.ties)
-    work = tie(work, first2, tied.next, tied.bonds)
-    if (size(work.ties) > count) {
-      work = alter(work, {
-        ties: replaceAt(work.ties, t, alter(itemAt(work.ties, t, '172:7'), { bonds: emptySet<Bond>() }), '172:7'),
+    const count = size(work2.ties)
+    work2 = tie(work2, first2, tied.next, tied.bonds)
+    if (size(work2.ties) > count) {
+      work2 = alter(work2, {
+        ties: replaceAt(work2.ties, t, alter(itemAt(work2.ties, t, '162:7'), { bonds: emptySet<Bond>() }), '162:7'),
       })
-      work = alter(work, { moved: append(work.moved, tied.next) })
+      work2 = alter(work2, { moved: append(work2.moved, tied.next) })
     }
-    return work
+    return work2
   }
-  if (isPrimitive(work, first2) && isPrimitive(work, tied.next)) {
-    return byBonds(work, first2, tied.next, tied.bonds, raw(work, first2), raw(work, tied.next))
+  if (isPrimitive(work2, first2) && isPrimitive(work2, tied.next)) {
+    work2 = byBonds(work2, first2, tied.next, tied.bonds, raw(work2, first2), raw(work2, tied.next))
+    return work2
   }
-  const firstSeen = flagsFor(work, first2, nextNode)
+  const firstSeen = flagsFor(work2, first2, nextNode)
   const nextSeen = flagsFor(firstSeen.work, tied.next, firstNode)
-  return byBonds(nextSeen.work, first2, tied.next, tied.bonds, firstSeen.flags, nextSeen.flags)
+  work2 = byBonds(nextSeen.work, first2, tied.next, tied.bonds, firstSeen.flags, nextSeen.flags)
+  return work2
 }
 
-/** spec/policy/settle.mu:185 */
+/** spec/policy/settle.mu:176 */
 export function isPrimitive(work: Work_, a: number): boolean {
-  const r = itemAt(work.actions, a, '185:50').resource
-  if (r !== null) return itemAt(work.resources, r, '186:14').sort === 'Primitive'
+  const r = itemAt(work.actions, a, '176:50').resource
+  if (r !== null) return itemAt(work.resources, r, '177:14').sort === 'Primitive'
   return true
 }
 
-/** spec/policy/settle.mu:190 */
+/** spec/policy/settle.mu:181 */
 export function runs(work: Work_, a: number): boolean {
-  const r = itemAt(work.actions, a, '190:43').resource
-  if (r !== null) return size(itemAt(work.resources, r, '191:14').active) !== 0
+  const r = itemAt(work.actions, a, '181:43').resource
+  if (r !== null) return size(itemAt(work.resources, r, '182:14').active) !== 0
   return false
 }
 
 /**
  * The action that `next` really waits for. An ordering after another collective's task waits for its completion (running instead
- * of start), or for the confirmed post notification if there is one. (spec/policy/settle.mu:197)
+ * of start), or for the confirmed post notification if there is one. (spec/policy/settle.mu:188)
  */
 export function completed(work: Work_, first2: number, next: number): number {
-  const action = itemAt(work.actions, first2, '198:16')
+  const action = itemAt(work.actions, first2, '189:16')
   const r = action.resource ?? -1
-  const s = itemAt(work.actions, next, '200:11').resource ?? -1
+  const s = itemAt(work.actions, next, '191:11').resource ?? -1
   if (r < 0 || s < 0 || r === s || above(work, s, r)) {
     return first2
   }
-  const resource = itemAt(work.resources, r, '202:18')
+  const resource = itemAt(work.resources, r, '193:18')
   if (size(resource.members) === 0 || action.key.about !== null || action.key.interval > 0) {
     return first2
   }

@@ -250,41 +250,41 @@ export function isAbandoned(work: Work_, tied: Tie): boolean {
  * Disables the utilization orderings that would form a cycle, as when two resources swap nodes by migration.
  * (spec/policy/synapses.mu:134)
  */
-export function withoutDeadlocks(given2: Work_): Work_ {
-  let work: Work_ = given2
-  if (work.options.placement === 'ByScore') {
-    return work
+export function withoutDeadlocks(work: Work_): Work_ {
+  let work2: Work_ = work
+  if (work2.options.placement === 'ByScore') {
+    return work2
   }
   for (const a2 of reverse(
-    new List<number>(indices(work.actions).items.filter(a => itemAt(work.actions, a, '137:60').task === 'MigrateTo')),
+    new List<number>(indices(work2.actions).items.filter(a => itemAt(work2.actions, a, '136:60').task === 'MigrateTo')),
   ).items) {
-    for (const t of itemAt(work.before, a2, '138:14').items) {
-      const tied = itemAt(work.ties, t, '139:18')
-      if (same(tied.bonds, Bond$Room) && waits(work, tied) && waitsInTheEnd(work, tied.first, a2)) {
-        work = alter(work, {
-          ties: replaceAt(work.ties, t, alter(itemAt(work.ties, t, '141:9'), { bonds: emptySet<Bond>() }), '141:9'),
+    for (const t of itemAt(work2.before, a2, '137:14').items) {
+      const tied = itemAt(work2.ties, t, '138:18')
+      if (same(tied.bonds, Bond$Room) && waits(work2, tied) && waitsInTheEnd(work2, tied.first, a2)) {
+        work2 = alter(work2, {
+          ties: replaceAt(work2.ties, t, alter(itemAt(work2.ties, t, '140:9'), { bonds: emptySet<Bond>() }), '140:9'),
         })
       }
     }
   }
-  return work
+  return work2
 }
 
-/** Whether `a` waits for `other`, directly or transitively. (spec/policy/synapses.mu:149) */
+/** Whether `a` waits for `other`, directly or transitively. (spec/policy/synapses.mu:147) */
 export function waitsInTheEnd(work: Work_, a: number, other: number): boolean {
   let frontier: SortedSet<number> = setOf<number>([a])
   let seen: SortedSet<number> = frontier
   const limit = size(work.actions)
   for (let turn = 0; size(frontier) !== 0 && !has(seen, other); turn++) {
-    round(turn, limit, '152:3')
+    round(turn, limit, '150:3')
     let more: SortedSet<number> = emptySet<number>()
     for (const b of frontier.items) {
       more = union(
         more,
         setOf<number>(
-          itemAt(work.before, b, '157:43').items.filter(
-            t => valid(work, itemAt(work.ties, t, '157:76')) && waits(work, itemAt(work.ties, t, '157:106'))
-          ).map(t => itemAt(work.ties, t, '157:15').first),
+          itemAt(work.before, b, '155:43').items.filter(
+            t => valid(work, itemAt(work.ties, t, '155:76')) && waits(work, itemAt(work.ties, t, '155:106'))
+          ).map(t => itemAt(work.ties, t, '155:15').first),
         ),
       )
     }

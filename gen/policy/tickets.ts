@@ -56,62 +56,63 @@ export function withTicket(given2: Work_, t: Ticket): Work_ {
  * Otherwise the resource is banned, unless only its promotion depends on the ticket.
  * (spec/policy/tickets.mu:30)
  */
-export function without_(given2: Work_, r: number, t: Ticket): Work_ {
+export function without_(work: Work_, r: number, t: Ticket): Work_ {
   return nested(
     () => {
-      let work: Work_ = given2
-      const resource = itemAt(work.resources, r, '32:18')
+      let work2: Work_ = work
+      const resource = itemAt(work2.resources, r, '31:18')
       if (size(resource.members) !== 0) {
         for (const m of resource.members.items) {
-          work = without_(work, m, t)
+          work2 = without_(work2, m, t)
         }
-        return work
+        return work2
       }
-      const loss = lossOf(work, t)
-      if (granted(work, t) || size(resource.active) === 0) {
-        return t.role !== promoted || loss === 'stop' ? prefer(work, r, null, negate(infinity), t.ticket) : work
+      const loss = lossOf(work2, t)
+      if (granted(work2, t) || size(resource.active) === 0) {
+        work2 = t.role !== promoted || loss === 'stop' ? prefer(work2, r, null, negate(infinity), t.ticket) : work2
+        return work2
       }
       const concerned = t.role === unknown_ || t.role === resource.role
       if (loss === 'stop') {
-        work = prefer(work, r, null, negate(infinity), t.ticket)
+        work2 = prefer(work2, r, null, negate(infinity), t.ticket)
       } else if (loss === 'demote') {
         if (t.role !== promoted) {
-          work = prefer(work, r, null, negate(infinity), t.ticket)
+          work2 = prefer(work2, r, null, negate(infinity), t.ticket)
         }
       } else if (loss === 'fence') {
         if (concerned) {
-          work = prefer(work, r, null, negate(infinity), t.ticket)
+          work2 = prefer(work2, r, null, negate(infinity), t.ticket)
           for (const h of resource.active.items) {
-            work = lost(work, h, TicketLost$({ kind: 'TicketLost' }))
+            work2 = lost(work2, h, TicketLost$({ kind: 'TicketLost' }))
           }
         }
       } else {
         if (concerned) {
-          work = alter(work, {
+          work2 = alter(work2, {
             resources: replaceAt(
-              work.resources,
+              work2.resources,
               r,
-              alter(itemAt(work.resources, r, '55:9'), { managed: false }),
+              alter(itemAt(work2.resources, r, '55:9'), { managed: false }),
               '55:9',
             ),
           })
-          work = alter(work, {
+          work2 = alter(work2, {
             resources: replaceAt(
-              work.resources,
+              work2.resources,
               r,
-              alter(itemAt(work.resources, r, '56:9'), { blocked: true }),
+              alter(itemAt(work2.resources, r, '56:9'), { blocked: true }),
               '56:9',
             ),
           })
         }
       }
-      return work
+      return work2
     },
     '30:1',
   )
 }
 
-/** Whether a ticket forbids the promotion of all instances of a clone. (spec/policy/tickets.mu:64) */
+/** Whether a ticket forbids the promotion of all instances of a clone. (spec/policy/tickets.mu:63) */
 export function withoutPromotion(work: Work_, clone: number): boolean {
   return promotionHeld(work, clone) ||
     work.tickets.items.some(t => t.resource === clone && t.role === promoted && !usable(work, t))

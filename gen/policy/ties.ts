@@ -58,18 +58,18 @@ export function actionsAt(work: Work_, end: End): List<number> {
  * Relates every matching first action to every matching next action. The stop of a dangling migration does not make its own
  * resource restart. (spec/policy/ties.mu:25)
  */
-export function expand(given2: Work_, o: Ordering): Work_ {
-  let work: Work_ = given2
-  let firsts: List<number> = actionsAt(work, o.first)
-  const r = resourceAt(work, o.first)
-  const s = resourceAt(work, o.next)
+export function expand(work: Work_, o: Ordering): Work_ {
+  let work2: Work_ = work
+  let firsts: List<number> = actionsAt(work2, o.first)
+  const r = resourceAt(work2, o.first)
+  const s = resourceAt(work2, o.next)
   const it = o.first
   matched: {
     if (it.kind === 'Any') {
       const { resource: known, key } = it
-      if (size(firsts) === 0 && r !== s && !idle(work, known, key.task)) {
-        const made = act(work, known, key, null, true)
-        work = made.work
+      if (size(firsts) === 0 && r !== s && !idle(work2, known, key.task)) {
+        const made = act(work2, known, key, null, true)
+        work2 = made.work
         firsts = List.of<number>(made.action)
         break matched
       }
@@ -79,19 +79,19 @@ export function expand(given2: Work_, o: Ordering): Work_ {
       break matched
     }
   }
-  const nexts = actionsAt(work, o.next)
+  const nexts = actionsAt(work2, o.next)
   for (const first2 of firsts.items) {
-    const bonds = itemAt(work.actions, first2, '41:31').aborts && r === s ? without(o.bonds, Bond$Implies) : o.bonds
+    const bonds = itemAt(work2.actions, first2, '40:31').aborts && r === s ? without(o.bonds, Bond$Implies) : o.bonds
     for (const next of nexts.items) {
-      work = tie(work, first2, next, bonds)
+      work2 = tie(work2, first2, next, bonds)
     }
   }
-  return work
+  return work2
 }
 
 /**
  * Whether a stop or demotion is unnecessary, because the resource already has the resulting role.
- * (spec/policy/ties.mu:48)
+ * (spec/policy/ties.mu:46)
  */
 export function idle(work: Work_, r: number, task: Task): boolean {
   const role = roleOf(work, r)

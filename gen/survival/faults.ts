@@ -325,46 +325,47 @@ export function failedEverywhere(cib: Cib, name2: string): boolean {
  * With all nodes up and all tickets granted. Failures, standby and maintenance stay.
  * (spec/survival/faults.mu:113)
  */
-export function gathered(given2: Situation, site: Site_): Situation {
-  let at2: Situation = given2
+export function gathered(at2: Situation, site: Site_): Situation {
+  let at3: Situation = at2
   const satellites = setOf<number>(
-    indices(at2.cib.nodes).items.filter(h => isSatellite(itemAt(at2.cib.nodes, h, '115:73'))),
+    indices(at3.cib.nodes).items.filter(h => isSatellite(itemAt(at3.cib.nodes, h, '114:73'))),
   )
-  for (const h2 of union(onRing(at2.cib), satellites).items) {
-    if (!isUp(itemAt(at2.cib.nodes, h2, '117:17'))) {
-      at2 = returned(at2, site, h2)
+  for (const h2 of union(onRing(at3.cib), satellites).items) {
+    if (!isUp(itemAt(at3.cib.nodes, h2, '116:17'))) {
+      at3 = returned(at3, site, h2)
     }
   }
-  for (const h3 of union(onRing(at2.cib), satellites).items) {
-    at2 = alter(at2, {
-      cib: alter(at2.cib, {
+  for (const h3 of union(onRing(at3.cib), satellites).items) {
+    at3 = alter(at3, {
+      cib: alter(at3.cib, {
         nodes: replaceAt(
-          at2.cib.nodes,
+          at3.cib.nodes,
           h3,
           present(
-            itemAt(at2.cib.nodes, h3, '122:7'),
-            alter(ownAt(at2, h3), {
+            itemAt(at3.cib.nodes, h3, '121:7'),
+            alter(ownAt(at3, h3), {
               transient: lacking(
-                concat(itemAt(at2.cib.nodes, h3, '126:35').transient, itemAt(site.attributes, h3, '126:63')),
+                concat(itemAt(at3.cib.nodes, h3, '125:35').transient, itemAt(site.attributes, h3, '125:63')),
                 setOf<string>(['shutdown', 'terminate']),
               ),
             }),
           ),
-          '121:5',
+          '120:5',
         ),
       }),
     })
   }
-  at2 = alter(at2, {
-    cib: alter(at2.cib, { tickets: mapOf<string, boolean>(ticketsOf(at2.cib).items.map(t => [t, false] as const)) }),
+  at3 = alter(at3, {
+    cib: alter(at3.cib, { tickets: mapOf<string, boolean>(ticketsOf(at3.cib).items.map(t => [t, false] as const)) }),
   })
-  at2 = alter(at2, { cib: alter(at2.cib, { panics: true }) })
-  return recounted(at2)
+  at3 = alter(at3, { cib: alter(at3.cib, { panics: true }) })
+  at3 = recounted(at3)
+  return at3
 }
 
 /**
  * The same state under another configuration, which may have fewer resources. If it has lost its fence devices, the engine is told
- * of a watchdog instead: whether a fencing succeeds is the fencer's to say. (spec/survival/faults.mu:136)
+ * of a watchdog instead: whether a fencing succeeds is the fencer's to say. (spec/survival/faults.mu:135)
  */
 export function confined(at2: Situation, other: Cib): Situation {
   const gone = without(
@@ -387,7 +388,7 @@ export function confined(at2: Situation, other: Cib): Situation {
   })
 }
 
-/** spec/survival/faults.mu:151 */
+/** spec/survival/faults.mu:150 */
 export function unaware(node: NodeEntry, names: SortedSet<string>): NodeEntry {
   return alter(node, {
     failures: new List<Failures>(node.failures.items.filter(f => !has(names, f.name))),
@@ -402,7 +403,7 @@ export function unaware(node: NodeEntry, names: SortedSet<string>): NodeEntry {
   })
 }
 
-/** spec/survival/faults.mu:161 */
+/** spec/survival/faults.mu:160 */
 export function ticketsOf(cib: Cib): SortedSet<string> {
   let all: SortedSet<string> = emptySet<string>()
   for (const c of cib.constraints.items) {
@@ -421,7 +422,7 @@ export function ticketsOf(cib: Cib): SortedSet<string> {
 
 /**
  * The numbers of past calls mean nothing beside what comes now; the order says enough.
- * (spec/survival/faults.mu:174)
+ * (spec/survival/faults.mu:173)
  */
 export function rested(node: NodeEntry): NodeEntry {
   const p = node.peer
@@ -435,18 +436,18 @@ export function rested(node: NodeEntry): NodeEntry {
   return node
 }
 
-/** spec/survival/faults.mu:181 */
+/** spec/survival/faults.mu:180 */
 export function over(o: Outcome): Outcome {
   return o.status === -1 ? alter(o, { status: 0, code: Math.max(o.expected, 0), call: 0 }) : alter(o, { call: 0 })
 }
 
-/** The part of a cluster that has these nodes, once it hears none of the others. (spec/survival/faults.mu:187) */
+/** The part of a cluster that has these nodes, once it hears none of the others. (spec/survival/faults.mu:186) */
 export function parted(given2: Situation, side: SortedSet<number>): Situation {
   const others = without(members(given2.cib), side)
   let at2: Situation = alter(given2, { away: union(given2.away, others) })
   for (const h of others.items) {
     at2 = alter(at2, {
-      cib: alter(at2.cib, { nodes: replaceAt(at2.cib.nodes, h, absent(itemAt(at2.cib.nodes, h, '190:47')), '190:21') }),
+      cib: alter(at2.cib, { nodes: replaceAt(at2.cib.nodes, h, absent(itemAt(at2.cib.nodes, h, '189:47')), '189:21') }),
     })
   }
   return recounted(at2)
@@ -454,34 +455,36 @@ export function parted(given2: Situation, side: SortedSet<number>): Situation {
 
 /**
  * The connection to a node beyond the ring fails. A guest comes back with its container; a remote node stays away.
- * (spec/survival/faults.mu:195)
+ * (spec/survival/faults.mu:194)
  */
-export function disconnected(given2: Situation, survey: Survey, h: number): Situation {
-  let at2: Situation = given2
-  const node = itemAt(at2.cib.nodes, h, '197:14')
+export function disconnected(at2: Situation, survey: Survey, h: number): Situation {
+  let at3: Situation = at2
+  const node = itemAt(at3.cib.nodes, h, '195:14')
   if (isSatellite(node)) {
-    at2 = alter(at2, { cib: alter(at2.cib, { nodes: replaceAt(at2.cib.nodes, h, absent(node), '200:5') }) })
-    return alter(at2, { away: union(at2.away, setOf<number>([h])) })
+    at3 = alter(at3, { cib: alter(at3.cib, { nodes: replaceAt(at3.cib.nodes, h, absent(node), '198:5') }) })
+    at3 = alter(at3, { away: union(at3.away, setOf<number>([h])) })
+    return at3
   }
   for (const [name2, service] of pairs(keepKeys(survey.services, setOf<string>([node.name])))) {
     for (const n of service.hosts.items) {
-      at2 = crashed(at2, name2, n)
+      at3 = crashed(at3, name2, n)
     }
   }
-  if (!optionsOf(at2.cib).fencing) {
-    at2 = alter(at2, { cib: alter(at2.cib, { nodes: replaceAt(at2.cib.nodes, h, down(node), '206:38') }) })
+  if (!optionsOf(at3.cib).fencing) {
+    at3 = alter(at3, { cib: alter(at3.cib, { nodes: replaceAt(at3.cib.nodes, h, down(node), '205:38') }) })
   }
-  return kindOf(node) === 'remote'
-    ? broken(alter(at2, { away: union(at2.away, setOf<number>([h])) }), node.name, onRing(at2.cib), 'start')
-    : at2
+  at3 = kindOf(node) === 'remote'
+    ? broken(alter(at3, { away: union(at3.away, setOf<number>([h])) }), node.name, onRing(at3.cib), 'start')
+    : at3
+  return at3
 }
 
 /**
  * It remembers nothing. Whoever brings a remote node back cleans up its connection.
- * (spec/survival/faults.mu:213)
+ * (spec/survival/faults.mu:212)
  */
 export function returned(given2: Situation, site: Site_, h: number): Situation {
-  const node = itemAt(given2.cib.nodes, h, '214:14')
+  const node = itemAt(given2.cib.nodes, h, '213:14')
   let at2: Situation = alter(given2, {
     away: without(given2.away, setOf<number>([h])),
     defects: only(given2.defects, d => d.host !== h && d.name !== node.name),
@@ -495,30 +498,30 @@ export function returned(given2: Situation, site: Site_, h: number): Situation {
           alter(node, { promotions: List.of<Promotion>() }),
           alter(untouched, {
             transient: lacking(
-              itemAt(site.attributes, h, '221:41'),
+              itemAt(site.attributes, h, '220:41'),
               setOf<string>(['shutdown', 'terminate', 'standby', '#node-unfenced']),
             ),
           }),
         ),
-        '219:3',
+        '218:3',
       ),
     }),
   })
   return kindOf(node) === 'cluster' ? recounted(at2) : cleaned(at2, setOf<string>([node.name]))
 }
 
-/** spec/survival/faults.mu:226 */
-export function marked(given2: Situation, h: number, name2: string, raised: boolean): Situation {
-  let at2: Situation = given2
-  at2 = alter(at2, {
-    cib: alter(at2.cib, {
-      nodes: replaceAt(at2.cib.nodes, h, flagged(itemAt(at2.cib.nodes, h, '228:30'), name2, raised), '228:3'),
+/** spec/survival/faults.mu:225 */
+export function marked(at2: Situation, h: number, name2: string, raised: boolean): Situation {
+  let at3: Situation = at2
+  at3 = alter(at3, {
+    cib: alter(at3.cib, {
+      nodes: replaceAt(at3.cib.nodes, h, flagged(itemAt(at3.cib.nodes, h, '226:30'), name2, raised), '226:3'),
     }),
   })
-  return at2
+  return at3
 }
 
-/** spec/survival/faults.mu:234 */
+/** spec/survival/faults.mu:231 */
 export function broken(at2: Situation, name2: string, hosts: SortedSet<number>, task: string): Situation {
   return alter(at2, {
     defects: union(at2.defects, setOf<Defect>(hosts.items.map(h => Defect$({ name: name2, host: h, task })))),
@@ -527,7 +530,7 @@ export function broken(at2: Situation, name2: string, hosts: SortedSet<number>, 
 
 /**
  * The monitor that would notice a failure. A connection that breaks is noticed without one.
- * (spec/survival/faults.mu:238)
+ * (spec/survival/faults.mu:235)
  */
 export function monitorOf(at2: Situation, name2: string, h: number): Job | null {
   const history = first(
@@ -543,7 +546,7 @@ export function monitorOf(at2: Situation, name2: string, h: number): Job | null 
   return null
 }
 
-/** spec/survival/faults.mu:250 */
+/** spec/survival/faults.mu:247 */
 export function monitoring(of2: History, interval: number, expected: number): Job {
   return Job$({
     name: of2.name,
@@ -559,7 +562,7 @@ export function monitoring(of2: History, interval: number, expected: number): Jo
   })
 }
 
-/** With the exit code for a generic error, or for that of a promoted instance. (spec/survival/faults.mu:265) */
+/** With the exit code for a generic error, or for that of a promoted instance. (spec/survival/faults.mu:262) */
 export function crashed(at2: Situation, name2: string, h: number): Situation {
   const job = monitorOf(at2, name2, h)
   if (job !== null) return knowing(
@@ -575,7 +578,7 @@ export function crashed(at2: Situation, name2: string, h: number): Situation {
   return at2
 }
 
-/** A failed stop does not expire. (spec/survival/faults.mu:281) */
+/** A failed stop does not expire. (spec/survival/faults.mu:278) */
 export function expiring(at2: Situation, survey: Survey): SortedSet<string> {
   return setOf<string>(
     pairs(survey.services).filter(
@@ -586,16 +589,16 @@ export function expiring(at2: Situation, survey: Survey): SortedSet<string> {
   )
 }
 
-/** As after `crm_resource --cleanup`. (spec/survival/faults.mu:291) */
-export function cleaned(given2: Situation, names: SortedSet<string>): Situation {
-  let at2: Situation = given2
-  for (const h of indices(at2.cib.nodes).items) {
+/** As after `crm_resource --cleanup`. (spec/survival/faults.mu:288) */
+export function cleaned(at2: Situation, names: SortedSet<string>): Situation {
+  let at3: Situation = at2
+  for (const h of indices(at3.cib.nodes).items) {
     for (const name2 of intersect(
       names,
-      setOf<string>(ownOf(itemAt(at2.cib.nodes, h, '295:33')).failures.items.map(f => f.name)),
+      setOf<string>(ownOf(itemAt(at3.cib.nodes, h, '291:33')).failures.items.map(f => f.name)),
     ).items) {
-      at2 = knowing(at2, h, forgiven(ownAt(at2, h), name2))
+      at3 = knowing(at3, h, forgiven(ownAt(at3, h), name2))
     }
   }
-  return at2
+  return at3
 }

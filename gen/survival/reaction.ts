@@ -309,25 +309,25 @@ export function ownAt(at2: Situation, h: number): Own {
 }
 
 /** spec/survival/reaction.mu:137 */
-export function knowing(given2: Situation, h: number, own: Own): Situation {
-  let at2: Situation = given2
-  const node = itemAt(at2.cib.nodes, h, '139:14')
-  at2 = alter(at2, {
-    cib: alter(at2.cib, {
+export function knowing(at2: Situation, h: number, own: Own): Situation {
+  let at3: Situation = at2
+  const node = itemAt(at3.cib.nodes, h, '138:14')
+  at3 = alter(at3, {
+    cib: alter(at3.cib, {
       nodes: replaceAt(
-        at2.cib.nodes,
+        at3.cib.nodes,
         h,
         kindOf(node) === 'cluster' || isSatellite(node) ? updated(node, own) : present(node, own),
-        '140:3',
+        '139:3',
       ),
     }),
   })
-  return at2
+  return at3
 }
 
 /**
  * Older clusters recorded the instances of a clone under numbers, though all are alike.
- * (spec/survival/reaction.mu:145)
+ * (spec/survival/reaction.mu:143)
  */
 export function recorded(own: Own, job: Job): Job {
   if (job.number !== null) {
@@ -341,42 +341,42 @@ export function recorded(own: Own, job: Job): Job {
 
 /**
  * A reboot mends what was broken on a node. Only ring nodes and satellites wait for somebody to bring them back.
- * (spec/survival/reaction.mu:155)
+ * (spec/survival/reaction.mu:153)
  */
 export function gone(given2: Situation, h: number): Situation {
   let at2: Situation = alter(given2, { defects: only(given2.defects, d => d.host !== h) })
-  const node = alter(flagged(down(itemAt(at2.cib.nodes, h, '157:27')), '#node-unfenced', false), {
+  const node = alter(flagged(down(itemAt(at2.cib.nodes, h, '155:27')), '#node-unfenced', false), {
     promotions: List.of<Promotion>(),
   })
   if (kindOf(node) === 'cluster' || isSatellite(node)) {
-    at2 = alter(at2, { cib: alter(at2.cib, { nodes: replaceAt(at2.cib.nodes, h, node, '159:5') }) })
+    at2 = alter(at2, { cib: alter(at2.cib, { nodes: replaceAt(at2.cib.nodes, h, node, '157:5') }) })
     return recounted(alter(at2, { away: union(at2.away, setOf<number>([h])) }))
   }
   at2 = alter(at2, {
     cib: alter(at2.cib, {
-      nodes: replaceAt(at2.cib.nodes, h, flagged(node, '#fenced', kindOf(node) === 'remote'), '162:3'),
+      nodes: replaceAt(at2.cib.nodes, h, flagged(node, '#fenced', kindOf(node) === 'remote'), '160:3'),
     }),
   })
   return at2
 }
 
-/** spec/survival/reaction.mu:166 */
-export function admitted(given2: Situation, h: number): Situation {
-  let at2: Situation = given2
-  at2 = alter(at2, {
-    cib: alter(at2.cib, {
+/** spec/survival/reaction.mu:164 */
+export function admitted(at2: Situation, h: number): Situation {
+  let at3: Situation = at2
+  at3 = alter(at3, {
+    cib: alter(at3.cib, {
       nodes: replaceAt(
-        at2.cib.nodes,
+        at3.cib.nodes,
         h,
-        flagged(flagged(itemAt(at2.cib.nodes, h, '168:38'), '#node-unfenced', true), '#device-changed', false),
-        '168:3',
+        flagged(flagged(itemAt(at3.cib.nodes, h, '165:38'), '#node-unfenced', true), '#device-changed', false),
+        '165:3',
       ),
     }),
   })
-  return at2
+  return at3
 }
 
-/** spec/survival/reaction.mu:172 */
+/** spec/survival/reaction.mu:168 */
 export function succeeded(given2: Situation, h: number, job: Job, survey: Survey): Situation {
   const own = ownAt(given2, h)
   const found = isProbe(job) &&
@@ -403,89 +403,89 @@ export function succeeded(given2: Situation, h: number, job: Job, survey: Survey
   }
 }
 
-/** spec/survival/reaction.mu:188 */
-export function connected(given2: Situation, name2: string): Situation {
-  let at2: Situation = given2
-  for (const h of indices(at2.cib.nodes).items) {
-    const node = itemAt(at2.cib.nodes, h, '191:16')
+/** spec/survival/reaction.mu:184 */
+export function connected(at2: Situation, name2: string): Situation {
+  let at3: Situation = at2
+  for (const h of indices(at3.cib.nodes).items) {
+    const node = itemAt(at3.cib.nodes, h, '186:16')
     if (node.name === name2) {
-      at2 = alter(at2, {
-        cib: alter(at2.cib, {
-          nodes: replaceAt(at2.cib.nodes, h, flagged(present(node, ownOf(node)), '#fenced', false), '193:7'),
+      at3 = alter(at3, {
+        cib: alter(at3.cib, {
+          nodes: replaceAt(at3.cib.nodes, h, flagged(present(node, ownOf(node)), '#fenced', false), '188:7'),
         }),
       })
     }
   }
-  return at2
+  return at3
 }
 
-/** An instance that stops no longer asks to be promoted. A refusal stays. (spec/survival/reaction.mu:200) */
-export function withdrawn(given2: Situation, h: number, job: Job): Situation {
-  let at2: Situation = given2
-  at2 = alter(at2, {
-    cib: alter(at2.cib, {
+/** An instance that stops no longer asks to be promoted. A refusal stays. (spec/survival/reaction.mu:194) */
+export function withdrawn(at2: Situation, h: number, job: Job): Situation {
+  let at3: Situation = at2
+  at3 = alter(at3, {
+    cib: alter(at3.cib, {
       nodes: replaceAt(
-        at2.cib.nodes,
+        at3.cib.nodes,
         h,
-        alter(itemAt(at2.cib.nodes, h, '202:3'), {
+        alter(itemAt(at3.cib.nodes, h, '195:3'), {
           promotions: new List<Promotion>(
-            itemAt(at2.cib.nodes, h, '204:14').promotions.items.filter(
+            itemAt(at3.cib.nodes, h, '197:14').promotions.items.filter(
               p => p.name !== job.name || p.number !== job.number || p.score < 0
             ),
           ),
         }),
-        '202:3',
+        '195:3',
       ),
     }),
   })
-  return at2
+  return at3
 }
 
 /**
  * An instance that starts asks to be promoted, but no more than any other does. In a container it may do so in its host's name.
- * (spec/survival/reaction.mu:213)
+ * (spec/survival/reaction.mu:205)
  */
-export function wishing(given2: Situation, h: number, job: Job): Situation {
-  let at2: Situation = given2
+export function wishing(at2: Situation, h: number, job: Job): Situation {
+  let at3: Situation = at2
   let score: number = usualWish
-  for (const node of at2.cib.nodes.items) {
+  for (const node of at3.cib.nodes.items) {
     score = min(
       concat(
         List.of<number>(score),
         new List<number>(node.promotions.items.filter(p => p.name === job.name && p.score > 0).map(p => p.score)),
       ),
-      '217:14',
+      '208:14',
     )
   }
-  for (const n of (kindOf(itemAt(at2.cib.nodes, h, '219:22')) === 'container'
-    ? indices(at2.cib.nodes)
+  for (const n of (kindOf(itemAt(at3.cib.nodes, h, '210:22')) === 'container'
+    ? indices(at3.cib.nodes)
     : List.of<number>(h)).items) {
-    if (!itemAt(at2.cib.nodes, n, '220:16').promotions.items.some(
+    if (!itemAt(at3.cib.nodes, n, '211:16').promotions.items.some(
       p2 => p2.name === job.name && (job.number === null || p2.number === job.number)
     )) {
-      at2 = alter(at2, {
-        cib: alter(at2.cib, {
+      at3 = alter(at3, {
+        cib: alter(at3.cib, {
           nodes: replaceAt(
-            at2.cib.nodes,
+            at3.cib.nodes,
             n,
-            alter(itemAt(at2.cib.nodes, n, '221:7'), {
+            alter(itemAt(at3.cib.nodes, n, '212:7'), {
               promotions: append(
-                itemAt(at2.cib.nodes, n, '222:9').promotions,
+                itemAt(at3.cib.nodes, n, '213:9').promotions,
                 Promotion$({ name: job.name, number: job.number, score }),
               ),
             }),
-            '221:7',
+            '212:7',
           ),
         }),
       })
     }
   }
-  return at2
+  return at3
 }
 
 /**
  * A start that is not fatal is tried again until the threshold is reached: these attempts are taken at once. Without a
- * threshold they are not counted, so that the situation repeats. (spec/survival/reaction.mu:232)
+ * threshold they are not counted, so that the situation repeats. (spec/survival/reaction.mu:222)
  */
 export function broke(at2: Situation, h: number, job: Job, survey: Survey): Situation {
   const fatal = job.task === 'stop' || truth(merged(at2.cib.settings, nobody), 'start-failure-is-fatal', true)
@@ -493,11 +493,11 @@ export function broke(at2: Situation, h: number, job: Job, survey: Survey): Situ
   return knowing(
     at2,
     h,
-    fatal ? own : withCount(own, job.name, Math.max(1, valueAt(survey.services, job.name, '235:80').threshold)),
+    fatal ? own : withCount(own, job.name, Math.max(1, valueAt(survey.services, job.name, '225:80').threshold)),
   )
 }
 
-/** spec/survival/reaction.mu:238 */
+/** spec/survival/reaction.mu:228 */
 export function withCount(own: Own, name2: string, count: number): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.map(f => f.name === name2 ? alter(f, { count }) : f)),

@@ -100,55 +100,55 @@ export function isUp(node: NodeEntry): boolean {
  * Quorum and coordinator after the membership has changed. Of two nodes each is quorate, as with corosync's `two_node`.
  * (spec/survival/situation.mu:41)
  */
-export function recounted(given2: Situation): Situation {
-  let at2: Situation = given2
-  const up = members(at2.cib)
-  const all = size(onRing(at2.cib))
-  at2 = alter(at2, { cib: alter(at2.cib, { quorate: !at2.outvoted && (all === 2 || 2 * size(up) > all) }) })
-  if (!has(up, at2.cib.coordinator ?? -1)) {
-    at2 = alter(at2, { cib: alter(at2.cib, { coordinator: first(up) }) })
-    for (const h of onRing(at2.cib).items) {
-      at2 = alter(at2, {
-        cib: alter(at2.cib, {
+export function recounted(at2: Situation): Situation {
+  let at3: Situation = at2
+  const up = members(at3.cib)
+  const all = size(onRing(at3.cib))
+  at3 = alter(at3, { cib: alter(at3.cib, { quorate: !at3.outvoted && (all === 2 || 2 * size(up) > all) }) })
+  if (!has(up, at3.cib.coordinator ?? -1)) {
+    at3 = alter(at3, { cib: alter(at3.cib, { coordinator: first(up) }) })
+    for (const h of onRing(at3.cib).items) {
+      at3 = alter(at3, {
+        cib: alter(at3.cib, {
           nodes: replaceAt(
-            at2.cib.nodes,
+            at3.cib.nodes,
             h,
-            alter(itemAt(at2.cib.nodes, h, '49:7'), {
+            alter(itemAt(at3.cib.nodes, h, '48:7'), {
               permanent: replaceAt(
-                itemAt(at2.cib.nodes, h, '49:7').permanent,
+                itemAt(at3.cib.nodes, h, '48:7').permanent,
                 0,
-                alter(itemAt(itemAt(at2.cib.nodes, h, '49:7').permanent, 0, '49:7'), {
+                alter(itemAt(itemAt(at3.cib.nodes, h, '48:7').permanent, 0, '48:7'), {
                   values: put(
-                    itemAt(itemAt(at2.cib.nodes, h, '49:7').permanent, 0, '49:7').values,
+                    itemAt(itemAt(at3.cib.nodes, h, '48:7').permanent, 0, '48:7').values,
                     '#is_dc',
                     said(h === first(up)),
                   ),
                 }),
-                '49:7',
+                '48:7',
               ),
             }),
-            '49:7',
+            '48:7',
           ),
         }),
       })
     }
   }
-  return at2
+  return at3
 }
 
-/** spec/survival/situation.mu:55 */
+/** spec/survival/situation.mu:53 */
 export function said(truth: boolean): Value {
   return Value$({ text: truth ? 'true' : 'false', truth, score: null, ms: null, number: null, thousandths: null })
 }
 
-/** spec/survival/situation.mu:74 */
+/** spec/survival/situation.mu:72 */
 export function lacking(blocks: List<Block>, names: SortedSet<string>): List<Block> {
   return new List<Block>(blocks.items.map(b => alter(b, { values: dropKeys(b.values, names) })))
 }
 
 /**
  * Sets or deletes an attribute that outlasts a reboot. The first block has the built-in attributes, and always counts.
- * (spec/survival/situation.mu:77)
+ * (spec/survival/situation.mu:75)
  */
 export function flagged(given2: NodeEntry, name2: string, raised: boolean): NodeEntry {
   let node: NodeEntry = alter(given2, {
@@ -160,10 +160,10 @@ export function flagged(given2: NodeEntry, name2: string, raised: boolean): Node
       permanent: replaceAt(
         node.permanent,
         0,
-        alter(itemAt(node.permanent, 0, '79:15'), {
-          values: put(itemAt(node.permanent, 0, '79:15').values, name2, yes),
+        alter(itemAt(node.permanent, 0, '77:15'), {
+          values: put(itemAt(node.permanent, 0, '77:15').values, name2, yes),
         }),
-        '79:15',
+        '77:15',
       ),
     })
   }

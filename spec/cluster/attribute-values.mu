@@ -37,8 +37,7 @@ fn writtenOf(attributes: map<text, NodeAttribute>): map<text, AttributeValue> {
 }
 
 /// Transient attributes override permanent ones of the same name.
-fn withAttributes(given: NodeEntry, values: map<text, AttributeValue>): NodeEntry {
-  var node = given
+fn withAttributes(inout node: NodeEntry, values: map<text, AttributeValue>) {
   let block = Block(rule: Known(true), values: { name: v.parsed for name, v in values })
   node.transient := append(node.transient, block)
   for name, value in values {
@@ -52,5 +51,4 @@ fn withAttributes(given: NodeEntry, values: map<text, AttributeValue>): NodeEntr
       node.health := append([node.health[i] for i in indices(node.health) where Some(i) != at], value.parsed)
     }
   }
-  return node
 }

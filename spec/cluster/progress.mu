@@ -34,7 +34,7 @@ fn indexOf(steps: map<int, Step>): StepIndex {
     releases: { id for id, s in steps where s.deed is Releases(_) }
   )
   for id, s in steps {
-    if s.begun { index := withBegun(index, id, s.deed) }
+    if s.begun { withBegun(index, id, s.deed) }
   }
   return index
 }
@@ -53,11 +53,9 @@ fn loaded(load: map<int, int>, deed: Deed, more: int): map<int, int> {
 }
 
 /// The index after a step has begun.
-fn withBegun(given: StepIndex, id: int, deed: Deed): StepIndex {
-  var index = given
+fn withBegun(inout index: StepIndex, id: int, deed: Deed) {
   if deed is Runs(_, _) { index.flying[deed] := (get(index.flying, deed) ?? {}) + { id } }
   index.load := loaded(index.load, deed, 1)
-  return index
 }
 
 /// The index after a step has finished.

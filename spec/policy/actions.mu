@@ -97,11 +97,10 @@ fn withAction(given: Work, r: int?, key: Key, host: int?, optional: bool): Work 
 
 /// Updates whether an action is runnable, from its node's state and from quorum. A node on which a managed resource must be
 /// stopped but which is unreachable is marked for fencing.
-fn possible(given: Work, a: int): Work {
-  var work = given
+fn possible(inout work: Work, a: int) {
   let action = work.actions[a]
   let r = action.resource ?? 0
-  if action.pseudo or action.task == ClearHistory { return work }
+  if action.pseudo or action.task == ClearHistory { return }
   match action.host {
     None => work.actions[a].runnable := false
     Some(h) => {
@@ -119,16 +118,14 @@ fn possible(given: Work, a: int): Work {
         let runnable = host.reach != Guest or mayFence(work, h)
         if runnable != action.runnable { work.actions[a].runnable := runnable }
       } else {
-        work := byQuorum(work, a, r)
+        byQuorum(work, a, r)
       }
     }
   }
-  return work
 }
 
 /// Applies no-quorum-policy to an action that requires quorum or fencing.
-fn byQuorum(given: Work, a: int, r: int): Work {
-  var work = given
+fn byQuorum(inout work: Work, a: int, r: int) {
   let resource = work.resources[r]
   let options = work.options
   let hasPromotableRole = resource.role >= unpromoted
@@ -144,7 +141,6 @@ fn byQuorum(given: Work, a: int, r: int): Work {
   } else {
     work.actions[a] := work.actions[a] with { runnable: false, reason: Some(NoQuorum) }
   }
-  return work
 }
 
 /// Whether a resource is active on a node that is online or unclean. An unmanaged resource counts on any node.

@@ -19,14 +19,12 @@ use policy/state: Pull, Replica, Shown, Work, available, current, placesOf, prom
 use policy/together: follow
 
 /// Assigns all resources. Connection resources come first, because they decide which remote and guest nodes are available.
-fn assigned(given: Work): Work {
-  var work = given
+fn assigned(inout work: Work) {
   if work.options.placement != ByScore { work.top := byNeed(work) }
   for r in work.top {
     if work.resources[r].connects != None { work := assign(work, r, arriving(work, r), true) }
   }
   for r in work.top { work := assign(work, r, None, true) }
-  return work
 }
 
 /// The target of a partial migration, which a connection resource prefers.
@@ -53,8 +51,7 @@ fn assign(work: Work, r: int, preferred: int?, stopIfUnassigned: bool): Work {
 }
 
 /// Applies mandatory colocations, then optional ones, and chooses the best node. An unmanaged resource stays where it is.
-fn assignPrimitive(given: Work, r: int, preferred: int?, stopIfUnassigned: bool): Work {
-  var work = given
+fn assignPrimitive(inout work: Work, r: int, preferred: int?, stopIfUnassigned: bool) {
   work.resources[r].busy := true
   let thisWith = wishesOf(work, r)
   let withThis = followersOf(work, r)
@@ -81,9 +78,9 @@ fn assignPrimitive(given: Work, r: int, preferred: int?, stopIfUnassigned: bool)
   if unarmed(work.options) { work.resources[r].managed := false }
   if not work.resources[r].managed {
     work.resources[r].next := work.resources[r].role
-    work := put(work, r, current(work, r), true, stopIfUnassigned)
+    put(work, r, current(work, r), true, stopIfUnassigned)
   } else if work.options.stopAll {
-    work := put(work, r, None, true, stopIfUnassigned)
+    put(work, r, None, true, stopIfUnassigned)
   } else {
     let fit = withRoom(work, r)
     work := put(
@@ -95,7 +92,7 @@ fn assignPrimitive(given: Work, r: int, preferred: int?, stopIfUnassigned: bool)
     )
   }
   work.resources[r].busy := false
-  return connected(work, r)
+  work := connected(work, r)
 }
 
 /// Records the current scores of a resource and its members for display.
@@ -181,8 +178,7 @@ fn rather(work: Work, h: int, than: int, currentNode: int?): bool {
   return currentNode == Some(h) or currentNode != Some(than) and one.name < other.name
 }
 
-fn assignGroup(given: Work, r: int, preferred: int?, stopIfUnassigned: bool): Work {
-  var work = given
+fn assignGroup(inout work: Work, r: int, preferred: int?, stopIfUnassigned: bool) {
   work.resources[r].busy := true
   let firstMember = work.resources[r].members[0]
   work.resources[r].role := work.resources[firstMember].role
@@ -191,37 +187,31 @@ fn assignGroup(given: Work, r: int, preferred: int?, stopIfUnassigned: bool): Wo
   work.resources[r].next := work.resources[firstMember].next
   work.resources[r].busy := false
   work.resources[r].assigned := true
-  return work
 }
 
 /// Assigns the primaries of a clone's colocations, adds its dependents' preferences, assigns its instances and chooses their
 /// roles.
-fn assignClone(given: Work, r: int, preferred: int?, stopIfUnassigned: bool): Work {
-  var work = given
+fn assignClone(inout work: Work, r: int, preferred: int?, stopIfUnassigned: bool) {
   work.resources[r].busy := true
-  if work.resources[r].promotable { work := withWishes(work, r) }
+  if work.resources[r].promotable { withWishes(work, r) }
   for i in wishesOf(work, r) {
     work := assign(work, work.colocations[i].primary, preferred, stopIfUnassigned)
   }
   for i in followersOf(work, r) { work := withFollower(work, r, i) }
   work := showing(work, r, Clone)
   work.resources[r].members := byInstance(work, work.resources[r].members)
-  work := assignInstances(work, r, work.resources[r].members)
-  if work.resources[r].promotable { work := withRoles(work, r) }
+  assignInstances(work, r, work.resources[r].members)
+  if work.resources[r].promotable { withRoles(work, r) }
   work.resources[r].busy := false
   work.resources[r].assigned := true
-  return work
 }
 
 /// Assigns the containers, then the other parts of each replica, and finally the inner clone, which chooses the roles.
-fn assignBundle(given: Work, r: int, preferred: int?, stopIfUnassigned: bool): Work {
-  var work = given
+fn assignBundle(inout work: Work, r: int, preferred: int?, stopIfUnassigned: bool) {
   work.resources[r].busy := true
   work := showing(work, r, Bundle)
-  work := assignInstances(work, r, byInstance(work, containers(work, r)))
-  for p in work.resources[r].replicas {
-    work := assignReplica(work, p, preferred, stopIfUnassigned)
-  }
+  assignInstances(work, r, byInstance(work, containers(work, r)))
+  for p in work.resources[r].replicas { assignReplica(work, p, preferred, stopIfUnassigned) }
   match cloneIn(work, r) {
     Some(c) => {
       let nodes = { p.host for p in work.resources[r].replicas }
@@ -236,11 +226,9 @@ fn assignBundle(given: Work, r: int, preferred: int?, stopIfUnassigned: bool): W
   }
   work.resources[r].busy := false
   work.resources[r].assigned := true
-  return work
 }
 
-fn assignReplica(given: Work, replica: Replica, preferred: int?, stopIfUnassigned: bool): Work {
-  var work = given
+fn assignReplica(inout work: Work, replica: Replica, preferred: int?, stopIfUnassigned: bool) {
   match replica.address {
     Some(a) => work := assign(work, a, preferred, stopIfUnassigned)
     None => ignore "it has none of its own"
@@ -249,7 +237,7 @@ fn assignReplica(given: Work, replica: Replica, preferred: int?, stopIfUnassigne
     Some(c) => work := assign(nested(work, c, replica.container), c, preferred, stopIfUnassigned)
     None => ignore "nothing runs inside"
   }
-  return match replica.instance {
+  work := match replica.instance {
     Some(i) => assignInside(work, i, replica.host ?? 0, stopIfUnassigned)
     None => work
   }
@@ -266,8 +254,7 @@ fn nested(work: Work, connection: int, container: int): Work = match work.resour
 
 /// Assigns a bundled instance to its own bundle node, with a score of INFINITY unless it has reached its migration-threshold
 /// there.
-fn assignInside(given: Work, i: int, bundleNode: int, stopIfUnassigned: bool): Work {
-  var work = given
+fn assignInside(inout work: Work, i: int, bundleNode: int, stopIfUnassigned: bool) {
   let scores = work.resources[i].scores
   let atThreshold = isTired(work, i, bundleNode)
   work.resources[i].scores := [
@@ -281,15 +268,13 @@ fn assignInside(given: Work, i: int, bundleNode: int, stopIfUnassigned: bool): W
   work.resources[clone].busy := true
   work := assign(work, i, Some(bundleNode), stopIfUnassigned)
   work.resources[clone].busy := false
-  return work
 }
 
 // ---------------------------------------------------------------- instances
 
 /// Assigns the instances of a clone or bundle. Active instances first keep their nodes, up to an even share per node. The others
 /// are then assigned until clone-max is reached.
-fn assignInstances(given: Work, r: int, all: list<int>): Work {
-  var work = given
+fn assignInstances(inout work: Work, r: int, all: list<int>) {
   work.resources[r].counts := [0 for h in work.hosts]
   let maxTotal = instances(work, r)
   let maxPerNode = perNode(work, r)
@@ -301,7 +286,7 @@ fn assignInstances(given: Work, r: int, all: list<int>): Work {
   for i in all {
     match home(work, r, i, evenShare) {
       Some(h) where assignedCount < maxTotal and not work.resources[i].assigned => {
-        work := assignHome(work, r, i, h, maxPerNode, maxTotal - assignedCount)
+        assignHome(work, r, i, h, maxPerNode, maxTotal - assignedCount)
         if work.resources[i].assigned { assignedCount := assignedCount + 1 }
       }
       _ => ignore "it runs nowhere, or may not stay"
@@ -312,12 +297,11 @@ fn assignInstances(given: Work, r: int, all: list<int>): Work {
       if assignedCount >= maxTotal {
         work := prefer(work, i, None, -infinity, "there are enough instances")
       } else {
-        work := assignInstance(work, r, i, None, maxPerNode)
+        assignInstance(work, r, i, None, maxPerNode)
         if placesOf(work, i) != [] { assignedCount := assignedCount + 1 }
       }
     }
   }
-  return work
 }
 
 /// The current node of an instance, if the instance has not failed and the node is available and below its even share.
@@ -328,8 +312,7 @@ fn home(work: Work, r: int, i: int, evenShare: int): int? = match current(work, 
 }
 
 /// Assigns one instance, after banning it from nodes that are unavailable, full, or not allowed for its parent.
-fn assignInstance(given: Work, r: int, i: int, preferred: int?, maxPerNode: int): Work {
-  var work = given
+fn assignInstance(inout work: Work, r: int, i: int, preferred: int?, maxPerNode: int) {
   let parent = work.resources[r]
   let instance = work.resources[i]
   let hosts = work.hosts
@@ -347,38 +330,35 @@ fn assignInstance(given: Work, r: int, i: int, preferred: int?, maxPerNode: int)
     ]
   }
   work := assign(work, i, preferred, preferred == None)
-  return match first(placesOf(work, i)) {
+  work := match first(placesOf(work, i)) {
     Some(h) => counted(work, r, h)
     None => work
   }
 }
 
-fn counted(given: Work, r: int, h: int): Work {
-  var work = given
+fn counted(inout work: Work, r: int, h: int) {
   work.resources[r].counts[h] := work.resources[r].counts[h] + 1
-  return work
 }
 
 /// Tries to keep an instance on its current node `h`. If it is assigned elsewhere, that assignment is undone, the better node is
 /// reserved for one of the `remaining` instances, and the attempt is repeated.
-fn assignHome(given: Work, r: int, i: int, h: int, maxPerNode: int, remaining: int): Work {
-  if given.resources[i].scores[h] ?? -1 < 0 { return given }
-  var work = given
+fn assignHome(inout work: Work, r: int, i: int, h: int, maxPerNode: int, remaining: int) {
+  if work.resources[i].scores[h] ?? -1 < 0 { return }
   let own = [i] + work.resources[i].members
   let scores = [work.resources[m].scores for m in own]
   let counts = work.resources[r].counts
   var reserved = 0
   var stayed = false
   while reserved < remaining and not stayed limit 10_000 {
-    work := assignInstance(work, r, i, Some(h), maxPerNode)
+    assignInstance(work, r, i, Some(h), maxPerNode)
     let places = placesOf(work, i)
     stayed := places != [] and places[0] == h
     if not stayed {
-      work := taken(work, i)
+      taken(work, i)
       for m in indices(own) { work.resources[own[m]].scores := scores[m] }
       reserved := if places == [] then remaining else reserved + 1
     }
   }
   work.resources[r].counts := counts
-  return if stayed then counted(work, r, h) else work
+  work := if stayed then counted(work, r, h) else work
 }

@@ -13,8 +13,7 @@ use policy/state: Bond, Task, Work, promoted, roleOf, started, stopped, unknown
 const binding: list<Bond> = [Implies, Restarts, Implied, ImpliedPromoted, Blocks, Migrates, Else, OneWay]
 
 /// Applies all flags of a relation. `flags` and `nextFlags` are the effective flags of `first` and `next` (see flags.mu).
-fn byBonds(given: Work, first: int, next: int, bonds: set<Bond>, flags: Flags, nextFlags: Flags): Work {
-  var work = given
+fn byBonds(inout work: Work, first: int, next: int, bonds: set<Bond>, flags: Flags, nextFlags: Flags) {
   let host = work.actions[next].host
   if ImpliesThere in bonds {
     work := through(work, first, next, work.actions[first].host, flags, Implies)
@@ -22,13 +21,11 @@ fn byBonds(given: Work, first: int, next: int, bonds: set<Bond>, flags: Flags, n
   for bond in binding {
     if bond in bonds { work := through(work, first, next, host, flags, bond) }
   }
-  if After in bonds and interleaves(work, first, next) {
-    work := pairwise(work, first, next, host, After)
-  }
+  if After in bonds and interleaves(work, first, next) { pairwise(work, first, next, host, After) }
   if Unsettled in bonds { work := through(work, first, next, host, flags, Blocks) }
   let a = work.actions[first]
-  if ShowsNext in bonds and a.runnable and not flags.optional { work := show(work, next) }
-  if ShowsFirst in bonds and not nextFlags.optional { work := show(work, first) }
+  if ShowsNext in bonds and a.runnable and not flags.optional { show(work, next) }
+  if ShowsFirst in bonds and not nextFlags.optional { show(work, first) }
   let unstoppable =
     a.task == Stop
       and not a.runnable
@@ -36,17 +33,15 @@ fn byBonds(given: Work, first: int, next: int, bonds: set<Bond>, flags: Flags, n
         Some(r) => work.resources[r].blocked and not work.resources[r].managed
         None => false
       }
-  return
+  work :=
     if unstoppable and bonds meets { Implies, Implied, Restarts } then impossible(work, next, work.actions[next].reason)
     else work
 }
 
 /// Puts an action in the graph even if it is optional.
-fn show(given: Work, a: int): Work {
-  if given.actions[a].shown { return given }
-  var work = given
+fn show(inout work: Work, a: int) {
+  if work.actions[a].shown { return }
   work.actions[a].shown := true
-  return work
 }
 
 /// Applies one flag, and passes it on to the members or instances if the resource is a group, clone or bundle.
@@ -75,15 +70,13 @@ fn membersAfter(work: Work, next: int): list<int> = match work.actions[next].res
   None => []
 }
 
-fn toMembers(given: Work, first: int, next: int, host: int?, flags: Flags, bond: Bond): Work {
-  var work = given
+fn toMembers(inout work: Work, first: int, next: int, host: int?, flags: Flags, bond: Bond) {
   for m in membersAfter(work, next) {
     match latest(work, m, work.actions[next].task, host) {
       Some(a) => work := through(work, first, a, host, flags, bond)
       None => ignore "it does not do that"
     }
   }
-  return work
 }
 
 fn toInstances(given: Work, first: int, next: int, host: int?, flags: Flags, bond: Bond): Work {
@@ -117,8 +110,7 @@ fn interleaves(work: Work, first: int, next: int): bool {
 fn several(work: Work, r: int): bool = work.resources[r].sort == Clone or work.resources[r].sort == Bundle
 
 /// Applies an interleaved ordering: each instance is ordered only after the other resource's instance on the same node.
-fn pairwise(given: Work, first: int, next: int, host: int?, bond: Bond): Work {
-  var work = given
+fn pairwise(inout work: Work, first: int, next: int, host: int?, bond: Bond) {
   let r = work.actions[first].resource ?? 0
   let action = work.actions[first]
   let useCurrent = action.task == Stopped or action.task == Demoted
@@ -139,7 +131,6 @@ fn pairwise(given: Work, first: int, next: int, host: int?, bond: Bond): Work {
       }
     }
   }
-  return work
 }
 
 /// The action of an instance that an interleaved ordering uses. With `inside`, a bundle's container is replaced by the resource
@@ -218,29 +209,26 @@ fn migrates(given: Work, first: int, next: int): Work {
 }
 
 /// Turns a pseudo-action into a real action.
-fn real(given: Work, a: int): Work {
-  if not given.actions[a].pseudo { return given }
-  var work = given
+fn real(inout work: Work, a: int) {
+  if not work.actions[a].pseudo { return }
   work.actions[a].pseudo := false
   work.moved := append(work.moved, a)
-  return work
 }
 
 /// Applies `Restarts`. The stop `first` becomes required if `next` is required, or if `next` is an unrunnable action of the same
 /// managed resource. A required stop that is unrunnable blocks `next`.
-fn restart(given: Work, first: int, next: int): Work {
-  let b = given.actions[next]
-  let same = given.actions[first].resource == b.resource
+fn restart(inout work: Work, first: int, next: int) {
+  let b = work.actions[next]
+  let same = work.actions[first].resource == b.resource
   let managed = match b.resource {
-    Some(r) => given.resources[r].managed
+    Some(r) => work.resources[r].managed
     None => false
   }
-  if b.optional and (b.runnable or not managed or not same) { return given }
-  var work = given
+  if b.optional and (b.runnable or not managed or not same) { return }
   if work.actions[first].runnable or not b.optional { work := require(work, first, next) }
   work := follows(work, first, next)
   let a = work.actions[first]
-  return if not a.optional and not a.runnable then prevent(work, next, first) else work
+  work := if not a.optional and not a.runnable then prevent(work, next, first) else work
 }
 
 /// Applies an asymmetric ordering. An unrunnable `first` blocks `next`, unless `next` is optional and its resource is already

@@ -93,8 +93,7 @@ fn drags(work: Work, r: int, tied: Tie): bool {
 }
 
 /// Adds the collected orderings for the actions that are required or shown.
-fn withCautions(given: Work, all: list<Caution>): Work {
-  var work = given
+fn withCautions(inout work: Work, all: list<Caution>) {
   for c in all {
     let next = work.actions[c.action]
     if not next.optional or next.shown {
@@ -105,7 +104,6 @@ fn withCautions(given: Work, all: list<Caution>): Work {
       }
     }
   }
-  return work
 }
 
 /// If a probe of an active clone is unrunnable, blocks the starts of its inactive instances. Active instances keep running.

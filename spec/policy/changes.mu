@@ -27,8 +27,7 @@ fn changeOf(digests: Digests, own: bool): Change {
 }
 
 /// Checks the history on every node that is available or in maintenance.
-fn withChanges(given: Work): Work {
-  var work = given
+fn withChanges(inout work: Work) {
   for h in indices(work.cib.nodes) {
     match work.cib.nodes[h].peer {
       Some(p) where work.hosts[h].maintenance or available(work.hosts[h]) => {
@@ -40,7 +39,7 @@ fn withChanges(given: Work): Work {
             let resource = work.resources[r]
             let idle = sameAgent and resource.entry == e and not resource.removed and not h in resource.active
             if not idle and history.outcomes != [] and answersTo(resource, history.number) {
-              work := compared(work, r, h, history)
+              compared(work, r, h, history)
             }
           }
         }
@@ -48,7 +47,6 @@ fn withChanges(given: Work): Work {
       _ => ignore "nothing can be done there"
     }
   }
-  return work
 }
 
 /// Whether a primitive is recorded in history under this instance number.
@@ -60,12 +58,17 @@ fn hasOtherAgent(entry: ResourceEntry, history: History): bool =
 
 /// Checks one resource's history on a node. The history is deleted for a top-level orphan or a changed agent, and an active
 /// resource with a changed agent is restarted. The operations since the last start are then checked one by one.
-fn compared(given: Work, r: int, h: int, history: History): Work {
-  let resource = given.resources[r]
-  if resource.removed { return if resource.parent == None then cleaned(given, r, h) else given }
-  let agentChanged = hasOtherAgent(given.cib.resources[resource.entry], history)
-  if not h in resource.active { return if agentChanged then cleaned(given, r, h) else given }
-  var work = given
+fn compared(inout work: Work, r: int, h: int, history: History) {
+  let resource = work.resources[r]
+  if resource.removed {
+    work := if resource.parent == None then cleaned(work, r, h) else work
+    return
+  }
+  let agentChanged = hasOtherAgent(work.cib.resources[resource.entry], history)
+  if not h in resource.active {
+    work := if agentChanged then cleaned(work, r, h) else work
+    return
+  }
   if agentChanged {
     work := cleaned(act(work, r, plain(Stop), Some(h), false).work, r, h)
     work.resources[r].starting := true
@@ -74,12 +77,11 @@ fn compared(given: Work, r: int, h: int, history: History): Work {
   if since > 0
     and history.outcomes[since - 1].task == "stop"
     and no o in drop(history.outcomes, since): o.code == 0 or o.code == 8 or o.task == "start" {
-    return work
+    return
   }
   for i in indices(history.outcomes) {
     if i >= since { work := withOutcome(work, r, h, history.outcomes[i]) }
   }
-  return work
 }
 
 /// Schedules the deletion of a resource's history on a node, after its stop and before its start.
@@ -127,9 +129,8 @@ fn ended(given: Work, r: int, h: int, interval: int): Work {
 }
 
 /// Schedules clearing of the fail counts of orphaned resources.
-fn withoutOldFailures(given: Work): Work {
-  var work = given
-  if not work.options.stopRemoved { return work }
+fn withoutOldFailures(inout work: Work) {
+  if not work.options.stopRemoved { return }
   for r in work.top {
     if work.resources[r].removed {
       for h in indices(work.hosts) {
@@ -140,7 +141,6 @@ fn withoutOldFailures(given: Work): Work {
       }
     }
   }
-  return work
 }
 
 /// Reacts to changed parameters: a recurring monitor is rescheduled, and otherwise the resource is reloaded if possible or else

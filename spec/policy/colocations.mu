@@ -45,29 +45,26 @@ fn together(why: text, dependent: int, primary: int): Pull =
 fn roleFor(role: int): int = if role == 2 then unknown else role
 
 /// Records a colocation unless its score is 0. A mandatory anti-colocation also gets orderings in both directions.
-fn pulled(given: Work, c: Pull): Work {
-  if c.score == 0 { return given }
-  var work = given
+fn pulled(inout work: Work, c: Pull) {
+  if c.score == 0 { return }
   let i = size(work.colocations)
   work.colocations := append(work.colocations, c)
   work.wishes[c.dependent] := append(work.wishes[c.dependent], i)
   work.followers[c.primary] := append(work.followers[c.primary], i)
-  if c.score > -infinity { return work }
-  work := apart(work, c.dependent, c.dependentRole, c.primary, c.primaryRole)
-  return apart(work, c.primary, c.primaryRole, c.dependent, c.dependentRole)
+  if c.score > -infinity { return }
+  apart(work, c.dependent, c.dependentRole, c.primary, c.primaryRole)
+  apart(work, c.primary, c.primaryRole, c.dependent, c.dependentRole)
 }
 
 /// Orders the actions by which `first` leaves its role before those by which `next` enters its role on the same node.
-fn apart(given: Work, first: int, firstRole: int, next: int, nextRole: int): Work {
+fn apart(inout work: Work, first: int, firstRole: int, next: int, nextRole: int) {
   let leaves: list<Task> =
     if firstRole == promoted then [Demote] else if firstRole == unpromoted then [Stop, Promote] else [Stop]
   let comes: list<Task> =
     if nextRole == promoted then [Promote] else if nextRole == unpromoted then [Start, Demote] else [Start]
-  var work = given
   for a in leaves {
     for b in comes { work := orderTasks(work, first, a, next, b, { SameNodeRequired }) }
   }
-  return work
 }
 
 // ---------------------------------------------------------------- the colocations that apply to a resource

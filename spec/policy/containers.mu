@@ -34,7 +34,7 @@ fn onNodeOf(given: Work, r: int, connection: int): Work {
   var work = given
   for h in indices(given.hosts) {
     if given.hosts[h].connection != Some(connection) and given.resources[r].scores[h] != None {
-      work := preferOne(work, r, h, -infinity, "it runs inside of another node")
+      preferOne(work, r, h, -infinity, "it runs inside of another node")
     }
   }
   return work

@@ -14,11 +14,9 @@ fn reasonFor(work: Work, a: int, other: int, cause: Cause): Cause? {
 }
 
 /// Replaces an action, and queues it to be revisited.
-fn altered(given: Work, a: int, action: Action): Work {
-  var work = given
+fn altered(inout work: Work, a: int, action: Action) {
   work.actions[a] := action
   work.moved := append(work.moved, a)
-  return work
 }
 
 /// Makes `a` required because of the action `other`.
@@ -62,32 +60,28 @@ fn blockFollowers(given: Work, a: int): Work {
 }
 
 /// Blocks the mandatory dependents of `top`, provided that the task is unrunnable for all its members.
-fn blockAll(given: Work, top: int, task: Task, cause: Cause): Work {
+fn blockAll(inout work: Work, top: int, task: Task, cause: Cause) {
   let possible =
-    exists m in given.resources[top].members:
-      match latest(given, m, task, None) {
-        Some(a) => given.actions[a].runnable
+    exists m in work.resources[top].members:
+      match latest(work, m, task, None) {
+        Some(a) => work.actions[a].runnable
         None => true
       }
-  if possible { return given }
-  var work = given
+  if possible { return }
   for i in followersOf(work, top) {
     let c = work.colocations[i]
     if c.score >= infinity and (task == Start or c.primaryRole == promoted) {
-      work := blocked(work, c.dependent, if c.dependentRole == promoted then Promote else Start, cause)
+      blocked(work, c.dependent, if c.dependentRole == promoted then Promote else Start, cause)
     }
   }
-  return work
 }
 
 /// Makes a task unrunnable for a resource and all its members.
-fn blocked(given: Work, r: int, task: Task, cause: Cause): Work {
-  var work = given
+fn blocked(inout work: Work, r: int, task: Task, cause: Cause) {
   for a in work.acts[r] {
     if work.actions[a].task == task {
       work := impossible(work, a, Some(work.actions[a].reason ?? cause))
     }
   }
-  for m in work.resources[r].members { work := blocked(work, m, task, cause) }
-  return work
+  for m in work.resources[r].members { blocked(work, m, task, cause) }
 }

@@ -9,8 +9,7 @@ use policy/state: Work, isOnRing, topOf
 fn anyManaged(work: Work): bool = exists r in work.resources: r.managed
 
 /// Schedules all fencing and shutdowns. No node is fenced unless some resource is managed.
-fn withFencing(given: Work): Work {
-  var work = given
+fn withFencing(inout work: Work) {
   var fencing: list<int> = []
   var shutdowns: list<int> = []
   var dcAction: int? = None
@@ -51,7 +50,6 @@ fn withFencing(given: Work): Work {
     }
     None => ignore "it stays"
   }
-  return work
 }
 
 /// With a reconnect_interval, the connection's fail count is cleared only after its node has been fenced.
@@ -131,8 +129,7 @@ fn around(given: Work, fencing: int, h: int): Work {
 
 /// Orders after the fencing all actions that require fencing. A start that requires only quorum also waits if the resource is
 /// allowed on the fenced node and its state there is unknown.
-fn startsAfter(given: Work, r: int, fencing: int, h: int): Work {
-  var work = given
+fn startsAfter(inout work: Work, r: int, fencing: int, h: int) {
   for a in work.acts[r] {
     let action = work.actions[a]
     let resource = work.resources[r]
@@ -147,12 +144,10 @@ fn startsAfter(given: Work, r: int, fencing: int, h: int): Work {
       work := tie(work, fencing, a, { After, Blocks })
     }
   }
-  return work
 }
 
 /// Turns stops and demotions on a fenced node into pseudo-actions, because the fencing implies them.
-fn stopsAfter(given: Work, r: int, fencing: int, h: int): Work {
-  var work = given
+fn stopsAfter(inout work: Work, r: int, fencing: int, h: int) {
   // For a bundled resource, only the stop of its outermost parent within the bundle is ordered after the fencing.
   let bundled = work.resources[r].bundle != None
   let waits = work.resources[r].needs == Fencing or work.hosts[h].reach == Guest
@@ -175,5 +170,4 @@ fn stopsAfter(given: Work, r: int, fencing: int, h: int): Work {
       if waits and not bundled { work := tie(work, fencing, a, { After, OnlyOrder }) }
     }
   }
-  return work
 }

@@ -169,8 +169,7 @@ fn named(work: Work, e: int): int? {
 
 /// Bans each resource from the nodes where it has reached its migration-threshold. A resource with resource-discovery=exclusive
 /// is also banned from every node that is not marked exclusive for it.
-fn withLimits(given: Work): Work {
-  var work = given
+fn withLimits(inout work: Work) {
   let failingNodes = [h for h in indices(work.hosts) where work.cib.nodes[h].failures != []]
   // Consecutive instances of a clone have the same discovery modes, so the list of exclusive nodes is reused.
   var discovery: map<int, Discovery>? = None
@@ -193,5 +192,4 @@ fn withLimits(given: Work): Work {
       work := replaced(work, r, limited, "resource-discovery is exclusive")
     }
   }
-  return work
 }

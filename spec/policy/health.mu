@@ -5,12 +5,11 @@ use policy/scores: infinity, plus
 use policy/state: Spot, Work, unknown
 use policy/values: Value, merged, nobody, score, truth, word
 
-fn withHealth(given: Work): Work {
-  let settings = merged(given.cib.settings, nobody)
+fn withHealth(inout work: Work) {
+  let settings = merged(work.cib.settings, nobody)
   let strategy = word(settings, "node-health-strategy", "none")
-  if strategy == "none" { return given }
-  let healths = [healthOf(settings, strategy, n.health) for n in given.cib.nodes]
-  var work = given
+  if strategy == "none" { return }
+  let healths = [healthOf(settings, strategy, n.health) for n in work.cib.nodes]
   for r in work.top {
     let allowsUnhealthy = truth(work.resources[r].meta, "allow-unhealthy-nodes", false)
     work.locations := append(
@@ -24,7 +23,6 @@ fn withHealth(given: Work): Work {
       )
     )
   }
-  return work
 }
 
 /// The sum of a node's health attributes, plus node-health-base under the progressive strategy.

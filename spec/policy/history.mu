@@ -16,8 +16,7 @@ use policy/values: score
 
 /// Reads the history of all nodes that may be running resources. Offline cluster nodes are skipped if both fencing and shutdown
 /// locks are disabled.
-fn withHistory(given: Work): Work {
-  var work = given
+fn withHistory(inout work: Work) {
   // Nodes are read in the order of the status section, which determines the numbering of clone instances.
   var unread = [h for h in indices(work.cib.nodes) by score(work.hosts[h].attributes, "#state", 0)]
   work.losses := [h for h in unread where work.hosts[h].cause != None]
@@ -43,7 +42,7 @@ fn withHistory(given: Work): Work {
   }
   // The nodes of the bundle containers that must be stopped are known only now.
   for c in work.broken { work := stoppedWhere(work, c) }
-  return withConnections(withAbsences(work), unread)
+  work := withConnections(withAbsences(work), unread)
 }
 
 /// Schedules a stop of a container on its current node.
@@ -59,8 +58,7 @@ fn withNode(given: Work, h: int): Work = match given.cib.nodes[h].peer {
 }
 
 /// Reads all resource histories of one node. Those with only a negative probe take a fast path (see `withAbsences`).
-fn withHistories(given: Work, h: int, histories: list<History>): Work {
-  var work = given
+fn withHistories(inout work: Work, h: int, histories: list<History>) {
   var absent: list<int> = []
   let failing = { f.name for f in work.cib.nodes[h].failures }
   for history in histories {
@@ -75,7 +73,7 @@ fn withHistories(given: Work, h: int, histories: list<History>): Work {
     }
   }
   work.hosts[h].absent := toSet(absent)
-  return withFormerGuests(work)
+  work := withFormerGuests(work)
 }
 
 /// Whether a history is a single probe that found the resource stopped, as nearly all are in a large cluster.
@@ -252,25 +250,22 @@ fn unconfigured(given: Work, history: History): Found {
 }
 
 /// Replays a resource's operations on one node and applies the result. The resource keeps its highest role across all nodes.
-fn withOutcomes(given: Work, r: int, h: int, history: History): Work {
-  var work = given
+fn withOutcomes(inout work: Work, r: int, h: int, history: History) {
   let before = work.resources[r].role
   work.resources[r].role := unknown
   var reading = Reading(work: work, r: r, h: h, remedy: "ignore", failure: None)
   for o in history.outcomes { reading := read(reading, o) }
   work := withMonitors(reading.work, r, h, history.outcomes)
-  work := withState(work, r, h, reading.remedy)
+  withState(work, r, h, reading.remedy)
   let target = work.resources[r].target
   let next = work.resources[r].next
   if target != unknown and (next == unknown or target < next) { work.resources[r].next := target }
   if before > work.resources[r].role { work.resources[r].role := before }
-  return work
 }
 
 /// Creates optional actions for the recurring monitors that have been running since the last start.
-fn withMonitors(given: Work, r: int, h: int, outcomes: list<Outcome>): Work {
-  var work = given
-  if not work.hosts[h].online { return work }
+fn withMonitors(inout work: Work, r: int, h: int, outcomes: list<Outcome>) {
+  if not work.hosts[h].online { return }
   let since = sinceStart(outcomes)
   for i in indices(outcomes) {
     let o = outcomes[i]
@@ -278,7 +273,6 @@ fn withMonitors(given: Work, r: int, h: int, outcomes: list<Outcome>): Work {
       work := act(work, r, recurring(o.interval), Some(h), true).work
     }
   }
-  return work
 }
 
 /// The index at which the history of the current run begins. Without a recorded start, a promotion, demotion or successful
@@ -306,16 +300,15 @@ fn sinceStart(outcomes: list<Outcome>): int {
 
 /// Applies the result of a node's history: records where the resource is probed and active, and schedules recovery by `onFail`.
 /// On an unclean node, fencing replaces that recovery.
-fn withState(given: Work, r: int, h: int, onFail: text): Work {
-  var work = given
+fn withState(inout work: Work, r: int, h: int, onFail: text) {
   let host = work.hosts[h]
   let isActive = work.resources[r].role > stopped
-  if work.resources[r].role != unknown { work := withProbe(work, r, h) }
+  if work.resources[r].role != unknown { withProbe(work, r, h) }
   if isActive and not host.online and not host.maintenance and work.resources[r].managed {
-    work := withLoss(work, r, h)
+    withLoss(work, r, h)
   }
   let remedy = if work.hosts[h].unclean then "ignore" else onFail
-  work := remedied(work, r, h, remedy, isActive)
+  remedied(work, r, h, remedy, isActive)
   match work.resources[r].connects {
     Some(n) where work.resources[r].failed and work.hosts[n].unclean => work.hosts[n].heard := true
     _ => ignore "it makes no node, or nothing is wrong"
@@ -337,7 +330,7 @@ fn withState(given: Work, r: int, h: int, onFail: text): Work {
       work.resources[r].alias := None
     }
   }
-  return match work.resources[r].migration {
+  work := match work.resources[r].migration {
     Some(m) where m.source == h and work.resources[r].role == stopped and work.resources[r].active != [] =>
       withRole(work, r, started)
     _ => work
@@ -346,10 +339,9 @@ fn withState(given: Work, r: int, h: int, onFail: text): Work {
 
 /// Adds a resource's priority, plus 1 if it is promoted, to its node's total for priority-fencing-delay. A guest's resources
 /// count for the node of its container.
-fn withImportance(given: Work, r: int, h: int): Work {
-  let resource = given.resources[r]
-  if resource.priority == 0 { return given }
-  var work = given
+fn withImportance(inout work: Work, r: int, h: int) {
+  let resource = work.resources[r]
+  if resource.priority == 0 { return }
   let nodes = match containerOf(work, h) {
     Some(c) => work.resources[c].active
     None => [h]
@@ -358,20 +350,14 @@ fn withImportance(given: Work, r: int, h: int): Work {
     work.hosts[n].importance :=
       work.hosts[n].importance + resource.priority + (if resource.role == promoted then 1 else 0)
   }
-  return work
 }
 
-fn withRole(given: Work, r: int, role: int): Work {
-  var work = given
-  work.resources[r].role := role
-  return work
-}
+fn withRole(inout work: Work, r: int, role: int) { work.resources[r].role := role }
 
 /// Marks a resource as probed on a node. For an anonymous instance, its ancestors are marked too.
-fn withProbe(given: Work, r: int, h: int): Work {
-  var work = given
+fn withProbe(inout work: Work, r: int, h: int) {
   work.resources[r].probed := work.resources[r].probed + { h }
-  return match work.resources[r].parent {
+  work := match work.resources[r].parent {
     Some(p) where not work.resources[r].unique => withProbe(work, p, h)
     _ => work
   }

@@ -11,10 +11,8 @@ use policy/resources: colocated, ordered
 use policy/state: Bond, Pull, Replica, Work, topOf, unpromoted
 use policy/unfencing: aroundUnfencing
 
-fn withInner(given: Work): Work {
-  var work = given
+fn withInner(inout work: Work) {
   for r in work.top { work := within(work, r) }
-  return work
 }
 
 /// Adds the implicit constraints of a resource and its members. An unmanaged primitive has none.
@@ -95,17 +93,14 @@ fn ofGroup(given: Work, r: int): Work {
 }
 
 /// Colocates member `m` with the `previous` member, and orders its actions between the pseudo-actions of group `r`.
-fn withMember(given: Work, r: int, m: int, previous: int?, promotable: bool): Work {
-  let isOrdered = ordered(given, r)
+fn withMember(inout work: Work, r: int, m: int, previous: int?, promotable: bool) {
+  let isOrdered = ordered(work, r)
   let leads = isOrdered and previous == None
   let down: set<Bond> = if leads then { After, ShowsFirst } else { ShowsFirst }
   let isDown: set<Bond> = if leads then { Implies } else { ShowsNext }
   let isUp: set<Bond> = { Blocks, Implies, ShowsNext }
   let loose: set<Bond> = { Implies, Blocks, ShowsFirst }
-  var work = given
-  if previous != None and colocated(work, r) {
-    work := pulled(work, withNext(work, m, previous ?? m))
-  }
+  if previous != None and colocated(work, r) { pulled(work, withNext(work, m, previous ?? m)) }
   if promotable {
     work := orderTasks(work, r, Demote, m, Demote, down)
     work := orderTasks(work, m, Demote, r, Demoted, isDown)
@@ -118,9 +113,10 @@ fn withMember(given: Work, r: int, m: int, previous: int?, promotable: bool): Wo
   work := orderTasks(work, m, Start, r, Running, isUp)
   if not isOrdered {
     work := orderTasks(work, r, Start, m, Start, loose)
-    return if promotable then orderTasks(work, r, Promote, m, Promote, loose) else work
+    work := if promotable then orderTasks(work, r, Promote, m, Promote, loose) else work
+    return
   }
-  return match previous {
+  work := match previous {
     None => work
     Some(b) => behind(work, b, m, promotable)
   }
@@ -179,10 +175,9 @@ fn turned(given: Work, r: int): Work {
   return orderTasks(work, r, Demote, r, Demoted, { After })
 }
 
-fn ofBundle(given: Work, r: int): Work {
-  var work = given
+fn ofBundle(inout work: Work, r: int) {
   for p in work.resources[r].replicas { work := ofReplica(work, r, p) }
-  return match cloneIn(work, r) {
+  work := match cloneIn(work, r) {
     Some(c) => aroundClone(work, r, c)
     None => work
   }
@@ -203,7 +198,7 @@ fn ofReplica(given: Work, r: int, p: Replica): Work {
     Some(a) => {
       work := orderTasks(within(work, a), a, Start, container, Start, { Blocks })
       work := orderTasks(work, container, Stop, a, Stop, { Implied })
-      work := pulled(work, withNext(work, a, container) with { influence: true, explicit: true })
+      pulled(work, withNext(work, a, container) with { influence: true, explicit: true })
     }
     None => ignore "it has none of its own"
   }

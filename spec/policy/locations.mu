@@ -9,7 +9,7 @@ use policy/state: Discovery, Resource, Spot, Work, promoted, stopped, unknown
 use policy/values: holdsOn
 
 /// Evaluates a location constraint on every node, and records it as a `Spot`. `withLocations` applies the scores later.
-fn withLocation(given: Work, l: Location): Work {
+fn withLocation(inout work: Work, l: Location) {
   let scores: list<int?> = [
     if holdsOn(l.rule, h.attributes)
       then match l.attribute {
@@ -20,7 +20,7 @@ fn withLocation(given: Work, l: Location): Work {
         }
       }
     else None
-    for h in given.hosts
+    for h in work.hosts
   ]
   let spot = Spot(
     name: l.name,
@@ -30,18 +30,14 @@ fn withLocation(given: Work, l: Location): Work {
     scores: scores,
     discovery: if l.discovery == "never" then Never else if l.discovery == "exclusive" then Exclusive else Always
   )
-  var work = given
   if spot.discovery == Exclusive { work.resources[l.resource].exclusive := true }
   work.locations := append(work.locations, spot)
   work.resources[l.resource].locations := append(work.resources[l.resource].locations, spot)
-  return work
 }
 
 /// Applies all location constraints, in reverse order of creation.
-fn withLocations(given: Work): Work {
-  var work = given
+fn withLocations(inout work: Work) {
   for l in reverse(work.locations) { work := applied(work, l.resource, l, true) }
-  return work
 }
 
 /// Applies a location to a resource and its members. Without `addScores` it only allows the nodes. That is the case for the later
@@ -91,8 +87,7 @@ fn isAlike(one: Resource, other: Resource): bool =
     and one.scores == other.scores
 
 /// Applies a location to a bundle's containers and IP addresses. One for the promoted role also applies to the inner clone.
-fn onBundle(given: Work, bundle: int, l: Spot): Work {
-  var work = given
+fn onBundle(inout work: Work, bundle: int, l: Spot) {
   for p in work.resources[bundle].replicas {
     work := speaks(work, p.container, l, true)
     match p.address {
@@ -100,7 +95,7 @@ fn onBundle(given: Work, bundle: int, l: Spot): Work {
       None => ignore "it has none of its own"
     }
   }
-  return match cloneIn(work, bundle) {
+  work := match cloneIn(work, bundle) {
     Some(c) where l.role == promoted => applied(work, c, l, true)
     _ => work
   }
@@ -120,9 +115,7 @@ fn speaks(given: Work, r: int, l: Spot, addScores: bool): Work {
     ]
   }
   for h in hosts {
-    if addScores and l.scores[h] != Some(0) {
-      work := preferOne(work, r, h, l.scores[h] ?? 0, l.name)
-    }
+    if addScores and l.scores[h] != Some(0) { preferOne(work, r, h, l.scores[h] ?? 0, l.name) }
   }
   if l.discovery == Always { return work }
   let raised = { h: l.discovery for h in hosts where rank(l.discovery) > rank(get(resource.discovery, h) ?? Always) }
@@ -140,16 +133,14 @@ fn rank(d: Discovery): int = match d {
 }
 
 /// Adds resource-stickiness to the current node of each managed primitive that is active on exactly one node.
-fn withStickiness(given: Work): Work {
-  var work = given
+fn withStickiness(inout work: Work) {
   for r in indices(work.resources) {
     let resource = work.resources[r]
     if resource.members == [] and resource.managed and resource.stickiness > 0 and size(resource.active) == 1 {
       let h = resource.active[0]
       if work.options.symmetric or resource.scores[h] != None {
-        work := preferOne(work, r, h, resource.stickiness, "stickiness")
+        preferOne(work, r, h, resource.stickiness, "stickiness")
       }
     }
   }
-  return work
 }

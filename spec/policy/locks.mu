@@ -9,8 +9,7 @@ use policy/state: Work
 use policy/values: word
 
 /// Applies locks to primitives, except clone instances, parts of bundles, fence devices and connection resources.
-fn withLocks(given: Work): Work {
-  var work = given
+fn withLocks(inout work: Work) {
   match work.options.shutdownLock {
     Some(lockLimit) => {
       for r in indices(work.resources) {
@@ -23,7 +22,6 @@ fn withLocks(given: Work): Work {
     }
     None => ignore "resources move"
   }
-  return work
 }
 
 /// Locks a resource to the node of its recorded lock, or to its current node if that is shutting down. A recorded lock is cleared
@@ -49,11 +47,9 @@ fn withLock(work: Work, r: int, lockLimit: int): Work {
 }
 
 /// Bans a resource from all nodes except the one it is locked to.
-fn locked(given: Work, r: int, lockNode: int): Work {
-  var work = given
+fn locked(inout work: Work, r: int, lockNode: int) {
   work.resources[r].lock := Some(lockNode)
   for h in indices(work.hosts) {
-    if h != lockNode { work := preferOne(work, r, h, -infinity, "shutdown-lock") }
+    if h != lockNode { preferOne(work, r, h, -infinity, "shutdown-lock") }
   }
-  return work
 }

@@ -33,23 +33,22 @@ fn stoppedAfter(work: Work, r: int, h: int, than: Outcome, from: int): bool =
 /// Interprets a successful migrate_to on `h`, unless newer operations supersede it. If migrate_from succeeded, the migration is
 /// dangling: the source must still be stopped. If it is pending or absent, the migration is partial. If it failed, the resource
 /// may be active on both nodes.
-fn migrated(given: Work, r: int, h: int, o: Outcome): Work {
-  var work = given
+fn migrated(inout work: Work, r: int, h: int, o: Outcome) {
   let target = hostNamed(work, o.target)
-  if target == None { return work }
+  if target == None { return }
   let t = target ?? 0
   let arrival = first([a for a in recorded(work, r, t) where a.task == "migrate_from" and a.source == o.source])
   let newerOnSource = movedAfter(work, r, h, o, h)
-  if arrival != None and newerOnSource { return work }
+  if arrival != None and newerOnSource { return }
   let than = arrival ?? o
   let at = if arrival == None then h else t
   let newerOnTarget = movedAfter(work, r, t, than, at) or stoppedAfter(work, r, t, than, at)
-  if newerOnSource and newerOnTarget { return work }
+  if newerOnSource and newerOnTarget { return }
   match arrival {
     Some(a) where a.status == 0 and a.code == 0 => {
       work.resources[r].role := stopped
       work.resources[r].dangling := append(work.resources[r].dangling, h)
-      return work
+      return
     }
     _ => work.resources[r].role := started
   }
@@ -58,32 +57,32 @@ fn migrated(given: Work, r: int, h: int, o: Outcome): Work {
     Some(a) => a.status != -1
     None => false
   }
-  if failed { return if activeOnTarget then runsOn(work, r, t) else lost(work, r) }
-  if work.hosts[t].online and recorded(work, r, t) == [] { return work }
-  if activeOnTarget {
-    work := runsOn(work, r, t)
-    if work.hosts[h].online { work.resources[r].migration := Some(Migration(source: h, target: t)) }
-    return work
+  if failed {
+    work := if activeOnTarget then runsOn(work, r, t) else lost(work, r)
+    return
   }
-  return if newerOnSource then work else lost(work, r)
+  if work.hosts[t].online and recorded(work, r, t) == [] { return }
+  if activeOnTarget {
+    runsOn(work, r, t)
+    if work.hosts[h].online { work.resources[r].migration := Some(Migration(source: h, target: t)) }
+    return
+  }
+  work := if newerOnSource then work else lost(work, r)
 }
 
 /// Marks a resource as failed and unmigratable, so that it is recovered by a stop and a start.
-fn lost(given: Work, r: int): Work {
-  var work = given
+fn lost(inout work: Work, r: int) {
   work.resources[r].failed := true
   work.resources[r].stops := true
   work.resources[r].migratable := false
-  return work
 }
 
 /// Interprets a failed migrate_to or migrate_from on `h`. The resource counts as active on the other node too, if that is online
 /// and has history for it, none of it newer.
-fn leftOver(given: Work, r: int, h: int, o: Outcome): Work {
-  var work = given
+fn leftOver(inout work: Work, r: int, h: int, o: Outcome) {
   let onSource = o.task == "migrate_to"
   let found = hostNamed(work, if onSource then o.target else o.source)
-  if found == None { return work }
+  if found == None { return }
   let other = found ?? 0
   work.resources[r].role := started
   let history = recorded(work, r, other)
@@ -101,18 +100,17 @@ fn leftOver(given: Work, r: int, h: int, o: Outcome): Work {
   let at = if matching == None then h else other
   let superseded = movedAfter(work, r, other, than, at) or stoppedAfter(work, r, other, than, at)
   if history != [] and not superseded {
-    return if work.hosts[other].online then runsOn(work, r, other) else work
+    work := if work.hosts[other].online then runsOn(work, r, other) else work
+    return
   }
   if onSource and not movedAfter(work, r, h, o, h) {
     work.resources[r].dangling := append(work.resources[r].dangling, h)
   }
-  return work
 }
 
 /// Records that a resource and its ancestors are active on a node. A primitive on a node in maintenance becomes unmanaged.
-fn runsOn(given: Work, r: int, h: int): Work {
-  if h in given.resources[r].active { return given }
-  var work = given
+fn runsOn(inout work: Work, r: int, h: int) {
+  if h in work.resources[r].active { return }
   work.resources[r].active := append(work.resources[r].active, h)
   if work.resources[r].sort == Primitive and work.hosts[h].maintenance {
     work.resources[r].managed := false
@@ -127,10 +125,10 @@ fn runsOn(given: Work, r: int, h: int): Work {
       work.resources[p].active := append(work.resources[p].active, h)
       above := work.resources[p].parent
     }
-    return work
+    return
   }
-  if resource.sort == Primitive and severally(work, resource) { work := tooOften(work, r) }
-  return match resource.parent {
+  if resource.sort == Primitive and severally(work, resource) { tooOften(work, r) }
+  work := match resource.parent {
     Some(p) => runsOn(work, p, h)
     None => work
   }
@@ -147,8 +145,7 @@ fn severally(work: Work, resource: Resource): bool {
 }
 
 /// Applies multiple-active=stop_only or block. moves.mu handles the values that restart the resource.
-fn tooOften(given: Work, r: int): Work {
-  var work = given
+fn tooOften(inout work: Work, r: int) {
   let policy = get(work.resources[r].meta, "multiple-active")
   match policy {
     Some(v) where v.text == "stop_only" => work := forbid(work, r, "it runs twice, and multiple-active says to stop")
@@ -164,5 +161,4 @@ fn tooOften(given: Work, r: int): Work {
     }
     _ => ignore "it is stopped everywhere and started once"
   }
-  return work
 }

@@ -9,8 +9,7 @@ use policy/unfencing: afterUnfencing, beforeUnfencing
 use policy/values: Value, word
 
 /// Schedules all actions of a primitive: stops for dangling migrations, a restart, role changes, monitors and a migration.
-fn withMoves(given: Work, r: int): Work {
-  var work = given
+fn withMoves(inout work: Work, r: int) {
   if work.resources[r].next == unknown {
     work.resources[r].next := if work.resources[r].place == None then stopped else started
   }
@@ -68,10 +67,10 @@ fn withMoves(given: Work, r: int): Work {
     }
   }
   let again = not moves and resource.failed and not resource.stops and resource.next == promoted
-  work := restarted(work, r, restarts, again, spared)
+  restarted(work, r, restarts, again, spared)
   work := changed(work, r)
-  work := withRecurring(work, r)
-  return if migrates then migrate(work, r, currentNode ?? 0) else work
+  withRecurring(work, r)
+  work := if migrates then migrate(work, r, currentNode ?? 0) else work
 }
 
 /// Whether multiple-active asks for a restart.
@@ -96,12 +95,11 @@ fn mayMigrate(work: Work, r: int, from: int): bool {
 
 /// Schedules a restart: down to Stopped and back to the current role. Its actions are optional unless `required`, so that
 /// orderings can require them later. `promotes` requires only the promotion. Nothing is stopped on the node `spared`.
-fn restarted(given: Work, r: int, required: bool, promotes: bool, spared: int?): Work {
-  let resource = given.resources[r]
-  var work = given
-  if resource.role == promoted { work := demote(work, r, not required, spared) }
-  if resource.role > stopped { work := stop(work, r, not required, spared) }
-  if resource.role > resource.next or resource.role <= stopped or resource.blocked { return work }
+fn restarted(inout work: Work, r: int, required: bool, promotes: bool, spared: int?) {
+  let resource = work.resources[r]
+  if resource.role == promoted { demote(work, r, not required, spared) }
+  if resource.role > stopped { stop(work, r, not required, spared) }
+  if resource.role > resource.next or resource.role <= stopped or resource.blocked { return }
   work := start(work, r, not required)
   // Creating the start may have lowered the next role, under no-quorum-policy=demote.
   if resource.role == promoted and work.resources[r].next == promoted {
@@ -111,7 +109,6 @@ fn restarted(given: Work, r: int, required: bool, promotes: bool, spared: int?):
     for a in those(work, r, plain(Start), spared)
       + those(work, r, plain(Promote), spared) { work.actions[a].pseudo := true }
   }
-  return work
 }
 
 /// Schedules the required actions that lead from the current role to the next.
@@ -139,8 +136,7 @@ fn stopFor(given: Work, r: int, next: int): Work {
 }
 
 /// Schedules a stop on every active node, except `spared` and the target of a partial migration that continues.
-fn stop(given: Work, r: int, optional: bool, spared: int?): Work {
-  var work = given
+fn stop(inout work: Work, r: int, optional: bool, spared: int?) {
   let resource = work.resources[r]
   for h in resource.active {
     let arrives = match resource.migration {
@@ -157,7 +153,6 @@ fn stop(given: Work, r: int, optional: bool, spared: int?): Work {
       work := beforeUnfencing(work, r, made.action, h)
     }
   }
-  return work
 }
 
 /// Schedules a start on the assigned node. An unrunnable start is not made required.
@@ -170,12 +165,10 @@ fn start(given: Work, r: int, optional: bool): Work {
   return work
 }
 
-fn demote(given: Work, r: int, optional: bool, spared: int?): Work {
-  var work = given
+fn demote(inout work: Work, r: int, optional: bool, spared: int?) {
   for h in work.resources[r].active {
     if Some(h) != spared { work := act(work, r, plain(Demote), Some(h), optional).work }
   }
-  return work
 }
 
 /// Schedules a promotion, unless the start on that node is unrunnable; existing promotions then become unrunnable too.

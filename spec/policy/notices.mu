@@ -36,8 +36,7 @@ fn pseudo(given: Work, r: int, key: Key, trigger: int): Work {
 fn find(work: Work, r: int, key: Key): int? = first(those(work, r, key, None))
 
 /// Creates and orders the pseudo-actions around a clone's task: pre, confirmed-pre, `begin`, and `end`, post, confirmed-post.
-fn announced(given: Work, r: int, task: Task, begin: int?, end: int?): Work {
-  var work = given
+fn announced(inout work: Work, r: int, task: Task, begin: int?, end: int?) {
   match begin {
     Some(a) => {
       work := pseudo(pseudo(work, r, notice(task, "pre"), a), r, notice(task, "confirmed-pre"), a)
@@ -65,7 +64,6 @@ fn announced(given: Work, r: int, task: Task, begin: int?, end: int?): Work {
     }
     None => ignore "nobody is told after"
   }
-  return work
 }
 
 /// Orders the confirmed-post notification of one task before the pre notification of the next.
@@ -85,15 +83,14 @@ fn betweenNotices(
 /// Notifies the clone's instances after fencing has implied the stop of `r`.
 fn toldOfFencing(given: Work, r: int, fencing: int): Work {
   var work = announced(given, r, Stop, None, Some(fencing))
-  for one in leaves(work, topOf(work, r)) { work := hears(work, r, one, Stop, Fence) }
+  for one in leaves(work, topOf(work, r)) { hears(work, r, one, Stop, Fence) }
   return work
 }
 
 // ---------------------------------------------------------------- after orderings have settled
 
 /// Schedules the notify actions of the instances of every clone with notify=true.
-fn withNotices(given: Work): Work {
-  var work = given
+fn withNotices(inout work: Work) {
   for top in work.top {
     let r = cloneIn(work, top) ?? top
     if work.resources[r].sort == Clone and work.resources[r].notify {
@@ -103,7 +100,6 @@ fn withNotices(given: Work): Work {
       }
     }
   }
-  return work
 }
 
 /// The primitives within a resource.
@@ -168,15 +164,14 @@ fn told(given: Work, clone: int, task: Task, begin: Task?, end: Task): Work {
   }
   // Fencing can imply a stop even if no instance has a required stop action.
   if anyInstanceActs or task == Stop {
-    for r in all { work := hears(work, clone, r, task, end) }
+    for r in all { hears(work, clone, r, task, end) }
   }
   return work
 }
 
 /// Schedules the notifications of one primitive: on its active nodes for stop and demote, and otherwise on its assigned node. An
 /// instance that stops gets no post-stop notification.
-fn hears(given: Work, clone: int, r: int, task: Task, end: Task): Work {
-  var work = given
+fn hears(inout work: Work, clone: int, r: int, task: Task, end: Task) {
   let resource = work.resources[r]
   if resource.role != stopped and (task == Stop or task == Demote) {
     let stop = latest(work, r, Stop, None)
@@ -190,15 +185,15 @@ fn hears(given: Work, clone: int, r: int, task: Task, end: Task): Work {
     }
     for h in resource.active {
       if not (stopIsImplied and (work.hosts[h].unclean or work.hosts[h].renewed)) {
-        work := hear(work, clone, r, h, task, notice(task, "pre"), notice(task, "confirmed-pre"))
+        hear(work, clone, r, h, task, notice(task, "pre"), notice(task, "confirmed-pre"))
         if task == Demote or stays {
-          work := hear(work, clone, r, h, task, notice(end, "post"), notice(end, "confirmed-post"))
+          hear(work, clone, r, h, task, notice(end, "post"), notice(end, "confirmed-post"))
         }
       }
     }
   }
-  if resource.next == stopped or task == Stop or task == Demote { return work }
-  return match resource.place {
+  if resource.next == stopped or task == Stop or task == Demote { return }
+  work := match resource.place {
     None => work
     Some(h) => comes(work, clone, r, h, task, end)
   }
@@ -229,11 +224,10 @@ fn comes(given: Work, clone: int, r: int, h: int, task: Task, end: Task): Work {
 
 /// Schedules one notify action on `h`, between the pseudo-actions `triggerKey` and `confirmKey`. Recurring monitors wait for the
 /// confirmation of a post notification.
-fn hear(given: Work, clone: int, r: int, h: int, task: Task, triggerKey: Key, confirmKey: Key): Work {
-  let a = find(given, clone, triggerKey) ?? -1
-  let b = find(given, clone, confirmKey) ?? -1
-  if a < 0 or b < 0 or not given.hosts[h].online { return given }
-  var work = given
+fn hear(inout work: Work, clone: int, r: int, h: int, task: Task, triggerKey: Key, confirmKey: Key) {
+  let a = find(work, clone, triggerKey) ?? -1
+  let b = find(work, clone, confirmKey) ?? -1
+  if a < 0 or b < 0 or not work.hosts[h].online { return }
   if work.actions[a].runnable {
     let made = act(work, r, triggerKey with { about: Some(task) }, Some(h), work.actions[a].optional)
     work := tie(tie(made.work, a, made.action, { After }), made.action, b, { After })
@@ -242,11 +236,10 @@ fn hear(given: Work, clone: int, r: int, h: int, task: Task, triggerKey: Key, co
     }
     if triggerKey.moment == "post" { work.actions[made.action].priority := infinity }
   }
-  if triggerKey.moment != "post" { return work }
+  if triggerKey.moment != "post" { return }
   for m in work.acts[r] {
     if work.actions[m].key.interval > 0 and work.actions[m].task != Cancel {
       work := tie(work, b, m, { After })
     }
   }
-  return work
 }

@@ -287,8 +287,8 @@ fn withFailure(given: Reading, o: Outcome, code: int, remedy: text): Reading {
   let r = given.r
   match o.task {
     "stop" => reading.work := prefer(reading.work, r, Some(given.h), -infinity, "a stop failed there")
-    "migrate_to" => reading.work := leftOver(reading.work, r, given.h, o)
-    "migrate_from" => reading.work := leftOver(reading.work, r, given.h, o)
+    "migrate_to" => leftOver(reading.work, r, given.h, o)
+    "migrate_from" => leftOver(reading.work, r, given.h, o)
     "promote" => reading := withRole(reading, promoted)
     "demote" => {
       reading := withRole(

@@ -7,28 +7,26 @@ use policy/state: Host, Work, available, nextOf, placeOf, roleOf, stopped, unkno
 
 /// Assigns a primitive, or all primitives of a resource, to a node. Unless `forced`, the node must be available (or a guest) and
 /// have a non-negative score. With `stopIfUnassigned`, a resource that gets no node is stopped.
-fn put(given: Work, r: int, host: int?, forced: bool, stopIfUnassigned: bool): Work {
-  var work = given
+fn put(inout work: Work, r: int, host: int?, forced: bool, stopIfUnassigned: bool) {
   if work.resources[r].members != [] {
-    for m in work.resources[r].members { work := put(work, m, host, forced, stopIfUnassigned) }
-    return work
+    for m in work.resources[r].members { put(work, m, host, forced, stopIfUnassigned) }
+    return
   }
   let fits = match host {
     Some(h) =>
       forced or (available(work.hosts[h]) or work.hosts[h].reach == Guest) and work.resources[r].scores[h] ?? -1 >= 0
     None => true
   }
-  work := taken(work, r)
+  taken(work, r)
   work.resources[r].assigned := true
-  return match host {
+  work := match host {
     Some(h) where fits => loaded(work, r, h)
     _ => if stopIfUnassigned then ending(work, r) else work
   }
 }
 
 /// Records an assignment, and subtracts the resource's utilization from the node's capacity.
-fn loaded(given: Work, r: int, h: int): Work {
-  var work = given
+fn loaded(inout work: Work, r: int, h: int) {
   work.resources[r].place := Some(h)
   work.hosts[h].load := work.hosts[h].load + 1
   for attribute, amount in work.resources[r].uses {
@@ -37,12 +35,10 @@ fn loaded(given: Work, r: int, h: int): Work {
       None => 0
     }
   }
-  return work
 }
 
 /// Sets the next role to Stopped. Existing stops become required, and starts and recurring actions unrunnable.
-fn ending(given: Work, r: int): Work {
-  var work = given
+fn ending(inout work: Work, r: int) {
   work.resources[r].next := stopped
   for a in work.acts[r] {
     let action = work.actions[a]
@@ -52,13 +48,11 @@ fn ending(given: Work, r: int): Work {
       work.actions[a].runnable := false
     }
   }
-  return work
 }
 
 /// Undoes the assignment of a resource and its members.
-fn taken(given: Work, r: int): Work {
-  var work = given
-  for m in work.resources[r].members { work := taken(work, m) }
+fn taken(inout work: Work, r: int) {
+  for m in work.resources[r].members { taken(work, m) }
   match work.resources[r].place {
     Some(h) => {
       work.hosts[h].load := work.hosts[h].load - 1
@@ -70,7 +64,6 @@ fn taken(given: Work, r: int): Work {
   }
   work.resources[r].place := None
   work.resources[r].assigned := false
-  return work
 }
 
 // ---------------------------------------------------------------- instances

@@ -9,38 +9,38 @@ use policy/replicas: cloneIn, instancesIn
 use policy/scores: infinity
 use policy/state: Task, Work
 
-fn planned(given: Work): Work {
-  var work = given
-  for r in work.top { work := plan(work, r) }
-  return work
+fn planned(inout work: Work) {
+  for r in work.top { plan(work, r) }
 }
 
-fn plan(given: Work, r: int): Work {
-  let resource = given.resources[r]
-  if resource.sort == Primitive { return withMoves(given, r) }
-  if resource.sort == Bundle { return ofBundle(given, r) }
-  var work = given
-  for m in resource.members { work := plan(work, m) }
-  return if resource.sort == Group then ofGroup(work, r) else ofClone(work, r)
+fn plan(inout work: Work, r: int) {
+  let resource = work.resources[r]
+  if resource.sort == Primitive {
+    withMoves(work, r)
+    return
+  }
+  if resource.sort == Bundle {
+    ofBundle(work, r)
+    return
+  }
+  for m in resource.members { plan(work, m) }
+  work := if resource.sort == Group then ofGroup(work, r) else ofClone(work, r)
 }
 
-fn ofGroup(given: Work, r: int): Work {
-  var work = given
+fn ofGroup(inout work: Work, r: int) {
   for task in [Start, Running, Stop, Stopped] { work := event(work, r, task, true, true).work }
   if work.resources[r].promotable {
     for task in [Demote, Demoted, Promote, Promoted] {
       work := event(work, r, task, true, true).work
     }
   }
-  return work
 }
 
-fn ofBundle(given: Work, r: int): Work {
-  var work = given
+fn ofBundle(inout work: Work, r: int) {
   for p in work.resources[r].replicas {
     for part in [p.address, Some(p.container), p.connection] {
       match part {
-        Some(m) => work := plan(work, m)
+        Some(m) => plan(work, m)
         None => ignore "it has none"
       }
     }
@@ -48,7 +48,7 @@ fn ofBundle(given: Work, r: int): Work {
   work := ofClone(work, r)
   match cloneIn(work, r) {
     Some(c) => {
-      work := plan(work, c)
+      plan(work, c)
       if work.resources[c].promotable {
         for task in [Promote, Promoted, Demote, Demoted] {
           let made = event(work, r, task, true, true)
@@ -59,7 +59,6 @@ fn ofBundle(given: Work, r: int): Work {
     }
     None => ignore "nothing that the cluster knows of runs inside"
   }
-  return work
 }
 
 /// A summary of the required actions of a collective's instances. `runs` means that one is currently active.
@@ -106,8 +105,8 @@ fn ofClone(given: Work, r: int): Work {
   if not d.restarts { work.actions[stop.action].migratable := true }
   let notify = work.resources[r].notify and work.resources[r].sort == Clone
   if notify {
-    work := announced(work, r, Start, Some(start.action), Some(started.action))
-    work := announced(work, r, Stop, Some(stop.action), Some(stopped.action))
+    announced(work, r, Start, Some(start.action), Some(started.action))
+    announced(work, r, Stop, Some(stop.action), Some(stopped.action))
     work := betweenNotices(work, r, Stop, Start)
   }
   return if work.resources[r].promotable then ofPromotable(work, r, d) else work
@@ -124,8 +123,8 @@ fn ofPromotable(given: Work, r: int, d: Doings): Work {
   work.actions[demoted.action].priority := infinity
   for i in work.resources[r].members { work.resources[i].priority := work.resources[r].priority }
   if not work.resources[r].notify { return work }
-  work := announced(work, r, Promote, Some(promote.action), Some(promoted.action))
-  work := announced(work, r, Demote, Some(demote.action), Some(demoted.action))
+  announced(work, r, Promote, Some(promote.action), Some(promoted.action))
+  announced(work, r, Demote, Some(demote.action), Some(demoted.action))
   for before in [Stop, Start, Demote] { work := betweenNotices(work, r, before, Promote) }
   work := betweenNotices(work, r, Demote, Start)
   return betweenNotices(work, r, Demote, Stop)

@@ -12,19 +12,16 @@ fn prefer(given: Work, r: int, host: int?, amount: int, because: text): Work {
   return work
 }
 
-fn preferAll(given: Work, r: int, host: int?, amount: int, because: text): Work {
-  var work = given
-  for m in work.resources[r].members { work := preferAll(work, m, host, amount, because) }
+fn preferAll(inout work: Work, r: int, host: int?, amount: int, because: text) {
+  for m in work.resources[r].members { preferAll(work, m, host, amount, because) }
   for h in if host == None then indices(work.hosts) else [host ?? 0] {
-    work := preferOne(work, r, h, amount, because)
+    preferOne(work, r, h, amount, because)
   }
-  return work
 }
 
 /// Adds to one resource's score on one node. A node that was not yet allowed starts at 0, or at -INFINITY if it is a bundle node
 /// or a cluster node that is offline or shutting down.
-fn preferOne(given: Work, r: int, h: int, amount: int, because: text): Work {
-  var work = given
+fn preferOne(inout work: Work, r: int, h: int, amount: int, because: text) {
   let before = work.resources[r].scores[h]
   let host = work.hosts[h]
   let usual =
@@ -36,7 +33,6 @@ fn preferOne(given: Work, r: int, h: int, amount: int, because: text): Work {
   if amount != 0 {
     work.shifts := append(work.shifts, OnOne(Reason(resource: r, host: h, score: amount, because: because)))
   }
-  return work
 }
 
 /// Sets a resource's score to -INFINITY on all nodes.

@@ -13,9 +13,8 @@ use policy/values: truth
 
 /// Schedules all probes, after restoring the instances of clones to their original order. An offline remote node with an
 /// unrecoverable connection is marked for fencing.
-fn withProbes(given: Work): Work {
-  var work = given
-  if not work.options.probes { return work }
+fn withProbes(inout work: Work) {
+  if not work.options.probes { return }
   for r in work.top {
     if work.resources[r].sort == Clone {
       work.resources[r].members := [i for i in work.resources[r].members by i]
@@ -31,7 +30,6 @@ fn withProbes(given: Work): Work {
       }
     }
   }
-  return work
 }
 
 /// The nodes on which an anonymous clone of primitives needs no further probe. This avoids searching all instances for each node.
@@ -81,8 +79,7 @@ fn probe(given: Work, r: int, h: int): Work {
   return work
 }
 
-fn inBundle(given: Work, bundle: int, h: int): Work {
-  var work = given
+fn inBundle(inout work: Work, bundle: int, h: int) {
   for p in work.resources[bundle].replicas {
     match p.address {
       Some(a) => work := probe(work, a, h)
@@ -98,7 +95,6 @@ fn inBundle(given: Work, bundle: int, h: int): Work {
       None => ignore "nothing runs inside"
     }
   }
-  return work
 }
 
 /// If only one replica may run per node, orders the probe of a container before the starts of the others on that node.

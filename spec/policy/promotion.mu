@@ -61,8 +61,7 @@ fn siblings(work: Work, r: int): list<int> {
 }
 
 /// Before assignment, adds positive promotion scores to the instances' node scores, and raises their priorities to match.
-fn withWishes(given: Work, clone: int): Work {
-  var work = given
+fn withWishes(inout work: Work, clone: int) {
   let nodes = [
     h
     for h in indices(work.hosts)
@@ -75,15 +74,13 @@ fn withWishes(given: Work, clone: int): Work {
       if s > work.resources[i].priority { work.resources[i].priority := s }
     }
   }
-  return work
 }
 
 /// After assignment, ranks the instances and promotes the best eligible ones, up to promoted-max.
-fn withRoles(given: Work, clone: int): Work {
-  var work = given
+fn withRoles(inout work: Work, clone: int) {
   work.resources[clone].counts := [0 for h in work.hosts]
   for i in work.resources[clone].members { work := withPriority(work, clone, i) }
-  work := ranked(work, clone)
+  ranked(work, clone)
   var count = 0
   for i in work.resources[clone].members {
     let resource = work.resources[i]
@@ -94,13 +91,12 @@ fn withRoles(given: Work, clone: int): Work {
     let h = place ?? 0
     if eligible and promotable(work, clone, i) and not frozen {
       work.resources[clone].counts[h] := work.resources[clone].counts[h] + 1
-      work := promote(work, i)
+      promote(work, i)
       count := count + 1
     } else {
-      work := leave(work, i)
+      leave(work, i)
     }
   }
-  return work
 }
 
 /// Whether an instance may be promoted on its assigned node. An unmanaged one only keeps a promoted role that it already has.
@@ -128,19 +124,15 @@ fn comes(work: Work, h: int): bool = match containerOf(work, h) {
 }
 
 /// Sets the next role to Promoted, unless it is already decided.
-fn promote(given: Work, r: int): Work {
-  var work = given
+fn promote(inout work: Work, r: int) {
   if work.resources[r].next == unknown { work.resources[r].next := promoted }
-  for m in work.resources[r].members { work := promote(work, m) }
-  return work
+  for m in work.resources[r].members { promote(work, m) }
 }
 
 /// Sets the next role of an instance that is not promoted: Unpromoted, or Stopped if it has no node.
-fn leave(given: Work, r: int): Work {
-  var work = given
+fn leave(inout work: Work, r: int) {
   work.resources[r].next := if placeOf(work, r) == None and noPlace(work, r) then stopped else unpromoted
-  for m in work.resources[r].members { work := leave(work, m) }
-  return work
+  for m in work.resources[r].members { leave(work, m) }
 }
 
 fn noPlace(work: Work, r: int): bool =
@@ -148,11 +140,9 @@ fn noPlace(work: Work, r: int): bool =
   else forall m in work.resources[r].members: noPlace(work, m)
 
 /// Changes a current role of Started to Unpromoted.
-fn asUnpromoted(given: Work, r: int): Work {
-  var work = given
+fn asUnpromoted(inout work: Work, r: int) {
   if work.resources[r].role == started { work.resources[r].role := unpromoted }
-  for m in work.resources[r].members { work := asUnpromoted(work, m) }
-  return work
+  for m in work.resources[r].members { asUnpromoted(work, m) }
 }
 
 /// Computes an instance's promotion priority: its promotion score (-1 if none), adjusted by locations for the promoted role and
@@ -179,8 +169,7 @@ fn withPriority(given: Work, clone: int, i: int): Work {
 
 /// Sorts the instances for promotion. Their priorities are added to the clone's node scores, the preferences of resources
 /// colocated with the promoted role are added too, and the results are read back as the final priorities.
-fn ranked(given: Work, clone: int): Work {
-  var work = given
+fn ranked(inout work: Work, clone: int) {
   work.resources[clone].cast := true
   for i in work.resources[clone].members {
     match placeOf(work, i) {
@@ -208,19 +197,17 @@ fn ranked(given: Work, clone: int): Work {
   if withoutPromotion(work, clone) {
     work := prefer(work, clone, None, -infinity, "no ticket to promote it")
   }
-  for i in work.resources[clone].members { work := settled(work, clone, i) }
+  for i in work.resources[clone].members { settled(work, clone, i) }
   let order = byInstance(work, work.resources[clone].members)
   work.resources[clone].members := [i for i in order by -work.resources[i].promotion, -roleOf(work, i)]
-  return work
 }
 
 /// Reads an instance's final promotion priority from the clone's score on its node. A negative priority is kept.
-fn settled(given: Work, clone: int, i: int): Work {
-  var work = given
+fn settled(inout work: Work, clone: int, i: int) {
   let resource = work.resources[i]
   if not resource.managed and resource.next == promoted {
     work.resources[i].promotion := infinity
-    return work
+    return
   }
   match placeOf(work, i) {
     None => work.resources[i].promotion := -infinity
@@ -230,5 +217,4 @@ fn settled(given: Work, clone: int, i: int): Work {
       }
     }
   }
-  return work
 }

@@ -26,14 +26,13 @@ fn cancelMonitor(given: Work, r: int, interval: int, h: int): Work {
 fn cancelled(work: Work, r: int, interval: int, h: int): int = first(those(work, r, recurring(interval), Some(h))) ?? 0
 
 /// Schedules the monitors of a resource, unless it is blocked or in maintenance.
-fn withRecurring(given: Work, r: int): Work {
-  let resource = given.resources[r]
+fn withRecurring(inout work: Work, r: int) {
+  let resource = work.resources[r]
   let inMaintenance = match resource.place {
-    Some(h) => given.hosts[h].maintenance
+    Some(h) => work.hosts[h].maintenance
     None => false
   }
-  if resource.blocked or resource.maintenance { return given }
-  var work = given
+  if resource.blocked or resource.maintenance { return }
   let runs = resource.place != None and not inMaintenance and (resource.next != stopped or not resource.managed)
   // A resource that is demoted by way of a stop has no start action yet, and needs one even without a monitor.
   if runs and resource.role > resource.next {
@@ -41,9 +40,8 @@ fn withRecurring(given: Work, r: int): Work {
   }
   for o in configured(work, r) {
     if runs { work := whileActive(work, r, o, resource.place ?? 0) }
-    if o.role == stopped and resource.unique { work := whileStopped(work, r, o) }
+    if o.role == stopped and resource.unique { whileStopped(work, r, o) }
   }
-  return work
 }
 
 /// Schedules a monitor on the assigned node, or cancels it if it is running for the wrong role. A monitor without a role runs in
@@ -94,8 +92,7 @@ fn ended(given: Work, r: int, o: Operation, h: int): Work {
 }
 
 /// Schedules a role=Stopped monitor on every node but the assigned one, where it is cancelled.
-fn whileStopped(given: Work, r: int, o: Operation): Work {
-  var work = given
+fn whileStopped(inout work: Work, r: int, o: Operation) {
   for h in indices(work.hosts) {
     let known = those(work, r, recurring(o.interval), Some(h))
     if work.resources[r].place == Some(h) {
@@ -110,12 +107,10 @@ fn whileStopped(given: Work, r: int, o: Operation): Work {
       work := behindStop(made.work, r, made.action, h)
     }
   }
-  return work
 }
 
 /// Orders a role=Stopped monitor after the probe and the stop on its node.
-fn behindStop(given: Work, r: int, a: int, h: int): Work {
-  var work = given
+fn behindStop(inout work: Work, r: int, a: int, h: int) {
   let managed = work.resources[r].managed
   if managed {
     for p in those(work, r, plain(Monitor), Some(h)) { work := tie(work, p, a, { Blocks }) }
@@ -127,5 +122,4 @@ fn behindStop(given: Work, r: int, a: int, h: int): Work {
     if managed { work := order(work, Done(s), Done(a), { Implies, Blocks }) }
   }
   if not work.hosts[h].online or work.hosts[h].unclean { work.actions[a].runnable := false }
-  return work
 }

@@ -8,16 +8,15 @@ use policy/scores: infinity
 use policy/state: Work, stopped
 
 /// Applies a remedy to resource `r` on node `h`. `isActive` means that history shows it as active there.
-fn remedied(given: Work, r: int, h: int, remedy: text, isActive: bool): Work {
-  var work = given
+fn remedied(inout work: Work, r: int, h: int, remedy: text, isActive: bool) {
   match remedy {
     "demote" => {
       work.resources[r].failed := true
       work := act(work, r, plain(Demote), Some(h), false).work
     }
     "fence" => work := lost(work, h, FailedThere(r))
-    "reset" => work := disconnected(work, r, h, isActive)
-    "container" => work := contained(work, r, h, isActive)
+    "reset" => disconnected(work, r, h, isActive)
+    "container" => contained(work, r, h, isActive)
     "standby" => work.hosts[h] := work.hosts[h] with { standby: true, failStandby: true }
     "block" => {
       work.resources[r].managed := false
@@ -34,13 +33,11 @@ fn remedied(given: Work, r: int, h: int, remedy: text, isActive: bool): Work {
     }
     _ => ignore "all is well"
   }
-  return work
 }
 
 /// Recovers a failed remote connection: the node is fenced and the connection is restarted, or left stopped if it has a
 /// reconnect_interval.
-fn disconnected(given: Work, r: int, h: int, isActive: bool): Work {
-  var work = given
+fn disconnected(inout work: Work, r: int, h: int, isActive: bool) {
   work.resources[r].failed := true
   work.resources[r].stops := true
   match work.resources[r].connects {
@@ -53,15 +50,13 @@ fn disconnected(given: Work, r: int, h: int, isActive: bool): Work {
   }
   if isActive { work := act(work, r, plain(Stop), Some(h), false).work }
   if work.resources[r].pause > 0 { work.resources[r].next := stopped }
-  return work
 }
 
 /// Recovers a resource by restarting its container.
-fn contained(given: Work, r: int, h: int, isActive: bool): Work {
-  var work = given
+fn contained(inout work: Work, r: int, h: int, isActive: bool) {
   work.resources[r].failed := true
   work.resources[r].stops := true
-  return match work.resources[r].container {
+  work := match work.resources[r].container {
     Some(c) =>
       if work.resources[r].bundle != None then work with { broken: append(work.broken, c) }
       else act(work, c, plain(Stop), Some(h), false).work
@@ -71,8 +66,7 @@ fn contained(given: Work, r: int, h: int, isActive: bool): Work {
 
 /// Handles a resource that is active on an offline node. A guest is recovered through its container, and any other node is fenced
 /// if fencing is enabled.
-fn withLoss(given: Work, r: int, h: int): Work {
-  var work = given
+fn withLoss(inout work: Work, r: int, h: int) {
   match work.hosts[h].reach {
     Guest => {
       work.resources[r].failed := true
@@ -91,5 +85,4 @@ fn withLoss(given: Work, r: int, h: int): Work {
       }
     }
   }
-  return work
 }

@@ -76,11 +76,7 @@ fn heard(given: Work, h: int): Work {
   )
 }
 
-fn withHost(given: Work, h: int, host: Host): Work {
-  var work = given
-  work.hosts[h] := host
-  return work
-}
+fn withHost(inout work: Work, h: int, host: Host) { work.hosts[h] := host }
 
 /// Stops the connections of nodes that are shutting down, and sets the state of the nodes whose history was `unread`.
 fn withConnections(given: Work, unread: list<int>): Work {
@@ -98,12 +94,10 @@ fn withConnections(given: Work, unread: list<int>): Work {
 }
 
 /// Discards a node's transient attributes, promotion scores and fail counts.
-fn unheard(given: Work, h: int): Work {
-  var work = given
+fn unheard(inout work: Work, h: int) {
   let node = work.cib.nodes[h]
   work.cib.nodes[h] := node with { promotions: [], failures: [] }
   work.hosts[h].attributes := merged(node.permanent, nobody)
-  return work
 }
 
 /// Recognises a guest node that was removed from the configuration, once both its connection and its container exist as
@@ -184,7 +178,7 @@ fn onRing(given: Work, r: int): Work {
   for h in indices(given.hosts) {
     if (given.hosts[h].connection != None or "#satellite" in given.hosts[h].attributes)
       and given.resources[r].scores[h] != None {
-      work := preferOne(work, r, h, -infinity, "it has to run on the ring")
+      preferOne(work, r, h, -infinity, "it has to run on the ring")
     }
   }
   return work

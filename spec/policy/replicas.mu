@@ -31,7 +31,7 @@ fn withReplicas(given: Work, bundle: int): Work {
       )
       work.resources[bundle].replicas := append(work.resources[bundle].replicas, replica)
       work.resources[m].inside := instance
-      work := onlyThere(work, instance, replica.host)
+      onlyThere(work, instance, replica.host)
     }
   }
   match clone {
@@ -44,16 +44,14 @@ fn withReplicas(given: Work, bundle: int): Work {
 fn partOf(meta: map<text, Value>): text = word(meta, "#part", "")
 
 /// Restricts a bundled instance, and its probes, to its own bundle node.
-fn onlyThere(given: Work, instance: int?, host: int?): Work {
-  if instance == None or host == None { return given }
-  var work = given
+fn onlyThere(inout work: Work, instance: int?, host: int?) {
+  if instance == None or host == None { return }
   let i = instance ?? 0
   let there = host ?? 0
   work.resources[i].exclusive := true
   work.resources[i].discovery[there] := Exclusive
   work.resources[i].scores := [if h == there then Some(500) else None for h in indices(work.hosts)]
   work.resources[work.resources[i].parent ?? i].scores[there] := Some(-infinity)
-  return work
 }
 
 fn containers(work: Work, bundle: int): list<int> = [p.container for p in work.resources[bundle].replicas]

@@ -11,8 +11,7 @@ use policy/values: Value, merged, nobody, room, score, time, truth, word
 fn withResource(given: Work, e: int, parent: int?, number: int?, removed: bool): Work =
   withMade(given, resourceOf(given, e, parent, number) with { removed: removed })
 
-fn withMade(given: Work, resource: Resource): Work {
-  var work = given
+fn withMade(inout work: Work, resource: Resource) {
   let r = size(work.resources)
   work := work with {
     resources: append(work.resources, resource),
@@ -38,12 +37,12 @@ fn withMade(given: Work, resource: Resource): Work {
   if resource.sort == Clone {
     let instance = resourceOf(work, members[0], Some(r), Some(0))
     for i in 0 .. max(1, instances(work, r)) - 1 {
-      work := withMade(work, instance with { number: Some(i) })
+      withMade(work, instance with { number: Some(i) })
     }
   } else {
     for m in members { work := withResource(work, m, Some(r), resource.number, resource.removed) }
   }
-  return if resource.sort == Bundle then withReplicas(work, r) else work
+  work := if resource.sort == Bundle then withReplicas(work, r) else work
 }
 
 /// The initial state of a resource: stopped, unassigned, and allowed on all ordinary nodes if the cluster is symmetric.

@@ -9,8 +9,7 @@ use policy/notices: notice, over
 use policy/state: Action, Bond, Task, Work, placeOf
 
 /// Blocks the dependents of unrunnable starts and promotions, and then visits actions from a worklist until none changes.
-fn settled(given: Work): Work {
-  var work = given
+fn settled(inout work: Work) {
   for a in reverse(indices(work.actions)) { work := blockFollowers(work, a) }
   work.moved := []
   // The worklist is a stack, so a change is followed depth first.
@@ -36,7 +35,6 @@ fn settled(given: Work): Work {
       work.moved := []
     }
   }
-  return work
 }
 
 // ---------------------------------------------------------------- updating one action from its predecessors
@@ -58,16 +56,9 @@ fn sweep(given: Work, next: int, known: map<int, list<Action>>): Swept {
     let cached = event >= 0 and work.actions[event].optional and get(calm, event) == Some(work.actions)
     if cached or event >= 0 and isCalm(work, event) {
       if not cached and work.actions[event].optional { calm[event] := work.actions }
-      work := byBonds(
-        work,
-        tied.first,
-        next,
-        tied.bonds,
-        raw(work, tied.first) with { runnable: true },
-        raw(work, next)
-      )
+      byBonds(work, tied.first, next, tied.bonds, raw(work, tied.first) with { runnable: true }, raw(work, next))
     } else {
-      work := byTie(work, t)
+      byTie(work, t)
     }
   }
   return Swept(work: work, calm: calm)
@@ -144,22 +135,21 @@ fn hostOf(work: Work, a: int): int? {
 }
 
 /// Applies one relation. It is disabled if it does not apply, and replaced if `completed` gives a different first action.
-fn byTie(given: Work, t: int): Work {
-  let tied = given.ties[t]
+fn byTie(inout work: Work, t: int) {
+  let tied = work.ties[t]
   // Most relations merely order an action after a probe, and change no flags.
-  if tied.bonds == {} or given.actions[tied.first].task == Monitor and tied.bonds == { After } {
-    return given
+  if tied.bonds == {} or work.actions[tied.first].task == Monitor and tied.bonds == { After } {
+    return
   }
-  var work = given
   let firstNode = hostOf(work, tied.first)
   let nextNode = hostOf(work, tied.next)
   if SameNode in tied.bonds and firstNode != None and nextNode != None and firstNode != nextNode {
     work.ties[t].bonds := {}
-    return work
+    return
   }
   if Unsettled in tied.bonds and not work.actions[tied.first].runnable and runs(work, tied.first) {
     work.ties[t].bonds := {}
-    return work
+    return
   }
   if Cancels in tied.bonds and not work.actions[tied.next].optional {
     work.actions[tied.first].optional := true
@@ -172,14 +162,15 @@ fn byTie(given: Work, t: int): Work {
       work.ties[t].bonds := {}
       work.moved := append(work.moved, tied.next)
     }
-    return work
+    return
   }
   if isPrimitive(work, first) and isPrimitive(work, tied.next) {
-    return byBonds(work, first, tied.next, tied.bonds, raw(work, first), raw(work, tied.next))
+    byBonds(work, first, tied.next, tied.bonds, raw(work, first), raw(work, tied.next))
+    return
   }
   let firstSeen = flagsFor(work, first, nextNode)
   let nextSeen = flagsFor(firstSeen.work, tied.next, firstNode)
-  return byBonds(nextSeen.work, first, tied.next, tied.bonds, firstSeen.flags, nextSeen.flags)
+  work := byBonds(nextSeen.work, first, tied.next, tied.bonds, firstSeen.flags, nextSeen.flags)
 }
 
 fn isPrimitive(work: Work, a: int): bool = match work.actions[a].resource {

@@ -131,9 +131,8 @@ fn isAbandoned(work: Work, tied: Tie): bool {
 }
 
 /// Disables the utilization orderings that would form a cycle, as when two resources swap nodes by migration.
-fn withoutDeadlocks(given: Work): Work {
-  var work = given
-  if work.options.placement == ByScore { return work }
+fn withoutDeadlocks(inout work: Work) {
+  if work.options.placement == ByScore { return }
   for a in reverse([a for a in indices(work.actions) where work.actions[a].task == MigrateTo]) {
     for t in work.before[a] {
       let tied = work.ties[t]
@@ -142,7 +141,6 @@ fn withoutDeadlocks(given: Work): Work {
       }
     }
   }
-  return work
 }
 
 /// Whether `a` waits for `other`, directly or transitively.

@@ -27,16 +27,16 @@ fn withTicket(given: Work, t: Ticket): Work {
 
 /// Applies a ticket that is revoked or in standby. The loss-policy applies only to active resources whose ticket is revoked.
 /// Otherwise the resource is banned, unless only its promotion depends on the ticket.
-fn without(given: Work, r: int, t: Ticket): Work {
-  var work = given
+fn without(inout work: Work, r: int, t: Ticket) {
   let resource = work.resources[r]
   if resource.members != [] {
-    for m in resource.members { work := without(work, m, t) }
-    return work
+    for m in resource.members { without(work, m, t) }
+    return
   }
   let loss = lossOf(work, t)
   if granted(work, t) or resource.active == [] {
-    return if t.role != promoted or loss == "stop" then prefer(work, r, None, -infinity, t.ticket) else work
+    work := if t.role != promoted or loss == "stop" then prefer(work, r, None, -infinity, t.ticket) else work
+    return
   }
   let concerned = t.role == unknown or t.role == resource.role
   match loss {
@@ -57,7 +57,6 @@ fn without(given: Work, r: int, t: Ticket): Work {
       }
     }
   }
-  return work
 }
 
 /// Whether a ticket forbids the promotion of all instances of a clone.

@@ -6,7 +6,7 @@ use policy/state: Bond, End, Ordering, Task, Work, roleOf, stopped, unpromoted
 
 fn tied(given: Work): Work {
   var work = given
-  for o in given.orderings { work := expand(work, o) }
+  for o in given.orderings { expand(work, o) }
   return work
 }
 
@@ -22,8 +22,7 @@ fn actionsAt(work: Work, end: End): list<int> = match end {
 
 /// Relates every matching first action to every matching next action. The stop of a dangling migration does not make its own
 /// resource restart.
-fn expand(given: Work, o: Ordering): Work {
-  var work = given
+fn expand(inout work: Work, o: Ordering) {
   var firsts = actionsAt(work, o.first)
   let r = resourceAt(work, o.first)
   let s = resourceAt(work, o.next)
@@ -41,7 +40,6 @@ fn expand(given: Work, o: Ordering): Work {
     let bonds: set<Bond> = if work.actions[first].aborts and r == s then o.bonds - { Implies } else o.bonds
     for next in nexts { work := tie(work, first, next, bonds) }
   }
-  return work
 }
 
 /// Whether a stop or demotion is unnecessary, because the resource already has the resulting role.

@@ -110,8 +110,7 @@ fn failedEverywhere(cib: Cib, name: text): bool =
     and forall h in members(cib): exists f in cib.nodes[h].failures: f.name == name and f.count >= infinity
 
 /// With all nodes up and all tickets granted. Failures, standby and maintenance stay.
-fn gathered(given: Situation, site: Site): Situation {
-  var at = given
+fn gathered(inout at: Situation, site: Site) {
   let satellites = { h for h in indices(at.cib.nodes) where isSatellite(at.cib.nodes[h]) }
   for h in onRing(at.cib) + satellites {
     if not isUp(at.cib.nodes[h]) { at := returned(at, site, h) }
@@ -128,7 +127,7 @@ fn gathered(given: Situation, site: Site): Situation {
   }
   at.cib.tickets := { t: false for t in ticketsOf(at.cib) }
   at.cib.panics := true
-  return recounted(at)
+  recounted(at)
 }
 
 /// The same state under another configuration, which may have fewer resources. If it has lost its fence devices, the engine is told
@@ -192,19 +191,19 @@ fn parted(given: Situation, side: set<int>): Situation {
 }
 
 /// The connection to a node beyond the ring fails. A guest comes back with its container; a remote node stays away.
-fn disconnected(given: Situation, survey: Survey, h: int): Situation {
-  var at = given
+fn disconnected(inout at: Situation, survey: Survey, h: int) {
   let node = at.cib.nodes[h]
   // No resource connects it: it is lost as a member is.
   if isSatellite(node) {
     at.cib.nodes[h] := absent(node)
-    return at with { away: at.away + { h } }
+    at := at with { away: at.away + { h } }
+    return
   }
   for name, service in survey.services & { node.name } {
     for n in service.hosts { at := crashed(at, name, n) }
   }
   if not optionsOf(at.cib).fencing { at.cib.nodes[h] := down(node) }
-  return
+  at :=
     if kindOf(node) == "remote" then broken(at with { away: at.away + { h } }, node.name, onRing(at.cib), "start")
     else at
 }
@@ -223,10 +222,8 @@ fn returned(given: Situation, site: Site, h: int): Situation {
   return if kindOf(node) == "cluster" then recounted(at) else cleaned(at, { node.name })
 }
 
-fn marked(given: Situation, h: int, name: text, raised: bool): Situation {
-  var at = given
+fn marked(inout at: Situation, h: int, name: text, raised: bool) {
   at.cib.nodes[h] := flagged(at.cib.nodes[h], name, raised)
-  return at
 }
 
 // ------------------------------------------------------------------ resources
@@ -288,13 +285,11 @@ fn expiring(at: Situation, survey: Survey): set<text> =
   }
 
 /// As after `crm_resource --cleanup`.
-fn cleaned(given: Situation, names: set<text>): Situation {
-  var at = given
+fn cleaned(inout at: Situation, names: set<text>) {
   for h in indices(at.cib.nodes) {
     for name in names
       & { f.name for f in ownOf(at.cib.nodes[h]).failures } {
-      at := knowing(at, h, forgiven(ownAt(at, h), name))
+      knowing(at, h, forgiven(ownAt(at, h), name))
     }
   }
-  return at
 }

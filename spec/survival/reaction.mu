@@ -134,11 +134,9 @@ fn interrupted(done: list<Deed>): set<Copy> {
 
 fn ownAt(at: Situation, h: int): Own = ownOf(at.cib.nodes[h])
 
-fn knowing(given: Situation, h: int, own: Own): Situation {
-  var at = given
+fn knowing(inout at: Situation, h: int, own: Own) {
   let node = at.cib.nodes[h]
   at.cib.nodes[h] := if kindOf(node) == "cluster" or isSatellite(node) then updated(node, own) else present(node, own)
-  return at
 }
 
 /// Older clusters recorded the instances of a clone under numbers, though all are alike.
@@ -163,10 +161,8 @@ fn gone(given: Situation, h: int): Situation {
   return at
 }
 
-fn admitted(given: Situation, h: int): Situation {
-  var at = given
+fn admitted(inout at: Situation, h: int) {
   at.cib.nodes[h] := flagged(flagged(at.cib.nodes[h], "#node-unfenced", true), "#device-changed", false)
-  return at
 }
 
 fn succeeded(given: Situation, h: int, job: Job, survey: Survey): Situation {
@@ -185,33 +181,28 @@ fn succeeded(given: Situation, h: int, job: Job, survey: Survey): Situation {
   }
 }
 
-fn connected(given: Situation, name: text): Situation {
-  var at = given
+fn connected(inout at: Situation, name: text) {
   for h in indices(at.cib.nodes) {
     let node = at.cib.nodes[h]
     if node.name == name {
       at.cib.nodes[h] := flagged(present(node, ownOf(node)), "#fenced", false)
     }
   }
-  return at
 }
 
 /// An instance that stops no longer asks to be promoted. A refusal stays.
-fn withdrawn(given: Situation, h: int, job: Job): Situation {
-  var at = given
+fn withdrawn(inout at: Situation, h: int, job: Job) {
   at.cib.nodes[h].promotions := [
     p
     for p in at.cib.nodes[h].promotions
     where p.name != job.name or p.number != job.number or p.score < 0
   ]
-  return at
 }
 
 const usualWish: int = 5
 
 /// An instance that starts asks to be promoted, but no more than any other does. In a container it may do so in its host's name.
-fn wishing(given: Situation, h: int, job: Job): Situation {
-  var at = given
+fn wishing(inout at: Situation, h: int, job: Job) {
   var score = usualWish
   for node in at.cib.nodes {
     score := min([score] + [p.score for p in node.promotions where p.name == job.name and p.score > 0])
@@ -224,7 +215,6 @@ fn wishing(given: Situation, h: int, job: Job): Situation {
       )
     }
   }
-  return at
 }
 
 /// A start that is not fatal is tried again until the threshold is reached: these attempts are taken at once. Without a

@@ -38,8 +38,7 @@ fn isUp(node: NodeEntry): bool = match node.peer {
 }
 
 /// Quorum and coordinator after the membership has changed. Of two nodes each is quorate, as with corosync's `two_node`.
-fn recounted(given: Situation): Situation {
-  var at = given
+fn recounted(inout at: Situation) {
   let up = members(at.cib)
   let all = size(onRing(at.cib))
   at.cib.quorate := not at.outvoted and (all == 2 or 2 * size(up) > all)
@@ -49,7 +48,6 @@ fn recounted(given: Situation): Situation {
       at.cib.nodes[h].permanent[0].values["#is_dc"] := said(Some(h) == first(up))
     }
   }
-  return at
 }
 
 fn said(truth: bool): Value =
