@@ -401,7 +401,7 @@ function react(name: string): Reaction<CfgWork> {
 /** spec/cfg.mu:58 */
 function onRegular(x: CfgWork, { members }: Regular): void {
   const { state } = x
-  state.joined = x.wrote(7, members)
+  state.joined = x.wrote(8, members)
 }
 
 /** spec/cfg.mu:60 */
@@ -409,21 +409,21 @@ function onDeliver(x: CfgWork, { payload, from: peer }: Deliver): void {
   const { self, state } = x
   if (payload.kind === 'KillNode') {
     const { node, reason } = payload
-    if (x.asked(8, peer === self)) {
-      state.killing = x.wrote(9, without(state.killing, setOf<NodeId>([node])))
+    if (x.asked(9, peer === self)) {
+      state.killing = x.wrote(10, without(state.killing, setOf<NodeId>([node])))
     }
-    if (x.asked(10, node === self)) {
+    if (x.asked(11, node === self)) {
       x.emit(KillOrdered$({ kind: 'KillOrdered', from: peer, reason }))
     }
   } else if (payload.kind === 'ShutdownNode') {
     x.emit(ShutdownAnnounced$({ kind: 'ShutdownAnnounced', node: peer }))
-    if (x.asked(11, peer === self)) {
+    if (x.asked(12, peer === self)) {
       x.emit(ShutdownOrdered$({ kind: 'ShutdownOrdered' }))
     }
   } else if (payload.kind === 'ReloadConfig') {
     x.emit(ReloadOrdered$({ kind: 'ReloadOrdered', from: peer, client: peer === self ? first(state.reloaders) : null }))
-    if (x.asked(12, peer === self)) {
-      state.reloaders = x.wrote(13, drop(state.reloaders, 1))
+    if (x.asked(13, peer === self)) {
+      state.reloaders = x.wrote(14, drop(state.reloaders, 1))
     }
   } else if (payload.kind === 'ActivateCrypto') {
     x.emit(KeyChangeOrdered$({ kind: 'KeyChangeOrdered' }))
@@ -441,17 +441,17 @@ function onAskKill(x: CfgWork, { client, node, reason }: AskKill): void {
     call: 'KillCall',
     result: has(state.joined, node) ? 'CfgOk' : 'NoSuchMember',
   }))
-  if (!x.asked(14, has(state.joined, node))) return x.refuse(14) // it would hit the node when it joins
-  if (!x.asked(15, !has(state.killing, node))) return x.refuse(15) // its kill is under way
-  state.killing = x.wrote(16, union(state.killing, setOf<NodeId>([node])))
+  if (!x.asked(15, has(state.joined, node))) return x.refuse(15) // it would hit the node when it joins
+  if (!x.asked(16, !has(state.killing, node))) return x.refuse(16) // its kill is under way
+  state.killing = x.wrote(17, union(state.killing, setOf<NodeId>([node])))
   x.emit(Multicast$({ kind: 'Multicast', payload: KillNode$({ kind: 'KillNode', node, reason }) }))
 }
 
 /** spec/cfg.mu:88 */
 function onAskReload(x: CfgWork, { client }: AskReload): void {
   const { state } = x
-  if (x.asked(17, size(state.reloaders) < mostReloads)) {
-    state.reloaders = x.wrote(18, append(state.reloaders, client))
+  if (x.asked(18, size(state.reloaders) < mostReloads)) {
+    state.reloaders = x.wrote(19, append(state.reloaders, client))
     x.emit(Multicast$({ kind: 'Multicast', payload: ReloadConfig$({ kind: 'ReloadConfig' }) }))
   } else {
     x.emit(CfgAnswered$({ kind: 'CfgAnswered', client, call: 'ReloadCall', result: 'TooManyReloads' }))
@@ -471,9 +471,9 @@ function onReloadEnded(x: CfgWork, { client, succeeded }: ReloadEnded): void {
 /** spec/cfg.mu:102 */
 function onAskShutdown(x: CfgWork, { client, mode, timeout }: AskShutdown): void {
   const { state } = x
-  if (x.asked(19, mode === 'Immediate')) {
+  if (x.asked(20, mode === 'Immediate')) {
     depart(x, client)
-  } else if (x.asked(20, state.proposal !== null)) {
+  } else if (x.asked(21, state.proposal !== null)) {
     x.emit(CfgAnswered$({ kind: 'CfgAnswered', client, call: 'ShutdownCall', result: 'AlreadyProposed' }))
   } else {
     const asked = without(state.trackers, setOf<number>([client]))
@@ -488,27 +488,20 @@ function onAskShutdown(x: CfgWork, { client, mode, timeout }: AskShutdown): void
 /** spec/cfg.mu:115 */
 function onTrackShutdowns(x: CfgWork, { client }: TrackShutdowns): void {
   const { state } = x
-  if (!x.asked(21, !has(state.trackers, client))) return x.refuse(21) // it tracks already
-  state.trackers = x.wrote(22, union(state.trackers, setOf<number>([client])))
+  if (!x.asked(22, !has(state.trackers, client))) return x.refuse(22) // it tracks already
+  state.trackers = x.wrote(23, union(state.trackers, setOf<number>([client])))
+  if (!x.asked(24, state.proposal !== null)) return x.refuse(24) // there is nothing to ask it
   const open = state.proposal
-  matched: {
-    if (open !== null) {
-      if (x.asked(23, open.client !== client)) {
-        state.proposal = x.wrote(24, alter(open, { silent: union(open.silent, setOf<number>([client])) }))
-        x.emit(ShutdownProposed$({ kind: 'ShutdownProposed', client, mode: open.mode }))
-        break matched
-      }
-    }
-    {
-      x.ignore('there is nothing to ask it')
-      break matched
-    }
-  }
+  if (open !== null) {
+    if (!x.asked(25, open.client !== client)) return x.refuse(25) // there is nothing to ask it
+    state.proposal = x.wrote(26, alter(open, { silent: union(open.silent, setOf<number>([client])) }))
+    x.emit(ShutdownProposed$({ kind: 'ShutdownProposed', client, mode: open.mode }))
+  } else {}
 }
 
 /**
  * Unlike in corosync, only a tracker's first reply counts: a second one cannot stand in for another tracker's.
- * (spec/cfg.mu:128)
+ * (spec/cfg.mu:124)
  */
 function onReplyToShutdown(x: CfgWork, { client, agrees }: ReplyToShutdown): void {
   const { state } = x
@@ -518,34 +511,27 @@ function onReplyToShutdown(x: CfgWork, { client, agrees }: ReplyToShutdown): voi
     call: 'ReplyCall',
     result: state.proposal === null ? 'NothingProposed' : 'CfgOk',
   }))
+  if (!x.asked(27, state.proposal !== null)) return x.refuse(27) // it was not asked, or has replied
   const open = state.proposal
-  matched: {
-    if (open !== null) {
-      if (x.asked(25, has(open.silent, client))) {
-        const refused = agrees ? open.refused : union(open.refused, setOf<number>([client]))
-        review(x, alter(open, { silent: without(open.silent, setOf<number>([client])), refused }))
-        break matched
-      }
-    }
-    {
-      x.ignore('it was not asked, or has replied')
-      break matched
-    }
-  }
+  if (open !== null) {
+    if (!x.asked(28, has(open.silent, client))) return x.refuse(28) // it was not asked, or has replied
+    const refused = agrees ? open.refused : union(open.refused, setOf<number>([client]))
+    review(x, alter(open, { silent: without(open.silent, setOf<number>([client])), refused }))
+  } else {}
 }
 
-/** spec/cfg.mu:139 */
+/** spec/cfg.mu:131 */
 function onUntrackShutdowns(x: CfgWork, { client }: UntrackShutdowns): void {
   untrack(x, client)
 }
 
-/** spec/cfg.mu:140 */
+/** spec/cfg.mu:132 */
 function onCfgClientGone(x: CfgWork, { client }: CfgClientGone): void {
   const { state } = x
   const open = state.proposal
   matched: {
     if (open !== null) {
-      if (x.asked(26, open.client === client)) {
+      if (x.asked(29, open.client === client)) {
         withdraw(x)
         break matched
       }
@@ -558,21 +544,21 @@ function onCfgClientGone(x: CfgWork, { client }: CfgClientGone): void {
   untrack(x, client)
 }
 
-/** Silence is a veto. (spec/cfg.mu:158) */
+/** Silence is a veto. (spec/cfg.mu:148) */
 function onReplies(x: CfgWork): void {
   const { state } = x
+  if (!x.asked(30, state.proposal !== null)) return x.refuse(30) // it is cancelled with the proposal
   const open = state.proposal
   if (open !== null) {
     decide(x, open)
-  } else {
-    x.ignore('it is cancelled with the proposal')
-  }
+  } else {}
 }
 
-/** Who no longer tracks has no objection, whatever it replied. (spec/cfg.mu:149) */
+/** Who no longer tracks has no objection, whatever it replied. (spec/cfg.mu:141) */
 function untrack(x: CfgWork, client: number): void {
   const { state } = x
   state.trackers = x.wrote(0, without(state.trackers, setOf<number>([client])))
+  if (!x.asked(1, state.proposal !== null)) return // nothing waits for it
   const open = state.proposal
   if (open !== null) {
     review(
@@ -582,24 +568,22 @@ function untrack(x: CfgWork, client: number): void {
         refused: without(open.refused, setOf<number>([client])),
       }),
     )
-  } else {
-    // nothing waits for it
-  }
+  } else {}
 }
 
-/** spec/cfg.mu:165 */
+/** spec/cfg.mu:153 */
 function review(x: CfgWork, open: ShutdownProposal): void {
   const { state } = x
-  state.proposal = x.wrote(1, open)
-  if (x.asked(2, size(open.silent) === 0)) {
+  state.proposal = x.wrote(2, open)
+  if (x.asked(3, size(open.silent) === 0)) {
     decide(x, open)
   }
 }
 
-/** spec/cfg.mu:170 */
+/** spec/cfg.mu:158 */
 function decide(x: CfgWork, open: ShutdownProposal): void {
   withdraw(x)
-  if (x.asked(3, open.mode === 'Regardless' || size(union(open.refused, open.silent)) === 0)) {
+  if (x.asked(4, open.mode === 'Regardless' || size(union(open.refused, open.silent)) === 0)) {
     depart(x, open.client)
   } else {
     x.emit(ShutdownVetoed$({ kind: 'ShutdownVetoed', refused: size(open.refused), silent: size(open.silent) }))
@@ -607,19 +591,19 @@ function decide(x: CfgWork, open: ShutdownProposal): void {
   }
 }
 
-/** spec/cfg.mu:180 */
+/** spec/cfg.mu:168 */
 function withdraw(x: CfgWork): void {
   const { state } = x
-  state.proposal = x.wrote(4, null)
+  state.proposal = x.wrote(5, null)
   x.cancel(replies)
 }
 
-/** The node stops when the ring has delivered this, so the others log why it leaves. (spec/cfg.mu:186) */
+/** The node stops when the ring has delivered this, so the others log why it leaves. (spec/cfg.mu:174) */
 function depart(x: CfgWork, client: number): void {
   const { state } = x
   x.emit(CfgAnswered$({ kind: 'CfgAnswered', client, call: 'ShutdownCall', result: 'CfgOk' }))
-  if (!x.asked(5, !state.departing)) return // it is announced already
-  state.departing = x.wrote(6, true)
+  if (!x.asked(6, !state.departing)) return // it is announced already
+  state.departing = x.wrote(7, true)
   x.emit(Multicast$({ kind: 'Multicast', payload: ShutdownNode$({ kind: 'ShutdownNode' }) }))
 }
 
@@ -630,33 +614,37 @@ const settings: Settings<CfgConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 150, column: 5, text: 'trackers := trackers - { client }', field: 'trackers' },
-  /* 1 */ { kind: 'assign', file, line: 166, column: 5, text: 'proposal := Some(open)', field: 'proposal' },
-  /* 2 */ { kind: 'if', file, line: 167, column: 8, text: 'open.silent == {}' },
-  /* 3 */ { kind: 'if', file, line: 172, column: 8, text: 'open.mode == Regardless or open.refused + open.silent == {}' },
-  /* 4 */ { kind: 'assign', file, line: 181, column: 5, text: 'proposal := None', field: 'proposal' },
-  /* 5 */ { kind: 'when', file, line: 188, column: 10, text: 'not departing', reason: 'it is announced already' },
-  /* 6 */ { kind: 'assign', file, line: 189, column: 5, text: 'departing := true', field: 'departing' },
-  /* 7 */ { kind: 'assign', file, line: 58, column: 25, text: 'joined := members', field: 'joined' },
-  /* 8 */ { kind: 'if', file, line: 63, column: 12, text: 'peer == self' },
-  /* 9 */ { kind: 'assign', file, line: 63, column: 27, text: 'killing := killing - { node }', field: 'killing' },
-  /* 10 */ { kind: 'if', file, line: 64, column: 12, text: 'node == self' },
-  /* 11 */ { kind: 'if', file, line: 68, column: 12, text: 'peer == self' },
-  /* 12 */ { kind: 'if', file, line: 73, column: 12, text: 'peer == self' },
-  /* 13 */ { kind: 'assign', file, line: 73, column: 27, text: 'reloaders := drop(reloaders, 1)', field: 'reloaders' },
-  /* 14 */ { kind: 'when', file, line: 82, column: 10, text: 'node in joined', reason: 'it would hit the node when it joins' },
-  /* 15 */ { kind: 'when', file, line: 83, column: 10, text: 'node not in killing', reason: 'its kill is under way' },
-  /* 16 */ { kind: 'assign', file, line: 84, column: 5, text: 'killing := killing + { node }', field: 'killing' },
-  /* 17 */ { kind: 'if', file, line: 89, column: 8, text: 'size(reloaders) < mostReloads' },
-  /* 18 */ { kind: 'assign', file, line: 90, column: 7, text: 'reloaders := append(reloaders, client)', field: 'reloaders' },
-  /* 19 */ { kind: 'if', file, line: 103, column: 8, text: 'mode == Immediate' },
-  /* 20 */ { kind: 'if', file, line: 105, column: 15, text: 'proposal != None' },
-  /* 21 */ { kind: 'when', file, line: 116, column: 10, text: 'client not in trackers', reason: 'it tracks already' },
-  /* 22 */ { kind: 'assign', file, line: 117, column: 5, text: 'trackers := trackers + { client }', field: 'trackers' },
-  /* 23 */ { kind: 'where', file, line: 119, column: 24, text: 'open.client != client' },
-  /* 24 */ { kind: 'assign', file, line: 120, column: 9, text: 'proposal := Some(open with { silent: open.silent + { client } })', field: 'proposal' },
-  /* 25 */ { kind: 'where', file, line: 131, column: 24, text: 'client in open.silent' },
-  /* 26 */ { kind: 'where', file, line: 142, column: 24, text: 'open.client == client' },
+  /* 0 */ { kind: 'assign', file, line: 142, column: 5, text: 'trackers := trackers - { client }', field: 'trackers' },
+  /* 1 */ { kind: 'when', file, line: 143, column: 10, text: 'proposal is Some(open)', reason: 'nothing waits for it' },
+  /* 2 */ { kind: 'assign', file, line: 154, column: 5, text: 'proposal := Some(open)', field: 'proposal' },
+  /* 3 */ { kind: 'if', file, line: 155, column: 8, text: 'open.silent == {}' },
+  /* 4 */ { kind: 'if', file, line: 160, column: 8, text: 'open.mode == Regardless or open.refused + open.silent == {}' },
+  /* 5 */ { kind: 'assign', file, line: 169, column: 5, text: 'proposal := None', field: 'proposal' },
+  /* 6 */ { kind: 'when', file, line: 176, column: 10, text: 'not departing', reason: 'it is announced already' },
+  /* 7 */ { kind: 'assign', file, line: 177, column: 5, text: 'departing := true', field: 'departing' },
+  /* 8 */ { kind: 'assign', file, line: 58, column: 25, text: 'joined := members', field: 'joined' },
+  /* 9 */ { kind: 'if', file, line: 63, column: 12, text: 'peer == self' },
+  /* 10 */ { kind: 'assign', file, line: 63, column: 27, text: 'killing := killing - { node }', field: 'killing' },
+  /* 11 */ { kind: 'if', file, line: 64, column: 12, text: 'node == self' },
+  /* 12 */ { kind: 'if', file, line: 68, column: 12, text: 'peer == self' },
+  /* 13 */ { kind: 'if', file, line: 73, column: 12, text: 'peer == self' },
+  /* 14 */ { kind: 'assign', file, line: 73, column: 27, text: 'reloaders := drop(reloaders, 1)', field: 'reloaders' },
+  /* 15 */ { kind: 'when', file, line: 82, column: 10, text: 'node in joined', reason: 'it would hit the node when it joins' },
+  /* 16 */ { kind: 'when', file, line: 83, column: 10, text: 'node not in killing', reason: 'its kill is under way' },
+  /* 17 */ { kind: 'assign', file, line: 84, column: 5, text: 'killing := killing + { node }', field: 'killing' },
+  /* 18 */ { kind: 'if', file, line: 89, column: 8, text: 'size(reloaders) < mostReloads' },
+  /* 19 */ { kind: 'assign', file, line: 90, column: 7, text: 'reloaders := append(reloaders, client)', field: 'reloaders' },
+  /* 20 */ { kind: 'if', file, line: 103, column: 8, text: 'mode == Immediate' },
+  /* 21 */ { kind: 'if', file, line: 105, column: 15, text: 'proposal != None' },
+  /* 22 */ { kind: 'when', file, line: 116, column: 10, text: 'client not in trackers', reason: 'it tracks already' },
+  /* 23 */ { kind: 'assign', file, line: 117, column: 5, text: 'trackers := trackers + { client }', field: 'trackers' },
+  /* 24 */ { kind: 'when', file, line: 118, column: 10, text: 'proposal is Some(open) and open.client != client', reason: 'there is nothing to ask it' },
+  /* 25 */ { kind: 'when', file, line: 118, column: 37, text: 'open.client != client', reason: 'there is nothing to ask it' },
+  /* 26 */ { kind: 'assign', file, line: 119, column: 5, text: 'proposal := Some(open with { silent: open.silent + { client } })', field: 'proposal' },
+  /* 27 */ { kind: 'when', file, line: 126, column: 10, text: 'proposal is Some(open) and client in open.silent', reason: 'it was not asked, or has replied' },
+  /* 28 */ { kind: 'when', file, line: 126, column: 37, text: 'client in open.silent', reason: 'it was not asked, or has replied' },
+  /* 29 */ { kind: 'where', file, line: 134, column: 24, text: 'open.client == client' },
+  /* 30 */ { kind: 'when', file, line: 149, column: 10, text: 'proposal is Some(open)', reason: 'it is cancelled with the proposal' },
 ]
 
 const rules: Rules<CfgConfig, CfgState> = {
@@ -699,7 +687,7 @@ export const Cfg: Machine<CfgConfig, CfgState, {
   kind: 'machine',
   name: 'Cfg',
   module: 'cfg',
-  hash: '208c0af2174af78f2076c323c1b125fdf77adb71fbd089be36d99bacb32b52a1',
+  hash: '8912a57e52f82b0b54783ebc99e20b4a65889de6ec1980535d5e04c7a8e85b1f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -13,7 +13,6 @@ import {
   configure,
   firstState,
   ignoring,
-  onlyFor,
   takeStep,
 } from '../src/core/reduce.ts'
 import { List, type SortedMap, type SortedSet, maker, setOf } from '../src/core/value.ts'
@@ -117,12 +116,7 @@ function react(name: string): Reaction<ControllerWordsWork> {
     .with('start', () => () => {})
     .with('Announce', () => (x, { body }) => onAnnounce(x, body as Announce))
     .with('Regular', () => x => onRegular(x))
-    .with('Deliver', () => onlyFor(
-      'payload',
-      ['GroupMcast'],
-      'it is not for controllers',
-      (x, { body }) => onDeliver(x, body as Deliver),
-    ))
+    .with('Deliver', () => (x, { body }) => onDeliver(x, body as Deliver))
     .otherwise(() => ignoring('not handled here'))
 }
 
@@ -152,23 +146,16 @@ function onRegular(x: ControllerWordsWork): void {
 
 /** spec/cluster-nodes.mu:76 */
 function onDeliver(x: ControllerWordsWork, { payload, from: peer }: Deliver): void {
-  matched: {
-    if (payload.kind === 'GroupMcast') {
-      const { group, pid, body: body2 } = payload
-      if (x.asked(7, group === controllers)) {
-        if (x.asked(8, pid < mostParts)) {
-          hear(x, body2, peer)
-        } else {
-          assemble(x, body2, mod(pid, mostParts, '81:24'), div(pid, mostParts, '81:43'), peer)
-        }
-        break matched
-      }
+  if (!x.asked(7, payload.kind === 'GroupMcast')) return x.refuse(7) // it is not for controllers
+  if (payload.kind === 'GroupMcast') {
+    const { group, pid, body: body2 } = payload
+    if (!x.asked(8, group === controllers)) return x.refuse(8) // it is not for controllers
+    if (x.asked(9, pid < mostParts)) {
+      hear(x, body2, peer)
+    } else {
+      assemble(x, body2, mod(pid, mostParts, '81:22'), div(pid, mostParts, '81:41'), peer)
     }
-    {
-      x.ignore('it is not for controllers')
-      break matched
-    }
-  }
+  } else {}
 }
 
 /** spec/cluster-nodes.mu:71 */
@@ -179,21 +166,21 @@ function say(x: ControllerWordsWork, pid: number, body2: string): void {
   }))
 }
 
-/** Adds a fragment, and delivers the message after the last one. (spec/cluster-nodes.mu:87) */
+/** Adds a fragment, and delivers the message after the last one. (spec/cluster-nodes.mu:85) */
 function assemble(x: ControllerWordsWork, body2: string, index: number, count: number, peer: NodeId): void {
   const { state } = x
   const before2 = index === 0 ? List.of<string>() : get(state.begun, peer) ?? List.of<string>()
   state.begun = x.wrote(0, dropKeys(state.begun, setOf<NodeId>([peer])))
   if (!x.asked(1, size(before2) === index && index < count)) return // its beginning was on another ring
-  if (!x.asked(2, sum(before2.items.map(one => sizeOf(one)), '91:10') < largestWord)) return // no CIB is so large
-  if (x.asked(3, int(index + 1, '92:8') < count)) {
+  if (!x.asked(2, sum(before2.items.map(one => sizeOf(one)), '89:10') < largestWord)) return // no CIB is so large
+  if (x.asked(3, int(index + 1, '90:8') < count)) {
     state.begun = x.wrote(4, put(state.begun, peer, append(before2, body2)))
   } else {
     hear(x, joined(append(before2, body2)), peer)
   }
 }
 
-/** spec/cluster-nodes.mu:98 */
+/** spec/cluster-nodes.mu:96 */
 function hear(x: ControllerWordsWork, body2: string, peer: NodeId): void {
   for (const word of read(body2).items) {
     x.emit(Announced$({ kind: 'Announced', word, from: peer }))
@@ -211,15 +198,16 @@ const settings: Settings<ControllerWordsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 89, column: 5, text: 'begun := begun - { peer }', field: 'begun' },
-  /* 1 */ { kind: 'when', file, line: 90, column: 10, text: 'size(before) == index and index < count', reason: 'its beginning was on another ring' },
-  /* 2 */ { kind: 'when', file, line: 91, column: 10, text: 'sum(sizeOf(one) for one in before) < largestWord', reason: 'no CIB is so large' },
-  /* 3 */ { kind: 'if', file, line: 92, column: 8, text: 'index + 1 < count' },
-  /* 4 */ { kind: 'assign', file, line: 93, column: 7, text: 'begun[peer] := append(before, body)', field: 'begun' },
+  /* 0 */ { kind: 'assign', file, line: 87, column: 5, text: 'begun := begun - { peer }', field: 'begun' },
+  /* 1 */ { kind: 'when', file, line: 88, column: 10, text: 'size(before) == index and index < count', reason: 'its beginning was on another ring' },
+  /* 2 */ { kind: 'when', file, line: 89, column: 10, text: 'sum(sizeOf(one) for one in before) < largestWord', reason: 'no CIB is so large' },
+  /* 3 */ { kind: 'if', file, line: 90, column: 8, text: 'index + 1 < count' },
+  /* 4 */ { kind: 'assign', file, line: 91, column: 7, text: 'begun[peer] := append(before, body)', field: 'begun' },
   /* 5 */ { kind: 'if', file, line: 62, column: 8, text: 'count == 1' },
   /* 6 */ { kind: 'assign', file, line: 75, column: 16, text: 'begun := {}', field: 'begun' },
-  /* 7 */ { kind: 'where', file, line: 78, column: 45, text: 'group == controllers' },
-  /* 8 */ { kind: 'if', file, line: 78, column: 72, text: 'pid < mostParts' },
+  /* 7 */ { kind: 'when', file, line: 77, column: 10, text: 'payload is GroupMcast(group, pid, body, _) and group == controllers', reason: 'it is not for controllers' },
+  /* 8 */ { kind: 'when', file, line: 77, column: 57, text: 'group == controllers', reason: 'it is not for controllers' },
+  /* 9 */ { kind: 'if', file, line: 78, column: 8, text: 'pid < mostParts' },
 ]
 
 const rules: Rules<ControllerWordsConfig, ControllerWordsState> = {
@@ -249,7 +237,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: 'd0302e4c9c4bc47d4f03c15018dcc54df70da14997363e2b6e69084639617e8a',
+  hash: 'bc41dca0151173228475c46263b9d56f3cd6811dc93135730a714eec1d2346da',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -3592,7 +3592,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: '112fbba645bd6029fdbac017a092a4bc054553b9516c7dc55ec0e65ca904bc13',
+  hash: 'd6ad6f84743d71d209d8cac7b5ae835db24e3feae545980a3e1df1f95cc46bb3',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -577,21 +577,20 @@ function onCpgMcastFragments(x: CpgWork, { client, fragments: all }: CpgMcastFra
 /** spec/cpg.mu:167 */
 function onCpgFinalize(x: CpgWork, { client }: CpgFinalize): void {
   const { state } = x
+  if (!x.asked(33, get(state.clients, client) !== null)) return x.refuse(33) // it was in no group
   const mine = get(state.clients, client)
   if (mine !== null) {
-    if (x.asked(33, mine.membership !== 'Leaving')) {
+    if (x.asked(34, mine.membership !== 'Leaving')) {
       say(x, ProcLeave$({ kind: 'ProcLeave', group: mine.group, pid: mine.pid, reason: 'ProcDown' }))
     }
     state.clients = x.wrote(
-      34,
-      put(state.clients, client, alter(valueAt(state.clients, client, '173:9'), { membership: 'Closed' })),
+      35,
+      put(state.clients, client, alter(valueAt(state.clients, client, '172:5'), { membership: 'Closed' })),
     )
-  } else {
-    x.ignore('it was in no group')
-  }
+  } else {}
 }
 
-/** spec/cpg.mu:208 */
+/** spec/cpg.mu:204 */
 function onDeliver(x: CpgWork, { payload, from: peer }: Deliver): void {
   const { config, self, state } = x
   if (payload.kind === 'ProcJoin') {
@@ -602,15 +601,15 @@ function onDeliver(x: CpgWork, { payload, from: peer }: Deliver): void {
     exit(x, Process$({ group: group2, node: peer, pid: pid2 }), reason)
   } else if (payload.kind === 'JoinList') {
     const { processes: theirs } = payload
-    if (!x.asked(35, config.enabled)) return x.refuse(35) // there are no process groups here
+    if (!x.asked(36, config.enabled)) return x.refuse(36) // there are no process groups here
     state.listed = x.wrote(
-      36,
+      37,
       union(state.listed, setOf<Process>(theirs.items.map(p => Process$({ group: p.group, node: peer, pid: p.pid })))),
     )
   } else if (payload.kind === 'GroupMcast') {
     const { group: group3, pid: pid3, body: body2, size: bytes } = payload
-    if (x.asked(37, peer === self)) {
-      state.owed = x.wrote(38, Math.max(0, int(int(state.owed - bytes, '217:42') - overhead, '217:42')))
+    if (x.asked(38, peer === self)) {
+      state.owed = x.wrote(39, Math.max(0, int(int(state.owed - bytes, '213:42') - overhead, '213:42')))
     }
     deliver(x, group3, peer, pid3, List.of<string>(body2), listeners(x, group3))
   } else if (payload.kind === 'GroupFragment') {
@@ -624,27 +623,27 @@ function onDeliver(x: CpgWork, { payload, from: peer }: Deliver): void {
   }
 }
 
-/** spec/cpg.mu:291 */
+/** spec/cpg.mu:287 */
 function onTransitional(x: CpgWork, { members: came }: Transitional): void {
   const { config, state } = x
-  if (!x.asked(39, config.enabled)) return x.refuse(39) // there are no process groups here
-  state.along = x.wrote(40, intersect(state.along, came))
+  if (!x.asked(40, config.enabled)) return x.refuse(40) // there are no process groups here
+  state.along = x.wrote(41, intersect(state.along, came))
 }
 
-/** spec/cpg.mu:296 */
+/** spec/cpg.mu:292 */
 function onRegular(x: CpgWork, { ring: installed, members: all }: Regular): void {
   const { config, state } = x
-  if (!x.asked(41, config.enabled)) return x.refuse(41) // there are no process groups here
-  state.ring = x.wrote(42, installed)
-  state.members = x.wrote(43, all)
-  state.listed = x.wrote(44, emptySet<Process>())
-  state.synchronised = x.wrote(45, false)
+  if (!x.asked(42, config.enabled)) return x.refuse(42) // there are no process groups here
+  state.ring = x.wrote(43, installed)
+  state.members = x.wrote(44, all)
+  state.listed = x.wrote(45, emptySet<Process>())
+  state.synchronised = x.wrote(46, false)
 }
 
-/** Whom this node lost, for the others' logs, and then the processes that it has. (spec/cpg.mu:305) */
+/** Whom this node lost, for the others' logs, and then the processes that it has. (spec/cpg.mu:301) */
 function onTurn(x: CpgWork, { service }: Turn): void {
   const { config, self, state } = x
-  if (!x.asked(46, config.enabled && service === 2)) return x.refuse(46) // another service has its turn
+  if (!x.asked(47, config.enabled && service === 2)) return x.refuse(47) // another service has its turn
   x.emit(Multicast$({
     kind: 'Multicast',
     payload: Downlist$({ kind: 'Downlist', before: size(state.settled), left: without(state.settled, state.along) }),
@@ -652,26 +651,26 @@ function onTurn(x: CpgWork, { service }: Turn): void {
   const own = setOf<GroupPid>(
     state.processes.items.filter(p => p.node === self).map(p => GroupPid$({ group: p.group, pid: p.pid })),
   )
-  if (x.asked(47, size(own) !== 0)) {
+  if (x.asked(48, size(own) !== 0)) {
     x.emit(Multicast$({ kind: 'Multicast', payload: JoinList$({ kind: 'JoinList', processes: own }) }))
   }
 }
 
 /**
  * Processes of lost nodes go, those that members have come, those that nobody has any more go.
- * (spec/cpg.mu:313)
+ * (spec/cpg.mu:309)
  */
 function onActivate(x: CpgWork, { service }: Activate): void {
   const { config, self, state } = x
-  if (!x.asked(48, config.enabled && service === 2)) return x.refuse(48) // of another service
+  if (!x.asked(49, config.enabled && service === 2)) return x.refuse(49) // of another service
   const lost = without(state.settled, state.along)
-  state.settled = x.wrote(49, state.members)
-  state.along = x.wrote(50, state.members)
+  state.settled = x.wrote(50, state.members)
+  state.along = x.wrote(51, state.members)
   remove(x, only(state.processes, p => has(lost, p.node)), 'NodeDown')
   const news = without(only(state.listed, p2 => p2.node !== self), state.processes)
-  state.processes = x.wrote(51, union(state.processes, news))
+  state.processes = x.wrote(52, union(state.processes, news))
   for (const [c, one] of pairs(state.clients)) {
-    if (x.asked(52, speaksFor(x, c) && size(inGroup(news, one.group)) !== 0)) {
+    if (x.asked(53, speaksFor(x, c) && size(inGroup(news, one.group)) !== 0)) {
       tell(
         x,
         one.group,
@@ -683,29 +682,29 @@ function onActivate(x: CpgWork, { service }: Activate): void {
     }
   }
   remove(x, without(only(state.processes, p4 => p4.node !== self), state.listed), 'ProcDown')
-  state.listed = x.wrote(53, emptySet<Process>())
+  state.listed = x.wrote(54, emptySet<Process>())
   const all = setOf<number>(
     pairs(state.clients).filter(([c2, one2]) => among<Membership>(one2.membership, 'Joined', 'Leaving')).map(
       ([c2, one2]) => c2
     ),
   )
-  if (x.asked(54, size(all) !== 0)) {
+  if (x.asked(55, size(all) !== 0)) {
     x.emit(CpgTotemConfchg$({ kind: 'CpgTotemConfchg', clients: all, ring: state.ring, members: state.members }))
   }
 }
 
-/** spec/cpg.mu:332 */
+/** spec/cpg.mu:328 */
 function onSyncDone(x: CpgWork): void {
   const { config, state } = x
-  if (!x.asked(55, config.enabled)) return x.refuse(55) // there are no process groups here
-  state.synchronised = x.wrote(56, true)
+  if (!x.asked(56, config.enabled)) return x.refuse(56) // there are no process groups here
+  state.synchronised = x.wrote(57, true)
   for (const payload of state.held.items) {
     x.emit(Multicast$({ kind: 'Multicast', payload }))
   }
-  state.held = x.wrote(57, List.of<Payload>())
+  state.held = x.wrote(58, List.of<Payload>())
 }
 
-/** Groups speak on a ring only when they know who is in them. (spec/cpg.mu:180) */
+/** Groups speak on a ring only when they know who is in them. (spec/cpg.mu:176) */
 function say(x: CpgWork, payload: Payload): void {
   const { state } = x
   if (x.asked(0, state.synchronised)) {
@@ -717,7 +716,7 @@ function say(x: CpgWork, payload: Payload): void {
 
 /**
  * Who came is a member now, and who went is none; clients of this node learn it of themselves here.
- * (spec/cpg.mu:194)
+ * (spec/cpg.mu:190)
  */
 function tell(x: CpgWork, group: string, left: SortedSet<Change>, joined: SortedSet<Change>): void {
   const { self, state } = x
@@ -730,7 +729,7 @@ function tell(x: CpgWork, group: string, left: SortedSet<Change>, joined: Sorted
   for (const c2 of fresh2.items) {
     state.clients = x.wrote(
       2,
-      put(state.clients, c2, alter(valueAt(state.clients, c2, '197:22'), { membership: 'Joined' })),
+      put(state.clients, c2, alter(valueAt(state.clients, c2, '193:22'), { membership: 'Joined' })),
     )
   }
   const told = listeners(x, group)
@@ -745,7 +744,7 @@ function tell(x: CpgWork, group: string, left: SortedSet<Change>, joined: Sorted
   }
 }
 
-/** spec/cpg.mu:230 */
+/** spec/cpg.mu:226 */
 function enter(x: CpgWork, who: Process): void {
   const { config, state } = x
   if (!x.asked(5, config.enabled)) return // there are no process groups here
@@ -754,7 +753,7 @@ function enter(x: CpgWork, who: Process): void {
   tell(x, who.group, emptySet<Change>(), setOf<Change>([Change$({ node: who.node, pid: who.pid, reason: 'ByJoin' })]))
 }
 
-/** spec/cpg.mu:237 */
+/** spec/cpg.mu:233 */
 function exit(x: CpgWork, who: Process, reason: CpgReason): void {
   const { self, state } = x
   const gone = setOf<number>(
@@ -769,7 +768,7 @@ function exit(x: CpgWork, who: Process, reason: CpgReason): void {
   state.clients = x.wrote(8, dropKeys(state.clients, gone))
 }
 
-/** Groups of which somebody is gone are told, each once. (spec/cpg.mu:248) */
+/** Groups of which somebody is gone are told, each once. (spec/cpg.mu:244) */
 function remove(x: CpgWork, gone: SortedSet<Process>, reason: CpgReason): void {
   const { state } = x
   const known = intersect(gone, state.processes)
@@ -787,7 +786,7 @@ function remove(x: CpgWork, gone: SortedSet<Process>, reason: CpgReason): void {
   }
 }
 
-/** To members of this node, if the sender's node has a member. (spec/cpg.mu:260) */
+/** To members of this node, if the sender's node has a member. (spec/cpg.mu:256) */
 function deliver(
   x: CpgWork,
   group: string,
@@ -803,11 +802,11 @@ function deliver(
   x.emit(CpgDeliver$({ kind: 'CpgDeliver', clients: members, group, node, pid, parts }))
 }
 
-/** Whoever joined after the first fragment gets none of it. (spec/cpg.mu:267) */
+/** Whoever joined after the first fragment gets none of it. (spec/cpg.mu:263) */
 function collect(x: CpgWork, who: Process, place: FragmentPlace, body2: string, bytes: number): void {
   const { self, state } = x
   if (x.asked(14, who.node === self)) {
-    state.owed = x.wrote(15, Math.max(0, int(int(state.owed - bytes, '268:42') - overhead, '268:42')))
+    state.owed = x.wrote(15, Math.max(0, int(int(state.owed - bytes, '264:42') - overhead, '264:42')))
   }
   if (!x.asked(16, has(state.processes, who))) return // of nobody in the group
   if (x.asked(17, place === 'FirstFragment')) {
@@ -822,7 +821,7 @@ function collect(x: CpgWork, who: Process, place: FragmentPlace, body2: string, 
     } else {
       const now = Fragments$({
         parts: append(before2.parts, body2),
-        bytes: int(before2.bytes + bytes, '276:73'),
+        bytes: int(before2.bytes + bytes, '272:73'),
         clients: before2.clients,
       })
       state.fragments = x.wrote(19, dropKeys(state.fragments, setOf<Process>([who])))
@@ -863,7 +862,7 @@ function capacity({ config, state }: CpgReading, bytes: number): CpgResult {
   return full || size(state.held) >= mostHeld ? 'TryAgain' : 'Ok'
 }
 
-/** Those who are told what happens in a group. (spec/cpg.mu:187) */
+/** Those who are told what happens in a group. (spec/cpg.mu:183) */
 function listeners({ state }: CpgReading, group: string): SortedSet<number> {
   return setOf<number>(
     pairs(state.clients).filter(
@@ -874,17 +873,17 @@ function listeners({ state }: CpgReading, group: string): SortedSet<number> {
 
 /**
  * One client of each group that this node has clients in: who tells of a group goes through these.
- * (spec/cpg.mu:191)
+ * (spec/cpg.mu:187)
  */
 function speaksFor({ state }: CpgReading, client: number): boolean {
   return client ===
     min(
       setOf<number>(
-        pairs(state.clients).filter(([c, one]) => one.group === valueAt(state.clients, client, '191:96').group).map(
+        pairs(state.clients).filter(([c, one]) => one.group === valueAt(state.clients, client, '187:96').group).map(
           ([c, one]) => c
         ),
       ),
-      '191:47',
+      '187:47',
     )
 }
 
@@ -901,29 +900,29 @@ const settings: Settings<CpgConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 181, column: 8, text: 'synchronised' },
-  /* 1 */ { kind: 'assign', file, line: 181, column: 56, text: 'held := append(held, payload)', field: 'held' },
-  /* 2 */ { kind: 'assign', file, line: 197, column: 22, text: 'clients[c].membership := Joined', field: 'clients' },
-  /* 3 */ { kind: 'if', file, line: 199, column: 8, text: 'told != {}' },
-  /* 4 */ { kind: 'if', file, line: 203, column: 8, text: 'fresh != {}' },
-  /* 5 */ { kind: 'when', file, line: 231, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
-  /* 6 */ { kind: 'when', file, line: 232, column: 10, text: 'who not in processes', reason: 'it is there already' },
-  /* 7 */ { kind: 'assign', file, line: 233, column: 5, text: 'processes := processes + { who }', field: 'processes' },
-  /* 8 */ { kind: 'assign', file, line: 244, column: 5, text: 'clients := clients - gone', field: 'clients' },
-  /* 9 */ { kind: 'assign', file, line: 250, column: 5, text: 'processes := processes - known', field: 'processes' },
-  /* 10 */ { kind: 'assign', file, line: 251, column: 5, text: 'fragments := fragments - known', field: 'fragments' },
-  /* 11 */ { kind: 'if', file, line: 253, column: 10, text: 'speaksFor(c) and inGroup(known, one.group) != {}' },
-  /* 12 */ { kind: 'when', file, line: 261, column: 10, text: 'members != {}', reason: 'nobody here is in this group' },
-  /* 13 */ { kind: 'when', file, line: 262, column: 10, text: 'exists p in processes: p.group == group and p.node == node', reason: 'of a node without a member' },
-  /* 14 */ { kind: 'if', file, line: 268, column: 8, text: 'who.node == self' },
-  /* 15 */ { kind: 'assign', file, line: 268, column: 27, text: 'owed := max(0, owed - bytes - overhead)', field: 'owed' },
-  /* 16 */ { kind: 'when', file, line: 269, column: 10, text: 'who in processes', reason: 'of nobody in the group' },
-  /* 17 */ { kind: 'if', file, line: 270, column: 8, text: 'place == FirstFragment' },
-  /* 18 */ { kind: 'assign', file, line: 271, column: 7, text: 'fragments[who] := Fragments(parts: [body], bytes: bytes, clients: listeners(who.group))', field: 'fragments' },
-  /* 19 */ { kind: 'assign', file, line: 277, column: 11, text: 'fragments := fragments - { who }', field: 'fragments' },
-  /* 20 */ { kind: 'when', file, line: 278, column: 16, text: 'now.bytes <= largestWhole', reason: 'it is too large' },
-  /* 21 */ { kind: 'if', file, line: 279, column: 14, text: 'place == LastFragment' },
-  /* 22 */ { kind: 'assign', file, line: 282, column: 13, text: 'fragments[who] := now', field: 'fragments' },
+  /* 0 */ { kind: 'if', file, line: 177, column: 8, text: 'synchronised' },
+  /* 1 */ { kind: 'assign', file, line: 177, column: 56, text: 'held := append(held, payload)', field: 'held' },
+  /* 2 */ { kind: 'assign', file, line: 193, column: 22, text: 'clients[c].membership := Joined', field: 'clients' },
+  /* 3 */ { kind: 'if', file, line: 195, column: 8, text: 'told != {}' },
+  /* 4 */ { kind: 'if', file, line: 199, column: 8, text: 'fresh != {}' },
+  /* 5 */ { kind: 'when', file, line: 227, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
+  /* 6 */ { kind: 'when', file, line: 228, column: 10, text: 'who not in processes', reason: 'it is there already' },
+  /* 7 */ { kind: 'assign', file, line: 229, column: 5, text: 'processes := processes + { who }', field: 'processes' },
+  /* 8 */ { kind: 'assign', file, line: 240, column: 5, text: 'clients := clients - gone', field: 'clients' },
+  /* 9 */ { kind: 'assign', file, line: 246, column: 5, text: 'processes := processes - known', field: 'processes' },
+  /* 10 */ { kind: 'assign', file, line: 247, column: 5, text: 'fragments := fragments - known', field: 'fragments' },
+  /* 11 */ { kind: 'if', file, line: 249, column: 10, text: 'speaksFor(c) and inGroup(known, one.group) != {}' },
+  /* 12 */ { kind: 'when', file, line: 257, column: 10, text: 'members != {}', reason: 'nobody here is in this group' },
+  /* 13 */ { kind: 'when', file, line: 258, column: 10, text: 'exists p in processes: p.group == group and p.node == node', reason: 'of a node without a member' },
+  /* 14 */ { kind: 'if', file, line: 264, column: 8, text: 'who.node == self' },
+  /* 15 */ { kind: 'assign', file, line: 264, column: 27, text: 'owed := max(0, owed - bytes - overhead)', field: 'owed' },
+  /* 16 */ { kind: 'when', file, line: 265, column: 10, text: 'who in processes', reason: 'of nobody in the group' },
+  /* 17 */ { kind: 'if', file, line: 266, column: 8, text: 'place == FirstFragment' },
+  /* 18 */ { kind: 'assign', file, line: 267, column: 7, text: 'fragments[who] := Fragments(parts: [body], bytes: bytes, clients: listeners(who.group))', field: 'fragments' },
+  /* 19 */ { kind: 'assign', file, line: 273, column: 11, text: 'fragments := fragments - { who }', field: 'fragments' },
+  /* 20 */ { kind: 'when', file, line: 274, column: 16, text: 'now.bytes <= largestWhole', reason: 'it is too large' },
+  /* 21 */ { kind: 'if', file, line: 275, column: 14, text: 'place == LastFragment' },
+  /* 22 */ { kind: 'assign', file, line: 278, column: 13, text: 'fragments[who] := now', field: 'fragments' },
   /* 23 */ { kind: 'when', file, line: 100, column: 10, text: 'result == Ok', reason: 'it may not join now' },
   /* 24 */ { kind: 'assign', file, line: 101, column: 5, text: 'clients[client] := Client(group: group, pid: pid, membership: Joining)', field: 'clients' },
   /* 25 */ { kind: 'where', file, line: 121, column: 24, text: 'mine.membership == Joined' },
@@ -934,31 +933,32 @@ const sites: readonly Site[] = [
   /* 30 */ { kind: 'where', file, line: 146, column: 24, text: 'mine.membership in { Joining, Joined }' },
   /* 31 */ { kind: 'when', file, line: 151, column: 14, text: 'result == Ok', reason: 'there is no room for it' },
   /* 32 */ { kind: 'assign', file, line: 152, column: 9, text: 'owed := owed + whole + size(all) * overhead', field: 'owed' },
-  /* 33 */ { kind: 'if', file, line: 170, column: 12, text: 'mine.membership != Leaving' },
-  /* 34 */ { kind: 'assign', file, line: 173, column: 9, text: 'clients[client].membership := Closed', field: 'clients' },
-  /* 35 */ { kind: 'when', file, line: 213, column: 14, text: 'config.enabled', reason: 'there are no process groups here' },
-  /* 36 */ { kind: 'assign', file, line: 214, column: 9, text: 'listed := listed + { Process(group: p.group, node: peer, pid: p.pid) for p in theirs }', field: 'listed' },
-  /* 37 */ { kind: 'if', file, line: 217, column: 12, text: 'peer == self' },
-  /* 38 */ { kind: 'assign', file, line: 217, column: 27, text: 'owed := max(0, owed - bytes - overhead)', field: 'owed' },
-  /* 39 */ { kind: 'when', file, line: 292, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
-  /* 40 */ { kind: 'assign', file, line: 293, column: 5, text: 'along := along & came', field: 'along' },
-  /* 41 */ { kind: 'when', file, line: 297, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
-  /* 42 */ { kind: 'assign', file, line: 298, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 43 */ { kind: 'assign', file, line: 299, column: 5, text: 'members := all', field: 'members' },
-  /* 44 */ { kind: 'assign', file, line: 300, column: 5, text: 'listed := {}', field: 'listed' },
-  /* 45 */ { kind: 'assign', file, line: 301, column: 5, text: 'synchronised := false', field: 'synchronised' },
-  /* 46 */ { kind: 'when', file, line: 306, column: 10, text: 'config.enabled and service == 2', reason: 'another service has its turn' },
-  /* 47 */ { kind: 'if', file, line: 309, column: 8, text: 'own != {}' },
-  /* 48 */ { kind: 'when', file, line: 314, column: 10, text: 'config.enabled and service == 2', reason: 'of another service' },
-  /* 49 */ { kind: 'assign', file, line: 316, column: 5, text: 'settled := members', field: 'settled' },
-  /* 50 */ { kind: 'assign', file, line: 317, column: 5, text: 'along := members', field: 'along' },
-  /* 51 */ { kind: 'assign', file, line: 320, column: 5, text: 'processes := processes + news', field: 'processes' },
-  /* 52 */ { kind: 'if', file, line: 322, column: 10, text: 'speaksFor(c) and inGroup(news, one.group) != {}' },
-  /* 53 */ { kind: 'assign', file, line: 327, column: 5, text: 'listed := {}', field: 'listed' },
-  /* 54 */ { kind: 'if', file, line: 329, column: 8, text: 'all != {}' },
-  /* 55 */ { kind: 'when', file, line: 333, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
-  /* 56 */ { kind: 'assign', file, line: 334, column: 5, text: 'synchronised := true', field: 'synchronised' },
-  /* 57 */ { kind: 'assign', file, line: 336, column: 5, text: 'held := []', field: 'held' },
+  /* 33 */ { kind: 'when', file, line: 168, column: 10, text: 'get(clients, client) is Some(mine)', reason: 'it was in no group' },
+  /* 34 */ { kind: 'if', file, line: 169, column: 8, text: 'mine.membership != Leaving' },
+  /* 35 */ { kind: 'assign', file, line: 172, column: 5, text: 'clients[client].membership := Closed', field: 'clients' },
+  /* 36 */ { kind: 'when', file, line: 209, column: 14, text: 'config.enabled', reason: 'there are no process groups here' },
+  /* 37 */ { kind: 'assign', file, line: 210, column: 9, text: 'listed := listed + { Process(group: p.group, node: peer, pid: p.pid) for p in theirs }', field: 'listed' },
+  /* 38 */ { kind: 'if', file, line: 213, column: 12, text: 'peer == self' },
+  /* 39 */ { kind: 'assign', file, line: 213, column: 27, text: 'owed := max(0, owed - bytes - overhead)', field: 'owed' },
+  /* 40 */ { kind: 'when', file, line: 288, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
+  /* 41 */ { kind: 'assign', file, line: 289, column: 5, text: 'along := along & came', field: 'along' },
+  /* 42 */ { kind: 'when', file, line: 293, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
+  /* 43 */ { kind: 'assign', file, line: 294, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 44 */ { kind: 'assign', file, line: 295, column: 5, text: 'members := all', field: 'members' },
+  /* 45 */ { kind: 'assign', file, line: 296, column: 5, text: 'listed := {}', field: 'listed' },
+  /* 46 */ { kind: 'assign', file, line: 297, column: 5, text: 'synchronised := false', field: 'synchronised' },
+  /* 47 */ { kind: 'when', file, line: 302, column: 10, text: 'config.enabled and service == 2', reason: 'another service has its turn' },
+  /* 48 */ { kind: 'if', file, line: 305, column: 8, text: 'own != {}' },
+  /* 49 */ { kind: 'when', file, line: 310, column: 10, text: 'config.enabled and service == 2', reason: 'of another service' },
+  /* 50 */ { kind: 'assign', file, line: 312, column: 5, text: 'settled := members', field: 'settled' },
+  /* 51 */ { kind: 'assign', file, line: 313, column: 5, text: 'along := members', field: 'along' },
+  /* 52 */ { kind: 'assign', file, line: 316, column: 5, text: 'processes := processes + news', field: 'processes' },
+  /* 53 */ { kind: 'if', file, line: 318, column: 10, text: 'speaksFor(c) and inGroup(news, one.group) != {}' },
+  /* 54 */ { kind: 'assign', file, line: 323, column: 5, text: 'listed := {}', field: 'listed' },
+  /* 55 */ { kind: 'if', file, line: 325, column: 8, text: 'all != {}' },
+  /* 56 */ { kind: 'when', file, line: 329, column: 10, text: 'config.enabled', reason: 'there are no process groups here' },
+  /* 57 */ { kind: 'assign', file, line: 330, column: 5, text: 'synchronised := true', field: 'synchronised' },
+  /* 58 */ { kind: 'assign', file, line: 332, column: 5, text: 'held := []', field: 'held' },
 ]
 
 const rules: Rules<CpgConfig, CpgState> = {
@@ -999,7 +999,7 @@ export const Cpg: Machine<CpgConfig, CpgState, {
   kind: 'machine',
   name: 'Cpg',
   module: 'cpg',
-  hash: '2a35a2ddfdd89b536d0c4f80db104811a309cc18f83e6589283642d85d6b011c',
+  hash: '4b4be81869e1c160183f678fc44df19c24a8c5c04cb19b15b74769be1a2278ee',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -447,9 +447,9 @@ function onStart(x: SessionsWork): void {
 /** spec/envelope.mu:101 */
 function onDrawnInStarting(x: SessionsWork, { purpose, value }: Drawn): void {
   const { state } = x
-  if (!x.asked(12, purpose.kind === 'Session')) return x.refuse(12) // nobody was challenged yet
-  x.become(13, 'Running')
-  state.session = x.wrote(14, value)
+  if (!x.asked(13, purpose.kind === 'Session')) return x.refuse(13) // nobody was challenged yet
+  x.become(14, 'Running')
+  state.session = x.wrote(15, value)
 }
 
 /** spec/envelope.mu:106 */
@@ -459,7 +459,7 @@ function onDrawnInRunning(x: SessionsWork, { purpose, value }: Drawn): void {
     x.ignore('a node has one session')
   } else {
     const { peer, answer } = purpose
-    state.challenges = x.wrote(15, put(state.challenges, peer, value))
+    state.challenges = x.wrote(16, put(state.challenges, peer, value))
     greet(x, peer, answer, true)
   }
 }
@@ -467,24 +467,24 @@ function onDrawnInRunning(x: SessionsWork, { purpose, value }: Drawn): void {
 /** spec/envelope.mu:116 */
 function onRekey(x: SessionsWork, { keys: next }: Rekey): void {
   const { state } = x
-  state.keys = x.wrote(16, next)
+  state.keys = x.wrote(17, next)
 }
 
-/** spec/envelope.mu:162 */
+/** spec/envelope.mu:158 */
 function onOutgoing(x: SessionsWork, { receiver: peer }: Outgoing): void {
   const { self, state } = x
-  if (!x.asked(17, isPeer(x, peer))) return x.refuse(17) // no peer
-  if (!x.asked(18, size(state.keys) !== 0)) return x.refuse(18) // there is no key to seal with
+  if (!x.asked(18, isPeer(x, peer))) return x.refuse(18) // no peer
+  if (!x.asked(19, size(state.keys) !== 0)) return x.refuse(19) // there is no key to seal with
   const theirs = get(state.proved, peer)
   if (theirs === null) {
     knock(x, peer)
   } else {
-    const counter = int(valueAt(state.sent, peer, '168:23') + 1, '168:23')
-    state.sent = x.wrote(19, put(state.sent, peer, counter))
+    const counter = int(valueAt(state.sent, peer, '164:23') + 1, '164:23')
+    state.sent = x.wrote(20, put(state.sent, peer, counter))
     x.emit(Seal$({
       kind: 'Seal',
       of: Sealed$({
-        key: itemAt(state.keys, 0, '170:35'),
+        key: itemAt(state.keys, 0, '166:35'),
         sender: self,
         receiver: peer,
         sending: state.session,
@@ -495,18 +495,18 @@ function onOutgoing(x: SessionsWork, { receiver: peer }: Outgoing): void {
   }
 }
 
-/** spec/envelope.mu:175 */
+/** spec/envelope.mu:171 */
 function onArrivedInRunning(x: SessionsWork, { sender, key, content }: Arrived): void {
   const { self, state } = x
-  if (x.asked(20, !includes(state.keys, key))) {
+  if (x.asked(21, !includes(state.keys, key))) {
     x.emit(Dropped$({ kind: 'Dropped', reason: 'UnknownKey' }))
-  } else if (x.asked(21, !isPeer(x, sender))) {
+  } else if (x.asked(22, !isPeer(x, sender))) {
     x.emit(Dropped$({ kind: 'Dropped', reason: 'NotAuthentic' }))
   } else {
     matched: {
       if (content.kind === 'Hello') {
         const { receiver, session: theirs, challenge, answer } = content
-        if (x.asked(22, receiver === self)) {
+        if (x.asked(23, receiver === self)) {
           acquaint(x, sender, theirs, challenge, answer)
           x.emit(Dropped$({ kind: 'Dropped', reason: 'Greeting' }))
           break matched
@@ -525,7 +525,7 @@ function onArrivedInRunning(x: SessionsWork, { sender, key, content }: Arrived):
   }
 }
 
-/** spec/envelope.mu:192 */
+/** spec/envelope.mu:188 */
 function onArrivedInStarting(x: SessionsWork): void {
   x.emit(Dropped$({ kind: 'Dropped', reason: 'NotOfASession' }))
 }
@@ -536,28 +536,27 @@ function onArrivedInStarting(x: SessionsWork): void {
  */
 function greet(x: SessionsWork, peer: NodeId, answer: string | null, asks: boolean): void {
   const { state } = x
+  if (!x.asked(0, first(state.keys) !== null)) return // there is no key to greet with
   const key = first(state.keys)
-  if (key === null) {
-    // there is no key to greet with
-  } else {
-    if (x.asked(0, asks && !has(state.challenges, peer))) {
+  if (key !== null) {
+    if (x.asked(1, asks && !has(state.challenges, peer))) {
       x.emit(Draw$({ kind: 'Draw', purpose: Challenge$({ kind: 'Challenge', peer, answer }) }))
     } else {
       const challenge: string | null = (asks ? get(state.challenges, peer) : null) as string | null
       x.emit(Greet$({ kind: 'Greet', key, receiver: peer, session: state.session, challenge, answer }))
     }
-  }
+  } else {}
 }
 
-/** Nobody can make us send more than we are sent. (spec/envelope.mu:138) */
+/** Nobody can make us send more than we are sent. (spec/envelope.mu:134) */
 function knock(x: SessionsWork, peer: NodeId): void {
   const { config, state } = x
-  if (!x.asked(1, !has(state.armed, patience(peer)))) return // it was greeted just now
+  if (!x.asked(2, !has(state.armed, patience(peer)))) return // it was greeted just now
   x.arm(patience(peer), config.patience)
   greet(x, peer, null, true)
 }
 
-/** spec/envelope.mu:145 */
+/** spec/envelope.mu:141 */
 function acquaint(
   x: SessionsWork,
   peer: NodeId,
@@ -566,21 +565,21 @@ function acquaint(
   answer: string | null,
 ): void {
   const { state } = x
-  if (x.asked(2, answer !== null && answer === get(state.challenges, peer))) {
-    state.challenges = x.wrote(3, dropKeys(state.challenges, setOf<NodeId>([peer])))
-    if (x.asked(4, get(state.proved, peer) !== theirs)) {
-      state.proved = x.wrote(5, put(state.proved, peer, theirs))
-      state.sent = x.wrote(6, put(state.sent, peer, 0))
-      state.windows = x.wrote(7, put(state.windows, peer, unused))
+  if (x.asked(3, answer !== null && answer === get(state.challenges, peer))) {
+    state.challenges = x.wrote(4, dropKeys(state.challenges, setOf<NodeId>([peer])))
+    if (x.asked(5, get(state.proved, peer) !== theirs)) {
+      state.proved = x.wrote(6, put(state.proved, peer, theirs))
+      state.sent = x.wrote(7, put(state.sent, peer, 0))
+      state.windows = x.wrote(8, put(state.windows, peer, unused))
       x.emit(Acquainted$({ kind: 'Acquainted', peer, session: theirs }))
     }
   }
-  if (x.asked(8, challenge !== null)) {
+  if (x.asked(9, challenge !== null)) {
     greet(x, peer, challenge, get(state.proved, peer) !== theirs)
   }
 }
 
-/** spec/envelope.mu:194 */
+/** spec/envelope.mu:190 */
 function open(x: SessionsWork, peer: NodeId, key: number, what: Sealed | null): void {
   const { self, state } = x
   const theirs = get(state.proved, peer)
@@ -591,7 +590,7 @@ function open(x: SessionsWork, peer: NodeId, key: number, what: Sealed | null): 
     matched: {
       if (what !== null) {
         if (x.asked(
-          9,
+          10,
           what.key === key &&
             what.sender === peer &&
             what.receiver === self &&
@@ -611,13 +610,13 @@ function open(x: SessionsWork, peer: NodeId, key: number, what: Sealed | null): 
   }
 }
 
-/** Only what is authentic moves the window. (spec/envelope.mu:218) */
+/** Only what is authentic moves the window. (spec/envelope.mu:214) */
 function takeOfSessions(x: SessionsWork, of2: Sealed): void {
   const { config, state } = x
-  const window = valueAt(state.windows, of2.sender, '219:18')
-  if (x.asked(10, admits(window, config.width, of2.counter))) {
+  const window = valueAt(state.windows, of2.sender, '215:18')
+  if (x.asked(11, admits(window, config.width, of2.counter))) {
     const key = of2.sender
-    state.windows = x.wrote(11, put(state.windows, key, after(window, config.width, of2.counter)))
+    state.windows = x.wrote(12, put(state.windows, key, after(window, config.width, of2.counter)))
     x.emit(Admitted$({ kind: 'Admitted', of: of2 }))
   } else {
     x.emit(Dropped$({ kind: 'Dropped', reason: 'SentAgain' }))
@@ -646,29 +645,30 @@ const settings: Settings<SessionsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 127, column: 12, text: 'asks and peer not in challenges' },
-  /* 1 */ { kind: 'when', file, line: 139, column: 10, text: 'not armed(patience(peer))', reason: 'it was greeted just now' },
-  /* 2 */ { kind: 'if', file, line: 146, column: 8, text: 'answer is Some(_) and answer == get(challenges, peer)' },
-  /* 3 */ { kind: 'assign', file, line: 148, column: 7, text: 'challenges := challenges - { peer }', field: 'challenges' },
-  /* 4 */ { kind: 'if', file, line: 150, column: 10, text: 'get(proved, peer) != Some(theirs)' },
-  /* 5 */ { kind: 'assign', file, line: 151, column: 9, text: 'proved[peer] := theirs', field: 'proved' },
-  /* 6 */ { kind: 'assign', file, line: 152, column: 9, text: 'sent[peer] := 0', field: 'sent' },
-  /* 7 */ { kind: 'assign', file, line: 153, column: 9, text: 'windows[peer] := unused', field: 'windows' },
-  /* 8 */ { kind: 'if', file, line: 157, column: 8, text: 'challenge is Some(_)' },
-  /* 9 */ { kind: 'where', file, line: 202, column: 26, text: 'of.key == key and of.sender == peer and of.receiver == self and of.sending == theirs and of.receiving == session' },
-  /* 10 */ { kind: 'if', file, line: 220, column: 8, text: 'admits(window, config.width, of.counter)' },
-  /* 11 */ { kind: 'assign', file, line: 221, column: 7, text: 'windows[of.sender] := after(window, config.width, of.counter)', field: 'windows' },
-  /* 12 */ { kind: 'when', file, line: 102, column: 10, text: 'purpose is Session', reason: 'nobody was challenged yet' },
-  /* 13 */ { kind: 'assign', file, line: 103, column: 5, text: 'become Running', field: 'phase' },
-  /* 14 */ { kind: 'assign', file, line: 104, column: 5, text: 'session := value', field: 'session' },
-  /* 15 */ { kind: 'assign', file, line: 110, column: 9, text: 'challenges[peer] := value', field: 'challenges' },
-  /* 16 */ { kind: 'assign', file, line: 116, column: 26, text: 'keys := next', field: 'keys' },
-  /* 17 */ { kind: 'when', file, line: 163, column: 10, text: 'isPeer(peer)', reason: 'no peer' },
-  /* 18 */ { kind: 'when', file, line: 164, column: 10, text: 'keys != []', reason: 'there is no key to seal with' },
-  /* 19 */ { kind: 'assign', file, line: 169, column: 9, text: 'sent[peer] := counter', field: 'sent' },
-  /* 20 */ { kind: 'if', file, line: 176, column: 8, text: 'key not in keys' },
-  /* 21 */ { kind: 'if', file, line: 178, column: 15, text: 'not isPeer(sender)' },
-  /* 22 */ { kind: 'where', file, line: 182, column: 58, text: 'receiver == self' },
+  /* 0 */ { kind: 'when', file, line: 124, column: 10, text: 'first(keys) is Some(key)', reason: 'there is no key to greet with' },
+  /* 1 */ { kind: 'if', file, line: 125, column: 8, text: 'asks and peer not in challenges' },
+  /* 2 */ { kind: 'when', file, line: 135, column: 10, text: 'not armed(patience(peer))', reason: 'it was greeted just now' },
+  /* 3 */ { kind: 'if', file, line: 142, column: 8, text: 'answer is Some(_) and answer == get(challenges, peer)' },
+  /* 4 */ { kind: 'assign', file, line: 144, column: 7, text: 'challenges := challenges - { peer }', field: 'challenges' },
+  /* 5 */ { kind: 'if', file, line: 146, column: 10, text: 'get(proved, peer) != Some(theirs)' },
+  /* 6 */ { kind: 'assign', file, line: 147, column: 9, text: 'proved[peer] := theirs', field: 'proved' },
+  /* 7 */ { kind: 'assign', file, line: 148, column: 9, text: 'sent[peer] := 0', field: 'sent' },
+  /* 8 */ { kind: 'assign', file, line: 149, column: 9, text: 'windows[peer] := unused', field: 'windows' },
+  /* 9 */ { kind: 'if', file, line: 153, column: 8, text: 'challenge is Some(_)' },
+  /* 10 */ { kind: 'where', file, line: 198, column: 26, text: 'of.key == key and of.sender == peer and of.receiver == self and of.sending == theirs and of.receiving == session' },
+  /* 11 */ { kind: 'if', file, line: 216, column: 8, text: 'admits(window, config.width, of.counter)' },
+  /* 12 */ { kind: 'assign', file, line: 217, column: 7, text: 'windows[of.sender] := after(window, config.width, of.counter)', field: 'windows' },
+  /* 13 */ { kind: 'when', file, line: 102, column: 10, text: 'purpose is Session', reason: 'nobody was challenged yet' },
+  /* 14 */ { kind: 'assign', file, line: 103, column: 5, text: 'become Running', field: 'phase' },
+  /* 15 */ { kind: 'assign', file, line: 104, column: 5, text: 'session := value', field: 'session' },
+  /* 16 */ { kind: 'assign', file, line: 110, column: 9, text: 'challenges[peer] := value', field: 'challenges' },
+  /* 17 */ { kind: 'assign', file, line: 116, column: 26, text: 'keys := next', field: 'keys' },
+  /* 18 */ { kind: 'when', file, line: 159, column: 10, text: 'isPeer(peer)', reason: 'no peer' },
+  /* 19 */ { kind: 'when', file, line: 160, column: 10, text: 'keys != []', reason: 'there is no key to seal with' },
+  /* 20 */ { kind: 'assign', file, line: 165, column: 9, text: 'sent[peer] := counter', field: 'sent' },
+  /* 21 */ { kind: 'if', file, line: 172, column: 8, text: 'key not in keys' },
+  /* 22 */ { kind: 'if', file, line: 174, column: 15, text: 'not isPeer(sender)' },
+  /* 23 */ { kind: 'where', file, line: 178, column: 58, text: 'receiver == self' },
 ]
 
 const rules: Rules<SessionsConfig, SessionsState> = {
@@ -714,7 +714,7 @@ export const Sessions: Machine<SessionsConfig, SessionsState, {
   kind: 'machine',
   name: 'Sessions',
   module: 'envelope',
-  hash: '3a940a47cb42d7e88340bc18c2b92b2c94aaeec17cbd1e05cc15fce358f7afb4',
+  hash: '2ae12039d5f493d5768b254f9c95ca3b227d363b01c2e4abfe7c9457fbd845c0',
   config: settings.fields,
   phases: ['Starting', 'Running'],
   state: rules.state,

@@ -284,18 +284,18 @@ function react(name: string): Reaction<NodelistWork> {
 /** spec/nodelist.mu:54 */
 function onRegular(x: NodelistWork, { ring, members }: Regular): void {
   const { state } = x
-  state.installed = x.wrote(10, ring)
-  state.joined = x.wrote(11, members)
-  state.snapshots = x.wrote(12, emptyMap<NodeId, Snapshot>())
-  state.roster = x.wrote(13, null)
+  state.installed = x.wrote(11, ring)
+  state.joined = x.wrote(12, members)
+  state.snapshots = x.wrote(13, emptyMap<NodeId, Snapshot>())
+  state.roster = x.wrote(14, null)
   reach(x)
 }
 
 /** spec/nodelist.mu:61 */
 function onSyncDone(x: NodelistWork, { ring }: SyncDone): void {
   const { state } = x
-  if (!x.asked(14, same(ring, state.installed))) return x.refuse(14) // of an earlier ring
-  if (x.asked(15, state.listing.dynamic)) {
+  if (!x.asked(15, same(ring, state.installed))) return x.refuse(15) // of an earlier ring
+  if (x.asked(16, state.listing.dynamic)) {
     share(x)
   }
 }
@@ -303,13 +303,13 @@ function onSyncDone(x: NodelistWork, { ring }: SyncDone): void {
 /** spec/nodelist.mu:66 */
 function onRelisted(x: NodelistWork, { listing: now, succeeded }: Relisted): void {
   const { state } = x
-  if (!x.asked(16, succeeded)) return x.refuse(16) // what was read before goes on
-  if (!x.asked(17, !same(now, state.listing))) return x.refuse(17) // it says the same
+  if (!x.asked(17, succeeded)) return x.refuse(17) // what was read before goes on
+  if (!x.asked(18, !same(now, state.listing))) return x.refuse(18) // it says the same
   const before2 = state.listing
-  state.listing = x.wrote(18, now)
-  if (!x.asked(19, before2.dynamic || now.dynamic)) return x.refuse(19) // the mode is off
+  state.listing = x.wrote(19, now)
+  if (!x.asked(20, before2.dynamic || now.dynamic)) return x.refuse(20) // the mode is off
   state.delisted = x.wrote(
-    20,
+    21,
     size(now.ids) === 0 ? emptySet<NodeId>() : without(union(state.delisted, before2.ids), now.ids),
   )
   reach(x)
@@ -319,16 +319,16 @@ function onRelisted(x: NodelistWork, { listing: now, succeeded }: Relisted): voi
 /** spec/nodelist.mu:91 */
 function onNodelistShared(x: NodelistWork, { snapshot, from: from2 }: NodelistShared): void {
   const { state } = x
-  if (!x.asked(21, same(snapshot.ring, state.installed))) return x.refuse(21) // of an earlier ring
-  state.snapshots = x.wrote(22, put(state.snapshots, from2, snapshot))
+  if (!x.asked(22, same(snapshot.ring, state.installed))) return x.refuse(22) // of an earlier ring
+  state.snapshots = x.wrote(23, put(state.snapshots, from2, snapshot))
   decide(x)
 }
 
 /** spec/nodelist.mu:96 */
 function onRosterIs(x: NodelistWork, { roster: now }: RosterIs): void {
   const { state } = x
-  if (!x.asked(23, !same(state.roster, now))) return x.refuse(23) // it is as it was
-  state.roster = x.wrote(24, now)
+  if (!x.asked(24, !same(state.roster, now))) return x.refuse(24) // it is as it was
+  state.roster = x.wrote(25, now)
   decide(x)
 }
 
@@ -359,30 +359,23 @@ function reach(x: NodelistWork): void {
 /** spec/nodelist.mu:102 */
 function decide(x: NodelistWork): void {
   const { state } = x
+  if (!x.asked(2, state.roster !== null)) return // a CIB changes with quorum only
   const cib = state.roster
-  matched: {
-    if (cib !== null) {
-      if (x.asked(2, cib.quorate)) {
-        const off = without(
-          state.joined,
-          setOf<NodeId>(pairs(state.snapshots).filter(([n, s]) => s.listing.dynamic).map(([n, s]) => n)),
-        )
-        if (x.asked(3, size(off) === 0)) {
-          amend(x, cib)
-        } else if (x.asked(4, state.listing.dynamic)) {
-          defer(x, mapOf<NodeId, Obstacle>(off.items.map(n2 => [n2, 'NotDynamic'] as const)))
-        }
-        break matched
-      }
+  if (cib !== null) {
+    if (!x.asked(3, cib.quorate)) return // a CIB changes with quorum only
+    const off = without(
+      state.joined,
+      setOf<NodeId>(pairs(state.snapshots).filter(([n, s]) => s.listing.dynamic).map(([n, s]) => n)),
+    )
+    if (x.asked(4, size(off) === 0)) {
+      amend(x, cib)
+    } else if (x.asked(5, state.listing.dynamic)) {
+      defer(x, mapOf<NodeId, Obstacle>(off.items.map(n2 => [n2, 'NotDynamic'] as const)))
     }
-    {
-      // a CIB changes with quorum only
-      break matched
-    }
-  }
+  } else {}
 }
 
-/** spec/nodelist.mu:116 */
+/** spec/nodelist.mu:108 */
 function amend(x: NodelistWork, cib: Roster): void {
   const { state } = x
   const known = keysOf(cib.names)
@@ -408,30 +401,30 @@ function amend(x: NodelistWork, cib: Roster): void {
       mapOf<NodeId, Obstacle>(union(disputed, stale).items.map(n6 => [n6, 'Mismatch'] as const)),
     ),
   )
-  if (x.asked(5, size(added) !== 0 || size(removed) !== 0)) {
+  if (x.asked(6, size(added) !== 0 || size(removed) !== 0)) {
     x.emit(Amend$({ kind: 'Amend', added, removed }))
   }
 }
 
-/** A delisting is used up with the node that it was about. (spec/nodelist.mu:153) */
+/** A delisting is used up with the node that it was about. (spec/nodelist.mu:144) */
 function purge(x: NodelistWork, kept: SortedSet<NodeId>): void {
   const { self, state } = x
-  state.delisted = x.wrote(6, without(state.delisted, without(valueAt(state.snapshots, self, '154:29').delisted, kept)))
-  state.snapshots = x.wrote(7, mapValues(state.snapshots, s => alter(s, { delisted: intersect(s.delisted, kept) })))
+  state.delisted = x.wrote(7, without(state.delisted, without(valueAt(state.snapshots, self, '145:29').delisted, kept)))
+  state.snapshots = x.wrote(8, mapValues(state.snapshots, s => alter(s, { delisted: intersect(s.delisted, kept) })))
 }
 
-/** spec/nodelist.mu:158 */
+/** spec/nodelist.mu:149 */
 function defer(x: NodelistWork, now: SortedMap<NodeId, Obstacle>): void {
   const { state } = x
   for (const [node, obstacle] of pairs(now)) {
-    if (x.asked(8, get(state.obstacles, node) !== obstacle)) {
+    if (x.asked(9, get(state.obstacles, node) !== obstacle)) {
       x.emit(Deferred$({ kind: 'Deferred', node, obstacle }))
     }
   }
-  state.obstacles = x.wrote(9, now)
+  state.obstacles = x.wrote(10, now)
 }
 
-/** Files of an older version have no say. (spec/nodelist.mu:133) */
+/** Files of an older version have no say. (spec/nodelist.mu:125) */
 function newest({ state }: NodelistReading): SortedSet<SortedSet<NodeId>> {
   return setOf<SortedSet<NodeId>>(
     state.snapshots.values.filter(s => !state.snapshots.values.some(o => o.listing.version > s.listing.version)).map(
@@ -440,19 +433,19 @@ function newest({ state }: NodelistReading): SortedSet<SortedSet<NodeId>> {
   )
 }
 
-/** Where there is no nodelist, every node counts as listed. (spec/nodelist.mu:136) */
+/** Where there is no nodelist, every node counts as listed. (spec/nodelist.mu:128) */
 function listedByAll(x: NodelistReading, node: NodeId): boolean {
   return newest(x).items.every(ids => size(ids) === 0 || has(ids, node))
 }
 
-/** spec/nodelist.mu:137 */
+/** spec/nodelist.mu:129 */
 function listedByNone(x: NodelistReading, node: NodeId): boolean {
   return newest(x).items.every(ids => size(ids) !== 0 && !has(ids, node))
 }
 
 /**
  * Only who is on this ring has been seen: a join before a node was removed does not bring it back.
- * (spec/nodelist.mu:140)
+ * (spec/nodelist.mu:132)
  */
 function newcomers(x: NodelistReading, names: SortedMap<NodeId, string>): SortedMap<NodeId, NodeEntry> {
   const { state } = x
@@ -468,7 +461,6 @@ function newcomers(x: NodelistReading, names: SortedMap<NodeId, string>): Sorted
         }
       }
       {
-        // it waits
         break matched
       }
     }
@@ -491,29 +483,30 @@ const settings: Settings<NodelistConfig> = {
 const sites: readonly Site[] = [
   /* 0 */ { kind: 'when', file, line: 84, column: 10, text: 'listing.dynamic and listing.ids != {} and peers != reached', reason: 'they stay' },
   /* 1 */ { kind: 'assign', file, line: 85, column: 5, text: 'reached := peers', field: 'reached' },
-  /* 2 */ { kind: 'where', file, line: 104, column: 23, text: 'cib.quorate' },
-  /* 3 */ { kind: 'if', file, line: 106, column: 12, text: 'off == {}' },
-  /* 4 */ { kind: 'if', file, line: 108, column: 19, text: 'listing.dynamic' },
-  /* 5 */ { kind: 'if', file, line: 129, column: 8, text: 'added != {} or removed != {}' },
-  /* 6 */ { kind: 'assign', file, line: 154, column: 5, text: 'delisted := delisted - (snapshots[self].delisted - kept)', field: 'delisted' },
-  /* 7 */ { kind: 'assign', file, line: 155, column: 5, text: 'snapshots := { n: s with { delisted: s.delisted & kept } for n, s in snapshots }', field: 'snapshots' },
-  /* 8 */ { kind: 'if', file, line: 160, column: 10, text: 'get(obstacles, node) != Some(obstacle)' },
-  /* 9 */ { kind: 'assign', file, line: 162, column: 5, text: 'obstacles := now', field: 'obstacles' },
-  /* 10 */ { kind: 'assign', file, line: 55, column: 5, text: 'installed := ring', field: 'installed' },
-  /* 11 */ { kind: 'assign', file, line: 56, column: 5, text: 'joined := members', field: 'joined' },
-  /* 12 */ { kind: 'assign', file, line: 57, column: 5, text: 'snapshots := {}', field: 'snapshots' },
-  /* 13 */ { kind: 'assign', file, line: 58, column: 5, text: 'roster := None', field: 'roster' },
-  /* 14 */ { kind: 'when', file, line: 62, column: 10, text: 'ring == installed', reason: 'of an earlier ring' },
-  /* 15 */ { kind: 'if', file, line: 63, column: 8, text: 'listing.dynamic' },
-  /* 16 */ { kind: 'when', file, line: 67, column: 10, text: 'succeeded', reason: 'what was read before goes on' },
-  /* 17 */ { kind: 'when', file, line: 68, column: 10, text: 'now != listing', reason: 'it says the same' },
-  /* 18 */ { kind: 'assign', file, line: 70, column: 5, text: 'listing := now', field: 'listing' },
-  /* 19 */ { kind: 'when', file, line: 71, column: 10, text: 'before.dynamic or now.dynamic', reason: 'the mode is off' },
-  /* 20 */ { kind: 'assign', file, line: 72, column: 5, text: 'delisted := if now.ids == {} then {} else delisted + before.ids - now.ids', field: 'delisted' },
-  /* 21 */ { kind: 'when', file, line: 92, column: 10, text: 'snapshot.ring == installed', reason: 'of an earlier ring' },
-  /* 22 */ { kind: 'assign', file, line: 93, column: 5, text: 'snapshots[from] := snapshot', field: 'snapshots' },
-  /* 23 */ { kind: 'when', file, line: 97, column: 10, text: 'roster != Some(now)', reason: 'it is as it was' },
-  /* 24 */ { kind: 'assign', file, line: 98, column: 5, text: 'roster := Some(now)', field: 'roster' },
+  /* 2 */ { kind: 'when', file, line: 103, column: 10, text: 'roster is Some(cib) and cib.quorate', reason: 'a CIB changes with quorum only' },
+  /* 3 */ { kind: 'when', file, line: 103, column: 34, text: 'cib.quorate', reason: 'a CIB changes with quorum only' },
+  /* 4 */ { kind: 'if', file, line: 105, column: 8, text: 'off == {}' },
+  /* 5 */ { kind: 'if', file, line: 105, column: 41, text: 'listing.dynamic' },
+  /* 6 */ { kind: 'if', file, line: 121, column: 8, text: 'added != {} or removed != {}' },
+  /* 7 */ { kind: 'assign', file, line: 145, column: 5, text: 'delisted := delisted - (snapshots[self].delisted - kept)', field: 'delisted' },
+  /* 8 */ { kind: 'assign', file, line: 146, column: 5, text: 'snapshots := { n: s with { delisted: s.delisted & kept } for n, s in snapshots }', field: 'snapshots' },
+  /* 9 */ { kind: 'if', file, line: 151, column: 10, text: 'get(obstacles, node) != Some(obstacle)' },
+  /* 10 */ { kind: 'assign', file, line: 153, column: 5, text: 'obstacles := now', field: 'obstacles' },
+  /* 11 */ { kind: 'assign', file, line: 55, column: 5, text: 'installed := ring', field: 'installed' },
+  /* 12 */ { kind: 'assign', file, line: 56, column: 5, text: 'joined := members', field: 'joined' },
+  /* 13 */ { kind: 'assign', file, line: 57, column: 5, text: 'snapshots := {}', field: 'snapshots' },
+  /* 14 */ { kind: 'assign', file, line: 58, column: 5, text: 'roster := None', field: 'roster' },
+  /* 15 */ { kind: 'when', file, line: 62, column: 10, text: 'ring == installed', reason: 'of an earlier ring' },
+  /* 16 */ { kind: 'if', file, line: 63, column: 8, text: 'listing.dynamic' },
+  /* 17 */ { kind: 'when', file, line: 67, column: 10, text: 'succeeded', reason: 'what was read before goes on' },
+  /* 18 */ { kind: 'when', file, line: 68, column: 10, text: 'now != listing', reason: 'it says the same' },
+  /* 19 */ { kind: 'assign', file, line: 70, column: 5, text: 'listing := now', field: 'listing' },
+  /* 20 */ { kind: 'when', file, line: 71, column: 10, text: 'before.dynamic or now.dynamic', reason: 'the mode is off' },
+  /* 21 */ { kind: 'assign', file, line: 72, column: 5, text: 'delisted := if now.ids == {} then {} else delisted + before.ids - now.ids', field: 'delisted' },
+  /* 22 */ { kind: 'when', file, line: 92, column: 10, text: 'snapshot.ring == installed', reason: 'of an earlier ring' },
+  /* 23 */ { kind: 'assign', file, line: 93, column: 5, text: 'snapshots[from] := snapshot', field: 'snapshots' },
+  /* 24 */ { kind: 'when', file, line: 97, column: 10, text: 'roster != Some(now)', reason: 'it is as it was' },
+  /* 25 */ { kind: 'assign', file, line: 98, column: 5, text: 'roster := Some(now)', field: 'roster' },
 ]
 
 const rules: Rules<NodelistConfig, NodelistState> = {
@@ -541,7 +534,7 @@ export const Nodelist: Machine<NodelistConfig, NodelistState, {
   kind: 'machine',
   name: 'Nodelist',
   module: 'nodelist',
-  hash: '93624bd319e2d158e66b50aa59a96314322f4c0e3b883bbcd6e61db640c5dc22',
+  hash: '7123eb4480bc86add265144be009e73db66af8be0130f1df6f423553daace342',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -12,7 +12,6 @@ import {
   configure,
   firstState,
   ignoring,
-  onlyFor,
   takeStep,
 } from '../src/core/reduce.ts'
 import { type List, type SortedSet, maker } from '../src/core/value.ts'
@@ -84,12 +83,7 @@ function react(name: string): Reaction<ParentWordsWork> {
   return match<string, Reaction<ParentWordsWork>>(name)
     .with('start', () => () => {})
     .with('Tell', () => (x, { body }) => onTell(x, body as Tell))
-    .with('Deliver', () => onlyFor(
-      'payload',
-      ['GroupMcast'],
-      'it is not for parents',
-      (x, { body }) => onDeliver(x, body as Deliver),
-    ))
+    .with('Deliver', () => (x, { body }) => onDeliver(x, body as Deliver))
     .otherwise(() => ignoring('not handled here'))
 }
 
@@ -104,21 +98,14 @@ function onTell(x: ParentWordsWork, { word }: Tell): void {
 
 /** spec/satellite-nodes.mu:32 */
 function onDeliver(x: ParentWordsWork, { payload, from: peer }: Deliver): void {
-  matched: {
-    if (payload.kind === 'GroupMcast') {
-      const { group, body: body2 } = payload
-      if (x.asked(0, group === parents)) {
-        for (const word of read(body2).items) {
-          x.emit(Told$({ kind: 'Told', word, from: peer }))
-        }
-        break matched
-      }
+  if (!x.asked(0, payload.kind === 'GroupMcast')) return x.refuse(0) // it is not for parents
+  if (payload.kind === 'GroupMcast') {
+    const { group, body: body2 } = payload
+    if (!x.asked(1, group === parents)) return x.refuse(1) // it is not for parents
+    for (const word of read(body2).items) {
+      x.emit(Told$({ kind: 'Told', word, from: peer }))
     }
-    {
-      x.ignore('it is not for parents')
-      break matched
-    }
-  }
+  } else {}
 }
 
 const settings: Settings<ParentWordsConfig> = {
@@ -128,7 +115,8 @@ const settings: Settings<ParentWordsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'where', file, line: 34, column: 43, text: 'group == parents' },
+  /* 0 */ { kind: 'when', file, line: 33, column: 10, text: 'payload is GroupMcast(group, _, body, _) and group == parents', reason: 'it is not for parents' },
+  /* 1 */ { kind: 'when', file, line: 33, column: 55, text: 'group == parents', reason: 'it is not for parents' },
 ]
 
 const rules: Rules<ParentWordsConfig, ParentWordsState> = {
@@ -147,7 +135,7 @@ export const ParentWords: Machine<ParentWordsConfig, ParentWordsState, {
   kind: 'machine',
   name: 'ParentWords',
   module: 'satellite-nodes',
-  hash: '7ea65b4b904ecb4298301d2b3301c570f3b9f09d6459ccaab2bb99310652161f',
+  hash: '817c0fd3829aa2ee64864a220fa8fe56480fc978d6f6e5b296084fdb4c46bb4e',
   config: settings.fields,
   phases: [],
   state: rules.state,

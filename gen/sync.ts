@@ -13,7 +13,6 @@ import {
   configure,
   firstState,
   ignoring,
-  onlyFor,
   takeStep,
 } from '../src/core/reduce.ts'
 import type { RecordShape } from '../src/core/shape.ts'
@@ -185,18 +184,8 @@ function react(name: string, phase: SyncPhase): Reaction<SyncWork> {
     .with('start', () => () => {})
     .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
     .with('Deliver', () => match<SyncPhase, Reaction<SyncWork>>(phase)
-      .with('Building', () => onlyFor(
-        'payload',
-        ['ServiceBuild'],
-        'no service has its turn yet',
-        (x, { body }) => onDeliverInBuilding(x, body as Deliver),
-      ))
-      .with('Turning', () => onlyFor(
-        'payload',
-        ['Barrier'],
-        'of a service',
-        (x, { body }) => onDeliverInTurning(x, body as Deliver),
-      ))
+      .with('Building', () => (x, { body }) => onDeliverInBuilding(x, body as Deliver))
+      .with('Turning', () => (x, { body }) => onDeliverInTurning(x, body as Deliver))
       .with('Idle', () => ignoring('the ring is synchronised'))
       .exhaustive())
     .with('Said', () => match<SyncPhase, Reaction<SyncWork>>(phase)
@@ -225,65 +214,63 @@ function onRegular(x: SyncWork, { ring: installed, members: all }: Regular): voi
 /** spec/sync.mu:50 */
 function onDeliverInBuilding(x: SyncWork, { payload, from: peer }: Deliver): void {
   const { config, state } = x
+  if (!x.asked(8, payload.kind === 'ServiceBuild')) return x.refuse(8) // no service has its turn yet
   if (payload.kind === 'ServiceBuild') {
     const { ring: theirs, services } = payload
-    if (!x.asked(8, same(theirs, state.ring))) return x.refuse(8) // of another ring
-    state.built = x.wrote(9, put(state.built, peer, services))
+    if (!x.asked(9, same(theirs, state.ring))) return x.refuse(9) // of another ring
+    state.built = x.wrote(10, put(state.built, peer, services))
     // not all have said what they have
-    if (!x.asked(10, subset(state.members, keysOf(state.built)))) return x.refuse(10)
+    if (!x.asked(11, subset(state.members, keysOf(state.built)))) return x.refuse(11)
     let all: SortedSet<number> = config.services
     for (const has2 of state.built.values) {
       all = union(all, has2)
     }
-    x.become(11, 'Turning')
-    state.turns = x.wrote(12, toList(all))
+    x.become(12, 'Turning')
+    state.turns = x.wrote(13, toList(all))
     next(x)
-  } else {
-    x.ignore('no service has its turn yet')
-  }
+  } else {}
 }
 
-/** spec/sync.mu:65 */
+/** spec/sync.mu:61 */
 function onDeliverInTurning(x: SyncWork, { payload, from: peer }: Deliver): void {
   const { state } = x
+  if (!x.asked(14, payload.kind === 'Barrier')) return x.refuse(14) // of a service
   if (payload.kind === 'Barrier') {
     const { ring: theirs } = payload
-    if (!x.asked(13, same(theirs, state.ring))) return x.refuse(13) // of another ring
-    state.done = x.wrote(14, union(state.done, setOf<NodeId>([peer])))
-    if (!x.asked(15, subset(state.members, state.done))) return x.refuse(15) // not all are done
-    x.emit(Activate$({ kind: 'Activate', service: itemAt(state.turns, 0, '71:32') }))
-    state.turns = x.wrote(16, drop(state.turns, 1))
+    if (!x.asked(15, same(theirs, state.ring))) return x.refuse(15) // of another ring
+    state.done = x.wrote(16, union(state.done, setOf<NodeId>([peer])))
+    if (!x.asked(17, subset(state.members, state.done))) return x.refuse(17) // not all are done
+    x.emit(Activate$({ kind: 'Activate', service: itemAt(state.turns, 0, '66:28') }))
+    state.turns = x.wrote(18, drop(state.turns, 1))
     next(x)
-  } else {
-    x.ignore('of a service')
-  }
+  } else {}
 }
 
-/** Behind what the service said in its turn. (spec/sync.mu:92) */
+/** Behind what the service said in its turn. (spec/sync.mu:84) */
 function onSaid(x: SyncWork): void {
   const { state } = x
   // the service is not done yet
-  if (!x.asked(17, !has(state.held, itemAt(state.turns, 0, '93:10')))) return x.refuse(17)
+  if (!x.asked(19, !has(state.held, itemAt(state.turns, 0, '85:10')))) return x.refuse(19)
   x.emit(Multicast$({ kind: 'Multicast', payload: Barrier$({ kind: 'Barrier', ring: state.ring }) }))
 }
 
-/** spec/sync.mu:98 */
+/** spec/sync.mu:90 */
 function onHold(x: SyncWork, { service }: Hold): void {
   const { state } = x
-  state.held = x.wrote(18, union(state.held, setOf<number>([service])))
+  state.held = x.wrote(20, union(state.held, setOf<number>([service])))
 }
 
-/** spec/sync.mu:99 */
+/** spec/sync.mu:91 */
 function onRelease(x: SyncWork, { service }: Release): void {
   const { state } = x
-  if (!x.asked(19, has(state.held, service))) return x.refuse(19) // nothing waits for it
-  state.held = x.wrote(20, without(state.held, setOf<number>([service])))
-  if (x.asked(21, size(state.turns) !== 0 && itemAt(state.turns, 0, '103:24') === service)) {
+  if (!x.asked(21, has(state.held, service))) return x.refuse(21) // nothing waits for it
+  state.held = x.wrote(22, without(state.held, setOf<number>([service])))
+  if (x.asked(23, size(state.turns) !== 0 && itemAt(state.turns, 0, '95:24') === service)) {
     x.emit(Said$({ kind: 'Said' }))
   }
 }
 
-/** spec/sync.mu:80 */
+/** spec/sync.mu:72 */
 function next(x: SyncWork): void {
   const { state } = x
   state.done = x.wrote(0, emptySet<NodeId>())
@@ -291,7 +278,7 @@ function next(x: SyncWork): void {
     x.become(2, 'Idle')
     x.emit(SyncDone$({ kind: 'SyncDone', ring: state.ring }))
   } else {
-    x.emit(Turn$({ kind: 'Turn', service: itemAt(state.turns, 0, '86:26') }))
+    x.emit(Turn$({ kind: 'Turn', service: itemAt(state.turns, 0, '78:26') }))
     x.emit(Said$({ kind: 'Said' }))
   }
 }
@@ -307,28 +294,30 @@ const settings: Settings<SyncConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 81, column: 5, text: 'done := {}', field: 'done' },
-  /* 1 */ { kind: 'if', file, line: 82, column: 8, text: 'turns == []' },
-  /* 2 */ { kind: 'assign', file, line: 83, column: 7, text: 'become Idle', field: 'phase' },
+  /* 0 */ { kind: 'assign', file, line: 73, column: 5, text: 'done := {}', field: 'done' },
+  /* 1 */ { kind: 'if', file, line: 74, column: 8, text: 'turns == []' },
+  /* 2 */ { kind: 'assign', file, line: 75, column: 7, text: 'become Idle', field: 'phase' },
   /* 3 */ { kind: 'assign', file, line: 42, column: 5, text: 'become Building', field: 'phase' },
   /* 4 */ { kind: 'assign', file, line: 43, column: 5, text: 'ring := installed', field: 'ring' },
   /* 5 */ { kind: 'assign', file, line: 44, column: 5, text: 'members := all', field: 'members' },
   /* 6 */ { kind: 'assign', file, line: 45, column: 5, text: 'built := {}', field: 'built' },
   /* 7 */ { kind: 'assign', file, line: 46, column: 5, text: 'held := {}', field: 'held' },
-  /* 8 */ { kind: 'when', file, line: 53, column: 14, text: 'theirs == ring', reason: 'of another ring' },
-  /* 9 */ { kind: 'assign', file, line: 54, column: 9, text: 'built[peer] := services', field: 'built' },
-  /* 10 */ { kind: 'when', file, line: 55, column: 14, text: 'members subset keys(built)', reason: 'not all have said what they have' },
-  /* 11 */ { kind: 'assign', file, line: 58, column: 9, text: 'become Turning', field: 'phase' },
-  /* 12 */ { kind: 'assign', file, line: 59, column: 9, text: 'turns := toList(all)', field: 'turns' },
-  /* 13 */ { kind: 'when', file, line: 68, column: 14, text: 'theirs == ring', reason: 'of another ring' },
-  /* 14 */ { kind: 'assign', file, line: 69, column: 9, text: 'done := done + { peer }', field: 'done' },
-  /* 15 */ { kind: 'when', file, line: 70, column: 14, text: 'members subset done', reason: 'not all are done' },
-  /* 16 */ { kind: 'assign', file, line: 72, column: 9, text: 'turns := drop(turns, 1)', field: 'turns' },
-  /* 17 */ { kind: 'when', file, line: 93, column: 10, text: 'turns[0] not in held', reason: 'the service is not done yet' },
-  /* 18 */ { kind: 'assign', file, line: 98, column: 22, text: 'held := held + { service }', field: 'held' },
-  /* 19 */ { kind: 'when', file, line: 100, column: 10, text: 'service in held', reason: 'nothing waits for it' },
-  /* 20 */ { kind: 'assign', file, line: 101, column: 5, text: 'held := held - { service }', field: 'held' },
-  /* 21 */ { kind: 'if', file, line: 103, column: 8, text: 'turns != [] and turns[0] == service' },
+  /* 8 */ { kind: 'when', file, line: 51, column: 10, text: 'payload is ServiceBuild(theirs, services)', reason: 'no service has its turn yet' },
+  /* 9 */ { kind: 'when', file, line: 52, column: 10, text: 'theirs == ring', reason: 'of another ring' },
+  /* 10 */ { kind: 'assign', file, line: 53, column: 5, text: 'built[peer] := services', field: 'built' },
+  /* 11 */ { kind: 'when', file, line: 54, column: 10, text: 'members subset keys(built)', reason: 'not all have said what they have' },
+  /* 12 */ { kind: 'assign', file, line: 57, column: 5, text: 'become Turning', field: 'phase' },
+  /* 13 */ { kind: 'assign', file, line: 58, column: 5, text: 'turns := toList(all)', field: 'turns' },
+  /* 14 */ { kind: 'when', file, line: 62, column: 10, text: 'payload is Barrier(theirs)', reason: 'of a service' },
+  /* 15 */ { kind: 'when', file, line: 63, column: 10, text: 'theirs == ring', reason: 'of another ring' },
+  /* 16 */ { kind: 'assign', file, line: 64, column: 5, text: 'done := done + { peer }', field: 'done' },
+  /* 17 */ { kind: 'when', file, line: 65, column: 10, text: 'members subset done', reason: 'not all are done' },
+  /* 18 */ { kind: 'assign', file, line: 67, column: 5, text: 'turns := drop(turns, 1)', field: 'turns' },
+  /* 19 */ { kind: 'when', file, line: 85, column: 10, text: 'turns[0] not in held', reason: 'the service is not done yet' },
+  /* 20 */ { kind: 'assign', file, line: 90, column: 22, text: 'held := held + { service }', field: 'held' },
+  /* 21 */ { kind: 'when', file, line: 92, column: 10, text: 'service in held', reason: 'nothing waits for it' },
+  /* 22 */ { kind: 'assign', file, line: 93, column: 5, text: 'held := held - { service }', field: 'held' },
+  /* 23 */ { kind: 'if', file, line: 95, column: 8, text: 'turns != [] and turns[0] == service' },
 ]
 
 const rules: Rules<SyncConfig, SyncState> = {
@@ -359,7 +348,7 @@ export const Sync: Machine<SyncConfig, SyncState, {
   kind: 'machine',
   name: 'Sync',
   module: 'sync',
-  hash: '22d4b02de8e9c8e162607bcf524537481f6837af8c258443153583222cefa8ff',
+  hash: 'd60eee2936db941a0ef9343c418c0b82889d664acefa58fe7c5aa25c5e949ccb',
   config: settings.fields,
   phases: ['Idle', 'Building', 'Turning'],
   state: rules.state,

@@ -1070,38 +1070,38 @@ function react(name: string, phase: TicketPhase): Reaction<TicketWork> {
 /** spec/ticket.mu:268 */
 function onStart(x: TicketWork): void {
   const { config, self, state } = x
-  if (x.asked(155, config.volatile || config.floating)) {
+  if (x.asked(157, config.volatile || config.floating)) {
     forget(x)
   }
-  if (!x.asked(156, !config.floating)) return x.refuse(156) // it waits for what the cluster knows
-  if (x.asked(157, state.leader !== null || state.revoked || state.vacant && !isSite(x))) {
-    state.committed = x.wrote(158, state.term)
+  if (!x.asked(158, !config.floating)) return x.refuse(158) // it waits for what the cluster knows
+  if (x.asked(159, state.leader !== null || state.revoked || state.vacant && !isSite(x))) {
+    state.committed = x.wrote(160, state.term)
   }
-  if (x.asked(159, strict(x) && state.leader === self)) {
-    state.vacant = x.wrote(160, true)
+  if (x.asked(161, strict(x) && state.leader === self)) {
+    state.vacant = x.wrote(162, true)
   }
-  if (x.asked(161, isBlank(x))) {
+  if (x.asked(163, isBlank(x))) {
     x.arm(amnesia, delay(int(config.expire + config.acquireAfter, '243:19'), '273:20'))
   }
-  if (x.asked(162, state.granted || isBlank(x) && config.reports)) {
-    state.active = x.wrote(163, true)
+  if (x.asked(164, state.granted || isBlank(x) && config.reports)) {
+    state.active = x.wrote(165, true)
   }
-  state.unverified = x.wrote(164, strict(x) && state.active && config.assisted)
-  if (x.asked(165, strict(x) && state.active)) {
+  state.unverified = x.wrote(166, strict(x) && state.active && config.assisted)
+  if (x.asked(167, strict(x) && state.active)) {
     x.arm(hold, delay(int(config.expire + config.acquireAfter, '239:16'), '276:30'))
   }
-  if (x.asked(166, state.granted && !strict(x))) {
+  if (x.asked(168, state.granted && !strict(x))) {
     x.arm(inherited, config.expire)
-  } else if (x.asked(167, state.active)) {
+  } else if (x.asked(169, state.active)) {
     write(x, false)
   }
-  if (x.asked(168, strict(x) && state.revoked)) {
+  if (x.asked(170, strict(x) && state.revoked)) {
     x.arm(stopping, config.acquireAfter)
   }
-  if (x.asked(169, state.leader !== null && state.leader !== self)) {
-    x.become(170, 'Follower')
-    if (x.asked(171, strict(x))) {
-      state.pledged = x.wrote(172, state.term)
+  if (x.asked(171, state.leader !== null && state.leader !== self)) {
+    x.become(172, 'Follower')
+    if (x.asked(173, strict(x))) {
+      state.pledged = x.wrote(174, state.term)
     }
     x.arm(expires, delay(strict(x) ? int(config.expire + config.acquireAfter, '284:40') : config.expire, '284:7'))
   } else {
@@ -1114,7 +1114,7 @@ function onStart(x: TicketWork): void {
 /** spec/ticket.mu:304 */
 function onAmnesia(x: TicketWork): void {
   const { state } = x
-  state.complete = x.wrote(173, true)
+  state.complete = x.wrote(175, true)
 }
 
 /** spec/ticket.mu:308 */
@@ -1123,27 +1123,27 @@ function onResume(
   { term: last2, revoked: wasRevoked, revoking: wasRevoking, validFor, inUse }: Resume,
 ): void {
   const { config, state } = x
-  if (!x.asked(174, config.floating && !state.resumed)) return x.refuse(174) // it has its own state
-  state.resumed = x.wrote(175, true)
-  state.revoked = x.wrote(176, wasRevoked)
-  state.revoking = x.wrote(177, wasRevoking)
-  state.vacant = x.wrote(178, inUse && !state.revoked)
-  if (x.asked(179, inUse || state.revoked)) {
-    state.lastOwned = x.wrote(180, last2)
+  if (!x.asked(176, config.floating && !state.resumed)) return x.refuse(176) // it has its own state
+  state.resumed = x.wrote(177, true)
+  state.revoked = x.wrote(178, wasRevoked)
+  state.revoking = x.wrote(179, wasRevoking)
+  state.vacant = x.wrote(180, inUse && !state.revoked)
+  if (x.asked(181, inUse || state.revoked)) {
+    state.lastOwned = x.wrote(182, last2)
   }
-  if (x.asked(181, state.revoked)) {
-    state.term = x.wrote(182, last2)
-    state.committed = x.wrote(183, last2)
+  if (x.asked(183, state.revoked)) {
+    state.term = x.wrote(184, last2)
+    state.committed = x.wrote(185, last2)
     x.arm(stopping, config.acquireAfter)
   }
-  state.active = x.wrote(184, true)
-  if (x.asked(185, state.principal)) {
+  state.active = x.wrote(186, true)
+  if (x.asked(187, state.principal)) {
     speak(x)
   }
-  if (x.asked(186, state.principal && validFor > 0 && !state.revoked)) {
+  if (x.asked(188, state.principal && validFor > 0 && !state.revoked)) {
     recover(x)
-    state.granted = x.wrote(187, true)
-    state.vacant = x.wrote(188, true)
+    state.granted = x.wrote(189, true)
+    state.vacant = x.wrote(190, true)
     x.arm(inherited, delay(Math.min(config.expire, validFor), '327:7'))
     elect(x, 'Reacquire')
   } else {
@@ -1155,28 +1155,28 @@ function onResume(
 function onStanding(x: TicketWork, { offer: now, value: bid, willing: wants, principal: acts }: Standing): void {
   const { config, self, state } = x
   const wasSilent = isSilent(x)
-  if (x.asked(189, !same(now, state.offer) && state.phase === 'Follower' && has(state.armed, expires))) {
+  if (x.asked(191, !same(now, state.offer) && state.phase === 'Follower' && has(state.armed, expires))) {
     x.send(AskStatus$({ kind: 'AskStatus' }), state.leader ?? self)
   }
-  state.offer = x.wrote(190, now)
-  state.value = x.wrote(191, bid)
-  state.willing = x.wrote(192, wants)
-  state.principal = x.wrote(193, acts)
-  if (x.asked(194, isSilent(x) && !wasSilent)) {
+  state.offer = x.wrote(192, now)
+  state.value = x.wrote(193, bid)
+  state.willing = x.wrote(194, wants)
+  state.principal = x.wrote(195, acts)
+  if (x.asked(196, isSilent(x) && !wasSilent)) {
     fallSilent(x)
-  } else if (x.asked(195, wasSilent && !isSilent(x))) {
+  } else if (x.asked(197, wasSilent && !isSilent(x))) {
     speak(x)
   }
-  if (x.asked(196, state.phase === 'Leader' && !state.willing)) {
+  if (x.asked(198, state.phase === 'Leader' && !state.willing)) {
     release(x)
   }
   // it asks for nothing
-  if (!x.asked(197, now !== null && wouldTake(now) && state.leader === null && !state.revoked)) return x.refuse(197)
-  state.vacant = x.wrote(198, true)
-  if (x.asked(199, state.phase === 'Init' && !has(state.armed, again))) {
+  if (!x.asked(199, now !== null && wouldTake(now) && state.leader === null && !state.revoked)) return x.refuse(199)
+  state.vacant = x.wrote(200, true)
+  if (x.asked(201, state.phase === 'Init' && !has(state.armed, again))) {
     x.arm(again, config.timeout)
   }
-  if (x.asked(200, state.phase === 'Follower' && !has(state.armed, again) && !state.consulting)) {
+  if (x.asked(202, state.phase === 'Follower' && !has(state.armed, again) && !state.consulting)) {
     x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '372:68', 0))
   }
 }
@@ -1184,7 +1184,7 @@ function onStanding(x: TicketWork, { offer: now, value: bid, willing: wants, pri
 /** spec/ticket.mu:393 */
 function onAbstain(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(201, state.leader === null && !has(state.armed, again))) {
+  if (x.asked(203, state.leader === null && !has(state.armed, again))) {
     x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '394:46', 0))
   }
 }
@@ -1193,18 +1193,18 @@ function onAbstain(x: TicketWork): void {
 function onAnnounce(x: TicketWork): void {
   const { config, state } = x
   // the lease will expire for whoever has not heard
-  if (!x.asked(202, state.retry < config.retries)) return x.refuse(202)
-  state.retry = x.wrote(203, int(state.retry + 1, '401:14'))
+  if (!x.asked(204, state.retry < config.retries)) return x.refuse(204)
+  state.retry = x.wrote(205, int(state.retry + 1, '401:14'))
   announceRelease(x)
 }
 
-/** spec/ticket.mu:435 */
+/** spec/ticket.mu:431 */
 function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   const { state } = x
   // the ticket is granted again
-  if (!x.asked(204, !state.granted || state.revoking || state.leaving || state.releasing)) return x.refuse(204)
+  if (!x.asked(206, !state.granted || state.revoking || state.leaving || state.releasing)) return x.refuse(206)
   if (status === 'AllStopped') {
-    state.active = x.wrote(205, false)
+    state.active = x.wrote(207, false)
   } else if (status === 'Unobserved') {
     allowForStop(x)
   } else if (status === 'NodeShutDown') {
@@ -1212,68 +1212,68 @@ function onSiteReported(x: TicketWork, { status }: SiteReported): void {
   } else {
     x.ignore('the owner keeps the ticket until a node is back')
   }
-  if (x.asked(206, among<SiteStatus>(status, 'AllStopped', 'LeftRunning'))) {
-    state.unverified = x.wrote(207, false)
+  if (x.asked(208, among<SiteStatus>(status, 'AllStopped', 'LeftRunning'))) {
+    state.unverified = x.wrote(209, false)
   }
   handOver(x)
 }
 
-/** spec/ticket.mu:446 */
+/** spec/ticket.mu:442 */
 function onSiteUnavailable(x: TicketWork): void {
-  if (!x.asked(208, strict(x) && mayRelease(x))) return x.refuse(208) // no other site would take it
+  if (!x.asked(210, strict(x) && mayRelease(x))) return x.refuse(210) // no other site would take it
   release(x)
 }
 
-/** spec/ticket.mu:450 */
+/** spec/ticket.mu:446 */
 function onGrace(x: TicketWork): void {
   const { state } = x
-  state.active = x.wrote(209, false)
+  state.active = x.wrote(211, false)
   handOver(x)
 }
 
-/** spec/ticket.mu:454 */
+/** spec/ticket.mu:450 */
 function onHold(x: TicketWork): void {
   const { state } = x
-  if (x.asked(210, state.phase !== 'Leader')) {
+  if (x.asked(212, state.phase !== 'Leader')) {
     exit(x)
   }
 }
 
-/** spec/ticket.mu:458 */
+/** spec/ticket.mu:454 */
 function onGrantFound(x: TicketWork, { term: theirs, validFor }: GrantFound): void {
   const { config, self, state } = x
-  if (x.asked(211, state.phase === 'Init' && state.leader === null && !state.revoked)) {
-    state.leader = x.wrote(212, self)
-    state.term = x.wrote(213, Math.max(state.term, theirs))
-    state.committed = x.wrote(214, state.term)
-    state.lastOwned = x.wrote(215, Math.max(state.lastOwned, theirs))
+  if (x.asked(213, state.phase === 'Init' && state.leader === null && !state.revoked)) {
+    state.leader = x.wrote(214, self)
+    state.term = x.wrote(215, Math.max(state.term, theirs))
+    state.committed = x.wrote(216, state.term)
+    state.lastOwned = x.wrote(217, Math.max(state.lastOwned, theirs))
     x.arm(again, config.timeout)
   }
-  if (!x.asked(216, state.phase !== 'Leader')) return x.refuse(216) // the next renewal replaces it
-  state.active = x.wrote(217, true)
-  if (x.asked(218, strict(x) || state.leader !== null && state.leader !== self || state.revoked)) {
+  if (!x.asked(218, state.phase !== 'Leader')) return x.refuse(218) // the next renewal replaces it
+  state.active = x.wrote(219, true)
+  if (x.asked(220, strict(x) || state.leader !== null && state.leader !== self || state.revoked)) {
     write(x, false)
   } else {
-    state.granted = x.wrote(219, true)
-    x.arm(inherited, delay(Math.min(config.expire, validFor), '472:7'))
+    state.granted = x.wrote(221, true)
+    x.arm(inherited, delay(Math.min(config.expire, validFor), '468:7'))
   }
 }
 
-/** spec/ticket.mu:475 */
+/** spec/ticket.mu:471 */
 function onInherited(x: TicketWork): void {
   write(x, false)
 }
 
-/** spec/ticket.mu:479 */
+/** spec/ticket.mu:475 */
 function onAskStatus(x: TicketWork, peer: NodeId): void {
   const { config, state } = x
-  if (!x.asked(220, !isSilent(x))) return x.refuse(220) // another partition may act for this site
+  if (!x.asked(222, !isSilent(x))) return x.refuse(222) // another partition may act for this site
   x.send(
     MyIndex$({
       kind: 'MyIndex',
       leader: state.leader,
       term: state.term,
-      validFor: x.left('spec/ticket.mu:484:17', expires),
+      validFor: x.left('spec/ticket.mu:480:17', expires),
       vacant: state.vacant && state.leader === null && state.committed >= 0,
       lastOwned: config.inquires && state.vacant && state.leader === null && state.lastOwned >= 0
         ? state.lastOwned
@@ -1282,7 +1282,7 @@ function onAskStatus(x: TicketWork, peer: NodeId): void {
     peer,
   )
   if (x.asked(
-    221,
+    223,
     strict(x) &&
       config.assisted &&
       state.phase === 'Leader' &&
@@ -1293,36 +1293,36 @@ function onAskStatus(x: TicketWork, peer: NodeId): void {
   }
 }
 
-/** spec/ticket.mu:495 */
+/** spec/ticket.mu:491 */
 function onMyIndex(
   x: TicketWork,
   { leader: owner, term: theirs, validFor, vacant: unowned, lastOwned: theirOwned }: MyIndex,
   peer: NodeId,
 ): void {
   const { config, self, state } = x
-  if (!x.asked(222, !isSilent(x))) return x.refuse(222) // another partition may act for this site
-  if (x.asked(223, strict(x) && isSite(x) && isIdle(x) && (theirOwned ?? -1) > state.lastOwned)) {
+  if (!x.asked(224, !isSilent(x))) return x.refuse(224) // another partition may act for this site
+  if (x.asked(225, strict(x) && isSite(x) && isIdle(x) && (theirOwned ?? -1) > state.lastOwned)) {
     learnOfGrant(x, theirOwned ?? -1)
     skipTo(x, theirs)
     x.arm(again, config.timeout)
   }
   if (x.asked(
-    224,
+    226,
     strict(x) && (unowned || owner === self) && state.phase === 'Init' && state.committed < 0 && isSite(x),
   )) {
-    state.vacant = x.wrote(225, true)
+    state.vacant = x.wrote(227, true)
     skipTo(x, theirs)
     x.arm(again, config.timeout)
   }
-  if (!x.asked(226, validFor > 0 && !isOver(x, theirs))) return x.refuse(226) // it knows nothing of an owner
-  if (!x.asked(227, !has(state.armed, expires))) return x.refuse(227) // there is a lease here
+  if (!x.asked(228, validFor > 0 && !isOver(x, theirs))) return x.refuse(228) // it knows nothing of an owner
+  if (!x.asked(229, !has(state.armed, expires))) return x.refuse(229) // there is a lease here
   matched: {
     if (owner === null) {
       x.ignore('nobody owns it')
       break matched
     }
     if (owner !== null) {
-      if (x.asked(228, owner === self)) {
+      if (x.asked(230, owner === self)) {
         x.ignore('it is about an earlier life of ours')
         break matched
       }
@@ -1331,44 +1331,44 @@ function onMyIndex(
       follow(x, owner, theirs, Math.min(config.expire, validFor), peer)
       break matched
     }
-    unmatched('511:5')
+    unmatched('507:5')
   }
 }
 
-/** An arbitrator starts no election, and so would never tell a site that was cut off. (spec/ticket.mu:526) */
+/** An arbitrator starts no election, and so would never tell a site that was cut off. (spec/ticket.mu:522) */
 function onInquiry(x: TicketWork): void {
   const { config } = x
   // it knows that the ticket is in use, or does not act for its site
-  if (!x.asked(229, isIdle(x) && !isSilent(x))) return x.refuse(229)
+  if (!x.asked(231, isIdle(x) && !isSilent(x))) return x.refuse(231)
   x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
-  x.arm(inquiry, delay(int(config.timeout * int(config.retries + 1, '252:37'), '252:19'), '529:5'))
+  x.arm(inquiry, delay(int(config.timeout * int(config.retries + 1, '252:37'), '252:19'), '525:5'))
 }
 
-/** spec/ticket.mu:582 */
+/** spec/ticket.mu:578 */
 function onExpiresInFollower(x: TicketWork): void {
   const { config } = x
-  if (x.asked(230, strict(x) || config.acquireAfter === 0)) {
+  if (x.asked(232, strict(x) || config.acquireAfter === 0)) {
     lose(x, 'TicketLost')
   } else {
     x.arm(lost, config.acquireAfter)
   }
 }
 
-/** spec/ticket.mu:585 */
+/** spec/ticket.mu:581 */
 function onLost(x: TicketWork): void {
   lose(x, 'TicketLost')
 }
 
-/** spec/ticket.mu:586 */
+/** spec/ticket.mu:582 */
 function onExpiresInLeader(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(231, strict(x) && state.active)) {
-    x.arm(hold, delay(Math.max(x.left('spec/ticket.mu:587:47', hold), config.acquireAfter), '587:30'))
+  if (x.asked(233, strict(x) && state.active)) {
+    x.arm(hold, delay(Math.max(x.left('spec/ticket.mu:583:47', hold), config.acquireAfter), '583:30'))
   }
   lose(x, 'Reacquire')
 }
 
-/** spec/ticket.mu:607 */
+/** spec/ticket.mu:603 */
 function onDelay(x: TicketWork): void {
   const { state } = x
   elect(x, state.reason)
@@ -1376,59 +1376,59 @@ function onDelay(x: TicketWork): void {
 
 /**
  * A member that has restarted without its cluster could neither run the service nor ever release the ticket. It lets the lease
- * expire, as if it had stayed down. (spec/ticket.mu:629)
+ * expire, as if it had stayed down. (spec/ticket.mu:625)
  */
 function onConsulted(x: TicketWork, { obstacle, available }: Consulted): void {
   const { config, self, state } = x
-  if (!x.asked(232, state.consulting)) return x.refuse(232) // it is decided
-  state.consulting = x.wrote(233, false)
+  if (!x.asked(234, state.consulting)) return x.refuse(234) // it is decided
+  state.consulting = x.wrote(235, false)
   matched: {
     if (obstacle === null) {
       campaign(x, state.reason)
       break matched
     }
     if (obstacle !== null) {
-      if (x.asked(234, isStopping(x) && (available || !state.unverified))) {
+      if (x.asked(236, isStopping(x) && (available || !state.unverified))) {
         campaign(x, state.reason)
         break matched
       }
     }
     if (obstacle !== null) {
-      if (x.asked(235, state.reason === 'Admin')) {
+      if (x.asked(237, state.reason === 'Admin')) {
         x.emit(Declined$({ kind: 'Declined', obstacle }))
-        state.forced = x.wrote(236, false)
+        state.forced = x.wrote(238, false)
         x.cancel(commit)
-        state.reason = x.wrote(237, 'TicketLost')
+        state.reason = x.wrote(239, 'TicketLost')
       }
-      if (x.asked(238, strict(x) && state.phase === 'Init' && state.leader === self)) {
-        state.leader = x.wrote(239, null)
+      if (x.asked(240, strict(x) && state.phase === 'Init' && state.leader === self)) {
+        state.leader = x.wrote(241, null)
       }
-      if (x.asked(240, state.vacant || state.phase === 'Follower' && !state.revoked)) {
+      if (x.asked(242, state.vacant || state.phase === 'Follower' && !state.revoked)) {
         x.arm(again, config.timeout)
       }
       break matched
     }
-    unmatched('632:5')
+    unmatched('628:5')
   }
 }
 
-/** spec/ticket.mu:670 */
+/** spec/ticket.mu:666 */
 function onRequestVote(
   x: TicketWork,
   { term: theirs, reason: why, lastOwned: theirOwned }: RequestVote,
   peer: NodeId,
 ): void {
   const { self, state } = x
-  if (!x.asked(241, !isSilent(x))) return x.refuse(241) // another partition may act for this site
+  if (!x.asked(243, !isSilent(x))) return x.refuse(243) // another partition may act for this site
   const owned = has(state.armed, expires) && state.leader !== peer
   const givenAway = why === 'StepDown' && state.leader !== self && !strict(x)
-  if (x.asked(242, state.revoked && (theirOwned ?? -1) > state.lastOwned)) {
+  if (x.asked(244, state.revoked && (theirOwned ?? -1) > state.lastOwned)) {
     learnOfGrant(x, theirOwned ?? -1)
   }
   const outdated: boolean = (theirOwned !== null
     ? why !== 'Admin'
     : why === 'TicketLost' || strict(x) && why === 'Reacquire' && theirs <= state.committed) as boolean
-  if (x.asked(243, state.revoked && outdated)) {
+  if (x.asked(245, state.revoked && outdated)) {
     x.send(
       Rejected$({
         kind: 'Rejected',
@@ -1439,63 +1439,63 @@ function onRequestVote(
       }),
       peer,
     )
-  } else if (x.asked(244, owned && !givenAway)) {
+  } else if (x.asked(246, owned && !givenAway)) {
     reject(x, 'TermStillValid', peer)
-  } else if (x.asked(245, theirs < state.term || strict(x) && has(state.armed, expires) && theirs <= state.pledged)) {
+  } else if (x.asked(247, theirs < state.term || strict(x) && has(state.armed, expires) && theirs <= state.pledged)) {
     reject(x, 'TermOutdated', peer)
-  } else if (x.asked(246, !has(state.armed, hold))) {
+  } else if (x.asked(248, !has(state.armed, hold))) {
     vote(x, peer, theirs)
   }
 }
 
-/** spec/ticket.mu:731 */
+/** spec/ticket.mu:727 */
 function onVoteForInCandidate(
   x: TicketWork,
   { leader: choice, term: theirs, offer: rival }: VoteFor,
   peer: NodeId,
 ): void {
   const { config, self, state } = x
-  if (!x.asked(247, choice !== null && theirs === state.term)) return x.refuse(247) // it is not about this election
-  state.votes = x.wrote(248, merge(mapOf<NodeId, NodeId>([[peer, choice ?? peer]]), state.votes))
+  if (!x.asked(249, choice !== null && theirs === state.term)) return x.refuse(249) // it is not about this election
+  state.votes = x.wrote(250, merge(mapOf<NodeId, NodeId>([[peer, choice ?? peer]]), state.votes))
   const open = state.reason !== 'Admin' && !state.granted && !state.revoking && !isStopping(x)
-  if (x.asked(249, open && outbids(rival, state.offer, precedes(x, peer, self)) && state.deferred <= config.retries)) {
-    state.deferred = x.wrote(250, int(state.deferred + 1, '737:19'))
-    state.votedFor = x.wrote(251, null)
-    state.committed = x.wrote(252, state.term)
-    x.become(253, 'Follower')
-    x.arm(again, delay(int(3 * config.timeout, '741:21'), '741:7'))
-  } else if (x.asked(254, subset(awaited(x), keysOf(state.votes)) && int(2 * mine(x), '742:48') > size(members(x)))) {
+  if (x.asked(251, open && outbids(rival, state.offer, precedes(x, peer, self)) && state.deferred <= config.retries)) {
+    state.deferred = x.wrote(252, int(state.deferred + 1, '733:19'))
+    state.votedFor = x.wrote(253, null)
+    state.committed = x.wrote(254, state.term)
+    x.become(255, 'Follower')
+    x.arm(again, delay(int(3 * config.timeout, '737:21'), '737:7'))
+  } else if (x.asked(256, subset(awaited(x), keysOf(state.votes)) && int(2 * mine(x), '738:48') > size(members(x)))) {
     win(x)
   }
 }
 
-/** spec/ticket.mu:750 */
+/** spec/ticket.mu:746 */
 function onVoteForInFollower(x: TicketWork, { leader: choice, term: theirs }: VoteFor, peer: NodeId): void {
   const { state } = x
   // the election is over
   if (!x.asked(
-    255,
+    257,
     choice === null && state.leader === peer && theirs === state.term && theirs >= state.pledged,
-  )) return x.refuse(255)
+  )) return x.refuse(257)
   lose(x, 'StepDown')
 }
 
-/** spec/ticket.mu:758 */
+/** spec/ticket.mu:754 */
 function onAgainInCandidate(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(256, int(2 * mine(x), '759:8') > size(members(x)))) {
+  if (x.asked(258, int(2 * mine(x), '755:8') > size(members(x)))) {
     win(x)
   } else {
-    if (x.asked(257, int(2 * mine(x), '763:10') === size(state.votes) || strict(x) && mine(x) < size(state.votes))) {
-      state.committed = x.wrote(258, state.term)
+    if (x.asked(259, int(2 * mine(x), '759:10') === size(state.votes) || strict(x) && mine(x) < size(state.votes))) {
+      state.committed = x.wrote(260, state.term)
     }
-    x.become(259, 'Follower')
-    state.votedFor = x.wrote(260, null)
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '766:7', 0))
+    x.become(261, 'Follower')
+    state.votedFor = x.wrote(262, null)
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '762:7', 0))
   }
 }
 
-/** spec/ticket.mu:770 */
+/** spec/ticket.mu:766 */
 function onRejectedInCandidate(
   x: TicketWork,
   { result, leader: owner, term: theirs, validFor }: Rejected,
@@ -1504,34 +1504,34 @@ function onRejectedInCandidate(
   const { config, self, state } = x
   matched: {
     {
-      if (x.asked(261, strict(x) && result === 'TermOutdated' && theirs < state.term)) {
+      if (x.asked(263, strict(x) && result === 'TermOutdated' && theirs < state.term)) {
         x.ignore('it answers an earlier request')
         break matched
       }
     }
     if (owner === null) {
-      if (x.asked(262, strict(x) && result === 'YouOutdated' && theirs < state.lastOwned)) {
+      if (x.asked(264, strict(x) && result === 'YouOutdated' && theirs < state.lastOwned)) {
         x.ignore('it was granted again since')
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(263, owner === self)) {
+      if (x.asked(265, owner === self)) {
         // it takes us for the owner, and will see
-        if (!x.asked(264, strict(x) && result === 'TermOutdated' && theirs >= state.term)) return x.refuse(264)
+        if (!x.asked(266, strict(x) && result === 'TermOutdated' && theirs >= state.term)) return x.refuse(266)
         skipTo(x, theirs)
         campaign(x, state.reason)
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(265, strict(x) && state.reason === 'StepDown' && state.former === owner)) {
+      if (x.asked(267, strict(x) && state.reason === 'StepDown' && state.former === owner)) {
         x.ignore('it has not heard of the release yet')
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(266, state.revoked && isOver(x, theirs) && result === 'TermStillValid')) {
+      if (x.asked(268, state.revoked && isOver(x, theirs) && result === 'TermStillValid')) {
         x.ignore('it has missed the revoke')
         break matched
       }
@@ -1541,57 +1541,57 @@ function onRejectedInCandidate(
       break matched
     }
     if (owner === null) {
-      if (x.asked(267, result === 'YouOutdated')) {
-        x.become(268, 'Init')
+      if (x.asked(269, result === 'YouOutdated')) {
+        x.become(270, 'Init')
         settle(x, null)
-        state.revoked = x.wrote(269, true)
+        state.revoked = x.wrote(271, true)
         inquireLater(x)
-        state.lastOwned = x.wrote(270, Math.max(state.lastOwned, theirs))
+        state.lastOwned = x.wrote(272, Math.max(state.lastOwned, theirs))
         skipTo(x, theirs)
-        if (x.asked(271, state.granted)) {
+        if (x.asked(273, state.granted)) {
           write(x, false)
         }
         handOver(x)
       } else {
         skipTo(x, theirs)
-        x.become(272, 'Follower')
-        state.votedFor = x.wrote(273, null)
+        x.become(274, 'Follower')
+        state.votedFor = x.wrote(275, null)
         x.cancel(again)
-        x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '797:9', 0))
+        x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '793:9', 0))
       }
       break matched
     }
-    unmatched('771:5')
+    unmatched('767:5')
   }
 }
 
 /**
  * The peer drops the heartbeats of this term, since its own elections or a restart have taken it further. A confirmed owner holds
- * the only lease, so it can continue in a later term without an election. (spec/ticket.mu:803)
+ * the only lease, so it can continue in a later term without an election. (spec/ticket.mu:799)
  */
 function onRejectedInLeader(x: TicketWork, { result, term: theirs }: Rejected): void {
   const { state } = x
   // it answers an earlier request
   if (!x.asked(
-    274,
+    276,
     strict(x) && state.confirmed && result === 'TermOutdated' && theirs >= state.term,
-  )) return x.refuse(274)
-  if (!x.asked(275, x.left('spec/ticket.mu:805:10', expires) > 0)) return x.refuse(275) // the lease is over
-  skipTo(x, int(theirs + 1, '806:12'))
-  state.lastOwned = x.wrote(276, state.term)
+  )) return x.refuse(276)
+  if (!x.asked(277, x.left('spec/ticket.mu:801:10', expires) > 0)) return x.refuse(277) // the lease is over
+  skipTo(x, int(theirs + 1, '802:12'))
+  state.lastOwned = x.wrote(278, state.term)
   beat(x)
 }
 
-/** spec/ticket.mu:861 */
+/** spec/ticket.mu:857 */
 function onRenew(x: TicketWork): void {
   const { config } = x
-  if (x.asked(277, config.assisted)) {
+  if (x.asked(279, config.assisted)) {
     x.emit(Renewing$({ kind: 'Renewing' }))
   }
   beat(x)
 }
 
-/** spec/ticket.mu:867 */
+/** spec/ticket.mu:863 */
 function onAck(
   x: TicketWork,
   { request, leader: owner, term: theirs, round: theirRound, blank, offer: rival }: Ack,
@@ -1599,77 +1599,77 @@ function onAck(
 ): void {
   const { config, self, state } = x
   if (x.asked(
-    278,
+    280,
     state.phase === 'Leader' && request === 'OfHeartbeat' && theirs === state.term && theirRound === state.round,
   )) {
     weigh(x, rival, peer)
   }
   // nobody waits for it
   if (!x.asked(
-    279,
+    281,
     state.asked === request &&
       (theirs === state.term || strict(x) && request === 'OfRevoke' && theirs >= state.lastOwned),
-  )) return x.refuse(279)
+  )) return x.refuse(281)
   // it is for another heartbeat
-  if (!x.asked(280, request !== 'OfHeartbeat' || owner === self && theirRound === state.round)) return x.refuse(280)
+  if (!x.asked(282, request !== 'OfHeartbeat' || owner === self && theirRound === state.round)) return x.refuse(282)
   // the lease is over
   if (!x.asked(
-    281,
+    283,
     request !== 'OfHeartbeat' ||
       !strict(x) ||
-      x.left('spec/ticket.mu:875:52', pledge) > 0 && x.left('spec/ticket.mu:875:74', expires) > 0,
-  )) return x.refuse(281)
-  state.acked = x.wrote(282, union(state.acked, setOf<NodeId>([peer])))
-  if (x.asked(283, blank && strict(x) && !state.confirmed)) {
-    state.blanks = x.wrote(284, union(state.blanks, setOf<NodeId>([peer])))
+      x.left('spec/ticket.mu:871:52', pledge) > 0 && x.left('spec/ticket.mu:871:74', expires) > 0,
+  )) return x.refuse(283)
+  state.acked = x.wrote(284, union(state.acked, setOf<NodeId>([peer])))
+  if (x.asked(285, blank && strict(x) && !state.confirmed)) {
+    state.blanks = x.wrote(286, union(state.blanks, setOf<NodeId>([peer])))
   }
-  state.unanswered = x.wrote(285, without(state.unanswered, setOf<NodeId>([peer])))
-  if (x.asked(286, subset(config.sites, state.acked))) {
+  state.unanswered = x.wrote(287, without(state.unanswered, setOf<NodeId>([peer])))
+  if (x.asked(288, subset(config.sites, state.acked))) {
     x.cancel(commit)
   }
-  if (x.asked(287, request === 'OfHeartbeat' && isMajority(x, state.acked))) {
+  if (x.asked(289, request === 'OfHeartbeat' && isMajority(x, state.acked))) {
     state.unanswered = x.wrote(
-      288,
+      290,
       isSoleOwner(x) && !has(state.armed, commit) ? emptySet<NodeId>() : without(config.sites, state.acked),
     )
-    if (x.asked(289, isSoleOwner(x))) {
+    if (x.asked(291, isSoleOwner(x))) {
       confirm(x)
-    } else if (x.asked(290, has(state.armed, commit))) {
+    } else if (x.asked(292, has(state.armed, commit))) {
       x.emit(Answered$({ kind: 'Answered', result: Pending$({ kind: 'Pending' }) }))
     }
-  } else if (x.asked(291, request === 'OfUpdate' && !state.granted)) {
+  } else if (x.asked(293, request === 'OfUpdate' && !state.granted)) {
     commitTicket(x)
-  } else if (x.asked(292, request === 'OfRevoke' && isMajority(x, state.acked))) {
+  } else if (x.asked(294, request === 'OfRevoke' && isMajority(x, state.acked))) {
     endRevoke(x, Success$({ kind: 'Success' }))
   }
-  if (x.asked(293, same(state.acked, members(x)))) {
-    state.asked = x.wrote(294, null)
+  if (x.asked(295, same(state.acked, members(x)))) {
+    state.asked = x.wrote(296, null)
     x.cancel(again)
   }
 }
 
-/** spec/ticket.mu:934 */
+/** spec/ticket.mu:930 */
 function onCommit(x: TicketWork): void {
   commitTicket(x)
 }
 
-/** spec/ticket.mu:936 */
+/** spec/ticket.mu:932 */
 function onStopping(x: TicketWork): void {
   commitTicket(x)
 }
 
-/** spec/ticket.mu:942 */
+/** spec/ticket.mu:938 */
 function onHeartbeat(x: TicketWork, { term: theirs, validFor, round: theirRound }: Heartbeat, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(295, !isSilent(x))) return x.refuse(295) // another partition may act for this site
+  if (!x.asked(297, !isSilent(x))) return x.refuse(297) // another partition may act for this site
   const other = state.leader !== null && state.leader !== peer
-  if (x.asked(296, isOver(x, theirs))) {
-    if (x.asked(297, strict(x))) {
+  if (x.asked(298, isOver(x, theirs))) {
+    if (x.asked(299, strict(x))) {
       reject(x, 'TermOutdated', peer)
     }
-  } else if (x.asked(298, state.phase === 'Leader' || strict(x) && other && has(state.armed, expires))) {
+  } else if (x.asked(300, state.phase === 'Leader' || strict(x) && other && has(state.armed, expires))) {
     reject(x, 'TermStillValid', peer)
-  } else if (x.asked(299, other && theirs < state.term)) {
+  } else if (x.asked(301, other && theirs < state.term)) {
     reject(x, 'TermOutdated', peer)
   } else {
     follow(x, peer, theirs, validFor, peer)
@@ -1677,12 +1677,12 @@ function onHeartbeat(x: TicketWork, { term: theirs, validFor, round: theirRound 
   }
 }
 
-/** spec/ticket.mu:957 */
+/** spec/ticket.mu:953 */
 function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeId): void {
   const { config, state } = x
-  if (!x.asked(300, !isSilent(x))) return x.refuse(300) // another partition may act for this site
-  if (!x.asked(301, !isOver(x, theirs))) return x.refuse(301) // its term is over
-  if (x.asked(302, state.leader !== null && state.leader !== peer)) {
+  if (!x.asked(302, !isSilent(x))) return x.refuse(302) // another partition may act for this site
+  if (!x.asked(303, !isOver(x, theirs))) return x.refuse(303) // its term is over
+  if (x.asked(304, state.leader !== null && state.leader !== peer)) {
     reject(x, 'TermStillValid', peer)
   } else {
     follow(
@@ -1690,7 +1690,7 @@ function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeI
       peer,
       theirs,
       isBlank(x)
-        ? Math.max(config.expire, int(x.left('spec/ticket.mu:966:46', amnesia) - config.acquireAfter, '966:46'))
+        ? Math.max(config.expire, int(x.left('spec/ticket.mu:962:46', amnesia) - config.acquireAfter, '962:46'))
         : validFor,
       peer,
     )
@@ -1700,42 +1700,42 @@ function onUpdate(x: TicketWork, { term: theirs, validFor }: Update, peer: NodeI
   }
 }
 
-/** spec/ticket.mu:980 */
+/** spec/ticket.mu:976 */
 function onRevoke(x: TicketWork, { term: theirs, drained }: Revoke, peer: NodeId): void {
   const { config, state } = x
-  if (!x.asked(303, !isSilent(x))) return x.refuse(303) // another partition may act for this site
+  if (!x.asked(305, !isSilent(x))) return x.refuse(305) // another partition may act for this site
   const unowned = strict(x) && state.leader === null && theirs >= state.lastOwned
   // it is not granted there
-  if (!x.asked(304, state.revoked || state.leader === peer || unowned)) return x.refuse(304)
+  if (!x.asked(306, state.revoked || state.leader === peer || unowned)) return x.refuse(306)
   // it was granted again since
   if (!x.asked(
-    305,
+    307,
     state.revoked || !strict(x) || unowned || theirs >= Math.max(state.term, state.pledged),
-  )) return x.refuse(305)
-  if (x.asked(306, !state.revoked)) {
+  )) return x.refuse(307)
+  if (x.asked(308, !state.revoked)) {
     free(x, theirs)
-    if (x.asked(307, strict(x) && !drained)) {
+    if (x.asked(309, strict(x) && !drained)) {
       x.arm(stopping, config.acquireAfter)
     }
-    if (x.asked(308, state.revoking)) {
+    if (x.asked(310, state.revoking)) {
       handOver(x)
     }
   }
-  if (x.asked(309, strict(x))) {
+  if (x.asked(311, strict(x))) {
     skipTo(x, theirs)
-    state.lastOwned = x.wrote(310, Math.max(state.lastOwned, theirs))
+    state.lastOwned = x.wrote(312, Math.max(state.lastOwned, theirs))
   }
   acknowledge(x, 'OfRevoke', 0, peer)
 }
 
-/** spec/ticket.mu:1011 */
+/** spec/ticket.mu:1007 */
 function onAgainInInit(x: TicketWork): void {
   const { config, self, state } = x
-  if (x.asked(311, state.leader === self)) {
+  if (x.asked(313, state.leader === self)) {
     elect(x, 'Reacquire')
-  } else if (x.asked(312, state.asked === null && (state.vacant || state.revoking))) {
+  } else if (x.asked(314, state.asked === null && (state.vacant || state.revoking))) {
     elect(x, state.reason === 'Reacquire' && has(state.armed, hold) ? 'Reacquire' : 'TicketLost')
-  } else if (x.asked(313, config.floating && state.committed < 0)) {
+  } else if (x.asked(315, config.floating && state.committed < 0)) {
     x.send(AskStatus$({ kind: 'AskStatus' }), others(x))
     x.arm(again, config.renewalFreq)
   } else {
@@ -1743,73 +1743,73 @@ function onAgainInInit(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:1024 */
+/** spec/ticket.mu:1020 */
 function onAgainInFollower(x: TicketWork): void {
   const { state } = x
   elect(x, state.reason)
 }
 
-/** spec/ticket.mu:1025 */
+/** spec/ticket.mu:1021 */
 function onAgainInLeader(x: TicketWork): void {
   repeat(x)
 }
 
-/** spec/ticket.mu:1044 */
+/** spec/ticket.mu:1038 */
 function onGrantTicket(x: TicketWork, { immediate }: GrantTicket): void {
   const { config, state } = x
-  if (x.asked(314, !isSite(x))) {
+  if (x.asked(316, !isSite(x))) {
     x.emit(Answered$({ kind: 'Answered', result: NoSite$({ kind: 'NoSite' }) }))
-  } else if (x.asked(315, isSilent(x))) {
+  } else if (x.asked(317, isSilent(x))) {
     x.emit(Declined$({ kind: 'Declined', obstacle: NoQuorum$({ kind: 'NoQuorum' }) }))
-  } else if (x.asked(316, state.leader !== null || state.revoking)) {
+  } else if (x.asked(318, state.leader !== null || state.revoking)) {
     x.emit(Answered$({ kind: 'Answered', result: Overgrant$({ kind: 'Overgrant' }) }))
   } else {
     x.emit(Answered$({ kind: 'Answered', result: More$({ kind: 'More' }) }))
-    state.forced = x.wrote(317, immediate && strict(x))
-    if (x.asked(318, immediate)) {
+    state.forced = x.wrote(319, immediate && strict(x))
+    if (x.asked(320, immediate)) {
       x.cancel(commit)
       x.cancel(stopping)
     } else {
-      x.arm(commit, delay(int(config.expire + config.acquireAfter, '233:18'), '1058:9'))
+      x.arm(commit, delay(int(config.expire + config.acquireAfter, '233:18'), '1052:9'))
     }
-    if (x.asked(319, state.phase !== 'Candidate')) {
+    if (x.asked(321, state.phase !== 'Candidate')) {
       elect(x, 'Admin')
     }
   }
 }
 
-/** spec/ticket.mu:1064 */
+/** spec/ticket.mu:1058 */
 function onRevokeTicket(x: TicketWork): void {
   const { config, self, state } = x
   const owner = state.leader
   matched: {
     {
-      if (x.asked(320, isSilent(x))) {
+      if (x.asked(322, isSilent(x))) {
         x.emit(Declined$({ kind: 'Declined', obstacle: NoQuorum$({ kind: 'NoQuorum' }) }))
         break matched
       }
     }
     if (owner === null) {
-      if (x.asked(321, !state.vacant && !state.revoking && !state.granted)) {
+      if (x.asked(323, !state.vacant && !state.revoking && !state.granted)) {
         x.emit(Answered$({ kind: 'Answered', result: Idle$({ kind: 'Idle' }) }))
         break matched
       }
     }
     if (owner === null) {
-      if (x.asked(322, !isSite(x))) {
+      if (x.asked(324, !isSite(x))) {
         x.emit(Delegate$({ kind: 'Delegate', command: 'ToRevoke', owners: config.sites, term: state.term }))
         break matched
       }
     }
     if (owner !== null) {
-      if (x.asked(323, owner !== self)) {
+      if (x.asked(325, owner !== self)) {
         refer(x, 'ToRevoke', owner)
         break matched
       }
     }
     {
       revoke(x)
-      if (x.asked(324, state.revoking)) {
+      if (x.asked(326, state.revoking)) {
         x.emit(Answered$({ kind: 'Answered', result: Revoking$({ kind: 'Revoking' }) }))
       }
       break matched
@@ -1817,7 +1817,7 @@ function onRevokeTicket(x: TicketWork): void {
   }
 }
 
-/** spec/ticket.mu:1083 */
+/** spec/ticket.mu:1077 */
 function onReleaseTicket(x: TicketWork): void {
   const { self, state } = x
   const owner = state.leader
@@ -1827,13 +1827,13 @@ function onReleaseTicket(x: TicketWork): void {
       break matched
     }
     if (owner !== null) {
-      if (x.asked(325, owner !== self)) {
+      if (x.asked(327, owner !== self)) {
         refer(x, 'ToRelease', owner)
         break matched
       }
     }
     {
-      if (x.asked(326, mayRelease(x))) {
+      if (x.asked(328, mayRelease(x))) {
         release(x)
       } else {
         x.emit(Declined$({ kind: 'Declined', obstacle: NoTaker$({ kind: 'NoTaker' }) }))
@@ -1843,15 +1843,15 @@ function onReleaseTicket(x: TicketWork): void {
   }
 }
 
-/** The sender asks again until it is completed. (spec/ticket.mu:1101) */
+/** The sender asks again until it is completed. (spec/ticket.mu:1095) */
 function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: NodeId): void {
   const { self, state } = x
-  if (!x.asked(327, isSite(x) && !isSilent(x))) return x.refuse(327) // it owns nothing
+  if (!x.asked(329, isSite(x) && !isSilent(x))) return x.refuse(329) // it owns nothing
   const ours = theirs >= state.committed &&
     (state.leader === self || command === 'ToRevoke' && state.leader === null && state.vacant)
-  if (x.asked(328, ours && command === 'ToRevoke')) {
+  if (x.asked(330, ours && command === 'ToRevoke')) {
     revoke(x)
-  } else if (x.asked(329, ours && mayRelease(x))) {
+  } else if (x.asked(331, ours && mayRelease(x))) {
     release(x)
   }
   const progress: Progress = command === 'ToRevoke'
@@ -1862,12 +1862,12 @@ function onForward(x: TicketWork, { command, term: theirs }: Forward, peer: Node
 
 /**
  * boothd leaves the ticket to its site when it exits, and so does a floating member. Otherwise the owner hands it over.
- * (spec/ticket.mu:1114)
+ * (spec/ticket.mu:1108)
  */
 function onShutDown(x: TicketWork): void {
   const { config, self, state } = x
-  state.leaving = x.wrote(330, true)
-  if (x.asked(331, strict(x) && !config.floating && state.leader === self)) {
+  state.leaving = x.wrote(332, true)
+  if (x.asked(333, strict(x) && !config.floating && state.leader === self)) {
     drain(x)
   } else {
     exit(x)
@@ -1958,108 +1958,107 @@ function release(x: TicketWork): void {
 /** spec/ticket.mu:404 */
 function announceRelease(x: TicketWork): void {
   const { config, state } = x
+  if (!x.asked(21, state.released !== null)) return // the ticket has an owner again
   const last2 = state.released
-  if (last2 === null) {
-    // the ticket has an owner again
-  } else {
+  if (last2 !== null) {
     x.send(VoteFor$({ kind: 'VoteFor', leader: null, term: last2, offer: null }), others(x))
-    if (x.asked(21, !state.leaving)) {
+    if (x.asked(22, !state.leaving)) {
       x.arm(announce, config.timeout)
     }
-  }
+  } else {}
 }
 
-/** spec/ticket.mu:416 */
+/** spec/ticket.mu:412 */
 function write(x: TicketWork, now: boolean): void {
   const { config, self, state } = x
-  if (!x.asked(22, has(config.sites, self))) return // an arbitrator has no CIB
-  state.granted = x.wrote(23, now)
+  if (!x.asked(23, has(config.sites, self))) return // an arbitrator has no CIB
+  state.granted = x.wrote(24, now)
   x.emit(WriteTicket$({
     kind: 'WriteTicket',
     granted: now,
     owner: state.leader,
     term: state.term,
-    validFor: x.left('spec/ticket.mu:419:73', expires),
+    validFor: x.left('spec/ticket.mu:415:73', expires),
     awaited: state.active && !now,
   }))
   x.cancel(inherited)
-  if (x.asked(24, now)) {
-    state.active = x.wrote(25, true)
-    state.unverified = x.wrote(26, false)
+  if (x.asked(25, now)) {
+    state.active = x.wrote(26, true)
+    state.unverified = x.wrote(27, false)
     x.cancel(grace)
     x.cancel(hold)
-  } else if (x.asked(27, !config.reports)) {
+  } else if (x.asked(28, !config.reports)) {
     allowForStop(x)
   }
 }
 
-/** spec/ticket.mu:431 */
+/** spec/ticket.mu:427 */
 function allowForStop(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(28, !strict(x))) {
-    state.active = x.wrote(29, false)
-  } else if (x.asked(30, state.active && !has(state.armed, grace))) {
+  if (x.asked(29, !strict(x))) {
+    state.active = x.wrote(30, false)
+  } else if (x.asked(31, state.active && !has(state.armed, grace))) {
     x.arm(grace, config.acquireAfter)
   }
 }
 
-/** spec/ticket.mu:522 */
+/** spec/ticket.mu:518 */
 function inquireLater(x: TicketWork): void {
   const { config } = x
-  if (x.asked(31, config.inquires && strict(x) && isSite(x))) {
-    x.arm(inquiry, delay(int(config.timeout * int(config.retries + 1, '252:37'), '252:19'), '523:52'))
+  if (x.asked(32, config.inquires && strict(x) && isSite(x))) {
+    x.arm(inquiry, delay(int(config.timeout * int(config.retries + 1, '252:37'), '252:19'), '519:52'))
   }
 }
 
 /**
  * With `Registry` a promise is never shortened, and lasts until the owner has had time to stop. What another follower reports
  * includes that time: if it were added again, two followers would prolong a dead owner's lease for ever.
- * (spec/ticket.mu:534)
+ * (spec/ticket.mu:530)
  */
 function follow(x: TicketWork, owner: NodeId, theirs: number, validFor: number, source: NodeId): void {
   const { config, state } = x
   const margin: number = source === owner ? config.acquireAfter : 0
   const promised: number = strict(x)
-    ? Math.max(x.left('spec/ticket.mu:536:41', expires), int(validFor + margin, '536:56'))
+    ? Math.max(x.left('spec/ticket.mu:532:41', expires), int(validFor + margin, '532:56'))
     : validFor
   const latest: number = state.leader === owner ? Math.max(state.pledged, theirs) : theirs
-  x.become(32, 'Follower')
+  x.become(33, 'Follower')
   settle(x, owner)
-  if (x.asked(33, strict(x))) {
-    state.pledged = x.wrote(34, latest)
+  if (x.asked(34, strict(x))) {
+    state.pledged = x.wrote(35, latest)
   }
-  if (x.asked(35, source === owner)) {
+  if (x.asked(36, source === owner)) {
     x.cancel(damping)
   }
-  state.revoked = x.wrote(36, false)
-  state.term = x.wrote(37, theirs)
-  state.lastOwned = x.wrote(38, Math.max(state.lastOwned, theirs))
-  x.arm(expires, delay(promised, '545:5'))
-  if (x.asked(39, state.granted)) {
+  state.revoked = x.wrote(37, false)
+  state.term = x.wrote(38, theirs)
+  state.lastOwned = x.wrote(39, Math.max(state.lastOwned, theirs))
+  x.arm(expires, delay(promised, '541:5'))
+  if (x.asked(40, state.granted)) {
     write(x, false)
   }
-  state.committed = x.wrote(40, Math.min(state.committed, theirs))
+  state.committed = x.wrote(41, Math.min(state.committed, theirs))
   endRevoke(x, Redirect$({ kind: 'Redirect', owner }))
   exit(x)
 }
 
-/** Whatever was under way here is over. (spec/ticket.mu:553) */
+/** Whatever was under way here is over. (spec/ticket.mu:549) */
 function settle(x: TicketWork, owner: NodeId | null): void {
   const { state } = x
-  state.leader = x.wrote(41, owner)
-  state.votedFor = x.wrote(42, null)
-  state.asked = x.wrote(43, null)
-  state.acked = x.wrote(44, emptySet<NodeId>())
-  state.blanks = x.wrote(45, emptySet<NodeId>())
-  state.forced = x.wrote(46, false)
-  state.vacant = x.wrote(47, false)
-  state.retry = x.wrote(48, 0)
-  state.releasing = x.wrote(49, false)
-  state.consulting = x.wrote(50, false)
-  state.former = x.wrote(51, null)
-  state.deferred = x.wrote(52, 0)
-  state.released = x.wrote(53, null)
-  state.pledged = x.wrote(54, 0)
+  state.leader = x.wrote(42, owner)
+  state.votedFor = x.wrote(43, null)
+  state.asked = x.wrote(44, null)
+  state.acked = x.wrote(45, emptySet<NodeId>())
+  state.blanks = x.wrote(46, emptySet<NodeId>())
+  state.forced = x.wrote(47, false)
+  state.vacant = x.wrote(48, false)
+  state.retry = x.wrote(49, 0)
+  state.releasing = x.wrote(50, false)
+  state.consulting = x.wrote(51, false)
+  state.former = x.wrote(52, null)
+  state.deferred = x.wrote(53, 0)
+  state.released = x.wrote(54, null)
+  state.pledged = x.wrote(55, 0)
   x.cancel(announce)
   x.cancel(abstain)
   x.cancel(expires)
@@ -2072,56 +2071,56 @@ function settle(x: TicketWork, owner: NodeId | null): void {
   x.cancel(inquiry)
 }
 
-/** spec/ticket.mu:593 */
+/** spec/ticket.mu:589 */
 function lose(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
   const last2 = state.leader
-  state.committed = x.wrote(55, state.term)
-  x.become(56, 'Follower')
+  state.committed = x.wrote(56, state.term)
+  x.become(57, 'Follower')
   settle(x, null)
-  state.vacant = x.wrote(57, strict(x))
-  if (!x.asked(58, isSite(x))) return // an arbitrator only votes
+  state.vacant = x.wrote(58, strict(x))
+  if (!x.asked(59, isSite(x))) return // an arbitrator only votes
   write(x, false)
-  state.reason = x.wrote(59, why)
-  if (x.asked(60, strict(x) && last2 !== self)) {
-    state.former = x.wrote(61, last2)
+  state.reason = x.wrote(60, why)
+  if (x.asked(61, strict(x) && last2 !== self)) {
+    state.former = x.wrote(62, last2)
   }
-  if (x.asked(62, state.former !== null && size(config.sites) === 2)) {
+  if (x.asked(63, state.former !== null && size(config.sites) === 2)) {
     elect(x, why)
   } else {
-    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '604:76', 0))
+    x.arm(delayTimer, 0, delay(Math.min(1000, config.timeout), '600:76', 0))
   }
 }
 
-/** A site that has to finish a revoke, or has the grant already, stands whatever it bids. (spec/ticket.mu:611) */
+/** A site that has to finish a revoke, or has the grant already, stands whatever it bids. (spec/ticket.mu:607) */
 function elect(x: TicketWork, why: Reason): void {
   const { config, state } = x
-  if (!x.asked(63, !state.retired && !isSilent(x) && isSite(x))) return // it cannot own the ticket
+  if (!x.asked(64, !state.retired && !isSilent(x) && isSite(x))) return // it cannot own the ticket
   // the other sites go first
-  if (!x.asked(64, why === 'Admin' || state.revoking || !has(state.armed, abstain))) return
-  if (x.asked(65, config.assisted && !state.revoking && !(strict(x) && state.granted))) {
-    if (!x.asked(66, why === 'Admin' || !state.consulting)) return // it has asked
-    state.reason = x.wrote(67, why)
-    state.consulting = x.wrote(68, true)
+  if (!x.asked(65, why === 'Admin' || state.revoking || !has(state.armed, abstain))) return
+  if (x.asked(66, config.assisted && !state.revoking && !(strict(x) && state.granted))) {
+    if (!x.asked(67, why === 'Admin' || !state.consulting)) return // it has asked
+    state.reason = x.wrote(68, why)
+    state.consulting = x.wrote(69, true)
     x.emit(Consult$({ kind: 'Consult', byOperator: why === 'Admin' }))
   } else {
     campaign(x, why)
   }
 }
 
-/** A term is new when the one before had an owner. (spec/ticket.mu:649) */
+/** A term is new when the one before had an owner. (spec/ticket.mu:645) */
 function campaign(x: TicketWork, why: Reason): void {
   const { config, self, state } = x
-  state.consulting = x.wrote(69, false)
-  if (x.asked(70, state.committed >= state.term)) {
-    state.term = x.wrote(71, int(state.term + 1, '651:36'))
+  state.consulting = x.wrote(70, false)
+  if (x.asked(71, state.committed >= state.term)) {
+    state.term = x.wrote(72, int(state.term + 1, '647:36'))
   }
-  state.term = x.wrote(72, Math.max(state.term, int(state.spent + 1, '652:23'), int(state.lastOwned + 1, '652:34')))
-  x.become(73, 'Candidate')
-  state.leader = x.wrote(74, null)
-  state.votedFor = x.wrote(75, self)
-  state.votes = x.wrote(76, mapOf<NodeId, NodeId>([[self, self]]))
-  state.reason = x.wrote(77, why)
+  state.term = x.wrote(73, Math.max(state.term, int(state.spent + 1, '648:23'), int(state.lastOwned + 1, '648:34')))
+  x.become(74, 'Candidate')
+  state.leader = x.wrote(75, null)
+  state.votedFor = x.wrote(76, self)
+  state.votes = x.wrote(77, mapOf<NodeId, NodeId>([[self, self]]))
+  state.reason = x.wrote(78, why)
   x.cancel(delayTimer)
   x.cancel(expires)
   x.send(
@@ -2131,27 +2130,27 @@ function campaign(x: TicketWork, why: Reason): void {
   x.arm(again, config.timeout)
 }
 
-/** That term may have had an owner, so the next election is for a later one. (spec/ticket.mu:665) */
+/** That term may have had an owner, so the next election is for a later one. (spec/ticket.mu:661) */
 function skipTo(x: TicketWork, theirs: number): void {
   const { state } = x
-  state.term = x.wrote(78, Math.max(state.term, theirs))
-  if (x.asked(79, strict(x))) {
-    state.committed = x.wrote(80, state.term)
+  state.term = x.wrote(79, Math.max(state.term, theirs))
+  if (x.asked(80, strict(x))) {
+    state.committed = x.wrote(81, state.term)
   }
 }
 
-/** This member has missed the first grant, or one that followed the revoke. (spec/ticket.mu:692) */
+/** This member has missed the first grant, or one that followed the revoke. (spec/ticket.mu:688) */
 function learnOfGrant(x: TicketWork, owned: number): void {
   const { state } = x
-  state.revoked = x.wrote(81, false)
-  state.vacant = x.wrote(82, true)
-  state.lastOwned = x.wrote(83, owned)
-  if (x.asked(84, state.asked === 'OfRevoke')) {
-    state.asked = x.wrote(85, null)
+  state.revoked = x.wrote(82, false)
+  state.vacant = x.wrote(83, true)
+  state.lastOwned = x.wrote(84, owned)
+  if (x.asked(85, state.asked === 'OfRevoke')) {
+    state.asked = x.wrote(86, null)
   }
 }
 
-/** spec/ticket.mu:699 */
+/** spec/ticket.mu:695 */
 function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
   const { state } = x
   x.send(
@@ -2160,33 +2159,33 @@ function reject(x: TicketWork, why: Refusal, peer: NodeId): void {
       result: why,
       leader: state.leader,
       term: state.term,
-      validFor: x.left('spec/ticket.mu:700:70', expires),
+      validFor: x.left('spec/ticket.mu:696:70', expires),
     }),
     peer,
   )
 }
 
-/** spec/ticket.mu:703 */
+/** spec/ticket.mu:699 */
 function spend(x: TicketWork, choice: NodeId): void {
   const { state } = x
-  state.spent = x.wrote(86, state.term)
-  state.spentOn = x.wrote(87, choice)
+  state.spent = x.wrote(87, state.term)
+  state.spentOn = x.wrote(88, choice)
 }
 
-/** Once in each term. Who waits for an election of its own lets this one end first. (spec/ticket.mu:709) */
+/** Once in each term. Who waits for an election of its own lets this one end first. (spec/ticket.mu:705) */
 function vote(x: TicketWork, peer: NodeId, theirs: number): void {
   const { config, self, state } = x
   const newer = theirs > state.term
-  if (x.asked(88, newer)) {
-    state.term = x.wrote(89, theirs)
-    state.votedFor = x.wrote(90, null)
+  if (x.asked(89, newer)) {
+    state.term = x.wrote(90, theirs)
+    state.votedFor = x.wrote(91, null)
   }
-  state.votedFor = x.wrote(91, strict(x) && theirs <= state.spent ? state.spentOn : state.votedFor ?? peer)
-  if (x.asked(92, strict(x) && theirs > state.spent && state.votedFor === peer)) {
+  state.votedFor = x.wrote(92, strict(x) && theirs <= state.spent ? state.spentOn : state.votedFor ?? peer)
+  if (x.asked(93, strict(x) && theirs > state.spent && state.votedFor === peer)) {
     spend(x, peer)
   }
-  if (x.asked(93, !has(state.armed, expires))) {
-    state.leader = x.wrote(94, null)
+  if (x.asked(94, !has(state.armed, expires))) {
+    state.leader = x.wrote(95, null)
     x.cancel(lost)
   }
   const own = ownOffer(x)
@@ -2200,138 +2199,138 @@ function vote(x: TicketWork, peer: NodeId, theirs: number): void {
     peer,
   )
   // nothing else was under way
-  if (!x.asked(95, state.phase === 'Follower' || state.phase === 'Candidate' && newer)) return
-  if (!x.asked(96, !has(state.armed, expires))) return // its owner asks for it again
-  x.become(97, 'Follower')
+  if (!x.asked(96, state.phase === 'Follower' || state.phase === 'Candidate' && newer)) return
+  if (!x.asked(97, !has(state.armed, expires))) return // its owner asks for it again
+  x.become(98, 'Follower')
   x.cancel(delayTimer)
-  if (x.asked(98, has(config.sites, self))) {
+  if (x.asked(99, has(config.sites, self))) {
     x.arm(again, config.timeout)
   }
 }
 
-/** spec/ticket.mu:814 */
+/** spec/ticket.mu:810 */
 function win(x: TicketWork): void {
   const { config, self, state } = x
   const safe = !has(state.armed, commit) || subset(config.sites, keysOf(state.votes))
-  const waits = x.left('spec/ticket.mu:817:17', commit)
+  const waits = x.left('spec/ticket.mu:813:17', commit)
   const vouched = state.forced
   x.emit(Elected$({
     kind: 'Elected',
     term: state.term,
     voters: setOf<NodeId>(pairs(state.votes).filter(([n, choice]) => choice === self).map(([n, choice]) => n)),
   }))
-  if (x.asked(99, strict(x))) {
+  if (x.asked(100, strict(x))) {
     spend(x, self)
   }
-  x.become(100, 'Leader')
+  x.become(101, 'Leader')
   settle(x, self)
-  state.forced = x.wrote(101, vouched)
-  state.revoked = x.wrote(102, false)
-  state.committed = x.wrote(103, state.term)
-  state.lastOwned = x.wrote(104, state.term)
-  if (x.asked(105, !safe)) {
-    x.arm(commit, delay(waits, '827:19'))
+  state.forced = x.wrote(102, vouched)
+  state.revoked = x.wrote(103, false)
+  state.committed = x.wrote(104, state.term)
+  state.lastOwned = x.wrote(105, state.term)
+  if (x.asked(106, !safe)) {
+    x.arm(commit, delay(waits, '823:19'))
   }
   x.arm(
     expires,
     delay(
       strict(x)
-        ? int(config.expire - div(int(2 * config.expire, '828:54'), config.drift, '828:54'), '828:38')
+        ? int(config.expire - div(int(2 * config.expire, '824:54'), config.drift, '824:54'), '824:38')
         : config.expire,
-      '828:5',
+      '824:5',
     ),
   )
   beat(x)
 }
 
-/** spec/ticket.mu:832 */
+/** spec/ticket.mu:828 */
 function beat(x: TicketWork): void {
   const { config, state } = x
-  if (x.asked(106, strict(x))) {
-    state.takers = x.wrote(107, keepPairs(state.takers, (n, last2) => last2 === state.round))
-    state.round = x.wrote(108, mod(int(state.round + 1, '835:17'), config.rounds, '835:16'))
+  if (x.asked(107, strict(x))) {
+    state.takers = x.wrote(108, keepPairs(state.takers, (n, last2) => last2 === state.round))
+    state.round = x.wrote(109, mod(int(state.round + 1, '831:17'), config.rounds, '831:16'))
     x.arm(
       pledge,
-      delay(int(config.expire - div(int(2 * config.expire, '237:34'), config.drift, '237:34'), '237:18'), '836:7'),
+      delay(int(config.expire - div(int(2 * config.expire, '237:34'), config.drift, '237:34'), '237:18'), '832:7'),
     )
   }
   ask(x, 'OfHeartbeat')
   say(x, 'OfHeartbeat', others(x))
 }
 
-/** spec/ticket.mu:842 */
+/** spec/ticket.mu:838 */
 function ask(x: TicketWork, what: Request): void {
   const { config, self, state } = x
-  state.asked = x.wrote(109, what)
-  state.acked = x.wrote(110, setOf<NodeId>([self]))
-  state.blanks = x.wrote(111, isBlank(x) ? setOf<NodeId>([self]) : emptySet<NodeId>())
-  state.retry = x.wrote(112, 0)
+  state.asked = x.wrote(110, what)
+  state.acked = x.wrote(111, setOf<NodeId>([self]))
+  state.blanks = x.wrote(112, isBlank(x) ? setOf<NodeId>([self]) : emptySet<NodeId>())
+  state.retry = x.wrote(113, 0)
   x.arm(again, config.timeout)
 }
 
-/** spec/ticket.mu:850 */
+/** spec/ticket.mu:846 */
 function say(x: TicketWork, what: Request, whom: SortedSet<NodeId>): void {
   const { config, state } = x
   if (what === 'OfHeartbeat') {
-    const valid: number = strict(x) ? config.expire : x.left('spec/ticket.mu:853:57', expires)
+    const valid: number = strict(x) ? config.expire : x.left('spec/ticket.mu:849:57', expires)
     x.send(Heartbeat$({ kind: 'Heartbeat', term: state.term, validFor: valid, round: state.round }), whom)
   } else if (what === 'OfUpdate') {
-    x.send(Update$({ kind: 'Update', term: state.term, validFor: x.left('spec/ticket.mu:856:47', expires) }), whom)
+    x.send(Update$({ kind: 'Update', term: state.term, validFor: x.left('spec/ticket.mu:852:47', expires) }), whom)
   } else {
     x.send(Revoke$({ kind: 'Revoke', term: strict(x) ? state.lastOwned : state.term, drained: strict(x) }), whom)
   }
 }
 
-/** With one confirmed owner, no forgotten lease matters. (spec/ticket.mu:899) */
+/** With one confirmed owner, no forgotten lease matters. (spec/ticket.mu:895) */
 function recover(x: TicketWork): void {
   const { state } = x
-  state.complete = x.wrote(113, strict(x))
+  state.complete = x.wrote(114, strict(x))
   x.cancel(amnesia)
 }
 
-/** A majority takes this site for the owner, for another lease. (spec/ticket.mu:905) */
+/** A majority takes this site for the owner, for another lease. (spec/ticket.mu:901) */
 function confirm(x: TicketWork): void {
   const { config, state } = x
-  x.arm(expires, delay(strict(x) ? x.left('spec/ticket.mu:906:38', pledge) : config.expire, '906:5'))
+  x.arm(expires, delay(strict(x) ? x.left('spec/ticket.mu:902:38', pledge) : config.expire, '902:5'))
   x.cancel(pledge)
-  state.confirmed = x.wrote(114, true)
-  state.forced = x.wrote(115, false)
+  state.confirmed = x.wrote(115, true)
+  state.forced = x.wrote(116, false)
   recover(x)
   x.arm(renew, config.renewalFreq)
   ask(x, 'OfUpdate')
   say(x, 'OfUpdate', others(x))
   x.cancel(inherited)
-  if (x.asked(116, !state.willing)) {
-    state.releasing = x.wrote(117, true)
+  if (x.asked(117, !state.willing)) {
+    state.releasing = x.wrote(118, true)
   }
-  if (x.asked(118, state.revoking || state.leaving || state.releasing)) {
+  if (x.asked(119, state.revoking || state.leaving || state.releasing)) {
     drain(x)
-  } else if (x.asked(119, has(state.armed, commit) || has(state.armed, stopping))) {
+  } else if (x.asked(120, has(state.armed, commit) || has(state.armed, stopping))) {
     x.emit(Answered$({ kind: 'Answered', result: Pending$({ kind: 'Pending' }) }))
   } else {
     commitTicket(x)
   }
 }
 
-/** spec/ticket.mu:925 */
+/** spec/ticket.mu:921 */
 function commitTicket(x: TicketWork): void {
   const { state } = x
   // another site may own it, or not have stopped yet
-  if (!x.asked(120, state.confirmed && !has(state.armed, commit) && !has(state.armed, stopping))) return
+  if (!x.asked(121, state.confirmed && !has(state.armed, commit) && !has(state.armed, stopping))) return
   // it is being handed over
-  if (!x.asked(121, !state.revoking && !state.leaving && !state.releasing && !state.retired)) return
-  if (!x.asked(122, !strict(x) || x.left('spec/ticket.mu:928:26', expires) > 0)) return // the lease is over
-  if (x.asked(123, !state.granted)) {
+  if (!x.asked(122, !state.revoking && !state.leaving && !state.releasing && !state.retired)) return
+  if (!x.asked(123, !strict(x) || x.left('spec/ticket.mu:924:26', expires) > 0)) return // the lease is over
+  if (x.asked(124, !state.granted)) {
     x.emit(Answered$({ kind: 'Answered', result: Success$({ kind: 'Success' }) }))
   }
-  state.unanswered = x.wrote(124, emptySet<NodeId>())
+  state.unanswered = x.wrote(125, emptySet<NodeId>())
   write(x, true)
 }
 
-/** spec/ticket.mu:975 */
+/** spec/ticket.mu:971 */
 function acknowledge(x: TicketWork, request: Request, number2: number, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(125, !has(state.armed, hold))) return // resources may still be active here
+  if (!x.asked(126, !has(state.armed, hold))) return // resources may still be active here
   x.send(
     Ack$({
       kind: 'Ack',
@@ -2346,127 +2345,126 @@ function acknowledge(x: TicketWork, request: Request, number2: number, peer: Nod
   )
 }
 
-/** spec/ticket.mu:999 */
+/** spec/ticket.mu:995 */
 function free(x: TicketWork, last2: number): void {
   const { state } = x
-  state.committed = x.wrote(126, last2)
-  state.lastOwned = x.wrote(127, last2)
-  x.become(128, 'Init')
+  state.committed = x.wrote(127, last2)
+  state.lastOwned = x.wrote(128, last2)
+  x.become(129, 'Init')
   settle(x, null)
-  state.revoked = x.wrote(129, true)
+  state.revoked = x.wrote(130, true)
   inquireLater(x)
   write(x, false)
 }
 
-/** spec/ticket.mu:1027 */
+/** spec/ticket.mu:1023 */
 function repeat(x: TicketWork): void {
   const { config, state } = x
+  if (!x.asked(131, state.asked !== null)) return // everybody has answered
   const what = state.asked
-  if (what === null) {
-    // everybody has answered
-  } else {
-    if (x.asked(130, state.retry < config.retries)) {
-      state.retry = x.wrote(131, int(state.retry + 1, '1031:18'))
+  if (what !== null) {
+    if (x.asked(132, state.retry < config.retries)) {
+      state.retry = x.wrote(133, int(state.retry + 1, '1026:16'))
       say(x, what, without(members(x), state.acked))
       x.arm(again, config.timeout)
     } else {
-      state.asked = x.wrote(132, null)
-      if (x.asked(133, what === 'OfHeartbeat')) {
+      state.asked = x.wrote(134, null)
+      if (x.asked(135, what === 'OfHeartbeat')) {
         beat(x)
-      } else if (x.asked(134, what === 'OfRevoke' && state.revoking)) {
+      } else if (x.asked(136, what === 'OfRevoke' && state.revoking)) {
         x.arm(again, config.timeout)
       }
     }
-  }
+  } else {}
 }
 
-/** spec/ticket.mu:1077 */
+/** spec/ticket.mu:1071 */
 function revoke(x: TicketWork): void {
   const { state } = x
-  if (!x.asked(135, !state.revoking)) return // it is under way
-  state.revoking = x.wrote(136, true)
+  if (!x.asked(137, !state.revoking)) return // it is under way
+  state.revoking = x.wrote(138, true)
   drain(x)
 }
 
-/** spec/ticket.mu:1092 */
+/** spec/ticket.mu:1086 */
 function refer(x: TicketWork, command: Command, owner: NodeId): void {
   const { config, state } = x
-  if (x.asked(137, config.assisted)) {
+  if (x.asked(139, config.assisted)) {
     x.emit(Delegate$({ kind: 'Delegate', command, owners: setOf<NodeId>([owner]), term: state.term }))
   } else {
     x.emit(Answered$({ kind: 'Answered', result: Redirect$({ kind: 'Redirect', owner }) }))
   }
 }
 
-/** spec/ticket.mu:1119 */
+/** spec/ticket.mu:1113 */
 function drain(x: TicketWork): void {
   const { config, state } = x
   // the grant in the cluster has to be renewed first
-  if (!x.asked(138, !(strict(x) && has(state.armed, inherited)))) return
-  if (x.asked(139, state.granted && config.reports)) {
-    x.emit(DrainTicket$({ kind: 'DrainTicket', term: state.term, validFor: x.left('spec/ticket.mu:1122:40', expires) }))
-  } else if (x.asked(140, state.granted)) {
+  if (!x.asked(140, !(strict(x) && has(state.armed, inherited)))) return
+  if (x.asked(141, state.granted && config.reports)) {
+    x.emit(DrainTicket$({ kind: 'DrainTicket', term: state.term, validFor: x.left('spec/ticket.mu:1116:40', expires) }))
+  } else if (x.asked(142, state.granted)) {
     write(x, false)
   }
   handOver(x)
 }
 
-/** Completes whatever waited for the resources to stop. (spec/ticket.mu:1130) */
+/** Completes whatever waited for the resources to stop. (spec/ticket.mu:1124) */
 function handOver(x: TicketWork): void {
   const { config, self, state } = x
-  if (!x.asked(141, !state.active)) return // resources may still be active
+  if (!x.asked(143, !state.active)) return // resources may still be active
   x.cancel(hold)
   x.cancel(grace)
-  if (x.asked(142, state.revoking && state.leader === self)) {
+  if (x.asked(144, state.revoking && state.leader === self)) {
     free(x, state.term)
-  } else if (x.asked(143, (state.leaving || state.releasing) && state.leader === self)) {
+  } else if (x.asked(145, (state.leaving || state.releasing) && state.leader === self)) {
     lose(x, 'StepDown')
     x.cancel(delayTimer)
-    state.released = x.wrote(144, state.term)
+    state.released = x.wrote(146, state.term)
     announceRelease(x)
-    if (x.asked(145, !state.leaving)) {
+    if (x.asked(147, !state.leaving)) {
       x.arm(
         abstain,
         delay(
           int(int(config.timeout * int(config.retries + 1, '247:37'), '247:19') + config.timeout, '247:19'),
-          '1141:24',
+          '1135:24',
         ),
       )
     }
-    state.term = x.wrote(146, int(state.term + 1, '1143:15'))
+    state.term = x.wrote(148, int(state.term + 1, '1137:15'))
     x.emit(HandedOver$({ kind: 'HandedOver' }))
   }
-  if (x.asked(147, state.revoking && state.revoked && state.asked === null)) {
+  if (x.asked(149, state.revoking && state.revoked && state.asked === null)) {
     ask(x, 'OfRevoke')
     say(x, 'OfRevoke', others(x))
   }
-  if (x.asked(148, state.revoked && !strict(x))) {
+  if (x.asked(150, state.revoked && !strict(x))) {
     endRevoke(x, Success$({ kind: 'Success' }))
   }
   exit(x)
 }
 
-/** spec/ticket.mu:1155 */
+/** spec/ticket.mu:1149 */
 function endRevoke(x: TicketWork, result: Result): void {
   const { state } = x
-  if (x.asked(149, state.revoking)) {
+  if (x.asked(151, state.revoking)) {
     x.emit(Answered$({ kind: 'Answered', result }))
   }
-  if (x.asked(150, state.revoking && same(result, Success$({ kind: 'Success' })))) {
+  if (x.asked(152, state.revoking && same(result, Success$({ kind: 'Success' })))) {
     x.emit(RevokeCompleted$({ kind: 'RevokeCompleted' }))
   }
-  state.revoking = x.wrote(151, false)
+  state.revoking = x.wrote(153, false)
 }
 
 /**
  * The member may still wait for another ticket: it votes meanwhile, but stands in no election.
- * (spec/ticket.mu:1162)
+ * (spec/ticket.mu:1156)
  */
 function exit(x: TicketWork): void {
   const { state } = x
-  if (!x.asked(152, state.leaving)) return // no shutdown waits
-  state.leaving = x.wrote(153, false)
-  state.retired = x.wrote(154, true)
+  if (!x.asked(154, state.leaving)) return // no shutdown waits
+  state.leaving = x.wrote(155, false)
+  state.retired = x.wrote(156, true)
   x.emit(MayExit$({ kind: 'MayExit' }))
 }
 
@@ -2518,21 +2516,21 @@ function precedes({ config }: TicketGiven, a: NodeId, b: NodeId): boolean {
     : a < b
 }
 
-/** As far as this member knows, the ticket is revoked or was never granted. (spec/ticket.mu:520) */
+/** As far as this member knows, the ticket is revoked or was never granted. (spec/ticket.mu:516) */
 function isIdle({ state }: TicketReading): boolean {
   return state.leader === null && !state.vacant
 }
 
 /**
  * A former owner whose resources may still be active takes the ticket back whatever it bids, to release it when they have stopped.
- * (spec/ticket.mu:625)
+ * (spec/ticket.mu:621)
  */
 function isStopping(x: TicketReading): boolean {
   const { state } = x
   return strict(x) && state.active && state.reason === 'Reacquire'
 }
 
-/** While one of these is silent, the election takes its time. (spec/ticket.mu:748) */
+/** While one of these is silent, the election takes its time. (spec/ticket.mu:744) */
 function awaited(x: TicketReading): SortedSet<NodeId> {
   const { config, self, state } = x
   return !strict(x)
@@ -2540,14 +2538,14 @@ function awaited(x: TicketReading): SortedSet<NodeId> {
     : state.granted ? emptySet<NodeId>() : without(config.sites, setOf<NodeId>([state.former ?? self]))
 }
 
-/** spec/ticket.mu:756 */
+/** spec/ticket.mu:752 */
 function mine({ self, state }: TicketReading): number {
   return size(setOf<NodeId>(pairs(state.votes).filter(([n, choice]) => choice === self).map(([n, choice]) => n)))
 }
 
 /**
  * A blank member may have promised a lease to a site that does not answer, so it helps no new owner to a majority.
- * (spec/ticket.mu:896)
+ * (spec/ticket.mu:892)
  */
 function isSoleOwner(x: TicketReading): boolean {
   const { config, state } = x
@@ -2557,7 +2555,7 @@ function isSoleOwner(x: TicketReading): boolean {
     subset(config.sites, state.acked)
 }
 
-/** spec/ticket.mu:1090 */
+/** spec/ticket.mu:1084 */
 function mayRelease({ config, state }: TicketReading): boolean {
   return state.phase === 'Leader' && (state.releasing || size(state.takers) !== 0 || !config.assisted)
 }
@@ -2646,317 +2644,319 @@ const sites: readonly Site[] = [
   /* 18 */ { kind: 'when', file, line: 382, column: 10, text: 'get(claims, peer) ?? round != round and not armed(damping) and not releasing', reason: 'it stays here' },
   /* 19 */ { kind: 'when', file, line: 388, column: 10, text: 'not releasing', reason: 'it is under way' },
   /* 20 */ { kind: 'assign', file, line: 389, column: 5, text: 'releasing := true', field: 'releasing' },
-  /* 21 */ { kind: 'if', file, line: 409, column: 12, text: 'not leaving' },
-  /* 22 */ { kind: 'when', file, line: 417, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
-  /* 23 */ { kind: 'assign', file, line: 418, column: 5, text: 'granted := now', field: 'granted' },
-  /* 24 */ { kind: 'if', file, line: 421, column: 8, text: 'now' },
-  /* 25 */ { kind: 'assign', file, line: 422, column: 7, text: 'active := true', field: 'active' },
-  /* 26 */ { kind: 'assign', file, line: 423, column: 7, text: 'unverified := false', field: 'unverified' },
-  /* 27 */ { kind: 'if', file, line: 426, column: 15, text: 'not config.reports' },
-  /* 28 */ { kind: 'if', file, line: 432, column: 8, text: 'not strict()' },
-  /* 29 */ { kind: 'assign', file, line: 432, column: 23, text: 'active := false', field: 'active' },
-  /* 30 */ { kind: 'if', file, line: 432, column: 49, text: 'active and not armed(grace)' },
-  /* 31 */ { kind: 'if', file, line: 523, column: 8, text: 'config.inquires and strict() and isSite()' },
-  /* 32 */ { kind: 'assign', file, line: 538, column: 5, text: 'become Follower', field: 'phase' },
-  /* 33 */ { kind: 'if', file, line: 540, column: 8, text: 'strict()' },
-  /* 34 */ { kind: 'assign', file, line: 540, column: 19, text: 'pledged := latest', field: 'pledged' },
-  /* 35 */ { kind: 'if', file, line: 541, column: 8, text: 'source == owner' },
-  /* 36 */ { kind: 'assign', file, line: 542, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 37 */ { kind: 'assign', file, line: 543, column: 5, text: 'term := theirs', field: 'term' },
-  /* 38 */ { kind: 'assign', file, line: 544, column: 5, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 39 */ { kind: 'if', file, line: 546, column: 8, text: 'granted' },
-  /* 40 */ { kind: 'assign', file, line: 547, column: 5, text: 'committed := min(committed, theirs)', field: 'committed' },
-  /* 41 */ { kind: 'assign', file, line: 554, column: 5, text: 'leader := owner', field: 'leader' },
-  /* 42 */ { kind: 'assign', file, line: 555, column: 5, text: 'votedFor := None', field: 'votedFor' },
-  /* 43 */ { kind: 'assign', file, line: 556, column: 5, text: 'asked := None', field: 'asked' },
-  /* 44 */ { kind: 'assign', file, line: 557, column: 5, text: 'acked := {}', field: 'acked' },
-  /* 45 */ { kind: 'assign', file, line: 558, column: 5, text: 'blanks := {}', field: 'blanks' },
-  /* 46 */ { kind: 'assign', file, line: 559, column: 5, text: 'forced := false', field: 'forced' },
-  /* 47 */ { kind: 'assign', file, line: 560, column: 5, text: 'vacant := false', field: 'vacant' },
-  /* 48 */ { kind: 'assign', file, line: 561, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 49 */ { kind: 'assign', file, line: 562, column: 5, text: 'releasing := false', field: 'releasing' },
-  /* 50 */ { kind: 'assign', file, line: 563, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 51 */ { kind: 'assign', file, line: 564, column: 5, text: 'former := None', field: 'former' },
-  /* 52 */ { kind: 'assign', file, line: 565, column: 5, text: 'deferred := 0', field: 'deferred' },
-  /* 53 */ { kind: 'assign', file, line: 566, column: 5, text: 'released := None', field: 'released' },
-  /* 54 */ { kind: 'assign', file, line: 567, column: 5, text: 'pledged := 0', field: 'pledged' },
-  /* 55 */ { kind: 'assign', file, line: 595, column: 5, text: 'committed := term', field: 'committed' },
-  /* 56 */ { kind: 'assign', file, line: 596, column: 5, text: 'become Follower', field: 'phase' },
-  /* 57 */ { kind: 'assign', file, line: 598, column: 5, text: 'vacant := strict()', field: 'vacant' },
-  /* 58 */ { kind: 'when', file, line: 599, column: 10, text: 'isSite()', reason: 'an arbitrator only votes' },
-  /* 59 */ { kind: 'assign', file, line: 601, column: 5, text: 'reason := why', field: 'reason' },
-  /* 60 */ { kind: 'if', file, line: 602, column: 8, text: 'strict() and last != Some(self)' },
-  /* 61 */ { kind: 'assign', file, line: 602, column: 42, text: 'former := last', field: 'former' },
-  /* 62 */ { kind: 'if', file, line: 604, column: 8, text: 'former is Some(_) and size(config.sites) == 2' },
-  /* 63 */ { kind: 'when', file, line: 612, column: 10, text: 'not retired and not isSilent() and isSite()', reason: 'it cannot own the ticket' },
-  /* 64 */ { kind: 'when', file, line: 613, column: 10, text: 'why == Admin or revoking or not armed(abstain)', reason: 'the other sites go first' },
-  /* 65 */ { kind: 'if', file, line: 614, column: 8, text: 'config.assisted and not revoking and not (strict() and granted)' },
-  /* 66 */ { kind: 'when', file, line: 615, column: 12, text: 'why == Admin or not consulting', reason: 'it has asked' },
-  /* 67 */ { kind: 'assign', file, line: 616, column: 7, text: 'reason := why', field: 'reason' },
-  /* 68 */ { kind: 'assign', file, line: 617, column: 7, text: 'consulting := true', field: 'consulting' },
-  /* 69 */ { kind: 'assign', file, line: 650, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 70 */ { kind: 'if', file, line: 651, column: 8, text: 'committed >= term' },
-  /* 71 */ { kind: 'assign', file, line: 651, column: 28, text: 'term := term + 1', field: 'term' },
-  /* 72 */ { kind: 'assign', file, line: 652, column: 5, text: 'term := max(term, spent + 1, lastOwned + 1)', field: 'term' },
-  /* 73 */ { kind: 'assign', file, line: 653, column: 5, text: 'become Candidate', field: 'phase' },
-  /* 74 */ { kind: 'assign', file, line: 654, column: 5, text: 'leader := None', field: 'leader' },
-  /* 75 */ { kind: 'assign', file, line: 655, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
-  /* 76 */ { kind: 'assign', file, line: 656, column: 5, text: 'votes := { self: self }', field: 'votes' },
-  /* 77 */ { kind: 'assign', file, line: 657, column: 5, text: 'reason := why', field: 'reason' },
-  /* 78 */ { kind: 'assign', file, line: 666, column: 5, text: 'term := max(term, theirs)', field: 'term' },
-  /* 79 */ { kind: 'if', file, line: 667, column: 8, text: 'strict()' },
-  /* 80 */ { kind: 'assign', file, line: 667, column: 19, text: 'committed := term', field: 'committed' },
-  /* 81 */ { kind: 'assign', file, line: 693, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 82 */ { kind: 'assign', file, line: 694, column: 5, text: 'vacant := true', field: 'vacant' },
-  /* 83 */ { kind: 'assign', file, line: 695, column: 5, text: 'lastOwned := owned', field: 'lastOwned' },
-  /* 84 */ { kind: 'if', file, line: 696, column: 8, text: 'asked == Some(OfRevoke)' },
-  /* 85 */ { kind: 'assign', file, line: 696, column: 34, text: 'asked := None', field: 'asked' },
-  /* 86 */ { kind: 'assign', file, line: 704, column: 5, text: 'spent := term', field: 'spent' },
-  /* 87 */ { kind: 'assign', file, line: 705, column: 5, text: 'spentOn := Some(choice)', field: 'spentOn' },
-  /* 88 */ { kind: 'if', file, line: 711, column: 8, text: 'newer' },
-  /* 89 */ { kind: 'assign', file, line: 712, column: 7, text: 'term := theirs', field: 'term' },
-  /* 90 */ { kind: 'assign', file, line: 713, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 91 */ { kind: 'assign', file, line: 715, column: 5, text: 'votedFor := if strict() and theirs <= spent then spentOn else Some(votedFor ?? peer)', field: 'votedFor' },
-  /* 92 */ { kind: 'if', file, line: 716, column: 8, text: 'strict() and theirs > spent and votedFor == Some(peer)' },
-  /* 93 */ { kind: 'if', file, line: 717, column: 8, text: 'not armed(expires)' },
-  /* 94 */ { kind: 'assign', file, line: 718, column: 7, text: 'leader := None', field: 'leader' },
-  /* 95 */ { kind: 'when', file, line: 724, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'nothing else was under way' },
-  /* 96 */ { kind: 'when', file, line: 725, column: 10, text: 'not armed(expires)', reason: 'its owner asks for it again' },
-  /* 97 */ { kind: 'assign', file, line: 726, column: 5, text: 'become Follower', field: 'phase' },
-  /* 98 */ { kind: 'if', file, line: 728, column: 8, text: 'self in config.sites' },
-  /* 99 */ { kind: 'if', file, line: 820, column: 8, text: 'strict()' },
-  /* 100 */ { kind: 'assign', file, line: 821, column: 5, text: 'become Leader', field: 'phase' },
-  /* 101 */ { kind: 'assign', file, line: 823, column: 5, text: 'forced := vouched', field: 'forced' },
-  /* 102 */ { kind: 'assign', file, line: 824, column: 5, text: 'revoked := false', field: 'revoked' },
-  /* 103 */ { kind: 'assign', file, line: 825, column: 5, text: 'committed := term', field: 'committed' },
-  /* 104 */ { kind: 'assign', file, line: 826, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
-  /* 105 */ { kind: 'if', file, line: 827, column: 8, text: 'not safe' },
-  /* 106 */ { kind: 'if', file, line: 833, column: 8, text: 'strict()' },
-  /* 107 */ { kind: 'assign', file, line: 834, column: 7, text: 'takers := { n: last for n, last in takers where last == round }', field: 'takers' },
-  /* 108 */ { kind: 'assign', file, line: 835, column: 7, text: 'round := (round + 1) mod config.rounds', field: 'round' },
-  /* 109 */ { kind: 'assign', file, line: 843, column: 5, text: 'asked := Some(what)', field: 'asked' },
-  /* 110 */ { kind: 'assign', file, line: 844, column: 5, text: 'acked := { self }', field: 'acked' },
-  /* 111 */ { kind: 'assign', file, line: 845, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
-  /* 112 */ { kind: 'assign', file, line: 846, column: 5, text: 'retry := 0', field: 'retry' },
-  /* 113 */ { kind: 'assign', file, line: 900, column: 5, text: 'complete := strict()', field: 'complete' },
-  /* 114 */ { kind: 'assign', file, line: 908, column: 5, text: 'confirmed := true', field: 'confirmed' },
-  /* 115 */ { kind: 'assign', file, line: 909, column: 5, text: 'forced := false', field: 'forced' },
-  /* 116 */ { kind: 'if', file, line: 915, column: 8, text: 'not willing' },
-  /* 117 */ { kind: 'assign', file, line: 915, column: 22, text: 'releasing := true', field: 'releasing' },
-  /* 118 */ { kind: 'if', file, line: 916, column: 8, text: 'revoking or leaving or releasing' },
-  /* 119 */ { kind: 'if', file, line: 918, column: 15, text: 'armed(commit) or armed(stopping)' },
-  /* 120 */ { kind: 'when', file, line: 926, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own it, or not have stopped yet' },
-  /* 121 */ { kind: 'when', file, line: 927, column: 10, text: 'not revoking and not leaving and not releasing and not retired', reason: 'it is being handed over' },
-  /* 122 */ { kind: 'when', file, line: 928, column: 10, text: 'not strict() or left(expires) > 0s', reason: 'the lease is over' },
-  /* 123 */ { kind: 'if', file, line: 929, column: 8, text: 'not granted' },
-  /* 124 */ { kind: 'assign', file, line: 930, column: 5, text: 'unanswered := {}', field: 'unanswered' },
-  /* 125 */ { kind: 'when', file, line: 976, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
-  /* 126 */ { kind: 'assign', file, line: 1000, column: 5, text: 'committed := last', field: 'committed' },
-  /* 127 */ { kind: 'assign', file, line: 1001, column: 5, text: 'lastOwned := last', field: 'lastOwned' },
-  /* 128 */ { kind: 'assign', file, line: 1002, column: 5, text: 'become Init', field: 'phase' },
-  /* 129 */ { kind: 'assign', file, line: 1004, column: 5, text: 'revoked := true', field: 'revoked' },
-  /* 130 */ { kind: 'if', file, line: 1030, column: 24, text: 'retry < config.retries' },
-  /* 131 */ { kind: 'assign', file, line: 1031, column: 9, text: 'retry := retry + 1', field: 'retry' },
-  /* 132 */ { kind: 'assign', file, line: 1035, column: 9, text: 'asked := None', field: 'asked' },
-  /* 133 */ { kind: 'if', file, line: 1037, column: 12, text: 'what == OfHeartbeat' },
-  /* 134 */ { kind: 'if', file, line: 1037, column: 51, text: 'what == OfRevoke and revoking' },
-  /* 135 */ { kind: 'when', file, line: 1078, column: 10, text: 'not revoking', reason: 'it is under way' },
-  /* 136 */ { kind: 'assign', file, line: 1079, column: 5, text: 'revoking := true', field: 'revoking' },
-  /* 137 */ { kind: 'if', file, line: 1093, column: 8, text: 'config.assisted' },
-  /* 138 */ { kind: 'when', file, line: 1120, column: 10, text: 'not (strict() and armed(inherited))', reason: 'the grant in the cluster has to be renewed first' },
-  /* 139 */ { kind: 'if', file, line: 1121, column: 8, text: 'granted and config.reports' },
-  /* 140 */ { kind: 'if', file, line: 1123, column: 15, text: 'granted' },
-  /* 141 */ { kind: 'when', file, line: 1131, column: 10, text: 'not active', reason: 'resources may still be active' },
-  /* 142 */ { kind: 'if', file, line: 1134, column: 8, text: 'revoking and leader == Some(self)' },
-  /* 143 */ { kind: 'if', file, line: 1136, column: 15, text: '(leaving or releasing) and leader == Some(self)' },
-  /* 144 */ { kind: 'assign', file, line: 1139, column: 7, text: 'released := Some(term)', field: 'released' },
-  /* 145 */ { kind: 'if', file, line: 1141, column: 10, text: 'not leaving' },
-  /* 146 */ { kind: 'assign', file, line: 1143, column: 7, text: 'term := term + 1', field: 'term' },
-  /* 147 */ { kind: 'if', file, line: 1146, column: 8, text: 'revoking and revoked and asked == None' },
-  /* 148 */ { kind: 'if', file, line: 1151, column: 8, text: 'revoked and not strict()' },
-  /* 149 */ { kind: 'if', file, line: 1156, column: 8, text: 'revoking' },
-  /* 150 */ { kind: 'if', file, line: 1157, column: 8, text: 'revoking and result == Success' },
-  /* 151 */ { kind: 'assign', file, line: 1158, column: 5, text: 'revoking := false', field: 'revoking' },
-  /* 152 */ { kind: 'when', file, line: 1163, column: 10, text: 'leaving', reason: 'no shutdown waits' },
-  /* 153 */ { kind: 'assign', file, line: 1164, column: 5, text: 'leaving := false', field: 'leaving' },
-  /* 154 */ { kind: 'assign', file, line: 1165, column: 5, text: 'retired := true', field: 'retired' },
-  /* 155 */ { kind: 'if', file, line: 269, column: 8, text: 'config.volatile or config.floating' },
-  /* 156 */ { kind: 'when', file, line: 270, column: 10, text: 'not config.floating', reason: 'it waits for what the cluster knows' },
-  /* 157 */ { kind: 'if', file, line: 271, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
-  /* 158 */ { kind: 'assign', file, line: 271, column: 66, text: 'committed := term', field: 'committed' },
-  /* 159 */ { kind: 'if', file, line: 272, column: 8, text: 'strict() and leader == Some(self)' },
-  /* 160 */ { kind: 'assign', file, line: 272, column: 44, text: 'vacant := true', field: 'vacant' },
-  /* 161 */ { kind: 'if', file, line: 273, column: 8, text: 'isBlank()' },
-  /* 162 */ { kind: 'if', file, line: 274, column: 8, text: 'granted or isBlank() and config.reports' },
-  /* 163 */ { kind: 'assign', file, line: 274, column: 50, text: 'active := true', field: 'active' },
-  /* 164 */ { kind: 'assign', file, line: 275, column: 5, text: 'unverified := strict() and active and config.assisted', field: 'unverified' },
-  /* 165 */ { kind: 'if', file, line: 276, column: 8, text: 'strict() and active' },
-  /* 166 */ { kind: 'if', file, line: 277, column: 8, text: 'granted and not strict()' },
-  /* 167 */ { kind: 'if', file, line: 277, column: 59, text: 'active' },
-  /* 168 */ { kind: 'if', file, line: 279, column: 8, text: 'strict() and revoked' },
-  /* 169 */ { kind: 'if', file, line: 280, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
-  /* 170 */ { kind: 'assign', file, line: 282, column: 7, text: 'become Follower', field: 'phase' },
-  /* 171 */ { kind: 'if', file, line: 283, column: 10, text: 'strict()' },
-  /* 172 */ { kind: 'assign', file, line: 283, column: 21, text: 'pledged := term', field: 'pledged' },
-  /* 173 */ { kind: 'assign', file, line: 304, column: 16, text: 'complete := true', field: 'complete' },
-  /* 174 */ { kind: 'when', file, line: 309, column: 10, text: 'config.floating and not resumed', reason: 'it has its own state' },
-  /* 175 */ { kind: 'assign', file, line: 310, column: 5, text: 'resumed := true', field: 'resumed' },
-  /* 176 */ { kind: 'assign', file, line: 311, column: 5, text: 'revoked := wasRevoked', field: 'revoked' },
-  /* 177 */ { kind: 'assign', file, line: 312, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
-  /* 178 */ { kind: 'assign', file, line: 313, column: 5, text: 'vacant := inUse and not revoked', field: 'vacant' },
-  /* 179 */ { kind: 'if', file, line: 314, column: 8, text: 'inUse or revoked' },
-  /* 180 */ { kind: 'assign', file, line: 314, column: 27, text: 'lastOwned := last', field: 'lastOwned' },
-  /* 181 */ { kind: 'if', file, line: 315, column: 8, text: 'revoked' },
-  /* 182 */ { kind: 'assign', file, line: 316, column: 7, text: 'term := last', field: 'term' },
-  /* 183 */ { kind: 'assign', file, line: 317, column: 7, text: 'committed := last', field: 'committed' },
-  /* 184 */ { kind: 'assign', file, line: 320, column: 5, text: 'active := true', field: 'active' },
-  /* 185 */ { kind: 'if', file, line: 321, column: 8, text: 'principal' },
-  /* 186 */ { kind: 'if', file, line: 322, column: 8, text: 'principal and validFor > 0s and not revoked' },
-  /* 187 */ { kind: 'assign', file, line: 325, column: 7, text: 'granted := true', field: 'granted' },
-  /* 188 */ { kind: 'assign', file, line: 326, column: 7, text: 'vacant := true', field: 'vacant' },
-  /* 189 */ { kind: 'if', file, line: 358, column: 8, text: 'now != offer and phase == Follower and armed(expires)' },
-  /* 190 */ { kind: 'assign', file, line: 359, column: 5, text: 'offer := now', field: 'offer' },
-  /* 191 */ { kind: 'assign', file, line: 360, column: 5, text: 'value := bid', field: 'value' },
-  /* 192 */ { kind: 'assign', file, line: 361, column: 5, text: 'willing := wants', field: 'willing' },
-  /* 193 */ { kind: 'assign', file, line: 362, column: 5, text: 'principal := acts', field: 'principal' },
-  /* 194 */ { kind: 'if', file, line: 363, column: 8, text: 'isSilent() and not wasSilent' },
-  /* 195 */ { kind: 'if', file, line: 365, column: 15, text: 'wasSilent and not isSilent()' },
-  /* 196 */ { kind: 'if', file, line: 368, column: 8, text: 'phase == Leader and not willing' },
-  /* 197 */ { kind: 'when', file, line: 369, column: 10, text: 'now is Some(_) and wouldTake(now) and leader == None and not revoked', reason: 'it asks for nothing' },
-  /* 198 */ { kind: 'assign', file, line: 370, column: 5, text: 'vacant := true', field: 'vacant' },
-  /* 199 */ { kind: 'if', file, line: 371, column: 8, text: 'phase == Init and not armed(again)' },
-  /* 200 */ { kind: 'if', file, line: 372, column: 8, text: 'phase == Follower and not armed(again) and not consulting' },
-  /* 201 */ { kind: 'if', file, line: 394, column: 8, text: 'leader == None and not armed(again)' },
-  /* 202 */ { kind: 'when', file, line: 400, column: 10, text: 'retry < config.retries', reason: 'the lease will expire for whoever has not heard' },
-  /* 203 */ { kind: 'assign', file, line: 401, column: 5, text: 'retry := retry + 1', field: 'retry' },
-  /* 204 */ { kind: 'when', file, line: 436, column: 10, text: 'not granted or revoking or leaving or releasing', reason: 'the ticket is granted again' },
-  /* 205 */ { kind: 'assign', file, line: 438, column: 21, text: 'active := false', field: 'active' },
-  /* 206 */ { kind: 'if', file, line: 443, column: 8, text: 'status in { AllStopped, LeftRunning }' },
-  /* 207 */ { kind: 'assign', file, line: 443, column: 48, text: 'unverified := false', field: 'unverified' },
-  /* 208 */ { kind: 'when', file, line: 447, column: 10, text: 'strict() and mayRelease()', reason: 'no other site would take it' },
-  /* 209 */ { kind: 'assign', file, line: 451, column: 5, text: 'active := false', field: 'active' },
-  /* 210 */ { kind: 'if', file, line: 455, column: 8, text: 'phase != Leader' },
-  /* 211 */ { kind: 'if', file, line: 459, column: 8, text: 'phase == Init and leader == None and not revoked' },
-  /* 212 */ { kind: 'assign', file, line: 460, column: 7, text: 'leader := Some(self)', field: 'leader' },
-  /* 213 */ { kind: 'assign', file, line: 461, column: 7, text: 'term := max(term, theirs)', field: 'term' },
-  /* 214 */ { kind: 'assign', file, line: 462, column: 7, text: 'committed := term', field: 'committed' },
-  /* 215 */ { kind: 'assign', file, line: 463, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 216 */ { kind: 'when', file, line: 466, column: 10, text: 'phase != Leader', reason: 'the next renewal replaces it' },
-  /* 217 */ { kind: 'assign', file, line: 467, column: 5, text: 'active := true', field: 'active' },
-  /* 218 */ { kind: 'if', file, line: 468, column: 8, text: 'strict() or leader is Some(_) and leader != Some(self) or revoked' },
-  /* 219 */ { kind: 'assign', file, line: 471, column: 7, text: 'granted := true', field: 'granted' },
-  /* 220 */ { kind: 'when', file, line: 480, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 221 */ { kind: 'if', file, line: 489, column: 8, text: 'strict() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in config.sites' },
-  /* 222 */ { kind: 'when', file, line: 496, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 223 */ { kind: 'if', file, line: 498, column: 8, text: 'strict() and isSite() and isIdle() and theirOwned ?? -1 > lastOwned' },
-  /* 224 */ { kind: 'if', file, line: 504, column: 8, text: 'strict() and (unowned or owner == Some(self)) and phase == Init and committed < 0 and isSite()' },
-  /* 225 */ { kind: 'assign', file, line: 505, column: 7, text: 'vacant := true', field: 'vacant' },
-  /* 226 */ { kind: 'when', file, line: 509, column: 10, text: 'validFor > 0s and not isOver(theirs)', reason: 'it knows nothing of an owner' },
-  /* 227 */ { kind: 'when', file, line: 510, column: 10, text: 'not armed(expires)', reason: 'there is a lease here' },
-  /* 228 */ { kind: 'where', file, line: 513, column: 23, text: 'one == self' },
-  /* 229 */ { kind: 'when', file, line: 527, column: 10, text: 'isIdle() and not isSilent()', reason: 'it knows that the ticket is in use, or does not act for its site' },
-  /* 230 */ { kind: 'if', file, line: 583, column: 8, text: 'strict() or config.acquireAfter == 0s' },
-  /* 231 */ { kind: 'if', file, line: 587, column: 8, text: 'strict() and active' },
-  /* 232 */ { kind: 'when', file, line: 630, column: 10, text: 'consulting', reason: 'it is decided' },
-  /* 233 */ { kind: 'assign', file, line: 631, column: 5, text: 'consulting := false', field: 'consulting' },
-  /* 234 */ { kind: 'where', file, line: 634, column: 21, text: 'isStopping() and (available or not unverified)' },
-  /* 235 */ { kind: 'if', file, line: 636, column: 12, text: 'reason == Admin' },
-  /* 236 */ { kind: 'assign', file, line: 638, column: 11, text: 'forced := false', field: 'forced' },
-  /* 237 */ { kind: 'assign', file, line: 640, column: 11, text: 'reason := TicketLost', field: 'reason' },
-  /* 238 */ { kind: 'if', file, line: 642, column: 12, text: 'strict() and phase == Init and leader == Some(self)' },
-  /* 239 */ { kind: 'assign', file, line: 642, column: 66, text: 'leader := None', field: 'leader' },
-  /* 240 */ { kind: 'if', file, line: 643, column: 12, text: 'vacant or phase == Follower and not revoked' },
-  /* 241 */ { kind: 'when', file, line: 671, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 242 */ { kind: 'if', file, line: 675, column: 8, text: 'revoked and theirOwned ?? -1 > lastOwned' },
-  /* 243 */ { kind: 'if', file, line: 680, column: 8, text: 'revoked and outdated' },
-  /* 244 */ { kind: 'if', file, line: 682, column: 15, text: 'owned and not givenAway' },
-  /* 245 */ { kind: 'if', file, line: 684, column: 15, text: 'theirs < term or strict() and armed(expires) and theirs <= pledged' },
-  /* 246 */ { kind: 'if', file, line: 686, column: 15, text: 'not armed(hold)' },
-  /* 247 */ { kind: 'when', file, line: 732, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'it is not about this election' },
-  /* 248 */ { kind: 'assign', file, line: 733, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
-  /* 249 */ { kind: 'if', file, line: 736, column: 8, text: 'open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries' },
-  /* 250 */ { kind: 'assign', file, line: 737, column: 7, text: 'deferred := deferred + 1', field: 'deferred' },
-  /* 251 */ { kind: 'assign', file, line: 738, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 252 */ { kind: 'assign', file, line: 739, column: 7, text: 'committed := term', field: 'committed' },
-  /* 253 */ { kind: 'assign', file, line: 740, column: 7, text: 'become Follower', field: 'phase' },
-  /* 254 */ { kind: 'if', file, line: 742, column: 15, text: 'awaited() subset keys(votes) and 2 * mine() > size(members())' },
-  /* 255 */ { kind: 'when', file, line: 751, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= pledged', reason: 'the election is over' },
-  /* 256 */ { kind: 'if', file, line: 759, column: 8, text: '2 * mine() > size(members())' },
-  /* 257 */ { kind: 'if', file, line: 763, column: 10, text: '2 * mine() == size(votes) or strict() and mine() < size(votes)' },
-  /* 258 */ { kind: 'assign', file, line: 763, column: 75, text: 'committed := term', field: 'committed' },
-  /* 259 */ { kind: 'assign', file, line: 764, column: 7, text: 'become Follower', field: 'phase' },
-  /* 260 */ { kind: 'assign', file, line: 765, column: 7, text: 'votedFor := None', field: 'votedFor' },
-  /* 261 */ { kind: 'where', file, line: 772, column: 15, text: 'strict() and result == TermOutdated and theirs < term' },
-  /* 262 */ { kind: 'where', file, line: 773, column: 18, text: 'strict() and result == YouOutdated and theirs < lastOwned' },
-  /* 263 */ { kind: 'where', file, line: 774, column: 23, text: 'one == self' },
-  /* 264 */ { kind: 'when', file, line: 775, column: 14, text: 'strict() and result == TermOutdated and theirs >= term', reason: 'it takes us for the owner, and will see' },
-  /* 265 */ { kind: 'where', file, line: 779, column: 23, text: 'strict() and reason == StepDown and former == Some(one)' },
-  /* 266 */ { kind: 'where', file, line: 780, column: 21, text: 'revoked and isOver(theirs) and result == TermStillValid' },
-  /* 267 */ { kind: 'if', file, line: 783, column: 18, text: 'result == YouOutdated' },
-  /* 268 */ { kind: 'assign', file, line: 784, column: 9, text: 'become Init', field: 'phase' },
-  /* 269 */ { kind: 'assign', file, line: 786, column: 9, text: 'revoked := true', field: 'revoked' },
-  /* 270 */ { kind: 'assign', file, line: 788, column: 9, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 271 */ { kind: 'if', file, line: 790, column: 12, text: 'granted' },
-  /* 272 */ { kind: 'assign', file, line: 794, column: 9, text: 'become Follower', field: 'phase' },
-  /* 273 */ { kind: 'assign', file, line: 795, column: 9, text: 'votedFor := None', field: 'votedFor' },
-  /* 274 */ { kind: 'when', file, line: 804, column: 10, text: 'strict() and confirmed and result == TermOutdated and theirs >= term', reason: 'it answers an earlier request' },
-  /* 275 */ { kind: 'when', file, line: 805, column: 10, text: 'left(expires) > 0s', reason: 'the lease is over' },
-  /* 276 */ { kind: 'assign', file, line: 807, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
-  /* 277 */ { kind: 'if', file, line: 862, column: 8, text: 'config.assisted' },
-  /* 278 */ { kind: 'if', file, line: 869, column: 8, text: 'phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round' },
-  /* 279 */ { kind: 'when', file, line: 872, column: 10, text: 'asked == Some(request) and (theirs == term or strict() and request == OfRevoke and theirs >= lastOwned)', reason: 'nobody waits for it' },
-  /* 280 */ { kind: 'when', file, line: 874, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'it is for another heartbeat' },
-  /* 281 */ { kind: 'when', file, line: 875, column: 10, text: 'request != OfHeartbeat or not strict() or left(pledge) > 0s and left(expires) > 0s', reason: 'the lease is over' },
-  /* 282 */ { kind: 'assign', file, line: 876, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
-  /* 283 */ { kind: 'if', file, line: 877, column: 8, text: 'blank and strict() and not confirmed' },
-  /* 284 */ { kind: 'assign', file, line: 877, column: 47, text: 'blanks := blanks + { peer }', field: 'blanks' },
-  /* 285 */ { kind: 'assign', file, line: 878, column: 5, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
-  /* 286 */ { kind: 'if', file, line: 879, column: 8, text: 'config.sites subset acked' },
-  /* 287 */ { kind: 'if', file, line: 880, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
-  /* 288 */ { kind: 'assign', file, line: 881, column: 7, text: 'unanswered := if isSoleOwner() and not armed(commit) then {} else config.sites - acked', field: 'unanswered' },
-  /* 289 */ { kind: 'if', file, line: 882, column: 10, text: 'isSoleOwner()' },
-  /* 290 */ { kind: 'if', file, line: 882, column: 46, text: 'armed(commit)' },
-  /* 291 */ { kind: 'if', file, line: 883, column: 15, text: 'request == OfUpdate and not granted' },
-  /* 292 */ { kind: 'if', file, line: 885, column: 15, text: 'request == OfRevoke and isMajority(acked)' },
-  /* 293 */ { kind: 'if', file, line: 888, column: 8, text: 'acked == members()' },
-  /* 294 */ { kind: 'assign', file, line: 889, column: 7, text: 'asked := None', field: 'asked' },
-  /* 295 */ { kind: 'when', file, line: 943, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 296 */ { kind: 'if', file, line: 945, column: 8, text: 'isOver(theirs)' },
-  /* 297 */ { kind: 'if', file, line: 946, column: 10, text: 'strict()' },
-  /* 298 */ { kind: 'if', file, line: 947, column: 15, text: 'phase == Leader or strict() and other and armed(expires)' },
-  /* 299 */ { kind: 'if', file, line: 949, column: 15, text: 'other and theirs < term' },
-  /* 300 */ { kind: 'when', file, line: 958, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 301 */ { kind: 'when', file, line: 959, column: 10, text: 'not isOver(theirs)', reason: 'its term is over' },
-  /* 302 */ { kind: 'if', file, line: 960, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
-  /* 303 */ { kind: 'when', file, line: 981, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
-  /* 304 */ { kind: 'when', file, line: 984, column: 10, text: 'revoked or leader == Some(peer) or unowned', reason: 'it is not granted there' },
-  /* 305 */ { kind: 'when', file, line: 985, column: 10, text: 'revoked or not strict() or unowned or theirs >= max(term, pledged)', reason: 'it was granted again since' },
-  /* 306 */ { kind: 'if', file, line: 986, column: 8, text: 'not revoked' },
-  /* 307 */ { kind: 'if', file, line: 988, column: 10, text: 'strict() and not drained' },
-  /* 308 */ { kind: 'if', file, line: 989, column: 10, text: 'revoking' },
-  /* 309 */ { kind: 'if', file, line: 991, column: 8, text: 'strict()' },
-  /* 310 */ { kind: 'assign', file, line: 993, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
-  /* 311 */ { kind: 'if', file, line: 1012, column: 8, text: 'leader == Some(self)' },
-  /* 312 */ { kind: 'if', file, line: 1014, column: 15, text: 'asked == None and (vacant or revoking)' },
-  /* 313 */ { kind: 'if', file, line: 1017, column: 15, text: 'config.floating and committed < 0' },
-  /* 314 */ { kind: 'if', file, line: 1045, column: 8, text: 'not isSite()' },
-  /* 315 */ { kind: 'if', file, line: 1047, column: 15, text: 'isSilent()' },
-  /* 316 */ { kind: 'if', file, line: 1049, column: 15, text: 'leader is Some(_) or revoking' },
-  /* 317 */ { kind: 'assign', file, line: 1053, column: 7, text: 'forced := immediate and strict()', field: 'forced' },
-  /* 318 */ { kind: 'if', file, line: 1054, column: 10, text: 'immediate' },
-  /* 319 */ { kind: 'if', file, line: 1060, column: 10, text: 'phase != Candidate' },
-  /* 320 */ { kind: 'where', file, line: 1066, column: 15, text: 'isSilent()' },
-  /* 321 */ { kind: 'where', file, line: 1067, column: 18, text: 'not vacant and not revoking and not granted' },
-  /* 322 */ { kind: 'where', file, line: 1068, column: 18, text: 'not isSite()' },
-  /* 323 */ { kind: 'where', file, line: 1069, column: 25, text: 'owner != self' },
-  /* 324 */ { kind: 'if', file, line: 1072, column: 12, text: 'revoking' },
-  /* 325 */ { kind: 'where', file, line: 1086, column: 25, text: 'owner != self' },
-  /* 326 */ { kind: 'if', file, line: 1087, column: 15, text: 'mayRelease()' },
-  /* 327 */ { kind: 'when', file, line: 1102, column: 10, text: 'isSite() and not isSilent()', reason: 'it owns nothing' },
-  /* 328 */ { kind: 'if', file, line: 1104, column: 8, text: 'ours and command == ToRevoke' },
-  /* 329 */ { kind: 'if', file, line: 1104, column: 58, text: 'ours and mayRelease()' },
-  /* 330 */ { kind: 'assign', file, line: 1115, column: 5, text: 'leaving := true', field: 'leaving' },
-  /* 331 */ { kind: 'if', file, line: 1116, column: 8, text: 'strict() and not config.floating and leader == Some(self)' },
+  /* 21 */ { kind: 'when', file, line: 405, column: 10, text: 'released is Some(last)', reason: 'the ticket has an owner again' },
+  /* 22 */ { kind: 'if', file, line: 407, column: 8, text: 'not leaving' },
+  /* 23 */ { kind: 'when', file, line: 413, column: 10, text: 'self in config.sites', reason: 'an arbitrator has no CIB' },
+  /* 24 */ { kind: 'assign', file, line: 414, column: 5, text: 'granted := now', field: 'granted' },
+  /* 25 */ { kind: 'if', file, line: 417, column: 8, text: 'now' },
+  /* 26 */ { kind: 'assign', file, line: 418, column: 7, text: 'active := true', field: 'active' },
+  /* 27 */ { kind: 'assign', file, line: 419, column: 7, text: 'unverified := false', field: 'unverified' },
+  /* 28 */ { kind: 'if', file, line: 422, column: 15, text: 'not config.reports' },
+  /* 29 */ { kind: 'if', file, line: 428, column: 8, text: 'not strict()' },
+  /* 30 */ { kind: 'assign', file, line: 428, column: 23, text: 'active := false', field: 'active' },
+  /* 31 */ { kind: 'if', file, line: 428, column: 49, text: 'active and not armed(grace)' },
+  /* 32 */ { kind: 'if', file, line: 519, column: 8, text: 'config.inquires and strict() and isSite()' },
+  /* 33 */ { kind: 'assign', file, line: 534, column: 5, text: 'become Follower', field: 'phase' },
+  /* 34 */ { kind: 'if', file, line: 536, column: 8, text: 'strict()' },
+  /* 35 */ { kind: 'assign', file, line: 536, column: 19, text: 'pledged := latest', field: 'pledged' },
+  /* 36 */ { kind: 'if', file, line: 537, column: 8, text: 'source == owner' },
+  /* 37 */ { kind: 'assign', file, line: 538, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 38 */ { kind: 'assign', file, line: 539, column: 5, text: 'term := theirs', field: 'term' },
+  /* 39 */ { kind: 'assign', file, line: 540, column: 5, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 40 */ { kind: 'if', file, line: 542, column: 8, text: 'granted' },
+  /* 41 */ { kind: 'assign', file, line: 543, column: 5, text: 'committed := min(committed, theirs)', field: 'committed' },
+  /* 42 */ { kind: 'assign', file, line: 550, column: 5, text: 'leader := owner', field: 'leader' },
+  /* 43 */ { kind: 'assign', file, line: 551, column: 5, text: 'votedFor := None', field: 'votedFor' },
+  /* 44 */ { kind: 'assign', file, line: 552, column: 5, text: 'asked := None', field: 'asked' },
+  /* 45 */ { kind: 'assign', file, line: 553, column: 5, text: 'acked := {}', field: 'acked' },
+  /* 46 */ { kind: 'assign', file, line: 554, column: 5, text: 'blanks := {}', field: 'blanks' },
+  /* 47 */ { kind: 'assign', file, line: 555, column: 5, text: 'forced := false', field: 'forced' },
+  /* 48 */ { kind: 'assign', file, line: 556, column: 5, text: 'vacant := false', field: 'vacant' },
+  /* 49 */ { kind: 'assign', file, line: 557, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 50 */ { kind: 'assign', file, line: 558, column: 5, text: 'releasing := false', field: 'releasing' },
+  /* 51 */ { kind: 'assign', file, line: 559, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 52 */ { kind: 'assign', file, line: 560, column: 5, text: 'former := None', field: 'former' },
+  /* 53 */ { kind: 'assign', file, line: 561, column: 5, text: 'deferred := 0', field: 'deferred' },
+  /* 54 */ { kind: 'assign', file, line: 562, column: 5, text: 'released := None', field: 'released' },
+  /* 55 */ { kind: 'assign', file, line: 563, column: 5, text: 'pledged := 0', field: 'pledged' },
+  /* 56 */ { kind: 'assign', file, line: 591, column: 5, text: 'committed := term', field: 'committed' },
+  /* 57 */ { kind: 'assign', file, line: 592, column: 5, text: 'become Follower', field: 'phase' },
+  /* 58 */ { kind: 'assign', file, line: 594, column: 5, text: 'vacant := strict()', field: 'vacant' },
+  /* 59 */ { kind: 'when', file, line: 595, column: 10, text: 'isSite()', reason: 'an arbitrator only votes' },
+  /* 60 */ { kind: 'assign', file, line: 597, column: 5, text: 'reason := why', field: 'reason' },
+  /* 61 */ { kind: 'if', file, line: 598, column: 8, text: 'strict() and last != Some(self)' },
+  /* 62 */ { kind: 'assign', file, line: 598, column: 42, text: 'former := last', field: 'former' },
+  /* 63 */ { kind: 'if', file, line: 600, column: 8, text: 'former is Some(_) and size(config.sites) == 2' },
+  /* 64 */ { kind: 'when', file, line: 608, column: 10, text: 'not retired and not isSilent() and isSite()', reason: 'it cannot own the ticket' },
+  /* 65 */ { kind: 'when', file, line: 609, column: 10, text: 'why == Admin or revoking or not armed(abstain)', reason: 'the other sites go first' },
+  /* 66 */ { kind: 'if', file, line: 610, column: 8, text: 'config.assisted and not revoking and not (strict() and granted)' },
+  /* 67 */ { kind: 'when', file, line: 611, column: 12, text: 'why == Admin or not consulting', reason: 'it has asked' },
+  /* 68 */ { kind: 'assign', file, line: 612, column: 7, text: 'reason := why', field: 'reason' },
+  /* 69 */ { kind: 'assign', file, line: 613, column: 7, text: 'consulting := true', field: 'consulting' },
+  /* 70 */ { kind: 'assign', file, line: 646, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 71 */ { kind: 'if', file, line: 647, column: 8, text: 'committed >= term' },
+  /* 72 */ { kind: 'assign', file, line: 647, column: 28, text: 'term := term + 1', field: 'term' },
+  /* 73 */ { kind: 'assign', file, line: 648, column: 5, text: 'term := max(term, spent + 1, lastOwned + 1)', field: 'term' },
+  /* 74 */ { kind: 'assign', file, line: 649, column: 5, text: 'become Candidate', field: 'phase' },
+  /* 75 */ { kind: 'assign', file, line: 650, column: 5, text: 'leader := None', field: 'leader' },
+  /* 76 */ { kind: 'assign', file, line: 651, column: 5, text: 'votedFor := Some(self)', field: 'votedFor' },
+  /* 77 */ { kind: 'assign', file, line: 652, column: 5, text: 'votes := { self: self }', field: 'votes' },
+  /* 78 */ { kind: 'assign', file, line: 653, column: 5, text: 'reason := why', field: 'reason' },
+  /* 79 */ { kind: 'assign', file, line: 662, column: 5, text: 'term := max(term, theirs)', field: 'term' },
+  /* 80 */ { kind: 'if', file, line: 663, column: 8, text: 'strict()' },
+  /* 81 */ { kind: 'assign', file, line: 663, column: 19, text: 'committed := term', field: 'committed' },
+  /* 82 */ { kind: 'assign', file, line: 689, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 83 */ { kind: 'assign', file, line: 690, column: 5, text: 'vacant := true', field: 'vacant' },
+  /* 84 */ { kind: 'assign', file, line: 691, column: 5, text: 'lastOwned := owned', field: 'lastOwned' },
+  /* 85 */ { kind: 'if', file, line: 692, column: 8, text: 'asked == Some(OfRevoke)' },
+  /* 86 */ { kind: 'assign', file, line: 692, column: 34, text: 'asked := None', field: 'asked' },
+  /* 87 */ { kind: 'assign', file, line: 700, column: 5, text: 'spent := term', field: 'spent' },
+  /* 88 */ { kind: 'assign', file, line: 701, column: 5, text: 'spentOn := Some(choice)', field: 'spentOn' },
+  /* 89 */ { kind: 'if', file, line: 707, column: 8, text: 'newer' },
+  /* 90 */ { kind: 'assign', file, line: 708, column: 7, text: 'term := theirs', field: 'term' },
+  /* 91 */ { kind: 'assign', file, line: 709, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 92 */ { kind: 'assign', file, line: 711, column: 5, text: 'votedFor := if strict() and theirs <= spent then spentOn else Some(votedFor ?? peer)', field: 'votedFor' },
+  /* 93 */ { kind: 'if', file, line: 712, column: 8, text: 'strict() and theirs > spent and votedFor == Some(peer)' },
+  /* 94 */ { kind: 'if', file, line: 713, column: 8, text: 'not armed(expires)' },
+  /* 95 */ { kind: 'assign', file, line: 714, column: 7, text: 'leader := None', field: 'leader' },
+  /* 96 */ { kind: 'when', file, line: 720, column: 10, text: 'phase == Follower or phase == Candidate and newer', reason: 'nothing else was under way' },
+  /* 97 */ { kind: 'when', file, line: 721, column: 10, text: 'not armed(expires)', reason: 'its owner asks for it again' },
+  /* 98 */ { kind: 'assign', file, line: 722, column: 5, text: 'become Follower', field: 'phase' },
+  /* 99 */ { kind: 'if', file, line: 724, column: 8, text: 'self in config.sites' },
+  /* 100 */ { kind: 'if', file, line: 816, column: 8, text: 'strict()' },
+  /* 101 */ { kind: 'assign', file, line: 817, column: 5, text: 'become Leader', field: 'phase' },
+  /* 102 */ { kind: 'assign', file, line: 819, column: 5, text: 'forced := vouched', field: 'forced' },
+  /* 103 */ { kind: 'assign', file, line: 820, column: 5, text: 'revoked := false', field: 'revoked' },
+  /* 104 */ { kind: 'assign', file, line: 821, column: 5, text: 'committed := term', field: 'committed' },
+  /* 105 */ { kind: 'assign', file, line: 822, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
+  /* 106 */ { kind: 'if', file, line: 823, column: 8, text: 'not safe' },
+  /* 107 */ { kind: 'if', file, line: 829, column: 8, text: 'strict()' },
+  /* 108 */ { kind: 'assign', file, line: 830, column: 7, text: 'takers := { n: last for n, last in takers where last == round }', field: 'takers' },
+  /* 109 */ { kind: 'assign', file, line: 831, column: 7, text: 'round := (round + 1) mod config.rounds', field: 'round' },
+  /* 110 */ { kind: 'assign', file, line: 839, column: 5, text: 'asked := Some(what)', field: 'asked' },
+  /* 111 */ { kind: 'assign', file, line: 840, column: 5, text: 'acked := { self }', field: 'acked' },
+  /* 112 */ { kind: 'assign', file, line: 841, column: 5, text: 'blanks := if isBlank() then { self } else {}', field: 'blanks' },
+  /* 113 */ { kind: 'assign', file, line: 842, column: 5, text: 'retry := 0', field: 'retry' },
+  /* 114 */ { kind: 'assign', file, line: 896, column: 5, text: 'complete := strict()', field: 'complete' },
+  /* 115 */ { kind: 'assign', file, line: 904, column: 5, text: 'confirmed := true', field: 'confirmed' },
+  /* 116 */ { kind: 'assign', file, line: 905, column: 5, text: 'forced := false', field: 'forced' },
+  /* 117 */ { kind: 'if', file, line: 911, column: 8, text: 'not willing' },
+  /* 118 */ { kind: 'assign', file, line: 911, column: 22, text: 'releasing := true', field: 'releasing' },
+  /* 119 */ { kind: 'if', file, line: 912, column: 8, text: 'revoking or leaving or releasing' },
+  /* 120 */ { kind: 'if', file, line: 914, column: 15, text: 'armed(commit) or armed(stopping)' },
+  /* 121 */ { kind: 'when', file, line: 922, column: 10, text: 'confirmed and not armed(commit) and not armed(stopping)', reason: 'another site may own it, or not have stopped yet' },
+  /* 122 */ { kind: 'when', file, line: 923, column: 10, text: 'not revoking and not leaving and not releasing and not retired', reason: 'it is being handed over' },
+  /* 123 */ { kind: 'when', file, line: 924, column: 10, text: 'not strict() or left(expires) > 0s', reason: 'the lease is over' },
+  /* 124 */ { kind: 'if', file, line: 925, column: 8, text: 'not granted' },
+  /* 125 */ { kind: 'assign', file, line: 926, column: 5, text: 'unanswered := {}', field: 'unanswered' },
+  /* 126 */ { kind: 'when', file, line: 972, column: 10, text: 'not armed(hold)', reason: 'resources may still be active here' },
+  /* 127 */ { kind: 'assign', file, line: 996, column: 5, text: 'committed := last', field: 'committed' },
+  /* 128 */ { kind: 'assign', file, line: 997, column: 5, text: 'lastOwned := last', field: 'lastOwned' },
+  /* 129 */ { kind: 'assign', file, line: 998, column: 5, text: 'become Init', field: 'phase' },
+  /* 130 */ { kind: 'assign', file, line: 1000, column: 5, text: 'revoked := true', field: 'revoked' },
+  /* 131 */ { kind: 'when', file, line: 1024, column: 10, text: 'asked is Some(what)', reason: 'everybody has answered' },
+  /* 132 */ { kind: 'if', file, line: 1025, column: 8, text: 'retry < config.retries' },
+  /* 133 */ { kind: 'assign', file, line: 1026, column: 7, text: 'retry := retry + 1', field: 'retry' },
+  /* 134 */ { kind: 'assign', file, line: 1030, column: 7, text: 'asked := None', field: 'asked' },
+  /* 135 */ { kind: 'if', file, line: 1032, column: 10, text: 'what == OfHeartbeat' },
+  /* 136 */ { kind: 'if', file, line: 1032, column: 49, text: 'what == OfRevoke and revoking' },
+  /* 137 */ { kind: 'when', file, line: 1072, column: 10, text: 'not revoking', reason: 'it is under way' },
+  /* 138 */ { kind: 'assign', file, line: 1073, column: 5, text: 'revoking := true', field: 'revoking' },
+  /* 139 */ { kind: 'if', file, line: 1087, column: 8, text: 'config.assisted' },
+  /* 140 */ { kind: 'when', file, line: 1114, column: 10, text: 'not (strict() and armed(inherited))', reason: 'the grant in the cluster has to be renewed first' },
+  /* 141 */ { kind: 'if', file, line: 1115, column: 8, text: 'granted and config.reports' },
+  /* 142 */ { kind: 'if', file, line: 1117, column: 15, text: 'granted' },
+  /* 143 */ { kind: 'when', file, line: 1125, column: 10, text: 'not active', reason: 'resources may still be active' },
+  /* 144 */ { kind: 'if', file, line: 1128, column: 8, text: 'revoking and leader == Some(self)' },
+  /* 145 */ { kind: 'if', file, line: 1130, column: 15, text: '(leaving or releasing) and leader == Some(self)' },
+  /* 146 */ { kind: 'assign', file, line: 1133, column: 7, text: 'released := Some(term)', field: 'released' },
+  /* 147 */ { kind: 'if', file, line: 1135, column: 10, text: 'not leaving' },
+  /* 148 */ { kind: 'assign', file, line: 1137, column: 7, text: 'term := term + 1', field: 'term' },
+  /* 149 */ { kind: 'if', file, line: 1140, column: 8, text: 'revoking and revoked and asked == None' },
+  /* 150 */ { kind: 'if', file, line: 1145, column: 8, text: 'revoked and not strict()' },
+  /* 151 */ { kind: 'if', file, line: 1150, column: 8, text: 'revoking' },
+  /* 152 */ { kind: 'if', file, line: 1151, column: 8, text: 'revoking and result == Success' },
+  /* 153 */ { kind: 'assign', file, line: 1152, column: 5, text: 'revoking := false', field: 'revoking' },
+  /* 154 */ { kind: 'when', file, line: 1157, column: 10, text: 'leaving', reason: 'no shutdown waits' },
+  /* 155 */ { kind: 'assign', file, line: 1158, column: 5, text: 'leaving := false', field: 'leaving' },
+  /* 156 */ { kind: 'assign', file, line: 1159, column: 5, text: 'retired := true', field: 'retired' },
+  /* 157 */ { kind: 'if', file, line: 269, column: 8, text: 'config.volatile or config.floating' },
+  /* 158 */ { kind: 'when', file, line: 270, column: 10, text: 'not config.floating', reason: 'it waits for what the cluster knows' },
+  /* 159 */ { kind: 'if', file, line: 271, column: 8, text: 'leader is Some(_) or revoked or vacant and not isSite()' },
+  /* 160 */ { kind: 'assign', file, line: 271, column: 66, text: 'committed := term', field: 'committed' },
+  /* 161 */ { kind: 'if', file, line: 272, column: 8, text: 'strict() and leader == Some(self)' },
+  /* 162 */ { kind: 'assign', file, line: 272, column: 44, text: 'vacant := true', field: 'vacant' },
+  /* 163 */ { kind: 'if', file, line: 273, column: 8, text: 'isBlank()' },
+  /* 164 */ { kind: 'if', file, line: 274, column: 8, text: 'granted or isBlank() and config.reports' },
+  /* 165 */ { kind: 'assign', file, line: 274, column: 50, text: 'active := true', field: 'active' },
+  /* 166 */ { kind: 'assign', file, line: 275, column: 5, text: 'unverified := strict() and active and config.assisted', field: 'unverified' },
+  /* 167 */ { kind: 'if', file, line: 276, column: 8, text: 'strict() and active' },
+  /* 168 */ { kind: 'if', file, line: 277, column: 8, text: 'granted and not strict()' },
+  /* 169 */ { kind: 'if', file, line: 277, column: 59, text: 'active' },
+  /* 170 */ { kind: 'if', file, line: 279, column: 8, text: 'strict() and revoked' },
+  /* 171 */ { kind: 'if', file, line: 280, column: 8, text: 'leader is Some(_) and leader != Some(self)' },
+  /* 172 */ { kind: 'assign', file, line: 282, column: 7, text: 'become Follower', field: 'phase' },
+  /* 173 */ { kind: 'if', file, line: 283, column: 10, text: 'strict()' },
+  /* 174 */ { kind: 'assign', file, line: 283, column: 21, text: 'pledged := term', field: 'pledged' },
+  /* 175 */ { kind: 'assign', file, line: 304, column: 16, text: 'complete := true', field: 'complete' },
+  /* 176 */ { kind: 'when', file, line: 309, column: 10, text: 'config.floating and not resumed', reason: 'it has its own state' },
+  /* 177 */ { kind: 'assign', file, line: 310, column: 5, text: 'resumed := true', field: 'resumed' },
+  /* 178 */ { kind: 'assign', file, line: 311, column: 5, text: 'revoked := wasRevoked', field: 'revoked' },
+  /* 179 */ { kind: 'assign', file, line: 312, column: 5, text: 'revoking := wasRevoking', field: 'revoking' },
+  /* 180 */ { kind: 'assign', file, line: 313, column: 5, text: 'vacant := inUse and not revoked', field: 'vacant' },
+  /* 181 */ { kind: 'if', file, line: 314, column: 8, text: 'inUse or revoked' },
+  /* 182 */ { kind: 'assign', file, line: 314, column: 27, text: 'lastOwned := last', field: 'lastOwned' },
+  /* 183 */ { kind: 'if', file, line: 315, column: 8, text: 'revoked' },
+  /* 184 */ { kind: 'assign', file, line: 316, column: 7, text: 'term := last', field: 'term' },
+  /* 185 */ { kind: 'assign', file, line: 317, column: 7, text: 'committed := last', field: 'committed' },
+  /* 186 */ { kind: 'assign', file, line: 320, column: 5, text: 'active := true', field: 'active' },
+  /* 187 */ { kind: 'if', file, line: 321, column: 8, text: 'principal' },
+  /* 188 */ { kind: 'if', file, line: 322, column: 8, text: 'principal and validFor > 0s and not revoked' },
+  /* 189 */ { kind: 'assign', file, line: 325, column: 7, text: 'granted := true', field: 'granted' },
+  /* 190 */ { kind: 'assign', file, line: 326, column: 7, text: 'vacant := true', field: 'vacant' },
+  /* 191 */ { kind: 'if', file, line: 358, column: 8, text: 'now != offer and phase == Follower and armed(expires)' },
+  /* 192 */ { kind: 'assign', file, line: 359, column: 5, text: 'offer := now', field: 'offer' },
+  /* 193 */ { kind: 'assign', file, line: 360, column: 5, text: 'value := bid', field: 'value' },
+  /* 194 */ { kind: 'assign', file, line: 361, column: 5, text: 'willing := wants', field: 'willing' },
+  /* 195 */ { kind: 'assign', file, line: 362, column: 5, text: 'principal := acts', field: 'principal' },
+  /* 196 */ { kind: 'if', file, line: 363, column: 8, text: 'isSilent() and not wasSilent' },
+  /* 197 */ { kind: 'if', file, line: 365, column: 15, text: 'wasSilent and not isSilent()' },
+  /* 198 */ { kind: 'if', file, line: 368, column: 8, text: 'phase == Leader and not willing' },
+  /* 199 */ { kind: 'when', file, line: 369, column: 10, text: 'now is Some(_) and wouldTake(now) and leader == None and not revoked', reason: 'it asks for nothing' },
+  /* 200 */ { kind: 'assign', file, line: 370, column: 5, text: 'vacant := true', field: 'vacant' },
+  /* 201 */ { kind: 'if', file, line: 371, column: 8, text: 'phase == Init and not armed(again)' },
+  /* 202 */ { kind: 'if', file, line: 372, column: 8, text: 'phase == Follower and not armed(again) and not consulting' },
+  /* 203 */ { kind: 'if', file, line: 394, column: 8, text: 'leader == None and not armed(again)' },
+  /* 204 */ { kind: 'when', file, line: 400, column: 10, text: 'retry < config.retries', reason: 'the lease will expire for whoever has not heard' },
+  /* 205 */ { kind: 'assign', file, line: 401, column: 5, text: 'retry := retry + 1', field: 'retry' },
+  /* 206 */ { kind: 'when', file, line: 432, column: 10, text: 'not granted or revoking or leaving or releasing', reason: 'the ticket is granted again' },
+  /* 207 */ { kind: 'assign', file, line: 434, column: 21, text: 'active := false', field: 'active' },
+  /* 208 */ { kind: 'if', file, line: 439, column: 8, text: 'status in { AllStopped, LeftRunning }' },
+  /* 209 */ { kind: 'assign', file, line: 439, column: 48, text: 'unverified := false', field: 'unverified' },
+  /* 210 */ { kind: 'when', file, line: 443, column: 10, text: 'strict() and mayRelease()', reason: 'no other site would take it' },
+  /* 211 */ { kind: 'assign', file, line: 447, column: 5, text: 'active := false', field: 'active' },
+  /* 212 */ { kind: 'if', file, line: 451, column: 8, text: 'phase != Leader' },
+  /* 213 */ { kind: 'if', file, line: 455, column: 8, text: 'phase == Init and leader == None and not revoked' },
+  /* 214 */ { kind: 'assign', file, line: 456, column: 7, text: 'leader := Some(self)', field: 'leader' },
+  /* 215 */ { kind: 'assign', file, line: 457, column: 7, text: 'term := max(term, theirs)', field: 'term' },
+  /* 216 */ { kind: 'assign', file, line: 458, column: 7, text: 'committed := term', field: 'committed' },
+  /* 217 */ { kind: 'assign', file, line: 459, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 218 */ { kind: 'when', file, line: 462, column: 10, text: 'phase != Leader', reason: 'the next renewal replaces it' },
+  /* 219 */ { kind: 'assign', file, line: 463, column: 5, text: 'active := true', field: 'active' },
+  /* 220 */ { kind: 'if', file, line: 464, column: 8, text: 'strict() or leader is Some(_) and leader != Some(self) or revoked' },
+  /* 221 */ { kind: 'assign', file, line: 467, column: 7, text: 'granted := true', field: 'granted' },
+  /* 222 */ { kind: 'when', file, line: 476, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 223 */ { kind: 'if', file, line: 485, column: 8, text: 'strict() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in config.sites' },
+  /* 224 */ { kind: 'when', file, line: 492, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 225 */ { kind: 'if', file, line: 494, column: 8, text: 'strict() and isSite() and isIdle() and theirOwned ?? -1 > lastOwned' },
+  /* 226 */ { kind: 'if', file, line: 500, column: 8, text: 'strict() and (unowned or owner == Some(self)) and phase == Init and committed < 0 and isSite()' },
+  /* 227 */ { kind: 'assign', file, line: 501, column: 7, text: 'vacant := true', field: 'vacant' },
+  /* 228 */ { kind: 'when', file, line: 505, column: 10, text: 'validFor > 0s and not isOver(theirs)', reason: 'it knows nothing of an owner' },
+  /* 229 */ { kind: 'when', file, line: 506, column: 10, text: 'not armed(expires)', reason: 'there is a lease here' },
+  /* 230 */ { kind: 'where', file, line: 509, column: 23, text: 'one == self' },
+  /* 231 */ { kind: 'when', file, line: 523, column: 10, text: 'isIdle() and not isSilent()', reason: 'it knows that the ticket is in use, or does not act for its site' },
+  /* 232 */ { kind: 'if', file, line: 579, column: 8, text: 'strict() or config.acquireAfter == 0s' },
+  /* 233 */ { kind: 'if', file, line: 583, column: 8, text: 'strict() and active' },
+  /* 234 */ { kind: 'when', file, line: 626, column: 10, text: 'consulting', reason: 'it is decided' },
+  /* 235 */ { kind: 'assign', file, line: 627, column: 5, text: 'consulting := false', field: 'consulting' },
+  /* 236 */ { kind: 'where', file, line: 630, column: 21, text: 'isStopping() and (available or not unverified)' },
+  /* 237 */ { kind: 'if', file, line: 632, column: 12, text: 'reason == Admin' },
+  /* 238 */ { kind: 'assign', file, line: 634, column: 11, text: 'forced := false', field: 'forced' },
+  /* 239 */ { kind: 'assign', file, line: 636, column: 11, text: 'reason := TicketLost', field: 'reason' },
+  /* 240 */ { kind: 'if', file, line: 638, column: 12, text: 'strict() and phase == Init and leader == Some(self)' },
+  /* 241 */ { kind: 'assign', file, line: 638, column: 66, text: 'leader := None', field: 'leader' },
+  /* 242 */ { kind: 'if', file, line: 639, column: 12, text: 'vacant or phase == Follower and not revoked' },
+  /* 243 */ { kind: 'when', file, line: 667, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 244 */ { kind: 'if', file, line: 671, column: 8, text: 'revoked and theirOwned ?? -1 > lastOwned' },
+  /* 245 */ { kind: 'if', file, line: 676, column: 8, text: 'revoked and outdated' },
+  /* 246 */ { kind: 'if', file, line: 678, column: 15, text: 'owned and not givenAway' },
+  /* 247 */ { kind: 'if', file, line: 680, column: 15, text: 'theirs < term or strict() and armed(expires) and theirs <= pledged' },
+  /* 248 */ { kind: 'if', file, line: 682, column: 15, text: 'not armed(hold)' },
+  /* 249 */ { kind: 'when', file, line: 728, column: 10, text: 'choice is Some(_) and theirs == term', reason: 'it is not about this election' },
+  /* 250 */ { kind: 'assign', file, line: 729, column: 5, text: 'votes := { peer: choice ?? peer } + votes', field: 'votes' },
+  /* 251 */ { kind: 'if', file, line: 732, column: 8, text: 'open and outbids(rival, offer, precedes(peer, self)) and deferred <= config.retries' },
+  /* 252 */ { kind: 'assign', file, line: 733, column: 7, text: 'deferred := deferred + 1', field: 'deferred' },
+  /* 253 */ { kind: 'assign', file, line: 734, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 254 */ { kind: 'assign', file, line: 735, column: 7, text: 'committed := term', field: 'committed' },
+  /* 255 */ { kind: 'assign', file, line: 736, column: 7, text: 'become Follower', field: 'phase' },
+  /* 256 */ { kind: 'if', file, line: 738, column: 15, text: 'awaited() subset keys(votes) and 2 * mine() > size(members())' },
+  /* 257 */ { kind: 'when', file, line: 747, column: 10, text: 'choice == None and leader == Some(peer) and theirs == term and theirs >= pledged', reason: 'the election is over' },
+  /* 258 */ { kind: 'if', file, line: 755, column: 8, text: '2 * mine() > size(members())' },
+  /* 259 */ { kind: 'if', file, line: 759, column: 10, text: '2 * mine() == size(votes) or strict() and mine() < size(votes)' },
+  /* 260 */ { kind: 'assign', file, line: 759, column: 75, text: 'committed := term', field: 'committed' },
+  /* 261 */ { kind: 'assign', file, line: 760, column: 7, text: 'become Follower', field: 'phase' },
+  /* 262 */ { kind: 'assign', file, line: 761, column: 7, text: 'votedFor := None', field: 'votedFor' },
+  /* 263 */ { kind: 'where', file, line: 768, column: 15, text: 'strict() and result == TermOutdated and theirs < term' },
+  /* 264 */ { kind: 'where', file, line: 769, column: 18, text: 'strict() and result == YouOutdated and theirs < lastOwned' },
+  /* 265 */ { kind: 'where', file, line: 770, column: 23, text: 'one == self' },
+  /* 266 */ { kind: 'when', file, line: 771, column: 14, text: 'strict() and result == TermOutdated and theirs >= term', reason: 'it takes us for the owner, and will see' },
+  /* 267 */ { kind: 'where', file, line: 775, column: 23, text: 'strict() and reason == StepDown and former == Some(one)' },
+  /* 268 */ { kind: 'where', file, line: 776, column: 21, text: 'revoked and isOver(theirs) and result == TermStillValid' },
+  /* 269 */ { kind: 'if', file, line: 779, column: 18, text: 'result == YouOutdated' },
+  /* 270 */ { kind: 'assign', file, line: 780, column: 9, text: 'become Init', field: 'phase' },
+  /* 271 */ { kind: 'assign', file, line: 782, column: 9, text: 'revoked := true', field: 'revoked' },
+  /* 272 */ { kind: 'assign', file, line: 784, column: 9, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 273 */ { kind: 'if', file, line: 786, column: 12, text: 'granted' },
+  /* 274 */ { kind: 'assign', file, line: 790, column: 9, text: 'become Follower', field: 'phase' },
+  /* 275 */ { kind: 'assign', file, line: 791, column: 9, text: 'votedFor := None', field: 'votedFor' },
+  /* 276 */ { kind: 'when', file, line: 800, column: 10, text: 'strict() and confirmed and result == TermOutdated and theirs >= term', reason: 'it answers an earlier request' },
+  /* 277 */ { kind: 'when', file, line: 801, column: 10, text: 'left(expires) > 0s', reason: 'the lease is over' },
+  /* 278 */ { kind: 'assign', file, line: 803, column: 5, text: 'lastOwned := term', field: 'lastOwned' },
+  /* 279 */ { kind: 'if', file, line: 858, column: 8, text: 'config.assisted' },
+  /* 280 */ { kind: 'if', file, line: 865, column: 8, text: 'phase == Leader and request == OfHeartbeat and theirs == term and theirRound == round' },
+  /* 281 */ { kind: 'when', file, line: 868, column: 10, text: 'asked == Some(request) and (theirs == term or strict() and request == OfRevoke and theirs >= lastOwned)', reason: 'nobody waits for it' },
+  /* 282 */ { kind: 'when', file, line: 870, column: 10, text: 'request != OfHeartbeat or owner == Some(self) and theirRound == round', reason: 'it is for another heartbeat' },
+  /* 283 */ { kind: 'when', file, line: 871, column: 10, text: 'request != OfHeartbeat or not strict() or left(pledge) > 0s and left(expires) > 0s', reason: 'the lease is over' },
+  /* 284 */ { kind: 'assign', file, line: 872, column: 5, text: 'acked := acked + { peer }', field: 'acked' },
+  /* 285 */ { kind: 'if', file, line: 873, column: 8, text: 'blank and strict() and not confirmed' },
+  /* 286 */ { kind: 'assign', file, line: 873, column: 47, text: 'blanks := blanks + { peer }', field: 'blanks' },
+  /* 287 */ { kind: 'assign', file, line: 874, column: 5, text: 'unanswered := unanswered - { peer }', field: 'unanswered' },
+  /* 288 */ { kind: 'if', file, line: 875, column: 8, text: 'config.sites subset acked' },
+  /* 289 */ { kind: 'if', file, line: 876, column: 8, text: 'request == OfHeartbeat and isMajority(acked)' },
+  /* 290 */ { kind: 'assign', file, line: 877, column: 7, text: 'unanswered := if isSoleOwner() and not armed(commit) then {} else config.sites - acked', field: 'unanswered' },
+  /* 291 */ { kind: 'if', file, line: 878, column: 10, text: 'isSoleOwner()' },
+  /* 292 */ { kind: 'if', file, line: 878, column: 46, text: 'armed(commit)' },
+  /* 293 */ { kind: 'if', file, line: 879, column: 15, text: 'request == OfUpdate and not granted' },
+  /* 294 */ { kind: 'if', file, line: 881, column: 15, text: 'request == OfRevoke and isMajority(acked)' },
+  /* 295 */ { kind: 'if', file, line: 884, column: 8, text: 'acked == members()' },
+  /* 296 */ { kind: 'assign', file, line: 885, column: 7, text: 'asked := None', field: 'asked' },
+  /* 297 */ { kind: 'when', file, line: 939, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 298 */ { kind: 'if', file, line: 941, column: 8, text: 'isOver(theirs)' },
+  /* 299 */ { kind: 'if', file, line: 942, column: 10, text: 'strict()' },
+  /* 300 */ { kind: 'if', file, line: 943, column: 15, text: 'phase == Leader or strict() and other and armed(expires)' },
+  /* 301 */ { kind: 'if', file, line: 945, column: 15, text: 'other and theirs < term' },
+  /* 302 */ { kind: 'when', file, line: 954, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 303 */ { kind: 'when', file, line: 955, column: 10, text: 'not isOver(theirs)', reason: 'its term is over' },
+  /* 304 */ { kind: 'if', file, line: 956, column: 8, text: 'leader is Some(_) and leader != Some(peer)' },
+  /* 305 */ { kind: 'when', file, line: 977, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
+  /* 306 */ { kind: 'when', file, line: 980, column: 10, text: 'revoked or leader == Some(peer) or unowned', reason: 'it is not granted there' },
+  /* 307 */ { kind: 'when', file, line: 981, column: 10, text: 'revoked or not strict() or unowned or theirs >= max(term, pledged)', reason: 'it was granted again since' },
+  /* 308 */ { kind: 'if', file, line: 982, column: 8, text: 'not revoked' },
+  /* 309 */ { kind: 'if', file, line: 984, column: 10, text: 'strict() and not drained' },
+  /* 310 */ { kind: 'if', file, line: 985, column: 10, text: 'revoking' },
+  /* 311 */ { kind: 'if', file, line: 987, column: 8, text: 'strict()' },
+  /* 312 */ { kind: 'assign', file, line: 989, column: 7, text: 'lastOwned := max(lastOwned, theirs)', field: 'lastOwned' },
+  /* 313 */ { kind: 'if', file, line: 1008, column: 8, text: 'leader == Some(self)' },
+  /* 314 */ { kind: 'if', file, line: 1010, column: 15, text: 'asked == None and (vacant or revoking)' },
+  /* 315 */ { kind: 'if', file, line: 1013, column: 15, text: 'config.floating and committed < 0' },
+  /* 316 */ { kind: 'if', file, line: 1039, column: 8, text: 'not isSite()' },
+  /* 317 */ { kind: 'if', file, line: 1041, column: 15, text: 'isSilent()' },
+  /* 318 */ { kind: 'if', file, line: 1043, column: 15, text: 'leader is Some(_) or revoking' },
+  /* 319 */ { kind: 'assign', file, line: 1047, column: 7, text: 'forced := immediate and strict()', field: 'forced' },
+  /* 320 */ { kind: 'if', file, line: 1048, column: 10, text: 'immediate' },
+  /* 321 */ { kind: 'if', file, line: 1054, column: 10, text: 'phase != Candidate' },
+  /* 322 */ { kind: 'where', file, line: 1060, column: 15, text: 'isSilent()' },
+  /* 323 */ { kind: 'where', file, line: 1061, column: 18, text: 'not vacant and not revoking and not granted' },
+  /* 324 */ { kind: 'where', file, line: 1062, column: 18, text: 'not isSite()' },
+  /* 325 */ { kind: 'where', file, line: 1063, column: 25, text: 'owner != self' },
+  /* 326 */ { kind: 'if', file, line: 1066, column: 12, text: 'revoking' },
+  /* 327 */ { kind: 'where', file, line: 1080, column: 25, text: 'owner != self' },
+  /* 328 */ { kind: 'if', file, line: 1081, column: 15, text: 'mayRelease()' },
+  /* 329 */ { kind: 'when', file, line: 1096, column: 10, text: 'isSite() and not isSilent()', reason: 'it owns nothing' },
+  /* 330 */ { kind: 'if', file, line: 1098, column: 8, text: 'ours and command == ToRevoke' },
+  /* 331 */ { kind: 'if', file, line: 1098, column: 58, text: 'ours and mayRelease()' },
+  /* 332 */ { kind: 'assign', file, line: 1109, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 333 */ { kind: 'if', file, line: 1110, column: 8, text: 'strict() and not config.floating and leader == Some(self)' },
 ]
 
 const rules: Rules<TicketConfig, TicketState> = {
@@ -3059,7 +3059,7 @@ export const Ticket: Machine<TicketConfig, TicketState, {
   kind: 'machine',
   name: 'Ticket',
   module: 'ticket',
-  hash: 'e9f24774d27be383a7db10c66a335794e9a986c9225ca714aab0b94e495e2850',
+  hash: '59a00cbe0ff532f9bee31bb19485d956f67819a502df76223bd3ac567a345d67',
   config: settings.fields,
   phases: ['Init', 'Follower', 'Candidate', 'Leader'],
   state: rules.state,

@@ -256,22 +256,15 @@ function onMulticast(x: TotempgWork, { payload }: Multicast): void {
 function onSequenced(x: TotempgWork, { of: of2 }: Sequenced): void {
   const { config, state } = x
   if (!x.asked(11, config.wire)) return x.refuse(11) // nothing is packed
+  if (!x.asked(12, state.last !== null)) return x.refuse(12) // another one
   const open = state.last
-  matched: {
-    if (open !== null) {
-      if (x.asked(12, same(of2.body, body_(open)))) {
-        state.last = x.wrote(13, null)
-        break matched
-      }
-    }
-    {
-      x.ignore('another one')
-      break matched
-    }
-  }
+  if (open !== null) {
+    if (!x.asked(13, same(of2.body, body_(open)))) return x.refuse(13) // another one
+    state.last = x.wrote(14, null)
+  } else {}
 }
 
-/** spec/totempg.mu:106 */
+/** spec/totempg.mu:104 */
 function onDelivered(x: TotempgWork, { of: of2 }: Delivered): void {
   const { state } = x
   const it = of2.body
@@ -283,15 +276,15 @@ function onDelivered(x: TotempgWork, { of: of2 }: Delivered): void {
     }
     if (it.kind === 'Packet') {
       const { pieces, goesOn, continues } = it
-      if (x.asked(14, has(state.straggling, of2.from) && !state.synchronising)) {
-        if (x.asked(15, continues === 0 || goesOn === 0)) {
-          state.straggling = x.wrote(16, without(state.straggling, setOf<NodeId>([of2.from])))
+      if (x.asked(15, has(state.straggling, of2.from) && !state.synchronising)) {
+        if (x.asked(16, continues === 0 || goesOn === 0)) {
+          state.straggling = x.wrote(17, without(state.straggling, setOf<NodeId>([of2.from])))
         }
-        if (x.asked(17, continues !== 0)) {
+        if (x.asked(18, continues !== 0)) {
           x.emit(Straggling$({ kind: 'Straggling', now: true }))
         }
         assemble(x, of2.from, pieces, goesOn, continues)
-        if (x.asked(18, continues !== 0)) {
+        if (x.asked(19, continues !== 0)) {
           x.emit(Straggling$({ kind: 'Straggling', now: false }))
         }
         break matched
@@ -306,33 +299,33 @@ function onDelivered(x: TotempgWork, { of: of2 }: Delivered): void {
       x.ignore('the ring passes these on, and takes them out')
       break matched
     }
-    unmatched('107:5')
+    unmatched('105:5')
   }
 }
 
-/** spec/totempg.mu:145 */
+/** spec/totempg.mu:143 */
 function onMoved(x: TotempgWork, { ring, members }: Moved): void {
   x.emit(Transitional$({ kind: 'Transitional', ring, members }))
 }
 
-/** Behind the last message of the old ring. (spec/totempg.mu:147) */
+/** Behind the last message of the old ring. (spec/totempg.mu:145) */
 function onInstalled(x: TotempgWork, { ring: installed, members }: Installed): void {
   const { config, state } = x
-  state.last = x.wrote(19, null)
-  state.synchronising = x.wrote(20, true)
-  state.open = x.wrote(21, keepKeys(state.open, members))
-  state.openThen = x.wrote(22, emptyMap<NodeId, Assembly>())
-  if (x.asked(23, config.wire)) {
-    state.straggling = x.wrote(24, members)
+  state.last = x.wrote(20, null)
+  state.synchronising = x.wrote(21, true)
+  state.open = x.wrote(22, keepKeys(state.open, members))
+  state.openThen = x.wrote(23, emptyMap<NodeId, Assembly>())
+  if (x.asked(24, config.wire)) {
+    state.straggling = x.wrote(25, members)
   }
   x.emit(Regular$({ kind: 'Regular', ring: installed, members }))
 }
 
-/** spec/totempg.mu:155 */
+/** spec/totempg.mu:153 */
 function onSyncDone(x: TotempgWork): void {
   const { state } = x
-  state.synchronising = x.wrote(25, false)
-  state.last = x.wrote(26, null)
+  state.synchronising = x.wrote(26, false)
+  state.last = x.wrote(27, null)
 }
 
 /**
@@ -396,7 +389,7 @@ function sendBytes(x: TotempgWork, message: Bytes): void {
 
 /**
  * The first piece may be the rest of a message, the last may go on. A rest whose beginning is missing is thrown away with
- * all that comes with it, up to the end of the packet in which no message goes on. (spec/totempg.mu:122)
+ * all that comes with it, up to the end of the packet in which no message goes on. (spec/totempg.mu:120)
  */
 function assemble(x: TotempgWork, peer: NodeId, pieces: List<Bytes>, goesOn: number, continues: number): void {
   const { state } = x
@@ -411,15 +404,15 @@ function assemble(x: TotempgWork, peer: NodeId, pieces: List<Bytes>, goesOn: num
     const whole = goesOn === 0 ? pieces : take(pieces, size(pieces) - 1)
     for (const i of indices(whole).items) {
       const message: Bytes = i === 0
-        ? joined(append(before2.parts, itemAt(whole, 0, '134:66')))
-        : itemAt(whole, i, '134:82')
+        ? joined(append(before2.parts, itemAt(whole, 0, '132:66')))
+        : itemAt(whole, i, '132:82')
       for (const payload of decoded(message).items) {
         x.emit(Deliver$({ kind: 'Deliver', payload, from: peer }))
       }
     }
     const rest = goesOn === 0 ? List.of<Bytes>() : drop(pieces, size(pieces) - 1)
     const held = size(whole) === 0 ? before2 : begun(0, false)
-    const bytes = int(held.bytes + sum(rest.items.map(one => sizeOf(one)), '139:32'), '139:19')
+    const bytes = int(held.bytes + sum(rest.items.map(one => sizeOf(one)), '137:32'), '137:19')
     after = bytes > largest
       ? begun(0, true)
       : Assembly$({ parts: concat(held.parts, rest), bytes, next: goesOn, skipping: false })
@@ -449,28 +442,29 @@ const sites: readonly Site[] = [
   /* 2 */ { kind: 'while', file, line: 82, column: 15, text: 'at + most < size' },
   /* 3 */ { kind: 'assign', file, line: 83, column: 11, text: 'fragment := if fragment == 255 then 1 else fragment + 1', field: 'fragment' },
   /* 4 */ { kind: 'assign', file, line: 90, column: 9, text: 'last := Some(end)', field: 'last' },
-  /* 5 */ { kind: 'if', file, line: 127, column: 8, text: 'before.skipping' },
-  /* 6 */ { kind: 'if', file, line: 129, column: 15, text: 'continues != before.next' },
-  /* 7 */ { kind: 'if', file, line: 142, column: 8, text: 'synchronising' },
-  /* 8 */ { kind: 'assign', file, line: 142, column: 24, text: 'openThen[peer] := after', field: 'openThen' },
-  /* 9 */ { kind: 'assign', file, line: 142, column: 57, text: 'open[peer] := after', field: 'open' },
+  /* 5 */ { kind: 'if', file, line: 125, column: 8, text: 'before.skipping' },
+  /* 6 */ { kind: 'if', file, line: 127, column: 15, text: 'continues != before.next' },
+  /* 7 */ { kind: 'if', file, line: 140, column: 8, text: 'synchronising' },
+  /* 8 */ { kind: 'assign', file, line: 140, column: 24, text: 'openThen[peer] := after', field: 'openThen' },
+  /* 9 */ { kind: 'assign', file, line: 140, column: 57, text: 'open[peer] := after', field: 'open' },
   /* 10 */ { kind: 'if', file, line: 62, column: 8, text: 'config.wire' },
   /* 11 */ { kind: 'when', file, line: 97, column: 10, text: 'config.wire', reason: 'nothing is packed' },
-  /* 12 */ { kind: 'where', file, line: 99, column: 24, text: 'of.body == body(open)' },
-  /* 13 */ { kind: 'assign', file, line: 99, column: 49, text: 'last := None', field: 'last' },
-  /* 14 */ { kind: 'where', file, line: 109, column: 47, text: 'of.from in straggling and not synchronising' },
-  /* 15 */ { kind: 'if', file, line: 110, column: 12, text: 'continues == 0 or goesOn == 0' },
-  /* 16 */ { kind: 'assign', file, line: 110, column: 44, text: 'straggling := straggling - { of.from }', field: 'straggling' },
-  /* 17 */ { kind: 'if', file, line: 111, column: 12, text: 'continues != 0' },
-  /* 18 */ { kind: 'if', file, line: 113, column: 12, text: 'continues != 0' },
-  /* 19 */ { kind: 'assign', file, line: 148, column: 5, text: 'last := None', field: 'last' },
-  /* 20 */ { kind: 'assign', file, line: 149, column: 5, text: 'synchronising := true', field: 'synchronising' },
-  /* 21 */ { kind: 'assign', file, line: 150, column: 5, text: 'open := open & members', field: 'open' },
-  /* 22 */ { kind: 'assign', file, line: 151, column: 5, text: 'openThen := {}', field: 'openThen' },
-  /* 23 */ { kind: 'if', file, line: 152, column: 8, text: 'config.wire' },
-  /* 24 */ { kind: 'assign', file, line: 152, column: 22, text: 'straggling := members', field: 'straggling' },
-  /* 25 */ { kind: 'assign', file, line: 156, column: 5, text: 'synchronising := false', field: 'synchronising' },
-  /* 26 */ { kind: 'assign', file, line: 157, column: 5, text: 'last := None', field: 'last' },
+  /* 12 */ { kind: 'when', file, line: 98, column: 10, text: 'last is Some(open) and of.body == body(open)', reason: 'another one' },
+  /* 13 */ { kind: 'when', file, line: 98, column: 33, text: 'of.body == body(open)', reason: 'another one' },
+  /* 14 */ { kind: 'assign', file, line: 99, column: 5, text: 'last := None', field: 'last' },
+  /* 15 */ { kind: 'where', file, line: 107, column: 47, text: 'of.from in straggling and not synchronising' },
+  /* 16 */ { kind: 'if', file, line: 108, column: 12, text: 'continues == 0 or goesOn == 0' },
+  /* 17 */ { kind: 'assign', file, line: 108, column: 44, text: 'straggling := straggling - { of.from }', field: 'straggling' },
+  /* 18 */ { kind: 'if', file, line: 109, column: 12, text: 'continues != 0' },
+  /* 19 */ { kind: 'if', file, line: 111, column: 12, text: 'continues != 0' },
+  /* 20 */ { kind: 'assign', file, line: 146, column: 5, text: 'last := None', field: 'last' },
+  /* 21 */ { kind: 'assign', file, line: 147, column: 5, text: 'synchronising := true', field: 'synchronising' },
+  /* 22 */ { kind: 'assign', file, line: 148, column: 5, text: 'open := open & members', field: 'open' },
+  /* 23 */ { kind: 'assign', file, line: 149, column: 5, text: 'openThen := {}', field: 'openThen' },
+  /* 24 */ { kind: 'if', file, line: 150, column: 8, text: 'config.wire' },
+  /* 25 */ { kind: 'assign', file, line: 150, column: 22, text: 'straggling := members', field: 'straggling' },
+  /* 26 */ { kind: 'assign', file, line: 154, column: 5, text: 'synchronising := false', field: 'synchronising' },
+  /* 27 */ { kind: 'assign', file, line: 155, column: 5, text: 'last := None', field: 'last' },
 ]
 
 const rules: Rules<TotempgConfig, TotempgState> = {
@@ -496,7 +490,7 @@ export const Totempg: Machine<TotempgConfig, TotempgState, {
   kind: 'machine',
   name: 'Totempg',
   module: 'totempg',
-  hash: '6c933e99a01cce0f0348906d2934f6b4d2c44a2cddf7e2aecc80a89ee8166cb0',
+  hash: '345c2d7c97f649d38f29ce248ec3804f0c1d03a2ca5e6f407af26056c0a1cab7',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -172,7 +172,7 @@ export type Published = Rec & { readonly kind: 'Published'; readonly position: P
 /** For logs: the verdict on an exchange, and whom this node takes for foreign. (spec/view-filter.mu:87) */
 export type Judged = Rec & { readonly kind: 'Judged'; readonly at: Stamp; readonly foreign: SortedSet<NodeId> }
 
-/** A verdict of quorum, kept until its ring comes. (spec/view-filter.mu:532) */
+/** A verdict of quorum, kept until its ring comes. (spec/view-filter.mu:512) */
 export type Early = Rec & { readonly ring: Ring; readonly quorate: boolean }
 
 export const ReasonShape: EnumShape = {
@@ -509,64 +509,63 @@ function react(name: string, phase: ViewFilterPhase): Reaction<ViewFilterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/view-filter.mu:348 */
+/** spec/view-filter.mu:337 */
 function onStart(x: ViewFilterWork): void {
   const { config, state } = x
-  if (!x.asked(47, config.enabled)) return x.refuse(47) // there are no views here
-  state.incarnation = x.wrote(48, int(state.incarnation + 1, '350:20'))
+  if (!x.asked(48, config.enabled)) return x.refuse(48) // there are no views here
+  state.incarnation = x.wrote(49, int(state.incarnation + 1, '339:20'))
 }
 
-/** spec/view-filter.mu:353 */
+/** spec/view-filter.mu:342 */
 function onCameAlong(x: ViewFilterWork, { members: along }: CameAlong): void {
   const { config, self, state } = x
-  if (!x.asked(49, config.enabled)) return x.refuse(49) // there are no views here
-  state.closing = x.wrote(50, true)
-  state.company = x.wrote(51, intersect(state.company, union(along, setOf<NodeId>([self]))))
+  if (!x.asked(50, config.enabled)) return x.refuse(50) // there are no views here
+  state.closing = x.wrote(51, true)
+  state.company = x.wrote(52, intersect(state.company, union(along, setOf<NodeId>([self]))))
 }
 
-/** spec/view-filter.mu:360 */
+/** spec/view-filter.mu:349 */
 function onRingInstalled(x: ViewFilterWork, { ring, members: installed }: RingInstalled): void {
   const { config, state } = x
-  if (!x.asked(52, config.enabled)) return x.refuse(52) // there are no views here
-  state.steady = x.wrote(53, state.steady && state.verdict === true)
-  state.verdict = x.wrote(54, null)
-  state.at = x.wrote(55, Stamp$({ ring, round: 0 }))
-  state.members = x.wrote(56, given(config.participants, it => it === null ? installed : intersect(installed, it)))
-  state.closing = x.wrote(57, false)
-  state.position = x.wrote(58, 0)
+  if (!x.asked(53, config.enabled)) return x.refuse(53) // there are no views here
+  state.steady = x.wrote(54, state.steady && state.verdict === true)
+  state.verdict = x.wrote(55, null)
+  state.at = x.wrote(56, Stamp$({ ring, round: 0 }))
+  state.members = x.wrote(57, given(config.participants, it => it === null ? installed : intersect(installed, it)))
+  state.closing = x.wrote(58, false)
+  state.position = x.wrote(59, 0)
   publish(x, Nodes$({ kind: 'Nodes', members: installed }))
   const told = state.early
   matched: {
     if (told !== null) {
-      if (x.asked(59, same(told.ring, ring))) {
+      if (x.asked(60, same(told.ring, ring))) {
         learn(x, told.quorate)
         break matched
       }
     }
     {
-      x.ignore('quorum will tell')
       break matched
     }
   }
   begin(x)
 }
 
-/** spec/view-filter.mu:379 */
+/** spec/view-filter.mu:365 */
 function onQuorum(x: ViewFilterWork, { ring, quorate }: Quorum): void {
   const { state } = x
-  state.early = x.wrote(60, Early$({ ring, quorate }))
-  if (!x.asked(61, same(ring, state.at.ring))) return x.refuse(61) // of another ring
+  state.early = x.wrote(61, Early$({ ring, quorate }))
+  if (!x.asked(62, same(ring, state.at.ring))) return x.refuse(62) // of another ring
   const before2 = state.verdict
   learn(x, quorate)
-  if (x.asked(62, state.verdict !== before2 && (state.phase === 'Exchanging' || state.phase === 'Blocked'))) {
+  if (x.asked(63, state.verdict !== before2 && (state.phase === 'Exchanging' || state.phase === 'Blocked'))) {
     report(x)
   }
 }
 
-/** spec/view-filter.mu:405 */
+/** spec/view-filter.mu:391 */
 function onHeard(x: ViewFilterWork, { message, from: peer }: Heard): void {
   const { self, state } = x
-  if (!x.asked(63, takesPart(x, peer))) return x.refuse(63) // it takes no part
+  if (!x.asked(64, takesPart(x, peer))) return x.refuse(64) // it takes no part
   if (message.kind === 'State') {
     const { report: r } = message
     hearState(x, peer, r)
@@ -580,7 +579,7 @@ function onHeard(x: ViewFilterWork, { message, from: peer }: Heard): void {
     again(x)
   } else if (message.kind === 'Leaves') {
     const { incarnation: which } = message
-    if (x.asked(64, peer === self && which === state.incarnation)) {
+    if (x.asked(65, peer === self && which === state.incarnation)) {
       out(x)
     }
     again(x)
@@ -590,17 +589,17 @@ function onHeard(x: ViewFilterWork, { message, from: peer }: Heard): void {
   }
 }
 
-/** spec/view-filter.mu:480 */
+/** spec/view-filter.mu:463 */
 function onToGroup(x: ViewFilterWork, { body: body2 }: ToGroup): void {
   const { state } = x
-  if (x.asked(65, state.standing === 'Evicted' || state.standing === 'Left')) {
+  if (x.asked(66, state.standing === 'Evicted' || state.standing === 'Left')) {
     x.emit(Dropped$({ kind: 'Dropped', bodies: List.of<string>(body2) }))
   } else {
-    state.pending = x.wrote(66, append(state.pending, body2))
+    state.pending = x.wrote(67, append(state.pending, body2))
     const v = state.view
     matched: {
       if (v !== null) {
-        if (x.asked(67, state.phase === 'Stable' && !state.closing)) {
+        if (x.asked(68, state.phase === 'Stable' && !state.closing)) {
           x.emit(Cast$({ kind: 'Cast', message: App$({ kind: 'App', view: v.id, body: body2 }) }))
           break matched
         }
@@ -613,33 +612,33 @@ function onToGroup(x: ViewFilterWork, { body: body2 }: ToGroup): void {
   }
 }
 
-/** spec/view-filter.mu:492 */
+/** spec/view-filter.mu:475 */
 function onLeaveGroup(x: ViewFilterWork): void {
   const { state } = x
   // it is not in the group
-  if (!x.asked(68, state.standing === 'Clean' || state.standing === 'Active')) return x.refuse(68)
+  if (!x.asked(69, state.standing === 'Clean' || state.standing === 'Active')) return x.refuse(69)
   x.emit(Cast$({ kind: 'Cast', message: Leaves$({ kind: 'Leaves', incarnation: state.incarnation }) }))
 }
 
 /**
  * Who comes with state is dirty, and goes on in nobody's company: what it missed since, nobody knows. What was written down
- * after its view it was not in. (spec/view-filter.mu:499)
+ * after its view it was not in. (spec/view-filter.mu:482)
  */
 function onReturns(x: ViewFilterWork, { known: id }: Returns): void {
   const { self, state } = x
-  if (!x.asked(69, state.standing === 'Left')) return x.refuse(69) // only who left comes back
-  state.standing = x.wrote(70, 'Active')
+  if (!x.asked(70, state.standing === 'Left')) return x.refuse(70) // only who left comes back
+  state.standing = x.wrote(71, 'Active')
   const v = state.view
   matched: {
     if (v !== null) {
-      if (x.asked(71, same(v.id, id))) {
+      if (x.asked(72, same(v.id, id))) {
         x.ignore('the view that this node knows')
         break matched
       }
     }
     {
       state.view = x.wrote(
-        72,
+        73,
         View$({ id, members: emptyMap<NodeId, number>(), joined: emptySet<NodeId>(), left: emptySet<NodeId>() }),
       )
       break matched
@@ -648,48 +647,47 @@ function onReturns(x: ViewFilterWork, { known: id }: Returns): void {
   const m = state.memory
   matched2: {
     if (m !== null) {
-      if (x.asked(73, later(m.view, id))) {
-        state.memory = x.wrote(74, alter(m, { included: false }))
+      if (x.asked(74, later(m.view, id))) {
+        state.memory = x.wrote(75, alter(m, { included: false }))
         break matched2
       }
     }
     {
-      x.ignore('nothing was written down after it')
       break matched2
     }
   }
-  state.company = x.wrote(75, setOf<NodeId>([self]))
-  state.steady = x.wrote(76, false)
+  state.company = x.wrote(76, setOf<NodeId>([self]))
+  state.steady = x.wrote(77, false)
   x.emit(Cast$({ kind: 'Cast', message: Enters$({ kind: 'Enters' }) }))
 }
 
-/** spec/view-filter.mu:515 */
+/** spec/view-filter.mu:495 */
 function onRestarted(x: ViewFilterWork): void {
   const { state } = x
-  state.incarnation = x.wrote(77, int(state.incarnation + 1, '516:20'))
-  state.standing = x.wrote(78, 'Clean')
-  state.view = x.wrote(79, null)
-  state.company = x.wrote(80, emptySet<NodeId>())
-  state.steady = x.wrote(81, false)
+  state.incarnation = x.wrote(78, int(state.incarnation + 1, '496:20'))
+  state.standing = x.wrote(79, 'Clean')
+  state.view = x.wrote(80, null)
+  state.company = x.wrote(81, emptySet<NodeId>())
+  state.steady = x.wrote(82, false)
   giveUp(x)
   x.emit(Cast$({ kind: 'Cast', message: Enters$({ kind: 'Enters' }) }))
 }
 
-/** spec/view-filter.mu:525 */
+/** spec/view-filter.mu:505 */
 function onName(x: ViewFilterWork, { winner: who }: Name): void {
   const { state } = x
-  if (!x.asked(82, state.phase === 'Blocked')) return x.refuse(82) // nothing is blocked here
+  if (!x.asked(83, state.phase === 'Blocked')) return x.refuse(83) // nothing is blocked here
   x.emit(Cast$({ kind: 'Cast', message: Named$({ kind: 'Named', at: state.at, winner: who }) }))
 }
 
-/** spec/view-filter.mu:272 */
+/** spec/view-filter.mu:265 */
 function publish(x: ViewFilterWork, event: Event): void {
   const { state } = x
-  state.position = x.wrote(0, int(state.position + 1, '273:17'))
+  state.position = x.wrote(0, int(state.position + 1, '266:17'))
   x.emit(Published$({ kind: 'Published', position: Position$({ at: state.at, position: state.position }), event }))
 }
 
-/** Everything heard so far is about what is over. (spec/view-filter.mu:278) */
+/** Everything heard so far is about what is over. (spec/view-filter.mu:271) */
 function begin(x: ViewFilterWork): void {
   const { state } = x
   x.become(1, 'Exchanging')
@@ -700,13 +698,12 @@ function begin(x: ViewFilterWork): void {
   report(x)
 }
 
-/** Nothing is said of a ring before both sources have told of it. (spec/view-filter.mu:288) */
+/** Nothing is said of a ring before both sources have told of it. (spec/view-filter.mu:281) */
 function report(x: ViewFilterWork): void {
   const { state } = x
+  if (!x.asked(6, state.verdict !== null)) return // quorum has not told of this ring yet
   const quorate = state.verdict
-  if (quorate === null) {
-    // quorum has not told of this ring yet
-  } else {
+  if (quorate !== null) {
     x.emit(Cast$({
       kind: 'Cast',
       message: State$({
@@ -723,30 +720,30 @@ function report(x: ViewFilterWork): void {
         }),
       }),
     }))
-  }
+  } else {}
 }
 
-/** spec/view-filter.mu:297 */
+/** spec/view-filter.mu:286 */
 function judge(x: ViewFilterWork): void {
   const { self, state } = x
-  if (!x.asked(6, subset(state.members, keysOf(state.reports)))) return // not everybody has reported
+  if (!x.asked(7, subset(state.members, keysOf(state.reports)))) return // not everybody has reported
   const it = outcome(x)
   if (it.kind === 'Waits') {
     const { reason: why } = it
     x.emit(Judged$({ kind: 'Judged', at: state.at, foreign: foreign(x) }))
-    if (x.asked(7, state.phase !== 'Blocked' || why !== state.reason)) {
+    if (x.asked(8, state.phase !== 'Blocked' || why !== state.reason)) {
       publish(x, Blocks$({ kind: 'Blocks', reason: why }))
     }
-    x.become(8, 'Blocked')
-    state.reason = x.wrote(9, why)
+    x.become(9, 'Blocked')
+    state.reason = x.wrote(10, why)
   } else {
     const { view: coming } = it
-    state.cause = x.wrote(10, whyNot(x))
-    x.become(11, 'Installing')
-    state.next = x.wrote(12, coming)
-    state.ready = x.wrote(13, emptySet<NodeId>())
+    state.cause = x.wrote(11, whyNot(x))
+    x.become(12, 'Installing')
+    state.next = x.wrote(13, coming)
+    state.ready = x.wrote(14, emptySet<NodeId>())
     state.memory = x.wrote(
-      14,
+      15,
       Memory$({
         view: coming.id,
         members: keysOf(coming.members),
@@ -758,112 +755,110 @@ function judge(x: ViewFilterWork): void {
   }
 }
 
-/** spec/view-filter.mu:324 */
+/** spec/view-filter.mu:313 */
 function conclude(x: ViewFilterWork, coming: View): void {
   const { self, state } = x
-  x.become(15, 'Stable')
-  if (x.asked(16, get(coming.members, self) === state.incarnation)) {
-    state.view = x.wrote(17, coming)
-    state.standing = x.wrote(18, 'Active')
-    state.company = x.wrote(19, state.members)
-    state.steady = x.wrote(20, state.verdict === true)
+  x.become(16, 'Stable')
+  if (x.asked(17, get(coming.members, self) === state.incarnation)) {
+    state.view = x.wrote(18, coming)
+    state.standing = x.wrote(19, 'Active')
+    state.company = x.wrote(20, state.members)
+    state.steady = x.wrote(21, state.verdict === true)
     publish(x, Installs$({ kind: 'Installs', view: coming }))
     for (const body2 of state.pending.items) {
       x.emit(Cast$({ kind: 'Cast', message: App$({ kind: 'App', view: coming.id, body: body2 }) }))
     }
-  } else if (x.asked(21, state.standing === 'Active')) {
-    state.standing = x.wrote(22, 'Evicted')
+  } else if (x.asked(22, state.standing === 'Active')) {
+    state.standing = x.wrote(23, 'Evicted')
     publish(x, Evicts$({ kind: 'Evicts', view: coming, cause: state.cause }))
     giveUp(x)
   }
 }
 
-/** What cannot be sent any more is said so. (spec/view-filter.mu:341) */
+/** What cannot be sent any more is said so. (spec/view-filter.mu:330) */
 function giveUp(x: ViewFilterWork): void {
   const { state } = x
-  if (x.asked(23, size(state.pending) !== 0)) {
+  if (x.asked(24, size(state.pending) !== 0)) {
     x.emit(Dropped$({ kind: 'Dropped', bodies: state.pending }))
   }
-  state.pending = x.wrote(24, List.of<string>())
+  state.pending = x.wrote(25, List.of<string>())
 }
 
-/** spec/view-filter.mu:387 */
+/** spec/view-filter.mu:373 */
 function learn(x: ViewFilterWork, told: boolean): void {
   const { state } = x
   const quorate = told && mostTakePart(x)
-  state.verdict = x.wrote(25, quorate)
-  state.early = x.wrote(26, null)
-  state.steady = x.wrote(27, state.steady && quorate)
+  state.verdict = x.wrote(26, quorate)
+  state.early = x.wrote(27, null)
+  state.steady = x.wrote(28, state.steady && quorate)
   publish(x, QuorumIs$({ kind: 'QuorumIs', quorate }))
 }
 
-/** Who was evicted while its leave was on its way stays so. (spec/view-filter.mu:421) */
+/** Who was evicted while its leave was on its way stays so. (spec/view-filter.mu:407) */
 function out(x: ViewFilterWork): void {
   const { state } = x
-  if (x.asked(28, state.standing !== 'Evicted')) {
-    state.standing = x.wrote(29, 'Left')
+  if (x.asked(29, state.standing !== 'Evicted')) {
+    state.standing = x.wrote(30, 'Left')
     giveUp(x)
   }
   x.emit(Gone$({ kind: 'Gone' }))
 }
 
-/** spec/view-filter.mu:429 */
+/** spec/view-filter.mu:415 */
 function hearState(x: ViewFilterWork, peer: NodeId, r: Report): void {
   const { state } = x
-  if (!x.asked(30, same(r.at, state.at))) return // of an exchange that is over
-  if (!x.asked(31, state.phase === 'Exchanging' || state.phase === 'Blocked')) return // decided
-  state.reports = x.wrote(32, put(state.reports, peer, r))
+  if (!x.asked(31, same(r.at, state.at))) return // of an exchange that is over
+  if (!x.asked(32, state.phase === 'Exchanging' || state.phase === 'Blocked')) return // decided
+  state.reports = x.wrote(33, put(state.reports, peer, r))
   judge(x)
 }
 
-/** spec/view-filter.mu:436 */
+/** spec/view-filter.mu:422 */
 function hearReady(x: ViewFilterWork, peer: NodeId, stamp: Stamp): void {
   const { state } = x
-  if (!x.asked(33, same(stamp, state.at))) return // of an exchange that is over
-  if (!x.asked(34, state.phase === 'Installing')) return // not asked
-  state.ready = x.wrote(35, union(state.ready, setOf<NodeId>([peer])))
-  if (x.asked(36, subset(state.members, state.ready))) {
+  if (!x.asked(34, same(stamp, state.at))) return // of an exchange that is over
+  if (!x.asked(35, state.phase === 'Installing')) return // not asked
+  state.ready = x.wrote(36, union(state.ready, setOf<NodeId>([peer])))
+  if (x.asked(37, subset(state.members, state.ready))) {
     const coming = state.next
     if (coming !== null) {
       conclude(x, coming)
-    } else {
-      // there is always one
-    }
+    } else {}
   }
 }
 
-/** spec/view-filter.mu:448 */
+/** spec/view-filter.mu:431 */
 function hearName(x: ViewFilterWork, stamp: Stamp, who: NodeId): void {
   const { state } = x
-  if (!x.asked(37, same(stamp, state.at) && state.phase === 'Blocked')) return // nothing waits for it
+  if (!x.asked(38, same(stamp, state.at) && state.phase === 'Blocked')) return // nothing waits for it
   // it has no state to go on with
   if (!x.asked(
-    38,
+    39,
     given(
       get(state.reports, who),
       it => it === null ? false : it.standing === 'Active' || it.standing === 'Clean' && size(active(x)) === 0,
     ),
   )) return
-  state.named = x.wrote(39, who)
+  state.named = x.wrote(40, who)
   judge(x)
 }
 
-/** A process came or went within the ring. (spec/view-filter.mu:460) */
+/** A process came or went within the ring. (spec/view-filter.mu:443) */
 function again(x: ViewFilterWork): void {
   const { state } = x
-  if (!x.asked(40, size(state.members) !== 0)) return // there is no ring yet
-  state.at = x.wrote(41, alter(state.at, { round: int(state.at.round + 1, '462:28') }))
-  state.position = x.wrote(42, 0)
+  if (!x.asked(41, size(state.members) !== 0)) return // there is no ring yet
+  state.at = x.wrote(42, alter(state.at, { round: int(state.at.round + 1, '445:28') }))
+  state.position = x.wrote(43, 0)
   begin(x)
 }
 
-/** spec/view-filter.mu:467 */
+/** spec/view-filter.mu:450 */
 function hearApp(x: ViewFilterWork, peer: NodeId, id: ViewId, body2: string): void {
   const { self, state } = x
-  if (!x.asked(43, state.phase === 'Stable' && state.standing === 'Active')) return // no view is open
-  if (!x.asked(44, given(state.view, it => it === null ? false : same(it.id, id)))) return // sent in another view
-  if (x.asked(45, peer === self)) {
-    state.pending = x.wrote(46, drop(state.pending, 1))
+  if (!x.asked(44, state.phase === 'Stable' && state.standing === 'Active')) return // no view is open
+  if (!x.asked(45, given(state.view, it => it === null ? false : same(it.id, id)))) return // sent in another view
+  if (x.asked(46, peer === self)) {
+    state.pending = x.wrote(47, drop(state.pending, 1))
   }
   x.emit(Received$({ kind: 'Received', view: id, body: body2, from: peer }))
 }
@@ -904,7 +899,7 @@ function latest(x: ViewFilterReading, part: NodeId): ViewId | null {
   const { state } = x
   let found: ViewId | null = idOf(x, part)
   for (const n of alike(x, part).items) {
-    const m = valueAt(state.reports, n, '169:13').memory
+    const m = valueAt(state.reports, n, '169:10').memory
     matched: {
       if (m !== null) {
         if (m.included && isNews(m.view, found)) {
@@ -913,7 +908,6 @@ function latest(x: ViewFilterReading, part: NodeId): ViewId | null {
         }
       }
       {
-        // no news
         break matched
       }
     }
@@ -921,20 +915,20 @@ function latest(x: ViewFilterReading, part: NodeId): ViewId | null {
   return found
 }
 
-/** spec/view-filter.mu:176 */
+/** spec/view-filter.mu:175 */
 function idOf({ state }: ViewFilterReading, one: NodeId): ViewId | null {
-  const v = valueAt(state.reports, one, '176:39').view
+  const v = valueAt(state.reports, one, '175:39').view
   if (v === null) return null
   return v.id
 }
 
-/** spec/view-filter.mu:180 */
+/** spec/view-filter.mu:179 */
 function isNews(id: ViewId, known: ViewId | null): boolean {
   if (known === null) return true
   return later(id, known)
 }
 
-/** Somebody remembers a view after that: they went on without this part. (spec/view-filter.mu:186) */
+/** Somebody remembers a view after that: they went on without this part. (spec/view-filter.mu:185) */
 function behind(x: ViewFilterReading, part: NodeId): boolean {
   const { state } = x
   return valuesOf(state.reports).items.some(
@@ -942,17 +936,17 @@ function behind(x: ViewFilterReading, part: NodeId): boolean {
   )
 }
 
-/** spec/view-filter.mu:193 */
+/** spec/view-filter.mu:192 */
 function steadyParts(x: ViewFilterReading): SortedSet<NodeId> {
   const { state } = x
-  return only(parts(x), n => !behind(x, n) && alike(x, n).items.some(m => valueAt(state.reports, m, '193:100').steady))
+  return only(parts(x), n => !behind(x, n) && alike(x, n).items.some(m => valueAt(state.reports, m, '192:100').steady))
 }
 
-/** The one part that goes on, if there is one: never a matter of size. (spec/view-filter.mu:196) */
+/** The one part that goes on, if there is one: never a matter of size. (spec/view-filter.mu:195) */
 function winner(x: ViewFilterReading): NodeId | null {
   const { state } = x
   const n = state.named
-  if (n !== null) return has(active(x), n) ? min(alike(x, n), '197:43') : null
+  if (n !== null) return has(active(x), n) ? min(alike(x, n), '196:43') : null
   return size(parts(x)) === 1
     ? first(only(parts(x), n2 => !behind(x, n2)))
     : size(steadyParts(x)) === 1 ? first(steadyParts(x)) : null
@@ -960,7 +954,7 @@ function winner(x: ViewFilterReading): NodeId | null {
 
 /**
  * Of the last view that anybody here knows of, those who are not here. Who is here without state has been reset.
- * (spec/view-filter.mu:205)
+ * (spec/view-filter.mu:204)
  */
 function missing({ state }: ViewFilterReading): SortedSet<NodeId> {
   let last2: Memory | null = null as Memory | null
@@ -974,7 +968,6 @@ function missing({ state }: ViewFilterReading): SortedSet<NodeId> {
         }
       }
       {
-        // no news
         break matched
       }
     }
@@ -983,7 +976,7 @@ function missing({ state }: ViewFilterReading): SortedSet<NodeId> {
   return without(last2.members, keysOf(state.reports))
 }
 
-/** The next: behind all that anybody was in, or was about to be in. (spec/view-filter.mu:223) */
+/** The next: behind all that anybody was in, or was about to be in. (spec/view-filter.mu:222) */
 function generation({ state }: ViewFilterReading, lineage: Stamp): number {
   let most: number = 0
   for (const r of valuesOf(state.reports).items) {
@@ -996,7 +989,6 @@ function generation({ state }: ViewFilterReading, lineage: Stamp): number {
         }
       }
       {
-        // another lineage
         break matched
       }
     }
@@ -1009,15 +1001,14 @@ function generation({ state }: ViewFilterReading, lineage: Stamp): number {
         }
       }
       {
-        // another lineage
         break matched2
       }
     }
   }
-  return int(most + 1, '235:12')
+  return int(most + 1, '228:12')
 }
 
-/** spec/view-filter.mu:238 */
+/** spec/view-filter.mu:231 */
 function outcome(x: ViewFilterReading): Outcome {
   const { config, state } = x
   if (valuesOf(state.reports).items.some(r => !r.quorate)) {
@@ -1039,11 +1030,11 @@ function outcome(x: ViewFilterReading): Outcome {
 
 /**
  * Who is named although behind begins a new lineage: its next generation may be somebody else's.
- * (spec/view-filter.mu:250)
+ * (spec/view-filter.mu:243)
  */
 function goesOn(x: ViewFilterReading, part: NodeId): Outcome {
   const { state } = x
-  const old = valueAt(state.reports, part, '250:42').view
+  const old = valueAt(state.reports, part, '243:42').view
   if (old === null) return Waits$({ kind: 'Waits', reason: 'Nobody' })
   return Goes$({
     kind: 'Goes',
@@ -1051,15 +1042,15 @@ function goesOn(x: ViewFilterReading, part: NodeId): Outcome {
   })
 }
 
-/** spec/view-filter.mu:255 */
+/** spec/view-filter.mu:248 */
 function whyNot(x: ViewFilterReading): Cause {
   const { self, state } = x
   return state.named !== null
     ? 'WasNotNamed'
-    : has(active(x), self) && behind(x, min(alike(x, self), '257:41')) ? 'WasBehind' : 'WasNotSteady'
+    : has(active(x), self) && behind(x, min(alike(x, self), '250:41')) ? 'WasBehind' : 'WasNotSteady'
 }
 
-/** spec/view-filter.mu:260 */
+/** spec/view-filter.mu:253 */
 function viewOf(
   x: ViewFilterReading,
   lineage: Stamp,
@@ -1082,7 +1073,7 @@ function viewOf(
 
 /**
  * Any two quorums must have a node in common that remembers: of those who take part it takes the most.
- * (spec/view-filter.mu:396)
+ * (spec/view-filter.mu:382)
  */
 function mostTakePart({ config, state }: ViewFilterReading): boolean {
   const all = config.participants
@@ -1090,7 +1081,7 @@ function mostTakePart({ config, state }: ViewFilterReading): boolean {
   return 2 * size(state.members) > size(all)
 }
 
-/** spec/view-filter.mu:400 */
+/** spec/view-filter.mu:386 */
 function takesPart({ config }: ViewFilterGiven, peer: NodeId): boolean {
   const all = config.participants
   if (all === null) return true
@@ -1119,89 +1110,90 @@ const settings: Settings<ViewFilterConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 273, column: 5, text: 'position := position + 1', field: 'position' },
-  /* 1 */ { kind: 'assign', file, line: 279, column: 5, text: 'become Exchanging', field: 'phase' },
-  /* 2 */ { kind: 'assign', file, line: 280, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 3 */ { kind: 'assign', file, line: 281, column: 5, text: 'named := None', field: 'named' },
-  /* 4 */ { kind: 'assign', file, line: 282, column: 5, text: 'next := None', field: 'next' },
-  /* 5 */ { kind: 'assign', file, line: 283, column: 5, text: 'ready := {}', field: 'ready' },
-  /* 6 */ { kind: 'when', file, line: 298, column: 10, text: 'members subset keys(reports)', reason: 'not everybody has reported' },
-  /* 7 */ { kind: 'if', file, line: 302, column: 12, text: 'phase != Blocked or why != reason' },
-  /* 8 */ { kind: 'assign', file, line: 303, column: 9, text: 'become Blocked', field: 'phase' },
-  /* 9 */ { kind: 'assign', file, line: 304, column: 9, text: 'reason := why', field: 'reason' },
-  /* 10 */ { kind: 'assign', file, line: 307, column: 9, text: 'cause := whyNot()', field: 'cause' },
-  /* 11 */ { kind: 'assign', file, line: 308, column: 9, text: 'become Installing', field: 'phase' },
-  /* 12 */ { kind: 'assign', file, line: 309, column: 9, text: 'next := Some(coming)', field: 'next' },
-  /* 13 */ { kind: 'assign', file, line: 310, column: 9, text: 'ready := {}', field: 'ready' },
-  /* 14 */ { kind: 'assign', file, line: 311, column: 9, text: 'memory := Some( Memory( view: coming.id, members: keys(coming.members), included: get(coming.members, self) == Some(incarnation) ) )', field: 'memory' },
-  /* 15 */ { kind: 'assign', file, line: 325, column: 5, text: 'become Stable', field: 'phase' },
-  /* 16 */ { kind: 'if', file, line: 326, column: 8, text: 'get(coming.members, self) == Some(incarnation)' },
-  /* 17 */ { kind: 'assign', file, line: 327, column: 7, text: 'view := Some(coming)', field: 'view' },
-  /* 18 */ { kind: 'assign', file, line: 328, column: 7, text: 'standing := Active', field: 'standing' },
-  /* 19 */ { kind: 'assign', file, line: 329, column: 7, text: 'company := members', field: 'company' },
-  /* 20 */ { kind: 'assign', file, line: 330, column: 7, text: 'steady := verdict == Some(true)', field: 'steady' },
-  /* 21 */ { kind: 'if', file, line: 333, column: 15, text: 'standing == Active' },
-  /* 22 */ { kind: 'assign', file, line: 334, column: 7, text: 'standing := Evicted', field: 'standing' },
-  /* 23 */ { kind: 'if', file, line: 342, column: 8, text: 'pending != []' },
-  /* 24 */ { kind: 'assign', file, line: 343, column: 5, text: 'pending := []', field: 'pending' },
-  /* 25 */ { kind: 'assign', file, line: 389, column: 5, text: 'verdict := Some(quorate)', field: 'verdict' },
-  /* 26 */ { kind: 'assign', file, line: 390, column: 5, text: 'early := None', field: 'early' },
-  /* 27 */ { kind: 'assign', file, line: 391, column: 5, text: 'steady := steady and quorate', field: 'steady' },
-  /* 28 */ { kind: 'if', file, line: 422, column: 8, text: 'standing != Evicted' },
-  /* 29 */ { kind: 'assign', file, line: 423, column: 7, text: 'standing := Left', field: 'standing' },
-  /* 30 */ { kind: 'when', file, line: 430, column: 10, text: 'r.at == at', reason: 'of an exchange that is over' },
-  /* 31 */ { kind: 'when', file, line: 431, column: 10, text: 'phase == Exchanging or phase == Blocked', reason: 'decided' },
-  /* 32 */ { kind: 'assign', file, line: 432, column: 5, text: 'reports[peer] := r', field: 'reports' },
-  /* 33 */ { kind: 'when', file, line: 437, column: 10, text: 'stamp == at', reason: 'of an exchange that is over' },
-  /* 34 */ { kind: 'when', file, line: 438, column: 10, text: 'phase == Installing', reason: 'not asked' },
-  /* 35 */ { kind: 'assign', file, line: 439, column: 5, text: 'ready := ready + { peer }', field: 'ready' },
-  /* 36 */ { kind: 'if', file, line: 440, column: 8, text: 'members subset ready' },
-  /* 37 */ { kind: 'when', file, line: 449, column: 10, text: 'stamp == at and phase == Blocked', reason: 'nothing waits for it' },
-  /* 38 */ { kind: 'when', file, line: 450, column: 10, text: 'match get(reports, who) { None => false Some(r) => r.standing == Active or r.standing == Clean and active() == {} }', reason: 'it has no state to go on with' },
-  /* 39 */ { kind: 'assign', file, line: 455, column: 5, text: 'named := Some(who)', field: 'named' },
-  /* 40 */ { kind: 'when', file, line: 461, column: 10, text: 'members != {}', reason: 'there is no ring yet' },
-  /* 41 */ { kind: 'assign', file, line: 462, column: 5, text: 'at := at with { round: at.round + 1 }', field: 'at' },
-  /* 42 */ { kind: 'assign', file, line: 463, column: 5, text: 'position := 0', field: 'position' },
-  /* 43 */ { kind: 'when', file, line: 468, column: 10, text: 'phase == Stable and standing == Active', reason: 'no view is open' },
-  /* 44 */ { kind: 'when', file, line: 469, column: 10, text: 'match view { None => false Some(v) => v.id == id }', reason: 'sent in another view' },
-  /* 45 */ { kind: 'if', file, line: 474, column: 8, text: 'peer == self' },
-  /* 46 */ { kind: 'assign', file, line: 474, column: 23, text: 'pending := drop(pending, 1)', field: 'pending' },
-  /* 47 */ { kind: 'when', file, line: 349, column: 10, text: 'config.enabled', reason: 'there are no views here' },
-  /* 48 */ { kind: 'assign', file, line: 350, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
-  /* 49 */ { kind: 'when', file, line: 354, column: 10, text: 'config.enabled', reason: 'there are no views here' },
-  /* 50 */ { kind: 'assign', file, line: 355, column: 5, text: 'closing := true', field: 'closing' },
-  /* 51 */ { kind: 'assign', file, line: 357, column: 5, text: 'company := company & (along + { self })', field: 'company' },
-  /* 52 */ { kind: 'when', file, line: 361, column: 10, text: 'config.enabled', reason: 'there are no views here' },
-  /* 53 */ { kind: 'assign', file, line: 362, column: 5, text: 'steady := steady and verdict == Some(true)', field: 'steady' },
-  /* 54 */ { kind: 'assign', file, line: 363, column: 5, text: 'verdict := None', field: 'verdict' },
-  /* 55 */ { kind: 'assign', file, line: 364, column: 5, text: 'at := Stamp(ring: ring, round: 0)', field: 'at' },
-  /* 56 */ { kind: 'assign', file, line: 365, column: 5, text: 'members := match config.participants { None => installed Some(all) => installed & all }', field: 'members' },
-  /* 57 */ { kind: 'assign', file, line: 369, column: 5, text: 'closing := false', field: 'closing' },
-  /* 58 */ { kind: 'assign', file, line: 370, column: 5, text: 'position := 0', field: 'position' },
-  /* 59 */ { kind: 'where', file, line: 373, column: 24, text: 'told.ring == ring' },
-  /* 60 */ { kind: 'assign', file, line: 380, column: 5, text: 'early := Some(Early(ring: ring, quorate: quorate))', field: 'early' },
-  /* 61 */ { kind: 'when', file, line: 381, column: 10, text: 'ring == at.ring', reason: 'of another ring' },
-  /* 62 */ { kind: 'if', file, line: 384, column: 8, text: 'verdict != before and (phase == Exchanging or phase == Blocked)' },
-  /* 63 */ { kind: 'when', file, line: 406, column: 10, text: 'takesPart(peer)', reason: 'it takes no part' },
-  /* 64 */ { kind: 'if', file, line: 413, column: 12, text: 'peer == self and which == incarnation' },
-  /* 65 */ { kind: 'if', file, line: 481, column: 8, text: 'standing == Evicted or standing == Left' },
-  /* 66 */ { kind: 'assign', file, line: 484, column: 7, text: 'pending := append(pending, body)', field: 'pending' },
-  /* 67 */ { kind: 'where', file, line: 486, column: 23, text: 'phase == Stable and not closing' },
-  /* 68 */ { kind: 'when', file, line: 493, column: 10, text: 'standing == Clean or standing == Active', reason: 'it is not in the group' },
-  /* 69 */ { kind: 'when', file, line: 500, column: 10, text: 'standing == Left', reason: 'only who left comes back' },
-  /* 70 */ { kind: 'assign', file, line: 501, column: 5, text: 'standing := Active', field: 'standing' },
-  /* 71 */ { kind: 'where', file, line: 503, column: 21, text: 'v.id == id' },
-  /* 72 */ { kind: 'assign', file, line: 504, column: 12, text: 'view := Some(View(id, members: {}, joined: {}, left: {}))', field: 'view' },
-  /* 73 */ { kind: 'where', file, line: 507, column: 21, text: 'later(m.view, id)' },
-  /* 74 */ { kind: 'assign', file, line: 507, column: 42, text: 'memory := Some(m with { included: false })', field: 'memory' },
-  /* 75 */ { kind: 'assign', file, line: 510, column: 5, text: 'company := { self }', field: 'company' },
-  /* 76 */ { kind: 'assign', file, line: 511, column: 5, text: 'steady := false', field: 'steady' },
-  /* 77 */ { kind: 'assign', file, line: 516, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
-  /* 78 */ { kind: 'assign', file, line: 517, column: 5, text: 'standing := Clean', field: 'standing' },
-  /* 79 */ { kind: 'assign', file, line: 518, column: 5, text: 'view := None', field: 'view' },
-  /* 80 */ { kind: 'assign', file, line: 519, column: 5, text: 'company := {}', field: 'company' },
-  /* 81 */ { kind: 'assign', file, line: 520, column: 5, text: 'steady := false', field: 'steady' },
-  /* 82 */ { kind: 'when', file, line: 526, column: 10, text: 'phase == Blocked', reason: 'nothing is blocked here' },
+  /* 0 */ { kind: 'assign', file, line: 266, column: 5, text: 'position := position + 1', field: 'position' },
+  /* 1 */ { kind: 'assign', file, line: 272, column: 5, text: 'become Exchanging', field: 'phase' },
+  /* 2 */ { kind: 'assign', file, line: 273, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 3 */ { kind: 'assign', file, line: 274, column: 5, text: 'named := None', field: 'named' },
+  /* 4 */ { kind: 'assign', file, line: 275, column: 5, text: 'next := None', field: 'next' },
+  /* 5 */ { kind: 'assign', file, line: 276, column: 5, text: 'ready := {}', field: 'ready' },
+  /* 6 */ { kind: 'when', file, line: 282, column: 10, text: 'verdict is Some(quorate)', reason: 'quorum has not told of this ring yet' },
+  /* 7 */ { kind: 'when', file, line: 287, column: 10, text: 'members subset keys(reports)', reason: 'not everybody has reported' },
+  /* 8 */ { kind: 'if', file, line: 291, column: 12, text: 'phase != Blocked or why != reason' },
+  /* 9 */ { kind: 'assign', file, line: 292, column: 9, text: 'become Blocked', field: 'phase' },
+  /* 10 */ { kind: 'assign', file, line: 293, column: 9, text: 'reason := why', field: 'reason' },
+  /* 11 */ { kind: 'assign', file, line: 296, column: 9, text: 'cause := whyNot()', field: 'cause' },
+  /* 12 */ { kind: 'assign', file, line: 297, column: 9, text: 'become Installing', field: 'phase' },
+  /* 13 */ { kind: 'assign', file, line: 298, column: 9, text: 'next := Some(coming)', field: 'next' },
+  /* 14 */ { kind: 'assign', file, line: 299, column: 9, text: 'ready := {}', field: 'ready' },
+  /* 15 */ { kind: 'assign', file, line: 300, column: 9, text: 'memory := Some( Memory( view: coming.id, members: keys(coming.members), included: get(coming.members, self) == Some(incarnation) ) )', field: 'memory' },
+  /* 16 */ { kind: 'assign', file, line: 314, column: 5, text: 'become Stable', field: 'phase' },
+  /* 17 */ { kind: 'if', file, line: 315, column: 8, text: 'get(coming.members, self) == Some(incarnation)' },
+  /* 18 */ { kind: 'assign', file, line: 316, column: 7, text: 'view := Some(coming)', field: 'view' },
+  /* 19 */ { kind: 'assign', file, line: 317, column: 7, text: 'standing := Active', field: 'standing' },
+  /* 20 */ { kind: 'assign', file, line: 318, column: 7, text: 'company := members', field: 'company' },
+  /* 21 */ { kind: 'assign', file, line: 319, column: 7, text: 'steady := verdict == Some(true)', field: 'steady' },
+  /* 22 */ { kind: 'if', file, line: 322, column: 15, text: 'standing == Active' },
+  /* 23 */ { kind: 'assign', file, line: 323, column: 7, text: 'standing := Evicted', field: 'standing' },
+  /* 24 */ { kind: 'if', file, line: 331, column: 8, text: 'pending != []' },
+  /* 25 */ { kind: 'assign', file, line: 332, column: 5, text: 'pending := []', field: 'pending' },
+  /* 26 */ { kind: 'assign', file, line: 375, column: 5, text: 'verdict := Some(quorate)', field: 'verdict' },
+  /* 27 */ { kind: 'assign', file, line: 376, column: 5, text: 'early := None', field: 'early' },
+  /* 28 */ { kind: 'assign', file, line: 377, column: 5, text: 'steady := steady and quorate', field: 'steady' },
+  /* 29 */ { kind: 'if', file, line: 408, column: 8, text: 'standing != Evicted' },
+  /* 30 */ { kind: 'assign', file, line: 409, column: 7, text: 'standing := Left', field: 'standing' },
+  /* 31 */ { kind: 'when', file, line: 416, column: 10, text: 'r.at == at', reason: 'of an exchange that is over' },
+  /* 32 */ { kind: 'when', file, line: 417, column: 10, text: 'phase == Exchanging or phase == Blocked', reason: 'decided' },
+  /* 33 */ { kind: 'assign', file, line: 418, column: 5, text: 'reports[peer] := r', field: 'reports' },
+  /* 34 */ { kind: 'when', file, line: 423, column: 10, text: 'stamp == at', reason: 'of an exchange that is over' },
+  /* 35 */ { kind: 'when', file, line: 424, column: 10, text: 'phase == Installing', reason: 'not asked' },
+  /* 36 */ { kind: 'assign', file, line: 425, column: 5, text: 'ready := ready + { peer }', field: 'ready' },
+  /* 37 */ { kind: 'if', file, line: 426, column: 8, text: 'members subset ready' },
+  /* 38 */ { kind: 'when', file, line: 432, column: 10, text: 'stamp == at and phase == Blocked', reason: 'nothing waits for it' },
+  /* 39 */ { kind: 'when', file, line: 433, column: 10, text: 'match get(reports, who) { None => false Some(r) => r.standing == Active or r.standing == Clean and active() == {} }', reason: 'it has no state to go on with' },
+  /* 40 */ { kind: 'assign', file, line: 438, column: 5, text: 'named := Some(who)', field: 'named' },
+  /* 41 */ { kind: 'when', file, line: 444, column: 10, text: 'members != {}', reason: 'there is no ring yet' },
+  /* 42 */ { kind: 'assign', file, line: 445, column: 5, text: 'at := at with { round: at.round + 1 }', field: 'at' },
+  /* 43 */ { kind: 'assign', file, line: 446, column: 5, text: 'position := 0', field: 'position' },
+  /* 44 */ { kind: 'when', file, line: 451, column: 10, text: 'phase == Stable and standing == Active', reason: 'no view is open' },
+  /* 45 */ { kind: 'when', file, line: 452, column: 10, text: 'match view { None => false Some(v) => v.id == id }', reason: 'sent in another view' },
+  /* 46 */ { kind: 'if', file, line: 457, column: 8, text: 'peer == self' },
+  /* 47 */ { kind: 'assign', file, line: 457, column: 23, text: 'pending := drop(pending, 1)', field: 'pending' },
+  /* 48 */ { kind: 'when', file, line: 338, column: 10, text: 'config.enabled', reason: 'there are no views here' },
+  /* 49 */ { kind: 'assign', file, line: 339, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
+  /* 50 */ { kind: 'when', file, line: 343, column: 10, text: 'config.enabled', reason: 'there are no views here' },
+  /* 51 */ { kind: 'assign', file, line: 344, column: 5, text: 'closing := true', field: 'closing' },
+  /* 52 */ { kind: 'assign', file, line: 346, column: 5, text: 'company := company & (along + { self })', field: 'company' },
+  /* 53 */ { kind: 'when', file, line: 350, column: 10, text: 'config.enabled', reason: 'there are no views here' },
+  /* 54 */ { kind: 'assign', file, line: 351, column: 5, text: 'steady := steady and verdict == Some(true)', field: 'steady' },
+  /* 55 */ { kind: 'assign', file, line: 352, column: 5, text: 'verdict := None', field: 'verdict' },
+  /* 56 */ { kind: 'assign', file, line: 353, column: 5, text: 'at := Stamp(ring: ring, round: 0)', field: 'at' },
+  /* 57 */ { kind: 'assign', file, line: 354, column: 5, text: 'members := match config.participants { None => installed Some(all) => installed & all }', field: 'members' },
+  /* 58 */ { kind: 'assign', file, line: 358, column: 5, text: 'closing := false', field: 'closing' },
+  /* 59 */ { kind: 'assign', file, line: 359, column: 5, text: 'position := 0', field: 'position' },
+  /* 60 */ { kind: 'where', file, line: 361, column: 32, text: 'told.ring == ring' },
+  /* 61 */ { kind: 'assign', file, line: 366, column: 5, text: 'early := Some(Early(ring: ring, quorate: quorate))', field: 'early' },
+  /* 62 */ { kind: 'when', file, line: 367, column: 10, text: 'ring == at.ring', reason: 'of another ring' },
+  /* 63 */ { kind: 'if', file, line: 370, column: 8, text: 'verdict != before and (phase == Exchanging or phase == Blocked)' },
+  /* 64 */ { kind: 'when', file, line: 392, column: 10, text: 'takesPart(peer)', reason: 'it takes no part' },
+  /* 65 */ { kind: 'if', file, line: 399, column: 12, text: 'peer == self and which == incarnation' },
+  /* 66 */ { kind: 'if', file, line: 464, column: 8, text: 'standing == Evicted or standing == Left' },
+  /* 67 */ { kind: 'assign', file, line: 467, column: 7, text: 'pending := append(pending, body)', field: 'pending' },
+  /* 68 */ { kind: 'where', file, line: 469, column: 23, text: 'phase == Stable and not closing' },
+  /* 69 */ { kind: 'when', file, line: 476, column: 10, text: 'standing == Clean or standing == Active', reason: 'it is not in the group' },
+  /* 70 */ { kind: 'when', file, line: 483, column: 10, text: 'standing == Left', reason: 'only who left comes back' },
+  /* 71 */ { kind: 'assign', file, line: 484, column: 5, text: 'standing := Active', field: 'standing' },
+  /* 72 */ { kind: 'where', file, line: 486, column: 21, text: 'v.id == id' },
+  /* 73 */ { kind: 'assign', file, line: 487, column: 12, text: 'view := Some(View(id, members: {}, joined: {}, left: {}))', field: 'view' },
+  /* 74 */ { kind: 'where', file, line: 489, column: 30, text: 'later(m.view, id)' },
+  /* 75 */ { kind: 'assign', file, line: 489, column: 50, text: 'memory := Some(m with { included: false })', field: 'memory' },
+  /* 76 */ { kind: 'assign', file, line: 490, column: 5, text: 'company := { self }', field: 'company' },
+  /* 77 */ { kind: 'assign', file, line: 491, column: 5, text: 'steady := false', field: 'steady' },
+  /* 78 */ { kind: 'assign', file, line: 496, column: 5, text: 'incarnation := incarnation + 1', field: 'incarnation' },
+  /* 79 */ { kind: 'assign', file, line: 497, column: 5, text: 'standing := Clean', field: 'standing' },
+  /* 80 */ { kind: 'assign', file, line: 498, column: 5, text: 'view := None', field: 'view' },
+  /* 81 */ { kind: 'assign', file, line: 499, column: 5, text: 'company := {}', field: 'company' },
+  /* 82 */ { kind: 'assign', file, line: 500, column: 5, text: 'steady := false', field: 'steady' },
+  /* 83 */ { kind: 'when', file, line: 506, column: 10, text: 'phase == Blocked', reason: 'nothing is blocked here' },
 ]
 
 const rules: Rules<ViewFilterConfig, ViewFilterState> = {
@@ -1250,7 +1242,7 @@ export const ViewFilter: Machine<ViewFilterConfig, ViewFilterState, {
   kind: 'machine',
   name: 'ViewFilter',
   module: 'view-filter',
-  hash: '714216e12ec802ad76d20daf64126f9e7d8d49f92d2adb1ecc7d453f2c36f14d',
+  hash: '40f064407936c07a1becf1c9093534d334463bcb7dfdf82a0675a5355a3b4bcc',
   config: settings.fields,
   phases: ['Waiting', 'Exchanging', 'Installing', 'Stable', 'Blocked'],
   state: rules.state,

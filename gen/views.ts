@@ -13,7 +13,6 @@ import {
   configure,
   firstState,
   ignoring,
-  onlyFor,
   takeStep,
 } from '../src/core/reduce.ts'
 import type { EnumShape, RecordShape } from '../src/core/shape.ts'
@@ -352,12 +351,7 @@ function react(name: string): Reaction<ViewsWork> {
     .with('Dropped', () => (x, { body }) => onDropped(x, body as Dropped))
     .with('Gone', () => x => onGone(x))
     .with('Cast', () => (x, { body }) => onCast(x, body as Cast))
-    .with('Deliver', () => onlyFor(
-      'payload',
-      ['FilterMcast'],
-      'of another service',
-      (x, { body }) => onDeliver(x, body as Deliver),
-    ))
+    .with('Deliver', () => (x, { body }) => onDeliver(x, body as Deliver))
     .with('Transitional', () => (x, { body }) => onTransitional(x, body as Transitional))
     .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
     .with('SyncDone', () => (x, { body }) => onSyncDone(x, body as SyncDone))
@@ -402,32 +396,26 @@ function onViewLeave(x: ViewsWork, { client }: ViewLeave): void {
 /** spec/views.mu:110 */
 function onViewFinalize(x: ViewsWork, { client }: ViewFinalize): void {
   const { state } = x
+  if (!x.asked(7, state.ours !== null)) return x.refuse(7) // its process is not in the group
   const one = state.ours
-  matched: {
-    if (one !== null) {
-      if (x.asked(7, one.client === client && one.presence !== 'Going')) {
-        go(x, one)
-        break matched
-      }
-    }
-    {
-      x.ignore('its process is not in the group')
-      break matched
-    }
-  }
+  if (one !== null) {
+    // its process is not in the group
+    if (!x.asked(8, one.client === client && one.presence !== 'Going')) return x.refuse(8)
+    go(x, one)
+  } else {}
 }
 
-/** spec/views.mu:128 */
+/** spec/views.mu:126 */
 function onViewSend(x: ViewsWork, { client, body: body2, size: bytes }: ViewSend): void {
   const { state } = x
   const one = state.ours
   matched: {
     if (one !== null) {
-      if (x.asked(8, one.client === client && one.presence === 'Present')) {
+      if (x.asked(9, one.client === client && one.presence === 'Present')) {
         const result = capacity(x, bytes)
         x.emit(ViewAnswer$({ kind: 'ViewAnswer', client, result }))
-        if (!x.asked(9, result === 'Ok')) return x.refuse(9) // there is no room for it
-        state.owed = x.wrote(10, append(state.owed, int(bytes + overhead, '134:30')))
+        if (!x.asked(10, result === 'Ok')) return x.refuse(10) // there is no room for it
+        state.owed = x.wrote(11, append(state.owed, int(bytes + overhead, '132:30')))
         x.emit(ToGroup$({ kind: 'ToGroup', body: body2 }))
         break matched
       }
@@ -439,149 +427,128 @@ function onViewSend(x: ViewsWork, { client, body: body2, size: bytes }: ViewSend
   }
 }
 
-/** spec/views.mu:148 */
+/** spec/views.mu:146 */
 function onPublished(x: ViewsWork, { position, event }: Published): void {
   const { state } = x
+  if (!x.asked(12, state.ours !== null)) return x.refuse(12) // nobody is in the group here
   const one = state.ours
-  if (one === null) {
-    x.ignore('nobody is in the group here')
-  } else {
+  if (one !== null) {
     if (event.kind === 'Evicts') {
-      state.evicted = x.wrote(11, true)
-      if (x.asked(12, one.presence === 'Present')) {
-        state.ours = x.wrote(13, alter(one, { presence: 'Outcast' }))
+      state.evicted = x.wrote(13, true)
+      if (x.asked(14, one.presence === 'Present')) {
+        state.ours = x.wrote(15, alter(one, { presence: 'Outcast' }))
       }
     } else {
       x.ignore('it stays')
     }
     x.emit(ViewEvent$({ kind: 'ViewEvent', client: one.client, position, event }))
-  }
+  } else {}
 }
 
-/** spec/views.mu:163 */
+/** spec/views.mu:157 */
 function onReceived(x: ViewsWork, { view, body: body2, from: from2 }: Received): void {
   const { self, state } = x
-  if (x.asked(14, from2 === self)) {
-    state.owed = x.wrote(15, drop(state.owed, 1))
+  if (x.asked(16, from2 === self)) {
+    state.owed = x.wrote(17, drop(state.owed, 1))
   }
+  if (!x.asked(18, state.ours !== null)) return x.refuse(18) // nobody is in the group here
   const one = state.ours
-  if (one === null) {
-    x.ignore('nobody is in the group here')
-  } else {
+  if (one !== null) {
     x.emit(ViewDeliver$({ kind: 'ViewDeliver', client: one.client, view, body: body2, node: from2 }))
-  }
+  } else {}
 }
 
-/** spec/views.mu:170 */
+/** spec/views.mu:162 */
 function onDropped(x: ViewsWork, { bodies }: Dropped): void {
   const { state } = x
-  state.owed = x.wrote(16, List.of<number>())
+  state.owed = x.wrote(19, List.of<number>())
+  if (!x.asked(20, state.ours !== null)) return x.refuse(20) // nobody is in the group here
   const one = state.ours
-  if (one === null) {
-    x.ignore('nobody is in the group here')
-  } else {
+  if (one !== null) {
     x.emit(ViewDropped$({ kind: 'ViewDropped', client: one.client, count: size(bodies) }))
-  }
+  } else {}
 }
 
-/** spec/views.mu:177 */
+/** spec/views.mu:167 */
 function onGone(x: ViewsWork): void {
   const { state } = x
+  if (!x.asked(21, state.ours !== null)) return x.refuse(21) // another one is there already
   const one = state.ours
-  matched: {
-    if (one !== null) {
-      if (x.asked(17, one.presence === 'Going')) {
-        state.ours = x.wrote(18, null)
-        x.emit(ViewLeft$({ kind: 'ViewLeft', client: one.client }))
-        break matched
-      }
-    }
-    {
-      x.ignore('another one is there already')
-      break matched
-    }
-  }
+  if (one !== null) {
+    if (!x.asked(22, one.presence === 'Going')) return x.refuse(22) // another one is there already
+    state.ours = x.wrote(23, null)
+    x.emit(ViewLeft$({ kind: 'ViewLeft', client: one.client }))
+  } else {}
 }
 
-/** spec/views.mu:189 */
+/** spec/views.mu:175 */
 function onCast(x: ViewsWork, { message }: Cast): void {
   const { config, state } = x
+  if (!x.asked(24, config.group !== null)) return x.refuse(24) // there are no views here
   const group = config.group
-  if (group === null) {
-    x.ignore('there are no views here')
-  } else {
-    if (x.asked(19, state.synchronised)) {
+  if (group !== null) {
+    if (x.asked(25, state.synchronised)) {
       x.emit(Multicast$({ kind: 'Multicast', payload: FilterMcast$({ kind: 'FilterMcast', group, message }) }))
     } else {
-      state.held = x.wrote(20, append(state.held, message))
+      state.held = x.wrote(26, append(state.held, message))
     }
-  }
+  } else {}
 }
 
-/** spec/views.mu:201 */
+/** spec/views.mu:183 */
 function onDeliver(x: ViewsWork, { payload, from: peer }: Deliver): void {
   const { config } = x
-  matched: {
-    if (payload.kind === 'FilterMcast') {
-      const { group, message } = payload
-      if (x.asked(21, config.group === group)) {
-        x.emit(Heard$({ kind: 'Heard', message, from: peer }))
-        break matched
-      }
-    }
-    {
-      x.ignore('of another service')
-      break matched
-    }
-  }
+  if (!x.asked(27, payload.kind === 'FilterMcast')) return x.refuse(27) // of another service
+  if (payload.kind === 'FilterMcast') {
+    const { group, message } = payload
+    if (!x.asked(28, config.group === group)) return x.refuse(28) // of another service
+    x.emit(Heard$({ kind: 'Heard', message, from: peer }))
+  } else {}
 }
 
-/** Handed on from here, so that the filter hears them in their order among messages. (spec/views.mu:208) */
+/** Handed on from here, so that the filter hears them in their order among messages. (spec/views.mu:188) */
 function onTransitional(x: ViewsWork, { ring, members }: Transitional): void {
   const { config } = x
-  if (!x.asked(22, config.group !== null)) return x.refuse(22) // there are no views here
+  if (!x.asked(29, config.group !== null)) return x.refuse(29) // there are no views here
   x.emit(CameAlong$({ kind: 'CameAlong', ring, members }))
 }
 
-/** spec/views.mu:212 */
+/** spec/views.mu:192 */
 function onRegular(x: ViewsWork, { ring: installed, members }: Regular): void {
   const { config, state } = x
-  if (!x.asked(23, config.group !== null)) return x.refuse(23) // there are no views here
-  state.ring = x.wrote(24, installed)
-  state.synchronised = x.wrote(25, false)
+  if (!x.asked(30, config.group !== null)) return x.refuse(30) // there are no views here
+  state.ring = x.wrote(31, installed)
+  state.synchronised = x.wrote(32, false)
   x.emit(RingInstalled$({ kind: 'RingInstalled', ring: installed, members }))
 }
 
-/** spec/views.mu:218 */
+/** spec/views.mu:198 */
 function onSyncDone(x: ViewsWork, { ring: done2 }: SyncDone): void {
   const { config, state } = x
   // there are no views here, or the ring is an earlier one
-  if (!x.asked(26, config.group !== null && same(state.ring, done2))) return x.refuse(26)
-  state.synchronised = x.wrote(27, true)
+  if (!x.asked(33, config.group !== null && same(state.ring, done2))) return x.refuse(33)
+  state.synchronised = x.wrote(34, true)
   for (const message of state.held.items) {
     const group = config.group
-    if (group === null) {
-      x.ignore('there is one')
-    } else {
+    if (group !== null) {
       x.emit(Multicast$({ kind: 'Multicast', payload: FilterMcast$({ kind: 'FilterMcast', group, message }) }))
-    }
+    } else {}
   }
-  state.held = x.wrote(28, List.of<GroupMessage>())
+  state.held = x.wrote(35, List.of<GroupMessage>())
 }
 
-/** spec/views.mu:230 */
+/** spec/views.mu:207 */
 function onQuorumChanged(x: ViewsWork, { quorate }: QuorumChanged): void {
   const { config, state } = x
-  if (!x.asked(29, config.group !== null)) return x.refuse(29) // there are no views here
+  if (!x.asked(36, config.group !== null)) return x.refuse(36) // there are no views here
+  if (!x.asked(37, state.ring !== null)) return x.refuse(37) // there is no ring yet
   const now = state.ring
-  if (now === null) {
-    x.ignore('there is no ring yet')
-  } else {
+  if (now !== null) {
     x.emit(Quorum$({ kind: 'Quorum', ring: now, quorate }))
-  }
+  } else {}
 }
 
-/** Of who was evicted the others know that it is not there. (spec/views.mu:118) */
+/** Of who was evicted the others know that it is not there. (spec/views.mu:116) */
 function go(x: ViewsWork, one: Process): void {
   const { state } = x
   if (x.asked(0, one.presence === 'Outcast')) {
@@ -629,12 +596,12 @@ function claim({ state }: ViewsReading, view: ViewId): ViewResult {
   return state.evicted ? 'Access' : view.lineage.ring.seq > now.seq ? 'InvalidParam' : 'Ok'
 }
 
-/** spec/views.mu:141 */
+/** spec/views.mu:139 */
 function capacity({ config, state }: ViewsReading, bytes: number): ViewResult {
   return bytes > largest
     ? 'TooBig'
     : size(state.owed) !== 0 &&
-        int(int(sum(state.owed, '143:28') + bytes, '143:28') + overhead, '143:28') > config.underWay
+        int(int(sum(state.owed, '141:28') + bytes, '141:28') + overhead, '141:28') > config.underWay
         ? 'TryAgain'
         : 'Ok'
 }
@@ -652,36 +619,44 @@ const settings: Settings<ViewsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 119, column: 8, text: 'one.presence == Outcast' },
-  /* 1 */ { kind: 'assign', file, line: 120, column: 7, text: 'ours := None', field: 'ours' },
-  /* 2 */ { kind: 'assign', file, line: 123, column: 7, text: 'ours := Some(one with { presence: Going })', field: 'ours' },
+  /* 0 */ { kind: 'if', file, line: 117, column: 8, text: 'one.presence == Outcast' },
+  /* 1 */ { kind: 'assign', file, line: 118, column: 7, text: 'ours := None', field: 'ours' },
+  /* 2 */ { kind: 'assign', file, line: 121, column: 7, text: 'ours := Some(one with { presence: Going })', field: 'ours' },
   /* 3 */ { kind: 'when', file, line: 71, column: 10, text: 'result == Ok', reason: 'it may not join now' },
   /* 4 */ { kind: 'assign', file, line: 72, column: 5, text: 'ours := Some(Process(client: client, presence: Present))', field: 'ours' },
   /* 5 */ { kind: 'assign', file, line: 75, column: 9, text: 'evicted := false', field: 'evicted' },
   /* 6 */ { kind: 'where', file, line: 103, column: 23, text: 'one.client == client and one.presence != Going' },
-  /* 7 */ { kind: 'where', file, line: 112, column: 23, text: 'one.client == client and one.presence != Going' },
-  /* 8 */ { kind: 'where', file, line: 130, column: 23, text: 'one.client == client and one.presence == Present' },
-  /* 9 */ { kind: 'when', file, line: 133, column: 14, text: 'result == Ok', reason: 'there is no room for it' },
-  /* 10 */ { kind: 'assign', file, line: 134, column: 9, text: 'owed := append(owed, bytes + overhead)', field: 'owed' },
-  /* 11 */ { kind: 'assign', file, line: 154, column: 13, text: 'evicted := true', field: 'evicted' },
-  /* 12 */ { kind: 'if', file, line: 155, column: 16, text: 'one.presence == Present' },
-  /* 13 */ { kind: 'assign', file, line: 155, column: 42, text: 'ours := Some(one with { presence: Outcast })', field: 'ours' },
-  /* 14 */ { kind: 'if', file, line: 164, column: 8, text: 'from == self' },
-  /* 15 */ { kind: 'assign', file, line: 164, column: 23, text: 'owed := drop(owed, 1)', field: 'owed' },
-  /* 16 */ { kind: 'assign', file, line: 171, column: 5, text: 'owed := []', field: 'owed' },
-  /* 17 */ { kind: 'where', file, line: 179, column: 23, text: 'one.presence == Going' },
-  /* 18 */ { kind: 'assign', file, line: 180, column: 9, text: 'ours := None', field: 'ours' },
-  /* 19 */ { kind: 'if', file, line: 193, column: 12, text: 'synchronised' },
-  /* 20 */ { kind: 'assign', file, line: 196, column: 11, text: 'held := append(held, message)', field: 'held' },
-  /* 21 */ { kind: 'where', file, line: 203, column: 41, text: 'config.group == Some(group)' },
-  /* 22 */ { kind: 'when', file, line: 209, column: 10, text: 'config.group is Some(_)', reason: 'there are no views here' },
-  /* 23 */ { kind: 'when', file, line: 213, column: 10, text: 'config.group is Some(_)', reason: 'there are no views here' },
-  /* 24 */ { kind: 'assign', file, line: 214, column: 5, text: 'ring := Some(installed)', field: 'ring' },
-  /* 25 */ { kind: 'assign', file, line: 215, column: 5, text: 'synchronised := false', field: 'synchronised' },
-  /* 26 */ { kind: 'when', file, line: 219, column: 10, text: 'config.group is Some(_) and ring == Some(done)', reason: 'there are no views here, or the ring is an earlier one' },
-  /* 27 */ { kind: 'assign', file, line: 220, column: 5, text: 'synchronised := true', field: 'synchronised' },
-  /* 28 */ { kind: 'assign', file, line: 227, column: 5, text: 'held := []', field: 'held' },
-  /* 29 */ { kind: 'when', file, line: 231, column: 10, text: 'config.group is Some(_)', reason: 'there are no views here' },
+  /* 7 */ { kind: 'when', file, line: 111, column: 10, text: 'ours is Some(one) and one.client == client and one.presence != Going', reason: 'its process is not in the group' },
+  /* 8 */ { kind: 'when', file, line: 111, column: 32, text: 'one.client == client and one.presence != Going', reason: 'its process is not in the group' },
+  /* 9 */ { kind: 'where', file, line: 128, column: 23, text: 'one.client == client and one.presence == Present' },
+  /* 10 */ { kind: 'when', file, line: 131, column: 14, text: 'result == Ok', reason: 'there is no room for it' },
+  /* 11 */ { kind: 'assign', file, line: 132, column: 9, text: 'owed := append(owed, bytes + overhead)', field: 'owed' },
+  /* 12 */ { kind: 'when', file, line: 147, column: 10, text: 'ours is Some(one)', reason: 'nobody is in the group here' },
+  /* 13 */ { kind: 'assign', file, line: 150, column: 9, text: 'evicted := true', field: 'evicted' },
+  /* 14 */ { kind: 'if', file, line: 151, column: 12, text: 'one.presence == Present' },
+  /* 15 */ { kind: 'assign', file, line: 151, column: 38, text: 'ours := Some(one with { presence: Outcast })', field: 'ours' },
+  /* 16 */ { kind: 'if', file, line: 158, column: 8, text: 'from == self' },
+  /* 17 */ { kind: 'assign', file, line: 158, column: 23, text: 'owed := drop(owed, 1)', field: 'owed' },
+  /* 18 */ { kind: 'when', file, line: 159, column: 10, text: 'ours is Some(one)', reason: 'nobody is in the group here' },
+  /* 19 */ { kind: 'assign', file, line: 163, column: 5, text: 'owed := []', field: 'owed' },
+  /* 20 */ { kind: 'when', file, line: 164, column: 10, text: 'ours is Some(one)', reason: 'nobody is in the group here' },
+  /* 21 */ { kind: 'when', file, line: 168, column: 10, text: 'ours is Some(one) and one.presence == Going', reason: 'another one is there already' },
+  /* 22 */ { kind: 'when', file, line: 168, column: 32, text: 'one.presence == Going', reason: 'another one is there already' },
+  /* 23 */ { kind: 'assign', file, line: 169, column: 5, text: 'ours := None', field: 'ours' },
+  /* 24 */ { kind: 'when', file, line: 176, column: 10, text: 'config.group is Some(group)', reason: 'there are no views here' },
+  /* 25 */ { kind: 'if', file, line: 177, column: 8, text: 'synchronised' },
+  /* 26 */ { kind: 'assign', file, line: 180, column: 7, text: 'held := append(held, message)', field: 'held' },
+  /* 27 */ { kind: 'when', file, line: 184, column: 10, text: 'payload is FilterMcast(group, message) and config.group == Some(group)', reason: 'of another service' },
+  /* 28 */ { kind: 'when', file, line: 184, column: 53, text: 'config.group == Some(group)', reason: 'of another service' },
+  /* 29 */ { kind: 'when', file, line: 189, column: 10, text: 'config.group is Some(_)', reason: 'there are no views here' },
+  /* 30 */ { kind: 'when', file, line: 193, column: 10, text: 'config.group is Some(_)', reason: 'there are no views here' },
+  /* 31 */ { kind: 'assign', file, line: 194, column: 5, text: 'ring := Some(installed)', field: 'ring' },
+  /* 32 */ { kind: 'assign', file, line: 195, column: 5, text: 'synchronised := false', field: 'synchronised' },
+  /* 33 */ { kind: 'when', file, line: 199, column: 10, text: 'config.group is Some(_) and ring == Some(done)', reason: 'there are no views here, or the ring is an earlier one' },
+  /* 34 */ { kind: 'assign', file, line: 200, column: 5, text: 'synchronised := true', field: 'synchronised' },
+  /* 35 */ { kind: 'assign', file, line: 204, column: 5, text: 'held := []', field: 'held' },
+  /* 36 */ { kind: 'when', file, line: 208, column: 10, text: 'config.group is Some(_)', reason: 'there are no views here' },
+  /* 37 */ { kind: 'when', file, line: 209, column: 10, text: 'ring is Some(now)', reason: 'there is no ring yet' },
 ]
 
 const rules: Rules<ViewsConfig, ViewsState> = {
@@ -733,7 +708,7 @@ export const Views: Machine<ViewsConfig, ViewsState, {
   kind: 'machine',
   name: 'Views',
   module: 'views',
-  hash: 'f0fa7ad3682912763c4db48a911b54d4123a48bd367a729ffcc248dc80d57162',
+  hash: 'f6b0df71f8aa519639fe28b98b6f9f7b37bb8ade8cb8029a2f5e98c27e1aa5be',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -352,101 +352,99 @@ function onTokenSent(x: WireLawsWork, { token, dest }: TokenSent, node: NodeId):
 function onTokenArrived(x: WireLawsWork, { token }: TokenArrived, node: NodeId): void {
   const { state } = x
   const known = get(state.rings, token.ring)
-  if (known === null) {
-    x.ignore('a ring that is over, or was never seen')
-  } else {
-    x.assert(23, 'arrivesAsSent', !has(known.tokens, token.hop) || sentAs(known, token))
-  }
+  if (!x.asked(23, known !== null)) return x.refuse(23) // a ring that is over, or was never seen
+  if (known !== null) {
+    x.assert(24, 'arrivesAsSent', !has(known.tokens, token.hop) || sentAs(known, token))
+  } else {}
 }
 
-/** spec/wire-laws.mu:186 */
+/** spec/wire-laws.mu:184 */
 function onMcastSent(x: WireLawsWork, { of: of2, path }: McastSent, node: NodeId): void {
   const { state } = x
   const w = watched(x, of2.ring)
-  x.assert(24, 'leftForGood', of2.ring.seq > (get(state.leftAt, node) ?? -1))
-  x.assert(25, 'ofTheRing', mayBeOf(node, w.members) && mayBeOf(of2.from, w.members))
-  x.assert(26, 'oneMessage', same(get(w.mcasts, of2.seq) ?? of2, of2))
+  x.assert(25, 'leftForGood', of2.ring.seq > (get(state.leftAt, node) ?? -1))
+  x.assert(26, 'ofTheRing', mayBeOf(node, w.members) && mayBeOf(of2.from, w.members))
+  x.assert(27, 'oneMessage', same(get(w.mcasts, of2.seq) ?? of2, of2))
   const isNew = !has(w.mcasts, of2.seq)
   x.assert(
-    27,
+    28,
     'numberedByHolder',
     !isNew ||
       pairs(w.tokens).every(
         ([h, p]) => p.sender === of2.from ||
           p.token.seq < of2.seq ||
-          !has(w.tokens, int(h - 1, '197:58')) ||
-          countOf(w, int(h - 1, '197:94')) >= of2.seq
+          !has(w.tokens, int(h - 1, '195:58')) ||
+          countOf(w, int(h - 1, '195:94')) >= of2.seq
       ),
   )
   const fresh2 = holder(w) === node && of2.from === node && of2.seq > countOf(w, w.top)
-  x.assert(28, 'sentInOrder', !fresh2 || (get(w.visit, path) ?? 0) <= of2.seq)
+  x.assert(29, 'sentInOrder', !fresh2 || (get(w.visit, path) ?? 0) <= of2.seq)
   let next: Watched = w
-  if (x.asked(29, fresh2)) {
+  if (x.asked(30, fresh2)) {
     next = alter(next, { visit: merge(w.visit, mapOf<number, number>([[path, of2.seq]])) })
   }
-  if (x.asked(30, isNew)) {
-    const edge: number = size(w.mcasts) < 1024 ? -1 : int(max(keysOf(w.mcasts), '205:57') - 512, '205:57')
+  if (x.asked(31, isNew)) {
+    const edge: number = size(w.mcasts) < 1024 ? -1 : int(max(keysOf(w.mcasts), '203:57') - 512, '203:57')
     const all = edge < 0 ? w.mcasts : keepPairs(w.mcasts, (s, m) => s > edge)
     next = alter(next, {
       mcasts: merge(all, mapOf<number, Mcasted>([[of2.seq, of2]])),
       own: merge(w.own, mapOf<NodeId, number>([[of2.from, Math.max(get(w.own, of2.from) ?? 0, of2.seq)]])),
     })
-    if (x.asked(31, isOld(of2))) {
+    if (x.asked(32, isOld(of2))) {
       next = alter(next, { lastOld: Math.max(w.lastOld, of2.seq) })
     } else {
       next = alter(next, { firstPlain: Math.min(w.firstPlain ?? of2.seq, of2.seq) })
     }
-    x.assert(32, 'piecesGoOn', goOn(lastBefore(w.mcasts, of2), of2) && goOn(of2, firstBehind(w.mcasts, of2)))
-    x.assert(33, 'recoveredFirst', (next.firstPlain ?? int(next.recovered + 1, '219:49')) > next.recovered)
-    x.assert(34, 'oldComesFirst', (next.firstPlain ?? int(next.lastOld + 1, '220:48')) > next.lastOld)
+    x.assert(33, 'piecesGoOn', goOn(lastBefore(w.mcasts, of2), of2) && goOn(of2, firstBehind(w.mcasts, of2)))
+    x.assert(34, 'recoveredFirst', (next.firstPlain ?? int(next.recovered + 1, '217:49')) > next.recovered)
+    x.assert(35, 'oldComesFirst', (next.firstPlain ?? int(next.lastOld + 1, '218:48')) > next.lastOld)
   }
   know(x, of2.ring, next)
   heard(x, node, of2.ring.seq)
 }
 
-/** spec/wire-laws.mu:262 */
+/** spec/wire-laws.mu:260 */
 function onMcastArrived(x: WireLawsWork, { of: of2 }: McastArrived, node: NodeId): void {
   const { state } = x
   const known = get(state.rings, of2.ring)
-  if (known === null) {
-    x.ignore('a ring that is over, or was never seen')
-  } else {
-    x.assert(35, 'arrivesAsSent', same(get(known.mcasts, of2.seq) ?? of2, of2))
-  }
+  if (!x.asked(36, known !== null)) return x.refuse(36) // a ring that is over, or was never seen
+  if (known !== null) {
+    x.assert(37, 'arrivesAsSent', same(get(known.mcasts, of2.seq) ?? of2, of2))
+  } else {}
 }
 
-/** spec/wire-laws.mu:272 */
+/** spec/wire-laws.mu:268 */
 function onJoinSent(x: WireLawsWork, { join }: JoinSent, node: NodeId): void {
   const { state } = x
-  x.assert(36, 'ringSeqNeverFalls', join.ringSeq >= (get(state.said, node) ?? 0))
-  x.assert(37, 'speaksOfItself', join.leaving ? !has(join.proc, node) && has(join.failed, node) : has(join.proc, node))
+  x.assert(38, 'ringSeqNeverFalls', join.ringSeq >= (get(state.said, node) ?? 0))
+  x.assert(39, 'speaksOfItself', join.leaving ? !has(join.proc, node) && has(join.failed, node) : has(join.proc, node))
   heard(x, node, join.ringSeq)
-  if (x.asked(38, (get(state.leftAt, node) ?? -1) < join.ringSeq)) {
-    state.leftAt = x.wrote(39, put(state.leftAt, node, join.ringSeq))
+  if (x.asked(40, (get(state.leftAt, node) ?? -1) < join.ringSeq)) {
+    state.leftAt = x.wrote(41, put(state.leftAt, node, join.ringSeq))
     forget(x)
   }
 }
 
-/** spec/wire-laws.mu:283 */
+/** spec/wire-laws.mu:279 */
 function onCommitTokenSent(x: WireLawsWork, { token, dest }: CommitTokenSent, node: NodeId): void {
   const { state } = x
   const w = watched(x, token.ring)
   const count = size(token.members)
-  x.assert(40, 'leftForGood', token.ring.seq > (get(state.leftAt, node) ?? -1))
-  x.assert(41, 'lowestIsRep', itemAt(token.members, 0, '287:25') === token.ring.rep)
-  x.assert(42, 'oneMembership', size(w.members) === 0 || same(w.members, token.members))
-  x.assert(43, 'madeByLowest', !(token.index === 1 && token.hop <= 1) || node === itemAt(token.members, 0, '291:78'))
-  x.assert(44, 'byPosition', token.hop >= 1 && turnOf(token.members, int(token.hop - 1, '292:65')) === node)
-  x.assert(45, 'filledByPosition', token.index === Math.min(token.hop, count))
-  x.assert(46, 'passedToNext', dest === null || dest === turnOf(token.members, token.hop))
+  x.assert(42, 'leftForGood', token.ring.seq > (get(state.leftAt, node) ?? -1))
+  x.assert(43, 'lowestIsRep', itemAt(token.members, 0, '283:25') === token.ring.rep)
+  x.assert(44, 'oneMembership', size(w.members) === 0 || same(w.members, token.members))
+  x.assert(45, 'madeByLowest', !(token.index === 1 && token.hop <= 1) || node === itemAt(token.members, 0, '287:78'))
+  x.assert(46, 'byPosition', token.hop >= 1 && turnOf(token.members, int(token.hop - 1, '288:65')) === node)
+  x.assert(47, 'filledByPosition', token.index === Math.min(token.hop, count))
+  x.assert(48, 'passedToNext', dest === null || dest === turnOf(token.members, token.hop))
   x.assert(
-    47,
+    49,
     'entriesStay',
     indices(token.entries).items.every(
-      i => i >= size(w.entries) || sameEntry(itemAt(token.entries, i, '296:77'), itemAt(w.entries, i, '296:95'))
+      i => i >= size(w.entries) || sameEntry(itemAt(token.entries, i, '292:77'), itemAt(w.entries, i, '292:95'))
     ),
   )
-  x.assert(48, 'ringIsNew', token.entries.items.every(e => e.oldRing.seq < token.ring.seq))
+  x.assert(50, 'ringIsNew', token.entries.items.every(e => e.oldRing.seq < token.ring.seq))
   know(
     x,
     token.ring,
@@ -455,23 +453,23 @@ function onCommitTokenSent(x: WireLawsWork, { token, dest }: CommitTokenSent, no
   heard(x, node, token.ring.seq)
 }
 
-/** spec/wire-laws.mu:308 */
+/** spec/wire-laws.mu:304 */
 function onMergeDetectSent(x: WireLawsWork, { ring }: MergeDetectSent, node: NodeId): void {
   const { state } = x
-  x.assert(49, 'leftForGood', ring.seq > (get(state.leftAt, node) ?? -1))
-  x.assert(50, 'spokenByRep', node === ring.rep)
+  x.assert(51, 'leftForGood', ring.seq > (get(state.leftAt, node) ?? -1))
+  x.assert(52, 'spokenByRep', node === ring.rep)
   heard(x, node, ring.seq)
 }
 
 /**
  * A node that has left a ring may still say this of it: it does not know whether the token is held there.
- * (spec/wire-laws.mu:314)
+ * (spec/wire-laws.mu:310)
  */
 function onHoldCancelSent(x: WireLawsWork, { ring }: HoldCancelSent, node: NodeId): void {
-  x.assert(51, 'ofTheRing', mayBeOf(node, watched(x, ring).members))
+  x.assert(53, 'ofTheRing', mayBeOf(node, watched(x, ring).members))
 }
 
-/** spec/wire-laws.mu:318 */
+/** spec/wire-laws.mu:314 */
 function heard(x: WireLawsWork, node: NodeId, seq: number): void {
   const { state } = x
   if (x.asked(0, (get(state.said, node) ?? -1) < seq)) {
@@ -481,14 +479,14 @@ function heard(x: WireLawsWork, node: NodeId, seq: number): void {
 
 /**
  * The last 32 rings at most: of one whose members all crashed no join ever tells that it is over.
- * (spec/wire-laws.mu:323)
+ * (spec/wire-laws.mu:319)
  */
 function know(x: WireLawsWork, ring: Ring, w: Watched): void {
   const { state } = x
   if (x.asked(2, !has(state.rings, ring))) {
-    state.met = x.wrote(3, int(state.met + 1, '325:14'))
+    state.met = x.wrote(3, int(state.met + 1, '321:14'))
     if (x.asked(4, size(state.rings) >= 32)) {
-      const oldest = min(new List<number>(state.rings.values.map(one => one.born)), '327:22')
+      const oldest = min(new List<number>(state.rings.values.map(one => one.born)), '323:22')
       state.rings = x.wrote(5, keepPairs(state.rings, (r, one2) => one2.born !== oldest))
     }
   }
@@ -497,7 +495,7 @@ function know(x: WireLawsWork, ring: Ring, w: Watched): void {
 
 /**
  * A ring is over when all its members have left it; of one whose members are not known, its representative.
- * (spec/wire-laws.mu:335)
+ * (spec/wire-laws.mu:331)
  */
 function forget(x: WireLawsWork): void {
   const { state } = x
@@ -588,35 +586,35 @@ function madeBy(w: Watched, seq: number, node: NodeId): boolean {
   return m.from === node
 }
 
-/** spec/wire-laws.mu:182 */
+/** spec/wire-laws.mu:180 */
 function sentAs(w: Watched, token: Token): boolean {
-  return same(valueAt(w.tokens, token.hop, '182:47').token, token)
+  return same(valueAt(w.tokens, token.hop, '180:47').token, token)
 }
 
 /**
  * The maker's last message before this one, or its first behind it, if every number between them is known.
- * (spec/wire-laws.mu:227)
+ * (spec/wire-laws.mu:225)
  */
 function lastBefore(all: SortedMap<number, Mcasted>, of2: Mcasted): Mcasted | null {
-  let seq: number = int(of2.seq - 1, '228:15')
+  let seq: number = int(of2.seq - 1, '226:15')
   for (let turn = 0; isOfAnother(all, seq, of2.from); turn++) {
-    round(turn, 2000, '229:5')
-    seq = int(seq - 1, '229:63')
+    round(turn, 2000, '227:5')
+    seq = int(seq - 1, '227:63')
   }
   return get(all, seq)
 }
 
-/** spec/wire-laws.mu:232 */
+/** spec/wire-laws.mu:230 */
 function firstBehind(all: SortedMap<number, Mcasted>, of2: Mcasted): Mcasted | null {
-  let seq: number = int(of2.seq + 1, '233:15')
+  let seq: number = int(of2.seq + 1, '231:15')
   for (let turn = 0; isOfAnother(all, seq, of2.from); turn++) {
-    round(turn, 2000, '234:5')
-    seq = int(seq + 1, '234:63')
+    round(turn, 2000, '232:5')
+    seq = int(seq + 1, '232:63')
   }
   return get(all, seq)
 }
 
-/** spec/wire-laws.mu:237 */
+/** spec/wire-laws.mu:235 */
 function isOfAnother(all: SortedMap<number, Mcasted>, seq: number, node: NodeId): boolean {
   const m = get(all, seq)
   if (m === null) return false
@@ -625,13 +623,13 @@ function isOfAnother(all: SortedMap<number, Mcasted>, seq: number, node: NodeId)
 
 /**
  * Only what goes on has to be gone on with: what went on in a packet of an older ring is continued on this one.
- * (spec/wire-laws.mu:245)
+ * (spec/wire-laws.mu:243)
  */
 function goOn(first2: Mcasted | null, second: Mcasted | null): boolean {
   return goesOn(first2) === 0 || second === null || continues(second) === goesOn(first2)
 }
 
-/** spec/wire-laws.mu:247 */
+/** spec/wire-laws.mu:245 */
 function goesOn(m: Mcasted | null): number {
   if (m === null) return 0
   const it = m.body
@@ -642,7 +640,7 @@ function goesOn(m: Mcasted | null): number {
   return 0
 }
 
-/** spec/wire-laws.mu:254 */
+/** spec/wire-laws.mu:252 */
 function continues(m: Mcasted | null): number {
   if (m === null) return 0
   const it = m.body
@@ -660,14 +658,14 @@ const settings: Settings<WireLawsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 319, column: 8, text: 'get(said, node) ?? -1 < seq' },
-  /* 1 */ { kind: 'assign', file, line: 319, column: 38, text: 'said[node] := seq', field: 'said' },
-  /* 2 */ { kind: 'if', file, line: 324, column: 8, text: 'ring not in rings' },
-  /* 3 */ { kind: 'assign', file, line: 325, column: 7, text: 'met := met + 1', field: 'met' },
-  /* 4 */ { kind: 'if', file, line: 326, column: 10, text: 'size(rings) >= 32' },
-  /* 5 */ { kind: 'assign', file, line: 328, column: 9, text: 'rings := { r: one for r, one in rings where one.born != oldest }', field: 'rings' },
-  /* 6 */ { kind: 'assign', file, line: 331, column: 5, text: 'rings[ring] := w', field: 'rings' },
-  /* 7 */ { kind: 'assign', file, line: 336, column: 5, text: 'rings := { r: w for r, w in rings where exists n in toSet(if w.members == [] then [r.rep] else w.members): get(leftAt, n) ?? -1 < r.seq }', field: 'rings' },
+  /* 0 */ { kind: 'if', file, line: 315, column: 8, text: 'get(said, node) ?? -1 < seq' },
+  /* 1 */ { kind: 'assign', file, line: 315, column: 38, text: 'said[node] := seq', field: 'said' },
+  /* 2 */ { kind: 'if', file, line: 320, column: 8, text: 'ring not in rings' },
+  /* 3 */ { kind: 'assign', file, line: 321, column: 7, text: 'met := met + 1', field: 'met' },
+  /* 4 */ { kind: 'if', file, line: 322, column: 10, text: 'size(rings) >= 32' },
+  /* 5 */ { kind: 'assign', file, line: 324, column: 9, text: 'rings := { r: one for r, one in rings where one.born != oldest }', field: 'rings' },
+  /* 6 */ { kind: 'assign', file, line: 327, column: 5, text: 'rings[ring] := w', field: 'rings' },
+  /* 7 */ { kind: 'assign', file, line: 332, column: 5, text: 'rings := { r: w for r, w in rings where exists n in toSet(if w.members == [] then [r.rep] else w.members): get(leftAt, n) ?? -1 < r.seq }', field: 'rings' },
   /* 8 */ { kind: 'assert', file, line: 124, column: 25, text: 'token.ring.seq > get(leftAt, node) ?? -1' },
   /* 9 */ { kind: 'assert', file, line: 126, column: 24, text: '(w.members == [] or turnOf(w.members, token.hop) == node) and mayHold(w, token.hop - 1, node)' },
   /* 10 */ { kind: 'assert', file, line: 127, column: 26, text: 'token.hop == 0 implies node == token.ring.rep' },
@@ -683,35 +681,37 @@ const sites: readonly Site[] = [
   /* 20 */ { kind: 'if', file, line: 146, column: 8, text: 'token.hop <= recoveryUntil(next)' },
   /* 21 */ { kind: 'if', file, line: 149, column: 8, text: 'token.hop > w.top' },
   /* 22 */ { kind: 'assert', file, line: 151, column: 28, text: 'next.firstPlain ?? next.recovered + 1 > next.recovered' },
-  /* 23 */ { kind: 'assert', file, line: 179, column: 42, text: 'token.hop not in w.tokens or sentAs(w, token)' },
-  /* 24 */ { kind: 'assert', file, line: 188, column: 25, text: 'of.ring.seq > get(leftAt, node) ?? -1' },
-  /* 25 */ { kind: 'assert', file, line: 189, column: 23, text: 'mayBeOf(node, w.members) and mayBeOf(of.from, w.members)' },
-  /* 26 */ { kind: 'assert', file, line: 191, column: 24, text: 'get(w.mcasts, of.seq) ?? of == of' },
-  /* 27 */ { kind: 'assert', file, line: 195, column: 7, text: 'not isNew or forall h, p in w.tokens: p.sender == of.from or p.token.seq < of.seq or h - 1 not in w.tokens or countOf(w, h - 1) >= of.seq' },
-  /* 28 */ { kind: 'assert', file, line: 201, column: 25, text: 'not fresh or get(w.visit, path) ?? 0 <= of.seq' },
-  /* 29 */ { kind: 'if', file, line: 203, column: 8, text: 'fresh' },
-  /* 30 */ { kind: 'if', file, line: 204, column: 8, text: 'isNew' },
-  /* 31 */ { kind: 'if', file, line: 211, column: 10, text: 'isOld(of)' },
-  /* 32 */ { kind: 'assert', file, line: 217, column: 26, text: 'goOn(lastBefore(w.mcasts, of), Some(of)) and goOn(Some(of), firstBehind(w.mcasts, of))' },
-  /* 33 */ { kind: 'assert', file, line: 219, column: 30, text: 'next.firstPlain ?? next.recovered + 1 > next.recovered' },
-  /* 34 */ { kind: 'assert', file, line: 220, column: 29, text: 'next.firstPlain ?? next.lastOld + 1 > next.lastOld' },
-  /* 35 */ { kind: 'assert', file, line: 266, column: 42, text: 'get(w.mcasts, of.seq) ?? of == of' },
-  /* 36 */ { kind: 'assert', file, line: 274, column: 31, text: 'join.ringSeq >= get(said, node) ?? 0' },
-  /* 37 */ { kind: 'assert', file, line: 275, column: 28, text: 'if join.leaving then node not in join.proc and node in join.failed else node in join.proc' },
-  /* 38 */ { kind: 'if', file, line: 277, column: 8, text: 'get(leftAt, node) ?? -1 < join.ringSeq' },
-  /* 39 */ { kind: 'assign', file, line: 278, column: 7, text: 'leftAt[node] := join.ringSeq', field: 'leftAt' },
-  /* 40 */ { kind: 'assert', file, line: 286, column: 25, text: 'token.ring.seq > get(leftAt, node) ?? -1' },
-  /* 41 */ { kind: 'assert', file, line: 287, column: 25, text: 'token.members[0] == token.ring.rep' },
-  /* 42 */ { kind: 'assert', file, line: 289, column: 27, text: 'w.members == [] or w.members == token.members' },
-  /* 43 */ { kind: 'assert', file, line: 291, column: 26, text: 'token.index == 1 and token.hop <= 1 implies node == token.members[0]' },
-  /* 44 */ { kind: 'assert', file, line: 292, column: 24, text: 'token.hop >= 1 and turnOf(token.members, token.hop - 1) == node' },
-  /* 45 */ { kind: 'assert', file, line: 293, column: 30, text: 'token.index == min(token.hop, count)' },
-  /* 46 */ { kind: 'assert', file, line: 294, column: 26, text: 'dest == None or dest == Some(turnOf(token.members, token.hop))' },
-  /* 47 */ { kind: 'assert', file, line: 296, column: 7, text: 'forall i in indices(token.entries): i >= size(w.entries) or sameEntry(token.entries[i], w.entries[i])' },
-  /* 48 */ { kind: 'assert', file, line: 297, column: 23, text: 'forall e in token.entries: e.oldRing.seq < token.ring.seq' },
-  /* 49 */ { kind: 'assert', file, line: 309, column: 25, text: 'ring.seq > get(leftAt, node) ?? -1' },
-  /* 50 */ { kind: 'assert', file, line: 310, column: 25, text: 'node == ring.rep' },
-  /* 51 */ { kind: 'assert', file, line: 314, column: 55, text: 'mayBeOf(node, watched(ring).members)' },
+  /* 23 */ { kind: 'when', file, line: 177, column: 10, text: 'known is Some(w)', reason: 'a ring that is over, or was never seen' },
+  /* 24 */ { kind: 'assert', file, line: 178, column: 27, text: 'token.hop not in w.tokens or sentAs(w, token)' },
+  /* 25 */ { kind: 'assert', file, line: 186, column: 25, text: 'of.ring.seq > get(leftAt, node) ?? -1' },
+  /* 26 */ { kind: 'assert', file, line: 187, column: 23, text: 'mayBeOf(node, w.members) and mayBeOf(of.from, w.members)' },
+  /* 27 */ { kind: 'assert', file, line: 189, column: 24, text: 'get(w.mcasts, of.seq) ?? of == of' },
+  /* 28 */ { kind: 'assert', file, line: 193, column: 7, text: 'not isNew or forall h, p in w.tokens: p.sender == of.from or p.token.seq < of.seq or h - 1 not in w.tokens or countOf(w, h - 1) >= of.seq' },
+  /* 29 */ { kind: 'assert', file, line: 199, column: 25, text: 'not fresh or get(w.visit, path) ?? 0 <= of.seq' },
+  /* 30 */ { kind: 'if', file, line: 201, column: 8, text: 'fresh' },
+  /* 31 */ { kind: 'if', file, line: 202, column: 8, text: 'isNew' },
+  /* 32 */ { kind: 'if', file, line: 209, column: 10, text: 'isOld(of)' },
+  /* 33 */ { kind: 'assert', file, line: 215, column: 26, text: 'goOn(lastBefore(w.mcasts, of), Some(of)) and goOn(Some(of), firstBehind(w.mcasts, of))' },
+  /* 34 */ { kind: 'assert', file, line: 217, column: 30, text: 'next.firstPlain ?? next.recovered + 1 > next.recovered' },
+  /* 35 */ { kind: 'assert', file, line: 218, column: 29, text: 'next.firstPlain ?? next.lastOld + 1 > next.lastOld' },
+  /* 36 */ { kind: 'when', file, line: 262, column: 10, text: 'known is Some(w)', reason: 'a ring that is over, or was never seen' },
+  /* 37 */ { kind: 'assert', file, line: 263, column: 27, text: 'get(w.mcasts, of.seq) ?? of == of' },
+  /* 38 */ { kind: 'assert', file, line: 270, column: 31, text: 'join.ringSeq >= get(said, node) ?? 0' },
+  /* 39 */ { kind: 'assert', file, line: 271, column: 28, text: 'if join.leaving then node not in join.proc and node in join.failed else node in join.proc' },
+  /* 40 */ { kind: 'if', file, line: 273, column: 8, text: 'get(leftAt, node) ?? -1 < join.ringSeq' },
+  /* 41 */ { kind: 'assign', file, line: 274, column: 7, text: 'leftAt[node] := join.ringSeq', field: 'leftAt' },
+  /* 42 */ { kind: 'assert', file, line: 282, column: 25, text: 'token.ring.seq > get(leftAt, node) ?? -1' },
+  /* 43 */ { kind: 'assert', file, line: 283, column: 25, text: 'token.members[0] == token.ring.rep' },
+  /* 44 */ { kind: 'assert', file, line: 285, column: 27, text: 'w.members == [] or w.members == token.members' },
+  /* 45 */ { kind: 'assert', file, line: 287, column: 26, text: 'token.index == 1 and token.hop <= 1 implies node == token.members[0]' },
+  /* 46 */ { kind: 'assert', file, line: 288, column: 24, text: 'token.hop >= 1 and turnOf(token.members, token.hop - 1) == node' },
+  /* 47 */ { kind: 'assert', file, line: 289, column: 30, text: 'token.index == min(token.hop, count)' },
+  /* 48 */ { kind: 'assert', file, line: 290, column: 26, text: 'dest == None or dest == Some(turnOf(token.members, token.hop))' },
+  /* 49 */ { kind: 'assert', file, line: 292, column: 7, text: 'forall i in indices(token.entries): i >= size(w.entries) or sameEntry(token.entries[i], w.entries[i])' },
+  /* 50 */ { kind: 'assert', file, line: 293, column: 23, text: 'forall e in token.entries: e.oldRing.seq < token.ring.seq' },
+  /* 51 */ { kind: 'assert', file, line: 305, column: 25, text: 'ring.seq > get(leftAt, node) ?? -1' },
+  /* 52 */ { kind: 'assert', file, line: 306, column: 25, text: 'node == ring.rep' },
+  /* 53 */ { kind: 'assert', file, line: 310, column: 55, text: 'mayBeOf(node, watched(ring).members)' },
 ]
 
 const rules: Rules<WireLawsConfig, WireLawsState> = {
@@ -731,7 +731,7 @@ export const WireLaws: Machine<WireLawsConfig, WireLawsState> = {
   kind: 'monitor',
   name: 'WireLaws',
   module: 'wire-laws',
-  hash: '47bb857a8151d8bfe137e9a1402f052f9c96a436d07c8add127e78ab4e562607',
+  hash: '2b3cd048f823978a98d4b2eef63b1ddfbaedefe308083426bdd1e4344a63dc2d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -115,25 +115,17 @@ machine Cfg {
   on TrackShutdowns(client) {
     when client not in trackers else "it tracks already"
     trackers := trackers + { client }
-    match proposal {
-      Some(open) where open.client != client => {
-        proposal := Some(open with { silent: open.silent + { client } })
-        emit ShutdownProposed(client, mode: open.mode)
-      }
-      _ => ignore "there is nothing to ask it"
-    }
+    when proposal is Some(open) and open.client != client else "there is nothing to ask it"
+    proposal := Some(open with { silent: open.silent + { client } })
+    emit ShutdownProposed(client, mode: open.mode)
   }
 
   /// Unlike in corosync, only a tracker's first reply counts: a second one cannot stand in for another tracker's.
   on ReplyToShutdown(client, agrees) {
     emit CfgAnswered(client, call: ReplyCall, result: if proposal == None then NothingProposed else CfgOk)
-    match proposal {
-      Some(open) where client in open.silent => {
-        let refused = if agrees then open.refused else open.refused + { client }
-        review(open with { silent: open.silent - { client }, refused: refused })
-      }
-      _ => ignore "it was not asked, or has replied"
-    }
+    when proposal is Some(open) and client in open.silent else "it was not asked, or has replied"
+    let refused = if agrees then open.refused else open.refused + { client }
+    review(open with { silent: open.silent - { client }, refused: refused })
   }
 
   on UntrackShutdowns(client) { untrack(client) }
@@ -148,18 +140,14 @@ machine Cfg {
   /// Who no longer tracks has no objection, whatever it replied.
   routine untrack(client: int) {
     trackers := trackers - { client }
-    match proposal {
-      Some(open) => review(open with { silent: open.silent - { client }, refused: open.refused - { client } })
-      None => ignore "nothing waits for it"
-    }
+    when proposal is Some(open) else "nothing waits for it"
+    review(open with { silent: open.silent - { client }, refused: open.refused - { client } })
   }
 
   /// Silence is a veto.
   on replies {
-    match proposal {
-      Some(open) => decide(open)
-      None => ignore "it is cancelled with the proposal"
-    }
+    when proposal is Some(open) else "it is cancelled with the proposal"
+    decide(open)
   }
 
   routine review(open: ShutdownProposal) {

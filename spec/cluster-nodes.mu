@@ -74,13 +74,11 @@ machine ControllerWords {
 
   on Regular { begun := {} }
   on Deliver(payload, from: peer) {
-    match payload {
-      GroupMcast(group, pid, body, _) where group == controllers => if pid < mostParts {
-        hear(body, peer)
-      } else {
-        assemble(body, pid mod mostParts, pid div mostParts, peer)
-      }
-      _ => ignore "it is not for controllers"
+    when payload is GroupMcast(group, pid, body, _) and group == controllers else "it is not for controllers"
+    if pid < mostParts {
+      hear(body, peer)
+    } else {
+      assemble(body, pid mod mostParts, pid div mostParts, peer)
     }
   }
   /// Adds a fragment, and delivers the message after the last one.

@@ -165,15 +165,11 @@ machine Cpg {
   }
 
   on CpgFinalize(client) {
-    match get(clients, client) {
-      Some(mine) => {
-        if mine.membership != Leaving {
-          say(ProcLeave(group: mine.group, pid: mine.pid, reason: ProcDown))
-        }
-        clients[client].membership := Closed
-      }
-      None => ignore "it was in no group"
+    when get(clients, client) is Some(mine) else "it was in no group"
+    if mine.membership != Leaving {
+      say(ProcLeave(group: mine.group, pid: mine.pid, reason: ProcDown))
     }
+    clients[client].membership := Closed
   }
 
   /// Groups speak on a ring only when they know who is in them.

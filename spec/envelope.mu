@@ -121,16 +121,12 @@ machine Sessions {
 
   /// One that answers, or asks, or both. A challenge stays until it is answered: it is repeated, and no other one is drawn.
   routine greet(peer: Node, answer: Nonce?, asks: bool) {
-    match first(keys) {
-      None => ignore "there is no key to greet with"
-      Some(key) => {
-        if asks and peer not in challenges {
-          emit Draw(purpose: Challenge(peer, answer))
-        } else {
-          let challenge = if asks then get(challenges, peer) else None
-          emit Greet(key, receiver: peer, session, challenge, answer)
-        }
-      }
+    when first(keys) is Some(key) else "there is no key to greet with"
+    if asks and peer not in challenges {
+      emit Draw(purpose: Challenge(peer, answer))
+    } else {
+      let challenge = if asks then get(challenges, peer) else None
+      emit Greet(key, receiver: peer, session, challenge, answer)
     }
   }
 

@@ -100,17 +100,9 @@ machine Nodelist {
   }
 
   routine decide() {
-    match roster {
-      Some(cib) where cib.quorate => {
-        let off = joined - { n for n, s in snapshots where s.listing.dynamic }
-        if off == {} {
-          amend(cib)
-        } else if listing.dynamic {
-          defer({ n: NotDynamic for n in off })
-        }
-      }
-      _ => ignore "a CIB changes with quorum only"
-    }
+    when roster is Some(cib) and cib.quorate else "a CIB changes with quorum only"
+    let off = joined - { n for n, s in snapshots where s.listing.dynamic }
+    if off == {} { amend(cib) } else if listing.dynamic { defer({ n: NotDynamic for n in off }) }
   }
 
   routine amend(cib: Roster) {
@@ -141,9 +133,8 @@ machine Nodelist {
     var added: map<Node, NodeEntry> = {}
     for n, snapshot in snapshots - keys(names) {
       let taken = toSet(values(names)) + { e.name for _, e in added }
-      match snapshot.entry {
-        Some(entry) where listedByAll(n) and entry.name not in taken => added[n] := entry
-        _ => ignore "it waits"
+      if snapshot.entry is Some(entry) and listedByAll(n) and entry.name not in taken {
+        added[n] := entry
       }
     }
     return added

@@ -30,12 +30,8 @@ machine ParentWords {
     emit Multicast(payload: GroupMcast(group: parents, pid: 1, body: body, size: sizeOf(body)))
   }
   on Deliver(payload, from: peer) {
-    match payload {
-      GroupMcast(group, _, body, _) where group == parents => for word in read(body) {
-        emit Told(word, from: peer)
-      }
-      _ => ignore "it is not for parents"
-    }
+    when payload is GroupMcast(group, _, body, _) and group == parents else "it is not for parents"
+    for word in read(body) { emit Told(word, from: peer) }
   }
 }
 

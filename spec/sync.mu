@@ -48,32 +48,24 @@ machine Sync {
   }
 
   on Deliver(payload, from: peer) in Building {
-    match payload {
-      ServiceBuild(theirs, services) => {
-        when theirs == ring else "of another ring"
-        built[peer] := services
-        when members subset keys(built) else "not all have said what they have"
-        var all = config.services
-        for n, has in built { all := all + has }
-        become Turning
-        turns := toList(all)
-        next()
-      }
-      _ => ignore "no service has its turn yet"
-    }
+    when payload is ServiceBuild(theirs, services) else "no service has its turn yet"
+    when theirs == ring else "of another ring"
+    built[peer] := services
+    when members subset keys(built) else "not all have said what they have"
+    var all = config.services
+    for n, has in built { all := all + has }
+    become Turning
+    turns := toList(all)
+    next()
   }
   on Deliver(payload, from: peer) in Turning {
-    match payload {
-      Barrier(theirs) => {
-        when theirs == ring else "of another ring"
-        done := done + { peer }
-        when members subset done else "not all are done"
-        emit Activate(service: turns[0])
-        turns := drop(turns, 1)
-        next()
-      }
-      _ => ignore "of a service"
-    }
+    when payload is Barrier(theirs) else "of a service"
+    when theirs == ring else "of another ring"
+    done := done + { peer }
+    when members subset done else "not all are done"
+    emit Activate(service: turns[0])
+    turns := drop(turns, 1)
+    next()
   }
   ignore Deliver in Idle because "the ring is synchronised"
 

@@ -402,13 +402,9 @@ machine Ticket {
     announceRelease()
   }
   routine announceRelease() {
-    match released {
-      None => ignore "the ticket has an owner again"
-      Some(last) => {
-        send VoteFor(leader: None, term: last) to others()
-        if not leaving { arm announce }
-      }
-    }
+    when released is Some(last) else "the ticket has an owner again"
+    send VoteFor(leader: None, term: last) to others()
+    if not leaving { arm announce }
   }
 
   // ---------------------------------------------------------------- the cluster of this site
@@ -1025,17 +1021,15 @@ machine Ticket {
   on again in Leader { repeat() }
 
   routine repeat() {
-    match asked {
-      None => ignore "everybody has answered"
-      Some(what) => if retry < config.retries {
-        retry := retry + 1
-        say(what, members() - acked)
-        arm again
-      } else {
-        asked := None
-        // Without a majority there is nothing to wait for.
-        if what == OfHeartbeat { beat() } else if what == OfRevoke and revoking { arm again }
-      }
+    when asked is Some(what) else "everybody has answered"
+    if retry < config.retries {
+      retry := retry + 1
+      say(what, members() - acked)
+      arm again
+    } else {
+      asked := None
+      // Without a majority there is nothing to wait for.
+      if what == OfHeartbeat { beat() } else if what == OfRevoke and revoking { arm again }
     }
   }
 

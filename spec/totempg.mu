@@ -95,10 +95,8 @@ machine Totempg {
   /// The token took it.
   on Sequenced(of) {
     when config.wire else "nothing is packed"
-    match last {
-      Some(open) where of.body == body(open) => last := None
-      _ => ignore "another one"
-    }
+    when last is Some(open) and of.body == body(open) else "another one"
+    last := None
   }
 
   // ---------------------------------------------------------------- up

@@ -166,9 +166,8 @@ machine ViewFilter {
   fn latest(part: Node): ViewId? {
     var found = idOf(part)
     for n in alike(part) {
-      match reports[n].memory {
-        Some(m) where m.included and isNews(m.view, found) => found := Some(m.view)
-        _ => ignore "no news"
+      if reports[n].memory is Some(m) and m.included and isNews(m.view, found) {
+        found := Some(m.view)
       }
     }
     return found
@@ -205,12 +204,12 @@ machine ViewFilter {
   fn missing(): set<Node> {
     var last: Memory? = None
     for r in values(reports) {
-      match r.memory {
-        Some(m) where match last {
+      if r.memory is Some(m)
+        and match last {
           None => true
           Some(l) => later(m.view, l.view)
-        } => last := Some(m)
-        _ => ignore "no news"
+        } {
+        last := Some(m)
       }
     }
     return match last {
@@ -223,14 +222,8 @@ machine ViewFilter {
   fn generation(lineage: Stamp): int {
     var most = 0
     for r in values(reports) {
-      match r.memory {
-        Some(m) where m.view.lineage == lineage => most := max(most, m.view.generation)
-        _ => ignore "another lineage"
-      }
-      match r.view {
-        Some(v) where v.id.lineage == lineage => most := max(most, v.id.generation)
-        _ => ignore "another lineage"
-      }
+      if r.memory is Some(m) and m.view.lineage == lineage { most := max(most, m.view.generation) }
+      if r.view is Some(v) and v.id.lineage == lineage { most := max(most, v.id.generation) }
     }
     return most + 1
   }
@@ -286,12 +279,8 @@ machine ViewFilter {
 
   /// Nothing is said of a ring before both sources have told of it.
   routine report() {
-    match verdict {
-      None => ignore "quorum has not told of this ring yet"
-      Some(quorate) => emit Cast(
-        message: State(Report(at, incarnation, standing, view, company, memory, quorate, steady))
-      )
-    }
+    when verdict is Some(quorate) else "quorum has not told of this ring yet"
+    emit Cast(message: State(Report(at, incarnation, standing, view, company, memory, quorate, steady)))
   }
 
   routine judge() {
@@ -369,10 +358,7 @@ machine ViewFilter {
     closing := false
     position := 0
     publish(Nodes(installed))
-    match early {
-      Some(told) where told.ring == ring => learn(told.quorate)
-      _ => ignore "quorum will tell"
-    }
+    if early is Some(told) and told.ring == ring { learn(told.quorate) }
     begin()
   }
 
@@ -438,10 +424,7 @@ machine ViewFilter {
     when phase == Installing else "not asked"
     ready := ready + { peer }
     if members subset ready {
-      match next {
-        Some(coming) => conclude(coming)
-        None => ignore "there is always one"
-      }
+      if next is Some(coming) { conclude(coming) }
     }
   }
 
@@ -503,10 +486,7 @@ machine ViewFilter {
       Some(v) where v.id == id => ignore "the view that this node knows"
       _ => view := Some(View(id, members: {}, joined: {}, left: {}))
     }
-    match memory {
-      Some(m) where later(m.view, id) => memory := Some(m with { included: false })
-      _ => ignore "nothing was written down after it"
-    }
+    if memory is Some(m) and later(m.view, id) { memory := Some(m with { included: false }) }
     company := { self }
     steady := false
     emit Cast(message: Enters)

@@ -108,10 +108,8 @@ machine Views {
     }
   }
   on ViewFinalize(client) {
-    match ours {
-      Some(one) where one.client == client and one.presence != Going => go(one)
-      _ => ignore "its process is not in the group"
-    }
+    when ours is Some(one) and one.client == client and one.presence != Going else "its process is not in the group"
+    go(one)
   }
 
   /// Of who was evicted the others know that it is not there.
@@ -146,63 +144,45 @@ machine Views {
   // ---------------------------------------------------------------- what the process is told
 
   on Published(position, event) {
-    match ours {
-      None => ignore "nobody is in the group here"
-      Some(one) => {
-        match event {
-          Evicts(_, _) => {
-            evicted := true
-            if one.presence == Present { ours := Some(one with { presence: Outcast }) }
-          }
-          _ => ignore "it stays"
-        }
-        emit ViewEvent(client: one.client, position: position, event: event)
+    when ours is Some(one) else "nobody is in the group here"
+    match event {
+      Evicts(_, _) => {
+        evicted := true
+        if one.presence == Present { ours := Some(one with { presence: Outcast }) }
       }
+      _ => ignore "it stays"
     }
+    emit ViewEvent(client: one.client, position: position, event: event)
   }
   on Received(view, body, from) {
     if from == self { owed := drop(owed, 1) }
-    match ours {
-      None => ignore "nobody is in the group here"
-      Some(one) => emit ViewDeliver(client: one.client, view: view, body: body, node: from)
-    }
+    when ours is Some(one) else "nobody is in the group here"
+    emit ViewDeliver(client: one.client, view: view, body: body, node: from)
   }
   on Dropped(bodies) {
     owed := []
-    match ours {
-      None => ignore "nobody is in the group here"
-      Some(one) => emit ViewDropped(client: one.client, count: size(bodies))
-    }
+    when ours is Some(one) else "nobody is in the group here"
+    emit ViewDropped(client: one.client, count: size(bodies))
   }
   on Gone {
-    match ours {
-      Some(one) where one.presence == Going => {
-        ours := None
-        emit ViewLeft(client: one.client)
-      }
-      _ => ignore "another one is there already"
-    }
+    when ours is Some(one) and one.presence == Going else "another one is there already"
+    ours := None
+    emit ViewLeft(client: one.client)
   }
 
   // ---------------------------------------------------------------- the ring, and quorum
 
   on Cast(message) {
-    match config.group {
-      None => ignore "there are no views here"
-      Some(group) => {
-        if synchronised {
-          emit Multicast(payload: FilterMcast(group, message))
-        } else {
-          held := append(held, message)
-        }
-      }
+    when config.group is Some(group) else "there are no views here"
+    if synchronised {
+      emit Multicast(payload: FilterMcast(group, message))
+    } else {
+      held := append(held, message)
     }
   }
   on Deliver(payload, from: peer) {
-    match payload {
-      FilterMcast(group, message) where config.group == Some(group) => emit Heard(message, from: peer)
-      _ => ignore "of another service"
-    }
+    when payload is FilterMcast(group, message) and config.group == Some(group) else "of another service"
+    emit Heard(message, from: peer)
   }
   /// Handed on from here, so that the filter hears them in their order among messages.
   on Transitional(ring, members) {
@@ -219,19 +199,14 @@ machine Views {
     when config.group is Some(_) and ring == Some(done) else "there are no views here, or the ring is an earlier one"
     synchronised := true
     for message in held {
-      match config.group {
-        None => ignore "there is one"
-        Some(group) => emit Multicast(payload: FilterMcast(group, message))
-      }
+      if config.group is Some(group) { emit Multicast(payload: FilterMcast(group, message)) }
     }
     held := []
   }
 
   on QuorumChanged(quorate) {
     when config.group is Some(_) else "there are no views here"
-    match ring {
-      None => ignore "there is no ring yet"
-      Some(now) => emit Quorum(ring: now, quorate: quorate)
-    }
+    when ring is Some(now) else "there is no ring yet"
+    emit Quorum(ring: now, quorate: quorate)
   }
 }

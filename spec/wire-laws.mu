@@ -174,10 +174,8 @@ monitor WireLaws {
 
   on TokenArrived(token) at node {
     let known = get(rings, token.ring)
-    match known {
-      None => ignore "a ring that is over, or was never seen"
-      Some(w) => { assert arrivesAsSent: token.hop not in w.tokens or sentAs(w, token) }
-    }
+    when known is Some(w) else "a ring that is over, or was never seen"
+    assert arrivesAsSent: token.hop not in w.tokens or sentAs(w, token)
   }
   fn sentAs(w: Watched, token: Token): bool = w.tokens[token.hop].token == token
 
@@ -261,10 +259,8 @@ monitor WireLaws {
 
   on McastArrived(of) at node {
     let known = get(rings, of.ring)
-    match known {
-      None => ignore "a ring that is over, or was never seen"
-      Some(w) => { assert arrivesAsSent: get(w.mcasts, of.seq) ?? of == of }
-    }
+    when known is Some(w) else "a ring that is over, or was never seen"
+    assert arrivesAsSent: get(w.mcasts, of.seq) ?? of == of
   }
 
   // ---------------------------------------------------------------- membership

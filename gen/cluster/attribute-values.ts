@@ -130,14 +130,12 @@ export function writtenOf(attributes: SortedMap<string, NodeAttribute>): SortedM
     const value = attribute.written
     if (value !== null) {
       all = put(all, name2, value)
-    } else {
-      // it is private, or not written yet
-    }
+    } else {}
   }
   return all
 }
 
-/** Transient attributes override permanent ones of the same name. (spec/cluster/attribute-values.mu:40) */
+/** Transient attributes override permanent ones of the same name. (spec/cluster/attribute-values.mu:37) */
 export function withAttributes(node: NodeEntry, values: SortedMap<string, AttributeValue>): NodeEntry {
   let node2: NodeEntry = node
   const block = Block$({ rule: Known$({ kind: 'Known', holds: true }), values: mapValues(values, v => v.parsed) })
@@ -146,18 +144,16 @@ export function withAttributes(node: NodeEntry, values: SortedMap<string, Attrib
     const score = value.promotion
     if (score !== null) {
       node2 = alter(node2, { promotions: concat(List.of<Promotion>(score), node2.promotions) })
-    } else {
-      // it is no promotion score
-    }
+    } else {}
     if (value.health) {
       const old = get(merged(node2.permanent, nobody), name2)
       const at2 = first(
-        new List<number>(indices(node2.health).items.filter(i => same(itemAt(node2.health, i, '50:66'), old))),
+        new List<number>(indices(node2.health).items.filter(i => same(itemAt(node2.health, i, '44:66'), old))),
       )
       node2 = alter(node2, {
         health: append(
           new List<Value>(
-            indices(node2.health).items.filter(i2 => i2 !== at2).map(i2 => itemAt(node2.health, i2, '51:30')),
+            indices(node2.health).items.filter(i2 => i2 !== at2).map(i2 => itemAt(node2.health, i2, '45:30')),
           ),
           value.parsed,
         ),

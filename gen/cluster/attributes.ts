@@ -233,12 +233,7 @@ function react(name: string, phase: AttributesPhase): Reaction<AttributesWork> {
       'it is for another machine, or of an earlier ring',
       (x, { body }) => onAnnounced(x, body as Announced),
     ))
-    .with('Obey', () => onlyFor(
-      'order',
-      ['ConfirmFenced'],
-      'it is no fencing',
-      (x, { body }) => onObey(x, body as Obey),
-    ))
+    .with('Obey', () => (x, { body }) => onObey(x, body as Obey))
     .with('UpdateAttribute', () => (x, { body }) => onUpdateAttribute(x, body as UpdateAttribute))
     .with('WithdrawUpdate', () => (x, { body }) => onWithdrawUpdate(x, body as WithdrawUpdate))
     .with('dampening', () => (x, { body }) => onDampening(x, body as Dampening))
@@ -331,44 +326,37 @@ function onAnnounced(x: AttributesWork, { word, from: from2 }: Announced): void 
 /** spec/cluster/attributes.mu:111 */
 function onObey(x: AttributesWork, { order }: Obey): void {
   const { state } = x
-  matched: {
-    if (order.kind === 'ConfirmFenced') {
-      const { node } = order
-      if (x.asked(39, !has(state.holders, node))) {
-        noteFenced(x, node)
-        break matched
-      }
-    }
-    {
-      x.ignore('it is no fencing')
-      break matched
-    }
-  }
+  if (!x.asked(39, order.kind === 'ConfirmFenced')) return x.refuse(39) // it is no fencing
+  if (order.kind === 'ConfirmFenced') {
+    const { node } = order
+    if (!x.asked(40, !has(state.holders, node))) return x.refuse(40) // it is no fencing
+    noteFenced(x, node)
+  } else {}
 }
 
-/** spec/cluster/attributes.mu:129 */
+/** spec/cluster/attributes.mu:127 */
 function onUpdateAttribute(x: AttributesWork, { id, update }: UpdateAttribute): void {
   const { state } = x
   state.updates = x.wrote(
-    40,
+    41,
     put(state.updates, id, PendingUpdate$({ update, since: get(state.incarnations, update.node) ?? -1 })),
   )
-  if (x.asked(41, state.phase === 'Sharing')) {
-    submit(x, id, valueAt(state.updates, id, '131:38'))
+  if (x.asked(42, state.phase === 'Sharing')) {
+    submit(x, id, valueAt(state.updates, id, '129:38'))
   }
 }
 
-/** spec/cluster/attributes.mu:133 */
+/** spec/cluster/attributes.mu:131 */
 function onWithdrawUpdate(x: AttributesWork, { id }: WithdrawUpdate): void {
   const { state } = x
-  state.updates = x.wrote(42, dropKeys(state.updates, setOf<number>([id])))
+  state.updates = x.wrote(43, dropKeys(state.updates, setOf<number>([id])))
 }
 
-/** spec/cluster/attributes.mu:178 */
+/** spec/cluster/attributes.mu:176 */
 function onDampening(x: AttributesWork, { name: name2 }: Dampening): void {
   const { self, state } = x
   // the first member says it, if need be on the next ring
-  if (!x.asked(43, state.phase === 'Sharing' && self === min(state.holders, '179:39'))) return x.refuse(43)
+  if (!x.asked(44, state.phase === 'Sharing' && self === min(state.holders, '177:39'))) return x.refuse(44)
   x.emit(Announce$({
     kind: 'Announce',
     word: AttributeFlush$({ kind: 'AttributeFlush', ring: state.attributeRing, name: name2 }),
@@ -417,7 +405,7 @@ function mergeOfAttributes(x: AttributesWork): void {
 
 /**
  * Clears the attributes of a fenced member. For an absent node, it records the fencing so that `merge` drops them on its return.
- * (spec/cluster/attributes.mu:118)
+ * (spec/cluster/attributes.mu:116)
  */
 function noteFenced(x: AttributesWork, node: NodeId): void {
   const { state } = x
@@ -425,11 +413,11 @@ function noteFenced(x: AttributesWork, node: NodeId): void {
     state.table = x.wrote(8, put(state.table, node, emptyMap<string, NodeAttribute>()))
     publish(x)
   } else if (x.asked(9, has(keysOf(state.lastShared), node))) {
-    state.lastFenced = x.wrote(10, put(state.lastFenced, node, valueAt(state.lastShared, node, '123:27')))
+    state.lastFenced = x.wrote(10, put(state.lastFenced, node, valueAt(state.lastShared, node, '121:27')))
   }
 }
 
-/** spec/cluster/attributes.mu:135 */
+/** spec/cluster/attributes.mu:133 */
 function submit(x: AttributesWork, id: number, p: PendingUpdate): void {
   const { state } = x
   x.emit(Announce$({
@@ -438,7 +426,7 @@ function submit(x: AttributesWork, id: number, p: PendingUpdate): void {
   }))
 }
 
-/** spec/cluster/attributes.mu:138 */
+/** spec/cluster/attributes.mu:136 */
 function conclude(x: AttributesWork, id: number, result: UpdateResult): void {
   const { state } = x
   state.updates = x.wrote(11, dropKeys(state.updates, setOf<number>([id])))
@@ -448,7 +436,7 @@ function conclude(x: AttributesWork, id: number, result: UpdateResult): void {
 /**
  * Applies a delivered update. `intended`: it is meant for the node's current incarnation. As in Pacemaker, the first update of a
  * name decides whether it is private, and all nodes share the name's dampening delay.
- * (spec/cluster/attributes.mu:145)
+ * (spec/cluster/attributes.mu:143)
  */
 function apply(x: AttributesWork, update: AttributeUpdate, intended: boolean): UpdateResult {
   const { state } = x
@@ -456,14 +444,14 @@ function apply(x: AttributesWork, update: AttributeUpdate, intended: boolean): U
     return 'NotMember'
   }
   const name2 = update.name
-  const present = get(valueAt(state.table, update.node, '148:23'), name2)
-  if (x.asked(13, present === null && size(valueAt(state.table, update.node, '149:33')) >= mostAttributes)) {
+  const present = get(valueAt(state.table, update.node, '146:23'), name2)
+  if (x.asked(13, present === null && size(valueAt(state.table, update.node, '147:33')) >= mostAttributes)) {
     return 'TooMany'
   }
   const blank = NodeAttribute$({ current: null, written: null, private: update.private, dampen: 0 })
   const like = first(
     new List<NodeAttribute>(
-      state.table.values.filter(a => has(keysOf(a), name2)).map(a => valueAt(a, name2, '151:23')),
+      state.table.values.filter(a => has(keysOf(a), name2)).map(a => valueAt(a, name2, '149:23')),
     ),
   ) ??
     blank
@@ -476,7 +464,7 @@ function apply(x: AttributesWork, update: AttributeUpdate, intended: boolean): U
   })
   const delay2 = update.dampen ?? like.dampen
   const key = update.node
-  state.table = x.wrote(14, put(state.table, key, put(valueAt(state.table, key, '159:5'), name2, attribute)))
+  state.table = x.wrote(14, put(state.table, key, put(valueAt(state.table, key, '157:5'), name2, attribute)))
   for (const [n, attributes] of pairs(state.table)) {
     if (x.asked(15, has(keysOf(attributes), name2))) {
       state.table = x.wrote(
@@ -485,9 +473,9 @@ function apply(x: AttributesWork, update: AttributeUpdate, intended: boolean): U
           state.table,
           n,
           put(
-            valueAt(state.table, n, '161:37'),
+            valueAt(state.table, n, '159:37'),
             name2,
-            alter(valueAt(valueAt(state.table, n, '161:37'), name2, '161:37'), { dampen: delay2 }),
+            alter(valueAt(valueAt(state.table, n, '159:37'), name2, '159:37'), { dampen: delay2 }),
           ),
         ),
       )
@@ -496,27 +484,27 @@ function apply(x: AttributesWork, update: AttributeUpdate, intended: boolean): U
   if (x.asked(17, delay2 === 0 || attribute.private)) {
     flush(x, name2)
   } else {
-    dampen(x, name2, valueAt(valueAt(state.table, update.node, '166:20'), name2, '166:20'))
+    dampen(x, name2, valueAt(valueAt(state.table, update.node, '164:20'), name2, '164:20'))
   }
   return 'Updated'
 }
 
 /**
  * Starts the dampening delay. Further changes do not extend it, or a flapping value would never be written.
- * (spec/cluster/attributes.mu:174)
+ * (spec/cluster/attributes.mu:172)
  */
 function dampen(x: AttributesWork, name2: string, attribute: NodeAttribute): void {
   const { state } = x
   // nothing is to be written
   if (!x.asked(18, !attribute.private && !same(attribute.current, attribute.written))) return
   if (x.asked(19, !has(state.armed, dampening(name2)))) {
-    x.arm(dampening(name2), delay(attribute.dampen, '176:37'))
+    x.arm(dampening(name2), delay(attribute.dampen, '174:37'))
   }
 }
 
 /**
  * Writes an attribute for all nodes at once, so that, for example, the loss of a gateway by all nodes moves no resource.
- * (spec/cluster/attributes.mu:184)
+ * (spec/cluster/attributes.mu:182)
  */
 function flush(x: AttributesWork, name2: string): void {
   const { state } = x
@@ -538,9 +526,9 @@ function flush(x: AttributesWork, name2: string): void {
               state.table,
               n,
               put(
-                valueAt(state.table, n, '189:40'),
+                valueAt(state.table, n, '187:40'),
                 name2,
-                alter(valueAt(valueAt(state.table, n, '189:40'), name2, '189:40'), { written: a.current }),
+                alter(valueAt(valueAt(state.table, n, '187:40'), name2, '187:40'), { written: a.current }),
               ),
             ),
           )
@@ -556,7 +544,7 @@ function flush(x: AttributesWork, name2: string): void {
   publish(x)
 }
 
-/** Passes the written values to the controller. (spec/cluster/attributes.mu:197) */
+/** Passes the written values to the controller. (spec/cluster/attributes.mu:195) */
 function publish(x: AttributesWork): void {
   const { state } = x
   const all = mapValues(state.table, attributes => writtenOf(attributes))
@@ -577,23 +565,23 @@ const sites: readonly Site[] = [
   /* 4 */ { kind: 'assign', file, line: 84, column: 5, text: 'lastFenced := lastFenced - holders', field: 'lastFenced' },
   /* 5 */ { kind: 'assign', file, line: 85, column: 5, text: 'snapshots := {}', field: 'snapshots' },
   /* 6 */ { kind: 'if', file, line: 91, column: 10, text: 'self in void' },
-  /* 7 */ { kind: 'if', file, line: 119, column: 8, text: 'node in holders and phase == Sharing' },
-  /* 8 */ { kind: 'assign', file, line: 120, column: 7, text: 'table[node] := {}', field: 'table' },
-  /* 9 */ { kind: 'if', file, line: 122, column: 15, text: 'node in keys(lastShared)' },
-  /* 10 */ { kind: 'assign', file, line: 123, column: 7, text: 'lastFenced[node] := lastShared[node]', field: 'lastFenced' },
-  /* 11 */ { kind: 'assign', file, line: 139, column: 5, text: 'updates := updates - { id }', field: 'updates' },
-  /* 12 */ { kind: 'if', file, line: 146, column: 8, text: 'not intended or update.node not in keys(table)' },
-  /* 13 */ { kind: 'if', file, line: 149, column: 8, text: 'present == None and size(table[update.node]) >= mostAttributes' },
-  /* 14 */ { kind: 'assign', file, line: 159, column: 5, text: 'table[update.node][name] := attribute', field: 'table' },
-  /* 15 */ { kind: 'if', file, line: 161, column: 10, text: 'name in keys(attributes)' },
-  /* 16 */ { kind: 'assign', file, line: 161, column: 37, text: 'table[n][name].dampen := delay', field: 'table' },
-  /* 17 */ { kind: 'if', file, line: 163, column: 8, text: 'delay == 0s or attribute.private' },
-  /* 18 */ { kind: 'when', file, line: 175, column: 10, text: 'not attribute.private and attribute.current != attribute.written', reason: 'nothing is to be written' },
-  /* 19 */ { kind: 'if', file, line: 176, column: 8, text: 'not armed(dampening(name))' },
-  /* 20 */ { kind: 'where', file, line: 188, column: 23, text: 'a.current == None' },
-  /* 21 */ { kind: 'assign', file, line: 188, column: 44, text: 'table[n] := attributes - { name }', field: 'table' },
-  /* 22 */ { kind: 'where', file, line: 189, column: 23, text: 'not a.private' },
-  /* 23 */ { kind: 'assign', file, line: 189, column: 40, text: 'table[n][name].written := a.current', field: 'table' },
+  /* 7 */ { kind: 'if', file, line: 117, column: 8, text: 'node in holders and phase == Sharing' },
+  /* 8 */ { kind: 'assign', file, line: 118, column: 7, text: 'table[node] := {}', field: 'table' },
+  /* 9 */ { kind: 'if', file, line: 120, column: 15, text: 'node in keys(lastShared)' },
+  /* 10 */ { kind: 'assign', file, line: 121, column: 7, text: 'lastFenced[node] := lastShared[node]', field: 'lastFenced' },
+  /* 11 */ { kind: 'assign', file, line: 137, column: 5, text: 'updates := updates - { id }', field: 'updates' },
+  /* 12 */ { kind: 'if', file, line: 144, column: 8, text: 'not intended or update.node not in keys(table)' },
+  /* 13 */ { kind: 'if', file, line: 147, column: 8, text: 'present == None and size(table[update.node]) >= mostAttributes' },
+  /* 14 */ { kind: 'assign', file, line: 157, column: 5, text: 'table[update.node][name] := attribute', field: 'table' },
+  /* 15 */ { kind: 'if', file, line: 159, column: 10, text: 'name in keys(attributes)' },
+  /* 16 */ { kind: 'assign', file, line: 159, column: 37, text: 'table[n][name].dampen := delay', field: 'table' },
+  /* 17 */ { kind: 'if', file, line: 161, column: 8, text: 'delay == 0s or attribute.private' },
+  /* 18 */ { kind: 'when', file, line: 173, column: 10, text: 'not attribute.private and attribute.current != attribute.written', reason: 'nothing is to be written' },
+  /* 19 */ { kind: 'if', file, line: 174, column: 8, text: 'not armed(dampening(name))' },
+  /* 20 */ { kind: 'where', file, line: 186, column: 23, text: 'a.current == None' },
+  /* 21 */ { kind: 'assign', file, line: 186, column: 44, text: 'table[n] := attributes - { name }', field: 'table' },
+  /* 22 */ { kind: 'where', file, line: 187, column: 23, text: 'not a.private' },
+  /* 23 */ { kind: 'assign', file, line: 187, column: 40, text: 'table[n][name].written := a.current', field: 'table' },
   /* 24 */ { kind: 'assign', file, line: 57, column: 21, text: 'become Collecting', field: 'phase' },
   /* 25 */ { kind: 'assign', file, line: 59, column: 5, text: 'become Collecting', field: 'phase' },
   /* 26 */ { kind: 'assign', file, line: 60, column: 5, text: 'attributeRing := ring', field: 'attributeRing' },
@@ -609,11 +597,12 @@ const sites: readonly Site[] = [
   /* 36 */ { kind: 'if', file, line: 103, column: 12, text: 'from == self and id in keys(updates)' },
   /* 37 */ { kind: 'where', file, line: 105, column: 40, text: 'ring == attributeRing' },
   /* 38 */ { kind: 'where', file, line: 106, column: 35, text: 'done' },
-  /* 39 */ { kind: 'where', file, line: 113, column: 33, text: 'node not in holders' },
-  /* 40 */ { kind: 'assign', file, line: 130, column: 5, text: 'updates[id] := PendingUpdate(update: update, since: get(incarnations, update.node) ?? -1)', field: 'updates' },
-  /* 41 */ { kind: 'if', file, line: 131, column: 8, text: 'phase == Sharing' },
-  /* 42 */ { kind: 'assign', file, line: 133, column: 27, text: 'updates := updates - { id }', field: 'updates' },
-  /* 43 */ { kind: 'when', file, line: 179, column: 10, text: 'phase == Sharing and self == min(holders)', reason: 'the first member says it, if need be on the next ring' },
+  /* 39 */ { kind: 'when', file, line: 112, column: 10, text: 'order is ConfirmFenced(node) and node not in holders', reason: 'it is no fencing' },
+  /* 40 */ { kind: 'when', file, line: 112, column: 43, text: 'node not in holders', reason: 'it is no fencing' },
+  /* 41 */ { kind: 'assign', file, line: 128, column: 5, text: 'updates[id] := PendingUpdate(update: update, since: get(incarnations, update.node) ?? -1)', field: 'updates' },
+  /* 42 */ { kind: 'if', file, line: 129, column: 8, text: 'phase == Sharing' },
+  /* 43 */ { kind: 'assign', file, line: 131, column: 27, text: 'updates := updates - { id }', field: 'updates' },
+  /* 44 */ { kind: 'when', file, line: 177, column: 10, text: 'phase == Sharing and self == min(holders)', reason: 'the first member says it, if need be on the next ring' },
 ]
 
 const rules: Rules<AttributesConfig, AttributesState> = {
@@ -645,7 +634,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '29b71c9f5277a54ec7a6ca590e736cac7a238c9e6aaf2cbdc11493fa8c191bce',
+  hash: 'add062c02a002c6cdf069125b1b69c1c7f2a012dc0aa5d9102a5ad6e08506648',
   config: settings.fields,
   phases: ['Collecting', 'Sharing'],
   state: rules.state,

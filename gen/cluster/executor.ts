@@ -272,21 +272,20 @@ function onEnded(x: ExecutorWork, { job, ending }: Ended): void {
       }
     }
     {
-      x.ignore('nothing waits for it, or a stop ended it')
       break matched
     }
   }
   release(x)
 }
 
-/** spec/cluster/executor.mu:110 */
+/** spec/cluster/executor.mu:107 */
 function onDrain(x: ExecutorWork): void {
   const { state } = x
   state.draining = x.wrote(24, true)
   release(x)
 }
 
-/** spec/cluster/executor.mu:125 */
+/** spec/cluster/executor.mu:122 */
 function onSettles(x: ExecutorWork, { job }: Settles): void {
   const { state } = x
   if (!x.asked(25, promises(x, job))) return x.refuse(25) // it was promised nothing
@@ -316,19 +315,19 @@ function run(x: ExecutorWork, job: Job): void {
 
 /**
  * Passes a result to the controller, and schedules the next run of a recurring operation.
- * (spec/cluster/executor.mu:103)
+ * (spec/cluster/executor.mu:100)
  */
 function report(x: ExecutorWork, job: Job, ending: Ending): void {
   const { state } = x
   if (!x.asked(5, job.task !== 'settle')) return // even its failure changes nothing
   if (!x.asked(6, job.interval === 0 || has_(state.recurring, job))) return // it was cancelled meanwhile
   if (x.asked(7, job.interval > 0)) {
-    x.arm(again(job), delay(int(job.interval * 1, '106:46'), '106:27'))
+    x.arm(again(job), delay(int(job.interval * 1, '103:46'), '103:27'))
   }
   x.emit(Finished$({ kind: 'Finished', job, ending }))
 }
 
-/** spec/cluster/executor.mu:114 */
+/** spec/cluster/executor.mu:111 */
 function release(x: ExecutorWork): void {
   const { state } = x
   // it stays
@@ -339,7 +338,7 @@ function release(x: ExecutorWork): void {
 
 /**
  * An announced restart is no longer outstanding once the resource has started, or a later stop has announced none.
- * (spec/cluster/executor.mu:131)
+ * (spec/cluster/executor.mu:128)
  */
 function concluded(x: ExecutorWork, job: Job, ending: Ending): void {
   const { state } = x
@@ -351,7 +350,7 @@ function concluded(x: ExecutorWork, job: Job, ending: Ending): void {
 
 /**
  * Runs a settling stop, which informs the agent that the announced restart will not happen.
- * (spec/cluster/executor.mu:139)
+ * (spec/cluster/executor.mu:136)
  */
 function settle(x: ExecutorWork, stop: Job, notice: Notice): void {
   const { state } = x
@@ -369,9 +368,9 @@ function gives(way: Job, next: Job): boolean {
   return way.interval > 0 && among<string>(next.task, 'stop', 'demote')
 }
 
-/** Whether the hint for this stop announces a restart on this node. (spec/cluster/executor.mu:123) */
+/** Whether the hint for this stop announces a restart on this node. (spec/cluster/executor.mu:120) */
 function promises({ state }: ExecutorReading, job: Job): boolean {
-  return has(keysOf(state.notices), job) && valueAt(state.notices, job, '123:58').planned === 'Local'
+  return has(keysOf(state.notices), job) && valueAt(state.notices, job, '120:58').planned === 'Local'
 }
 
 const settings: Settings<ExecutorConfig> = {
@@ -386,16 +385,16 @@ const sites: readonly Site[] = [
   /* 2 */ { kind: 'if', file, line: 77, column: 8, text: 'exists j in beside(running, job): not gives(j, job)' },
   /* 3 */ { kind: 'assign', file, line: 78, column: 7, text: 'queue := plus(queue, job)', field: 'queue' },
   /* 4 */ { kind: 'assign', file, line: 80, column: 7, text: 'running := plus(running, job)', field: 'running' },
-  /* 5 */ { kind: 'when', file, line: 104, column: 10, text: 'job.task != "settle"', reason: 'even its failure changes nothing' },
-  /* 6 */ { kind: 'when', file, line: 105, column: 10, text: 'job.interval == 0 or has(recurring, job)', reason: 'it was cancelled meanwhile' },
-  /* 7 */ { kind: 'if', file, line: 106, column: 8, text: 'job.interval > 0' },
-  /* 8 */ { kind: 'when', file, line: 115, column: 10, text: 'draining and no _, all in running: exists j in all: j.interval == 0', reason: 'it stays' },
-  /* 9 */ { kind: 'assign', file, line: 116, column: 5, text: 'draining := false', field: 'draining' },
-  /* 10 */ { kind: 'if', file, line: 132, column: 8, text: 'job.task == "start" and not failed(job, ending) or job.task == "stop" and not promises(job)' },
-  /* 11 */ { kind: 'assign', file, line: 133, column: 7, text: 'promised := { j for j in promised where not sameResource(j, job) }', field: 'promised' },
-  /* 12 */ { kind: 'assign', file, line: 135, column: 5, text: 'notices := notices - { job }', field: 'notices' },
-  /* 13 */ { kind: 'assign', file, line: 141, column: 5, text: 'promised := promised - { stop }', field: 'promised' },
-  /* 14 */ { kind: 'assign', file, line: 142, column: 5, text: 'notices[job] := notice', field: 'notices' },
+  /* 5 */ { kind: 'when', file, line: 101, column: 10, text: 'job.task != "settle"', reason: 'even its failure changes nothing' },
+  /* 6 */ { kind: 'when', file, line: 102, column: 10, text: 'job.interval == 0 or has(recurring, job)', reason: 'it was cancelled meanwhile' },
+  /* 7 */ { kind: 'if', file, line: 103, column: 8, text: 'job.interval > 0' },
+  /* 8 */ { kind: 'when', file, line: 112, column: 10, text: 'draining and no _, all in running: exists j in all: j.interval == 0', reason: 'it stays' },
+  /* 9 */ { kind: 'assign', file, line: 113, column: 5, text: 'draining := false', field: 'draining' },
+  /* 10 */ { kind: 'if', file, line: 129, column: 8, text: 'job.task == "start" and not failed(job, ending) or job.task == "stop" and not promises(job)' },
+  /* 11 */ { kind: 'assign', file, line: 130, column: 7, text: 'promised := { j for j in promised where not sameResource(j, job) }', field: 'promised' },
+  /* 12 */ { kind: 'assign', file, line: 132, column: 5, text: 'notices := notices - { job }', field: 'notices' },
+  /* 13 */ { kind: 'assign', file, line: 138, column: 5, text: 'promised := promised - { stop }', field: 'promised' },
+  /* 14 */ { kind: 'assign', file, line: 139, column: 5, text: 'notices[job] := notice', field: 'notices' },
   /* 15 */ { kind: 'assign', file, line: 47, column: 5, text: 'notices := noticesOn(transition, host) + { j: n for j, n in notices where has(running, j) or has(queue, j) }', field: 'notices' },
   /* 16 */ { kind: 'assign', file, line: 51, column: 29, text: 'notices[job] := notice', field: 'notices' },
   /* 17 */ { kind: 'if', file, line: 55, column: 8, text: 'job.interval > 0' },
@@ -403,11 +402,11 @@ const sites: readonly Site[] = [
   /* 19 */ { kind: 'if', file, line: 57, column: 15, text: 'action >= 0 and job.task not in { "notify", "reload-agent" }' },
   /* 20 */ { kind: 'when', file, line: 88, column: 10, text: 'has(running, job)', reason: 'nobody asked for it' },
   /* 21 */ { kind: 'assign', file, line: 89, column: 5, text: 'running := minus(running, job)', field: 'running' },
-  /* 22 */ { kind: 'where', file, line: 93, column: 24, text: 'beside(running, job) == []' },
-  /* 23 */ { kind: 'assign', file, line: 94, column: 9, text: 'queue := minus(queue, next)', field: 'queue' },
-  /* 24 */ { kind: 'assign', file, line: 111, column: 5, text: 'draining := true', field: 'draining' },
-  /* 25 */ { kind: 'when', file, line: 126, column: 10, text: 'promises(job)', reason: 'it was promised nothing' },
-  /* 26 */ { kind: 'assign', file, line: 127, column: 5, text: 'promised := { j for j in promised where not sameResource(j, job) } + { job }', field: 'promised' },
+  /* 22 */ { kind: 'where', file, line: 92, column: 52, text: 'beside(running, job) == []' },
+  /* 23 */ { kind: 'assign', file, line: 93, column: 7, text: 'queue := minus(queue, next)', field: 'queue' },
+  /* 24 */ { kind: 'assign', file, line: 108, column: 5, text: 'draining := true', field: 'draining' },
+  /* 25 */ { kind: 'when', file, line: 123, column: 10, text: 'promises(job)', reason: 'it was promised nothing' },
+  /* 26 */ { kind: 'assign', file, line: 124, column: 5, text: 'promised := { j for j in promised where not sameResource(j, job) } + { job }', field: 'promised' },
 ]
 
 const rules: Rules<ExecutorConfig, ExecutorState> = {
@@ -437,7 +436,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '46edb3f04bd51c7caaa569e0d8bf845d1ae0cb54084790ac2eeb1966457485e4',
+  hash: 'ffb414716cf4cf6c2fdf712a10ed1138462d11bf6fe11e490dfb3e63d349eed6',
   config: settings.fields,
   phases: [],
   state: rules.state,

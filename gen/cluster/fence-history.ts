@@ -173,12 +173,7 @@ function react(name: string): Reaction<FenceHistoryWork> {
     .with('Survey', () => (x, { body }) => onSurvey(x, body as Survey))
     .with('FencingOver', () => (x, { body }) => onFencingOver(x, body as FencingOver))
     .with('FencingFailed', () => (x, { body }) => onFencingFailed(x, body as FencingFailed))
-    .with('Obey', () => onlyFor(
-      'order',
-      ['ConfirmFenced'],
-      'it is no result of this node',
-      (x, { body }) => onObey(x, body as Obey),
-    ))
+    .with('Obey', () => (x, { body }) => onObey(x, body as Obey))
     .with('EventDated', () => (x, { body }) => onEventDated(x, body as EventDated))
     .with('Announced', () => onlyFor(
       'word',
@@ -247,31 +242,24 @@ function onFencingFailed(x: FenceHistoryWork, { node, action, fencers }: Fencing
 /** spec/cluster/fence-history.mu:66 */
 function onObey(x: FenceHistoryWork, { order, from: from2 }: Obey): void {
   const { self } = x
-  matched: {
-    if (order.kind === 'ConfirmFenced') {
-      const { node } = order
-      if (x.asked(14, from2 === self)) {
-        record(x, node, 'off', self, 'ByOperator', true)
-        break matched
-      }
-    }
-    {
-      x.ignore('it is no result of this node')
-      break matched
-    }
-  }
+  if (!x.asked(14, order.kind === 'ConfirmFenced')) return x.refuse(14) // it is no result of this node
+  if (order.kind === 'ConfirmFenced') {
+    const { node } = order
+    if (!x.asked(15, from2 === self)) return x.refuse(15) // it is no result of this node
+    record(x, node, 'off', self, 'ByOperator', true)
+  } else {}
 }
 
 /**
  * The event is added locally at once, because the multicast may be lost in a membership change.
- * (spec/cluster/fence-history.mu:89)
+ * (spec/cluster/fence-history.mu:87)
  */
 function onEventDated(x: FenceHistoryWork, { event }: EventDated): void {
   mergeOfFenceHistory(x, setOf<FenceEvent>([event]))
   x.emit(Announce$({ kind: 'Announce', word: FencingEnded$({ kind: 'FencingEnded', event }) }))
 }
 
-/** spec/cluster/fence-history.mu:94 */
+/** spec/cluster/fence-history.mu:92 */
 function onAnnounced(x: FenceHistoryWork, { word }: Announced): void {
   const { state } = x
   if (word.kind === 'KnowsFencings') {
@@ -280,9 +268,9 @@ function onAnnounced(x: FenceHistoryWork, { word }: Announced): void {
   } else if (word.kind === 'FencingEnded') {
     const { event } = word
     mergeOfFenceHistory(x, setOf<FenceEvent>([event]))
-    if (!x.asked(15, event.action !== 'on')) return x.refuse(15) // nobody orders unfencing
-    if (x.asked(16, event.done)) {
-      state.origins = x.wrote(17, dropKeys(state.origins, setOf<NodeId>([event.target])))
+    if (!x.asked(16, event.action !== 'on')) return x.refuse(16) // nobody orders unfencing
+    if (x.asked(17, event.done)) {
+      state.origins = x.wrote(18, dropKeys(state.origins, setOf<NodeId>([event.target])))
     }
     const undone = event.action === 'reboot' && get(state.awaited, event.target) === 'off'
     conclude(x, event.target, !event.done ? 'AllFailed' : undone ? 'Rebooted' : 'AsOrdered')
@@ -291,7 +279,7 @@ function onAnnounced(x: FenceHistoryWork, { word }: Announced): void {
   }
 }
 
-/** spec/cluster/fence-history.mu:73 */
+/** spec/cluster/fence-history.mu:71 */
 function record(
   x: FenceHistoryWork,
   target: NodeId,
@@ -302,8 +290,8 @@ function record(
 ): void {
   const { self, state } = x
   const number2 = int(
-    max(concat(List.of<number>(0), new List<number>(state.events.items.map(e => e.number))), '74:18') + 1,
-    '74:18',
+    max(concat(List.of<number>(0), new List<number>(state.events.items.map(e => e.number))), '72:18') + 1,
+    '72:18',
   )
   x.emit(DateEvent$({
     kind: 'DateEvent',
@@ -311,14 +299,14 @@ function record(
   }))
 }
 
-/** spec/cluster/fence-history.mu:108 */
+/** spec/cluster/fence-history.mu:106 */
 function mergeOfFenceHistory(x: FenceHistoryWork, more: SortedSet<FenceEvent>): void {
   const { config, state } = x
   if (!x.asked(0, !subset(more, state.events))) return // nothing is new
   state.events = x.wrote(1, retained(union(state.events, more), config.most))
 }
 
-/** Answers the local operator, if one is waiting. (spec/cluster/fence-history.mu:113) */
+/** Answers the local operator, if one is waiting. (spec/cluster/fence-history.mu:111) */
 function conclude(x: FenceHistoryWork, node: NodeId, outcome: FenceOutcome): void {
   const { state } = x
   if (!x.asked(2, has(keysOf(state.awaited), node))) return // nobody waits here
@@ -337,10 +325,10 @@ const settings: Settings<FenceHistoryConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 109, column: 10, text: 'not more subset events', reason: 'nothing is new' },
-  /* 1 */ { kind: 'assign', file, line: 110, column: 5, text: 'events := retained(events + more, config.most)', field: 'events' },
-  /* 2 */ { kind: 'when', file, line: 114, column: 10, text: 'node in keys(awaited)', reason: 'nobody waits here' },
-  /* 3 */ { kind: 'assign', file, line: 115, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
+  /* 0 */ { kind: 'when', file, line: 107, column: 10, text: 'not more subset events', reason: 'nothing is new' },
+  /* 1 */ { kind: 'assign', file, line: 108, column: 5, text: 'events := retained(events + more, config.most)', field: 'events' },
+  /* 2 */ { kind: 'when', file, line: 112, column: 10, text: 'node in keys(awaited)', reason: 'nobody waits here' },
+  /* 3 */ { kind: 'assign', file, line: 113, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
   /* 4 */ { kind: 'assign', file, line: 41, column: 5, text: 'origins := origins - members', field: 'origins' },
   /* 5 */ { kind: 'if', file, line: 45, column: 8, text: 'events != {}' },
   /* 6 */ { kind: 'assign', file, line: 49, column: 5, text: 'origins[node] := origin', field: 'origins' },
@@ -351,10 +339,11 @@ const sites: readonly Site[] = [
   /* 11 */ { kind: 'if', file, line: 56, column: 8, text: 'selfReset in succeeded' },
   /* 12 */ { kind: 'if', file, line: 63, column: 8, text: 'fencers[0] == self' },
   /* 13 */ { kind: 'assign', file, line: 64, column: 5, text: 'origins := origins - { node }', field: 'origins' },
-  /* 14 */ { kind: 'where', file, line: 68, column: 33, text: 'from == self' },
-  /* 15 */ { kind: 'when', file, line: 99, column: 14, text: 'event.action != "on"', reason: 'nobody orders unfencing' },
-  /* 16 */ { kind: 'if', file, line: 100, column: 12, text: 'event.done' },
-  /* 17 */ { kind: 'assign', file, line: 100, column: 25, text: 'origins := origins - { event.target }', field: 'origins' },
+  /* 14 */ { kind: 'when', file, line: 67, column: 10, text: 'order is ConfirmFenced(node) and from == self', reason: 'it is no result of this node' },
+  /* 15 */ { kind: 'when', file, line: 67, column: 43, text: 'from == self', reason: 'it is no result of this node' },
+  /* 16 */ { kind: 'when', file, line: 97, column: 14, text: 'event.action != "on"', reason: 'nobody orders unfencing' },
+  /* 17 */ { kind: 'if', file, line: 98, column: 12, text: 'event.done' },
+  /* 18 */ { kind: 'assign', file, line: 98, column: 25, text: 'origins := origins - { event.target }', field: 'origins' },
 ]
 
 const rules: Rules<FenceHistoryConfig, FenceHistoryState> = {
@@ -378,7 +367,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'ad2f5836647edb5e64d225a0a0dd1e48df2e77eebb8f05059315bbcb168d7fc6',
+  hash: 'b32d6024cc455cc3ebd3fd4324569335468725744b6504a0b365163c92e96976',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -717,7 +717,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'a7ecf6191490f4d1e89fb6c9b2deb5eb0ae2c8bee60bcd7e32b3159593307d77',
+  hash: '9317d86fb48daeeb24e9846cea15c9f047f94a00a51eb1db8849665aab923507',
   config: settings.fields,
   phases: [],
   state: rules.state,

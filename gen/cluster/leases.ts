@@ -152,7 +152,7 @@ function react(name: string): Reaction<LeasesWork> {
       'it is for another machine, or of an earlier ring',
       (x, { body }) => onAnnounced(x, body as Announced),
     ))
-    .with('Ask', () => onlyFor('order', ['LeaseTicket'], 'it is no lease', (x, { body }) => onAsk(x, body as Ask)))
+    .with('Ask', () => (x, { body }) => onAsk(x, body as Ask))
     .with('Obey', () => onlyFor(
       'order',
       ['LeaseTicket', 'SetTicket'],
@@ -213,29 +213,28 @@ function onAnnounced(x: LeasesWork, { word }: Announced): void {
 
 /** spec/cluster/leases.mu:73 */
 function onAsk(x: LeasesWork, { order }: Ask): void {
+  if (!x.asked(16, order.kind === 'LeaseTicket')) return x.refuse(16) // it is no lease
   if (order.kind === 'LeaseTicket') {
     const { ticket, validFor } = order
-    x.arm(expires(ticket), delay(validFor, '75:43'))
-  } else {
-    x.ignore('it is no lease')
-  }
+    x.arm(expires(ticket), delay(validFor, '75:5'))
+  } else {}
 }
 
-/** spec/cluster/leases.mu:80 */
+/** spec/cluster/leases.mu:78 */
 function onObey(x: LeasesWork, { order, from: from2 }: Obey): void {
   const { self, state } = x
   if (order.kind === 'LeaseTicket') {
     const { ticket, validFor, standby } = order
     grant(x, ticket, standby, true)
-    if (x.asked(16, from2 !== self)) {
-      x.arm(expires(ticket), delay(validFor, '84:27'))
+    if (x.asked(17, from2 !== self)) {
+      x.arm(expires(ticket), delay(validFor, '82:27'))
     }
-    if (x.asked(17, !has(state.armed, expires(ticket)))) {
+    if (x.asked(18, !has(state.armed, expires(ticket)))) {
       expire(x, ticket)
     }
   } else if (order.kind === 'SetTicket') {
     const { ticket: ticket2, granted, standby: standby2 } = order
-    if (x.asked(18, granted)) {
+    if (x.asked(19, granted)) {
       grant(x, ticket2, standby2, false)
     } else {
       revoke(x, ticket2)
@@ -245,7 +244,7 @@ function onObey(x: LeasesWork, { order, from: from2 }: Obey): void {
   }
 }
 
-/** spec/cluster/leases.mu:110 */
+/** spec/cluster/leases.mu:108 */
 function onExpires(x: LeasesWork, { ticket }: Expires): void {
   expire(x, ticket)
 }
@@ -299,33 +298,33 @@ function publish(x: LeasesWork): void {
   x.emit(TicketsAre$({ kind: 'TicketsAre', tickets: mapValues(state.grants, g => g.standby) }))
 }
 
-/** spec/cluster/leases.mu:96 */
+/** spec/cluster/leases.mu:94 */
 function grant(x: LeasesWork, ticket: string, standby: boolean, leased: boolean): void {
   const { state } = x
-  state.position = x.wrote(4, alter(state.position, { index: int(state.position.index + 1, '97:23') }))
+  state.position = x.wrote(4, alter(state.position, { index: int(state.position.index + 1, '95:23') }))
   state.held = x.wrote(5, put(state.held, ticket, Grant$({ place: state.position, standby, leased })))
   mergeOfLeases(x, keepKeys(state.held, setOf<string>([ticket])), emptyMap<string, Place>())
 }
 
-/** spec/cluster/leases.mu:102 */
+/** spec/cluster/leases.mu:100 */
 function revoke(x: LeasesWork, ticket: string): void {
   const { state } = x
   if (x.asked(
     6,
     has(keysOf(state.grants), ticket) ||
       !has(keysOf(state.revoked), ticket) ||
-      !same(valueAt(state.revoked, ticket, '104:65').ring, state.position.ring),
+      !same(valueAt(state.revoked, ticket, '102:65').ring, state.position.ring),
   )) {
     state.revoked = x.wrote(7, put(state.revoked, ticket, state.position))
   }
   mergeOfLeases(x, emptyMap<string, Grant>(), mapOf<string, Place>([[ticket, state.position]]))
 }
 
-/** spec/cluster/leases.mu:111 */
+/** spec/cluster/leases.mu:109 */
 function expire(x: LeasesWork, ticket: string): void {
   const { state } = x
   // it was revoked, or granted without an end
-  if (!x.asked(8, has(keysOf(state.held), ticket) && valueAt(state.held, ticket, '112:35').leased)) return
+  if (!x.asked(8, has(keysOf(state.held), ticket) && valueAt(state.held, ticket, '110:35').leased)) return
   x.emit(LeaseExpired$({ kind: 'LeaseExpired', ticket }))
   x.emit(Announce$({
     kind: 'Announce',
@@ -333,7 +332,7 @@ function expire(x: LeasesWork, ticket: string): void {
       kind: 'Expired',
       ring: state.position.ring,
       ticket,
-      place: valueAt(state.held, ticket, '114:77').place,
+      place: valueAt(state.held, ticket, '112:77').place,
     }),
   }))
   state.held = x.wrote(9, dropKeys(state.held, setOf<string>([ticket])))
@@ -358,21 +357,22 @@ const sites: readonly Site[] = [
   /* 1 */ { kind: 'assign', file, line: 60, column: 5, text: 'grants := valid( grants + { t: g for t, g in theirs where t not in keys(grants) or earlier(grants[t].place, g.place) } )', field: 'grants' },
   /* 2 */ { kind: 'assign', file, line: 64, column: 5, text: 'held := valid({ t: g for t, g in held where t not in keys(grants) or not earlier(g.place, grants[t].place) })', field: 'held' },
   /* 3 */ { kind: 'assign', file, line: 65, column: 5, text: 'held := valid({ t: g for t, g in grants where not g.leased } + held)', field: 'held' },
-  /* 4 */ { kind: 'assign', file, line: 97, column: 5, text: 'position.index := position.index + 1', field: 'position' },
-  /* 5 */ { kind: 'assign', file, line: 98, column: 5, text: 'held[ticket] := Grant(place: position, standby: standby, leased: leased)', field: 'held' },
-  /* 6 */ { kind: 'if', file, line: 104, column: 8, text: 'ticket in keys(grants) or ticket not in keys(revoked) or revoked[ticket].ring != position.ring' },
-  /* 7 */ { kind: 'assign', file, line: 105, column: 7, text: 'revoked[ticket] := position', field: 'revoked' },
-  /* 8 */ { kind: 'when', file, line: 112, column: 10, text: 'ticket in keys(held) and held[ticket].leased', reason: 'it was revoked, or granted without an end' },
-  /* 9 */ { kind: 'assign', file, line: 115, column: 5, text: 'held := held - { ticket }', field: 'held' },
+  /* 4 */ { kind: 'assign', file, line: 95, column: 5, text: 'position.index := position.index + 1', field: 'position' },
+  /* 5 */ { kind: 'assign', file, line: 96, column: 5, text: 'held[ticket] := Grant(place: position, standby: standby, leased: leased)', field: 'held' },
+  /* 6 */ { kind: 'if', file, line: 102, column: 8, text: 'ticket in keys(grants) or ticket not in keys(revoked) or revoked[ticket].ring != position.ring' },
+  /* 7 */ { kind: 'assign', file, line: 103, column: 7, text: 'revoked[ticket] := position', field: 'revoked' },
+  /* 8 */ { kind: 'when', file, line: 110, column: 10, text: 'ticket in keys(held) and held[ticket].leased', reason: 'it was revoked, or granted without an end' },
+  /* 9 */ { kind: 'assign', file, line: 113, column: 5, text: 'held := held - { ticket }', field: 'held' },
   /* 10 */ { kind: 'assign', file, line: 36, column: 22, text: 'position := Place(ring: ring, index: 0)', field: 'position' },
   /* 11 */ { kind: 'assign', file, line: 40, column: 5, text: 'grants := {}', field: 'grants' },
   /* 12 */ { kind: 'assign', file, line: 41, column: 5, text: 'revocations := {}', field: 'revocations' },
   /* 13 */ { kind: 'if', file, line: 43, column: 8, text: 'held != {} or revoked != {}' },
   /* 14 */ { kind: 'where', file, line: 50, column: 39, text: 'ring == position.ring' },
   /* 15 */ { kind: 'where', file, line: 51, column: 42, text: 'ring == position.ring' },
-  /* 16 */ { kind: 'if', file, line: 84, column: 12, text: 'from != self' },
-  /* 17 */ { kind: 'if', file, line: 85, column: 12, text: 'not armed(expires(ticket))' },
-  /* 18 */ { kind: 'if', file, line: 87, column: 49, text: 'granted' },
+  /* 16 */ { kind: 'when', file, line: 74, column: 10, text: 'order is LeaseTicket(ticket, validFor, _)', reason: 'it is no lease' },
+  /* 17 */ { kind: 'if', file, line: 82, column: 12, text: 'from != self' },
+  /* 18 */ { kind: 'if', file, line: 83, column: 12, text: 'not armed(expires(ticket))' },
+  /* 19 */ { kind: 'if', file, line: 85, column: 49, text: 'granted' },
 ]
 
 const rules: Rules<LeasesConfig, LeasesState> = {
@@ -397,7 +397,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: 'f502a091db009c13c9dc6238d312fc6f3133ae51f5f4ea327379bd16d08b36e9',
+  hash: '571a985c50632ad22a9a1e67d293007db0416e016b56083cdab08f18b363b1c1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -50,7 +50,7 @@ const { int, itemAt, valueAt } = partialOps(file)
 
 /**
  * The node names of a migration's source and target, as histories record them.
- * (spec/cluster/migration.mu:122)
+ * (spec/cluster/migration.mu:119)
  */
 export type Route = Rec & { readonly source: string; readonly target: string }
 
@@ -192,28 +192,26 @@ export function stepsByName(steps: SortedMap<number, Step>): SortedMap<string, S
       const { job } = it
       const key = job.name
       all = put(all, key, union(get(all, job.name) ?? emptySet<number>(), setOf<number>([id])))
-    } else {
-      // it is of no resource
-    }
+    } else {}
   }
   return all
 }
 
 /**
  * Whether a host needs another probe: its history shows the resource as stopped, or it has one of the steps `ahead`. A host with
- * neither a history nor a first probe is excluded from resource discovery. (spec/cluster/migration.mu:96)
+ * neither a history nor a first probe is excluded from resource discovery. (spec/cluster/migration.mu:93)
  */
 export function seemsInactive(work: Work_, host: number, probe: Job, ahead: SortedMap<number, Step>): boolean {
-  if (!itemAt(work.hosts, host, '97:10').online || itemAt(work.hosts, host, '97:37').unclean) {
+  if (!itemAt(work.hosts, host, '94:10').online || itemAt(work.hosts, host, '94:37').unclean) {
     return false
   }
-  const outcomes = outcomesOf(ownOf(itemAt(work.cib.nodes, host, '98:35')), probe)
+  const outcomes = outcomesOf(ownOf(itemAt(work.cib.nodes, host, '95:35')), probe)
   return size(outcomes) !== 0 && !mayRun(outcomes) || ahead.values.some(s => hostOf(s) === host)
 }
 
 /**
  * The `migrate_from` steps that follow a successful `migrate_to`. They run even after an abort, which must not leave the resource
- * paused. (spec/cluster/migration.mu:104)
+ * paused. (spec/cluster/migration.mu:101)
  */
 export function arrivals(steps: SortedMap<number, Step>, job: Job): SortedSet<number> {
   return setOf<number>(
@@ -226,7 +224,7 @@ export function arrivals(steps: SortedMap<number, Step>, job: Job): SortedSet<nu
 /**
  * Disables migration where a resource must move by stop and start. A resource that depends on a ticket could arrive unnoticed in a
  * partition that has just lost the ticket. A resource with changed parameters must restart anyway. Satellites do not record
- * migrations, so nothing migrates in a cluster that has any. (spec/cluster/migration.mu:110)
+ * migrations, so nothing migrates in a cluster that has any. (spec/cluster/migration.mu:107)
  */
 export function withSafeMigrations(cib: Cib): Cib {
   if (size(migratable(cib)) === 0) {
@@ -252,26 +250,26 @@ export function withSafeMigrations(cib: Cib): Cib {
   })
 }
 
-/** The route of each `migrate_to` and `migrate_from` step. (spec/cluster/migration.mu:125) */
+/** The route of each `migrate_to` and `migrate_from` step. (spec/cluster/migration.mu:122) */
 export function routesOf(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Route> {
   return mapOf<number, Route>(
     pairs(steps).filter(([id, s]) => among<string>(taskOf(s), 'migrate_to', 'migrate_from')).map(
-      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '127:23').resource ?? 0)] as const
+      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '124:23').resource ?? 0)] as const
     ),
   )
 }
 
-/** spec/cluster/migration.mu:131 */
+/** spec/cluster/migration.mu:128 */
 export function routeOf(work: Work_, r: number): Route {
   return Route$({
-    source: itemAt(work.hosts, current(work, r) ?? 0, '132:17').name,
-    target: itemAt(work.hosts, itemAt(work.resources, r, '132:76').place ?? 0, '132:65').name,
+    source: itemAt(work.hosts, current(work, r) ?? 0, '129:17').name,
+    target: itemAt(work.hosts, itemAt(work.resources, r, '129:76').place ?? 0, '129:65').name,
   })
 }
 
 /**
  * Adds the route to a pending operation. If the parameters changed during the migration, the resource arrives with the old ones.
- * (spec/cluster/migration.mu:135)
+ * (spec/cluster/migration.mu:132)
  */
 export function routed(own: Own, job: Job, route: Route, cib: Cib): Own {
   const old = cib.nodes.items.some(

@@ -153,39 +153,37 @@ export function causesOf(work: Work_, stops: List<Planned>): List<Cause> {
   let causes: List<Cause> = List.of<Cause>()
   for (const stop of stops.items) {
     const left = recoveriesLeft(work, stop.resource, stop.host)
-    if (left === null) {
-      // it has not failed here
-    } else {
-      const dependents = dependentsAmong(work.cib, itemAt(work.resources, stop.resource, '72:52').entry, stopping)
+    if (left !== null) {
+      const dependents = dependentsAmong(work.cib, itemAt(work.resources, stop.resource, '70:50').entry, stopping)
       causes = append(causes, Cause$({ resource: stop.resource, left, dependents }))
-    }
+    } else {}
   }
   return causes
 }
 
 /**
  * `migration-threshold` minus the fail count on this node, which includes the current failure.
- * (spec/cluster/recovery.mu:81)
+ * (spec/cluster/recovery.mu:78)
  */
 export function recoveriesLeft(work: Work_, r: number, host: number): number | null {
-  const resource = itemAt(work.resources, r, '82:18')
+  const resource = itemAt(work.resources, r, '79:18')
   const count = unexpired(work, r, host, timeoutOf(work, r)).count
   if (!resource.failed || count === 0) {
     return null
   }
   const unlimited = resource.threshold === 0 || resource.threshold >= infinity && count < infinity
-  return unlimited ? infinity : Math.max(0, int(resource.threshold - count, '86:54'))
+  return unlimited ? infinity : Math.max(0, int(resource.threshold - count, '83:54'))
 }
 
 /**
  * The entries in `among` that are ordered after a primitive, directly or through other entries in `among`.
- * (spec/cluster/recovery.mu:90)
+ * (spec/cluster/recovery.mu:87)
  */
 export function dependentsAmong(cib: Cib, entry: number, among2: SortedSet<number>): SortedSet<number> {
   let found: SortedSet<number> = emptySet<number>()
   let latest: SortedSet<number> = setOf<number>([entry])
   for (let turn = 0; size(latest) !== 0; turn++) {
-    round(turn, 100000, '93:3')
+    round(turn, 100000, '90:3')
     let behind: SortedSet<number> = emptySet<number>()
     for (const e of latest.items) {
       behind = union(behind, orderedBehind(cib, e))
@@ -198,12 +196,12 @@ export function dependentsAmong(cib: Cib, entry: number, among2: SortedSet<numbe
 
 /**
  * The later members of the entry's ordered group, and the resources that a mandatory ordering starts after the entry or its parents.
- * (spec/cluster/recovery.mu:103)
+ * (spec/cluster/recovery.mu:100)
  */
 export function orderedBehind(cib: Cib, entry: number): SortedSet<number> {
   const own = lineage(cib, entry)
   let behind: SortedSet<number> = emptySet<number>()
-  for (const parent of own.items.map(e => itemAt(cib.resources, e, '106:18'))) {
+  for (const parent of own.items.map(e => itemAt(cib.resources, e, '103:18'))) {
     if (parent.sort === 'Group' && truth(merged(parent.meta, nobody), 'ordered', true)) {
       behind = union(behind, setOf<number>(parent.members.items.filter(m => m > entry)))
     }
@@ -220,7 +218,6 @@ export function orderedBehind(cib: Cib, entry: number): SortedSet<number> {
         }
       }
       {
-        // it stops nothing for this one
         break matched
       }
     }
@@ -228,22 +225,22 @@ export function orderedBehind(cib: Cib, entry: number): SortedSet<number> {
   return behind
 }
 
-/** A resource's entry and the entries of all groups and clones that contain it. (spec/cluster/recovery.mu:125) */
+/** A resource's entry and the entries of all groups and clones that contain it. (spec/cluster/recovery.mu:119) */
 export function lineage(cib: Cib, entry: number): SortedSet<number> {
   return nested(
     () => {
-      const parent = itemAt(cib.resources, entry, '125:52').parent
+      const parent = itemAt(cib.resources, entry, '119:52').parent
       if (parent === null) return setOf<number>([entry])
       return union(setOf<number>([entry]), lineage(cib, parent))
     },
-    '125:1',
+    '119:1',
   )
 }
 
 /**
  * The settling stops that are due. A settling stop repeats the stop of an inactive resource, to inform its agent that an announced
  * restart on this node has been abandoned. `promised` holds the stops that announced one.
- * (spec/cluster/recovery.mu:134)
+ * (spec/cluster/recovery.mu:128)
  */
 export function givenUp(transition: Transition, host: number, promised: SortedSet<Job>): SortedMap<Job, Notice> {
   if (size(promised) === 0) {
@@ -264,10 +261,10 @@ export function givenUp(transition: Transition, host: number, promised: SortedSe
 
 /**
  * Whether the resource is managed and inactive on the host, and the host is online, clean and not in maintenance.
- * (spec/cluster/recovery.mu:148)
+ * (spec/cluster/recovery.mu:142)
  */
 export function mayStop(work: Work_, job: Job, host: number): boolean {
-  const node = itemAt(work.hosts, host, '149:14')
+  const node = itemAt(work.hosts, host, '143:14')
   const instances = new List<Resource>(
     work.resources.items.filter(r => r.name === job.name && (job.number === null || r.number === job.number)),
   )

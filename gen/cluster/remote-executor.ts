@@ -241,7 +241,7 @@ function onStart(x: RemoteExecutorWork): void {
 function onInherited(x: RemoteExecutorWork, { probes }: Inherited): void {
   const { state } = x
   for (const job of keysOf(probes).items) {
-    state.own = x.wrote(3, outdated(begun(state.own, job), intersect(setOf<string>([job.name]), state.redefined)))
+    state.own = x.wrote(4, outdated(begun(state.own, job), intersect(setOf<string>([job.name]), state.redefined)))
     x.emit(Execute$({ kind: 'Execute', job, action: -1 }))
   }
 }
@@ -249,45 +249,45 @@ function onInherited(x: RemoteExecutorWork, { probes }: Inherited): void {
 /** spec/cluster/remote-executor.mu:73 */
 function onAttached(x: RemoteExecutorWork, { parent }: Attached): void {
   const { state } = x
-  state.master = x.wrote(4, parent)
-  state.tenure = x.wrote(5, null)
-  state.holds = x.wrote(6, false)
+  state.master = x.wrote(5, parent)
+  state.tenure = x.wrote(6, null)
+  state.holds = x.wrote(7, false)
 }
 
 /** spec/cluster/remote-executor.mu:79 */
 function onDetached(x: RemoteExecutorWork): void {
   const { state } = x
-  state.master = x.wrote(7, null)
-  state.holds = x.wrote(8, false)
+  state.master = x.wrote(8, null)
+  state.holds = x.wrote(9, false)
 }
 
 /** spec/cluster/remote-executor.mu:84 */
 function onEnquire(x: RemoteExecutorWork, { tenure: next, defined }: Enquire, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(9, state.master === peer)) return x.refuse(9) // an earlier parent
-  if (!x.asked(10, isLater(next, state.tenure))) return x.refuse(10) // an earlier tenure
-  state.tenure = x.wrote(11, next)
-  state.holds = x.wrote(12, true)
+  if (!x.asked(10, state.master === peer)) return x.refuse(10) // an earlier parent
+  if (!x.asked(11, isLater(next, state.tenure))) return x.refuse(11) // an earlier tenure
+  state.tenure = x.wrote(12, next)
+  state.holds = x.wrote(13, true)
   const changed = setOf<string>(
     pairs(defined).filter(([name2, at2]) => !same(get(state.definitions, name2), at2)).map(([name2, at2]) => name2),
   )
-  state.own = x.wrote(13, outdated(state.own, changed))
-  state.definitions = x.wrote(14, defined)
-  state.redefined = x.wrote(15, intersect(union(state.redefined, changed), keysOf(defined)))
+  state.own = x.wrote(14, outdated(state.own, changed))
+  state.definitions = x.wrote(15, defined)
+  state.redefined = x.wrote(16, intersect(union(state.redefined, changed), keysOf(defined)))
   render(x, WholeState$({ kind: 'WholeState', own: state.own }))
 }
 
-/** spec/cluster/remote-executor.mu:104 */
+/** spec/cluster/remote-executor.mu:102 */
 function onDirect(x: RemoteExecutorWork, { tenure: theirs, directive, notice, call }: Direct, peer: NodeId): void {
   const { state } = x
   // the ring has a later report, which lacks this
-  if (!x.asked(16, state.holds && state.master === peer && same(state.tenure, theirs))) return x.refuse(16)
+  if (!x.asked(17, state.holds && state.master === peer && same(state.tenure, theirs))) return x.refuse(17)
   if (directive.kind === 'BeginJob') {
     const { job, action, fatal: now } = directive
-    state.fatal = x.wrote(17, now)
-    state.own = x.wrote(18, begun(state.own, job))
-    if (x.asked(19, job.task === 'start')) {
-      state.redefined = x.wrote(20, without(state.redefined, setOf<string>([job.name])))
+    state.fatal = x.wrote(18, now)
+    state.own = x.wrote(19, begun(state.own, job))
+    if (x.asked(20, job.task === 'start')) {
+      state.redefined = x.wrote(21, without(state.redefined, setOf<string>([job.name])))
     }
     x.emit(Supplied$({ kind: 'Supplied', job, call }))
     if (notice !== null) {
@@ -298,57 +298,57 @@ function onDirect(x: RemoteExecutorWork, { tenure: theirs, directive, notice, ca
     x.emit(Execute$({ kind: 'Execute', job, action }))
   } else if (directive.kind === 'CancelJob') {
     const { job: job2 } = directive
-    state.own = x.wrote(21, unwatched(state.own, job2))
+    state.own = x.wrote(22, unwatched(state.own, job2))
     x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
   } else if (directive.kind === 'ForgiveFailures') {
     const { name: name2 } = directive
-    state.own = x.wrote(22, forgiven(state.own, name2))
+    state.own = x.wrote(23, forgiven(state.own, name2))
   } else if (directive.kind === 'ForgetHistory') {
     const { name: name3 } = directive
-    state.own = x.wrote(23, forgotten(state.own, name3))
+    state.own = x.wrote(24, forgotten(state.own, name3))
   } else if (directive.kind === 'EraseHistories') {
     const { names, kept } = directive
-    state.own = x.wrote(24, erased(state.own, names, kept))
+    state.own = x.wrote(25, erased(state.own, names, kept))
   } else if (directive.kind === 'MarkUnfenced') {
-    state.own = x.wrote(25, unfenced(state.own))
+    state.own = x.wrote(26, unfenced(state.own))
   } else {
-    if (x.asked(26, !state.resigning)) {
+    if (x.asked(27, !state.resigning)) {
       x.emit(FencedAlive$({ kind: 'FencedAlive' }))
     }
     leave(x)
   }
 }
 
-/** spec/cluster/remote-executor.mu:134 */
+/** spec/cluster/remote-executor.mu:132 */
 function onFinished(x: RemoteExecutorWork, { job, ending }: Finished): void {
   const { state } = x
   // a recurring operation finds what it did before
-  if (!x.asked(27, job.interval === 0 || isNews(state.own, job, ending))) return x.refuse(27)
-  state.own = x.wrote(28, ended(state.own, job, ending, state.fatal))
+  if (!x.asked(28, job.interval === 0 || isNews(state.own, job, ending))) return x.refuse(28)
+  state.own = x.wrote(29, ended(state.own, job, ending, state.fatal))
   render(x, JobResult$({ kind: 'JobResult', job, ending }))
 }
 
-/** spec/cluster/remote-executor.mu:142 */
+/** spec/cluster/remote-executor.mu:140 */
 function onResign(x: RemoteExecutorWork): void {
   const { config, state } = x
-  state.resigning = x.wrote(29, true)
-  state.own = x.wrote(30, marked(state.own, 'shutdown', flag(true)))
+  state.resigning = x.wrote(30, true)
+  state.own = x.wrote(31, marked(state.own, 'shutdown', flag(true)))
   render(x, ShutdownWanted$({ kind: 'ShutdownWanted' }))
   x.arm(parting, config.parting)
   x.arm(escalation, config.escalation)
 }
 
-/** spec/cluster/remote-executor.mu:149 */
+/** spec/cluster/remote-executor.mu:147 */
 function onParting(x: RemoteExecutorWork): void {
   const { config, state } = x
-  if (x.asked(31, state.holds || size(activeIn(state.own)) !== 0)) {
+  if (x.asked(32, state.holds || size(activeIn(state.own)) !== 0)) {
     x.arm(parting, config.parting)
   } else {
     escalate(x)
   }
 }
 
-/** spec/cluster/remote-executor.mu:152 */
+/** spec/cluster/remote-executor.mu:150 */
 function onEscalation(x: RemoteExecutorWork): void {
   escalate(x)
 }
@@ -356,32 +356,25 @@ function onEscalation(x: RemoteExecutorWork): void {
 /** Sends a report to the parent, if there is a valid tenure. (spec/cluster/remote-executor.mu:97) */
 function render(x: RemoteExecutorWork, account: Account): void {
   const { self, state } = x
+  if (!x.asked(0, state.tenure !== null)) return // the next tenure begins with all of its state
   const t = state.tenure
-  matched: {
-    if (t !== null) {
-      if (x.asked(0, state.holds)) {
-        x.send(Render$({ kind: 'Render', tenure: t, account }), state.master ?? self)
-        break matched
-      }
-    }
-    {
-      // the next tenure begins with all of its state
-      break matched
-    }
-  }
+  if (t !== null) {
+    if (!x.asked(1, state.holds)) return // the next tenure begins with all of its state
+    x.send(Render$({ kind: 'Render', tenure: t, account }), state.master ?? self)
+  } else {}
 }
 
-/** Exits without a clean shutdown. (spec/cluster/remote-executor.mu:156) */
+/** Exits without a clean shutdown. (spec/cluster/remote-executor.mu:154) */
 function escalate(x: RemoteExecutorWork): void {
   x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
   leave(x)
 }
 
-/** spec/cluster/remote-executor.mu:160 */
+/** spec/cluster/remote-executor.mu:158 */
 function leave(x: RemoteExecutorWork): void {
   const { state } = x
-  x.become(1, 'Dismissed')
-  state.holds = x.wrote(2, false)
+  x.become(2, 'Dismissed')
+  state.holds = x.wrote(3, false)
   x.cancel(parting)
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
@@ -400,38 +393,39 @@ const settings: Settings<RemoteExecutorConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'where', file, line: 99, column: 21, text: 'holds' },
-  /* 1 */ { kind: 'assign', file, line: 161, column: 5, text: 'become Dismissed', field: 'phase' },
-  /* 2 */ { kind: 'assign', file, line: 162, column: 5, text: 'holds := false', field: 'holds' },
-  /* 3 */ { kind: 'assign', file, line: 68, column: 7, text: 'own := outdated(begun(own, job), { job.name } & redefined)', field: 'own' },
-  /* 4 */ { kind: 'assign', file, line: 74, column: 5, text: 'master := Some(parent)', field: 'master' },
-  /* 5 */ { kind: 'assign', file, line: 76, column: 5, text: 'tenure := None', field: 'tenure' },
-  /* 6 */ { kind: 'assign', file, line: 77, column: 5, text: 'holds := false', field: 'holds' },
-  /* 7 */ { kind: 'assign', file, line: 80, column: 5, text: 'master := None', field: 'master' },
-  /* 8 */ { kind: 'assign', file, line: 81, column: 5, text: 'holds := false', field: 'holds' },
-  /* 9 */ { kind: 'when', file, line: 85, column: 10, text: 'master == Some(peer)', reason: 'an earlier parent' },
-  /* 10 */ { kind: 'when', file, line: 86, column: 10, text: 'isLater(next, tenure)', reason: 'an earlier tenure' },
-  /* 11 */ { kind: 'assign', file, line: 87, column: 5, text: 'tenure := Some(next)', field: 'tenure' },
-  /* 12 */ { kind: 'assign', file, line: 88, column: 5, text: 'holds := true', field: 'holds' },
-  /* 13 */ { kind: 'assign', file, line: 90, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
-  /* 14 */ { kind: 'assign', file, line: 91, column: 5, text: 'definitions := defined', field: 'definitions' },
-  /* 15 */ { kind: 'assign', file, line: 92, column: 5, text: 'redefined := (redefined + changed) & keys(defined)', field: 'redefined' },
-  /* 16 */ { kind: 'when', file, line: 105, column: 10, text: 'holds and master == Some(peer) and tenure == Some(theirs)', reason: 'the ring has a later report, which lacks this' },
-  /* 17 */ { kind: 'assign', file, line: 108, column: 9, text: 'fatal := now', field: 'fatal' },
-  /* 18 */ { kind: 'assign', file, line: 109, column: 9, text: 'own := begun(own, job)', field: 'own' },
-  /* 19 */ { kind: 'if', file, line: 110, column: 12, text: 'job.task == "start"' },
-  /* 20 */ { kind: 'assign', file, line: 110, column: 34, text: 'redefined := redefined - { job.name }', field: 'redefined' },
-  /* 21 */ { kind: 'assign', file, line: 119, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
-  /* 22 */ { kind: 'assign', file, line: 122, column: 32, text: 'own := forgiven(own, name)', field: 'own' },
-  /* 23 */ { kind: 'assign', file, line: 123, column: 30, text: 'own := forgotten(own, name)', field: 'own' },
-  /* 24 */ { kind: 'assign', file, line: 124, column: 38, text: 'own := erased(own, names, kept)', field: 'own' },
-  /* 25 */ { kind: 'assign', file, line: 125, column: 23, text: 'own := unfenced(own)', field: 'own' },
-  /* 26 */ { kind: 'if', file, line: 127, column: 12, text: 'not resigning' },
-  /* 27 */ { kind: 'when', file, line: 135, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
-  /* 28 */ { kind: 'assign', file, line: 136, column: 5, text: 'own := ended(own, job, ending, fatal)', field: 'own' },
-  /* 29 */ { kind: 'assign', file, line: 143, column: 5, text: 'resigning := true', field: 'resigning' },
-  /* 30 */ { kind: 'assign', file, line: 144, column: 5, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
-  /* 31 */ { kind: 'if', file, line: 150, column: 8, text: 'holds or activeIn(own) != []' },
+  /* 0 */ { kind: 'when', file, line: 98, column: 10, text: 'tenure is Some(t) and holds', reason: 'the next tenure begins with all of its state' },
+  /* 1 */ { kind: 'when', file, line: 98, column: 32, text: 'holds', reason: 'the next tenure begins with all of its state' },
+  /* 2 */ { kind: 'assign', file, line: 159, column: 5, text: 'become Dismissed', field: 'phase' },
+  /* 3 */ { kind: 'assign', file, line: 160, column: 5, text: 'holds := false', field: 'holds' },
+  /* 4 */ { kind: 'assign', file, line: 68, column: 7, text: 'own := outdated(begun(own, job), { job.name } & redefined)', field: 'own' },
+  /* 5 */ { kind: 'assign', file, line: 74, column: 5, text: 'master := Some(parent)', field: 'master' },
+  /* 6 */ { kind: 'assign', file, line: 76, column: 5, text: 'tenure := None', field: 'tenure' },
+  /* 7 */ { kind: 'assign', file, line: 77, column: 5, text: 'holds := false', field: 'holds' },
+  /* 8 */ { kind: 'assign', file, line: 80, column: 5, text: 'master := None', field: 'master' },
+  /* 9 */ { kind: 'assign', file, line: 81, column: 5, text: 'holds := false', field: 'holds' },
+  /* 10 */ { kind: 'when', file, line: 85, column: 10, text: 'master == Some(peer)', reason: 'an earlier parent' },
+  /* 11 */ { kind: 'when', file, line: 86, column: 10, text: 'isLater(next, tenure)', reason: 'an earlier tenure' },
+  /* 12 */ { kind: 'assign', file, line: 87, column: 5, text: 'tenure := Some(next)', field: 'tenure' },
+  /* 13 */ { kind: 'assign', file, line: 88, column: 5, text: 'holds := true', field: 'holds' },
+  /* 14 */ { kind: 'assign', file, line: 90, column: 5, text: 'own := outdated(own, changed)', field: 'own' },
+  /* 15 */ { kind: 'assign', file, line: 91, column: 5, text: 'definitions := defined', field: 'definitions' },
+  /* 16 */ { kind: 'assign', file, line: 92, column: 5, text: 'redefined := (redefined + changed) & keys(defined)', field: 'redefined' },
+  /* 17 */ { kind: 'when', file, line: 103, column: 10, text: 'holds and master == Some(peer) and tenure == Some(theirs)', reason: 'the ring has a later report, which lacks this' },
+  /* 18 */ { kind: 'assign', file, line: 106, column: 9, text: 'fatal := now', field: 'fatal' },
+  /* 19 */ { kind: 'assign', file, line: 107, column: 9, text: 'own := begun(own, job)', field: 'own' },
+  /* 20 */ { kind: 'if', file, line: 108, column: 12, text: 'job.task == "start"' },
+  /* 21 */ { kind: 'assign', file, line: 108, column: 34, text: 'redefined := redefined - { job.name }', field: 'redefined' },
+  /* 22 */ { kind: 'assign', file, line: 117, column: 9, text: 'own := unwatched(own, job)', field: 'own' },
+  /* 23 */ { kind: 'assign', file, line: 120, column: 32, text: 'own := forgiven(own, name)', field: 'own' },
+  /* 24 */ { kind: 'assign', file, line: 121, column: 30, text: 'own := forgotten(own, name)', field: 'own' },
+  /* 25 */ { kind: 'assign', file, line: 122, column: 38, text: 'own := erased(own, names, kept)', field: 'own' },
+  /* 26 */ { kind: 'assign', file, line: 123, column: 23, text: 'own := unfenced(own)', field: 'own' },
+  /* 27 */ { kind: 'if', file, line: 125, column: 12, text: 'not resigning' },
+  /* 28 */ { kind: 'when', file, line: 133, column: 10, text: 'job.interval == 0 or isNews(own, job, ending)', reason: 'a recurring operation finds what it did before' },
+  /* 29 */ { kind: 'assign', file, line: 134, column: 5, text: 'own := ended(own, job, ending, fatal)', field: 'own' },
+  /* 30 */ { kind: 'assign', file, line: 141, column: 5, text: 'resigning := true', field: 'resigning' },
+  /* 31 */ { kind: 'assign', file, line: 142, column: 5, text: 'own := marked(own, "shutdown", Some(flag(true)))', field: 'own' },
+  /* 32 */ { kind: 'if', file, line: 148, column: 8, text: 'holds or activeIn(own) != []' },
 ]
 
 const rules: Rules<RemoteExecutorConfig, RemoteExecutorState> = {
@@ -459,7 +453,7 @@ export const RemoteExecutor: Machine<RemoteExecutorConfig, RemoteExecutorState, 
   kind: 'machine',
   name: 'RemoteExecutor',
   module: 'cluster/remote-executor',
-  hash: 'e401b9f6049cc3aab8458c345e44541100b54d35ffe25c927a1957e354a93d5a',
+  hash: 'f5c5424991429786736a7743a190fe3320ba9abd6ba9be3718a492f15f91e9da',
   config: settings.fields,
   phases: ['Working', 'Dismissed'],
   state: rules.state,

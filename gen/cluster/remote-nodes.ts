@@ -30,7 +30,6 @@ import {
   configure,
   firstState,
   ignoring,
-  onlyFor,
   takeStep,
 } from '../../src/core/reduce.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
@@ -470,12 +469,7 @@ function react(name: string, phase: RemoteNodesPhase): Reaction<RemoteNodesWork>
     .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
     .with('Synchronized', () => (x, { body }) => onSynchronized(x, body as Synchronized))
     .with('Announced', () => match<RemoteNodesPhase, Reaction<RemoteNodesWork>>(phase)
-      .with('Dormant', () => onlyFor(
-        'word',
-        ['Misses'],
-        'it is for another machine, or of an earlier ring',
-        (x, { body }) => onAnnouncedInDormant(x, body as Announced),
-      ))
+      .with('Dormant', () => (x, { body }) => onAnnouncedInDormant(x, body as Announced))
       .with('Tracking', () => (x, { body }) => onAnnouncedInTracking(x, body as Announced))
       .exhaustive())
     .with('Expecting', () => (x, { body }) => onExpecting(x, body as Expecting))
@@ -516,181 +510,174 @@ function react(name: string, phase: RemoteNodesPhase): Reaction<RemoteNodesWork>
 /** spec/cluster/remote-nodes.mu:117 */
 function onCibLoaded(x: RemoteNodesWork, { stored }: CibLoaded): void {
   const { state } = x
+  if (!x.asked(46, stored !== null)) return x.refuse(46) // nothing has changed yet
   if (stored !== null) {
-    state.defined = x.wrote(46, stored.current.defined)
-  } else {
-    x.ignore('nothing has changed yet')
-  }
+    state.defined = x.wrote(47, stored.current.defined)
+  } else {}
 }
 
-/** spec/cluster/remote-nodes.mu:123 */
+/** spec/cluster/remote-nodes.mu:121 */
 function onSaveCib(x: RemoteNodesWork, { stored }: SaveCib): void {
   const { state } = x
-  state.defined = x.wrote(47, stored.current.defined)
-  state.vetted = x.wrote(48, emptySet<NodeId>())
+  state.defined = x.wrote(48, stored.current.defined)
+  state.vetted = x.wrote(49, emptySet<NodeId>())
   // all members store it before they say what they miss
-  if (!x.asked(49, state.phase === 'Tracking')) return x.refuse(49)
-  state.revised = x.wrote(50, true)
+  if (!x.asked(50, state.phase === 'Tracking')) return x.refuse(50)
+  state.revised = x.wrote(51, true)
 }
 
-/** spec/cluster/remote-nodes.mu:129 */
+/** spec/cluster/remote-nodes.mu:127 */
 function onRemotesSettled(x: RemoteNodesWork, { nodes }: RemotesSettled): void {
   const { state } = x
-  state.vetted = x.wrote(51, union(state.vetted, nodes))
+  state.vetted = x.wrote(52, union(state.vetted, nodes))
 }
 
-/** spec/cluster/remote-nodes.mu:133 */
+/** spec/cluster/remote-nodes.mu:131 */
 function onTransitional(x: RemoteNodesWork): void {
   suspend(x, emptySet<NodeId>())
 }
 
-/** spec/cluster/remote-nodes.mu:134 */
+/** spec/cluster/remote-nodes.mu:132 */
 function onRegular(x: RemoteNodesWork, { ring, members }: Regular): void {
   const { state } = x
   suspend(x, members)
-  state.current = x.wrote(52, ring)
+  state.current = x.wrote(53, ring)
 }
 
-/** spec/cluster/remote-nodes.mu:149 */
+/** spec/cluster/remote-nodes.mu:147 */
 function onSynchronized(x: RemoteNodesWork, { cluster }: Synchronized): void {
   const { state } = x
   // there is nothing to agree on
-  if (!x.asked(53, size(satellitesOf(cluster)) !== 0 && size(state.peers) !== 0)) return x.refuse(53)
+  if (!x.asked(54, size(satellitesOf(cluster)) !== 0 && size(state.peers) !== 0)) return x.refuse(54)
   x.emit(Announce$({
     kind: 'Announce',
     word: Misses$({ kind: 'Misses', ring: state.current, satellites: state.overdue, vetted: state.vetted }),
   }))
 }
 
-/** spec/cluster/remote-nodes.mu:153 */
+/** spec/cluster/remote-nodes.mu:151 */
 function onAnnouncedInDormant(x: RemoteNodesWork, { word, from: from2 }: Announced): void {
   const { state } = x
-  matched: {
-    if (word.kind === 'Misses') {
-      const { ring, satellites, vetted: theirs } = word
-      if (x.asked(54, same(ring, state.current) && has(state.peers, from2))) {
-        state.vouched = x.wrote(55, union(state.vouched, theirs))
-        if (x.asked(56, satellites !== null)) {
-          state.agreed = x.wrote(
-            57,
-            intersect(state.agreed ?? satellites ?? emptySet<NodeId>(), satellites ?? emptySet<NodeId>()),
-          )
-        }
-        state.capable = x.wrote(58, union(state.capable, setOf<NodeId>([from2])))
-        if (x.asked(59, same(state.capable, state.peers))) {
-          x.emit(AllKnowSatellites$({ kind: 'AllKnowSatellites' }))
-        }
-        break matched
-      }
+  if (!x.asked(55, word.kind === 'Misses')) return x.refuse(55) // it is for another machine, or of an earlier ring
+  if (word.kind === 'Misses') {
+    const { ring, satellites, vetted: theirs } = word
+    // it is for another machine, or of an earlier ring
+    if (!x.asked(56, same(ring, state.current) && has(state.peers, from2))) return x.refuse(56)
+    state.vouched = x.wrote(57, union(state.vouched, theirs))
+    if (x.asked(58, satellites !== null)) {
+      state.agreed = x.wrote(
+        59,
+        intersect(state.agreed ?? satellites ?? emptySet<NodeId>(), satellites ?? emptySet<NodeId>()),
+      )
     }
-    {
-      x.ignore('it is for another machine, or of an earlier ring')
-      break matched
+    state.capable = x.wrote(60, union(state.capable, setOf<NodeId>([from2])))
+    if (x.asked(61, same(state.capable, state.peers))) {
+      x.emit(AllKnowSatellites$({ kind: 'AllKnowSatellites' }))
     }
-  }
+  } else {}
 }
 
-/** spec/cluster/remote-nodes.mu:165 */
+/** spec/cluster/remote-nodes.mu:160 */
 function onExpecting(x: RemoteNodesWork, { satellites, unclean, acting, wait, redefined }: Expecting): void {
   const { state } = x
-  if (x.asked(60, state.phase === 'Dormant')) {
-    x.become(61, 'Tracking')
-    state.overdue = x.wrote(62, state.agreed)
-    state.vetted = x.wrote(63, state.vouched)
-    if (x.asked(64, !same(state.capable, state.peers))) {
+  if (x.asked(62, state.phase === 'Dormant')) {
+    x.become(63, 'Tracking')
+    state.overdue = x.wrote(64, state.agreed)
+    state.vetted = x.wrote(65, state.vouched)
+    if (x.asked(66, !same(state.capable, state.peers))) {
       beginRound(x)
     }
   }
   const added = without(satellites, state.listed)
-  state.listed = x.wrote(65, satellites)
-  state.acts = x.wrote(66, acting)
-  state.grace = x.wrote(67, wait)
-  if (x.asked(68, state.acts || state.overdue !== null)) {
-    state.overdue = x.wrote(69, intersect(state.overdue ?? emptySet<NodeId>(), unclean))
+  state.listed = x.wrote(67, satellites)
+  state.acts = x.wrote(68, acting)
+  state.grace = x.wrote(69, wait)
+  if (x.asked(70, state.acts || state.overdue !== null)) {
+    state.overdue = x.wrote(71, intersect(state.overdue ?? emptySet<NodeId>(), unclean))
   }
   for (const s of (redefined ? keysOf(state.liaisons) : without(keysOf(state.liaisons), state.listed)).items) {
     endTenure(x, s)
   }
   state.awaited = x.wrote(
-    70,
+    72,
     union(
       intersect(state.awaited, state.listed),
       without(intersect(added, unclean), state.overdue ?? emptySet<NodeId>()),
     ),
   )
-  state.gained = x.wrote(71, intersect(union(state.gained, intersect(added, state.linked)), state.listed))
+  state.gained = x.wrote(73, intersect(union(state.gained, intersect(added, state.linked)), state.listed))
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:188 */
+/** spec/cluster/remote-nodes.mu:183 */
 function onLinked(x: RemoteNodesWork, { satellite }: Linked): void {
   const { state } = x
-  state.linked = x.wrote(72, union(state.linked, setOf<NodeId>([satellite])))
-  if (!x.asked(73, state.phase === 'Tracking')) return x.refuse(73) // the next ring hears of it
-  state.gained = x.wrote(74, union(state.gained, intersect(setOf<NodeId>([satellite]), state.listed)))
+  state.linked = x.wrote(74, union(state.linked, setOf<NodeId>([satellite])))
+  if (!x.asked(75, state.phase === 'Tracking')) return x.refuse(75) // the next ring hears of it
+  state.gained = x.wrote(76, union(state.gained, intersect(setOf<NodeId>([satellite]), state.listed)))
   announce(x)
 }
 
-/** spec/cluster/remote-nodes.mu:194 */
+/** spec/cluster/remote-nodes.mu:189 */
 function onUnlinked(x: RemoteNodesWork, { satellite }: Unlinked): void {
   const { state } = x
-  state.linked = x.wrote(75, without(state.linked, setOf<NodeId>([satellite])))
-  if (!x.asked(76, state.phase === 'Tracking')) return x.refuse(76) // the next ring does not hear of it
-  state.gained = x.wrote(77, without(state.gained, setOf<NodeId>([satellite])))
-  state.broken = x.wrote(78, union(state.broken, intersect(setOf<NodeId>([satellite]), state.listed)))
+  state.linked = x.wrote(77, without(state.linked, setOf<NodeId>([satellite])))
+  if (!x.asked(78, state.phase === 'Tracking')) return x.refuse(78) // the next ring does not hear of it
+  state.gained = x.wrote(79, without(state.gained, setOf<NodeId>([satellite])))
+  state.broken = x.wrote(80, union(state.broken, intersect(setOf<NodeId>([satellite]), state.listed)))
   announce(x)
 }
 
-/** spec/cluster/remote-nodes.mu:210 */
+/** spec/cluster/remote-nodes.mu:205 */
 function onRender(x: RemoteNodesWork, { tenure, account }: Render, satellite: NodeId): void {
   const { self } = x
-  if (!x.asked(79, isHeld(x, satellite, tenure, self))) return x.refuse(79) // of an earlier tenure
+  if (!x.asked(81, isHeld(x, satellite, tenure, self))) return x.refuse(81) // of an earlier tenure
   x.emit(Announce$({ kind: 'Announce', word: Relays$({ kind: 'Relays', satellite, tenure, account }) }))
 }
 
-/** spec/cluster/remote-nodes.mu:225 */
+/** spec/cluster/remote-nodes.mu:220 */
 function onAnnouncedInTracking(x: RemoteNodesWork, { word, from: from2 }: Announced): void {
   const { state } = x
   matched: {
     if (word.kind === 'Connects') {
       const { ring, gained: more, broken: fewer } = word
-      if (x.asked(80, same(ring, state.current))) {
+      if (x.asked(82, same(ring, state.current))) {
         connect(x, from2, intersect(more, state.listed), fewer)
         break matched
       }
     }
     if (word.kind === 'Relays') {
       const { satellite, tenure, account } = word
-      if (x.asked(81, isHeld(x, satellite, tenure, from2))) {
+      if (x.asked(83, isHeld(x, satellite, tenure, from2))) {
         hear(x, satellite, account)
         break matched
       }
     }
     if (word.kind === 'Noted') {
       const { ring: ring2 } = word
-      if (x.asked(82, same(ring2, state.current))) {
-        state.silent = x.wrote(83, without(state.silent, setOf<NodeId>([from2])))
-        state.capable = x.wrote(84, union(state.capable, setOf<NodeId>([from2])))
-        if (x.asked(85, size(state.silent) === 0)) {
-          state.noting = x.wrote(86, emptySet<NodeId>())
+      if (x.asked(84, same(ring2, state.current))) {
+        state.silent = x.wrote(85, without(state.silent, setOf<NodeId>([from2])))
+        state.capable = x.wrote(86, union(state.capable, setOf<NodeId>([from2])))
+        if (x.asked(87, size(state.silent) === 0)) {
+          state.noting = x.wrote(88, emptySet<NodeId>())
         }
         break matched
       }
     }
     if (word.kind === 'GoesOn') {
       const { ring: ring3 } = word
-      if (x.asked(87, same(ring3, state.current) && state.lulling)) {
-        state.lulling = x.wrote(88, false)
-        state.excused = x.wrote(89, state.awaited)
+      if (x.asked(89, same(ring3, state.current) && state.lulling)) {
+        state.lulling = x.wrote(90, false)
+        state.excused = x.wrote(91, state.awaited)
         break matched
       }
     }
     if (word.kind === 'GivesUp') {
       const { ring: ring4, satellites } = word
-      if (x.asked(90, same(ring4, state.current) && state.acts && meets(satellites, state.timed))) {
+      if (x.asked(92, same(ring4, state.current) && state.acts && meets(satellites, state.timed))) {
         x.emit(GraceExpired$({ kind: 'GraceExpired', satellites: intersect(satellites, state.timed) }))
-        state.overdue = x.wrote(91, union(state.overdue ?? emptySet<NodeId>(), intersect(satellites, state.timed)))
-        state.awaited = x.wrote(92, without(state.awaited, intersect(satellites, state.timed)))
+        state.overdue = x.wrote(93, union(state.overdue ?? emptySet<NodeId>(), intersect(satellites, state.timed)))
+        state.awaited = x.wrote(94, without(state.awaited, intersect(satellites, state.timed)))
         break matched
       }
     }
@@ -702,66 +689,66 @@ function onAnnouncedInTracking(x: RemoteNodesWork, { word, from: from2 }: Announ
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:332 */
+/** spec/cluster/remote-nodes.mu:327 */
 function onSwitchedOffLate(x: RemoteNodesWork, { node }: SwitchedOffLate): void {
   const { state } = x
-  if (!x.asked(93, has(state.listed, node))) return x.refuse(93) // it is no satellite
-  state.switchedOff = x.wrote(94, union(state.switchedOff, setOf<NodeId>([node])))
+  if (!x.asked(95, has(state.listed, node))) return x.refuse(95) // it is no satellite
+  state.switchedOff = x.wrote(96, union(state.switchedOff, setOf<NodeId>([node])))
   x.arm(suspicion, 30000)
   skipGrace(x)
 }
 
-/** spec/cluster/remote-nodes.mu:339 */
+/** spec/cluster/remote-nodes.mu:334 */
 function onSuspicion(x: RemoteNodesWork): void {
   const { state } = x
-  state.switchedOff = x.wrote(95, emptySet<NodeId>())
+  state.switchedOff = x.wrote(97, emptySet<NodeId>())
 }
 
-/** spec/cluster/remote-nodes.mu:350 */
+/** spec/cluster/remote-nodes.mu:345 */
 function onLull(x: RemoteNodesWork): void {
   const { self, state } = x
-  if (!x.asked(96, self === min(state.peers, '351:18'))) return x.refuse(96) // the first member says it
+  if (!x.asked(98, self === min(state.peers, '346:18'))) return x.refuse(98) // the first member says it
   x.emit(Announce$({ kind: 'Announce', word: GoesOn$({ kind: 'GoesOn', ring: state.current }) }))
 }
 
-/** spec/cluster/remote-nodes.mu:355 */
+/** spec/cluster/remote-nodes.mu:350 */
 function onPatience(x: RemoteNodesWork): void {
   const { self, state } = x
-  if (!x.asked(97, self === min(state.peers, '356:18'))) return x.refuse(97) // the first member says it
+  if (!x.asked(99, self === min(state.peers, '351:18'))) return x.refuse(99) // the first member says it
   x.emit(Announce$({
     kind: 'Announce',
     word: GivesUp$({ kind: 'GivesUp', ring: state.current, satellites: state.timed }),
   }))
 }
 
-/** spec/cluster/remote-nodes.mu:363 */
+/** spec/cluster/remote-nodes.mu:358 */
 function onPlanned(x: RemoteNodesWork, { transition, cluster }: Planned): void {
   const { state } = x
-  state.notices = x.wrote(98, mapValues(keepKeys(cluster.hosts, state.linked), h => noticesOn(transition, h)))
+  state.notices = x.wrote(100, mapValues(keepKeys(cluster.hosts, state.linked), h => noticesOn(transition, h)))
 }
 
 /**
  * Every member sees each command, and the satellite's parent forwards it. `Dismiss` also ends the tenure.
- * (spec/cluster/remote-nodes.mu:368)
+ * (spec/cluster/remote-nodes.mu:363)
  */
 function onDirected(x: RemoteNodesWork, { node, directive }: Directed): void {
   const { state } = x
   const spared = same(directive, Dismiss$({ kind: 'Dismiss' })) && (has(state.unnoted, node) || has(state.noting, node))
-  if (x.asked(99, isParentOf(x, node) && valueAt(state.liaisons, node, '371:29').reported && !spared)) {
+  if (x.asked(101, isParentOf(x, node) && valueAt(state.liaisons, node, '366:29').reported && !spared)) {
     const notice = directive.kind === 'BeginJob'
       ? get(get(state.notices, node) ?? emptyMap<Job, Notice>(), directive.job)
       : null
-    const tenure = Tenure$({ ring: state.current, serial: valueAt(state.liaisons, node, '376:50').serial })
+    const tenure = Tenure$({ ring: state.current, serial: valueAt(state.liaisons, node, '371:50').serial })
     x.emit(Prepare$({ kind: 'Prepare', satellite: node, tenure, directive, notice }))
   }
-  if (!x.asked(100, same(directive, Dismiss$({ kind: 'Dismiss' })))) return x.refuse(100) // its tenure goes on
-  state.liaisons = x.wrote(101, dropKeys(state.liaisons, setOf<NodeId>([node])))
-  state.gained = x.wrote(102, union(state.gained, intersect(setOf<NodeId>([node]), state.linked)))
-  state.awaited = x.wrote(103, without(state.awaited, setOf<NodeId>([node])))
+  if (!x.asked(102, same(directive, Dismiss$({ kind: 'Dismiss' })))) return x.refuse(102) // its tenure goes on
+  state.liaisons = x.wrote(103, dropKeys(state.liaisons, setOf<NodeId>([node])))
+  state.gained = x.wrote(104, union(state.gained, intersect(setOf<NodeId>([node]), state.linked)))
+  state.awaited = x.wrote(105, without(state.awaited, setOf<NodeId>([node])))
   review(x)
 }
 
-/** spec/cluster/remote-nodes.mu:387 */
+/** spec/cluster/remote-nodes.mu:382 */
 function onPrepared(x: RemoteNodesWork, { satellite, tenure, directive, notice, call }: Prepared): void {
   const { state } = x
   x.send(
@@ -770,7 +757,7 @@ function onPrepared(x: RemoteNodesWork, { satellite, tenure, directive, notice, 
   )
 }
 
-/** spec/cluster/remote-nodes.mu:138 */
+/** spec/cluster/remote-nodes.mu:136 */
 function suspend(x: RemoteNodesWork, members: SortedSet<NodeId>): void {
   const { state } = x
   x.become(0, 'Dormant')
@@ -783,7 +770,7 @@ function suspend(x: RemoteNodesWork, members: SortedSet<NodeId>): void {
   x.cancel(suspicion)
 }
 
-/** Multicasts the changes in this node's connections. (spec/cluster/remote-nodes.mu:202) */
+/** Multicasts the changes in this node's connections. (spec/cluster/remote-nodes.mu:197) */
 function announce(x: RemoteNodesWork): void {
   const { state } = x
   // the next announcement has it
@@ -799,16 +786,16 @@ function announce(x: RemoteNodesWork): void {
 
 /**
  * Applies a `Connects`: ends the tenures of the broken connections (`fewer`), and starts tenures for the new ones (`more`).
- * (spec/cluster/remote-nodes.mu:249)
+ * (spec/cluster/remote-nodes.mu:244)
  */
 function connect(x: RemoteNodesWork, parent: NodeId, more: SortedSet<NodeId>, fewer: SortedSet<NodeId>): void {
   const { self, state } = x
   for (const s of intersect(fewer, keysOf(state.liaisons)).items) {
-    if (x.asked(9, valueAt(state.liaisons, s, '251:10').parent === parent)) {
+    if (x.asked(9, valueAt(state.liaisons, s, '246:10').parent === parent)) {
       endTenure(x, s)
     }
   }
-  state.serial = x.wrote(10, int(state.serial + 1, '253:15'))
+  state.serial = x.wrote(10, int(state.serial + 1, '248:15'))
   for (const s2 of more.items) {
     if (x.asked(11, has(keysOf(state.liaisons), s2))) {
       forgetState(x, s2)
@@ -828,17 +815,17 @@ function connect(x: RemoteNodesWork, parent: NodeId, more: SortedSet<NodeId>, fe
   )
 }
 
-/** Marks the state of a satellite that had reported as unknown again. (spec/cluster/remote-nodes.mu:265) */
+/** Marks the state of a satellite that had reported as unknown again. (spec/cluster/remote-nodes.mu:260) */
 function forgetState(x: RemoteNodesWork, satellite: NodeId): void {
   const { state } = x
-  if (!x.asked(16, valueAt(state.liaisons, satellite, '266:10').reported)) return // nothing was known
+  if (!x.asked(16, valueAt(state.liaisons, satellite, '261:10').reported)) return // nothing was known
   state.awaited = x.wrote(17, union(state.awaited, setOf<NodeId>([satellite])))
   x.emit(RemoteLost$({ kind: 'RemoteLost', node: satellite }))
 }
 
 /**
  * Ends a tenure. A parent that is still connected to the satellite starts the next one.
- * (spec/cluster/remote-nodes.mu:271)
+ * (spec/cluster/remote-nodes.mu:266)
  */
 function endTenure(x: RemoteNodesWork, satellite: NodeId): void {
   const { state } = x
@@ -847,16 +834,16 @@ function endTenure(x: RemoteNodesWork, satellite: NodeId): void {
   state.gained = x.wrote(19, union(state.gained, intersect(setOf<NodeId>([satellite]), state.linked)))
 }
 
-/** Passes a satellite's delivered report to the controller. (spec/cluster/remote-nodes.mu:278) */
+/** Passes a satellite's delivered report to the controller. (spec/cluster/remote-nodes.mu:273) */
 function hear(x: RemoteNodesWork, satellite: NodeId, account: Account): void {
   const { state } = x
   matched: {
     if (account.kind === 'WholeState') {
       const { own } = account
-      if (x.asked(20, !valueAt(state.liaisons, satellite, '280:33').reported)) {
+      if (x.asked(20, !valueAt(state.liaisons, satellite, '275:33').reported)) {
         state.liaisons = x.wrote(
           21,
-          put(state.liaisons, satellite, alter(valueAt(state.liaisons, satellite, '281:9'), { reported: true })),
+          put(state.liaisons, satellite, alter(valueAt(state.liaisons, satellite, '276:9'), { reported: true })),
         )
         state.unnoted = x.wrote(22, union(state.unnoted, setOf<NodeId>([satellite])))
         state.awaited = x.wrote(23, without(state.awaited, setOf<NodeId>([satellite])))
@@ -865,7 +852,7 @@ function hear(x: RemoteNodesWork, satellite: NodeId, account: Account): void {
           state.excused = x.wrote(26, emptySet<NodeId>())
         }
         if (x.asked(27, has(state.timed, satellite))) {
-          x.arm(patience, delay(state.grace, '288:33'))
+          x.arm(patience, delay(state.grace, '283:33'))
         }
         x.emit(RemoteFound$({ kind: 'RemoteFound', node: satellite, own }))
         break matched
@@ -873,13 +860,13 @@ function hear(x: RemoteNodesWork, satellite: NodeId, account: Account): void {
     }
     if (account.kind === 'JobResult') {
       const { job, ending } = account
-      if (x.asked(28, valueAt(state.liaisons, satellite, '291:36').reported)) {
+      if (x.asked(28, valueAt(state.liaisons, satellite, '286:36').reported)) {
         x.emit(RemoteRan$({ kind: 'RemoteRan', node: satellite, job, ending }))
         break matched
       }
     }
     if (account.kind === 'ShutdownWanted') {
-      if (x.asked(29, valueAt(state.liaisons, satellite, '296:28').reported)) {
+      if (x.asked(29, valueAt(state.liaisons, satellite, '291:28').reported)) {
         x.emit(RemoteRetires$({ kind: 'RemoteRetires', node: satellite }))
         break matched
       }
@@ -893,7 +880,7 @@ function hear(x: RemoteNodesWork, satellite: NodeId, account: Account): void {
 
 /**
  * Starts a round of `Noted`. Durable state is saved before a step's messages are sent, so `Noted` proves that `seen` is on disk.
- * (spec/cluster/remote-nodes.mu:302)
+ * (spec/cluster/remote-nodes.mu:297)
  */
 function beginRound(x: RemoteNodesWork): void {
   const { state } = x
@@ -907,7 +894,7 @@ function beginRound(x: RemoteNodesWork): void {
 
 /**
  * Runs after each event. It starts a round if one is due, adjusts the timers, and lets the controller proceed if nothing is
- * outstanding. (spec/cluster/remote-nodes.mu:313)
+ * outstanding. (spec/cluster/remote-nodes.mu:308)
  */
 function review(x: RemoteNodesWork): void {
   const { state } = x
@@ -921,7 +908,7 @@ function review(x: RemoteNodesWork): void {
   }
   if (x.asked(37, state.acts && size(state.timed) === 0 && size(state.awaited) !== 0)) {
     state.timed = x.wrote(38, state.awaited)
-    x.arm(patience, delay(state.grace, '320:7'))
+    x.arm(patience, delay(state.grace, '315:7'))
   }
   skipGrace(x)
   const missing = state.acts ? state.awaited : emptySet<NodeId>()
@@ -941,7 +928,7 @@ function review(x: RemoteNodesWork): void {
 
 /**
  * Ends the grace period of satellites that were switched off. They will not find another parent, so their fencing is repeated at
- * once. (spec/cluster/remote-nodes.mu:343)
+ * once. (spec/cluster/remote-nodes.mu:338)
  */
 function skipGrace(x: RemoteNodesWork): void {
   const { state } = x
@@ -951,16 +938,16 @@ function skipGrace(x: RemoteNodesWork): void {
   x.emit(Announce$({ kind: 'Announce', word: GivesUp$({ kind: 'GivesUp', ring: state.current, satellites: lost }) }))
 }
 
-/** Whether this is the satellite's current tenure, with this parent. (spec/cluster/remote-nodes.mu:217) */
+/** Whether this is the satellite's current tenure, with this parent. (spec/cluster/remote-nodes.mu:212) */
 function isHeld({ state }: RemoteNodesReading, satellite: NodeId, tenure: Tenure, parent: NodeId): boolean {
   const l = get(state.liaisons, satellite)
   if (l !== null) return l.parent === parent && same(tenure, Tenure$({ ring: state.current, serial: l.serial }))
   return false
 }
 
-/** spec/cluster/remote-nodes.mu:221 */
+/** spec/cluster/remote-nodes.mu:216 */
 function isParentOf({ self, state }: RemoteNodesReading, satellite: NodeId): boolean {
-  return has(keysOf(state.liaisons), satellite) && valueAt(state.liaisons, satellite, '221:74').parent === self
+  return has(keysOf(state.liaisons), satellite) && valueAt(state.liaisons, satellite, '216:74').parent === self
 }
 
 const settings: Settings<RemoteNodesConfig> = {
@@ -970,110 +957,112 @@ const settings: Settings<RemoteNodesConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 139, column: 5, text: 'become Dormant', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 140, column: 5, text: 'peers := members', field: 'peers' },
-  /* 2 */ { kind: 'assign', file, line: 141, column: 5, text: 'capable := {}', field: 'capable' },
-  /* 3 */ { kind: 'assign', file, line: 142, column: 5, text: 'agreed := None', field: 'agreed' },
-  /* 4 */ { kind: 'assign', file, line: 143, column: 5, text: 'vouched := {}', field: 'vouched' },
-  /* 5 */ { kind: 'when', file, line: 203, column: 10, text: 'not announcing and gained + broken != {}', reason: 'the next announcement has it' },
-  /* 6 */ { kind: 'assign', file, line: 205, column: 5, text: 'announcing := true', field: 'announcing' },
-  /* 7 */ { kind: 'assign', file, line: 206, column: 5, text: 'gained := {}', field: 'gained' },
-  /* 8 */ { kind: 'assign', file, line: 207, column: 5, text: 'broken := {}', field: 'broken' },
-  /* 9 */ { kind: 'if', file, line: 251, column: 10, text: 'liaisons[s].parent == parent' },
-  /* 10 */ { kind: 'assign', file, line: 253, column: 5, text: 'serial := serial + 1', field: 'serial' },
-  /* 11 */ { kind: 'if', file, line: 255, column: 10, text: 's in keys(liaisons)' },
-  /* 12 */ { kind: 'assign', file, line: 256, column: 7, text: 'liaisons[s] := Liaison(parent: parent, serial: serial, reported: false)', field: 'liaisons' },
-  /* 13 */ { kind: 'when', file, line: 258, column: 10, text: 'parent == self', reason: 'another node enquires' },
-  /* 14 */ { kind: 'assign', file, line: 259, column: 5, text: 'announcing := false', field: 'announcing' },
-  /* 15 */ { kind: 'assign', file, line: 260, column: 5, text: 'gained := gained - more & fewer', field: 'gained' },
-  /* 16 */ { kind: 'when', file, line: 266, column: 10, text: 'liaisons[satellite].reported', reason: 'nothing was known' },
-  /* 17 */ { kind: 'assign', file, line: 267, column: 5, text: 'awaited := awaited + { satellite }', field: 'awaited' },
-  /* 18 */ { kind: 'assign', file, line: 273, column: 5, text: 'liaisons := liaisons - { satellite }', field: 'liaisons' },
-  /* 19 */ { kind: 'assign', file, line: 274, column: 5, text: 'gained := gained + { satellite } & linked', field: 'gained' },
-  /* 20 */ { kind: 'where', file, line: 280, column: 29, text: 'not liaisons[satellite].reported' },
-  /* 21 */ { kind: 'assign', file, line: 281, column: 9, text: 'liaisons[satellite].reported := true', field: 'liaisons' },
-  /* 22 */ { kind: 'assign', file, line: 282, column: 9, text: 'unnoted := unnoted + { satellite }', field: 'unnoted' },
-  /* 23 */ { kind: 'assign', file, line: 283, column: 9, text: 'awaited := awaited - { satellite }', field: 'awaited' },
-  /* 24 */ { kind: 'assign', file, line: 284, column: 9, text: 'overdue := Some((overdue ?? {}) - { satellite })', field: 'overdue' },
-  /* 25 */ { kind: 'if', file, line: 286, column: 12, text: 'satellite in excused' },
-  /* 26 */ { kind: 'assign', file, line: 286, column: 35, text: 'excused := {}', field: 'excused' },
-  /* 27 */ { kind: 'if', file, line: 288, column: 12, text: 'satellite in timed' },
-  /* 28 */ { kind: 'where', file, line: 291, column: 36, text: 'liaisons[satellite].reported' },
-  /* 29 */ { kind: 'where', file, line: 296, column: 28, text: 'liaisons[satellite].reported' },
-  /* 30 */ { kind: 'assign', file, line: 303, column: 5, text: 'noting := unnoted', field: 'noting' },
-  /* 31 */ { kind: 'assign', file, line: 304, column: 5, text: 'unnoted := {}', field: 'unnoted' },
-  /* 32 */ { kind: 'assign', file, line: 305, column: 5, text: 'silent := peers', field: 'silent' },
-  /* 33 */ { kind: 'assign', file, line: 306, column: 5, text: 'revised := false', field: 'revised' },
-  /* 34 */ { kind: 'if', file, line: 315, column: 8, text: 'silent == {} and (unnoted != {} or revised)' },
-  /* 35 */ { kind: 'assign', file, line: 316, column: 5, text: 'timed := if acts then timed & awaited else {}', field: 'timed' },
-  /* 36 */ { kind: 'if', file, line: 317, column: 8, text: 'timed == {}' },
-  /* 37 */ { kind: 'if', file, line: 318, column: 8, text: 'acts and timed == {} and awaited != {}' },
-  /* 38 */ { kind: 'assign', file, line: 319, column: 7, text: 'timed := awaited', field: 'timed' },
-  /* 39 */ { kind: 'assign', file, line: 324, column: 5, text: 'excused := excused & missing & vetted', field: 'excused' },
-  /* 40 */ { kind: 'if', file, line: 326, column: 8, text: 'excusable and not lulling' },
-  /* 41 */ { kind: 'if', file, line: 327, column: 8, text: 'lulling and not excusable' },
-  /* 42 */ { kind: 'assign', file, line: 328, column: 5, text: 'lulling := excusable', field: 'lulling' },
-  /* 43 */ { kind: 'if', file, line: 329, column: 8, text: 'silent == {} and missing == excused' },
-  /* 44 */ { kind: 'when', file, line: 345, column: 10, text: 'lost != {}', reason: 'none of them is missing' },
-  /* 45 */ { kind: 'assign', file, line: 346, column: 5, text: 'switchedOff := switchedOff - lost', field: 'switchedOff' },
-  /* 46 */ { kind: 'assign', file, line: 119, column: 18, text: 'defined := s.current.defined', field: 'defined' },
-  /* 47 */ { kind: 'assign', file, line: 124, column: 5, text: 'defined := stored.current.defined', field: 'defined' },
-  /* 48 */ { kind: 'assign', file, line: 125, column: 5, text: 'vetted := {}', field: 'vetted' },
-  /* 49 */ { kind: 'when', file, line: 126, column: 10, text: 'phase == Tracking', reason: 'all members store it before they say what they miss' },
-  /* 50 */ { kind: 'assign', file, line: 127, column: 5, text: 'revised := true', field: 'revised' },
-  /* 51 */ { kind: 'assign', file, line: 129, column: 30, text: 'vetted := vetted + nodes', field: 'vetted' },
-  /* 52 */ { kind: 'assign', file, line: 136, column: 5, text: 'current := ring', field: 'current' },
-  /* 53 */ { kind: 'when', file, line: 150, column: 10, text: 'satellitesOf(cluster) != {} and peers != {}', reason: 'there is nothing to agree on' },
-  /* 54 */ { kind: 'where', file, line: 155, column: 46, text: 'ring == current and from in peers' },
-  /* 55 */ { kind: 'assign', file, line: 156, column: 9, text: 'vouched := vouched + theirs', field: 'vouched' },
-  /* 56 */ { kind: 'if', file, line: 157, column: 12, text: 'satellites != None' },
-  /* 57 */ { kind: 'assign', file, line: 157, column: 33, text: 'agreed := Some((agreed ?? satellites ?? {}) & (satellites ?? {}))', field: 'agreed' },
-  /* 58 */ { kind: 'assign', file, line: 158, column: 9, text: 'capable := capable + { from }', field: 'capable' },
-  /* 59 */ { kind: 'if', file, line: 159, column: 12, text: 'capable == peers' },
-  /* 60 */ { kind: 'if', file, line: 166, column: 8, text: 'phase == Dormant' },
-  /* 61 */ { kind: 'assign', file, line: 167, column: 7, text: 'become Tracking', field: 'phase' },
-  /* 62 */ { kind: 'assign', file, line: 168, column: 7, text: 'overdue := agreed', field: 'overdue' },
-  /* 63 */ { kind: 'assign', file, line: 169, column: 7, text: 'vetted := vouched', field: 'vetted' },
-  /* 64 */ { kind: 'if', file, line: 172, column: 10, text: 'capable != peers' },
-  /* 65 */ { kind: 'assign', file, line: 175, column: 5, text: 'listed := satellites', field: 'listed' },
-  /* 66 */ { kind: 'assign', file, line: 176, column: 5, text: 'acts := acting', field: 'acts' },
-  /* 67 */ { kind: 'assign', file, line: 177, column: 5, text: 'grace := wait', field: 'grace' },
-  /* 68 */ { kind: 'if', file, line: 178, column: 8, text: 'acts or overdue != None' },
-  /* 69 */ { kind: 'assign', file, line: 178, column: 34, text: 'overdue := Some((overdue ?? {}) & unclean)', field: 'overdue' },
-  /* 70 */ { kind: 'assign', file, line: 181, column: 5, text: 'awaited := awaited & listed + (added & unclean - (overdue ?? {}))', field: 'awaited' },
-  /* 71 */ { kind: 'assign', file, line: 182, column: 5, text: 'gained := (gained + added & linked) & listed', field: 'gained' },
-  /* 72 */ { kind: 'assign', file, line: 189, column: 5, text: 'linked := linked + { satellite }', field: 'linked' },
-  /* 73 */ { kind: 'when', file, line: 190, column: 10, text: 'phase == Tracking', reason: 'the next ring hears of it' },
-  /* 74 */ { kind: 'assign', file, line: 191, column: 5, text: 'gained := gained + { satellite } & listed', field: 'gained' },
-  /* 75 */ { kind: 'assign', file, line: 195, column: 5, text: 'linked := linked - { satellite }', field: 'linked' },
-  /* 76 */ { kind: 'when', file, line: 196, column: 10, text: 'phase == Tracking', reason: 'the next ring does not hear of it' },
-  /* 77 */ { kind: 'assign', file, line: 197, column: 5, text: 'gained := gained - { satellite }', field: 'gained' },
-  /* 78 */ { kind: 'assign', file, line: 198, column: 5, text: 'broken := broken + { satellite } & listed', field: 'broken' },
-  /* 79 */ { kind: 'when', file, line: 211, column: 10, text: 'isHeld(satellite, tenure, self)', reason: 'of an earlier tenure' },
-  /* 80 */ { kind: 'where', file, line: 227, column: 41, text: 'ring == current' },
-  /* 81 */ { kind: 'where', file, line: 228, column: 48, text: 'isHeld(satellite, tenure, from)' },
-  /* 82 */ { kind: 'where', file, line: 229, column: 25, text: 'ring == current' },
-  /* 83 */ { kind: 'assign', file, line: 230, column: 9, text: 'silent := silent - { from }', field: 'silent' },
-  /* 84 */ { kind: 'assign', file, line: 231, column: 9, text: 'capable := capable + { from }', field: 'capable' },
-  /* 85 */ { kind: 'if', file, line: 232, column: 12, text: 'silent == {}' },
-  /* 86 */ { kind: 'assign', file, line: 232, column: 27, text: 'noting := {}', field: 'noting' },
-  /* 87 */ { kind: 'where', file, line: 234, column: 26, text: 'ring == current and lulling' },
-  /* 88 */ { kind: 'assign', file, line: 235, column: 9, text: 'lulling := false', field: 'lulling' },
-  /* 89 */ { kind: 'assign', file, line: 236, column: 9, text: 'excused := awaited', field: 'excused' },
-  /* 90 */ { kind: 'where', file, line: 238, column: 39, text: 'ring == current and acts and satellites meets timed' },
-  /* 91 */ { kind: 'assign', file, line: 240, column: 9, text: 'overdue := Some((overdue ?? {}) + satellites & timed)', field: 'overdue' },
-  /* 92 */ { kind: 'assign', file, line: 241, column: 9, text: 'awaited := awaited - satellites & timed', field: 'awaited' },
-  /* 93 */ { kind: 'when', file, line: 333, column: 10, text: 'node in listed', reason: 'it is no satellite' },
-  /* 94 */ { kind: 'assign', file, line: 334, column: 5, text: 'switchedOff := switchedOff + { node }', field: 'switchedOff' },
-  /* 95 */ { kind: 'assign', file, line: 339, column: 30, text: 'switchedOff := {}', field: 'switchedOff' },
-  /* 96 */ { kind: 'when', file, line: 351, column: 10, text: 'self == min(peers)', reason: 'the first member says it' },
-  /* 97 */ { kind: 'when', file, line: 356, column: 10, text: 'self == min(peers)', reason: 'the first member says it' },
-  /* 98 */ { kind: 'assign', file, line: 364, column: 5, text: 'notices := { s: noticesOn(transition, h) for s, h in cluster.hosts & linked }', field: 'notices' },
-  /* 99 */ { kind: 'if', file, line: 371, column: 8, text: 'isParentOf(node) and liaisons[node].reported and not spared' },
-  /* 100 */ { kind: 'when', file, line: 379, column: 10, text: 'directive == Dismiss', reason: 'its tenure goes on' },
-  /* 101 */ { kind: 'assign', file, line: 380, column: 5, text: 'liaisons := liaisons - { node }', field: 'liaisons' },
-  /* 102 */ { kind: 'assign', file, line: 381, column: 5, text: 'gained := gained + { node } & linked', field: 'gained' },
-  /* 103 */ { kind: 'assign', file, line: 382, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
+  /* 0 */ { kind: 'assign', file, line: 137, column: 5, text: 'become Dormant', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 138, column: 5, text: 'peers := members', field: 'peers' },
+  /* 2 */ { kind: 'assign', file, line: 139, column: 5, text: 'capable := {}', field: 'capable' },
+  /* 3 */ { kind: 'assign', file, line: 140, column: 5, text: 'agreed := None', field: 'agreed' },
+  /* 4 */ { kind: 'assign', file, line: 141, column: 5, text: 'vouched := {}', field: 'vouched' },
+  /* 5 */ { kind: 'when', file, line: 198, column: 10, text: 'not announcing and gained + broken != {}', reason: 'the next announcement has it' },
+  /* 6 */ { kind: 'assign', file, line: 200, column: 5, text: 'announcing := true', field: 'announcing' },
+  /* 7 */ { kind: 'assign', file, line: 201, column: 5, text: 'gained := {}', field: 'gained' },
+  /* 8 */ { kind: 'assign', file, line: 202, column: 5, text: 'broken := {}', field: 'broken' },
+  /* 9 */ { kind: 'if', file, line: 246, column: 10, text: 'liaisons[s].parent == parent' },
+  /* 10 */ { kind: 'assign', file, line: 248, column: 5, text: 'serial := serial + 1', field: 'serial' },
+  /* 11 */ { kind: 'if', file, line: 250, column: 10, text: 's in keys(liaisons)' },
+  /* 12 */ { kind: 'assign', file, line: 251, column: 7, text: 'liaisons[s] := Liaison(parent: parent, serial: serial, reported: false)', field: 'liaisons' },
+  /* 13 */ { kind: 'when', file, line: 253, column: 10, text: 'parent == self', reason: 'another node enquires' },
+  /* 14 */ { kind: 'assign', file, line: 254, column: 5, text: 'announcing := false', field: 'announcing' },
+  /* 15 */ { kind: 'assign', file, line: 255, column: 5, text: 'gained := gained - more & fewer', field: 'gained' },
+  /* 16 */ { kind: 'when', file, line: 261, column: 10, text: 'liaisons[satellite].reported', reason: 'nothing was known' },
+  /* 17 */ { kind: 'assign', file, line: 262, column: 5, text: 'awaited := awaited + { satellite }', field: 'awaited' },
+  /* 18 */ { kind: 'assign', file, line: 268, column: 5, text: 'liaisons := liaisons - { satellite }', field: 'liaisons' },
+  /* 19 */ { kind: 'assign', file, line: 269, column: 5, text: 'gained := gained + { satellite } & linked', field: 'gained' },
+  /* 20 */ { kind: 'where', file, line: 275, column: 29, text: 'not liaisons[satellite].reported' },
+  /* 21 */ { kind: 'assign', file, line: 276, column: 9, text: 'liaisons[satellite].reported := true', field: 'liaisons' },
+  /* 22 */ { kind: 'assign', file, line: 277, column: 9, text: 'unnoted := unnoted + { satellite }', field: 'unnoted' },
+  /* 23 */ { kind: 'assign', file, line: 278, column: 9, text: 'awaited := awaited - { satellite }', field: 'awaited' },
+  /* 24 */ { kind: 'assign', file, line: 279, column: 9, text: 'overdue := Some((overdue ?? {}) - { satellite })', field: 'overdue' },
+  /* 25 */ { kind: 'if', file, line: 281, column: 12, text: 'satellite in excused' },
+  /* 26 */ { kind: 'assign', file, line: 281, column: 35, text: 'excused := {}', field: 'excused' },
+  /* 27 */ { kind: 'if', file, line: 283, column: 12, text: 'satellite in timed' },
+  /* 28 */ { kind: 'where', file, line: 286, column: 36, text: 'liaisons[satellite].reported' },
+  /* 29 */ { kind: 'where', file, line: 291, column: 28, text: 'liaisons[satellite].reported' },
+  /* 30 */ { kind: 'assign', file, line: 298, column: 5, text: 'noting := unnoted', field: 'noting' },
+  /* 31 */ { kind: 'assign', file, line: 299, column: 5, text: 'unnoted := {}', field: 'unnoted' },
+  /* 32 */ { kind: 'assign', file, line: 300, column: 5, text: 'silent := peers', field: 'silent' },
+  /* 33 */ { kind: 'assign', file, line: 301, column: 5, text: 'revised := false', field: 'revised' },
+  /* 34 */ { kind: 'if', file, line: 310, column: 8, text: 'silent == {} and (unnoted != {} or revised)' },
+  /* 35 */ { kind: 'assign', file, line: 311, column: 5, text: 'timed := if acts then timed & awaited else {}', field: 'timed' },
+  /* 36 */ { kind: 'if', file, line: 312, column: 8, text: 'timed == {}' },
+  /* 37 */ { kind: 'if', file, line: 313, column: 8, text: 'acts and timed == {} and awaited != {}' },
+  /* 38 */ { kind: 'assign', file, line: 314, column: 7, text: 'timed := awaited', field: 'timed' },
+  /* 39 */ { kind: 'assign', file, line: 319, column: 5, text: 'excused := excused & missing & vetted', field: 'excused' },
+  /* 40 */ { kind: 'if', file, line: 321, column: 8, text: 'excusable and not lulling' },
+  /* 41 */ { kind: 'if', file, line: 322, column: 8, text: 'lulling and not excusable' },
+  /* 42 */ { kind: 'assign', file, line: 323, column: 5, text: 'lulling := excusable', field: 'lulling' },
+  /* 43 */ { kind: 'if', file, line: 324, column: 8, text: 'silent == {} and missing == excused' },
+  /* 44 */ { kind: 'when', file, line: 340, column: 10, text: 'lost != {}', reason: 'none of them is missing' },
+  /* 45 */ { kind: 'assign', file, line: 341, column: 5, text: 'switchedOff := switchedOff - lost', field: 'switchedOff' },
+  /* 46 */ { kind: 'when', file, line: 118, column: 10, text: 'stored is Some(s)', reason: 'nothing has changed yet' },
+  /* 47 */ { kind: 'assign', file, line: 119, column: 5, text: 'defined := s.current.defined', field: 'defined' },
+  /* 48 */ { kind: 'assign', file, line: 122, column: 5, text: 'defined := stored.current.defined', field: 'defined' },
+  /* 49 */ { kind: 'assign', file, line: 123, column: 5, text: 'vetted := {}', field: 'vetted' },
+  /* 50 */ { kind: 'when', file, line: 124, column: 10, text: 'phase == Tracking', reason: 'all members store it before they say what they miss' },
+  /* 51 */ { kind: 'assign', file, line: 125, column: 5, text: 'revised := true', field: 'revised' },
+  /* 52 */ { kind: 'assign', file, line: 127, column: 30, text: 'vetted := vetted + nodes', field: 'vetted' },
+  /* 53 */ { kind: 'assign', file, line: 134, column: 5, text: 'current := ring', field: 'current' },
+  /* 54 */ { kind: 'when', file, line: 148, column: 10, text: 'satellitesOf(cluster) != {} and peers != {}', reason: 'there is nothing to agree on' },
+  /* 55 */ { kind: 'when', file, line: 152, column: 10, text: 'word is Misses(ring, satellites, theirs) and ring == current and from in peers', reason: 'it is for another machine, or of an earlier ring' },
+  /* 56 */ { kind: 'when', file, line: 152, column: 55, text: 'ring == current and from in peers', reason: 'it is for another machine, or of an earlier ring' },
+  /* 57 */ { kind: 'assign', file, line: 154, column: 5, text: 'vouched := vouched + theirs', field: 'vouched' },
+  /* 58 */ { kind: 'if', file, line: 155, column: 8, text: 'satellites != None' },
+  /* 59 */ { kind: 'assign', file, line: 155, column: 29, text: 'agreed := Some((agreed ?? satellites ?? {}) & (satellites ?? {}))', field: 'agreed' },
+  /* 60 */ { kind: 'assign', file, line: 156, column: 5, text: 'capable := capable + { from }', field: 'capable' },
+  /* 61 */ { kind: 'if', file, line: 157, column: 8, text: 'capable == peers' },
+  /* 62 */ { kind: 'if', file, line: 161, column: 8, text: 'phase == Dormant' },
+  /* 63 */ { kind: 'assign', file, line: 162, column: 7, text: 'become Tracking', field: 'phase' },
+  /* 64 */ { kind: 'assign', file, line: 163, column: 7, text: 'overdue := agreed', field: 'overdue' },
+  /* 65 */ { kind: 'assign', file, line: 164, column: 7, text: 'vetted := vouched', field: 'vetted' },
+  /* 66 */ { kind: 'if', file, line: 167, column: 10, text: 'capable != peers' },
+  /* 67 */ { kind: 'assign', file, line: 170, column: 5, text: 'listed := satellites', field: 'listed' },
+  /* 68 */ { kind: 'assign', file, line: 171, column: 5, text: 'acts := acting', field: 'acts' },
+  /* 69 */ { kind: 'assign', file, line: 172, column: 5, text: 'grace := wait', field: 'grace' },
+  /* 70 */ { kind: 'if', file, line: 173, column: 8, text: 'acts or overdue != None' },
+  /* 71 */ { kind: 'assign', file, line: 173, column: 34, text: 'overdue := Some((overdue ?? {}) & unclean)', field: 'overdue' },
+  /* 72 */ { kind: 'assign', file, line: 176, column: 5, text: 'awaited := awaited & listed + (added & unclean - (overdue ?? {}))', field: 'awaited' },
+  /* 73 */ { kind: 'assign', file, line: 177, column: 5, text: 'gained := (gained + added & linked) & listed', field: 'gained' },
+  /* 74 */ { kind: 'assign', file, line: 184, column: 5, text: 'linked := linked + { satellite }', field: 'linked' },
+  /* 75 */ { kind: 'when', file, line: 185, column: 10, text: 'phase == Tracking', reason: 'the next ring hears of it' },
+  /* 76 */ { kind: 'assign', file, line: 186, column: 5, text: 'gained := gained + { satellite } & listed', field: 'gained' },
+  /* 77 */ { kind: 'assign', file, line: 190, column: 5, text: 'linked := linked - { satellite }', field: 'linked' },
+  /* 78 */ { kind: 'when', file, line: 191, column: 10, text: 'phase == Tracking', reason: 'the next ring does not hear of it' },
+  /* 79 */ { kind: 'assign', file, line: 192, column: 5, text: 'gained := gained - { satellite }', field: 'gained' },
+  /* 80 */ { kind: 'assign', file, line: 193, column: 5, text: 'broken := broken + { satellite } & listed', field: 'broken' },
+  /* 81 */ { kind: 'when', file, line: 206, column: 10, text: 'isHeld(satellite, tenure, self)', reason: 'of an earlier tenure' },
+  /* 82 */ { kind: 'where', file, line: 222, column: 41, text: 'ring == current' },
+  /* 83 */ { kind: 'where', file, line: 223, column: 48, text: 'isHeld(satellite, tenure, from)' },
+  /* 84 */ { kind: 'where', file, line: 224, column: 25, text: 'ring == current' },
+  /* 85 */ { kind: 'assign', file, line: 225, column: 9, text: 'silent := silent - { from }', field: 'silent' },
+  /* 86 */ { kind: 'assign', file, line: 226, column: 9, text: 'capable := capable + { from }', field: 'capable' },
+  /* 87 */ { kind: 'if', file, line: 227, column: 12, text: 'silent == {}' },
+  /* 88 */ { kind: 'assign', file, line: 227, column: 27, text: 'noting := {}', field: 'noting' },
+  /* 89 */ { kind: 'where', file, line: 229, column: 26, text: 'ring == current and lulling' },
+  /* 90 */ { kind: 'assign', file, line: 230, column: 9, text: 'lulling := false', field: 'lulling' },
+  /* 91 */ { kind: 'assign', file, line: 231, column: 9, text: 'excused := awaited', field: 'excused' },
+  /* 92 */ { kind: 'where', file, line: 233, column: 39, text: 'ring == current and acts and satellites meets timed' },
+  /* 93 */ { kind: 'assign', file, line: 235, column: 9, text: 'overdue := Some((overdue ?? {}) + satellites & timed)', field: 'overdue' },
+  /* 94 */ { kind: 'assign', file, line: 236, column: 9, text: 'awaited := awaited - satellites & timed', field: 'awaited' },
+  /* 95 */ { kind: 'when', file, line: 328, column: 10, text: 'node in listed', reason: 'it is no satellite' },
+  /* 96 */ { kind: 'assign', file, line: 329, column: 5, text: 'switchedOff := switchedOff + { node }', field: 'switchedOff' },
+  /* 97 */ { kind: 'assign', file, line: 334, column: 30, text: 'switchedOff := {}', field: 'switchedOff' },
+  /* 98 */ { kind: 'when', file, line: 346, column: 10, text: 'self == min(peers)', reason: 'the first member says it' },
+  /* 99 */ { kind: 'when', file, line: 351, column: 10, text: 'self == min(peers)', reason: 'the first member says it' },
+  /* 100 */ { kind: 'assign', file, line: 359, column: 5, text: 'notices := { s: noticesOn(transition, h) for s, h in cluster.hosts & linked }', field: 'notices' },
+  /* 101 */ { kind: 'if', file, line: 366, column: 8, text: 'isParentOf(node) and liaisons[node].reported and not spared' },
+  /* 102 */ { kind: 'when', file, line: 374, column: 10, text: 'directive == Dismiss', reason: 'its tenure goes on' },
+  /* 103 */ { kind: 'assign', file, line: 375, column: 5, text: 'liaisons := liaisons - { node }', field: 'liaisons' },
+  /* 104 */ { kind: 'assign', file, line: 376, column: 5, text: 'gained := gained + { node } & linked', field: 'gained' },
+  /* 105 */ { kind: 'assign', file, line: 377, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
 ]
 
 const rules: Rules<RemoteNodesConfig, RemoteNodesState> = {
@@ -1152,7 +1141,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '630ad09210e717f9a0d6b8d4f92fb0a5616b0580587780eac7786879a6b38c0b',
+  hash: '8aee276a3d1846eae4918529d94967e1573abbeb163e92cdf21adb876a864932',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -420,7 +420,7 @@ export const CibStore: Machine<CibStoreConfig, CibStoreState, { hears: SaveCib, 
   kind: 'machine',
   name: 'CibStore',
   module: 'cluster/replication',
-  hash: '2ff6f77b120299eb4406a1bc8ff3beaf5d7347588f2a9bad5eabe22e9b739084',
+  hash: '19c9a2b88f957274b055f32d0fa9d29f1562f98309090a7f0af4f46888716eea',
   config: settingsOfCibStore.fields,
   phases: [],
   state: rulesOfCibStore.state,
@@ -547,21 +547,20 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
 /** spec/cluster/replication.mu:144 */
 function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
   const { state } = x
-  if (stored === null) {
-    x.ignore('the CIB of the command line counts')
-  } else {
-    state.loaded = x.wrote(34, List.of<Configuration>(stored.current))
-    state.discarded = x.wrote(35, stored.discarded)
+  if (!x.asked(34, stored !== null)) return x.refuse(34) // the CIB of the command line counts
+  if (stored !== null) {
+    state.loaded = x.wrote(35, List.of<Configuration>(stored.current))
+    state.discarded = x.wrote(36, stored.discarded)
     x.emit(Loaded$({ kind: 'Loaded', cluster: effective(stored.current) }))
-  }
+  } else {}
 }
 
-/** spec/cluster/replication.mu:154 */
+/** spec/cluster/replication.mu:150 */
 function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   const { state } = x
-  if (!x.asked(36, size(state.loaded) === 0)) return x.refuse(36) // the cluster has its own
+  if (!x.asked(37, size(state.loaded) === 0)) return x.refuse(37) // the cluster has its own
   state.loaded = x.wrote(
-    37,
+    38,
     List.of<Configuration>(
       Configuration$({
         cluster,
@@ -575,37 +574,37 @@ function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   )
 }
 
-/** spec/cluster/replication.mu:176 */
+/** spec/cluster/replication.mu:172 */
 function onTransitional(x: ReplicatorWork): void {
-  x.become(38, 'Syncing')
+  x.become(39, 'Syncing')
 }
 
-/** spec/cluster/replication.mu:177 */
+/** spec/cluster/replication.mu:173 */
 function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   const { state } = x
-  x.become(39, 'Syncing')
-  state.synced = x.wrote(40, ring)
-  state.replicas = x.wrote(41, members)
-  state.offers = x.wrote(42, emptyMap<NodeId, Offer>())
-  state.digests = x.wrote(43, emptyMap<NodeId, string>())
-  state.conflicts = x.wrote(44, emptyMap<NodeId, List<Revision>>())
+  x.become(40, 'Syncing')
+  state.synced = x.wrote(41, ring)
+  state.replicas = x.wrote(42, members)
+  state.offers = x.wrote(43, emptyMap<NodeId, Offer>())
+  state.digests = x.wrote(44, emptyMap<NodeId, string>())
+  state.conflicts = x.wrote(45, emptyMap<NodeId, List<Revision>>())
   for (const [id, p] of pairs(state.pending)) {
-    if (x.asked(45, isPerishable(p.order))) {
+    if (x.asked(46, isPerishable(p.order))) {
       answer(x, id, false)
     } else {
       state.pending = x.wrote(
-        46,
+        47,
         put(state.pending, id, alter(p, { waiting: null, repeated: p.order.kind === 'Revise' })),
       )
     }
   }
 }
 
-/** spec/cluster/replication.mu:192 */
+/** spec/cluster/replication.mu:188 */
 function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   const { config, state } = x
-  if (!x.asked(47, same(ring, state.synced))) return x.refuse(47) // of an earlier ring
-  if (x.asked(48, config.comparesDigests)) {
+  if (!x.asked(48, same(ring, state.synced))) return x.refuse(48) // of an earlier ring
+  if (x.asked(49, config.comparesDigests)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: HasDigest$({ kind: 'HasDigest', ring, digest: digestOf(configuration(x).cluster.source) }),
@@ -617,57 +616,57 @@ function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   }))
 }
 
-/** spec/cluster/replication.mu:200 */
+/** spec/cluster/replication.mu:196 */
 function onAnnounced(x: ReplicatorWork, { word, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (word.kind === 'HasDigest') {
       const { ring, digest } = word
-      if (x.asked(49, same(ring, state.synced))) {
-        state.digests = x.wrote(50, put(state.digests, from2, digest))
+      if (x.asked(50, same(ring, state.synced))) {
+        state.digests = x.wrote(51, put(state.digests, from2, digest))
         break matched
       }
     }
     if (word.kind === 'Offers') {
       const { ring: ring2, revision: theirs, served: running } = word
-      if (x.asked(51, same(ring2, state.synced))) {
-        state.offers = x.wrote(52, put(state.offers, from2, Offer$({ revision: theirs, served: running })))
+      if (x.asked(52, same(ring2, state.synced))) {
+        state.offers = x.wrote(53, put(state.offers, from2, Offer$({ revision: theirs, served: running })))
         // not all have made their offer
-        if (!x.asked(53, subset(state.replicas, keysOf(state.offers)))) return x.refuse(53)
-        if (x.asked(54, allHaveIt(x))) {
+        if (!x.asked(54, subset(state.replicas, keysOf(state.offers)))) return x.refuse(54)
+        if (x.asked(55, allHaveIt(x))) {
           adopt(x, configuration(x))
-        } else if (x.asked(55, self === newest(x))) {
+        } else if (x.asked(56, self === newest(x))) {
           x.emit(Announce$({
             kind: 'Announce',
             word: Hands$({ kind: 'Hands', ring: ring2, configuration: configuration(x) }),
           }))
         }
-        state.offers = x.wrote(56, emptyMap<NodeId, Offer>())
+        state.offers = x.wrote(57, emptyMap<NodeId, Offer>())
         break matched
       }
     }
     if (word.kind === 'Hands') {
       const { ring: ring3, configuration: given2 } = word
-      if (x.asked(57, same(ring3, state.synced))) {
+      if (x.asked(58, same(ring3, state.synced))) {
         adopt(x, given2)
         break matched
       }
     }
     if (word.kind === 'KeepsAside') {
       const { revisions } = word
-      state.conflicts = x.wrote(58, put(state.conflicts, from2, revisions))
+      state.conflicts = x.wrote(59, put(state.conflicts, from2, revisions))
       break matched
     }
     if (word.kind === 'Asked') {
       const { id, order, base } = word
-      if (x.asked(59, state.phase === 'Accepting')) {
+      if (x.asked(60, state.phase === 'Accepting')) {
         apply(x, id, order, base, from2)
         break matched
       }
     }
     if (word.kind === 'Applied') {
       const { asker, id: id2 } = word
-      if (x.asked(60, asker === self && has(keysOf(state.pending), id2))) {
+      if (x.asked(61, asker === self && has(keysOf(state.pending), id2))) {
         confirm(x, id2, from2)
         break matched
       }
@@ -681,55 +680,55 @@ function onAnnounced(x: ReplicatorWork, { word, from: from2 }: Announced): void 
 
 /**
  * Sends the pending requests on the new ring, and starts to accept requests.
- * (spec/cluster/replication.mu:257)
+ * (spec/cluster/replication.mu:253)
  */
 function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   const { state } = x
-  if (x.asked(61, state.phase === 'Syncing')) {
+  if (x.asked(62, state.phase === 'Syncing')) {
     for (const [id, p] of pairs(state.pending)) {
       x.emit(Announce$({ kind: 'Announce', word: Asked$({ kind: 'Asked', id, order: p.order, base: p.base }) }))
     }
   }
-  x.become(62, 'Accepting')
-  state.writable = x.wrote(63, quorate)
-  if (!x.asked(64, quorate)) return x.refuse(64) // nothing changes without quorum
-  state.served = x.wrote(65, true)
-  if (x.asked(66, revision(x).ring.seq === 0)) {
+  x.become(63, 'Accepting')
+  state.writable = x.wrote(64, quorate)
+  if (!x.asked(65, quorate)) return x.refuse(65) // nothing changes without quorum
+  state.served = x.wrote(66, true)
+  if (x.asked(67, revision(x).ring.seq === 0)) {
     store(x, alter(configuration(x), { lineage: List.of<Revision>(Revision$({ ring: state.synced, epoch: 0 })) }))
   }
   x.emit(InForce$({ kind: 'InForce', ring: state.synced, revision: revision(x) }))
 }
 
-/** spec/cluster/replication.mu:274 */
+/** spec/cluster/replication.mu:270 */
 function onAsk(x: ReplicatorWork, { id, order }: Ask): void {
   const { state } = x
-  if (!x.asked(67, !has(keysOf(state.pending), id))) return x.refuse(67) // it is on its way
-  if (x.asked(68, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
+  if (!x.asked(68, !has(keysOf(state.pending), id))) return x.refuse(68) // it is on its way
+  if (x.asked(69, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
     x.emit(Answer$({ kind: 'Answer', id, done: false }))
     return
   }
   state.pending = x.wrote(
-    69,
+    70,
     put(
       state.pending,
       id,
       Pending$({ order, base: revision(x).epoch, waiting: null, revision: null, repeated: false, refused: false }),
     ),
   )
-  if (x.asked(70, state.phase === 'Accepting')) {
+  if (x.asked(71, state.phase === 'Accepting')) {
     x.emit(Announce$({ kind: 'Announce', word: Asked$({ kind: 'Asked', id, order, base: revision(x).epoch }) }))
-  } else if (x.asked(71, isPerishable(order))) {
+  } else if (x.asked(72, isPerishable(order))) {
     answer(x, id, false)
   }
 }
 
-/** spec/cluster/replication.mu:288 */
+/** spec/cluster/replication.mu:284 */
 function onWithdraw(x: ReplicatorWork, { id }: Withdraw): void {
   const { state } = x
-  state.pending = x.wrote(72, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(73, dropKeys(state.pending, setOf<number>([id])))
 }
 
-/** Adds and removes nodes, as `nodelist` has decided. (spec/cluster/replication.mu:410) */
+/** Adds and removes nodes, as `nodelist` has decided. (spec/cluster/replication.mu:406) */
 function onAmend(x: ReplicatorWork, { added, removed }: Amend): void {
   const before2 = configuration(x)
   const now = reseated(Seating$({ nodes: before2.cluster.cib.nodes, hosts: before2.cluster.hosts }), added, removed)
@@ -737,7 +736,7 @@ function onAmend(x: ReplicatorWork, { added, removed }: Amend): void {
   revise(x, alter(before2, { cluster, standby: dropKeys(before2.standby, removed) }))
 }
 
-/** Makes a configuration current, and writes it to disk. (spec/cluster/replication.mu:169) */
+/** Makes a configuration current, and writes it to disk. (spec/cluster/replication.mu:165) */
 function store(x: ReplicatorWork, now: Configuration): void {
   const { state } = x
   state.loaded = x.wrote(0, List.of<Configuration>(now))
@@ -746,7 +745,7 @@ function store(x: ReplicatorWork, now: Configuration): void {
 
 /**
  * Installs the configuration that the ring has chosen, and preserves the local one if it conflicts. Two imported configurations have
- * no lineage to compare, and do not count as a conflict. (spec/cluster/replication.mu:240)
+ * no lineage to compare, and do not count as a conflict. (spec/cluster/replication.mu:236)
  */
 function adopt(x: ReplicatorWork, given2: Configuration): void {
   const { state } = x
@@ -760,7 +759,7 @@ function adopt(x: ReplicatorWork, given2: Configuration): void {
     x.emit(Superseded$({
       kind: 'Superseded',
       old: revision(x),
-      new: itemAt(given2.lineage, 0, '246:45'),
+      new: itemAt(given2.lineage, 0, '242:45'),
       preserved: includes(state.discarded, before2),
     }))
     store(x, given2)
@@ -773,7 +772,7 @@ function adopt(x: ReplicatorWork, given2: Configuration): void {
       kind: 'Announce',
       word: KeepsAside$({
         kind: 'KeepsAside',
-        revisions: new List<Revision>(state.discarded.items.map(d => itemAt(d.lineage, 0, '251:50'))),
+        revisions: new List<Revision>(state.discarded.items.map(d => itemAt(d.lineage, 0, '247:50'))),
       }),
     }))
   }
@@ -782,7 +781,7 @@ function adopt(x: ReplicatorWork, given2: Configuration): void {
 
 /**
  * Applies a delivered request on every member. The sender then waits for all members' confirmations.
- * (spec/cluster/replication.mu:291)
+ * (spec/cluster/replication.mu:287)
  */
 function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2: NodeId): void {
   const { self, state } = x
@@ -834,25 +833,25 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
   if (!x.asked(11, from2 === self && has(keysOf(state.pending), id))) return // it is not ours, or was withdrawn
   state.pending = x.wrote(
     12,
-    put(state.pending, id, alter(valueAt(state.pending, id, '307:5'), { waiting: state.replicas })),
+    put(state.pending, id, alter(valueAt(state.pending, id, '303:5'), { waiting: state.replicas })),
   )
   if (x.asked(13, !same(revision(x), before2))) {
     state.pending = x.wrote(
       14,
-      put(state.pending, id, alter(valueAt(state.pending, id, '308:31'), { revision: revision(x) })),
+      put(state.pending, id, alter(valueAt(state.pending, id, '304:31'), { revision: revision(x) })),
     )
   }
   if (x.asked(15, order.kind === 'Revise')) {
     state.pending = x.wrote(
       16,
-      put(state.pending, id, alter(valueAt(state.pending, id, '309:29'), { revision: revision(x) })),
+      put(state.pending, id, alter(valueAt(state.pending, id, '305:29'), { revision: revision(x) })),
     )
   }
   state.pending = x.wrote(
     17,
-    put(state.pending, id, alter(valueAt(state.pending, id, '310:5'), { refused: !accepted })),
+    put(state.pending, id, alter(valueAt(state.pending, id, '306:5'), { refused: !accepted })),
   )
-  if (x.asked(18, !accepted && !valueAt(state.pending, id, '313:29').repeated)) {
+  if (x.asked(18, !accepted && !valueAt(state.pending, id, '309:29').repeated)) {
     answer(x, id, true)
     return
   }
@@ -863,7 +862,7 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
 
 /**
  * Applies an edit unless it has been applied already or its base is stale. Returns whether the configuration now includes it.
- * (spec/cluster/replication.mu:321)
+ * (spec/cluster/replication.mu:317)
  */
 function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   const { state } = x
@@ -888,7 +887,7 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   }
   revise(
     x,
-    alter(redefining(x, itemAt(results, 0, '339:18'), edit.changed), {
+    alter(redefining(x, itemAt(results, 0, '335:18'), edit.changed), {
       standby: emptyMap<NodeId, boolean>(),
       edits: logged(before2.edits, origin, edit, next(x).epoch),
     }),
@@ -899,7 +898,7 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
 /**
  * Stores the current epoch again as a revision of this ring. An answer may rely only on such a revision, just as Raft commits only
  * entries of the current term. A revision of an earlier ring could still lose to a change that an intermediate ring left on one
- * node. (spec/cluster/replication.mu:350)
+ * node. (spec/cluster/replication.mu:346)
  */
 function confirmEpoch(x: ReplicatorWork): void {
   const { state } = x
@@ -910,12 +909,12 @@ function confirmEpoch(x: ReplicatorWork): void {
   store(x, alter(configuration(x), { lineage: extended(configuration(x).lineage, confirmed) }))
 }
 
-/** Counts a member's `Applied`, and answers the request after the last one. (spec/cluster/replication.mu:358) */
+/** Counts a member's `Applied`, and answers the request after the last one. (spec/cluster/replication.mu:354) */
 function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
   const { state } = x
-  if (!x.asked(26, valueAt(state.pending, id, '359:10').waiting !== null)) return // of an earlier ring
-  const waiting = without(valueAt(state.pending, id, '360:20').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member]))
-  state.pending = x.wrote(27, put(state.pending, id, alter(valueAt(state.pending, id, '361:5'), { waiting })))
+  if (!x.asked(26, valueAt(state.pending, id, '355:10').waiting !== null)) return // of an earlier ring
+  const waiting = without(valueAt(state.pending, id, '356:20').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member]))
+  state.pending = x.wrote(27, put(state.pending, id, alter(valueAt(state.pending, id, '357:5'), { waiting })))
   if (x.asked(28, size(waiting) === 0)) {
     answer(x, id, true)
   }
@@ -923,15 +922,15 @@ function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
 
 /**
  * Answers a request. `decided`: its outcome is final, whether it succeeded or was refused as stale.
- * (spec/cluster/replication.mu:366)
+ * (spec/cluster/replication.mu:362)
  */
 function answer(x: ReplicatorWork, id: number, decided: boolean): void {
   const { state } = x
-  const done2 = decided && !valueAt(state.pending, id, '367:32').refused
+  const done2 = decided && !valueAt(state.pending, id, '363:32').refused
   if (x.asked(29, decided && !done2)) {
     x.emit(Stale$({ kind: 'Stale', id }))
   }
-  const made = valueAt(state.pending, id, '369:11').revision
+  const made = valueAt(state.pending, id, '365:11').revision
   matched: {
     if (made !== null) {
       if (x.asked(30, done2 && made.epoch > 0)) {
@@ -951,7 +950,7 @@ function answer(x: ReplicatorWork, id: number, decided: boolean): void {
 /**
  * Applies `Configure`. `changed` was computed against epoch `base`, so resources that other requests have redefined since then count
  * as changed too. A node's `SetStandby` setting is kept unless the old or the new CIB puts the node in standby.
- * (spec/cluster/replication.mu:381)
+ * (spec/cluster/replication.mu:377)
  */
 function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>, base: number): void {
   const before2 = configuration(x)
@@ -972,7 +971,7 @@ function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>
   )
 }
 
-/** spec/cluster/replication.mu:404 */
+/** spec/cluster/replication.mu:400 */
 function forgetConflicts(x: ReplicatorWork): void {
   const { state } = x
   state.discarded = x.wrote(32, List.of<Configuration>())
@@ -981,7 +980,7 @@ function forgetConflicts(x: ReplicatorWork): void {
 
 /**
  * Stores a configuration as the next revision, and passes it to the controller.
- * (spec/cluster/replication.mu:418)
+ * (spec/cluster/replication.mu:414)
  */
 function revise(x: ReplicatorWork, now: Configuration): void {
   const changed = redefined(configuration(x), now)
@@ -1000,22 +999,22 @@ function revision({ state }: ReplicatorReading): Revision {
   return itemAt(itemAt(state.loaded, 0, '142:29').lineage, 0, '142:29')
 }
 
-/** spec/cluster/replication.mu:221 */
+/** spec/cluster/replication.mu:217 */
 function allHaveIt({ self, state }: ReplicatorReading): boolean {
   return pairs(state.offers).every(
-    ([n, offer]) => same(offer.revision, valueAt(state.offers, self, '222:50').revision) &&
+    ([n, offer]) => same(offer.revision, valueAt(state.offers, self, '218:50').revision) &&
       get(state.digests, n) === get(state.digests, self)
   )
 }
 
 /**
  * The member with the newest revision. In a tie, a member that has `served` wins: after a split, that is the side that was not
- * fenced. (spec/cluster/replication.mu:226)
+ * fenced. (spec/cluster/replication.mu:222)
  */
 function newest({ state }: ReplicatorReading): NodeId {
-  let best: NodeId = min(state.replicas, '227:16')
+  let best: NodeId = min(state.replicas, '223:16')
   for (const [n, offer] of pairs(state.offers)) {
-    const other = valueAt(state.offers, best, '229:19')
+    const other = valueAt(state.offers, best, '225:19')
     if (older(other.revision, offer.revision) ||
       !older(offer.revision, other.revision) && offer.served && !other.served) {
       best = n
@@ -1026,21 +1025,21 @@ function newest({ state }: ReplicatorReading): NodeId {
 
 /**
  * Whether `base` is the current revision, possibly from before a later ring confirmed its epoch.
- * (spec/cluster/replication.mu:345)
+ * (spec/cluster/replication.mu:341)
  */
 function isCurrent(x: ReplicatorReading, base: Revision): boolean {
   return base.epoch === revision(x).epoch && includes(configuration(x).lineage, base)
 }
 
-/** spec/cluster/replication.mu:377 */
+/** spec/cluster/replication.mu:373 */
 function next(x: ReplicatorReading): Revision {
   const { state } = x
-  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '377:55') })
+  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '373:55') })
 }
 
 /**
  * The configuration with a new CIB, in which the `changed` resources are marked as redefined by the next revision.
- * (spec/cluster/replication.mu:397)
+ * (spec/cluster/replication.mu:393)
  */
 function redefining(x: ReplicatorReading, cluster: Cluster, changed: SortedSet<string>): Configuration {
   return alter(configuration(x), {
@@ -1063,79 +1062,80 @@ const settingsOfReplicator: Settings<ReplicatorConfig> = {
 }
 
 const sitesOfReplicator: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 170, column: 5, text: 'loaded := [now]', field: 'loaded' },
-  /* 1 */ { kind: 'if', file, line: 242, column: 8, text: 'given != before' },
-  /* 2 */ { kind: 'if', file, line: 245, column: 10, text: 'conflict' },
-  /* 3 */ { kind: 'assign', file, line: 245, column: 21, text: 'discarded := take([before] + discarded, mostDiscarded)', field: 'discarded' },
-  /* 4 */ { kind: 'if', file, line: 250, column: 8, text: 'discarded != []' },
-  /* 5 */ { kind: 'where', file, line: 296, column: 26, text: 'allowed' },
-  /* 6 */ { kind: 'where', file, line: 297, column: 41, text: 'allowed' },
-  /* 7 */ { kind: 'where', file, line: 298, column: 34, text: 'allowed' },
-  /* 8 */ { kind: 'where', file, line: 302, column: 38, text: 'not granted' },
-  /* 9 */ { kind: 'if', file, line: 303, column: 15, text: 'allowed' },
-  /* 10 */ { kind: 'if', file, line: 305, column: 8, text: 'allowed' },
-  /* 11 */ { kind: 'when', file, line: 306, column: 10, text: 'from == self and id in keys(pending)', reason: 'it is not ours, or was withdrawn' },
-  /* 12 */ { kind: 'assign', file, line: 307, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
-  /* 13 */ { kind: 'if', file, line: 308, column: 8, text: 'revision() != before' },
-  /* 14 */ { kind: 'assign', file, line: 308, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 15 */ { kind: 'if', file, line: 309, column: 8, text: 'order is Revise(_)' },
-  /* 16 */ { kind: 'assign', file, line: 309, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 17 */ { kind: 'assign', file, line: 310, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
-  /* 18 */ { kind: 'if', file, line: 313, column: 8, text: 'not accepted and not pending[id].repeated' },
-  /* 19 */ { kind: 'if', file, line: 317, column: 8, text: 'not allowed' },
-  /* 20 */ { kind: 'if', file, line: 323, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
-  /* 21 */ { kind: 'if', file, line: 328, column: 8, text: 'results == []' },
-  /* 22 */ { kind: 'if', file, line: 332, column: 8, text: 'edit.content == Unchanged' },
-  /* 23 */ { kind: 'if', file, line: 334, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
-  /* 24 */ { kind: 'if', file, line: 337, column: 8, text: 'edit.resolves' },
-  /* 25 */ { kind: 'when', file, line: 351, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'it is of this ring, or the first CIB' },
-  /* 26 */ { kind: 'when', file, line: 359, column: 10, text: 'pending[id].waiting != None', reason: 'of an earlier ring' },
-  /* 27 */ { kind: 'assign', file, line: 361, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
-  /* 28 */ { kind: 'if', file, line: 362, column: 8, text: 'waiting == {}' },
-  /* 29 */ { kind: 'if', file, line: 368, column: 8, text: 'decided and not done' },
-  /* 30 */ { kind: 'where', file, line: 370, column: 24, text: 'done and made.epoch > 0' },
-  /* 31 */ { kind: 'assign', file, line: 373, column: 5, text: 'pending := pending - { id }', field: 'pending' },
-  /* 32 */ { kind: 'assign', file, line: 405, column: 5, text: 'discarded := []', field: 'discarded' },
-  /* 33 */ { kind: 'assign', file, line: 406, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 34 */ { kind: 'assign', file, line: 148, column: 9, text: 'loaded := [s.current]', field: 'loaded' },
-  /* 35 */ { kind: 'assign', file, line: 149, column: 9, text: 'discarded := s.discarded', field: 'discarded' },
-  /* 36 */ { kind: 'when', file, line: 155, column: 10, text: 'loaded == []', reason: 'the cluster has its own' },
-  /* 37 */ { kind: 'assign', file, line: 156, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
-  /* 38 */ { kind: 'assign', file, line: 176, column: 21, text: 'become Syncing', field: 'phase' },
-  /* 39 */ { kind: 'assign', file, line: 178, column: 5, text: 'become Syncing', field: 'phase' },
-  /* 40 */ { kind: 'assign', file, line: 179, column: 5, text: 'synced := ring', field: 'synced' },
-  /* 41 */ { kind: 'assign', file, line: 180, column: 5, text: 'replicas := members', field: 'replicas' },
-  /* 42 */ { kind: 'assign', file, line: 181, column: 5, text: 'offers := {}', field: 'offers' },
-  /* 43 */ { kind: 'assign', file, line: 182, column: 5, text: 'digests := {}', field: 'digests' },
-  /* 44 */ { kind: 'assign', file, line: 183, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 45 */ { kind: 'if', file, line: 185, column: 10, text: 'isPerishable(p.order)' },
-  /* 46 */ { kind: 'assign', file, line: 188, column: 9, text: 'pending[id] := p with { waiting: None, repeated: p.order is Revise(_) }', field: 'pending' },
-  /* 47 */ { kind: 'when', file, line: 193, column: 10, text: 'ring == synced', reason: 'of an earlier ring' },
-  /* 48 */ { kind: 'if', file, line: 194, column: 8, text: 'config.comparesDigests' },
-  /* 49 */ { kind: 'where', file, line: 202, column: 37, text: 'ring == synced' },
-  /* 50 */ { kind: 'assign', file, line: 202, column: 55, text: 'digests[from] := digest', field: 'digests' },
-  /* 51 */ { kind: 'where', file, line: 203, column: 43, text: 'ring == synced' },
-  /* 52 */ { kind: 'assign', file, line: 204, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running)', field: 'offers' },
-  /* 53 */ { kind: 'when', file, line: 205, column: 14, text: 'replicas subset keys(offers)', reason: 'not all have made their offer' },
-  /* 54 */ { kind: 'if', file, line: 206, column: 12, text: 'allHaveIt()' },
-  /* 55 */ { kind: 'if', file, line: 208, column: 19, text: 'self == newest()' },
-  /* 56 */ { kind: 'assign', file, line: 211, column: 9, text: 'offers := {}', field: 'offers' },
-  /* 57 */ { kind: 'where', file, line: 213, column: 32, text: 'ring == synced' },
-  /* 58 */ { kind: 'assign', file, line: 214, column: 32, text: 'conflicts[from] := revisions', field: 'conflicts' },
-  /* 59 */ { kind: 'where', file, line: 215, column: 36, text: 'phase == Accepting' },
-  /* 60 */ { kind: 'where', file, line: 216, column: 32, text: 'asker == self and id in keys(pending)' },
-  /* 61 */ { kind: 'if', file, line: 258, column: 8, text: 'phase == Syncing' },
-  /* 62 */ { kind: 'assign', file, line: 261, column: 5, text: 'become Accepting', field: 'phase' },
-  /* 63 */ { kind: 'assign', file, line: 262, column: 5, text: 'writable := quorate', field: 'writable' },
-  /* 64 */ { kind: 'when', file, line: 263, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
-  /* 65 */ { kind: 'assign', file, line: 264, column: 5, text: 'served := true', field: 'served' },
-  /* 66 */ { kind: 'if', file, line: 266, column: 8, text: 'revision().ring.seq == 0' },
-  /* 67 */ { kind: 'when', file, line: 275, column: 10, text: 'id not in keys(pending)', reason: 'it is on its way' },
-  /* 68 */ { kind: 'if', file, line: 276, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
-  /* 69 */ { kind: 'assign', file, line: 281, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None)', field: 'pending' },
-  /* 70 */ { kind: 'if', file, line: 282, column: 8, text: 'phase == Accepting' },
-  /* 71 */ { kind: 'if', file, line: 284, column: 15, text: 'isPerishable(order)' },
-  /* 72 */ { kind: 'assign', file, line: 288, column: 21, text: 'pending := pending - { id }', field: 'pending' },
+  /* 0 */ { kind: 'assign', file, line: 166, column: 5, text: 'loaded := [now]', field: 'loaded' },
+  /* 1 */ { kind: 'if', file, line: 238, column: 8, text: 'given != before' },
+  /* 2 */ { kind: 'if', file, line: 241, column: 10, text: 'conflict' },
+  /* 3 */ { kind: 'assign', file, line: 241, column: 21, text: 'discarded := take([before] + discarded, mostDiscarded)', field: 'discarded' },
+  /* 4 */ { kind: 'if', file, line: 246, column: 8, text: 'discarded != []' },
+  /* 5 */ { kind: 'where', file, line: 292, column: 26, text: 'allowed' },
+  /* 6 */ { kind: 'where', file, line: 293, column: 41, text: 'allowed' },
+  /* 7 */ { kind: 'where', file, line: 294, column: 34, text: 'allowed' },
+  /* 8 */ { kind: 'where', file, line: 298, column: 38, text: 'not granted' },
+  /* 9 */ { kind: 'if', file, line: 299, column: 15, text: 'allowed' },
+  /* 10 */ { kind: 'if', file, line: 301, column: 8, text: 'allowed' },
+  /* 11 */ { kind: 'when', file, line: 302, column: 10, text: 'from == self and id in keys(pending)', reason: 'it is not ours, or was withdrawn' },
+  /* 12 */ { kind: 'assign', file, line: 303, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
+  /* 13 */ { kind: 'if', file, line: 304, column: 8, text: 'revision() != before' },
+  /* 14 */ { kind: 'assign', file, line: 304, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 15 */ { kind: 'if', file, line: 305, column: 8, text: 'order is Revise(_)' },
+  /* 16 */ { kind: 'assign', file, line: 305, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 17 */ { kind: 'assign', file, line: 306, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
+  /* 18 */ { kind: 'if', file, line: 309, column: 8, text: 'not accepted and not pending[id].repeated' },
+  /* 19 */ { kind: 'if', file, line: 313, column: 8, text: 'not allowed' },
+  /* 20 */ { kind: 'if', file, line: 319, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
+  /* 21 */ { kind: 'if', file, line: 324, column: 8, text: 'results == []' },
+  /* 22 */ { kind: 'if', file, line: 328, column: 8, text: 'edit.content == Unchanged' },
+  /* 23 */ { kind: 'if', file, line: 330, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
+  /* 24 */ { kind: 'if', file, line: 333, column: 8, text: 'edit.resolves' },
+  /* 25 */ { kind: 'when', file, line: 347, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'it is of this ring, or the first CIB' },
+  /* 26 */ { kind: 'when', file, line: 355, column: 10, text: 'pending[id].waiting != None', reason: 'of an earlier ring' },
+  /* 27 */ { kind: 'assign', file, line: 357, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
+  /* 28 */ { kind: 'if', file, line: 358, column: 8, text: 'waiting == {}' },
+  /* 29 */ { kind: 'if', file, line: 364, column: 8, text: 'decided and not done' },
+  /* 30 */ { kind: 'where', file, line: 366, column: 24, text: 'done and made.epoch > 0' },
+  /* 31 */ { kind: 'assign', file, line: 369, column: 5, text: 'pending := pending - { id }', field: 'pending' },
+  /* 32 */ { kind: 'assign', file, line: 401, column: 5, text: 'discarded := []', field: 'discarded' },
+  /* 33 */ { kind: 'assign', file, line: 402, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 34 */ { kind: 'when', file, line: 145, column: 10, text: 'stored is Some(s)', reason: 'the CIB of the command line counts' },
+  /* 35 */ { kind: 'assign', file, line: 146, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
+  /* 36 */ { kind: 'assign', file, line: 147, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
+  /* 37 */ { kind: 'when', file, line: 151, column: 10, text: 'loaded == []', reason: 'the cluster has its own' },
+  /* 38 */ { kind: 'assign', file, line: 152, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
+  /* 39 */ { kind: 'assign', file, line: 172, column: 21, text: 'become Syncing', field: 'phase' },
+  /* 40 */ { kind: 'assign', file, line: 174, column: 5, text: 'become Syncing', field: 'phase' },
+  /* 41 */ { kind: 'assign', file, line: 175, column: 5, text: 'synced := ring', field: 'synced' },
+  /* 42 */ { kind: 'assign', file, line: 176, column: 5, text: 'replicas := members', field: 'replicas' },
+  /* 43 */ { kind: 'assign', file, line: 177, column: 5, text: 'offers := {}', field: 'offers' },
+  /* 44 */ { kind: 'assign', file, line: 178, column: 5, text: 'digests := {}', field: 'digests' },
+  /* 45 */ { kind: 'assign', file, line: 179, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 46 */ { kind: 'if', file, line: 181, column: 10, text: 'isPerishable(p.order)' },
+  /* 47 */ { kind: 'assign', file, line: 184, column: 9, text: 'pending[id] := p with { waiting: None, repeated: p.order is Revise(_) }', field: 'pending' },
+  /* 48 */ { kind: 'when', file, line: 189, column: 10, text: 'ring == synced', reason: 'of an earlier ring' },
+  /* 49 */ { kind: 'if', file, line: 190, column: 8, text: 'config.comparesDigests' },
+  /* 50 */ { kind: 'where', file, line: 198, column: 37, text: 'ring == synced' },
+  /* 51 */ { kind: 'assign', file, line: 198, column: 55, text: 'digests[from] := digest', field: 'digests' },
+  /* 52 */ { kind: 'where', file, line: 199, column: 43, text: 'ring == synced' },
+  /* 53 */ { kind: 'assign', file, line: 200, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running)', field: 'offers' },
+  /* 54 */ { kind: 'when', file, line: 201, column: 14, text: 'replicas subset keys(offers)', reason: 'not all have made their offer' },
+  /* 55 */ { kind: 'if', file, line: 202, column: 12, text: 'allHaveIt()' },
+  /* 56 */ { kind: 'if', file, line: 204, column: 19, text: 'self == newest()' },
+  /* 57 */ { kind: 'assign', file, line: 207, column: 9, text: 'offers := {}', field: 'offers' },
+  /* 58 */ { kind: 'where', file, line: 209, column: 32, text: 'ring == synced' },
+  /* 59 */ { kind: 'assign', file, line: 210, column: 32, text: 'conflicts[from] := revisions', field: 'conflicts' },
+  /* 60 */ { kind: 'where', file, line: 211, column: 36, text: 'phase == Accepting' },
+  /* 61 */ { kind: 'where', file, line: 212, column: 32, text: 'asker == self and id in keys(pending)' },
+  /* 62 */ { kind: 'if', file, line: 254, column: 8, text: 'phase == Syncing' },
+  /* 63 */ { kind: 'assign', file, line: 257, column: 5, text: 'become Accepting', field: 'phase' },
+  /* 64 */ { kind: 'assign', file, line: 258, column: 5, text: 'writable := quorate', field: 'writable' },
+  /* 65 */ { kind: 'when', file, line: 259, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
+  /* 66 */ { kind: 'assign', file, line: 260, column: 5, text: 'served := true', field: 'served' },
+  /* 67 */ { kind: 'if', file, line: 262, column: 8, text: 'revision().ring.seq == 0' },
+  /* 68 */ { kind: 'when', file, line: 271, column: 10, text: 'id not in keys(pending)', reason: 'it is on its way' },
+  /* 69 */ { kind: 'if', file, line: 272, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
+  /* 70 */ { kind: 'assign', file, line: 277, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None)', field: 'pending' },
+  /* 71 */ { kind: 'if', file, line: 278, column: 8, text: 'phase == Accepting' },
+  /* 72 */ { kind: 'if', file, line: 280, column: 15, text: 'isPerishable(order)' },
+  /* 73 */ { kind: 'assign', file, line: 284, column: 21, text: 'pending := pending - { id }', field: 'pending' },
 ]
 
 const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
@@ -1181,7 +1181,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   kind: 'machine',
   name: 'Replicator',
   module: 'cluster/replication',
-  hash: '7fc3d541e48ecd4236debd7ec25bebc5f954900fcda43388da7f3980f2ca1865',
+  hash: '1b9ce8066848a970526c2cd53c07126cb4f0b2e4de28bd746e0b34e48d55e6d6',
   config: settingsOfReplicator.fields,
   phases: ['Syncing', 'Accepting'],
   state: rulesOfReplicator.state,

@@ -251,12 +251,11 @@ export function carriedOver(steps: SortedMap<number, Step>, moves: SortedMap<num
       if (it.kind === 'Runs') {
         const { host: h, job } = it
         if (step.begun && has(keysOf(moves), h)) {
-          kept = put(kept, id, alter(step, { deed: Runs$({ kind: 'Runs', host: valueAt(moves, h, '97:26'), job }) }))
+          kept = put(kept, id, alter(step, { deed: Runs$({ kind: 'Runs', host: valueAt(moves, h, '96:48'), job }) }))
           break matched
         }
       }
       {
-        // the next graph decides anew
         break matched
       }
     }
@@ -264,7 +263,7 @@ export function carriedOver(steps: SortedMap<number, Step>, moves: SortedMap<num
   return kept
 }
 
-/** spec/cluster/steps.mu:105 */
+/** spec/cluster/steps.mu:102 */
 export function hostOf(step: Step): number | null {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -278,7 +277,7 @@ export function hostOf(step: Step): number | null {
   return null
 }
 
-/** spec/cluster/steps.mu:110 */
+/** spec/cluster/steps.mu:107 */
 export function taskOf(step: Step): string {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -288,7 +287,7 @@ export function taskOf(step: Step): string {
   return ''
 }
 
-/** spec/cluster/steps.mu:114 */
+/** spec/cluster/steps.mu:111 */
 export function inFlight(steps: SortedMap<number, Step>): List<Step> {
   return new List<Step>(steps.values.filter(s => s.begun && s.deed.kind === 'Runs'))
 }
@@ -296,7 +295,7 @@ export function inFlight(steps: SortedMap<number, Step>): List<Step> {
 /**
  * Orders each promotion after all probes of its resource. The scheduler does so for starts, but not for the promotion of an instance
  * that is already running. A probe may find another promoted instance on a node whose daemon has restarted.
- * (spec/cluster/steps.mu:118)
+ * (spec/cluster/steps.mu:115)
  */
 export function promotingAfterProbes(steps: SortedMap<number, Step>): SortedMap<number, Step> {
   return mapValues(
@@ -318,7 +317,7 @@ export function promotingAfterProbes(steps: SortedMap<number, Step>): SortedMap<
   )
 }
 
-/** The resource that a step probes, if it is a probe. (spec/cluster/steps.mu:128) */
+/** The resource that a step probes, if it is a probe. (spec/cluster/steps.mu:125) */
 export function probed(step: Step): string | null {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -332,13 +331,13 @@ export function probed(step: Step): string | null {
   }
 }
 
-/** The steps `some`, and all steps that wait for them directly or indirectly. (spec/cluster/steps.mu:134) */
+/** The steps `some`, and all steps that wait for them directly or indirectly. (spec/cluster/steps.mu:131) */
 export function withSuccessors(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedSet<number> {
   let all: SortedSet<number> = some
   let more: SortedSet<number> = some
   const limit = size(steps)
   for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '137:3')
+    round(turn, limit, '134:3')
     more = setOf<number>(pairs(dropKeys(steps, all)).filter(([id, s]) => meets(s.after, more)).map(([id, s]) => id))
     all = union(all, more)
   }
@@ -348,7 +347,7 @@ export function withSuccessors(steps: SortedMap<number, Step>, some: SortedSet<n
 /**
  * Removes unsafe starts in a partition without quorum under `no-quorum-policy=freeze`. The scheduler recovers resources that are
  * active in the partition, and counts a failed probe as active. But such a resource may be running on an unfenced node outside the
- * partition, so it is only stopped. (spec/cluster/steps.mu:147)
+ * partition, so it is only stopped. (spec/cluster/steps.mu:144)
  */
 export function withoutDoubtfulStarts(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
   if (work.options.quorate || work.options.policy !== 'Freeze') {
@@ -376,12 +375,12 @@ export function withoutDoubtfulStarts(steps: SortedMap<number, Step>, work: Work
   )
 }
 
-/** spec/cluster/steps.mu:166 */
+/** spec/cluster/steps.mu:163 */
 export function isDoubtful(outcomes: List<Outcome>): boolean {
   return mayRun(outcomes) && !runs(outcomes)
 }
 
-/** For each host, the action of the fencing step that has begun. (spec/cluster/steps.mu:169) */
+/** For each host, the action of the fencing step that has begun. (spec/cluster/steps.mu:166) */
 export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, string> {
   let actions: SortedMap<number, string> = emptyMap<number, string>()
   for (const step of steps.values) {
@@ -395,7 +394,6 @@ export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, str
         }
       }
       {
-        // it fences nobody yet
         break matched
       }
     }
@@ -406,7 +404,7 @@ export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, str
 /**
  * The steps that can begin. A graph can contain a cycle: unfencing waits for a stop, which waits for a probe, which waits for the
  * unfencing. If no step is unblocked or in progress, the unfencing goes first, or else the probes. Neither activates a resource.
- * (spec/cluster/steps.mu:182)
+ * (spec/cluster/steps.mu:176)
  */
 export function ready(steps: SortedMap<number, Step>): List<number> {
   const next = new List<number>(pairs(steps).filter(([id, s]) => isUnblocked(steps, s)).map(([id, s]) => id))
@@ -427,7 +425,7 @@ export function ready(steps: SortedMap<number, Step>): List<number> {
 
 /**
  * Whether a step has not begun and its predecessors have finished. A shutdown also waits for the node's probes and monitors, which may
- * find a resource to stop. (spec/cluster/steps.mu:196)
+ * find a resource to stop. (spec/cluster/steps.mu:190)
  */
 export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
   return !s.begun &&
@@ -441,7 +439,7 @@ export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
     )
 }
 
-/** spec/cluster/steps.mu:204 */
+/** spec/cluster/steps.mu:198 */
 export function deedOf(work: Work_, action: Action): Deed {
   if (action.pseudo) {
     return Passes$({ kind: 'Passes' })
@@ -456,19 +454,19 @@ export function deedOf(work: Work_, action: Action): Deed {
   if (task === 'ClearFailures') return Forgives$({
     kind: 'Forgives',
     host: h,
-    name: itemAt(work.resources, r, '215:50').name,
+    name: itemAt(work.resources, r, '209:50').name,
   })
-  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '216:42').name })
+  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '210:42').name })
   if (task === 'ClearHistory') return Forgets$({
     kind: 'Forgets',
     host: h,
-    name: itemAt(work.resources, r, '217:48').name,
+    name: itemAt(work.resources, r, '211:48').name,
   })
   if (task === 'Cancel') return Ends$({ kind: 'Ends', host: h, job: jobOf(work, r, 'monitor', action.key) })
   return Runs$({ kind: 'Runs', host: h, job: jobOf(work, r, called(task), action.key) })
 }
 
-/** The name of the agent's action for a task. (spec/cluster/steps.mu:226) */
+/** The name of the agent's action for a task. (spec/cluster/steps.mu:220) */
 export function called(task: Task): string {
   if (task === 'Start') return 'start'
   if (task === 'Stop') return 'stop'
@@ -481,10 +479,10 @@ export function called(task: Task): string {
   return 'monitor'
 }
 
-/** spec/cluster/steps.mu:241 */
+/** spec/cluster/steps.mu:235 */
 export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
-  const resource = itemAt(work.resources, r, '242:18')
-  const entry = itemAt(work.cib.resources, resource.entry, '243:15')
+  const resource = itemAt(work.resources, r, '236:18')
+  const entry = itemAt(work.cib.resources, resource.entry, '237:15')
   const asked = time(valuesOf_(work, r, task, key.interval), 'timeout', patience)
   return Job$({
     name: resource.name,
@@ -502,7 +500,7 @@ export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
 
 /**
  * The expected exit code of a monitor, according to its role. A probe expects 7, not running.
- * (spec/cluster/steps.mu:260)
+ * (spec/cluster/steps.mu:254)
  */
 export function watched(resource: Resource, interval: number): number {
   if (interval === 0) {

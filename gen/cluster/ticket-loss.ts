@@ -46,23 +46,21 @@ export function dependencies(cib: Cib): List<Ticket> {
     if (constraint.kind === 'Needs') {
       const { _1: t } = constraint
       all = append(all, t)
-    } else {
-      // it is about no ticket
-    }
+    } else {}
   }
   return all
 }
 
-/** The primitives to which a ticket constraint applies. (spec/cluster/ticket-loss.mu:27) */
+/** The primitives to which a ticket constraint applies. (spec/cluster/ticket-loss.mu:24) */
 export function dependents(cib: Cib, t: Ticket): SortedSet<string> {
   return setOf<string>(
     indices(cib.resources).items.filter(
-      e => itemAt(cib.resources, e, '31:11').sort === 'Primitive' && has(lineage(cib, e), t.resource)
-    ).map(e => itemAt(cib.resources, e, '29:5').name),
+      e => itemAt(cib.resources, e, '28:11').sort === 'Primitive' && has(lineage(cib, e), t.resource)
+    ).map(e => itemAt(cib.resources, e, '26:5').name),
   )
 }
 
-/** spec/cluster/ticket-loss.mu:34 */
+/** spec/cluster/ticket-loss.mu:31 */
 export function dependentsOfAll(cib: Cib, tickets: List<Ticket>): SortedSet<string> {
   let names: SortedSet<string> = emptySet<string>()
   for (const t of tickets.items) {
@@ -71,7 +69,7 @@ export function dependentsOfAll(cib: Cib, tickets: List<Ticket>): SortedSet<stri
   return names
 }
 
-/** The primitives that depend on a ticket that is not granted. (spec/cluster/ticket-loss.mu:40) */
+/** The primitives that depend on a ticket that is not granted. (spec/cluster/ticket-loss.mu:37) */
 export function withoutTicket(cib: Cib): SortedSet<string> {
   return dependentsOfAll(
     cib,
@@ -81,7 +79,7 @@ export function withoutTicket(cib: Cib): SortedSet<string> {
 
 /**
  * The resources with `loss-policy=fence`. Their nodes are fenced as soon as the ticket is lost, which cannot wait for a probe, so a
- * cleanup keeps the record of where they run. (spec/cluster/ticket-loss.mu:45)
+ * cleanup keeps the record of where they run. (spec/cluster/ticket-loss.mu:42)
  */
 export function underDeadman(cib: Cib): SortedSet<string> {
   return dependentsOfAll(
@@ -90,7 +88,7 @@ export function underDeadman(cib: Cib): SortedSet<string> {
   )
 }
 
-/** Whether a resource may be active although its ticket is not granted. (spec/cluster/ticket-loss.mu:49) */
+/** Whether a resource may be active although its ticket is not granted. (spec/cluster/ticket-loss.mu:46) */
 export function overdue(cib: Cib): boolean {
   const names = withoutTicket(cib)
   return size(names) !== 0 && cib.nodes.items.some(node => mayHave(node, names))
@@ -98,7 +96,7 @@ export function overdue(cib: Cib): boolean {
 
 /**
  * Whether one of these resources may be active on a node. An unclean absent node may run any resource, and a member may run any that
- * has not been probed there. (spec/cluster/ticket-loss.mu:56)
+ * has not been probed there. (spec/cluster/ticket-loss.mu:53)
  */
 export function mayHave(node: NodeEntry, names: SortedSet<string>): boolean {
   const histories = new List<History>(ownOf(node).histories.items.filter(h => has(names, h.name)))
@@ -114,7 +112,7 @@ export function mayHave(node: NodeEntry, names: SortedSet<string>): boolean {
 
 /**
  * Treats each pending action as completed, with its resource in the higher of the roles before and after it. The scheduler then plans
- * the stops that will be needed. (spec/cluster/ticket-loss.mu:67)
+ * the stops that will be needed. (spec/cluster/ticket-loss.mu:64)
  */
 export function assumingActive(cib: Cib): Cib {
   return alter(cib, {
@@ -133,7 +131,7 @@ export function assumingActive(cib: Cib): Cib {
   })
 }
 
-/** spec/cluster/ticket-loss.mu:75 */
+/** spec/cluster/ticket-loss.mu:72 */
 export function atWorst(outcomes: List<Outcome>): List<Outcome> {
   return new List<Outcome>(
     outcomes.items.filter(o => o.status !== -1 || !among<string>(o.task, 'monitor', 'reload-agent')).map(
@@ -147,7 +145,7 @@ export function atWorst(outcomes: List<Outcome>): List<Outcome> {
 /**
  * The stops, demotions, fencing and probes of a graph that need not wait for the actions in flight, with their predecessors.
  * Notifications in flight from the `earlier` graph are kept under negative ids, because no history records them.
- * (spec/cluster/ticket-loss.mu:85)
+ * (spec/cluster/ticket-loss.mu:82)
  */
 export function urgentSteps(
   steps: SortedMap<number, Step>,
@@ -167,20 +165,20 @@ export function urgentSteps(
   )
   const limit = size(steps)
   for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '94:3')
+    round(turn, limit, '91:3')
     wanted = union(wanted, more)
-    more = only(without(keysOf(steps), wanted), id3 => more.items.some(m => has(valueAt(steps, m, '96:79').after, id3)))
+    more = only(without(keysOf(steps), wanted), id3 => more.items.some(m => has(valueAt(steps, m, '93:79').after, id3)))
   }
   const flying = new List<Step>(inFlight(earlier).items.filter(s3 => taskOf(s3) === 'notify'))
   return merge(
     keepKeys(steps, wanted),
-    mapOf<number, Step>(indices(flying).items.map(i => [int(-1 - i, '99:29'), itemAt(flying, i, '99:37')] as const)),
+    mapOf<number, Step>(indices(flying).items.map(i => [int(-1 - i, '96:29'), itemAt(flying, i, '96:37')] as const)),
   )
 }
 
 /**
  * Whether a step is left to a later transition. `names` lists the resources that have lost their ticket.
- * (spec/cluster/ticket-loss.mu:103)
+ * (spec/cluster/ticket-loss.mu:100)
  */
 export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolean {
   const it = step.deed
@@ -188,7 +186,7 @@ export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolea
     const { host, job } = it
     if (probed(step) !== null) {
       return !has(names, job.name) ||
-        ownOf(itemAt(cib.nodes, host, '105:48')).histories.items.some(
+        ownOf(itemAt(cib.nodes, host, '102:48')).histories.items.some(
           h => h.name === job.name && h.number === job.number
         )
     }
@@ -196,7 +194,7 @@ export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolea
   if (it.kind === 'Runs') {
     const { host: host2, job: job2 } = it
     return !among<string>(job2.task, 'stop', 'demote', 'notify') ||
-      ownOf(itemAt(cib.nodes, host2, '108:28')).histories.items.some(
+      ownOf(itemAt(cib.nodes, host2, '105:28')).histories.items.some(
         h2 => h2.name === job2.name &&
           h2.outcomes.items.some(o => o.status === -1 && among<string>(o.task, 'stop', 'demote'))
       )
@@ -211,7 +209,7 @@ export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolea
 
 /**
  * Whether another site may take over the ticket. That needs quorum, no unclean node, no outstanding stop or demotion, and no dependent
- * resource that is active or unprobed. (spec/cluster/ticket-loss.mu:116)
+ * resource that is active or unprobed. (spec/cluster/ticket-loss.mu:113)
  */
 export function vacated(work: Work_, steps: SortedMap<number, Step>, ticket: string): boolean {
   return work.cib.quorate &&
@@ -222,7 +220,7 @@ export function vacated(work: Work_, steps: SortedMap<number, Step>, ticket: str
 
 /**
  * Whether the resources of a ticket constraint have been probed, and none is failed while active or has the constrained role.
- * (spec/cluster/ticket-loss.mu:123)
+ * (spec/cluster/ticket-loss.mu:120)
  */
 export function isIdle(work: Work_, steps: SortedMap<number, Step>, t: Ticket): boolean {
   const names = dependents(work.cib, t)
@@ -241,7 +239,7 @@ export function isIdle(work: Work_, steps: SortedMap<number, Step>, t: Ticket): 
 
 /**
  * Orders starts and promotions after the probes of resources with the opposite ticket constraint (see `policy/unowned`). A probe may
- * find such a resource active on a node whose daemon has restarted. (spec/cluster/ticket-loss.mu:137)
+ * find such a resource active on a node whose daemon has restarted. (spec/cluster/ticket-loss.mu:134)
  */
 export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   let steps: SortedMap<number, Step> = given2
@@ -258,9 +256,9 @@ export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib): Sorte
             steps = put(
               steps,
               id2,
-              alter(valueAt(steps, id2, '146:11'), {
+              alter(valueAt(steps, id2, '142:9'), {
                 after: union(
-                  valueAt(steps, id2, '146:30').after,
+                  valueAt(steps, id2, '142:28').after,
                   without(probes, withSuccessors(steps, setOf<number>([id2]))),
                 ),
               }),
@@ -269,7 +267,6 @@ export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib): Sorte
           }
         }
         {
-          // it activates no opposite
           break matched
         }
       }
@@ -280,7 +277,7 @@ export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib): Sorte
 
 /**
  * Whether these steps may stop a resource for which one with the opposite constraint is waiting. Only a further transition can start
- * that one. (spec/cluster/ticket-loss.mu:157)
+ * that one. (spec/cluster/ticket-loss.mu:151)
  */
 export function handsOver(work: Work_, steps: SortedMap<number, Step>): boolean {
   return size(waitingIn(work)) !== 0 && steps.values.some(s => among<string>(taskOf(s), 'stop', 'demote'))

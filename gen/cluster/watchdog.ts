@@ -28,7 +28,6 @@ import {
   configure,
   firstState,
   ignoring,
-  onlyFor,
   takeStep,
 } from '../../src/core/reduce.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
@@ -124,7 +123,7 @@ export type Terms = Rec & {
 
 /**
  * A node's announced deadline. `seq` is the sequence number of the last ring on which it was announced.
- * (spec/cluster/watchdog.mu:189)
+ * (spec/cluster/watchdog.mu:186)
  */
 export type Deadline = Rec & { readonly seq: number; readonly after: number }
 
@@ -314,12 +313,7 @@ function reactOfWatchdog(name: string, phase: WatchdogPhase): Reaction<WatchdogW
     .with('beat', () => x => onBeat(x))
     .with('held', () => x => onHeld(x))
     .with('asked', () => ignoring('only its remaining time is of use'))
-    .with('Announced', () => onlyFor(
-      'word',
-      ['HeartbeatAck'],
-      'it is for another machine or node, or of an earlier ring',
-      (x, { body }) => onAnnounced(x, body as Announced),
-    ))
+    .with('Announced', () => (x, { body }) => onAnnounced(x, body as Announced))
     .with('WatchdogArmed', () => x => onWatchdogArmed(x))
     .with('Departing', () => (x, { body }) => onDeparting(x, body as Departing))
     .with('AwaitReset', () => (x, { body }) => onAwaitReset(x, body as AwaitReset))
@@ -389,41 +383,36 @@ function onHeld(x: WatchdogWork): void {
 /** spec/cluster/watchdog.mu:143 */
 function onAnnounced(x: WatchdogWork, { word, from: from2 }: Announced): void {
   const { self, state } = x
-  matched: {
-    if (word.kind === 'HeartbeatAck') {
-      const { ring, node } = word
-      if (x.asked(18, same(ring, state.current) && node === self && has(keysOf(state.owed), from2))) {
-        state.owed = x.wrote(19, put(state.owed, from2, int(valueAt(state.owed, from2, '146:23') - 1, '146:23')))
-        // no majority has answered the last heartbeat
-        if (!x.asked(20, isMajority(answered(x), state.terms))) return x.refuse(20)
-        if (x.asked(21, x.left('spec/cluster/watchdog.mu:148:12', asked) > 0)) {
-          x.arm(held, delay(x.left('spec/cluster/watchdog.mu:148:44', asked), '148:31'))
-        }
-        x.cancel(asked)
-        // some member may still count on the deadline
-        if (!x.asked(22, same(answered(x), keysOf(state.owed)))) return x.refuse(22)
-        if (x.asked(23, state.phase === 'Disarmed' && useful(x) && state.serving)) {
-          x.emit(ArmWatchdog$({ kind: 'ArmWatchdog' }))
-        }
-        if (x.asked(24, state.retracting && !useful(x))) {
-          disarm(x)
-        }
-        break matched
-      }
+  // it is for another machine or node, or of an earlier ring
+  if (!x.asked(18, word.kind === 'HeartbeatAck')) return x.refuse(18)
+  if (word.kind === 'HeartbeatAck') {
+    const { ring, node } = word
+    // it is for another machine or node, or of an earlier ring
+    if (!x.asked(19, same(ring, state.current) && node === self && has(keysOf(state.owed), from2))) return x.refuse(19)
+    state.owed = x.wrote(20, put(state.owed, from2, int(valueAt(state.owed, from2, '146:19') - 1, '146:19')))
+    // no majority has answered the last heartbeat
+    if (!x.asked(21, isMajority(answered(x), state.terms))) return x.refuse(21)
+    if (x.asked(22, x.left('spec/cluster/watchdog.mu:148:8', asked) > 0)) {
+      x.arm(held, delay(x.left('spec/cluster/watchdog.mu:148:40', asked), '148:27'))
     }
-    {
-      x.ignore('it is for another machine or node, or of an earlier ring')
-      break matched
+    x.cancel(asked)
+    // some member may still count on the deadline
+    if (!x.asked(23, same(answered(x), keysOf(state.owed)))) return x.refuse(23)
+    if (x.asked(24, state.phase === 'Disarmed' && useful(x) && state.serving)) {
+      x.emit(ArmWatchdog$({ kind: 'ArmWatchdog' }))
     }
-  }
+    if (x.asked(25, state.retracting && !useful(x))) {
+      disarm(x)
+    }
+  } else {}
 }
 
-/** spec/cluster/watchdog.mu:158 */
+/** spec/cluster/watchdog.mu:155 */
 function onWatchdogArmed(x: WatchdogWork): void {
   const { state } = x
-  if (!x.asked(25, state.phase === 'Disarmed')) return x.refuse(25) // it was asked for twice
-  x.become(26, 'Armed')
-  if (x.asked(27, useful(x))) {
+  if (!x.asked(26, state.phase === 'Disarmed')) return x.refuse(26) // it was asked for twice
+  x.become(27, 'Armed')
+  if (x.asked(28, useful(x))) {
     heartbeat(x)
   } else {
     disarm(x)
@@ -432,28 +421,28 @@ function onWatchdogArmed(x: WatchdogWork): void {
 
 /**
  * A node that leaves resources running must retract its deadline before it disarms. Without quorum it cannot, and is reset.
- * (spec/cluster/watchdog.mu:170)
+ * (spec/cluster/watchdog.mu:167)
  */
 function onDeparting(x: WatchdogWork, { vacant }: Departing): void {
   const { state } = x
-  state.leaving = x.wrote(28, true)
+  state.leaving = x.wrote(29, true)
   heartbeat(x)
-  if (x.asked(29, vacant)) {
+  if (x.asked(30, vacant)) {
     disarm(x)
   }
 }
 
 /**
  * This node is asked to fence itself, and stops feeding the device. The others then lose it, and wait as for any lost node.
- * (spec/cluster/watchdog.mu:177)
+ * (spec/cluster/watchdog.mu:174)
  */
 function onAwaitReset(x: WatchdogWork, { node }: AwaitReset): void {
   const { self, state } = x
-  if (!x.asked(30, node === self)) return x.refuse(30) // it is for the witness
-  if (x.asked(31, state.phase === 'Disarmed')) {
+  if (!x.asked(31, node === self)) return x.refuse(31) // it is for the witness
+  if (x.asked(32, state.phase === 'Disarmed')) {
     x.emit(ResetOver$({ kind: 'ResetOver', node, done: false }))
   } else {
-    x.become(32, 'Doomed')
+    x.become(33, 'Doomed')
     x.emit(WatchdogStarved$({ kind: 'WatchdogStarved', fenced: true }))
   }
 }
@@ -475,7 +464,7 @@ function heartbeat(x: WatchdogWork): void {
   }))
 }
 
-/** spec/cluster/watchdog.mu:163 */
+/** spec/cluster/watchdog.mu:160 */
 function disarm(x: WatchdogWork): void {
   const { state } = x
   if (!x.asked(4, state.phase === 'Armed')) return // it is off, or has to reset this node
@@ -517,8 +506,8 @@ const sitesOfWatchdog: readonly Site[] = [
   /* 1 */ { kind: 'assign', file, line: 124, column: 5, text: 'retracting := not offered and serving', field: 'retracting' },
   /* 2 */ { kind: 'assign', file, line: 125, column: 5, text: 'owed := { n: count + 1 for n, count in owed }', field: 'owed' },
   /* 3 */ { kind: 'if', file, line: 127, column: 8, text: 'not armed(beat)' },
-  /* 4 */ { kind: 'when', file, line: 164, column: 10, text: 'phase == Armed', reason: 'it is off, or has to reset this node' },
-  /* 5 */ { kind: 'assign', file, line: 165, column: 5, text: 'become Disarmed', field: 'phase' },
+  /* 4 */ { kind: 'when', file, line: 161, column: 10, text: 'phase == Armed', reason: 'it is off, or has to reset this node' },
+  /* 5 */ { kind: 'assign', file, line: 162, column: 5, text: 'become Disarmed', field: 'phase' },
   /* 6 */ { kind: 'assign', file, line: 102, column: 30, text: 'terms := termsOf(cluster)', field: 'terms' },
   /* 7 */ { kind: 'when', file, line: 104, column: 10, text: 'termsOf(cluster) != terms', reason: 'it does not concern watchdogs' },
   /* 8 */ { kind: 'assign', file, line: 105, column: 5, text: 'terms := termsOf(cluster)', field: 'terms' },
@@ -531,21 +520,22 @@ const sitesOfWatchdog: readonly Site[] = [
   /* 15 */ { kind: 'if', file, line: 133, column: 10, text: 'left(held) > 0s' },
   /* 16 */ { kind: 'if', file, line: 136, column: 8, text: 'isMajority(answered(), terms)' },
   /* 17 */ { kind: 'if', file, line: 139, column: 8, text: 'phase == Armed' },
-  /* 18 */ { kind: 'where', file, line: 145, column: 38, text: 'ring == current and node == self and from in keys(owed)' },
-  /* 19 */ { kind: 'assign', file, line: 146, column: 9, text: 'owed[from] := owed[from] - 1', field: 'owed' },
-  /* 20 */ { kind: 'when', file, line: 147, column: 14, text: 'isMajority(answered(), terms)', reason: 'no majority has answered the last heartbeat' },
-  /* 21 */ { kind: 'if', file, line: 148, column: 12, text: 'left(asked) > 0s' },
-  /* 22 */ { kind: 'when', file, line: 150, column: 14, text: 'answered() == keys(owed)', reason: 'some member may still count on the deadline' },
-  /* 23 */ { kind: 'if', file, line: 151, column: 12, text: 'phase == Disarmed and useful() and serving' },
-  /* 24 */ { kind: 'if', file, line: 152, column: 12, text: 'retracting and not useful()' },
-  /* 25 */ { kind: 'when', file, line: 159, column: 10, text: 'phase == Disarmed', reason: 'it was asked for twice' },
-  /* 26 */ { kind: 'assign', file, line: 160, column: 5, text: 'become Armed', field: 'phase' },
-  /* 27 */ { kind: 'if', file, line: 161, column: 8, text: 'useful()' },
-  /* 28 */ { kind: 'assign', file, line: 171, column: 5, text: 'leaving := true', field: 'leaving' },
-  /* 29 */ { kind: 'if', file, line: 173, column: 8, text: 'vacant' },
-  /* 30 */ { kind: 'when', file, line: 178, column: 10, text: 'node == self', reason: 'it is for the witness' },
-  /* 31 */ { kind: 'if', file, line: 179, column: 8, text: 'phase == Disarmed' },
-  /* 32 */ { kind: 'assign', file, line: 182, column: 7, text: 'become Doomed', field: 'phase' },
+  /* 18 */ { kind: 'when', file, line: 144, column: 10, text: 'word is HeartbeatAck(ring, node) and ring == current and node == self and from in keys(owed)', reason: 'it is for another machine or node, or of an earlier ring' },
+  /* 19 */ { kind: 'when', file, line: 144, column: 47, text: 'ring == current and node == self and from in keys(owed)', reason: 'it is for another machine or node, or of an earlier ring' },
+  /* 20 */ { kind: 'assign', file, line: 146, column: 5, text: 'owed[from] := owed[from] - 1', field: 'owed' },
+  /* 21 */ { kind: 'when', file, line: 147, column: 10, text: 'isMajority(answered(), terms)', reason: 'no majority has answered the last heartbeat' },
+  /* 22 */ { kind: 'if', file, line: 148, column: 8, text: 'left(asked) > 0s' },
+  /* 23 */ { kind: 'when', file, line: 150, column: 10, text: 'answered() == keys(owed)', reason: 'some member may still count on the deadline' },
+  /* 24 */ { kind: 'if', file, line: 151, column: 8, text: 'phase == Disarmed and useful() and serving' },
+  /* 25 */ { kind: 'if', file, line: 152, column: 8, text: 'retracting and not useful()' },
+  /* 26 */ { kind: 'when', file, line: 156, column: 10, text: 'phase == Disarmed', reason: 'it was asked for twice' },
+  /* 27 */ { kind: 'assign', file, line: 157, column: 5, text: 'become Armed', field: 'phase' },
+  /* 28 */ { kind: 'if', file, line: 158, column: 8, text: 'useful()' },
+  /* 29 */ { kind: 'assign', file, line: 168, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 30 */ { kind: 'if', file, line: 170, column: 8, text: 'vacant' },
+  /* 31 */ { kind: 'when', file, line: 175, column: 10, text: 'node == self', reason: 'it is for the witness' },
+  /* 32 */ { kind: 'if', file, line: 176, column: 8, text: 'phase == Disarmed' },
+  /* 33 */ { kind: 'assign', file, line: 179, column: 7, text: 'become Doomed', field: 'phase' },
 ]
 
 const rulesOfWatchdog: Rules<WatchdogConfig, WatchdogState> = {
@@ -579,7 +569,7 @@ export const Watchdog: Machine<WatchdogConfig, WatchdogState, {
   kind: 'machine',
   name: 'Watchdog',
   module: 'cluster/watchdog',
-  hash: 'e3f28e218a4db769a7f007bc3d7e09549f19b07eec6af71315c95efa3eb13239',
+  hash: '1fa6165793c81c5acddf95f2808965359f747378c20669ad27dd135a027a86fd',
   config: settingsOfWatchdog.fields,
   phases: ['Disarmed', 'Armed', 'Doomed'],
   state: rulesOfWatchdog.state,
@@ -686,20 +676,20 @@ function reactOfWatchdogWitness(name: string): Reaction<WatchdogWitnessWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/watchdog.mu:211 */
+/** spec/cluster/watchdog.mu:208 */
 function onSynchronizedOfWatchdogWitness(x: WatchdogWitnessWork, { cluster }: Synchronized): void {
   const { state } = x
   state.rules = x.wrote(2, termsOf(cluster))
 }
 
-/** spec/cluster/watchdog.mu:212 */
+/** spec/cluster/watchdog.mu:209 */
 function onReconfiguredOfWatchdogWitness(x: WatchdogWitnessWork, { cluster }: Reconfigured): void {
   const { state } = x
   state.rules = x.wrote(3, termsOf(cluster))
   recount(x)
 }
 
-/** spec/cluster/watchdog.mu:216 */
+/** spec/cluster/watchdog.mu:213 */
 function onRegularOfWatchdogWitness(x: WatchdogWitnessWork, { ring, members }: Regular): void {
   const { state } = x
   for (const node of state.rules.hosts.items) {
@@ -712,7 +702,7 @@ function onRegularOfWatchdogWitness(x: WatchdogWitnessWork, { ring, members }: R
   recount(x)
 }
 
-/** spec/cluster/watchdog.mu:224 */
+/** spec/cluster/watchdog.mu:221 */
 function onServingOfWatchdogWitness(x: WatchdogWitnessWork, { quorate }: Serving): void {
   const { state } = x
   state.decisive = x.wrote(8, quorate)
@@ -723,7 +713,7 @@ function onServingOfWatchdogWitness(x: WatchdogWitnessWork, { quorate }: Serving
   recount(x)
 }
 
-/** spec/cluster/watchdog.mu:241 */
+/** spec/cluster/watchdog.mu:238 */
 function onAwaitResetOfWatchdogWitness(x: WatchdogWitnessWork, { node }: AwaitReset): void {
   const { self, state } = x
   if (!x.asked(10, node !== self)) return x.refuse(10) // it is for the watchdog
@@ -734,18 +724,18 @@ function onAwaitResetOfWatchdogWitness(x: WatchdogWitnessWork, { node }: AwaitRe
       kind: 'AwaitsReset',
       ring: state.installed,
       node,
-      time: Math.max(state.rules.timeout, valueAt(state.deadlines, node, '244:91').after),
+      time: Math.max(state.rules.timeout, valueAt(state.deadlines, node, '241:91').after),
     }),
   }))
 }
 
-/** spec/cluster/watchdog.mu:246 */
+/** spec/cluster/watchdog.mu:243 */
 function onWait(x: WatchdogWitnessWork, { node }: Wait): void {
   const { state } = x
   x.emit(Announce$({ kind: 'Announce', word: Waited$({ kind: 'Waited', ring: state.installed, node }) }))
 }
 
-/** spec/cluster/watchdog.mu:248 */
+/** spec/cluster/watchdog.mu:245 */
 function onAnnouncedOfWatchdogWitness(x: WatchdogWitnessWork, { word, from: from2 }: Announced): void {
   const { state } = x
   matched: {
@@ -776,7 +766,7 @@ function onAnnouncedOfWatchdogWitness(x: WatchdogWitnessWork, { word, from: from
     if (word.kind === 'AwaitsReset') {
       const { ring: ring2, node: node2, time } = word
       if (x.asked(18, same(ring2, state.installed))) {
-        x.arm(wait(node2), delay(time, '260:64'))
+        x.arm(wait(node2), delay(time, '257:64'))
         break matched
       }
     }
@@ -785,10 +775,10 @@ function onAnnouncedOfWatchdogWitness(x: WatchdogWitnessWork, { word, from: from
       if (x.asked(19, same(ring3, state.installed) && has(keysOf(state.waiting), node3))) {
         state.waiting = x.wrote(
           20,
-          put(state.waiting, node3, without(valueAt(state.waiting, node3, '262:26'), setOf<NodeId>([from2]))),
+          put(state.waiting, node3, without(valueAt(state.waiting, node3, '259:26'), setOf<NodeId>([from2]))),
         )
         // another member may have left this ring, and renewed the lease
-        if (!x.asked(21, size(valueAt(state.waiting, node3, '263:14')) === 0)) return x.refuse(21)
+        if (!x.asked(21, size(valueAt(state.waiting, node3, '260:14')) === 0)) return x.refuse(21)
         state.waiting = x.wrote(22, dropKeys(state.waiting, setOf<NodeId>([node3])))
         x.emit(ResetOver$({ kind: 'ResetOver', node: node3, done: true }))
         break matched
@@ -805,7 +795,7 @@ function onAnnouncedOfWatchdogWitness(x: WatchdogWitnessWork, { word, from: from
 /**
  * Determines the nodes that this node can fence by watchdog: itself, and absent nodes if the ring is a quorate majority. Another
  * member keeps renewing its lease, so it can only reset itself, when its own turn to fence comes.
- * (spec/cluster/watchdog.mu:233)
+ * (spec/cluster/watchdog.mu:230)
  */
 function recount(x: WatchdogWitnessWork): void {
   const { self, state } = x
@@ -827,29 +817,29 @@ const settingsOfWatchdogWitness: Settings<WatchdogWitnessConfig> = {
 }
 
 const sitesOfWatchdogWitness: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 236, column: 10, text: 'now != covered', reason: 'it is as it was' },
-  /* 1 */ { kind: 'assign', file, line: 237, column: 5, text: 'covered := now', field: 'covered' },
-  /* 2 */ { kind: 'assign', file, line: 211, column: 30, text: 'rules := termsOf(cluster)', field: 'rules' },
-  /* 3 */ { kind: 'assign', file, line: 213, column: 5, text: 'rules := termsOf(cluster)', field: 'rules' },
-  /* 4 */ { kind: 'assign', file, line: 218, column: 5, text: 'installed := ring', field: 'installed' },
-  /* 5 */ { kind: 'assign', file, line: 219, column: 5, text: 'witnesses := members', field: 'witnesses' },
-  /* 6 */ { kind: 'assign', file, line: 220, column: 5, text: 'decisive := false', field: 'decisive' },
-  /* 7 */ { kind: 'assign', file, line: 221, column: 5, text: 'waiting := {}', field: 'waiting' },
-  /* 8 */ { kind: 'assign', file, line: 225, column: 5, text: 'decisive := quorate', field: 'decisive' },
-  /* 9 */ { kind: 'assign', file, line: 227, column: 5, text: 'deadlines := { n: d for n, d in deadlines where n not in witnesses or d.seq == installed.seq }', field: 'deadlines' },
-  /* 10 */ { kind: 'when', file, line: 242, column: 10, text: 'node != self', reason: 'it is for the watchdog' },
-  /* 11 */ { kind: 'assign', file, line: 243, column: 5, text: 'waiting[node] := witnesses', field: 'waiting' },
-  /* 12 */ { kind: 'where', file, line: 250, column: 39, text: 'ring == installed' },
-  /* 13 */ { kind: 'assign', file, line: 252, column: 26, text: 'deadlines[from] := Deadline(seq: ring.seq, after: after)', field: 'deadlines' },
-  /* 14 */ { kind: 'assign', file, line: 253, column: 19, text: 'deadlines := deadlines - { from }', field: 'deadlines' },
-  /* 15 */ { kind: 'assign', file, line: 258, column: 28, text: 'deadlines := { n: d for n, d in deadlines where d.seq >= get(report.seen, n) ?? 0 }', field: 'deadlines' },
-  /* 16 */ { kind: 'where', file, line: 259, column: 35, text: 'done' },
-  /* 17 */ { kind: 'assign', file, line: 259, column: 43, text: 'deadlines := deadlines - { node }', field: 'deadlines' },
-  /* 18 */ { kind: 'where', file, line: 260, column: 43, text: 'ring == installed' },
-  /* 19 */ { kind: 'where', file, line: 261, column: 32, text: 'ring == installed and node in keys(waiting)' },
-  /* 20 */ { kind: 'assign', file, line: 262, column: 9, text: 'waiting[node] := waiting[node] - { from }', field: 'waiting' },
-  /* 21 */ { kind: 'when', file, line: 263, column: 14, text: 'waiting[node] == {}', reason: 'another member may have left this ring, and renewed the lease' },
-  /* 22 */ { kind: 'assign', file, line: 264, column: 9, text: 'waiting := waiting - { node }', field: 'waiting' },
+  /* 0 */ { kind: 'when', file, line: 233, column: 10, text: 'now != covered', reason: 'it is as it was' },
+  /* 1 */ { kind: 'assign', file, line: 234, column: 5, text: 'covered := now', field: 'covered' },
+  /* 2 */ { kind: 'assign', file, line: 208, column: 30, text: 'rules := termsOf(cluster)', field: 'rules' },
+  /* 3 */ { kind: 'assign', file, line: 210, column: 5, text: 'rules := termsOf(cluster)', field: 'rules' },
+  /* 4 */ { kind: 'assign', file, line: 215, column: 5, text: 'installed := ring', field: 'installed' },
+  /* 5 */ { kind: 'assign', file, line: 216, column: 5, text: 'witnesses := members', field: 'witnesses' },
+  /* 6 */ { kind: 'assign', file, line: 217, column: 5, text: 'decisive := false', field: 'decisive' },
+  /* 7 */ { kind: 'assign', file, line: 218, column: 5, text: 'waiting := {}', field: 'waiting' },
+  /* 8 */ { kind: 'assign', file, line: 222, column: 5, text: 'decisive := quorate', field: 'decisive' },
+  /* 9 */ { kind: 'assign', file, line: 224, column: 5, text: 'deadlines := { n: d for n, d in deadlines where n not in witnesses or d.seq == installed.seq }', field: 'deadlines' },
+  /* 10 */ { kind: 'when', file, line: 239, column: 10, text: 'node != self', reason: 'it is for the watchdog' },
+  /* 11 */ { kind: 'assign', file, line: 240, column: 5, text: 'waiting[node] := witnesses', field: 'waiting' },
+  /* 12 */ { kind: 'where', file, line: 247, column: 39, text: 'ring == installed' },
+  /* 13 */ { kind: 'assign', file, line: 249, column: 26, text: 'deadlines[from] := Deadline(seq: ring.seq, after: after)', field: 'deadlines' },
+  /* 14 */ { kind: 'assign', file, line: 250, column: 19, text: 'deadlines := deadlines - { from }', field: 'deadlines' },
+  /* 15 */ { kind: 'assign', file, line: 255, column: 28, text: 'deadlines := { n: d for n, d in deadlines where d.seq >= get(report.seen, n) ?? 0 }', field: 'deadlines' },
+  /* 16 */ { kind: 'where', file, line: 256, column: 35, text: 'done' },
+  /* 17 */ { kind: 'assign', file, line: 256, column: 43, text: 'deadlines := deadlines - { node }', field: 'deadlines' },
+  /* 18 */ { kind: 'where', file, line: 257, column: 43, text: 'ring == installed' },
+  /* 19 */ { kind: 'where', file, line: 258, column: 32, text: 'ring == installed and node in keys(waiting)' },
+  /* 20 */ { kind: 'assign', file, line: 259, column: 9, text: 'waiting[node] := waiting[node] - { from }', field: 'waiting' },
+  /* 21 */ { kind: 'when', file, line: 260, column: 14, text: 'waiting[node] == {}', reason: 'another member may have left this ring, and renewed the lease' },
+  /* 22 */ { kind: 'assign', file, line: 261, column: 9, text: 'waiting := waiting - { node }', field: 'waiting' },
 ]
 
 const rulesOfWatchdogWitness: Rules<WatchdogWitnessConfig, WatchdogWitnessState> = {
@@ -873,7 +863,7 @@ const rulesOfWatchdogWitness: Rules<WatchdogWitnessConfig, WatchdogWitnessState>
 
 /**
  * Acknowledges heartbeats, and waits for the reset of lost nodes. It runs on every member, and needs no device.
- * (spec/cluster/watchdog.mu:192)
+ * (spec/cluster/watchdog.mu:189)
  */
 export const WatchdogWitness: Machine<WatchdogWitnessConfig, WatchdogWitnessState, {
   hears: Synchronized | Reconfigured | Regular | Serving | AwaitReset | Announced,
@@ -883,7 +873,7 @@ export const WatchdogWitness: Machine<WatchdogWitnessConfig, WatchdogWitnessStat
   kind: 'machine',
   name: 'WatchdogWitness',
   module: 'cluster/watchdog',
-  hash: '3e44a7a9e69aae4bed69ce79358f5a8b466b71442b2f8d4b8473a23f2d18a91e',
+  hash: 'f2ec3e788f832232e6b4cdba80dd9e60fca8709da11ab2f6e6f4551a76f3dbaf',
   config: settingsOfWatchdogWitness.fields,
   phases: [],
   state: rulesOfWatchdogWitness.state,

@@ -13,7 +13,6 @@ import {
   configure,
   firstState,
   ignoring,
-  onlyFor,
   takeStep,
 } from '../../src/core/reduce.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
@@ -118,12 +117,7 @@ function react(name: string): Reaction<AttributeCallsWork> {
     .with('SetScore', () => (x, { body }) => onSetScore(x, body as SetScore))
     .with('SetPing', () => (x, { body }) => onSetPing(x, body as SetPing))
     .with('Run', () => (x, { body }) => onRun(x, body as Run))
-    .with('Announced', () => onlyFor(
-      'word',
-      ['Fenced'],
-      'it is no fencing',
-      (x, { body }) => onAnnounced(x, body as Announced),
-    ))
+    .with('Announced', () => (x, { body }) => onAnnounced(x, body as Announced))
     .otherwise(() => ignoring('not handled here'))
 }
 
@@ -156,37 +150,23 @@ function onRun(x: AttributeCallsWork, { job }: Run): void {
   if (x.asked(2, job.task === 'start' && config.atStart)) {
     score(x, self)
   }
+  if (!x.asked(3, job.notifies !== null)) return x.refuse(3) // it is no post-notification
   const key = job.notifies
-  matched: {
-    if (key !== null) {
-      if (x.asked(3, key.moment === 'post')) {
-        state.notified = x.wrote(4, true)
-        break matched
-      }
-    }
-    {
-      x.ignore('it is no post-notification')
-      break matched
-    }
-  }
+  if (key !== null) {
+    if (!x.asked(4, key.moment === 'post')) return x.refuse(4) // it is no post-notification
+    state.notified = x.wrote(5, true)
+  } else {}
 }
 
-/** spec/models/attributes.mu:57 */
+/** spec/models/attributes.mu:55 */
 function onAnnounced(x: AttributeCallsWork, { word }: Announced): void {
   const { state } = x
-  matched: {
-    if (word.kind === 'Fenced') {
-      const { node, done: done2 } = word
-      if (x.asked(5, done2)) {
-        state.fencedOnce = x.wrote(6, union(state.fencedOnce, setOf<NodeId>([node])))
-        break matched
-      }
-    }
-    {
-      x.ignore('it is no fencing')
-      break matched
-    }
-  }
+  if (!x.asked(6, word.kind === 'Fenced')) return x.refuse(6) // it is no fencing
+  if (word.kind === 'Fenced') {
+    const { node, done: done2 } = word
+    if (!x.asked(7, done2)) return x.refuse(7) // it is no fencing
+    state.fencedOnce = x.wrote(8, union(state.fencedOnce, setOf<NodeId>([node])))
+  } else {}
 }
 
 /** spec/models/attributes.mu:36 */
@@ -226,10 +206,12 @@ const sites: readonly Site[] = [
   /* 0 */ { kind: 'assign', file, line: 37, column: 5, text: 'calls := calls + 1', field: 'calls' },
   /* 1 */ { kind: 'if', file, line: 50, column: 8, text: 'job.task == "promote"' },
   /* 2 */ { kind: 'if', file, line: 51, column: 8, text: 'job.task == "start" and config.atStart' },
-  /* 3 */ { kind: 'where', file, line: 53, column: 23, text: 'key.moment == "post"' },
-  /* 4 */ { kind: 'assign', file, line: 53, column: 47, text: 'notified := true', field: 'notified' },
-  /* 5 */ { kind: 'where', file, line: 59, column: 35, text: 'done' },
-  /* 6 */ { kind: 'assign', file, line: 59, column: 43, text: 'fencedOnce := fencedOnce + { node }', field: 'fencedOnce' },
+  /* 3 */ { kind: 'when', file, line: 52, column: 10, text: 'job.notifies is Some(key) and key.moment == "post"', reason: 'it is no post-notification' },
+  /* 4 */ { kind: 'when', file, line: 52, column: 40, text: 'key.moment == "post"', reason: 'it is no post-notification' },
+  /* 5 */ { kind: 'assign', file, line: 53, column: 5, text: 'notified := true', field: 'notified' },
+  /* 6 */ { kind: 'when', file, line: 56, column: 10, text: 'word is Fenced(node, done, _) and done', reason: 'it is no fencing' },
+  /* 7 */ { kind: 'when', file, line: 56, column: 44, text: 'done', reason: 'it is no fencing' },
+  /* 8 */ { kind: 'assign', file, line: 57, column: 5, text: 'fencedOnce := fencedOnce + { node }', field: 'fencedOnce' },
 ]
 
 const rules: Rules<AttributeCallsConfig, AttributeCallsState> = {
@@ -252,7 +234,7 @@ export const AttributeCalls: Machine<AttributeCallsConfig, AttributeCallsState, 
   kind: 'machine',
   name: 'AttributeCalls',
   module: 'models/attributes',
-  hash: 'ca211ef305df464c0093f1838e292d99207da2775d9848d2872e39144a49c500',
+  hash: '75b769cff5b5ae2d9719094cf7a106e608a73d858627d77e2bb0c51890592e66',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -248,35 +248,34 @@ function onShutdownOrdered(x: CfgClientsWork): void {
 /** spec/models/cfg.mu:86 */
 function onReloadOrdered(x: CfgClientsWork, { from: from2, client }: ReloadOrdered): void {
   const { self, state } = x
+  if (!x.asked(25, client !== null)) return x.refuse(25) // another node asked
   if (client !== null) {
-    if (x.asked(25, !has(state.reloading, client) || from2 !== self)) {
-      state.misdirected = x.wrote(26, true)
+    if (x.asked(26, !has(state.reloading, client) || from2 !== self)) {
+      state.misdirected = x.wrote(27, true)
     }
-    state.reloading = x.wrote(27, without(state.reloading, setOf<number>([client])))
-  } else {
-    x.ignore('another node asked')
-  }
+    state.reloading = x.wrote(28, without(state.reloading, setOf<number>([client])))
+  } else {}
 }
 
-/** spec/models/cfg.mu:96 */
+/** spec/models/cfg.mu:92 */
 function onRegular(x: CfgClientsWork, { members }: Regular): void {
   const { state } = x
-  state.view = x.wrote(28, members)
+  state.view = x.wrote(29, members)
 }
 
-/** spec/models/cfg.mu:97 */
+/** spec/models/cfg.mu:93 */
 function onOperatorKills(x: CfgClientsWork, { node }: OperatorKills): void {
   const { state } = x
-  if (x.asked(29, has(state.view, node))) {
-    state.targets = x.wrote(30, union(state.targets, setOf<NodeId>([node])))
+  if (x.asked(30, has(state.view, node))) {
+    state.targets = x.wrote(31, union(state.targets, setOf<NodeId>([node])))
   }
   x.emit(AskKill$({ kind: 'AskKill', client: 0, node, reason: '' }))
 }
 
-/** spec/models/cfg.mu:101 */
+/** spec/models/cfg.mu:97 */
 function onKillOrdered(x: CfgClientsWork, { from: from2 }: KillOrdered): void {
   const { state } = x
-  state.killers = x.wrote(31, union(state.killers, setOf<NodeId>([from2])))
+  state.killers = x.wrote(32, union(state.killers, setOf<NodeId>([from2])))
 }
 
 /** spec/models/cfg.mu:64 */
@@ -321,13 +320,14 @@ const sites: readonly Site[] = [
   /* 22 */ { kind: 'assign', file, line: 81, column: 44, text: 'misdirected := true', field: 'misdirected' },
   /* 23 */ { kind: 'assign', file, line: 83, column: 5, text: 'proposers := proposers - { client }', field: 'proposers' },
   /* 24 */ { kind: 'assign', file, line: 85, column: 24, text: 'stopped := true', field: 'stopped' },
-  /* 25 */ { kind: 'if', file, line: 89, column: 12, text: 'one not in reloading or from != self' },
-  /* 26 */ { kind: 'assign', file, line: 89, column: 51, text: 'misdirected := true', field: 'misdirected' },
-  /* 27 */ { kind: 'assign', file, line: 90, column: 9, text: 'reloading := reloading - { one }', field: 'reloading' },
-  /* 28 */ { kind: 'assign', file, line: 96, column: 25, text: 'view := members', field: 'view' },
-  /* 29 */ { kind: 'if', file, line: 98, column: 8, text: 'node in view' },
-  /* 30 */ { kind: 'assign', file, line: 98, column: 23, text: 'targets := targets + { node }', field: 'targets' },
-  /* 31 */ { kind: 'assign', file, line: 101, column: 26, text: 'killers := killers + { from }', field: 'killers' },
+  /* 25 */ { kind: 'when', file, line: 87, column: 10, text: 'client is Some(one)', reason: 'another node asked' },
+  /* 26 */ { kind: 'if', file, line: 88, column: 8, text: 'one not in reloading or from != self' },
+  /* 27 */ { kind: 'assign', file, line: 88, column: 47, text: 'misdirected := true', field: 'misdirected' },
+  /* 28 */ { kind: 'assign', file, line: 89, column: 5, text: 'reloading := reloading - { one }', field: 'reloading' },
+  /* 29 */ { kind: 'assign', file, line: 92, column: 25, text: 'view := members', field: 'view' },
+  /* 30 */ { kind: 'if', file, line: 94, column: 8, text: 'node in view' },
+  /* 31 */ { kind: 'assign', file, line: 94, column: 23, text: 'targets := targets + { node }', field: 'targets' },
+  /* 32 */ { kind: 'assign', file, line: 97, column: 26, text: 'killers := killers + { from }', field: 'killers' },
 ]
 
 const rules: Rules<CfgClientsConfig, CfgClientsState> = {
@@ -363,7 +363,7 @@ export const CfgClients: Machine<CfgClientsConfig, CfgClientsState, {
   kind: 'machine',
   name: 'CfgClients',
   module: 'models/cfg',
-  hash: '93589fa5c3e8d0f988f1475a33103bf0d46f1af0b0ac6e2561e5ee6764023fb6',
+  hash: 'd7e1a5518a600100a522edd8b58b52b4878e663b968451181cdfbcf2b037947d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'models/cluster-edits',
-  hash: '90127539e15e99b759ff969f37b8d4bffa8499f817c5d43b6b2d33c8ddd216d0',
+  hash: '43108f16bc6ca926e0e7d2c79dcc2ca32d7b8747ea019b858d3159869e856b28',
   config: settings.fields,
   phases: [],
   state: rules.state,

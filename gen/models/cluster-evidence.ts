@@ -26,7 +26,6 @@ import {
   configure,
   firstState,
   ignoring,
-  onlyFor,
   takeStep,
 } from '../../src/core/reduce.ts'
 import { type SortedMap, type SortedSet, maker, setOf } from '../../src/core/value.ts'
@@ -125,18 +124,8 @@ function reactOfRecordedActivity(name: string): Reaction<RecordedActivityWork> {
     .with('Planned', () => (x, { body, at }) => onPlanned(x, body as Planned, at))
     .with('Finished', () => (x, { body, at }) => onFinished(x, body as Finished, at))
     .with('FencingOver', () => (x, { body, at }) => onFencingOver(x, body as FencingOver, at))
-    .with('Announced', () => onlyFor(
-      'word',
-      ['Fenced'],
-      'it is no fencing',
-      (x, { body, at }) => onAnnounced(x, body as Announced, at),
-    ))
-    .with('Obey', () => onlyFor(
-      'order',
-      ['ConfirmFenced'],
-      'it is no fencing',
-      (x, { body, at }) => onObey(x, body as Obey, at),
-    ))
+    .with('Announced', () => (x, { body, at }) => onAnnounced(x, body as Announced, at))
+    .with('Obey', () => (x, { body, at }) => onObey(x, body as Obey, at))
     .with('crash', () => (x, { at }) => onCrash(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
@@ -180,38 +169,30 @@ function onFencingOver(
 
 /** The fencer's own trace may be missing. (spec/models/cluster-evidence.mu:61) */
 function onAnnounced(x: RecordedActivityWork, { word }: Announced, node: NodeId): void {
-  matched: {
-    if (word.kind === 'Fenced') {
-      const { node: target, done: done2 } = word
-      if (x.asked(12, done2)) {
-        clear(x, target)
-        break matched
-      }
-    }
-    {
-      x.ignore('it is no fencing')
-      break matched
-    }
-  }
+  if (!x.asked(12, word.kind === 'Fenced')) return x.refuse(12) // it is no fencing
+  if (word.kind === 'Fenced') {
+    const { node: target, done: done2 } = word
+    if (!x.asked(13, done2)) return x.refuse(13) // it is no fencing
+    clear(x, target)
+  } else {}
 }
 
-/** spec/models/cluster-evidence.mu:67 */
+/** spec/models/cluster-evidence.mu:65 */
 function onObey(x: RecordedActivityWork, { order }: Obey, node: NodeId): void {
+  if (!x.asked(14, order.kind === 'ConfirmFenced')) return x.refuse(14) // it is no fencing
   if (order.kind === 'ConfirmFenced') {
     const { node: target } = order
     clear(x, target)
-  } else {
-    x.ignore('it is no fencing')
-  }
+  } else {}
 }
 
 /**
  * Without fencing nothing shows whether the machine went down with its daemon.
- * (spec/models/cluster-evidence.mu:74)
+ * (spec/models/cluster-evidence.mu:70)
  */
 function onCrash(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
-  if (x.asked(13, !state.fences)) {
+  if (x.asked(15, !state.fences)) {
     clear(x, node)
   }
 }
@@ -241,8 +222,10 @@ const sitesOfRecordedActivity: readonly Site[] = [
   /* 9 */ { kind: 'when', file, line: 53, column: 12, text: 'job.task in { "start", "promote" } and role in keys(most)', reason: 'the cluster has only found it' },
   /* 10 */ { kind: 'assert', file, line: 54, column: 20, text: 'withinLimit(active, role, most[role])' },
   /* 11 */ { kind: 'if', file, line: 58, column: 8, text: 'done and action != "on"' },
-  /* 12 */ { kind: 'where', file, line: 63, column: 37, text: 'done' },
-  /* 13 */ { kind: 'if', file, line: 75, column: 8, text: 'not fences' },
+  /* 12 */ { kind: 'when', file, line: 62, column: 10, text: 'word is Fenced(target, done, _) and done', reason: 'it is no fencing' },
+  /* 13 */ { kind: 'when', file, line: 62, column: 46, text: 'done', reason: 'it is no fencing' },
+  /* 14 */ { kind: 'when', file, line: 66, column: 10, text: 'order is ConfirmFenced(target)', reason: 'it is no fencing' },
+  /* 15 */ { kind: 'if', file, line: 71, column: 8, text: 'not fences' },
 ]
 
 const rulesOfRecordedActivity: Rules<RecordedActivityConfig, RecordedActivityState> = {
@@ -273,7 +256,7 @@ export const RecordedActivity: Machine<RecordedActivityConfig, RecordedActivityS
   kind: 'monitor',
   name: 'RecordedActivity',
   module: 'models/cluster-evidence',
-  hash: '48fa3a8f9c00a0022982e0eed04e478e47e58d5495c65fee56b7c3c70879f0da',
+  hash: 'b41d20b76967841ead09a2b89b260cc5b55a0af292a94cb1518b559c0873444d',
   config: settingsOfRecordedActivity.fields,
   phases: [],
   state: rulesOfRecordedActivity.state,
@@ -346,13 +329,13 @@ function reactOfRecordedFencing(name: string): Reaction<RecordedFencingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cluster-evidence.mu:87 */
+/** spec/models/cluster-evidence.mu:83 */
 function onPlannedOfRecordedFencing(x: RecordedFencingWork, { transition }: Planned, node: NodeId): void {
   const { state } = x
   state.isolates = x.wrote(2, transition.work.options.unfencing || transition.work.options.fenceAction !== 'reboot')
 }
 
-/** spec/models/cluster-evidence.mu:90 */
+/** spec/models/cluster-evidence.mu:86 */
 function onShoot(x: RecordedFencingWork, { node: target, action }: Shoot, node: NodeId): void {
   const { state } = x
   if (x.asked(3, among<string>(action, 'reboot', 'off'))) {
@@ -360,7 +343,7 @@ function onShoot(x: RecordedFencingWork, { node: target, action }: Shoot, node: 
   }
 }
 
-/** spec/models/cluster-evidence.mu:93 */
+/** spec/models/cluster-evidence.mu:89 */
 function onFencingOverOfRecordedFencing(
   x: RecordedFencingWork,
   { node: target, done: done2 }: FencingOver,
@@ -373,27 +356,27 @@ function onFencingOverOfRecordedFencing(
   state.targets = x.wrote(7, without(state.targets, setOf<NodeId>([target])))
 }
 
-/** spec/models/cluster-evidence.mu:97 */
+/** spec/models/cluster-evidence.mu:93 */
 function onFirstCib(x: RecordedFencingWork, node: NodeId): void {
   started(x, node)
 }
 
-/** spec/models/cluster-evidence.mu:98 */
+/** spec/models/cluster-evidence.mu:94 */
 function onRemoteStarted(x: RecordedFencingWork, node: NodeId): void {
   started(x, node)
 }
 
-/** spec/models/cluster-evidence.mu:103 */
+/** spec/models/cluster-evidence.mu:99 */
 function onRegular(x: RecordedFencingWork, { members }: Regular, node: NodeId): void {
   const { state } = x
   x.assert(
     8,
     'staysAway',
-    !has(keysOf(state.survivors), node) || !has(members, valueAt(state.survivors, node, '104:54')),
+    !has(keysOf(state.survivors), node) || !has(members, valueAt(state.survivors, node, '100:54')),
   )
 }
 
-/** spec/models/cluster-evidence.mu:106 */
+/** spec/models/cluster-evidence.mu:102 */
 function onFinishedOfRecordedFencing(x: RecordedFencingWork, { job, ending }: Finished, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -403,13 +386,13 @@ function onFinishedOfRecordedFencing(x: RecordedFencingWork, { job, ending }: Fi
   )
 }
 
-/** spec/models/cluster-evidence.mu:109 */
+/** spec/models/cluster-evidence.mu:105 */
 function onReleased(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
   x.assert(10, 'neverExits', !has(keysOf(state.survivors), node))
 }
 
-/** spec/models/cluster-evidence.mu:99 */
+/** spec/models/cluster-evidence.mu:95 */
 function started(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
   state.targets = x.wrote(0, without(state.targets, setOf<NodeId>([node])))
@@ -423,17 +406,17 @@ const settingsOfRecordedFencing: Settings<RecordedFencingConfig> = {
 }
 
 const sitesOfRecordedFencing: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 100, column: 5, text: 'targets := targets - { node }', field: 'targets' },
-  /* 1 */ { kind: 'assign', file, line: 101, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
-  /* 2 */ { kind: 'assign', file, line: 88, column: 5, text: 'isolates := transition.work.options.unfencing or transition.work.options.fenceAction != "reboot"', field: 'isolates' },
-  /* 3 */ { kind: 'if', file, line: 91, column: 8, text: 'action in { "reboot", "off" }' },
-  /* 4 */ { kind: 'assign', file, line: 91, column: 40, text: 'targets := targets + { target }', field: 'targets' },
-  /* 5 */ { kind: 'if', file, line: 94, column: 8, text: 'done and target in targets and not isolates' },
-  /* 6 */ { kind: 'assign', file, line: 94, column: 54, text: 'survivors[target] := node', field: 'survivors' },
-  /* 7 */ { kind: 'assign', file, line: 95, column: 5, text: 'targets := targets - { target }', field: 'targets' },
-  /* 8 */ { kind: 'assert', file, line: 104, column: 23, text: 'node not in keys(survivors) or survivors[node] not in members' },
-  /* 9 */ { kind: 'assert', file, line: 107, column: 25, text: 'node not in keys(survivors) or job.interval == 0 or ending.code not in { 0, 8 }' },
-  /* 10 */ { kind: 'assert', file, line: 109, column: 44, text: 'node not in keys(survivors)' },
+  /* 0 */ { kind: 'assign', file, line: 96, column: 5, text: 'targets := targets - { node }', field: 'targets' },
+  /* 1 */ { kind: 'assign', file, line: 97, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
+  /* 2 */ { kind: 'assign', file, line: 84, column: 5, text: 'isolates := transition.work.options.unfencing or transition.work.options.fenceAction != "reboot"', field: 'isolates' },
+  /* 3 */ { kind: 'if', file, line: 87, column: 8, text: 'action in { "reboot", "off" }' },
+  /* 4 */ { kind: 'assign', file, line: 87, column: 40, text: 'targets := targets + { target }', field: 'targets' },
+  /* 5 */ { kind: 'if', file, line: 90, column: 8, text: 'done and target in targets and not isolates' },
+  /* 6 */ { kind: 'assign', file, line: 90, column: 54, text: 'survivors[target] := node', field: 'survivors' },
+  /* 7 */ { kind: 'assign', file, line: 91, column: 5, text: 'targets := targets - { target }', field: 'targets' },
+  /* 8 */ { kind: 'assert', file, line: 100, column: 23, text: 'node not in keys(survivors) or survivors[node] not in members' },
+  /* 9 */ { kind: 'assert', file, line: 103, column: 25, text: 'node not in keys(survivors) or job.interval == 0 or ending.code not in { 0, 8 }' },
+  /* 10 */ { kind: 'assert', file, line: 105, column: 44, text: 'node not in keys(survivors)' },
 ]
 
 const rulesOfRecordedFencing: Rules<RecordedFencingConfig, RecordedFencingState> = {
@@ -449,13 +432,13 @@ const rulesOfRecordedFencing: Rules<RecordedFencingConfig, RecordedFencingState>
 
 /**
  * A daemon that outlives its fencing shows that the power was not cut. Fencing that only isolates is not checked.
- * (spec/models/cluster-evidence.mu:80)
+ * (spec/models/cluster-evidence.mu:76)
  */
 export const RecordedFencing: Machine<RecordedFencingConfig, RecordedFencingState> = {
   kind: 'monitor',
   name: 'RecordedFencing',
   module: 'models/cluster-evidence',
-  hash: 'b9d1a46303fd624bbc1200c67466ed9bf0f993d8fe360e50a0ac82c6c4df7cca',
+  hash: 'ead286a8052115888a07fef7cf8d733b2548a625fbc8325a5463cfcd7f2854dd',
   config: settingsOfRecordedFencing.fields,
   phases: [],
   state: rulesOfRecordedFencing.state,

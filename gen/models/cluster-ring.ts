@@ -212,7 +212,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'models/cluster-ring',
-  hash: 'd8f76c648d3c7f9b526ed98eb8d508ad487d0d80d2e4203cd5e1db3e6b417fe0',
+  hash: 'b9c8935d82f7b137253cb6aa3f993abefa443e51af6011c0d7b0e448be4107fd',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -141,7 +141,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'models/cluster-words',
-  hash: 'f5fb971d43642c4df649af2a32f5a35ff37b71ed822ee28745798cbbe3158a0c',
+  hash: '9b4d790d0820c4b8fe8d37122fa505273f969cb91bc446901b8b48f839da874f',
   config: settings.fields,
   phases: [],
   state: rules.state,

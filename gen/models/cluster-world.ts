@@ -208,7 +208,7 @@ export type Wish =
 /** spec/models/cluster-world.mu:52 */
 export type Command = Rec & { readonly kind: 'Command'; readonly wish: Wish }
 
-/** Two operations of one resource at once. (spec/models/cluster-world.mu:412) */
+/** Two operations of one resource at once. (spec/models/cluster-world.mu:408) */
 export type Twice = Rec & { readonly kind: 'Twice' }
 
 export const SaidShape: RecordShape = {
@@ -813,7 +813,7 @@ export const Room: Machine<RoomConfig, RoomState, {
   kind: 'machine',
   name: 'Room',
   module: 'models/cluster-world',
-  hash: '1f3f3ac3ec99503e2a1bb3de5e2555b9793f471e7bf4f5b368c73ffd4c6adb46',
+  hash: '82d1c62ad1c1581a203b1b47830e0047ff935accbbd9ba92a72fbf1662c6eb97',
   config: settingsOfRoom.fields,
   phases: [],
   state: rulesOfRoom.state,
@@ -1054,7 +1054,7 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
   kind: 'machine',
   name: 'RoomPort',
   module: 'models/cluster-world',
-  hash: 'a91b581cf3fec2142afecc83385cc8a38fcb885ace5d268d39d1c6fe5bac47c7',
+  hash: '96b7e9db6ba091a9890d1a739e8190a54639bdb5e765644acb28853395246203',
   config: settingsOfRoomPort.fields,
   phases: [],
   state: rulesOfRoomPort.state,
@@ -1172,7 +1172,7 @@ export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   kind: 'machine',
   name: 'FragileDisk',
   module: 'models/cluster-world',
-  hash: '99335a328fbbf1081ac919f9ed402c02e18488657783683dd4db25039daeb401',
+  hash: '22c055361c4815e539617ea5baa4ca0de167433baaf793ab4000b26278f1d673',
   config: settingsOfFragileDisk.fields,
   phases: [],
   state: rulesOfFragileDisk.state,
@@ -1264,11 +1264,11 @@ function reactOfTrials(name: string): Reaction<TrialsWork> {
 /** spec/models/cluster-world.mu:339 */
 function onBooted(x: TrialsWork, { boots }: Booted): void {
   const { config, self, state } = x
-  if (!x.asked(5, boots !== state.boot)) return x.refuse(5) // only the daemon has restarted
-  state.boot = x.wrote(6, boots)
-  state.active = x.wrote(7, false)
-  state.promoted = x.wrote(8, false)
-  if (!x.asked(9, boots === 0 && has(config.primaries, self))) return x.refuse(9) // nothing runs after a boot
+  if (!x.asked(6, boots !== state.boot)) return x.refuse(6) // only the daemon has restarted
+  state.boot = x.wrote(7, boots)
+  state.active = x.wrote(8, false)
+  state.promoted = x.wrote(9, false)
+  if (!x.asked(10, boots === 0 && has(config.primaries, self))) return x.refuse(10) // nothing runs after a boot
   act(x, 'start')
   act(x, 'promote')
 }
@@ -1276,7 +1276,7 @@ function onBooted(x: TrialsWork, { boots }: Booted): void {
 /** spec/models/cluster-world.mu:348 */
 function onStartOfTrials(x: TrialsWork): void {
   const { state } = x
-  if (x.asked(10, state.active)) {
+  if (x.asked(11, state.active)) {
     x.emit(Inherited$({ kind: 'Inherited', probes: mapOf<Job, boolean>([[probe, false]]) }))
   }
 }
@@ -1284,26 +1284,26 @@ function onStartOfTrials(x: TrialsWork): void {
 /** spec/models/cluster-world.mu:351 */
 function onRun(x: TrialsWork, { job }: Run): void {
   const { state } = x
-  if (x.asked(11, job.name !== 'web' && job.task !== 'start')) {
+  if (x.asked(12, job.name !== 'web' && job.task !== 'start')) {
     x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code: job.expected, at: 0, reason: '' }) }))
   }
-  if (!x.asked(12, job.name === 'web')) return x.refuse(12) // it is stuck
+  if (!x.asked(13, job.name === 'web')) return x.refuse(13) // it is stuck
   const other = state.doing
   if (other === null) {
     x.ignore('it is idle')
   } else {
-    if (x.asked(13, other.interval > 0 && job.task === 'stop')) {
+    if (x.asked(14, other.interval > 0 && job.task === 'stop')) {
       x.emit(Ended$({ kind: 'Ended', job: other, ending: Ending$({ status: 1, code: 1, at: 0, reason: '' }) }))
     } else {
       x.emit(Twice$({ kind: 'Twice' }))
     }
   }
-  state.doing = x.wrote(14, job)
-  if (x.asked(15, job.task === 'start' && state.redefined)) {
-    state.misconfigured = x.wrote(16, false)
+  state.doing = x.wrote(15, job)
+  if (x.asked(16, job.task === 'start' && state.redefined)) {
+    state.misconfigured = x.wrote(17, false)
   }
-  if (x.asked(17, among<string>(job.task, 'start', 'reload-agent'))) {
-    state.redefined = x.wrote(18, false)
+  if (x.asked(18, among<string>(job.task, 'start', 'reload-agent'))) {
+    state.redefined = x.wrote(19, false)
   }
   x.arm(takes, 1000)
 }
@@ -1311,8 +1311,8 @@ function onRun(x: TrialsWork, { job }: Run): void {
 /** spec/models/cluster-world.mu:369 */
 function onReconfigured(x: TrialsWork, { changed }: Reconfigured): void {
   const { state } = x
-  if (x.asked(19, has(changed, 'web'))) {
-    state.redefined = x.wrote(20, true)
+  if (x.asked(20, has(changed, 'web'))) {
+    state.redefined = x.wrote(21, true)
   }
 }
 
@@ -1329,46 +1329,45 @@ function onTakes(x: TrialsWork): void {
 /** spec/models/cluster-world.mu:374 */
 function onBreak(x: TrialsWork): void {
   const { state } = x
-  if (!x.asked(21, state.doing !== null)) return x.refuse(21) // it does nothing
-  state.fails = x.wrote(22, true)
+  if (!x.asked(22, state.doing !== null)) return x.refuse(22) // it does nothing
+  state.fails = x.wrote(23, true)
   finish(x)
 }
 
-/** spec/models/cluster-world.mu:404 */
+/** spec/models/cluster-world.mu:400 */
 function onFail(x: TrialsWork): void {
   const { state } = x
-  state.fails = x.wrote(23, true)
+  state.fails = x.wrote(24, true)
 }
 
-/** spec/models/cluster-world.mu:405 */
+/** spec/models/cluster-world.mu:401 */
 function onDie(x: TrialsWork): void {
   const { state } = x
-  if (!x.asked(24, state.active)) return x.refuse(24) // it does not run
+  if (!x.asked(25, state.active)) return x.refuse(25) // it does not run
   act(x, 'stop')
 }
 
 /** spec/models/cluster-world.mu:379 */
 function finish(x: TrialsWork): void {
   const { config, state } = x
+  if (!x.asked(0, state.doing !== null)) return // it was stopped
   const job = state.doing
-  if (job === null) {
-    // it was stopped
-  } else {
-    state.doing = x.wrote(0, null)
+  if (job !== null) {
+    state.doing = x.wrote(1, null)
     const refuses = state.misconfigured && job.task === 'start'
     const failing = refuses || state.fails && job.task !== 'monitor' || has(config.broken, job.task)
-    if (x.asked(1, failing)) {
-      state.fails = x.wrote(2, false)
+    if (x.asked(2, failing)) {
+      state.fails = x.wrote(3, false)
     } else {
       act(x, job.task)
     }
     const found: number = state.promoted ? 8 : state.active ? 0 : 7
     const code: number = refuses ? 6 : failing ? 1 : job.task === 'monitor' ? found : 0
     x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code, at: 0, reason: '' }) }))
-  }
+  } else {}
 }
 
-/** spec/models/cluster-world.mu:393 */
+/** spec/models/cluster-world.mu:389 */
 function act(x: TrialsWork, task: string): void {
   const { config, state } = x
   if (task === 'start') {
@@ -1382,8 +1381,8 @@ function act(x: TrialsWork, task: string): void {
   } else {
     return
   }
-  state.active = x.wrote(3, task !== 'stop')
-  state.promoted = x.wrote(4, task === 'promote')
+  state.active = x.wrote(4, task !== 'stop')
+  state.promoted = x.wrote(5, task === 'promote')
 }
 
 const settingsOfTrials: Settings<TrialsConfig> = {
@@ -1403,31 +1402,32 @@ const settingsOfTrials: Settings<TrialsConfig> = {
 }
 
 const sitesOfTrials: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 383, column: 9, text: 'doing := None', field: 'doing' },
-  /* 1 */ { kind: 'if', file, line: 386, column: 12, text: 'failing' },
-  /* 2 */ { kind: 'assign', file, line: 386, column: 22, text: 'fails := false', field: 'fails' },
-  /* 3 */ { kind: 'assign', file, line: 401, column: 5, text: 'active := task != "stop"', field: 'active' },
-  /* 4 */ { kind: 'assign', file, line: 402, column: 5, text: 'promoted := task == "promote"', field: 'promoted' },
-  /* 5 */ { kind: 'when', file, line: 340, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
-  /* 6 */ { kind: 'assign', file, line: 341, column: 5, text: 'boot := boots', field: 'boot' },
-  /* 7 */ { kind: 'assign', file, line: 342, column: 5, text: 'active := false', field: 'active' },
-  /* 8 */ { kind: 'assign', file, line: 343, column: 5, text: 'promoted := false', field: 'promoted' },
-  /* 9 */ { kind: 'when', file, line: 344, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
-  /* 10 */ { kind: 'if', file, line: 349, column: 8, text: 'active' },
-  /* 11 */ { kind: 'if', file, line: 352, column: 8, text: 'job.name != "web" and job.task != "start"' },
-  /* 12 */ { kind: 'when', file, line: 355, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
-  /* 13 */ { kind: 'if', file, line: 358, column: 25, text: 'other.interval > 0 and job.task == "stop"' },
-  /* 14 */ { kind: 'assign', file, line: 364, column: 5, text: 'doing := Some(job)', field: 'doing' },
-  /* 15 */ { kind: 'if', file, line: 365, column: 8, text: 'job.task == "start" and redefined' },
-  /* 16 */ { kind: 'assign', file, line: 365, column: 44, text: 'misconfigured := false', field: 'misconfigured' },
-  /* 17 */ { kind: 'if', file, line: 366, column: 8, text: 'job.task in { "start", "reload-agent" }' },
-  /* 18 */ { kind: 'assign', file, line: 366, column: 50, text: 'redefined := false', field: 'redefined' },
-  /* 19 */ { kind: 'if', file, line: 370, column: 8, text: '"web" in changed' },
-  /* 20 */ { kind: 'assign', file, line: 370, column: 27, text: 'redefined := true', field: 'redefined' },
-  /* 21 */ { kind: 'when', file, line: 375, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
-  /* 22 */ { kind: 'assign', file, line: 376, column: 5, text: 'fails := true', field: 'fails' },
-  /* 23 */ { kind: 'assign', file, line: 404, column: 13, text: 'fails := true', field: 'fails' },
-  /* 24 */ { kind: 'when', file, line: 406, column: 10, text: 'active', reason: 'it does not run' },
+  /* 0 */ { kind: 'when', file, line: 380, column: 10, text: 'doing is Some(job)', reason: 'it was stopped' },
+  /* 1 */ { kind: 'assign', file, line: 381, column: 5, text: 'doing := None', field: 'doing' },
+  /* 2 */ { kind: 'if', file, line: 384, column: 8, text: 'failing' },
+  /* 3 */ { kind: 'assign', file, line: 384, column: 18, text: 'fails := false', field: 'fails' },
+  /* 4 */ { kind: 'assign', file, line: 397, column: 5, text: 'active := task != "stop"', field: 'active' },
+  /* 5 */ { kind: 'assign', file, line: 398, column: 5, text: 'promoted := task == "promote"', field: 'promoted' },
+  /* 6 */ { kind: 'when', file, line: 340, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
+  /* 7 */ { kind: 'assign', file, line: 341, column: 5, text: 'boot := boots', field: 'boot' },
+  /* 8 */ { kind: 'assign', file, line: 342, column: 5, text: 'active := false', field: 'active' },
+  /* 9 */ { kind: 'assign', file, line: 343, column: 5, text: 'promoted := false', field: 'promoted' },
+  /* 10 */ { kind: 'when', file, line: 344, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
+  /* 11 */ { kind: 'if', file, line: 349, column: 8, text: 'active' },
+  /* 12 */ { kind: 'if', file, line: 352, column: 8, text: 'job.name != "web" and job.task != "start"' },
+  /* 13 */ { kind: 'when', file, line: 355, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
+  /* 14 */ { kind: 'if', file, line: 358, column: 25, text: 'other.interval > 0 and job.task == "stop"' },
+  /* 15 */ { kind: 'assign', file, line: 364, column: 5, text: 'doing := Some(job)', field: 'doing' },
+  /* 16 */ { kind: 'if', file, line: 365, column: 8, text: 'job.task == "start" and redefined' },
+  /* 17 */ { kind: 'assign', file, line: 365, column: 44, text: 'misconfigured := false', field: 'misconfigured' },
+  /* 18 */ { kind: 'if', file, line: 366, column: 8, text: 'job.task in { "start", "reload-agent" }' },
+  /* 19 */ { kind: 'assign', file, line: 366, column: 50, text: 'redefined := false', field: 'redefined' },
+  /* 20 */ { kind: 'if', file, line: 370, column: 8, text: '"web" in changed' },
+  /* 21 */ { kind: 'assign', file, line: 370, column: 27, text: 'redefined := true', field: 'redefined' },
+  /* 22 */ { kind: 'when', file, line: 375, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
+  /* 23 */ { kind: 'assign', file, line: 376, column: 5, text: 'fails := true', field: 'fails' },
+  /* 24 */ { kind: 'assign', file, line: 400, column: 13, text: 'fails := true', field: 'fails' },
+  /* 25 */ { kind: 'when', file, line: 402, column: 10, text: 'active', reason: 'it does not run' },
 ]
 
 const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
@@ -1454,7 +1454,7 @@ export const Trials: Machine<TrialsConfig, TrialsState, {
   kind: 'machine',
   name: 'Trials',
   module: 'models/cluster-world',
-  hash: '1f188bdb96179d00c021e9b9c52ca399b15619dfe1a20dcc4fd97de5ccb7de15',
+  hash: 'f7af0748b5591c67b606317aeb67fcdd54fada89ad8ad02d342232b709db8232',
   config: settingsOfTrials.fields,
   phases: [],
   state: rulesOfTrials.state,
@@ -1512,7 +1512,7 @@ function reactOfConsole(name: string): Reaction<ConsoleWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cluster-world.mu:425 */
+/** spec/models/cluster-world.mu:421 */
 function onCommand(x: ConsoleWork, { wish }: Command): void {
   const { config, self, state } = x
   state.wishes = x.wrote(0, append(state.wishes, wish))
@@ -1558,18 +1558,18 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
   }
 }
 
-/** spec/models/cluster-world.mu:445 */
+/** spec/models/cluster-world.mu:441 */
 function onAnswer(x: ConsoleWork, { id, done: done2 }: Answer): void {
   const { state } = x
   if (x.asked(1, done2 && id > 0)) {
     state.acknowledged = x.wrote(
       2,
-      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '446:66'), '446:59')])),
+      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '442:66'), '442:59')])),
     )
   }
 }
 
-/** spec/models/cluster-world.mu:442 */
+/** spec/models/cluster-world.mu:438 */
 function replace(x: ConsoleWork, given2: Cluster): void {
   const { state } = x
   x.emit(Ask$({
@@ -1590,9 +1590,9 @@ const settingsOfConsole: Settings<ConsoleConfig> = {
 }
 
 const sitesOfConsole: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 426, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
-  /* 1 */ { kind: 'if', file, line: 446, column: 8, text: 'done and id > 0' },
-  /* 2 */ { kind: 'assign', file, line: 446, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
+  /* 0 */ { kind: 'assign', file, line: 422, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
+  /* 1 */ { kind: 'if', file, line: 442, column: 8, text: 'done and id > 0' },
+  /* 2 */ { kind: 'assign', file, line: 442, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
 ]
 
 const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
@@ -1605,12 +1605,12 @@ const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
   draft: (before, write) => produce<ConsoleState, Open<ConsoleState>>(before, write),
 }
 
-/** The operator, who remembers what was acknowledged. (spec/models/cluster-world.mu:415) */
+/** The operator, who remembers what was acknowledged. (spec/models/cluster-world.mu:411) */
 export const Console: Machine<ConsoleConfig, ConsoleState, { hears: Command | Answer, emits: Ask, messages: never }> = {
   kind: 'machine',
   name: 'Console',
   module: 'models/cluster-world',
-  hash: 'ae212092d810083ca1cfad9092d8b0c39a5733a185f8dcd05258412dfff53f32',
+  hash: '1dc55b3a3dca26f33ad2421b0fbd263b4bafb025784ddf9ab6a16c68c10c76c6',
   config: settingsOfConsole.fields,
   phases: [],
   state: rulesOfConsole.state,
@@ -1664,7 +1664,7 @@ function reactOfExecutorRules(name: string): Reaction<ExecutorRulesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/cluster-world.mu:458 */
+/** spec/models/cluster-world.mu:454 */
 function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(
@@ -1673,13 +1673,13 @@ function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, 
   )
 }
 
-/** spec/models/cluster-world.mu:461 */
+/** spec/models/cluster-world.mu:457 */
 function onRunOfExecutorRules(x: ExecutorRulesWork, { job }: Run, node: NodeId): void {
   const { state } = x
   x.assert(1, 'withQuorum', job.task !== 'start' || has(state.quorate, node))
 }
 
-/** spec/models/cluster-world.mu:462 */
+/** spec/models/cluster-world.mu:458 */
 function onTwice(x: ExecutorRulesWork, node: NodeId): void {
   x.assert(2, 'oneAtATime', false)
 }
@@ -1691,9 +1691,9 @@ const settingsOfExecutorRules: Settings<ExecutorRulesConfig> = {
 }
 
 const sitesOfExecutorRules: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 459, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
-  /* 1 */ { kind: 'assert', file, line: 461, column: 44, text: 'job.task != "start" or node in quorate' },
-  /* 2 */ { kind: 'assert', file, line: 462, column: 41, text: 'false' },
+  /* 0 */ { kind: 'assign', file, line: 455, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assert', file, line: 457, column: 44, text: 'job.task != "start" or node in quorate' },
+  /* 2 */ { kind: 'assert', file, line: 458, column: 41, text: 'false' },
 ]
 
 const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
@@ -1705,12 +1705,12 @@ const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
   draft: (before, write) => produce<ExecutorRulesState, Open<ExecutorRulesState>>(before, write),
 }
 
-/** spec/models/cluster-world.mu:454 */
+/** spec/models/cluster-world.mu:450 */
 export const ExecutorRules: Machine<ExecutorRulesConfig, ExecutorRulesState> = {
   kind: 'monitor',
   name: 'ExecutorRules',
   module: 'models/cluster-world',
-  hash: '66c2ba2a1a0595fabe9c2c6c468808ee2a9541404ff92f1f845546ef9487d681',
+  hash: '1429978c5cab1d5a66b6a3d5685272a549f00ed89ae6299199b0f03dce786213',
   config: settingsOfExecutorRules.fields,
   phases: [],
   state: rulesOfExecutorRules.state,

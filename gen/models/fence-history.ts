@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'models/fence-history',
-  hash: '89b2f8bcec0baecff4c22fc4deb1d1c90f78ec154a2439719451bf73b73cf51d',
+  hash: '1197374522b8455439347bd9dfebf381138a6118f150ca9e30137c0b2412a3df',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'models/remote-fencing',
-  hash: 'b7cb403323c2391d3ad8f7204d1f5691f77c1a03e2c08e2e18bd08f8cd1c406d',
+  hash: '4679e1c61c50defc2df2bc0ba5dfb5047fc186911aa648d9701df9228d0dda1c',
   config: settings.fields,
   phases: [],
   state: rules.state,

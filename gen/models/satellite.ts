@@ -32,7 +32,6 @@ import {
   configure,
   firstState,
   ignoring,
-  onlyFor,
   takeStep,
 } from '../../src/core/reduce.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
@@ -209,14 +208,14 @@ export function comesLater(old: Place | null, new2: Place): boolean {
 
 /**
  * Whoever heard both heard one right after the other, and nothing before what was the first.
- * (spec/models/satellite.mu:228)
+ * (spec/models/satellite.mu:224)
  */
 export function follows(all: List<Remark>, one: Remark | null, next: Remark): boolean {
   return !has(toSet(all), next) ||
     (one === null ? size(before(all, next)) === 0 : !has(toSet(all), one) || same(last(before(all, next)), one))
 }
 
-/** spec/models/satellite.mu:240 */
+/** spec/models/satellite.mu:236 */
 export function own(n: NodeId, all: List<Remark>): List<Remark> {
   return new List<Remark>(all.items.filter(x2 => x2.from === n))
 }
@@ -914,12 +913,7 @@ function reactOfBeyond(name: string): Reaction<BeyondWork> {
     .with('Attached', () => (x, { at }) => onAttachedOfBeyond(x, at))
     .with('Missed', () => (x, { at }) => onMissed(x, at))
     .with('crash', () => (x, { at }) => onCrashOfBeyond(x, at))
-    .with('Deliver', () => onlyFor(
-      'payload',
-      ['Note'],
-      'of process groups',
-      (x, { body, at }) => onDeliver(x, body as Deliver, at),
-    ))
+    .with('Deliver', () => (x, { body, at }) => onDeliver(x, body as Deliver, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
@@ -948,24 +942,23 @@ function onCrashOfBeyond(x: BeyondWork, node: NodeId): void {
 /** spec/models/satellite.mu:208 */
 function onDeliver(x: BeyondWork, { payload, from: from2 }: Deliver, node: NodeId): void {
   const { state } = x
+  if (!x.asked(6, payload.kind === 'Note')) return x.refuse(6) // of process groups
   if (payload.kind === 'Note') {
     const { id } = payload
     const now = Remark$({ from: from2, id })
     const mine = get(state.heard, node) ?? List.of<Remark>()
-    x.assert(6, 'once', !has(toSet(mine), now))
-    x.assert(7, 'inOrder', toSet(mine).items.every(x2 => !(x2.from === from2) || x2.id < id))
+    x.assert(7, 'once', !has(toSet(mine), now))
+    x.assert(8, 'inOrder', toSet(mine).items.every(x2 => !(x2.from === from2) || x2.id < id))
     x.assert(
-      8,
+      9,
       'unbroken',
       !has(state.satellites, node) ||
         has(state.unsure, node) ||
         state.heard.values.every(theirs => follows(theirs, last(mine), now)),
     )
-    state.heard = x.wrote(9, put(state.heard, node, append(mine, now)))
-    state.unsure = x.wrote(10, without(state.unsure, setOf<NodeId>([node])))
-  } else {
-    x.ignore('of process groups')
-  }
+    state.heard = x.wrote(10, put(state.heard, node, append(mine, now)))
+    state.unsure = x.wrote(11, without(state.unsure, setOf<NodeId>([node])))
+  } else {}
 }
 
 const settingsOfBeyond: Settings<BeyondConfig> = {
@@ -981,11 +974,12 @@ const sitesOfBeyond: readonly Site[] = [
   /* 3 */ { kind: 'assign', file, line: 204, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
   /* 4 */ { kind: 'if', file, line: 206, column: 8, text: 'node not in satellites' },
   /* 5 */ { kind: 'assign', file, line: 206, column: 33, text: 'heard := heard - { node }', field: 'heard' },
-  /* 6 */ { kind: 'assert', file, line: 213, column: 22, text: 'now not in toSet(mine)' },
-  /* 7 */ { kind: 'assert', file, line: 215, column: 25, text: 'forall x in toSet(mine): x.from == from implies x.id < id' },
-  /* 8 */ { kind: 'assert', file, line: 218, column: 11, text: 'node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)' },
-  /* 9 */ { kind: 'assign', file, line: 219, column: 9, text: 'heard[node] := append(mine, now)', field: 'heard' },
-  /* 10 */ { kind: 'assign', file, line: 220, column: 9, text: 'unsure := unsure - { node }', field: 'unsure' },
+  /* 6 */ { kind: 'when', file, line: 209, column: 10, text: 'payload is Note(id)', reason: 'of process groups' },
+  /* 7 */ { kind: 'assert', file, line: 212, column: 18, text: 'now not in toSet(mine)' },
+  /* 8 */ { kind: 'assert', file, line: 214, column: 21, text: 'forall x in toSet(mine): x.from == from implies x.id < id' },
+  /* 9 */ { kind: 'assert', file, line: 217, column: 7, text: 'node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)' },
+  /* 10 */ { kind: 'assign', file, line: 218, column: 5, text: 'heard[node] := append(mine, now)', field: 'heard' },
+  /* 11 */ { kind: 'assign', file, line: 219, column: 5, text: 'unsure := unsure - { node }', field: 'unsure' },
 ]
 
 const rulesOfBeyond: Rules<BeyondConfig, BeyondState> = {
@@ -1009,7 +1003,7 @@ export const Beyond: Machine<BeyondConfig, BeyondState> = {
   kind: 'monitor',
   name: 'Beyond',
   module: 'models/satellite',
-  hash: '1b2a6f03f11aed34e6437d997559d2e688bad0e8971eb0c213fdf57dbd8f161d',
+  hash: '1b671d6b763caf9ff04c2cb68d92cd265f7aba1bc4fbc6d669e28ece14bdc790',
   config: settingsOfBeyond.fields,
   phases: [],
   state: rulesOfBeyond.state,
@@ -1058,7 +1052,7 @@ function reactOfWhole(name: string): Reaction<WholeWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/satellite.mu:237 */
+/** spec/models/satellite.mu:233 */
 function onMissedOfWhole(x: WholeWork, node: NodeId): void {
   x.assert(0, 'whole', false)
 }
@@ -1070,7 +1064,7 @@ const settingsOfWhole: Settings<WholeConfig> = {
 }
 
 const sitesOfWhole: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 237, column: 37, text: 'false' },
+  /* 0 */ { kind: 'assert', file, line: 233, column: 37, text: 'false' },
 ]
 
 const rulesOfWhole: Rules<WholeConfig, WholeState> = {
@@ -1080,7 +1074,7 @@ const rulesOfWhole: Rules<WholeConfig, WholeState> = {
   draft: (before, write) => produce<WholeState, Open<WholeState>>(before, write),
 }
 
-/** As long as parents remember enough, nothing is missing, whoever dies. (spec/models/satellite.mu:236) */
+/** As long as parents remember enough, nothing is missing, whoever dies. (spec/models/satellite.mu:232) */
 export const Whole: Machine<WholeConfig, WholeState> = {
   kind: 'monitor',
   name: 'Whole',

@@ -107,23 +107,13 @@ function onTicketStopped(x: TicketRequestsWork): void {
 /** spec/models/sites-controller.mu:33 */
 function onAnswer(x: TicketRequestsWork, { id, done: done2 }: Answer): void {
   const { state } = x
+  if (!x.asked(6, state.order !== null)) return x.refuse(6) // the member times out
   const it = state.order
-  matched: {
-    if (it !== null) {
-      if (x.asked(6, done2 && id === state.requests)) {
-        x.send(
-          CibStopped$({ kind: 'CibStopped', call: state.call, stopped: answersStopped(it, state.vacant) ?? false }),
-          1,
-        )
-        state.order = x.wrote(7, null)
-        break matched
-      }
-    }
-    {
-      x.ignore('the member times out')
-      break matched
-    }
-  }
+  if (it !== null) {
+    if (!x.asked(7, done2 && id === state.requests)) return x.refuse(7) // the member times out
+    x.send(CibStopped$({ kind: 'CibStopped', call: state.call, stopped: answersStopped(it, state.vacant) ?? false }), 1)
+    state.order = x.wrote(8, null)
+  } else {}
 }
 
 const settings: Settings<TicketRequestsConfig> = {
@@ -139,8 +129,9 @@ const sites: readonly Site[] = [
   /* 3 */ { kind: 'if', file, line: 29, column: 8, text: 'entryAfter(next) == Some(false)' },
   /* 4 */ { kind: 'assign', file, line: 29, column: 42, text: 'vacant := false', field: 'vacant' },
   /* 5 */ { kind: 'assign', file, line: 32, column: 22, text: 'vacant := true', field: 'vacant' },
-  /* 6 */ { kind: 'where', file, line: 35, column: 22, text: 'done and id == requests' },
-  /* 7 */ { kind: 'assign', file, line: 37, column: 9, text: 'order := None', field: 'order' },
+  /* 6 */ { kind: 'when', file, line: 34, column: 10, text: 'order is Some(it) and done and id == requests', reason: 'the member times out' },
+  /* 7 */ { kind: 'when', file, line: 34, column: 32, text: 'done and id == requests', reason: 'the member times out' },
+  /* 8 */ { kind: 'assign', file, line: 36, column: 5, text: 'order := None', field: 'order' },
 ]
 
 const rules: Rules<TicketRequestsConfig, TicketRequestsState> = {
@@ -164,7 +155,7 @@ export const TicketRequests: Machine<TicketRequestsConfig, TicketRequestsState, 
   kind: 'machine',
   name: 'TicketRequests',
   module: 'models/sites-controller',
-  hash: '5fad0729affa72b226f1b3973ffa08e2efdb19d3aece8f6239f1c209400bab46',
+  hash: '2d185d17c736c1d6f4439e8cc9aa28668b6b74080f04bb2ec6905b9237b5361c',
   config: settings.fields,
   phases: [],
   state: rules.state,

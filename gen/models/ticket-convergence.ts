@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'models/ticket-convergence',
-  hash: 'f129bbb7b7fa792fc99dde1a5f9df43d5ab0d2caca343c5658bbab2b6beb5e0c',
+  hash: '5446be564d9e8c30482601da246844dffc54f58f3572c757c2fd00f64fe4c6f3',
   config: settings.fields,
   phases: [],
   state: rules.state,

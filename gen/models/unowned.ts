@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'models/unowned',
-  hash: 'b380b1f5d032c398a78d7df69d9fcfe79aad59a9594ad28e39c0bf1ebb251f56',
+  hash: 'cf21a5a7d57f6a505f97354f1ca53e4e31d8abff07077f302916c6d8f16914bb',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -233,7 +233,7 @@ function onNotice(x: SequencerWork): void {
 
 /**
  * A broken ring that has not noticed yet still orders what its members say, on each side for itself.
- * (spec/models/view-filter-apart.mu:75)
+ * (spec/models/view-filter-apart.mu:74)
  */
 function onCarry(x: SequencerWork, { message }: Carry, peer: NodeId): void {
   const { state } = x
@@ -241,7 +241,7 @@ function onCarry(x: SequencerWork, { message }: Carry, peer: NodeId): void {
     Sequenced$({ kind: 'Sequenced', message, from: peer }),
     setOf<NodeId>(
       pairs(state.rings).filter(
-        ([n, r]) => same(r, valueAt(state.rings, peer, '79:43')) && has(state.apart, n) === has(state.apart, peer)
+        ([n, r]) => same(r, valueAt(state.rings, peer, '78:43')) && has(state.apart, n) === has(state.apart, peer)
       ).map(([n, r]) => n),
     ),
   )
@@ -261,11 +261,9 @@ function form(x: SequencerWork, view: SortedSet<NodeId>): void {
     x.send(RingFormed$({ kind: 'RingFormed', ring, along, members: view, quorate: told }), n3)
   }
   const other = config.teller
-  if (other === null) {
-    // it came with the ring
-  } else {
+  if (other !== null) {
     x.send(QuorumFound$({ kind: 'QuorumFound', ring, members: view, quorate }), other)
-  }
+  } else {}
   state.members = x.wrote(
     2,
     merge(state.members, mapOf<NodeId, SortedSet<NodeId>>(view.items.map(n4 => [n4, view] as const))),
@@ -288,8 +286,8 @@ const settingsOfSequencer: Settings<SequencerConfig> = {
 const sitesOfSequencer: readonly Site[] = [
   /* 0 */ { kind: 'when', file, line: 57, column: 10, text: 'exists n in view: get(members, n) != Some(view)', reason: 'it is a ring already' },
   /* 1 */ { kind: 'assign', file, line: 58, column: 5, text: 'highest := highest + 1', field: 'highest' },
-  /* 2 */ { kind: 'assign', file, line: 70, column: 5, text: 'members := members + { n: view for n in view }', field: 'members' },
-  /* 3 */ { kind: 'assign', file, line: 71, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
+  /* 2 */ { kind: 'assign', file, line: 69, column: 5, text: 'members := members + { n: view for n in view }', field: 'members' },
+  /* 3 */ { kind: 'assign', file, line: 70, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
   /* 4 */ { kind: 'when', file, line: 42, column: 10, text: 'not armed(notice)', reason: 'one thing after the other' },
   /* 5 */ { kind: 'assign', file, line: 43, column: 5, text: 'apart := { alone }', field: 'apart' },
   /* 6 */ { kind: 'when', file, line: 47, column: 10, text: 'not armed(notice)', reason: 'one thing after the other' },
@@ -322,7 +320,7 @@ export const Sequencer: Machine<SequencerConfig, SequencerState, {
   kind: 'machine',
   name: 'Sequencer',
   module: 'models/view-filter-apart',
-  hash: '1493f6dee7627af3969a1aee9f4839213389c0ec1625f09c1b85f087da9d2bb2',
+  hash: '6dac6f53f8f20514f56c43349aaf766077dfb8009970461f07527057ebc77c6f',
   config: settingsOfSequencer.fields,
   phases: [],
   state: rulesOfSequencer.state,
@@ -371,7 +369,7 @@ function reactOfTeller(name: string): Reaction<TellerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/view-filter-apart.mu:84 */
+/** spec/models/view-filter-apart.mu:83 */
 function onQuorumFound(x: TellerWork, { ring, members, quorate }: QuorumFound): void {
   x.send(QuorumTold$({ kind: 'QuorumTold', ring, quorate }), members)
 }
@@ -391,7 +389,7 @@ const rulesOfTeller: Rules<TellerConfig, TellerState> = {
   draft: (before, write) => produce<TellerState, Open<TellerState>>(before, write),
 }
 
-/** spec/models/view-filter-apart.mu:83 */
+/** spec/models/view-filter-apart.mu:82 */
 export const Teller: Machine<TellerConfig, TellerState, {
   hears: never,
   emits: never,
@@ -454,29 +452,28 @@ function reactOfPort(name: string): Reaction<PortWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/view-filter-apart.mu:92 */
+/** spec/models/view-filter-apart.mu:91 */
 function onCast(x: PortWork, { message }: Cast): void {
   const { config } = x
   x.send(Carry$({ kind: 'Carry', message }), config.sequencer)
 }
 
-/** spec/models/view-filter-apart.mu:93 */
+/** spec/models/view-filter-apart.mu:92 */
 function onSequenced(x: PortWork, { message, from: from2 }: Sequenced): void {
   x.emit(Heard$({ kind: 'Heard', message, from: from2 }))
 }
 
-/** spec/models/view-filter-apart.mu:94 */
+/** spec/models/view-filter-apart.mu:93 */
 function onRingFormed(x: PortWork, { ring, along, members, quorate: told }: RingFormed): void {
   x.emit(CameAlong$({ kind: 'CameAlong', ring, members: along }))
   x.emit(RingInstalled$({ kind: 'RingInstalled', ring, members }))
-  if (told === null) {
-    x.ignore('quorum is told of elsewhere')
-  } else {
+  if (!x.asked(0, told !== null)) return x.refuse(0) // quorum is told of elsewhere
+  if (told !== null) {
     x.emit(Quorum$({ kind: 'Quorum', ring, quorate: told }))
-  }
+  } else {}
 }
 
-/** spec/models/view-filter-apart.mu:102 */
+/** spec/models/view-filter-apart.mu:99 */
 function onQuorumTold(x: PortWork, { ring, quorate }: QuorumTold): void {
   x.emit(Quorum$({ kind: 'Quorum', ring, quorate }))
 }
@@ -489,7 +486,9 @@ const settingsOfPort: Settings<PortConfig> = {
   requires: [],
 }
 
-const sitesOfPort: readonly Site[] = []
+const sitesOfPort: readonly Site[] = [
+  /* 0 */ { kind: 'when', file, line: 96, column: 10, text: 'told is Some(quorate)', reason: 'quorum is told of elsewhere' },
+]
 
 const rulesOfPort: Rules<PortConfig, PortState> = {
   state: [],
@@ -498,7 +497,7 @@ const rulesOfPort: Rules<PortConfig, PortState> = {
   draft: (before, write) => produce<PortState, Open<PortState>>(before, write),
 }
 
-/** A node's end of the connections. (spec/models/view-filter-apart.mu:88) */
+/** A node's end of the connections. (spec/models/view-filter-apart.mu:87) */
 export const Port: Machine<PortConfig, PortState, {
   hears: Cast,
   emits: Heard | CameAlong | RingInstalled | Quorum,
@@ -507,7 +506,7 @@ export const Port: Machine<PortConfig, PortState, {
   kind: 'machine',
   name: 'Port',
   module: 'models/view-filter-apart',
-  hash: 'ab5bc808370018cf24366050c8a6d087149ed1dc6a3422fd3dc9fa0a7f38f4d9',
+  hash: '5f2c09c08de758a293dbf556a1205d794477122b363c806e775179ce782e895d',
   config: settingsOfPort.fields,
   phases: [],
   state: rulesOfPort.state,

@@ -123,16 +123,16 @@ export type Reset = Rec & { readonly kind: 'Reset' }
 /** A process that keeps its state wherever it goes, and comes back with it. (spec/models/view-filter.mu:85) */
 export type Back = Rec & { readonly kind: 'Back' }
 
-/** spec/models/view-filter.mu:145 */
+/** spec/models/view-filter.mu:137 */
 export type Member = Rec & { readonly node: NodeId; readonly incarnation: number }
 
-/** spec/models/view-filter.mu:146 */
+/** spec/models/view-filter.mu:138 */
 export type Message = Rec & { readonly from: NodeId; readonly body: string }
 
-/** Where a node comes from that goes on to a view. (spec/models/view-filter.mu:148) */
+/** Where a node comes from that goes on to a view. (spec/models/view-filter.mu:140) */
 export type Origin = Rec & { readonly view: ViewId; readonly along: SortedSet<NodeId> }
 
-/** spec/models/view-filter.mu:149 */
+/** spec/models/view-filter.mu:141 */
 export type Step = Rec & { readonly old: ViewId; readonly new: ViewId }
 
 export const GreetingShape: RecordShape = {
@@ -233,14 +233,14 @@ const Origin$ = maker<Origin>('view', 'along')
 const Step$ = maker<Step>('old', 'new')
 const power$ = maker<Named>('kind')
 
-/** spec/models/view-filter.mu:151 */
+/** spec/models/view-filter.mu:143 */
 export function isLater(a: ViewId, b: ViewId): boolean {
   return a.lineage.ring.seq > b.lineage.ring.seq ||
     same(a.lineage.ring, b.lineage.ring) &&
       (a.lineage.round > b.lineage.round || a.lineage.round === b.lineage.round && a.generation > b.generation)
 }
 
-/** spec/models/view-filter.mu:324 */
+/** spec/models/view-filter.mu:316 */
 export function follows(a: Stamp, b: Stamp): boolean {
   return a.ring.seq > b.ring.seq || same(a.ring, b.ring) && a.round > b.round
 }
@@ -533,12 +533,7 @@ function reactOfKeeper(name: string): Reaction<KeeperWork> {
   return match<string, Reaction<KeeperWork>>(name)
     .with('start', () => () => {})
     .with('Gone', () => x => onGone(x))
-    .with('Published', () => onlyFor(
-      'event',
-      ['Installs'],
-      'it keeps what it has',
-      (x, { body }) => onPublished(x, body as Published),
-    ))
+    .with('Published', () => (x, { body }) => onPublished(x, body as Published))
     .with('Back', () => x => onBack(x))
     .with('Reset', () => x => onResetOfKeeper(x))
     .otherwise(() => ignoring('not handled here'))
@@ -553,32 +548,30 @@ function onGone(x: KeeperWork): void {
 /** spec/models/view-filter.mu:93 */
 function onPublished(x: KeeperWork, { event }: Published): void {
   const { state } = x
+  if (!x.asked(1, event.kind === 'Installs')) return x.refuse(1) // it keeps what it has
   if (event.kind === 'Installs') {
     const { view } = event
-    state.kept = x.wrote(1, view.id)
-  } else {
-    x.ignore('it keeps what it has')
-  }
+    state.kept = x.wrote(2, view.id)
+  } else {}
 }
 
-/** spec/models/view-filter.mu:99 */
+/** spec/models/view-filter.mu:97 */
 function onBack(x: KeeperWork): void {
   const { state } = x
-  if (!x.asked(2, state.out)) return x.refuse(2) // it is there
+  if (!x.asked(3, state.out)) return x.refuse(3) // it is there
+  if (!x.asked(4, state.kept !== null)) return x.refuse(4) // it has nothing to come with
   const view = state.kept
-  if (view === null) {
-    x.ignore('it has nothing to come with')
-  } else {
-    state.out = x.wrote(3, false)
+  if (view !== null) {
+    state.out = x.wrote(5, false)
     x.emit(Returns$({ kind: 'Returns', known: view }))
-  }
+  } else {}
 }
 
-/** spec/models/view-filter.mu:109 */
+/** spec/models/view-filter.mu:103 */
 function onResetOfKeeper(x: KeeperWork): void {
   const { state } = x
-  state.kept = x.wrote(4, null)
-  state.out = x.wrote(5, false)
+  state.kept = x.wrote(6, null)
+  state.out = x.wrote(7, false)
   x.emit(Restarted$({ kind: 'Restarted' }))
 }
 
@@ -590,11 +583,13 @@ const settingsOfKeeper: Settings<KeeperConfig> = {
 
 const sitesOfKeeper: readonly Site[] = [
   /* 0 */ { kind: 'assign', file, line: 92, column: 13, text: 'out := true', field: 'out' },
-  /* 1 */ { kind: 'assign', file, line: 95, column: 25, text: 'kept := Some(view.id)', field: 'kept' },
-  /* 2 */ { kind: 'when', file, line: 100, column: 10, text: 'out', reason: 'it is there' },
-  /* 3 */ { kind: 'assign', file, line: 104, column: 9, text: 'out := false', field: 'out' },
-  /* 4 */ { kind: 'assign', file, line: 110, column: 5, text: 'kept := None', field: 'kept' },
-  /* 5 */ { kind: 'assign', file, line: 111, column: 5, text: 'out := false', field: 'out' },
+  /* 1 */ { kind: 'when', file, line: 94, column: 10, text: 'event is Installs(view)', reason: 'it keeps what it has' },
+  /* 2 */ { kind: 'assign', file, line: 95, column: 5, text: 'kept := Some(view.id)', field: 'kept' },
+  /* 3 */ { kind: 'when', file, line: 98, column: 10, text: 'out', reason: 'it is there' },
+  /* 4 */ { kind: 'when', file, line: 99, column: 10, text: 'kept is Some(view)', reason: 'it has nothing to come with' },
+  /* 5 */ { kind: 'assign', file, line: 100, column: 5, text: 'out := false', field: 'out' },
+  /* 6 */ { kind: 'assign', file, line: 104, column: 5, text: 'kept := None', field: 'kept' },
+  /* 7 */ { kind: 'assign', file, line: 105, column: 5, text: 'out := false', field: 'out' },
 ]
 
 const rulesOfKeeper: Rules<KeeperConfig, KeeperState> = {
@@ -616,7 +611,7 @@ export const Keeper: Machine<KeeperConfig, KeeperState, {
   kind: 'machine',
   name: 'Keeper',
   module: 'models/view-filter',
-  hash: '4e024698bd643a41cee8b0459c41f2f73ccd486419ce23b3e10ea46b060fff85',
+  hash: 'a5c6255958871e5d9e3efa12472d7a8a7bf41bca400a85aed4ddd99db29520e2',
   config: settingsOfKeeper.fields,
   phases: [],
   state: rulesOfKeeper.state,
@@ -664,17 +659,12 @@ function copyOfSurvivor(state: SurvivorState): Open<SurvivorState> {
 function reactOfSurvivor(name: string): Reaction<SurvivorWork> {
   return match<string, Reaction<SurvivorWork>>(name)
     .with('start', () => x => onStart(x))
-    .with('Published', () => onlyFor(
-      'event',
-      ['Installs'],
-      'it keeps what it has',
-      (x, { body }) => onPublishedOfSurvivor(x, body as Published),
-    ))
+    .with('Published', () => (x, { body }) => onPublishedOfSurvivor(x, body as Published))
     .with('Reset', () => x => onResetOfSurvivor(x))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/view-filter.mu:121 */
+/** spec/models/view-filter.mu:115 */
 function onStart(x: SurvivorWork): void {
   const { state } = x
   const view = state.kept
@@ -685,21 +675,20 @@ function onStart(x: SurvivorWork): void {
   }
 }
 
-/** spec/models/view-filter.mu:127 */
+/** spec/models/view-filter.mu:121 */
 function onPublishedOfSurvivor(x: SurvivorWork, { event }: Published): void {
   const { state } = x
+  if (!x.asked(0, event.kind === 'Installs')) return x.refuse(0) // it keeps what it has
   if (event.kind === 'Installs') {
     const { view } = event
-    state.kept = x.wrote(0, view.id)
-  } else {
-    x.ignore('it keeps what it has')
-  }
+    state.kept = x.wrote(1, view.id)
+  } else {}
 }
 
-/** spec/models/view-filter.mu:133 */
+/** spec/models/view-filter.mu:125 */
 function onResetOfSurvivor(x: SurvivorWork): void {
   const { state } = x
-  state.kept = x.wrote(1, null)
+  state.kept = x.wrote(2, null)
   x.emit(Restarted$({ kind: 'Restarted' }))
 }
 
@@ -710,8 +699,9 @@ const settingsOfSurvivor: Settings<SurvivorConfig> = {
 }
 
 const sitesOfSurvivor: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 129, column: 25, text: 'kept := Some(view.id)', field: 'kept' },
-  /* 1 */ { kind: 'assign', file, line: 134, column: 5, text: 'kept := None', field: 'kept' },
+  /* 0 */ { kind: 'when', file, line: 122, column: 10, text: 'event is Installs(view)', reason: 'it keeps what it has' },
+  /* 1 */ { kind: 'assign', file, line: 123, column: 5, text: 'kept := Some(view.id)', field: 'kept' },
+  /* 2 */ { kind: 'assign', file, line: 126, column: 5, text: 'kept := None', field: 'kept' },
 ]
 
 const rulesOfSurvivor: Rules<SurvivorConfig, SurvivorState> = {
@@ -725,7 +715,7 @@ const rulesOfSurvivor: Rules<SurvivorConfig, SurvivorState> = {
 
 /**
  * One that outlives its node: when that is up again, it comes with what it has.
- * (spec/models/view-filter.mu:117)
+ * (spec/models/view-filter.mu:111)
  */
 export const Survivor: Machine<SurvivorConfig, SurvivorState, {
   hears: Published | Reset,
@@ -735,7 +725,7 @@ export const Survivor: Machine<SurvivorConfig, SurvivorState, {
   kind: 'machine',
   name: 'Survivor',
   module: 'models/view-filter',
-  hash: '546c1b9a5e6dd5ab0315952a59ecf6c9b007c87d02de6da62a10ba01e0ee14b6',
+  hash: '91fcc01fd1f4d30cc5668f259e9bd19c0b78c14131f578b7039e13779d0a0255',
   config: settingsOfSurvivor.fields,
   phases: [],
   state: rulesOfSurvivor.state,
@@ -826,7 +816,7 @@ function reactOfSynchrony(name: string): Reaction<SynchronyWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/view-filter.mu:172 */
+/** spec/models/view-filter.mu:164 */
 function onCameAlong(x: SynchronyWork, { members }: CameAlong, node: NodeId): void {
   const { state } = x
   state.along = x.wrote(
@@ -839,7 +829,7 @@ function onCameAlong(x: SynchronyWork, { members }: CameAlong, node: NodeId): vo
   )
 }
 
-/** spec/models/view-filter.mu:174 */
+/** spec/models/view-filter.mu:166 */
 function onPublishedOfSynchrony(x: SynchronyWork, { event }: Published, node: NodeId): void {
   const { state } = x
   if (event.kind === 'Nodes') {
@@ -857,7 +847,7 @@ function onPublishedOfSynchrony(x: SynchronyWork, { event }: Published, node: No
     const { view: winner } = event
     state.open = x.wrote(28, without(state.open, setOf<NodeId>([node])))
     if (x.asked(29, has(keysOf(state.last), node))) {
-      const key = Member$({ node, incarnation: valueAt(valueAt(state.last, node, '185:51').members, node, '185:51') })
+      const key = Member$({ node, incarnation: valueAt(valueAt(state.last, node, '177:51').members, node, '177:51') })
       state.evicted = x.wrote(30, put(state.evicted, key, winner.id))
     }
   } else {
@@ -866,7 +856,7 @@ function onPublishedOfSynchrony(x: SynchronyWork, { event }: Published, node: No
   }
 }
 
-/** spec/models/view-filter.mu:238 */
+/** spec/models/view-filter.mu:230 */
 function onCastOfSynchrony(x: SynchronyWork, { message }: Cast, node: NodeId): void {
   const { state } = x
   if (message.kind === 'App') {
@@ -876,7 +866,7 @@ function onCastOfSynchrony(x: SynchronyWork, { message }: Cast, node: NodeId): v
   }
 }
 
-/** spec/models/view-filter.mu:248 */
+/** spec/models/view-filter.mu:240 */
 function onReceived(x: SynchronyWork, { view, body: body2, from: from2 }: Received, node: NodeId): void {
   const { state } = x
   x.assert(32, 'receivesWhenOpen', has(state.open, node))
@@ -891,19 +881,19 @@ function onReceived(x: SynchronyWork, { view, body: body2, from: from2 }: Receiv
   )
 }
 
-/** spec/models/view-filter.mu:259 */
+/** spec/models/view-filter.mu:251 */
 function onCrash(x: SynchronyWork, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(35, without(state.quorate, setOf<NodeId>([node])))
   forget(x, node)
 }
 
-/** spec/models/view-filter.mu:263 */
+/** spec/models/view-filter.mu:255 */
 function onRestarted(x: SynchronyWork, node: NodeId): void {
   forget(x, node)
 }
 
-/** What it comes with is that view, and nobody else's way from there. (spec/models/view-filter.mu:265) */
+/** What it comes with is that view, and nobody else's way from there. (spec/models/view-filter.mu:257) */
 function onReturns(x: SynchronyWork, { known: view }: Returns, node: NodeId): void {
   const { state } = x
   state.last = x.wrote(
@@ -924,7 +914,7 @@ function onReturns(x: SynchronyWork, { known: view }: Returns, node: NodeId): vo
   state.received = x.wrote(38, put(state.received, node, List.of<Message>()))
 }
 
-/** spec/models/view-filter.mu:192 */
+/** spec/models/view-filter.mu:184 */
 function installOfSynchrony(x: SynchronyWork, node: NodeId, view: View): void {
   const { state } = x
   x.assert(0, 'oneView', same(get(state.views, view.id) ?? view, view))
@@ -936,7 +926,7 @@ function installOfSynchrony(x: SynchronyWork, node: NodeId, view: View): void {
     'joinedClean',
     view.joined.items.every(
       n => given(
-        get(state.dirty, Member$({ node: n, incarnation: valueAt(view.members, n, '201:55') })),
+        get(state.dirty, Member$({ node: n, incarnation: valueAt(view.members, n, '193:55') })),
         it => it === null ? true : same(it, view.id) || isLater(it, view.id),
       )
     ),
@@ -955,7 +945,7 @@ function installOfSynchrony(x: SynchronyWork, node: NodeId, view: View): void {
   if (x.asked(6, !has(view.joined, node))) {
     goOn(x, node, view)
   }
-  const me = Member$({ node, incarnation: valueAt(view.members, node, '214:46') })
+  const me = Member$({ node, incarnation: valueAt(view.members, node, '206:46') })
   state.dirty = x.wrote(7, put(state.dirty, me, get(state.dirty, me) ?? view.id))
   state.last = x.wrote(8, put(state.last, node, view))
   state.along = x.wrote(9, put(state.along, node, keysOf(view.members)))
@@ -963,14 +953,14 @@ function installOfSynchrony(x: SynchronyWork, node: NodeId, view: View): void {
   state.open = x.wrote(11, union(state.open, setOf<NodeId>([node])))
 }
 
-/** spec/models/view-filter.mu:222 */
+/** spec/models/view-filter.mu:214 */
 function goOn(x: SynchronyWork, node: NodeId, view: View): void {
   const { state } = x
   x.assert(12, 'comesFromOne', has(keysOf(state.last), node))
   if (!x.asked(13, has(keysOf(state.last), node))) return // it has not been anywhere
-  const old = valueAt(state.last, node, '225:15').id
+  const old = valueAt(state.last, node, '217:15').id
   x.assert(14, 'rises', isLater(view.id, old))
-  const origin = Origin$({ view: old, along: valueAt(state.along, node, '229:43') })
+  const origin = Origin$({ view: old, along: valueAt(state.along, node, '221:43') })
   x.assert(15, 'oneOrigin', same(get(state.origins, view.id) ?? origin, origin))
   const key = view.id
   state.origins = x.wrote(16, put(state.origins, key, origin))
@@ -978,12 +968,12 @@ function goOn(x: SynchronyWork, node: NodeId, view: View): void {
   x.assert(
     17,
     'sameMessages',
-    same(get(state.closed, step) ?? valueAt(state.received, node, '234:47'), valueAt(state.received, node, '234:65')),
+    same(get(state.closed, step) ?? valueAt(state.received, node, '226:47'), valueAt(state.received, node, '226:65')),
   )
-  state.closed = x.wrote(18, put(state.closed, step, valueAt(state.received, node, '235:21')))
+  state.closed = x.wrote(18, put(state.closed, step, valueAt(state.received, node, '227:21')))
 }
 
-/** spec/models/view-filter.mu:271 */
+/** spec/models/view-filter.mu:263 */
 function forget(x: SynchronyWork, node: NodeId): void {
   const { state } = x
   state.open = x.wrote(19, without(state.open, setOf<NodeId>([node])))
@@ -999,45 +989,45 @@ const settingsOfSynchrony: Settings<SynchronyConfig> = {
 }
 
 const sitesOfSynchrony: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 194, column: 21, text: 'get(views, view.id) ?? view == view' },
-  /* 1 */ { kind: 'assign', file, line: 195, column: 5, text: 'views[view.id] := view', field: 'views' },
-  /* 2 */ { kind: 'assert', file, line: 197, column: 21, text: 'node in quorate' },
-  /* 3 */ { kind: 'assert', file, line: 200, column: 7, text: 'forall n in view.joined: match get(dirty, Member(node: n, incarnation: view.members[n])) { None => true Some(since) => since == view.id or isLater(since, view.id) }' },
-  /* 4 */ { kind: 'assert', file, line: 206, column: 7, text: 'no n, i in view.members: match get(evicted, Member(node: n, incarnation: i)) { None => false Some(winner) => not isLater(winner, view.id) }' },
-  /* 5 */ { kind: 'assert', file, line: 212, column: 22, text: 'view.id.generation == 1 or not keys(view.members) subset view.joined' },
-  /* 6 */ { kind: 'if', file, line: 213, column: 8, text: 'node not in view.joined' },
-  /* 7 */ { kind: 'assign', file, line: 215, column: 5, text: 'dirty[me] := get(dirty, me) ?? view.id', field: 'dirty' },
-  /* 8 */ { kind: 'assign', file, line: 216, column: 5, text: 'last[node] := view', field: 'last' },
-  /* 9 */ { kind: 'assign', file, line: 217, column: 5, text: 'along[node] := keys(view.members)', field: 'along' },
-  /* 10 */ { kind: 'assign', file, line: 218, column: 5, text: 'received[node] := []', field: 'received' },
-  /* 11 */ { kind: 'assign', file, line: 219, column: 5, text: 'open := open + { node }', field: 'open' },
-  /* 12 */ { kind: 'assert', file, line: 223, column: 26, text: 'node in keys(last)' },
-  /* 13 */ { kind: 'when', file, line: 224, column: 10, text: 'node in keys(last)', reason: 'it has not been anywhere' },
-  /* 14 */ { kind: 'assert', file, line: 227, column: 19, text: 'isLater(view.id, old)' },
-  /* 15 */ { kind: 'assert', file, line: 230, column: 23, text: 'get(origins, view.id) ?? origin == origin' },
-  /* 16 */ { kind: 'assign', file, line: 231, column: 5, text: 'origins[view.id] := origin', field: 'origins' },
-  /* 17 */ { kind: 'assert', file, line: 234, column: 26, text: 'get(closed, step) ?? received[node] == received[node]' },
-  /* 18 */ { kind: 'assign', file, line: 235, column: 5, text: 'closed[step] := received[node]', field: 'closed' },
-  /* 19 */ { kind: 'assign', file, line: 272, column: 5, text: 'open := open - { node }', field: 'open' },
-  /* 20 */ { kind: 'assign', file, line: 273, column: 5, text: 'last := last - { node }', field: 'last' },
-  /* 21 */ { kind: 'assign', file, line: 274, column: 5, text: 'along := along - { node }', field: 'along' },
-  /* 22 */ { kind: 'assign', file, line: 275, column: 5, text: 'received := received - { node }', field: 'received' },
-  /* 23 */ { kind: 'assign', file, line: 172, column: 35, text: 'along[node] := (get(along, node) ?? {}) & (members + { node })', field: 'along' },
-  /* 24 */ { kind: 'assign', file, line: 177, column: 9, text: 'open := open - { node }', field: 'open' },
-  /* 25 */ { kind: 'assign', file, line: 178, column: 9, text: 'quorate := quorate - { node }', field: 'quorate' },
-  /* 26 */ { kind: 'assign', file, line: 180, column: 24, text: 'quorate := if yes then quorate + { node } else quorate - { node }', field: 'quorate' },
-  /* 27 */ { kind: 'assign', file, line: 181, column: 20, text: 'open := open - { node }', field: 'open' },
-  /* 28 */ { kind: 'assign', file, line: 183, column: 9, text: 'open := open - { node }', field: 'open' },
-  /* 29 */ { kind: 'if', file, line: 184, column: 12, text: 'node in keys(last)' },
-  /* 30 */ { kind: 'assign', file, line: 185, column: 11, text: 'evicted[Member(node: node, incarnation: last[node].members[node])] := winner.id', field: 'evicted' },
-  /* 31 */ { kind: 'assert', file, line: 242, column: 30, text: 'node in open' },
-  /* 32 */ { kind: 'assert', file, line: 250, column: 30, text: 'node in open' },
-  /* 33 */ { kind: 'assert', file, line: 252, column: 23, text: 'match get(last, node) { None => false Some(v) => v.id == view }' },
-  /* 34 */ { kind: 'assign', file, line: 256, column: 5, text: 'received[node] := append(get(received, node) ?? [], Message(from: from, body: body))', field: 'received' },
-  /* 35 */ { kind: 'assign', file, line: 260, column: 5, text: 'quorate := quorate - { node }', field: 'quorate' },
-  /* 36 */ { kind: 'assign', file, line: 266, column: 5, text: 'last[node] := get(views, view) ?? View(view, members: { node: 0 }, joined: {}, left: {})', field: 'last' },
-  /* 37 */ { kind: 'assign', file, line: 267, column: 5, text: 'along[node] := { node }', field: 'along' },
-  /* 38 */ { kind: 'assign', file, line: 268, column: 5, text: 'received[node] := []', field: 'received' },
+  /* 0 */ { kind: 'assert', file, line: 186, column: 21, text: 'get(views, view.id) ?? view == view' },
+  /* 1 */ { kind: 'assign', file, line: 187, column: 5, text: 'views[view.id] := view', field: 'views' },
+  /* 2 */ { kind: 'assert', file, line: 189, column: 21, text: 'node in quorate' },
+  /* 3 */ { kind: 'assert', file, line: 192, column: 7, text: 'forall n in view.joined: match get(dirty, Member(node: n, incarnation: view.members[n])) { None => true Some(since) => since == view.id or isLater(since, view.id) }' },
+  /* 4 */ { kind: 'assert', file, line: 198, column: 7, text: 'no n, i in view.members: match get(evicted, Member(node: n, incarnation: i)) { None => false Some(winner) => not isLater(winner, view.id) }' },
+  /* 5 */ { kind: 'assert', file, line: 204, column: 22, text: 'view.id.generation == 1 or not keys(view.members) subset view.joined' },
+  /* 6 */ { kind: 'if', file, line: 205, column: 8, text: 'node not in view.joined' },
+  /* 7 */ { kind: 'assign', file, line: 207, column: 5, text: 'dirty[me] := get(dirty, me) ?? view.id', field: 'dirty' },
+  /* 8 */ { kind: 'assign', file, line: 208, column: 5, text: 'last[node] := view', field: 'last' },
+  /* 9 */ { kind: 'assign', file, line: 209, column: 5, text: 'along[node] := keys(view.members)', field: 'along' },
+  /* 10 */ { kind: 'assign', file, line: 210, column: 5, text: 'received[node] := []', field: 'received' },
+  /* 11 */ { kind: 'assign', file, line: 211, column: 5, text: 'open := open + { node }', field: 'open' },
+  /* 12 */ { kind: 'assert', file, line: 215, column: 26, text: 'node in keys(last)' },
+  /* 13 */ { kind: 'when', file, line: 216, column: 10, text: 'node in keys(last)', reason: 'it has not been anywhere' },
+  /* 14 */ { kind: 'assert', file, line: 219, column: 19, text: 'isLater(view.id, old)' },
+  /* 15 */ { kind: 'assert', file, line: 222, column: 23, text: 'get(origins, view.id) ?? origin == origin' },
+  /* 16 */ { kind: 'assign', file, line: 223, column: 5, text: 'origins[view.id] := origin', field: 'origins' },
+  /* 17 */ { kind: 'assert', file, line: 226, column: 26, text: 'get(closed, step) ?? received[node] == received[node]' },
+  /* 18 */ { kind: 'assign', file, line: 227, column: 5, text: 'closed[step] := received[node]', field: 'closed' },
+  /* 19 */ { kind: 'assign', file, line: 264, column: 5, text: 'open := open - { node }', field: 'open' },
+  /* 20 */ { kind: 'assign', file, line: 265, column: 5, text: 'last := last - { node }', field: 'last' },
+  /* 21 */ { kind: 'assign', file, line: 266, column: 5, text: 'along := along - { node }', field: 'along' },
+  /* 22 */ { kind: 'assign', file, line: 267, column: 5, text: 'received := received - { node }', field: 'received' },
+  /* 23 */ { kind: 'assign', file, line: 164, column: 35, text: 'along[node] := (get(along, node) ?? {}) & (members + { node })', field: 'along' },
+  /* 24 */ { kind: 'assign', file, line: 169, column: 9, text: 'open := open - { node }', field: 'open' },
+  /* 25 */ { kind: 'assign', file, line: 170, column: 9, text: 'quorate := quorate - { node }', field: 'quorate' },
+  /* 26 */ { kind: 'assign', file, line: 172, column: 24, text: 'quorate := if yes then quorate + { node } else quorate - { node }', field: 'quorate' },
+  /* 27 */ { kind: 'assign', file, line: 173, column: 20, text: 'open := open - { node }', field: 'open' },
+  /* 28 */ { kind: 'assign', file, line: 175, column: 9, text: 'open := open - { node }', field: 'open' },
+  /* 29 */ { kind: 'if', file, line: 176, column: 12, text: 'node in keys(last)' },
+  /* 30 */ { kind: 'assign', file, line: 177, column: 11, text: 'evicted[Member(node: node, incarnation: last[node].members[node])] := winner.id', field: 'evicted' },
+  /* 31 */ { kind: 'assert', file, line: 234, column: 30, text: 'node in open' },
+  /* 32 */ { kind: 'assert', file, line: 242, column: 30, text: 'node in open' },
+  /* 33 */ { kind: 'assert', file, line: 244, column: 23, text: 'match get(last, node) { None => false Some(v) => v.id == view }' },
+  /* 34 */ { kind: 'assign', file, line: 248, column: 5, text: 'received[node] := append(get(received, node) ?? [], Message(from: from, body: body))', field: 'received' },
+  /* 35 */ { kind: 'assign', file, line: 252, column: 5, text: 'quorate := quorate - { node }', field: 'quorate' },
+  /* 36 */ { kind: 'assign', file, line: 258, column: 5, text: 'last[node] := get(views, view) ?? View(view, members: { node: 0 }, joined: {}, left: {})', field: 'last' },
+  /* 37 */ { kind: 'assign', file, line: 259, column: 5, text: 'along[node] := { node }', field: 'along' },
+  /* 38 */ { kind: 'assign', file, line: 260, column: 5, text: 'received[node] := []', field: 'received' },
 ]
 
 const rulesOfSynchrony: Rules<SynchronyConfig, SynchronyState> = {
@@ -1066,7 +1056,7 @@ const rulesOfSynchrony: Rules<SynchronyConfig, SynchronyState> = {
   draft: (before, write) => produce<SynchronyState, Open<SynchronyState>>(before, write),
 }
 
-/** VS1 to VS4, and VS6 as far as it is about receiving. (spec/models/view-filter.mu:157) */
+/** VS1 to VS4, and VS6 as far as it is about receiving. (spec/models/view-filter.mu:149) */
 export const Synchrony: Machine<SynchronyConfig, SynchronyState> = {
   kind: 'monitor',
   name: 'Synchrony',
@@ -1146,7 +1136,7 @@ function reactOfLineages(name: string): Reaction<LineagesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/view-filter.mu:288 */
+/** spec/models/view-filter.mu:280 */
 function onPublishedOfLineages(x: LineagesWork, { position, event }: Published, node: NodeId): void {
   const { state } = x
   matched: {
@@ -1187,14 +1177,14 @@ const settingsOfLineages: Settings<LineagesConfig> = {
 }
 
 const sitesOfLineages: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 291, column: 26, text: 'match top { None => true Some(id) => id == view.id or isLater(view.id, id) }' },
-  /* 1 */ { kind: 'assert', file, line: 296, column: 11, text: 'view.id.generation == 1 or node in view.joined or top == Some(view.id) or get(last, node) == top' },
-  /* 2 */ { kind: 'assign', file, line: 297, column: 9, text: 'top := Some(view.id)', field: 'top' },
-  /* 3 */ { kind: 'assign', file, line: 298, column: 9, text: 'last[node] := view.id', field: 'last' },
-  /* 4 */ { kind: 'assign', file, line: 299, column: 9, text: 'installedIn := Some(position.at)', field: 'installedIn' },
-  /* 5 */ { kind: 'assign', file, line: 300, column: 9, text: 'fruitless := fruitless - { position.at }', field: 'fruitless' },
-  /* 6 */ { kind: 'where', file, line: 302, column: 26, text: 'installedIn != Some(position.at)' },
-  /* 7 */ { kind: 'assign', file, line: 302, column: 62, text: 'fruitless := fruitless + { position.at }', field: 'fruitless' },
+  /* 0 */ { kind: 'assert', file, line: 283, column: 26, text: 'match top { None => true Some(id) => id == view.id or isLater(view.id, id) }' },
+  /* 1 */ { kind: 'assert', file, line: 288, column: 11, text: 'view.id.generation == 1 or node in view.joined or top == Some(view.id) or get(last, node) == top' },
+  /* 2 */ { kind: 'assign', file, line: 289, column: 9, text: 'top := Some(view.id)', field: 'top' },
+  /* 3 */ { kind: 'assign', file, line: 290, column: 9, text: 'last[node] := view.id', field: 'last' },
+  /* 4 */ { kind: 'assign', file, line: 291, column: 9, text: 'installedIn := Some(position.at)', field: 'installedIn' },
+  /* 5 */ { kind: 'assign', file, line: 292, column: 9, text: 'fruitless := fruitless - { position.at }', field: 'fruitless' },
+  /* 6 */ { kind: 'where', file, line: 294, column: 26, text: 'installedIn != Some(position.at)' },
+  /* 7 */ { kind: 'assign', file, line: 294, column: 62, text: 'fruitless := fruitless + { position.at }', field: 'fruitless' },
 ]
 
 const rulesOfLineages: Rules<LineagesConfig, LineagesState> = {
@@ -1211,7 +1201,7 @@ const rulesOfLineages: Rules<LineagesConfig, LineagesState> = {
 
 /**
  * VS5: one lineage goes on at a time, and never from a view that is not the last. Only where no node lags behind another.
- * (spec/models/view-filter.mu:280)
+ * (spec/models/view-filter.mu:272)
  */
 export const Lineages: Machine<LineagesConfig, LineagesState> = {
   kind: 'monitor',
@@ -1269,7 +1259,7 @@ function reactOfStampOrder(name: string): Reaction<StampOrderWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/view-filter.mu:313 */
+/** spec/models/view-filter.mu:305 */
 function onPublishedOfStampOrder(x: StampOrderWork, { position }: Published, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -1281,7 +1271,7 @@ function onPublishedOfStampOrder(x: StampOrderWork, { position }: Published, nod
         it === null
           ? true
           : same(it.at, position.at)
-              ? position.position === int(it.position + 1, '317:58')
+              ? position.position === int(it.position + 1, '309:58')
               : position.position === 1 && follows(position.at, it.at),
     ),
   )
@@ -1295,8 +1285,8 @@ const settingsOfStampOrder: Settings<StampOrderConfig> = {
 }
 
 const sitesOfStampOrder: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 314, column: 21, text: 'match get(last, node) { None => true Some(l) => if l.at == position.at then position.position == l.position + 1 else position.position == 1 and follows(position.at, l.at) }' },
-  /* 1 */ { kind: 'assign', file, line: 320, column: 5, text: 'last[node] := position', field: 'last' },
+  /* 0 */ { kind: 'assert', file, line: 306, column: 21, text: 'match get(last, node) { None => true Some(l) => if l.at == position.at then position.position == l.position + 1 else position.position == 1 and follows(position.at, l.at) }' },
+  /* 1 */ { kind: 'assign', file, line: 312, column: 5, text: 'last[node] := position', field: 'last' },
 ]
 
 const rulesOfStampOrder: Rules<StampOrderConfig, StampOrderState> = {
@@ -1310,7 +1300,7 @@ const rulesOfStampOrder: Rules<StampOrderConfig, StampOrderState> = {
 
 /**
  * VS7, VS8: all that a process hears of membership is in one order, from whatever source it comes.
- * (spec/models/view-filter.mu:309)
+ * (spec/models/view-filter.mu:301)
  */
 export const StampOrder: Machine<StampOrderConfig, StampOrderState> = {
   kind: 'monitor',
@@ -1371,7 +1361,7 @@ function reactOfSameVerdict(name: string): Reaction<SameVerdictWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/view-filter.mu:332 */
+/** spec/models/view-filter.mu:324 */
 function onJudged(x: SameVerdictWork, { at: at2, foreign }: Judged, node: NodeId): void {
   const { state } = x
   if (x.asked(0, !same(state.stamp, at2))) {
@@ -1395,11 +1385,11 @@ const settingsOfSameVerdict: Settings<SameVerdictConfig> = {
 }
 
 const sitesOfSameVerdict: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 333, column: 8, text: 'stamp != Some(at)' },
-  /* 1 */ { kind: 'assign', file, line: 333, column: 28, text: 'judged := {}', field: 'judged' },
-  /* 2 */ { kind: 'assign', file, line: 334, column: 5, text: 'stamp := Some(at)', field: 'stamp' },
-  /* 3 */ { kind: 'assign', file, line: 335, column: 5, text: 'judged[node] := foreign', field: 'judged' },
-  /* 4 */ { kind: 'assert', file, line: 336, column: 23, text: 'forall a, theirs in judged: forall b, others in judged: (b in theirs) == (a in others)' },
+  /* 0 */ { kind: 'if', file, line: 325, column: 8, text: 'stamp != Some(at)' },
+  /* 1 */ { kind: 'assign', file, line: 325, column: 28, text: 'judged := {}', field: 'judged' },
+  /* 2 */ { kind: 'assign', file, line: 326, column: 5, text: 'stamp := Some(at)', field: 'stamp' },
+  /* 3 */ { kind: 'assign', file, line: 327, column: 5, text: 'judged[node] := foreign', field: 'judged' },
+  /* 4 */ { kind: 'assert', file, line: 328, column: 23, text: 'forall a, theirs in judged: forall b, others in judged: (b in theirs) == (a in others)' },
 ]
 
 const rulesOfSameVerdict: Rules<SameVerdictConfig, SameVerdictState> = {
@@ -1416,7 +1406,7 @@ const rulesOfSameVerdict: Rules<SameVerdictConfig, SameVerdictState> = {
   draft: (before, write) => produce<SameVerdictState, Open<SameVerdictState>>(before, write),
 }
 
-/** VS9: who takes another for foreign is taken for foreign. (spec/models/view-filter.mu:327) */
+/** VS9: who takes another for foreign is taken for foreign. (spec/models/view-filter.mu:319) */
 export const SameVerdict: Machine<SameVerdictConfig, SameVerdictState> = {
   kind: 'monitor',
   name: 'SameVerdict',
@@ -1476,7 +1466,7 @@ function reactOfOutstanding(name: string): Reaction<OutstandingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/view-filter.mu:345 */
+/** spec/models/view-filter.mu:337 */
 function onToGroup(x: OutstandingWork, { body: body2 }: ToGroup, node: NodeId): void {
   const { state } = x
   state.outstanding = x.wrote(
@@ -1485,21 +1475,21 @@ function onToGroup(x: OutstandingWork, { body: body2 }: ToGroup, node: NodeId): 
   )
 }
 
-/** spec/models/view-filter.mu:346 */
+/** spec/models/view-filter.mu:338 */
 function onReceivedOfOutstanding(x: OutstandingWork, { from: from2, body: body2 }: Received, node: NodeId): void {
   const { state } = x
   if (!x.asked(1, from2 === node)) return x.refuse(1)
   x.assert(2, 'inTurn', first(get(state.outstanding, node) ?? List.of<string>()) === body2)
-  state.outstanding = x.wrote(3, put(state.outstanding, node, drop(valueAt(state.outstanding, node, '349:31'), 1)))
+  state.outstanding = x.wrote(3, put(state.outstanding, node, drop(valueAt(state.outstanding, node, '341:31'), 1)))
 }
 
-/** spec/models/view-filter.mu:351 */
+/** spec/models/view-filter.mu:343 */
 function onDropped(x: OutstandingWork, node: NodeId): void {
   const { state } = x
   state.outstanding = x.wrote(4, dropKeys(state.outstanding, setOf<NodeId>([node])))
 }
 
-/** spec/models/view-filter.mu:352 */
+/** spec/models/view-filter.mu:344 */
 function onCrashOfOutstanding(x: OutstandingWork, node: NodeId): void {
   const { state } = x
   state.outstanding = x.wrote(5, dropKeys(state.outstanding, setOf<NodeId>([node])))
@@ -1512,12 +1502,12 @@ const settingsOfOutstanding: Settings<OutstandingConfig> = {
 }
 
 const sitesOfOutstanding: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 345, column: 30, text: 'outstanding[node] := append(get(outstanding, node) ?? [], body)', field: 'outstanding' },
-  /* 1 */ { kind: 'when', file, line: 347, column: 10, text: 'from == node' },
-  /* 2 */ { kind: 'assert', file, line: 348, column: 20, text: 'first(get(outstanding, node) ?? []) == Some(body)' },
-  /* 3 */ { kind: 'assign', file, line: 349, column: 5, text: 'outstanding[node] := drop(outstanding[node], 1)', field: 'outstanding' },
-  /* 4 */ { kind: 'assign', file, line: 351, column: 24, text: 'outstanding := outstanding - { node }', field: 'outstanding' },
-  /* 5 */ { kind: 'assign', file, line: 352, column: 22, text: 'outstanding := outstanding - { node }', field: 'outstanding' },
+  /* 0 */ { kind: 'assign', file, line: 337, column: 30, text: 'outstanding[node] := append(get(outstanding, node) ?? [], body)', field: 'outstanding' },
+  /* 1 */ { kind: 'when', file, line: 339, column: 10, text: 'from == node' },
+  /* 2 */ { kind: 'assert', file, line: 340, column: 20, text: 'first(get(outstanding, node) ?? []) == Some(body)' },
+  /* 3 */ { kind: 'assign', file, line: 341, column: 5, text: 'outstanding[node] := drop(outstanding[node], 1)', field: 'outstanding' },
+  /* 4 */ { kind: 'assign', file, line: 343, column: 24, text: 'outstanding := outstanding - { node }', field: 'outstanding' },
+  /* 5 */ { kind: 'assign', file, line: 344, column: 22, text: 'outstanding := outstanding - { node }', field: 'outstanding' },
 ]
 
 const rulesOfOutstanding: Rules<OutstandingConfig, OutstandingState> = {
@@ -1533,7 +1523,7 @@ const rulesOfOutstanding: Rules<OutstandingConfig, OutstandingState> = {
   draft: (before, write) => produce<OutstandingState, Open<OutstandingState>>(before, write),
 }
 
-/** VS6: what was sent is received, still kept, or reported as lost. (spec/models/view-filter.mu:341) */
+/** VS6: what was sent is received, still kept, or reported as lost. (spec/models/view-filter.mu:333) */
 export const Outstanding: Machine<OutstandingConfig, OutstandingState> = {
   kind: 'monitor',
   name: 'Outstanding',
@@ -1595,7 +1585,7 @@ function reactOfPowerSwitch(name: string): Reaction<PowerSwitchWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/view-filter.mu:519 */
+/** spec/models/view-filter.mu:511 */
 function onPublishedOfPowerSwitch(x: PowerSwitchWork, { event }: Published): void {
   if (event.kind === 'Evicts') {
     x.arm(power, 1000)
@@ -1604,7 +1594,7 @@ function onPublishedOfPowerSwitch(x: PowerSwitchWork, { event }: Published): voi
   }
 }
 
-/** spec/models/view-filter.mu:525 */
+/** spec/models/view-filter.mu:517 */
 function onPower(x: PowerSwitchWork): void {
   x.emit(Restarted$({ kind: 'Restarted' }))
 }
@@ -1624,7 +1614,7 @@ const rulesOfPowerSwitch: Rules<PowerSwitchConfig, PowerSwitchState> = {
   draft: (before, write) => produce<PowerSwitchState, Open<PowerSwitchState>>(before, write),
 }
 
-/** Starts anew whoever is evicted: the power switch. (spec/models/view-filter.mu:517) */
+/** Starts anew whoever is evicted: the power switch. (spec/models/view-filter.mu:509) */
 export const PowerSwitch: Machine<PowerSwitchConfig, PowerSwitchState, {
   hears: Published,
   emits: Restarted,

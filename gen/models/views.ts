@@ -12,7 +12,6 @@ import {
   configure,
   firstState,
   ignoring,
-  onlyFor,
   takeStep,
 } from '../../src/core/reduce.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
@@ -105,12 +104,7 @@ function react(name: string): Reaction<AttendantWork> {
     .with('Depart', () => x => onDepart(x))
     .with('HangUp', () => x => onHangUp(x))
     .with('Speak', () => x => onSpeak(x))
-    .with('ViewEvent', () => onlyFor(
-      'event',
-      ['Installs'],
-      'no view',
-      (x, { body }) => onViewEvent(x, body as ViewEvent),
-    ))
+    .with('ViewEvent', () => (x, { body }) => onViewEvent(x, body as ViewEvent))
     .otherwise(() => ignoring('not handled here'))
 }
 
@@ -143,12 +137,11 @@ function onSpeak(x: AttendantWork): void {
 /** spec/models/views.mu:29 */
 function onViewEvent(x: AttendantWork, { event }: ViewEvent): void {
   const { state } = x
+  if (!x.asked(0, event.kind === 'Installs')) return x.refuse(0) // no view
   if (event.kind === 'Installs') {
     const { view } = event
-    state.known = x.wrote(0, view.id)
-  } else {
-    x.ignore('no view')
-  }
+    state.known = x.wrote(1, view.id)
+  } else {}
 }
 
 const settings: Settings<AttendantConfig> = {
@@ -158,7 +151,8 @@ const settings: Settings<AttendantConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 31, column: 25, text: 'known := Some(view.id)', field: 'known' },
+  /* 0 */ { kind: 'when', file, line: 30, column: 10, text: 'event is Installs(view)', reason: 'no view' },
+  /* 1 */ { kind: 'assign', file, line: 31, column: 5, text: 'known := Some(view.id)', field: 'known' },
 ]
 
 const rules: Rules<AttendantConfig, AttendantState> = {
@@ -179,7 +173,7 @@ export const Attendant: Machine<AttendantConfig, AttendantState, {
   kind: 'machine',
   name: 'Attendant',
   module: 'models/views',
-  hash: '515d8bd77a143fbb70d8317190b7bf91d48d03d8f11771e092698e7376786817',
+  hash: '0d8a2767b0a2867138280bf82a85b1e49ebd398672650e044abef7d5372dd2c0',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -427,35 +427,33 @@ export function assignBundle(work: Work_, r: number, preferred: number | null, s
       }
       const c = cloneIn(work2, r)
       if (c !== null) {
-        const nodes = setOf<number | null>(itemAt(work2.resources, r, '217:37').replicas.items.map(p2 => p2.host))
-        const scores = itemAt(work2.resources, c, '218:20').scores
+        const nodes = setOf<number | null>(itemAt(work2.resources, r, '216:35').replicas.items.map(p2 => p2.host))
+        const scores = itemAt(work2.resources, c, '217:18').scores
         work2 = alter(work2, {
           resources: replaceAt(
             work2.resources,
             c,
-            alter(itemAt(work2.resources, c, '219:7'), {
+            alter(itemAt(work2.resources, c, '218:5'), {
               scores: new List<number | null>(
                 indices(scores).items.map(
-                  h => itemAt(scores, h, '220:12') === null ? null : has(nodes, h) ? 0 : negate(infinity)
+                  h => itemAt(scores, h, '219:10') === null ? null : has(nodes, h) ? 0 : negate(infinity)
                 ),
               ),
             }),
-            '219:7',
+            '218:5',
           ),
         })
         work2 = assign(work2, c, preferred, stopIfUnassigned)
-      } else {
-        // nothing that the cluster knows of runs inside
-      }
+      } else {}
       work2 = alter(work2, {
-        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '227:3'), { busy: false }), '227:3'),
+        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '224:3'), { busy: false }), '224:3'),
       })
       work2 = alter(work2, {
         resources: replaceAt(
           work2.resources,
           r,
-          alter(itemAt(work2.resources, r, '228:3'), { assigned: true }),
-          '228:3',
+          alter(itemAt(work2.resources, r, '225:3'), { assigned: true }),
+          '225:3',
         ),
       })
       return work2
@@ -464,7 +462,7 @@ export function assignBundle(work: Work_, r: number, preferred: number | null, s
   )
 }
 
-/** spec/policy/assign.mu:231 */
+/** spec/policy/assign.mu:228 */
 export function assignReplica(
   work: Work_,
   replica: Replica,
@@ -477,33 +475,29 @@ export function assignReplica(
       const a = replica.address
       if (a !== null) {
         work2 = assign(work2, a, preferred, stopIfUnassigned)
-      } else {
-        // it has none of its own
-      }
+      } else {}
       const c = replica.connection
       if (c !== null) {
         work2 = assign(nested_(work2, c, replica.container), c, preferred, stopIfUnassigned)
-      } else {
-        // nothing runs inside
-      }
+      } else {}
       work2 = given(
         replica.instance,
         it => it !== null ? assignInside(work2, it, replica.host ?? 0, stopIfUnassigned) : work2,
       )
       return work2
     },
-    '231:1',
+    '228:1',
   )
 }
 
 /**
  * If a container is assigned to a remote node, colocates the container's connection with that node's connection.
- * (spec/policy/assign.mu:247)
+ * (spec/policy/assign.mu:240)
  */
 export function nested_(work: Work_, connection: number, container: number): Work_ {
-  const h = itemAt(work.resources, container, '247:70').place
+  const h = itemAt(work.resources, container, '240:70').place
   if (h !== null) {
-    const other = itemAt(work.hosts, h, '248:20').connection
+    const other = itemAt(work.hosts, h, '241:20').connection
     if (other !== null) return pulled(work, together('it runs on a remote node', connection, other))
     return work
   }
@@ -512,37 +506,37 @@ export function nested_(work: Work_, connection: number, container: number): Wor
 
 /**
  * Assigns a bundled instance to its own bundle node, with a score of INFINITY unless it has reached its migration-threshold
- * there. (spec/policy/assign.mu:257)
+ * there. (spec/policy/assign.mu:250)
  */
 export function assignInside(work: Work_, i: number, bundleNode: number, stopIfUnassigned: boolean): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
-      const scores = itemAt(work2.resources, i, '258:16').scores
+      const scores = itemAt(work2.resources, i, '251:16').scores
       const atThreshold = isTired(work2, i, bundleNode)
       work2 = alter(work2, {
         resources: replaceAt(
           work2.resources,
           i,
-          alter(itemAt(work2.resources, i, '260:3'), {
+          alter(itemAt(work2.resources, i, '253:3'), {
             scores: new List<number | null>(
               indices(scores).items.map(
-                h => itemAt(scores, h, '261:8') === null
+                h => itemAt(scores, h, '254:8') === null
                   ? null
-                  : h !== bundleNode ? negate(infinity) : atThreshold ? itemAt(scores, h, '263:30') : infinity
+                  : h !== bundleNode ? negate(infinity) : atThreshold ? itemAt(scores, h, '256:30') : infinity
               ),
             ),
           }),
-          '260:3',
+          '253:3',
         ),
       })
-      const clone = itemAt(work2.resources, i, '267:15').parent ?? i
+      const clone = itemAt(work2.resources, i, '260:15').parent ?? i
       work2 = alter(work2, {
         resources: replaceAt(
           work2.resources,
           clone,
-          alter(itemAt(work2.resources, clone, '268:3'), { busy: true }),
-          '268:3',
+          alter(itemAt(work2.resources, clone, '261:3'), { busy: true }),
+          '261:3',
         ),
       })
       work2 = assign(work2, i, bundleNode, stopIfUnassigned)
@@ -550,19 +544,19 @@ export function assignInside(work: Work_, i: number, bundleNode: number, stopIfU
         resources: replaceAt(
           work2.resources,
           clone,
-          alter(itemAt(work2.resources, clone, '270:3'), { busy: false }),
-          '270:3',
+          alter(itemAt(work2.resources, clone, '263:3'), { busy: false }),
+          '263:3',
         ),
       })
       return work2
     },
-    '257:1',
+    '250:1',
   )
 }
 
 /**
  * Assigns the instances of a clone or bundle. Active instances first keep their nodes, up to an even share per node. The others
- * are then assigned until clone-max is reached. (spec/policy/assign.mu:277)
+ * are then assigned until clone-max is reached. (spec/policy/assign.mu:270)
  */
 export function assignInstances(work: Work_, r: number, all: List<number>): Work_ {
   return nested(
@@ -572,8 +566,8 @@ export function assignInstances(work: Work_, r: number, all: List<number>): Work
         resources: replaceAt(
           work2.resources,
           r,
-          alter(itemAt(work2.resources, r, '278:3'), { counts: new List<number>(work2.hosts.items.map(() => 0)) }),
-          '278:3',
+          alter(itemAt(work2.resources, r, '271:3'), { counts: new List<number>(work2.hosts.items.map(() => 0)) }),
+          '271:3',
         ),
       })
       const maxTotal = instances(work2, r)
@@ -581,59 +575,58 @@ export function assignInstances(work: Work_, r: number, all: List<number>): Work
       const nodes = size(
         new List<number>(
           indices(work2.hosts).items.filter(
-            h => available(itemAt(work2.hosts, h, '282:53')) &&
-              itemAt(itemAt(work2.resources, r, '282:72').scores, h, '282:72') !== null
+            h => available(itemAt(work2.hosts, h, '275:53')) &&
+              itemAt(itemAt(work2.resources, r, '275:72').scores, h, '275:72') !== null
           ),
         ),
       )
-      const evenShare: number = nodes > 0 ? Math.max(1, div(maxTotal, nodes, '284:44')) : 1
+      const evenShare: number = nodes > 0 ? Math.max(1, div(maxTotal, nodes, '277:44')) : 1
       let assignedCount: number = 0
       for (const i of all.items) {
         const h2 = home(work2, r, i, evenShare)
         matched: {
           if (h2 !== null) {
-            if (assignedCount < maxTotal && !itemAt(work2.resources, i, '288:54').assigned) {
-              work2 = assignHome(work2, r, i, h2, maxPerNode, int(maxTotal - assignedCount, '289:47'))
-              if (itemAt(work2.resources, i, '290:12').assigned) {
-                assignedCount = int(assignedCount + 1, '290:58')
+            if (assignedCount < maxTotal && !itemAt(work2.resources, i, '280:84').assigned) {
+              work2 = assignHome(work2, r, i, h2, maxPerNode, int(maxTotal - assignedCount, '281:45'))
+              if (itemAt(work2.resources, i, '282:10').assigned) {
+                assignedCount = int(assignedCount + 1, '282:56')
               }
               break matched
             }
           }
           {
-            // it runs nowhere, or may not stay
             break matched
           }
         }
       }
       for (const i2 of all.items) {
-        if (!itemAt(work2.resources, i2, '296:12').assigned) {
+        if (!itemAt(work2.resources, i2, '286:12').assigned) {
           if (assignedCount >= maxTotal) {
             work2 = prefer(work2, i2, null, negate(infinity), 'there are enough instances')
           } else {
             work2 = assignInstance(work2, r, i2, null, maxPerNode)
             if (size(placesOf(work2, i2)) !== 0) {
-              assignedCount = int(assignedCount + 1, '301:55')
+              assignedCount = int(assignedCount + 1, '291:55')
             }
           }
         }
       }
       return work2
     },
-    '277:1',
+    '270:1',
   )
 }
 
 /**
  * The current node of an instance, if the instance has not failed and the node is available and below its even share.
- * (spec/policy/assign.mu:308)
+ * (spec/policy/assign.mu:298)
  */
 export function home(work: Work_, r: number, i: number, evenShare: number): number | null {
   const h = current(work, i)
   if (h !== null) {
-    if (!itemAt(work.resources, i, '309:21').failed &&
-      available(itemAt(work.hosts, h, '309:60')) &&
-      itemAt(itemAt(work.resources, r, '309:79').counts, h, '309:79') < evenShare) {
+    if (!itemAt(work.resources, i, '299:21').failed &&
+      available(itemAt(work.hosts, h, '299:60')) &&
+      itemAt(itemAt(work.resources, r, '299:79').counts, h, '299:79') < evenShare) {
       return h
     }
   }
@@ -644,36 +637,36 @@ export function home(work: Work_, r: number, i: number, evenShare: number): numb
 
 /**
  * Assigns one instance, after banning it from nodes that are unavailable, full, or not allowed for its parent.
- * (spec/policy/assign.mu:315)
+ * (spec/policy/assign.mu:305)
  */
 export function assignInstance(work: Work_, r: number, i: number, preferred: number | null, maxPerNode: number): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
-      const parent = itemAt(work2.resources, r, '316:16')
-      const instance = itemAt(work2.resources, i, '317:18')
+      const parent = itemAt(work2.resources, r, '306:16')
+      const instance = itemAt(work2.resources, i, '307:18')
       const hosts = work2.hosts
       for (const m of concat(List.of<number>(i), instance.members).items) {
-        const scores = itemAt(work2.resources, m, '320:18').scores
+        const scores = itemAt(work2.resources, m, '310:18').scores
         work2 = alter(work2, {
           resources: replaceAt(
             work2.resources,
             m,
-            alter(itemAt(work2.resources, m, '321:5'), {
+            alter(itemAt(work2.resources, m, '311:5'), {
               scores: new List<number | null>(
                 indices(scores).items.map(
-                  h => itemAt(scores, h, '322:10') !== null &&
-                    itemAt(instance.scores, h, '323:13') !== null &&
+                  h => itemAt(scores, h, '312:10') !== null &&
+                    itemAt(instance.scores, h, '313:13') !== null &&
                     (instance.removed ||
-                      itemAt(parent.counts, h, '325:31') >= maxPerNode ||
-                      (itemAt(parent.scores, h, '325:65') ?? -1) < 0 ||
-                      !available(itemAt(hosts, h, '325:109')))
+                      itemAt(parent.counts, h, '315:31') >= maxPerNode ||
+                      (itemAt(parent.scores, h, '315:65') ?? -1) < 0 ||
+                      !available(itemAt(hosts, h, '315:109')))
                     ? negate(infinity)
-                    : itemAt(scores, h, '328:12')
+                    : itemAt(scores, h, '318:12')
                 ),
               ),
             }),
-            '321:5',
+            '311:5',
           ),
         })
       }
@@ -681,26 +674,26 @@ export function assignInstance(work: Work_, r: number, i: number, preferred: num
       work2 = given(first(placesOf(work2, i)), it => it !== null ? counted(work2, r, it) : work2)
       return work2
     },
-    '315:1',
+    '305:1',
   )
 }
 
-/** spec/policy/assign.mu:339 */
+/** spec/policy/assign.mu:329 */
 export function counted(work: Work_, r: number, h: number): Work_ {
   let work2: Work_ = work
   work2 = alter(work2, {
     resources: replaceAt(
       work2.resources,
       r,
-      alter(itemAt(work2.resources, r, '340:3'), {
+      alter(itemAt(work2.resources, r, '330:3'), {
         counts: replaceAt(
-          itemAt(work2.resources, r, '340:3').counts,
+          itemAt(work2.resources, r, '330:3').counts,
           h,
-          int(itemAt(itemAt(work2.resources, r, '340:34').counts, h, '340:34') + 1, '340:34'),
-          '340:3',
+          int(itemAt(itemAt(work2.resources, r, '330:34').counts, h, '330:34') + 1, '330:34'),
+          '330:3',
         ),
       }),
-      '340:3',
+      '330:3',
     ),
   })
   return work2
@@ -708,47 +701,47 @@ export function counted(work: Work_, r: number, h: number): Work_ {
 
 /**
  * Tries to keep an instance on its current node `h`. If it is assigned elsewhere, that assignment is undone, the better node is
- * reserved for one of the `remaining` instances, and the attempt is repeated. (spec/policy/assign.mu:345)
+ * reserved for one of the `remaining` instances, and the attempt is repeated. (spec/policy/assign.mu:335)
  */
 export function assignHome(work: Work_, r: number, i: number, h: number, maxPerNode: number, remaining: number): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
-      if ((itemAt(itemAt(work2.resources, i, '346:6').scores, h, '346:6') ?? -1) < 0) {
+      if ((itemAt(itemAt(work2.resources, i, '336:6').scores, h, '336:6') ?? -1) < 0) {
         return work2
       }
-      const own = concat(List.of<number>(i), itemAt(work2.resources, i, '347:19').members)
-      const scores = new List<List<number | null>>(own.items.map(m => itemAt(work2.resources, m, '348:17').scores))
-      const counts = itemAt(work2.resources, r, '349:16').counts
+      const own = concat(List.of<number>(i), itemAt(work2.resources, i, '337:19').members)
+      const scores = new List<List<number | null>>(own.items.map(m => itemAt(work2.resources, m, '338:17').scores))
+      const counts = itemAt(work2.resources, r, '339:16').counts
       let reserved: number = 0
       let stayed: boolean = false as boolean
       for (let turn = 0; reserved < remaining && !stayed; turn++) {
-        round(turn, 10000, '352:3')
+        round(turn, 10000, '342:3')
         work2 = assignInstance(work2, r, i, h, maxPerNode)
         const places = placesOf(work2, i)
-        stayed = size(places) !== 0 && itemAt(places, 0, '355:32') === h
+        stayed = size(places) !== 0 && itemAt(places, 0, '345:32') === h
         if (!stayed) {
           work2 = taken(work2, i)
           for (const m2 of indices(own).items) {
-            const key = itemAt(own, m2, '358:46')
+            const key = itemAt(own, m2, '348:46')
             work2 = alter(work2, {
               resources: replaceAt(
                 work2.resources,
                 key,
-                alter(itemAt(work2.resources, key, '358:31'), { scores: itemAt(scores, m2, '358:64') }),
-                '358:31',
+                alter(itemAt(work2.resources, key, '348:31'), { scores: itemAt(scores, m2, '348:64') }),
+                '348:31',
               ),
             })
           }
-          reserved = size(places) === 0 ? remaining : int(reserved + 1, '359:55')
+          reserved = size(places) === 0 ? remaining : int(reserved + 1, '349:55')
         }
       }
       work2 = alter(work2, {
-        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '362:3'), { counts }), '362:3'),
+        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '352:3'), { counts }), '352:3'),
       })
       work2 = stayed ? counted(work2, r, h) : work2
       return work2
     },
-    '345:1',
+    '335:1',
   )
 }

@@ -153,12 +153,10 @@ export function toMembers(
     () => {
       let work2: Work_ = work
       for (const m of membersAfter(work2, next).items) {
-        const a = latest(work2, m, itemAt(work2.actions, next, '75:27').task, host)
+        const a = latest(work2, m, itemAt(work2.actions, next, '75:24').task, host)
         if (a !== null) {
           work2 = through(work2, first2, a, host, flags, bond)
-        } else {
-          // it does not do that
-        }
+        } else {}
       }
       return work2
     },
@@ -166,7 +164,7 @@ export function toMembers(
   )
 }
 
-/** spec/policy/bonds.mu:82 */
+/** spec/policy/bonds.mu:81 */
 export function toInstances(
   given2: Work_,
   first2: number,
@@ -177,7 +175,7 @@ export function toInstances(
 ): Work_ {
   return nested(
     () => {
-      if (itemAt(given2.actions, next, '83:6').resource === null) {
+      if (itemAt(given2.actions, next, '82:6').resource === null) {
         return given2
       }
       if (interleaves(given2, first2, next)) {
@@ -185,53 +183,51 @@ export function toInstances(
       }
       let work: Work_ = apply(given2, first2, next, flags, bond)
       for (const i of membersAfter(work, next).items) {
-        const a = latest(work, i, itemAt(work.actions, next, '87:27').task, host)
+        const a = latest(work, i, itemAt(work.actions, next, '86:24').task, host)
         if (a !== null) {
           const effective = flagsOf(work, a, host)
           work = effective.flags.runnable ? through(effective.work, first2, a, host, flags, bond) : effective.work
-        } else {
-          // it does not do that
-        }
+        } else {}
       }
       return work
     },
-    '82:1',
+    '81:1',
   )
 }
 
 /**
  * Whether a relation between two clones or bundles is interleaved. The dependent's option decides: that is the resource of
- * `first` when stopping or demoting, and that of `next` otherwise. (spec/policy/bonds.mu:101)
+ * `first` when stopping or demoting, and that of `next` otherwise. (spec/policy/bonds.mu:96)
  */
 export function interleaves(work: Work_, first2: number, next: number): boolean {
-  const r = itemAt(work.actions, first2, '102:11').resource ?? -1
-  const s = itemAt(work.actions, next, '103:11').resource ?? -1
+  const r = itemAt(work.actions, first2, '97:11').resource ?? -1
+  const s = itemAt(work.actions, next, '98:11').resource ?? -1
   if (r < 0 || s < 0 || r === s || !several(work, r) || !several(work, s)) {
     return false
   }
-  const task = itemAt(work.actions, next, '105:14').task
+  const task = itemAt(work.actions, next, '100:14').task
   return interleaved(work, task === 'Stop' || task === 'Demote' ? r : s)
 }
 
-/** Whether a resource has instances. (spec/policy/bonds.mu:110) */
+/** Whether a resource has instances. (spec/policy/bonds.mu:105) */
 export function several(work: Work_, r: number): boolean {
-  return itemAt(work.resources, r, '110:40').sort === 'Clone' || itemAt(work.resources, r, '110:75').sort === 'Bundle'
+  return itemAt(work.resources, r, '105:40').sort === 'Clone' || itemAt(work.resources, r, '105:75').sort === 'Bundle'
 }
 
 /**
  * Applies an interleaved ordering: each instance is ordered only after the other resource's instance on the same node.
- * (spec/policy/bonds.mu:113)
+ * (spec/policy/bonds.mu:108)
  */
 export function pairwise(work: Work_, first2: number, next: number, host: number | null, bond: Bond): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
-      const r = itemAt(work2.actions, first2, '114:11').resource ?? 0
-      const action = itemAt(work2.actions, first2, '115:16')
+      const r = itemAt(work2.actions, first2, '109:11').resource ?? 0
+      const action = itemAt(work2.actions, first2, '110:16')
       const useCurrent = action.task === 'Stopped' || action.task === 'Demoted'
       const task = ownTask(
         work2,
-        itemAt(itemAt(work2.resources, r, '117:28').members, 0, '117:28'),
+        itemAt(itemAt(work2.resources, r, '112:28').members, 0, '112:28'),
         action.key.about ?? action.task,
       )
       for (const i of membersAfter(work2, next).items) {
@@ -243,9 +239,9 @@ export function pairwise(work: Work_, first2: number, next: number, host: number
             ownAct(
               work2,
               i,
-              itemAt(work2.actions, next, '123:25').task,
+              itemAt(work2.actions, next, '118:25').task,
               host,
-              isOfRole(itemAt(work2.actions, next, '123:65').task),
+              isOfRole(itemAt(work2.actions, next, '118:65').task),
             ),
             host,
             bond,
@@ -258,16 +254,16 @@ export function pairwise(work: Work_, first2: number, next: number, host: number
       }
       return work2
     },
-    '113:1',
+    '108:1',
   )
 }
 
 /**
  * The action of an instance that an interleaved ordering uses. With `inside`, a bundle's container is replaced by the resource
- * in it. (spec/policy/bonds.mu:138)
+ * in it. (spec/policy/bonds.mu:133)
  */
 export function ownAct(work: Work_, r: number, task: Task, host: number | null, inside: boolean): number | null {
-  const i = itemAt(work.resources, r, '138:83').inside
+  const i = itemAt(work.resources, r, '133:83').inside
   if (i !== null) {
     if (inside) {
       return latest(work, i, task, null)
@@ -278,12 +274,12 @@ export function ownAct(work: Work_, r: number, task: Task, host: number | null, 
   }
 }
 
-/** spec/policy/bonds.mu:143 */
+/** spec/policy/bonds.mu:138 */
 export function isOfRole(task: Task): boolean {
   return task === 'Promote' || task === 'Promoted' || task === 'Demote' || task === 'Demoted'
 }
 
-/** spec/policy/bonds.mu:145 */
+/** spec/policy/bonds.mu:140 */
 export function pair(
   given2: Work_,
   first2: number | null,
@@ -297,11 +293,11 @@ export function pair(
       return given2
       return given2
     },
-    '145:1',
+    '140:1',
   )
 }
 
-/** Orders the actions of two interleaved instances, and applies the flag to them. (spec/policy/bonds.mu:154) */
+/** Orders the actions of two interleaved instances, and applies the flag to them. (spec/policy/bonds.mu:149) */
 export function paired(given2: Work_, a: number, b: number, host: number | null, bond: Bond): Work_ {
   return nested(
     () => {
@@ -313,16 +309,16 @@ export function paired(given2: Work_, a: number, b: number, host: number | null,
       const effective = flagsOf(work, a, host)
       return through(effective.work, a, b, host, effective.flags, bond)
     },
-    '154:1',
+    '149:1',
   )
 }
 
 /**
  * Unassigns and stops an instance that has no partner for a mandatory interleaved ordering.
- * (spec/policy/bonds.mu:163)
+ * (spec/policy/bonds.mu:158)
  */
 export function unplaced(given2: Work_, i: number, next: number): Work_ {
-  const before2 = itemAt(given2.resources, i, '164:16').place
+  const before2 = itemAt(given2.resources, i, '159:16').place
   let work: Work_ = put_(given2, i, null, true, true)
   if (before2 !== null) {
     work = alter(work, {
@@ -332,10 +328,10 @@ export function unplaced(given2: Work_, i: number, next: number): Work_ {
   return work
 }
 
-/** Applies one flag to the two actions themselves, ignoring members. (spec/policy/bonds.mu:171) */
+/** Applies one flag to the two actions themselves, ignoring members. (spec/policy/bonds.mu:166) */
 export function apply(given2: Work_, first2: number, next: number, flags: Flags, bond: Bond): Work_ {
-  const a = itemAt(given2.actions, first2, '172:11')
-  const b = itemAt(given2.actions, next, '173:11')
+  const a = itemAt(given2.actions, first2, '167:11')
+  const b = itemAt(given2.actions, next, '168:11')
   if (bond === 'Implies') return b.optional && !flags.optional && !a.migratable ? require(given2, next, first2) : given2
   if (bond === 'Restarts') return restart(given2, first2, next)
   if (bond === 'Implied') return implied(given2, first2, next, flags)
@@ -351,21 +347,21 @@ export function apply(given2: Work_, first2: number, next: number, flags: Flags,
   return given2
 }
 
-/** spec/policy/bonds.mu:189 */
+/** spec/policy/bonds.mu:184 */
 export function roleAt(work: Work_, a: number): number {
-  const r = itemAt(work.actions, a, '189:44').resource
-  if (r !== null) return itemAt(work.resources, r, '190:14').role
+  const r = itemAt(work.actions, a, '184:44').resource
+  if (r !== null) return itemAt(work.resources, r, '185:14').role
   return unknown_
 }
 
-/** Makes `first` unmigratable if `next` is. (spec/policy/bonds.mu:195) */
+/** Makes `first` unmigratable if `next` is. (spec/policy/bonds.mu:190) */
 export function follows(work: Work_, first2: number, next: number): Work_ {
-  return itemAt(work.actions, next, '196:6').migratable ? work : pin(work, first2, next)
+  return itemAt(work.actions, next, '191:6').migratable ? work : pin(work, first2, next)
 }
 
-/** spec/policy/bonds.mu:198 */
+/** spec/policy/bonds.mu:193 */
 export function implied(given2: Work_, first2: number, next: number, flags: Flags): Work_ {
-  const b = itemAt(given2.actions, next, '199:11')
+  const b = itemAt(given2.actions, next, '194:11')
   if (b.optional) {
     return given2
   }
@@ -373,21 +369,21 @@ export function implied(given2: Work_, first2: number, next: number, flags: Flag
   return flags.migratable ? follows(work, first2, next) : work
 }
 
-/** spec/policy/bonds.mu:205 */
+/** spec/policy/bonds.mu:200 */
 export function migrates(given2: Work_, first2: number, next: number): Work_ {
-  const b = itemAt(given2.actions, next, '206:11')
+  const b = itemAt(given2.actions, next, '201:11')
   const work = b.migratable && b.runnable ? given2 : prevent(given2, first2, next)
   return b.optional ? work : require(work, first2, next)
 }
 
-/** Turns a pseudo-action into a real action. (spec/policy/bonds.mu:212) */
+/** Turns a pseudo-action into a real action. (spec/policy/bonds.mu:207) */
 export function real(work: Work_, a: number): Work_ {
   let work2: Work_ = work
-  if (!itemAt(work2.actions, a, '213:10').pseudo) {
+  if (!itemAt(work2.actions, a, '208:10').pseudo) {
     return work2
   }
   work2 = alter(work2, {
-    actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '214:3'), { pseudo: false }), '214:3'),
+    actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '209:3'), { pseudo: false }), '209:3'),
   })
   work2 = alter(work2, { moved: append(work2.moved, a) })
   return work2
@@ -395,32 +391,32 @@ export function real(work: Work_, a: number): Work_ {
 
 /**
  * Applies `Restarts`. The stop `first` becomes required if `next` is required, or if `next` is an unrunnable action of the same
- * managed resource. A required stop that is unrunnable blocks `next`. (spec/policy/bonds.mu:220)
+ * managed resource. A required stop that is unrunnable blocks `next`. (spec/policy/bonds.mu:215)
  */
 export function restart(work: Work_, first2: number, next: number): Work_ {
   let work2: Work_ = work
-  const b = itemAt(work2.actions, next, '221:11')
-  const same2 = itemAt(work2.actions, first2, '222:14').resource === b.resource
-  const managed: boolean = given(b.resource, it => it !== null ? itemAt(work2.resources, it, '224:16').managed : false)
+  const b = itemAt(work2.actions, next, '216:11')
+  const same2 = itemAt(work2.actions, first2, '217:14').resource === b.resource
+  const managed: boolean = given(b.resource, it => it !== null ? itemAt(work2.resources, it, '219:16').managed : false)
   if (b.optional && (b.runnable || !managed || !same2)) {
     return work2
   }
-  if (itemAt(work2.actions, first2, '228:6').runnable || !b.optional) {
+  if (itemAt(work2.actions, first2, '223:6').runnable || !b.optional) {
     work2 = require(work2, first2, next)
   }
   work2 = follows(work2, first2, next)
-  const a = itemAt(work2.actions, first2, '230:11')
+  const a = itemAt(work2.actions, first2, '225:11')
   work2 = !a.optional && !a.runnable ? prevent(work2, next, first2) : work2
   return work2
 }
 
 /**
  * Applies an asymmetric ordering. An unrunnable `first` blocks `next`, unless `next` is optional and its resource is already
- * stopped, or started on that node, as `next` would leave it. (spec/policy/bonds.mu:236)
+ * stopped, or started on that node, as `next` would leave it. (spec/policy/bonds.mu:231)
  */
 export function oneWay(given2: Work_, first2: number, next: number): Work_ {
-  const b = itemAt(given2.actions, next, '237:11')
-  if (itemAt(given2.actions, first2, '238:6').runnable) {
+  const b = itemAt(given2.actions, next, '232:11')
+  if (itemAt(given2.actions, first2, '233:6').runnable) {
     return given2
   }
   const done2 = b.optional &&
@@ -432,12 +428,12 @@ export function oneWay(given2: Work_, first2: number, next: number): Work_ {
           : b.task === 'Stop' && roleOf(given2, it) === stopped ||
               b.task === 'Start' &&
                 roleOf(given2, it) >= started &&
-                same(itemAt(given2.resources, it, '245:73').active, oneOf(b.host)),
+                same(itemAt(given2.resources, it, '240:73').active, oneOf(b.host)),
     )
   return done2 ? given2 : prevent(require(given2, next, first2), next, first2)
 }
 
-/** spec/policy/bonds.mu:250 */
+/** spec/policy/bonds.mu:245 */
 export function oneOf(host: number | null): List<number> | null {
   if (host !== null) return List.of<number>(host)
   return null

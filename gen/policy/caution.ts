@@ -71,7 +71,7 @@ export function cautions(work: Work_): List<Caution> {
     const r5 = first2.resource
     matched: {
       if (r5 !== null) {
-        if (first2.task === 'Stop' && itemAt(probed, r5, '35:44') && !isOwn(work, r5, subject(work, o.next))) {
+        if (first2.task === 'Stop' && itemAt(probed, r5, '34:61') && !isOwn(work, r5, subject(work, o.next))) {
           const bonds = same(o.bonds, Bond$SameNodeRequired) || same(o.bonds, Bond$Room)
             ? o.bonds
             : union(intersect(o.bonds, Bond$Unmigrated$SameNode), Bond$After)
@@ -82,7 +82,6 @@ export function cautions(work: Work_): List<Caution> {
         }
       }
       {
-        // no stop that a probe could call for
         break matched
       }
     }
@@ -90,34 +89,34 @@ export function cautions(work: Work_): List<Caution> {
   return all
 }
 
-/** Whether `next` is an action of `r` itself, or the stop of its container. (spec/policy/caution.mu:50) */
+/** Whether `next` is an action of `r` itself, or the stop of its container. (spec/policy/caution.mu:47) */
 export function isOwn(work: Work_, r: number, next: Subject): boolean {
-  return next.resource === r || next.task === 'Stop' && next.resource === itemAt(work.resources, r, '51:70').container
+  return next.resource === r || next.task === 'Stop' && next.resource === itemAt(work.resources, r, '48:70').container
 }
 
 /**
  * The stops and demotions of other primitives that a start of `r` could cause through orderings.
- * (spec/policy/caution.mu:54)
+ * (spec/policy/caution.mu:51)
  */
 export function restartsBy(work: Work_, r: number): List<number> {
   let frontier: SortedSet<number> = emptySet<number>()
   for (const p of probesOf(work, r).items) {
     frontier = union(
       frontier,
-      setOf<number>(itemAt(work.after, p, '56:84').items.map(t => itemAt(work.ties, t, '56:57').next)),
+      setOf<number>(itemAt(work.after, p, '53:84').items.map(t => itemAt(work.ties, t, '53:57').next)),
     )
   }
   let seen: SortedSet<number> = frontier
   const limit = size(work.actions)
   for (let turn = 0; size(frontier) !== 0; turn++) {
-    round(turn, limit, '58:3')
+    round(turn, limit, '55:3')
     let more: SortedSet<number> = emptySet<number>()
     for (const a of frontier.items) {
       more = union(
         more,
         setOf<number>(
-          itemAt(work.after, a, '61:51').items.filter(t2 => drags(work, r, itemAt(work.ties, t2, '61:86'))).map(
-            t2 => itemAt(work.ties, t2, '61:24').next
+          itemAt(work.after, a, '58:51').items.filter(t2 => drags(work, r, itemAt(work.ties, t2, '58:86'))).map(
+            t2 => itemAt(work.ties, t2, '58:24').next
           ),
         ),
       )
@@ -127,22 +126,21 @@ export function restartsBy(work: Work_, r: number): List<number> {
   }
   let all: List<number> = List.of<number>()
   for (const a2 of seen.items) {
-    const task = itemAt(work.actions, a2, '68:16').task
-    const s = itemAt(work.actions, a2, '69:11').resource
+    const task = itemAt(work.actions, a2, '65:16').task
+    const s = itemAt(work.actions, a2, '66:8').resource
     matched: {
       if (s !== null) {
-        if (s !== r && itemAt(work.resources, s, '70:32').sort === 'Primitive' && rises(task)) {
+        if (s !== r && itemAt(work.resources, s, '66:59').sort === 'Primitive' && rises(task)) {
           all = concat(
             all,
             new List<number>(
-              those(work, s, plain(inverse(task)), null).items.filter(b => !itemAt(work.actions, b, '71:80').pseudo),
+              those(work, s, plain(inverse(task)), null).items.filter(b => !itemAt(work.actions, b, '67:85').pseudo),
             ),
           )
           break matched
         }
       }
       {
-        // nothing goes down for it
         break matched
       }
     }
@@ -152,17 +150,17 @@ export function restartsBy(work: Work_, r: number): List<number> {
 
 /**
  * Whether a restart propagates along a relation: through `Implies`, or from a collective resource to a member.
- * (spec/policy/caution.mu:79)
+ * (spec/policy/caution.mu:74)
  */
 export function drags(work: Work_, r: number, tied: Tie): boolean {
   if (has(tied.bonds, 'Implies')) {
     return true
   }
-  const collective = itemAt(work.actions, tied.first, '81:20').resource ?? -1
-  const member = itemAt(work.actions, tied.next, '82:16').resource ?? -1
+  const collective = itemAt(work.actions, tied.first, '76:20').resource ?? -1
+  const member = itemAt(work.actions, tied.next, '77:16').resource ?? -1
   if (member < 0 ||
-    itemAt(work.resources, member, '84:8').parent !== collective ||
-    itemAt(work.resources, r, '85:8').parent === collective ||
+    itemAt(work.resources, member, '79:8').parent !== collective ||
+    itemAt(work.resources, r, '80:8').parent === collective ||
     several(work, member)) {
     return false
   }
@@ -171,14 +169,14 @@ export function drags(work: Work_, r: number, tied: Tie): boolean {
     compatible(work, r, collective, unknown_, false) === member
 }
 
-/** Adds the collected orderings for the actions that are required or shown. (spec/policy/caution.mu:96) */
+/** Adds the collected orderings for the actions that are required or shown. (spec/policy/caution.mu:91) */
 export function withCautions(work: Work_, all: List<Caution>): Work_ {
   let work2: Work_ = work
   for (const c of all.items) {
-    const next = itemAt(work2.actions, c.action, '98:16')
+    const next = itemAt(work2.actions, c.action, '93:16')
     if (!next.optional || next.shown) {
       for (const p of probesOf(work2, c.resource).items) {
-        const onOtherNode = next.host !== null && next.host !== itemAt(work2.actions, p, '101:62').host
+        const onOtherNode = next.host !== null && next.host !== itemAt(work2.actions, p, '96:62').host
         const needless: boolean = (onOtherNode
           ? next.task === 'Shutdown' || has(c.bonds, 'SameNode')
           : same(next.key, letIn)) as boolean
@@ -193,19 +191,19 @@ export function withCautions(work: Work_, all: List<Caution>): Work_ {
 
 /**
  * If a probe of an active clone is unrunnable, blocks the starts of its inactive instances. Active instances keep running.
- * (spec/policy/caution.mu:110)
+ * (spec/policy/caution.mu:105)
  */
 export function withoutBlindStarts(given2: Work_): Work_ {
   let work: Work_ = given2
   for (const p of indices(given2.actions).items.filter(
-    a => !itemAt(given2.actions, a, '115:15').runnable &&
-      same(itemAt(given2.actions, a, '115:45').key, plain('Monitor'))
+    a => !itemAt(given2.actions, a, '110:15').runnable &&
+      same(itemAt(given2.actions, a, '110:45').key, plain('Monitor'))
   )) {
-    const clone = topOf(work, itemAt(work.actions, p, '117:29').resource ?? 0)
-    if (itemAt(work.resources, clone, '118:8').sort === 'Clone' &&
-      size(itemAt(work.resources, clone, '118:48').active) !== 0) {
-      for (const i2 of itemAt(work.resources, clone, '119:28').members.items.filter(
-        i => size(itemAt(work.resources, i, '119:64').active) === 0
+    const clone = topOf(work, itemAt(work.actions, p, '112:29').resource ?? 0)
+    if (itemAt(work.resources, clone, '113:8').sort === 'Clone' &&
+      size(itemAt(work.resources, clone, '113:48').active) !== 0) {
+      for (const i2 of itemAt(work.resources, clone, '114:28').members.items.filter(
+        i => size(itemAt(work.resources, i, '114:64').active) === 0
       )) {
         for (const a2 of those(work, i2, plain('Start'), null).items) {
           work = tie(work, p, a2, Bond$After$Blocks)

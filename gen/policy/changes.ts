@@ -82,15 +82,15 @@ export function changeOf(digests: Digests, own: boolean): Change {
 export function withChanges(work: Work_): Work_ {
   let work2: Work_ = work
   for (const h of indices(work2.cib.nodes).items) {
-    const p = itemAt(work2.cib.nodes, h, '32:11').peer
+    const p = itemAt(work2.cib.nodes, h, '32:8').peer
     matched: {
       if (p !== null) {
-        if (itemAt(work2.hosts, h, '33:21').maintenance || available(itemAt(work2.hosts, h, '33:60'))) {
+        if (itemAt(work2.hosts, h, '32:47').maintenance || available(itemAt(work2.hosts, h, '32:86'))) {
           for (const history of p.histories.items) {
             const e = get(work2.entries, history.name) ?? -1
-            const sameAgent = e >= 0 && !hasOtherAgent(itemAt(work2.cib.resources, e, '37:56'), history)
+            const sameAgent = e >= 0 && !hasOtherAgent(itemAt(work2.cib.resources, e, '36:54'), history)
             for (const r of allNamed(work2, history.name).items) {
-              const resource = itemAt(work2.resources, r, '39:28')
+              const resource = itemAt(work2.resources, r, '38:26')
               const idle = sameAgent && resource.entry === e && !resource.removed && !includes(resource.active, h)
               if (!idle && size(history.outcomes) !== 0 && answersTo(resource, history.number)) {
                 work2 = compared(work2, r, h, history)
@@ -101,7 +101,6 @@ export function withChanges(work: Work_): Work_ {
         }
       }
       {
-        // nothing can be done there
         break matched
       }
     }
@@ -109,12 +108,12 @@ export function withChanges(work: Work_): Work_ {
   return work2
 }
 
-/** Whether a primitive is recorded in history under this instance number. (spec/policy/changes.mu:53) */
+/** Whether a primitive is recorded in history under this instance number. (spec/policy/changes.mu:50) */
 export function answersTo(resource: Resource, number2: number | null): boolean {
   return size(resource.members) === 0 && (resource.renamed ? resource.alias : resource.number) === number2
 }
 
-/** spec/policy/changes.mu:56 */
+/** spec/policy/changes.mu:53 */
 export function hasOtherAgent(entry: ResourceEntry, history: History): boolean {
   return entry.class !== history.class || entry.provider !== history.provider || entry.type !== history.type
 }
@@ -122,16 +121,16 @@ export function hasOtherAgent(entry: ResourceEntry, history: History): boolean {
 /**
  * Checks one resource's history on a node. The history is deleted for a top-level orphan or a changed agent, and an active
  * resource with a changed agent is restarted. The operations since the last start are then checked one by one.
- * (spec/policy/changes.mu:61)
+ * (spec/policy/changes.mu:58)
  */
 export function compared(work: Work_, r: number, h: number, history: History): Work_ {
   let work2: Work_ = work
-  const resource = itemAt(work2.resources, r, '62:18')
+  const resource = itemAt(work2.resources, r, '59:18')
   if (resource.removed) {
     work2 = resource.parent === null ? cleaned(work2, r, h) : work2
     return work2
   }
-  const agentChanged = hasOtherAgent(itemAt(work2.cib.resources, resource.entry, '67:36'), history)
+  const agentChanged = hasOtherAgent(itemAt(work2.cib.resources, resource.entry, '64:36'), history)
   if (!includes(resource.active, h)) {
     work2 = agentChanged ? cleaned(work2, r, h) : work2
     return work2
@@ -139,18 +138,18 @@ export function compared(work: Work_, r: number, h: number, history: History): W
   if (agentChanged) {
     work2 = cleaned(act(work2, r, plain('Stop'), h, false).work, r, h)
     work2 = alter(work2, {
-      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '74:5'), { starting: true }), '74:5'),
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '71:5'), { starting: true }), '71:5'),
     })
   }
   const since = sinceStart(history.outcomes)
   if (since > 0 &&
-    itemAt(history.outcomes, int(since - 1, '78:26'), '78:9').task === 'stop' &&
+    itemAt(history.outcomes, int(since - 1, '75:26'), '75:9').task === 'stop' &&
     !drop(history.outcomes, since).items.some(o => o.code === 0 || o.code === 8 || o.task === 'start')) {
     return work2
   }
   for (const i of indices(history.outcomes).items) {
     if (i >= since) {
-      work2 = withOutcome(work2, r, h, itemAt(history.outcomes, i, '83:53'))
+      work2 = withOutcome(work2, r, h, itemAt(history.outcomes, i, '80:53'))
     }
   }
   return work2
@@ -158,12 +157,12 @@ export function compared(work: Work_, r: number, h: number, history: History): W
 
 /**
  * Schedules the deletion of a resource's history on a node, after its stop and before its start.
- * (spec/policy/changes.mu:88)
+ * (spec/policy/changes.mu:85)
  */
 export function cleaned(given2: Work_, r: number, h: number): Work_ {
-  if (itemAt(given2.resources, r, '89:6').failed ||
-    itemAt(given2.hosts, h, '89:35').unclean ||
-    !itemAt(given2.hosts, h, '89:65').online) {
+  if (itemAt(given2.resources, r, '86:6').failed ||
+    itemAt(given2.hosts, h, '86:35').unclean ||
+    !itemAt(given2.hosts, h, '86:65').online) {
     return given2
   }
   const work = orderTasks(act(given2, r, plain('Delete'), h, false).work, r, 'Stop', r, 'Delete', Bond$After)
@@ -172,12 +171,12 @@ export function cleaned(given2: Work_, r: number, h: number): Work_ {
 
 /**
  * Checks one recorded operation. A recurring one is cancelled in maintenance or if it is no longer configured; changed
- * parameters are handled by `adapted`. (spec/policy/changes.mu:98)
+ * parameters are handled by `adapted`. (spec/policy/changes.mu:95)
  */
 export function withOutcome(given2: Work_, r: number, h: number, o: Outcome): Work_ {
-  const resource = itemAt(given2.resources, r, '99:18')
+  const resource = itemAt(given2.resources, r, '96:18')
   const repeats = o.interval > 0
-  if (repeats && (resource.maintenance || itemAt(given2.hosts, h, '101:43').maintenance)) {
+  if (repeats && (resource.maintenance || itemAt(given2.hosts, h, '98:43').maintenance)) {
     return ended(given2, r, h, o.interval)
   }
   if (!repeats && !(o.task === 'monitor' || o.task === 'start' || o.task === 'promote' || o.task === 'migrate_from')) {
@@ -198,7 +197,7 @@ export function withOutcome(given2: Work_, r: number, h: number, o: Outcome): Wo
 
 /**
  * Schedules clearing of the fail count, if there is one, because the failures occurred under an earlier definition.
- * (spec/policy/changes.mu:121)
+ * (spec/policy/changes.mu:118)
  */
 export function forgotten(work: Work_, r: number, h: number): Work_ {
   return unexpired(work, r, h, timeoutOf(work, r)).count === 0
@@ -206,7 +205,7 @@ export function forgotten(work: Work_, r: number, h: number): Work_ {
     : act(work, r, plain('ClearFailures'), h, false).work
 }
 
-/** Cancels a recurring monitor, after any stop of its resource. (spec/policy/changes.mu:126) */
+/** Cancels a recurring monitor, after any stop of its resource. (spec/policy/changes.mu:123) */
 export function ended(given2: Work_, r: number, h: number, interval: number): Work_ {
   const work = cancelMonitor(given2, r, interval, h)
   return order(
@@ -217,16 +216,16 @@ export function ended(given2: Work_, r: number, h: number, interval: number): Wo
   )
 }
 
-/** Schedules clearing of the fail counts of orphaned resources. (spec/policy/changes.mu:132) */
+/** Schedules clearing of the fail counts of orphaned resources. (spec/policy/changes.mu:129) */
 export function withoutOldFailures(work: Work_): Work_ {
   let work2: Work_ = work
   if (!work2.options.stopRemoved) {
     return work2
   }
   for (const r of work2.top.items) {
-    if (itemAt(work2.resources, r, '135:8').removed) {
+    if (itemAt(work2.resources, r, '132:8').removed) {
       for (const h of indices(work2.hosts).items) {
-        if (itemAt(work2.hosts, h, '137:12').online && unexpired(work2, r, h, timeoutOf(work2, r)).count > 0) {
+        if (itemAt(work2.hosts, h, '134:12').online && unexpired(work2, r, h, timeoutOf(work2, r)).count > 0) {
           const made = act(work2, r, plain('ClearFailures'), h, false)
           work2 = order(
             made.work,
@@ -243,7 +242,7 @@ export function withoutOldFailures(work: Work_): Work_ {
 
 /**
  * Reacts to changed parameters: a recurring monitor is rescheduled, and otherwise the resource is reloaded if possible or else
- * restarted. A changed fence device also causes unfencing. (spec/policy/changes.mu:148)
+ * restarted. A changed fence device also causes unfencing. (spec/policy/changes.mu:145)
  */
 export function adapted(given2: Work_, r: number, h: number, o: Outcome): Work_ {
   if (o.interval > 0) {
@@ -251,12 +250,12 @@ export function adapted(given2: Work_, r: number, h: number, o: Outcome): Work_ 
     let work: Work_ = made.work
     const key = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '152:5'), { anew: true }), '152:5'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '149:5'), { anew: true }), '149:5'),
     })
     return work
   }
   const reloads = o.parameters === 'Reloadable'
-  const work2 = itemAt(given2.resources, r, '156:17').device
+  const work2 = itemAt(given2.resources, r, '153:17').device
     ? unfenced(given2, h, DeviceChanged$({ kind: 'DeviceChanged', reload: reloads }))
     : given2
   return reloads
@@ -266,10 +265,10 @@ export function adapted(given2: Work_, r: number, h: number, o: Outcome): Work_ 
 
 /**
  * Schedules a reload, which a required stop or demotion cancels. A resource with a pending start is restarted instead.
- * (spec/policy/changes.mu:161)
+ * (spec/policy/changes.mu:158)
  */
 export function reloaded(given2: Work_, r: number, h: number): Work_ {
-  const resource = itemAt(given2.resources, r, '162:18')
+  const resource = itemAt(given2.resources, r, '159:18')
   if (!resource.managed || resource.failed) {
     return given2
   }

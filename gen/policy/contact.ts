@@ -110,15 +110,11 @@ export function withContact(given2: Work_): Work_ {
         if (!action.pseudo) {
           const h = action.host
           if (h !== null) {
-            const c = itemAt(work.hosts, h, '54:26').connection
+            const c = itemAt(work.hosts, h, '54:12').connection
             if (c !== null) {
               work = across(work, a, r, h, c)
-            } else {
-              // it is on the ring
-            }
-          } else {
-            // it happens nowhere
-          }
+            } else {}
+          } else {}
           break matched
         }
       }
@@ -133,7 +129,7 @@ export function withContact(given2: Work_): Work_ {
 
 /**
  * Adds the maintenance_update pseudo-action if the maintenance state of a remote or guest node differs from the recorded one.
- * (spec/policy/contact.mu:67)
+ * (spec/policy/contact.mu:63)
  */
 export function withMaintenance(given2: Work_): Work_ {
   if (!given2.hosts.items.some(host => host.reach !== 'Member' && host.maintenance !== host.maintained)) {
@@ -142,17 +138,17 @@ export function withMaintenance(given2: Work_): Work_ {
   const a = size(given2.actions)
   let work: Work_ = withAction(given2, null, plain('Maintained'), null, false)
   work = alter(work, {
-    actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '73:3'), { pseudo: true }), '73:3'),
+    actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '69:3'), { pseudo: true }), '69:3'),
   })
   return work
 }
 
-/** Orders action `a` of resource `r` on the remote or guest node `h`. (spec/policy/contact.mu:78) */
+/** Orders action `a` of resource `r` on the remote or guest node `h`. (spec/policy/contact.mu:74) */
 export function across(given2: Work_, a: number, r: number, h: number, connection: number): Work_ {
   let work: Work_ = given2
-  if (itemAt(given2.actions, a, '80:6').task === 'Start') {
-    for (const b of itemAt(given2.acts, r, '82:14').items) {
-      if (itemAt(given2.actions, b, '83:10').task === 'Stop' && itemAt(given2.actions, b, '83:44').host !== h) {
+  if (itemAt(given2.actions, a, '76:6').task === 'Start') {
+    for (const b of itemAt(given2.acts, r, '78:14').items) {
+      if (itemAt(given2.actions, b, '79:10').task === 'Stop' && itemAt(given2.actions, b, '79:44').host !== h) {
         work = order(
           work,
           Any$({ kind: 'Any', resource: connection, key: plain('Start') }),
@@ -169,7 +165,7 @@ export function across(given2: Work_, a: number, r: number, h: number, connectio
 
 /**
  * Orders an action after the start of a connection or container. An unrunnable start blocks it.
- * (spec/policy/contact.mu:95)
+ * (spec/policy/contact.mu:91)
  */
 export function behind(work: Work_, connection: number, a: number, bonds: SortedSet<Bond>): Work_ {
   return order(
@@ -180,7 +176,7 @@ export function behind(work: Work_, connection: number, a: number, bonds: Sorted
   )
 }
 
-/** Orders an action before the stop of a connection. (spec/policy/contact.mu:99) */
+/** Orders an action before the stop of a connection. (spec/policy/contact.mu:95) */
 export function ahead(work: Work_, a: number, connection: number, bonds: SortedSet<Bond>): Work_ {
   return order(
     work,
@@ -192,12 +188,12 @@ export function ahead(work: Work_, a: number, connection: number, bonds: SortedS
 
 /**
  * Orders an action on a remote node. A stop or migration that needs an unrecoverable connection causes fencing.
- * (spec/policy/contact.mu:103)
+ * (spec/policy/contact.mu:99)
  */
 export function onRemote(given2: Work_, a: number, h: number, connection: number): Work_ {
-  const action = itemAt(given2.actions, a, '104:16')
+  const action = itemAt(given2.actions, a, '100:16')
   const state2 = contact(given2, connection, h)
-  const ends = itemAt(given2.resources, connection, '106:14').next === stopped
+  const ends = itemAt(given2.resources, connection, '102:14').next === stopped
   if (action.key.interval > 0) {
     return behind(given2, connection, a, Bond$Implies)
   }
@@ -218,10 +214,10 @@ export function onRemote(given2: Work_, a: number, h: number, connection: number
 
 /**
  * Orders probes, notifications and other actions. If a probe needs an unrecoverable connection, the resource's state cannot be
- * determined, so the node is fenced. (spec/policy/contact.mu:123)
+ * determined, so the node is fenced. (spec/policy/contact.mu:119)
  */
 export function onceConnected(given2: Work_, a: number, h: number, connection: number, state2: Contact): Work_ {
-  const work = state2 === 'Breaks' && itemAt(given2.actions, a, '124:37').task === 'Monitor'
+  const work = state2 === 'Breaks' && itemAt(given2.actions, a, '120:37').task === 'Monitor'
     ? lost(given2, h, CutOffUnprobed$({ kind: 'CutOffUnprobed' }))
     : given2
   return current(work, connection) !== null && state2 === 'Ends'
@@ -229,17 +225,17 @@ export function onceConnected(given2: Work_, a: number, h: number, connection: n
     : behind(work, connection, a, emptySet<Bond>())
 }
 
-/** Orders an action on a guest node relative to its connection and container. (spec/policy/contact.mu:131) */
+/** Orders an action on a guest node relative to its connection and container. (spec/policy/contact.mu:127) */
 export function inGuest(given2: Work_, a: number, connection: number, container: number): Work_ {
-  const task = itemAt(given2.actions, a, '132:14').task
-  if (itemAt(given2.actions, a, '133:6').key.interval > 0) {
+  const task = itemAt(given2.actions, a, '128:14').task
+  if (itemAt(given2.actions, a, '129:6').key.interval > 0) {
     return task === 'Monitor' ? behind(given2, connection, a, Bond$Implies) : given2
   }
   if (task === 'Start' || task === 'Promote') {
     return behind(behind(given2, container, a, Bond$Implies), connection, a, emptySet<Bond>())
   }
   if (task === 'Stop' || task === 'Demote' || task === 'MigrateTo' || task === 'MigrateFrom') {
-    return itemAt(given2.resources, container, '141:15').failed
+    return itemAt(given2.resources, container, '137:15').failed
       ? given2
       : ahead(given2, a, connection, emptySet<Bond>())
   }

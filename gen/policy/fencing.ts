@@ -78,7 +78,6 @@ export function withFencing(work: Work_): Work_ {
             }
           }
           {
-            // all at once
             break matched
           }
         }
@@ -95,7 +94,7 @@ export function withFencing(work: Work_): Work_ {
     }
   }
   if (dcAction !== null) {
-    if (itemAt(work2.actions, dcAction, '45:10').task === 'Shutdown') {
+    if (itemAt(work2.actions, dcAction, '43:8').task === 'Shutdown') {
       for (const b of shutdowns.items) {
         work2 = tie(work2, b, dcAction, Bond$After)
       }
@@ -103,20 +102,18 @@ export function withFencing(work: Work_): Work_ {
     for (const b2 of (work2.options.concurrentFencing ? fencing : drop(fencing, size(fencing) - 1)).items) {
       work2 = tie(work2, b2, dcAction, Bond$After)
     }
-  } else {
-    // it stays
-  }
+  } else {}
   return work2
 }
 
 /**
  * With a reconnect_interval, the connection's fail count is cleared only after its node has been fenced.
- * (spec/policy/fencing.mu:56)
+ * (spec/policy/fencing.mu:52)
  */
 export function beforeReconnecting(given2: Work_, fencing: number, h: number): Work_ {
-  const c = itemAt(given2.hosts, h, '56:72').connection
+  const c = itemAt(given2.hosts, h, '52:72').connection
   if (c !== null) {
-    if (itemAt(given2.resources, c, '57:17').pause > 0) {
+    if (itemAt(given2.resources, c, '53:17').pause > 0) {
       return order(
         given2,
         Done$({ kind: 'Done', action: fencing }),
@@ -132,26 +129,26 @@ export function beforeReconnecting(given2: Work_, fencing: number, h: number): W
 
 /**
  * Whether priority-fencing-delay applies to fencing `h`: it has left the membership, this partition has no majority, and `h` has
- * the highest total resource priority. The delay lets `h` win a fencing race. (spec/policy/fencing.mu:63)
+ * the highest total resource priority. The delay lets `h` win a fencing race. (spec/policy/fencing.mu:59)
  */
 export function hasHeadStart(work: Work_, h: number): boolean {
   if (work.options.priorityDelay === 0 ||
-    !same(itemAt(work.hosts, h, '64:41').cause, Departed$({ kind: 'Departed' })) ||
-    !isOnRing(itemAt(work.hosts, h, '64:95'))) {
+    !same(itemAt(work.hosts, h, '60:41').cause, Departed$({ kind: 'Departed' })) ||
+    !isOnRing(itemAt(work.hosts, h, '60:95'))) {
     return false
   }
-  const members = new List<number>(indices(work.hosts).items.filter(n => isOnRing(itemAt(work.hosts, n, '67:64'))))
-  const weights = new List<number>(members.items.map(n2 => itemAt(work.hosts, n2, '68:18').importance))
-  const majority = 2 * size(new List<number>(members.items.filter(n3 => itemAt(work.hosts, n3, '69:53').online))) >
+  const members = new List<number>(indices(work.hosts).items.filter(n => isOnRing(itemAt(work.hosts, n, '63:64'))))
+  const weights = new List<number>(members.items.map(n2 => itemAt(work.hosts, n2, '64:18').importance))
+  const majority = 2 * size(new List<number>(members.items.filter(n3 => itemAt(work.hosts, n3, '65:53').online))) >
     size(members)
   return !majority &&
-    min(weights, '70:27') < max(weights, '70:42') &&
-    itemAt(work.hosts, h, '70:59').importance === max(weights, '70:87')
+    min(weights, '66:27') < max(weights, '66:42') &&
+    itemAt(work.hosts, h, '66:59').importance === max(weights, '66:87')
 }
 
 /**
  * Fences a guest node. The fencing is a pseudo-action that follows the stop of its container, or the fencing of the container's
- * node. (spec/policy/fencing.mu:75)
+ * node. (spec/policy/fencing.mu:71)
  */
 export function withGuest(given2: Work_, h: number): Work_ {
   const c = containerOf(given2, h) ?? 0
@@ -160,62 +157,60 @@ export function withGuest(given2: Work_, h: number): Work_ {
   let work: Work_ = made.work
   const key = made.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '80:3'), { pseudo: true }), '80:3'),
+    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '76:3'), { pseudo: true }), '76:3'),
   })
   const key2 = made.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '81:3'), { runnable: true }), '81:3'),
+    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '77:3'), { runnable: true }), '77:3'),
   })
   const key3 = made.action
   work = alter(work, {
     actions: replaceAt(
       work.actions,
       key3,
-      alter(itemAt(work.actions, key3, '82:3'), {
-        key: alter(itemAt(work.actions, key3, '82:3').key, {
+      alter(itemAt(work.actions, key3, '78:3'), {
+        key: alter(itemAt(work.actions, key3, '78:3').key, {
           moment: latest(given2, c, 'Start', null) === null ? 'off' : 'reboot',
         }),
       }),
-      '82:3',
+      '78:3',
     ),
   })
   if (stop !== null) {
-    const host = itemAt(work.actions, stop, '85:18').host ?? 0
-    const first2 = itemAt(work.actions, stop, '86:22').pseudo ? fence(work, host) : Made$({ work, action: stop })
+    const host = itemAt(work.actions, stop, '81:18').host ?? 0
+    const first2 = itemAt(work.actions, stop, '82:22').pseudo ? fence(work, host) : Made$({ work, action: stop })
     work = tie(first2.work, first2.action, made.action, Bond$Implies$Blocks)
   } else {
-    const a = latest(work, itemAt(work.hosts, h, '90:26').connection ?? 0, 'Stop', null)
+    const a = latest(work, itemAt(work.hosts, h, '86:23').connection ?? 0, 'Stop', null)
     if (a !== null) {
       work = tie(work, a, made.action, Bond$After)
-    } else {
-      // all has stopped
-    }
+    } else {}
   }
   return around(work, made.action, h)
 }
 
 /**
  * Makes the stops on a node required, and orders them before its shutdown. Resources in maintenance are left running, as are
- * unmanaged ones that are not blocked. (spec/policy/fencing.mu:101)
+ * unmanaged ones that are not blocked. (spec/policy/fencing.mu:96)
  */
 export function behindStops(given2: Work_, shutdown: number, h: number): Work_ {
   let work: Work_ = given2
   for (const a of indices(given2.actions).items) {
-    const action = itemAt(given2.actions, a, '104:18')
+    const action = itemAt(given2.actions, a, '99:18')
     const r = action.resource
     matched: {
       if (r !== null) {
         if (action.task === 'Stop' && action.host === h) {
-          const resource = itemAt(work.resources, r, '107:24')
+          const resource = itemAt(work.resources, r, '101:22')
           if (!resource.maintenance &&
-            !itemAt(work.hosts, h, '108:45').maintenance &&
+            !itemAt(work.hosts, h, '102:43').maintenance &&
             (resource.managed || resource.blocked)) {
             work = alter(work, {
               actions: replaceAt(
                 work.actions,
                 a,
-                alter(itemAt(work.actions, a, '109:11'), { optional: false }),
-                '109:11',
+                alter(itemAt(work.actions, a, '103:9'), { optional: false }),
+                '103:9',
               ),
             })
             work = order(
@@ -229,7 +224,6 @@ export function behindStops(given2: Work_, shutdown: number, h: number): Work_ {
         }
       }
       {
-        // it concerns no resource there
         break matched
       }
     }
@@ -239,12 +233,12 @@ export function behindStops(given2: Work_, shutdown: number, h: number): Work_ {
 
 /**
  * Orders the actions of all managed primitives relative to the fencing of a node.
- * (spec/policy/fencing.mu:120)
+ * (spec/policy/fencing.mu:112)
  */
 export function around(given2: Work_, fencing: number, h: number): Work_ {
   let work: Work_ = given2
   for (const r of indices(given2.resources).items) {
-    if (size(itemAt(work.resources, r, '123:8').members) === 0 && itemAt(work.resources, r, '123:44').managed) {
+    if (size(itemAt(work.resources, r, '115:8').members) === 0 && itemAt(work.resources, r, '115:44').managed) {
       work = stopsAfter(startsAfter(work, r, fencing, h), r, fencing, h)
     }
   }
@@ -253,24 +247,24 @@ export function around(given2: Work_, fencing: number, h: number): Work_ {
 
 /**
  * Orders after the fencing all actions that require fencing. A start that requires only quorum also waits if the resource is
- * allowed on the fenced node and its state there is unknown. (spec/policy/fencing.mu:132)
+ * allowed on the fenced node and its state there is unknown. (spec/policy/fencing.mu:124)
  */
 export function startsAfter(work: Work_, r: number, fencing: number, h: number): Work_ {
   let work2: Work_ = work
-  for (const a of itemAt(work2.acts, r, '133:12').items) {
-    const action = itemAt(work2.actions, a, '134:18')
-    const resource = itemAt(work2.resources, r, '135:20')
+  for (const a of itemAt(work2.acts, r, '125:12').items) {
+    const action = itemAt(work2.actions, a, '126:18')
+    const resource = itemAt(work2.resources, r, '127:20')
     const known = has(resource.probed, h) ||
       given(
         resource.parent,
-        it => it !== null ? !resource.unique && has(itemAt(work2.resources, it, '139:51').probed, h) : false,
+        it => it !== null ? !resource.unique && has(itemAt(work2.resources, it, '131:51').probed, h) : false,
       )
     if (action.needs === 'Fencing') {
       work2 = tie(work2, fencing, a, Bond$After)
     }
     if (action.needs === 'Quorum' &&
       action.task === 'Start' &&
-      itemAt(resource.scores, h, '143:60') !== null &&
+      itemAt(resource.scores, h, '135:60') !== null &&
       !known) {
       work2 = tie(work2, fencing, a, Bond$After$Blocks)
     }
@@ -280,19 +274,19 @@ export function startsAfter(work: Work_, r: number, fencing: number, h: number):
 
 /**
  * Turns stops and demotions on a fenced node into pseudo-actions, because the fencing implies them.
- * (spec/policy/fencing.mu:150)
+ * (spec/policy/fencing.mu:142)
  */
 export function stopsAfter(work: Work_, r: number, fencing: number, h: number): Work_ {
   let work2: Work_ = work
-  const bundled = itemAt(work2.resources, r, '152:17').bundle !== null
-  const waits = itemAt(work2.resources, r, '153:15').needs === 'Fencing' ||
-    itemAt(work2.hosts, h, '153:53').reach === 'Guest'
+  const bundled = itemAt(work2.resources, r, '144:17').bundle !== null
+  const waits = itemAt(work2.resources, r, '145:15').needs === 'Fencing' ||
+    itemAt(work2.hosts, h, '145:53').reach === 'Guest'
   for (const a of those(work2, r, plain('Stop'), h).items) {
     work2 = alter(work2, {
-      actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '155:5'), { pseudo: true }), '155:5'),
+      actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '147:5'), { pseudo: true }), '147:5'),
     })
     work2 = alter(work2, {
-      actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '156:5'), { runnable: true }), '156:5'),
+      actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '148:5'), { runnable: true }), '148:5'),
     })
     if (waits) {
       if (!bundled) {
@@ -301,23 +295,21 @@ export function stopsAfter(work: Work_, r: number, fencing: number, h: number): 
       const parentStop = latest(work2, topOf(work2, r), 'Stop', null)
       if (parentStop !== null) {
         work2 = tie(work2, fencing, parentStop, Bond$OnlyOrder)
-      } else {
-        // it has no parent
-      }
+      } else {}
     }
-    if (itemAt(work2.resources, r, '164:8').notify) {
+    if (itemAt(work2.resources, r, '155:8').notify) {
       work2 = toldOfFencing(work2, r, fencing)
     }
   }
   for (const a2 of those(work2, r, plain('Demote'), h).items) {
-    if (!itemAt(work2.hosts, h, '167:12').online ||
-      itemAt(work2.hosts, h, '167:36').unclean ||
-      itemAt(work2.resources, r, '167:61').failed) {
+    if (!itemAt(work2.hosts, h, '158:12').online ||
+      itemAt(work2.hosts, h, '158:36').unclean ||
+      itemAt(work2.resources, r, '158:61').failed) {
       work2 = alter(work2, {
-        actions: replaceAt(work2.actions, a2, alter(itemAt(work2.actions, a2, '168:7'), { pseudo: true }), '168:7'),
+        actions: replaceAt(work2.actions, a2, alter(itemAt(work2.actions, a2, '159:7'), { pseudo: true }), '159:7'),
       })
       work2 = alter(work2, {
-        actions: replaceAt(work2.actions, a2, alter(itemAt(work2.actions, a2, '169:7'), { runnable: true }), '169:7'),
+        actions: replaceAt(work2.actions, a2, alter(itemAt(work2.actions, a2, '160:7'), { runnable: true }), '160:7'),
       })
       if (waits && !bundled) {
         work2 = tie(work2, fencing, a2, Bond$After$OnlyOrder)

@@ -159,28 +159,26 @@ export function ofClone(given2: Work_, a: number, members: List<number>, host: n
           work = effective.work
           if (!effective.flags.optional) {
             optional = false as boolean
-            if (itemAt(work.actions, a, '93:14').optional) {
+            if (itemAt(work.actions, a, '92:12').optional) {
               work = alter(work, {
                 actions: replaceAt(
                   work.actions,
                   a,
-                  alter(itemAt(work.actions, a, '93:41'), { optional: false }),
-                  '93:41',
+                  alter(itemAt(work.actions, a, '92:39'), { optional: false }),
+                  '92:39',
                 ),
               })
             }
           }
           anyRunnable = anyRunnable || effective.flags.runnable
-          if (anyRunnable && !optional && itemAt(work.resources, i, '97:45').sort === 'Primitive') {
+          if (anyRunnable && !optional && itemAt(work.resources, i, '96:43').sort === 'Primitive') {
             return Seen$({ work, flags: Flags$({ optional: false, runnable: true, migratable: false }) })
           }
-        } else {
-          // it has none
-        }
+        } else {}
       }
-      if (!anyRunnable && host === null && itemAt(work.actions, a, '104:43').runnable) {
+      if (!anyRunnable && host === null && itemAt(work.actions, a, '101:43').runnable) {
         work = alter(work, {
-          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '105:5'), { runnable: false }), '105:5'),
+          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '102:5'), { runnable: false }), '102:5'),
         })
       }
       return Seen$({ work, flags: Flags$({ optional, runnable: anyRunnable, migratable: false }) })
@@ -191,16 +189,16 @@ export function ofClone(given2: Work_, a: number, members: List<number>, host: n
 
 /**
  * The flags of an action as an ordering sees them on `host`. A clone's action is runnable if it is runnable on any node.
- * (spec/policy/flags.mu:111)
+ * (spec/policy/flags.mu:108)
  */
 export function flagsFor(work: Work_, a: number, host: number | null): Seen {
   const all = flagsOf(work, a, null)
   const clone: boolean = given(
-    itemAt(work.actions, a, '113:21').resource,
+    itemAt(work.actions, a, '110:21').resource,
     it =>
       it !== null
-        ? itemAt(work.resources, it, '114:16').sort === 'Clone' ||
-            itemAt(work.resources, it, '114:51').sort === 'Bundle'
+        ? itemAt(work.resources, it, '111:16').sort === 'Clone' ||
+            itemAt(work.resources, it, '111:51').sort === 'Bundle'
         : false,
   )
   if (host === null || !clone) {

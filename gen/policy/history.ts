@@ -263,28 +263,27 @@ export function called(given2: Found, history: History): Found {
   const r = given2.resource
   matched: {
     if (r !== null) {
-      if (itemAt(work.resources, r, '147:19').number !== history.number) {
+      if (itemAt(work.resources, r, '146:36').number !== history.number) {
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             r,
-            alter(itemAt(work.resources, r, '148:7'), { renamed: true }),
-            '148:7',
+            alter(itemAt(work.resources, r, '147:5'), { renamed: true }),
+            '147:5',
           ),
         })
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             r,
-            alter(itemAt(work.resources, r, '149:7'), { alias: history.number }),
-            '149:7',
+            alter(itemAt(work.resources, r, '148:5'), { alias: history.number }),
+            '148:5',
           ),
         })
         break matched
       }
     }
     {
-      // its name is its own
       break matched
     }
   }
@@ -293,41 +292,41 @@ export function called(given2: Found, history: History): Found {
 
 /**
  * Chooses the primitive of an anonymous clone for a history on node `h`: from the instance that is already active there, or else
- * from the first inactive instance, or else from a new orphan instance. (spec/policy/history.mu:158)
+ * from the first inactive instance, or else from a new orphan instance. (spec/policy/history.mu:155)
  */
 export function instanceOn(given2: Work_, clone: number, h: number, name2: string): Found {
   let inactive: number | null = null as number | null
   let here: number | null = null as number | null
   let skip: boolean = false as boolean
-  for (const i of itemAt(given2.resources, clone, '162:12').members.items) {
-    if (here === null && !isBeside(itemAt(given2.resources, i, '163:38'), h, inactive !== null)) {
+  for (const i of itemAt(given2.resources, clone, '159:12').members.items) {
+    if (here === null && !isBeside(itemAt(given2.resources, i, '160:38'), h, inactive !== null)) {
       const r = memberNamed(given2, i, name2)
       const at2 = seenOn(given2, i)
       if (size(at2) !== 0) {
-        if (itemAt(at2, 0, '167:12') === h) {
-          if (size(itemAt(given2.resources, r, '168:14').active) === 0) {
+        if (itemAt(at2, 0, '164:12') === h) {
+          if (size(itemAt(given2.resources, r, '165:14').active) === 0) {
             here = r
           } else {
             skip = true as boolean
           }
         }
-      } else if (!skip && inactive === null && !itemAt(given2.resources, i, '170:55').blocked) {
-        if ((itemAt(given2.resources, r, '171:12').pendingAt ?? h) === h) {
+      } else if (!skip && inactive === null && !itemAt(given2.resources, i, '167:55').blocked) {
+        if ((itemAt(given2.resources, r, '168:12').pendingAt ?? h) === h) {
           inactive = r
         }
       }
     }
   }
   const chosen: number | null = (here === null && !skip ? inactive : here) as number | null
-  const host = itemAt(given2.hosts, h, '176:14')
+  const host = itemAt(given2.hosts, h, '173:14')
   const needsOrphan: boolean = chosen !== null
-    ? itemAt(given2.resources, chosen, '179:7').needs !== 'Fencing' &&
+    ? itemAt(given2.resources, chosen, '176:7').needs !== 'Fencing' &&
         (!host.online || host.unclean) &&
         host.reach !== 'Guest' &&
         size(
           new List<number>(
-            itemAt(given2.resources, clone, '182:30').members.items.filter(
-              i2 => !itemAt(given2.resources, i2, '182:71').removed
+            itemAt(given2.resources, clone, '179:30').members.items.filter(
+              i2 => !itemAt(given2.resources, i2, '179:71').removed
             ),
           ),
         ) !==
@@ -337,43 +336,43 @@ export function instanceOn(given2: Work_, clone: number, h: number, name2: strin
     return Found$({ work: given2, resource: chosen })
   }
   const entry = itemAt(
-    itemAt(given2.cib.resources, itemAt(given2.resources, clone, '187:35').entry, '187:15').members,
+    itemAt(given2.cib.resources, itemAt(given2.resources, clone, '184:35').entry, '184:15').members,
     0,
-    '187:15',
+    '184:15',
   )
   const made = size(given2.resources)
-  const work = withResource(given2, entry, clone, size(itemAt(given2.resources, clone, '189:64').members), true)
+  const work = withResource(given2, entry, clone, size(itemAt(given2.resources, clone, '186:64').members), true)
   return Found$({ work, resource: memberNamed(work, made, name2) })
 }
 
 /**
  * Whether `instanceOn` can skip a primitive instance: it is active elsewhere, or it is inactive and an inactive one was already
- * `found`. (spec/policy/history.mu:195)
+ * `found`. (spec/policy/history.mu:192)
  */
 export function isBeside(instance: Resource, h: number, found: boolean): boolean {
   return size(instance.members) === 0 &&
-    (size(instance.active) === 0 ? found && instance.pendingAt === null : itemAt(instance.active, 0, '197:81') !== h)
+    (size(instance.active) === 0 ? found && instance.pendingAt === null : itemAt(instance.active, 0, '194:81') !== h)
 }
 
-/** spec/policy/history.mu:199 */
+/** spec/policy/history.mu:196 */
 export function memberNamed(work: Work_, r: number, name2: string): number {
-  return size(itemAt(work.resources, r, '200:6').members) === 0
+  return size(itemAt(work.resources, r, '197:6').members) === 0
     ? r
     : first(
         new List<number>(
-          itemAt(work.resources, r, '201:26').members.items.filter(
-            m => itemAt(work.resources, m, '201:58').name === name2
+          itemAt(work.resources, r, '198:26').members.items.filter(
+            m => itemAt(work.resources, m, '198:58').name === name2
           ),
         ),
       ) ??
         r
 }
 
-/** The nodes on which a resource is active or has a pending operation. (spec/policy/history.mu:204) */
+/** The nodes on which a resource is active or has a pending operation. (spec/policy/history.mu:201) */
 export function seenOn(work: Work_, r: number): List<number> {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '205:18')
+      const resource = itemAt(work.resources, r, '202:18')
       if (size(resource.members) === 0) {
         const h = resource.pendingAt
         if (h !== null) {
@@ -391,16 +390,16 @@ export function seenOn(work: Work_, r: number): List<number> {
       }
       return all
     },
-    '204:1',
+    '201:1',
   )
 }
 
 /**
  * Creates an orphan for a history that matches no configured resource. It is banned everywhere, or left unmanaged if
- * stop-orphan-resources is false. (spec/policy/history.mu:219)
+ * stop-orphan-resources is false. (spec/policy/history.mu:216)
  */
 export function unconfigured(given2: Work_, history: History): Found {
-  if (allNamed(given2, history.name).items.some(r => size(itemAt(given2.resources, r, '220:49').members) !== 0)) {
+  if (allNamed(given2, history.name).items.some(r => size(itemAt(given2.resources, r, '217:49').members) !== 0)) {
     return Found$({ work: given2, resource: null })
   }
   let work: Work_ = given2
@@ -423,19 +422,17 @@ export function unconfigured(given2: Work_, history: History): Found {
   work = alter(work, { cib: alter(work.cib, { resources: append(work.cib.resources, entry) }) })
   const r2 = size(work.resources)
   work = withResource(work, size(work.cib.resources) - 1, null, history.number, true)
-  const h = itemAt(work.resources, r2, '240:9').connects
+  const h = itemAt(work.resources, r2, '237:6').connects
   if (h !== null) {
     work = alter(work, {
-      hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '241:16'), { shutdown: true }), '241:16'),
+      hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '237:46'), { shutdown: true }), '237:46'),
     })
-  } else {
-    // it makes no node
-  }
+  } else {}
   if (work.options.stopRemoved) {
     work = prefer(work, r2, null, negate(infinity), 'it is not configured any more')
   } else {
     work = alter(work, {
-      resources: replaceAt(work.resources, r2, alter(itemAt(work.resources, r2, '247:5'), { managed: false }), '247:5'),
+      resources: replaceAt(work.resources, r2, alter(itemAt(work.resources, r2, '241:5'), { managed: false }), '241:5'),
     })
   }
   return Found$({ work, resource: r2 })
@@ -443,13 +440,13 @@ export function unconfigured(given2: Work_, history: History): Found {
 
 /**
  * Replays a resource's operations on one node and applies the result. The resource keeps its highest role across all nodes.
- * (spec/policy/history.mu:253)
+ * (spec/policy/history.mu:247)
  */
 export function withOutcomes(work: Work_, r: number, h: number, history: History): Work_ {
   let work2: Work_ = work
-  const before2 = itemAt(work2.resources, r, '254:16').role
+  const before2 = itemAt(work2.resources, r, '248:16').role
   work2 = alter(work2, {
-    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '255:3'), { role: unknown_ }), '255:3'),
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '249:3'), { role: unknown_ }), '249:3'),
   })
   let reading: Reading_ = Reading$({ work: work2, r, h, remedy: 'ignore', failure: null })
   for (const o of history.outcomes.items) {
@@ -457,20 +454,20 @@ export function withOutcomes(work: Work_, r: number, h: number, history: History
   }
   work2 = withMonitors(reading.work, r, h, history.outcomes)
   work2 = withState(work2, r, h, reading.remedy)
-  const target = itemAt(work2.resources, r, '260:16').target
-  const next = itemAt(work2.resources, r, '261:14').next
+  const target = itemAt(work2.resources, r, '254:16').target
+  const next = itemAt(work2.resources, r, '255:14').next
   if (target !== unknown_ && (next === unknown_ || target < next)) {
     work2 = alter(work2, {
-      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '262:65'), { next: target }), '262:65'),
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '256:65'), { next: target }), '256:65'),
     })
   }
-  if (before2 > itemAt(work2.resources, r, '263:15').role) {
+  if (before2 > itemAt(work2.resources, r, '257:15').role) {
     work2 = alter(work2, {
       resources: replaceAt(
         work2.resources,
         r,
-        alter(itemAt(work2.resources, r, '263:40'), { role: before2 }),
-        '263:40',
+        alter(itemAt(work2.resources, r, '257:40'), { role: before2 }),
+        '257:40',
       ),
     })
   }
@@ -479,16 +476,16 @@ export function withOutcomes(work: Work_, r: number, h: number, history: History
 
 /**
  * Creates optional actions for the recurring monitors that have been running since the last start.
- * (spec/policy/history.mu:267)
+ * (spec/policy/history.mu:261)
  */
 export function withMonitors(work: Work_, r: number, h: number, outcomes: List<Outcome>): Work_ {
   let work2: Work_ = work
-  if (!itemAt(work2.hosts, h, '268:10').online) {
+  if (!itemAt(work2.hosts, h, '262:10').online) {
     return work2
   }
   const since = sinceStart(outcomes)
   for (const i of indices(outcomes).items) {
-    const o = itemAt(outcomes, i, '271:13')
+    const o = itemAt(outcomes, i, '265:13')
     if (i >= since && o.interval > 0 && o.status !== -1 && o.task === 'monitor') {
       work2 = act(work2, r, recurring(o.interval), h, true).work
     }
@@ -498,7 +495,7 @@ export function withMonitors(work: Work_, r: number, h: number, outcomes: List<O
 
 /**
  * The index at which the history of the current run begins. Without a recorded start, a promotion, demotion or successful
- * monitor implies one. (spec/policy/history.mu:280)
+ * monitor implies one. (spec/policy/history.mu:274)
  */
 export function sinceStart(outcomes: List<Outcome>): number {
   let stop: number = -1
@@ -506,7 +503,7 @@ export function sinceStart(outcomes: List<Outcome>): number {
   let monitor: number = -1
   let change: number = -1
   for (const i of indices(outcomes).items) {
-    const o = itemAt(outcomes, i, '286:13')
+    const o = itemAt(outcomes, i, '280:13')
     if (o.task === 'stop' && o.status === 0) {
       stop = i
     } else if (o.task === 'start' || o.task === 'migrate_from') {
@@ -520,37 +517,36 @@ export function sinceStart(outcomes: List<Outcome>): number {
     }
   }
   const begin: number = start !== -1 ? start : change !== -1 ? change : monitor
-  return begin < stop ? Math.max(begin, int(stop + 1, '298:42')) : begin
+  return begin < stop ? Math.max(begin, int(stop + 1, '292:42')) : begin
 }
 
 /**
  * Applies the result of a node's history: records where the resource is probed and active, and schedules recovery by `onFail`.
- * On an unclean node, fencing replaces that recovery. (spec/policy/history.mu:303)
+ * On an unclean node, fencing replaces that recovery. (spec/policy/history.mu:297)
  */
 export function withState(work: Work_, r: number, h: number, onFail: string): Work_ {
   let work2: Work_ = work
-  const host = itemAt(work2.hosts, h, '304:14')
-  const isActive = itemAt(work2.resources, r, '305:18').role > stopped
-  if (itemAt(work2.resources, r, '306:6').role !== unknown_) {
+  const host = itemAt(work2.hosts, h, '298:14')
+  const isActive = itemAt(work2.resources, r, '299:18').role > stopped
+  if (itemAt(work2.resources, r, '300:6').role !== unknown_) {
     work2 = withProbe(work2, r, h)
   }
-  if (isActive && !host.online && !host.maintenance && itemAt(work2.resources, r, '307:64').managed) {
+  if (isActive && !host.online && !host.maintenance && itemAt(work2.resources, r, '301:64').managed) {
     work2 = withLoss(work2, r, h)
   }
-  const remedy: string = itemAt(work2.hosts, h, '310:19').unclean ? 'ignore' : onFail
+  const remedy: string = itemAt(work2.hosts, h, '304:19').unclean ? 'ignore' : onFail
   work2 = remedied(work2, r, h, remedy, isActive)
-  const n = itemAt(work2.resources, r, '312:9').connects
+  const n = itemAt(work2.resources, r, '306:6').connects
   matched: {
     if (n !== null) {
-      if (itemAt(work2.resources, r, '313:19').failed && itemAt(work2.hosts, n, '313:48').unclean) {
+      if (itemAt(work2.resources, r, '306:48').failed && itemAt(work2.hosts, n, '306:77').unclean) {
         work2 = alter(work2, {
-          hosts: replaceAt(work2.hosts, n, alter(itemAt(work2.hosts, n, '313:73'), { heard: true }), '313:73'),
+          hosts: replaceAt(work2.hosts, n, alter(itemAt(work2.hosts, n, '307:5'), { heard: true }), '307:5'),
         })
         break matched
       }
     }
     {
-      // it makes no node, or nothing is wrong
       break matched
     }
   }
@@ -558,47 +554,47 @@ export function withState(work: Work_, r: number, h: number, onFail: string): Wo
     work2 = runsOn(onFail === 'ignore' ? withImportance(work2, r, h) : work2, r, h)
     if (remedy !== 'ignore') {
       work2 = alter(work2, {
-        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '319:7'), { failed: true }), '319:7'),
+        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '312:7'), { failed: true }), '312:7'),
       })
       if (remedy !== 'demote' && remedy !== 'block') {
         work2 = alter(work2, {
           resources: replaceAt(
             work2.resources,
             r,
-            alter(itemAt(work2.resources, r, '320:53'), { stops: true }),
-            '320:53',
+            alter(itemAt(work2.resources, r, '313:53'), { stops: true }),
+            '313:53',
           ),
         })
       }
     }
   } else {
-    for (const a of itemAt(work2.acts, r, '323:14').items) {
-      if (itemAt(work2.actions, a, '324:10').task === 'Stop' && itemAt(work2.actions, a, '324:43').host === h) {
+    for (const a of itemAt(work2.acts, r, '316:14').items) {
+      if (itemAt(work2.actions, a, '317:10').task === 'Stop' && itemAt(work2.actions, a, '317:43').host === h) {
         work2 = alter(work2, {
-          actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '325:9'), { optional: true }), '325:9'),
+          actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '318:9'), { optional: true }), '318:9'),
         })
       }
     }
-    if (itemAt(work2.resources, r, '328:8').alias !== null && itemAt(work2.resources, r, '328:44').number !== null) {
+    if (itemAt(work2.resources, r, '321:8').alias !== null && itemAt(work2.resources, r, '321:44').number !== null) {
       work2 = alter(work2, {
         resources: replaceAt(
           work2.resources,
           r,
-          alter(itemAt(work2.resources, r, '329:7'), { renamed: false }),
-          '329:7',
+          alter(itemAt(work2.resources, r, '322:7'), { renamed: false }),
+          '322:7',
         ),
       })
       work2 = alter(work2, {
-        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '330:7'), { alias: null }), '330:7'),
+        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '323:7'), { alias: null }), '323:7'),
       })
     }
   }
   work2 = given(
-    itemAt(work2.resources, r, '333:17').migration,
+    itemAt(work2.resources, r, '326:17').migration,
     it =>
       it !== null && (it.source === h &&
-        itemAt(work2.resources, r, '334:37').role === stopped &&
-        size(itemAt(work2.resources, r, '334:75').active) !== 0)
+        itemAt(work2.resources, r, '327:37').role === stopped &&
+        size(itemAt(work2.resources, r, '327:75').active) !== 0)
         ? withRole(work2, r, started)
         : work2,
   )
@@ -607,49 +603,49 @@ export function withState(work: Work_, r: number, h: number, onFail: string): Wo
 
 /**
  * Adds a resource's priority, plus 1 if it is promoted, to its node's total for priority-fencing-delay. A guest's resources
- * count for the node of its container. (spec/policy/history.mu:342)
+ * count for the node of its container. (spec/policy/history.mu:335)
  */
 export function withImportance(work: Work_, r: number, h: number): Work_ {
   let work2: Work_ = work
-  const resource = itemAt(work2.resources, r, '343:18')
+  const resource = itemAt(work2.resources, r, '336:18')
   if (resource.priority === 0) {
     return work2
   }
   const nodes = given(
     containerOf(work2, h),
-    it => it !== null ? itemAt(work2.resources, it, '346:16').active : List.of<number>(h),
+    it => it !== null ? itemAt(work2.resources, it, '339:16').active : List.of<number>(h),
   )
   for (const n of nodes.items) {
     work2 = alter(work2, {
       hosts: replaceAt(
         work2.hosts,
         n,
-        alter(itemAt(work2.hosts, n, '350:5'), {
+        alter(itemAt(work2.hosts, n, '343:5'), {
           importance: int(
-            int(itemAt(work2.hosts, n, '351:7').importance + resource.priority, '351:7') +
+            int(itemAt(work2.hosts, n, '344:7').importance + resource.priority, '344:7') +
               (resource.role === promoted ? 1 : 0),
-            '351:7',
+            '344:7',
           ),
         }),
-        '350:5',
+        '343:5',
       ),
     })
   }
   return work2
 }
 
-/** spec/policy/history.mu:355 */
+/** spec/policy/history.mu:348 */
 export function withRole(work: Work_, r: number, role: number): Work_ {
   let work2: Work_ = work
   work2 = alter(work2, {
-    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '355:52'), { role }), '355:52'),
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '348:52'), { role }), '348:52'),
   })
   return work2
 }
 
 /**
  * Marks a resource as probed on a node. For an anonymous instance, its ancestors are marked too.
- * (spec/policy/history.mu:358)
+ * (spec/policy/history.mu:351)
  */
 export function withProbe(work: Work_, r: number, h: number): Work_ {
   return nested(
@@ -659,18 +655,18 @@ export function withProbe(work: Work_, r: number, h: number): Work_ {
         resources: replaceAt(
           work2.resources,
           r,
-          alter(itemAt(work2.resources, r, '359:3'), {
-            probed: union(itemAt(work2.resources, r, '359:31').probed, setOf<number>([h])),
+          alter(itemAt(work2.resources, r, '352:3'), {
+            probed: union(itemAt(work2.resources, r, '352:31').probed, setOf<number>([h])),
           }),
-          '359:3',
+          '352:3',
         ),
       })
       work2 = given(
-        itemAt(work2.resources, r, '360:17').parent,
-        it => it !== null && !itemAt(work2.resources, r, '361:23').unique ? withProbe(work2, it, h) : work2,
+        itemAt(work2.resources, r, '353:17').parent,
+        it => it !== null && !itemAt(work2.resources, r, '354:23').unique ? withProbe(work2, it, h) : work2,
       )
       return work2
     },
-    '358:1',
+    '351:1',
   )
 }

@@ -86,24 +86,22 @@ export function ofPrimitive(given2: Work_, r: number): Work_ {
   if (itemAt(work.resources, r, '37:6').connects !== null || itemAt(work.resources, r, '37:44').device) {
     work = onRing(work, r)
   }
-  const c = itemAt(work.resources, r, '38:9').container
+  const c = itemAt(work.resources, r, '38:6').container
   if (c !== null) {
     work = insideOf(work, r, c)
-  } else {
-    // it runs on a node
-  }
-  return work.options.placement === 'ByScore' || size(itemAt(work.resources, r, '42:50').uses) === 0
+  } else {}
+  return work.options.placement === 'ByScore' || size(itemAt(work.resources, r, '39:50').uses) === 0
     ? work
     : makingRoom(work, r)
 }
 
 /**
  * For utilization, orders stops before a node's load_stopped pseudo-action, and starts and migrations after it.
- * (spec/policy/inner.mu:46)
+ * (spec/policy/inner.mu:43)
  */
 export function makingRoom(given2: Work_, r: number): Work_ {
   let work: Work_ = given2
-  for (const h of itemAt(given2.resources, r, '48:12').active.items) {
+  for (const h of itemAt(given2.resources, r, '45:12').active.items) {
     const made = unloaded(work, h)
     work = order(
       made.work,
@@ -113,7 +111,7 @@ export function makingRoom(given2: Work_, r: number): Work_ {
     )
   }
   for (const h2 of indices(given2.hosts).items) {
-    if (itemAt(itemAt(given2.resources, r, '53:8').scores, h2, '53:8') !== null) {
+    if (itemAt(itemAt(given2.resources, r, '50:8').scores, h2, '50:8') !== null) {
       const made2 = unloaded(work, h2)
       work = order(
         made2.work,
@@ -132,35 +130,34 @@ export function makingRoom(given2: Work_, r: number): Work_ {
   return work
 }
 
-/** Orders a group's pseudo-actions: stop, stopped, start, running. (spec/policy/inner.mu:63) */
+/** Orders a group's pseudo-actions: stop, stopped, start, running. (spec/policy/inner.mu:60) */
 export function ends(given2: Work_, r: number): Work_ {
   let work: Work_ = orderTasks(given2, r, 'Stop', r, 'Stopped', Bond$Blocks)
   work = orderTasks(work, r, 'Stopped', r, 'Start', Bond$After)
   return orderTasks(work, r, 'Start', r, 'Running', Bond$Blocks)
 }
 
-/** spec/policy/inner.mu:69 */
+/** spec/policy/inner.mu:66 */
 export function ofGroup(given2: Work_, r: number): Work_ {
   return nested(
     () => {
       let work: Work_ = ends(given2, r)
-      const promotable = itemAt(work.resources, topOf(work, r), '71:20').promotable
+      const promotable = itemAt(work.resources, topOf(work, r), '68:20').promotable
       let previous: number | null = null as number | null
       let lastActive: number | null = null as number | null
-      for (const m of itemAt(work.resources, r, '74:12').members.items) {
+      for (const m of itemAt(work.resources, r, '71:12').members.items) {
         work = withMember(within_(work, m), r, m, previous, promotable)
-        if (size(itemAt(work.resources, m, '76:8').active) !== 0) {
+        if (size(itemAt(work.resources, m, '73:8').active) !== 0) {
           matched: {
             if (previous !== null) {
               if (ordered(work, r) &&
-                size(itemAt(work.resources, previous, '78:44').active) === 0 &&
+                size(itemAt(work.resources, previous, '74:55').active) === 0 &&
                 lastActive !== null) {
                 work = orderTasks(work, m, 'Stop', lastActive ?? previous, 'Stop', Bond$After)
                 break matched
               }
             }
             {
-              // none was left out
               break matched
             }
           }
@@ -170,13 +167,13 @@ export function ofGroup(given2: Work_, r: number): Work_ {
       }
       return work
     },
-    '69:1',
+    '66:1',
   )
 }
 
 /**
  * Colocates member `m` with the `previous` member, and orders its actions between the pseudo-actions of group `r`.
- * (spec/policy/inner.mu:96)
+ * (spec/policy/inner.mu:85)
  */
 export function withMember(work: Work_, r: number, m: number, previous: number | null, promotable: boolean): Work_ {
   let work2: Work_ = work
@@ -208,22 +205,22 @@ export function withMember(work: Work_, r: number, m: number, previous: number |
   return work2
 }
 
-/** The implicit colocation of a group member with the previous member. (spec/policy/inner.mu:126) */
+/** The implicit colocation of a group member with the previous member. (spec/policy/inner.mu:115) */
 export function withNext(work: Work_, m: number, before2: number): Pull {
   return alter(together('it stays with its group', m, before2), {
     explicit: false,
-    influence: itemAt(work.resources, m, '127:85').critical,
+    influence: itemAt(work.resources, m, '116:85').critical,
   })
 }
 
 /**
  * Orders member `m` after the previous member `b` for start and promote, and before it for stop and demote.
- * (spec/policy/inner.mu:130)
+ * (spec/policy/inner.mu:119)
  */
 export function behind(given2: Work_, b: number, m: number, promotable: boolean): Work_ {
   let work: Work_ = orderTasks(given2, b, 'Start', m, 'Start', Bond$Implies$Blocks)
   work = orderTasks(work, m, 'Stop', b, 'Stop', Bond$After$Restarts)
-  if (size(itemAt(work.resources, m, '133:6').active) !== 0 && size(itemAt(work.resources, b, '133:41').active) === 0) {
+  if (size(itemAt(work.resources, m, '122:6').active) !== 0 && size(itemAt(work.resources, b, '122:41').active) === 0) {
     work = orderTasks(work, m, 'Stop', b, 'Start', Bond$Implied$Blocks)
   }
   if (!promotable) {
@@ -233,28 +230,28 @@ export function behind(given2: Work_, b: number, m: number, promotable: boolean)
   return orderTasks(work, m, 'Demote', b, 'Demote', Bond$After)
 }
 
-/** Orders a clone's pseudo-actions, and the actions of its instances between them. (spec/policy/inner.mu:142) */
+/** Orders a clone's pseudo-actions, and the actions of its instances between them. (spec/policy/inner.mu:131) */
 export function ofClone(given2: Work_, r: number): Work_ {
   return nested(
     () => {
       let work: Work_ = orderTasks(given2, r, 'Stopped', r, 'Start', Bond$After)
       work = orderTasks(work, r, 'Start', r, 'Running', Bond$Blocks)
       work = orderTasks(work, r, 'Stop', r, 'Stopped', Bond$Blocks)
-      const promotable = itemAt(work.resources, r, '146:20').promotable
+      const promotable = itemAt(work.resources, r, '135:20').promotable
       if (promotable) {
         work = orderTasks(work, r, 'Demoted', r, 'Stop', Bond$After)
         work = orderTasks(work, r, 'Running', r, 'Promote', Bond$Blocks)
       }
-      const members = itemAt(work.resources, r, '151:17').members
+      const members = itemAt(work.resources, r, '140:17').members
       for (const at2 of indices(members).items) {
-        const i = itemAt(members, at2, '153:13')
+        const i = itemAt(members, at2, '142:13')
         work = within_(work, i)
         work = orderTasks(work, r, 'Start', i, 'Start', Bond$Blocks$ShowsFirst)
         work = orderTasks(work, i, 'Start', r, 'Running', Bond$ShowsNext)
         work = orderTasks(work, r, 'Stop', i, 'Stop', Bond$ShowsFirst)
         work = orderTasks(work, i, 'Stop', r, 'Stopped', Bond$ShowsNext)
         if (ordered(work, r)) {
-          for (const later of drop(members, int(at2 + 1, '160:34')).items) {
+          for (const later of drop(members, int(at2 + 1, '149:34')).items) {
             work = orderTasks(work, i, 'Start', later, 'Start', Bond$After)
             work = orderTasks(work, later, 'Stop', i, 'Stop', Bond$After)
           }
@@ -262,13 +259,13 @@ export function ofClone(given2: Work_, r: number): Work_ {
       }
       return promotable ? ofPromotable(work, r) : work
     },
-    '142:1',
+    '131:1',
   )
 }
 
 /**
  * Orders the pseudo-actions of a promotable clone or bundle: demotion precedes start, and promotion comes last.
- * (spec/policy/inner.mu:170)
+ * (spec/policy/inner.mu:159)
  */
 export function turned(given2: Work_, r: number): Work_ {
   let work: Work_ = orderTasks(given2, r, 'Stopped', r, 'Promote', Bond$After)
@@ -278,24 +275,24 @@ export function turned(given2: Work_, r: number): Work_ {
   return orderTasks(work, r, 'Demote', r, 'Demoted', Bond$After)
 }
 
-/** spec/policy/inner.mu:178 */
+/** spec/policy/inner.mu:167 */
 export function ofBundle(work: Work_, r: number): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
-      for (const p of itemAt(work2.resources, r, '179:12').replicas.items) {
+      for (const p of itemAt(work2.resources, r, '168:12').replicas.items) {
         work2 = ofReplica(work2, r, p)
       }
       work2 = given(cloneIn(work2, r), it => it !== null ? aroundClone(work2, r, it) : work2)
       return work2
     },
-    '178:1',
+    '167:1',
   )
 }
 
 /**
  * Orders a replica's container between the bundle's pseudo-actions, and orders and colocates its IP address with it.
- * (spec/policy/inner.mu:187)
+ * (spec/policy/inner.mu:176)
  */
 export function ofReplica(given2: Work_, r: number, p: Replica): Work_ {
   return nested(
@@ -305,9 +302,7 @@ export function ofReplica(given2: Work_, r: number, p: Replica): Work_ {
       const i = p.instance
       if (i !== null) {
         work = orderTasks(work, r, 'Stop', i, 'Stop', Bond$ShowsFirst)
-      } else {
-        // nothing runs inside
-      }
+      } else {}
       work = orderTasks(work, r, 'Stop', container, 'Stop', Bond$ShowsFirst)
       work = orderTasks(work, container, 'Start', r, 'Running', Bond$ShowsNext)
       work = orderTasks(work, container, 'Stop', r, 'Stopped', Bond$ShowsNext)
@@ -316,18 +311,16 @@ export function ofReplica(given2: Work_, r: number, p: Replica): Work_ {
         work = orderTasks(within_(work, a), a, 'Start', container, 'Start', Bond$Blocks)
         work = orderTasks(work, container, 'Stop', a, 'Stop', Bond$Implied)
         work = pulled(work, alter(withNext(work, a, container), { influence: true, explicit: true }))
-      } else {
-        // it has none of its own
-      }
+      } else {}
       const c = p.connection
       if (c !== null) return within_(work, c)
       return work
     },
-    '187:1',
+    '176:1',
   )
 }
 
-/** Orders the pseudo-actions of a bundle's inner clone between those of the bundle. (spec/policy/inner.mu:212) */
+/** Orders the pseudo-actions of a bundle's inner clone between those of the bundle. (spec/policy/inner.mu:195) */
 export function aroundClone(given2: Work_, r: number, clone: number): Work_ {
   return nested(
     () => {
@@ -335,7 +328,7 @@ export function aroundClone(given2: Work_, r: number, clone: number): Work_ {
       work = orderTasks(work, clone, 'Running', r, 'Running', Bond$ShowsNext)
       work = orderTasks(work, r, 'Stop', clone, 'Stop', Bond$ShowsFirst)
       work = within_(orderTasks(work, clone, 'Stopped', r, 'Stopped', Bond$ShowsNext), clone)
-      if (!itemAt(work.resources, clone, '217:10').promotable) {
+      if (!itemAt(work.resources, clone, '200:10').promotable) {
         return work
       }
       work = orderTasks(
@@ -351,18 +344,18 @@ export function aroundClone(given2: Work_, r: number, clone: number): Work_ {
       work = orderTasks(work, r, 'Promote', clone, 'Promote', Bond$ShowsFirst)
       return orderTasks(work, clone, 'Promoted', r, 'Promoted', Bond$ShowsNext)
     },
-    '212:1',
+    '195:1',
   )
 }
 
 /**
  * Orders the promotions and demotions of instances between the clone's pseudo-actions, and in sequence if the clone is
- * `ordered`. (spec/policy/inner.mu:227)
+ * `ordered`. (spec/policy/inner.mu:210)
  */
 export function ofPromotable(given2: Work_, r: number): Work_ {
   let work: Work_ = turned(given2, r)
   let previous: number | null = null as number | null
-  for (const i of itemAt(work.resources, r, '230:12').members.items) {
+  for (const i of itemAt(work.resources, r, '213:12').members.items) {
     work = orderTasks(work, i, 'Demote', i, 'Promote', Bond$After)
     work = orderTasks(work, r, 'Promote', i, 'Promote', Bond$After)
     work = orderTasks(work, i, 'Promote', r, 'Promoted', Bond$After)
@@ -377,7 +370,6 @@ export function ofPromotable(given2: Work_, r: number): Work_ {
         }
       }
       {
-        // all at once
         break matched
       }
     }

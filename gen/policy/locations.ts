@@ -169,9 +169,7 @@ export function onBundle(work: Work_, bundle: number, l: Spot): Work_ {
         const a = p.address
         if (a !== null) {
           work2 = speaks(work2, a, l, true)
-        } else {
-          // it has none of its own
-        }
+        } else {}
       }
       work2 = given(
         cloneIn(work2, bundle),
@@ -185,36 +183,36 @@ export function onBundle(work: Work_, bundle: number, l: Spot): Work_ {
 
 /**
  * Applies a location to one resource, if the role matches: allows the nodes, adds the scores and sets the discovery mode.
- * (spec/policy/locations.mu:105)
+ * (spec/policy/locations.mu:102)
  */
 export function speaks(given2: Work_, r: number, l: Spot, addScores: boolean): Work_ {
-  if (l.role !== unknown_ && l.role !== itemAt(given2.resources, r, '106:38').next) {
+  if (l.role !== unknown_ && l.role !== itemAt(given2.resources, r, '103:38').next) {
     return given2
   }
   let work: Work_ = given2
-  const resource = itemAt(given2.resources, r, '108:18')
-  const hosts = new List<number>(indices(l.scores).items.filter(h => itemAt(l.scores, h, '109:51') !== null))
-  if (hosts.items.some(h2 => itemAt(resource.scores, h2, '111:25') === null)) {
+  const resource = itemAt(given2.resources, r, '105:18')
+  const hosts = new List<number>(indices(l.scores).items.filter(h => itemAt(l.scores, h, '106:51') !== null))
+  if (hosts.items.some(h2 => itemAt(resource.scores, h2, '108:25') === null)) {
     work = alter(work, {
       resources: replaceAt(
         work.resources,
         r,
-        alter(itemAt(work.resources, r, '112:5'), {
+        alter(itemAt(work.resources, r, '109:5'), {
           scores: new List<number | null>(
             indices(l.scores).items.map(
-              h3 => itemAt(resource.scores, h3, '113:10') === null && itemAt(l.scores, h3, '113:41') !== null
+              h3 => itemAt(resource.scores, h3, '110:10') === null && itemAt(l.scores, h3, '110:41') !== null
                 ? 0
-                : itemAt(resource.scores, h3, '113:79')
+                : itemAt(resource.scores, h3, '110:79')
             ),
           ),
         }),
-        '112:5',
+        '109:5',
       ),
     })
   }
   for (const h4 of hosts.items) {
-    if (addScores && itemAt(l.scores, h4, '118:22') !== 0) {
-      work = preferOne(work, r, h4, itemAt(l.scores, h4, '118:69') ?? 0, l.name)
+    if (addScores && itemAt(l.scores, h4, '115:22') !== 0) {
+      work = preferOne(work, r, h4, itemAt(l.scores, h4, '115:69') ?? 0, l.name)
     }
   }
   if (l.discovery === 'Always') {
@@ -233,8 +231,8 @@ export function speaks(given2: Work_, r: number, l: Spot, addScores: boolean): W
       resources: replaceAt(
         work.resources,
         r,
-        alter(itemAt(work.resources, r, '123:33'), { exclusive: true }),
-        '123:33',
+        alter(itemAt(work.resources, r, '120:33'), { exclusive: true }),
+        '120:33',
       ),
     })
   }
@@ -242,14 +240,14 @@ export function speaks(given2: Work_, r: number, l: Spot, addScores: boolean): W
     resources: replaceAt(
       work.resources,
       r,
-      alter(itemAt(work.resources, r, '124:3'), { discovery: merge(resource.discovery, raised) }),
-      '124:3',
+      alter(itemAt(work.resources, r, '121:3'), { discovery: merge(resource.discovery, raised) }),
+      '121:3',
     ),
   })
   return work
 }
 
-/** The precedence of discovery modes: the highest wins. (spec/policy/locations.mu:129) */
+/** The precedence of discovery modes: the highest wins. (spec/policy/locations.mu:126) */
 export function rank(d: Discovery): number {
   if (d === 'Always') return 0
   if (d === 'Never') return 1
@@ -258,15 +256,15 @@ export function rank(d: Discovery): number {
 
 /**
  * Adds resource-stickiness to the current node of each managed primitive that is active on exactly one node.
- * (spec/policy/locations.mu:136)
+ * (spec/policy/locations.mu:133)
  */
 export function withStickiness(work: Work_): Work_ {
   let work2: Work_ = work
   for (const r of indices(work2.resources).items) {
-    const resource = itemAt(work2.resources, r, '138:20')
+    const resource = itemAt(work2.resources, r, '135:20')
     if (size(resource.members) === 0 && resource.managed && resource.stickiness > 0 && size(resource.active) === 1) {
-      const h = itemAt(resource.active, 0, '140:15')
-      if (work2.options.symmetric || itemAt(resource.scores, h, '141:36') !== null) {
+      const h = itemAt(resource.active, 0, '137:15')
+      if (work2.options.symmetric || itemAt(resource.scores, h, '138:36') !== null) {
         work2 = preferOne(work2, r, h, resource.stickiness, 'stickiness')
       }
     }

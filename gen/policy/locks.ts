@@ -27,30 +27,28 @@ export function withLocks(work: Work_): Work_ {
   const lockLimit = work2.options.shutdownLock
   if (lockLimit !== null) {
     for (const r of indices(work2.resources).items) {
-      const resource = itemAt(work2.resources, r, '16:24')
+      const resource = itemAt(work2.resources, r, '15:22')
       const single = resource.sort === 'Primitive' && resource.number === null && resource.bundle === null
       if (single && !resource.device && resource.connects === null) {
         work2 = withLock(work2, r, lockLimit)
       }
     }
-  } else {
-    // resources move
-  }
+  } else {}
   return work2
 }
 
 /**
  * Locks a resource to the node of its recorded lock, or to its current node if that is shutting down. A recorded lock is cleared
- * when `lockLimit` seconds have passed or the resource is active again. (spec/policy/locks.mu:29)
+ * when `lockLimit` seconds have passed or the resource is active again. (spec/policy/locks.mu:26)
  */
 export function withLock(work: Work_, r: number, lockLimit: number): Work_ {
-  const resource = itemAt(work.resources, r, '30:18')
+  const resource = itemAt(work.resources, r, '27:18')
   const since = numberOf(get(resource.meta, '#locked-since')) ?? 0
-  const expired = size(resource.active) !== 0 || lockLimit > 0 && work.cib.now > int(since + lockLimit, '32:75')
+  const expired = size(resource.active) !== 0 || lockLimit > 0 && work.cib.now > int(since + lockLimit, '29:75')
   const h = first(
     new List<number>(
       indices(work.hosts).items.filter(
-        h2 => word(itemAt(work.hosts, h2, '37:18').attributes, '#uname', '') === word(resource.meta, '#locked-to', '')
+        h2 => word(itemAt(work.hosts, h2, '34:18').attributes, '#uname', '') === word(resource.meta, '#locked-to', '')
       ),
     ),
   )
@@ -58,8 +56,8 @@ export function withLock(work: Work_, r: number, lockLimit: number): Work_ {
   const h3 = first(resource.active)
   if (h3 !== null) {
     if (size(resource.active) === 1 &&
-      itemAt(work.hosts, h3, '42:52').shutdown &&
-      !itemAt(work.hosts, h3, '42:83').unclean) {
+      itemAt(work.hosts, h3, '39:52').shutdown &&
+      !itemAt(work.hosts, h3, '39:83').unclean) {
       return locked(work, r, h3)
     }
   }
@@ -68,11 +66,11 @@ export function withLock(work: Work_, r: number, lockLimit: number): Work_ {
   }
 }
 
-/** Bans a resource from all nodes except the one it is locked to. (spec/policy/locks.mu:50) */
+/** Bans a resource from all nodes except the one it is locked to. (spec/policy/locks.mu:47) */
 export function locked(work: Work_, r: number, lockNode: number): Work_ {
   let work2: Work_ = work
   work2 = alter(work2, {
-    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '51:3'), { lock: lockNode }), '51:3'),
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '48:3'), { lock: lockNode }), '48:3'),
   })
   for (const h of indices(work2.hosts).items) {
     if (h !== lockNode) {

@@ -75,11 +75,9 @@ export function announced(work: Work_, r: number, task: Task, begin: number | nu
     const pre = find(work2, r, notice(task, 'pre')) ?? begin
     const confirmed = find(work2, r, notice(task, 'confirmed-pre')) ?? begin
     work2 = tie(tie(work2, pre, confirmed, Bond$After), confirmed, begin, Bond$After)
-  } else {
-    // nobody can be told before
-  }
+  } else {}
   if (end !== null) {
-    const endTask = itemAt(work2.actions, end, '51:21').task
+    const endTask = itemAt(work2.actions, end, '47:19').task
     work2 = pseudo(pseudo(work2, r, notice(endTask, 'post'), end), r, notice(endTask, 'confirmed-post'), end)
     const post = find(work2, r, notice(endTask, 'post')) ?? end
     const confirmed2 = find(work2, r, notice(endTask, 'confirmed-post')) ?? end
@@ -88,16 +86,16 @@ export function announced(work: Work_, r: number, task: Task, begin: number | nu
         actions: replaceAt(
           work2.actions,
           one,
-          alter(itemAt(work2.actions, one, '56:9'), { priority: infinity }),
-          '56:9',
+          alter(itemAt(work2.actions, one, '52:7'), { priority: infinity }),
+          '52:7',
         ),
       })
       work2 = alter(work2, {
         actions: replaceAt(
           work2.actions,
           one,
-          alter(itemAt(work2.actions, one, '57:9'), { runnable: itemAt(work2.actions, end, '57:39').runnable }),
-          '57:9',
+          alter(itemAt(work2.actions, one, '53:7'), { runnable: itemAt(work2.actions, end, '53:37').runnable }),
+          '53:7',
         ),
       })
     }
@@ -111,19 +109,16 @@ export function announced(work: Work_, r: number, task: Task, begin: number | nu
         }
       }
       {
-        // there was none before
         break matched
       }
     }
-  } else {
-    // nobody is told after
-  }
+  } else {}
   return work2
 }
 
 /**
  * Orders the confirmed-post notification of one task before the pre notification of the next.
- * (spec/policy/notices.mu:70)
+ * (spec/policy/notices.mu:63)
  */
 export function betweenNotices(work: Work_, r: number, before2: Task, next: Task): Work_ {
   const a = find(work, r, notice(over(before2), 'confirmed-post'))
@@ -135,7 +130,7 @@ export function betweenNotices(work: Work_, r: number, before2: Task, next: Task
   return work
 }
 
-/** Notifies the clone's instances after fencing has implied the stop of `r`. (spec/policy/notices.mu:84) */
+/** Notifies the clone's instances after fencing has implied the stop of `r`. (spec/policy/notices.mu:77) */
 export function toldOfFencing(given2: Work_, r: number, fencing: number): Work_ {
   let work: Work_ = announced(given2, r, 'Stop', null, fencing)
   for (const one of leaves(work, topOf(work, r)).items) {
@@ -144,16 +139,16 @@ export function toldOfFencing(given2: Work_, r: number, fencing: number): Work_ 
   return work
 }
 
-/** Schedules the notify actions of the instances of every clone with notify=true. (spec/policy/notices.mu:93) */
+/** Schedules the notify actions of the instances of every clone with notify=true. (spec/policy/notices.mu:86) */
 export function withNotices(work: Work_): Work_ {
   let work2: Work_ = work
   for (const top of work2.top.items) {
     const r = cloneIn(work2, top) ?? top
-    if (itemAt(work2.resources, r, '96:8').sort === 'Clone' && itemAt(work2.resources, r, '96:44').notify) {
+    if (itemAt(work2.resources, r, '89:8').sort === 'Clone' && itemAt(work2.resources, r, '89:44').notify) {
       for (const task of List.of<Task>('Start', 'Stop').items) {
         work2 = told(work2, r, task, task, over(task))
       }
-      if (itemAt(work2.resources, r, '98:10').promotable) {
+      if (itemAt(work2.resources, r, '91:10').promotable) {
         for (const task2 of List.of<Task>('Promote', 'Demote').items) {
           work2 = told(work2, r, task2, task2, over(task2))
         }
@@ -163,45 +158,45 @@ export function withNotices(work: Work_): Work_ {
   return work2
 }
 
-/** The primitives within a resource. (spec/policy/notices.mu:106) */
+/** The primitives within a resource. (spec/policy/notices.mu:99) */
 export function leaves(work: Work_, r: number): List<number> {
   return nested(
     () => {
-      if (size(itemAt(work.resources, r, '107:6').members) === 0) {
+      if (size(itemAt(work.resources, r, '100:6').members) === 0) {
         return List.of<number>(r)
       }
       let all: List<number> = List.of<number>()
-      for (const m of itemAt(work.resources, r, '109:12').members.items) {
+      for (const m of itemAt(work.resources, r, '102:12').members.items) {
         all = concat(all, leaves(work, m))
       }
       return all
     },
-    '106:1',
+    '99:1',
   )
 }
 
 /**
  * Whether a resource will perform a task. A stop on an unclean node counts although it is unrunnable.
- * (spec/policy/notices.mu:114)
+ * (spec/policy/notices.mu:107)
  */
 export function doing(work: Work_, r: number, task: Task): boolean {
-  return itemAt(work.acts, r, '114:62').items.some(a => does(work, a, task))
+  return itemAt(work.acts, r, '107:62').items.some(a => does(work, a, task))
 }
 
-/** spec/policy/notices.mu:116 */
+/** spec/policy/notices.mu:109 */
 export function does(work: Work_, a: number, task: Task): boolean {
-  const action = itemAt(work.actions, a, '117:16')
+  const action = itemAt(work.actions, a, '110:16')
   return action.task === task &&
     !action.optional &&
     given(
       action.host,
-      it => it === null ? false : action.runnable || task === 'Stop' && itemAt(work.hosts, it, '123:56').unclean,
+      it => it === null ? false : action.runnable || task === 'Stop' && itemAt(work.hosts, it, '116:56').unclean,
     )
 }
 
 /**
  * Makes the notification pseudo-actions of a clone's `event` required or unrunnable if the event is.
- * (spec/policy/notices.mu:128)
+ * (spec/policy/notices.mu:121)
  */
 export function asEvent(given2: Work_, clone: number, event: Task, about: Task, moment: string): Work_ {
   let work: Work_ = given2
@@ -210,39 +205,35 @@ export function asEvent(given2: Work_, clone: number, event: Task, about: Task, 
     for (const m of List.of<string>(moment, moment === 'pre' ? 'confirmed-pre' : 'confirmed-post').items) {
       const a = find(given2, clone, notice(about, m))
       if (a !== null) {
-        if (!itemAt(work.actions, e, '135:20').optional) {
+        if (!itemAt(work.actions, e, '126:16').optional) {
           work = alter(work, {
             actions: replaceAt(
               work.actions,
               a,
-              alter(itemAt(work.actions, a, '135:47'), { optional: false }),
-              '135:47',
+              alter(itemAt(work.actions, a, '126:43'), { optional: false }),
+              '126:43',
             ),
           })
         }
-        if (!itemAt(work.actions, e, '136:20').runnable) {
+        if (!itemAt(work.actions, e, '127:16').runnable) {
           work = alter(work, {
             actions: replaceAt(
               work.actions,
               a,
-              alter(itemAt(work.actions, a, '136:47'), { runnable: false }),
-              '136:47',
+              alter(itemAt(work.actions, a, '127:43'), { runnable: false }),
+              '127:43',
             ),
           })
         }
-      } else {
-        // nobody announces it
-      }
+      } else {}
     }
-  } else {
-    // it does not do that
-  }
+  } else {}
   return work
 }
 
 /**
  * Schedules the notifications of one task of a clone. They are required if any instance performs the task.
- * (spec/policy/notices.mu:148)
+ * (spec/policy/notices.mu:135)
  */
 export function told(given2: Work_, clone: number, task: Task, begin: Task | null, end: Task): Work_ {
   let work: Work_ = asEvent(asEvent(given2, clone, task, task, 'pre'), clone, end, end, 'post')
@@ -258,11 +249,9 @@ export function told(given2: Work_, clone: number, task: Task, begin: Task | nul
       const a = find(work, clone, key)
       if (a !== null) {
         work = alter(work, {
-          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '160:20'), { optional: false }), '160:20'),
+          actions: replaceAt(work.actions, a, alter(itemAt(work.actions, a, '146:46'), { optional: false }), '146:46'),
         })
-      } else {
-        // nobody announces it
-      }
+      } else {}
     }
   }
   if (anyInstanceActs || task === 'Stop') {
@@ -275,17 +264,17 @@ export function told(given2: Work_, clone: number, task: Task, begin: Task | nul
 
 /**
  * Schedules the notifications of one primitive: on its active nodes for stop and demote, and otherwise on its assigned node. An
- * instance that stops gets no post-stop notification. (spec/policy/notices.mu:174)
+ * instance that stops gets no post-stop notification. (spec/policy/notices.mu:158)
  */
 export function hears(work: Work_, clone: number, r: number, task: Task, end: Task): Work_ {
   let work2: Work_ = work
-  const resource = itemAt(work2.resources, r, '175:18')
+  const resource = itemAt(work2.resources, r, '159:18')
   if (resource.role !== stopped && (task === 'Stop' || task === 'Demote')) {
     const stop = latest(work2, r, 'Stop', null)
-    const stopIsImplied: boolean = stop !== null ? itemAt(work2.actions, stop, '179:18').pseudo : false
-    const stays: boolean = stop !== null ? itemAt(work2.actions, stop, '183:18').optional : true
+    const stopIsImplied: boolean = stop !== null ? itemAt(work2.actions, stop, '163:18').pseudo : false
+    const stays: boolean = stop !== null ? itemAt(work2.actions, stop, '167:18').optional : true
     for (const h of resource.active.items) {
-      if (!(stopIsImplied && (itemAt(work2.hosts, h, '187:34').unclean || itemAt(work2.hosts, h, '187:59').renewed))) {
+      if (!(stopIsImplied && (itemAt(work2.hosts, h, '171:34').unclean || itemAt(work2.hosts, h, '171:59').renewed))) {
         work2 = hear(work2, clone, r, h, task, notice(task, 'pre'), notice(task, 'confirmed-pre'))
         if (task === 'Demote' || stays) {
           work2 = hear(work2, clone, r, h, task, notice(end, 'post'), notice(end, 'confirmed-post'))
@@ -302,14 +291,14 @@ export function hears(work: Work_, clone: number, r: number, task: Task, end: Ta
 
 /**
  * Whether `r` is to start on a remote or guest node whose connection cannot start, so that it cannot be notified.
- * (spec/policy/notices.mu:203)
+ * (spec/policy/notices.mu:187)
  */
 export function blockedByConnection(work: Work_, r: number, h: number): boolean {
-  const c = itemAt(work.hosts, h, '203:66').connection
+  const c = itemAt(work.hosts, h, '187:66').connection
   if (c !== null) {
     if (latest(work, r, 'Start', null) !== null) {
       const a = latest(work, c, 'Start', null)
-      if (a !== null) return !itemAt(work.actions, a, '205:20').runnable
+      if (a !== null) return !itemAt(work.actions, a, '189:20').runnable
       return false
     }
   }
@@ -320,12 +309,12 @@ export function blockedByConnection(work: Work_, r: number, h: number): boolean 
 
 /**
  * Schedules the notifications of a start or promotion. An instance that is itself starting gets no pre-start notification.
- * (spec/policy/notices.mu:212)
+ * (spec/policy/notices.mu:196)
  */
 export function comes(given2: Work_, clone: number, r: number, h: number, task: Task, end: Task): Work_ {
   const alreadyStarted: boolean = given(
     latest(given2, r, 'Start', null),
-    it => it !== null ? itemAt(given2.actions, it, '214:16').optional : true,
+    it => it !== null ? itemAt(given2.actions, it, '198:16').optional : true,
   )
   if (blockedByConnection(given2, r, h)) {
     return given2
@@ -338,7 +327,7 @@ export function comes(given2: Work_, clone: number, r: number, h: number, task: 
 
 /**
  * Schedules one notify action on `h`, between the pseudo-actions `triggerKey` and `confirmKey`. Recurring monitors wait for the
- * confirmation of a post notification. (spec/policy/notices.mu:227)
+ * confirmation of a post notification. (spec/policy/notices.mu:211)
  */
 export function hear(
   work: Work_,
@@ -352,20 +341,20 @@ export function hear(
   let work2: Work_ = work
   const a = find(work2, clone, triggerKey) ?? -1
   const b = find(work2, clone, confirmKey) ?? -1
-  if (a < 0 || b < 0 || !itemAt(work2.hosts, h, '230:28').online) {
+  if (a < 0 || b < 0 || !itemAt(work2.hosts, h, '214:28').online) {
     return work2
   }
-  if (itemAt(work2.actions, a, '231:6').runnable) {
-    const made = act(work2, r, alter(triggerKey, { about: task }), h, itemAt(work2.actions, a, '232:77').optional)
+  if (itemAt(work2.actions, a, '215:6').runnable) {
+    const made = act(work2, r, alter(triggerKey, { about: task }), h, itemAt(work2.actions, a, '216:77').optional)
     work2 = tie(tie(made.work, a, made.action, Bond$After), made.action, b, Bond$After)
-    if (itemAt(work2.actions, made.action, '234:8').occasion === null) {
+    if (itemAt(work2.actions, made.action, '218:8').occasion === null) {
       const key = made.action
       work2 = alter(work2, {
         actions: replaceAt(
           work2.actions,
           key,
-          alter(itemAt(work2.actions, key, '235:7'), { occasion: triggerKey.about }),
-          '235:7',
+          alter(itemAt(work2.actions, key, '219:7'), { occasion: triggerKey.about }),
+          '219:7',
         ),
       })
     }
@@ -375,8 +364,8 @@ export function hear(
         actions: replaceAt(
           work2.actions,
           key2,
-          alter(itemAt(work2.actions, key2, '237:38'), { priority: infinity }),
-          '237:38',
+          alter(itemAt(work2.actions, key2, '221:38'), { priority: infinity }),
+          '221:38',
         ),
       })
     }
@@ -384,8 +373,8 @@ export function hear(
   if (triggerKey.moment !== 'post') {
     return work2
   }
-  for (const m of itemAt(work2.acts, r, '240:12').items) {
-    if (itemAt(work2.actions, m, '241:8').key.interval > 0 && itemAt(work2.actions, m, '241:45').task !== 'Cancel') {
+  for (const m of itemAt(work2.acts, r, '224:12').items) {
+    if (itemAt(work2.actions, m, '225:8').key.interval > 0 && itemAt(work2.actions, m, '225:45').task !== 'Cancel') {
       work2 = tie(work2, b, m, Bond$After)
     }
   }

@@ -452,21 +452,20 @@ export function forgiven(given2: Reading_): Reading_ {
  */
 export function withoutConnection(given2: Reading_): Reading_ {
   let work: Work_ = given2.work
-  const c = itemAt(work.hosts, given2.h, '243:9').connection
+  const c = itemAt(work.hosts, given2.h, '243:6').connection
   matched: {
     if (c !== null) {
-      if (itemAt(work.resources, c, '244:19').managed) {
+      if (itemAt(work.resources, c, '243:52').managed) {
         work = alter(work, {
-          resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '245:7'), { failed: true }), '245:7'),
+          resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '244:5'), { failed: true }), '244:5'),
         })
         work = alter(work, {
-          resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '246:7'), { stops: true }), '246:7'),
+          resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '245:5'), { stops: true }), '245:5'),
         })
         break matched
       }
     }
     {
-      // nobody connects to it
       break matched
     }
   }
@@ -475,7 +474,7 @@ export function withoutConnection(given2: Reading_): Reading_ {
 
 /**
  * Applies a failed operation. With on-fail=ignore it counts as a success. A hard error bans the resource from the node, and a
- * fatal error bans it from all nodes. (spec/policy/outcomes.mu:255)
+ * fatal error bans it from all nodes. (spec/policy/outcomes.mu:252)
  */
 export function failed(given2: Reading_, o: Outcome, status: number, code: number): Reading_ {
   return nested(
@@ -493,8 +492,8 @@ export function failed(given2: Reading_, o: Outcome, status: number, code: numbe
             resources: replaceAt(
               reading.work.resources,
               key,
-              alter(itemAt(reading.work.resources, key, '262:5'), { ignoresFailures: true }),
-              '262:5',
+              alter(itemAt(reading.work.resources, key, '259:5'), { ignoresFailures: true }),
+              '259:5',
             ),
           }),
         })
@@ -520,13 +519,13 @@ export function failed(given2: Reading_, o: Outcome, status: number, code: numbe
       }
       return reading2
     },
-    '255:1',
+    '252:1',
   )
 }
 
 /**
  * Records a failure and its remedy, and sets the current and next role accordingly. A failed stop bans the resource from the
- * node. (spec/policy/outcomes.mu:282)
+ * node. (spec/policy/outcomes.mu:279)
  */
 export function withFailure(given2: Reading_, o: Outcome, code: number, remedy: string): Reading_ {
   let reading: Reading_ = alter(given2, {
@@ -551,8 +550,8 @@ export function withFailure(given2: Reading_, o: Outcome, code: number, remedy: 
           resources: replaceAt(
             reading.work.resources,
             r,
-            alter(itemAt(reading.work.resources, r, '298:30'), { next: stopped }),
-            '298:30',
+            alter(itemAt(reading.work.resources, r, '295:30'), { next: stopped }),
+            '295:30',
           ),
         }),
       })
@@ -562,19 +561,19 @@ export function withFailure(given2: Reading_, o: Outcome, code: number, remedy: 
   }
   if (isProbe(o) && code === notInstalled) {
     reading = withRole(reading, stopped)
-  } else if (itemAt(reading.work.resources, r, '304:13').role < started) {
+  } else if (itemAt(reading.work.resources, r, '301:13').role < started) {
     reading = running(reading)
   }
-  const pauses = remedy === 'reset' && itemAt(reading.work.resources, r, '307:38').pause > 0
+  const pauses = remedy === 'reset' && itemAt(reading.work.resources, r, '304:38').pause > 0
   const after: number = pauses ? stopped : roleAfter(o.task, remedy)
-  if (after !== started && itemAt(reading.work.resources, r, '309:27').next < after) {
+  if (after !== started && itemAt(reading.work.resources, r, '306:27').next < after) {
     reading = alter(reading, {
       work: alter(reading.work, {
         resources: replaceAt(
           reading.work.resources,
           r,
-          alter(itemAt(reading.work.resources, r, '310:5'), { next: after }),
-          '310:5',
+          alter(itemAt(reading.work.resources, r, '307:5'), { next: after }),
+          '307:5',
         ),
       }),
     })

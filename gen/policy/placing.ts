@@ -132,44 +132,42 @@ export function taken(work: Work_, r: number): Work_ {
       for (const m of itemAt(work2.resources, r, '55:12').members.items) {
         work2 = taken(work2, m)
       }
-      const h = itemAt(work2.resources, r, '56:9').place
+      const h = itemAt(work2.resources, r, '56:6').place
       if (h !== null) {
         work2 = alter(work2, {
           hosts: replaceAt(
             work2.hosts,
             h,
-            alter(itemAt(work2.hosts, h, '58:7'), { load: int(itemAt(work2.hosts, h, '58:29').load - 1, '58:29') }),
-            '58:7',
+            alter(itemAt(work2.hosts, h, '57:5'), { load: int(itemAt(work2.hosts, h, '57:27').load - 1, '57:27') }),
+            '57:5',
           ),
         })
-        for (const [attribute, amount] of pairs(itemAt(work2.resources, r, '59:32').uses)) {
+        for (const [attribute, amount] of pairs(itemAt(work2.resources, r, '58:30').uses)) {
           work2 = alter(work2, {
             hosts: replaceAt(
               work2.hosts,
               h,
-              alter(itemAt(work2.hosts, h, '60:9'), {
+              alter(itemAt(work2.hosts, h, '59:7'), {
                 free: put(
-                  itemAt(work2.hosts, h, '60:9').free,
+                  itemAt(work2.hosts, h, '59:7').free,
                   attribute,
-                  int((get(itemAt(work2.hosts, h, '60:47').free, attribute) ?? 0) + amount, '60:42'),
+                  int((get(itemAt(work2.hosts, h, '59:45').free, attribute) ?? 0) + amount, '59:40'),
                 ),
               }),
-              '60:9',
+              '59:7',
             ),
           })
         }
-      } else {
-        // it has none
-      }
+      } else {}
       work2 = alter(work2, {
-        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '65:3'), { place: null }), '65:3'),
+        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '62:3'), { place: null }), '62:3'),
       })
       work2 = alter(work2, {
         resources: replaceAt(
           work2.resources,
           r,
-          alter(itemAt(work2.resources, r, '66:3'), { assigned: false }),
-          '66:3',
+          alter(itemAt(work2.resources, r, '63:3'), { assigned: false }),
+          '63:3',
         ),
       })
       return work2
@@ -178,60 +176,60 @@ export function taken(work: Work_, r: number): Work_ {
   )
 }
 
-/** spec/policy/placing.mu:71 */
+/** spec/policy/placing.mu:68 */
 export function anyBlocked(work: Work_, r: number): boolean {
   return nested(
     () => {
-      return itemAt(work.resources, r, '72:3').blocked ||
-        itemAt(work.resources, r, '72:44').members.items.some(m => anyBlocked(work, m))
+      return itemAt(work.resources, r, '69:3').blocked ||
+        itemAt(work.resources, r, '69:44').members.items.some(m => anyBlocked(work, m))
     },
-    '71:1',
+    '68:1',
   )
 }
 
 /**
  * The single node of a resource: its current node if `useCurrent`, and otherwise its assigned node.
- * (spec/policy/placing.mu:75)
+ * (spec/policy/placing.mu:72)
  */
 export function wholePlace(work: Work_, r: number, useCurrent: boolean): number | null {
   return useCurrent ? placeNow(work, r) : placeOf(work, r)
 }
 
-/** spec/policy/placing.mu:77 */
+/** spec/policy/placing.mu:74 */
 export function placeNow(work: Work_, r: number): number | null {
   const all = activeOn(work, r)
   return size(all) === 1 ? first(all) : null
 }
 
-/** spec/policy/placing.mu:82 */
+/** spec/policy/placing.mu:79 */
 export function activeOn(work: Work_, r: number): SortedSet<number> {
   return nested(
     () => {
-      let all: SortedSet<number> = size(itemAt(work.resources, r, '83:26').members) === 0
-        ? toSet(itemAt(work.resources, r, '83:69').active)
+      let all: SortedSet<number> = size(itemAt(work.resources, r, '80:26').members) === 0
+        ? toSet(itemAt(work.resources, r, '80:69').active)
         : emptySet<number>()
-      for (const m of itemAt(work.resources, r, '84:12').members.items) {
+      for (const m of itemAt(work.resources, r, '81:12').members.items) {
         all = union(all, activeOn(work, m))
       }
       return all
     },
-    '82:1',
+    '79:1',
   )
 }
 
 /**
  * The instance of a clone or bundle that shares a node with `r`. If `r` has no single node, its allowed nodes are tried, best
- * first. `useCurrent` selects current nodes and roles instead of assigned ones. (spec/policy/placing.mu:90)
+ * first. `useCurrent` selects current nodes and roles instead of assigned ones. (spec/policy/placing.mu:87)
  */
 export function compatible(work: Work_, r: number, clone: number, role: number, useCurrent: boolean): number | null {
-  const isBundle = itemAt(work.resources, clone, '92:18').sort === 'Bundle'
+  const isBundle = itemAt(work.resources, clone, '89:18').sort === 'Bundle'
   const place: number | null = (isBundle
     ? seat(work, wholePlace(work, r, useCurrent))
     : wholePlace(work, r, useCurrent)) as number | null
   if (place !== null) {
     return instanceAt(work, clone, place ?? 0, role, useCurrent)
   }
-  const scores = itemAt(work.resources, r, '95:16').scores
+  const scores = itemAt(work.resources, r, '92:16').scores
   let found: number | null = null as number | null
   for (const h of ranked(work, scores).items) {
     if (found === null) {
@@ -243,7 +241,7 @@ export function compatible(work: Work_, r: number, clone: number, role: number, 
 
 /**
  * The first unblocked instance on node `h` that has the role; `unknown` matches any role.
- * (spec/policy/placing.mu:106)
+ * (spec/policy/placing.mu:103)
  */
 export function instanceAt(work: Work_, clone: number, h: number, role: number, useCurrent: boolean): number | null {
   return first(
@@ -257,15 +255,15 @@ export function instanceAt(work: Work_, clone: number, h: number, role: number, 
   )
 }
 
-/** The allowed nodes, best first. (spec/policy/placing.mu:118) */
+/** The allowed nodes, best first. (spec/policy/placing.mu:115) */
 export function ranked(work: Work_, scores: List<number | null>): List<number> {
   return new List<number>(
     sortBy(
-      indices(scores).items.filter(h => itemAt(scores, h, '122:11') !== null),
+      indices(scores).items.filter(h => itemAt(scores, h, '119:11') !== null),
       h => [
-        available(itemAt(work.hosts, h, '123:21')) ? negate(itemAt(scores, h, '123:43') ?? 0) : infinity,
+        available(itemAt(work.hosts, h, '120:21')) ? negate(itemAt(scores, h, '120:43') ?? 0) : infinity,
         crowd(work, h),
-        itemAt(work.hosts, h, '123:90').name,
+        itemAt(work.hosts, h, '120:90').name,
       ],
     ),
   )
@@ -273,28 +271,28 @@ export function ranked(work: Work_, scores: List<number | null>): List<number> {
 
 /**
  * The sort key for nodes with equal scores: more free capacity first (balanced only), then fewer resources (except minimal).
- * (spec/policy/placing.mu:127)
+ * (spec/policy/placing.mu:124)
  */
 export function crowd(work: Work_, h: number): List<number> {
   const it = work.options.placement
   if (it === 'Minimal') return List.of<number>()
   if (it === 'Balanced') return List.of<number>(
-    size(new List<Host>(work.hosts.items.filter(o => roomier(o, itemAt(work.hosts, h, '129:61'))))),
-    itemAt(work.hosts, h, '129:79').load,
+    size(new List<Host>(work.hosts.items.filter(o => roomier(o, itemAt(work.hosts, h, '126:61'))))),
+    itemAt(work.hosts, h, '126:79').load,
   )
-  return List.of<number>(itemAt(work.hosts, h, '130:9').load)
+  return List.of<number>(itemAt(work.hosts, h, '127:9').load)
 }
 
 /**
  * Whether `one` has more free capacity than `other`, by a majority of the utilization attributes in which they differ.
- * (spec/policy/placing.mu:134)
+ * (spec/policy/placing.mu:131)
  */
 export function roomier(one: Host, other: Host): boolean {
   let more: number = 0
   for (const attribute of union(keysOf(one.free), keysOf(other.free)).items) {
     const a = get(one.free, attribute) ?? 0
     const b = get(other.free, attribute) ?? 0
-    more = a > b ? int(more + 1, '139:27') : a < b ? int(more - 1, '139:55') : more
+    more = a > b ? int(more + 1, '136:27') : a < b ? int(more - 1, '136:55') : more
   }
   return more > 0
 }

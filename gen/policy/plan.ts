@@ -22,7 +22,7 @@ const { itemAt, nested, replaceAt } = partialOps(file)
 
 /**
  * A summary of the required actions of a collective's instances. `runs` means that one is currently active.
- * (spec/policy/plan.mu:65)
+ * (spec/policy/plan.mu:59)
  */
 export type Doings = Rec & {
   readonly starts: boolean
@@ -105,16 +105,14 @@ export function ofBundle(work: Work_, r: number): Work_ {
         for (const part of List.of<number | null>(p.address, p.container, p.connection).items) {
           if (part !== null) {
             work2 = plan(work2, part)
-          } else {
-            // it has none
-          }
+          } else {}
         }
       }
       work2 = ofClone(work2, r)
       const c = cloneIn(work2, r)
       if (c !== null) {
         work2 = plan(work2, c)
-        if (itemAt(work2.resources, c, '52:10').promotable) {
+        if (itemAt(work2.resources, c, '48:8').promotable) {
           for (const task of List.of<Task>('Promote', 'Promoted', 'Demote', 'Demoted').items) {
             const made = event(work2, r, task, true, true)
             work2 = made.work
@@ -124,27 +122,25 @@ export function ofBundle(work: Work_, r: number): Work_ {
                 actions: replaceAt(
                   work2.actions,
                   key,
-                  alter(itemAt(work2.actions, key, '56:52'), { priority: infinity }),
-                  '56:52',
+                  alter(itemAt(work2.actions, key, '52:50'), { priority: infinity }),
+                  '52:50',
                 ),
               })
             }
           }
         }
-      } else {
-        // nothing that the cluster knows of runs inside
-      }
+      } else {}
       return work2
     },
     '39:1',
   )
 }
 
-/** spec/policy/plan.mu:67 */
+/** spec/policy/plan.mu:61 */
 export function doings(work: Work_, r: number): Doings {
   return nested(
     () => {
-      if (size(itemAt(work.resources, r, '68:6').members) === 0) {
+      if (size(itemAt(work.resources, r, '62:6').members) === 0) {
         return doingsOf(work, r)
       }
       const all = new List<Doings>(instancesIn(work, r).items.map(m => doings(work, m)))
@@ -157,15 +153,15 @@ export function doings(work: Work_, r: number): Doings {
         demotes: all.items.some(d6 => d6.demotes),
       })
     },
-    '67:1',
+    '61:1',
   )
 }
 
-/** spec/policy/plan.mu:80 */
+/** spec/policy/plan.mu:74 */
 export function doingsOf(work: Work_, r: number): Doings {
   const needed = new List<Action>(
-    itemAt(work.acts, r, '81:42').items.filter(a => !itemAt(work.actions, a, '81:65').optional).map(
-      a => itemAt(work.actions, a, '81:17')
+    itemAt(work.acts, r, '75:42').items.filter(a => !itemAt(work.actions, a, '75:65').optional).map(
+      a => itemAt(work.actions, a, '75:17')
     ),
   )
   const starts = needed.items.some(a2 => a2.task === 'Start' && a2.runnable)
@@ -174,7 +170,7 @@ export function doingsOf(work: Work_, r: number): Doings {
     starts,
     stops,
     restarts: starts && stops,
-    runs: size(itemAt(work.resources, r, '88:11').active) !== 0,
+    runs: size(itemAt(work.resources, r, '82:11').active) !== 0,
     promotes: needed.items.some(a4 => a4.task === 'Promote'),
     demotes: needed.items.some(a5 => a5.task === 'Demote'),
   })
@@ -182,7 +178,7 @@ export function doingsOf(work: Work_, r: number): Doings {
 
 /**
  * Creates the start and stop pseudo-actions of a clone or bundle, required if an instance starts or stops, and their
- * notifications. (spec/policy/plan.mu:96)
+ * notifications. (spec/policy/plan.mu:90)
  */
 export function ofClone(given2: Work_, r: number): Work_ {
   const d = doings(given2, r)
@@ -193,35 +189,30 @@ export function ofClone(given2: Work_, r: number): Work_ {
   let work: Work_ = stopped.work
   const key = started.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '103:3'), { priority: infinity }), '103:3'),
+    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '97:3'), { priority: infinity }), '97:3'),
   })
   const key2 = stopped.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '104:3'), { priority: infinity }), '104:3'),
+    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '98:3'), { priority: infinity }), '98:3'),
   })
   if (!d.restarts) {
     const key3 = stop.action
     work = alter(work, {
-      actions: replaceAt(
-        work.actions,
-        key3,
-        alter(itemAt(work.actions, key3, '105:23'), { migratable: true }),
-        '105:23',
-      ),
+      actions: replaceAt(work.actions, key3, alter(itemAt(work.actions, key3, '99:23'), { migratable: true }), '99:23'),
     })
   }
-  const notify = itemAt(work.resources, r, '106:16').notify && itemAt(work.resources, r, '106:45').sort === 'Clone'
+  const notify = itemAt(work.resources, r, '100:16').notify && itemAt(work.resources, r, '100:45').sort === 'Clone'
   if (notify) {
     work = announced(work, r, 'Start', start.action, started.action)
     work = announced(work, r, 'Stop', stop.action, stopped.action)
     work = betweenNotices(work, r, 'Stop', 'Start')
   }
-  return itemAt(work.resources, r, '112:13').promotable ? ofPromotable(work, r, d) : work
+  return itemAt(work.resources, r, '106:13').promotable ? ofPromotable(work, r, d) : work
 }
 
 /**
  * Creates the promote and demote pseudo-actions and their notifications, and resets the instances' priorities.
- * (spec/policy/plan.mu:116)
+ * (spec/policy/plan.mu:110)
  */
 export function ofPromotable(given2: Work_, r: number, d: Doings): Work_ {
   const promote = event(given2, r, 'Promote', !d.promotes, true)
@@ -231,23 +222,23 @@ export function ofPromotable(given2: Work_, r: number, d: Doings): Work_ {
   let work: Work_ = demoted.work
   const key = promoted.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '122:3'), { priority: infinity }), '122:3'),
+    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '116:3'), { priority: infinity }), '116:3'),
   })
   const key2 = demoted.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '123:3'), { priority: infinity }), '123:3'),
+    actions: replaceAt(work.actions, key2, alter(itemAt(work.actions, key2, '117:3'), { priority: infinity }), '117:3'),
   })
-  for (const i of itemAt(work.resources, r, '124:12').members.items) {
+  for (const i of itemAt(work.resources, r, '118:12').members.items) {
     work = alter(work, {
       resources: replaceAt(
         work.resources,
         i,
-        alter(itemAt(work.resources, i, '124:40'), { priority: itemAt(work.resources, r, '124:70').priority }),
-        '124:40',
+        alter(itemAt(work.resources, i, '118:40'), { priority: itemAt(work.resources, r, '118:70').priority }),
+        '118:40',
       ),
     })
   }
-  if (!itemAt(work.resources, r, '125:10').notify) {
+  if (!itemAt(work.resources, r, '119:10').notify) {
     return work
   }
   work = announced(work, r, 'Promote', promote.action, promoted.action)

@@ -174,9 +174,7 @@ export function inBundle(work: Work_, bundle: number, h: number): Work_ {
         const a = p.address
         if (a !== null) {
           work2 = probe(work2, a, h)
-        } else {
-          // it has none of its own
-        }
+        } else {}
         const i = p.instance
         matched: {
           if (i !== null) {
@@ -186,7 +184,6 @@ export function inBundle(work: Work_, bundle: number, h: number): Work_ {
             }
           }
           {
-            // it runs elsewhere
             break matched
           }
         }
@@ -194,9 +191,7 @@ export function inBundle(work: Work_, bundle: number, h: number): Work_ {
         const c = p.connection
         if (c !== null) {
           work2 = afterContainer(probe(work2, c, h), p.container, c, h)
-        } else {
-          // nothing runs inside
-        }
+        } else {}
       }
       return work2
     },
@@ -206,7 +201,7 @@ export function inBundle(work: Work_, bundle: number, h: number): Work_ {
 
 /**
  * If only one replica may run per node, orders the probe of a container before the starts of the others on that node.
- * (spec/policy/probes.mu:101)
+ * (spec/policy/probes.mu:92)
  */
 export function apart(given2: Work_, bundle: number, container: number, h: number): Work_ {
   if (perNode(given2, bundle) > 1 || size(those(given2, container, plain('Monitor'), h)) === 0) {
@@ -221,7 +216,7 @@ export function apart(given2: Work_, bundle: number, container: number, h: numbe
   return work
 }
 
-/** Orders the probe of a replica's connection after the start of its container. (spec/policy/probes.mu:115) */
+/** Orders the probe of a replica's connection after the start of its container. (spec/policy/probes.mu:106) */
 export function afterContainer(given2: Work_, container: number, connection: number, h: number): Work_ {
   let work: Work_ = given2
   for (const a of those(given2, connection, plain('Monitor'), h).items) {
@@ -237,39 +232,39 @@ export function afterContainer(given2: Work_, container: number, connection: num
 
 /**
  * The one instance of an anonymous clone to probe on a node: one already probed there, one assigned there, or the first.
- * (spec/policy/probes.mu:127)
+ * (spec/policy/probes.mu:118)
  */
 export function anyInstance(work: Work_, clone: number, h: number): number {
-  const all = itemAt(work.resources, clone, '128:13').members
+  const all = itemAt(work.resources, clone, '119:13').members
   const seen = first(new List<number>(all.items.filter(i => probedOn(work, i, h))))
-  return seen ?? first(new List<number>(all.items.filter(i2 => placeOf(work, i2) === h))) ?? itemAt(all, 0, '130:79')
+  return seen ?? first(new List<number>(all.items.filter(i2 => placeOf(work, i2) === h))) ?? itemAt(all, 0, '121:79')
 }
 
-/** spec/policy/probes.mu:133 */
+/** spec/policy/probes.mu:124 */
 export function probedOn(work: Work_, r: number, h: number): boolean {
   return nested(
     () => {
-      return size(itemAt(work.resources, r, '134:6').members) === 0
-        ? has(itemAt(work.resources, r, '134:48').probed, h)
-        : itemAt(work.resources, r, '135:20').members.items.some(m => probedOn(work, m, h))
+      return size(itemAt(work.resources, r, '125:6').members) === 0
+        ? has(itemAt(work.resources, r, '125:48').probed, h)
+        : itemAt(work.resources, r, '126:20').members.items.some(m => probedOn(work, m, h))
     },
-    '133:1',
+    '124:1',
   )
 }
 
 /**
  * Whether a primitive needs no probe on a node, because its state is known, it cannot run there, or discovery is disabled.
- * (spec/policy/probes.mu:138)
+ * (spec/policy/probes.mu:129)
  */
 export function known(work: Work_, r: number, h: number): boolean {
-  const resource = itemAt(work.resources, r, '139:18')
-  const discovery = get(resource.discovery, h) ?? (itemAt(work.hosts, h, '140:53').closed ? 'Never' : 'Always')
-  const exclusive = resource.exclusive || itemAt(work.resources, topOf(work, r), '141:41').exclusive
+  const resource = itemAt(work.resources, r, '130:18')
+  const discovery = get(resource.discovery, h) ?? (itemAt(work.hosts, h, '131:53').closed ? 'Never' : 'Always')
+  const exclusive = resource.exclusive || itemAt(work.resources, topOf(work, r), '132:41').exclusive
   const needsClusterNode = resource.device || resource.connects !== null
-  if (needsClusterNode && !isOnRing(itemAt(work.hosts, h, '143:40'))) {
+  if (needsClusterNode && !isOnRing(itemAt(work.hosts, h, '134:40'))) {
     return true
   }
-  if (itemAt(work.hosts, h, '144:6').reach === 'Guest' && connectionTo(work, r) !== null) {
+  if (itemAt(work.hosts, h, '135:6').reach === 'Guest' && connectionTo(work, r) !== null) {
     return true
   }
   const inside = resource.container !== null && resource.connects === null
@@ -282,24 +277,24 @@ export function known(work: Work_, r: number, h: number): boolean {
 
 /**
  * Probes a primitive, unless the node is a guest that is stopped or will stop. The resource's start then waits for the
- * container's probe or stop instead. (spec/policy/probes.mu:152)
+ * container's probe or stop instead. (spec/policy/probes.mu:143)
  */
 export function probeIn(given2: Work_, r: number, h: number): Work_ {
   const c = containerOf(given2, h)
   if (c === null) return probeOne(given2, r, h)
-  return itemAt(given2.resources, c, '155:8').role === stopped
+  return itemAt(given2.resources, c, '146:8').role === stopped
     ? behindProbe(given2, c, topOf(given2, r))
     : ends(given2, c, h) ? orderTasks(given2, c, 'Stop', topOf(given2, r), 'Start', Bond$After) : probeOne(given2, r, h)
 }
 
 /**
  * Orders the start of `r` after the probe of a container whose state on its assigned node is unknown.
- * (spec/policy/probes.mu:161)
+ * (spec/policy/probes.mu:152)
  */
 export function behindProbe(work: Work_, container: number, r: number): Work_ {
-  const h = itemAt(work.resources, container, '161:66').place
+  const h = itemAt(work.resources, container, '152:66').place
   if (h !== null) {
-    if (!has(itemAt(work.resources, container, '162:26').probed, h)) {
+    if (!has(itemAt(work.resources, container, '153:26').probed, h)) {
       return orderTasks(work, container, 'Monitor', r, 'Start', Bond$After)
     }
   }
@@ -310,16 +305,16 @@ export function behindProbe(work: Work_, container: number, r: number): Work_ {
 
 /**
  * Whether the guest node `h` will stop in this transition, because it or its container `c` fails, stops or moves.
- * (spec/policy/probes.mu:167)
+ * (spec/policy/probes.mu:158)
  */
 export function ends(work: Work_, c: number, h: number): boolean {
-  const container = itemAt(work.resources, c, '168:19')
+  const container = itemAt(work.resources, c, '159:19')
   const moves: boolean = given(
     container.place,
     it => it !== null ? container.role > stopped && !includes(container.active, it) : false,
   )
-  return itemAt(work.hosts, h, '173:10').renewed ||
-    itemAt(work.hosts, h, '173:35').unclean ||
+  return itemAt(work.hosts, h, '164:10').renewed ||
+    itemAt(work.hosts, h, '164:35').unclean ||
     container.failed ||
     container.next === stopped ||
     moves
@@ -327,21 +322,21 @@ export function ends(work: Work_, c: number, h: number): boolean {
 
 /**
  * Creates a probe, and orders it before the start and reload of the resource or its clone. An unrunnable probe blocks the start,
- * unless the resource or clone is already active. (spec/policy/probes.mu:178)
+ * unless the resource or clone is already active. (spec/policy/probes.mu:169)
  */
 export function probeOne(given2: Work_, r: number, h: number): Work_ {
   const made = act(given2, r, plain('Monitor'), h, false)
   let work: Work_ = afterUnfencing(made.work, r, made.action, 'After')
-  if (itemAt(work.actions, made.action, '181:6').optional) {
+  if (itemAt(work.actions, made.action, '172:6').optional) {
     const key = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '181:43'), { optional: false }), '181:43'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '172:43'), { optional: false }), '172:43'),
     })
   }
   const top = topOf(work, r)
-  const toStart: number = itemAt(work.resources, top, '183:20').sort === 'Clone' ? top : r
-  const bonds = itemAt(work.actions, made.action, '185:8').runnable ||
-    size(itemAt(work.resources, toStart, '185:46').active) !== 0
+  const toStart: number = itemAt(work.resources, top, '174:20').sort === 'Clone' ? top : r
+  const bonds = itemAt(work.actions, made.action, '176:8').runnable ||
+    size(itemAt(work.resources, toStart, '176:46').active) !== 0
     ? Bond$After
     : Bond$After$Blocks
   work = order(
@@ -350,7 +345,7 @@ export function probeOne(given2: Work_, r: number, h: number): Work_ {
     Any$({ kind: 'Any', resource: toStart, key: plain('Start') }),
     bonds,
   )
-  if (size(itemAt(work.resources, toStart, '187:6').active) === 0) {
+  if (size(itemAt(work.resources, toStart, '178:6').active) === 0) {
     return work
   }
   for (const a of those(work, toStart, plain('Reload'), null).items) {

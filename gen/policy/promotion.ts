@@ -456,54 +456,53 @@ export function ranked(work: Work_, clone: number): Work_ {
     const h = placeOf(work2, i)
     matched: {
       if (h !== null) {
-        if (itemAt(work2.resources, i, '176:21').promotion >= 0) {
+        if (itemAt(work2.resources, i, '175:40').promotion >= 0) {
           work2 = alter(work2, {
             resources: replaceAt(
               work2.resources,
               clone,
-              alter(itemAt(work2.resources, clone, '176:57'), {
+              alter(itemAt(work2.resources, clone, '176:7'), {
                 scores: replaceAt(
-                  itemAt(work2.resources, clone, '176:57').scores,
+                  itemAt(work2.resources, clone, '176:7').scores,
                   h,
                   plus(
-                    itemAt(work2.resources, i, '177:14').promotion,
-                    itemAt(itemAt(work2.resources, clone, '177:43').scores, h, '177:43') ?? 0,
+                    itemAt(work2.resources, i, '176:52').promotion,
+                    itemAt(itemAt(work2.resources, clone, '176:81').scores, h, '176:81') ?? 0,
                   ),
-                  '176:57',
+                  '176:7',
                 ),
               }),
-              '176:57',
+              '176:7',
             ),
           })
           break matched
         }
       }
       {
-        // it is not promoted anyway
         break matched
       }
     }
   }
   for (const i2 of followersOf(work2, clone).items) {
-    const c = itemAt(work2.colocations, i2, '183:13')
+    const c = itemAt(work2.colocations, i2, '180:13')
     if (c.primaryRole === promoted && influences(work2, c, c.primary)) {
       const mode = Spread$({ upwards: false, active: true, gentle: true })
       work2 = alter(work2, {
         resources: replaceAt(
           work2.resources,
           clone,
-          alter(itemAt(work2.resources, clone, '186:7'), {
+          alter(itemAt(work2.resources, clone, '183:7'), {
             scores: spread(
               work2,
               c.dependent,
-              itemAt(work2.resources, clone, '189:9').scores,
+              itemAt(work2.resources, clone, '186:9').scores,
               c,
               factor(c.score),
               mode,
               setOf<number>([clone]),
             ),
           }),
-          '186:7',
+          '183:7',
         ),
       })
     }
@@ -511,23 +510,23 @@ export function ranked(work: Work_, clone: number): Work_ {
   if (withoutPromotion(work2, clone)) {
     work2 = prefer(work2, clone, null, negate(infinity), 'no ticket to promote it')
   }
-  for (const i3 of itemAt(work2.resources, clone, '200:12').members.items) {
+  for (const i3 of itemAt(work2.resources, clone, '197:12').members.items) {
     work2 = settled(work2, clone, i3)
   }
-  const order = byInstance(work2, itemAt(work2.resources, clone, '201:32').members)
+  const order = byInstance(work2, itemAt(work2.resources, clone, '198:32').members)
   work2 = alter(work2, {
     resources: replaceAt(
       work2.resources,
       clone,
-      alter(itemAt(work2.resources, clone, '202:3'), {
+      alter(itemAt(work2.resources, clone, '199:3'), {
         members: new List<number>(
           sortBy(
             order.items,
-            i4 => [negate(itemAt(work2.resources, i4, '202:58').promotion), negate(roleOf(work2, i4))],
+            i4 => [negate(itemAt(work2.resources, i4, '199:58').promotion), negate(roleOf(work2, i4))],
           ),
         ),
       }),
-      '202:3',
+      '199:3',
     ),
   })
   return work2
@@ -535,18 +534,18 @@ export function ranked(work: Work_, clone: number): Work_ {
 
 /**
  * Reads an instance's final promotion priority from the clone's score on its node. A negative priority is kept.
- * (spec/policy/promotion.mu:206)
+ * (spec/policy/promotion.mu:203)
  */
 export function settled(work: Work_, clone: number, i: number): Work_ {
   let work2: Work_ = work
-  const resource = itemAt(work2.resources, i, '207:18')
+  const resource = itemAt(work2.resources, i, '204:18')
   if (!resource.managed && resource.next === promoted) {
     work2 = alter(work2, {
       resources: replaceAt(
         work2.resources,
         i,
-        alter(itemAt(work2.resources, i, '209:5'), { promotion: infinity }),
-        '209:5',
+        alter(itemAt(work2.resources, i, '206:5'), { promotion: infinity }),
+        '206:5',
       ),
     })
     return work2
@@ -557,8 +556,8 @@ export function settled(work: Work_, clone: number, i: number): Work_ {
       resources: replaceAt(
         work2.resources,
         i,
-        alter(itemAt(work2.resources, i, '213:13'), { promotion: negate(infinity) }),
-        '213:13',
+        alter(itemAt(work2.resources, i, '210:13'), { promotion: negate(infinity) }),
+        '210:13',
       ),
     })
   } else {
@@ -567,10 +566,10 @@ export function settled(work: Work_, clone: number, i: number): Work_ {
         resources: replaceAt(
           work2.resources,
           i,
-          alter(itemAt(work2.resources, i, '216:9'), {
-            promotion: itemAt(itemAt(work2.resources, clone, '216:40').scores, h, '216:40') ?? 0,
+          alter(itemAt(work2.resources, i, '213:9'), {
+            promotion: itemAt(itemAt(work2.resources, clone, '213:40').scores, h, '213:40') ?? 0,
           }),
-          '216:9',
+          '213:9',
         ),
       })
     }

@@ -89,46 +89,45 @@ export function disconnected(work: Work_, r: number, h: number, isActive: boolea
   work2 = alter(work2, {
     resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '42:3'), { stops: true }), '42:3'),
   })
-  const n = itemAt(work2.resources, r, '43:9').connects
+  const n = itemAt(work2.resources, r, '43:6').connects
   matched: {
     if (n !== null) {
       if (work2.options.fencing &&
-        itemAt(work2.hosts, n, '44:44').reach === 'Remote' &&
-        !itemAt(work2.hosts, n, '44:82').fenced) {
+        itemAt(work2.hosts, n, '45:9').reach === 'Remote' &&
+        !itemAt(work2.hosts, n, '46:13').fenced) {
         work2 = lost(work2, n, ConnectionFailed$({ kind: 'ConnectionFailed' }))
         break matched
       }
     }
     {
-      // it is not fenced, or was already
       break matched
     }
   }
   if (isActive) {
     work2 = act(work2, r, plain('Stop'), h, false).work
   }
-  if (itemAt(work2.resources, r, '52:6').pause > 0) {
+  if (itemAt(work2.resources, r, '50:6').pause > 0) {
     work2 = alter(work2, {
-      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '52:36'), { next: stopped }), '52:36'),
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '50:36'), { next: stopped }), '50:36'),
     })
   }
   return work2
 }
 
-/** Recovers a resource by restarting its container. (spec/policy/remedies.mu:56) */
+/** Recovers a resource by restarting its container. (spec/policy/remedies.mu:54) */
 export function contained(work: Work_, r: number, h: number, isActive: boolean): Work_ {
   let work2: Work_ = work
   work2 = alter(work2, {
-    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '57:3'), { failed: true }), '57:3'),
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '55:3'), { failed: true }), '55:3'),
   })
   work2 = alter(work2, {
-    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '58:3'), { stops: true }), '58:3'),
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '56:3'), { stops: true }), '56:3'),
   })
   work2 = given(
-    itemAt(work2.resources, r, '59:17').container,
+    itemAt(work2.resources, r, '57:17').container,
     it =>
       it !== null
-        ? itemAt(work2.resources, r, '61:10').bundle !== null
+        ? itemAt(work2.resources, r, '59:10').bundle !== null
             ? alter(work2, { broken: append(work2.broken, it) })
             : act(work2, it, plain('Stop'), h, false).work
         : isActive ? act(work2, r, plain('Stop'), h, false).work : work2,
@@ -138,28 +137,28 @@ export function contained(work: Work_, r: number, h: number, isActive: boolean):
 
 /**
  * Handles a resource that is active on an offline node. A guest is recovered through its container, and any other node is fenced
- * if fencing is enabled. (spec/policy/remedies.mu:69)
+ * if fencing is enabled. (spec/policy/remedies.mu:67)
  */
 export function withLoss(work: Work_, r: number, h: number): Work_ {
   let work2: Work_ = work
-  const it = itemAt(work2.hosts, h, '70:9').reach
+  const it = itemAt(work2.hosts, h, '68:9').reach
   if (it === 'Guest') {
     work2 = alter(work2, {
-      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '72:7'), { failed: true }), '72:7'),
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '70:7'), { failed: true }), '70:7'),
     })
     work2 = alter(work2, {
-      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '73:7'), { stops: true }), '73:7'),
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '71:7'), { stops: true }), '71:7'),
     })
     work2 = lost(work2, h, ActiveThere$({ kind: 'ActiveThere', resource: r, revocable: false }))
   } else {
     if (work2.options.fencing) {
       const fails: boolean = given(
-        itemAt(work2.hosts, h, '78:27').connection,
-        it2 => it2 !== null ? itemAt(work2.resources, it2, '79:22').failed : true,
+        itemAt(work2.hosts, h, '76:27').connection,
+        it2 => it2 !== null ? itemAt(work2.resources, it2, '77:22').failed : true,
       )
       if (!fails) {
         work2 = alter(work2, {
-          hosts: replaceAt(work2.hosts, h, alter(itemAt(work2.hosts, h, '83:24'), { heard: false }), '83:24'),
+          hosts: replaceAt(work2.hosts, h, alter(itemAt(work2.hosts, h, '81:24'), { heard: false }), '81:24'),
         })
       }
       work2 = lost(work2, h, ActiveThere$({ kind: 'ActiveThere', resource: r, revocable: !fails }))

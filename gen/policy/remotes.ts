@@ -121,39 +121,37 @@ export function withHost(work: Work_, h: number, host: Host): Work_ {
 export function withConnections(given2: Work_, unread: List<number>): Work_ {
   let work: Work_ = given2
   for (const h of indices(given2.hosts).items) {
-    const r = itemAt(work.hosts, h, '85:11').connection
+    const r = itemAt(work.hosts, h, '85:8').connection
     if (r !== null) {
-      if (itemAt(work.hosts, h, '87:12').shutdown) {
+      if (itemAt(work.hosts, h, '86:10').shutdown) {
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             r,
-            alter(itemAt(work.resources, r, '87:37'), { next: stopped }),
-            '87:37',
+            alter(itemAt(work.resources, r, '86:35'), { next: stopped }),
+            '86:35',
           ),
         })
       }
       if (includes(unread, h)) {
         work = reached(unheard(work, h), h)
       }
-    } else {
-      // it is on the ring
-    }
+    } else {}
   }
   return work
 }
 
-/** Discards a node's transient attributes, promotion scores and fail counts. (spec/policy/remotes.mu:97) */
+/** Discards a node's transient attributes, promotion scores and fail counts. (spec/policy/remotes.mu:94) */
 export function unheard(work: Work_, h: number): Work_ {
   let work2: Work_ = work
-  const node = itemAt(work2.cib.nodes, h, '98:14')
+  const node = itemAt(work2.cib.nodes, h, '95:14')
   work2 = alter(work2, {
     cib: alter(work2.cib, {
       nodes: replaceAt(
         work2.cib.nodes,
         h,
         alter(node, { promotions: List.of<Promotion>(), failures: List.of<Failures>() }),
-        '99:3',
+        '96:3',
       ),
     }),
   })
@@ -161,8 +159,8 @@ export function unheard(work: Work_, h: number): Work_ {
     hosts: replaceAt(
       work2.hosts,
       h,
-      alter(itemAt(work2.hosts, h, '100:3'), { attributes: merged(node.permanent, nobody) }),
-      '100:3',
+      alter(itemAt(work2.hosts, h, '97:3'), { attributes: merged(node.permanent, nobody) }),
+      '97:3',
     ),
   })
   return work2
@@ -170,32 +168,32 @@ export function unheard(work: Work_, h: number): Work_ {
 
 /**
  * Recognises a guest node that was removed from the configuration, once both its connection and its container exist as
- * resources. (spec/policy/remotes.mu:105)
+ * resources. (spec/policy/remotes.mu:102)
  */
 export function withFormerGuests(given2: Work_): Work_ {
   let work: Work_ = given2
   for (const h2 of indices(given2.hosts).items.filter(
-    h => itemAt(given2.hosts, h, '110:11').reach === 'Remote' && itemAt(given2.hosts, h, '110:46').connection !== null
+    h => itemAt(given2.hosts, h, '107:11').reach === 'Remote' && itemAt(given2.hosts, h, '107:46').connection !== null
   )) {
-    const r = itemAt(given2.hosts, h2, '112:13').connection ?? 0
-    for (const name3 of pairs(itemAt(given2.hosts, h2, '113:38').attributes).filter(
+    const r = itemAt(given2.hosts, h2, '109:13').connection ?? 0
+    for (const name3 of pairs(itemAt(given2.hosts, h2, '110:38').attributes).filter(
       ([name2, v]) => v.text === '#launcher'
     ).map(([name2, v]) => name2)) {
       for (const c of take(allNamed(work, name3), 1).items) {
         work = alter(work, {
-          hosts: replaceAt(work.hosts, h2, alter(itemAt(work.hosts, h2, '115:9'), { reach: 'Guest' }), '115:9'),
+          hosts: replaceAt(work.hosts, h2, alter(itemAt(work.hosts, h2, '112:9'), { reach: 'Guest' }), '112:9'),
         })
         work = alter(work, {
-          resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '116:9'), { container: c }), '116:9'),
+          resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '113:9'), { container: c }), '113:9'),
         })
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             c,
-            alter(itemAt(work.resources, c, '117:9'), {
-              contents: append(itemAt(work.resources, c, '117:46').contents, r),
+            alter(itemAt(work.resources, c, '114:9'), {
+              contents: append(itemAt(work.resources, c, '114:46').contents, r),
             }),
-            '117:9',
+            '114:9',
           ),
         })
       }
@@ -206,36 +204,36 @@ export function withFormerGuests(given2: Work_): Work_ {
 
 /**
  * Marks a node as unclean, so that it is fenced. For a guest node, its managed container is marked as failed instead.
- * (spec/policy/remotes.mu:127)
+ * (spec/policy/remotes.mu:124)
  */
 export function lost(given2: Work_, h: number, cause: Cause): Work_ {
   let work: Work_ = given2
   const c = containerOf(given2, h)
   if (c !== null) {
-    const container = itemAt(work.resources, c, '131:23')
+    const container = itemAt(work.resources, c, '128:23')
     if (!container.failed && container.managed) {
       work = alter(work, {
-        hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '133:9'), { renewed: true }), '133:9'),
+        hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '130:9'), { renewed: true }), '130:9'),
       })
       work = alter(work, {
-        resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '134:9'), { failed: true }), '134:9'),
+        resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '131:9'), { failed: true }), '131:9'),
       })
       work = alter(work, {
-        resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '135:9'), { stops: true }), '135:9'),
+        resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '132:9'), { stops: true }), '132:9'),
       })
     }
   } else {
-    const host = itemAt(work.hosts, h, '139:18')
+    const host = itemAt(work.hosts, h, '136:18')
     if (host.cause === null && (host.reach === 'Remote' || !host.unclean)) {
-      work = alter(work, { hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '141:9'), { cause }), '141:9') })
+      work = alter(work, { hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '138:9'), { cause }), '138:9') })
       work = alter(work, { losses: append(work.losses, h) })
     }
     work = alter(work, {
-      hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '144:7'), { unclean: true }), '144:7'),
+      hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '141:7'), { unclean: true }), '141:7'),
     })
-    if (itemAt(work.hosts, h, '145:10').reach === 'Remote') {
+    if (itemAt(work.hosts, h, '142:10').reach === 'Remote') {
       work = alter(work, {
-        hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '145:42'), { renewed: true }), '145:42'),
+        hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '142:42'), { renewed: true }), '142:42'),
       })
     }
   }
@@ -244,12 +242,12 @@ export function lost(given2: Work_, h: number, cause: Cause): Work_ {
 
 /**
  * Whether a node can be fenced. A guest can if each node that runs its container is online or can be fenced.
- * (spec/policy/remotes.mu:152)
+ * (spec/policy/remotes.mu:149)
  */
 export function mayFence(work: Work_, h: number): boolean {
   const c = containerOf(work, h)
-  if (c !== null) return itemAt(work.resources, c, '153:26').active.items.every(
-    n => itemAt(work.hosts, n, '153:52').online || byDevice(work, work.options, n)
+  if (c !== null) return itemAt(work.resources, c, '150:26').active.items.every(
+    n => itemAt(work.hosts, n, '150:52').online || byDevice(work, work.options, n)
   )
   return byDevice(work, work.options, h)
 }
@@ -257,7 +255,7 @@ export function mayFence(work: Work_, h: number): boolean {
 /**
  * Whether a fence device may fence a node. Without quorum, unless no-quorum-policy=ignore, only online nodes may be fenced. A
  * remote node also needs fence-remote-without-quorum, or all allowed nodes of its connection online, since another partition may
- * have connected to it. (spec/policy/remotes.mu:160)
+ * have connected to it. (spec/policy/remotes.mu:157)
  */
 export function byDevice(work: Work_, options: Options, h: number): boolean {
   if (!options.fencing || !options.devices) {
@@ -266,15 +264,15 @@ export function byDevice(work: Work_, options: Options, h: number): boolean {
   if (options.quorate || options.policy === 'Ignore') {
     return true
   }
-  return itemAt(work.hosts, h, '164:5').online &&
+  return itemAt(work.hosts, h, '161:5').online &&
     given(
-      itemAt(work.hosts, h, '165:17').connection,
+      itemAt(work.hosts, h, '162:17').connection,
       it =>
         it !== null
           ? options.fencesRemote ||
               indices(work.hosts).items.every(
-                n => itemAt(itemAt(work.resources, it, '168:49').scores, n, '168:49') === null ||
-                  itemAt(work.hosts, n, '168:88').online
+                n => itemAt(itemAt(work.resources, it, '165:49').scores, n, '165:49') === null ||
+                  itemAt(work.hosts, n, '165:88').online
               )
           : true,
     )
@@ -282,14 +280,14 @@ export function byDevice(work: Work_, options: Options, h: number): boolean {
 
 /**
  * Bans a resource from remote, guest and satellite nodes. Only cluster nodes can run connections and fence devices.
- * (spec/policy/remotes.mu:176)
+ * (spec/policy/remotes.mu:173)
  */
 export function onRing(given2: Work_, r: number): Work_ {
   let work: Work_ = given2
   for (const h of indices(given2.hosts).items) {
-    if ((itemAt(given2.hosts, h, '179:9').connection !== null ||
-      has(itemAt(given2.hosts, h, '179:62').attributes, '#satellite')) &&
-      itemAt(itemAt(given2.resources, r, '180:11').scores, h, '180:11') !== null) {
+    if ((itemAt(given2.hosts, h, '176:9').connection !== null ||
+      has(itemAt(given2.hosts, h, '176:62').attributes, '#satellite')) &&
+      itemAt(itemAt(given2.resources, r, '177:11').scores, h, '177:11') !== null) {
       work = preferOne(work, r, h, negate(infinity), 'it has to run on the ring')
     }
   }
@@ -298,15 +296,15 @@ export function onRing(given2: Work_, r: number): Work_ {
 
 /**
  * After a connection is assigned, marks its node as online, or as shutting down if the connection will not run.
- * (spec/policy/remotes.mu:188)
+ * (spec/policy/remotes.mu:185)
  */
 export function connected(given2: Work_, r: number): Work_ {
-  const h = itemAt(given2.resources, r, '188:49').connects
+  const h = itemAt(given2.resources, r, '185:49').connects
   if (h === null) return given2
-  return withHost(given2, h, expected(itemAt(given2.hosts, h, '190:42'), itemAt(given2.resources, r, '190:58')))
+  return withHost(given2, h, expected(itemAt(given2.hosts, h, '187:42'), itemAt(given2.resources, r, '187:58')))
 }
 
-/** spec/policy/remotes.mu:193 */
+/** spec/policy/remotes.mu:190 */
 export function expected(host: Host, connection: Resource): Host {
   return connection.place === null || connection.next === stopped
     ? alter(host, { shutdown: true })

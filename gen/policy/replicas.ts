@@ -69,26 +69,24 @@ export function withReplicas(given2: Work_, bundle: number): Work_ {
       resources: replaceAt(
         work.resources,
         clone,
-        alter(itemAt(work.resources, clone, '38:16'), {
-          notify: itemAt(given2.resources, clone, '38:56').members.items.some(
-            i => itemAt(given2.resources, i, '38:84').notify
+        alter(itemAt(work.resources, clone, '38:5'), {
+          notify: itemAt(given2.resources, clone, '38:45').members.items.some(
+            i => itemAt(given2.resources, i, '38:73').notify
           ),
         }),
-        '38:16',
+        '38:5',
       ),
     })
-  } else {
-    // nothing that the cluster knows of runs inside
-  }
+  } else {}
   return work
 }
 
-/** spec/policy/replicas.mu:44 */
+/** spec/policy/replicas.mu:43 */
 export function partOf(meta: SortedMap<string, Value>): string {
   return word(meta, '#part', '')
 }
 
-/** Restricts a bundled instance, and its probes, to its own bundle node. (spec/policy/replicas.mu:47) */
+/** Restricts a bundled instance, and its probes, to its own bundle node. (spec/policy/replicas.mu:46) */
 export function onlyThere(work: Work_, instance: number | null, host: number | null): Work_ {
   let work2: Work_ = work
   if (instance === null || host === null) {
@@ -97,60 +95,60 @@ export function onlyThere(work: Work_, instance: number | null, host: number | n
   const i = instance ?? 0
   const there = host ?? 0
   work2 = alter(work2, {
-    resources: replaceAt(work2.resources, i, alter(itemAt(work2.resources, i, '51:3'), { exclusive: true }), '51:3'),
+    resources: replaceAt(work2.resources, i, alter(itemAt(work2.resources, i, '50:3'), { exclusive: true }), '50:3'),
+  })
+  work2 = alter(work2, {
+    resources: replaceAt(
+      work2.resources,
+      i,
+      alter(itemAt(work2.resources, i, '51:3'), {
+        discovery: put(itemAt(work2.resources, i, '51:3').discovery, there, 'Exclusive'),
+      }),
+      '51:3',
+    ),
   })
   work2 = alter(work2, {
     resources: replaceAt(
       work2.resources,
       i,
       alter(itemAt(work2.resources, i, '52:3'), {
-        discovery: put(itemAt(work2.resources, i, '52:3').discovery, there, 'Exclusive'),
+        scores: new List<number | null>(indices(work2.hosts).items.map(h => h === there ? 500 : null)),
       }),
       '52:3',
     ),
   })
-  work2 = alter(work2, {
-    resources: replaceAt(
-      work2.resources,
-      i,
-      alter(itemAt(work2.resources, i, '53:3'), {
-        scores: new List<number | null>(indices(work2.hosts).items.map(h => h === there ? 500 : null)),
-      }),
-      '53:3',
-    ),
-  })
-  const key = itemAt(work2.resources, i, '54:18').parent ?? i
+  const key = itemAt(work2.resources, i, '53:18').parent ?? i
   work2 = alter(work2, {
     resources: replaceAt(
       work2.resources,
       key,
-      alter(itemAt(work2.resources, key, '54:3'), {
-        scores: replaceAt(itemAt(work2.resources, key, '54:3').scores, there, negate(infinity), '54:3'),
+      alter(itemAt(work2.resources, key, '53:3'), {
+        scores: replaceAt(itemAt(work2.resources, key, '53:3').scores, there, negate(infinity), '53:3'),
       }),
-      '54:3',
+      '53:3',
     ),
   })
   return work2
 }
 
-/** spec/policy/replicas.mu:57 */
+/** spec/policy/replicas.mu:56 */
 export function containers(work: Work_, bundle: number): List<number> {
-  return new List<number>(itemAt(work.resources, bundle, '57:75').replicas.items.map(p => p.container))
+  return new List<number>(itemAt(work.resources, bundle, '56:75').replicas.items.map(p => p.container))
 }
 
-/** The containers of a bundle, or the members of any other resource. (spec/policy/replicas.mu:60) */
+/** The containers of a bundle, or the members of any other resource. (spec/policy/replicas.mu:59) */
 export function instancesIn(work: Work_, r: number): List<number> {
-  return itemAt(work.resources, r, '61:6').sort === 'Bundle'
+  return itemAt(work.resources, r, '60:6').sort === 'Bundle'
     ? containers(work, r)
-    : itemAt(work.resources, r, '61:69').members
+    : itemAt(work.resources, r, '60:69').members
 }
 
-/** The clone of the resource that runs inside a bundle's containers. (spec/policy/replicas.mu:64) */
+/** The clone of the resource that runs inside a bundle's containers. (spec/policy/replicas.mu:63) */
 export function cloneIn(work: Work_, bundle: number): number | null {
   return last(
     new List<number>(
-      itemAt(work.resources, bundle, '65:20').members.items.filter(
-        m => itemAt(work.resources, m, '65:57').sort === 'Clone'
+      itemAt(work.resources, bundle, '64:20').members.items.filter(
+        m => itemAt(work.resources, m, '64:57').sort === 'Clone'
       ),
     ),
   )
@@ -158,23 +156,23 @@ export function cloneIn(work: Work_, bundle: number): number | null {
 
 /**
  * The resource whose role counts for `r`: the instance inside it if it is a bundle's container, and otherwise `r`.
- * (spec/policy/replicas.mu:68)
+ * (spec/policy/replicas.mu:67)
  */
 export function actor(work: Work_, r: number): number {
-  return itemAt(work.resources, r, '68:37').inside ?? r
+  return itemAt(work.resources, r, '67:37').inside ?? r
 }
 
 /**
  * Maps a bundle node to the node that its container is assigned to. Other nodes map to themselves.
- * (spec/policy/replicas.mu:71)
+ * (spec/policy/replicas.mu:70)
  */
 export function seat(work: Work_, h: number | null): number | null {
   if (h !== null) {
-    if (itemAt(work.hosts, h, '72:21').closed) {
-      const c = itemAt(work.hosts, h, '72:55').connection
+    if (itemAt(work.hosts, h, '71:21').closed) {
+      const c = itemAt(work.hosts, h, '71:55').connection
       if (c !== null) {
-        const container = itemAt(work.resources, c, '73:22').container
-        if (container !== null) return itemAt(work.resources, container, '74:26').place
+        const container = itemAt(work.resources, c, '72:22').container
+        if (container !== null) return itemAt(work.resources, container, '73:26').place
         return h
       }
       return h

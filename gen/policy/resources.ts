@@ -140,25 +140,23 @@ export function withMade(work: Work_, resource: Resource): Work_ {
       const h = resource.connects
       if (h !== null) {
         work2 = alter(work2, {
-          hosts: replaceAt(work2.hosts, h, alter(itemAt(work2.hosts, h, '30:7'), { connection: r }), '30:7'),
+          hosts: replaceAt(work2.hosts, h, alter(itemAt(work2.hosts, h, '29:5'), { connection: r }), '29:5'),
         })
         work2 = alter(work2, {
           hosts: replaceAt(
             work2.hosts,
             h,
-            alter(itemAt(work2.hosts, h, '32:7'), {
-              unclean: work2.options.startupFencing && itemAt(work2.hosts, h, '32:64').reach === 'Remote',
+            alter(itemAt(work2.hosts, h, '31:5'), {
+              unclean: work2.options.startupFencing && itemAt(work2.hosts, h, '31:62').reach === 'Remote',
             }),
-            '32:7',
+            '31:5',
           ),
         })
-      } else {
-        // it makes no node
-      }
-      const members = itemAt(work2.cib.resources, resource.entry, '36:17').members
+      } else {}
+      const members = itemAt(work2.cib.resources, resource.entry, '33:17').members
       if (resource.sort === 'Clone') {
-        const instance = resourceOf(work2, itemAt(members, 0, '38:37'), r, 0)
-        for (const i of range(0, int(Math.max(1, instances(work2, r)) - 1, '39:19'), '39:14').items) {
+        const instance = resourceOf(work2, itemAt(members, 0, '35:37'), r, 0)
+        for (const i of range(0, int(Math.max(1, instances(work2, r)) - 1, '36:19'), '36:14').items) {
           work2 = withMade(work2, alter(instance, { number: i }))
         }
       } else {
@@ -175,19 +173,19 @@ export function withMade(work: Work_, resource: Resource): Work_ {
 
 /**
  * The initial state of a resource: stopped, unassigned, and allowed on all ordinary nodes if the cluster is symmetric.
- * (spec/policy/resources.mu:49)
+ * (spec/policy/resources.mu:46)
  */
 export function resourceOf(work: Work_, e: number, parent: number | null, number2: number | null): Resource {
-  const entry = itemAt(work.cib.resources, e, '50:15')
+  const entry = itemAt(work.cib.resources, e, '47:15')
   const options = work.options
   const meta = metaOf(work, entry, parent)
-  const isUnique: boolean = parent !== null && itemAt(work.resources, parent, '54:19').sort !== 'Bundle'
-    ? itemAt(work.resources, parent, '54:55').unique
+  const isUnique: boolean = parent !== null && itemAt(work.resources, parent, '51:19').sort !== 'Bundle'
+    ? itemAt(work.resources, parent, '51:55').unique
     : entry.sort !== 'Clone' || unique(work.cib, entry, meta)
   const maintenance = options.maintenance || truth(meta, 'maintenance', false)
   const device = entry.class === 'stonith'
   const connects = nodeOf(work, entry)
-  const remote: boolean = connects !== null ? itemAt(work.hosts, connects, '61:16').reach === 'Remote' : false
+  const remote: boolean = connects !== null ? itemAt(work.hosts, connects, '58:16').reach === 'Remote' : false
   const promotable = truth(meta, 'promotable', false) && (entry.sort === 'Clone' || number2 !== null)
   return Resource$({
     name: entry.name,
@@ -220,9 +218,9 @@ export function resourceOf(work: Work_, e: number, parent: number | null, number
     container: null,
     contents: List.of<number>(),
     bundle: parent !== null
-      ? itemAt(work.resources, parent, '96:21').sort === 'Bundle'
+      ? itemAt(work.resources, parent, '93:21').sort === 'Bundle'
           ? parent
-          : itemAt(work.resources, parent, '96:71').bundle
+          : itemAt(work.resources, parent, '93:71').bundle
       : null,
     replicas: List.of<Replica>(),
     inside: null,
@@ -263,21 +261,21 @@ export function resourceOf(work: Work_, e: number, parent: number | null, number
   })
 }
 
-/** The node of a connection resource, which has the same name as the resource. (spec/policy/resources.mu:138) */
+/** The node of a connection resource, which has the same name as the resource. (spec/policy/resources.mu:135) */
 export function nodeOf(work: Work_, entry: ResourceEntry): number | null {
   return entry.type !== 'remote' || entry.provider !== 'pacemaker'
     ? null
     : first(
         new List<number>(
           indices(work.hosts).items.filter(
-            h => itemAt(work.hosts, h, '140:52').name === entry.name &&
-              itemAt(work.hosts, h, '140:89').reach !== 'Member'
+            h => itemAt(work.hosts, h, '137:52').name === entry.name &&
+              itemAt(work.hosts, h, '137:89').reach !== 'Member'
           ),
         ),
       )
 }
 
-/** spec/policy/resources.mu:142 */
+/** spec/policy/resources.mu:139 */
 export function numberOf(value: Value | null): number | null {
   if (value !== null) return value.number
   return null
@@ -285,31 +283,31 @@ export function numberOf(value: Value | null): number | null {
 
 /**
  * Links each primitive to the container that it runs in. The members of groups and clones inherit the setting.
- * (spec/policy/resources.mu:148)
+ * (spec/policy/resources.mu:145)
  */
 export function withContainers(given2: Work_): Work_ {
   let work: Work_ = given2
   for (const r of indices(given2.resources).items) {
-    const place = numberOf(get(itemAt(given2.resources, r, '151:30').meta, '#container'))
-    if (place !== null && size(itemAt(given2.resources, r, '152:26').members) === 0) {
-      for (const c of itemAt(given2.namesakes, place ?? 0, '153:16').items) {
+    const place = numberOf(get(itemAt(given2.resources, r, '148:30').meta, '#container'))
+    if (place !== null && size(itemAt(given2.resources, r, '149:26').members) === 0) {
+      for (const c of itemAt(given2.namesakes, place ?? 0, '150:16').items) {
         if (c !== r) {
           work = alter(work, {
             resources: replaceAt(
               work.resources,
               r,
-              alter(itemAt(work.resources, r, '155:11'), { container: c }),
-              '155:11',
+              alter(itemAt(work.resources, r, '152:11'), { container: c }),
+              '152:11',
             ),
           })
           work = alter(work, {
             resources: replaceAt(
               work.resources,
               c,
-              alter(itemAt(work.resources, c, '156:11'), {
-                contents: append(itemAt(work.resources, c, '156:48').contents, r),
+              alter(itemAt(work.resources, c, '153:11'), {
+                contents: append(itemAt(work.resources, c, '153:48').contents, r),
               }),
-              '156:11',
+              '153:11',
             ),
           })
         }
@@ -319,23 +317,23 @@ export function withContainers(given2: Work_): Work_ {
   return work
 }
 
-/** spec/policy/resources.mu:164 */
+/** spec/policy/resources.mu:161 */
 export function thresholdOf(given2: number): number {
   return given2 < 0 ? infinity : given2
 }
 
 /**
  * The meta-attributes of a resource. Its own override those of its ancestors, which override rsc_defaults.
- * (spec/policy/resources.mu:167)
+ * (spec/policy/resources.mu:164)
  */
 export function metaOf(work: Work_, entry: ResourceEntry, parent: number | null): SortedMap<string, Value> {
   const about = alter(nobody, { class: entry.class, provider: entry.provider, type: entry.type })
-  const inherited = parent !== null ? itemAt(work.resources, parent, '170:16').meta : emptyMap<string, Value>()
+  const inherited = parent !== null ? itemAt(work.resources, parent, '167:16').meta : emptyMap<string, Value>()
   let own: SortedMap<string, Value> = merged(entry.meta, about)
   let above: number | null = entry.parent
   for (let turn = 0; above !== null; turn++) {
-    round(turn, 10, '175:3')
-    const e = itemAt(work.cib.resources, above ?? 0, '176:13')
+    round(turn, 10, '172:3')
+    const e = itemAt(work.cib.resources, above ?? 0, '173:13')
     own = merge(merged(e.meta, about), own)
     above = e.parent
   }
@@ -344,27 +342,27 @@ export function metaOf(work: Work_, entry: ResourceEntry, parent: number | null)
 
 /**
  * Whether a clone is globally unique. The default is true if clone-node-max is above 1.
- * (spec/policy/resources.mu:184)
+ * (spec/policy/resources.mu:181)
  */
 export function unique(cib: Cib, clone: ResourceEntry, meta: SortedMap<string, Value>): boolean {
   return truth(meta, 'globally-unique', score(meta, 'clone-node-max', 1) > 1) && mayDiffer(cib, clone)
 }
 
-/** Only OCF and fence agents support globally unique clones. (spec/policy/resources.mu:188) */
+/** Only OCF and fence agents support globally unique clones. (spec/policy/resources.mu:185) */
 export function mayDiffer(cib: Cib, entry: ResourceEntry): boolean {
   return nested(
     () => {
       return size(entry.members) === 0
         ? entry.class === 'ocf' || entry.class === 'stonith'
-        : entry.members.items.every(m => mayDiffer(cib, itemAt(cib.resources, m, '190:50')))
+        : entry.members.items.every(m => mayDiffer(cib, itemAt(cib.resources, m, '187:50')))
     },
-    '188:1',
+    '185:1',
   )
 }
 
 /**
  * The effective `requires`. Fence devices and connections (`device`) default to quorum, because they cannot wait for fencing.
- * (spec/policy/resources.mu:193)
+ * (spec/policy/resources.mu:190)
  */
 export function needOf(options: Options, requires: string, device: boolean): Need {
   if (requires === 'nothing') {
@@ -385,7 +383,7 @@ export function needOf(options: Options, requires: string, device: boolean): Nee
   return options.policy === 'Ignore' ? 'Nothing' : 'Quorum'
 }
 
-/** The highest role that target-role allows, or `unknown` if there is no limit. (spec/policy/resources.mu:203) */
+/** The highest role that target-role allows, or `unknown` if there is no limit. (spec/policy/resources.mu:200) */
 export function targetOf(meta: SortedMap<string, Value>, promotable: boolean): number {
   const role = word(meta, 'target-role', 'started')
   if (role === 'stopped') {
@@ -396,10 +394,10 @@ export function targetOf(meta: SortedMap<string, Value>, promotable: boolean): n
 
 /**
  * clone-max, or a bundle's number of replicas. The default is the number of nodes, excluding removed remote nodes and the nodes
- * of bundles that are configured after the clone. (spec/policy/resources.mu:213)
+ * of bundles that are configured after the clone. (spec/policy/resources.mu:210)
  */
 export function instances(work: Work_, clone: number): number {
-  const resource = itemAt(work.resources, clone, '214:18')
+  const resource = itemAt(work.resources, clone, '211:18')
   if (resource.sort === 'Bundle') {
     return size(resource.replicas)
   }
@@ -418,46 +416,46 @@ export function instances(work: Work_, clone: number): number {
 
 /**
  * clone-node-max, which is 1 for an anonymous clone, or a bundle's replicas-per-host.
- * (spec/policy/resources.mu:226)
+ * (spec/policy/resources.mu:223)
  */
 export function perNode(work: Work_, clone: number): number {
-  const resource = itemAt(work.resources, clone, '227:18')
+  const resource = itemAt(work.resources, clone, '224:18')
   if (resource.sort === 'Bundle') {
     return score(resource.meta, '#replicas-per-host', 1)
   }
   return resource.unique ? Math.max(0, score(resource.meta, 'clone-node-max', 1)) : 1
 }
 
-/** spec/policy/resources.mu:232 */
+/** spec/policy/resources.mu:229 */
 export function promotions(work: Work_, clone: number): number {
-  const meta = itemAt(work.resources, clone, '233:14').meta
+  const meta = itemAt(work.resources, clone, '230:14').meta
   return Math.max(0, score(meta, 'promoted-max', score(meta, 'master-max', 1)))
 }
 
-/** spec/policy/resources.mu:237 */
+/** spec/policy/resources.mu:234 */
 export function promotionsPerNode(work: Work_, clone: number): number {
-  const meta = itemAt(work.resources, clone, '238:14').meta
+  const meta = itemAt(work.resources, clone, '235:14').meta
   return Math.max(0, score(meta, 'promoted-node-max', score(meta, 'master-node-max', 1)))
 }
 
 /**
  * Whether the members of a group are colocated. They are colocated and ordered unless its deprecated options disable that.
- * (spec/policy/resources.mu:243)
+ * (spec/policy/resources.mu:240)
  */
 export function colocated(work: Work_, group: number): boolean {
-  return truth(itemAt(work.resources, group, '243:52').meta, 'collocated', true)
+  return truth(itemAt(work.resources, group, '240:52').meta, 'collocated', true)
 }
 
-/** spec/policy/resources.mu:244 */
+/** spec/policy/resources.mu:241 */
 export function ordered(work: Work_, r: number): boolean {
   return truth(
-    itemAt(work.resources, r, '244:46').meta,
+    itemAt(work.resources, r, '241:46').meta,
     'ordered',
-    itemAt(work.resources, r, '244:81').sort === 'Group',
+    itemAt(work.resources, r, '241:81').sort === 'Group',
   )
 }
 
-/** spec/policy/resources.mu:245 */
+/** spec/policy/resources.mu:242 */
 export function interleaved(work: Work_, clone: number): boolean {
-  return truth(itemAt(work.resources, clone, '245:54').meta, 'interleave', false)
+  return truth(itemAt(work.resources, clone, '242:54').meta, 'interleave', false)
 }

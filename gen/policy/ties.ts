@@ -75,13 +75,12 @@ export function expand(work: Work_, o: Ordering): Work_ {
       }
     }
     {
-      // they are there, or nobody waits
       break matched
     }
   }
   const nexts = actionsAt(work2, o.next)
   for (const first2 of firsts.items) {
-    const bonds = itemAt(work2.actions, first2, '40:31').aborts && r === s ? without(o.bonds, Bond$Implies) : o.bonds
+    const bonds = itemAt(work2.actions, first2, '37:31').aborts && r === s ? without(o.bonds, Bond$Implies) : o.bonds
     for (const next of nexts.items) {
       work2 = tie(work2, first2, next, bonds)
     }
@@ -91,7 +90,7 @@ export function expand(work: Work_, o: Ordering): Work_ {
 
 /**
  * Whether a stop or demotion is unnecessary, because the resource already has the resulting role.
- * (spec/policy/ties.mu:46)
+ * (spec/policy/ties.mu:43)
  */
 export function idle(work: Work_, r: number, task: Task): boolean {
   const role = roleOf(work, r)

@@ -37,14 +37,12 @@ export function unownedIn(cib: Cib): List<Ticket> {
     if (constraint.kind === 'Unowned') {
       const { _1: t } = constraint
       all = append(all, t)
-    } else {
-      // it is another constraint
-    }
+    } else {}
   }
   return all
 }
 
-/** spec/policy/unowned.mu:24 */
+/** spec/policy/unowned.mu:21 */
 export function oppositesIn(cib: Cib): List<Opposites> {
   let all: List<Opposites> = List.of<Opposites>()
   for (const u of unownedIn(cib).items) {
@@ -61,7 +59,6 @@ export function oppositesIn(cib: Cib): List<Opposites> {
           }
         }
         {
-          // it does not need that ticket
           break matched
         }
       }
@@ -70,16 +67,16 @@ export function oppositesIn(cib: Cib): List<Opposites> {
   return all
 }
 
-/** The resources that a ticket constraint names. (spec/policy/unowned.mu:40) */
+/** The resources that a ticket constraint names. (spec/policy/unowned.mu:34) */
 export function subjectsOf(work: Work_, t: Ticket): List<number> {
   return new List<number>(
-    itemAt(work.namesakes, t.resource, '41:15').items.filter(
-      r => itemAt(work.resources, r, '41:48').entry === t.resource
+    itemAt(work.namesakes, t.resource, '35:15').items.filter(
+      r => itemAt(work.resources, r, '35:48').entry === t.resource
     ),
   )
 }
 
-/** spec/policy/unowned.mu:43 */
+/** spec/policy/unowned.mu:37 */
 export function leavesOf(work: Work_, resources: List<number>): List<number> {
   return nested(
     () => {
@@ -87,43 +84,43 @@ export function leavesOf(work: Work_, resources: List<number>): List<number> {
       for (const r of resources.items) {
         all = concat(
           all,
-          size(itemAt(work.resources, r, '46:22').members) === 0
+          size(itemAt(work.resources, r, '40:22').members) === 0
             ? List.of<number>(r)
-            : leavesOf(work, itemAt(work.resources, r, '46:83').members),
+            : leavesOf(work, itemAt(work.resources, r, '40:83').members),
         )
       }
       return all
     },
-    '43:1',
+    '37:1',
   )
 }
 
 /**
  * Whether a constrained resource may be active in the constraint's role. A failed resource may have any role.
- * (spec/policy/unowned.mu:52)
+ * (spec/policy/unowned.mu:46)
  */
 export function mayBeActive(work: Work_, t: Ticket): boolean {
-  return leavesOf(work, subjectsOf(work, t)).items.map(i => itemAt(work.resources, i, '53:16')).some(
+  return leavesOf(work, subjectsOf(work, t)).items.map(i => itemAt(work.resources, i, '47:16')).some(
     r => size(r.active) !== 0 && (t.role !== promoted || r.role === promoted || r.failed)
   )
 }
 
 /**
  * The `not.` constraints whose ticket is granted. A ticket in standby is still owned.
- * (spec/policy/unowned.mu:57)
+ * (spec/policy/unowned.mu:51)
  */
 export function excludedIn(cib: Cib): List<Ticket> {
   return new List<Ticket>(unownedIn(cib).items.filter(t => has(keysOf(cib.tickets), t.ticket)))
 }
 
-/** The constraints whose opposite may still be active. (spec/policy/unowned.mu:60) */
+/** The constraints whose opposite may still be active. (spec/policy/unowned.mu:54) */
 export function waitingIn(work: Work_): List<Ticket> {
   return new List<Ticket>(oppositesIn(work.cib).items.filter(o => mayBeActive(work, o.other)).map(o => o.waiter))
 }
 
 /**
  * Bans the resources that a granted ticket excludes, and the inactive ones that wait for their opposite. A grant has no
- * deadline, so it never causes fencing or a freeze. (spec/policy/unowned.mu:64)
+ * deadline, so it never causes fencing or a freeze. (spec/policy/unowned.mu:58)
  */
 export function withUnowned(given2: Work_): Work_ {
   let work: Work_ = given2
@@ -134,7 +131,7 @@ export function withUnowned(given2: Work_): Work_ {
   }
   for (const t2 of waitingIn(given2).items.filter(w => w.role !== promoted)) {
     for (const r2 of leavesOf(given2, subjectsOf(given2, t2)).items.filter(
-      i => size(itemAt(given2.resources, i, '78:13').active) === 0
+      i => size(itemAt(given2.resources, i, '72:13').active) === 0
     )) {
       work = prefer(work, r2, null, negate(infinity), 'a resource with the opposite ticket constraint is active')
     }
@@ -144,11 +141,11 @@ export function withUnowned(given2: Work_): Work_ {
 
 /**
  * Whether these constraints forbid the promotion of a clone. Waiting for an opposite never demotes a promoted instance.
- * (spec/policy/unowned.mu:87)
+ * (spec/policy/unowned.mu:81)
  */
 export function promotionHeld(work: Work_, clone: number): boolean {
   const anyPromoted = leavesOf(work, List.of<number>(clone)).items.some(
-    r => itemAt(work.resources, r, '88:58').role === promoted
+    r => itemAt(work.resources, r, '82:58').role === promoted
   )
   return concat(excludedIn(work.cib), anyPromoted ? List.of<Ticket>() : waitingIn(work)).items.some(
     t => t.role === promoted &&

@@ -676,26 +676,26 @@ function react(name: string, phase: ParentPhase): Reaction<ParentWork> {
 /** spec/satellite/parent.mu:224 */
 function onTransitional(x: ParentWork, { members: along }: Transitional): void {
   const { state } = x
-  state.alike = x.wrote(164, size(state.alike) === 0 ? along : intersect(state.alike, along))
-  state.part = x.wrote(165, first(state.alike))
-  state.ending = x.wrote(166, true)
+  state.alike = x.wrote(167, size(state.alike) === 0 ? along : intersect(state.alike, along))
+  state.part = x.wrote(168, first(state.alike))
+  state.ending = x.wrote(169, true)
 }
 
 /** spec/satellite/parent.mu:229 */
 function onStraggling(x: ParentWork, { now }: Straggling): void {
   const { state } = x
-  state.straggling = x.wrote(167, now)
+  state.straggling = x.wrote(170, now)
 }
 
 /** spec/satellite/parent.mu:230 */
 function onRegular(x: ParentWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
-  state.ring = x.wrote(168, installed)
-  state.members = x.wrote(169, all)
-  state.index = x.wrote(170, unsynchronised)
-  state.ending = x.wrote(171, false)
-  state.listed = x.wrote(172, emptyMap<NodeId, SortedSet<GroupPid>>())
-  state.older = x.wrote(173, emptySet<NodeId>())
+  state.ring = x.wrote(171, installed)
+  state.members = x.wrote(172, all)
+  state.index = x.wrote(173, unsynchronised)
+  state.ending = x.wrote(174, false)
+  state.listed = x.wrote(175, emptyMap<NodeId, SortedSet<GroupPid>>())
+  state.older = x.wrote(176, emptySet<NodeId>())
   regroup(x)
 }
 
@@ -705,17 +705,17 @@ function onRegular(x: ParentWork, { ring: installed, members: all }: Regular): v
  */
 function onSyncDone(x: ParentWork, { ring: done2 }: SyncDone): void {
   const { state } = x
-  if (!x.asked(174, same(done2, state.ring))) return x.refuse(174) // of an earlier ring
-  state.round = x.wrote(175, 0)
+  if (!x.asked(177, same(done2, state.ring))) return x.refuse(177) // of an earlier ring
+  state.round = x.wrote(178, 0)
   report(x)
 }
 
 /** spec/satellite/parent.mu:278 */
 function onQuorumChanged(x: ParentWork, { quorate: now }: QuorumChanged): void {
   const { state } = x
-  if (!x.asked(176, now !== state.quorate)) return x.refuse(176) // it is as it was
-  state.quorate = x.wrote(177, now)
-  if (x.asked(178, state.offered !== null)) {
+  if (!x.asked(179, now !== state.quorate)) return x.refuse(179) // it is as it was
+  state.quorate = x.wrote(180, now)
+  if (x.asked(181, state.offered !== null)) {
     x.emit(Tell$({ kind: 'Tell', word: HasQuorum$({ kind: 'HasQuorum', quorate: now }) }))
   }
 }
@@ -723,41 +723,41 @@ function onQuorumChanged(x: ParentWork, { quorate: now }: QuorumChanged): void {
 /** spec/satellite/parent.mu:284 */
 function onToldInWaiting(x: ParentWork, { word, from: from2 }: Told): void {
   const { state } = x
-  if (!x.asked(179, !uneven(x))) return x.refuse(179) // of an earlier ring
-  state.index = x.wrote(180, int(state.index + 1, '286:14'))
+  if (!x.asked(182, !uneven(x))) return x.refuse(182) // of an earlier ring
+  state.index = x.wrote(183, int(state.index + 1, '286:14'))
   if (word.kind === 'Brings') {
     const { ring: theirs, round: since, stance } = word
     // of an earlier round, or not waited for
-    if (!x.asked(181, same(theirs, state.ring) && since === state.round && state.source === null)) return x.refuse(181)
-    if (x.asked(182, size(state.reports) === 0)) {
+    if (!x.asked(184, same(theirs, state.ring) && since === state.round && state.source === null)) return x.refuse(184)
+    if (x.asked(185, size(state.reports) === 0)) {
       state.awaited = x.wrote(
-        183,
+        186,
         size(stance.parents) === 0 ? state.members : intersect(state.members, stance.parents),
       )
     }
-    state.reports = x.wrote(184, put(state.reports, from2, stance))
+    state.reports = x.wrote(187, put(state.reports, from2, stance))
     compareOfParent(x)
   } else if (word.kind === 'Knows') {
     const { ring: theirs2, round: since2, part: some, complete } = word
     // of an earlier round
     if (!x.asked(
-      185,
+      188,
       same(theirs2, state.ring) && since2 === state.round && state.source === from2,
-    )) return x.refuse(185)
+    )) return x.refuse(188)
     state.incoming = x.wrote(
-      186,
+      189,
       alter(some, {
         known: merge(state.incoming.known, some.known),
         prefers: merge(state.incoming.prefers, some.prefers),
       }),
     )
-    if (x.asked(187, complete)) {
+    if (x.asked(190, complete)) {
       settle(x, valueAt(state.reports, from2, '299:30'), state.incoming)
     }
   } else if (word.kind === 'Standing') {
     const { ring: theirs3, report: report2 } = word
     hearOlder(x, theirs3, report2, from2)
-    if (x.asked(188, state.source === null)) {
+    if (x.asked(191, state.source === null)) {
       compareOfParent(x)
     }
   } else if (word.kind === 'HasQuorum') {
@@ -768,28 +768,28 @@ function onToldInWaiting(x: ParentWork, { word, from: from2 }: Told): void {
   }
 }
 
-/** spec/satellite/parent.mu:445 */
+/** spec/satellite/parent.mu:442 */
 function onGrace(x: ParentWork): void {
   const { state } = x
   for (const s of keysOf(state.known).items) {
     show(x, s, emptySet<GroupPid>())
   }
   state.known = x.wrote(
-    189,
+    192,
     mapValues(state.known, k => alter(k, { tried: emptySet<NodeId>(), own: emptySet<GroupPid>(), gone: true })),
   )
   lapse(x)
 }
 
-/** spec/satellite/parent.mu:452 */
+/** spec/satellite/parent.mu:449 */
 function onToldInIdle(x: ParentWork, { word, from: from2 }: Told): void {
   const { state } = x
-  if (!x.asked(190, !uneven(x))) return x.refuse(190) // of an earlier ring
-  state.index = x.wrote(191, int(state.index + 1, '454:14'))
+  if (!x.asked(193, !uneven(x))) return x.refuse(193) // of an earlier ring
+  state.index = x.wrote(194, int(state.index + 1, '451:14'))
   if (word.kind === 'HasQuorum') {
     const { quorate: now } = word
     hearQuorum(x, from2, now)
-    if (x.asked(192, quorum(x))) {
+    if (x.asked(195, quorum(x))) {
       startOver(x)
     }
   } else if (word.kind === 'Regroup') {
@@ -802,12 +802,12 @@ function onToldInIdle(x: ParentWork, { word, from: from2 }: Told): void {
   }
 }
 
-/** spec/satellite/parent.mu:484 */
+/** spec/satellite/parent.mu:481 */
 function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
   const { self, state } = x
-  if (!x.asked(193, !uneven(x))) return x.refuse(193) // of an earlier ring
-  state.index = x.wrote(194, int(state.index + 1, '486:14'))
-  state.at = x.wrote(195, here(x))
+  if (!x.asked(196, !uneven(x))) return x.refuse(196) // of an earlier ring
+  state.index = x.wrote(197, int(state.index + 1, '483:14'))
+  state.at = x.wrote(198, here(x))
   matched: {
     if (word.kind === 'Says') {
       const { satellite: s, life, saying } = word
@@ -823,24 +823,24 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
     }
     if (word.kind === 'Binds') {
       const { satellite: s3, bond, arrival } = word
-      if (x.asked(196, same(whose(x, s3), Claimed$({ kind: 'Claimed', parent: from2, bond })))) {
+      if (x.asked(199, same(whose(x, s3), Claimed$({ kind: 'Claimed', parent: from2, bond })))) {
         bound(x, s3, from2, bond, arrival)
         break matched
       }
     }
     if (word.kind === 'Unbind') {
       const { satellite: s4, bond: bond2 } = word
-      if (x.asked(197, hasOfParent(x, from2, s4, bond2))) {
-        if (x.asked(198, whose(x, s4).kind === 'Held')) {
+      if (x.asked(200, hasOfParent(x, from2, s4, bond2))) {
+        if (x.asked(201, whose(x, s4).kind === 'Held')) {
           x.emit(Orphaned$({ kind: 'Orphaned', satellite: s4 }))
         }
         state.known = x.wrote(
-          199,
+          202,
           put(
             state.known,
             s4,
-            alter(valueAt(state.known, s4, '494:9'), {
-              tried: union(valueAt(state.known, s4, '494:27').tried, setOf<NodeId>([from2])),
+            alter(valueAt(state.known, s4, '491:9'), {
+              tried: union(valueAt(state.known, s4, '491:27').tried, setOf<NodeId>([from2])),
             }),
           ),
         )
@@ -851,11 +851,11 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
     }
     if (word.kind === 'Parts') {
       const { satellite: s5, bond: bond3 } = word
-      if (x.asked(200, hasOfParent(x, from2, s5, bond3))) {
+      if (x.asked(203, hasOfParent(x, from2, s5, bond3))) {
         free(x, s5)
         state.known = x.wrote(
-          201,
-          put(state.known, s5, alter(valueAt(state.known, s5, '500:21'), { tried: state.members, gone: true })),
+          204,
+          put(state.known, s5, alter(valueAt(state.known, s5, '497:21'), { tried: state.members, gone: true })),
         )
         x.emit(SatelliteLeft$({ kind: 'SatelliteLeft', satellite: s5 }))
         retryLater(x)
@@ -864,7 +864,7 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
     }
     if (word.kind === 'Overtakes') {
       const { satellite: s6, bond: bond4, reached } = word
-      if (x.asked(202, hasOfParent(x, from2, s6, bond4) && state.part === null)) {
+      if (x.asked(205, hasOfParent(x, from2, s6, bond4) && state.part === null)) {
         overtake(x, s6, reached)
         break matched
       }
@@ -881,7 +881,7 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
       for (const [s8, parents] of pairs(theirs)) {
         enlist(x, s8, parents)
       }
-      if (x.asked(203, from2 === self)) {
+      if (x.asked(206, from2 === self)) {
         revoke(x, setOf<NodeId>(theirs.keys.filter(s9 => get(state.configured, s9) === null)))
       }
       break matched
@@ -891,7 +891,7 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
       for (const s10 of satellites3.items) {
         unlist(x, s10)
       }
-      if (x.asked(204, from2 === self)) {
+      if (x.asked(207, from2 === self)) {
         revoke(x, only(satellites3, s11 => get(state.configured, s11) !== null))
       }
       break matched
@@ -904,7 +904,7 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
     if (word.kind === 'HasQuorum') {
       const { quorate: now } = word
       hearQuorum(x, from2, now)
-      if (x.asked(205, !quorum(x))) {
+      if (x.asked(208, !quorum(x))) {
         end(x)
       }
       break matched
@@ -923,22 +923,22 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
       break matched
     }
   }
-  if (x.asked(206, state.intact && !same(word, Regroup$({ kind: 'Regroup' })))) {
+  if (x.asked(209, state.intact && !same(word, Regroup$({ kind: 'Regroup' })))) {
     claim(x)
   }
 }
 
-/** spec/satellite/parent.mu:576 */
+/** spec/satellite/parent.mu:573 */
 function onStalled(x: ParentWork): void {
   const { state } = x
-  state.pending = x.wrote(207, emptySet<NodeId>())
+  state.pending = x.wrote(210, emptySet<NodeId>())
   claim(x)
 }
 
 /**
  * Retries the next batch of absent satellites, round robin. The batch grows with the number that returned. In a `thorough` retry
  * every parent tries each satellite. If many are absent, only every fourth pass can be thorough; otherwise one parent tries each.
- * (spec/satellite/parent.mu:695)
+ * (spec/satellite/parent.mu:692)
  */
 function onAgain(x: ParentWork): void {
   const { config, state } = x
@@ -951,53 +951,53 @@ function onAgain(x: ParentWork): void {
   const most = Math.min(
     2000,
     int(
-      int(4 * state.found, '698:27') + int(config.retries * (thorough ? 1 : size(state.capacity)), '698:39'),
-      '698:27',
+      int(4 * state.found, '695:27') + int(config.retries * (thorough ? 1 : size(state.capacity)), '695:39'),
+      '695:27',
     ),
   )
-  state.found = x.wrote(208, 0)
-  if (!x.asked(209, size(absent) > 0)) return x.refuse(209) // all have a parent
+  state.found = x.wrote(211, 0)
+  if (!x.asked(212, size(absent) > 0)) return x.refuse(212) // all have a parent
   x.arm(again, 5000)
   // no parent has room
-  if (!x.asked(210, size(withRoom(room(x), union(takers(x), reserves(x)))) !== 0)) return x.refuse(210)
+  if (!x.asked(213, size(withRoom(room(x), union(takers(x), reserves(x)))) !== 0)) return x.refuse(213)
   const ahead = new List<NodeId>(
     absent.items.filter(s2 => size(absent) <= most || state.cursor === null || s2 > (state.cursor ?? s2)),
   )
-  state.cursor = x.wrote(211, size(ahead) > most ? itemAt(ahead, int(most - 1, '704:53'), '704:47') : null)
-  if (x.asked(212, size(absent) > config.retries && state.cursor === null)) {
-    state.sweep = x.wrote(213, mod(int(state.sweep + 1, '705:69'), 4, '705:68'))
+  state.cursor = x.wrote(214, size(ahead) > most ? itemAt(ahead, int(most - 1, '701:53'), '701:47') : null)
+  if (x.asked(215, size(absent) > config.retries && state.cursor === null)) {
+    state.sweep = x.wrote(216, mod(int(state.sweep + 1, '702:69'), 4, '702:68'))
   }
   x.emit(Tell$({ kind: 'Tell', word: Retry$({ kind: 'Retry', satellites: toSet(take(ahead, most)), thorough }) }))
 }
 
-/** spec/satellite/parent.mu:720 */
+/** spec/satellite/parent.mu:717 */
 function onSatellitesReloadedInActing(x: ParentWork, { satellites }: SatellitesReloaded): void {
   reread(x, satellites)
   announce(x)
 }
 
-/** spec/satellite/parent.mu:724 */
+/** spec/satellite/parent.mu:721 */
 function onSatellitesReloadedInWaiting(x: ParentWork, { satellites }: SatellitesReloaded): void {
   reread(x, satellites)
 }
 
-/** spec/satellite/parent.mu:725 */
+/** spec/satellite/parent.mu:722 */
 function onSatellitesReloadedInIdle(x: ParentWork, { satellites }: SatellitesReloaded): void {
   const { config, state } = x
   reread(x, satellites)
-  if (x.asked(214, !same(state.offered, config.parents))) {
+  if (x.asked(217, !same(state.offered, config.parents))) {
     x.emit(Tell$({ kind: 'Tell', word: Regroup$({ kind: 'Regroup' }) }))
   }
 }
 
-/** spec/satellite/parent.mu:768 */
+/** spec/satellite/parent.mu:765 */
 function onSteerSatellitesInActing(x: ParentWork, { request, steering }: SteerSatellites): void {
   const { state } = x
-  state.requests = x.wrote(215, union(state.requests, setOf<number>([request])))
+  state.requests = x.wrote(218, union(state.requests, setOf<number>([request])))
   x.emit(Tell$({ kind: 'Tell', word: Steers$({ kind: 'Steers', request, steering }) }))
 }
 
-/** spec/satellite/parent.mu:772 */
+/** spec/satellite/parent.mu:769 */
 function onSteerSatellitesInWaiting(x: ParentWork, { request }: SteerSatellites): void {
   x.emit(SatellitesSteered$({
     kind: 'SatellitesSteered',
@@ -1007,7 +1007,7 @@ function onSteerSatellitesInWaiting(x: ParentWork, { request }: SteerSatellites)
   }))
 }
 
-/** spec/satellite/parent.mu:775 */
+/** spec/satellite/parent.mu:772 */
 function onSteerSatellitesInIdle(x: ParentWork, { request }: SteerSatellites): void {
   x.emit(SatellitesSteered$({
     kind: 'SatellitesSteered',
@@ -1017,18 +1017,18 @@ function onSteerSatellitesInIdle(x: ParentWork, { request }: SteerSatellites): v
   }))
 }
 
-/** During the state exchange, group traffic is logged but not forwarded. (spec/satellite/parent.mu:859) */
+/** During the state exchange, group traffic is logged but not forwarded. (spec/satellite/parent.mu:849) */
 function onDeliverInWaiting(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
-  if (!x.asked(216, has(state.members, from2))) return x.refuse(216) // a satellite's: it was told in its place
+  if (!x.asked(219, has(state.members, from2))) return x.refuse(219) // a satellite's: it was told in its place
   hearNode(x, payload, from2)
-  if (!x.asked(217, carried(payload))) return x.refuse(217) // satellites do not hear of it
-  if (x.asked(218, uneven(x))) {
+  if (!x.asked(220, carried(payload))) return x.refuse(220) // satellites do not hear of it
+  if (x.asked(221, uneven(x))) {
     skip(x, payload, from2)
     return
   }
-  state.index = x.wrote(219, int(state.index + 1, '868:14'))
-  if (!x.asked(220, isHeard(x, payload, from2))) return x.refuse(220) // no satellite is to hear it
+  state.index = x.wrote(222, int(state.index + 1, '858:14'))
+  if (!x.asked(223, isHeard(x, payload, from2))) return x.refuse(223) // no satellite is to hear it
   record(
     x,
     Entry$({
@@ -1038,43 +1038,43 @@ function onDeliverInWaiting(x: ParentWork, { payload, from: from2 }: Deliver): v
   )
 }
 
-/** spec/satellite/parent.mu:872 */
+/** spec/satellite/parent.mu:862 */
 function onDeliverInActing(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
-  if (!x.asked(221, has(state.members, from2))) return x.refuse(221) // a satellite's: it was told in its place
+  if (!x.asked(224, has(state.members, from2))) return x.refuse(224) // a satellite's: it was told in its place
   hearNode(x, payload, from2)
-  if (!x.asked(222, carried(payload))) return x.refuse(222) // satellites do not hear of it
+  if (!x.asked(225, carried(payload))) return x.refuse(225) // satellites do not hear of it
   const hearers = audience(x, payload, from2)
-  if (!x.asked(223, !subset(hearers, state.members))) return x.refuse(223) // no satellite is to hear it
-  if (x.asked(224, uneven(x))) {
+  if (!x.asked(226, !subset(hearers, state.members))) return x.refuse(226) // no satellite is to hear it
+  if (x.asked(227, uneven(x))) {
     skip(x, payload, from2)
   } else {
     keep(x, Said$({ kind: 'Said', payload, from: from2, number: 0, born: null, audience: hearers }), state.open)
   }
 }
 
-/** Without quorum, group traffic is neither logged nor forwarded. (spec/satellite/parent.mu:885) */
+/** Without quorum, group traffic is neither logged nor forwarded. (spec/satellite/parent.mu:875) */
 function onDeliverInIdle(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
-  if (!x.asked(225, has(state.members, from2))) return x.refuse(225) // a satellite's: it was told in its place
+  if (!x.asked(228, has(state.members, from2))) return x.refuse(228) // a satellite's: it was told in its place
   hearNode(x, payload, from2)
-  if (!x.asked(226, carried(payload))) return x.refuse(226) // satellites do not hear of it
-  if (x.asked(227, !uneven(x))) {
-    state.index = x.wrote(228, int(state.index + 1, '889:32'))
+  if (!x.asked(229, carried(payload))) return x.refuse(229) // satellites do not hear of it
+  if (x.asked(230, !uneven(x))) {
+    state.index = x.wrote(231, int(state.index + 1, '879:32'))
   }
-  if (!x.asked(229, isHeard(x, payload, from2))) return x.refuse(229) // no satellite is to hear it
+  if (!x.asked(232, isHeard(x, payload, from2))) return x.refuse(232) // no satellite is to hear it
   lapse(x)
 }
 
 /**
  * Service 2 is CPG. Its synchronisation removes every process that no node lists, so each parent lists the satellites' processes
- * locally. (spec/satellite/parent.mu:921)
+ * locally. (spec/satellite/parent.mu:911)
  */
 function onTurn(x: ParentWork, { service }: Turn): void {
   const { state } = x
-  if (!x.asked(230, service === 2)) return x.refuse(230) // another service has its turn
+  if (!x.asked(233, service === 2)) return x.refuse(233) // another service has its turn
   for (const [s, k] of pairs(state.known)) {
-    if (x.asked(231, size(k.own) !== 0)) {
+    if (x.asked(234, size(k.own) !== 0)) {
       x.emit(Deliver$({ kind: 'Deliver', payload: JoinList$({ kind: 'JoinList', processes: k.own }), from: s }))
     }
   }
@@ -1082,65 +1082,52 @@ function onTurn(x: ParentWork, { service }: Turn): void {
 
 /**
  * At the end of that synchronisation, the members' lists replace their entries in the directory.
- * (spec/satellite/parent.mu:928)
+ * (spec/satellite/parent.mu:918)
  */
 function onActivate(x: ParentWork, { service }: Activate): void {
   const { state } = x
-  if (!x.asked(232, service === 2)) return x.refuse(232) // another service had its turn
+  if (!x.asked(235, service === 2)) return x.refuse(235) // another service had its turn
   for (const n of union(without(keysOf(state.directory.byNode), keysOf(state.known)), keysOf(state.listed)).items) {
-    state.directory = x.wrote(233, withOwn(state.directory, n, get(state.listed, n) ?? emptySet<GroupPid>()))
+    state.directory = x.wrote(236, withOwn(state.directory, n, get(state.listed, n) ?? emptySet<GroupPid>()))
   }
 }
 
-/** spec/satellite/parent.mu:1017 */
+/** spec/satellite/parent.mu:1007 */
 function onOwes(x: ParentWork, { debt }: Owes, peer: NodeId): void {
   const { state } = x
   // it is not being bound
-  if (!x.asked(234, get(state.sessions, peer) !== null && !has(state.open, peer))) return x.refuse(234)
-  state.sessions = x.wrote(235, put(state.sessions, peer, alter(valueAt(state.sessions, peer, '1019:5'), { debt })))
-  state.stamping = x.wrote(236, union(state.stamping, setOf<NodeId>([peer])))
+  if (!x.asked(237, get(state.sessions, peer) !== null && !has(state.open, peer))) return x.refuse(237)
+  state.sessions = x.wrote(238, put(state.sessions, peer, alter(valueAt(state.sessions, peer, '1009:5'), { debt })))
+  state.stamping = x.wrote(239, union(state.stamping, setOf<NodeId>([peer])))
 }
 
-/** spec/satellite/parent.mu:1022 */
+/** spec/satellite/parent.mu:1012 */
 function onWelcome(x: ParentWork, { bond, life, last: last2, own }: Welcome, peer: NodeId): void {
   const { state } = x
+  if (!x.asked(240, get(state.sessions, peer) !== null)) return x.refuse(240) // of an earlier bond
   const session = get(state.sessions, peer)
-  matched: {
-    if (session !== null) {
-      if (x.asked(237, same(session.bond, bond))) {
-        state.sessions = x.wrote(238, put(state.sessions, peer, alter(session, { life, last: last2, debt: null })))
-        const arrival = Arrival$({ life, own, resumes: last2 !== null, debt: session.debt })
-        x.emit(Tell$({ kind: 'Tell', word: Binds$({ kind: 'Binds', satellite: peer, bond, arrival }) }))
-        break matched
-      }
-    }
-    {
-      x.ignore('of an earlier bond')
-      break matched
-    }
-  }
+  if (session !== null) {
+    if (!x.asked(241, same(session.bond, bond))) return x.refuse(241) // of an earlier bond
+    state.sessions = x.wrote(242, put(state.sessions, peer, alter(session, { life, last: last2, debt: null })))
+    const arrival = Arrival$({ life, own, resumes: last2 !== null, debt: session.debt })
+    x.emit(Tell$({ kind: 'Tell', word: Binds$({ kind: 'Binds', satellite: peer, bond, arrival }) }))
+  } else {}
 }
 
-/** spec/satellite/parent.mu:1032 */
+/** spec/satellite/parent.mu:1018 */
 function onUp(x: ParentWork, { saying }: Up, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(239, carried(saying.payload))) return x.refuse(239) // it is not for satellites to say
+  if (!x.asked(243, carried(saying.payload))) return x.refuse(243) // it is not for satellites to say
+  // it is not ours, or has not said in which life it is
+  if (!x.asked(244, get(state.sessions, peer) !== null)) return x.refuse(244)
   const session = get(state.sessions, peer)
-  matched: {
-    if (session !== null) {
-      if (x.asked(240, session.life > 0)) {
-        x.emit(Tell$({ kind: 'Tell', word: Says$({ kind: 'Says', satellite: peer, life: session.life, saying }) }))
-        break matched
-      }
-    }
-    {
-      x.ignore('it is not ours, or has not said in which life it is')
-      break matched
-    }
-  }
+  if (session !== null) {
+    if (!x.asked(245, session.life > 0)) return x.refuse(245) // it is not ours, or has not said in which life it is
+    x.emit(Tell$({ kind: 'Tell', word: Says$({ kind: 'Says', satellite: peer, life: session.life, saying }) }))
+  } else {}
 }
 
-/** spec/satellite/parent.mu:1039 */
+/** spec/satellite/parent.mu:1024 */
 function onLeaving(x: ParentWork, peer: NodeId): void {
   const { state } = x
   const session = get(state.sessions, peer)
@@ -1151,31 +1138,31 @@ function onLeaving(x: ParentWork, peer: NodeId): void {
   }
 }
 
-/** spec/satellite/parent.mu:1045 */
+/** spec/satellite/parent.mu:1030 */
 function onTaken(x: ParentWork, { bond }: Taken, peer: NodeId): void {
   const { state } = x
   // of an earlier bond
   if (!x.asked(
-    241,
-    get(state.sessions, peer) === null || same(valueAt(state.sessions, peer, '1046:41').bond, bond),
-  )) return x.refuse(241)
+    246,
+    get(state.sessions, peer) === null || same(valueAt(state.sessions, peer, '1031:41').bond, bond),
+  )) return x.refuse(246)
   x.send(Release$({ kind: 'Release' }), peer)
   lose(x, peer)
 }
 
-/** spec/satellite/parent.mu:1050 */
+/** spec/satellite/parent.mu:1035 */
 function onLost(x: ParentWork, { peer }: Lost): void {
   lose(x, peer)
 }
 
-/** spec/satellite/parent.mu:1051 */
+/** spec/satellite/parent.mu:1036 */
 function onAhead(x: ParentWork, { bond, reached }: Ahead, peer: NodeId): void {
   const { state } = x
   // of an earlier bond
   if (!x.asked(
-    242,
-    get(state.sessions, peer) !== null && same(valueAt(state.sessions, peer, '1052:45').bond, bond),
-  )) return x.refuse(242)
+    247,
+    get(state.sessions, peer) !== null && same(valueAt(state.sessions, peer, '1037:45').bond, bond),
+  )) return x.refuse(247)
   x.emit(Tell$({ kind: 'Tell', word: Overtakes$({ kind: 'Overtakes', satellite: peer, bond, reached }) }))
 }
 
@@ -1396,21 +1383,19 @@ function begin(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
     const it = k.whose
     if (it.kind === 'Held') {
       const { parent, bond } = it
-      state.load = x.wrote(40, put(state.load, parent, int(valueAt(state.load, parent, '405:27') + 1, '405:27')))
+      state.load = x.wrote(40, put(state.load, parent, int(valueAt(state.load, parent, '404:25') + 1, '404:25')))
       if (x.asked(41, parent === self && !has(state.open, s4))) {
         x.emit(Tell$({ kind: 'Tell', word: Unbind$({ kind: 'Unbind', satellite: s4, bond }) }))
       }
-    } else {
-      // it needs a parent
-    }
+    } else {}
   }
   for (const [s5, k2] of pairs(before2)) {
     const it2 = k2.whose
     matched: {
       if (it2.kind === 'Claimed') {
         const { parent: parent2 } = it2
-        if (x.asked(42, size(valueAt(state.known, s5, '415:34').tried) === 0 && !has(state.members, s5))) {
-          placeBy(x, s5, concat(valueAt(state.prefers, s5, '415:90'), List.of<NodeId>(parent2)))
+        if (x.asked(42, size(valueAt(state.known, s5, '412:34').tried) === 0 && !has(state.members, s5))) {
+          placeBy(x, s5, concat(valueAt(state.prefers, s5, '412:90'), List.of<NodeId>(parent2)))
           break matched
         }
       }
@@ -1442,7 +1427,7 @@ function begin(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
 
 /**
  * Enters `Idle`, and releases all satellites so that a quorate partition can claim them. Quorum may return soon, so their processes
- * leave the local groups only when `grace` expires. (spec/satellite/parent.mu:437)
+ * leave the local groups only when `grace` expires. (spec/satellite/parent.mu:434)
  */
 function end(x: ParentWork): void {
   const { state } = x
@@ -1456,7 +1441,7 @@ function end(x: ParentWork): void {
   x.arm(grace, 10000)
 }
 
-/** spec/satellite/parent.mu:466 */
+/** spec/satellite/parent.mu:463 */
 function startOver(x: ParentWork): void {
   regroup(x)
   report(x)
@@ -1464,7 +1449,7 @@ function startOver(x: ParentWork): void {
 
 /**
  * Delivers the joins and leaves that bring the local CPG service's view of a satellite's processes to `now`.
- * (spec/satellite/parent.mu:472)
+ * (spec/satellite/parent.mu:469)
  */
 function show(x: ParentWork, satellite: NodeId, now: SortedSet<GroupPid>): void {
   const { state } = x
@@ -1487,24 +1472,24 @@ function show(x: ParentWork, satellite: NodeId, now: SortedSet<GroupPid>): void 
   state.directory = x.wrote(51, withOwn(state.directory, satellite, now))
 }
 
-/** Changes a satellite's owner, and updates `load` and `queue`. (spec/satellite/parent.mu:531) */
+/** Changes a satellite's owner, and updates `load` and `queue`. (spec/satellite/parent.mu:528) */
 function give(x: ParentWork, satellite: NodeId, now: Whose): void {
   const { self, state } = x
-  const p = parentOf(valueAt(state.known, satellite, '532:20').whose)
+  const p = parentOf(valueAt(state.known, satellite, '529:20').whose)
   if (p !== null) {
-    state.load = x.wrote(52, put(state.load, p, int(valueAt(state.load, p, '533:29') - 1, '533:29')))
+    state.load = x.wrote(52, put(state.load, p, int(valueAt(state.load, p, '530:29') - 1, '530:29')))
   } else {
     // it was nobody's
   }
   const p2 = parentOf(now)
   if (p2 !== null) {
-    state.load = x.wrote(53, put(state.load, p2, int(valueAt(state.load, p2, '537:29') + 1, '537:29')))
+    state.load = x.wrote(53, put(state.load, p2, int(valueAt(state.load, p2, '534:29') + 1, '534:29')))
   } else {
     // it is nobody's
   }
   state.known = x.wrote(
     54,
-    put(state.known, satellite, alter(valueAt(state.known, satellite, '540:5'), { whose: now })),
+    put(state.known, satellite, alter(valueAt(state.known, satellite, '537:5'), { whose: now })),
   )
   if (x.asked(55, same(now, Due$({ kind: 'Due', parent: self })))) {
     state.queue = x.wrote(56, append(state.queue, satellite))
@@ -1513,14 +1498,14 @@ function give(x: ParentWork, satellite: NodeId, now: Whose): void {
 
 /**
  * Assigns a satellite to a parent that has not tried to reach it yet. If there is none, the satellite is lost.
- * (spec/satellite/parent.mu:545)
+ * (spec/satellite/parent.mu:542)
  */
 function place(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  placeBy(x, satellite, valueAt(state.prefers, satellite, '545:55'))
+  placeBy(x, satellite, valueAt(state.prefers, satellite, '542:55'))
 }
 
-/** spec/satellite/parent.mu:546 */
+/** spec/satellite/parent.mu:543 */
 function placeBy(x: ParentWork, satellite: NodeId, preferred: List<NodeId>): void {
   const { state } = x
   give(x, satellite, Nobodys$({ kind: 'Nobodys' }))
@@ -1528,28 +1513,28 @@ function placeBy(x: ParentWork, satellite: NodeId, preferred: List<NodeId>): voi
     x.emit(SatelliteIdTaken$({ kind: 'SatelliteIdTaken', satellite }))
     return
   }
-  const parent = nextParent(x, valueAt(state.known, satellite, '552:22').tried, preferred)
+  const parent = nextParent(x, valueAt(state.known, satellite, '549:22').tried, preferred)
   if (parent !== null) {
     give(x, satellite, Due$({ kind: 'Due', parent }))
   } else {
-    if (x.asked(58, !valueAt(state.known, satellite, '555:16').gone)) {
+    if (x.asked(58, !valueAt(state.known, satellite, '552:16').gone)) {
       x.emit(SatelliteLost$({ kind: 'SatelliteLost', satellite }))
     }
     dismiss(x, satellite)
     state.known = x.wrote(
       59,
-      put(state.known, satellite, alter(valueAt(state.known, satellite, '557:9'), { gone: true })),
+      put(state.known, satellite, alter(valueAt(state.known, satellite, '554:9'), { gone: true })),
     )
     retryLater(x)
   }
 }
 
-/** Claims the next batch from the queue, once half of the window is free. (spec/satellite/parent.mu:564) */
+/** Claims the next batch from the queue, once half of the window is free. (spec/satellite/parent.mu:561) */
 function claim(x: ParentWork): void {
   const { config, self, state } = x
   if (!x.asked(60, size(state.queue) > 0)) return // none is due to us
   if (x.asked(61, 2 * size(state.pending) <= config.window)) {
-    const most = int(config.window - size(state.pending), '567:18')
+    const most = int(config.window - size(state.pending), '564:18')
     const batch = setOf<NodeId>(
       take(state.queue, most).items.filter(s => same(whose(x, s), Due$({ kind: 'Due', parent: self }))),
     )
@@ -1565,7 +1550,7 @@ function claim(x: ParentWork): void {
 
 /**
  * Applies a delivered claim, whose sequence number becomes the bond. The claimant then connects, unless its own configuration lacks
- * the satellite. (spec/satellite/parent.mu:584)
+ * the satellite. (spec/satellite/parent.mu:581)
  */
 function claimed(x: ParentWork, satellite: NodeId, from2: NodeId): void {
   const { self, state } = x
@@ -1576,7 +1561,7 @@ function claimed(x: ParentWork, satellite: NodeId, from2: NodeId): void {
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, '586:5'), {
+      alter(valueAt(state.known, satellite, '583:5'), {
         whose: Claimed$({ kind: 'Claimed', parent: from2, bond: here(x) }),
       }),
     ),
@@ -1598,12 +1583,12 @@ function claimed(x: ParentWork, satellite: NodeId, from2: NodeId): void {
 /**
  * Handles a satellite that refused a bond because it has `reached` a later sequence number. This ring is quorate and has delivered
  * no later claim, so that number is from a ring that no longer exists. The parents raise `lead` beyond it, and claim again.
- * (spec/satellite/parent.mu:600)
+ * (spec/satellite/parent.mu:597)
  */
 function overtake(x: ParentWork, satellite: NodeId, reached: Place): void {
   const { state } = x
   if (x.asked(71, !earlier(reached, here(x)))) {
-    state.lead = x.wrote(72, int(int(reached.ring.seq + 1, '601:47') - state.ring.seq, '601:47'))
+    state.lead = x.wrote(72, int(int(reached.ring.seq + 1, '598:47') - state.ring.seq, '598:47'))
   }
   state.at = x.wrote(73, here(x))
   if (x.asked(74, get(state.sessions, satellite) !== null)) {
@@ -1615,7 +1600,7 @@ function overtake(x: ParentWork, satellite: NodeId, reached: Place): void {
 
 /**
  * Cleans up after a claim has succeeded or failed: frees its slot in the window, and releases a satellite that was moving away.
- * (spec/satellite/parent.mu:609)
+ * (spec/satellite/parent.mu:606)
  */
 function settled(x: ParentWork, satellite: NodeId): void {
   const { state } = x
@@ -1630,11 +1615,11 @@ function settled(x: ParentWork, satellite: NodeId): void {
 
 /**
  * Applies a delivered `Binds`: the satellite is now held by `parent`. Its processes leave and rejoin their groups if it has
- * restarted, was regarded as gone, or is ahead of the table. (spec/satellite/parent.mu:617)
+ * restarted, was regarded as gone, or is ahead of the table. (spec/satellite/parent.mu:614)
  */
 function bound(x: ParentWork, satellite: NodeId, parent: NodeId, bond: Place, arrival: Arrival): void {
   const { self, state } = x
-  const prior = valueAt(state.known, satellite, '618:17')
+  const prior = valueAt(state.known, satellite, '615:17')
   let born: Place | null = null as Place | null
   let back: number = arrival.resumes ? uncounted : 0
   let changes: List<Saying> = List.of<Saying>()
@@ -1671,7 +1656,7 @@ function bound(x: ParentWork, satellite: NodeId, parent: NodeId, bond: Place, ar
         tried: emptySet<NodeId>(),
         life: arrival.life,
         told,
-        own: valueAt(state.known, satellite, '647:12').own,
+        own: valueAt(state.known, satellite, '644:12').own,
         gone: false,
         born,
       }),
@@ -1683,11 +1668,11 @@ function bound(x: ParentWork, satellite: NodeId, parent: NodeId, bond: Place, ar
   if (x.asked(81, parent === self && get(state.sessions, satellite) !== null)) {
     resume(x, satellite, missed)
   }
-  if (x.asked(82, prior.gone && self === min(keysOf(state.reports), '656:31'))) {
+  if (x.asked(82, prior.gone && self === min(keysOf(state.reports), '653:31'))) {
     if (x.asked(83, state.found === 0)) {
       x.arm(again, 250)
     }
-    state.found = x.wrote(84, int(state.found + 1, '658:16'))
+    state.found = x.wrote(84, int(state.found + 1, '655:16'))
   }
   if (x.asked(85, has(state.drained, parent))) {
     moveOnAmong(x, satellite, size(reserves(x)) === 0 ? takers(x) : without(takers(x), prior.tried))
@@ -1696,30 +1681,30 @@ function bound(x: ParentWork, satellite: NodeId, parent: NodeId, bond: Place, ar
 
 /**
  * Applies a satellite's message if it is the next in sequence. Duplicates occur because a satellite resends to each new parent.
- * (spec/satellite/parent.mu:666)
+ * (spec/satellite/parent.mu:663)
  */
 function hearSaying(x: ParentWork, satellite: NodeId, life: number, saying: Saying): void {
   const { state } = x
   const k = get(state.known, satellite) ?? unknown_()
   if (!x.asked(86, k.life === life && !k.gone)) return // of another life, or of one that is gone
   // it was told already
-  if (!x.asked(87, saying.number === int(k.told + 1, '669:27') || k.told === uncounted)) return
+  if (!x.asked(87, saying.number === int(k.told + 1, '666:27') || k.told === uncounted)) return
   state.known = x.wrote(
     88,
-    put(state.known, satellite, alter(valueAt(state.known, satellite, '670:5'), { told: saying.number })),
+    put(state.known, satellite, alter(valueAt(state.known, satellite, '667:5'), { told: saying.number })),
   )
   tell(x, satellite, saying.payload, saying.number)
 }
 
-/** Makes all processes of a satellite leave their groups. (spec/satellite/parent.mu:675) */
+/** Makes all processes of a satellite leave their groups. (spec/satellite/parent.mu:672) */
 function dismiss(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  for (const p of valueAt(state.known, satellite, '676:14').own.items) {
+  for (const p of valueAt(state.known, satellite, '673:14').own.items) {
     tell(x, satellite, ProcLeave$({ kind: 'ProcLeave', group: p.group, pid: p.pid, reason: 'NodeDown' }), 0)
   }
 }
 
-/** Leaves a satellite without a parent and without processes. (spec/satellite/parent.mu:680) */
+/** Leaves a satellite without a parent and without processes. (spec/satellite/parent.mu:677) */
 function free(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   if (x.asked(89, get(state.sessions, satellite) !== null)) {
@@ -1730,17 +1715,17 @@ function free(x: ParentWork, satellite: NodeId): void {
   dismiss(x, satellite)
 }
 
-/** spec/satellite/parent.mu:689 */
+/** spec/satellite/parent.mu:686 */
 function retryLater(x: ParentWork): void {
   const { self, state } = x
-  if (x.asked(90, self === min(keysOf(state.reports), '690:16') && !has(state.armed, again))) {
+  if (x.asked(90, self === min(keysOf(state.reports), '687:16') && !has(state.armed, again))) {
     x.arm(again, 5000)
   }
 }
 
 /**
  * Assigns an absent satellite again. Unless `thorough`, all parents but the best count as having tried.
- * (spec/satellite/parent.mu:711)
+ * (spec/satellite/parent.mu:708)
  */
 function retry(x: ParentWork, satellite: NodeId, thorough: boolean): void {
   const { state } = x
@@ -1749,13 +1734,13 @@ function retry(x: ParentWork, satellite: NodeId, thorough: boolean): void {
     91,
     get(state.known, satellite) !== null && same(whose(x, satellite), Nobodys$({ kind: 'Nobodys' })),
   )) return
-  const best = nextParent(x, emptySet<NodeId>(), valueAt(state.prefers, satellite, '713:31'))
+  const best = nextParent(x, emptySet<NodeId>(), valueAt(state.prefers, satellite, '710:31'))
   state.known = x.wrote(
     92,
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, '714:5'), {
+      alter(valueAt(state.known, satellite, '711:5'), {
         tried: only(union(takers(x), reserves(x)), p => !thorough && p !== best),
       }),
     ),
@@ -1763,7 +1748,7 @@ function retry(x: ParentWork, satellite: NodeId, thorough: boolean): void {
   place(x, satellite)
 }
 
-/** spec/satellite/parent.mu:729 */
+/** spec/satellite/parent.mu:726 */
 function reread(x: ParentWork, satellites: SortedMap<NodeId, List<NodeId>>): void {
   const { state } = x
   state.unlisted = x.wrote(93, without(union(state.unlisted, keysOf(state.configured)), keysOf(satellites)))
@@ -1772,7 +1757,7 @@ function reread(x: ParentWork, satellites: SortedMap<NodeId, List<NodeId>>): voi
 
 /**
  * Multicasts the differences between the local configuration and the replicated table. Only a reload removes a satellite, so a
- * parent that starts with an old file removes none. (spec/satellite/parent.mu:736)
+ * parent that starts with an old file removes none. (spec/satellite/parent.mu:733)
  */
 function announce(x: ParentWork): void {
   const { config, state } = x
@@ -1795,7 +1780,7 @@ function announce(x: ParentWork): void {
 
 /**
  * Corrects a `Lists` or `Unlists` of this parent that another reload made obsolete before it was delivered.
- * (spec/satellite/parent.mu:747)
+ * (spec/satellite/parent.mu:744)
  */
 function revoke(x: ParentWork, satellites: SortedSet<NodeId>): void {
   const { state } = x
@@ -1804,7 +1789,7 @@ function revoke(x: ParentWork, satellites: SortedSet<NodeId>): void {
   announce(x)
 }
 
-/** spec/satellite/parent.mu:753 */
+/** spec/satellite/parent.mu:750 */
 function enlist(x: ParentWork, satellite: NodeId, parents: List<NodeId>): void {
   const { state } = x
   state.prefers = x.wrote(101, put(state.prefers, satellite, parents))
@@ -1813,7 +1798,7 @@ function enlist(x: ParentWork, satellite: NodeId, parents: List<NodeId>): void {
   place(x, satellite)
 }
 
-/** spec/satellite/parent.mu:760 */
+/** spec/satellite/parent.mu:757 */
 function unlist(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   if (!x.asked(104, get(state.known, satellite) !== null)) return // another parent said so first
@@ -1823,7 +1808,7 @@ function unlist(x: ParentWork, satellite: NodeId): void {
   state.unlisted = x.wrote(107, without(state.unlisted, setOf<NodeId>([satellite])))
 }
 
-/** spec/satellite/parent.mu:778 */
+/** spec/satellite/parent.mu:775 */
 function abandonRequests(x: ParentWork): void {
   const { state } = x
   for (const request of state.requests.items) {
@@ -1839,7 +1824,7 @@ function abandonRequests(x: ParentWork): void {
 
 /**
  * Applies an operator's command on every parent. The parent that received the command answers it.
- * (spec/satellite/parent.mu:786)
+ * (spec/satellite/parent.mu:783)
  */
 function steer(x: ParentWork, request: number, steering: Steering, from2: NodeId): void {
   const { self, state } = x
@@ -1877,7 +1862,7 @@ function steer(x: ParentWork, request: number, steering: Steering, from2: NodeId
     kind: 'SatellitesSteered',
     request,
     moving: setOf<NodeId>(
-      pairs(state.known).filter(([s5, k3]) => !same(k3.whose, valueAt(was, s5, '807:84').whose)).map(([s5, k3]) => s5),
+      pairs(state.known).filter(([s5, k3]) => !same(k3.whose, valueAt(was, s5, '804:84').whose)).map(([s5, k3]) => s5),
     ),
     refusal,
   }))
@@ -1885,38 +1870,37 @@ function steer(x: ParentWork, request: number, steering: Steering, from2: NodeId
 
 /**
  * Moves a satellite to a better parent, if there is one. A satellite that is being claimed is skipped; `bound` moves it later if its
- * parent is drained. (spec/satellite/parent.mu:812)
+ * parent is drained. (spec/satellite/parent.mu:809)
  */
 function moveOn(x: ParentWork, satellite: NodeId): void {
   moveOnAmong(x, satellite, takers(x))
 }
 
-/** spec/satellite/parent.mu:813 */
+/** spec/satellite/parent.mu:810 */
 function moveOnAmong(x: ParentWork, satellite: NodeId, parents: SortedSet<NodeId>): void {
   const { state } = x
   if (!x.asked(117, whose(x, satellite).kind !== 'Claimed')) return // it is being claimed
+  if (!x.asked(118, parentOf(whose(x, satellite)) !== null)) return // it is absent
   const holder = parentOf(whose(x, satellite))
   if (holder !== null) {
-    const parent = better(room(x), parents, valueAt(state.prefers, satellite, '816:53'), holder)
+    // it is best where it is
+    if (!x.asked(119, better(room(x), parents, valueAt(state.prefers, satellite, '813:34'), holder) !== null)) return
+    const parent = better(room(x), parents, valueAt(state.prefers, satellite, '813:34'), holder)
     if (parent !== null) {
       move(x, satellite, parent)
-    } else {
-      // it is best where it is
-    }
-  } else {
-    // it is absent
-  }
+    } else {}
+  } else {}
 }
 
 /**
  * Reassigns a satellite. The old parent stops serving it, but keeps the connection (see `parting`).
- * (spec/satellite/parent.mu:825)
+ * (spec/satellite/parent.mu:818)
  */
 function move(x: ParentWork, satellite: NodeId, parent: NodeId): void {
   const { state } = x
-  if (x.asked(118, get(state.sessions, satellite) !== null)) {
+  if (x.asked(120, get(state.sessions, satellite) !== null)) {
     close(x, satellite)
-    state.parting = x.wrote(119, union(state.parting, setOf<NodeId>([satellite])))
+    state.parting = x.wrote(121, union(state.parting, setOf<NodeId>([satellite])))
   }
   give(x, satellite, Due$({ kind: 'Due', parent }))
 }
@@ -1924,13 +1908,13 @@ function move(x: ParentWork, satellite: NodeId, parent: NodeId): void {
 /**
  * Delivers a message with the satellite as its sender, locally and to other satellites. `number` is 0 for a join or leave that the
  * parents generate. A satellite that joins a new group first receives that group's membership.
- * (spec/satellite/parent.mu:837)
+ * (spec/satellite/parent.mu:830)
  */
 function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: number): void {
   const { state } = x
-  const was = valueAt(state.known, satellite, '838:15').own
+  const was = valueAt(state.known, satellite, '831:15').own
   const own = changed(was, payload)
-  if (x.asked(120, isChange(payload) && !subset(groupsOf(own), groupsOf(was)))) {
+  if (x.asked(122, isChange(payload) && !subset(groupsOf(own), groupsOf(was)))) {
     keep(
       x,
       Introduced$({
@@ -1943,9 +1927,9 @@ function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: numbe
       state.open,
     )
   }
-  state.known = x.wrote(121, put(state.known, satellite, alter(valueAt(state.known, satellite, '843:5'), { own })))
-  state.directory = x.wrote(122, withOwn(state.directory, satellite, own))
-  const life = number2 > 0 ? valueAt(state.known, satellite, '845:35').born : null
+  state.known = x.wrote(123, put(state.known, satellite, alter(valueAt(state.known, satellite, '836:5'), { own })))
+  state.directory = x.wrote(124, withOwn(state.directory, satellite, own))
+  const life = number2 > 0 ? valueAt(state.known, satellite, '838:35').born : null
   keep(
     x,
     Said$({
@@ -1961,115 +1945,113 @@ function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: numbe
   if (life !== null) {
     const stamp = Stamp$({ born: life, number: number2 })
     // it was delivered here on another ring
-    if (!x.asked(123, !isRepeated(get(state.delivered, satellite), stamp, payload))) return
-    state.delivered = x.wrote(124, put(state.delivered, satellite, furthest(get(state.delivered, satellite), stamp)))
-  } else {
-    // parents say it for the satellite, or that is of an earlier version
-  }
+    if (!x.asked(125, !isRepeated(get(state.delivered, satellite), stamp, payload))) return
+    state.delivered = x.wrote(126, put(state.delivered, satellite, furthest(get(state.delivered, satellite), stamp)))
+  } else {}
   x.emit(Deliver$({ kind: 'Deliver', payload, from: satellite }))
 }
 
 /**
  * Handles a message that only some members deliver. It cannot have a sequence number, so its audience is notified of a gap.
- * (spec/satellite/parent.mu:895)
+ * (spec/satellite/parent.mu:885)
  */
 function skip(x: ParentWork, payload: Payload, from2: NodeId): void {
   const { state } = x
-  if (!x.asked(125, isHeard(x, payload, from2))) return // no satellite is to hear it
+  if (!x.asked(127, isHeard(x, payload, from2))) return // no satellite is to hear it
   forget(x)
-  state.dropped = x.wrote(126, alter(here(x), { index: int(state.index + 1, '898:37') }))
-  if (x.asked(127, state.phase === 'Acting')) {
+  state.dropped = x.wrote(128, alter(here(x), { index: int(state.index + 1, '888:37') }))
+  if (x.asked(129, state.phase === 'Acting')) {
     for (const s of intersect(state.open, audience(x, payload, from2)).items) {
       snapshot(x, s, true)
     }
   }
 }
 
-/** Discards the log, and records that satellites have missed an event here. (spec/satellite/parent.mu:904) */
+/** Discards the log, and records that satellites have missed an event here. (spec/satellite/parent.mu:894) */
 function lapse(x: ParentWork): void {
   const { state } = x
   forget(x)
-  state.lapsed = x.wrote(128, here(x))
+  state.lapsed = x.wrote(130, here(x))
 }
 
-/** Tracks the group membership of a ring member's processes. (spec/satellite/parent.mu:910) */
+/** Tracks the group membership of a ring member's processes. (spec/satellite/parent.mu:900) */
 function hearNode(x: ParentWork, payload: Payload, from2: NodeId): void {
   const { state } = x
   if (payload.kind === 'JoinList') {
     const { processes: theirs } = payload
-    state.listed = x.wrote(129, put(state.listed, from2, theirs))
+    state.listed = x.wrote(131, put(state.listed, from2, theirs))
   } else {
-    if (x.asked(130, isChange(payload))) {
-      state.directory = x.wrote(131, withOwn(state.directory, from2, changed(ownIn(state.directory, from2), payload)))
+    if (x.asked(132, isChange(payload))) {
+      state.directory = x.wrote(133, withOwn(state.directory, from2, changed(ownIn(state.directory, from2), payload)))
     }
   }
 }
 
 /**
  * Logs an event under a new sequence number, and forwards it to those of the satellites `now` that it concerns.
- * (spec/satellite/parent.mu:944)
+ * (spec/satellite/parent.mu:934)
  */
 function keep(x: ParentWork, what: News, now: SortedSet<NodeId>): void {
   const { config, state } = x
-  state.index = x.wrote(132, int(state.index + 1, '945:14'))
-  state.at = x.wrote(133, here(x))
+  state.index = x.wrote(134, int(state.index + 1, '935:14'))
+  state.at = x.wrote(135, here(x))
   const entry = Entry$({ place: state.at, news: what })
   record(x, entry)
   hand(x, entry, now)
   // all have a place that is still kept
-  if (!x.asked(134, state.unmarked >= config.mark || int(4 * state.unmarkedWeight, '950:37') >= config.weight)) return
+  if (!x.asked(136, state.unmarked >= config.mark || int(4 * state.unmarkedWeight, '940:37') >= config.weight)) return
   x.send(Mark$({ kind: 'Mark', place: state.at }), now)
-  state.unmarked = x.wrote(135, 0)
-  state.unmarkedWeight = x.wrote(136, 0)
+  state.unmarked = x.wrote(137, 0)
+  state.unmarkedWeight = x.wrote(138, 0)
 }
 
-/** Appends an entry to the log. (spec/satellite/parent.mu:956) */
+/** Appends an entry to the log. (spec/satellite/parent.mu:946) */
 function record(x: ParentWork, entry: Entry): void {
   const { config, state } = x
   const bytes = weightOf(entry.news)
-  state.news = x.wrote(137, append(state.news, entry))
-  state.weight = x.wrote(138, int(state.weight + bytes, '959:15'))
-  state.unmarked = x.wrote(139, int(state.unmarked + 1, '960:17'))
-  state.unmarkedWeight = x.wrote(140, int(state.unmarkedWeight + bytes, '961:23'))
-  if (x.asked(141, size(state.news) > config.history || state.weight > config.weight)) {
+  state.news = x.wrote(139, append(state.news, entry))
+  state.weight = x.wrote(140, int(state.weight + bytes, '949:15'))
+  state.unmarked = x.wrote(141, int(state.unmarked + 1, '950:17'))
+  state.unmarkedWeight = x.wrote(142, int(state.unmarkedWeight + bytes, '951:23'))
+  if (x.asked(143, size(state.news) > config.history || state.weight > config.weight)) {
     trim(x)
   }
 }
 
 /**
  * Drops the oldest entries until the log is a sixteenth below its limits, so that most messages need no trimming.
- * (spec/satellite/parent.mu:965)
+ * (spec/satellite/parent.mu:955)
  */
 function trim(x: ParentWork): void {
   const { config, state } = x
-  const most = int(config.history - div(config.history, 16, '966:33'), '966:16')
-  const heaviest = int(config.weight - div(config.weight, 16, '967:36'), '967:20')
+  const most = int(config.history - div(config.history, 16, '956:33'), '956:16')
+  const heaviest = int(config.weight - div(config.weight, 16, '957:36'), '957:20')
   let rest: number = state.weight
   let old: number = 0
   for (let turn = 0; x.asked(
-    142,
-    int(old + 1, '970:11') < size(state.news) && (int(size(state.news) - old, '970:37') > most || rest > heaviest),
+    144,
+    int(old + 1, '960:11') < size(state.news) && (int(size(state.news) - old, '960:37') > most || rest > heaviest),
   ); turn++) {
-    round(turn, 100000, '970:5')
-    rest = int(rest - weightOf(itemAt(state.news, old, '971:31').news), '971:15')
-    old = int(old + 1, '972:14')
+    round(turn, 100000, '960:5')
+    rest = int(rest - weightOf(itemAt(state.news, old, '961:31').news), '961:15')
+    old = int(old + 1, '962:14')
   }
-  if (!x.asked(143, old > 0)) return // the latest is always kept
-  state.weight = x.wrote(144, rest)
-  state.dropped = x.wrote(145, itemAt(state.news, int(old - 1, '976:21'), '976:16').place)
-  state.news = x.wrote(146, drop(state.news, old))
+  if (!x.asked(145, old > 0)) return // the latest is always kept
+  state.weight = x.wrote(146, rest)
+  state.dropped = x.wrote(147, itemAt(state.news, int(old - 1, '966:21'), '966:16').place)
+  state.news = x.wrote(148, drop(state.news, old))
 }
 
-/** Discards the log. (spec/satellite/parent.mu:980) */
+/** Discards the log. (spec/satellite/parent.mu:970) */
 function forget(x: ParentWork): void {
   const { state } = x
-  state.news = x.wrote(147, List.of<Entry>())
-  state.weight = x.wrote(148, 0)
-  state.unmarked = x.wrote(149, 0)
-  state.unmarkedWeight = x.wrote(150, 0)
+  state.news = x.wrote(149, List.of<Entry>())
+  state.weight = x.wrote(150, 0)
+  state.unmarked = x.wrote(151, 0)
+  state.unmarkedWeight = x.wrote(152, 0)
 }
 
-/** Sends a log entry to those of the satellites `whom` that it concerns. (spec/satellite/parent.mu:988) */
+/** Sends a log entry to those of the satellites `whom` that it concerns. (spec/satellite/parent.mu:978) */
 function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
   const { state } = x
   const it = entry.news
@@ -2078,7 +2060,7 @@ function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
     let there: SortedSet<NodeId> = size(all) < size(whom) ? intersect(all, whom) : intersect(whom, all)
     matched: {
       if (life !== null) {
-        if (x.asked(151, meets(there, state.stamping))) {
+        if (x.asked(153, meets(there, state.stamping))) {
           x.send(
             Relayed$({
               kind: 'Relayed',
@@ -2098,7 +2080,7 @@ function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
         break matched
       }
     }
-    if (x.asked(152, size(there) !== 0)) {
+    if (x.asked(154, size(there) !== 0)) {
       x.send(Down$({ kind: 'Down', place: entry.place, payload, from: from2, number: number2 }), there)
     }
   } else if (it.kind === 'Installed') {
@@ -2119,7 +2101,7 @@ function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
     }
   } else {
     const { satellite, ring: theirs2, members: all3, processes } = it
-    if (x.asked(153, has(whom, satellite))) {
+    if (x.asked(155, has(whom, satellite))) {
       x.send(
         Roster$({ kind: 'Roster', place: entry.place, ring: theirs2, members: all3, processes, told: 0, gap: false }),
         satellite,
@@ -2128,66 +2110,65 @@ function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
   }
 }
 
-/** Ends a session that broke or was refused, and reports that to all parents. (spec/satellite/parent.mu:1057) */
+/** Ends a session that broke or was refused, and reports that to all parents. (spec/satellite/parent.mu:1042) */
 function lose(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  state.parting = x.wrote(154, without(state.parting, setOf<NodeId>([satellite])))
+  state.parting = x.wrote(156, without(state.parting, setOf<NodeId>([satellite])))
+  if (!x.asked(157, get(state.sessions, satellite) !== null)) return // it is not ours
   const session = get(state.sessions, satellite)
-  if (session === null) {
-    // it is not ours
-  } else {
+  if (session !== null) {
     close(x, satellite)
     x.emit(Tell$({ kind: 'Tell', word: Unbind$({ kind: 'Unbind', satellite, bond: session.bond }) }))
-  }
+  } else {}
 }
 
-/** Ends a session, and notifies the satellite. (spec/satellite/parent.mu:1068) */
+/** Ends a session, and notifies the satellite. (spec/satellite/parent.mu:1049) */
 function release(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   close(x, satellite)
-  state.parting = x.wrote(155, without(state.parting, setOf<NodeId>([satellite])))
+  state.parting = x.wrote(158, without(state.parting, setOf<NodeId>([satellite])))
   x.send(Release$({ kind: 'Release' }), satellite)
 }
 
-/** Removes a session from the local state. (spec/satellite/parent.mu:1074) */
+/** Removes a session from the local state. (spec/satellite/parent.mu:1055) */
 function close(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  if (x.asked(156, has(state.open, satellite))) {
+  if (x.asked(159, has(state.open, satellite))) {
     x.emit(Unlinked$({ kind: 'Unlinked', satellite }))
   }
-  state.sessions = x.wrote(157, dropKeys(state.sessions, setOf<NodeId>([satellite])))
-  state.open = x.wrote(158, without(state.open, setOf<NodeId>([satellite])))
-  state.stamping = x.wrote(159, without(state.stamping, setOf<NodeId>([satellite])))
+  state.sessions = x.wrote(160, dropKeys(state.sessions, setOf<NodeId>([satellite])))
+  state.open = x.wrote(161, without(state.open, setOf<NodeId>([satellite])))
+  state.stamping = x.wrote(162, without(state.stamping, setOf<NodeId>([satellite])))
 }
 
 /**
  * Brings a newly bound satellite up to date. If the log still has its last position, the later entries are replayed. Otherwise it
- * gets a snapshot, which reports a gap unless it is the satellite's first. (spec/satellite/parent.mu:1083)
+ * gets a snapshot, which reports a gap unless it is the satellite's first. (spec/satellite/parent.mu:1064)
  */
 function resume(x: ParentWork, satellite: NodeId, missed: boolean): void {
   const { state } = x
-  const last2 = valueAt(state.sessions, satellite, '1084:16').last
+  const last2 = valueAt(state.sessions, satellite, '1065:16').last
   const had = countUpTo(state.news, last2 ?? state.at)
-  if (x.asked(160, !missed && had > 0 && same(itemAt(state.news, int(had - 1, '1086:45'), '1086:40').place, last2))) {
+  if (x.asked(163, !missed && had > 0 && same(itemAt(state.news, int(had - 1, '1067:45'), '1067:40').place, last2))) {
     for (const entry of drop(state.news, had).items) {
-      if (x.asked(161, isFor(entry.news, satellite))) {
+      if (x.asked(164, isFor(entry.news, satellite))) {
         hand(x, entry, setOf<NodeId>([satellite]))
       }
     }
-    if (x.asked(162, state.lead > 0)) {
+    if (x.asked(165, state.lead > 0)) {
       snapshot(x, satellite, false)
     }
   } else {
     snapshot(x, satellite, last2 !== null)
   }
-  state.open = x.wrote(163, union(state.open, setOf<NodeId>([satellite])))
+  state.open = x.wrote(166, union(state.open, setOf<NodeId>([satellite])))
   x.emit(Linked$({ kind: 'Linked', satellite }))
 }
 
-/** Sends a satellite the ring and the current membership of its groups. (spec/satellite/parent.mu:1099) */
+/** Sends a satellite the ring and the current membership of its groups. (spec/satellite/parent.mu:1080) */
 function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
   const { state } = x
-  const processes = processesIn(state.directory, groupsOf(valueAt(state.known, satellite, '1100:53').own))
+  const processes = processesIn(state.directory, groupsOf(valueAt(state.known, satellite, '1081:53').own))
   x.send(
     Roster$({
       kind: 'Roster',
@@ -2195,7 +2176,7 @@ function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
       ring: state.ring,
       members: state.members,
       processes,
-      told: valueAt(state.known, satellite, '1101:70').told,
+      told: valueAt(state.known, satellite, '1082:70').told,
       gap,
     }),
     satellite,
@@ -2286,7 +2267,7 @@ function quorum({ state }: ParentReading): boolean {
   return state.reports.values.every(stance => stance.quorate)
 }
 
-/** Whether the parent has claimed or holds the satellite under this bond. (spec/satellite/parent.mu:527) */
+/** Whether the parent has claimed or holds the satellite under this bond. (spec/satellite/parent.mu:524) */
 function hasOfParent(x: ParentReading, parent: NodeId, satellite: NodeId, bond: Place): boolean {
   return has(
     setOf<Whose>([Claimed$({ kind: 'Claimed', parent, bond }), Held$({ kind: 'Held', parent, bond })]),
@@ -2296,7 +2277,7 @@ function hasOfParent(x: ParentReading, parent: NodeId, satellite: NodeId, bond: 
 
 /**
  * The recipients of a message: its sender, and the nodes that have a process in its group.
- * (spec/satellite/parent.mu:936)
+ * (spec/satellite/parent.mu:926)
  */
 function audience({ state }: ParentReading, payload: Payload, from2: NodeId): SortedSet<NodeId> {
   const group = groupOf(payload)
@@ -2304,7 +2285,7 @@ function audience({ state }: ParentReading, payload: Payload, from2: NodeId): So
   return union(nodesIn(state.directory, group), setOf<NodeId>([from2]))
 }
 
-/** Whether a satellite is among the recipients. (spec/satellite/parent.mu:941) */
+/** Whether a satellite is among the recipients. (spec/satellite/parent.mu:931) */
 function isHeard(x: ParentReading, payload: Payload, from2: NodeId): boolean {
   const { state } = x
   return carried(payload) && !subset(audience(x, payload, from2), state.members)
@@ -2376,209 +2357,214 @@ const sites: readonly Site[] = [
   /* 37 */ { kind: 'if', file, line: 392, column: 10, text: 'whose(s) != Held(parent: self, bond: session.bond)' },
   /* 38 */ { kind: 'if', file, line: 395, column: 8, text: 'whole' },
   /* 39 */ { kind: 'if', file, line: 399, column: 8, text: 'not whole' },
-  /* 40 */ { kind: 'assign', file, line: 405, column: 11, text: 'load[parent] := load[parent] + 1', field: 'load' },
-  /* 41 */ { kind: 'if', file, line: 407, column: 14, text: 'parent == self and s not in open' },
-  /* 42 */ { kind: 'where', file, line: 415, column: 34, text: 'known[s].tried == {} and s not in members' },
-  /* 43 */ { kind: 'if', file, line: 420, column: 10, text: 'k.whose == Nobodys' },
-  /* 44 */ { kind: 'if', file, line: 422, column: 12, text: 'k.tried == {}' },
-  /* 45 */ { kind: 'if', file, line: 426, column: 8, text: 'reserves() != {}' },
-  /* 46 */ { kind: 'if', file, line: 428, column: 12, text: 'k.whose is Held(_, _) and parentOf(k.whose) ?? self in drained' },
-  /* 47 */ { kind: 'assign', file, line: 438, column: 5, text: 'become Idle', field: 'phase' },
-  /* 48 */ { kind: 'assign', file, line: 439, column: 5, text: 'intact := false', field: 'intact' },
-  /* 49 */ { kind: 'assign', file, line: 441, column: 5, text: 'known := { s: k with { whose: Nobodys } for s, k in known }', field: 'known' },
-  /* 50 */ { kind: 'when', file, line: 474, column: 10, text: 'was != now', reason: 'they know' },
-  /* 51 */ { kind: 'assign', file, line: 479, column: 5, text: 'directory := withOwn(directory, satellite, now)', field: 'directory' },
-  /* 52 */ { kind: 'assign', file, line: 533, column: 18, text: 'load[p] := load[p] - 1', field: 'load' },
-  /* 53 */ { kind: 'assign', file, line: 537, column: 18, text: 'load[p] := load[p] + 1', field: 'load' },
-  /* 54 */ { kind: 'assign', file, line: 540, column: 5, text: 'known[satellite].whose := now', field: 'known' },
-  /* 55 */ { kind: 'if', file, line: 541, column: 8, text: 'now == Due(self)' },
-  /* 56 */ { kind: 'assign', file, line: 541, column: 27, text: 'queue := append(queue, satellite)', field: 'queue' },
-  /* 57 */ { kind: 'if', file, line: 548, column: 8, text: 'satellite in members' },
-  /* 58 */ { kind: 'if', file, line: 555, column: 12, text: 'not known[satellite].gone' },
-  /* 59 */ { kind: 'assign', file, line: 557, column: 9, text: 'known[satellite].gone := true', field: 'known' },
-  /* 60 */ { kind: 'when', file, line: 565, column: 10, text: 'size(queue) > 0', reason: 'none is due to us' },
-  /* 61 */ { kind: 'if', file, line: 566, column: 8, text: '2 * size(pending) <= config.window' },
-  /* 62 */ { kind: 'assign', file, line: 569, column: 7, text: 'queue := drop(queue, most)', field: 'queue' },
-  /* 63 */ { kind: 'assign', file, line: 570, column: 7, text: 'pending := pending + batch', field: 'pending' },
-  /* 64 */ { kind: 'if', file, line: 574, column: 8, text: 'size(queue) > 0 and not armed(stalled)' },
-  /* 65 */ { kind: 'when', file, line: 585, column: 10, text: 'whose(satellite) == Due(from)', reason: 'it is not due to that parent' },
-  /* 66 */ { kind: 'assign', file, line: 586, column: 5, text: 'known[satellite].whose := Claimed(parent: from, bond: here())', field: 'known' },
-  /* 67 */ { kind: 'when', file, line: 587, column: 10, text: 'from == self', reason: 'it is another\'s' },
-  /* 68 */ { kind: 'if', file, line: 589, column: 8, text: 'get(configured, satellite) == None' },
-  /* 69 */ { kind: 'assign', file, line: 592, column: 7, text: 'parting := parting - { satellite }', field: 'parting' },
-  /* 70 */ { kind: 'assign', file, line: 593, column: 7, text: 'sessions[satellite] := Session(bond: here(), life: 0, last: None, debt: None)', field: 'sessions' },
-  /* 71 */ { kind: 'if', file, line: 601, column: 8, text: 'not earlier(reached, here())' },
-  /* 72 */ { kind: 'assign', file, line: 601, column: 39, text: 'lead := reached.ring.seq + 1 - ring.seq', field: 'lead' },
-  /* 73 */ { kind: 'assign', file, line: 602, column: 5, text: 'at := here()', field: 'at' },
-  /* 74 */ { kind: 'if', file, line: 603, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 75 */ { kind: 'if', file, line: 610, column: 8, text: 'satellite in pending' },
-  /* 76 */ { kind: 'assign', file, line: 611, column: 5, text: 'pending := pending - { satellite }', field: 'pending' },
-  /* 77 */ { kind: 'if', file, line: 612, column: 8, text: 'satellite in parting' },
-  /* 78 */ { kind: 'if', file, line: 636, column: 10, text: 'change.number <= told' },
-  /* 79 */ { kind: 'if', file, line: 638, column: 8, text: 'anew or doubt or prior.gone' },
-  /* 80 */ { kind: 'assign', file, line: 642, column: 5, text: 'known[satellite] := Known( Held(parent, bond), tried: {}, life: arrival.life, told: told, own: known[satellite].own, gone: false, born: born )', field: 'known' },
-  /* 81 */ { kind: 'if', file, line: 655, column: 8, text: 'parent == self and get(sessions, satellite) is Some(_)' },
-  /* 82 */ { kind: 'if', file, line: 656, column: 8, text: 'prior.gone and self == min(keys(reports))' },
-  /* 83 */ { kind: 'if', file, line: 657, column: 10, text: 'found == 0' },
-  /* 84 */ { kind: 'assign', file, line: 658, column: 7, text: 'found := found + 1', field: 'found' },
-  /* 85 */ { kind: 'if', file, line: 660, column: 8, text: 'parent in drained' },
-  /* 86 */ { kind: 'when', file, line: 668, column: 10, text: 'k.life == life and not k.gone', reason: 'of another life, or of one that is gone' },
-  /* 87 */ { kind: 'when', file, line: 669, column: 10, text: 'saying.number == k.told + 1 or k.told == uncounted', reason: 'it was told already' },
-  /* 88 */ { kind: 'assign', file, line: 670, column: 5, text: 'known[satellite].told := saying.number', field: 'known' },
-  /* 89 */ { kind: 'if', file, line: 681, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 90 */ { kind: 'if', file, line: 690, column: 8, text: 'self == min(keys(reports)) and not armed(again)' },
-  /* 91 */ { kind: 'when', file, line: 712, column: 10, text: 'get(known, satellite) is Some(_) and whose(satellite) == Nobodys', reason: 'it has a parent, or is not listed' },
-  /* 92 */ { kind: 'assign', file, line: 714, column: 5, text: 'known[satellite].tried := { p for p in takers() + reserves() where not thorough and Some(p) != best }', field: 'known' },
-  /* 93 */ { kind: 'assign', file, line: 730, column: 5, text: 'unlisted := unlisted + keys(configured) - keys(satellites)', field: 'unlisted' },
-  /* 94 */ { kind: 'assign', file, line: 731, column: 5, text: 'configured := satellites', field: 'configured' },
-  /* 95 */ { kind: 'assign', file, line: 737, column: 5, text: 'unlisted := unlisted & keys(known)', field: 'unlisted' },
-  /* 96 */ { kind: 'if', file, line: 740, column: 10, text: 'some != {}' },
-  /* 97 */ { kind: 'if', file, line: 742, column: 8, text: 'unlisted != {}' },
-  /* 98 */ { kind: 'if', file, line: 743, column: 8, text: 'offered != Some(config.parents)' },
-  /* 99 */ { kind: 'when', file, line: 748, column: 10, text: 'satellites != {}', reason: 'our word still holds' },
-  /* 100 */ { kind: 'assign', file, line: 749, column: 5, text: 'unlisted := unlisted + satellites - keys(configured)', field: 'unlisted' },
-  /* 101 */ { kind: 'assign', file, line: 754, column: 5, text: 'prefers[satellite] := parents', field: 'prefers' },
-  /* 102 */ { kind: 'when', file, line: 755, column: 10, text: 'get(known, satellite) == None', reason: 'it is known' },
-  /* 103 */ { kind: 'assign', file, line: 756, column: 5, text: 'known[satellite] := unknown()', field: 'known' },
-  /* 104 */ { kind: 'when', file, line: 761, column: 10, text: 'get(known, satellite) is Some(_)', reason: 'another parent said so first' },
-  /* 105 */ { kind: 'assign', file, line: 763, column: 5, text: 'known := known - { satellite }', field: 'known' },
-  /* 106 */ { kind: 'assign', file, line: 764, column: 5, text: 'prefers := prefers - { satellite }', field: 'prefers' },
-  /* 107 */ { kind: 'assign', file, line: 765, column: 5, text: 'unlisted := unlisted - { satellite }', field: 'unlisted' },
-  /* 108 */ { kind: 'assign', file, line: 782, column: 5, text: 'requests := {}', field: 'requests' },
-  /* 109 */ { kind: 'if', file, line: 789, column: 8, text: 'refusal == None' },
-  /* 110 */ { kind: 'if', file, line: 791, column: 40, text: 'parentOf(whose(s)) != Some(parent)' },
-  /* 111 */ { kind: 'assign', file, line: 793, column: 11, text: 'drained := drained + { parent }', field: 'drained' },
-  /* 112 */ { kind: 'if', file, line: 795, column: 16, text: 'parentOf(k.whose) == Some(parent)' },
-  /* 113 */ { kind: 'if', file, line: 797, column: 14, text: 'exists s, k in known: k.whose is Held(_, _) and parentOf(k.whose) == Some(parent)' },
-  /* 114 */ { kind: 'assign', file, line: 801, column: 34, text: 'drained := drained - { parent }', field: 'drained' },
-  /* 115 */ { kind: 'when', file, line: 805, column: 10, text: 'from == self and request in requests', reason: 'another node was asked' },
-  /* 116 */ { kind: 'assign', file, line: 806, column: 5, text: 'requests := requests - { request }', field: 'requests' },
-  /* 117 */ { kind: 'when', file, line: 814, column: 10, text: 'not whose(satellite) is Claimed(_, _)', reason: 'it is being claimed' },
-  /* 118 */ { kind: 'if', file, line: 826, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 119 */ { kind: 'assign', file, line: 828, column: 7, text: 'parting := parting + { satellite }', field: 'parting' },
-  /* 120 */ { kind: 'if', file, line: 840, column: 8, text: 'isChange(payload) and not groupsOf(own) subset groupsOf(was)' },
-  /* 121 */ { kind: 'assign', file, line: 843, column: 5, text: 'known[satellite].own := own', field: 'known' },
-  /* 122 */ { kind: 'assign', file, line: 844, column: 5, text: 'directory := withOwn(directory, satellite, own)', field: 'directory' },
-  /* 123 */ { kind: 'when', file, line: 850, column: 14, text: 'not isRepeated(get(delivered, satellite), stamp, payload)', reason: 'it was delivered here on another ring' },
-  /* 124 */ { kind: 'assign', file, line: 851, column: 9, text: 'delivered[satellite] := furthest(get(delivered, satellite), stamp)', field: 'delivered' },
-  /* 125 */ { kind: 'when', file, line: 896, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
-  /* 126 */ { kind: 'assign', file, line: 898, column: 5, text: 'dropped := here() with { index: index + 1 }', field: 'dropped' },
-  /* 127 */ { kind: 'if', file, line: 899, column: 8, text: 'phase == Acting' },
-  /* 128 */ { kind: 'assign', file, line: 906, column: 5, text: 'lapsed := Some(here())', field: 'lapsed' },
-  /* 129 */ { kind: 'assign', file, line: 912, column: 27, text: 'listed[from] := theirs', field: 'listed' },
-  /* 130 */ { kind: 'if', file, line: 913, column: 15, text: 'isChange(payload)' },
-  /* 131 */ { kind: 'assign', file, line: 914, column: 9, text: 'directory := withOwn(directory, from, changed(ownIn(directory, from), payload))', field: 'directory' },
-  /* 132 */ { kind: 'assign', file, line: 945, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 133 */ { kind: 'assign', file, line: 946, column: 5, text: 'at := here()', field: 'at' },
-  /* 134 */ { kind: 'when', file, line: 950, column: 10, text: 'unmarked >= config.mark or 4 * unmarkedWeight >= config.weight', reason: 'all have a place that is still kept' },
-  /* 135 */ { kind: 'assign', file, line: 952, column: 5, text: 'unmarked := 0', field: 'unmarked' },
-  /* 136 */ { kind: 'assign', file, line: 953, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
-  /* 137 */ { kind: 'assign', file, line: 958, column: 5, text: 'news := append(news, entry)', field: 'news' },
-  /* 138 */ { kind: 'assign', file, line: 959, column: 5, text: 'weight := weight + bytes', field: 'weight' },
-  /* 139 */ { kind: 'assign', file, line: 960, column: 5, text: 'unmarked := unmarked + 1', field: 'unmarked' },
-  /* 140 */ { kind: 'assign', file, line: 961, column: 5, text: 'unmarkedWeight := unmarkedWeight + bytes', field: 'unmarkedWeight' },
-  /* 141 */ { kind: 'if', file, line: 962, column: 8, text: 'size(news) > config.history or weight > config.weight' },
-  /* 142 */ { kind: 'while', file, line: 970, column: 11, text: 'old + 1 < size(news) and (size(news) - old > most or rest > heaviest)' },
-  /* 143 */ { kind: 'when', file, line: 974, column: 10, text: 'old > 0', reason: 'the latest is always kept' },
-  /* 144 */ { kind: 'assign', file, line: 975, column: 5, text: 'weight := rest', field: 'weight' },
-  /* 145 */ { kind: 'assign', file, line: 976, column: 5, text: 'dropped := news[old - 1].place', field: 'dropped' },
-  /* 146 */ { kind: 'assign', file, line: 977, column: 5, text: 'news := drop(news, old)', field: 'news' },
-  /* 147 */ { kind: 'assign', file, line: 981, column: 5, text: 'news := []', field: 'news' },
-  /* 148 */ { kind: 'assign', file, line: 982, column: 5, text: 'weight := 0', field: 'weight' },
-  /* 149 */ { kind: 'assign', file, line: 983, column: 5, text: 'unmarked := 0', field: 'unmarked' },
-  /* 150 */ { kind: 'assign', file, line: 984, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
-  /* 151 */ { kind: 'where', file, line: 993, column: 28, text: 'there meets stamping' },
-  /* 152 */ { kind: 'if', file, line: 999, column: 12, text: 'there != {}' },
-  /* 153 */ { kind: 'if', file, line: 1009, column: 59, text: 'satellite in whom' },
-  /* 154 */ { kind: 'assign', file, line: 1058, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
-  /* 155 */ { kind: 'assign', file, line: 1070, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
-  /* 156 */ { kind: 'if', file, line: 1075, column: 8, text: 'satellite in open' },
-  /* 157 */ { kind: 'assign', file, line: 1076, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
-  /* 158 */ { kind: 'assign', file, line: 1077, column: 5, text: 'open := open - { satellite }', field: 'open' },
-  /* 159 */ { kind: 'assign', file, line: 1078, column: 5, text: 'stamping := stamping - { satellite }', field: 'stamping' },
-  /* 160 */ { kind: 'if', file, line: 1086, column: 8, text: 'not missed and had > 0 and Some(news[had - 1].place) == last' },
-  /* 161 */ { kind: 'if', file, line: 1088, column: 12, text: 'isFor(entry.news, satellite)' },
-  /* 162 */ { kind: 'if', file, line: 1091, column: 10, text: 'lead > 0' },
-  /* 163 */ { kind: 'assign', file, line: 1095, column: 5, text: 'open := open + { satellite }', field: 'open' },
-  /* 164 */ { kind: 'assign', file, line: 225, column: 5, text: 'alike := if alike == {} then along else alike & along', field: 'alike' },
-  /* 165 */ { kind: 'assign', file, line: 226, column: 5, text: 'part := first(alike)', field: 'part' },
-  /* 166 */ { kind: 'assign', file, line: 227, column: 5, text: 'ending := true', field: 'ending' },
-  /* 167 */ { kind: 'assign', file, line: 229, column: 24, text: 'straggling := now', field: 'straggling' },
-  /* 168 */ { kind: 'assign', file, line: 231, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 169 */ { kind: 'assign', file, line: 232, column: 5, text: 'members := all', field: 'members' },
-  /* 170 */ { kind: 'assign', file, line: 233, column: 5, text: 'index := unsynchronised', field: 'index' },
-  /* 171 */ { kind: 'assign', file, line: 234, column: 5, text: 'ending := false', field: 'ending' },
-  /* 172 */ { kind: 'assign', file, line: 235, column: 5, text: 'listed := {}', field: 'listed' },
-  /* 173 */ { kind: 'assign', file, line: 236, column: 5, text: 'older := {}', field: 'older' },
-  /* 174 */ { kind: 'when', file, line: 258, column: 10, text: 'done == ring', reason: 'of an earlier ring' },
-  /* 175 */ { kind: 'assign', file, line: 259, column: 5, text: 'round := 0', field: 'round' },
-  /* 176 */ { kind: 'when', file, line: 279, column: 10, text: 'now != quorate', reason: 'it is as it was' },
-  /* 177 */ { kind: 'assign', file, line: 280, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 178 */ { kind: 'if', file, line: 281, column: 8, text: 'offered is Some(_)' },
-  /* 179 */ { kind: 'when', file, line: 285, column: 10, text: 'not uneven()', reason: 'of an earlier ring' },
-  /* 180 */ { kind: 'assign', file, line: 286, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 181 */ { kind: 'when', file, line: 289, column: 14, text: 'theirs == ring and since == round and source == None', reason: 'of an earlier round, or not waited for' },
-  /* 182 */ { kind: 'if', file, line: 290, column: 12, text: 'reports == {}' },
-  /* 183 */ { kind: 'assign', file, line: 291, column: 11, text: 'awaited := if stance.parents == {} then members else members & stance.parents', field: 'awaited' },
-  /* 184 */ { kind: 'assign', file, line: 293, column: 9, text: 'reports[from] := stance', field: 'reports' },
-  /* 185 */ { kind: 'when', file, line: 297, column: 14, text: 'theirs == ring and since == round and source == Some(from)', reason: 'of an earlier round' },
-  /* 186 */ { kind: 'assign', file, line: 298, column: 9, text: 'incoming := some with { known: incoming.known + some.known, prefers: incoming.prefers + some.prefers }', field: 'incoming' },
-  /* 187 */ { kind: 'if', file, line: 299, column: 12, text: 'complete' },
-  /* 188 */ { kind: 'if', file, line: 303, column: 12, text: 'source == None' },
-  /* 189 */ { kind: 'assign', file, line: 447, column: 5, text: 'known := { s: k with { tried: {}, own: {}, gone: true } for s, k in known }', field: 'known' },
-  /* 190 */ { kind: 'when', file, line: 453, column: 10, text: 'not uneven()', reason: 'of an earlier ring' },
-  /* 191 */ { kind: 'assign', file, line: 454, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 192 */ { kind: 'if', file, line: 459, column: 12, text: 'quorum()' },
-  /* 193 */ { kind: 'when', file, line: 485, column: 10, text: 'not uneven()', reason: 'of an earlier ring' },
-  /* 194 */ { kind: 'assign', file, line: 486, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 195 */ { kind: 'assign', file, line: 487, column: 5, text: 'at := here()', field: 'at' },
-  /* 196 */ { kind: 'where', file, line: 491, column: 37, text: 'whose(s) == Claimed(parent: from, bond: bond)' },
-  /* 197 */ { kind: 'where', file, line: 492, column: 29, text: 'has(from, s, bond)' },
-  /* 198 */ { kind: 'if', file, line: 493, column: 12, text: 'whose(s) is Held(_, _)' },
-  /* 199 */ { kind: 'assign', file, line: 494, column: 9, text: 'known[s].tried := known[s].tried + { from }', field: 'known' },
-  /* 200 */ { kind: 'where', file, line: 498, column: 28, text: 'has(from, s, bond)' },
-  /* 201 */ { kind: 'assign', file, line: 500, column: 9, text: 'known[s] := known[s] with { tried: members, gone: true }', field: 'known' },
-  /* 202 */ { kind: 'where', file, line: 504, column: 41, text: 'has(from, s, bond) and part == None' },
-  /* 203 */ { kind: 'if', file, line: 508, column: 12, text: 'from == self' },
-  /* 204 */ { kind: 'if', file, line: 512, column: 12, text: 'from == self' },
-  /* 205 */ { kind: 'if', file, line: 517, column: 12, text: 'not quorum()' },
-  /* 206 */ { kind: 'if', file, line: 523, column: 8, text: 'intact and word != Regroup' },
-  /* 207 */ { kind: 'assign', file, line: 577, column: 5, text: 'pending := {}', field: 'pending' },
-  /* 208 */ { kind: 'assign', file, line: 699, column: 5, text: 'found := 0', field: 'found' },
-  /* 209 */ { kind: 'when', file, line: 700, column: 10, text: 'size(absent) > 0', reason: 'all have a parent' },
-  /* 210 */ { kind: 'when', file, line: 702, column: 10, text: 'withRoom(room(), takers() + reserves()) != {}', reason: 'no parent has room' },
-  /* 211 */ { kind: 'assign', file, line: 704, column: 5, text: 'cursor := if size(ahead) > most then Some(ahead[most - 1]) else None', field: 'cursor' },
-  /* 212 */ { kind: 'if', file, line: 705, column: 8, text: 'size(absent) > config.retries and cursor == None' },
-  /* 213 */ { kind: 'assign', file, line: 705, column: 59, text: 'sweep := (sweep + 1) mod 4', field: 'sweep' },
-  /* 214 */ { kind: 'if', file, line: 727, column: 8, text: 'offered != Some(config.parents)' },
-  /* 215 */ { kind: 'assign', file, line: 769, column: 5, text: 'requests := requests + { request }', field: 'requests' },
-  /* 216 */ { kind: 'when', file, line: 860, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 217 */ { kind: 'when', file, line: 862, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
-  /* 218 */ { kind: 'if', file, line: 863, column: 8, text: 'uneven()' },
-  /* 219 */ { kind: 'assign', file, line: 868, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 220 */ { kind: 'when', file, line: 869, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
-  /* 221 */ { kind: 'when', file, line: 873, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 222 */ { kind: 'when', file, line: 875, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
-  /* 223 */ { kind: 'when', file, line: 877, column: 10, text: 'not hearers subset members', reason: 'no satellite is to hear it' },
-  /* 224 */ { kind: 'if', file, line: 878, column: 8, text: 'uneven()' },
-  /* 225 */ { kind: 'when', file, line: 886, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 226 */ { kind: 'when', file, line: 888, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
-  /* 227 */ { kind: 'if', file, line: 889, column: 8, text: 'not uneven()' },
-  /* 228 */ { kind: 'assign', file, line: 889, column: 23, text: 'index := index + 1', field: 'index' },
-  /* 229 */ { kind: 'when', file, line: 891, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
-  /* 230 */ { kind: 'when', file, line: 922, column: 10, text: 'service == 2', reason: 'another service has its turn' },
-  /* 231 */ { kind: 'if', file, line: 924, column: 10, text: 'k.own != {}' },
-  /* 232 */ { kind: 'when', file, line: 929, column: 10, text: 'service == 2', reason: 'another service had its turn' },
-  /* 233 */ { kind: 'assign', file, line: 932, column: 24, text: 'directory := withOwn(directory, n, get(listed, n) ?? {})', field: 'directory' },
-  /* 234 */ { kind: 'when', file, line: 1018, column: 10, text: 'get(sessions, peer) is Some(_) and peer not in open', reason: 'it is not being bound' },
-  /* 235 */ { kind: 'assign', file, line: 1019, column: 5, text: 'sessions[peer].debt := Some(debt)', field: 'sessions' },
-  /* 236 */ { kind: 'assign', file, line: 1020, column: 5, text: 'stamping := stamping + { peer }', field: 'stamping' },
-  /* 237 */ { kind: 'where', file, line: 1024, column: 27, text: 'session.bond == bond' },
-  /* 238 */ { kind: 'assign', file, line: 1025, column: 9, text: 'sessions[peer] := session with { life: life, last: last, debt: None }', field: 'sessions' },
-  /* 239 */ { kind: 'when', file, line: 1033, column: 10, text: 'carried(saying.payload)', reason: 'it is not for satellites to say' },
-  /* 240 */ { kind: 'where', file, line: 1035, column: 27, text: 'session.life > 0' },
-  /* 241 */ { kind: 'when', file, line: 1046, column: 10, text: 'get(sessions, peer) == None or sessions[peer].bond == bond', reason: 'of an earlier bond' },
-  /* 242 */ { kind: 'when', file, line: 1052, column: 10, text: 'get(sessions, peer) is Some(_) and sessions[peer].bond == bond', reason: 'of an earlier bond' },
+  /* 40 */ { kind: 'assign', file, line: 404, column: 9, text: 'load[parent] := load[parent] + 1', field: 'load' },
+  /* 41 */ { kind: 'if', file, line: 406, column: 12, text: 'parent == self and s not in open' },
+  /* 42 */ { kind: 'where', file, line: 412, column: 34, text: 'known[s].tried == {} and s not in members' },
+  /* 43 */ { kind: 'if', file, line: 417, column: 10, text: 'k.whose == Nobodys' },
+  /* 44 */ { kind: 'if', file, line: 419, column: 12, text: 'k.tried == {}' },
+  /* 45 */ { kind: 'if', file, line: 423, column: 8, text: 'reserves() != {}' },
+  /* 46 */ { kind: 'if', file, line: 425, column: 12, text: 'k.whose is Held(_, _) and parentOf(k.whose) ?? self in drained' },
+  /* 47 */ { kind: 'assign', file, line: 435, column: 5, text: 'become Idle', field: 'phase' },
+  /* 48 */ { kind: 'assign', file, line: 436, column: 5, text: 'intact := false', field: 'intact' },
+  /* 49 */ { kind: 'assign', file, line: 438, column: 5, text: 'known := { s: k with { whose: Nobodys } for s, k in known }', field: 'known' },
+  /* 50 */ { kind: 'when', file, line: 471, column: 10, text: 'was != now', reason: 'they know' },
+  /* 51 */ { kind: 'assign', file, line: 476, column: 5, text: 'directory := withOwn(directory, satellite, now)', field: 'directory' },
+  /* 52 */ { kind: 'assign', file, line: 530, column: 18, text: 'load[p] := load[p] - 1', field: 'load' },
+  /* 53 */ { kind: 'assign', file, line: 534, column: 18, text: 'load[p] := load[p] + 1', field: 'load' },
+  /* 54 */ { kind: 'assign', file, line: 537, column: 5, text: 'known[satellite].whose := now', field: 'known' },
+  /* 55 */ { kind: 'if', file, line: 538, column: 8, text: 'now == Due(self)' },
+  /* 56 */ { kind: 'assign', file, line: 538, column: 27, text: 'queue := append(queue, satellite)', field: 'queue' },
+  /* 57 */ { kind: 'if', file, line: 545, column: 8, text: 'satellite in members' },
+  /* 58 */ { kind: 'if', file, line: 552, column: 12, text: 'not known[satellite].gone' },
+  /* 59 */ { kind: 'assign', file, line: 554, column: 9, text: 'known[satellite].gone := true', field: 'known' },
+  /* 60 */ { kind: 'when', file, line: 562, column: 10, text: 'size(queue) > 0', reason: 'none is due to us' },
+  /* 61 */ { kind: 'if', file, line: 563, column: 8, text: '2 * size(pending) <= config.window' },
+  /* 62 */ { kind: 'assign', file, line: 566, column: 7, text: 'queue := drop(queue, most)', field: 'queue' },
+  /* 63 */ { kind: 'assign', file, line: 567, column: 7, text: 'pending := pending + batch', field: 'pending' },
+  /* 64 */ { kind: 'if', file, line: 571, column: 8, text: 'size(queue) > 0 and not armed(stalled)' },
+  /* 65 */ { kind: 'when', file, line: 582, column: 10, text: 'whose(satellite) == Due(from)', reason: 'it is not due to that parent' },
+  /* 66 */ { kind: 'assign', file, line: 583, column: 5, text: 'known[satellite].whose := Claimed(parent: from, bond: here())', field: 'known' },
+  /* 67 */ { kind: 'when', file, line: 584, column: 10, text: 'from == self', reason: 'it is another\'s' },
+  /* 68 */ { kind: 'if', file, line: 586, column: 8, text: 'get(configured, satellite) == None' },
+  /* 69 */ { kind: 'assign', file, line: 589, column: 7, text: 'parting := parting - { satellite }', field: 'parting' },
+  /* 70 */ { kind: 'assign', file, line: 590, column: 7, text: 'sessions[satellite] := Session(bond: here(), life: 0, last: None, debt: None)', field: 'sessions' },
+  /* 71 */ { kind: 'if', file, line: 598, column: 8, text: 'not earlier(reached, here())' },
+  /* 72 */ { kind: 'assign', file, line: 598, column: 39, text: 'lead := reached.ring.seq + 1 - ring.seq', field: 'lead' },
+  /* 73 */ { kind: 'assign', file, line: 599, column: 5, text: 'at := here()', field: 'at' },
+  /* 74 */ { kind: 'if', file, line: 600, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 75 */ { kind: 'if', file, line: 607, column: 8, text: 'satellite in pending' },
+  /* 76 */ { kind: 'assign', file, line: 608, column: 5, text: 'pending := pending - { satellite }', field: 'pending' },
+  /* 77 */ { kind: 'if', file, line: 609, column: 8, text: 'satellite in parting' },
+  /* 78 */ { kind: 'if', file, line: 633, column: 10, text: 'change.number <= told' },
+  /* 79 */ { kind: 'if', file, line: 635, column: 8, text: 'anew or doubt or prior.gone' },
+  /* 80 */ { kind: 'assign', file, line: 639, column: 5, text: 'known[satellite] := Known( Held(parent, bond), tried: {}, life: arrival.life, told: told, own: known[satellite].own, gone: false, born: born )', field: 'known' },
+  /* 81 */ { kind: 'if', file, line: 652, column: 8, text: 'parent == self and get(sessions, satellite) is Some(_)' },
+  /* 82 */ { kind: 'if', file, line: 653, column: 8, text: 'prior.gone and self == min(keys(reports))' },
+  /* 83 */ { kind: 'if', file, line: 654, column: 10, text: 'found == 0' },
+  /* 84 */ { kind: 'assign', file, line: 655, column: 7, text: 'found := found + 1', field: 'found' },
+  /* 85 */ { kind: 'if', file, line: 657, column: 8, text: 'parent in drained' },
+  /* 86 */ { kind: 'when', file, line: 665, column: 10, text: 'k.life == life and not k.gone', reason: 'of another life, or of one that is gone' },
+  /* 87 */ { kind: 'when', file, line: 666, column: 10, text: 'saying.number == k.told + 1 or k.told == uncounted', reason: 'it was told already' },
+  /* 88 */ { kind: 'assign', file, line: 667, column: 5, text: 'known[satellite].told := saying.number', field: 'known' },
+  /* 89 */ { kind: 'if', file, line: 678, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 90 */ { kind: 'if', file, line: 687, column: 8, text: 'self == min(keys(reports)) and not armed(again)' },
+  /* 91 */ { kind: 'when', file, line: 709, column: 10, text: 'get(known, satellite) is Some(_) and whose(satellite) == Nobodys', reason: 'it has a parent, or is not listed' },
+  /* 92 */ { kind: 'assign', file, line: 711, column: 5, text: 'known[satellite].tried := { p for p in takers() + reserves() where not thorough and Some(p) != best }', field: 'known' },
+  /* 93 */ { kind: 'assign', file, line: 727, column: 5, text: 'unlisted := unlisted + keys(configured) - keys(satellites)', field: 'unlisted' },
+  /* 94 */ { kind: 'assign', file, line: 728, column: 5, text: 'configured := satellites', field: 'configured' },
+  /* 95 */ { kind: 'assign', file, line: 734, column: 5, text: 'unlisted := unlisted & keys(known)', field: 'unlisted' },
+  /* 96 */ { kind: 'if', file, line: 737, column: 10, text: 'some != {}' },
+  /* 97 */ { kind: 'if', file, line: 739, column: 8, text: 'unlisted != {}' },
+  /* 98 */ { kind: 'if', file, line: 740, column: 8, text: 'offered != Some(config.parents)' },
+  /* 99 */ { kind: 'when', file, line: 745, column: 10, text: 'satellites != {}', reason: 'our word still holds' },
+  /* 100 */ { kind: 'assign', file, line: 746, column: 5, text: 'unlisted := unlisted + satellites - keys(configured)', field: 'unlisted' },
+  /* 101 */ { kind: 'assign', file, line: 751, column: 5, text: 'prefers[satellite] := parents', field: 'prefers' },
+  /* 102 */ { kind: 'when', file, line: 752, column: 10, text: 'get(known, satellite) == None', reason: 'it is known' },
+  /* 103 */ { kind: 'assign', file, line: 753, column: 5, text: 'known[satellite] := unknown()', field: 'known' },
+  /* 104 */ { kind: 'when', file, line: 758, column: 10, text: 'get(known, satellite) is Some(_)', reason: 'another parent said so first' },
+  /* 105 */ { kind: 'assign', file, line: 760, column: 5, text: 'known := known - { satellite }', field: 'known' },
+  /* 106 */ { kind: 'assign', file, line: 761, column: 5, text: 'prefers := prefers - { satellite }', field: 'prefers' },
+  /* 107 */ { kind: 'assign', file, line: 762, column: 5, text: 'unlisted := unlisted - { satellite }', field: 'unlisted' },
+  /* 108 */ { kind: 'assign', file, line: 779, column: 5, text: 'requests := {}', field: 'requests' },
+  /* 109 */ { kind: 'if', file, line: 786, column: 8, text: 'refusal == None' },
+  /* 110 */ { kind: 'if', file, line: 788, column: 40, text: 'parentOf(whose(s)) != Some(parent)' },
+  /* 111 */ { kind: 'assign', file, line: 790, column: 11, text: 'drained := drained + { parent }', field: 'drained' },
+  /* 112 */ { kind: 'if', file, line: 792, column: 16, text: 'parentOf(k.whose) == Some(parent)' },
+  /* 113 */ { kind: 'if', file, line: 794, column: 14, text: 'exists s, k in known: k.whose is Held(_, _) and parentOf(k.whose) == Some(parent)' },
+  /* 114 */ { kind: 'assign', file, line: 798, column: 34, text: 'drained := drained - { parent }', field: 'drained' },
+  /* 115 */ { kind: 'when', file, line: 802, column: 10, text: 'from == self and request in requests', reason: 'another node was asked' },
+  /* 116 */ { kind: 'assign', file, line: 803, column: 5, text: 'requests := requests - { request }', field: 'requests' },
+  /* 117 */ { kind: 'when', file, line: 811, column: 10, text: 'not whose(satellite) is Claimed(_, _)', reason: 'it is being claimed' },
+  /* 118 */ { kind: 'when', file, line: 812, column: 10, text: 'parentOf(whose(satellite)) is Some(holder)', reason: 'it is absent' },
+  /* 119 */ { kind: 'when', file, line: 813, column: 10, text: 'better(room(), parents, prefers[satellite], holder) is Some(parent)', reason: 'it is best where it is' },
+  /* 120 */ { kind: 'if', file, line: 819, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 121 */ { kind: 'assign', file, line: 821, column: 7, text: 'parting := parting + { satellite }', field: 'parting' },
+  /* 122 */ { kind: 'if', file, line: 833, column: 8, text: 'isChange(payload) and not groupsOf(own) subset groupsOf(was)' },
+  /* 123 */ { kind: 'assign', file, line: 836, column: 5, text: 'known[satellite].own := own', field: 'known' },
+  /* 124 */ { kind: 'assign', file, line: 837, column: 5, text: 'directory := withOwn(directory, satellite, own)', field: 'directory' },
+  /* 125 */ { kind: 'when', file, line: 842, column: 12, text: 'not isRepeated(get(delivered, satellite), stamp, payload)', reason: 'it was delivered here on another ring' },
+  /* 126 */ { kind: 'assign', file, line: 843, column: 7, text: 'delivered[satellite] := furthest(get(delivered, satellite), stamp)', field: 'delivered' },
+  /* 127 */ { kind: 'when', file, line: 886, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
+  /* 128 */ { kind: 'assign', file, line: 888, column: 5, text: 'dropped := here() with { index: index + 1 }', field: 'dropped' },
+  /* 129 */ { kind: 'if', file, line: 889, column: 8, text: 'phase == Acting' },
+  /* 130 */ { kind: 'assign', file, line: 896, column: 5, text: 'lapsed := Some(here())', field: 'lapsed' },
+  /* 131 */ { kind: 'assign', file, line: 902, column: 27, text: 'listed[from] := theirs', field: 'listed' },
+  /* 132 */ { kind: 'if', file, line: 903, column: 15, text: 'isChange(payload)' },
+  /* 133 */ { kind: 'assign', file, line: 904, column: 9, text: 'directory := withOwn(directory, from, changed(ownIn(directory, from), payload))', field: 'directory' },
+  /* 134 */ { kind: 'assign', file, line: 935, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 135 */ { kind: 'assign', file, line: 936, column: 5, text: 'at := here()', field: 'at' },
+  /* 136 */ { kind: 'when', file, line: 940, column: 10, text: 'unmarked >= config.mark or 4 * unmarkedWeight >= config.weight', reason: 'all have a place that is still kept' },
+  /* 137 */ { kind: 'assign', file, line: 942, column: 5, text: 'unmarked := 0', field: 'unmarked' },
+  /* 138 */ { kind: 'assign', file, line: 943, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
+  /* 139 */ { kind: 'assign', file, line: 948, column: 5, text: 'news := append(news, entry)', field: 'news' },
+  /* 140 */ { kind: 'assign', file, line: 949, column: 5, text: 'weight := weight + bytes', field: 'weight' },
+  /* 141 */ { kind: 'assign', file, line: 950, column: 5, text: 'unmarked := unmarked + 1', field: 'unmarked' },
+  /* 142 */ { kind: 'assign', file, line: 951, column: 5, text: 'unmarkedWeight := unmarkedWeight + bytes', field: 'unmarkedWeight' },
+  /* 143 */ { kind: 'if', file, line: 952, column: 8, text: 'size(news) > config.history or weight > config.weight' },
+  /* 144 */ { kind: 'while', file, line: 960, column: 11, text: 'old + 1 < size(news) and (size(news) - old > most or rest > heaviest)' },
+  /* 145 */ { kind: 'when', file, line: 964, column: 10, text: 'old > 0', reason: 'the latest is always kept' },
+  /* 146 */ { kind: 'assign', file, line: 965, column: 5, text: 'weight := rest', field: 'weight' },
+  /* 147 */ { kind: 'assign', file, line: 966, column: 5, text: 'dropped := news[old - 1].place', field: 'dropped' },
+  /* 148 */ { kind: 'assign', file, line: 967, column: 5, text: 'news := drop(news, old)', field: 'news' },
+  /* 149 */ { kind: 'assign', file, line: 971, column: 5, text: 'news := []', field: 'news' },
+  /* 150 */ { kind: 'assign', file, line: 972, column: 5, text: 'weight := 0', field: 'weight' },
+  /* 151 */ { kind: 'assign', file, line: 973, column: 5, text: 'unmarked := 0', field: 'unmarked' },
+  /* 152 */ { kind: 'assign', file, line: 974, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
+  /* 153 */ { kind: 'where', file, line: 983, column: 28, text: 'there meets stamping' },
+  /* 154 */ { kind: 'if', file, line: 989, column: 12, text: 'there != {}' },
+  /* 155 */ { kind: 'if', file, line: 999, column: 59, text: 'satellite in whom' },
+  /* 156 */ { kind: 'assign', file, line: 1043, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
+  /* 157 */ { kind: 'when', file, line: 1044, column: 10, text: 'get(sessions, satellite) is Some(session)', reason: 'it is not ours' },
+  /* 158 */ { kind: 'assign', file, line: 1051, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
+  /* 159 */ { kind: 'if', file, line: 1056, column: 8, text: 'satellite in open' },
+  /* 160 */ { kind: 'assign', file, line: 1057, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
+  /* 161 */ { kind: 'assign', file, line: 1058, column: 5, text: 'open := open - { satellite }', field: 'open' },
+  /* 162 */ { kind: 'assign', file, line: 1059, column: 5, text: 'stamping := stamping - { satellite }', field: 'stamping' },
+  /* 163 */ { kind: 'if', file, line: 1067, column: 8, text: 'not missed and had > 0 and Some(news[had - 1].place) == last' },
+  /* 164 */ { kind: 'if', file, line: 1069, column: 12, text: 'isFor(entry.news, satellite)' },
+  /* 165 */ { kind: 'if', file, line: 1072, column: 10, text: 'lead > 0' },
+  /* 166 */ { kind: 'assign', file, line: 1076, column: 5, text: 'open := open + { satellite }', field: 'open' },
+  /* 167 */ { kind: 'assign', file, line: 225, column: 5, text: 'alike := if alike == {} then along else alike & along', field: 'alike' },
+  /* 168 */ { kind: 'assign', file, line: 226, column: 5, text: 'part := first(alike)', field: 'part' },
+  /* 169 */ { kind: 'assign', file, line: 227, column: 5, text: 'ending := true', field: 'ending' },
+  /* 170 */ { kind: 'assign', file, line: 229, column: 24, text: 'straggling := now', field: 'straggling' },
+  /* 171 */ { kind: 'assign', file, line: 231, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 172 */ { kind: 'assign', file, line: 232, column: 5, text: 'members := all', field: 'members' },
+  /* 173 */ { kind: 'assign', file, line: 233, column: 5, text: 'index := unsynchronised', field: 'index' },
+  /* 174 */ { kind: 'assign', file, line: 234, column: 5, text: 'ending := false', field: 'ending' },
+  /* 175 */ { kind: 'assign', file, line: 235, column: 5, text: 'listed := {}', field: 'listed' },
+  /* 176 */ { kind: 'assign', file, line: 236, column: 5, text: 'older := {}', field: 'older' },
+  /* 177 */ { kind: 'when', file, line: 258, column: 10, text: 'done == ring', reason: 'of an earlier ring' },
+  /* 178 */ { kind: 'assign', file, line: 259, column: 5, text: 'round := 0', field: 'round' },
+  /* 179 */ { kind: 'when', file, line: 279, column: 10, text: 'now != quorate', reason: 'it is as it was' },
+  /* 180 */ { kind: 'assign', file, line: 280, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 181 */ { kind: 'if', file, line: 281, column: 8, text: 'offered is Some(_)' },
+  /* 182 */ { kind: 'when', file, line: 285, column: 10, text: 'not uneven()', reason: 'of an earlier ring' },
+  /* 183 */ { kind: 'assign', file, line: 286, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 184 */ { kind: 'when', file, line: 289, column: 14, text: 'theirs == ring and since == round and source == None', reason: 'of an earlier round, or not waited for' },
+  /* 185 */ { kind: 'if', file, line: 290, column: 12, text: 'reports == {}' },
+  /* 186 */ { kind: 'assign', file, line: 291, column: 11, text: 'awaited := if stance.parents == {} then members else members & stance.parents', field: 'awaited' },
+  /* 187 */ { kind: 'assign', file, line: 293, column: 9, text: 'reports[from] := stance', field: 'reports' },
+  /* 188 */ { kind: 'when', file, line: 297, column: 14, text: 'theirs == ring and since == round and source == Some(from)', reason: 'of an earlier round' },
+  /* 189 */ { kind: 'assign', file, line: 298, column: 9, text: 'incoming := some with { known: incoming.known + some.known, prefers: incoming.prefers + some.prefers }', field: 'incoming' },
+  /* 190 */ { kind: 'if', file, line: 299, column: 12, text: 'complete' },
+  /* 191 */ { kind: 'if', file, line: 303, column: 12, text: 'source == None' },
+  /* 192 */ { kind: 'assign', file, line: 444, column: 5, text: 'known := { s: k with { tried: {}, own: {}, gone: true } for s, k in known }', field: 'known' },
+  /* 193 */ { kind: 'when', file, line: 450, column: 10, text: 'not uneven()', reason: 'of an earlier ring' },
+  /* 194 */ { kind: 'assign', file, line: 451, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 195 */ { kind: 'if', file, line: 456, column: 12, text: 'quorum()' },
+  /* 196 */ { kind: 'when', file, line: 482, column: 10, text: 'not uneven()', reason: 'of an earlier ring' },
+  /* 197 */ { kind: 'assign', file, line: 483, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 198 */ { kind: 'assign', file, line: 484, column: 5, text: 'at := here()', field: 'at' },
+  /* 199 */ { kind: 'where', file, line: 488, column: 37, text: 'whose(s) == Claimed(parent: from, bond: bond)' },
+  /* 200 */ { kind: 'where', file, line: 489, column: 29, text: 'has(from, s, bond)' },
+  /* 201 */ { kind: 'if', file, line: 490, column: 12, text: 'whose(s) is Held(_, _)' },
+  /* 202 */ { kind: 'assign', file, line: 491, column: 9, text: 'known[s].tried := known[s].tried + { from }', field: 'known' },
+  /* 203 */ { kind: 'where', file, line: 495, column: 28, text: 'has(from, s, bond)' },
+  /* 204 */ { kind: 'assign', file, line: 497, column: 9, text: 'known[s] := known[s] with { tried: members, gone: true }', field: 'known' },
+  /* 205 */ { kind: 'where', file, line: 501, column: 41, text: 'has(from, s, bond) and part == None' },
+  /* 206 */ { kind: 'if', file, line: 505, column: 12, text: 'from == self' },
+  /* 207 */ { kind: 'if', file, line: 509, column: 12, text: 'from == self' },
+  /* 208 */ { kind: 'if', file, line: 514, column: 12, text: 'not quorum()' },
+  /* 209 */ { kind: 'if', file, line: 520, column: 8, text: 'intact and word != Regroup' },
+  /* 210 */ { kind: 'assign', file, line: 574, column: 5, text: 'pending := {}', field: 'pending' },
+  /* 211 */ { kind: 'assign', file, line: 696, column: 5, text: 'found := 0', field: 'found' },
+  /* 212 */ { kind: 'when', file, line: 697, column: 10, text: 'size(absent) > 0', reason: 'all have a parent' },
+  /* 213 */ { kind: 'when', file, line: 699, column: 10, text: 'withRoom(room(), takers() + reserves()) != {}', reason: 'no parent has room' },
+  /* 214 */ { kind: 'assign', file, line: 701, column: 5, text: 'cursor := if size(ahead) > most then Some(ahead[most - 1]) else None', field: 'cursor' },
+  /* 215 */ { kind: 'if', file, line: 702, column: 8, text: 'size(absent) > config.retries and cursor == None' },
+  /* 216 */ { kind: 'assign', file, line: 702, column: 59, text: 'sweep := (sweep + 1) mod 4', field: 'sweep' },
+  /* 217 */ { kind: 'if', file, line: 724, column: 8, text: 'offered != Some(config.parents)' },
+  /* 218 */ { kind: 'assign', file, line: 766, column: 5, text: 'requests := requests + { request }', field: 'requests' },
+  /* 219 */ { kind: 'when', file, line: 850, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
+  /* 220 */ { kind: 'when', file, line: 852, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
+  /* 221 */ { kind: 'if', file, line: 853, column: 8, text: 'uneven()' },
+  /* 222 */ { kind: 'assign', file, line: 858, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 223 */ { kind: 'when', file, line: 859, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
+  /* 224 */ { kind: 'when', file, line: 863, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
+  /* 225 */ { kind: 'when', file, line: 865, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
+  /* 226 */ { kind: 'when', file, line: 867, column: 10, text: 'not hearers subset members', reason: 'no satellite is to hear it' },
+  /* 227 */ { kind: 'if', file, line: 868, column: 8, text: 'uneven()' },
+  /* 228 */ { kind: 'when', file, line: 876, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
+  /* 229 */ { kind: 'when', file, line: 878, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
+  /* 230 */ { kind: 'if', file, line: 879, column: 8, text: 'not uneven()' },
+  /* 231 */ { kind: 'assign', file, line: 879, column: 23, text: 'index := index + 1', field: 'index' },
+  /* 232 */ { kind: 'when', file, line: 881, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
+  /* 233 */ { kind: 'when', file, line: 912, column: 10, text: 'service == 2', reason: 'another service has its turn' },
+  /* 234 */ { kind: 'if', file, line: 914, column: 10, text: 'k.own != {}' },
+  /* 235 */ { kind: 'when', file, line: 919, column: 10, text: 'service == 2', reason: 'another service had its turn' },
+  /* 236 */ { kind: 'assign', file, line: 922, column: 24, text: 'directory := withOwn(directory, n, get(listed, n) ?? {})', field: 'directory' },
+  /* 237 */ { kind: 'when', file, line: 1008, column: 10, text: 'get(sessions, peer) is Some(_) and peer not in open', reason: 'it is not being bound' },
+  /* 238 */ { kind: 'assign', file, line: 1009, column: 5, text: 'sessions[peer].debt := Some(debt)', field: 'sessions' },
+  /* 239 */ { kind: 'assign', file, line: 1010, column: 5, text: 'stamping := stamping + { peer }', field: 'stamping' },
+  /* 240 */ { kind: 'when', file, line: 1013, column: 10, text: 'get(sessions, peer) is Some(session) and session.bond == bond', reason: 'of an earlier bond' },
+  /* 241 */ { kind: 'when', file, line: 1013, column: 51, text: 'session.bond == bond', reason: 'of an earlier bond' },
+  /* 242 */ { kind: 'assign', file, line: 1014, column: 5, text: 'sessions[peer] := session with { life: life, last: last, debt: None }', field: 'sessions' },
+  /* 243 */ { kind: 'when', file, line: 1019, column: 10, text: 'carried(saying.payload)', reason: 'it is not for satellites to say' },
+  /* 244 */ { kind: 'when', file, line: 1020, column: 10, text: 'get(sessions, peer) is Some(session) and session.life > 0', reason: 'it is not ours, or has not said in which life it is' },
+  /* 245 */ { kind: 'when', file, line: 1020, column: 51, text: 'session.life > 0', reason: 'it is not ours, or has not said in which life it is' },
+  /* 246 */ { kind: 'when', file, line: 1031, column: 10, text: 'get(sessions, peer) == None or sessions[peer].bond == bond', reason: 'of an earlier bond' },
+  /* 247 */ { kind: 'when', file, line: 1037, column: 10, text: 'get(sessions, peer) is Some(_) and sessions[peer].bond == bond', reason: 'of an earlier bond' },
 ]
 
 const rules: Rules<ParentConfig, ParentState> = {
@@ -2690,7 +2676,7 @@ export const Parent: Machine<ParentConfig, ParentState, {
   kind: 'machine',
   name: 'Parent',
   module: 'satellite/parent',
-  hash: '4aa465adbbe1394131f0031589de7ff6a016734f154dd675509a2d74240a000a',
+  hash: 'f46e128e0686d18fd81847b0deb7bbb9ddcf051b199b3165970509a0cfe1caa8',
   config: settings.fields,
   phases: ['Waiting', 'Acting', 'Idle'],
   state: rules.state,

@@ -780,7 +780,7 @@ function react(name: string, phase: SatellitePhase): Reaction<SatelliteWork> {
 /** spec/satellite/satellite.mu:194 */
 function onStart(x: SatelliteWork): void {
   const { state } = x
-  state.life = x.wrote(8, int(state.life + 1, '194:22'))
+  state.life = x.wrote(9, int(state.life + 1, '194:22'))
 }
 
 /** spec/satellite/satellite.mu:196 */
@@ -788,21 +788,21 @@ function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void 
   const { state } = x
   const reached = earlier(state.bond, state.last ?? state.bond) ? state.last ?? state.bond : state.bond
   const other: NodeId | null = (state.parent === peer ? null : state.parent) as NodeId | null
-  if (x.asked(9, earlier(reached, theirs) && !state.leaving)) {
-    if (x.asked(10, other !== null)) {
+  if (x.asked(10, earlier(reached, theirs) && !state.leaving)) {
+    if (x.asked(11, other !== null)) {
       x.send(Taken$({ kind: 'Taken', bond: state.bond }), other ?? peer)
     }
-    state.bond = x.wrote(11, theirs)
-    if (x.asked(12, state.parent === null && same(theirs.ring, state.latest))) {
+    state.bond = x.wrote(12, theirs)
+    if (x.asked(13, state.parent === null && same(theirs.ring, state.latest))) {
       forward(x, true)
     }
-    state.parent = x.wrote(13, peer)
-    x.become(14, 'Bound')
+    state.parent = x.wrote(14, peer)
+    x.become(15, 'Bound')
     const settled: number = size(state.owed) === 0
       ? state.count
       : int(itemAt(state.owed, 0, '207:51').number - 1, '207:51')
     const changes = new List<Saying>(state.owed.items.filter(s => isChange(s.payload)))
-    state.born = x.wrote(15, state.born ?? theirs)
+    state.born = x.wrote(16, state.born ?? theirs)
     x.send(Owes$({ kind: 'Owes', debt: Debt$({ born: state.born ?? theirs, settled, changes }) }), peer)
     x.send(Welcome$({ kind: 'Welcome', bond: theirs, life: state.life, last: state.last, own: state.own }), peer)
     x.emit(Attached$({ kind: 'Attached', parent: peer, bond: theirs }))
@@ -810,7 +810,7 @@ function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void 
       say(x, saying)
     }
   } else {
-    if (x.asked(16, other === null && !state.leaving)) {
+    if (x.asked(17, other === null && !state.leaving)) {
       x.send(Ahead$({ kind: 'Ahead', bond: theirs, reached }), peer)
     }
     x.send(Taken$({ kind: 'Taken', bond: theirs }), peer)
@@ -820,22 +820,22 @@ function onHello(x: SatelliteWork, { bond: theirs }: Hello, peer: NodeId): void 
 /** spec/satellite/satellite.mu:220 */
 function onRelease(x: SatelliteWork, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(17, state.parent === peer)) return x.refuse(17) // an earlier parent
+  if (!x.asked(18, state.parent === peer)) return x.refuse(18) // an earlier parent
   leave(x)
 }
 
 /** spec/satellite/satellite.mu:225 */
 function onLost(x: SatelliteWork, { peer }: Lost): void {
   const { state } = x
-  if (!x.asked(18, state.parent === peer)) return x.refuse(18) // an earlier parent
+  if (!x.asked(19, state.parent === peer)) return x.refuse(19) // an earlier parent
   leave(x)
 }
 
 /** spec/satellite/satellite.mu:243 */
 function onLeaveParent(x: SatelliteWork): void {
   const { state } = x
-  if (!x.asked(19, !state.leaving)) return x.refuse(19) // it is leaving already
-  state.leaving = x.wrote(20, true)
+  if (!x.asked(20, !state.leaving)) return x.refuse(20) // it is leaving already
+  state.leaving = x.wrote(21, true)
   const p = state.parent
   if (p !== null) {
     x.send(Leaving$({ kind: 'Leaving' }), p)
@@ -864,73 +864,73 @@ function onMulticast(x: SatelliteWork, { payload }: Multicast): void {
   }
 }
 
-/** spec/satellite/satellite.mu:290 */
+/** spec/satellite/satellite.mu:288 */
 function onDown(x: SatelliteWork, { place, payload, from: from2, number: number2 }: Down, peer: NodeId): void {
   const { self, state } = x
-  if (!x.asked(21, state.parent === peer)) return x.refuse(21) // an earlier parent
-  state.last = x.wrote(22, place)
+  if (!x.asked(22, state.parent === peer)) return x.refuse(22) // an earlier parent
+  state.last = x.wrote(23, place)
   x.emit(Reached$({ kind: 'Reached', place }))
-  if (x.asked(23, from2 === self)) {
+  if (x.asked(24, from2 === self)) {
     settle(x, payload, number2)
   }
   x.emit(Deliver$({ kind: 'Deliver', payload, from: from2 }))
 }
 
-/** spec/satellite/satellite.mu:297 */
+/** spec/satellite/satellite.mu:295 */
 function onRelayed(x: SatelliteWork, { place, payload, from: from2, stamp }: Relayed, peer: NodeId): void {
   const { self, state } = x
-  if (!x.asked(24, state.parent === peer)) return x.refuse(24) // an earlier parent
-  state.last = x.wrote(25, place)
+  if (!x.asked(25, state.parent === peer)) return x.refuse(25) // an earlier parent
+  state.last = x.wrote(26, place)
   x.emit(Reached$({ kind: 'Reached', place }))
   // it was delivered before a gap
-  if (!x.asked(26, !isRepeated(get(state.heard, from2), stamp, payload))) return x.refuse(26)
-  state.heard = x.wrote(27, put(state.heard, from2, furthest(get(state.heard, from2), stamp)))
-  if (x.asked(28, from2 === self)) {
+  if (!x.asked(27, !isRepeated(get(state.heard, from2), stamp, payload))) return x.refuse(27)
+  state.heard = x.wrote(28, put(state.heard, from2, furthest(get(state.heard, from2), stamp)))
+  if (x.asked(29, from2 === self)) {
     settle(x, payload, stamp.number)
   }
   x.emit(Deliver$({ kind: 'Deliver', payload, from: from2 }))
 }
 
-/** spec/satellite/satellite.mu:314 */
+/** spec/satellite/satellite.mu:312 */
 function onMark(x: SatelliteWork, { place }: Mark, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(29, state.parent === peer)) return x.refuse(29) // an earlier parent
-  state.last = x.wrote(30, place)
+  if (!x.asked(30, state.parent === peer)) return x.refuse(30) // an earlier parent
+  state.last = x.wrote(31, place)
 }
 
 /**
  * Presents a snapshot to the local CPG service as a complete synchronisation, in one step. Service 2 is CPG.
- * (spec/satellite/satellite.mu:321)
+ * (spec/satellite/satellite.mu:319)
  */
 function onRoster(x: SatelliteWork, { place, ring, members: all, processes, told, gap }: Roster, peer: NodeId): void {
   const { self, state } = x
-  if (!x.asked(31, state.parent === peer)) return x.refuse(31) // an earlier parent
-  state.last = x.wrote(32, place)
-  if (x.asked(33, gap)) {
+  if (!x.asked(32, state.parent === peer)) return x.refuse(32) // an earlier parent
+  state.last = x.wrote(33, place)
+  if (x.asked(34, gap)) {
     x.emit(Missed$({ kind: 'Missed', place }))
   }
   for (const saying of state.owed.items) {
-    if (x.asked(34, saying.number <= told)) {
+    if (x.asked(35, saying.number <= told)) {
       settle(x, saying.payload, saying.number)
       x.emit(Deliver$({ kind: 'Deliver', payload: saying.payload, from: self }))
-      if (x.asked(35, gap)) {
+      if (x.asked(36, gap)) {
         x.emit(Missed$({ kind: 'Missed', place }))
       }
     }
   }
   const fresh2 = gap || !same(ring, state.latest)
-  if (x.asked(36, fresh2)) {
+  if (x.asked(37, fresh2)) {
     x.emit(Transitional$({ kind: 'Transitional', ring, members: intersect(state.members, all) }))
     x.emit(Regular$({ kind: 'Regular', ring, members: all }))
   }
-  state.latest = x.wrote(37, ring)
-  state.members = x.wrote(38, all)
+  state.latest = x.wrote(38, ring)
+  state.members = x.wrote(39, all)
   for (const [n, theirs] of pairs(processes)) {
     x.emit(Deliver$({ kind: 'Deliver', payload: JoinList$({ kind: 'JoinList', processes: theirs }), from: n }))
   }
   x.emit(Activate$({ kind: 'Activate', service: 2 }))
   forward(x, true)
-  if (x.asked(39, fresh2)) {
+  if (x.asked(40, fresh2)) {
     x.emit(SyncDone$({ kind: 'SyncDone', ring }))
   }
   for (const saying2 of state.owed.items) {
@@ -978,29 +978,22 @@ function owe(x: SatelliteWork, payload: Payload): void {
  */
 function say(x: SatelliteWork, saying: Saying): void {
   const { state } = x
+  if (!x.asked(5, state.parent !== null)) return // it waits for a parent and its roster
   const p = state.parent
-  matched: {
-    if (p !== null) {
-      if (x.asked(5, state.last !== null)) {
-        x.send(Up$({ kind: 'Up', saying }), p)
-        break matched
-      }
-    }
-    {
-      // it waits for a parent and its roster
-      break matched
-    }
-  }
+  if (p !== null) {
+    if (!x.asked(6, state.last !== null)) return // it waits for a parent and its roster
+    x.send(Up$({ kind: 'Up', saying }), p)
+  } else {}
 }
 
 /**
  * Handles one of this satellite's own messages that has been delivered back.
- * (spec/satellite/satellite.mu:309)
+ * (spec/satellite/satellite.mu:307)
  */
 function settle(x: SatelliteWork, payload: Payload, number2: number): void {
   const { state } = x
-  state.owed = x.wrote(6, new List<Saying>(state.owed.items.filter(s => s.number !== number2)))
-  state.own = x.wrote(7, changed(state.own, payload))
+  state.owed = x.wrote(7, new List<Saying>(state.owed.items.filter(s => s.number !== number2)))
+  state.own = x.wrote(8, changed(state.own, payload))
 }
 
 const settings: Settings<SatelliteConfig> = {
@@ -1015,41 +1008,42 @@ const sites: readonly Site[] = [
   /* 2 */ { kind: 'if', file, line: 237, column: 8, text: 'armed(farewell)' },
   /* 3 */ { kind: 'assign', file, line: 274, column: 5, text: 'count := count + 1', field: 'count' },
   /* 4 */ { kind: 'assign', file, line: 276, column: 5, text: 'owed := append(owed, saying)', field: 'owed' },
-  /* 5 */ { kind: 'where', file, line: 283, column: 21, text: 'last is Some(_)' },
-  /* 6 */ { kind: 'assign', file, line: 310, column: 5, text: 'owed := [s for s in owed where s.number != number]', field: 'owed' },
-  /* 7 */ { kind: 'assign', file, line: 311, column: 5, text: 'own := changed(own, payload)', field: 'own' },
-  /* 8 */ { kind: 'assign', file, line: 194, column: 14, text: 'life := life + 1', field: 'life' },
-  /* 9 */ { kind: 'if', file, line: 199, column: 8, text: 'earlier(reached, theirs) and not leaving' },
-  /* 10 */ { kind: 'if', file, line: 201, column: 10, text: 'other != None' },
-  /* 11 */ { kind: 'assign', file, line: 202, column: 7, text: 'bond := theirs', field: 'bond' },
-  /* 12 */ { kind: 'if', file, line: 204, column: 10, text: 'parent == None and theirs.ring == latest' },
-  /* 13 */ { kind: 'assign', file, line: 205, column: 7, text: 'parent := Some(peer)', field: 'parent' },
-  /* 14 */ { kind: 'assign', file, line: 206, column: 7, text: 'become Bound', field: 'phase' },
-  /* 15 */ { kind: 'assign', file, line: 209, column: 7, text: 'born := Some(born ?? theirs)', field: 'born' },
-  /* 16 */ { kind: 'if', file, line: 215, column: 10, text: 'other == None and not leaving' },
-  /* 17 */ { kind: 'when', file, line: 221, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 18 */ { kind: 'when', file, line: 226, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 19 */ { kind: 'when', file, line: 244, column: 10, text: 'not leaving', reason: 'it is leaving already' },
-  /* 20 */ { kind: 'assign', file, line: 245, column: 5, text: 'leaving := true', field: 'leaving' },
-  /* 21 */ { kind: 'when', file, line: 291, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 22 */ { kind: 'assign', file, line: 292, column: 5, text: 'last := Some(place)', field: 'last' },
-  /* 23 */ { kind: 'if', file, line: 294, column: 8, text: 'from == self' },
-  /* 24 */ { kind: 'when', file, line: 298, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 25 */ { kind: 'assign', file, line: 299, column: 5, text: 'last := Some(place)', field: 'last' },
-  /* 26 */ { kind: 'when', file, line: 301, column: 10, text: 'not isRepeated(get(heard, from), stamp, payload)', reason: 'it was delivered before a gap' },
-  /* 27 */ { kind: 'assign', file, line: 302, column: 5, text: 'heard[from] := furthest(get(heard, from), stamp)', field: 'heard' },
-  /* 28 */ { kind: 'if', file, line: 303, column: 8, text: 'from == self' },
-  /* 29 */ { kind: 'when', file, line: 315, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 30 */ { kind: 'assign', file, line: 316, column: 5, text: 'last := Some(place)', field: 'last' },
-  /* 31 */ { kind: 'when', file, line: 322, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
-  /* 32 */ { kind: 'assign', file, line: 323, column: 5, text: 'last := Some(place)', field: 'last' },
-  /* 33 */ { kind: 'if', file, line: 324, column: 8, text: 'gap' },
-  /* 34 */ { kind: 'if', file, line: 327, column: 10, text: 'saying.number <= told' },
-  /* 35 */ { kind: 'if', file, line: 330, column: 12, text: 'gap' },
-  /* 36 */ { kind: 'if', file, line: 335, column: 8, text: 'fresh' },
-  /* 37 */ { kind: 'assign', file, line: 339, column: 5, text: 'latest := ring', field: 'latest' },
-  /* 38 */ { kind: 'assign', file, line: 340, column: 5, text: 'members := all', field: 'members' },
-  /* 39 */ { kind: 'if', file, line: 344, column: 8, text: 'fresh' },
+  /* 5 */ { kind: 'when', file, line: 282, column: 10, text: 'parent is Some(p) and last is Some(_)', reason: 'it waits for a parent and its roster' },
+  /* 6 */ { kind: 'when', file, line: 282, column: 32, text: 'last is Some(_)', reason: 'it waits for a parent and its roster' },
+  /* 7 */ { kind: 'assign', file, line: 308, column: 5, text: 'owed := [s for s in owed where s.number != number]', field: 'owed' },
+  /* 8 */ { kind: 'assign', file, line: 309, column: 5, text: 'own := changed(own, payload)', field: 'own' },
+  /* 9 */ { kind: 'assign', file, line: 194, column: 14, text: 'life := life + 1', field: 'life' },
+  /* 10 */ { kind: 'if', file, line: 199, column: 8, text: 'earlier(reached, theirs) and not leaving' },
+  /* 11 */ { kind: 'if', file, line: 201, column: 10, text: 'other != None' },
+  /* 12 */ { kind: 'assign', file, line: 202, column: 7, text: 'bond := theirs', field: 'bond' },
+  /* 13 */ { kind: 'if', file, line: 204, column: 10, text: 'parent == None and theirs.ring == latest' },
+  /* 14 */ { kind: 'assign', file, line: 205, column: 7, text: 'parent := Some(peer)', field: 'parent' },
+  /* 15 */ { kind: 'assign', file, line: 206, column: 7, text: 'become Bound', field: 'phase' },
+  /* 16 */ { kind: 'assign', file, line: 209, column: 7, text: 'born := Some(born ?? theirs)', field: 'born' },
+  /* 17 */ { kind: 'if', file, line: 215, column: 10, text: 'other == None and not leaving' },
+  /* 18 */ { kind: 'when', file, line: 221, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
+  /* 19 */ { kind: 'when', file, line: 226, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
+  /* 20 */ { kind: 'when', file, line: 244, column: 10, text: 'not leaving', reason: 'it is leaving already' },
+  /* 21 */ { kind: 'assign', file, line: 245, column: 5, text: 'leaving := true', field: 'leaving' },
+  /* 22 */ { kind: 'when', file, line: 289, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
+  /* 23 */ { kind: 'assign', file, line: 290, column: 5, text: 'last := Some(place)', field: 'last' },
+  /* 24 */ { kind: 'if', file, line: 292, column: 8, text: 'from == self' },
+  /* 25 */ { kind: 'when', file, line: 296, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
+  /* 26 */ { kind: 'assign', file, line: 297, column: 5, text: 'last := Some(place)', field: 'last' },
+  /* 27 */ { kind: 'when', file, line: 299, column: 10, text: 'not isRepeated(get(heard, from), stamp, payload)', reason: 'it was delivered before a gap' },
+  /* 28 */ { kind: 'assign', file, line: 300, column: 5, text: 'heard[from] := furthest(get(heard, from), stamp)', field: 'heard' },
+  /* 29 */ { kind: 'if', file, line: 301, column: 8, text: 'from == self' },
+  /* 30 */ { kind: 'when', file, line: 313, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
+  /* 31 */ { kind: 'assign', file, line: 314, column: 5, text: 'last := Some(place)', field: 'last' },
+  /* 32 */ { kind: 'when', file, line: 320, column: 10, text: 'parent == Some(peer)', reason: 'an earlier parent' },
+  /* 33 */ { kind: 'assign', file, line: 321, column: 5, text: 'last := Some(place)', field: 'last' },
+  /* 34 */ { kind: 'if', file, line: 322, column: 8, text: 'gap' },
+  /* 35 */ { kind: 'if', file, line: 325, column: 10, text: 'saying.number <= told' },
+  /* 36 */ { kind: 'if', file, line: 328, column: 12, text: 'gap' },
+  /* 37 */ { kind: 'if', file, line: 333, column: 8, text: 'fresh' },
+  /* 38 */ { kind: 'assign', file, line: 337, column: 5, text: 'latest := ring', field: 'latest' },
+  /* 39 */ { kind: 'assign', file, line: 338, column: 5, text: 'members := all', field: 'members' },
+  /* 40 */ { kind: 'if', file, line: 342, column: 8, text: 'fresh' },
 ]
 
 const rules: Rules<SatelliteConfig, SatelliteState> = {
@@ -1091,7 +1085,7 @@ export const Satellite: Machine<SatelliteConfig, SatelliteState, {
   kind: 'machine',
   name: 'Satellite',
   module: 'satellite/satellite',
-  hash: 'b0bd25f1fdd74718156f8ecd524fd06ded123607868e800afe01518396b2a603',
+  hash: '639761599bae83ac377320919c71a4c9a0f26ef45f3dfab31f6a10ee487d32e3',
   config: settings.fields,
   phases: ['Alone', 'Bound'],
   state: rules.state,

@@ -404,7 +404,6 @@ export function needs(work: Work_, goal: Goal, r: number): List<Goal> {
         }
       }
       {
-        // it can do without
         break matched
       }
     }
@@ -417,9 +416,9 @@ export function needs(work: Work_, goal: Goal, r: number): List<Goal> {
   return new List<Goal>(all.items.filter(g => !same(g, goal)))
 }
 
-/** The mandatory orders that its start or promotion waits for. (spec/survival/lacks.mu:223) */
+/** The mandatory orders that its start or promotion waits for. (spec/survival/lacks.mu:222) */
 export function ordersBefore(work: Work_, r: number): List<Order> {
-  const line = setOf<number>(lineOf(work, r).items.map(i => itemAt(work.resources, i, '224:16').entry))
+  const line = setOf<number>(lineOf(work, r).items.map(i => itemAt(work.resources, i, '223:16').entry))
   let all: List<Order> = List.of<Order>()
   for (const c of work.cib.constraints.items) {
     matched: {
@@ -451,24 +450,24 @@ export function ordersBefore(work: Work_, r: number): List<Order> {
   )
 }
 
-/** The members before it in its group, and what it runs inside of. (spec/survival/lacks.mu:237) */
+/** The members before it in its group, and what it runs inside of. (spec/survival/lacks.mu:236) */
 export function beneath(work: Work_, r: number): List<number> {
-  const resource = itemAt(work.resources, r, '238:18')
-  const parent = itemAt(work.resources, resource.parent ?? r, '239:16')
+  const resource = itemAt(work.resources, r, '237:18')
+  const parent = itemAt(work.resources, resource.parent ?? r, '238:16')
   return concat(
     concat(
       parent.sort === 'Group' ? before(parent.members, r) : List.of<number>(),
-      new List<number>(itemAt(work.resources, resource.bundle ?? r, '242:31').replicas.items.map(p => p.container)),
+      new List<number>(itemAt(work.resources, resource.bundle ?? r, '241:31').replicas.items.map(p => p.container)),
     ),
     List.of<number>(resource.container ?? r),
   )
 }
 
-/** spec/survival/lacks.mu:246 */
+/** spec/survival/lacks.mu:245 */
 export function goalsOf(cib: Cib, e: number, leads: boolean): List<Goal> {
   return nested(
     () => {
-      const entry = itemAt(cib.resources, e, '247:15')
+      const entry = itemAt(cib.resources, e, '246:15')
       let all: List<Goal> = new List<Goal>(
         setOf<boolean>([false, leads]).items.map(role => Goal$({ name: entry.name, leads: role })),
       )
@@ -477,6 +476,6 @@ export function goalsOf(cib: Cib, e: number, leads: boolean): List<Goal> {
       }
       return all
     },
-    '246:1',
+    '245:1',
   )
 }

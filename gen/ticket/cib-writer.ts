@@ -320,23 +320,23 @@ function react(name: string): Reaction<TicketWriterWork> {
 /** spec/ticket/cib-writer.mu:99 */
 function onStart(x: TicketWriterWork): void {
   const { config, state } = x
-  if (!x.asked(20, config.enabled && config.reads)) return x.refuse(20) // no grant can be found
-  state.reading = x.wrote(21, true)
+  if (!x.asked(22, config.enabled && config.reads)) return x.refuse(22) // no grant can be found
+  state.reading = x.wrote(23, true)
   x.emit(ReadCib$({ kind: 'ReadCib' }))
 }
 
 /** spec/ticket/cib-writer.mu:104 */
 function onCibRead(x: TicketWriterWork): void {
   const { state } = x
-  state.reading = x.wrote(22, false)
+  state.reading = x.wrote(24, false)
   call(x)
 }
 
 /** spec/ticket/cib-writer.mu:109 */
 function onWriteTicket(x: TicketWriterWork, { granted, owner, term, validFor, awaited }: WriteTicket): void {
   const { state } = x
-  if (x.asked(23, granted)) {
-    state.reporting = x.wrote(24, false)
+  if (x.asked(25, granted)) {
+    state.reporting = x.wrote(26, false)
   }
   request(x, granted ? 'Granted' : 'Revoked', owner, term, validFor, awaited)
 }
@@ -347,24 +347,24 @@ function onDrainTicket(x: TicketWriterWork, { term, validFor }: DrainTicket): vo
   request(x, 'Standby', self, term, validFor, true)
 }
 
-/** spec/ticket/cib-writer.mu:139 */
+/** spec/ticket/cib-writer.mu:135 */
 function onRepeat(x: TicketWriterWork): void {
   call(x)
 }
 
-/** spec/ticket/cib-writer.mu:140 */
+/** spec/ticket/cib-writer.mu:136 */
 function onLease(x: TicketWriterWork): void {
   x.ignore('it only measures the time')
 }
 
-/** spec/ticket/cib-writer.mu:142 */
+/** spec/ticket/cib-writer.mu:138 */
 function onCibWritten(x: TicketWriterWork, { outcome }: CibWritten): void {
   const { config, state } = x
-  if (!x.asked(25, state.calling !== null)) return x.refuse(25) // no call is in progress
+  if (!x.asked(27, state.calling !== null)) return x.refuse(27) // no call is in progress
   const entry = state.calling ?? 'Revoked'
   const reports = state.reporting
-  state.calling = x.wrote(26, null)
-  state.reporting = x.wrote(27, false)
+  state.calling = x.wrote(28, null)
+  state.reporting = x.wrote(29, false)
   noteAbsence(x, outcome)
   if (outcome.kind === 'WriteFailed') {
     x.arm(repeat, config.retry)
@@ -382,12 +382,12 @@ function onCibWritten(x: TicketWriterWork, { outcome }: CibWritten): void {
   } else {
     written(x, entry, reports, 'Unobserved', null)
   }
-  if (x.asked(28, state.pending)) {
+  if (x.asked(30, state.pending)) {
     call(x)
   }
 }
 
-/** spec/ticket/cib-writer.mu:206 */
+/** spec/ticket/cib-writer.mu:200 */
 function onUnavailable(x: TicketWriterWork): void {
   x.emit(SiteUnavailable$({ kind: 'SiteUnavailable' }))
 }
@@ -420,11 +420,10 @@ function request(
 function call(x: TicketWriterWork): void {
   const { config, state } = x
   if (!x.asked(4, state.calling === null && !state.reading)) return // one call at a time
+  if (!x.asked(5, state.wanted !== null)) return // the CIB is up to date
   const it = state.wanted
-  if (it === null) {
-    // the CIB is up to date
-  } else {
-    const validFor: number = it.entry === 'Revoked' ? it.validFor : x.left('spec/ticket/cib-writer.mu:129:69', lease)
+  if (it !== null) {
+    const validFor: number = it.entry === 'Revoked' ? it.validFor : x.left('spec/ticket/cib-writer.mu:127:65', lease)
     const entry: TicketEntry = (config.leased && validFor === 0 ? 'Revoked' : it.entry) as TicketEntry
     x.emit(WriteCib$({
       kind: 'WriteCib',
@@ -435,14 +434,14 @@ function call(x: TicketWriterWork): void {
       repeated: !state.pending,
       observe: it.awaited,
     }))
-    state.calling = x.wrote(5, entry)
-    state.reporting = x.wrote(6, it.awaited)
-    state.pending = x.wrote(7, false)
+    state.calling = x.wrote(6, entry)
+    state.reporting = x.wrote(7, it.awaited)
+    state.pending = x.wrote(8, false)
     x.cancel(repeat)
-  }
+  } else {}
 }
 
-/** spec/ticket/cib-writer.mu:170 */
+/** spec/ticket/cib-writer.mu:166 */
 function written(
   x: TicketWriterWork,
   entry: TicketEntry,
@@ -451,63 +450,56 @@ function written(
   refresh: number | null,
 ): void {
   const { config, state } = x
-  state.reached = x.wrote(8, true)
-  state.committed = x.wrote(9, entry === 'Granted')
+  state.reached = x.wrote(9, true)
+  state.committed = x.wrote(10, entry === 'Granted')
   const revokes = entry === 'Standby' && status === 'AllStopped'
   report(x, reports && !revokes, status)
-  if (!x.asked(10, !state.pending)) return // a later request follows at once
+  if (!x.asked(11, !state.pending)) return // a later request follows at once
   const it = state.wanted
   matched: {
     if (it !== null) {
-      if (x.asked(11, revokes)) {
-        state.wanted = x.wrote(12, alter(it, { entry: 'Revoked' }))
+      if (x.asked(12, revokes)) {
+        state.wanted = x.wrote(13, alter(it, { entry: 'Revoked' }))
         x.cancel(lease)
         call(x)
         break matched
       }
     }
     if (it !== null) {
-      if (x.asked(13, it.entry === 'Granted' && refresh !== null)) {
-        x.arm(repeat, delay(refresh ?? 0, '182:65'))
+      if (x.asked(14, it.entry === 'Granted' && refresh !== null)) {
+        x.arm(repeat, delay(refresh ?? 0, '178:65'))
         break matched
       }
     }
     if (it !== null) {
-      if (x.asked(14, it.awaited && status === null)) {
+      if (x.asked(15, it.awaited && status === null)) {
         x.arm(repeat, config.retry)
         break matched
       }
     }
     {
-      state.wanted = x.wrote(15, null)
+      state.wanted = x.wrote(16, null)
       break matched
     }
   }
 }
 
-/** spec/ticket/cib-writer.mu:188 */
+/** spec/ticket/cib-writer.mu:184 */
 function report(x: TicketWriterWork, due: boolean, status: SiteStatus | null): void {
-  matched: {
-    if (status !== null) {
-      if (x.asked(16, due)) {
-        x.emit(SiteReported$({ kind: 'SiteReported', status }))
-        break matched
-      }
-    }
-    {
-      // nobody waits for the resources, or they may be active
-      break matched
-    }
-  }
+  if (!x.asked(17, status !== null)) return // nobody waits for the resources, or they may be active
+  if (status !== null) {
+    if (!x.asked(18, due)) return // nobody waits for the resources, or they may be active
+    x.emit(SiteReported$({ kind: 'SiteReported', status }))
+  } else {}
 }
 
-/** spec/ticket/cib-writer.mu:195 */
+/** spec/ticket/cib-writer.mu:189 */
 function noteAbsence(x: TicketWriterWork, outcome: WriteOutcome): void {
   const { config, state } = x
-  state.absence = x.wrote(17, outcome.kind === 'NoSocket' ? absenceBy(outcome.shutdown, state.reached) : null)
-  if (x.asked(18, state.absence !== 'SiteDown')) {
+  state.absence = x.wrote(19, outcome.kind === 'NoSocket' ? absenceBy(outcome.shutdown, state.reached) : null)
+  if (x.asked(20, state.absence !== 'SiteDown')) {
     x.cancel(unavailable)
-  } else if (x.asked(19, !has(state.armed, unavailable))) {
+  } else if (x.asked(21, !has(state.armed, unavailable))) {
     x.arm(unavailable, config.patience)
   }
 }
@@ -540,30 +532,32 @@ const sites: readonly Site[] = [
   /* 2 */ { kind: 'assign', file, line: 119, column: 5, text: 'pending := true', field: 'pending' },
   /* 3 */ { kind: 'if', file, line: 120, column: 8, text: 'entry != Revoked and config.leased' },
   /* 4 */ { kind: 'when', file, line: 125, column: 10, text: 'calling == None and not reading', reason: 'one call at a time' },
-  /* 5 */ { kind: 'assign', file, line: 132, column: 9, text: 'calling := Some(entry)', field: 'calling' },
-  /* 6 */ { kind: 'assign', file, line: 133, column: 9, text: 'reporting := it.awaited', field: 'reporting' },
-  /* 7 */ { kind: 'assign', file, line: 134, column: 9, text: 'pending := false', field: 'pending' },
-  /* 8 */ { kind: 'assign', file, line: 171, column: 5, text: 'reached := true', field: 'reached' },
-  /* 9 */ { kind: 'assign', file, line: 172, column: 5, text: 'committed := entry == Granted', field: 'committed' },
-  /* 10 */ { kind: 'when', file, line: 175, column: 10, text: 'not pending', reason: 'a later request follows at once' },
-  /* 11 */ { kind: 'where', file, line: 177, column: 22, text: 'revokes' },
-  /* 12 */ { kind: 'assign', file, line: 178, column: 9, text: 'wanted := Some(it with { entry: Revoked })', field: 'wanted' },
-  /* 13 */ { kind: 'where', file, line: 182, column: 22, text: 'it.entry == Granted and refresh != None' },
-  /* 14 */ { kind: 'where', file, line: 183, column: 22, text: 'it.awaited and status == None' },
-  /* 15 */ { kind: 'assign', file, line: 184, column: 12, text: 'wanted := None', field: 'wanted' },
-  /* 16 */ { kind: 'where', file, line: 190, column: 22, text: 'due' },
-  /* 17 */ { kind: 'assign', file, line: 196, column: 5, text: 'absence := match outcome { NoSocket(shutdown) => Some(absenceBy(shutdown, reached)) _ => None }', field: 'absence' },
-  /* 18 */ { kind: 'if', file, line: 200, column: 8, text: 'absence != Some(SiteDown)' },
-  /* 19 */ { kind: 'if', file, line: 202, column: 15, text: 'not armed(unavailable)' },
-  /* 20 */ { kind: 'when', file, line: 100, column: 10, text: 'config.enabled and config.reads', reason: 'no grant can be found' },
-  /* 21 */ { kind: 'assign', file, line: 101, column: 5, text: 'reading := true', field: 'reading' },
-  /* 22 */ { kind: 'assign', file, line: 105, column: 5, text: 'reading := false', field: 'reading' },
-  /* 23 */ { kind: 'if', file, line: 111, column: 8, text: 'granted' },
-  /* 24 */ { kind: 'assign', file, line: 111, column: 18, text: 'reporting := false', field: 'reporting' },
-  /* 25 */ { kind: 'when', file, line: 143, column: 10, text: 'calling != None', reason: 'no call is in progress' },
-  /* 26 */ { kind: 'assign', file, line: 146, column: 5, text: 'calling := None', field: 'calling' },
-  /* 27 */ { kind: 'assign', file, line: 147, column: 5, text: 'reporting := false', field: 'reporting' },
-  /* 28 */ { kind: 'if', file, line: 167, column: 8, text: 'pending' },
+  /* 5 */ { kind: 'when', file, line: 126, column: 10, text: 'wanted is Some(it)', reason: 'the CIB is up to date' },
+  /* 6 */ { kind: 'assign', file, line: 130, column: 5, text: 'calling := Some(entry)', field: 'calling' },
+  /* 7 */ { kind: 'assign', file, line: 131, column: 5, text: 'reporting := it.awaited', field: 'reporting' },
+  /* 8 */ { kind: 'assign', file, line: 132, column: 5, text: 'pending := false', field: 'pending' },
+  /* 9 */ { kind: 'assign', file, line: 167, column: 5, text: 'reached := true', field: 'reached' },
+  /* 10 */ { kind: 'assign', file, line: 168, column: 5, text: 'committed := entry == Granted', field: 'committed' },
+  /* 11 */ { kind: 'when', file, line: 171, column: 10, text: 'not pending', reason: 'a later request follows at once' },
+  /* 12 */ { kind: 'where', file, line: 173, column: 22, text: 'revokes' },
+  /* 13 */ { kind: 'assign', file, line: 174, column: 9, text: 'wanted := Some(it with { entry: Revoked })', field: 'wanted' },
+  /* 14 */ { kind: 'where', file, line: 178, column: 22, text: 'it.entry == Granted and refresh != None' },
+  /* 15 */ { kind: 'where', file, line: 179, column: 22, text: 'it.awaited and status == None' },
+  /* 16 */ { kind: 'assign', file, line: 180, column: 12, text: 'wanted := None', field: 'wanted' },
+  /* 17 */ { kind: 'when', file, line: 185, column: 10, text: 'status is Some(it) and due', reason: 'nobody waits for the resources, or they may be active' },
+  /* 18 */ { kind: 'when', file, line: 185, column: 33, text: 'due', reason: 'nobody waits for the resources, or they may be active' },
+  /* 19 */ { kind: 'assign', file, line: 190, column: 5, text: 'absence := match outcome { NoSocket(shutdown) => Some(absenceBy(shutdown, reached)) _ => None }', field: 'absence' },
+  /* 20 */ { kind: 'if', file, line: 194, column: 8, text: 'absence != Some(SiteDown)' },
+  /* 21 */ { kind: 'if', file, line: 196, column: 15, text: 'not armed(unavailable)' },
+  /* 22 */ { kind: 'when', file, line: 100, column: 10, text: 'config.enabled and config.reads', reason: 'no grant can be found' },
+  /* 23 */ { kind: 'assign', file, line: 101, column: 5, text: 'reading := true', field: 'reading' },
+  /* 24 */ { kind: 'assign', file, line: 105, column: 5, text: 'reading := false', field: 'reading' },
+  /* 25 */ { kind: 'if', file, line: 111, column: 8, text: 'granted' },
+  /* 26 */ { kind: 'assign', file, line: 111, column: 18, text: 'reporting := false', field: 'reporting' },
+  /* 27 */ { kind: 'when', file, line: 139, column: 10, text: 'calling != None', reason: 'no call is in progress' },
+  /* 28 */ { kind: 'assign', file, line: 142, column: 5, text: 'calling := None', field: 'calling' },
+  /* 29 */ { kind: 'assign', file, line: 143, column: 5, text: 'reporting := false', field: 'reporting' },
+  /* 30 */ { kind: 'if', file, line: 163, column: 8, text: 'pending' },
 ]
 
 const rules: Rules<TicketWriterConfig, TicketWriterState> = {
@@ -591,7 +585,7 @@ export const TicketWriter: Machine<TicketWriterConfig, TicketWriterState, {
   kind: 'machine',
   name: 'TicketWriter',
   module: 'ticket/cib-writer',
-  hash: '9344dc07629633117d48227aea593f841049977c4eb4dd8c0a1476aa15398ec3',
+  hash: '12f6f0955426d6f88415c45b1fa84df70d29b8fb8090a0c4ca06f6f0c6a89cb0',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -28,10 +28,7 @@ type AttributeSnapshot = { since: int, attributes: map<text, NodeAttribute>, fen
 fn writtenOf(attributes: map<text, NodeAttribute>): map<text, AttributeValue> {
   var all: map<text, AttributeValue> = {}
   for name, attribute in attributes {
-    match attribute.written {
-      Some(value) => all[name] := value
-      None => ignore "it is private, or not written yet"
-    }
+    if attribute.written is Some(value) { all[name] := value }
   }
   return all
 }
@@ -41,10 +38,7 @@ fn withAttributes(inout node: NodeEntry, values: map<text, AttributeValue>) {
   let block = Block(rule: Known(true), values: { name: v.parsed for name, v in values })
   node.transient := append(node.transient, block)
   for name, value in values {
-    match value.promotion {
-      Some(score) => node.promotions := [score] + node.promotions
-      None => ignore "it is no promotion score"
-    }
+    if value.promotion is Some(score) { node.promotions := [score] + node.promotions }
     if value.health {
       let old = get(merged(node.permanent, nobody), name)
       let at = first([i for i in indices(node.health) where Some(node.health[i]) == old])

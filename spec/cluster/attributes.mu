@@ -109,10 +109,8 @@ machine Attributes {
   }
 
   on Obey(order) {
-    match order {
-      ConfirmFenced(node) where node not in holders => noteFenced(node)
-      _ => ignore "it is no fencing"
-    }
+    when order is ConfirmFenced(node) and node not in holders else "it is no fencing"
+    noteFenced(node)
   }
   /// Clears the attributes of a fenced member. For an absent node, it records the fencing so that `merge` drops them on its return.
   routine noteFenced(node: Node) {

@@ -89,12 +89,9 @@ machine Executor {
     running := minus(running, job)
     concluded(job, ending)
     report(job, ending)
-    match first(beside(queue, job)) {
-      Some(next) where beside(running, job) == [] => {
-        queue := minus(queue, next)
-        run(next)
-      }
-      _ => ignore "nothing waits for it, or a stop ended it"
+    if first(beside(queue, job)) is Some(next) and beside(running, job) == [] {
+      queue := minus(queue, next)
+      run(next)
     }
     release()
   }

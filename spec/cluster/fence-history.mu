@@ -64,10 +64,8 @@ machine FenceHistory {
     origins := origins - { node }
   }
   on Obey(order, from) {
-    match order {
-      ConfirmFenced(node) where from == self => record(node, "off", Some(self), ByOperator, true)
-      _ => ignore "it is no result of this node"
-    }
+    when order is ConfirmFenced(node) and from == self else "it is no result of this node"
+    record(node, "off", Some(self), ByOperator, true)
   }
 
   routine record(target: Node, action: text, origin: Node?, means: Means, done: bool) {

@@ -71,10 +71,8 @@ machine Leases {
   routine publish() { emit TicketsAre(tickets: { t: g.standby for t, g in grants }) }
 
   on Ask(order) {
-    match order {
-      LeaseTicket(ticket, validFor, _) => arm expires(ticket) for validFor
-      _ => ignore "it is no lease"
-    }
+    when order is LeaseTicket(ticket, validFor, _) else "it is no lease"
+    arm expires(ticket) for validFor
   }
 
   on Obey(order, from) {

@@ -83,10 +83,7 @@ fn withReprobes(given: map<int, Step>, work: Work, doubted: set<text>): map<int,
 fn stepsByName(steps: map<int, Step>): map<text, set<int>> {
   var all: map<text, set<int>> = {}
   for id, s in steps {
-    match s.deed {
-      Runs(_, job) => all[job.name] := (get(all, job.name) ?? {}) + { id }
-      _ => ignore "it is of no resource"
-    }
+    if s.deed is Runs(_, job) { all[job.name] := (get(all, job.name) ?? {}) + { id } }
   }
   return all
 }

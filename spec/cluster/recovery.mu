@@ -66,12 +66,9 @@ fn causesOf(work: Work, stops: list<Planned>): list<Cause> {
   let stopping = { work.resources[s.resource].entry for s in stops }
   var causes: list<Cause> = []
   for stop in stops {
-    match recoveriesLeft(work, stop.resource, stop.host) {
-      None => ignore "it has not failed here"
-      Some(left) => {
-        let dependents = dependentsAmong(work.cib, work.resources[stop.resource].entry, stopping)
-        causes := append(causes, Cause(resource: stop.resource, left: left, dependents: dependents))
-      }
+    if recoveriesLeft(work, stop.resource, stop.host) is Some(left) {
+      let dependents = dependentsAmong(work.cib, work.resources[stop.resource].entry, stopping)
+      causes := append(causes, Cause(resource: stop.resource, left: left, dependents: dependents))
     }
   }
   return causes
@@ -109,13 +106,10 @@ fn orderedBehind(cib: Cib, entry: int): set<int> {
     }
   }
   for constraint in cib.constraints {
-    match constraint {
-      Ordered(o) where o.first in own and o.strength == Mandatory => {
-        if o.firstTask in { "start", "promote" } and o.nextTask == "start" {
-          behind := behind + { o.next }
-        }
+    if constraint is Ordered(o) and o.first in own and o.strength == Mandatory {
+      if o.firstTask in { "start", "promote" } and o.nextTask == "start" {
+        behind := behind + { o.next }
       }
-      _ => ignore "it stops nothing for this one"
     }
   }
   return behind

@@ -95,10 +95,8 @@ machine RemoteExecutor {
 
   /// Sends a report to the parent, if there is a valid tenure.
   routine render(account: Account) {
-    match tenure {
-      Some(t) where holds => send Render(tenure: t, account: account) to master ?? self
-      _ => ignore "the next tenure begins with all of its state"
-    }
+    when tenure is Some(t) and holds else "the next tenure begins with all of its state"
+    send Render(tenure: t, account: account) to master ?? self
   }
 
   on Direct(tenure: theirs, directive, notice, call) from peer in Working {

@@ -115,10 +115,8 @@ machine RemoteNodes {
   timer suspicion = 30s
 
   on CibLoaded(stored) {
-    match stored {
-      Some(s) => defined := s.current.defined
-      None => ignore "nothing has changed yet"
-    }
+    when stored is Some(s) else "nothing has changed yet"
+    defined := s.current.defined
   }
   on SaveCib(stored) {
     defined := stored.current.defined
@@ -151,15 +149,12 @@ machine RemoteNodes {
     emit Announce(word: Misses(ring: current, satellites: overdue, vetted: vetted))
   }
   on Announced(word, from) in Dormant {
-    match word {
-      Misses(ring, satellites, theirs) where ring == current and from in peers => {
-        vouched := vouched + theirs
-        if satellites != None { agreed := Some((agreed ?? satellites ?? {}) & (satellites ?? {})) }
-        capable := capable + { from }
-        if capable == peers { emit AllKnowSatellites }
-      }
-      _ => ignore "it is for another machine, or of an earlier ring"
-    }
+    when word is Misses(ring, satellites, theirs) and ring == current and from in peers
+      else "it is for another machine, or of an earlier ring"
+    vouched := vouched + theirs
+    if satellites != None { agreed := Some((agreed ?? satellites ?? {}) & (satellites ?? {})) }
+    capable := capable + { from }
+    if capable == peers { emit AllKnowSatellites }
   }
 
   on Expecting(satellites, unclean, acting, wait, redefined) {

@@ -142,14 +142,10 @@ machine Replicator {
   fn revision(): Revision = loaded[0].lineage[0]
 
   on CibLoaded(stored) {
-    match stored {
-      None => ignore "the CIB of the command line counts"
-      Some(s) => {
-        loaded := [s.current]
-        discarded := s.discarded
-        emit Loaded(cluster: effective(s.current))
-      }
-    }
+    when stored is Some(s) else "the CIB of the command line counts"
+    loaded := [s.current]
+    discarded := s.discarded
+    emit Loaded(cluster: effective(s.current))
   }
   on FirstCib(cluster) {
     when loaded == [] else "the cluster has its own"

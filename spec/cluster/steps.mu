@@ -92,11 +92,8 @@ fn unabortable(steps: map<int, Step>, work: Work): set<int> =
 fn carriedOver(steps: map<int, Step>, moves: map<int, int>): map<int, Step> {
   var kept: map<int, Step> = {}
   for id, step in steps {
-    match step.deed {
-      Runs(h, job) where step.begun and h in keys(moves) => kept[id] := step with {
-        deed: Runs(host: moves[h], job: job)
-      }
-      _ => ignore "the next graph decides anew"
+    if step.deed is Runs(h, job) and step.begun and h in keys(moves) {
+      kept[id] := step with { deed: Runs(host: moves[h], job: job) }
     }
   }
   return kept
@@ -169,10 +166,7 @@ fn isDoubtful(outcomes: list<Outcome>): bool = mayRun(outcomes) and not runs(out
 fn fencingIn(steps: map<int, Step>): map<int, text> {
   var actions: map<int, text> = {}
   for _, step in steps {
-    match step.deed {
-      Fences(h, action) where step.begun => actions[h] := action
-      _ => ignore "it fences nobody yet"
-    }
+    if step.deed is Fences(h, action) and step.begun { actions[h] := action }
   }
   return actions
 }

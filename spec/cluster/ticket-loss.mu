@@ -15,10 +15,7 @@ use policy/unowned: oppositesIn, waitingIn
 fn dependencies(cib: Cib): list<Ticket> {
   var all: list<Ticket> = []
   for constraint in cib.constraints {
-    match constraint {
-      Needs(t) => all := append(all, t)
-      _ => ignore "it is about no ticket"
-    }
+    if constraint is Needs(t) { all := append(all, t) }
   }
   return all
 }
@@ -141,11 +138,8 @@ fn afterOpposites(given: map<int, Step>, cib: Cib): map<int, Step> {
     let probes = { id for id, s in given where probed(s) ?? "" in others }
     let waiters = dependents(cib, o.waiter)
     for id, s in given {
-      match s.deed {
-        Runs(_, job) where job.name in waiters and job.task in { "start", "promote" } => {
-          steps[id].after := steps[id].after + (probes - withSuccessors(steps, { id }))
-        }
-        _ => ignore "it activates no opposite"
+      if s.deed is Runs(_, job) and job.name in waiters and job.task in { "start", "promote" } {
+        steps[id].after := steps[id].after + (probes - withSuccessors(steps, { id }))
       }
     }
   }

@@ -141,18 +141,15 @@ machine Watchdog {
   ignore asked because "only its remaining time is of use"
 
   on Announced(word, from) {
-    match word {
-      HeartbeatAck(ring, node) where ring == current and node == self and from in keys(owed) => {
-        owed[from] := owed[from] - 1
-        when isMajority(answered(), terms) else "no majority has answered the last heartbeat"
-        if left(asked) > 0s { arm held for left(asked) }
-        cancel asked
-        when answered() == keys(owed) else "some member may still count on the deadline"
-        if phase == Disarmed and useful() and serving { emit ArmWatchdog }
-        if retracting and not useful() { disarm() }
-      }
-      _ => ignore "it is for another machine or node, or of an earlier ring"
-    }
+    when word is HeartbeatAck(ring, node) and ring == current and node == self and from in keys(owed)
+      else "it is for another machine or node, or of an earlier ring"
+    owed[from] := owed[from] - 1
+    when isMajority(answered(), terms) else "no majority has answered the last heartbeat"
+    if left(asked) > 0s { arm held for left(asked) }
+    cancel asked
+    when answered() == keys(owed) else "some member may still count on the deadline"
+    if phase == Disarmed and useful() and serving { emit ArmWatchdog }
+    if retracting and not useful() { disarm() }
   }
 
   on WatchdogArmed {

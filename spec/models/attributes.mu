@@ -49,16 +49,12 @@ machine AttributeCalls {
   on Run(job) {
     if job.task == "promote" { emit PromotedByScore(resource: job.name) }
     if job.task == "start" and config.atStart { score(self) }
-    match job.notifies {
-      Some(key) where key.moment == "post" => notified := true
-      _ => ignore "it is no post-notification"
-    }
+    when job.notifies is Some(key) and key.moment == "post" else "it is no post-notification"
+    notified := true
   }
   on Announced(word) {
-    match word {
-      Fenced(node, done, _) where done => fencedOnce := fencedOnce + { node }
-      _ => ignore "it is no fencing"
-    }
+    when word is Fenced(node, done, _) and done else "it is no fencing"
+    fencedOnce := fencedOnce + { node }
   }
 }
 

@@ -84,13 +84,9 @@ machine CfgClients {
   }
   on ShutdownOrdered { stopped := true }
   on ReloadOrdered(from, client) {
-    match client {
-      Some(one) => {
-        if one not in reloading or from != self { misdirected := true }
-        reloading := reloading - { one }
-      }
-      None => ignore "another node asked"
-    }
+    when client is Some(one) else "another node asked"
+    if one not in reloading or from != self { misdirected := true }
+    reloading := reloading - { one }
   }
 
   on Regular(members) { view := members }

@@ -59,16 +59,12 @@ monitor RecordedActivity {
   }
   /// The fencer's own trace may be missing.
   on Announced(word) at node {
-    match word {
-      Fenced(target, done, _) where done => clear(target)
-      _ => ignore "it is no fencing"
-    }
+    when word is Fenced(target, done, _) and done else "it is no fencing"
+    clear(target)
   }
   on Obey(order) at node {
-    match order {
-      ConfirmFenced(target) => clear(target)
-      _ => ignore "it is no fencing"
-    }
+    when order is ConfirmFenced(target) else "it is no fencing"
+    clear(target)
   }
   /// Without fencing nothing shows whether the machine went down with its daemon.
   on crash at node {

@@ -377,18 +377,14 @@ machine Trials {
     finish()
   }
   routine finish() {
-    match doing {
-      None => ignore "it was stopped"
-      Some(job) => {
-        doing := None
-        let refuses = misconfigured and job.task == "start"
-        let failing = refuses or fails and job.task != "monitor" or job.task in config.broken
-        if failing { fails := false } else { act(job.task) }
-        let found = if promoted then 8 else if active then 0 else 7
-        let code = if refuses then 6 else if failing then 1 else if job.task == "monitor" then found else 0
-        emit Ended(job: job, ending: Ending(status: 0, code: code, at: 0))
-      }
-    }
+    when doing is Some(job) else "it was stopped"
+    doing := None
+    let refuses = misconfigured and job.task == "start"
+    let failing = refuses or fails and job.task != "monitor" or job.task in config.broken
+    if failing { fails := false } else { act(job.task) }
+    let found = if promoted then 8 else if active then 0 else 7
+    let code = if refuses then 6 else if failing then 1 else if job.task == "monitor" then found else 0
+    emit Ended(job: job, ending: Ending(status: 0, code: code, at: 0))
   }
   routine act(task: text) {
     match task {

@@ -206,21 +206,17 @@ monitor Beyond {
     if node not in satellites { heard := heard - { node } }
   }
   on Deliver(payload, from) at node {
-    match payload {
-      Note(id) => {
-        let now = Remark(from: from, id: id)
-        let mine = get(heard, node) ?? []
-        assert once: now not in toSet(mine)
-        // What one satellite says is heard in its order.
-        assert inOrder: forall x in toSet(mine): x.from == from implies x.id < id
-        // Between two things that a satellite hears nobody heard a third, unless it was told that something is missing.
-        assert unbroken:
-          node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)
-        heard[node] := append(mine, now)
-        unsure := unsure - { node }
-      }
-      _ => ignore "of process groups"
-    }
+    when payload is Note(id) else "of process groups"
+    let now = Remark(from: from, id: id)
+    let mine = get(heard, node) ?? []
+    assert once: now not in toSet(mine)
+    // What one satellite says is heard in its order.
+    assert inOrder: forall x in toSet(mine): x.from == from implies x.id < id
+    // Between two things that a satellite hears nobody heard a third, unless it was told that something is missing.
+    assert unbroken:
+      node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)
+    heard[node] := append(mine, now)
+    unsure := unsure - { node }
   }
 }
 

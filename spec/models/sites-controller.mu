@@ -31,13 +31,9 @@ machine TicketRequests {
   }
   on TicketStopped { vacant := true }
   on Answer(id, done) {
-    match order {
-      Some(it) where done and id == requests => {
-        send CibStopped(call, stopped: answersStopped(it, Some(vacant)) ?? false) to 1
-        order := None
-      }
-      _ => ignore "the member times out"
-    }
+    when order is Some(it) and done and id == requests else "the member times out"
+    send CibStopped(call, stopped: answersStopped(it, Some(vacant)) ?? false) to 1
+    order := None
   }
 }
 

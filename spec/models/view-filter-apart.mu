@@ -63,9 +63,8 @@ machine Sequencer {
       let told = if config.teller == None then Some(quorate) else None
       send RingFormed(ring, along: along, members: view, quorate: told) to n
     }
-    match config.teller {
-      None => ignore "it came with the ring"
-      Some(other) => send QuorumFound(ring, members: view, quorate: quorate) to other
+    if config.teller is Some(other) {
+      send QuorumFound(ring, members: view, quorate: quorate) to other
     }
     members := members + { n: view for n in view }
     rings := rings + { n: ring for n in view }
@@ -94,10 +93,8 @@ machine Port {
   on RingFormed(ring, along, members, quorate: told) {
     emit CameAlong(ring, members: along)
     emit RingInstalled(ring, members: members)
-    match told {
-      None => ignore "quorum is told of elsewhere"
-      Some(quorate) => emit Quorum(ring, quorate: quorate)
-    }
+    when told is Some(quorate) else "quorum is told of elsewhere"
+    emit Quorum(ring, quorate: quorate)
   }
   on QuorumTold(ring, quorate) { emit Quorum(ring, quorate: quorate) }
 }

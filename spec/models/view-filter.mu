@@ -91,20 +91,14 @@ machine Keeper {
   }
   on Gone { out := true }
   on Published(event) {
-    match event {
-      Installs(view) => kept := Some(view.id)
-      _ => ignore "it keeps what it has"
-    }
+    when event is Installs(view) else "it keeps what it has"
+    kept := Some(view.id)
   }
   on Back {
     when out else "it is there"
-    match kept {
-      None => ignore "it has nothing to come with"
-      Some(view) => {
-        out := false
-        emit Returns(known: view)
-      }
-    }
+    when kept is Some(view) else "it has nothing to come with"
+    out := false
+    emit Returns(known: view)
   }
   on Reset {
     kept := None
@@ -125,10 +119,8 @@ machine Survivor {
     }
   }
   on Published(event) {
-    match event {
-      Installs(view) => kept := Some(view.id)
-      _ => ignore "it keeps what it has"
-    }
+    when event is Installs(view) else "it keeps what it has"
+    kept := Some(view.id)
   }
   on Reset {
     kept := None

@@ -27,10 +27,8 @@ machine Attendant {
   on HangUp { emit ViewFinalize(client: 1) }
   on Speak { emit ViewSend(client: 1, body: "x", size: 1) }
   on ViewEvent(event) {
-    match event {
-      Installs(view) => known := Some(view.id)
-      _ => ignore "no view"
-    }
+    when event is Installs(view) else "no view"
+    known := Some(view.id)
   }
 }
 

@@ -212,30 +212,23 @@ fn assignBundle(inout work: Work, r: int, preferred: int?, stopIfUnassigned: boo
   work := showing(work, r, Bundle)
   assignInstances(work, r, byInstance(work, containers(work, r)))
   for p in work.resources[r].replicas { assignReplica(work, p, preferred, stopIfUnassigned) }
-  match cloneIn(work, r) {
-    Some(c) => {
-      let nodes = { p.host for p in work.resources[r].replicas }
-      let scores = work.resources[c].scores
-      work.resources[c].scores := [
-        if scores[h] == None then None else if Some(h) in nodes then Some(0) else Some(-infinity)
-        for h in indices(scores)
-      ]
-      work := assign(work, c, preferred, stopIfUnassigned)
-    }
-    None => ignore "nothing that the cluster knows of runs inside"
+  if cloneIn(work, r) is Some(c) {
+    let nodes = { p.host for p in work.resources[r].replicas }
+    let scores = work.resources[c].scores
+    work.resources[c].scores := [
+      if scores[h] == None then None else if Some(h) in nodes then Some(0) else Some(-infinity)
+      for h in indices(scores)
+    ]
+    work := assign(work, c, preferred, stopIfUnassigned)
   }
   work.resources[r].busy := false
   work.resources[r].assigned := true
 }
 
 fn assignReplica(inout work: Work, replica: Replica, preferred: int?, stopIfUnassigned: bool) {
-  match replica.address {
-    Some(a) => work := assign(work, a, preferred, stopIfUnassigned)
-    None => ignore "it has none of its own"
-  }
-  match replica.connection {
-    Some(c) => work := assign(nested(work, c, replica.container), c, preferred, stopIfUnassigned)
-    None => ignore "nothing runs inside"
+  if replica.address is Some(a) { work := assign(work, a, preferred, stopIfUnassigned) }
+  if replica.connection is Some(c) {
+    work := assign(nested(work, c, replica.container), c, preferred, stopIfUnassigned)
   }
   work := match replica.instance {
     Some(i) => assignInside(work, i, replica.host ?? 0, stopIfUnassigned)
@@ -284,12 +277,9 @@ fn assignInstances(inout work: Work, r: int, all: list<int>) {
   let evenShare = if nodes > 0 then max(1, maxTotal div nodes) else 1
   var assignedCount = 0
   for i in all {
-    match home(work, r, i, evenShare) {
-      Some(h) where assignedCount < maxTotal and not work.resources[i].assigned => {
-        assignHome(work, r, i, h, maxPerNode, maxTotal - assignedCount)
-        if work.resources[i].assigned { assignedCount := assignedCount + 1 }
-      }
-      _ => ignore "it runs nowhere, or may not stay"
+    if home(work, r, i, evenShare) is Some(h) and assignedCount < maxTotal and not work.resources[i].assigned {
+      assignHome(work, r, i, h, maxPerNode, maxTotal - assignedCount)
+      if work.resources[i].assigned { assignedCount := assignedCount + 1 }
     }
   }
   for i in all {

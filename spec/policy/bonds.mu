@@ -72,9 +72,8 @@ fn membersAfter(work: Work, next: int): list<int> = match work.actions[next].res
 
 fn toMembers(inout work: Work, first: int, next: int, host: int?, flags: Flags, bond: Bond) {
   for m in membersAfter(work, next) {
-    match latest(work, m, work.actions[next].task, host) {
-      Some(a) => work := through(work, first, a, host, flags, bond)
-      None => ignore "it does not do that"
+    if latest(work, m, work.actions[next].task, host) is Some(a) {
+      work := through(work, first, a, host, flags, bond)
     }
   }
 }
@@ -84,13 +83,9 @@ fn toInstances(given: Work, first: int, next: int, host: int?, flags: Flags, bon
   if interleaves(given, first, next) { return pairwise(given, first, next, host, bond) }
   var work = apply(given, first, next, flags, bond)
   for i in membersAfter(work, next) {
-    match latest(work, i, work.actions[next].task, host) {
-      Some(a) => {
-        let effective = flagsOf(work, a, host)
-        work :=
-          if effective.flags.runnable then through(effective.work, first, a, host, flags, bond) else effective.work
-      }
-      None => ignore "it does not do that"
+    if latest(work, i, work.actions[next].task, host) is Some(a) {
+      let effective = flagsOf(work, a, host)
+      work := if effective.flags.runnable then through(effective.work, first, a, host, flags, bond) else effective.work
     }
   }
   return work

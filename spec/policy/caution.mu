@@ -31,16 +31,13 @@ fn cautions(work: Work): list<Caution> {
   }
   for o in work.orderings {
     let first = subject(work, o.first)
-    match first.resource {
-      Some(r) where first.task == Stop and probed[r] and not isOwn(work, r, subject(work, o.next)) => {
-        let bonds: set<Bond> =
-          if o.bonds == { SameNodeRequired } or o.bonds == { Room } then o.bonds
-          else o.bonds & { Unmigrated, SameNode } + { After }
-        for a in actionsAt(work, o.next) {
-          all := append(all, Caution(resource: r, action: a, bonds: bonds))
-        }
+    if first.resource is Some(r) and first.task == Stop and probed[r] and not isOwn(work, r, subject(work, o.next)) {
+      let bonds: set<Bond> =
+        if o.bonds == { SameNodeRequired } or o.bonds == { Room } then o.bonds
+        else o.bonds & { Unmigrated, SameNode } + { After }
+      for a in actionsAt(work, o.next) {
+        all := append(all, Caution(resource: r, action: a, bonds: bonds))
       }
-      _ => ignore "no stop that a probe could call for"
     }
   }
   return all
@@ -66,10 +63,8 @@ fn restartsBy(work: Work, r: int): list<int> {
   var all: list<int> = []
   for a in seen {
     let task = work.actions[a].task
-    match work.actions[a].resource {
-      Some(s) where s != r and work.resources[s].sort == Primitive and rises(task) => all :=
-        all + [b for b in those(work, s, plain(inverse(task)), None) where not work.actions[b].pseudo]
-      _ => ignore "nothing goes down for it"
+    if work.actions[a].resource is Some(s) and s != r and work.resources[s].sort == Primitive and rises(task) {
+      all := all + [b for b in those(work, s, plain(inverse(task)), None) where not work.actions[b].pseudo]
     }
   }
   return all

@@ -29,22 +29,19 @@ fn changeOf(digests: Digests, own: bool): Change {
 /// Checks the history on every node that is available or in maintenance.
 fn withChanges(inout work: Work) {
   for h in indices(work.cib.nodes) {
-    match work.cib.nodes[h].peer {
-      Some(p) where work.hosts[h].maintenance or available(work.hosts[h]) => {
-        for history in p.histories {
-          // Skip inactive resources whose agent is unchanged, which covers most instances of a large clone.
-          let e = get(work.entries, history.name) ?? -1
-          let sameAgent = e >= 0 and not hasOtherAgent(work.cib.resources[e], history)
-          for r in allNamed(work, history.name) {
-            let resource = work.resources[r]
-            let idle = sameAgent and resource.entry == e and not resource.removed and not h in resource.active
-            if not idle and history.outcomes != [] and answersTo(resource, history.number) {
-              compared(work, r, h, history)
-            }
+    if work.cib.nodes[h].peer is Some(p) and (work.hosts[h].maintenance or available(work.hosts[h])) {
+      for history in p.histories {
+        // Skip inactive resources whose agent is unchanged, which covers most instances of a large clone.
+        let e = get(work.entries, history.name) ?? -1
+        let sameAgent = e >= 0 and not hasOtherAgent(work.cib.resources[e], history)
+        for r in allNamed(work, history.name) {
+          let resource = work.resources[r]
+          let idle = sameAgent and resource.entry == e and not resource.removed and not h in resource.active
+          if not idle and history.outcomes != [] and answersTo(resource, history.number) {
+            compared(work, r, h, history)
           }
         }
       }
-      _ => ignore "nothing can be done there"
     }
   }
 }

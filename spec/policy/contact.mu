@@ -50,12 +50,8 @@ fn withContact(given: Work): Work {
         Any(r, plain(Start)),
         { After }
       )
-      Some(r) where not action.pseudo => match action.host {
-        Some(h) => match work.hosts[h].connection {
-          Some(c) => work := across(work, a, r, h, c)
-          None => ignore "it is on the ring"
-        }
-        None => ignore "it happens nowhere"
+      Some(r) where not action.pseudo => if action.host is Some(h) {
+        if work.hosts[h].connection is Some(c) { work := across(work, a, r, h, c) }
       }
       _ => ignore "nothing crosses a connection"
     }

@@ -27,9 +27,8 @@ fn withFencing(inout work: Work) {
       if isDc {
         dcAction := Some(made.action)
       } else {
-        match last(fencing) {
-          Some(before) where not work.options.concurrentFencing => work := tie(work, before, made.action, { After })
-          _ => ignore "all at once"
+        if last(fencing) is Some(before) and not work.options.concurrentFencing {
+          work := tie(work, before, made.action, { After })
         }
         fencing := append(fencing, made.action)
       }
@@ -40,15 +39,12 @@ fn withFencing(inout work: Work) {
     }
   }
   // The DC is fenced or shut down last, because it runs the transition.
-  match dcAction {
-    Some(a) => {
-      if work.actions[a].task == Shutdown {
-        for b in shutdowns { work := tie(work, b, a, { After }) }
-      }
-      for b in if work.options.concurrentFencing then fencing
-      else drop(fencing, size(fencing) - 1) { work := tie(work, b, a, { After }) }
+  if dcAction is Some(a) {
+    if work.actions[a].task == Shutdown {
+      for b in shutdowns { work := tie(work, b, a, { After }) }
     }
-    None => ignore "it stays"
+    for b in if work.options.concurrentFencing then fencing
+    else drop(fencing, size(fencing) - 1) { work := tie(work, b, a, { After }) }
   }
 }
 
@@ -87,9 +83,8 @@ fn withGuest(given: Work, h: int): Work {
       work := tie(first.work, first.action, made.action, { Implies, Blocks })
     }
     None => {
-      match latest(work, work.hosts[h].connection ?? 0, Stop, None) {
-        Some(a) => work := tie(work, a, made.action, { After })
-        None => ignore "all has stopped"
+      if latest(work, work.hosts[h].connection ?? 0, Stop, None) is Some(a) {
+        work := tie(work, a, made.action, { After })
       }
     }
   }
@@ -102,15 +97,12 @@ fn behindStops(given: Work, shutdown: int, h: int): Work {
   var work = given
   for a in indices(given.actions) {
     let action = given.actions[a]
-    match action.resource {
-      Some(r) where action.task == Stop and action.host == Some(h) => {
-        let resource = work.resources[r]
-        if not resource.maintenance and not work.hosts[h].maintenance and (resource.managed or resource.blocked) {
-          work.actions[a].optional := false
-          work := order(work, Done(a), Done(shutdown), { After, Blocks })
-        }
+    if action.resource is Some(r) and action.task == Stop and action.host == Some(h) {
+      let resource = work.resources[r]
+      if not resource.maintenance and not work.hosts[h].maintenance and (resource.managed or resource.blocked) {
+        work.actions[a].optional := false
+        work := order(work, Done(a), Done(shutdown), { After, Blocks })
       }
-      _ => ignore "it concerns no resource there"
     }
   }
   return work
@@ -156,9 +148,8 @@ fn stopsAfter(inout work: Work, r: int, fencing: int, h: int) {
     work.actions[a].runnable := true
     if waits {
       if not bundled { work := tie(work, fencing, a, { OnlyOrder }) }
-      match latest(work, topOf(work, r), Stop, None) {
-        Some(parentStop) => work := tie(work, fencing, parentStop, { OnlyOrder })
-        None => ignore "it has no parent"
+      if latest(work, topOf(work, r), Stop, None) is Some(parentStop) {
+        work := tie(work, fencing, parentStop, { OnlyOrder })
       }
     }
     if work.resources[r].notify { work := toldOfFencing(work, r, fencing) }

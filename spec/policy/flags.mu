@@ -84,21 +84,18 @@ fn ofClone(given: Work, a: int, members: list<int>, host: int?): Seen {
   var optional = true
   for i in members {
     let at = if work.resources[i].members == [] then host else None
-    match latest(work, i, task, at) {
-      Some(b) => {
-        let effective = flagsOf(work, b, host)
-        work := effective.work
-        if not effective.flags.optional {
-          optional := false
-          if work.actions[a].optional { work.actions[a].optional := false }
-        }
-        anyRunnable := anyRunnable or effective.flags.runnable
-        // The remaining instances cannot change the result.
-        if anyRunnable and not optional and work.resources[i].sort == Primitive {
-          return Seen(work: work, flags: Flags(optional: false, runnable: true, migratable: false))
-        }
+    if latest(work, i, task, at) is Some(b) {
+      let effective = flagsOf(work, b, host)
+      work := effective.work
+      if not effective.flags.optional {
+        optional := false
+        if work.actions[a].optional { work.actions[a].optional := false }
       }
-      None => ignore "it has none"
+      anyRunnable := anyRunnable or effective.flags.runnable
+      // The remaining instances cannot change the result.
+      if anyRunnable and not optional and work.resources[i].sort == Primitive {
+        return Seen(work: work, flags: Flags(optional: false, runnable: true, migratable: false))
+      }
     }
   }
   if not anyRunnable and host == None and work.actions[a].runnable {

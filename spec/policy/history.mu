@@ -143,12 +143,9 @@ fn find(work: Work, h: int, history: History): Found {
 /// Records the instance number that history uses, if it differs from the instance's own.
 fn called(given: Found, history: History): Found {
   var work = given.work
-  match given.resource {
-    Some(r) where work.resources[r].number != history.number => {
-      work.resources[r].renamed := true
-      work.resources[r].alias := history.number
-    }
-    _ => ignore "its name is its own"
+  if given.resource is Some(r) and work.resources[r].number != history.number {
+    work.resources[r].renamed := true
+    work.resources[r].alias := history.number
   }
   return Found(work: work, resource: given.resource)
 }
@@ -237,10 +234,7 @@ fn unconfigured(given: Work, history: History): Found {
   work.cib.resources := append(work.cib.resources, entry)
   let r = size(work.resources)
   work := withResource(work, size(work.cib.resources) - 1, None, history.number, true)
-  match work.resources[r].connects {
-    Some(h) => work.hosts[h].shutdown := true
-    None => ignore "it makes no node"
-  }
+  if work.resources[r].connects is Some(h) { work.hosts[h].shutdown := true }
   if work.options.stopRemoved {
     work := prefer(work, r, None, -infinity, "it is not configured any more")
   } else {
@@ -309,9 +303,8 @@ fn withState(inout work: Work, r: int, h: int, onFail: text) {
   }
   let remedy = if work.hosts[h].unclean then "ignore" else onFail
   remedied(work, r, h, remedy, isActive)
-  match work.resources[r].connects {
-    Some(n) where work.resources[r].failed and work.hosts[n].unclean => work.hosts[n].heard := true
-    _ => ignore "it makes no node, or nothing is wrong"
+  if work.resources[r].connects is Some(n) and work.resources[r].failed and work.hosts[n].unclean {
+    work.hosts[n].heard := true
   }
   if isActive {
     work := runsOn(if onFail == "ignore" then withImportance(work, r, h) else work, r, h)

@@ -35,10 +35,7 @@ fn ofPrimitive(given: Work, r: int): Work {
   }
   work := aroundUnfencing(work, r)
   if work.resources[r].connects != None or work.resources[r].device { work := onRing(work, r) }
-  match work.resources[r].container {
-    Some(c) => work := insideOf(work, r, c)
-    None => ignore "it runs on a node"
-  }
+  if work.resources[r].container is Some(c) { work := insideOf(work, r, c) }
   return if work.options.placement == ByScore or work.resources[r].uses == {} then work else makingRoom(work, r)
 }
 
@@ -74,16 +71,8 @@ fn ofGroup(given: Work, r: int): Work {
   for m in work.resources[r].members {
     work := withMember(within(work, m), r, m, previous, promotable)
     if work.resources[m].active != [] {
-      match previous {
-        Some(b) where ordered(work, r) and work.resources[b].active == [] and lastActive != None => work := orderTasks(
-          work,
-          m,
-          Stop,
-          lastActive ?? b,
-          Stop,
-          { After }
-        )
-        _ => ignore "none was left out"
+      if previous is Some(b) and ordered(work, r) and work.resources[b].active == [] and lastActive != None {
+        work := orderTasks(work, m, Stop, lastActive ?? b, Stop, { After })
       }
       lastActive := Some(m)
     }
@@ -187,20 +176,14 @@ fn ofBundle(inout work: Work, r: int) {
 fn ofReplica(given: Work, r: int, p: Replica): Work {
   let container = p.container
   var work = orderTasks(within(given, container), r, Start, container, Start, { Blocks, ShowsFirst })
-  match p.instance {
-    Some(i) => work := orderTasks(work, r, Stop, i, Stop, { ShowsFirst })
-    None => ignore "nothing runs inside"
-  }
+  if p.instance is Some(i) { work := orderTasks(work, r, Stop, i, Stop, { ShowsFirst }) }
   work := orderTasks(work, r, Stop, container, Stop, { ShowsFirst })
   work := orderTasks(work, container, Start, r, Running, { ShowsNext })
   work := orderTasks(work, container, Stop, r, Stopped, { ShowsNext })
-  match p.address {
-    Some(a) => {
-      work := orderTasks(within(work, a), a, Start, container, Start, { Blocks })
-      work := orderTasks(work, container, Stop, a, Stop, { Implied })
-      pulled(work, withNext(work, a, container) with { influence: true, explicit: true })
-    }
-    None => ignore "it has none of its own"
+  if p.address is Some(a) {
+    work := orderTasks(within(work, a), a, Start, container, Start, { Blocks })
+    work := orderTasks(work, container, Stop, a, Stop, { Implied })
+    pulled(work, withNext(work, a, container) with { influence: true, explicit: true })
   }
   return match p.connection {
     Some(c) => within(work, c)
@@ -233,12 +216,9 @@ fn ofPromotable(given: Work, r: int): Work {
     work := orderTasks(work, i, Promote, r, Promoted, { After })
     work := orderTasks(work, r, Demote, i, Demote, { ShowsFirst })
     work := orderTasks(work, i, Demote, r, Demoted, { ShowsNext })
-    match previous {
-      Some(b) where ordered(work, r) => {
-        work := orderTasks(work, b, Promote, i, Promote, { After })
-        work := orderTasks(work, i, Demote, b, Demote, { After })
-      }
-      _ => ignore "all at once"
+    if previous is Some(b) and ordered(work, r) {
+      work := orderTasks(work, b, Promote, i, Promote, { After })
+      work := orderTasks(work, i, Demote, b, Demote, { After })
     }
     previous := Some(i)
   }

@@ -90,10 +90,7 @@ fn isAlike(one: Resource, other: Resource): bool =
 fn onBundle(inout work: Work, bundle: int, l: Spot) {
   for p in work.resources[bundle].replicas {
     work := speaks(work, p.container, l, true)
-    match p.address {
-      Some(a) => work := speaks(work, a, l, true)
-      None => ignore "it has none of its own"
-    }
+    if p.address is Some(a) { work := speaks(work, a, l, true) }
   }
   work := match cloneIn(work, bundle) {
     Some(c) where l.role == promoted => applied(work, c, l, true)

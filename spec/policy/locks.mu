@@ -10,17 +10,14 @@ use policy/values: word
 
 /// Applies locks to primitives, except clone instances, parts of bundles, fence devices and connection resources.
 fn withLocks(inout work: Work) {
-  match work.options.shutdownLock {
-    Some(lockLimit) => {
-      for r in indices(work.resources) {
-        let resource = work.resources[r]
-        let single = resource.sort == Primitive and resource.number == None and resource.bundle == None
-        if single and not resource.device and resource.connects == None {
-          work := withLock(work, r, lockLimit)
-        }
+  if work.options.shutdownLock is Some(lockLimit) {
+    for r in indices(work.resources) {
+      let resource = work.resources[r]
+      let single = resource.sort == Primitive and resource.number == None and resource.bundle == None
+      if single and not resource.device and resource.connects == None {
+        work := withLock(work, r, lockLimit)
       }
     }
-    None => ignore "resources move"
   }
 }
 

@@ -37,32 +37,25 @@ fn find(work: Work, r: int, key: Key): int? = first(those(work, r, key, None))
 
 /// Creates and orders the pseudo-actions around a clone's task: pre, confirmed-pre, `begin`, and `end`, post, confirmed-post.
 fn announced(inout work: Work, r: int, task: Task, begin: int?, end: int?) {
-  match begin {
-    Some(a) => {
-      work := pseudo(pseudo(work, r, notice(task, "pre"), a), r, notice(task, "confirmed-pre"), a)
-      let pre = find(work, r, notice(task, "pre")) ?? a
-      let confirmed = find(work, r, notice(task, "confirmed-pre")) ?? a
-      work := tie(tie(work, pre, confirmed, { After }), confirmed, a, { After })
-    }
-    None => ignore "nobody can be told before"
+  if begin is Some(a) {
+    work := pseudo(pseudo(work, r, notice(task, "pre"), a), r, notice(task, "confirmed-pre"), a)
+    let pre = find(work, r, notice(task, "pre")) ?? a
+    let confirmed = find(work, r, notice(task, "confirmed-pre")) ?? a
+    work := tie(tie(work, pre, confirmed, { After }), confirmed, a, { After })
   }
-  match end {
-    Some(a) => {
-      let endTask = work.actions[a].task
-      work := pseudo(pseudo(work, r, notice(endTask, "post"), a), r, notice(endTask, "confirmed-post"), a)
-      let post = find(work, r, notice(endTask, "post")) ?? a
-      let confirmed = find(work, r, notice(endTask, "confirmed-post")) ?? a
-      for one in [post, confirmed] {
-        work.actions[one].priority := infinity
-        work.actions[one].runnable := work.actions[a].runnable
-      }
-      work := tie(tie(work, a, post, { Implies }), post, confirmed, { Implies })
-      match find(work, r, notice(task, "confirmed-pre")) {
-        Some(before) where begin != None => work := tie(work, before, post, { After })
-        _ => ignore "there was none before"
-      }
+  if end is Some(a) {
+    let endTask = work.actions[a].task
+    work := pseudo(pseudo(work, r, notice(endTask, "post"), a), r, notice(endTask, "confirmed-post"), a)
+    let post = find(work, r, notice(endTask, "post")) ?? a
+    let confirmed = find(work, r, notice(endTask, "confirmed-post")) ?? a
+    for one in [post, confirmed] {
+      work.actions[one].priority := infinity
+      work.actions[one].runnable := work.actions[a].runnable
     }
-    None => ignore "nobody is told after"
+    work := tie(tie(work, a, post, { Implies }), post, confirmed, { Implies })
+    if find(work, r, notice(task, "confirmed-pre")) is Some(before) and begin != None {
+      work := tie(work, before, post, { After })
+    }
   }
 }
 
@@ -127,19 +120,13 @@ fn does(work: Work, a: int, task: Task): bool {
 /// Makes the notification pseudo-actions of a clone's `event` required or unrunnable if the event is.
 fn asEvent(given: Work, clone: int, event: Task, about: Task, moment: text): Work {
   var work = given
-  match latest(given, clone, event, None) {
-    Some(e) => {
-      for m in [moment, if moment == "pre" then "confirmed-pre" else "confirmed-post"] {
-        match find(given, clone, notice(about, m)) {
-          Some(a) => {
-            if not work.actions[e].optional { work.actions[a].optional := false }
-            if not work.actions[e].runnable { work.actions[a].runnable := false }
-          }
-          None => ignore "nobody announces it"
-        }
+  if latest(given, clone, event, None) is Some(e) {
+    for m in [moment, if moment == "pre" then "confirmed-pre" else "confirmed-post"] {
+      if find(given, clone, notice(about, m)) is Some(a) {
+        if not work.actions[e].optional { work.actions[a].optional := false }
+        if not work.actions[e].runnable { work.actions[a].runnable := false }
       }
     }
-    None => ignore "it does not do that"
   }
   return work
 }
@@ -156,10 +143,7 @@ fn told(given: Work, clone: int, task: Task, begin: Task?, end: Task): Work {
       notice(end, "post"),
       notice(end, "confirmed-post")
     ] {
-      match find(work, clone, key) {
-        Some(a) => work.actions[a].optional := false
-        None => ignore "nobody announces it"
-      }
+      if find(work, clone, key) is Some(a) { work.actions[a].optional := false }
     }
   }
   // Fencing can imply a stop even if no instance has a required stop action.

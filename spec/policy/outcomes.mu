@@ -240,12 +240,9 @@ fn forgiven(given: Reading): Reading {
 /// Marks the managed connection of the node as failed, after an operation could not reach its executor.
 fn withoutConnection(given: Reading): Reading {
   var work = given.work
-  match work.hosts[given.h].connection {
-    Some(c) where work.resources[c].managed => {
-      work.resources[c].failed := true
-      work.resources[c].stops := true
-    }
-    _ => ignore "nobody connects to it"
+  if work.hosts[given.h].connection is Some(c) and work.resources[c].managed {
+    work.resources[c].failed := true
+    work.resources[c].stops := true
   }
   return given with { work: work }
 }

@@ -53,14 +53,11 @@ fn ending(inout work: Work, r: int) {
 /// Undoes the assignment of a resource and its members.
 fn taken(inout work: Work, r: int) {
   for m in work.resources[r].members { taken(work, m) }
-  match work.resources[r].place {
-    Some(h) => {
-      work.hosts[h].load := work.hosts[h].load - 1
-      for attribute, amount in work.resources[r].uses {
-        work.hosts[h].free[attribute] := (get(work.hosts[h].free, attribute) ?? 0) + amount
-      }
+  if work.resources[r].place is Some(h) {
+    work.hosts[h].load := work.hosts[h].load - 1
+    for attribute, amount in work.resources[r].uses {
+      work.hosts[h].free[attribute] := (get(work.hosts[h].free, attribute) ?? 0) + amount
     }
-    None => ignore "it has none"
   }
   work.resources[r].place := None
   work.resources[r].assigned := false

@@ -39,25 +39,19 @@ fn ofGroup(inout work: Work, r: int) {
 fn ofBundle(inout work: Work, r: int) {
   for p in work.resources[r].replicas {
     for part in [p.address, Some(p.container), p.connection] {
-      match part {
-        Some(m) => plan(work, m)
-        None => ignore "it has none"
-      }
+      if part is Some(m) { plan(work, m) }
     }
   }
   work := ofClone(work, r)
-  match cloneIn(work, r) {
-    Some(c) => {
-      plan(work, c)
-      if work.resources[c].promotable {
-        for task in [Promote, Promoted, Demote, Demoted] {
-          let made = event(work, r, task, true, true)
-          work := made.work
-          if task == Promoted or task == Demoted { work.actions[made.action].priority := infinity }
-        }
+  if cloneIn(work, r) is Some(c) {
+    plan(work, c)
+    if work.resources[c].promotable {
+      for task in [Promote, Promoted, Demote, Demoted] {
+        let made = event(work, r, task, true, true)
+        work := made.work
+        if task == Promoted or task == Demoted { work.actions[made.action].priority := infinity }
       }
     }
-    None => ignore "nothing that the cluster knows of runs inside"
   }
 }
 

@@ -81,19 +81,10 @@ fn probe(given: Work, r: int, h: int): Work {
 
 fn inBundle(inout work: Work, bundle: int, h: int) {
   for p in work.resources[bundle].replicas {
-    match p.address {
-      Some(a) => work := probe(work, a, h)
-      None => ignore "it has none of its own"
-    }
-    match p.instance {
-      Some(i) where p.host == Some(h) => work := probe(work, i, h)
-      _ => ignore "it runs elsewhere"
-    }
+    if p.address is Some(a) { work := probe(work, a, h) }
+    if p.instance is Some(i) and p.host == Some(h) { work := probe(work, i, h) }
     work := apart(probe(work, p.container, h), bundle, p.container, h)
-    match p.connection {
-      Some(c) => work := afterContainer(probe(work, c, h), p.container, c, h)
-      None => ignore "nothing runs inside"
-    }
+    if p.connection is Some(c) { work := afterContainer(probe(work, c, h), p.container, c, h) }
   }
 }
 

@@ -172,11 +172,8 @@ fn withPriority(given: Work, clone: int, i: int): Work {
 fn ranked(inout work: Work, clone: int) {
   work.resources[clone].cast := true
   for i in work.resources[clone].members {
-    match placeOf(work, i) {
-      Some(h) where work.resources[i].promotion >= 0 => work.resources[clone].scores[h] := Some(
-        plus(work.resources[i].promotion, work.resources[clone].scores[h] ?? 0)
-      )
-      _ => ignore "it is not promoted anyway"
+    if placeOf(work, i) is Some(h) and work.resources[i].promotion >= 0 {
+      work.resources[clone].scores[h] := Some(plus(work.resources[i].promotion, work.resources[clone].scores[h] ?? 0))
     }
   }
   for i in followersOf(work, clone) {

@@ -40,13 +40,11 @@ fn remedied(inout work: Work, r: int, h: int, remedy: text, isActive: bool) {
 fn disconnected(inout work: Work, r: int, h: int, isActive: bool) {
   work.resources[r].failed := true
   work.resources[r].stops := true
-  match work.resources[r].connects {
-    Some(n) where work.options.fencing and work.hosts[n].reach == Remote and not work.hosts[n].fenced => work := lost(
-      work,
-      n,
-      ConnectionFailed
-    )
-    _ => ignore "it is not fenced, or was already"
+  if work.resources[r].connects is Some(n)
+    and work.options.fencing
+    and work.hosts[n].reach == Remote
+    and not work.hosts[n].fenced {
+    work := lost(work, n, ConnectionFailed)
   }
   if isActive { work := act(work, r, plain(Stop), Some(h), false).work }
   if work.resources[r].pause > 0 { work.resources[r].next := stopped }

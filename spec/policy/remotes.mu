@@ -82,12 +82,9 @@ fn withHost(inout work: Work, h: int, host: Host) { work.hosts[h] := host }
 fn withConnections(given: Work, unread: list<int>): Work {
   var work = given
   for h in indices(given.hosts) {
-    match work.hosts[h].connection {
-      Some(r) => {
-        if work.hosts[h].shutdown { work.resources[r].next := stopped }
-        if h in unread { work := reached(unheard(work, h), h) }
-      }
-      None => ignore "it is on the ring"
+    if work.hosts[h].connection is Some(r) {
+      if work.hosts[h].shutdown { work.resources[r].next := stopped }
+      if h in unread { work := reached(unheard(work, h), h) }
     }
   }
   return work

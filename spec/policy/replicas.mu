@@ -34,9 +34,8 @@ fn withReplicas(given: Work, bundle: int): Work {
       onlyThere(work, instance, replica.host)
     }
   }
-  match clone {
-    Some(c) => work.resources[c].notify := exists i in given.resources[c].members: given.resources[i].notify
-    None => ignore "nothing that the cluster knows of runs inside"
+  if clone is Some(c) {
+    work.resources[c].notify := exists i in given.resources[c].members: given.resources[i].notify
   }
   return work
 }

@@ -25,13 +25,10 @@ fn withMade(inout work: Work, resource: Resource) {
     Some(p) => work.resources[p].members := append(work.resources[p].members, r)
     None => work.top := append(work.top, r)
   }
-  match resource.connects {
-    Some(h) => {
-      work.hosts[h].connection := Some(r)
-      // With startup-fencing, a remote node is unclean until its state has been seen.
-      work.hosts[h].unclean := work.options.startupFencing and work.hosts[h].reach == Remote
-    }
-    None => ignore "it makes no node"
+  if resource.connects is Some(h) {
+    work.hosts[h].connection := Some(r)
+    // With startup-fencing, a remote node is unclean until its state has been seen.
+    work.hosts[h].unclean := work.options.startupFencing and work.hosts[h].reach == Remote
   }
   let members = work.cib.resources[resource.entry].members
   if resource.sort == Clone {

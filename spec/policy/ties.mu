@@ -26,14 +26,11 @@ fn expand(inout work: Work, o: Ordering) {
   var firsts = actionsAt(work, o.first)
   let r = resourceAt(work, o.first)
   let s = resourceAt(work, o.next)
-  match o.first {
-    Any(known, key) where firsts == [] and r != s and not idle(work, known, key.task) => {
-      // Create the missing first action without a node. It is then unrunnable, and can block its dependents.
-      let made = act(work, known, key, None, true)
-      work := made.work
-      firsts := [made.action]
-    }
-    _ => ignore "they are there, or nobody waits"
+  if o.first is Any(known, key) and firsts == [] and r != s and not idle(work, known, key.task) {
+    // Create the missing first action without a node. It is then unrunnable, and can block its dependents.
+    let made = act(work, known, key, None, true)
+    work := made.work
+    firsts := [made.action]
   }
   let nexts = actionsAt(work, o.next)
   for first in firsts {

@@ -13,10 +13,7 @@ type Opposites = { waiter: Ticket, other: Ticket }
 fn unownedIn(cib: Cib): list<Ticket> {
   var all: list<Ticket> = []
   for constraint in cib.constraints {
-    match constraint {
-      Unowned(t) => all := append(all, t)
-      _ => ignore "it is another constraint"
-    }
+    if constraint is Unowned(t) { all := append(all, t) }
   }
   return all
 }
@@ -25,11 +22,8 @@ fn oppositesIn(cib: Cib): list<Opposites> {
   var all: list<Opposites> = []
   for u in unownedIn(cib) {
     for constraint in cib.constraints {
-      match constraint {
-        Needs(t) where t.ticket == u.ticket => {
-          all := all + [Opposites(waiter: t, other: u), Opposites(waiter: u, other: t)]
-        }
-        _ => ignore "it does not need that ticket"
+      if constraint is Needs(t) and t.ticket == u.ticket {
+        all := all + [Opposites(waiter: t, other: u), Opposites(waiter: u, other: t)]
       }
     }
   }

@@ -400,13 +400,10 @@ machine Parent {
       for s in open { snapshot(s, true) }
     }
     for s, k in known {
-      match k.whose {
-        Held(parent, bond) => {
-          load[parent] := load[parent] + 1
-          // The connection broke after this parent's report.
-          if parent == self and s not in open { emit Tell(word: Unbind(s, bond: bond)) }
-        }
-        _ => ignore "it needs a parent"
+      if k.whose is Held(parent, bond) {
+        load[parent] := load[parent] + 1
+        // The connection broke after this parent's report.
+        if parent == self and s not in open { emit Tell(word: Unbind(s, bond: bond)) }
       }
     }
     for s, k in before {
@@ -812,13 +809,9 @@ machine Parent {
   routine moveOn(satellite: Node) { moveOnAmong(satellite, takers()) }
   routine moveOnAmong(satellite: Node, parents: set<Node>) {
     when not whose(satellite) is Claimed(_, _) else "it is being claimed"
-    match parentOf(whose(satellite)) {
-      Some(holder) => match better(room(), parents, prefers[satellite], holder) {
-        Some(parent) => move(satellite, parent)
-        None => ignore "it is best where it is"
-      }
-      None => ignore "it is absent"
-    }
+    when parentOf(whose(satellite)) is Some(holder) else "it is absent"
+    when better(room(), parents, prefers[satellite], holder) is Some(parent) else "it is best where it is"
+    move(satellite, parent)
   }
 
   /// Reassigns a satellite. The old parent stops serving it, but keeps the connection (see `parting`).
@@ -844,13 +837,10 @@ machine Parent {
     directory := withOwn(directory, satellite, own)
     let life = if number > 0 then known[satellite].born else None
     keep(Said(payload, from: satellite, number: number, born: life, audience: audience(payload, satellite)), open)
-    match life {
-      Some(born) => {
-        let stamp = Stamp(born: born, number: number)
-        when not isRepeated(get(delivered, satellite), stamp, payload) else "it was delivered here on another ring"
-        delivered[satellite] := furthest(get(delivered, satellite), stamp)
-      }
-      None => ignore "parents say it for the satellite, or that is of an earlier version"
+    if life is Some(born) {
+      let stamp = Stamp(born: born, number: number)
+      when not isRepeated(get(delivered, satellite), stamp, payload) else "it was delivered here on another ring"
+      delivered[satellite] := furthest(get(delivered, satellite), stamp)
     }
     emit Deliver(payload, from: satellite)
   }
@@ -1020,21 +1010,16 @@ machine Parent {
     stamping := stamping + { peer }
   }
   on Welcome(bond, life, last, own) from peer {
-    match get(sessions, peer) {
-      Some(session) where session.bond == bond => {
-        sessions[peer] := session with { life: life, last: last, debt: None }
-        let arrival = Arrival(life: life, own: own, resumes: last is Some(_), debt: session.debt)
-        emit Tell(word: Binds(satellite: peer, bond: bond, arrival: arrival))
-      }
-      _ => ignore "of an earlier bond"
-    }
+    when get(sessions, peer) is Some(session) and session.bond == bond else "of an earlier bond"
+    sessions[peer] := session with { life: life, last: last, debt: None }
+    let arrival = Arrival(life: life, own: own, resumes: last is Some(_), debt: session.debt)
+    emit Tell(word: Binds(satellite: peer, bond: bond, arrival: arrival))
   }
   on Up(saying) from peer {
     when carried(saying.payload) else "it is not for satellites to say"
-    match get(sessions, peer) {
-      Some(session) where session.life > 0 => emit Tell(word: Says(peer, life: session.life, saying: saying))
-      _ => ignore "it is not ours, or has not said in which life it is"
-    }
+    when get(sessions, peer) is Some(session) and session.life > 0
+      else "it is not ours, or has not said in which life it is"
+    emit Tell(word: Says(peer, life: session.life, saying: saying))
   }
   on Leaving from peer {
     match get(sessions, peer) {
@@ -1056,13 +1041,9 @@ machine Parent {
   /// Ends a session that broke or was refused, and reports that to all parents.
   routine lose(satellite: Node) {
     parting := parting - { satellite }
-    match get(sessions, satellite) {
-      None => ignore "it is not ours"
-      Some(session) => {
-        close(satellite)
-        emit Tell(word: Unbind(satellite, bond: session.bond))
-      }
-    }
+    when get(sessions, satellite) is Some(session) else "it is not ours"
+    close(satellite)
+    emit Tell(word: Unbind(satellite, bond: session.bond))
   }
   /// Ends a session, and notifies the satellite.
   routine release(satellite: Node) {

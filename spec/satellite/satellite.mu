@@ -279,10 +279,8 @@ machine Satellite {
 
   /// Sends a message to the parent, but not before the first `Roster`, which could otherwise acknowledge it out of order.
   routine say(saying: Saying) {
-    match parent {
-      Some(p) where last is Some(_) => send Up(saying) to p
-      _ => ignore "it waits for a parent and its roster"
-    }
+    when parent is Some(p) and last is Some(_) else "it waits for a parent and its roster"
+    send Up(saying) to p
   }
 
   // ---------------------------------------------------------------- incoming events

@@ -203,12 +203,11 @@ fn needs(work: Work, goal: Goal, r: int): list<Goal> {
   let line = { work.resources[i].entry for i in lineOf(work, r) }
   var all = [Goal(name: work.resources[i].name, leads: false) for i in beneath(work, r)]
   for c in work.cib.constraints {
-    match c {
-      Together(t) where t.dependent.resource in line
-        and t.score >= infinity
-        and (goal.leads or t.dependent.role != promoted) => all :=
-        all + goalsOf(work.cib, t.primary.resource, t.primary.role == promoted)
-      _ => ignore "it can do without"
+    if c is Together(t)
+      and t.dependent.resource in line
+      and t.score >= infinity
+      and (goal.leads or t.dependent.role != promoted) {
+      all := all + goalsOf(work.cib, t.primary.resource, t.primary.role == promoted)
     }
   }
   for o in ordersBefore(work, r) {

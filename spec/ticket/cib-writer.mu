@@ -123,18 +123,14 @@ machine TicketWriter {
 
   routine call() {
     when calling == None and not reading else "one call at a time"
-    match wanted {
-      None => ignore "the CIB is up to date"
-      Some(it) => {
-        let validFor = if it.entry == Revoked then it.validFor else left(lease)
-        let entry = if config.leased and validFor == 0s then Revoked else it.entry
-        emit WriteCib(entry, it.owner, it.term, validFor, not pending, it.awaited)
-        calling := Some(entry)
-        reporting := it.awaited
-        pending := false
-        cancel repeat
-      }
-    }
+    when wanted is Some(it) else "the CIB is up to date"
+    let validFor = if it.entry == Revoked then it.validFor else left(lease)
+    let entry = if config.leased and validFor == 0s then Revoked else it.entry
+    emit WriteCib(entry, it.owner, it.term, validFor, not pending, it.awaited)
+    calling := Some(entry)
+    reporting := it.awaited
+    pending := false
+    cancel repeat
   }
   on repeat { call() }
   on lease { ignore "it only measures the time" }
@@ -186,10 +182,8 @@ machine TicketWriter {
   }
 
   routine report(due: bool, status: SiteStatus?) {
-    match status {
-      Some(it) where due => emit SiteReported(status: it)
-      _ => ignore "nobody waits for the resources, or they may be active"
-    }
+    when status is Some(it) and due else "nobody waits for the resources, or they may be active"
+    emit SiteReported(status: it)
   }
 
   routine noteAbsence(outcome: WriteOutcome) {
