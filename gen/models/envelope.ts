@@ -83,7 +83,7 @@ export type Forge = Rec & { readonly kind: 'Forge'; readonly of: NodeId }
 /** Who of two knows the other. (spec/models/envelope.mu:57) */
 export type Side = Rec & { readonly at: NodeId; readonly peer: NodeId }
 
-/** A choice of the world: somebody here wants to speak to that node. (spec/models/envelope.mu:214) */
+/** A choice of the world: somebody here wants to speak to that node. (spec/models/envelope.mu:202) */
 export type Insist = Rec & { readonly kind: 'Insist'; readonly peer: NodeId }
 
 export const DatagramShape: RecordShape = {
@@ -695,7 +695,7 @@ function reactOfInsistent(name: string): Reaction<InsistentWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/envelope.mu:223 */
+/** spec/models/envelope.mu:211 */
 function onInsist(x: InsistentWork, { peer }: Insist): void {
   const { self, state } = x
   const theirs = get(state.known, peer)
@@ -707,7 +707,7 @@ function onInsist(x: InsistentWork, { peer }: Insist): void {
   }
 }
 
-/** spec/models/envelope.mu:232 */
+/** spec/models/envelope.mu:220 */
 function onDrawnOfInsistent(x: InsistentWork, { purpose, value }: Drawn): void {
   const { state } = x
   if (x.asked(0, purpose.kind === 'Session')) {
@@ -715,7 +715,7 @@ function onDrawnOfInsistent(x: InsistentWork, { purpose, value }: Drawn): void {
   }
 }
 
-/** spec/models/envelope.mu:235 */
+/** spec/models/envelope.mu:223 */
 function onAcquaintedOfInsistent(x: InsistentWork, { peer, session: theirs }: Acquainted): void {
   const { state } = x
   state.known = x.wrote(2, put(state.known, peer, theirs))
@@ -728,9 +728,9 @@ const settingsOfInsistent: Settings<InsistentConfig> = {
 }
 
 const sitesOfInsistent: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 233, column: 8, text: 'purpose is Session' },
-  /* 1 */ { kind: 'assign', file, line: 233, column: 29, text: 'own := value', field: 'own' },
-  /* 2 */ { kind: 'assign', file, line: 235, column: 42, text: 'known[peer] := theirs', field: 'known' },
+  /* 0 */ { kind: 'if', file, line: 221, column: 8, text: 'purpose is Session' },
+  /* 1 */ { kind: 'assign', file, line: 221, column: 29, text: 'own := value', field: 'own' },
+  /* 2 */ { kind: 'assign', file, line: 223, column: 42, text: 'known[peer] := theirs', field: 'known' },
 ]
 
 const rulesOfInsistent: Rules<InsistentConfig, InsistentState> = {
@@ -745,7 +745,7 @@ const rulesOfInsistent: Rules<InsistentConfig, InsistentState> = {
 
 /**
  * Who has much to say, and always more: to whom it does not know, and to whom it believes to know. Its words have a
- * counter that no window admits, so that they need not be told apart. (spec/models/envelope.mu:218)
+ * counter that no window admits, so that they need not be told apart. (spec/models/envelope.mu:206)
  */
 export const Insistent: Machine<InsistentConfig, InsistentState, {
   hears: Insist | Drawn | Acquainted,

@@ -59,7 +59,7 @@ function react(name: string): Reaction<BoothdUpdatesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/ticket-convergence.mu:138 */
+/** spec/models/ticket-convergence.mu:123 */
 function onRenewing(x: BoothdUpdatesWork): void {
   const { self } = x
   x.send(Update$({ kind: 'Update', term: 0, validFor: 0 }), without(setOf<NodeId>([1, 2, 3]), setOf<NodeId>([self])))
@@ -80,7 +80,7 @@ const rules: Rules<BoothdUpdatesConfig, BoothdUpdatesState> = {
   draft: (before, write) => produce<BoothdUpdatesState, Open<BoothdUpdatesState>>(before, write),
 }
 
-/** An owner that is a boothd also sends an update at each renewal. (spec/models/ticket-convergence.mu:137) */
+/** An owner that is a boothd also sends an update at each renewal. (spec/models/ticket-convergence.mu:122) */
 export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   hears: Renewing,
   emits: never,

@@ -59,7 +59,7 @@ function reactOfRemembering(name: string): Reaction<RememberingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/votequorum-options.mu:90 */
+/** spec/models/votequorum-options.mu:74 */
 function onQuorumChanged(x: RememberingWork, { members, quorate, expected }: QuorumChanged, node: NodeId): void {
   const { state } = x
   if (x.asked(0, size(members) === 1 && !quorate)) {
@@ -75,9 +75,9 @@ const settingsOfRemembering: Settings<RememberingConfig> = {
 }
 
 const sitesOfRemembering: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 91, column: 8, text: 'size(members) == 1 and not quorate' },
-  /* 1 */ { kind: 'assert', file, line: 91, column: 63, text: 'get(most, node) ?? 0 <= expected' },
-  /* 2 */ { kind: 'assign', file, line: 92, column: 5, text: 'most[node] := max(get(most, node) ?? 0, expected)', field: 'most' },
+  /* 0 */ { kind: 'if', file, line: 75, column: 8, text: 'size(members) == 1 and not quorate' },
+  /* 1 */ { kind: 'assert', file, line: 75, column: 63, text: 'get(most, node) ?? 0 <= expected' },
+  /* 2 */ { kind: 'assign', file, line: 76, column: 5, text: 'most[node] := max(get(most, node) ?? 0, expected)', field: 'most' },
 ]
 
 const rulesOfRemembering: Rules<RememberingConfig, RememberingState> = {
@@ -89,7 +89,7 @@ const rulesOfRemembering: Rules<RememberingConfig, RememberingState> = {
   draft: (before, write) => produce<RememberingState, Open<RememberingState>>(before, write),
 }
 
-/** What a node expected once it expects after every boot. (spec/models/votequorum-options.mu:86) */
+/** What a node expected once it expects after every boot. (spec/models/votequorum-options.mu:70) */
 export const Remembering: Machine<RememberingConfig, RememberingState> = {
   kind: 'monitor',
   name: 'Remembering',
@@ -143,7 +143,7 @@ function reactOfRefusing(name: string): Reaction<RefusingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/models/votequorum-options.mu:145 */
+/** spec/models/votequorum-options.mu:124 */
 function onAnswered(x: RefusingWork, { answer }: Answered, node: NodeId): void {
   x.assert(0, 'refuses', answer === 'InvalidParameter')
 }
@@ -155,7 +155,7 @@ const settingsOfRefusing: Settings<RefusingConfig> = {
 }
 
 const sitesOfRefusing: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 145, column: 49, text: 'answer is InvalidParameter' },
+  /* 0 */ { kind: 'assert', file, line: 124, column: 49, text: 'answer is InvalidParameter' },
 ]
 
 const rulesOfRefusing: Rules<RefusingConfig, RefusingState> = {
@@ -165,7 +165,7 @@ const rulesOfRefusing: Rules<RefusingConfig, RefusingState> = {
   draft: (before, write) => produce<RefusingState, Open<RefusingState>>(before, write),
 }
 
-/** What it asks for is refused below the votes that are here. (spec/models/votequorum-options.mu:144) */
+/** What it asks for is refused below the votes that are here. (spec/models/votequorum-options.mu:123) */
 export const Refusing: Machine<RefusingConfig, RefusingState> = {
   kind: 'monitor',
   name: 'Refusing',

@@ -29,12 +29,11 @@ model ClusterGuarantees {
 
 /// A pair splits, either half or both take a change, and they merge.
 model PairChanges of ClusterGuarantees {
-  nodes members: 2 of Controlled {
+  nodes members: 2 {
     RoomPort { room: 3, quorum: 1, all: 2 },
     Controller { initial: bare(2) },
     Console { base: bare(2) }
   }
-  nodes room: 1 of Rooms
   world {
     operator Part(alone in { 2 }) at room <= 1
     operator Mend at room <= 1
@@ -52,12 +51,11 @@ model PairChanges of ClusterGuarantees {
 
 /// One node of a pair is fenced, misses a change and returns.
 model PairReturns of ClusterGuarantees {
-  nodes members: 2 of Controlled {
+  nodes members: 2 {
     RoomPort { room: 3, quorum: 1, all: 2 },
     Controller { initial: sized(2) },
     Console { base: sized(2) }
   }
-  nodes room: 1 of Rooms
   world {
     gone after Dark
     restarts
@@ -75,12 +73,7 @@ model PairReturns of ClusterGuarantees {
 
 /// A change reaches only the node that took it, and the majority takes another.
 model ClusterTornChange of ClusterGuarantees {
-  nodes members: 3 of Controlled {
-    RoomPort { room: 4, quorum: 2 },
-    Controller { initial: bare(3) },
-    Console { base: bare(3) }
-  }
-  nodes room: 1 of Rooms
+  nodes members { Controller { initial: bare(3) }, Console { base: bare(3) } }
   world {
     operator Tear(alone in { 1 }) at room <= 1
     operator Mend at room <= 1
@@ -102,12 +95,7 @@ model ClusterTornChange of ClusterGuarantees {
 
 /// Node 3 misses a change, and node 2 loses its disk or gets a stale one. They may form a quorum before node 1 is back.
 model ClusterLostDisk of ClusterGuarantees {
-  nodes members: 3 of Controlled {
-    RoomPort { room: 4, quorum: 2 },
-    Controller { initial: bare(3) },
-    Console { base: bare(3) }
-  }
-  nodes room: 1 of Rooms
+  nodes members { Controller { initial: bare(3) }, Console { base: bare(3) } }
   world {
     gone after Dark
     restarts
@@ -130,12 +118,11 @@ model ClusterLostDisk of ClusterGuarantees {
 
 /// Parameters change while the resource is started, promoted or demoted.
 model ChangeInFlight of ClusterGuarantees {
-  nodes members: 1 of Controlled {
+  nodes members: 1 {
     RoomPort { room: 2, quorum: 1 },
     Controller { initial: promotable(sized(1), false) },
     Console { base: promotable(sized(1), false) }
   }
-  nodes room: 1 of Rooms
   world {
     operator Command(wish in { Redefine }) at members <= 2
   }
@@ -145,7 +132,7 @@ model ChangeInFlight of ClusterGuarantees {
 
 /// A wrong parameter is corrected. The transition that clears the failure still has the ban that it caused.
 model ChangeCorrects of ChangeInFlight {
-  nodes members: 1 { Trials { misconfigured: true } }
+  nodes members { Trials { misconfigured: true } }
   always takesEffect: 1.idle implies not 1.redefined
   sometimes starts: 1.active
   expect holds, distinct 73
@@ -153,7 +140,7 @@ model ChangeCorrects of ChangeInFlight {
 
 /// One change calls for a reload and for a demotion.
 model ChangeDemotes of ChangeInFlight {
-  nodes members: 1 { Controller { reloads: true }, Console { base: unpromoted(promotable(sized(1), false)) } }
+  nodes members { Console { base: unpromoted(promotable(sized(1), false)) }, Controller { reloads: true } }
   always takesEffect: 1.idle implies not 1.redefined
   sometimes demoted: Redefine in 1.acknowledged and 1.idle and 1.active and not 1.Trials.promoted
   expect holds, distinct 89
@@ -170,12 +157,11 @@ model CleanupInFlight of ChangeInFlight {
 
 /// Standby outlasts a restart.
 model PairStandby of ClusterGuarantees {
-  nodes members: 2 of Controlled {
+  nodes members: 2 {
     RoomPort { room: 3, quorum: 1, all: 2 },
     Controller { initial: sized(2) },
     Console { base: sized(2) }
   }
-  nodes room: 1 of Rooms
   world {
     gone after Dark
     restarts
@@ -190,12 +176,7 @@ model PairStandby of ClusterGuarantees {
 
 /// Any three faults and commands on a single node.
 model SingleNode of ClusterGuarantees {
-  nodes members: 1 of Controlled {
-    RoomPort { room: 2, quorum: 1 },
-    Controller { initial: sized(1) },
-    Console { base: sized(1) }
-  }
-  nodes room: 1 of Rooms
+  nodes members: 1 { RoomPort { room: 2, quorum: 1 }, Controller { initial: sized(1) }, Console { base: sized(1) } }
   world {
     gone after Dark
     restarts
@@ -210,12 +191,11 @@ model SingleNode of ClusterGuarantees {
 
 /// Any two of: a killed daemon, a power loss, a split, a failing operation, a shutdown.
 model PairFaults of ClusterGuarantees {
-  nodes members: 2 of Controlled {
+  nodes members: 2 {
     RoomPort { room: 3, quorum: 1, all: 2 },
     Controller { initial: sized(2) },
     Console { base: sized(2) }
   }
-  nodes room: 1 of Rooms
   world {
     gone after Dark
     restarts
@@ -233,12 +213,10 @@ model PairFaults of ClusterGuarantees {
 
 /// Each node has one probe or start at a time, and two resources to probe.
 model PairWindow of PairFaults {
-  nodes members: 2 of Controlled {
-    RoomPort { room: 3, quorum: 1, all: 2 },
+  nodes members {
     Controller { initial: withDisabled(sized(2), "spare"), window: 1 },
     Console { base: withDisabled(sized(2), "spare") }
   }
-  nodes room: 1 of Rooms
   world { faults <= 1 }
   always withinWindow: forall n in members: forall _, count in n.index.load: count <= 1
   always windowFilled: forall n in members: keys(n.backlog) subset keys(n.index.load)
@@ -260,12 +238,11 @@ model ClusterRestartsAll of ClusterGuarantees {
 
 /// Node 1 shuts down in maintenance mode, which leaves its resource running; then maintenance ends.
 model PairMaintenance of ClusterGuarantees {
-  nodes members: 2 of Controlled {
+  nodes members: 2 {
     RoomPort { room: 3, quorum: 1, all: 2 },
     Controller { initial: sized(2) },
     Console { base: sized(2) }
   }
-  nodes room: 1 of Rooms
   world {
     gone after Dark
     operator Command(wish in { Maintain, Resume, Shutdown }) at members <= 3
@@ -290,12 +267,11 @@ model ClusterShutdown of ClusterGuarantees {
 
 /// A node leaves cleanly, returns, and is cut off before its peer has seen the end of the synchronisation.
 model PairRejoins of ClusterGuarantees {
-  nodes members: 2 of Controlled {
+  nodes members: 2 {
     RoomPort { room: 3, quorum: 1, all: 2 },
     Controller { initial: sized(2) },
     Console { base: sized(2) }
   }
-  nodes room: 1 of Rooms
   world {
     gone after Dark
     restarts
@@ -324,12 +300,7 @@ model PairRejoins of ClusterGuarantees {
 
 /// The fence devices do not work from the first survivor.
 model ClusterOneFencer of ClusterGuarantees {
-  nodes members: 3 of Controlled {
-    RoomPort { room: 4, quorum: 2, unwired: { 2 } },
-    Controller { initial: sized(3) },
-    Console { base: sized(3) }
-  }
-  nodes room: 1 of Rooms
+  nodes members { RoomPort { unwired: { 2 } } }
   world {
     gone after Dark
     operator Unplug(node in { 1 }) at room <= 1
@@ -365,13 +336,12 @@ model ClusterDisabledDevice of ClusterGuarantees {
 
 /// The promoted instance loses its daemon or its link, and an operation may fail.
 model PairPromotes of ClusterGuarantees {
-  nodes members: 2 of Controlled {
+  nodes members: 2 {
     RoomPort { room: 3, quorum: 1, all: 2 },
     Controller { initial: promotable(sized(2), false) },
     Trials { instances: 2 },
     Console { base: promotable(sized(2), false) }
   }
-  nodes room: 1 of Rooms
   world {
     gone after Dark
     restarts
@@ -403,12 +373,11 @@ model PairPrimaryRestarts of ClusterGuarantees {
 
 /// The resource is removed from the CIB while its daemon is down.
 model PairOrphan of ClusterGuarantees {
-  nodes members: 2 of Controlled {
+  nodes members: 2 {
     RoomPort { room: 3, quorum: 1, all: 2, unwired: { 1, 2 } },
     Controller { initial: sized(2) },
     Console { base: bare(2) }
   }
-  nodes room: 1 of Rooms
   world {
     gone after Dark
     restarts
@@ -448,13 +417,12 @@ model FrozenProbe of ClusterGuarantees {
 
 /// Every notification fails.
 model PairFailingNotify of ClusterGuarantees {
-  nodes members: 2 of Controlled {
+  nodes members: 2 {
     RoomPort { room: 3, quorum: 1, all: 2 },
     Controller { initial: promotable(sized(2), true) },
     Trials { instances: 2, broken: { "notify" } },
     Console { base: promotable(sized(2), true) }
   }
-  nodes room: 1 of Rooms
   world {
     operator Command(wish in { Standby }) at { 1 } <= 1
   }
@@ -468,12 +436,11 @@ model PairFailingNotify of ClusterGuarantees {
 
 /// A lease that is not renewed ends, also when the node that took it is lost.
 model PairLease of ClusterGuarantees {
-  nodes members: 2 of Controlled {
+  nodes members: 2 {
     RoomPort { room: 3, quorum: 1, all: 2 },
     Controller { initial: ticketed(sized(2), "stop") },
     Console { base: ticketed(sized(2), "stop") }
   }
-  nodes room: 1 of Rooms
   world {
     gone after Dark
     operator Command(wish in { Lease }) at { 2 } <= 1
@@ -486,12 +453,11 @@ model PairLease of ClusterGuarantees {
 
 /// The stop does not wait for an unrelated action.
 model LeaseBesideStuck of ClusterGuarantees {
-  nodes members: 1 of Controlled {
+  nodes members: 1 {
     RoomPort { room: 2, quorum: 1 },
     Controller { initial: ticketed(sized(1), "stop") },
     Console { base: withStuck(ticketed(sized(1), "stop")) }
   }
-  nodes room: 1 of Rooms
   world {
     operator Command(wish in { Lease, Replace }) at { 1 } <= 2
   }
@@ -502,13 +468,11 @@ model LeaseBesideStuck of ClusterGuarantees {
 
 /// Nor does deadman fencing.
 model LeaseDeadman of LeaseBesideStuck {
-  nodes members: 1 of Controlled {
-    RoomPort { room: 2, quorum: 1 },
+  nodes members {
     Controller { initial: ticketed(sized(1), "fence") },
     Trials { broken: { "stop" } },
     Console { base: withStuck(ticketed(sized(1), "fence")) }
   }
-  nodes room: 1 of Rooms
   world {
     gone after Dark
     operator Command(wish in { Lease, Replace }) at { 1 } <= 2
@@ -519,12 +483,11 @@ model LeaseDeadman of LeaseBesideStuck {
 
 /// Nor does the probe of a daemon that has restarted and knows nothing of its resource.
 model LeaseUnprobed of LeaseBesideStuck {
-  nodes members: 2 of Controlled {
-    RoomPort { room: 3, quorum: 1, all: 2, unwired: { 1, 2 } },
+  nodes members: 2 {
+    RoomPort { room: 3, all: 2, unwired: { 1, 2 } },
     Controller { initial: ticketed(sized(2), "stop") },
     Console { base: withStuck(ticketed(sized(2), "stop")) }
   }
-  nodes room: 1 of Rooms
   world {
     gone after Dark
     restarts
@@ -538,12 +501,11 @@ model LeaseUnprobed of LeaseBesideStuck {
 
 /// A grant does not come back from disk.
 model GrantAfterReboot of ClusterGuarantees {
-  nodes members: 1 of Controlled {
+  nodes members: 1 {
     RoomPort { room: 2, quorum: 1 },
     Controller { initial: ticketed(sized(1), "stop") },
     Console { base: ticketed(sized(1), "stop") }
   }
-  nodes room: 1 of Rooms
   world {
     gone after Dark
     restarts

@@ -175,7 +175,7 @@ model TotemRepeats of TotemCrashes {
 }
 /// Each node may start on a ring of its own. In `Room` a node that starts joins the others at once.
 model TotemBoots of TotemOfTwo {
-  nodes members: 2 { Evs { seqnoUnchanged: 0 } }
+  nodes members { Evs { seqnoUnchanged: 0 } }
   begins formed: true
   within rings: forall n in members: n.heardSeq <= 5
   within hops: forall n in members: n.myHop <= 10

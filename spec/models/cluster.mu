@@ -71,21 +71,13 @@ model ClusterReturn of ClusterPart {
 
 /// It is back before the device has said that it was fenced.
 model ClusterReturnsFirst of ClusterReturn {
-  nodes members: 3 of Controlled {
-    RoomPort { room: 4, quorum: 2, slow: true },
-    Controller { initial: cluster(true, []) }
-  }
-  nodes room: 1 of Rooms
+  nodes members { RoomPort { slow: true } }
   expect holds, distinct 1_128
 }
 
 /// The resource dies by itself, and is found out.
 model ClusterFails of ClusterRules {
-  nodes members: 3 of Controlled {
-    RoomPort { room: 4, quorum: 2 },
-    Controller { initial: cluster(true, [1_000, 2_000]) }
-  }
-  nodes room: 1 of Rooms
+  nodes members { Controller { initial: cluster(true, [1_000, 2_000]) } }
   world {
     operator Die at members <= 1
   }
@@ -95,11 +87,7 @@ model ClusterFails of ClusterRules {
 
 /// One is cut off while its resource is watched, in two ways: a stop does not wait for what may hang.
 model ClusterWatched of ClusterPart {
-  nodes members: 3 of Controlled {
-    RoomPort { room: 4, quorum: 2 },
-    Controller { initial: cluster(true, [1_000, 2_000]) }
-  }
-  nodes room: 1 of Rooms
+  nodes members { Controller { initial: cluster(true, [1_000, 2_000]) } }
   world {
     operator Part(alone in { 1 }) at room <= 1
   }
@@ -186,8 +174,7 @@ model ClusterRegains of ClusterReturn {
 
 /// Without fencing a node that is cut off still runs what another one starts.
 model ClusterUnfenced of ClusterPart {
-  nodes members: 3 of Controlled { RoomPort { room: 4, quorum: 2 }, Controller { initial: cluster(false, []) } }
-  nodes room: 1 of Rooms
+  nodes members { Controller { initial: cluster(false, []) } }
   world {
     gone after Dark
   }

@@ -195,13 +195,7 @@ model Clusters2 of Clusters {
 
 /// Much is said, each message in many packets, and the ring breaks again before all of it is through.
 model ClustersTalk of Clusters2 {
-  nodes 5 of Clustered {
-    Evs { peers: nodes, token: 1s, tokenRetransmit: 238ms, hold: 180ms, consensus: 1200ms, failToReceive: 60 },
-    Totempg { wire: true, netmtu: 160 },
-    Sync { services: { 2, 5 } },
-    Cpg { enabled: true },
-    Votequorum { votes: { n: 1 for n in nodes }, speaking: Synchronised }
-  }
+  nodes { Totempg { netmtu: 160 } }
   world {
     links datagram, lossy <= 1_000, duplicating <= 100, delay 0s .. 20ms
     clocks running, every 1s .. 3s, tells Tick

@@ -178,16 +178,7 @@ monitor Together {
 
 /// With wait_for_all: nodes wait for all of them.
 model DeviceWaitingConf of DeviceConf {
-  nodes members: 3 of VotingWithDevice {
-    DeviceClient { arbiter: 4, all: 3 },
-    Votequorum {
-      votes: { n: 1 for n in members },
-      waitForAll: Some(true),
-      device: Some(Device(votes: None, timeout: 10s, syncTimeout: 30s)),
-      steadyDevice: true
-    }
-  }
-  nodes arbiter: 1 of Arbiters
+  nodes members { DeviceClient { all: 3 }, Votequorum { waitForAll: Some(true) } }
   monitors Formed, Together
   /// wait_for_all does not wait for all: nodes become quorate before all of them have been members at the same time, because the
   /// votes of the quorum device replace those of a missing node.

@@ -41,10 +41,7 @@ model Pair2 of RingRules {
 /// Two whole nodes without faults, whose messages keep their order on the way: they form a ring, synchronise, and act
 /// together.
 model Two of Three {
-  nodes 2 of Corosync {
-    Evs { peers: nodes, seqnoUnchanged: 0 },
-    Votequorum { votes: { n: 1 for n in nodes }, speaking: Synchronised }
-  }
+  nodes 2 { Evs { seqnoUnchanged: 0 } }
   monitors QuorumOfItsRing, RingIds
   world {
     links stream

@@ -10,7 +10,7 @@ use models/drills: Tick, Say, Timely, Calm, Chatting, Drizzle
 /// Nodes die and are back at once, with nothing to say, and the ring does not look for others: their joins alone let them in. What
 /// they know is less than what the ring knows, so that nothing in those joins is news.
 model Reboots of FlowRules {
-  nodes 4 of Membership { peers: nodes, token: 1s, tokenRetransmit: 238ms, hold: 180ms, consensus: 1200ms, merge: 5s }
+  nodes 4 { token: 1s, tokenRetransmit: 238ms, hold: 180ms, consensus: 1200ms, merge: 5s }
   world {
     links datagram, delay 0s .. 2ms
     clocks running, every 8s .. 9s, tells Tick

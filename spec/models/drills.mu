@@ -237,17 +237,7 @@ model Steps of Storm {
 
 /// Nothing but a datagram lost now and then, and much to say: the ring stays.
 model Drizzle of Storm {
-  nodes 4 of Chatting {
-    Evs {
-      peers: nodes,
-      token: 1s,
-      tokenRetransmit: 238ms,
-      hold: 180ms,
-      consensus: 1200ms,
-      seqnoUnchanged: 5,
-      failToReceive: 12
-    }
-  }
+  nodes { Evs { seqnoUnchanged: 5, failToReceive: 12 } }
   world {
     links datagram, lossy <= 200, duplicating <= 100, delay 0s .. 5ms
     clocks running, every 2min .. 2min, tells Tick
@@ -278,18 +268,7 @@ model Squall of Storm {
 /// Nodes that give up at the third visit that finds them without a message, and ask for it at the tenth: each message that is
 /// lost drives one out, and nothing else goes wrong until it is back.
 model Deaf of Drizzle {
-  nodes 4 of Chatting {
-    Evs {
-      peers: nodes,
-      token: 3s,
-      tokenRetransmit: 238ms,
-      hold: 180ms,
-      consensus: 3600ms,
-      seqnoUnchanged: 3,
-      missCount: 10,
-      failToReceive: 2
-    }
-  }
+  nodes { Evs { token: 3s, consensus: 3600ms, seqnoUnchanged: 3, missCount: 10, failToReceive: 2 } }
   world {
     links datagram, lossy <= 48, duplicating <= 100, delay 0s .. 5ms
     operator Say at any node <= 300

@@ -153,11 +153,7 @@ model Envelope2 {
 
 /// And either dies and comes back at once: what it was sent, and what it sent, is still there.
 model Envelope2Reboot of Envelope2 {
-  nodes 2 of Guarded {
-    Sessions { peers: nodes, keys: [1], width: 2 },
-    Wiretap { others: nodes },
-    Chance { numbers: { 1: ["1a", "1b", "1c"], 2: ["2a", "2b", "2c", "2d"] } }
-  }
+  nodes { Chance { numbers: { 1: ["1a", "1b", "1c"], 2: ["2a", "2b", "2c", "2d"] } } }
   world {
     reboots <= 1
     operator Forge(of in nodes) at any node <= 0
@@ -167,11 +163,7 @@ model Envelope2Reboot of Envelope2 {
 }
 /// Twice, and one of them may challenge more often.
 model Envelope2Reboots of Envelope2 {
-  nodes 2 of Guarded {
-    Sessions { peers: nodes, keys: [1], width: 2 },
-    Wiretap { others: nodes },
-    Chance { numbers: { 1: ["1a", "1b", "1c", "1d"], 2: ["2a", "2b", "2c"] } }
-  }
+  nodes { Chance { numbers: { 1: ["1a", "1b", "1c", "1d"], 2: ["2a", "2b", "2c"] } } }
   world {
     reboots <= 2
     operator Forge(of in nodes) at any node <= 0
@@ -195,11 +187,7 @@ model Envelope2Patience of Envelope2Reboot {
 }
 /// Three nodes: what is for one of them comes to another.
 model Envelope3 of Envelope2 {
-  nodes 3 of Guarded {
-    Sessions { peers: nodes, keys: [1], width: 2 },
-    Wiretap { others: nodes },
-    Chance { numbers: { 1: ["1a", "1b", "1c"], 2: ["2a", "2b", "2c"], 3: ["3a", "3b", "3c"] } }
-  }
+  nodes 3 { Chance { numbers: { 1: ["1a", "1b", "1c"], 2: ["2a", "2b", "2c"], 3: ["3a", "3b", "3c"] } } }
   world {
     operator Forge(of in nodes) at any node <= 0
   }

@@ -69,7 +69,7 @@ model Formed3Crash of Formed3 {
 
 /// Three are parted when one knows that all have a message, and the sender is with it.
 model Safe3Split of Formed {
-  nodes 3 of Talking { Evs { peers: nodes, seqnoUnchanged: 100, missCount: 1, safe: true }, Talker { all: nodes } }
+  nodes { Evs { safe: true } }
   world {
     links stream
     partitions <= 1
@@ -79,7 +79,7 @@ model Safe3Split of Formed {
 }
 /// A member dies when of the others one knows that all have its message, or none does.
 model Safe3Crash of Formed3Crash {
-  nodes 3 of Talking { Evs { peers: nodes, seqnoUnchanged: 100, missCount: 1, safe: true }, Talker { all: nodes } }
+  nodes { Evs { safe: true } }
   within hops: forall n in nodes: n.myHop <= 16
   sometimes heard: exists n in nodes: n.Evs.delivered >= 1
   expect holds, distinct 2_848_553
@@ -89,7 +89,7 @@ model Safe3Crash of Formed3Crash {
 
 /// Four members, and one message.
 model Formed4 of Formed3 {
-  nodes 4 of Talking { Evs { peers: nodes, seqnoUnchanged: 100, missCount: 1 }, Talker { all: nodes } }
+  nodes 4
   begins formed: forall n in nodes: n.phase == Operational and size(n.members) == 4
   expect holds, distinct 175_177
 }
@@ -113,7 +113,7 @@ model Formed4Duplicating of Formed4 {
 /// A token that comes again counts as a visit of an idle ring: here a fifth one is as good as any number, where a hundred are told
 /// apart above. With a hundred `Formed3Lossy` does not end, of fifteen million states.
 model FormedIdle of Formed {
-  nodes 3 of Talking { Evs { peers: nodes, seqnoUnchanged: 4, missCount: 1 }, Talker { all: nodes } }
+  nodes { Evs { seqnoUnchanged: 4 } }
 }
 /// One datagram is lost, a message or the token: it is sent again, as long as nobody gathers.
 model Formed3Lossy of FormedIdle {
@@ -148,7 +148,7 @@ model Formed3Split of FormedIdle {
 }
 /// One of four members dies, with nothing said: up to where the others mint a ring.
 model Formed4Crash of FormedIdle {
-  nodes 4 of Talking { Evs { peers: nodes, seqnoUnchanged: 4, missCount: 1 }, Talker { all: nodes } }
+  nodes 4
   begins formed: forall n in nodes: n.phase == Operational and size(n.members) == 4
   world {
     links stream

@@ -46,7 +46,7 @@ model Live2Split of Evs2Split {
 }
 /// A ring of three one of whose members dies, at any instant and in the middle of what it does.
 model Live3Crash of RingRules {
-  nodes 3 of Membership { peers: nodes, seqnoUnchanged: 100 }
+  nodes 3 { seqnoUnchanged: 100 }
   world {
     links datagram
     timers early <= 0

@@ -170,7 +170,7 @@ model OrderLate of Order2 {
 
 /// Every message is safe: a member is told once it knows that all have it, two rotations later.
 model Safe2 of Order2 {
-  nodes 2 of Talking { Evs { peers: nodes, seqnoUnchanged: 0, missCount: 1, safe: true }, Talker { all: nodes } }
+  nodes { Evs { safe: true } }
   world {
     operator Say at any node <= 1
   }
@@ -196,10 +196,7 @@ model OrderChaos of RingRules {
 
 /// The same of two.
 model OrderChaos2 of OrderChaos {
-  nodes 2 of Talking {
-    Evs { peers: nodes, seqnoUnchanged: 0, missCount: 1, failToReceive: 6, maxMessages: 2, window: 4 },
-    Talker { all: nodes }
-  }
+  nodes 2 { Evs { seqnoUnchanged: 0 } }
   world {
     links datagram, lossy <= 3, duplicating <= 1
     timers early <= 2

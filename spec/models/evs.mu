@@ -27,7 +27,7 @@ monitor RingIds {
 }
 
 model Evs2 of RingRules {
-  nodes 2 of Membership { peers: nodes, seqnoUnchanged: 0 }
+  nodes { seqnoUnchanged: 0 }
   world {
     links datagram
     timers early <= 0
@@ -109,7 +109,7 @@ monitor Kept {
 
 /// The token is never held, so that a join may be under way all the time that a ring is formed.
 model Evs2Late of Evs2 {
-  nodes 2 of Membership { peers: nodes, seqnoUnchanged: 100 }
+  nodes { seqnoUnchanged: 100 }
   monitors RingIds, Kept
   within hops: forall n in nodes: n.myHop <= 8
   expect holds, distinct 43_057

@@ -149,8 +149,8 @@ model KnetLate of KnetLossy {
 
 /// Numbers wrap after 7, and the sender pings at every third.
 model KnetWraps of KnetLossy {
-  nodes talker: 1 of Linked { Links { peers: { 2 }, links: oneLink, numbers: 8, stride: 3, tries: 1, lastChance: 1 } }
-  nodes hearer: 1 of Linked { Links { peers: { 1 }, links: oneLink, numbers: 8, stride: 3, tries: 1, lastChance: 1 } }
+  nodes talker { Links { numbers: 8, stride: 3 } }
+  nodes hearer { Links { numbers: 8, stride: 3 } }
   world {
     links stream
     operator Utter at talker <= 9
@@ -209,15 +209,15 @@ model KnetActive {
 
 /// One link at a time: what leaves before the cut is noticed is lost, and nothing after that.
 model KnetPassive of KnetActive {
-  nodes talker: 1 of Linked { Links { peers: { 2 }, links: twoLinks, mode: Passive, tries: 1, lastChance: 1 } }
-  nodes hearer: 1 of Linked { Links { peers: { 1 }, links: twoLinks, mode: Passive, tries: 1, lastChance: 1 } }
+  nodes talker { Links { mode: Passive } }
+  nodes hearer { Links { mode: Passive } }
   always carried: Deliveries.wasted implies 0 in 1.unplugged
   monitors Deliveries, OnlyOverLinksThatAreUp
   expect holds, distinct 7_952
 }
 model KnetRoundRobin of KnetPassive {
-  nodes talker: 1 of Linked { Links { peers: { 2 }, links: twoLinks, mode: RoundRobin, tries: 1, lastChance: 1 } }
-  nodes hearer: 1 of Linked { Links { peers: { 1 }, links: twoLinks, mode: RoundRobin, tries: 1, lastChance: 1 } }
+  nodes talker { Links { mode: RoundRobin } }
+  nodes hearer { Links { mode: RoundRobin } }
   sometimes turned: 1.usable[2] == [1, 0]
   expect holds, distinct 6_950
 }

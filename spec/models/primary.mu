@@ -66,7 +66,7 @@ model Primary3 {
 }
 /// Four nodes, one of them with two votes.
 model Primary4 of Primary3 {
-  nodes 4 of Voting { votes: { n: if n == 1 then 2 else 1 for n in nodes } }
+  nodes 4 { votes: { n: if n == 1 then 2 else 1 for n in nodes } }
   world { partitions <= 2  crashes <= 1 }
   expect holds, distinct 36_844
 }
@@ -108,18 +108,18 @@ model PrimaryUntold of PrimaryGivenUp {
 
 /// two_node: each of a pair acts alone.
 model PrimaryPair of Primary3 {
-  nodes 2 of Voting { votes: { n: 1 for n in nodes }, twoNode: true }
+  nodes 2 { twoNode: true }
   expect violated unique in 3 steps, violated continuous in 3 steps
 }
 /// auto_tie_breaker: the half that the lowest node was in is not the half that it is in next.
 model PrimaryTieBreaker of Primary3 {
-  nodes 4 of Voting { votes: { n: 1 for n in nodes }, tieBreaker: Lowest }
+  nodes 4 { tieBreaker: Lowest }
   world { partitions <= 2  crashes <= 0 }
   expect violated unique in 6 steps, violated continuous in 6 steps
 }
 /// last_man_standing expects fewer votes after each loss; who was away still expects all of them.
 model PrimaryLastMan of Primary3 {
-  nodes 4 of Voting { votes: { n: 1 for n in nodes }, lastManStanding: true, waitForAll: Some(true) }
+  nodes 4 { lastManStanding: true, waitForAll: Some(true) }
   world { partitions <= 2  crashes <= 0 }
   expect violated unique in 8 steps, violated continuous in 8 steps
 }

@@ -9,7 +9,7 @@ use models/sites: SitesKill, SitesCut, SitesArbitratorWiped, Arbitrator
 
 /// The cluster counts the lease from long after the member did.
 model SitesLateWrite of SitesKill {
-  nodes here: 1 { lag: 3s }
+  nodes here { lag: 3s }
   expect violated once in 14 steps
 }
 
@@ -54,14 +54,14 @@ model TicketForged of TicketRegistry {
 
 /// The arbitrator forgets its promise at a restart, and does not know that it has: it is a boothd, or has an old state folder.
 model SitesForgetful of SitesArbitratorWiped {
-  nodes arbitrator: 1 { keeps: Booth }
+  nodes arbitrator { keeps: Booth }
   expect violated once in 28 steps
 }
 
 /// Only the owner's booth.conf has an `acquire-after` that covers its stop.
 model SitesOtherTimes of SitesCut {
-  nodes first: 1 { Ticket { acquireAfter: 5s } }
-  nodes here: 1 { stop: 4s }
+  nodes first { Ticket { acquireAfter: 5s } }
+  nodes here { stop: 4s }
   expect violated once in 27 steps
 }
 
@@ -125,6 +125,6 @@ model SiteSplits {
 }
 /// With fencing that reports success and does nothing, both do.
 model SiteSplitsUnfenced of SiteSplits {
-  nodes 4 { SiteNode { fencing: true } }
+  nodes { SiteNode { fencing: true } }
   expect violated onePrincipal in 1 steps
 }

@@ -186,7 +186,7 @@ model RegistryElects {
 }
 /// Of equal bids, the first site's wins.
 model RegistryTie of RegistryElects {
-  nodes second: 1 { Candidacy { initial: Some(high) } }
+  nodes second { Candidacy { initial: Some(high) } }
   expect holds, distinct 7_675
 }
 
@@ -204,8 +204,8 @@ model RegistryWithdrawsEarly of RegistryElects {
 }
 /// Nobody bids, and an operator grants the ticket while the other site is down.
 model RegistryGrantWaits of RegistryElects {
-  nodes first: 1 { Candidacy { initial: None } }
-  nodes second: 1 { Candidacy { initial: None } }
+  nodes first { Candidacy { initial: None } }
+  nodes second { Candidacy { initial: None } }
   world {
     schedule {
       crash 2
@@ -220,8 +220,8 @@ model RegistryGrantWaits of RegistryElects {
 
 /// The service runs at site 1, whose value becomes 0. Its stop may outlast `expire` and `acquire-after` together.
 model RegistryWithdraws of RegistryElects {
-  nodes first: 1 { FirstGrant { grants: true } }
-  nodes here: 1 { stop: 7s }
+  nodes first { FirstGrant { grants: true } }
+  nodes here { stop: 7s }
   world {
     schedule {
       run SetBid(bid: withdrawn) at 1
@@ -237,7 +237,7 @@ model RegistryWithdraws of RegistryElects {
 }
 /// Its lease may end meanwhile, since the site is cut off.
 model RegistryWithdrawsCut of RegistryWithdraws {
-  nodes here: 1 { stop: 7s, fences: true }
+  nodes here { fences: true }
   world {
     gone after ProcessEnds
     schedule {
@@ -252,7 +252,7 @@ model RegistryWithdrawsCut of RegistryWithdraws {
 }
 /// Its member restarts meanwhile, and the stop outlasts the search.
 model RegistryWithdrawsRestarts of RegistryWithdraws {
-  nodes here: 1 { stop: 9s }
+  nodes here { stop: 9s }
   world { reboots <= 1 }
   always ownsWhileStopping: true
   leadsTo relinquished: true ~> true
@@ -264,7 +264,7 @@ model RegistryWithdrawsRestarts of RegistryWithdraws {
 }
 /// Both sites bid 0: nobody gets the ticket.
 model RegistryNoBids of RegistryWithdraws {
-  nodes second: 1 { Candidacy { initial: withdrawn } }
+  nodes second { Candidacy { initial: withdrawn } }
   always unwanted: no n in there: n.running
   leadsTo relinquished: exists m in first: m.Candidacy.bid == withdrawn ~> no m in first: m.Ticket.granted
   sometimes moves: no m in first: m.Ticket.granted
@@ -274,7 +274,7 @@ model RegistryNoBids of RegistryWithdraws {
 const reclaiming: Bid? = Some(Bid(value: 3, failback: true))
 /// Site 2 outbids the owner, with automatic fail-back.
 model RegistryFailsBack of RegistryWithdraws {
-  nodes here: 1 { stop: 1s }
+  nodes here { stop: 1s }
   world {
     schedule {
       run SetBid(bid: reclaiming) at 2
@@ -307,7 +307,7 @@ model RegistryReleases of RegistryFailsBack {
 }
 /// The owner's handler fails or hangs.
 model RegistryHandlerFails of RegistryFailsBack {
-  nodes first: 1 { Candidacy { handler: true } }
+  nodes first { Candidacy { handler: true } }
   world {
     schedule {}
     operator Break(hangs in { true, false }) at first <= 1
@@ -359,17 +359,17 @@ model RegistryIsolated of RegistryFailsBack {
 /// The owner is cut off, while clocks gain or lose up to a quarter. Timers as short as a tick may fire at once here, so those
 /// of elections are longer.
 model RegistryDrift of RegistryFailsBack {
-  nodes first: 1 {
-    Ticket { drift: 4, rounds: 9, timeout: 9s, renewalFreq: 1s, acquireAfter: 4s },
-    TicketWriter { nodeRefresh: 30s, retry: 30s },
+  nodes first {
+    Ticket { renewalFreq: 1s, timeout: 9s, acquireAfter: 4s, drift: 4, rounds: 9 },
+    TicketWriter { retry: 30s, nodeRefresh: 30s },
     CibWriter { timeout: 30s }
   }
-  nodes second: 1 {
-    Ticket { drift: 4, timeout: 9s, acquireAfter: 4s },
-    TicketWriter { nodeRefresh: 30s, retry: 30s },
+  nodes second {
+    Ticket { timeout: 9s, acquireAfter: 4s, drift: 4 },
+    TicketWriter { retry: 30s, nodeRefresh: 30s },
     CibWriter { timeout: 30s }
   }
-  nodes arbitrator: 1 { Ticket { drift: 4, timeout: 9s, acquireAfter: 4s } }
+  nodes arbitrator { Ticket { timeout: 9s, acquireAfter: 4s, drift: 4 } }
   world {
     clocks timed, tick 1s, drift 1 in 4
     schedule {

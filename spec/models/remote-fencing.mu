@@ -15,13 +15,7 @@ monitor DeviceSuccess {
 
 /// It reconnects while the device is at work, and is then switched off. The repeat of its fencing has no grace period.
 model RemoteFencedAgain of RemoteRules {
-  nodes satellite: 1 of Outposts { Outpost { room: 2, members: members } }
-  nodes room: 1 of Rooms { outside: satellite }
-  nodes members: 2 of Adopting {
-    RoomPort { room: 2, quorum: 2, slow: true },
-    Controller { initial: withSatellite(2) },
-    Console { base: withSatellite(2) }
-  }
+  nodes members { RoomPort { slow: true } }
   world {
     gone after Dark
     schedule {

@@ -36,13 +36,7 @@ model RemoteRules {
 
 /// Its parent dies, or is cut off and fenced.
 model RemoteOrphaned of RemoteRules {
-  nodes satellite: 1 of Outposts { Outpost { room: 2, members: members } }
-  nodes room: 1 of Rooms { outside: satellite }
-  nodes members: 3 of Adopting {
-    RoomPort { room: 2, quorum: 2 },
-    Controller { initial: withSatellite(3) },
-    Console { base: withSatellite(3) }
-  }
+  nodes members: 3 { Controller { initial: withSatellite(3) }, Console { base: withSatellite(3) } }
   world {
     gone after Dark
     operator Kill at 3 <= 1
@@ -67,13 +61,7 @@ model RemoteLoss of RemoteRules {
 
 /// It is out of reach when a member dies, whose resource is banned from it.
 model RemoteUnrelated of RemoteRules {
-  nodes satellite: 1 of Outposts { Outpost { room: 2, members: members } }
-  nodes room: 1 of Rooms { outside: satellite }
-  nodes members: 3 of Adopting {
-    RoomPort { room: 2, quorum: 2 },
-    Controller { initial: besideSatellite(3) },
-    Console { base: besideSatellite(3) }
-  }
+  nodes members: 3 { Controller { initial: besideSatellite(3) }, Console { base: besideSatellite(3) } }
   world {
     gone after Dark
     operator Isolate at satellite <= 1
@@ -112,13 +100,7 @@ model RemoteLeaves of RemoteRules {
 
 /// It is fenced and boots, possibly before the device has answered.
 model RemoteReturns of RemoteRules {
-  nodes satellite: 1 of Outposts { Outpost { room: 2, members: members } }
-  nodes room: 1 of Rooms { outside: satellite }
-  nodes members: 2 of Adopting {
-    RoomPort { room: 2, quorum: 2, slow: true },
-    Controller { initial: withSatellite(2) },
-    Console { base: withSatellite(2) }
-  }
+  nodes members { RoomPort { slow: true } }
   world {
     gone after Dark
     restarts

@@ -6,7 +6,6 @@ use models/conf: Conf, Uniqueness, Voting
 
 /// A plain majority keeps its promise all the same.
 model Majority3GivenUp of Conf {
-  nodes 3 of Voting { votes: { n: 1 for n in nodes } }
   world {
     views Regular, Multicast, Deliver, any order
     partitions <= 2
@@ -18,7 +17,7 @@ model Majority3GivenUp of Conf {
 
 /// wait_for_all: a ring that is given up leaves one member quorate and the other waiting, in one view.
 model WaitsApart of Conf {
-  nodes 3 of Voting { votes: { n: 1 for n in nodes }, waitForAll: Some(true) }
+  nodes { waitForAll: Some(true) }
   world {
     views Regular, Multicast, Deliver, any order
     partitions <= 1
@@ -30,7 +29,7 @@ model WaitsApart of Conf {
 
 /// A member may speak when it has heard others already: a plain majority does not care.
 model Majority3InTurn of Conf {
-  nodes 3 of Voting { votes: { n: 1 for n in nodes }, speaking: InTurn }
+  nodes { speaking: InTurn }
   world {
     views Regular, Multicast, Deliver, any order, turns Speak
     partitions <= 2
@@ -42,7 +41,7 @@ model Majority3InTurn of Conf {
 /// Of three nodes with last_man_standing nobody goes on alone: a window is that of a majority, and who is alone when it ends does
 /// not act.
 model LastOfThree of Uniqueness {
-  nodes 3 of Voting { votes: { n: 1 for n in nodes }, lastManStanding: true, speaking: InTurn }
+  nodes { lastManStanding: true, speaking: InTurn }
   world {
     views Regular, Multicast, Deliver, any order, turns Speak
     partitions <= 2

@@ -210,12 +210,8 @@ model SatellitesStrange of SatelliteFleetRules {
 
 /// From the very start, with one claim at a time: both satellites are bound, and not the one that has the parent's id.
 model SatellitesAdmitted of SatelliteFleetRules {
-  nodes parents: 1 of SteeredParents {
-    OrderPort { order: 4, quorum: 1 },
-    Parent { satellites: { 1: [], 2: [], 3: [] }, window: 1 }
-  }
-  nodes satellites: 2 of MemberSatellites
-  nodes order: 1 of Orders { all: { 1 } }
+  nodes parents: 1 { OrderPort { order: 4 }, Parent { satellites: { 1: [], 2: [], 3: [] } } }
+  nodes order { all: { 1 } }
   begins adopted: true
   always disjoint: forall p in parents: not keys(p.sessions) meets p.Parent.members
   always eventually admitted: forall s in satellites: s.own != {}

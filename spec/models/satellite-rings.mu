@@ -5,12 +5,9 @@ use models/satellite: Bonds, Forwarded, Beyond
 
 /// The only parent loses its state, and its next ring is earlier than the satellite's bond.
 model SatellitesAmnesia of SatelliteRules {
-  nodes parents: 1 of ModelParents {
-    OrderPort { order: 3, quorum: 1, rejoins: true },
-    Parent { satellites: { 2: [] } }
-  }
-  nodes satellites: 1 of ModelSatellites
-  nodes order: 1 of Orders { all: { 1 }, before: 4, forgets: true }
+  nodes parents: 1 { OrderPort { order: 3, quorum: 1, rejoins: true }, Parent { satellites: { 2: [] } } }
+  nodes satellites: 1
+  nodes order { all: { 1 }, before: 4, forgets: true }
   world {
     crashes <= 0
     reboots <= 1
@@ -60,9 +57,9 @@ model SatellitesAmnesiaCut of SatellitesAmnesia {
 
 /// Two parents, each with quorum alone, as with `two_node`. They part, and one of them dies.
 model SatellitesRivals of SatelliteRules {
-  nodes parents: 2 of ModelParents { OrderPort { order: 4, quorum: 1 }, Parent { satellites: { 3: [1] } } }
-  nodes satellites: 1 of ModelSatellites
-  nodes order: 1 of Orders { all: { 1, 2 } }
+  nodes parents: 2 { OrderPort { order: 4, quorum: 1 }, Parent { satellites: { 3: [1] } } }
+  nodes satellites: 1
+  nodes order { all: { 1, 2 } }
   world {
     crashes <= 1
     operator Speak at { 3 } <= 0
@@ -92,9 +89,7 @@ model SatellitesReunited of SatellitesRivals {
 
 /// Neither of two parents has quorum alone, and a process on one of them speaks while they are apart.
 model SatellitesLapse of SatellitesReunited {
-  nodes parents: 2 of ModelParents { OrderPort { order: 4, quorum: 2 }, Parent { satellites: { 3: [1] } } }
-  nodes satellites: 1 of ModelSatellites
-  nodes order: 1 of Orders { all: { 1, 2 } }
+  nodes parents { OrderPort { quorum: 2 } }
   world {
     operator Speak at { 2 } <= 3
   }

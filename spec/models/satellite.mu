@@ -332,12 +332,7 @@ model SatellitesAdopted of Satellites32 {
 
 /// Parents remember one thing: what is missing is told.
 model SatellitesForget of Satellites32 {
-  nodes parents: 3 of ModelParents {
-    OrderPort { order: 6, quorum: 2 },
-    Parent { satellites: { 4: [1], 5: [2] }, history: 1 }
-  }
-  nodes satellites: 2 of ModelSatellites
-  nodes order: 1 of Orders { all: { 1, 2, 3 } }
+  nodes parents { Parent { history: 1 } }
   world {
     crashes <= 0
     operator Speak at { 4 } <= 2
@@ -350,9 +345,8 @@ model SatellitesForget of Satellites32 {
 
 /// A process on a parent speaks while its ring comes and goes.
 model SatellitesHear of SatellitesPart {
-  nodes parents: 3 of ModelParents { OrderPort { order: 5, quorum: 2 }, Parent { satellites: { 4: [1] } } }
-  nodes satellites: 1 of ModelSatellites
-  nodes order: 1 of Orders { all: { 1, 2, 3 } }
+  nodes parents { OrderPort { order: 5 }, Parent { satellites: { 4: [1] } } }
+  nodes satellites: 1
   world {
     operator Speak at { 2 } <= 2
     operator Part(alone in { 1, 2, 3 }) at order <= 1
@@ -364,12 +358,8 @@ model SatellitesHear of SatellitesPart {
 
 /// The same over two rings in a row, with two parents of which the second has quorum alone.
 model SatellitesHearTwice of SatellitesHear {
-  nodes parents: 2 of ModelParents {
-    OrderPort { order: 4, quorum: 2, heavy: { 2 } },
-    Parent { satellites: { 3: [1] } }
-  }
-  nodes satellites: 1 of ModelSatellites
-  nodes order: 1 of Orders { all: { 1, 2 } }
+  nodes parents: 2 { OrderPort { order: 4, heavy: { 2 } }, Parent { satellites: { 3: [1] } } }
+  nodes order { all: { 1, 2 } }
   world {
     operator Part(alone in { 1 }) at order <= 1
     operator Reunite at order <= 1
@@ -391,12 +381,8 @@ model SatellitesTwice of SatellitesPart {
 
 /// All parents restart, and know nothing: what a satellite says again is not delivered again, and it is heard from then on.
 model SatellitesRestart of SatelliteRules {
-  nodes parents: 1 of ModelParents {
-    OrderPort { order: 4, quorum: 1, rejoins: true },
-    Parent { satellites: { 2: [], 3: [] } }
-  }
-  nodes satellites: 2 of ModelSatellites
-  nodes order: 1 of Orders { all: { 1 } }
+  nodes parents: 1 { OrderPort { order: 4, quorum: 1, rejoins: true }, Parent { satellites: { 2: [], 3: [] } } }
+  nodes order { all: { 1 } }
   world {
     crashes <= 0
     reboots <= 1

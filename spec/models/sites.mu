@@ -248,7 +248,7 @@ model SitesKill {
 }
 /// It is paused for any time.
 model SitesPause of SitesKill {
-  nodes first: 1 { TicketWriter { nodeRefresh: 3s, retry: 2s }, CibWriter { timeout: 30s } }
+  nodes first { TicketWriter { retry: 2s, nodeRefresh: 3s }, CibWriter { timeout: 30s } }
   world {
     schedule {
       pause 1
@@ -260,7 +260,7 @@ model SitesPause of SitesKill {
 }
 /// It gets SIGTERM, and the stop may outlast `expire` and `acquire-after` together.
 model SitesShutdown of SitesKill {
-  nodes here: 1 { stop: 8s }
+  nodes here { stop: 8s }
   world {
     gone after ProcessEnds
     schedule {
@@ -271,7 +271,7 @@ model SitesShutdown of SitesKill {
 }
 /// The ticket is revoked, and granted to the other site with `--immediate`.
 model SitesRevoke of SitesKill {
-  nodes here: 1 { stop: 8s }
+  nodes here { stop: 8s }
   world {
     schedule {
       run RevokeTicket at 1
@@ -283,7 +283,7 @@ model SitesRevoke of SitesKill {
 }
 /// The same while CIB writes fail: the cluster's daemon is dead for any time, and its service runs on.
 model SitesWriteFails of SitesRevoke {
-  nodes here: 1 { stop: 1s }
+  nodes here { stop: 1s }
   world {
     schedule {
       crash 4
@@ -328,7 +328,7 @@ model SitesRegroup of SitesKill {
 }
 /// The same, and the owner's member loses its state folder.
 model SitesOwnerWiped of SitesKill {
-  nodes first: 1 { Ticket { volatile: true } }
+  nodes first { Ticket { volatile: true } }
   world {
     schedule {
       cut 1 to 2
@@ -342,7 +342,7 @@ model SitesOwnerWiped of SitesKill {
 }
 /// The arbitrator loses its state folder while the sites do not reach each other.
 model SitesArbitratorWiped of SitesKill {
-  nodes arbitrator: 1 { volatile: true }
+  nodes arbitrator { volatile: true }
   world {
     schedule {
       cut 1 to 2
@@ -355,7 +355,7 @@ model SitesArbitratorWiped of SitesKill {
 }
 /// The other site's member loses its state folder, and nobody else knows the lease.
 model SitesFollowerWiped of SitesKill {
-  nodes second: 1 { Ticket { volatile: true } }
+  nodes second { Ticket { volatile: true } }
   world {
     schedule {
       cut 1 to 3
@@ -369,12 +369,12 @@ model SitesFollowerWiped of SitesKill {
 }
 /// A stop may outlast `acquire-after`: a site that is cut off cannot ask for more time.
 model SitesSlowStop of SitesCut {
-  nodes here: 1 { stop: 8s }
+  nodes here { stop: 8s }
   expect violated once in 27 steps
 }
 /// `loss-policy=fence` covers that.
 model SitesSlowStopFenced of SitesCut {
-  nodes here: 1 { stop: 8s, fences: true }
+  nodes here { stop: 8s, fences: true }
   world {
     gone after ProcessEnds
     schedule {
@@ -395,7 +395,7 @@ model SitesOrphaned of SitesKill {
 }
 /// Any two faults, in any order.
 model SitesTwoFaults of SitesKill {
-  nodes arbitrator: 1 { volatile: true }
+  nodes arbitrator { volatile: true }
   world {
     schedule {}
     cuts <= 1

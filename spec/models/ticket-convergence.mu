@@ -45,22 +45,7 @@ model ConvergenceRules {
 
 /// Sites that know of no owner keep asking, as daemons do.
 model InquiryRules of ConvergenceRules {
-  nodes members: 3 of GrantedOnce {
-    Ticket {
-      sites: { 1, 2 },
-      arbitrators: { 3 },
-      expire: 3s,
-      renewalFreq: 2s,
-      timeout: 1s,
-      retries: 0,
-      acquireAfter: 1s,
-      keeps: Registry,
-      drift: 1_000_000,
-      rounds: 2,
-      inquires: true
-    },
-    FirstGrant { at: Some(1) }
-  }
+  nodes members { Ticket { inquires: true } }
 }
 
 /// The other site is down during a revoke, and the ticket is granted again after its return.

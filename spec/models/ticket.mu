@@ -81,86 +81,20 @@ model TicketLostUpdate {
 }
 /// Sites that wait with `acquire-after` make it rarer. Here the heartbeat overtakes the update before it.
 model TicketWaits of TicketLostUpdate {
-  nodes first: 1 of Granted {
-    Ticket {
-      sites: { 1, 2 },
-      arbitrators: { 3 },
-      expire: 4s,
-      renewalFreq: 2s,
-      timeout: 1s,
-      retries: 0,
-      acquireAfter: 2s
-    }
-  }
-  nodes others: 2 of Tickets {
-    sites: { 1, 2 },
-    arbitrators: { 3 },
-    expire: 4s,
-    renewalFreq: 2s,
-    timeout: 1s,
-    retries: 0,
-    acquireAfter: 2s
-  }
+  nodes first { Ticket { acquireAfter: 2s } }
+  nodes others { acquireAfter: 2s }
   expect violated oneOwner in 31 steps
 }
 /// The same world; a promise that is kept.
 model TicketRegistry of TicketLostUpdate {
-  nodes first: 1 of Granted {
-    Ticket {
-      sites: { 1, 2 },
-      arbitrators: { 3 },
-      expire: 4s,
-      renewalFreq: 2s,
-      timeout: 1s,
-      retries: 0,
-      acquireAfter: 1s,
-      keeps: Registry,
-      drift: 1_000,
-      rounds: 2
-    }
-  }
-  nodes others: 2 of Tickets {
-    sites: { 1, 2 },
-    arbitrators: { 3 },
-    expire: 4s,
-    renewalFreq: 2s,
-    timeout: 1s,
-    retries: 0,
-    acquireAfter: 1s,
-    keeps: Registry,
-    drift: 1_000,
-    rounds: 2
-  }
+  nodes first { Ticket { acquireAfter: 1s, keeps: Registry, drift: 1_000, rounds: 2 } }
+  nodes others { acquireAfter: 1s, keeps: Registry, drift: 1_000, rounds: 2 }
   expect holds, distinct 356_982
 }
 /// A member dies and is back at once. Renewals are few, so that much depends on each.
 model TicketRegistryReboot of TicketRegistry {
-  nodes first: 1 of Granted {
-    Ticket {
-      sites: { 1, 2 },
-      arbitrators: { 3 },
-      expire: 5s,
-      renewalFreq: 3s,
-      timeout: 1s,
-      retries: 0,
-      acquireAfter: 1s,
-      keeps: Registry,
-      drift: 1_000,
-      rounds: 2
-    }
-  }
-  nodes others: 2 of Tickets {
-    sites: { 1, 2 },
-    arbitrators: { 3 },
-    expire: 5s,
-    renewalFreq: 3s,
-    timeout: 1s,
-    retries: 0,
-    acquireAfter: 1s,
-    keeps: Registry,
-    drift: 1_000,
-    rounds: 2
-  }
+  nodes first { Ticket { expire: 5s, renewalFreq: 3s } }
+  nodes others { expire: 5s, renewalFreq: 3s }
   world {
     partitions <= 0
     reboots <= 1
@@ -173,34 +107,8 @@ model TicketRegistryReboot of TicketRegistry {
 }
 /// Clocks that gain or lose up to a quarter. Timers that are as short as a tick may fire at once here, so those of elections are longer.
 model TicketRegistryDrift of TicketRegistry {
-  nodes first: 1 of Granted {
-    Ticket {
-      sites: { 1, 2 },
-      arbitrators: { 3 },
-      expire: 4s,
-      renewalFreq: 1s,
-      timeout: 9s,
-      retries: 0,
-      acquireAfter: 1s,
-      keeps: Registry,
-      recheck: 2s,
-      drift: 4,
-      rounds: 9
-    }
-  }
-  nodes others: 2 of Tickets {
-    sites: { 1, 2 },
-    arbitrators: { 3 },
-    expire: 4s,
-    renewalFreq: 1s,
-    timeout: 2s,
-    retries: 0,
-    acquireAfter: 1s,
-    keeps: Registry,
-    recheck: 2s,
-    drift: 4,
-    rounds: 9
-  }
+  nodes first { Ticket { renewalFreq: 1s, timeout: 9s, recheck: 2s, drift: 4, rounds: 9 } }
+  nodes others { renewalFreq: 1s, timeout: 2s, recheck: 2s, drift: 4, rounds: 9 }
   world {
     partitions <= 0
     clocks timed, tick 1s, drift 1 in 4
@@ -213,33 +121,7 @@ model TicketRegistryDrift of TicketRegistry {
 }
 /// Clocks that are worse than stated.
 model TicketRegistryLoose of TicketRegistryDrift {
-  nodes first: 1 of Granted {
-    Ticket {
-      sites: { 1, 2 },
-      arbitrators: { 3 },
-      expire: 4s,
-      renewalFreq: 1s,
-      timeout: 9s,
-      retries: 0,
-      acquireAfter: 1s,
-      keeps: Registry,
-      recheck: 2s,
-      drift: 1_000,
-      rounds: 9
-    }
-  }
-  nodes others: 2 of Tickets {
-    sites: { 1, 2 },
-    arbitrators: { 3 },
-    expire: 4s,
-    renewalFreq: 1s,
-    timeout: 2s,
-    retries: 0,
-    acquireAfter: 1s,
-    keeps: Registry,
-    recheck: 2s,
-    drift: 1_000,
-    rounds: 9
-  }
+  nodes first { Ticket { drift: 1_000 } }
+  nodes others { drift: 1_000 }
   expect violated oneOwner in 12 steps
 }

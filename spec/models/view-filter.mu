@@ -430,7 +430,7 @@ model Views3Survivors of Views3 {
 }
 /// Both of two nodes die: who comes back with the same view has missed something all the same.
 model Views2Survivors of Views3Survivors {
-  nodes 2 of Surviving { Rings { enough: 2 }, ViewFilter { enabled: true, present: false } }
+  nodes 2
   world {
     crashes <= 2
     operator Reset at { 2 } <= 0
@@ -463,7 +463,7 @@ model Views2Of3 {
 
 /// Four nodes fall in two halves: neither has quorum, and when they meet again nobody can tell who is right.
 model Views4 of Views3 {
-  nodes 4 of Filtered { Rings { enough: 3 }, ViewFilter { enabled: true } }
+  nodes 4 { Rings { enough: 3 } }
   world { partitions <= 1  crashes <= 0 }
   sometimes nobodyKnows: exists n in nodes: n.phase == Blocked and n.reason == SeveralDirty
   expect holds, distinct 419
@@ -486,7 +486,7 @@ model Views4Named of Views4 {
 
 /// Two nodes that each have quorum alone: the side whose fencing succeeds goes on.
 model Pair of Views3 {
-  nodes 2 of Filtered { Rings { enough: 1, all: 2 }, ViewFilter { enabled: true, uniqueQuorum: false } }
+  nodes 2 { Rings { enough: 1, all: 2 }, ViewFilter { uniqueQuorum: false } }
   world {
     partitions <= 1
     operator Name(winner in { 1 }) at { 1 } <= 1

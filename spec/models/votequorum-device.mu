@@ -7,15 +7,10 @@ fn casts(n: VotingWithDevice): bool = DeviceCastsVote in n.known[n.id].flags
 
 /// One vote, as the algorithm ffsplit has it: of two halves the one with the arbiter goes on.
 model Device4 of DeviceConf {
-  nodes members: 4 of VotingWithDevice {
+  nodes members: 4 {
     DeviceClient { arbiter: 5 },
-    Votequorum {
-      votes: { n: 1 for n in members },
-      device: Some(Device(votes: Some(1), timeout: 10s, syncTimeout: 30s)),
-      steadyDevice: true
-    }
+    Votequorum { device: Some(Device(votes: Some(1), timeout: 10s, syncTimeout: 30s)) }
   }
-  nodes arbiter: 1 of Arbiters
   world {
     partitions <= 1
     crashes <= 0
@@ -59,45 +54,25 @@ model DeviceUnreached of DeviceLast3 {
 }
 /// wait_for_all waits for the device, too.
 model DeviceWaits of DeviceLast3 {
-  nodes members: 2 of VotingWithDevice {
+  nodes members: 2 {
     DeviceClient { arbiter: 3 },
-    Votequorum {
-      votes: { n: 1 for n in members },
-      waitForAll: Some(true),
-      device: Some(Device(votes: Some(1), timeout: 10s, syncTimeout: 30s)),
-      steadyDevice: true
-    }
+    Votequorum { waitForAll: Some(true), device: Some(Device(votes: Some(1), timeout: 10s, syncTimeout: 30s)) }
   }
-  nodes arbiter: 1 of Arbiters
   world { partitions <= 0  crashes <= 0 }
   expect violated wholeWithoutDevice
 }
 /// A device with more votes than all nodes together: without it nobody acts.
 model DeviceHeavy of DeviceLast3 {
-  nodes members: 3 of VotingWithDevice {
-    DeviceClient { arbiter: 4 },
-    Votequorum {
-      votes: { n: 1 for n in members },
-      device: Some(Device(votes: Some(4), timeout: 10s, syncTimeout: 30s)),
-      steadyDevice: true
-    }
-  }
-  nodes arbiter: 1 of Arbiters
+  nodes members { Votequorum { device: Some(Device(votes: Some(4), timeout: 10s, syncTimeout: 30s)) } }
   world { partitions <= 0  crashes <= 0 }
   expect violated wholeWithoutDevice
 }
 /// expected_votes that forget the nodes: half of them act without the device, half of them with it.
 model DeviceTooFewExpected of DeviceLast3 {
-  nodes members: 4 of VotingWithDevice {
+  nodes members: 4 {
     DeviceClient { arbiter: 5 },
-    Votequorum {
-      votes: { n: 1 for n in members },
-      expectedVotes: Some(3),
-      device: Some(Device(votes: Some(1), timeout: 10s, syncTimeout: 30s)),
-      steadyDevice: true
-    }
+    Votequorum { expectedVotes: Some(3), device: Some(Device(votes: Some(1), timeout: 10s, syncTimeout: 30s)) }
   }
-  nodes arbiter: 1 of Arbiters
   world { crashes <= 0 }
   expect violated oneQuorate
 }
@@ -105,15 +80,7 @@ model DeviceTooFewExpected of DeviceLast3 {
 /// An odd number of nodes with one vote of the device: corosync expects no votes of the device before all nodes have met, so that
 /// two of three act without it, and the third with it.
 model DeviceOdd of DeviceConf {
-  nodes members: 3 of VotingWithDevice {
-    DeviceClient { arbiter: 4 },
-    Votequorum {
-      votes: { n: 1 for n in members },
-      device: Some(Device(votes: Some(1), timeout: 10s, syncTimeout: 30s)),
-      steadyDevice: true
-    }
-  }
-  nodes arbiter: 1 of Arbiters
+  nodes members { Votequorum { device: Some(Device(votes: Some(1), timeout: 10s, syncTimeout: 30s)) } }
   world {
     partitions <= 1
     crashes <= 0
@@ -124,16 +91,10 @@ model DeviceOdd of DeviceConf {
 /// With wait_for_all the vote of the device then stands for a node that is not there: of four nodes three boot with the device,
 /// and act although nobody ever saw the fourth.
 model DeviceForAbsent of DeviceWaitingConf {
-  nodes members: 4 of VotingWithDevice {
+  nodes members: 4 {
     DeviceClient { arbiter: 5, all: 4 },
-    Votequorum {
-      votes: { n: 1 for n in members },
-      waitForAll: Some(true),
-      device: Some(Device(votes: Some(1), timeout: 10s, syncTimeout: 30s)),
-      steadyDevice: true
-    }
+    Votequorum { device: Some(Device(votes: Some(1), timeout: 10s, syncTimeout: 30s)) }
   }
-  nodes arbiter: 1 of Arbiters
   world { partitions <= 0 }
   expect violated waited in 4 steps
 }

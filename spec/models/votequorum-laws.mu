@@ -61,7 +61,6 @@ monitor Continuity {
 
 /// A plain majority keeps all of them.
 model Kept of Conf {
-  nodes 3 of Voting { votes: { n: 1 for n in nodes } }
   world { partitions <= 1  crashes <= 1 }
   monitors Formed, Steady, Announced, Continuity, QuorumOfItsRing
   always enough: forall n in alive: n.quorate and not n.syncing implies n.quorum <= votesHere(n)
@@ -71,7 +70,7 @@ model Kept of Conf {
 }
 /// So does one that waits for all, but that it waits for all again after a loss of quorum.
 model KeptWaiting of Kept {
-  nodes 3 of Voting { votes: { n: 1 for n in nodes }, waitForAll: Some(true) }
+  nodes { waitForAll: Some(true) }
   always quiet: no n in alive: n.waiting and n.quorate
   always majorityRecovers: forall n in alive: n.quorate implies size(n.known) + size(n.departed) == 3
   expect holds, distinct 352
@@ -79,7 +78,7 @@ model KeptWaiting of Kept {
 /// last_man_standing with wait_for_all lowers quorum, which is stated; after one split and one crash one partition acts, and
 /// views overlap.
 model KeptShrinking of Uniqueness {
-  nodes 3 of Voting { votes: { n: 1 for n in nodes }, waitForAll: Some(true), lastManStanding: true }
+  nodes { waitForAll: Some(true), lastManStanding: true }
   world { partitions <= 1  crashes <= 1 }
   monitors Formed, Announced, Continuity
   always quiet: no n in alive: n.waiting and n.quorate
@@ -95,13 +94,13 @@ model ShrinksApart of KeptShrinking {
 }
 /// A second split: those who stayed with the shrunk side carry its few expectations to the others.
 model ShrinksTwice of KeptShrinking {
-  nodes 4 of Voting { votes: { n: 1 for n in nodes }, waitForAll: Some(true), lastManStanding: true }
+  nodes 4
   world { partitions <= 2  crashes <= 0 }
   expect violated oneQuorate
 }
 /// A tie-breaker acts without the votes, for one split of the whole.
 model KeptTies of Uniqueness {
-  nodes 4 of Voting { votes: { n: 1 for n in nodes }, tieBreaker: Highest, waitForAll: Some(true) }
+  nodes 4 { tieBreaker: Highest, waitForAll: Some(true) }
   world { partitions <= 1  crashes <= 0 }
   monitors Formed, Continuity
   always enough:

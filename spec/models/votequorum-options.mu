@@ -23,7 +23,7 @@ model Together {
 
 /// allow_downscale: who leaves in good order is no longer expected, down to what is configured and no lower.
 model Downscale of Together {
-  nodes 3 of Voting { votes: { n: 1 for n in nodes }, expectedVotes: Some(2), allowDownscale: true }
+  nodes 3 { expectedVotes: Some(2), allowDownscale: true }
   world {
     crashes <= 1
     operator ShutDown at any node <= 2
@@ -43,23 +43,13 @@ model Departs of Downscale {
 }
 /// corosync 3.1 goes below.
 model DownscaleOfCorosync of Downscale {
-  nodes 3 of Voting {
-    votes: { n: 1 for n in nodes },
-    expectedVotes: Some(2),
-    allowDownscale: true,
-    promises: Corosync31
-  }
+  nodes { promises: Corosync31 }
   expect violated floor
 }
 
 /// Who hears that somebody leaves expects only those who are here, and that is soon all: it acts when enough are, and its view waits.
 model LeaverCounts of Conf {
-  nodes 5 of Voting {
-    votes: { n: 1 for n in nodes },
-    waitForAll: Some(true),
-    allowDownscale: true,
-    promises: Corosync31
-  }
+  nodes 5 { waitForAll: Some(true), allowDownscale: true, promises: Corosync31 }
   world {
     partitions <= 0
     crashes <= 0
@@ -70,13 +60,7 @@ model LeaverCounts of Conf {
 }
 /// With two_node as well a pair of four acts, and who comes next believes it and acts, alone in its view.
 model PairCounts of LeaverCounts {
-  nodes 4 of Voting {
-    votes: { n: 1 for n in nodes },
-    waitForAll: Some(true),
-    twoNode: true,
-    allowDownscale: true,
-    promises: Corosync31
-  }
+  nodes 4 { twoNode: true }
   expect violated agreed in 6 steps
 }
 
@@ -95,12 +79,7 @@ monitor Remembering {
 
 /// Too few votes are expected, and nodes that have seen more know better even after a reboot.
 model Tracking of Uniqueness {
-  nodes 2 of Voting {
-    votes: { 1: 2, 2: 1 },
-    expectedVotes: Some(2),
-    expectedVotesTracking: true,
-    waitForAll: Some(true)
-  }
+  nodes 2 { votes: { 1: 2, 2: 1 }, expectedVotes: Some(2), expectedVotesTracking: true, waitForAll: Some(true) }
   world { partitions <= 1  crashes <= 2 }
   monitors Formed, Remembering
   expect holds, distinct 145
@@ -117,13 +96,13 @@ model TrackingOfCorosync of Tracking {
 // ---------------------------------------------------------------- many votes
 
 model Heavy of Uniqueness {
-  nodes 2 of Voting { votes: { n: 300 for n in nodes } }
+  nodes 2 { votes: { n: 300 for n in nodes } }
   world { partitions <= 1  crashes <= 0 }
   expect holds, distinct 16
 }
 /// corosync keeps quorum in eight bits: 301 is 45.
 model HeavyOfCorosync of Heavy {
-  nodes 2 of Voting { votes: { n: 300 for n in nodes }, promises: Corosync31 }
+  nodes { promises: Corosync31 }
   expect violated oneQuorate
 }
 
@@ -131,7 +110,7 @@ model HeavyOfCorosync of Heavy {
 
 /// An operator may lower what is expected to what is here; after that it is no longer anybody's promise.
 model Lowered of Uniqueness {
-  nodes 3 of Voting { votes: { 1: 2, 2: 1, 3: 1 } }
+  nodes { votes: { 1: 2, 2: 1, 3: 1 } }
   world {
     partitions <= 2
     crashes <= 0
@@ -146,7 +125,7 @@ monitor Refusing {
 }
 
 model TooFew of Uniqueness {
-  nodes 2 of Voting { votes: { n: 2 for n in nodes } }
+  nodes 2 { votes: { n: 2 for n in nodes } }
   world {
     partitions <= 1
     crashes <= 0
@@ -158,7 +137,6 @@ model TooFew of Uniqueness {
 /// Votes that grow while a part of the nodes is not there: it expects no more than before, and does not learn better from
 /// those who are not quorate.
 model Revoted of Uniqueness {
-  nodes 3 of Voting { votes: { n: 1 for n in nodes } }
   world {
     partitions <= 1
     crashes <= 0
@@ -169,7 +147,7 @@ model Revoted of Uniqueness {
 }
 /// Where all are there, or told of it later, they apply the change in one order and agree.
 model RevotedTogether of Together {
-  nodes 3 of Voting { votes: { n: 1 for n in nodes } }
+  nodes 3
   world {
     operator SetNodeVotes(node in { 1 }, votes in { 0, 2 }) at any node <= 2
   }
@@ -180,7 +158,7 @@ model RevotedTogether of Together {
 }
 /// Nobody waits any more, but a majority is needed all the same.
 model Cancelled of Uniqueness {
-  nodes 3 of Voting { votes: { n: 1 for n in nodes }, waitForAll: Some(true) }
+  nodes { waitForAll: Some(true) }
   world {
     partitions <= 1
     crashes <= 0
@@ -195,7 +173,7 @@ model Cancelled of Uniqueness {
 
 /// A third node makes a cluster of a pair; wait_for_all, which two_node brought, goes with it.
 model Grows of Together {
-  nodes 3 of Voting { votes: { 1: 1, 2: 1 }, twoNode: true }
+  nodes 3 { votes: { 1: 1, 2: 1 }, twoNode: true }
   world {
     crashes <= 1
     operator Reload(settings in {
@@ -207,7 +185,6 @@ model Grows of Together {
 }
 /// A reload that failed changes nothing.
 model ReloadFails of Together {
-  nodes 2 of Voting { votes: { n: 1 for n in nodes } }
   world {
     operator Reload(settings in {
       Settings(votes: { 1: 5, 2: 1 }, expectedVotes: None, twoNode: true, device: None)
@@ -218,7 +195,7 @@ model ReloadFails of Together {
 }
 /// A reload does not begin to wait for all anew.
 model ReloadWaits of Together {
-  nodes 3 of Voting { votes: { n: 1 for n in nodes }, waitForAll: Some(true) }
+  nodes 3 { waitForAll: Some(true) }
   world {
     crashes <= 1
     operator Reload(settings in {
@@ -230,7 +207,7 @@ model ReloadWaits of Together {
 }
 /// A tie-breaker that was off in an odd cluster is on when the cluster is even.
 model Evens of Uniqueness {
-  nodes 2 of Voting { votes: { 1: 1 }, tieBreaker: Lowest }
+  nodes 2 { votes: { 1: 1 }, tieBreaker: Lowest }
   world {
     partitions <= 1
     crashes <= 0
@@ -258,7 +235,7 @@ model Evens of Uniqueness {
 
 /// two_node gives way to a tie-breaker.
 model PairTieBreaker of Uniqueness {
-  nodes 2 of Voting { votes: { n: 1 for n in nodes }, twoNode: true, tieBreaker: Lowest }
+  nodes 2 { twoNode: true, tieBreaker: Lowest }
   world { partitions <= 1  crashes <= 0 }
   expect holds, distinct 17
 }
@@ -313,15 +290,7 @@ model DeviceTwice of Device2 {
 }
 /// master_wins: the device's vote is all it takes, and only its vote.
 model MasterWins of Device2 {
-  nodes 2 of Advised {
-    Sync { services: { 5 } },
-    Votequorum {
-      votes: { n: 2 for n in nodes },
-      expectedVotes: Some(10),
-      device: Some(Device(votes: Some(1), timeout: 10s, syncTimeout: 30s)),
-      speaking: Synchronised
-    }
-  }
+  nodes { Votequorum { votes: { n: 2 for n in nodes }, expectedVotes: Some(10) } }
   world {
     operator PollDevice(name in { "q" }, castsVote in { true, false }, ring in { Ring(rep: 1, seq: 0) }) at any node
     operator SetMasterWins(name in { "q" }, allowed in { true }) at any node
@@ -341,7 +310,7 @@ model MasterWins of Device2 {
 
 /// What comes from the network may be from anybody.
 model Strangers of Together {
-  nodes 1 of Voting { votes: { 1: 1 } }
+  nodes 1 { votes: { 1: 1 } }
   world {
     operator Deliver(payload in {
       NodeInfo(about: None, votes: 1, expected: 0, flags: {}),
@@ -352,7 +321,7 @@ model Strangers of Together {
 }
 /// An inquorate node believes a quorate one about the votes of the device, too, when they are fewer than its own.
 model Believing of Together {
-  nodes 1 of Voting {
+  nodes 1 {
     votes: { 1: 1 },
     expectedVotes: Some(10),
     device: Some(Device(votes: Some(5), timeout: 10s, syncTimeout: 30s))

@@ -12,25 +12,25 @@ model Nodes3 {
   sometimes acts: exists n in alive: n.quorate
 }
 model Nodes2 of Nodes3 {
-  nodes 2 of Voting { votes: { n: 1 for n in nodes } }
+  nodes 2
 }
 
 model Nodes4 of Nodes3 {
-  nodes 4 of Voting { votes: { n: 1 for n in nodes } }
+  nodes 4
 }
 
 model Nodes5 of Nodes3 {
-  nodes 5 of Voting { votes: { n: 1 for n in nodes } }
+  nodes 5
 }
 
 model Nodes6 of Nodes3 {
-  nodes 6 of Voting { votes: { n: 1 for n in nodes } }
+  nodes 6
 }
 
 model Nodes7 of Nodes3 {
-  nodes 7 of Voting { votes: { n: 1 for n in nodes } }
+  nodes 7
 }
 
 model Nodes8 of Nodes3 {
-  nodes 8 of Voting { votes: { n: 1 for n in nodes } }
+  nodes 8
 }

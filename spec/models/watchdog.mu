@@ -203,7 +203,7 @@ model WatchdogSpares of WatchdogRules {
 
 /// The latest possible reset: the daemon stalls before its last write, and dies just before the device would act.
 model WatchdogLate of WatchdogSplit {
-  nodes target: 1 { Watchdog { device: 5s, lease: 2s }, WatchdogChip { takes: 5s } }
+  nodes target { Watchdog { device: 5s }, WatchdogChip { takes: 5s } }
   world {
     partitions <= 0
     schedule {
@@ -263,36 +263,36 @@ model WatchdogCondemned of WatchdogSplit {
 
 /// Every partition has quorum, as after `muster quorum --expected 1`.
 model WatchdogForcedQuorum of WatchdogSplit {
-  nodes target: 1 { WatchdogPeers { all: nodes, quorum: 1 } }
-  nodes others: 2 { WatchdogPeers { all: nodes, quorum: 1 } }
+  nodes target { WatchdogPeers { quorum: 1 } }
+  nodes others { WatchdogPeers { quorum: 1 } }
   expect holds, distinct 116
 }
 
 /// With `two_node`, and with too short a `stonith-watchdog-timeout`, no node is reset or counted on.
 model WatchdogPair of WatchdogRules {
-  nodes target: 1 { WatchdogPeers { all: nodes, quorum: 1 } }
-  nodes others: 1 { WatchdogPeers { all: nodes, quorum: 1 } }
+  nodes target { WatchdogPeers { quorum: 1 } }
+  nodes others: 1 { WatchdogPeers { quorum: 1 } }
   always unused: 1.Watchdog.phase == Disarmed and no n in others: n.believes
   expect holds, distinct 9
 }
 model WatchdogUnfit of WatchdogPair {
-  nodes target: 1 { WatchdogPeers { all: nodes, timeout: 8_000 } }
-  nodes others: 2 { WatchdogPeers { all: nodes, timeout: 8_000 } }
+  nodes target { WatchdogPeers { timeout: 8_000 } }
+  nodes others: 2 { WatchdogPeers { timeout: 8_000 } }
   expect holds, distinct 15
 }
 
 // ---------------------------------------------------------------- without one of the assumptions
 
 model WatchdogDrifting of WatchdogLate {
-  nodes others: 2 { WatchdogPeers { all: nodes, drift: 10 } }
+  nodes others { WatchdogPeers { drift: 10 } }
   expect violated wasReset
 }
 model WatchdogSlowDevice of WatchdogSplit {
-  nodes target: 1 { WatchdogChip { takes: 10s } }
+  nodes target { WatchdogChip { takes: 10s } }
   expect violated wasReset
 }
 model WatchdogStopsOnClose of WatchdogLate {
-  nodes target: 1 { WatchdogChip { takes: 5s, magicClose: false } }
+  nodes target { WatchdogChip { magicClose: false } }
   expect violated wasReset
 }
 /// A restarted daemon that opened the device would be such a program.

@@ -76,7 +76,6 @@ model LeasesLoose of Leases {
 }
 /// Equal terms: both end within one tick, in either order.
 model LeasesEqual of Leases {
-  nodes lender: 1 of Lending { term: 3s }
-  nodes borrowers: 2 of Borrowing { lender: 1, term: 3s }
+  nodes lender { term: 3s }
   expect violated alone in 13 steps
 }

@@ -75,7 +75,7 @@ model Raft3211 {
   expect holds, distinct 2_340_382
 }
 model Raft3300 of Raft3211 {
-  nodes 3 of Electing { peers: nodes, terms: 3 }
+  nodes { terms: 3 }
   world {
     links soup, lossy, duplicating <= 0
     reboots <= 0
@@ -84,6 +84,6 @@ model Raft3300 of Raft3211 {
 }
 /// Small enough for the unit tests.
 model Raft3100 of Raft3300 {
-  nodes 3 of Electing { peers: nodes, terms: 1 }
+  nodes { terms: 1 }
   expect holds, distinct 665
 }

@@ -61,7 +61,7 @@ model Snapshot2 {
   expect holds, distinct 377
 }
 model Snapshot3 of Snapshot2 {
-  nodes 3 of Banking { banks: nodes }
+  nodes 3
   expect holds, distinct 517_864
 }
 /// The algorithm needs the order: a coin and a marker that pass each other are counted twice, or not at all.

@@ -80,17 +80,14 @@ model TwoPhaseStalls of TwoPhaseDecides {
   expect violated decided
 }
 model TwoPhase5 of TwoPhase3 {
-  nodes manager: 1 of Managing { resources: resources }
-  nodes resources: 5 of Holding { manager: 1 }
+  nodes resources: 5
   expect holds, distinct 8_832
 }
 model TwoPhase7 of TwoPhase3 {
-  nodes manager: 1 of Managing { resources: resources }
-  nodes resources: 7 of Holding { manager: 1 }
+  nodes resources: 7
   expect holds, distinct 296_448
 }
 model TwoPhase8 of TwoPhase3 {
-  nodes manager: 1 of Managing { resources: resources }
-  nodes resources: 8 of Holding { manager: 1 }
+  nodes resources: 8
   expect holds, distinct 1_745_408
 }
