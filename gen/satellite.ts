@@ -27,8 +27,6 @@ export {
   UpShape,
   type Lost,
   LostShape,
-} from './satellite/satellite.ts'
-export {
   type Attached,
   AttachedShape,
   type Detached,
@@ -45,8 +43,12 @@ export {
   type SatelliteConfig,
   type SatellitePhase,
   type SatelliteState,
+  type Adopted,
+  AdoptedShape,
+  type Orphaned,
+  OrphanedShape,
+  changed,
 } from './satellite/satellite.ts'
-export { type Adopted, AdoptedShape, type Orphaned, OrphanedShape, changed } from './satellite/satellite.ts'
 export {
   type Session,
   SessionShape,

@@ -218,7 +218,7 @@ const { div, int, itemAt, max, min, mod, round, valueAt } = partialOps(file)
 
 /**
  * A connection to a satellite that this parent has claimed. `life` and `last` come from its `Welcome` (`life` is 0 until then). `debt`
- * holds its `Owes` until the `Welcome` arrives. (spec/satellite/parent.mu:59)
+ * holds its `Owes` until the `Welcome` arrives. (spec/satellite/parent.mu:57)
  */
 export type Session = Rec & {
   readonly bond: Place
@@ -673,7 +673,7 @@ function react(name: string, phase: ParentPhase): Reaction<ParentWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/parent.mu:224 */
+/** spec/satellite/parent.mu:222 */
 function onTransitional(x: ParentWork, { members: along }: Transitional): void {
   const { state } = x
   state.alike = x.wrote(167, size(state.alike) === 0 ? along : intersect(state.alike, along))
@@ -681,13 +681,13 @@ function onTransitional(x: ParentWork, { members: along }: Transitional): void {
   state.ending = x.wrote(169, true)
 }
 
-/** spec/satellite/parent.mu:229 */
+/** spec/satellite/parent.mu:227 */
 function onStraggling(x: ParentWork, { now }: Straggling): void {
   const { state } = x
   state.straggling = x.wrote(170, now)
 }
 
-/** spec/satellite/parent.mu:230 */
+/** spec/satellite/parent.mu:228 */
 function onRegular(x: ParentWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   state.ring = x.wrote(171, installed)
@@ -701,7 +701,7 @@ function onRegular(x: ParentWork, { ring: installed, members: all }: Regular): v
 
 /**
  * The report follows the synchronisation of services, so that votequorum has decided for this ring.
- * (spec/satellite/parent.mu:257)
+ * (spec/satellite/parent.mu:255)
  */
 function onSyncDone(x: ParentWork, { ring: done2 }: SyncDone): void {
   const { state } = x
@@ -710,7 +710,7 @@ function onSyncDone(x: ParentWork, { ring: done2 }: SyncDone): void {
   report(x)
 }
 
-/** spec/satellite/parent.mu:278 */
+/** spec/satellite/parent.mu:276 */
 function onQuorumChanged(x: ParentWork, { quorate: now }: QuorumChanged): void {
   const { state } = x
   if (!x.asked(179, now !== state.quorate)) return x.refuse(179) // it is as it was
@@ -720,11 +720,11 @@ function onQuorumChanged(x: ParentWork, { quorate: now }: QuorumChanged): void {
   }
 }
 
-/** spec/satellite/parent.mu:284 */
+/** spec/satellite/parent.mu:282 */
 function onToldInWaiting(x: ParentWork, { word, from: from2 }: Told): void {
   const { state } = x
   if (!x.asked(182, !uneven(x))) return x.refuse(182) // of an earlier ring
-  state.index = x.wrote(183, int(state.index + 1, '286:14'))
+  state.index = x.wrote(183, int(state.index + 1, '284:14'))
   if (word.kind === 'Brings') {
     const { ring: theirs, round: since, stance } = word
     // of an earlier round, or not waited for
@@ -752,7 +752,7 @@ function onToldInWaiting(x: ParentWork, { word, from: from2 }: Told): void {
       }),
     )
     if (x.asked(190, complete)) {
-      settle(x, valueAt(state.reports, from2, '299:30'), state.incoming)
+      settle(x, valueAt(state.reports, from2, '297:30'), state.incoming)
     }
   } else if (word.kind === 'Standing') {
     const { ring: theirs3, report: report2 } = word
@@ -768,7 +768,7 @@ function onToldInWaiting(x: ParentWork, { word, from: from2 }: Told): void {
   }
 }
 
-/** spec/satellite/parent.mu:442 */
+/** spec/satellite/parent.mu:440 */
 function onGrace(x: ParentWork): void {
   const { state } = x
   for (const s of keysOf(state.known).items) {
@@ -781,11 +781,11 @@ function onGrace(x: ParentWork): void {
   lapse(x)
 }
 
-/** spec/satellite/parent.mu:449 */
+/** spec/satellite/parent.mu:447 */
 function onToldInIdle(x: ParentWork, { word, from: from2 }: Told): void {
   const { state } = x
   if (!x.asked(193, !uneven(x))) return x.refuse(193) // of an earlier ring
-  state.index = x.wrote(194, int(state.index + 1, '451:14'))
+  state.index = x.wrote(194, int(state.index + 1, '449:14'))
   if (word.kind === 'HasQuorum') {
     const { quorate: now } = word
     hearQuorum(x, from2, now)
@@ -802,11 +802,11 @@ function onToldInIdle(x: ParentWork, { word, from: from2 }: Told): void {
   }
 }
 
-/** spec/satellite/parent.mu:481 */
+/** spec/satellite/parent.mu:479 */
 function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
   const { self, state } = x
   if (!x.asked(196, !uneven(x))) return x.refuse(196) // of an earlier ring
-  state.index = x.wrote(197, int(state.index + 1, '483:14'))
+  state.index = x.wrote(197, int(state.index + 1, '481:14'))
   state.at = x.wrote(198, here(x))
   matched: {
     if (word.kind === 'Says') {
@@ -839,8 +839,8 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
           put(
             state.known,
             s4,
-            alter(valueAt(state.known, s4, '491:9'), {
-              tried: union(valueAt(state.known, s4, '491:27').tried, setOf<NodeId>([from2])),
+            alter(valueAt(state.known, s4, '489:9'), {
+              tried: union(valueAt(state.known, s4, '489:27').tried, setOf<NodeId>([from2])),
             }),
           ),
         )
@@ -855,7 +855,7 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
         free(x, s5)
         state.known = x.wrote(
           204,
-          put(state.known, s5, alter(valueAt(state.known, s5, '497:21'), { tried: state.members, gone: true })),
+          put(state.known, s5, alter(valueAt(state.known, s5, '495:21'), { tried: state.members, gone: true })),
         )
         x.emit(SatelliteLeft$({ kind: 'SatelliteLeft', satellite: s5 }))
         retryLater(x)
@@ -928,7 +928,7 @@ function onToldInActing(x: ParentWork, { word, from: from2 }: Told): void {
   }
 }
 
-/** spec/satellite/parent.mu:573 */
+/** spec/satellite/parent.mu:571 */
 function onStalled(x: ParentWork): void {
   const { state } = x
   state.pending = x.wrote(210, emptySet<NodeId>())
@@ -938,7 +938,7 @@ function onStalled(x: ParentWork): void {
 /**
  * Retries the next batch of absent satellites, round robin. The batch grows with the number that returned. In a `thorough` retry
  * every parent tries each satellite. If many are absent, only every fourth pass can be thorough; otherwise one parent tries each.
- * (spec/satellite/parent.mu:692)
+ * (spec/satellite/parent.mu:690)
  */
 function onAgain(x: ParentWork): void {
   const { config, state } = x
@@ -951,8 +951,8 @@ function onAgain(x: ParentWork): void {
   const most = Math.min(
     2000,
     int(
-      int(4 * state.found, '695:27') + int(config.retries * (thorough ? 1 : size(state.capacity)), '695:39'),
-      '695:27',
+      int(4 * state.found, '693:27') + int(config.retries * (thorough ? 1 : size(state.capacity)), '693:39'),
+      '693:27',
     ),
   )
   state.found = x.wrote(211, 0)
@@ -963,25 +963,25 @@ function onAgain(x: ParentWork): void {
   const ahead = new List<NodeId>(
     absent.items.filter(s2 => size(absent) <= most || state.cursor === null || s2 > (state.cursor ?? s2)),
   )
-  state.cursor = x.wrote(214, size(ahead) > most ? itemAt(ahead, int(most - 1, '701:53'), '701:47') : null)
+  state.cursor = x.wrote(214, size(ahead) > most ? itemAt(ahead, int(most - 1, '699:53'), '699:47') : null)
   if (x.asked(215, size(absent) > config.retries && state.cursor === null)) {
-    state.sweep = x.wrote(216, mod(int(state.sweep + 1, '702:69'), 4, '702:68'))
+    state.sweep = x.wrote(216, mod(int(state.sweep + 1, '700:69'), 4, '700:68'))
   }
   x.emit(Tell$({ kind: 'Tell', word: Retry$({ kind: 'Retry', satellites: toSet(take(ahead, most)), thorough }) }))
 }
 
-/** spec/satellite/parent.mu:717 */
+/** spec/satellite/parent.mu:715 */
 function onSatellitesReloadedInActing(x: ParentWork, { satellites }: SatellitesReloaded): void {
   reread(x, satellites)
   announce(x)
 }
 
-/** spec/satellite/parent.mu:721 */
+/** spec/satellite/parent.mu:719 */
 function onSatellitesReloadedInWaiting(x: ParentWork, { satellites }: SatellitesReloaded): void {
   reread(x, satellites)
 }
 
-/** spec/satellite/parent.mu:722 */
+/** spec/satellite/parent.mu:720 */
 function onSatellitesReloadedInIdle(x: ParentWork, { satellites }: SatellitesReloaded): void {
   const { config, state } = x
   reread(x, satellites)
@@ -990,14 +990,14 @@ function onSatellitesReloadedInIdle(x: ParentWork, { satellites }: SatellitesRel
   }
 }
 
-/** spec/satellite/parent.mu:765 */
+/** spec/satellite/parent.mu:763 */
 function onSteerSatellitesInActing(x: ParentWork, { request, steering }: SteerSatellites): void {
   const { state } = x
   state.requests = x.wrote(218, union(state.requests, setOf<number>([request])))
   x.emit(Tell$({ kind: 'Tell', word: Steers$({ kind: 'Steers', request, steering }) }))
 }
 
-/** spec/satellite/parent.mu:769 */
+/** spec/satellite/parent.mu:767 */
 function onSteerSatellitesInWaiting(x: ParentWork, { request }: SteerSatellites): void {
   x.emit(SatellitesSteered$({
     kind: 'SatellitesSteered',
@@ -1007,7 +1007,7 @@ function onSteerSatellitesInWaiting(x: ParentWork, { request }: SteerSatellites)
   }))
 }
 
-/** spec/satellite/parent.mu:772 */
+/** spec/satellite/parent.mu:770 */
 function onSteerSatellitesInIdle(x: ParentWork, { request }: SteerSatellites): void {
   x.emit(SatellitesSteered$({
     kind: 'SatellitesSteered',
@@ -1017,7 +1017,7 @@ function onSteerSatellitesInIdle(x: ParentWork, { request }: SteerSatellites): v
   }))
 }
 
-/** During the state exchange, group traffic is logged but not forwarded. (spec/satellite/parent.mu:849) */
+/** During the state exchange, group traffic is logged but not forwarded. (spec/satellite/parent.mu:847) */
 function onDeliverInWaiting(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   if (!x.asked(219, has(state.members, from2))) return x.refuse(219) // a satellite's: it was told in its place
@@ -1027,7 +1027,7 @@ function onDeliverInWaiting(x: ParentWork, { payload, from: from2 }: Deliver): v
     skip(x, payload, from2)
     return
   }
-  state.index = x.wrote(222, int(state.index + 1, '858:14'))
+  state.index = x.wrote(222, int(state.index + 1, '856:14'))
   if (!x.asked(223, isHeard(x, payload, from2))) return x.refuse(223) // no satellite is to hear it
   record(
     x,
@@ -1038,7 +1038,7 @@ function onDeliverInWaiting(x: ParentWork, { payload, from: from2 }: Deliver): v
   )
 }
 
-/** spec/satellite/parent.mu:862 */
+/** spec/satellite/parent.mu:860 */
 function onDeliverInActing(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   if (!x.asked(224, has(state.members, from2))) return x.refuse(224) // a satellite's: it was told in its place
@@ -1053,14 +1053,14 @@ function onDeliverInActing(x: ParentWork, { payload, from: from2 }: Deliver): vo
   }
 }
 
-/** Without quorum, group traffic is neither logged nor forwarded. (spec/satellite/parent.mu:875) */
+/** Without quorum, group traffic is neither logged nor forwarded. (spec/satellite/parent.mu:873) */
 function onDeliverInIdle(x: ParentWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   if (!x.asked(228, has(state.members, from2))) return x.refuse(228) // a satellite's: it was told in its place
   hearNode(x, payload, from2)
   if (!x.asked(229, carried(payload))) return x.refuse(229) // satellites do not hear of it
   if (x.asked(230, !uneven(x))) {
-    state.index = x.wrote(231, int(state.index + 1, '879:32'))
+    state.index = x.wrote(231, int(state.index + 1, '877:32'))
   }
   if (!x.asked(232, isHeard(x, payload, from2))) return x.refuse(232) // no satellite is to hear it
   lapse(x)
@@ -1068,7 +1068,7 @@ function onDeliverInIdle(x: ParentWork, { payload, from: from2 }: Deliver): void
 
 /**
  * Service 2 is CPG. Its synchronisation removes every process that no node lists, so each parent lists the satellites' processes
- * locally. (spec/satellite/parent.mu:911)
+ * locally. (spec/satellite/parent.mu:909)
  */
 function onTurn(x: ParentWork, { service }: Turn): void {
   const { state } = x
@@ -1082,7 +1082,7 @@ function onTurn(x: ParentWork, { service }: Turn): void {
 
 /**
  * At the end of that synchronisation, the members' lists replace their entries in the directory.
- * (spec/satellite/parent.mu:918)
+ * (spec/satellite/parent.mu:916)
  */
 function onActivate(x: ParentWork, { service }: Activate): void {
   const { state } = x
@@ -1092,16 +1092,16 @@ function onActivate(x: ParentWork, { service }: Activate): void {
   }
 }
 
-/** spec/satellite/parent.mu:1007 */
+/** spec/satellite/parent.mu:1005 */
 function onOwes(x: ParentWork, { debt }: Owes, peer: NodeId): void {
   const { state } = x
   // it is not being bound
   if (!x.asked(237, get(state.sessions, peer) !== null && !has(state.open, peer))) return x.refuse(237)
-  state.sessions = x.wrote(238, put(state.sessions, peer, alter(valueAt(state.sessions, peer, '1009:5'), { debt })))
+  state.sessions = x.wrote(238, put(state.sessions, peer, alter(valueAt(state.sessions, peer, '1007:5'), { debt })))
   state.stamping = x.wrote(239, union(state.stamping, setOf<NodeId>([peer])))
 }
 
-/** spec/satellite/parent.mu:1012 */
+/** spec/satellite/parent.mu:1010 */
 function onWelcome(x: ParentWork, { bond, life, last: last2, own }: Welcome, peer: NodeId): void {
   const { state } = x
   if (!x.asked(240, get(state.sessions, peer) !== null)) return x.refuse(240) // of an earlier bond
@@ -1114,7 +1114,7 @@ function onWelcome(x: ParentWork, { bond, life, last: last2, own }: Welcome, pee
   } else {}
 }
 
-/** spec/satellite/parent.mu:1018 */
+/** spec/satellite/parent.mu:1016 */
 function onUp(x: ParentWork, { saying }: Up, peer: NodeId): void {
   const { state } = x
   if (!x.asked(243, carried(saying.payload))) return x.refuse(243) // it is not for satellites to say
@@ -1127,7 +1127,7 @@ function onUp(x: ParentWork, { saying }: Up, peer: NodeId): void {
   } else {}
 }
 
-/** spec/satellite/parent.mu:1024 */
+/** spec/satellite/parent.mu:1022 */
 function onLeaving(x: ParentWork, peer: NodeId): void {
   const { state } = x
   const session = get(state.sessions, peer)
@@ -1138,35 +1138,35 @@ function onLeaving(x: ParentWork, peer: NodeId): void {
   }
 }
 
-/** spec/satellite/parent.mu:1030 */
+/** spec/satellite/parent.mu:1028 */
 function onTaken(x: ParentWork, { bond }: Taken, peer: NodeId): void {
   const { state } = x
   // of an earlier bond
   if (!x.asked(
     246,
-    get(state.sessions, peer) === null || same(valueAt(state.sessions, peer, '1031:41').bond, bond),
+    get(state.sessions, peer) === null || same(valueAt(state.sessions, peer, '1029:41').bond, bond),
   )) return x.refuse(246)
   x.send(Release$({ kind: 'Release' }), peer)
   lose(x, peer)
 }
 
-/** spec/satellite/parent.mu:1035 */
+/** spec/satellite/parent.mu:1033 */
 function onLost(x: ParentWork, { peer }: Lost): void {
   lose(x, peer)
 }
 
-/** spec/satellite/parent.mu:1036 */
+/** spec/satellite/parent.mu:1034 */
 function onAhead(x: ParentWork, { bond, reached }: Ahead, peer: NodeId): void {
   const { state } = x
   // of an earlier bond
   if (!x.asked(
     247,
-    get(state.sessions, peer) !== null && same(valueAt(state.sessions, peer, '1037:45').bond, bond),
+    get(state.sessions, peer) !== null && same(valueAt(state.sessions, peer, '1035:45').bond, bond),
   )) return x.refuse(247)
   x.emit(Tell$({ kind: 'Tell', word: Overtakes$({ kind: 'Overtakes', satellite: peer, bond, reached }) }))
 }
 
-/** Begins a new round of the state exchange. (spec/satellite/parent.mu:241) */
+/** Begins a new round of the state exchange. (spec/satellite/parent.mu:239) */
 function regroup(x: ParentWork): void {
   const { state } = x
   x.become(0, 'Waiting')
@@ -1185,7 +1185,7 @@ function regroup(x: ParentWork): void {
 
 /**
  * Multicasts the summary of this parent's state. For its own id in `keeps`, see `knowsLastResort`.
- * (spec/satellite/parent.mu:263)
+ * (spec/satellite/parent.mu:261)
  */
 function report(x: ParentWork): void {
   const { config, self, state } = x
@@ -1206,7 +1206,7 @@ function report(x: ParentWork): void {
 
 /**
  * Once all reports have arrived, ends the exchange if they show equal state. Otherwise the parent with the latest state sends its
- * table. (spec/satellite/parent.mu:312)
+ * table. (spec/satellite/parent.mu:310)
  */
 function compareOfParent(x: ParentWork): void {
   const { self, state } = x
@@ -1219,11 +1219,11 @@ function compareOfParent(x: ParentWork): void {
   if (x.asked(
     10,
     subset(without(state.members, state.older), keysOf(state.reports)) &&
-      state.reports.values.every(one => one.intact && same(one.at, valueAt(state.reports, best, '315:100').at)),
+      state.reports.values.every(one => one.intact && same(one.at, valueAt(state.reports, best, '313:100').at)),
   )) {
     settle(
       x,
-      valueAt(state.reports, best, '316:14'),
+      valueAt(state.reports, best, '314:14'),
       Knowledge$({ known: state.known, prefers: state.prefers, drained: state.drained }),
     )
   } else {
@@ -1232,8 +1232,8 @@ function compareOfParent(x: ParentWork): void {
     const parts = inParts(keysOf(state.known))
     for (const i of indices(parts).items) {
       const some = Knowledge$({
-        known: keepKeys(state.known, itemAt(parts, i, '322:45')),
-        prefers: keepKeys(state.prefers, itemAt(parts, i, '322:74')),
+        known: keepKeys(state.known, itemAt(parts, i, '320:45')),
+        prefers: keepKeys(state.prefers, itemAt(parts, i, '320:74')),
         drained: state.drained,
       })
       x.emit(Tell$({
@@ -1243,7 +1243,7 @@ function compareOfParent(x: ParentWork): void {
           ring: state.ring,
           round: state.round,
           part: some,
-          complete: int(i + 1, '323:73') === size(parts),
+          complete: int(i + 1, '321:73') === size(parts),
         }),
       }))
     }
@@ -1252,7 +1252,7 @@ function compareOfParent(x: ParentWork): void {
 
 /**
  * Ends the state exchange: adopts the table `all` of the parent that reported `best`, and enters `Acting` or `Idle`.
- * (spec/satellite/parent.mu:329)
+ * (spec/satellite/parent.mu:327)
  */
 function settle(x: ParentWork, best: Stance, all: Knowledge): void {
   const { state } = x
@@ -1266,7 +1266,7 @@ function settle(x: ParentWork, best: Stance, all: Knowledge): void {
   if (x.asked(18, quorum(x))) {
     state.lead = x.wrote(
       19,
-      max(union(setOf<number>(state.reports.values.map(stance => stance.lead)), setOf<number>([state.lead])), '335:27'),
+      max(union(setOf<number>(state.reports.values.map(stance => stance.lead)), setOf<number>([state.lead])), '333:27'),
     )
   }
   if (x.asked(20, !same(best.at, state.at) || !same(best.heard, state.came))) {
@@ -1297,19 +1297,19 @@ function settle(x: ParentWork, best: Stance, all: Knowledge): void {
   }
 }
 
-/** spec/satellite/parent.mu:363 */
+/** spec/satellite/parent.mu:361 */
 function hearQuorum(x: ParentWork, from2: NodeId, now: boolean): void {
   const { state } = x
   if (!x.asked(27, has(keysOf(state.reports), from2))) return // of an earlier round
   state.reports = x.wrote(
     28,
-    put(state.reports, from2, alter(valueAt(state.reports, from2, '365:5'), { quorate: now })),
+    put(state.reports, from2, alter(valueAt(state.reports, from2, '363:5'), { quorate: now })),
   )
 }
 
 /**
  * Handles the report of a parent that uses the earlier protocol. The answer is a report in that protocol which denies quorum, so
- * that the old parent releases its satellites and claims none. (spec/satellite/parent.mu:370)
+ * that the old parent releases its satellites and claims none. (spec/satellite/parent.mu:368)
  */
 function hearOlder(x: ParentWork, theirs: Ring, report2: Report, from2: NodeId): void {
   const { state } = x
@@ -1338,7 +1338,7 @@ function hearOlder(x: ParentWork, theirs: Ring, report2: Report, from2: NodeId):
 
 /**
  * Enters `Acting`: brings the remaining sessions up to date, and assigns the satellites that have no parent. `before` is the table
- * with the claims that the state exchange interrupted. (spec/satellite/parent.mu:382)
+ * with the claims that the state exchange interrupted. (spec/satellite/parent.mu:380)
  */
 function begin(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
   const { self, state } = x
@@ -1383,7 +1383,7 @@ function begin(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
     const it = k.whose
     if (it.kind === 'Held') {
       const { parent, bond } = it
-      state.load = x.wrote(40, put(state.load, parent, int(valueAt(state.load, parent, '404:25') + 1, '404:25')))
+      state.load = x.wrote(40, put(state.load, parent, int(valueAt(state.load, parent, '402:25') + 1, '402:25')))
       if (x.asked(41, parent === self && !has(state.open, s4))) {
         x.emit(Tell$({ kind: 'Tell', word: Unbind$({ kind: 'Unbind', satellite: s4, bond }) }))
       }
@@ -1394,8 +1394,8 @@ function begin(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
     matched: {
       if (it2.kind === 'Claimed') {
         const { parent: parent2 } = it2
-        if (x.asked(42, size(valueAt(state.known, s5, '412:34').tried) === 0 && !has(state.members, s5))) {
-          placeBy(x, s5, concat(valueAt(state.prefers, s5, '412:90'), List.of<NodeId>(parent2)))
+        if (x.asked(42, size(valueAt(state.known, s5, '410:34').tried) === 0 && !has(state.members, s5))) {
+          placeBy(x, s5, concat(valueAt(state.prefers, s5, '410:90'), List.of<NodeId>(parent2)))
           break matched
         }
       }
@@ -1427,7 +1427,7 @@ function begin(x: ParentWork, before2: SortedMap<NodeId, Known>): void {
 
 /**
  * Enters `Idle`, and releases all satellites so that a quorate partition can claim them. Quorum may return soon, so their processes
- * leave the local groups only when `grace` expires. (spec/satellite/parent.mu:434)
+ * leave the local groups only when `grace` expires. (spec/satellite/parent.mu:432)
  */
 function end(x: ParentWork): void {
   const { state } = x
@@ -1441,7 +1441,7 @@ function end(x: ParentWork): void {
   x.arm(grace, 10000)
 }
 
-/** spec/satellite/parent.mu:463 */
+/** spec/satellite/parent.mu:461 */
 function startOver(x: ParentWork): void {
   regroup(x)
   report(x)
@@ -1449,7 +1449,7 @@ function startOver(x: ParentWork): void {
 
 /**
  * Delivers the joins and leaves that bring the local CPG service's view of a satellite's processes to `now`.
- * (spec/satellite/parent.mu:469)
+ * (spec/satellite/parent.mu:467)
  */
 function show(x: ParentWork, satellite: NodeId, now: SortedSet<GroupPid>): void {
   const { state } = x
@@ -1472,24 +1472,24 @@ function show(x: ParentWork, satellite: NodeId, now: SortedSet<GroupPid>): void 
   state.directory = x.wrote(51, withOwn(state.directory, satellite, now))
 }
 
-/** Changes a satellite's owner, and updates `load` and `queue`. (spec/satellite/parent.mu:528) */
+/** Changes a satellite's owner, and updates `load` and `queue`. (spec/satellite/parent.mu:526) */
 function give(x: ParentWork, satellite: NodeId, now: Whose): void {
   const { self, state } = x
-  const p = parentOf(valueAt(state.known, satellite, '529:20').whose)
+  const p = parentOf(valueAt(state.known, satellite, '527:20').whose)
   if (p !== null) {
-    state.load = x.wrote(52, put(state.load, p, int(valueAt(state.load, p, '530:29') - 1, '530:29')))
+    state.load = x.wrote(52, put(state.load, p, int(valueAt(state.load, p, '528:29') - 1, '528:29')))
   } else {
     // it was nobody's
   }
   const p2 = parentOf(now)
   if (p2 !== null) {
-    state.load = x.wrote(53, put(state.load, p2, int(valueAt(state.load, p2, '534:29') + 1, '534:29')))
+    state.load = x.wrote(53, put(state.load, p2, int(valueAt(state.load, p2, '532:29') + 1, '532:29')))
   } else {
     // it is nobody's
   }
   state.known = x.wrote(
     54,
-    put(state.known, satellite, alter(valueAt(state.known, satellite, '537:5'), { whose: now })),
+    put(state.known, satellite, alter(valueAt(state.known, satellite, '535:5'), { whose: now })),
   )
   if (x.asked(55, same(now, Due$({ kind: 'Due', parent: self })))) {
     state.queue = x.wrote(56, append(state.queue, satellite))
@@ -1498,14 +1498,14 @@ function give(x: ParentWork, satellite: NodeId, now: Whose): void {
 
 /**
  * Assigns a satellite to a parent that has not tried to reach it yet. If there is none, the satellite is lost.
- * (spec/satellite/parent.mu:542)
+ * (spec/satellite/parent.mu:540)
  */
 function place(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  placeBy(x, satellite, valueAt(state.prefers, satellite, '542:55'))
+  placeBy(x, satellite, valueAt(state.prefers, satellite, '540:55'))
 }
 
-/** spec/satellite/parent.mu:543 */
+/** spec/satellite/parent.mu:541 */
 function placeBy(x: ParentWork, satellite: NodeId, preferred: List<NodeId>): void {
   const { state } = x
   give(x, satellite, Nobodys$({ kind: 'Nobodys' }))
@@ -1513,28 +1513,28 @@ function placeBy(x: ParentWork, satellite: NodeId, preferred: List<NodeId>): voi
     x.emit(SatelliteIdTaken$({ kind: 'SatelliteIdTaken', satellite }))
     return
   }
-  const parent = nextParent(x, valueAt(state.known, satellite, '549:22').tried, preferred)
+  const parent = nextParent(x, valueAt(state.known, satellite, '547:22').tried, preferred)
   if (parent !== null) {
     give(x, satellite, Due$({ kind: 'Due', parent }))
   } else {
-    if (x.asked(58, !valueAt(state.known, satellite, '552:16').gone)) {
+    if (x.asked(58, !valueAt(state.known, satellite, '550:16').gone)) {
       x.emit(SatelliteLost$({ kind: 'SatelliteLost', satellite }))
     }
     dismiss(x, satellite)
     state.known = x.wrote(
       59,
-      put(state.known, satellite, alter(valueAt(state.known, satellite, '554:9'), { gone: true })),
+      put(state.known, satellite, alter(valueAt(state.known, satellite, '552:9'), { gone: true })),
     )
     retryLater(x)
   }
 }
 
-/** Claims the next batch from the queue, once half of the window is free. (spec/satellite/parent.mu:561) */
+/** Claims the next batch from the queue, once half of the window is free. (spec/satellite/parent.mu:559) */
 function claim(x: ParentWork): void {
   const { config, self, state } = x
   if (!x.asked(60, size(state.queue) > 0)) return // none is due to us
   if (x.asked(61, 2 * size(state.pending) <= config.window)) {
-    const most = int(config.window - size(state.pending), '564:18')
+    const most = int(config.window - size(state.pending), '562:18')
     const batch = setOf<NodeId>(
       take(state.queue, most).items.filter(s => same(whose(x, s), Due$({ kind: 'Due', parent: self }))),
     )
@@ -1550,7 +1550,7 @@ function claim(x: ParentWork): void {
 
 /**
  * Applies a delivered claim, whose sequence number becomes the bond. The claimant then connects, unless its own configuration lacks
- * the satellite. (spec/satellite/parent.mu:581)
+ * the satellite. (spec/satellite/parent.mu:579)
  */
 function claimed(x: ParentWork, satellite: NodeId, from2: NodeId): void {
   const { self, state } = x
@@ -1561,7 +1561,7 @@ function claimed(x: ParentWork, satellite: NodeId, from2: NodeId): void {
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, '583:5'), {
+      alter(valueAt(state.known, satellite, '581:5'), {
         whose: Claimed$({ kind: 'Claimed', parent: from2, bond: here(x) }),
       }),
     ),
@@ -1583,12 +1583,12 @@ function claimed(x: ParentWork, satellite: NodeId, from2: NodeId): void {
 /**
  * Handles a satellite that refused a bond because it has `reached` a later sequence number. This ring is quorate and has delivered
  * no later claim, so that number is from a ring that no longer exists. The parents raise `lead` beyond it, and claim again.
- * (spec/satellite/parent.mu:597)
+ * (spec/satellite/parent.mu:595)
  */
 function overtake(x: ParentWork, satellite: NodeId, reached: Place): void {
   const { state } = x
   if (x.asked(71, !earlier(reached, here(x)))) {
-    state.lead = x.wrote(72, int(int(reached.ring.seq + 1, '598:47') - state.ring.seq, '598:47'))
+    state.lead = x.wrote(72, int(int(reached.ring.seq + 1, '596:47') - state.ring.seq, '596:47'))
   }
   state.at = x.wrote(73, here(x))
   if (x.asked(74, get(state.sessions, satellite) !== null)) {
@@ -1600,7 +1600,7 @@ function overtake(x: ParentWork, satellite: NodeId, reached: Place): void {
 
 /**
  * Cleans up after a claim has succeeded or failed: frees its slot in the window, and releases a satellite that was moving away.
- * (spec/satellite/parent.mu:606)
+ * (spec/satellite/parent.mu:604)
  */
 function settled(x: ParentWork, satellite: NodeId): void {
   const { state } = x
@@ -1615,11 +1615,11 @@ function settled(x: ParentWork, satellite: NodeId): void {
 
 /**
  * Applies a delivered `Binds`: the satellite is now held by `parent`. Its processes leave and rejoin their groups if it has
- * restarted, was regarded as gone, or is ahead of the table. (spec/satellite/parent.mu:614)
+ * restarted, was regarded as gone, or is ahead of the table. (spec/satellite/parent.mu:612)
  */
 function bound(x: ParentWork, satellite: NodeId, parent: NodeId, bond: Place, arrival: Arrival): void {
   const { self, state } = x
-  const prior = valueAt(state.known, satellite, '615:17')
+  const prior = valueAt(state.known, satellite, '613:17')
   let born: Place | null = null as Place | null
   let back: number = arrival.resumes ? uncounted : 0
   let changes: List<Saying> = List.of<Saying>()
@@ -1656,7 +1656,7 @@ function bound(x: ParentWork, satellite: NodeId, parent: NodeId, bond: Place, ar
         tried: emptySet<NodeId>(),
         life: arrival.life,
         told,
-        own: valueAt(state.known, satellite, '644:12').own,
+        own: valueAt(state.known, satellite, '642:12').own,
         gone: false,
         born,
       }),
@@ -1668,11 +1668,11 @@ function bound(x: ParentWork, satellite: NodeId, parent: NodeId, bond: Place, ar
   if (x.asked(81, parent === self && get(state.sessions, satellite) !== null)) {
     resume(x, satellite, missed)
   }
-  if (x.asked(82, prior.gone && self === min(keysOf(state.reports), '653:31'))) {
+  if (x.asked(82, prior.gone && self === min(keysOf(state.reports), '651:31'))) {
     if (x.asked(83, state.found === 0)) {
       x.arm(again, 250)
     }
-    state.found = x.wrote(84, int(state.found + 1, '655:16'))
+    state.found = x.wrote(84, int(state.found + 1, '653:16'))
   }
   if (x.asked(85, has(state.drained, parent))) {
     moveOnAmong(x, satellite, size(reserves(x)) === 0 ? takers(x) : without(takers(x), prior.tried))
@@ -1681,30 +1681,30 @@ function bound(x: ParentWork, satellite: NodeId, parent: NodeId, bond: Place, ar
 
 /**
  * Applies a satellite's message if it is the next in sequence. Duplicates occur because a satellite resends to each new parent.
- * (spec/satellite/parent.mu:663)
+ * (spec/satellite/parent.mu:661)
  */
 function hearSaying(x: ParentWork, satellite: NodeId, life: number, saying: Saying): void {
   const { state } = x
   const k = get(state.known, satellite) ?? unknown_()
   if (!x.asked(86, k.life === life && !k.gone)) return // of another life, or of one that is gone
   // it was told already
-  if (!x.asked(87, saying.number === int(k.told + 1, '666:27') || k.told === uncounted)) return
+  if (!x.asked(87, saying.number === int(k.told + 1, '664:27') || k.told === uncounted)) return
   state.known = x.wrote(
     88,
-    put(state.known, satellite, alter(valueAt(state.known, satellite, '667:5'), { told: saying.number })),
+    put(state.known, satellite, alter(valueAt(state.known, satellite, '665:5'), { told: saying.number })),
   )
   tell(x, satellite, saying.payload, saying.number)
 }
 
-/** Makes all processes of a satellite leave their groups. (spec/satellite/parent.mu:672) */
+/** Makes all processes of a satellite leave their groups. (spec/satellite/parent.mu:670) */
 function dismiss(x: ParentWork, satellite: NodeId): void {
   const { state } = x
-  for (const p of valueAt(state.known, satellite, '673:14').own.items) {
+  for (const p of valueAt(state.known, satellite, '671:14').own.items) {
     tell(x, satellite, ProcLeave$({ kind: 'ProcLeave', group: p.group, pid: p.pid, reason: 'NodeDown' }), 0)
   }
 }
 
-/** Leaves a satellite without a parent and without processes. (spec/satellite/parent.mu:677) */
+/** Leaves a satellite without a parent and without processes. (spec/satellite/parent.mu:675) */
 function free(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   if (x.asked(89, get(state.sessions, satellite) !== null)) {
@@ -1715,17 +1715,17 @@ function free(x: ParentWork, satellite: NodeId): void {
   dismiss(x, satellite)
 }
 
-/** spec/satellite/parent.mu:686 */
+/** spec/satellite/parent.mu:684 */
 function retryLater(x: ParentWork): void {
   const { self, state } = x
-  if (x.asked(90, self === min(keysOf(state.reports), '687:16') && !has(state.armed, again))) {
+  if (x.asked(90, self === min(keysOf(state.reports), '685:16') && !has(state.armed, again))) {
     x.arm(again, 5000)
   }
 }
 
 /**
  * Assigns an absent satellite again. Unless `thorough`, all parents but the best count as having tried.
- * (spec/satellite/parent.mu:708)
+ * (spec/satellite/parent.mu:706)
  */
 function retry(x: ParentWork, satellite: NodeId, thorough: boolean): void {
   const { state } = x
@@ -1734,13 +1734,13 @@ function retry(x: ParentWork, satellite: NodeId, thorough: boolean): void {
     91,
     get(state.known, satellite) !== null && same(whose(x, satellite), Nobodys$({ kind: 'Nobodys' })),
   )) return
-  const best = nextParent(x, emptySet<NodeId>(), valueAt(state.prefers, satellite, '710:31'))
+  const best = nextParent(x, emptySet<NodeId>(), valueAt(state.prefers, satellite, '708:31'))
   state.known = x.wrote(
     92,
     put(
       state.known,
       satellite,
-      alter(valueAt(state.known, satellite, '711:5'), {
+      alter(valueAt(state.known, satellite, '709:5'), {
         tried: only(union(takers(x), reserves(x)), p => !thorough && p !== best),
       }),
     ),
@@ -1748,7 +1748,7 @@ function retry(x: ParentWork, satellite: NodeId, thorough: boolean): void {
   place(x, satellite)
 }
 
-/** spec/satellite/parent.mu:726 */
+/** spec/satellite/parent.mu:724 */
 function reread(x: ParentWork, satellites: SortedMap<NodeId, List<NodeId>>): void {
   const { state } = x
   state.unlisted = x.wrote(93, without(union(state.unlisted, keysOf(state.configured)), keysOf(satellites)))
@@ -1757,7 +1757,7 @@ function reread(x: ParentWork, satellites: SortedMap<NodeId, List<NodeId>>): voi
 
 /**
  * Multicasts the differences between the local configuration and the replicated table. Only a reload removes a satellite, so a
- * parent that starts with an old file removes none. (spec/satellite/parent.mu:733)
+ * parent that starts with an old file removes none. (spec/satellite/parent.mu:731)
  */
 function announce(x: ParentWork): void {
   const { config, state } = x
@@ -1780,7 +1780,7 @@ function announce(x: ParentWork): void {
 
 /**
  * Corrects a `Lists` or `Unlists` of this parent that another reload made obsolete before it was delivered.
- * (spec/satellite/parent.mu:744)
+ * (spec/satellite/parent.mu:742)
  */
 function revoke(x: ParentWork, satellites: SortedSet<NodeId>): void {
   const { state } = x
@@ -1789,7 +1789,7 @@ function revoke(x: ParentWork, satellites: SortedSet<NodeId>): void {
   announce(x)
 }
 
-/** spec/satellite/parent.mu:750 */
+/** spec/satellite/parent.mu:748 */
 function enlist(x: ParentWork, satellite: NodeId, parents: List<NodeId>): void {
   const { state } = x
   state.prefers = x.wrote(101, put(state.prefers, satellite, parents))
@@ -1798,7 +1798,7 @@ function enlist(x: ParentWork, satellite: NodeId, parents: List<NodeId>): void {
   place(x, satellite)
 }
 
-/** spec/satellite/parent.mu:757 */
+/** spec/satellite/parent.mu:755 */
 function unlist(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   if (!x.asked(104, get(state.known, satellite) !== null)) return // another parent said so first
@@ -1808,7 +1808,7 @@ function unlist(x: ParentWork, satellite: NodeId): void {
   state.unlisted = x.wrote(107, without(state.unlisted, setOf<NodeId>([satellite])))
 }
 
-/** spec/satellite/parent.mu:775 */
+/** spec/satellite/parent.mu:773 */
 function abandonRequests(x: ParentWork): void {
   const { state } = x
   for (const request of state.requests.items) {
@@ -1824,7 +1824,7 @@ function abandonRequests(x: ParentWork): void {
 
 /**
  * Applies an operator's command on every parent. The parent that received the command answers it.
- * (spec/satellite/parent.mu:783)
+ * (spec/satellite/parent.mu:781)
  */
 function steer(x: ParentWork, request: number, steering: Steering, from2: NodeId): void {
   const { self, state } = x
@@ -1862,7 +1862,7 @@ function steer(x: ParentWork, request: number, steering: Steering, from2: NodeId
     kind: 'SatellitesSteered',
     request,
     moving: setOf<NodeId>(
-      pairs(state.known).filter(([s5, k3]) => !same(k3.whose, valueAt(was, s5, '804:84').whose)).map(([s5, k3]) => s5),
+      pairs(state.known).filter(([s5, k3]) => !same(k3.whose, valueAt(was, s5, '802:84').whose)).map(([s5, k3]) => s5),
     ),
     refusal,
   }))
@@ -1870,13 +1870,13 @@ function steer(x: ParentWork, request: number, steering: Steering, from2: NodeId
 
 /**
  * Moves a satellite to a better parent, if there is one. A satellite that is being claimed is skipped; `bound` moves it later if its
- * parent is drained. (spec/satellite/parent.mu:809)
+ * parent is drained. (spec/satellite/parent.mu:807)
  */
 function moveOn(x: ParentWork, satellite: NodeId): void {
   moveOnAmong(x, satellite, takers(x))
 }
 
-/** spec/satellite/parent.mu:810 */
+/** spec/satellite/parent.mu:808 */
 function moveOnAmong(x: ParentWork, satellite: NodeId, parents: SortedSet<NodeId>): void {
   const { state } = x
   if (!x.asked(117, whose(x, satellite).kind !== 'Claimed')) return // it is being claimed
@@ -1884,8 +1884,8 @@ function moveOnAmong(x: ParentWork, satellite: NodeId, parents: SortedSet<NodeId
   const holder = parentOf(whose(x, satellite))
   if (holder !== null) {
     // it is best where it is
-    if (!x.asked(119, better(room(x), parents, valueAt(state.prefers, satellite, '813:34'), holder) !== null)) return
-    const parent = better(room(x), parents, valueAt(state.prefers, satellite, '813:34'), holder)
+    if (!x.asked(119, better(room(x), parents, valueAt(state.prefers, satellite, '811:34'), holder) !== null)) return
+    const parent = better(room(x), parents, valueAt(state.prefers, satellite, '811:34'), holder)
     if (parent !== null) {
       move(x, satellite, parent)
     } else {}
@@ -1894,7 +1894,7 @@ function moveOnAmong(x: ParentWork, satellite: NodeId, parents: SortedSet<NodeId
 
 /**
  * Reassigns a satellite. The old parent stops serving it, but keeps the connection (see `parting`).
- * (spec/satellite/parent.mu:818)
+ * (spec/satellite/parent.mu:816)
  */
 function move(x: ParentWork, satellite: NodeId, parent: NodeId): void {
   const { state } = x
@@ -1908,11 +1908,11 @@ function move(x: ParentWork, satellite: NodeId, parent: NodeId): void {
 /**
  * Delivers a message with the satellite as its sender, locally and to other satellites. `number` is 0 for a join or leave that the
  * parents generate. A satellite that joins a new group first receives that group's membership.
- * (spec/satellite/parent.mu:830)
+ * (spec/satellite/parent.mu:828)
  */
 function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: number): void {
   const { state } = x
-  const was = valueAt(state.known, satellite, '831:15').own
+  const was = valueAt(state.known, satellite, '829:15').own
   const own = changed(was, payload)
   if (x.asked(122, isChange(payload) && !subset(groupsOf(own), groupsOf(was)))) {
     keep(
@@ -1927,9 +1927,9 @@ function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: numbe
       state.open,
     )
   }
-  state.known = x.wrote(123, put(state.known, satellite, alter(valueAt(state.known, satellite, '836:5'), { own })))
+  state.known = x.wrote(123, put(state.known, satellite, alter(valueAt(state.known, satellite, '834:5'), { own })))
   state.directory = x.wrote(124, withOwn(state.directory, satellite, own))
-  const life = number2 > 0 ? valueAt(state.known, satellite, '838:35').born : null
+  const life = number2 > 0 ? valueAt(state.known, satellite, '836:35').born : null
   keep(
     x,
     Said$({
@@ -1953,13 +1953,13 @@ function tell(x: ParentWork, satellite: NodeId, payload: Payload, number2: numbe
 
 /**
  * Handles a message that only some members deliver. It cannot have a sequence number, so its audience is notified of a gap.
- * (spec/satellite/parent.mu:885)
+ * (spec/satellite/parent.mu:883)
  */
 function skip(x: ParentWork, payload: Payload, from2: NodeId): void {
   const { state } = x
   if (!x.asked(127, isHeard(x, payload, from2))) return // no satellite is to hear it
   forget(x)
-  state.dropped = x.wrote(128, alter(here(x), { index: int(state.index + 1, '888:37') }))
+  state.dropped = x.wrote(128, alter(here(x), { index: int(state.index + 1, '886:37') }))
   if (x.asked(129, state.phase === 'Acting')) {
     for (const s of intersect(state.open, audience(x, payload, from2)).items) {
       snapshot(x, s, true)
@@ -1967,14 +1967,14 @@ function skip(x: ParentWork, payload: Payload, from2: NodeId): void {
   }
 }
 
-/** Discards the log, and records that satellites have missed an event here. (spec/satellite/parent.mu:894) */
+/** Discards the log, and records that satellites have missed an event here. (spec/satellite/parent.mu:892) */
 function lapse(x: ParentWork): void {
   const { state } = x
   forget(x)
   state.lapsed = x.wrote(130, here(x))
 }
 
-/** Tracks the group membership of a ring member's processes. (spec/satellite/parent.mu:900) */
+/** Tracks the group membership of a ring member's processes. (spec/satellite/parent.mu:898) */
 function hearNode(x: ParentWork, payload: Payload, from2: NodeId): void {
   const { state } = x
   if (payload.kind === 'JoinList') {
@@ -1989,30 +1989,30 @@ function hearNode(x: ParentWork, payload: Payload, from2: NodeId): void {
 
 /**
  * Logs an event under a new sequence number, and forwards it to those of the satellites `now` that it concerns.
- * (spec/satellite/parent.mu:934)
+ * (spec/satellite/parent.mu:932)
  */
 function keep(x: ParentWork, what: News, now: SortedSet<NodeId>): void {
   const { config, state } = x
-  state.index = x.wrote(134, int(state.index + 1, '935:14'))
+  state.index = x.wrote(134, int(state.index + 1, '933:14'))
   state.at = x.wrote(135, here(x))
   const entry = Entry$({ place: state.at, news: what })
   record(x, entry)
   hand(x, entry, now)
   // all have a place that is still kept
-  if (!x.asked(136, state.unmarked >= config.mark || int(4 * state.unmarkedWeight, '940:37') >= config.weight)) return
+  if (!x.asked(136, state.unmarked >= config.mark || int(4 * state.unmarkedWeight, '938:37') >= config.weight)) return
   x.send(Mark$({ kind: 'Mark', place: state.at }), now)
   state.unmarked = x.wrote(137, 0)
   state.unmarkedWeight = x.wrote(138, 0)
 }
 
-/** Appends an entry to the log. (spec/satellite/parent.mu:946) */
+/** Appends an entry to the log. (spec/satellite/parent.mu:944) */
 function record(x: ParentWork, entry: Entry): void {
   const { config, state } = x
   const bytes = weightOf(entry.news)
   state.news = x.wrote(139, append(state.news, entry))
-  state.weight = x.wrote(140, int(state.weight + bytes, '949:15'))
-  state.unmarked = x.wrote(141, int(state.unmarked + 1, '950:17'))
-  state.unmarkedWeight = x.wrote(142, int(state.unmarkedWeight + bytes, '951:23'))
+  state.weight = x.wrote(140, int(state.weight + bytes, '947:15'))
+  state.unmarked = x.wrote(141, int(state.unmarked + 1, '948:17'))
+  state.unmarkedWeight = x.wrote(142, int(state.unmarkedWeight + bytes, '949:23'))
   if (x.asked(143, size(state.news) > config.history || state.weight > config.weight)) {
     trim(x)
   }
@@ -2020,29 +2020,29 @@ function record(x: ParentWork, entry: Entry): void {
 
 /**
  * Drops the oldest entries until the log is a sixteenth below its limits, so that most messages need no trimming.
- * (spec/satellite/parent.mu:955)
+ * (spec/satellite/parent.mu:953)
  */
 function trim(x: ParentWork): void {
   const { config, state } = x
-  const most = int(config.history - div(config.history, 16, '956:33'), '956:16')
-  const heaviest = int(config.weight - div(config.weight, 16, '957:36'), '957:20')
+  const most = int(config.history - div(config.history, 16, '954:33'), '954:16')
+  const heaviest = int(config.weight - div(config.weight, 16, '955:36'), '955:20')
   let rest: number = state.weight
   let old: number = 0
   for (let turn = 0; x.asked(
     144,
-    int(old + 1, '960:11') < size(state.news) && (int(size(state.news) - old, '960:37') > most || rest > heaviest),
+    int(old + 1, '958:11') < size(state.news) && (int(size(state.news) - old, '958:37') > most || rest > heaviest),
   ); turn++) {
-    round(turn, 100000, '960:5')
-    rest = int(rest - weightOf(itemAt(state.news, old, '961:31').news), '961:15')
-    old = int(old + 1, '962:14')
+    round(turn, 100000, '958:5')
+    rest = int(rest - weightOf(itemAt(state.news, old, '959:31').news), '959:15')
+    old = int(old + 1, '960:14')
   }
   if (!x.asked(145, old > 0)) return // the latest is always kept
   state.weight = x.wrote(146, rest)
-  state.dropped = x.wrote(147, itemAt(state.news, int(old - 1, '966:21'), '966:16').place)
+  state.dropped = x.wrote(147, itemAt(state.news, int(old - 1, '964:21'), '964:16').place)
   state.news = x.wrote(148, drop(state.news, old))
 }
 
-/** Discards the log. (spec/satellite/parent.mu:970) */
+/** Discards the log. (spec/satellite/parent.mu:968) */
 function forget(x: ParentWork): void {
   const { state } = x
   state.news = x.wrote(149, List.of<Entry>())
@@ -2051,7 +2051,7 @@ function forget(x: ParentWork): void {
   state.unmarkedWeight = x.wrote(152, 0)
 }
 
-/** Sends a log entry to those of the satellites `whom` that it concerns. (spec/satellite/parent.mu:978) */
+/** Sends a log entry to those of the satellites `whom` that it concerns. (spec/satellite/parent.mu:976) */
 function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
   const { state } = x
   const it = entry.news
@@ -2110,7 +2110,7 @@ function hand(x: ParentWork, entry: Entry, whom: SortedSet<NodeId>): void {
   }
 }
 
-/** Ends a session that broke or was refused, and reports that to all parents. (spec/satellite/parent.mu:1042) */
+/** Ends a session that broke or was refused, and reports that to all parents. (spec/satellite/parent.mu:1040) */
 function lose(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   state.parting = x.wrote(156, without(state.parting, setOf<NodeId>([satellite])))
@@ -2122,7 +2122,7 @@ function lose(x: ParentWork, satellite: NodeId): void {
   } else {}
 }
 
-/** Ends a session, and notifies the satellite. (spec/satellite/parent.mu:1049) */
+/** Ends a session, and notifies the satellite. (spec/satellite/parent.mu:1047) */
 function release(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   close(x, satellite)
@@ -2130,7 +2130,7 @@ function release(x: ParentWork, satellite: NodeId): void {
   x.send(Release$({ kind: 'Release' }), satellite)
 }
 
-/** Removes a session from the local state. (spec/satellite/parent.mu:1055) */
+/** Removes a session from the local state. (spec/satellite/parent.mu:1053) */
 function close(x: ParentWork, satellite: NodeId): void {
   const { state } = x
   if (x.asked(159, has(state.open, satellite))) {
@@ -2143,13 +2143,13 @@ function close(x: ParentWork, satellite: NodeId): void {
 
 /**
  * Brings a newly bound satellite up to date. If the log still has its last position, the later entries are replayed. Otherwise it
- * gets a snapshot, which reports a gap unless it is the satellite's first. (spec/satellite/parent.mu:1064)
+ * gets a snapshot, which reports a gap unless it is the satellite's first. (spec/satellite/parent.mu:1062)
  */
 function resume(x: ParentWork, satellite: NodeId, missed: boolean): void {
   const { state } = x
-  const last2 = valueAt(state.sessions, satellite, '1065:16').last
+  const last2 = valueAt(state.sessions, satellite, '1063:16').last
   const had = countUpTo(state.news, last2 ?? state.at)
-  if (x.asked(163, !missed && had > 0 && same(itemAt(state.news, int(had - 1, '1067:45'), '1067:40').place, last2))) {
+  if (x.asked(163, !missed && had > 0 && same(itemAt(state.news, int(had - 1, '1065:45'), '1065:40').place, last2))) {
     for (const entry of drop(state.news, had).items) {
       if (x.asked(164, isFor(entry.news, satellite))) {
         hand(x, entry, setOf<NodeId>([satellite]))
@@ -2165,10 +2165,10 @@ function resume(x: ParentWork, satellite: NodeId, missed: boolean): void {
   x.emit(Linked$({ kind: 'Linked', satellite }))
 }
 
-/** Sends a satellite the ring and the current membership of its groups. (spec/satellite/parent.mu:1080) */
+/** Sends a satellite the ring and the current membership of its groups. (spec/satellite/parent.mu:1078) */
 function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
   const { state } = x
-  const processes = processesIn(state.directory, groupsOf(valueAt(state.known, satellite, '1081:53').own))
+  const processes = processesIn(state.directory, groupsOf(valueAt(state.known, satellite, '1079:53').own))
   x.send(
     Roster$({
       kind: 'Roster',
@@ -2176,14 +2176,14 @@ function snapshot(x: ParentWork, satellite: NodeId, gap: boolean): void {
       ring: state.ring,
       members: state.members,
       processes,
-      told: valueAt(state.known, satellite, '1082:70').told,
+      told: valueAt(state.known, satellite, '1080:70').told,
       gap,
     }),
     satellite,
   )
 }
 
-/** The current sequence number. (spec/satellite/parent.mu:201) */
+/** The current sequence number. (spec/satellite/parent.mu:199) */
 function here(x: ParentReading): Place {
   const { state } = x
   return Place$({ ring: leading(x), index: state.index, part: state.part })
@@ -2191,36 +2191,36 @@ function here(x: ParentReading): Place {
 
 /**
  * The ring id with `lead` added. Without a lead it returns `ring` itself, so that stored `Place`s share one value.
- * (spec/satellite/parent.mu:203)
+ * (spec/satellite/parent.mu:201)
  */
 function leading({ state }: ParentReading): Ring {
-  return state.lead === 0 ? state.ring : alter(state.ring, { seq: int(state.ring.seq + state.lead, '203:69') })
+  return state.lead === 0 ? state.ring : alter(state.ring, { seq: int(state.ring.seq + state.lead, '201:69') })
 }
 
 /**
  * Whether counting the current delivery would make this parent's index differ from those of other members.
- * (spec/satellite/parent.mu:205)
+ * (spec/satellite/parent.mu:203)
  */
 function uneven({ state }: ParentReading): boolean {
   return state.straggling && state.index >= 0
 }
 
-/** The sequence number of the newest log entry. (spec/satellite/parent.mu:207) */
+/** The sequence number of the newest log entry. (spec/satellite/parent.mu:205) */
 function latest({ state }: ParentReading): Place {
-  return size(state.news) === 0 ? state.at : itemAt(state.news, size(state.news) - 1, '207:56').place
+  return size(state.news) === 0 ? state.at : itemAt(state.news, size(state.news) - 1, '205:56').place
 }
 
-/** spec/satellite/parent.mu:208 */
+/** spec/satellite/parent.mu:206 */
 function whose({ state }: ParentReading, satellite: NodeId): Whose {
   return (get(state.known, satellite) ?? unknown_()).whose
 }
 
-/** spec/satellite/parent.mu:209 */
+/** spec/satellite/parent.mu:207 */
 function room({ state }: ParentReading): Room {
   return Room$({ load: state.load, capacity: state.capacity })
 }
 
-/** The parents that accept satellites. (spec/satellite/parent.mu:211) */
+/** The parents that accept satellites. (spec/satellite/parent.mu:209) */
 function takers({ state }: ParentReading): SortedSet<NodeId> {
   return without(keysOf(state.capacity), state.drained)
 }
@@ -2228,7 +2228,7 @@ function takers({ state }: ParentReading): SortedSet<NodeId> {
 /**
  * The drained parents, which as a last resort adopt a satellite that no other parent can reach or has capacity for. It would
  * otherwise be lost, and perhaps fenced. All parents must decide alike, so the set is empty unless all of them support this rule.
- * (spec/satellite/parent.mu:214)
+ * (spec/satellite/parent.mu:212)
  */
 function reserves({ state }: ParentReading): SortedSet<NodeId> {
   return size(state.drained) !== 0 && pairs(state.reports).every(([p, stance]) => knowsLastResort(p, stance))
@@ -2236,7 +2236,7 @@ function reserves({ state }: ParentReading): SortedSet<NodeId> {
     : emptySet<NodeId>()
 }
 
-/** The best parent that has free capacity and has not `tried` yet. (spec/satellite/parent.mu:217) */
+/** The best parent that has free capacity and has not `tried` yet. (spec/satellite/parent.mu:215) */
 function nextParent(x: ParentReading, tried: SortedSet<NodeId>, preferred: List<NodeId>): NodeId | null {
   const parent = choice(room(x), without(takers(x), tried), preferred)
   if (parent === null) return choice(room(x), without(reserves(x), tried), preferred)
@@ -2245,12 +2245,12 @@ function nextParent(x: ParentReading, tried: SortedSet<NodeId>, preferred: List<
 
 /**
  * A satellite keeps its owner across a state exchange only if that parent reported an open session with it.
- * (spec/satellite/parent.mu:355)
+ * (spec/satellite/parent.mu:353)
  */
 function kept({ state }: ParentReading, satellite: NodeId, was: Whose): Whose {
   if (was.kind === 'Held') {
     const { parent } = was
-    if (has(keysOf(state.reports), parent) && has(valueAt(state.reports, parent, '356:68').keeps, satellite)) {
+    if (has(keysOf(state.reports), parent) && has(valueAt(state.reports, parent, '354:68').keeps, satellite)) {
       return was
     }
   }
@@ -2261,13 +2261,13 @@ function kept({ state }: ParentReading, satellite: NodeId, was: Whose): Whose {
 
 /**
  * The ring is quorate if every report says so. All parents therefore see a change at the same sequence number.
- * (spec/satellite/parent.mu:361)
+ * (spec/satellite/parent.mu:359)
  */
 function quorum({ state }: ParentReading): boolean {
   return state.reports.values.every(stance => stance.quorate)
 }
 
-/** Whether the parent has claimed or holds the satellite under this bond. (spec/satellite/parent.mu:524) */
+/** Whether the parent has claimed or holds the satellite under this bond. (spec/satellite/parent.mu:522) */
 function hasOfParent(x: ParentReading, parent: NodeId, satellite: NodeId, bond: Place): boolean {
   return has(
     setOf<Whose>([Claimed$({ kind: 'Claimed', parent, bond }), Held$({ kind: 'Held', parent, bond })]),
@@ -2277,7 +2277,7 @@ function hasOfParent(x: ParentReading, parent: NodeId, satellite: NodeId, bond: 
 
 /**
  * The recipients of a message: its sender, and the nodes that have a process in its group.
- * (spec/satellite/parent.mu:926)
+ * (spec/satellite/parent.mu:924)
  */
 function audience({ state }: ParentReading, payload: Payload, from2: NodeId): SortedSet<NodeId> {
   const group = groupOf(payload)
@@ -2285,7 +2285,7 @@ function audience({ state }: ParentReading, payload: Payload, from2: NodeId): So
   return union(nodesIn(state.directory, group), setOf<NodeId>([from2]))
 }
 
-/** Whether a satellite is among the recipients. (spec/satellite/parent.mu:931) */
+/** Whether a satellite is among the recipients. (spec/satellite/parent.mu:929) */
 function isHeard(x: ParentReading, payload: Payload, from2: NodeId): boolean {
   const { state } = x
   return carried(payload) && !subset(audience(x, payload, from2), state.members)
@@ -2317,254 +2317,254 @@ const settings: Settings<ParentConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 242, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 243, column: 5, text: 'came := if earlier(latest(), lapsed ?? latest()) then lapsed ?? at else latest()', field: 'came' },
-  /* 2 */ { kind: 'assign', file, line: 244, column: 5, text: 'round := index', field: 'round' },
-  /* 3 */ { kind: 'assign', file, line: 245, column: 5, text: 'offered := None', field: 'offered' },
-  /* 4 */ { kind: 'assign', file, line: 246, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 5 */ { kind: 'assign', file, line: 247, column: 5, text: 'awaited := {}', field: 'awaited' },
-  /* 6 */ { kind: 'assign', file, line: 248, column: 5, text: 'source := None', field: 'source' },
-  /* 7 */ { kind: 'assign', file, line: 249, column: 5, text: 'incoming := nothing', field: 'incoming' },
-  /* 8 */ { kind: 'assign', file, line: 264, column: 5, text: 'offered := Some(config.parents)', field: 'offered' },
-  /* 9 */ { kind: 'when', file, line: 313, column: 10, text: 'reports != {} and awaited - older subset keys(reports)', reason: 'not all have said where they stand' },
-  /* 10 */ { kind: 'if', file, line: 315, column: 8, text: 'members - older subset keys(reports) and forall _, one in reports: one.intact and one.at == reports[best].at' },
-  /* 11 */ { kind: 'assign', file, line: 318, column: 7, text: 'source := Some(best)', field: 'source' },
-  /* 12 */ { kind: 'when', file, line: 319, column: 12, text: 'best == self', reason: 'another one knows best' },
-  /* 13 */ { kind: 'if', file, line: 330, column: 8, text: 'index < 0' },
-  /* 14 */ { kind: 'assign', file, line: 330, column: 20, text: 'index := 0', field: 'index' },
-  /* 15 */ { kind: 'if', file, line: 331, column: 8, text: 'not ending' },
-  /* 16 */ { kind: 'assign', file, line: 332, column: 7, text: 'alike := {}', field: 'alike' },
-  /* 17 */ { kind: 'assign', file, line: 333, column: 7, text: 'part := None', field: 'part' },
-  /* 18 */ { kind: 'if', file, line: 335, column: 8, text: 'quorum()' },
-  /* 19 */ { kind: 'assign', file, line: 335, column: 19, text: 'lead := max({ stance.lead for _, stance in reports } + { lead })', field: 'lead' },
-  /* 20 */ { kind: 'if', file, line: 337, column: 8, text: 'best.at != at or best.heard != came' },
-  /* 21 */ { kind: 'assign', file, line: 339, column: 7, text: 'dropped := here()', field: 'dropped' },
-  /* 22 */ { kind: 'if', file, line: 345, column: 10, text: 'theirs.told > ours.told or theirs.born != ours.born' },
-  /* 23 */ { kind: 'assign', file, line: 348, column: 5, text: 'known := { s: k with { whose: kept(s, k.whose), tried: if k.gone then k.tried else {} } for s, k in all.known }', field: 'known' },
-  /* 24 */ { kind: 'assign', file, line: 349, column: 5, text: 'prefers := all.prefers', field: 'prefers' },
-  /* 25 */ { kind: 'assign', file, line: 350, column: 5, text: 'drained := all.drained & members', field: 'drained' },
-  /* 26 */ { kind: 'if', file, line: 351, column: 8, text: 'quorum()' },
-  /* 27 */ { kind: 'when', file, line: 364, column: 10, text: 'from in keys(reports)', reason: 'of an earlier round' },
-  /* 28 */ { kind: 'assign', file, line: 365, column: 5, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 29 */ { kind: 'when', file, line: 371, column: 10, text: 'theirs == ring and report.at.index >= 0', reason: 'of an earlier ring, or an answer like ours' },
-  /* 30 */ { kind: 'if', file, line: 372, column: 8, text: 'older == {}' },
-  /* 31 */ { kind: 'assign', file, line: 376, column: 5, text: 'older := older + { from }', field: 'older' },
-  /* 32 */ { kind: 'assign', file, line: 383, column: 5, text: 'become Acting', field: 'phase' },
-  /* 33 */ { kind: 'assign', file, line: 387, column: 5, text: 'intact := true', field: 'intact' },
-  /* 34 */ { kind: 'assign', file, line: 388, column: 5, text: 'lapsed := None', field: 'lapsed' },
-  /* 35 */ { kind: 'assign', file, line: 389, column: 5, text: 'capacity := { p: stance.capacity for p, stance in reports where stance.capacity > 0 }', field: 'capacity' },
-  /* 36 */ { kind: 'assign', file, line: 390, column: 5, text: 'load := { p: 0 for p, _ in reports }', field: 'load' },
-  /* 37 */ { kind: 'if', file, line: 392, column: 10, text: 'whose(s) != Held(parent: self, bond: session.bond)' },
-  /* 38 */ { kind: 'if', file, line: 395, column: 8, text: 'whole' },
-  /* 39 */ { kind: 'if', file, line: 399, column: 8, text: 'not whole' },
-  /* 40 */ { kind: 'assign', file, line: 404, column: 9, text: 'load[parent] := load[parent] + 1', field: 'load' },
-  /* 41 */ { kind: 'if', file, line: 406, column: 12, text: 'parent == self and s not in open' },
-  /* 42 */ { kind: 'where', file, line: 412, column: 34, text: 'known[s].tried == {} and s not in members' },
-  /* 43 */ { kind: 'if', file, line: 417, column: 10, text: 'k.whose == Nobodys' },
-  /* 44 */ { kind: 'if', file, line: 419, column: 12, text: 'k.tried == {}' },
-  /* 45 */ { kind: 'if', file, line: 423, column: 8, text: 'reserves() != {}' },
-  /* 46 */ { kind: 'if', file, line: 425, column: 12, text: 'k.whose is Held(_, _) and parentOf(k.whose) ?? self in drained' },
-  /* 47 */ { kind: 'assign', file, line: 435, column: 5, text: 'become Idle', field: 'phase' },
-  /* 48 */ { kind: 'assign', file, line: 436, column: 5, text: 'intact := false', field: 'intact' },
-  /* 49 */ { kind: 'assign', file, line: 438, column: 5, text: 'known := { s: k with { whose: Nobodys } for s, k in known }', field: 'known' },
-  /* 50 */ { kind: 'when', file, line: 471, column: 10, text: 'was != now', reason: 'they know' },
-  /* 51 */ { kind: 'assign', file, line: 476, column: 5, text: 'directory := withOwn(directory, satellite, now)', field: 'directory' },
-  /* 52 */ { kind: 'assign', file, line: 530, column: 18, text: 'load[p] := load[p] - 1', field: 'load' },
-  /* 53 */ { kind: 'assign', file, line: 534, column: 18, text: 'load[p] := load[p] + 1', field: 'load' },
-  /* 54 */ { kind: 'assign', file, line: 537, column: 5, text: 'known[satellite].whose := now', field: 'known' },
-  /* 55 */ { kind: 'if', file, line: 538, column: 8, text: 'now == Due(self)' },
-  /* 56 */ { kind: 'assign', file, line: 538, column: 27, text: 'queue := append(queue, satellite)', field: 'queue' },
-  /* 57 */ { kind: 'if', file, line: 545, column: 8, text: 'satellite in members' },
-  /* 58 */ { kind: 'if', file, line: 552, column: 12, text: 'not known[satellite].gone' },
-  /* 59 */ { kind: 'assign', file, line: 554, column: 9, text: 'known[satellite].gone := true', field: 'known' },
-  /* 60 */ { kind: 'when', file, line: 562, column: 10, text: 'size(queue) > 0', reason: 'none is due to us' },
-  /* 61 */ { kind: 'if', file, line: 563, column: 8, text: '2 * size(pending) <= config.window' },
-  /* 62 */ { kind: 'assign', file, line: 566, column: 7, text: 'queue := drop(queue, most)', field: 'queue' },
-  /* 63 */ { kind: 'assign', file, line: 567, column: 7, text: 'pending := pending + batch', field: 'pending' },
-  /* 64 */ { kind: 'if', file, line: 571, column: 8, text: 'size(queue) > 0 and not armed(stalled)' },
-  /* 65 */ { kind: 'when', file, line: 582, column: 10, text: 'whose(satellite) == Due(from)', reason: 'it is not due to that parent' },
-  /* 66 */ { kind: 'assign', file, line: 583, column: 5, text: 'known[satellite].whose := Claimed(parent: from, bond: here())', field: 'known' },
-  /* 67 */ { kind: 'when', file, line: 584, column: 10, text: 'from == self', reason: 'it is another\'s' },
-  /* 68 */ { kind: 'if', file, line: 586, column: 8, text: 'get(configured, satellite) == None' },
-  /* 69 */ { kind: 'assign', file, line: 589, column: 7, text: 'parting := parting - { satellite }', field: 'parting' },
-  /* 70 */ { kind: 'assign', file, line: 590, column: 7, text: 'sessions[satellite] := Session(bond: here(), life: 0, last: None, debt: None)', field: 'sessions' },
-  /* 71 */ { kind: 'if', file, line: 598, column: 8, text: 'not earlier(reached, here())' },
-  /* 72 */ { kind: 'assign', file, line: 598, column: 39, text: 'lead := reached.ring.seq + 1 - ring.seq', field: 'lead' },
-  /* 73 */ { kind: 'assign', file, line: 599, column: 5, text: 'at := here()', field: 'at' },
-  /* 74 */ { kind: 'if', file, line: 600, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 75 */ { kind: 'if', file, line: 607, column: 8, text: 'satellite in pending' },
-  /* 76 */ { kind: 'assign', file, line: 608, column: 5, text: 'pending := pending - { satellite }', field: 'pending' },
-  /* 77 */ { kind: 'if', file, line: 609, column: 8, text: 'satellite in parting' },
-  /* 78 */ { kind: 'if', file, line: 633, column: 10, text: 'change.number <= told' },
-  /* 79 */ { kind: 'if', file, line: 635, column: 8, text: 'anew or doubt or prior.gone' },
-  /* 80 */ { kind: 'assign', file, line: 639, column: 5, text: 'known[satellite] := Known( Held(parent, bond), tried: {}, life: arrival.life, told: told, own: known[satellite].own, gone: false, born: born )', field: 'known' },
-  /* 81 */ { kind: 'if', file, line: 652, column: 8, text: 'parent == self and get(sessions, satellite) is Some(_)' },
-  /* 82 */ { kind: 'if', file, line: 653, column: 8, text: 'prior.gone and self == min(keys(reports))' },
-  /* 83 */ { kind: 'if', file, line: 654, column: 10, text: 'found == 0' },
-  /* 84 */ { kind: 'assign', file, line: 655, column: 7, text: 'found := found + 1', field: 'found' },
-  /* 85 */ { kind: 'if', file, line: 657, column: 8, text: 'parent in drained' },
-  /* 86 */ { kind: 'when', file, line: 665, column: 10, text: 'k.life == life and not k.gone', reason: 'of another life, or of one that is gone' },
-  /* 87 */ { kind: 'when', file, line: 666, column: 10, text: 'saying.number == k.told + 1 or k.told == uncounted', reason: 'it was told already' },
-  /* 88 */ { kind: 'assign', file, line: 667, column: 5, text: 'known[satellite].told := saying.number', field: 'known' },
-  /* 89 */ { kind: 'if', file, line: 678, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 90 */ { kind: 'if', file, line: 687, column: 8, text: 'self == min(keys(reports)) and not armed(again)' },
-  /* 91 */ { kind: 'when', file, line: 709, column: 10, text: 'get(known, satellite) is Some(_) and whose(satellite) == Nobodys', reason: 'it has a parent, or is not listed' },
-  /* 92 */ { kind: 'assign', file, line: 711, column: 5, text: 'known[satellite].tried := { p for p in takers() + reserves() where not thorough and Some(p) != best }', field: 'known' },
-  /* 93 */ { kind: 'assign', file, line: 727, column: 5, text: 'unlisted := unlisted + keys(configured) - keys(satellites)', field: 'unlisted' },
-  /* 94 */ { kind: 'assign', file, line: 728, column: 5, text: 'configured := satellites', field: 'configured' },
-  /* 95 */ { kind: 'assign', file, line: 734, column: 5, text: 'unlisted := unlisted & keys(known)', field: 'unlisted' },
-  /* 96 */ { kind: 'if', file, line: 737, column: 10, text: 'some != {}' },
-  /* 97 */ { kind: 'if', file, line: 739, column: 8, text: 'unlisted != {}' },
-  /* 98 */ { kind: 'if', file, line: 740, column: 8, text: 'offered != Some(config.parents)' },
-  /* 99 */ { kind: 'when', file, line: 745, column: 10, text: 'satellites != {}', reason: 'our word still holds' },
-  /* 100 */ { kind: 'assign', file, line: 746, column: 5, text: 'unlisted := unlisted + satellites - keys(configured)', field: 'unlisted' },
-  /* 101 */ { kind: 'assign', file, line: 751, column: 5, text: 'prefers[satellite] := parents', field: 'prefers' },
-  /* 102 */ { kind: 'when', file, line: 752, column: 10, text: 'get(known, satellite) == None', reason: 'it is known' },
-  /* 103 */ { kind: 'assign', file, line: 753, column: 5, text: 'known[satellite] := unknown()', field: 'known' },
-  /* 104 */ { kind: 'when', file, line: 758, column: 10, text: 'get(known, satellite) is Some(_)', reason: 'another parent said so first' },
-  /* 105 */ { kind: 'assign', file, line: 760, column: 5, text: 'known := known - { satellite }', field: 'known' },
-  /* 106 */ { kind: 'assign', file, line: 761, column: 5, text: 'prefers := prefers - { satellite }', field: 'prefers' },
-  /* 107 */ { kind: 'assign', file, line: 762, column: 5, text: 'unlisted := unlisted - { satellite }', field: 'unlisted' },
-  /* 108 */ { kind: 'assign', file, line: 779, column: 5, text: 'requests := {}', field: 'requests' },
-  /* 109 */ { kind: 'if', file, line: 786, column: 8, text: 'refusal == None' },
-  /* 110 */ { kind: 'if', file, line: 788, column: 40, text: 'parentOf(whose(s)) != Some(parent)' },
-  /* 111 */ { kind: 'assign', file, line: 790, column: 11, text: 'drained := drained + { parent }', field: 'drained' },
-  /* 112 */ { kind: 'if', file, line: 792, column: 16, text: 'parentOf(k.whose) == Some(parent)' },
-  /* 113 */ { kind: 'if', file, line: 794, column: 14, text: 'exists s, k in known: k.whose is Held(_, _) and parentOf(k.whose) == Some(parent)' },
-  /* 114 */ { kind: 'assign', file, line: 798, column: 34, text: 'drained := drained - { parent }', field: 'drained' },
-  /* 115 */ { kind: 'when', file, line: 802, column: 10, text: 'from == self and request in requests', reason: 'another node was asked' },
-  /* 116 */ { kind: 'assign', file, line: 803, column: 5, text: 'requests := requests - { request }', field: 'requests' },
-  /* 117 */ { kind: 'when', file, line: 811, column: 10, text: 'not whose(satellite) is Claimed(_, _)', reason: 'it is being claimed' },
-  /* 118 */ { kind: 'when', file, line: 812, column: 10, text: 'parentOf(whose(satellite)) is Some(holder)', reason: 'it is absent' },
-  /* 119 */ { kind: 'when', file, line: 813, column: 10, text: 'better(room(), parents, prefers[satellite], holder) is Some(parent)', reason: 'it is best where it is' },
-  /* 120 */ { kind: 'if', file, line: 819, column: 8, text: 'get(sessions, satellite) is Some(_)' },
-  /* 121 */ { kind: 'assign', file, line: 821, column: 7, text: 'parting := parting + { satellite }', field: 'parting' },
-  /* 122 */ { kind: 'if', file, line: 833, column: 8, text: 'isChange(payload) and not groupsOf(own) subset groupsOf(was)' },
-  /* 123 */ { kind: 'assign', file, line: 836, column: 5, text: 'known[satellite].own := own', field: 'known' },
-  /* 124 */ { kind: 'assign', file, line: 837, column: 5, text: 'directory := withOwn(directory, satellite, own)', field: 'directory' },
-  /* 125 */ { kind: 'when', file, line: 842, column: 12, text: 'not isRepeated(get(delivered, satellite), stamp, payload)', reason: 'it was delivered here on another ring' },
-  /* 126 */ { kind: 'assign', file, line: 843, column: 7, text: 'delivered[satellite] := furthest(get(delivered, satellite), stamp)', field: 'delivered' },
-  /* 127 */ { kind: 'when', file, line: 886, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
-  /* 128 */ { kind: 'assign', file, line: 888, column: 5, text: 'dropped := here() with { index: index + 1 }', field: 'dropped' },
-  /* 129 */ { kind: 'if', file, line: 889, column: 8, text: 'phase == Acting' },
-  /* 130 */ { kind: 'assign', file, line: 896, column: 5, text: 'lapsed := Some(here())', field: 'lapsed' },
-  /* 131 */ { kind: 'assign', file, line: 902, column: 27, text: 'listed[from] := theirs', field: 'listed' },
-  /* 132 */ { kind: 'if', file, line: 903, column: 15, text: 'isChange(payload)' },
-  /* 133 */ { kind: 'assign', file, line: 904, column: 9, text: 'directory := withOwn(directory, from, changed(ownIn(directory, from), payload))', field: 'directory' },
-  /* 134 */ { kind: 'assign', file, line: 935, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 135 */ { kind: 'assign', file, line: 936, column: 5, text: 'at := here()', field: 'at' },
-  /* 136 */ { kind: 'when', file, line: 940, column: 10, text: 'unmarked >= config.mark or 4 * unmarkedWeight >= config.weight', reason: 'all have a place that is still kept' },
-  /* 137 */ { kind: 'assign', file, line: 942, column: 5, text: 'unmarked := 0', field: 'unmarked' },
-  /* 138 */ { kind: 'assign', file, line: 943, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
-  /* 139 */ { kind: 'assign', file, line: 948, column: 5, text: 'news := append(news, entry)', field: 'news' },
-  /* 140 */ { kind: 'assign', file, line: 949, column: 5, text: 'weight := weight + bytes', field: 'weight' },
-  /* 141 */ { kind: 'assign', file, line: 950, column: 5, text: 'unmarked := unmarked + 1', field: 'unmarked' },
-  /* 142 */ { kind: 'assign', file, line: 951, column: 5, text: 'unmarkedWeight := unmarkedWeight + bytes', field: 'unmarkedWeight' },
-  /* 143 */ { kind: 'if', file, line: 952, column: 8, text: 'size(news) > config.history or weight > config.weight' },
-  /* 144 */ { kind: 'while', file, line: 960, column: 11, text: 'old + 1 < size(news) and (size(news) - old > most or rest > heaviest)' },
-  /* 145 */ { kind: 'when', file, line: 964, column: 10, text: 'old > 0', reason: 'the latest is always kept' },
-  /* 146 */ { kind: 'assign', file, line: 965, column: 5, text: 'weight := rest', field: 'weight' },
-  /* 147 */ { kind: 'assign', file, line: 966, column: 5, text: 'dropped := news[old - 1].place', field: 'dropped' },
-  /* 148 */ { kind: 'assign', file, line: 967, column: 5, text: 'news := drop(news, old)', field: 'news' },
-  /* 149 */ { kind: 'assign', file, line: 971, column: 5, text: 'news := []', field: 'news' },
-  /* 150 */ { kind: 'assign', file, line: 972, column: 5, text: 'weight := 0', field: 'weight' },
-  /* 151 */ { kind: 'assign', file, line: 973, column: 5, text: 'unmarked := 0', field: 'unmarked' },
-  /* 152 */ { kind: 'assign', file, line: 974, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
-  /* 153 */ { kind: 'where', file, line: 983, column: 28, text: 'there meets stamping' },
-  /* 154 */ { kind: 'if', file, line: 989, column: 12, text: 'there != {}' },
-  /* 155 */ { kind: 'if', file, line: 999, column: 59, text: 'satellite in whom' },
-  /* 156 */ { kind: 'assign', file, line: 1043, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
-  /* 157 */ { kind: 'when', file, line: 1044, column: 10, text: 'get(sessions, satellite) is Some(session)', reason: 'it is not ours' },
-  /* 158 */ { kind: 'assign', file, line: 1051, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
-  /* 159 */ { kind: 'if', file, line: 1056, column: 8, text: 'satellite in open' },
-  /* 160 */ { kind: 'assign', file, line: 1057, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
-  /* 161 */ { kind: 'assign', file, line: 1058, column: 5, text: 'open := open - { satellite }', field: 'open' },
-  /* 162 */ { kind: 'assign', file, line: 1059, column: 5, text: 'stamping := stamping - { satellite }', field: 'stamping' },
-  /* 163 */ { kind: 'if', file, line: 1067, column: 8, text: 'not missed and had > 0 and Some(news[had - 1].place) == last' },
-  /* 164 */ { kind: 'if', file, line: 1069, column: 12, text: 'isFor(entry.news, satellite)' },
-  /* 165 */ { kind: 'if', file, line: 1072, column: 10, text: 'lead > 0' },
-  /* 166 */ { kind: 'assign', file, line: 1076, column: 5, text: 'open := open + { satellite }', field: 'open' },
-  /* 167 */ { kind: 'assign', file, line: 225, column: 5, text: 'alike := if alike == {} then along else alike & along', field: 'alike' },
-  /* 168 */ { kind: 'assign', file, line: 226, column: 5, text: 'part := first(alike)', field: 'part' },
-  /* 169 */ { kind: 'assign', file, line: 227, column: 5, text: 'ending := true', field: 'ending' },
-  /* 170 */ { kind: 'assign', file, line: 229, column: 24, text: 'straggling := now', field: 'straggling' },
-  /* 171 */ { kind: 'assign', file, line: 231, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 172 */ { kind: 'assign', file, line: 232, column: 5, text: 'members := all', field: 'members' },
-  /* 173 */ { kind: 'assign', file, line: 233, column: 5, text: 'index := unsynchronised', field: 'index' },
-  /* 174 */ { kind: 'assign', file, line: 234, column: 5, text: 'ending := false', field: 'ending' },
-  /* 175 */ { kind: 'assign', file, line: 235, column: 5, text: 'listed := {}', field: 'listed' },
-  /* 176 */ { kind: 'assign', file, line: 236, column: 5, text: 'older := {}', field: 'older' },
-  /* 177 */ { kind: 'when', file, line: 258, column: 10, text: 'done == ring', reason: 'of an earlier ring' },
-  /* 178 */ { kind: 'assign', file, line: 259, column: 5, text: 'round := 0', field: 'round' },
-  /* 179 */ { kind: 'when', file, line: 279, column: 10, text: 'now != quorate', reason: 'it is as it was' },
-  /* 180 */ { kind: 'assign', file, line: 280, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 181 */ { kind: 'if', file, line: 281, column: 8, text: 'offered is Some(_)' },
-  /* 182 */ { kind: 'when', file, line: 285, column: 10, text: 'not uneven()', reason: 'of an earlier ring' },
-  /* 183 */ { kind: 'assign', file, line: 286, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 184 */ { kind: 'when', file, line: 289, column: 14, text: 'theirs == ring and since == round and source == None', reason: 'of an earlier round, or not waited for' },
-  /* 185 */ { kind: 'if', file, line: 290, column: 12, text: 'reports == {}' },
-  /* 186 */ { kind: 'assign', file, line: 291, column: 11, text: 'awaited := if stance.parents == {} then members else members & stance.parents', field: 'awaited' },
-  /* 187 */ { kind: 'assign', file, line: 293, column: 9, text: 'reports[from] := stance', field: 'reports' },
-  /* 188 */ { kind: 'when', file, line: 297, column: 14, text: 'theirs == ring and since == round and source == Some(from)', reason: 'of an earlier round' },
-  /* 189 */ { kind: 'assign', file, line: 298, column: 9, text: 'incoming := some with { known: incoming.known + some.known, prefers: incoming.prefers + some.prefers }', field: 'incoming' },
-  /* 190 */ { kind: 'if', file, line: 299, column: 12, text: 'complete' },
-  /* 191 */ { kind: 'if', file, line: 303, column: 12, text: 'source == None' },
-  /* 192 */ { kind: 'assign', file, line: 444, column: 5, text: 'known := { s: k with { tried: {}, own: {}, gone: true } for s, k in known }', field: 'known' },
-  /* 193 */ { kind: 'when', file, line: 450, column: 10, text: 'not uneven()', reason: 'of an earlier ring' },
-  /* 194 */ { kind: 'assign', file, line: 451, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 195 */ { kind: 'if', file, line: 456, column: 12, text: 'quorum()' },
-  /* 196 */ { kind: 'when', file, line: 482, column: 10, text: 'not uneven()', reason: 'of an earlier ring' },
-  /* 197 */ { kind: 'assign', file, line: 483, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 198 */ { kind: 'assign', file, line: 484, column: 5, text: 'at := here()', field: 'at' },
-  /* 199 */ { kind: 'where', file, line: 488, column: 37, text: 'whose(s) == Claimed(parent: from, bond: bond)' },
-  /* 200 */ { kind: 'where', file, line: 489, column: 29, text: 'has(from, s, bond)' },
-  /* 201 */ { kind: 'if', file, line: 490, column: 12, text: 'whose(s) is Held(_, _)' },
-  /* 202 */ { kind: 'assign', file, line: 491, column: 9, text: 'known[s].tried := known[s].tried + { from }', field: 'known' },
-  /* 203 */ { kind: 'where', file, line: 495, column: 28, text: 'has(from, s, bond)' },
-  /* 204 */ { kind: 'assign', file, line: 497, column: 9, text: 'known[s] := known[s] with { tried: members, gone: true }', field: 'known' },
-  /* 205 */ { kind: 'where', file, line: 501, column: 41, text: 'has(from, s, bond) and part == None' },
-  /* 206 */ { kind: 'if', file, line: 505, column: 12, text: 'from == self' },
-  /* 207 */ { kind: 'if', file, line: 509, column: 12, text: 'from == self' },
-  /* 208 */ { kind: 'if', file, line: 514, column: 12, text: 'not quorum()' },
-  /* 209 */ { kind: 'if', file, line: 520, column: 8, text: 'intact and word != Regroup' },
-  /* 210 */ { kind: 'assign', file, line: 574, column: 5, text: 'pending := {}', field: 'pending' },
-  /* 211 */ { kind: 'assign', file, line: 696, column: 5, text: 'found := 0', field: 'found' },
-  /* 212 */ { kind: 'when', file, line: 697, column: 10, text: 'size(absent) > 0', reason: 'all have a parent' },
-  /* 213 */ { kind: 'when', file, line: 699, column: 10, text: 'withRoom(room(), takers() + reserves()) != {}', reason: 'no parent has room' },
-  /* 214 */ { kind: 'assign', file, line: 701, column: 5, text: 'cursor := if size(ahead) > most then Some(ahead[most - 1]) else None', field: 'cursor' },
-  /* 215 */ { kind: 'if', file, line: 702, column: 8, text: 'size(absent) > config.retries and cursor == None' },
-  /* 216 */ { kind: 'assign', file, line: 702, column: 59, text: 'sweep := (sweep + 1) mod 4', field: 'sweep' },
-  /* 217 */ { kind: 'if', file, line: 724, column: 8, text: 'offered != Some(config.parents)' },
-  /* 218 */ { kind: 'assign', file, line: 766, column: 5, text: 'requests := requests + { request }', field: 'requests' },
-  /* 219 */ { kind: 'when', file, line: 850, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 220 */ { kind: 'when', file, line: 852, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
-  /* 221 */ { kind: 'if', file, line: 853, column: 8, text: 'uneven()' },
-  /* 222 */ { kind: 'assign', file, line: 858, column: 5, text: 'index := index + 1', field: 'index' },
-  /* 223 */ { kind: 'when', file, line: 859, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
-  /* 224 */ { kind: 'when', file, line: 863, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 225 */ { kind: 'when', file, line: 865, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
-  /* 226 */ { kind: 'when', file, line: 867, column: 10, text: 'not hearers subset members', reason: 'no satellite is to hear it' },
-  /* 227 */ { kind: 'if', file, line: 868, column: 8, text: 'uneven()' },
-  /* 228 */ { kind: 'when', file, line: 876, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
-  /* 229 */ { kind: 'when', file, line: 878, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
-  /* 230 */ { kind: 'if', file, line: 879, column: 8, text: 'not uneven()' },
-  /* 231 */ { kind: 'assign', file, line: 879, column: 23, text: 'index := index + 1', field: 'index' },
-  /* 232 */ { kind: 'when', file, line: 881, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
-  /* 233 */ { kind: 'when', file, line: 912, column: 10, text: 'service == 2', reason: 'another service has its turn' },
-  /* 234 */ { kind: 'if', file, line: 914, column: 10, text: 'k.own != {}' },
-  /* 235 */ { kind: 'when', file, line: 919, column: 10, text: 'service == 2', reason: 'another service had its turn' },
-  /* 236 */ { kind: 'assign', file, line: 922, column: 24, text: 'directory := withOwn(directory, n, get(listed, n) ?? {})', field: 'directory' },
-  /* 237 */ { kind: 'when', file, line: 1008, column: 10, text: 'get(sessions, peer) is Some(_) and peer not in open', reason: 'it is not being bound' },
-  /* 238 */ { kind: 'assign', file, line: 1009, column: 5, text: 'sessions[peer].debt := Some(debt)', field: 'sessions' },
-  /* 239 */ { kind: 'assign', file, line: 1010, column: 5, text: 'stamping := stamping + { peer }', field: 'stamping' },
-  /* 240 */ { kind: 'when', file, line: 1013, column: 10, text: 'get(sessions, peer) is Some(session) and session.bond == bond', reason: 'of an earlier bond' },
-  /* 241 */ { kind: 'when', file, line: 1013, column: 51, text: 'session.bond == bond', reason: 'of an earlier bond' },
-  /* 242 */ { kind: 'assign', file, line: 1014, column: 5, text: 'sessions[peer] := session with { life: life, last: last, debt: None }', field: 'sessions' },
-  /* 243 */ { kind: 'when', file, line: 1019, column: 10, text: 'carried(saying.payload)', reason: 'it is not for satellites to say' },
-  /* 244 */ { kind: 'when', file, line: 1020, column: 10, text: 'get(sessions, peer) is Some(session) and session.life > 0', reason: 'it is not ours, or has not said in which life it is' },
-  /* 245 */ { kind: 'when', file, line: 1020, column: 51, text: 'session.life > 0', reason: 'it is not ours, or has not said in which life it is' },
-  /* 246 */ { kind: 'when', file, line: 1031, column: 10, text: 'get(sessions, peer) == None or sessions[peer].bond == bond', reason: 'of an earlier bond' },
-  /* 247 */ { kind: 'when', file, line: 1037, column: 10, text: 'get(sessions, peer) is Some(_) and sessions[peer].bond == bond', reason: 'of an earlier bond' },
+  /* 0 */ { kind: 'assign', file, line: 240, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 241, column: 5, text: 'came := if earlier(latest(), lapsed ?? latest()) then lapsed ?? at else latest()', field: 'came' },
+  /* 2 */ { kind: 'assign', file, line: 242, column: 5, text: 'round := index', field: 'round' },
+  /* 3 */ { kind: 'assign', file, line: 243, column: 5, text: 'offered := None', field: 'offered' },
+  /* 4 */ { kind: 'assign', file, line: 244, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 5 */ { kind: 'assign', file, line: 245, column: 5, text: 'awaited := {}', field: 'awaited' },
+  /* 6 */ { kind: 'assign', file, line: 246, column: 5, text: 'source := None', field: 'source' },
+  /* 7 */ { kind: 'assign', file, line: 247, column: 5, text: 'incoming := nothing', field: 'incoming' },
+  /* 8 */ { kind: 'assign', file, line: 262, column: 5, text: 'offered := Some(config.parents)', field: 'offered' },
+  /* 9 */ { kind: 'when', file, line: 311, column: 10, text: 'reports != {} and awaited - older subset keys(reports)', reason: 'not all have said where they stand' },
+  /* 10 */ { kind: 'if', file, line: 313, column: 8, text: 'members - older subset keys(reports) and forall _, one in reports: one.intact and one.at == reports[best].at' },
+  /* 11 */ { kind: 'assign', file, line: 316, column: 7, text: 'source := Some(best)', field: 'source' },
+  /* 12 */ { kind: 'when', file, line: 317, column: 12, text: 'best == self', reason: 'another one knows best' },
+  /* 13 */ { kind: 'if', file, line: 328, column: 8, text: 'index < 0' },
+  /* 14 */ { kind: 'assign', file, line: 328, column: 20, text: 'index := 0', field: 'index' },
+  /* 15 */ { kind: 'if', file, line: 329, column: 8, text: 'not ending' },
+  /* 16 */ { kind: 'assign', file, line: 330, column: 7, text: 'alike := {}', field: 'alike' },
+  /* 17 */ { kind: 'assign', file, line: 331, column: 7, text: 'part := None', field: 'part' },
+  /* 18 */ { kind: 'if', file, line: 333, column: 8, text: 'quorum()' },
+  /* 19 */ { kind: 'assign', file, line: 333, column: 19, text: 'lead := max({ stance.lead for _, stance in reports } + { lead })', field: 'lead' },
+  /* 20 */ { kind: 'if', file, line: 335, column: 8, text: 'best.at != at or best.heard != came' },
+  /* 21 */ { kind: 'assign', file, line: 337, column: 7, text: 'dropped := here()', field: 'dropped' },
+  /* 22 */ { kind: 'if', file, line: 343, column: 10, text: 'theirs.told > ours.told or theirs.born != ours.born' },
+  /* 23 */ { kind: 'assign', file, line: 346, column: 5, text: 'known := { s: k with { whose: kept(s, k.whose), tried: if k.gone then k.tried else {} } for s, k in all.known }', field: 'known' },
+  /* 24 */ { kind: 'assign', file, line: 347, column: 5, text: 'prefers := all.prefers', field: 'prefers' },
+  /* 25 */ { kind: 'assign', file, line: 348, column: 5, text: 'drained := all.drained & members', field: 'drained' },
+  /* 26 */ { kind: 'if', file, line: 349, column: 8, text: 'quorum()' },
+  /* 27 */ { kind: 'when', file, line: 362, column: 10, text: 'from in keys(reports)', reason: 'of an earlier round' },
+  /* 28 */ { kind: 'assign', file, line: 363, column: 5, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 29 */ { kind: 'when', file, line: 369, column: 10, text: 'theirs == ring and report.at.index >= 0', reason: 'of an earlier ring, or an answer like ours' },
+  /* 30 */ { kind: 'if', file, line: 370, column: 8, text: 'older == {}' },
+  /* 31 */ { kind: 'assign', file, line: 374, column: 5, text: 'older := older + { from }', field: 'older' },
+  /* 32 */ { kind: 'assign', file, line: 381, column: 5, text: 'become Acting', field: 'phase' },
+  /* 33 */ { kind: 'assign', file, line: 385, column: 5, text: 'intact := true', field: 'intact' },
+  /* 34 */ { kind: 'assign', file, line: 386, column: 5, text: 'lapsed := None', field: 'lapsed' },
+  /* 35 */ { kind: 'assign', file, line: 387, column: 5, text: 'capacity := { p: stance.capacity for p, stance in reports where stance.capacity > 0 }', field: 'capacity' },
+  /* 36 */ { kind: 'assign', file, line: 388, column: 5, text: 'load := { p: 0 for p, _ in reports }', field: 'load' },
+  /* 37 */ { kind: 'if', file, line: 390, column: 10, text: 'whose(s) != Held(parent: self, bond: session.bond)' },
+  /* 38 */ { kind: 'if', file, line: 393, column: 8, text: 'whole' },
+  /* 39 */ { kind: 'if', file, line: 397, column: 8, text: 'not whole' },
+  /* 40 */ { kind: 'assign', file, line: 402, column: 9, text: 'load[parent] := load[parent] + 1', field: 'load' },
+  /* 41 */ { kind: 'if', file, line: 404, column: 12, text: 'parent == self and s not in open' },
+  /* 42 */ { kind: 'where', file, line: 410, column: 34, text: 'known[s].tried == {} and s not in members' },
+  /* 43 */ { kind: 'if', file, line: 415, column: 10, text: 'k.whose == Nobodys' },
+  /* 44 */ { kind: 'if', file, line: 417, column: 12, text: 'k.tried == {}' },
+  /* 45 */ { kind: 'if', file, line: 421, column: 8, text: 'reserves() != {}' },
+  /* 46 */ { kind: 'if', file, line: 423, column: 12, text: 'k.whose is Held(_, _) and parentOf(k.whose) ?? self in drained' },
+  /* 47 */ { kind: 'assign', file, line: 433, column: 5, text: 'become Idle', field: 'phase' },
+  /* 48 */ { kind: 'assign', file, line: 434, column: 5, text: 'intact := false', field: 'intact' },
+  /* 49 */ { kind: 'assign', file, line: 436, column: 5, text: 'known := { s: k with { whose: Nobodys } for s, k in known }', field: 'known' },
+  /* 50 */ { kind: 'when', file, line: 469, column: 10, text: 'was != now', reason: 'they know' },
+  /* 51 */ { kind: 'assign', file, line: 474, column: 5, text: 'directory := withOwn(directory, satellite, now)', field: 'directory' },
+  /* 52 */ { kind: 'assign', file, line: 528, column: 18, text: 'load[p] := load[p] - 1', field: 'load' },
+  /* 53 */ { kind: 'assign', file, line: 532, column: 18, text: 'load[p] := load[p] + 1', field: 'load' },
+  /* 54 */ { kind: 'assign', file, line: 535, column: 5, text: 'known[satellite].whose := now', field: 'known' },
+  /* 55 */ { kind: 'if', file, line: 536, column: 8, text: 'now == Due(self)' },
+  /* 56 */ { kind: 'assign', file, line: 536, column: 27, text: 'queue := append(queue, satellite)', field: 'queue' },
+  /* 57 */ { kind: 'if', file, line: 543, column: 8, text: 'satellite in members' },
+  /* 58 */ { kind: 'if', file, line: 550, column: 12, text: 'not known[satellite].gone' },
+  /* 59 */ { kind: 'assign', file, line: 552, column: 9, text: 'known[satellite].gone := true', field: 'known' },
+  /* 60 */ { kind: 'when', file, line: 560, column: 10, text: 'size(queue) > 0', reason: 'none is due to us' },
+  /* 61 */ { kind: 'if', file, line: 561, column: 8, text: '2 * size(pending) <= config.window' },
+  /* 62 */ { kind: 'assign', file, line: 564, column: 7, text: 'queue := drop(queue, most)', field: 'queue' },
+  /* 63 */ { kind: 'assign', file, line: 565, column: 7, text: 'pending := pending + batch', field: 'pending' },
+  /* 64 */ { kind: 'if', file, line: 569, column: 8, text: 'size(queue) > 0 and not armed(stalled)' },
+  /* 65 */ { kind: 'when', file, line: 580, column: 10, text: 'whose(satellite) == Due(from)', reason: 'it is not due to that parent' },
+  /* 66 */ { kind: 'assign', file, line: 581, column: 5, text: 'known[satellite].whose := Claimed(parent: from, bond: here())', field: 'known' },
+  /* 67 */ { kind: 'when', file, line: 582, column: 10, text: 'from == self', reason: 'it is another\'s' },
+  /* 68 */ { kind: 'if', file, line: 584, column: 8, text: 'get(configured, satellite) == None' },
+  /* 69 */ { kind: 'assign', file, line: 587, column: 7, text: 'parting := parting - { satellite }', field: 'parting' },
+  /* 70 */ { kind: 'assign', file, line: 588, column: 7, text: 'sessions[satellite] := Session(bond: here(), life: 0, last: None, debt: None)', field: 'sessions' },
+  /* 71 */ { kind: 'if', file, line: 596, column: 8, text: 'not earlier(reached, here())' },
+  /* 72 */ { kind: 'assign', file, line: 596, column: 39, text: 'lead := reached.ring.seq + 1 - ring.seq', field: 'lead' },
+  /* 73 */ { kind: 'assign', file, line: 597, column: 5, text: 'at := here()', field: 'at' },
+  /* 74 */ { kind: 'if', file, line: 598, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 75 */ { kind: 'if', file, line: 605, column: 8, text: 'satellite in pending' },
+  /* 76 */ { kind: 'assign', file, line: 606, column: 5, text: 'pending := pending - { satellite }', field: 'pending' },
+  /* 77 */ { kind: 'if', file, line: 607, column: 8, text: 'satellite in parting' },
+  /* 78 */ { kind: 'if', file, line: 631, column: 10, text: 'change.number <= told' },
+  /* 79 */ { kind: 'if', file, line: 633, column: 8, text: 'anew or doubt or prior.gone' },
+  /* 80 */ { kind: 'assign', file, line: 637, column: 5, text: 'known[satellite] := Known( Held(parent, bond), tried: {}, life: arrival.life, told: told, own: known[satellite].own, gone: false, born: born )', field: 'known' },
+  /* 81 */ { kind: 'if', file, line: 650, column: 8, text: 'parent == self and get(sessions, satellite) is Some(_)' },
+  /* 82 */ { kind: 'if', file, line: 651, column: 8, text: 'prior.gone and self == min(keys(reports))' },
+  /* 83 */ { kind: 'if', file, line: 652, column: 10, text: 'found == 0' },
+  /* 84 */ { kind: 'assign', file, line: 653, column: 7, text: 'found := found + 1', field: 'found' },
+  /* 85 */ { kind: 'if', file, line: 655, column: 8, text: 'parent in drained' },
+  /* 86 */ { kind: 'when', file, line: 663, column: 10, text: 'k.life == life and not k.gone', reason: 'of another life, or of one that is gone' },
+  /* 87 */ { kind: 'when', file, line: 664, column: 10, text: 'saying.number == k.told + 1 or k.told == uncounted', reason: 'it was told already' },
+  /* 88 */ { kind: 'assign', file, line: 665, column: 5, text: 'known[satellite].told := saying.number', field: 'known' },
+  /* 89 */ { kind: 'if', file, line: 676, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 90 */ { kind: 'if', file, line: 685, column: 8, text: 'self == min(keys(reports)) and not armed(again)' },
+  /* 91 */ { kind: 'when', file, line: 707, column: 10, text: 'get(known, satellite) is Some(_) and whose(satellite) == Nobodys', reason: 'it has a parent, or is not listed' },
+  /* 92 */ { kind: 'assign', file, line: 709, column: 5, text: 'known[satellite].tried := { p for p in takers() + reserves() where not thorough and Some(p) != best }', field: 'known' },
+  /* 93 */ { kind: 'assign', file, line: 725, column: 5, text: 'unlisted := unlisted + keys(configured) - keys(satellites)', field: 'unlisted' },
+  /* 94 */ { kind: 'assign', file, line: 726, column: 5, text: 'configured := satellites', field: 'configured' },
+  /* 95 */ { kind: 'assign', file, line: 732, column: 5, text: 'unlisted := unlisted & keys(known)', field: 'unlisted' },
+  /* 96 */ { kind: 'if', file, line: 735, column: 10, text: 'some != {}' },
+  /* 97 */ { kind: 'if', file, line: 737, column: 8, text: 'unlisted != {}' },
+  /* 98 */ { kind: 'if', file, line: 738, column: 8, text: 'offered != Some(config.parents)' },
+  /* 99 */ { kind: 'when', file, line: 743, column: 10, text: 'satellites != {}', reason: 'our word still holds' },
+  /* 100 */ { kind: 'assign', file, line: 744, column: 5, text: 'unlisted := unlisted + satellites - keys(configured)', field: 'unlisted' },
+  /* 101 */ { kind: 'assign', file, line: 749, column: 5, text: 'prefers[satellite] := parents', field: 'prefers' },
+  /* 102 */ { kind: 'when', file, line: 750, column: 10, text: 'get(known, satellite) == None', reason: 'it is known' },
+  /* 103 */ { kind: 'assign', file, line: 751, column: 5, text: 'known[satellite] := unknown()', field: 'known' },
+  /* 104 */ { kind: 'when', file, line: 756, column: 10, text: 'get(known, satellite) is Some(_)', reason: 'another parent said so first' },
+  /* 105 */ { kind: 'assign', file, line: 758, column: 5, text: 'known := known - { satellite }', field: 'known' },
+  /* 106 */ { kind: 'assign', file, line: 759, column: 5, text: 'prefers := prefers - { satellite }', field: 'prefers' },
+  /* 107 */ { kind: 'assign', file, line: 760, column: 5, text: 'unlisted := unlisted - { satellite }', field: 'unlisted' },
+  /* 108 */ { kind: 'assign', file, line: 777, column: 5, text: 'requests := {}', field: 'requests' },
+  /* 109 */ { kind: 'if', file, line: 784, column: 8, text: 'refusal == None' },
+  /* 110 */ { kind: 'if', file, line: 786, column: 40, text: 'parentOf(whose(s)) != Some(parent)' },
+  /* 111 */ { kind: 'assign', file, line: 788, column: 11, text: 'drained := drained + { parent }', field: 'drained' },
+  /* 112 */ { kind: 'if', file, line: 790, column: 16, text: 'parentOf(k.whose) == Some(parent)' },
+  /* 113 */ { kind: 'if', file, line: 792, column: 14, text: 'exists s, k in known: k.whose is Held(_, _) and parentOf(k.whose) == Some(parent)' },
+  /* 114 */ { kind: 'assign', file, line: 796, column: 34, text: 'drained := drained - { parent }', field: 'drained' },
+  /* 115 */ { kind: 'when', file, line: 800, column: 10, text: 'from == self and request in requests', reason: 'another node was asked' },
+  /* 116 */ { kind: 'assign', file, line: 801, column: 5, text: 'requests := requests - { request }', field: 'requests' },
+  /* 117 */ { kind: 'when', file, line: 809, column: 10, text: 'not whose(satellite) is Claimed(_, _)', reason: 'it is being claimed' },
+  /* 118 */ { kind: 'when', file, line: 810, column: 10, text: 'parentOf(whose(satellite)) is Some(holder)', reason: 'it is absent' },
+  /* 119 */ { kind: 'when', file, line: 811, column: 10, text: 'better(room(), parents, prefers[satellite], holder) is Some(parent)', reason: 'it is best where it is' },
+  /* 120 */ { kind: 'if', file, line: 817, column: 8, text: 'get(sessions, satellite) is Some(_)' },
+  /* 121 */ { kind: 'assign', file, line: 819, column: 7, text: 'parting := parting + { satellite }', field: 'parting' },
+  /* 122 */ { kind: 'if', file, line: 831, column: 8, text: 'isChange(payload) and not groupsOf(own) subset groupsOf(was)' },
+  /* 123 */ { kind: 'assign', file, line: 834, column: 5, text: 'known[satellite].own := own', field: 'known' },
+  /* 124 */ { kind: 'assign', file, line: 835, column: 5, text: 'directory := withOwn(directory, satellite, own)', field: 'directory' },
+  /* 125 */ { kind: 'when', file, line: 840, column: 12, text: 'not isRepeated(get(delivered, satellite), stamp, payload)', reason: 'it was delivered here on another ring' },
+  /* 126 */ { kind: 'assign', file, line: 841, column: 7, text: 'delivered[satellite] := furthest(get(delivered, satellite), stamp)', field: 'delivered' },
+  /* 127 */ { kind: 'when', file, line: 884, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
+  /* 128 */ { kind: 'assign', file, line: 886, column: 5, text: 'dropped := here() with { index: index + 1 }', field: 'dropped' },
+  /* 129 */ { kind: 'if', file, line: 887, column: 8, text: 'phase == Acting' },
+  /* 130 */ { kind: 'assign', file, line: 894, column: 5, text: 'lapsed := Some(here())', field: 'lapsed' },
+  /* 131 */ { kind: 'assign', file, line: 900, column: 27, text: 'listed[from] := theirs', field: 'listed' },
+  /* 132 */ { kind: 'if', file, line: 901, column: 15, text: 'isChange(payload)' },
+  /* 133 */ { kind: 'assign', file, line: 902, column: 9, text: 'directory := withOwn(directory, from, changed(ownIn(directory, from), payload))', field: 'directory' },
+  /* 134 */ { kind: 'assign', file, line: 933, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 135 */ { kind: 'assign', file, line: 934, column: 5, text: 'at := here()', field: 'at' },
+  /* 136 */ { kind: 'when', file, line: 938, column: 10, text: 'unmarked >= config.mark or 4 * unmarkedWeight >= config.weight', reason: 'all have a place that is still kept' },
+  /* 137 */ { kind: 'assign', file, line: 940, column: 5, text: 'unmarked := 0', field: 'unmarked' },
+  /* 138 */ { kind: 'assign', file, line: 941, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
+  /* 139 */ { kind: 'assign', file, line: 946, column: 5, text: 'news := append(news, entry)', field: 'news' },
+  /* 140 */ { kind: 'assign', file, line: 947, column: 5, text: 'weight := weight + bytes', field: 'weight' },
+  /* 141 */ { kind: 'assign', file, line: 948, column: 5, text: 'unmarked := unmarked + 1', field: 'unmarked' },
+  /* 142 */ { kind: 'assign', file, line: 949, column: 5, text: 'unmarkedWeight := unmarkedWeight + bytes', field: 'unmarkedWeight' },
+  /* 143 */ { kind: 'if', file, line: 950, column: 8, text: 'size(news) > config.history or weight > config.weight' },
+  /* 144 */ { kind: 'while', file, line: 958, column: 11, text: 'old + 1 < size(news) and (size(news) - old > most or rest > heaviest)' },
+  /* 145 */ { kind: 'when', file, line: 962, column: 10, text: 'old > 0', reason: 'the latest is always kept' },
+  /* 146 */ { kind: 'assign', file, line: 963, column: 5, text: 'weight := rest', field: 'weight' },
+  /* 147 */ { kind: 'assign', file, line: 964, column: 5, text: 'dropped := news[old - 1].place', field: 'dropped' },
+  /* 148 */ { kind: 'assign', file, line: 965, column: 5, text: 'news := drop(news, old)', field: 'news' },
+  /* 149 */ { kind: 'assign', file, line: 969, column: 5, text: 'news := []', field: 'news' },
+  /* 150 */ { kind: 'assign', file, line: 970, column: 5, text: 'weight := 0', field: 'weight' },
+  /* 151 */ { kind: 'assign', file, line: 971, column: 5, text: 'unmarked := 0', field: 'unmarked' },
+  /* 152 */ { kind: 'assign', file, line: 972, column: 5, text: 'unmarkedWeight := 0', field: 'unmarkedWeight' },
+  /* 153 */ { kind: 'where', file, line: 981, column: 28, text: 'there meets stamping' },
+  /* 154 */ { kind: 'if', file, line: 987, column: 12, text: 'there != {}' },
+  /* 155 */ { kind: 'if', file, line: 997, column: 59, text: 'satellite in whom' },
+  /* 156 */ { kind: 'assign', file, line: 1041, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
+  /* 157 */ { kind: 'when', file, line: 1042, column: 10, text: 'get(sessions, satellite) is Some(session)', reason: 'it is not ours' },
+  /* 158 */ { kind: 'assign', file, line: 1049, column: 5, text: 'parting := parting - { satellite }', field: 'parting' },
+  /* 159 */ { kind: 'if', file, line: 1054, column: 8, text: 'satellite in open' },
+  /* 160 */ { kind: 'assign', file, line: 1055, column: 5, text: 'sessions := sessions - { satellite }', field: 'sessions' },
+  /* 161 */ { kind: 'assign', file, line: 1056, column: 5, text: 'open := open - { satellite }', field: 'open' },
+  /* 162 */ { kind: 'assign', file, line: 1057, column: 5, text: 'stamping := stamping - { satellite }', field: 'stamping' },
+  /* 163 */ { kind: 'if', file, line: 1065, column: 8, text: 'not missed and had > 0 and Some(news[had - 1].place) == last' },
+  /* 164 */ { kind: 'if', file, line: 1067, column: 12, text: 'isFor(entry.news, satellite)' },
+  /* 165 */ { kind: 'if', file, line: 1070, column: 10, text: 'lead > 0' },
+  /* 166 */ { kind: 'assign', file, line: 1074, column: 5, text: 'open := open + { satellite }', field: 'open' },
+  /* 167 */ { kind: 'assign', file, line: 223, column: 5, text: 'alike := if alike == {} then along else alike & along', field: 'alike' },
+  /* 168 */ { kind: 'assign', file, line: 224, column: 5, text: 'part := first(alike)', field: 'part' },
+  /* 169 */ { kind: 'assign', file, line: 225, column: 5, text: 'ending := true', field: 'ending' },
+  /* 170 */ { kind: 'assign', file, line: 227, column: 24, text: 'straggling := now', field: 'straggling' },
+  /* 171 */ { kind: 'assign', file, line: 229, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 172 */ { kind: 'assign', file, line: 230, column: 5, text: 'members := all', field: 'members' },
+  /* 173 */ { kind: 'assign', file, line: 231, column: 5, text: 'index := unsynchronised', field: 'index' },
+  /* 174 */ { kind: 'assign', file, line: 232, column: 5, text: 'ending := false', field: 'ending' },
+  /* 175 */ { kind: 'assign', file, line: 233, column: 5, text: 'listed := {}', field: 'listed' },
+  /* 176 */ { kind: 'assign', file, line: 234, column: 5, text: 'older := {}', field: 'older' },
+  /* 177 */ { kind: 'when', file, line: 256, column: 10, text: 'done == ring', reason: 'of an earlier ring' },
+  /* 178 */ { kind: 'assign', file, line: 257, column: 5, text: 'round := 0', field: 'round' },
+  /* 179 */ { kind: 'when', file, line: 277, column: 10, text: 'now != quorate', reason: 'it is as it was' },
+  /* 180 */ { kind: 'assign', file, line: 278, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 181 */ { kind: 'if', file, line: 279, column: 8, text: 'offered is Some(_)' },
+  /* 182 */ { kind: 'when', file, line: 283, column: 10, text: 'not uneven()', reason: 'of an earlier ring' },
+  /* 183 */ { kind: 'assign', file, line: 284, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 184 */ { kind: 'when', file, line: 287, column: 14, text: 'theirs == ring and since == round and source == None', reason: 'of an earlier round, or not waited for' },
+  /* 185 */ { kind: 'if', file, line: 288, column: 12, text: 'reports == {}' },
+  /* 186 */ { kind: 'assign', file, line: 289, column: 11, text: 'awaited := if stance.parents == {} then members else members & stance.parents', field: 'awaited' },
+  /* 187 */ { kind: 'assign', file, line: 291, column: 9, text: 'reports[from] := stance', field: 'reports' },
+  /* 188 */ { kind: 'when', file, line: 295, column: 14, text: 'theirs == ring and since == round and source == Some(from)', reason: 'of an earlier round' },
+  /* 189 */ { kind: 'assign', file, line: 296, column: 9, text: 'incoming := some with { known: incoming.known + some.known, prefers: incoming.prefers + some.prefers }', field: 'incoming' },
+  /* 190 */ { kind: 'if', file, line: 297, column: 12, text: 'complete' },
+  /* 191 */ { kind: 'if', file, line: 301, column: 12, text: 'source == None' },
+  /* 192 */ { kind: 'assign', file, line: 442, column: 5, text: 'known := { s: k with { tried: {}, own: {}, gone: true } for s, k in known }', field: 'known' },
+  /* 193 */ { kind: 'when', file, line: 448, column: 10, text: 'not uneven()', reason: 'of an earlier ring' },
+  /* 194 */ { kind: 'assign', file, line: 449, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 195 */ { kind: 'if', file, line: 454, column: 12, text: 'quorum()' },
+  /* 196 */ { kind: 'when', file, line: 480, column: 10, text: 'not uneven()', reason: 'of an earlier ring' },
+  /* 197 */ { kind: 'assign', file, line: 481, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 198 */ { kind: 'assign', file, line: 482, column: 5, text: 'at := here()', field: 'at' },
+  /* 199 */ { kind: 'where', file, line: 486, column: 37, text: 'whose(s) == Claimed(parent: from, bond: bond)' },
+  /* 200 */ { kind: 'where', file, line: 487, column: 29, text: 'has(from, s, bond)' },
+  /* 201 */ { kind: 'if', file, line: 488, column: 12, text: 'whose(s) is Held(_, _)' },
+  /* 202 */ { kind: 'assign', file, line: 489, column: 9, text: 'known[s].tried := known[s].tried + { from }', field: 'known' },
+  /* 203 */ { kind: 'where', file, line: 493, column: 28, text: 'has(from, s, bond)' },
+  /* 204 */ { kind: 'assign', file, line: 495, column: 9, text: 'known[s] := known[s] with { tried: members, gone: true }', field: 'known' },
+  /* 205 */ { kind: 'where', file, line: 499, column: 41, text: 'has(from, s, bond) and part == None' },
+  /* 206 */ { kind: 'if', file, line: 503, column: 12, text: 'from == self' },
+  /* 207 */ { kind: 'if', file, line: 507, column: 12, text: 'from == self' },
+  /* 208 */ { kind: 'if', file, line: 512, column: 12, text: 'not quorum()' },
+  /* 209 */ { kind: 'if', file, line: 518, column: 8, text: 'intact and word != Regroup' },
+  /* 210 */ { kind: 'assign', file, line: 572, column: 5, text: 'pending := {}', field: 'pending' },
+  /* 211 */ { kind: 'assign', file, line: 694, column: 5, text: 'found := 0', field: 'found' },
+  /* 212 */ { kind: 'when', file, line: 695, column: 10, text: 'size(absent) > 0', reason: 'all have a parent' },
+  /* 213 */ { kind: 'when', file, line: 697, column: 10, text: 'withRoom(room(), takers() + reserves()) != {}', reason: 'no parent has room' },
+  /* 214 */ { kind: 'assign', file, line: 699, column: 5, text: 'cursor := if size(ahead) > most then Some(ahead[most - 1]) else None', field: 'cursor' },
+  /* 215 */ { kind: 'if', file, line: 700, column: 8, text: 'size(absent) > config.retries and cursor == None' },
+  /* 216 */ { kind: 'assign', file, line: 700, column: 59, text: 'sweep := (sweep + 1) mod 4', field: 'sweep' },
+  /* 217 */ { kind: 'if', file, line: 722, column: 8, text: 'offered != Some(config.parents)' },
+  /* 218 */ { kind: 'assign', file, line: 764, column: 5, text: 'requests := requests + { request }', field: 'requests' },
+  /* 219 */ { kind: 'when', file, line: 848, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
+  /* 220 */ { kind: 'when', file, line: 850, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
+  /* 221 */ { kind: 'if', file, line: 851, column: 8, text: 'uneven()' },
+  /* 222 */ { kind: 'assign', file, line: 856, column: 5, text: 'index := index + 1', field: 'index' },
+  /* 223 */ { kind: 'when', file, line: 857, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
+  /* 224 */ { kind: 'when', file, line: 861, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
+  /* 225 */ { kind: 'when', file, line: 863, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
+  /* 226 */ { kind: 'when', file, line: 865, column: 10, text: 'not hearers subset members', reason: 'no satellite is to hear it' },
+  /* 227 */ { kind: 'if', file, line: 866, column: 8, text: 'uneven()' },
+  /* 228 */ { kind: 'when', file, line: 874, column: 10, text: 'from in members', reason: 'a satellite\'s: it was told in its place' },
+  /* 229 */ { kind: 'when', file, line: 876, column: 10, text: 'carried(payload)', reason: 'satellites do not hear of it' },
+  /* 230 */ { kind: 'if', file, line: 877, column: 8, text: 'not uneven()' },
+  /* 231 */ { kind: 'assign', file, line: 877, column: 23, text: 'index := index + 1', field: 'index' },
+  /* 232 */ { kind: 'when', file, line: 879, column: 10, text: 'isHeard(payload, from)', reason: 'no satellite is to hear it' },
+  /* 233 */ { kind: 'when', file, line: 910, column: 10, text: 'service == 2', reason: 'another service has its turn' },
+  /* 234 */ { kind: 'if', file, line: 912, column: 10, text: 'k.own != {}' },
+  /* 235 */ { kind: 'when', file, line: 917, column: 10, text: 'service == 2', reason: 'another service had its turn' },
+  /* 236 */ { kind: 'assign', file, line: 920, column: 24, text: 'directory := withOwn(directory, n, get(listed, n) ?? {})', field: 'directory' },
+  /* 237 */ { kind: 'when', file, line: 1006, column: 10, text: 'get(sessions, peer) is Some(_) and peer not in open', reason: 'it is not being bound' },
+  /* 238 */ { kind: 'assign', file, line: 1007, column: 5, text: 'sessions[peer].debt := Some(debt)', field: 'sessions' },
+  /* 239 */ { kind: 'assign', file, line: 1008, column: 5, text: 'stamping := stamping + { peer }', field: 'stamping' },
+  /* 240 */ { kind: 'when', file, line: 1011, column: 10, text: 'get(sessions, peer) is Some(session) and session.bond == bond', reason: 'of an earlier bond' },
+  /* 241 */ { kind: 'when', file, line: 1011, column: 51, text: 'session.bond == bond', reason: 'of an earlier bond' },
+  /* 242 */ { kind: 'assign', file, line: 1012, column: 5, text: 'sessions[peer] := session with { life: life, last: last, debt: None }', field: 'sessions' },
+  /* 243 */ { kind: 'when', file, line: 1017, column: 10, text: 'carried(saying.payload)', reason: 'it is not for satellites to say' },
+  /* 244 */ { kind: 'when', file, line: 1018, column: 10, text: 'get(sessions, peer) is Some(session) and session.life > 0', reason: 'it is not ours, or has not said in which life it is' },
+  /* 245 */ { kind: 'when', file, line: 1018, column: 51, text: 'session.life > 0', reason: 'it is not ours, or has not said in which life it is' },
+  /* 246 */ { kind: 'when', file, line: 1029, column: 10, text: 'get(sessions, peer) == None or sessions[peer].bond == bond', reason: 'of an earlier bond' },
+  /* 247 */ { kind: 'when', file, line: 1035, column: 10, text: 'get(sessions, peer) is Some(_) and sessions[peer].bond == bond', reason: 'of an earlier bond' },
 ]
 
 const rules: Rules<ParentConfig, ParentState> = {
@@ -2646,7 +2646,7 @@ const rules: Rules<ParentConfig, ParentState> = {
   draft: (before, write) => produce<ParentState, Open<ParentState>>(before, write),
 }
 
-/** spec/satellite/parent.mu:68 */
+/** spec/satellite/parent.mu:66 */
 export const Parent: Machine<ParentConfig, ParentState, {
   hears: Transitional
     | Straggling

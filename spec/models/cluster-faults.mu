@@ -3,8 +3,8 @@
 /// Rings are bounded where nodes restart: one that is always back before the fence device acts is fenced for ever.
 
 use promises: ActiveOnce, ChangesKept, FencedIsOff, placesOf, recovered
-use models/cluster-cibs: sized, bare, promotable, ticketed, frozen, inMaintenance, withDisabled, withOption, withStuck
-use models/cluster-cibs: unpromoted
+use models/cluster-cibs: sized, bare, promotable, ticketed, frozen, inMaintenance, withDisabled, withOption, withStuck,
+  unpromoted
 use models/cluster-world: Controlled, Rooms, ExecutorRules, Gone, Dark, Part, Tear, Mend, Unplug, Kill, KillAll,
   LoseDisk, Fail, Command, Wish, web, primary, twoSupplies, outdatedList
 

@@ -2,7 +2,7 @@
 
 use types: Ring, Installed
 use evs: GatherEntered
-use models/ring: Membership, RingRules
+use models/ring: RingRules
 
 /// From `muster conform`: the node starts without its persistent state, or with an older copy of it.
 signal StateLost

@@ -2,9 +2,9 @@
 
 use promises: ActiveOnce, FencedIsOff
 use cluster/fencer: Shot
-use models/cluster-world: Rooms, Dark, Carry, Ordered
+use models/cluster-world: Dark, Carry, Ordered
 use models/remote: RemoteRules
-use models/remote-world: Adopting, Outposts, OnSatellite, Isolate, Reconnect, withSatellite
+use models/remote-world: OnSatellite, Isolate, Reconnect
 
 monitor DeviceSuccess {
   state {

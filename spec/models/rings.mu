@@ -2,7 +2,7 @@
 
 use types: Regular, Multicast, Deliver
 use sync: Speak
-use models/conf: Conf, Uniqueness, Voting
+use models/conf: Conf, Uniqueness
 
 /// A plain majority keeps its promise all the same.
 model Majority3GivenUp of Conf {

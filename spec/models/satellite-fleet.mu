@@ -1,12 +1,12 @@
 /// Satellites in groups: capacities, commands, leaving, and peers that have no business here.
 
 use types: Multicast, Deliver
-use satellite/satellite: Satellite, Saying, Up, Release, Detached, ParentLeft
-use satellite/satellite: LeaveParent, SteerSatellites, SatellitesReloaded
+use satellite/satellite: Satellite, Saying, Up, Release, Detached, ParentLeft, LeaveParent, SteerSatellites,
+  SatellitesReloaded
 use satellite/parent: Parent
 use satellite/words: parentOf
-use models/satellite: SatelliteRules, OrderPort, SatelliteTalker, Orders, Speak, Part, Reunite
-use models/satellite: Bonds, Forwarded, Beyond, Whole, Remark, Straggle
+use models/satellite: SatelliteRules, OrderPort, SatelliteTalker, Orders, Speak, Part, Reunite, Bonds, Forwarded,
+  Beyond, Whole, Remark, Straggle
 
 /// Choices of the world.
 signal AskMove(parent: Node)

@@ -1,7 +1,7 @@
 /// Satellites under rings whose ids say nothing of their order: parents have lost their state, or two partitions have quorum.
 
-use models/satellite: SatelliteRules, ModelParents, ModelSatellites, Orders, Part, Reunite, Speak
-use models/satellite: Bonds, Forwarded, Beyond
+use models/satellite: SatelliteRules, ModelParents, ModelSatellites, Orders, Part, Reunite, Speak, Bonds, Forwarded,
+  Beyond
 
 /// The only parent loses its state, and its next ring is earlier than the satellite's bond.
 model SatellitesAmnesia of SatelliteRules {

@@ -7,8 +7,8 @@ use ticket/candidacy: Candidacy, Partition, SurveyCluster
 use ticket/cib-writer: TicketWriter
 use ticket/convergence: agreeOnOwner, isServed
 use ticket/survey: SiteSurvey, ClusterSurvey, ClusterSurveyed
-use models/sites: CibWriter, CibSurvey, CibSurveyed, FirstGrant, Site, Arbitrator
-use models/sites: ProcessEnds, PowerFails, Maintain, StopNode, StartNode
+use models/sites: CibWriter, CibSurvey, CibSurveyed, FirstGrant, Site, Arbitrator, ProcessEnds, PowerFails, Maintain,
+  StopNode, StartNode
 
 /// The host's part of a survey.
 machine Surveyor {

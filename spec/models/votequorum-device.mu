@@ -1,7 +1,7 @@
 /// A quorum device over an abstract membership: what the arbiter's promise, one partition at a time, is enough for.
 
 use votequorum: Device
-use models/conf-device: DeviceConf, DeviceWaitingConf, VotingWithDevice, Arbiters, LoseArbiter
+use models/conf-device: DeviceConf, DeviceWaitingConf, VotingWithDevice, LoseArbiter
 
 fn casts(n: VotingWithDevice): bool = DeviceCastsVote in n.known[n.id].flags
 

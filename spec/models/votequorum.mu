@@ -1,7 +1,7 @@
 /// Configurations of votequorum over an abstract membership: those that keep their promise, and the known surprises,
 /// each with a shortest way there.
 
-use models/conf: Conf, Uniqueness, Voting
+use models/conf: Conf, Uniqueness
 
 // ---------------------------------------------------------------- what may be relied on
 /// A plain majority: never two quorate views, whatever falls apart, and it always comes back.

@@ -4,13 +4,12 @@ use satellite/satellite: Satellite
 use satellite/parent: Parent
 use cluster/remote-nodes: RemoteNodes
 use models/satellite-noted: RemoteNoted
-use models/satellite: SatellitesAdopted, SatellitesRestart, SatellitesRetold
-use models/satellite-fleet: SatellitesMoved, SatellitesDrained, SatellitesGrouped, SatellitesFull, SatellitesLastResort
-use models/satellite-fleet: SatellitesMerged, SatellitesStraggle, SatellitesLeave, SatellitesStrange, SatellitesAdmitted
-use models/satellite-fleet: SatellitesReturn, SatellitesReloads, SatellitesRelisted
-use models/satellite-rings: SatellitesAmnesia, SatellitesRecur, SatellitesRivals, SatellitesAmnesiaCut
-use models/satellite-rings: SatellitesLapse
-use models/satellite: Satellites32, SatellitesCut, SatellitesReboot, SatellitesPart, SatellitesForget, SatellitesTwice
+use models/satellite: SatellitesAdopted, SatellitesRestart, SatellitesRetold, Satellites32, SatellitesCut,
+  SatellitesReboot, SatellitesPart, SatellitesForget, SatellitesTwice
+use models/satellite-fleet: SatellitesMoved, SatellitesDrained, SatellitesGrouped, SatellitesFull, SatellitesLastResort,
+  SatellitesMerged, SatellitesStraggle, SatellitesLeave, SatellitesStrange, SatellitesAdmitted, SatellitesReturn,
+  SatellitesReloads, SatellitesRelisted
+use models/satellite-rings: SatellitesAmnesia, SatellitesRecur, SatellitesRivals, SatellitesAmnesiaCut, SatellitesLapse
 
 /// A claim that was overtaken has the satellite all the same.
 mutant TakesOldClaims of Satellite on SatellitesTwice {

@@ -42,17 +42,15 @@ use types: Ring, GroupPid, Payload, SyncDone, Deliver, Straggling, Transitional,
 use sync: Turn, Activate
 use votequorum: QuorumChanged
 use satellite/satellite: Place, Saying, Debt, Stamp, Processes, Steering, earlier, changed, isChange, isRepeated,
-  furthest
-use satellite/satellite: Hello, Welcome, Taken, Down, Relayed, Roster, Mark, Release, Up, Owes, Leaving, Ahead, Lost
-use satellite/satellite: Adopted, Orphaned, SatelliteLost, SatelliteLeft, Linked, Unlinked, SatelliteIdTaken,
-  OlderParent
-use satellite/satellite: SatellitesReloaded, SteerSatellites, SatellitesSteered
-use satellite/news: Directory, News, Entry, groupsOf, ownIn, nodesIn, withOwn, processesIn, byGroups
-use satellite/news: groupOf, carried, weightOf, countUpTo, isFor
+  furthest, Hello, Welcome, Taken, Down, Relayed, Roster, Mark, Release, Up, Owes, Leaving, Ahead, Lost, Adopted,
+  Orphaned, SatelliteLost, SatelliteLeft, Linked, Unlinked, SatelliteIdTaken, OlderParent, SatellitesReloaded,
+  SteerSatellites, SatellitesSteered
+use satellite/news: Directory, News, Entry, groupsOf, ownIn, nodesIn, withOwn, processesIn, byGroups, groupOf, carried,
+  weightOf, countUpTo, isFor
 use satellite/placement: Room, unlimited, withRoom, choice, better
 use satellite/steering: objection
-use satellite/words: Whose, Known, Knowledge, Stance, Report, Arrival, Tell, Told
-use satellite/words: knowsLastResort, uncounted, unknown, parentOf, furthestOf, inParts
+use satellite/words: Whose, Known, Knowledge, Stance, Report, Arrival, Tell, Told, knowsLastResort, uncounted, unknown,
+  parentOf, furthestOf, inParts
 
 /// A connection to a satellite that this parent has claimed. `life` and `last` come from its `Welcome` (`life` is 0 until then). `debt`
 /// holds its `Owes` until the `Welcome` arrives.

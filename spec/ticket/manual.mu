@@ -1,9 +1,9 @@
 /// A ticket with `mode = manual`: no election, no lease and no failover. A grant takes effect at once, and lasts until it is revoked.
 /// Only the operator keeps two sites from owning it: a site that has not heard of the owner, or is forced, takes it too.
 
-use ticket: AskStatus, MyIndex, Heartbeat, Update, Revoke, Ack, Rejected, Forward, Forwarded, Request
-use ticket: GrantTicket, RevokeTicket, Answered, Declined, ShutDown, MayExit, Delegate, RevokeCompleted
-use ticket: WriteTicket, DrainTicket, SiteReported, GrantFound, Resume, Standing, Consult, Consulted, Renewing
+use ticket: AskStatus, MyIndex, Heartbeat, Update, Revoke, Ack, Rejected, Forward, Forwarded, Request, GrantTicket,
+  RevokeTicket, Answered, Declined, ShutDown, MayExit, Delegate, RevokeCompleted, WriteTicket, DrainTicket,
+  SiteReported, GrantFound, Resume, Standing, Consult, Consulted, Renewing
 
 /// The other sites that claim the ticket while this member knows of more than one owner.
 signal SeveralOwners(owners: set<Node>)
