@@ -237,7 +237,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster-nodes',
-  hash: 'bc41dca0151173228475c46263b9d56f3cd6811dc93135730a714eec1d2346da',
+  hash: '4e14826d7cb78bef0fe909ff5eceb144d0b88ab9d2d4c53d1b735fe9bcec149a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -3592,7 +3592,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster',
-  hash: 'd6ad6f84743d71d209d8cac7b5ae835db24e3feae545980a3e1df1f95cc46bb3',
+  hash: '359c8e67dda24a79920c0769261a4bec8cd3bb3475b02efc6e390ee4f17954d5',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -634,7 +634,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'add062c02a002c6cdf069125b1b69c1c7f2a012dc0aa5d9102a5ad6e08506648',
+  hash: 'b45c07cb50825ba6d68d64dd97efa27bcaf1cc638bb3eca35865ecc923074069',
   config: settings.fields,
   phases: ['Collecting', 'Sharing'],
   state: rules.state,

@@ -436,7 +436,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'ffb414716cf4cf6c2fdf712a10ed1138462d11bf6fe11e490dfb3e63d349eed6',
+  hash: 'b2af6c898002da298cea1c6dcc43ccf7a8a5939f069c3b7c04b668789013d4ea',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -367,7 +367,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'b32d6024cc455cc3ebd3fd4324569335468725744b6504a0b365163c92e96976',
+  hash: '2f6f4b274cb4868ca28707025ee55e728cdb71c55088e9412772c543b8819aa6',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -717,7 +717,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: '9317d86fb48daeeb24e9846cea15c9f047f94a00a51eb1db8849665aab923507',
+  hash: '4e792db3249eb181761b0954a73f42c964927de97f75282493df0bccd1399fe2',
   config: settings.fields,
   phases: [],
   state: rules.state,

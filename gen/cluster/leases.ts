@@ -397,7 +397,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '571a985c50632ad22a9a1e67d293007db0416e016b56083cdab08f18b363b1c1',
+  hash: '5a5bc760031dc3eaf66a847650fc9d16a3038792d55ddf6da1d7c2e6631e4008',
   config: settings.fields,
   phases: [],
   state: rules.state,

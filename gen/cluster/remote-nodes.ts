@@ -1141,7 +1141,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '8aee276a3d1846eae4918529d94967e1573abbeb163e92cdf21adb876a864932',
+  hash: 'bb19e0b0dad466f3bd6bf242c9394df1dea0dfbaacc580d107fe196f1bd3cb6e',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

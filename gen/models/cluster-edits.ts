@@ -234,7 +234,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'models/cluster-edits',
-  hash: '43108f16bc6ca926e0e7d2c79dcc2ca32d7b8747ea019b858d3159869e856b28',
+  hash: '3775fca1018d45a459710ed17c2d7ba1336f285d87e3936596bfcd673e216afe',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -212,7 +212,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'models/cluster-ring',
-  hash: 'b9c8935d82f7b137253cb6aa3f993abefa443e51af6011c0d7b0e448be4107fd',
+  hash: '89a8eef7cddddf286dc9be604a898b11daf18ba63620c00beb320ff88f1aa117',
   config: settings.fields,
   phases: [],
   state: rules.state,

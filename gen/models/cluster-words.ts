@@ -141,7 +141,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'models/cluster-words',
-  hash: '9b4d790d0820c4b8fe8d37122fa505273f969cb91bc446901b8b48f839da874f',
+  hash: '90c585809a1093993589903b195458e8431d52ca37a99688253606cb0f44d2d0',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'models/fence-history',
-  hash: '1197374522b8455439347bd9dfebf381138a6118f150ca9e30137c0b2412a3df',
+  hash: '5a299c7a0f7632f2e3ee4b451c0521a951eac83a84ca9b49d0a7443acdf03b73',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -87,7 +87,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'models/remote-fencing',
-  hash: '4679e1c61c50defc2df2bc0ba5dfb5047fc186911aa648d9701df9228d0dda1c',
+  hash: '053c90e6bd0cec4bebb96a0760656d658e9b7a288e7671278ccd77ef1dba9c74',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'models/ticket-convergence',
-  hash: '5446be564d9e8c30482601da246844dffc54f58f3572c757c2fd00f64fe4c6f3',
+  hash: 'b30e12fed4f0f6b3ec0dad0b06775ab27a40029852c5e448451690bd09d9b72f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'models/unowned',
-  hash: 'cf21a5a7d57f6a505f97354f1ca53e4e31d8abff07077f302916c6d8f16914bb',
+  hash: '8cadbe62ff5e03ec973541ac47cd8ba98d9e94c67a74b82c05624832cf5f50cc',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -61,8 +61,10 @@ export function onNodeOf(given2: Work_, r: number, connection: number): Work_ {
 }
 
 /** Orders and colocates a resource with its container. (spec/policy/containers.mu:44) */
-export function beside(given2: Work_, r: number, container: number, strength: number): Work_ {
-  let work: Work_ = orderTasks(given2, container, 'Start', r, 'Start', Bond$Implies$Blocks)
-  work = orderTasks(work, r, 'Stop', container, 'Stop', Bond$Implied)
-  return pulled(work, alter(together('it runs inside', r, container), { score: strength }))
+export function beside(work: Work_, r: number, container: number, strength: number): Work_ {
+  let work2: Work_ = work
+  work2 = orderTasks(work2, container, 'Start', r, 'Start', Bond$Implies$Blocks)
+  work2 = orderTasks(work2, r, 'Stop', container, 'Stop', Bond$Implied)
+  work2 = pulled(work2, alter(together('it runs inside', r, container), { score: strength }))
+  return work2
 }

@@ -135,16 +135,32 @@ const Work$ = maker<Work_>(
 
 /** spec/policy/graph.mu:58 */
 export function schedule(cib: Cib): Transition {
-  const placed = assigned(withChanges(withInner(withLimits(withConstraints(withHistory(found(cib)))))))
-  const unsettled = withoutBlindStarts(tied(withFencing(withContact(planned(withoutOldFailures(withProbes(placed)))))))
-  const probeOrderings = cautions(unsettled)
-  const work = withMaintenance(withNotices(withoutDeadlocks(withCautions(settled(unsettled), probeOrderings))))
+  let work: Work_ = found(cib)
+  work = withHistory(work)
+  work = withConstraints(work)
+  work = withLimits(work)
+  work = withInner(work)
+  work = withChanges(work)
+  work = assigned(work)
+  work = withProbes(work)
+  work = withoutOldFailures(work)
+  work = planned(work)
+  work = withContact(work)
+  work = withFencing(work)
+  work = tied(work)
+  work = withoutBlindStarts(work)
+  const probeOrderings = cautions(work)
+  work = settled(work)
+  work = withCautions(work, probeOrderings)
+  work = withoutDeadlocks(work)
+  work = withNotices(work)
+  work = withMaintenance(work)
   return Transition$({ work, synapses: new List<Synapse>(graphOrder(work).items.map(a => synapse(work, a))) })
 }
 
-/** spec/policy/graph.mu:66 */
+/** spec/policy/graph.mu:82 */
 export function synapse(work: Work_, a: number): Synapse {
-  const all = size(itemAt(work.before, a, '67:16')) === 0
+  const all = size(itemAt(work.before, a, '83:16')) === 0
     ? nothing
     : new List<number>(tiesBefore(work, a).items.filter(t => waits(work, t)).map(t => t.first))
   if (all.items.every(b => kept(work, b))) {
@@ -159,7 +175,7 @@ export function synapse(work: Work_, a: number): Synapse {
 
 /**
  * Builds the initial working set from the options, nodes and resources, before any operation history is read.
- * (spec/policy/graph.mu:77)
+ * (spec/policy/graph.mu:93)
  */
 export function found(cib: Cib): Work_ {
   const options = optionsOf(cib)
@@ -169,7 +185,7 @@ export function found(cib: Cib): Work_ {
     hosts: hostsOf(cib, options),
     resources: List.of<Resource>(),
     entries: mapOf<string, number>(
-      indices(cib.resources).items.map(e => [itemAt(cib.resources, e, '103:16').name, e] as const),
+      indices(cib.resources).items.map(e => [itemAt(cib.resources, e, '119:16').name, e] as const),
     ),
     namesakes: new List<List<number>>(cib.resources.items.map(() => nothing)),
     top: List.of<number>(),
@@ -193,100 +209,102 @@ export function found(cib: Cib): Work_ {
     shifts: List.of<Shift>(),
   })
   for (const e2 of indices(cib.resources).items) {
-    if (itemAt(cib.resources, e2, '107:8').parent === null) {
+    if (itemAt(cib.resources, e2, '123:8').parent === null) {
       work = withResource(work, e2, null, null, false)
     }
   }
   work = alter(work, {
-    top: new List<number>(sortBy(work.top.items, r => [negate(itemAt(work.resources, r, '109:40').priority)])),
+    top: new List<number>(sortBy(work.top.items, r => [negate(itemAt(work.resources, r, '125:40').priority)])),
   })
   return withContainers(work)
 }
 
 /**
  * Applies node health, unpacks the constraints in CIB order, and then applies shutdown locks, location scores and stickiness.
- * (spec/policy/graph.mu:114)
+ * (spec/policy/graph.mu:130)
  */
-export function withConstraints(given2: Work_): Work_ {
-  let work: Work_ = withHealth(given2)
-  for (const c of work.cib.constraints.items) {
-    work = c.kind === 'Places'
+export function withConstraints(work: Work_): Work_ {
+  let work2: Work_ = work
+  work2 = withHealth(work2)
+  for (const c of work2.cib.constraints.items) {
+    work2 = c.kind === 'Places'
       ? given(
-          named(work, c._1.resource),
-          it8 => it8 !== null ? withLocation(work, alter(c._1, { resource: it8 })) : work,
+          named(work2, c._1.resource),
+          it8 => it8 !== null ? withLocation(work2, alter(c._1, { resource: it8 })) : work2,
         )
       : c.kind === 'Together'
           ? given(
-              named(work, c._1.dependent.resource),
+              named(work2, c._1.dependent.resource),
               it6 =>
                 it6 !== null
                   ? given(
-                      named(work, c._1.primary.resource),
+                      named(work2, c._1.primary.resource),
                       it7 =>
                         it7 !== null
                           ? withColocation(
-                              work,
+                              work2,
                               alter(c._1, {
                                 dependent: alter(c._1.dependent, { resource: it6 }),
                                 primary: alter(c._1.primary, { resource: it7 }),
                               }),
                             )
-                          : work,
+                          : work2,
                     )
-                  : work,
+                  : work2,
             )
           : c.kind === 'Ordered'
               ? given(
-                  named(work, c._1.first),
+                  named(work2, c._1.first),
                   it4 =>
                     it4 !== null
                       ? given(
-                          named(work, c._1.next),
-                          it5 => it5 !== null ? withOrder(work, alter(c._1, { first: it4, next: it5 })) : work,
+                          named(work2, c._1.next),
+                          it5 => it5 !== null ? withOrder(work2, alter(c._1, { first: it4, next: it5 })) : work2,
                         )
-                      : work,
+                      : work2,
                 )
               : c.kind === 'OrderedAmong'
                   ? given(
-                      named(work, c._1.order.first),
+                      named(work2, c._1.order.first),
                       it2 =>
                         it2 !== null
                           ? given(
-                              named(work, c._1.order.next),
+                              named(work2, c._1.order.next),
                               it3 =>
                                 it3 !== null
                                   ? withOrderAmong(
-                                      work,
+                                      work2,
                                       alter(c._1, { order: alter(c._1.order, { first: it2, next: it3 }) }),
                                     )
-                                  : work,
+                                  : work2,
                             )
-                          : work,
+                          : work2,
                     )
                   : c.kind === 'Unowned'
-                      ? work
+                      ? work2
                       : given(
-                          named(work, c._1.resource),
-                          it => it !== null ? withTicket(work, alter(c._1, { resource: it })) : work,
+                          named(work2, c._1.resource),
+                          it => it !== null ? withTicket(work2, alter(c._1, { resource: it })) : work2,
                         )
   }
-  return withStickiness(withLocations(withLocks(withUnowned(work))))
+  work2 = withStickiness(withLocations(withLocks(withUnowned(work2))))
+  return work2
 }
 
 /**
  * Resolves the CIB entry `e` that a constraint names to a resource. A primitive inside an anonymous clone resolves to the clone,
- * but only if history records an instance under the bare name. (spec/policy/graph.mu:159)
+ * but only if history records an instance under the bare name. (spec/policy/graph.mu:175)
  */
 export function named(work: Work_, e: number): number | null {
   const all = new List<number>(
-    itemAt(work.namesakes, e, '160:25').items.filter(r => itemAt(work.resources, r, '160:49').entry === e),
+    itemAt(work.namesakes, e, '176:25').items.filter(r => itemAt(work.resources, r, '176:49').entry === e),
   )
-  const r2 = first(new List<number>(all.items.filter(r3 => itemAt(work.resources, r3, '161:44').number === null)))
+  const r2 = first(new List<number>(all.items.filter(r3 => itemAt(work.resources, r3, '177:44').number === null)))
   if (r2 !== null) return r2
   const r4 = first(
     new List<number>(
       all.items.filter(
-        r5 => itemAt(work.resources, r5, '163:47').renamed && itemAt(work.resources, r5, '163:77').alias === null
+        r5 => itemAt(work.resources, r5, '179:47').renamed && itemAt(work.resources, r5, '179:77').alias === null
       ),
     ),
   )
@@ -296,33 +314,33 @@ export function named(work: Work_, e: number): number | null {
 
 /**
  * Bans each resource from the nodes where it has reached its migration-threshold. A resource with resource-discovery=exclusive
- * is also banned from every node that is not marked exclusive for it. (spec/policy/graph.mu:172)
+ * is also banned from every node that is not marked exclusive for it. (spec/policy/graph.mu:188)
  */
 export function withLimits(work: Work_): Work_ {
   let work2: Work_ = work
   const failingNodes = new List<number>(
-    indices(work2.hosts).items.filter(h => size(itemAt(work2.cib.nodes, h, '173:60').failures) !== 0),
+    indices(work2.hosts).items.filter(h => size(itemAt(work2.cib.nodes, h, '189:60').failures) !== 0),
   )
   let discovery: SortedMap<number, Discovery> | null = null as SortedMap<number, Discovery> | null
   let isMarked: List<boolean> = List.of<boolean>()
   for (const r of indices(work2.resources).items) {
-    const resource = itemAt(work2.resources, r, '178:20')
+    const resource = itemAt(work2.resources, r, '194:20')
     for (const h2 of failingNodes.items) {
       if (size(resource.members) === 0 && isTired(work2, r, h2) && latest(work2, r, 'ClearFailures', h2) === null) {
         const banned: number = resource.unique ? r : topOf(work2, r)
         work2 = prefer(work2, banned, h2, negate(infinity), 'it failed there too often')
       }
     }
-    if (resource.exclusive || itemAt(work2.resources, topOf(work2, r), '185:30').exclusive) {
+    if (resource.exclusive || itemAt(work2.resources, topOf(work2, r), '201:30').exclusive) {
       if (!same(discovery, resource.discovery)) {
         discovery = resource.discovery
         isMarked = new List<boolean>(indices(work2.hosts).items.map(h3 => get(resource.discovery, h3) === 'Exclusive'))
       }
-      const scores = itemAt(work2.resources, r, '190:20').scores
+      const scores = itemAt(work2.resources, r, '206:20').scores
       const limited = new List<number | null>(
         indices(scores).items.map(
-          h4 => itemAt(isMarked, h4, '191:25') || itemAt(scores, h4, '191:40') === null
-            ? itemAt(scores, h4, '191:63')
+          h4 => itemAt(isMarked, h4, '207:25') || itemAt(scores, h4, '207:40') === null
+            ? itemAt(scores, h4, '207:63')
             : negate(infinity)
         ),
       )

@@ -72,27 +72,29 @@ export function within_(work: Work_, r: number): Work_ {
  * Orders demote, stop, start and promote, and adds the constraints for unfencing, containers and utilization.
  * (spec/policy/inner.mu:27)
  */
-export function ofPrimitive(given2: Work_, r: number): Work_ {
-  let work: Work_ = orderTasks(given2, r, 'Stop', r, 'Start', Bond$After$Implies$Restarts)
-  if (itemAt(work.resources, topOf(work, r), '29:6').promotable ||
-    itemAt(work.resources, r, '29:51').role > unpromoted) {
-    work = orderTasks(work, r, 'Demote', r, 'Stop', Bond$ImpliedPromoted)
-    work = orderTasks(work, r, 'Start', r, 'Promote', Bond$Blocks)
+export function ofPrimitive(work: Work_, r: number): Work_ {
+  let work2: Work_ = work
+  work2 = orderTasks(work2, r, 'Stop', r, 'Start', Bond$After$Implies$Restarts)
+  if (itemAt(work2.resources, topOf(work2, r), '29:6').promotable ||
+    itemAt(work2.resources, r, '29:51').role > unpromoted) {
+    work2 = orderTasks(work2, r, 'Demote', r, 'Stop', Bond$ImpliedPromoted)
+    work2 = orderTasks(work2, r, 'Start', r, 'Promote', Bond$Blocks)
   }
-  if (work.options.shutdownLock !== null) {
-    work = orderTasks(work, r, 'ClearHistory', r, 'Monitor', Bond$SameNode$Cancels)
+  if (work2.options.shutdownLock !== null) {
+    work2 = orderTasks(work2, r, 'ClearHistory', r, 'Monitor', Bond$SameNode$Cancels)
   }
-  work = aroundUnfencing(work, r)
-  if (itemAt(work.resources, r, '37:6').connects !== null || itemAt(work.resources, r, '37:44').device) {
-    work = onRing(work, r)
+  work2 = aroundUnfencing(work2, r)
+  if (itemAt(work2.resources, r, '37:6').connects !== null || itemAt(work2.resources, r, '37:44').device) {
+    work2 = onRing(work2, r)
   }
-  const c = itemAt(work.resources, r, '38:6').container
+  const c = itemAt(work2.resources, r, '38:6').container
   if (c !== null) {
-    work = insideOf(work, r, c)
+    work2 = insideOf(work2, r, c)
   } else {}
-  return work.options.placement === 'ByScore' || size(itemAt(work.resources, r, '39:50').uses) === 0
-    ? work
-    : makingRoom(work, r)
+  work2 = work2.options.placement === 'ByScore' || size(itemAt(work2.resources, r, '39:51').uses) === 0
+    ? work2
+    : makingRoom(work2, r)
+  return work2
 }
 
 /**
@@ -131,29 +133,32 @@ export function makingRoom(given2: Work_, r: number): Work_ {
 }
 
 /** Orders a group's pseudo-actions: stop, stopped, start, running. (spec/policy/inner.mu:60) */
-export function ends(given2: Work_, r: number): Work_ {
-  let work: Work_ = orderTasks(given2, r, 'Stop', r, 'Stopped', Bond$Blocks)
-  work = orderTasks(work, r, 'Stopped', r, 'Start', Bond$After)
-  return orderTasks(work, r, 'Start', r, 'Running', Bond$Blocks)
+export function ends(work: Work_, r: number): Work_ {
+  let work2: Work_ = work
+  work2 = orderTasks(work2, r, 'Stop', r, 'Stopped', Bond$Blocks)
+  work2 = orderTasks(work2, r, 'Stopped', r, 'Start', Bond$After)
+  work2 = orderTasks(work2, r, 'Start', r, 'Running', Bond$Blocks)
+  return work2
 }
 
 /** spec/policy/inner.mu:66 */
-export function ofGroup(given2: Work_, r: number): Work_ {
+export function ofGroup(work: Work_, r: number): Work_ {
   return nested(
     () => {
-      let work: Work_ = ends(given2, r)
-      const promotable = itemAt(work.resources, topOf(work, r), '68:20').promotable
+      let work2: Work_ = work
+      work2 = ends(work2, r)
+      const promotable = itemAt(work2.resources, topOf(work2, r), '68:20').promotable
       let previous: number | null = null as number | null
       let lastActive: number | null = null as number | null
-      for (const m of itemAt(work.resources, r, '71:12').members.items) {
-        work = withMember(within_(work, m), r, m, previous, promotable)
-        if (size(itemAt(work.resources, m, '73:8').active) !== 0) {
+      for (const m of itemAt(work2.resources, r, '71:12').members.items) {
+        work2 = withMember(within_(work2, m), r, m, previous, promotable)
+        if (size(itemAt(work2.resources, m, '73:8').active) !== 0) {
           matched: {
             if (previous !== null) {
-              if (ordered(work, r) &&
-                size(itemAt(work.resources, previous, '74:55').active) === 0 &&
+              if (ordered(work2, r) &&
+                size(itemAt(work2.resources, previous, '74:55').active) === 0 &&
                 lastActive !== null) {
-                work = orderTasks(work, m, 'Stop', lastActive ?? previous, 'Stop', Bond$After)
+                work2 = orderTasks(work2, m, 'Stop', lastActive ?? previous, 'Stop', Bond$After)
                 break matched
               }
             }
@@ -165,7 +170,7 @@ export function ofGroup(given2: Work_, r: number): Work_ {
         }
         previous = m
       }
-      return work
+      return work2
     },
     '66:1',
   )
@@ -173,7 +178,7 @@ export function ofGroup(given2: Work_, r: number): Work_ {
 
 /**
  * Colocates member `m` with the `previous` member, and orders its actions between the pseudo-actions of group `r`.
- * (spec/policy/inner.mu:85)
+ * (spec/policy/inner.mu:84)
  */
 export function withMember(work: Work_, r: number, m: number, previous: number | null, promotable: boolean): Work_ {
   let work2: Work_ = work
@@ -205,94 +210,101 @@ export function withMember(work: Work_, r: number, m: number, previous: number |
   return work2
 }
 
-/** The implicit colocation of a group member with the previous member. (spec/policy/inner.mu:115) */
+/** The implicit colocation of a group member with the previous member. (spec/policy/inner.mu:114) */
 export function withNext(work: Work_, m: number, before2: number): Pull {
   return alter(together('it stays with its group', m, before2), {
     explicit: false,
-    influence: itemAt(work.resources, m, '116:85').critical,
+    influence: itemAt(work.resources, m, '115:85').critical,
   })
 }
 
 /**
  * Orders member `m` after the previous member `b` for start and promote, and before it for stop and demote.
- * (spec/policy/inner.mu:119)
+ * (spec/policy/inner.mu:118)
  */
-export function behind(given2: Work_, b: number, m: number, promotable: boolean): Work_ {
-  let work: Work_ = orderTasks(given2, b, 'Start', m, 'Start', Bond$Implies$Blocks)
-  work = orderTasks(work, m, 'Stop', b, 'Stop', Bond$After$Restarts)
-  if (size(itemAt(work.resources, m, '122:6').active) !== 0 && size(itemAt(work.resources, b, '122:41').active) === 0) {
-    work = orderTasks(work, m, 'Stop', b, 'Start', Bond$Implied$Blocks)
+export function behind(work: Work_, b: number, m: number, promotable: boolean): Work_ {
+  let work2: Work_ = work
+  work2 = orderTasks(work2, b, 'Start', m, 'Start', Bond$Implies$Blocks)
+  work2 = orderTasks(work2, m, 'Stop', b, 'Stop', Bond$After$Restarts)
+  if (size(itemAt(work2.resources, m, '121:6').active) !== 0 &&
+    size(itemAt(work2.resources, b, '121:41').active) === 0) {
+    work2 = orderTasks(work2, m, 'Stop', b, 'Start', Bond$Implied$Blocks)
   }
   if (!promotable) {
-    return work
+    return work2
   }
-  work = orderTasks(work, b, 'Promote', m, 'Promote', Bond$Implies$Blocks)
-  return orderTasks(work, m, 'Demote', b, 'Demote', Bond$After)
+  work2 = orderTasks(work2, b, 'Promote', m, 'Promote', Bond$Implies$Blocks)
+  work2 = orderTasks(work2, m, 'Demote', b, 'Demote', Bond$After)
+  return work2
 }
 
-/** Orders a clone's pseudo-actions, and the actions of its instances between them. (spec/policy/inner.mu:131) */
-export function ofClone(given2: Work_, r: number): Work_ {
+/** Orders a clone's pseudo-actions, and the actions of its instances between them. (spec/policy/inner.mu:130) */
+export function ofClone(work: Work_, r: number): Work_ {
   return nested(
     () => {
-      let work: Work_ = orderTasks(given2, r, 'Stopped', r, 'Start', Bond$After)
-      work = orderTasks(work, r, 'Start', r, 'Running', Bond$Blocks)
-      work = orderTasks(work, r, 'Stop', r, 'Stopped', Bond$Blocks)
-      const promotable = itemAt(work.resources, r, '135:20').promotable
+      let work2: Work_ = work
+      work2 = orderTasks(work2, r, 'Stopped', r, 'Start', Bond$After)
+      work2 = orderTasks(work2, r, 'Start', r, 'Running', Bond$Blocks)
+      work2 = orderTasks(work2, r, 'Stop', r, 'Stopped', Bond$Blocks)
+      const promotable = itemAt(work2.resources, r, '134:20').promotable
       if (promotable) {
-        work = orderTasks(work, r, 'Demoted', r, 'Stop', Bond$After)
-        work = orderTasks(work, r, 'Running', r, 'Promote', Bond$Blocks)
+        work2 = orderTasks(work2, r, 'Demoted', r, 'Stop', Bond$After)
+        work2 = orderTasks(work2, r, 'Running', r, 'Promote', Bond$Blocks)
       }
-      const members = itemAt(work.resources, r, '140:17').members
+      const members = itemAt(work2.resources, r, '139:17').members
       for (const at2 of indices(members).items) {
-        const i = itemAt(members, at2, '142:13')
-        work = within_(work, i)
-        work = orderTasks(work, r, 'Start', i, 'Start', Bond$Blocks$ShowsFirst)
-        work = orderTasks(work, i, 'Start', r, 'Running', Bond$ShowsNext)
-        work = orderTasks(work, r, 'Stop', i, 'Stop', Bond$ShowsFirst)
-        work = orderTasks(work, i, 'Stop', r, 'Stopped', Bond$ShowsNext)
-        if (ordered(work, r)) {
-          for (const later of drop(members, int(at2 + 1, '149:34')).items) {
-            work = orderTasks(work, i, 'Start', later, 'Start', Bond$After)
-            work = orderTasks(work, later, 'Stop', i, 'Stop', Bond$After)
+        const i = itemAt(members, at2, '141:13')
+        work2 = within_(work2, i)
+        work2 = orderTasks(work2, r, 'Start', i, 'Start', Bond$Blocks$ShowsFirst)
+        work2 = orderTasks(work2, i, 'Start', r, 'Running', Bond$ShowsNext)
+        work2 = orderTasks(work2, r, 'Stop', i, 'Stop', Bond$ShowsFirst)
+        work2 = orderTasks(work2, i, 'Stop', r, 'Stopped', Bond$ShowsNext)
+        if (ordered(work2, r)) {
+          for (const later of drop(members, int(at2 + 1, '148:34')).items) {
+            work2 = orderTasks(work2, i, 'Start', later, 'Start', Bond$After)
+            work2 = orderTasks(work2, later, 'Stop', i, 'Stop', Bond$After)
           }
         }
       }
-      return promotable ? ofPromotable(work, r) : work
+      work2 = promotable ? ofPromotable(work2, r) : work2
+      return work2
     },
-    '131:1',
+    '130:1',
   )
 }
 
 /**
  * Orders the pseudo-actions of a promotable clone or bundle: demotion precedes start, and promotion comes last.
- * (spec/policy/inner.mu:159)
+ * (spec/policy/inner.mu:158)
  */
-export function turned(given2: Work_, r: number): Work_ {
-  let work: Work_ = orderTasks(given2, r, 'Stopped', r, 'Promote', Bond$After)
-  work = orderTasks(work, r, 'Demoted', r, 'Start', Bond$After)
-  work = orderTasks(work, r, 'Demoted', r, 'Promote', Bond$After)
-  work = orderTasks(work, r, 'Running', r, 'Promote', Bond$After)
-  return orderTasks(work, r, 'Demote', r, 'Demoted', Bond$After)
+export function turned(work: Work_, r: number): Work_ {
+  let work2: Work_ = work
+  work2 = orderTasks(work2, r, 'Stopped', r, 'Promote', Bond$After)
+  work2 = orderTasks(work2, r, 'Demoted', r, 'Start', Bond$After)
+  work2 = orderTasks(work2, r, 'Demoted', r, 'Promote', Bond$After)
+  work2 = orderTasks(work2, r, 'Running', r, 'Promote', Bond$After)
+  work2 = orderTasks(work2, r, 'Demote', r, 'Demoted', Bond$After)
+  return work2
 }
 
-/** spec/policy/inner.mu:167 */
+/** spec/policy/inner.mu:166 */
 export function ofBundle(work: Work_, r: number): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
-      for (const p of itemAt(work2.resources, r, '168:12').replicas.items) {
+      for (const p of itemAt(work2.resources, r, '167:12').replicas.items) {
         work2 = ofReplica(work2, r, p)
       }
       work2 = given(cloneIn(work2, r), it => it !== null ? aroundClone(work2, r, it) : work2)
       return work2
     },
-    '167:1',
+    '166:1',
   )
 }
 
 /**
  * Orders a replica's container between the bundle's pseudo-actions, and orders and colocates its IP address with it.
- * (spec/policy/inner.mu:176)
+ * (spec/policy/inner.mu:175)
  */
 export function ofReplica(given2: Work_, r: number, p: Replica): Work_ {
   return nested(
@@ -316,56 +328,59 @@ export function ofReplica(given2: Work_, r: number, p: Replica): Work_ {
       if (c !== null) return within_(work, c)
       return work
     },
-    '176:1',
+    '175:1',
   )
 }
 
-/** Orders the pseudo-actions of a bundle's inner clone between those of the bundle. (spec/policy/inner.mu:195) */
-export function aroundClone(given2: Work_, r: number, clone: number): Work_ {
+/** Orders the pseudo-actions of a bundle's inner clone between those of the bundle. (spec/policy/inner.mu:194) */
+export function aroundClone(work: Work_, r: number, clone: number): Work_ {
   return nested(
     () => {
-      let work: Work_ = orderTasks(given2, r, 'Start', clone, 'Start', Bond$ShowsFirst)
-      work = orderTasks(work, clone, 'Running', r, 'Running', Bond$ShowsNext)
-      work = orderTasks(work, r, 'Stop', clone, 'Stop', Bond$ShowsFirst)
-      work = within_(orderTasks(work, clone, 'Stopped', r, 'Stopped', Bond$ShowsNext), clone)
-      if (!itemAt(work.resources, clone, '200:10').promotable) {
-        return work
+      let work2: Work_ = work
+      work2 = orderTasks(work2, r, 'Start', clone, 'Start', Bond$ShowsFirst)
+      work2 = orderTasks(work2, clone, 'Running', r, 'Running', Bond$ShowsNext)
+      work2 = orderTasks(work2, r, 'Stop', clone, 'Stop', Bond$ShowsFirst)
+      work2 = within_(orderTasks(work2, clone, 'Stopped', r, 'Stopped', Bond$ShowsNext), clone)
+      if (!itemAt(work2.resources, clone, '199:10').promotable) {
+        return work2
       }
-      work = orderTasks(
-        orderTasks(turned(work, r), r, 'Stopped', r, 'Start', Bond$After),
+      work2 = orderTasks(
+        orderTasks(turned(work2, r), r, 'Stopped', r, 'Start', Bond$After),
         r,
         'Demoted',
         r,
         'Stop',
         Bond$After,
       )
-      work = orderTasks(work, r, 'Demote', clone, 'Demote', Bond$ShowsFirst)
-      work = orderTasks(work, clone, 'Demoted', r, 'Demoted', Bond$ShowsNext)
-      work = orderTasks(work, r, 'Promote', clone, 'Promote', Bond$ShowsFirst)
-      return orderTasks(work, clone, 'Promoted', r, 'Promoted', Bond$ShowsNext)
+      work2 = orderTasks(work2, r, 'Demote', clone, 'Demote', Bond$ShowsFirst)
+      work2 = orderTasks(work2, clone, 'Demoted', r, 'Demoted', Bond$ShowsNext)
+      work2 = orderTasks(work2, r, 'Promote', clone, 'Promote', Bond$ShowsFirst)
+      work2 = orderTasks(work2, clone, 'Promoted', r, 'Promoted', Bond$ShowsNext)
+      return work2
     },
-    '195:1',
+    '194:1',
   )
 }
 
 /**
  * Orders the promotions and demotions of instances between the clone's pseudo-actions, and in sequence if the clone is
- * `ordered`. (spec/policy/inner.mu:210)
+ * `ordered`. (spec/policy/inner.mu:209)
  */
-export function ofPromotable(given2: Work_, r: number): Work_ {
-  let work: Work_ = turned(given2, r)
+export function ofPromotable(work: Work_, r: number): Work_ {
+  let work2: Work_ = work
+  work2 = turned(work2, r)
   let previous: number | null = null as number | null
-  for (const i of itemAt(work.resources, r, '213:12').members.items) {
-    work = orderTasks(work, i, 'Demote', i, 'Promote', Bond$After)
-    work = orderTasks(work, r, 'Promote', i, 'Promote', Bond$After)
-    work = orderTasks(work, i, 'Promote', r, 'Promoted', Bond$After)
-    work = orderTasks(work, r, 'Demote', i, 'Demote', Bond$ShowsFirst)
-    work = orderTasks(work, i, 'Demote', r, 'Demoted', Bond$ShowsNext)
+  for (const i of itemAt(work2.resources, r, '212:12').members.items) {
+    work2 = orderTasks(work2, i, 'Demote', i, 'Promote', Bond$After)
+    work2 = orderTasks(work2, r, 'Promote', i, 'Promote', Bond$After)
+    work2 = orderTasks(work2, i, 'Promote', r, 'Promoted', Bond$After)
+    work2 = orderTasks(work2, r, 'Demote', i, 'Demote', Bond$ShowsFirst)
+    work2 = orderTasks(work2, i, 'Demote', r, 'Demoted', Bond$ShowsNext)
     matched: {
       if (previous !== null) {
-        if (ordered(work, r)) {
-          work = orderTasks(work, previous, 'Promote', i, 'Promote', Bond$After)
-          work = orderTasks(work, i, 'Demote', previous, 'Demote', Bond$After)
+        if (ordered(work2, r)) {
+          work2 = orderTasks(work2, previous, 'Promote', i, 'Promote', Bond$After)
+          work2 = orderTasks(work2, i, 'Demote', previous, 'Demote', Bond$After)
           break matched
         }
       }
@@ -375,5 +390,5 @@ export function ofPromotable(given2: Work_, r: number): Work_ {
     }
     previous = i
   }
-  return work
+  return work2
 }

@@ -82,22 +82,25 @@ export function withLocations(work: Work_): Work_ {
  * Applies a location to a resource and its members. Without `addScores` it only allows the nodes. That is the case for the later
  * members of a colocated group, which follow the first. (spec/policy/locations.mu:45)
  */
-export function applied(given2: Work_, r: number, l: Spot, addScores: boolean): Work_ {
+export function applied(work: Work_, r: number, l: Spot, addScores: boolean): Work_ {
   return nested(
     () => {
-      let work: Work_ = speaks(given2, r, l, addScores)
-      const resource = itemAt(work.resources, r, '47:18')
+      let work2: Work_ = work
+      work2 = speaks(work2, r, l, addScores)
+      const resource = itemAt(work2.resources, r, '47:18')
       if (resource.sort === 'Bundle') {
-        return onBundle(work, r, l)
+        work2 = onBundle(work2, r, l)
+        return work2
       }
       if (resource.sort === 'Clone') {
-        return onInstances(work, resource.members, l, addScores)
+        work2 = onInstances(work2, resource.members, l, addScores)
+        return work2
       }
-      const chained = resource.sort === 'Group' && colocated(work, r)
+      const chained = resource.sort === 'Group' && colocated(work2, r)
       for (const i of indices(resource.members).items) {
-        work = applied(work, itemAt(resource.members, i, '53:29'), l, addScores && (i === 0 || !chained))
+        work2 = applied(work2, itemAt(resource.members, i, '58:19'), l, addScores && (i === 0 || !chained))
       }
-      return work
+      return work2
     },
     '45:1',
   )
@@ -105,7 +108,7 @@ export function applied(given2: Work_, r: number, l: Spot, addScores: boolean): 
 
 /**
  * Applies a location to the instances of a clone. As an optimisation for large clones, an instance in the same state as an
- * earlier one copies its result, unless that involved a logged score change. (spec/policy/locations.mu:59)
+ * earlier one copies its result, unless that involved a logged score change. (spec/policy/locations.mu:64)
  */
 export function onInstances(given2: Work_, members: List<number>, l: Spot, addScores: boolean): Work_ {
   return nested(
@@ -115,18 +118,18 @@ export function onInstances(given2: Work_, members: List<number>, l: Spot, addSc
       for (const i of members.items) {
         matched: {
           if (template !== null) {
-            if (isAlike(itemAt(given2.resources, template, '64:29'), itemAt(given2.resources, i, '64:49'))) {
-              const updated = itemAt(work.resources, template, '65:23')
+            if (isAlike(itemAt(given2.resources, template, '69:29'), itemAt(given2.resources, i, '69:49'))) {
+              const updated = itemAt(work.resources, template, '70:23')
               work = alter(work, {
                 resources: replaceAt(
                   work.resources,
                   i,
-                  alter(itemAt(work.resources, i, '66:30'), {
+                  alter(itemAt(work.resources, i, '71:30'), {
                     exclusive: updated.exclusive,
                     discovery: updated.discovery,
                     scores: updated.scores,
                   }),
-                  '66:9',
+                  '71:9',
                 ),
               })
               break matched
@@ -135,7 +138,7 @@ export function onInstances(given2: Work_, members: List<number>, l: Spot, addSc
           {
             const logged = size(work.shifts)
             work = applied(work, i, l, addScores)
-            template = (itemAt(work.resources, i, '75:24').sort === 'Primitive' && size(work.shifts) === logged
+            template = (itemAt(work.resources, i, '80:24').sort === 'Primitive' && size(work.shifts) === logged
               ? i
               : null) as number | null
             break matched
@@ -144,11 +147,11 @@ export function onInstances(given2: Work_, members: List<number>, l: Spot, addSc
       }
       return work
     },
-    '59:1',
+    '64:1',
   )
 }
 
-/** Whether a location would have the same effect on two resources. (spec/policy/locations.mu:83) */
+/** Whether a location would have the same effect on two resources. (spec/policy/locations.mu:88) */
 export function isAlike(one: Resource, other: Resource): boolean {
   return one.next === other.next &&
     one.exclusive === other.exclusive &&
@@ -158,13 +161,13 @@ export function isAlike(one: Resource, other: Resource): boolean {
 
 /**
  * Applies a location to a bundle's containers and IP addresses. One for the promoted role also applies to the inner clone.
- * (spec/policy/locations.mu:90)
+ * (spec/policy/locations.mu:95)
  */
 export function onBundle(work: Work_, bundle: number, l: Spot): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
-      for (const p of itemAt(work2.resources, bundle, '91:12').replicas.items) {
+      for (const p of itemAt(work2.resources, bundle, '96:12').replicas.items) {
         work2 = speaks(work2, p.container, l, true)
         const a = p.address
         if (a !== null) {
@@ -177,42 +180,42 @@ export function onBundle(work: Work_, bundle: number, l: Spot): Work_ {
       )
       return work2
     },
-    '90:1',
+    '95:1',
   )
 }
 
 /**
  * Applies a location to one resource, if the role matches: allows the nodes, adds the scores and sets the discovery mode.
- * (spec/policy/locations.mu:102)
+ * (spec/policy/locations.mu:107)
  */
 export function speaks(given2: Work_, r: number, l: Spot, addScores: boolean): Work_ {
-  if (l.role !== unknown_ && l.role !== itemAt(given2.resources, r, '103:38').next) {
+  if (l.role !== unknown_ && l.role !== itemAt(given2.resources, r, '108:38').next) {
     return given2
   }
   let work: Work_ = given2
-  const resource = itemAt(given2.resources, r, '105:18')
-  const hosts = new List<number>(indices(l.scores).items.filter(h => itemAt(l.scores, h, '106:51') !== null))
-  if (hosts.items.some(h2 => itemAt(resource.scores, h2, '108:25') === null)) {
+  const resource = itemAt(given2.resources, r, '110:18')
+  const hosts = new List<number>(indices(l.scores).items.filter(h => itemAt(l.scores, h, '111:51') !== null))
+  if (hosts.items.some(h2 => itemAt(resource.scores, h2, '113:25') === null)) {
     work = alter(work, {
       resources: replaceAt(
         work.resources,
         r,
-        alter(itemAt(work.resources, r, '109:5'), {
+        alter(itemAt(work.resources, r, '114:5'), {
           scores: new List<number | null>(
             indices(l.scores).items.map(
-              h3 => itemAt(resource.scores, h3, '110:10') === null && itemAt(l.scores, h3, '110:41') !== null
+              h3 => itemAt(resource.scores, h3, '115:10') === null && itemAt(l.scores, h3, '115:41') !== null
                 ? 0
-                : itemAt(resource.scores, h3, '110:79')
+                : itemAt(resource.scores, h3, '115:79')
             ),
           ),
         }),
-        '109:5',
+        '114:5',
       ),
     })
   }
   for (const h4 of hosts.items) {
-    if (addScores && itemAt(l.scores, h4, '115:22') !== 0) {
-      work = preferOne(work, r, h4, itemAt(l.scores, h4, '115:69') ?? 0, l.name)
+    if (addScores && itemAt(l.scores, h4, '120:22') !== 0) {
+      work = preferOne(work, r, h4, itemAt(l.scores, h4, '120:69') ?? 0, l.name)
     }
   }
   if (l.discovery === 'Always') {
@@ -231,8 +234,8 @@ export function speaks(given2: Work_, r: number, l: Spot, addScores: boolean): W
       resources: replaceAt(
         work.resources,
         r,
-        alter(itemAt(work.resources, r, '120:33'), { exclusive: true }),
-        '120:33',
+        alter(itemAt(work.resources, r, '125:33'), { exclusive: true }),
+        '125:33',
       ),
     })
   }
@@ -240,14 +243,14 @@ export function speaks(given2: Work_, r: number, l: Spot, addScores: boolean): W
     resources: replaceAt(
       work.resources,
       r,
-      alter(itemAt(work.resources, r, '121:3'), { discovery: merge(resource.discovery, raised) }),
-      '121:3',
+      alter(itemAt(work.resources, r, '126:3'), { discovery: merge(resource.discovery, raised) }),
+      '126:3',
     ),
   })
   return work
 }
 
-/** The precedence of discovery modes: the highest wins. (spec/policy/locations.mu:126) */
+/** The precedence of discovery modes: the highest wins. (spec/policy/locations.mu:131) */
 export function rank(d: Discovery): number {
   if (d === 'Always') return 0
   if (d === 'Never') return 1
@@ -256,15 +259,15 @@ export function rank(d: Discovery): number {
 
 /**
  * Adds resource-stickiness to the current node of each managed primitive that is active on exactly one node.
- * (spec/policy/locations.mu:133)
+ * (spec/policy/locations.mu:138)
  */
 export function withStickiness(work: Work_): Work_ {
   let work2: Work_ = work
   for (const r of indices(work2.resources).items) {
-    const resource = itemAt(work2.resources, r, '135:20')
+    const resource = itemAt(work2.resources, r, '140:20')
     if (size(resource.members) === 0 && resource.managed && resource.stickiness > 0 && size(resource.active) === 1) {
-      const h = itemAt(resource.active, 0, '137:15')
-      if (work2.options.symmetric || itemAt(resource.scores, h, '138:36') !== null) {
+      const h = itemAt(resource.active, 0, '142:15')
+      if (work2.options.symmetric || itemAt(resource.scores, h, '143:36') !== null) {
         work2 = preferOne(work2, r, h, resource.stickiness, 'stickiness')
       }
     }

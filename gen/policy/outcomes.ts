@@ -525,7 +525,7 @@ export function failed(given2: Reading_, o: Outcome, status: number, code: numbe
 
 /**
  * Records a failure and its remedy, and sets the current and next role accordingly. A failed stop bans the resource from the
- * node. (spec/policy/outcomes.mu:279)
+ * node. (spec/policy/outcomes.mu:277)
  */
 export function withFailure(given2: Reading_, o: Outcome, code: number, remedy: string): Reading_ {
   let reading: Reading_ = alter(given2, {
@@ -550,8 +550,8 @@ export function withFailure(given2: Reading_, o: Outcome, code: number, remedy: 
           resources: replaceAt(
             reading.work.resources,
             r,
-            alter(itemAt(reading.work.resources, r, '295:30'), { next: stopped }),
-            '295:30',
+            alter(itemAt(reading.work.resources, r, '293:30'), { next: stopped }),
+            '293:30',
           ),
         }),
       })
@@ -561,19 +561,19 @@ export function withFailure(given2: Reading_, o: Outcome, code: number, remedy: 
   }
   if (isProbe(o) && code === notInstalled) {
     reading = withRole(reading, stopped)
-  } else if (itemAt(reading.work.resources, r, '301:13').role < started) {
+  } else if (itemAt(reading.work.resources, r, '299:13').role < started) {
     reading = running(reading)
   }
-  const pauses = remedy === 'reset' && itemAt(reading.work.resources, r, '304:38').pause > 0
+  const pauses = remedy === 'reset' && itemAt(reading.work.resources, r, '302:38').pause > 0
   const after: number = pauses ? stopped : roleAfter(o.task, remedy)
-  if (after !== started && itemAt(reading.work.resources, r, '306:27').next < after) {
+  if (after !== started && itemAt(reading.work.resources, r, '304:27').next < after) {
     reading = alter(reading, {
       work: alter(reading.work, {
         resources: replaceAt(
           reading.work.resources,
           r,
-          alter(itemAt(reading.work.resources, r, '307:5'), { next: after }),
-          '307:5',
+          alter(itemAt(reading.work.resources, r, '305:5'), { next: after }),
+          '305:5',
         ),
       }),
     })

@@ -22,22 +22,23 @@ const OnAll$ = maker<Shift>('kind', 'resource', 'old', 'new', 'because')
  * Adds to the score of a resource and its members on one node, or on all with None. A ban from all nodes also clears its
  * assigned node. (spec/policy/preferences.mu:9)
  */
-export function prefer(given2: Work_, r: number, host: number | null, amount: number, because: string): Work_ {
-  let work: Work_ = preferAll(given2, r, host, amount, because)
+export function prefer(work: Work_, r: number, host: number | null, amount: number, because: string): Work_ {
+  let work2: Work_ = work
+  work2 = preferAll(work2, r, host, amount, because)
   if (host === null && amount <= negate(infinity)) {
-    work = alter(work, {
-      resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '11:45'), { place: null }), '11:45'),
+    work2 = alter(work2, {
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '11:45'), { place: null }), '11:45'),
     })
   }
-  return work
+  return work2
 }
 
-/** spec/policy/preferences.mu:15 */
+/** spec/policy/preferences.mu:14 */
 export function preferAll(work: Work_, r: number, host: number | null, amount: number, because: string): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
-      for (const m of itemAt(work2.resources, r, '16:12').members.items) {
+      for (const m of itemAt(work2.resources, r, '15:12').members.items) {
         work2 = preferAll(work2, m, host, amount, because)
       }
       for (const h of (host === null ? indices(work2.hosts) : List.of<number>(host ?? 0)).items) {
@@ -45,18 +46,18 @@ export function preferAll(work: Work_, r: number, host: number | null, amount: n
       }
       return work2
     },
-    '15:1',
+    '14:1',
   )
 }
 
 /**
  * Adds to one resource's score on one node. A node that was not yet allowed starts at 0, or at -INFINITY if it is a bundle node
- * or a cluster node that is offline or shutting down. (spec/policy/preferences.mu:24)
+ * or a cluster node that is offline or shutting down. (spec/policy/preferences.mu:23)
  */
 export function preferOne(work: Work_, r: number, h: number, amount: number, because: string): Work_ {
   let work2: Work_ = work
-  const before2 = itemAt(itemAt(work2.resources, r, '25:16').scores, h, '25:16')
-  const host = itemAt(work2.hosts, h, '26:14')
+  const before2 = itemAt(itemAt(work2.resources, r, '24:16').scores, h, '24:16')
+  const host = itemAt(work2.hosts, h, '25:14')
   const usual: number = host.closed
     ? negate(infinity)
     : host.reach !== 'Member' || host.online && !host.shutdown ? 0 : negate(infinity)
@@ -66,10 +67,10 @@ export function preferOne(work: Work_, r: number, h: number, amount: number, bec
       resources: replaceAt(
         work2.resources,
         r,
-        alter(itemAt(work2.resources, r, '32:30'), {
-          scores: replaceAt(itemAt(work2.resources, r, '32:30').scores, h, after, '32:30'),
+        alter(itemAt(work2.resources, r, '31:30'), {
+          scores: replaceAt(itemAt(work2.resources, r, '31:30').scores, h, after, '31:30'),
         }),
-        '32:30',
+        '31:30',
       ),
     })
   }
@@ -84,14 +85,14 @@ export function preferOne(work: Work_, r: number, h: number, amount: number, bec
   return work2
 }
 
-/** Sets a resource's score to -INFINITY on all nodes. (spec/policy/preferences.mu:39) */
+/** Sets a resource's score to -INFINITY on all nodes. (spec/policy/preferences.mu:38) */
 export function forbid(work: Work_, r: number, because: string): Work_ {
   return replaced(work, r, new List<number | null>(work.hosts.items.map(() => negate(infinity))), because)
 }
 
-/** Replaces all scores of a resource. (spec/policy/preferences.mu:42) */
+/** Replaces all scores of a resource. (spec/policy/preferences.mu:41) */
 export function replaced(given2: Work_, r: number, scores: List<number | null>, because: string): Work_ {
-  const old = itemAt(given2.resources, r, '43:13').scores
+  const old = itemAt(given2.resources, r, '42:13').scores
   if (same(old, scores)) {
     return given2
   }
@@ -99,12 +100,12 @@ export function replaced(given2: Work_, r: number, scores: List<number | null>, 
     shifts: append(given2.shifts, OnAll$({ kind: 'OnAll', resource: r, old, new: scores, because })),
   })
   work = alter(work, {
-    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '46:3'), { scores }), '46:3'),
+    resources: replaceAt(work.resources, r, alter(itemAt(work.resources, r, '45:3'), { scores }), '45:3'),
   })
   return work
 }
 
-/** All logged contributions to a resource's scores, in order. (spec/policy/preferences.mu:51) */
+/** All logged contributions to a resource's scores, in order. (spec/policy/preferences.mu:50) */
 export function reasonsOf(work: Work_, r: number): List<Reason> {
   let all: List<Reason> = List.of<Reason>()
   for (const shift of work.shifts.items) {
@@ -122,11 +123,11 @@ export function reasonsOf(work: Work_, r: number): List<Reason> {
           all = concat(
             all,
             new List<Reason>(
-              indices(old).items.filter(h => itemAt(old, h, '61:19') !== itemAt(scores, h, '61:29')).map(
+              indices(old).items.filter(h => itemAt(old, h, '60:19') !== itemAt(scores, h, '60:29')).map(
                 h => Reason$({
                   resource: r,
                   host: h,
-                  score: gain(itemAt(old, h, '59:54') ?? 0, itemAt(scores, h, '59:67') ?? 0),
+                  score: gain(itemAt(old, h, '58:54') ?? 0, itemAt(scores, h, '58:67') ?? 0),
                   because,
                 })
               ),
@@ -144,7 +145,7 @@ export function reasonsOf(work: Work_, r: number): List<Reason> {
   return all
 }
 
-/** The contribution that changed a score from `old` to `score`. (spec/policy/preferences.mu:70) */
+/** The contribution that changed a score from `old` to `score`. (spec/policy/preferences.mu:69) */
 export function gain(old: number, score: number): number {
-  return abs(score) >= infinity ? score : int(score - old, '70:80')
+  return abs(score) >= infinity ? score : int(score - old, '69:80')
 }

@@ -131,7 +131,7 @@ export function withUnowned(given2: Work_): Work_ {
   }
   for (const t2 of waitingIn(given2).items.filter(w => w.role !== promoted)) {
     for (const r2 of leavesOf(given2, subjectsOf(given2, t2)).items.filter(
-      i => size(itemAt(given2.resources, i, '72:13').active) === 0
+      i => size(itemAt(given2.resources, i, '70:13').active) === 0
     )) {
       work = prefer(work, r2, null, negate(infinity), 'a resource with the opposite ticket constraint is active')
     }
@@ -141,11 +141,11 @@ export function withUnowned(given2: Work_): Work_ {
 
 /**
  * Whether these constraints forbid the promotion of a clone. Waiting for an opposite never demotes a promoted instance.
- * (spec/policy/unowned.mu:81)
+ * (spec/policy/unowned.mu:79)
  */
 export function promotionHeld(work: Work_, clone: number): boolean {
   const anyPromoted = leavesOf(work, List.of<number>(clone)).items.some(
-    r => itemAt(work.resources, r, '82:58').role === promoted
+    r => itemAt(work.resources, r, '80:58').role === promoted
   )
   return concat(excludedIn(work.cib), anyPromoted ? List.of<Ticket>() : waitingIn(work)).items.some(
     t => t.role === promoted &&

@@ -68,7 +68,7 @@ fn assignPrimitive(inout work: Work, r: int, preferred: int?, stopIfUnassigned: 
     if abs(work.colocations[i].score) < infinity { work := withFollower(work, r, i) }
   }
   if work.resources[r].next == stopped {
-    work := prefer(work, r, None, -infinity, "target-role")
+    prefer(work, r, None, -infinity, "target-role")
   } else if work.resources[r].next > work.resources[r].role
     and not work.options.quorate
     and work.options.policy == Freeze {
@@ -285,7 +285,7 @@ fn assignInstances(inout work: Work, r: int, all: list<int>) {
   for i in all {
     if not work.resources[i].assigned {
       if assignedCount >= maxTotal {
-        work := prefer(work, i, None, -infinity, "there are enough instances")
+        prefer(work, i, None, -infinity, "there are enough instances")
       } else {
         assignInstance(work, r, i, None, maxPerNode)
         if placesOf(work, i) != [] { assignedCount := assignedCount + 1 }

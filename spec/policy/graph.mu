@@ -56,10 +56,26 @@ type Synapse = { action: int, inputs: list<int>, missing: list<int> }
 type Transition = { work: Work, synapses: list<Synapse> }
 
 fn schedule(cib: Cib): Transition {
-  let placed = assigned(withChanges(withInner(withLimits(withConstraints(withHistory(found(cib)))))))
-  let unsettled = withoutBlindStarts(tied(withFencing(withContact(planned(withoutOldFailures(withProbes(placed)))))))
-  let probeOrderings = cautions(unsettled)
-  let work = withMaintenance(withNotices(withoutDeadlocks(withCautions(settled(unsettled), probeOrderings))))
+  var work = found(cib)
+  withHistory(work)
+  withConstraints(work)
+  withLimits(work)
+  withInner(work)
+  withChanges(work)
+  assigned(work)
+  withProbes(work)
+  withoutOldFailures(work)
+  planned(work)
+  work := withContact(work)
+  withFencing(work)
+  work := tied(work)
+  work := withoutBlindStarts(work)
+  let probeOrderings = cautions(work)
+  settled(work)
+  withCautions(work, probeOrderings)
+  withoutDeadlocks(work)
+  withNotices(work)
+  work := withMaintenance(work)
   return Transition(work: work, synapses: [synapse(work, a) for a in graphOrder(work)])
 }
 
@@ -111,8 +127,8 @@ fn found(cib: Cib): Work {
 }
 
 /// Applies node health, unpacks the constraints in CIB order, and then applies shutdown locks, location scores and stickiness.
-fn withConstraints(given: Work): Work {
-  var work = withHealth(given)
+fn withConstraints(inout work: Work) {
+  withHealth(work)
   for c in work.cib.constraints {
     work := match c {
       Places(l) => match named(work, l.resource) {
@@ -151,7 +167,7 @@ fn withConstraints(given: Work): Work {
       }
     }
   }
-  return withStickiness(withLocations(withLocks(withUnowned(work))))
+  work := withStickiness(withLocations(withLocks(withUnowned(work))))
 }
 
 /// Resolves the CIB entry `e` that a constraint names to a resource. A primitive inside an anonymous clone resolves to the clone,
@@ -179,7 +195,7 @@ fn withLimits(inout work: Work) {
     for h in failingNodes {
       if resource.members == [] and isTired(work, r, h) and latest(work, r, ClearFailures, Some(h)) == None {
         let banned = if resource.unique then r else topOf(work, r)
-        work := prefer(work, banned, Some(h), -infinity, "it failed there too often")
+        prefer(work, banned, Some(h), -infinity, "it failed there too often")
       }
     }
     if resource.exclusive or work.resources[topOf(work, r)].exclusive {

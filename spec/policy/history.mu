@@ -236,7 +236,7 @@ fn unconfigured(given: Work, history: History): Found {
   work := withResource(work, size(work.cib.resources) - 1, None, history.number, true)
   if work.resources[r].connects is Some(h) { work.hosts[h].shutdown := true }
   if work.options.stopRemoved {
-    work := prefer(work, r, None, -infinity, "it is not configured any more")
+    prefer(work, r, None, -infinity, "it is not configured any more")
   } else {
     work.resources[r].managed := false
   }

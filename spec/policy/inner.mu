@@ -24,8 +24,8 @@ fn within(work: Work, r: int): Work = match work.resources[r].sort {
 }
 
 /// Orders demote, stop, start and promote, and adds the constraints for unfencing, containers and utilization.
-fn ofPrimitive(given: Work, r: int): Work {
-  var work = orderTasks(given, r, Stop, r, Start, { After, Implies, Restarts })
+fn ofPrimitive(inout work: Work, r: int) {
+  work := orderTasks(work, r, Stop, r, Start, { After, Implies, Restarts })
   if work.resources[topOf(work, r)].promotable or work.resources[r].role > unpromoted {
     work := orderTasks(work, r, Demote, r, Stop, { ImpliedPromoted })
     work := orderTasks(work, r, Start, r, Promote, { Blocks })
@@ -36,7 +36,7 @@ fn ofPrimitive(given: Work, r: int): Work {
   work := aroundUnfencing(work, r)
   if work.resources[r].connects != None or work.resources[r].device { work := onRing(work, r) }
   if work.resources[r].container is Some(c) { work := insideOf(work, r, c) }
-  return if work.options.placement == ByScore or work.resources[r].uses == {} then work else makingRoom(work, r)
+  work := if work.options.placement == ByScore or work.resources[r].uses == {} then work else makingRoom(work, r)
 }
 
 /// For utilization, orders stops before a node's load_stopped pseudo-action, and starts and migrations after it.
@@ -57,14 +57,14 @@ fn makingRoom(given: Work, r: int): Work {
 }
 
 /// Orders a group's pseudo-actions: stop, stopped, start, running.
-fn ends(given: Work, r: int): Work {
-  var work = orderTasks(given, r, Stop, r, Stopped, { Blocks })
+fn ends(inout work: Work, r: int) {
+  work := orderTasks(work, r, Stop, r, Stopped, { Blocks })
   work := orderTasks(work, r, Stopped, r, Start, { After })
-  return orderTasks(work, r, Start, r, Running, { Blocks })
+  work := orderTasks(work, r, Start, r, Running, { Blocks })
 }
 
-fn ofGroup(given: Work, r: int): Work {
-  var work = ends(given, r)
+fn ofGroup(inout work: Work, r: int) {
+  ends(work, r)
   let promotable = work.resources[topOf(work, r)].promotable
   var previous: int? = None
   var lastActive: int? = None
@@ -78,7 +78,6 @@ fn ofGroup(given: Work, r: int): Work {
     }
     previous := Some(m)
   }
-  return work
 }
 
 /// Colocates member `m` with the `previous` member, and orders its actions between the pseudo-actions of group `r`.
@@ -116,20 +115,20 @@ fn withNext(work: Work, m: int, before: int): Pull =
   together("it stays with its group", m, before) with { explicit: false, influence: work.resources[m].critical }
 
 /// Orders member `m` after the previous member `b` for start and promote, and before it for stop and demote.
-fn behind(given: Work, b: int, m: int, promotable: bool): Work {
-  var work = orderTasks(given, b, Start, m, Start, { Implies, Blocks })
+fn behind(inout work: Work, b: int, m: int, promotable: bool) {
+  work := orderTasks(work, b, Start, m, Start, { Implies, Blocks })
   work := orderTasks(work, m, Stop, b, Stop, { After, Restarts })
   if work.resources[m].active != [] and work.resources[b].active == [] {
     work := orderTasks(work, m, Stop, b, Start, { Implied, Blocks })
   }
-  if not promotable { return work }
+  if not promotable { return }
   work := orderTasks(work, b, Promote, m, Promote, { Implies, Blocks })
-  return orderTasks(work, m, Demote, b, Demote, { After })
+  work := orderTasks(work, m, Demote, b, Demote, { After })
 }
 
 /// Orders a clone's pseudo-actions, and the actions of its instances between them.
-fn ofClone(given: Work, r: int): Work {
-  var work = orderTasks(given, r, Stopped, r, Start, { After })
+fn ofClone(inout work: Work, r: int) {
+  work := orderTasks(work, r, Stopped, r, Start, { After })
   work := orderTasks(work, r, Start, r, Running, { Blocks })
   work := orderTasks(work, r, Stop, r, Stopped, { Blocks })
   let promotable = work.resources[r].promotable
@@ -152,16 +151,16 @@ fn ofClone(given: Work, r: int): Work {
       }
     }
   }
-  return if promotable then ofPromotable(work, r) else work
+  work := if promotable then ofPromotable(work, r) else work
 }
 
 /// Orders the pseudo-actions of a promotable clone or bundle: demotion precedes start, and promotion comes last.
-fn turned(given: Work, r: int): Work {
-  var work = orderTasks(given, r, Stopped, r, Promote, { After })
+fn turned(inout work: Work, r: int) {
+  work := orderTasks(work, r, Stopped, r, Promote, { After })
   work := orderTasks(work, r, Demoted, r, Start, { After })
   work := orderTasks(work, r, Demoted, r, Promote, { After })
   work := orderTasks(work, r, Running, r, Promote, { After })
-  return orderTasks(work, r, Demote, r, Demoted, { After })
+  work := orderTasks(work, r, Demote, r, Demoted, { After })
 }
 
 fn ofBundle(inout work: Work, r: int) {
@@ -192,23 +191,23 @@ fn ofReplica(given: Work, r: int, p: Replica): Work {
 }
 
 /// Orders the pseudo-actions of a bundle's inner clone between those of the bundle.
-fn aroundClone(given: Work, r: int, clone: int): Work {
-  var work = orderTasks(given, r, Start, clone, Start, { ShowsFirst })
+fn aroundClone(inout work: Work, r: int, clone: int) {
+  work := orderTasks(work, r, Start, clone, Start, { ShowsFirst })
   work := orderTasks(work, clone, Running, r, Running, { ShowsNext })
   work := orderTasks(work, r, Stop, clone, Stop, { ShowsFirst })
   work := within(orderTasks(work, clone, Stopped, r, Stopped, { ShowsNext }), clone)
-  if not work.resources[clone].promotable { return work }
+  if not work.resources[clone].promotable { return }
   work := orderTasks(orderTasks(turned(work, r), r, Stopped, r, Start, { After }), r, Demoted, r, Stop, { After })
   work := orderTasks(work, r, Demote, clone, Demote, { ShowsFirst })
   work := orderTasks(work, clone, Demoted, r, Demoted, { ShowsNext })
   work := orderTasks(work, r, Promote, clone, Promote, { ShowsFirst })
-  return orderTasks(work, clone, Promoted, r, Promoted, { ShowsNext })
+  work := orderTasks(work, clone, Promoted, r, Promoted, { ShowsNext })
 }
 
 /// Orders the promotions and demotions of instances between the clone's pseudo-actions, and in sequence if the clone is
 /// `ordered`.
-fn ofPromotable(given: Work, r: int): Work {
-  var work = turned(given, r)
+fn ofPromotable(inout work: Work, r: int) {
+  turned(work, r)
   var previous: int? = None
   for i in work.resources[r].members {
     work := orderTasks(work, i, Demote, i, Promote, { After })
@@ -222,5 +221,4 @@ fn ofPromotable(given: Work, r: int): Work {
     }
     previous := Some(i)
   }
-  return work
 }

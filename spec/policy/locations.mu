@@ -37,21 +37,26 @@ fn withLocation(inout work: Work, l: Location) {
 
 /// Applies all location constraints, in reverse order of creation.
 fn withLocations(inout work: Work) {
-  for l in reverse(work.locations) { work := applied(work, l.resource, l, true) }
+  for l in reverse(work.locations) { applied(work, l.resource, l, true) }
 }
 
 /// Applies a location to a resource and its members. Without `addScores` it only allows the nodes. That is the case for the later
 /// members of a colocated group, which follow the first.
-fn applied(given: Work, r: int, l: Spot, addScores: bool): Work {
-  var work = speaks(given, r, l, addScores)
+fn applied(inout work: Work, r: int, l: Spot, addScores: bool) {
+  work := speaks(work, r, l, addScores)
   let resource = work.resources[r]
-  if resource.sort == Bundle { return onBundle(work, r, l) }
-  if resource.sort == Clone { return onInstances(work, resource.members, l, addScores) }
+  if resource.sort == Bundle {
+    onBundle(work, r, l)
+    return
+  }
+  if resource.sort == Clone {
+    work := onInstances(work, resource.members, l, addScores)
+    return
+  }
   let chained = resource.sort == Group and colocated(work, r)
-  for i in indices(
-    resource.members
-  ) { work := applied(work, resource.members[i], l, addScores and (i == 0 or not chained)) }
-  return work
+  for i in indices(resource.members) {
+    applied(work, resource.members[i], l, addScores and (i == 0 or not chained))
+  }
 }
 
 /// Applies a location to the instances of a clone. As an optimisation for large clones, an instance in the same state as an
@@ -71,7 +76,7 @@ fn onInstances(given: Work, members: list<int>, l: Spot, addScores: bool): Work 
       }
       _ => {
         let logged = size(work.shifts)
-        work := applied(work, i, l, addScores)
+        applied(work, i, l, addScores)
         template := if work.resources[i].sort == Primitive and size(work.shifts) == logged then Some(i) else None
       }
     }

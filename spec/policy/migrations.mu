@@ -118,7 +118,7 @@ fn runsOn(inout work: Work, r: int, h: int) {
   }
   let resource = work.resources[r]
   if not resource.managed {
-    work := prefer(work, r, Some(h), infinity, "it is not managed, and runs there")
+    prefer(work, r, Some(h), infinity, "it is not managed, and runs there")
     var above = resource.parent
     while above != None limit 10 {
       let p = above ?? 0

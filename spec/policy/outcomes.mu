@@ -266,11 +266,9 @@ fn failed(given: Reading, o: Outcome, status: int, code: int): Reading {
   let banned = isAnonymousTop(reading.work, given.r)
   if status == absent and remedy == "ignore" { reading.remedy := "ban" }
   if status == hard or status == absent {
-    reading.work := prefer(reading.work, banned, Some(given.h), -infinity, "it cannot work there")
+    prefer(reading.work, banned, Some(given.h), -infinity, "it cannot work there")
   }
-  if status == fatal {
-    reading.work := prefer(reading.work, banned, None, -infinity, "it is configured wrongly")
-  }
+  if status == fatal { prefer(reading.work, banned, None, -infinity, "it is configured wrongly") }
   return reading
 }
 
@@ -283,7 +281,7 @@ fn withFailure(given: Reading, o: Outcome, code: int, remedy: text): Reading {
   }
   let r = given.r
   match o.task {
-    "stop" => reading.work := prefer(reading.work, r, Some(given.h), -infinity, "a stop failed there")
+    "stop" => prefer(reading.work, r, Some(given.h), -infinity, "a stop failed there")
     "migrate_to" => leftOver(reading.work, r, given.h, o)
     "migrate_from" => leftOver(reading.work, r, given.h, o)
     "promote" => reading := withRole(reading, promoted)

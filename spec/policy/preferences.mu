@@ -6,10 +6,9 @@ use policy/state: Reason, Work
 
 /// Adds to the score of a resource and its members on one node, or on all with None. A ban from all nodes also clears its
 /// assigned node.
-fn prefer(given: Work, r: int, host: int?, amount: int, because: text): Work {
-  var work = preferAll(given, r, host, amount, because)
+fn prefer(inout work: Work, r: int, host: int?, amount: int, because: text) {
+  preferAll(work, r, host, amount, because)
   if host == None and amount <= -infinity { work.resources[r].place := None }
-  return work
 }
 
 fn preferAll(inout work: Work, r: int, host: int?, amount: int, because: text) {

@@ -192,7 +192,7 @@ fn ranked(inout work: Work, clone: int) {
     }
   }
   if withoutPromotion(work, clone) {
-    work := prefer(work, clone, None, -infinity, "no ticket to promote it")
+    prefer(work, clone, None, -infinity, "no ticket to promote it")
   }
   for i in work.resources[clone].members { settled(work, clone, i) }
   let order = byInstance(work, work.resources[clone].members)

@@ -22,7 +22,7 @@ fn remedied(inout work: Work, r: int, h: int, remedy: text, isActive: bool) {
       work.resources[r].managed := false
       work.resources[r].blocked := true
     }
-    "ban" => work := prefer(work, r, Some(h), -infinity, "it failed there")
+    "ban" => prefer(work, r, Some(h), -infinity, "it failed there")
     "stop" => work.resources[r].next := stopped
     "restart" => {
       if isActive {

@@ -24,7 +24,7 @@ fn withRoom(given: Work, r: int): Room {
   var work = given
   for h in usable {
     if not enough(given.hosts[h].free, wanted) {
-      work := prefer(work, r, Some(h), -infinity, "there is no room for it")
+      prefer(work, r, Some(h), -infinity, "there is no room for it")
     }
   }
   if anyFits { return Room(work: work, host: None) }

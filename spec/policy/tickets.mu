@@ -40,13 +40,13 @@ fn without(inout work: Work, r: int, t: Ticket) {
   }
   let concerned = t.role == unknown or t.role == resource.role
   match loss {
-    "stop" => work := prefer(work, r, None, -infinity, t.ticket)
+    "stop" => prefer(work, r, None, -infinity, t.ticket)
     "demote" => {
-      if t.role != promoted { work := prefer(work, r, None, -infinity, t.ticket) }
+      if t.role != promoted { prefer(work, r, None, -infinity, t.ticket) }
     }
     "fence" => {
       if concerned {
-        work := prefer(work, r, None, -infinity, t.ticket)
+        prefer(work, r, None, -infinity, t.ticket)
         for h in resource.active { work := lost(work, h, TicketLost) }
       }
     }

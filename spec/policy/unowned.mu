@@ -61,9 +61,7 @@ fn withUnowned(given: Work): Work {
     for r in leavesOf(
       given,
       subjectsOf(given, t)
-    ) {
-      work := prefer(work, r, None, -infinity, "it depends on not owning a ticket that is granted")
-    }
+    ) { prefer(work, r, None, -infinity, "it depends on not owning a ticket that is granted") }
   }
   for t in [w for w in waitingIn(given) where w.role != promoted] {
     for r in [
@@ -71,7 +69,7 @@ fn withUnowned(given: Work): Work {
       for i in leavesOf(given, subjectsOf(given, t))
       where given.resources[i].active == []
     ] {
-      work := prefer(work, r, None, -infinity, "a resource with the opposite ticket constraint is active")
+      prefer(work, r, None, -infinity, "a resource with the opposite ticket constraint is active")
     }
   }
   return work
