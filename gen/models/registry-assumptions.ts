@@ -54,7 +54,7 @@ export const DeliverShape: RecordShape = {
 }
 
 const Ack$ = maker<Ack>('kind', 'request', 'leader', 'term', 'round', 'blank', 'offer')
-const Partition$ = maker<Partition>('members', 'configured', 'quorate', 'fencing', 'needsQuorum')
+const Partition$ = maker<Partition>('members', 'configured', 'quorate', 'fencing', 'needsQuorum', 'maintenance')
 const PartitionIs$ = maker<PartitionIs>('kind', 'partition')
 const Multicast$ = maker<Multicast>('kind', 'payload')
 
@@ -123,7 +123,7 @@ export const Forger: Machine<ForgerConfig, ForgerState, { hears: Replay, emits: 
   kind: 'machine',
   name: 'Forger',
   module: 'models/registry-assumptions',
-  hash: 'f23ae5110bcc19f3aa2010db2b1ddb7c080fad2fe8d17d23ddfbe28cc749162e',
+  hash: '7915531861771316a15490243b00642ee4882e635c14035a04412ee6c2826b22',
   config: settingsOfForger.fields,
   phases: [],
   state: rulesOfForger.state,
@@ -191,6 +191,7 @@ function onRegular(x: SiteNodeWork, { members: now }: Regular): void {
       quorate: true,
       fencing: config.fencing,
       needsQuorum: true,
+      maintenance: false,
     }),
   }))
   if (x.asked(1, false)) {
@@ -240,7 +241,7 @@ export const SiteNode: Machine<SiteNodeConfig, SiteNodeState, {
   kind: 'machine',
   name: 'SiteNode',
   module: 'models/registry-assumptions',
-  hash: '1a69c0bdffc9c4caa73063186c1bbba38a9191576b91a091d926eb5d336b1b83',
+  hash: '3e19e90513302cd69b177917ba985a624f7d91f410f9547b7b00a57b0ace2ac6',
   config: settingsOfSiteNode.fields,
   phases: [],
   state: rulesOfSiteNode.state,

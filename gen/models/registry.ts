@@ -69,7 +69,7 @@ export const BreakShape: RecordShape = {
 }
 
 const Bid$ = maker<Bid>('value', 'failback')
-const Partition$ = maker<Partition>('members', 'configured', 'quorate', 'fencing', 'needsQuorum')
+const Partition$ = maker<Partition>('members', 'configured', 'quorate', 'fencing', 'needsQuorum', 'maintenance')
 const HandlerEnded$ = maker<HandlerEnded>('kind', 'run', 'passed')
 const CibSurvey$ = maker<CibSurvey>('kind')
 const ClusterGrant$ = maker<ClusterGrant>('remaining')
@@ -101,6 +101,7 @@ export const lesser: Partition | null = Partition$({
   quorate: true,
   fencing: false,
   needsQuorum: true,
+  maintenance: false,
 })
 
 export const whole: Partition | null = Partition$({
@@ -109,6 +110,25 @@ export const whole: Partition | null = Partition$({
   quorate: true,
   fencing: true,
   needsQuorum: true,
+  maintenance: false,
+})
+
+export const alone: Partition | null = Partition$({
+  members: setOf<NodeId>([1]),
+  configured: setOf<NodeId>([1]),
+  quorate: true,
+  fencing: false,
+  needsQuorum: true,
+  maintenance: false,
+})
+
+export const leftBehind: Partition | null = Partition$({
+  members: setOf<NodeId>([2]),
+  configured: setOf<NodeId>([1, 2]),
+  quorate: false,
+  fencing: false,
+  needsQuorum: true,
+  maintenance: true,
 })
 
 export interface OwnershipConfig {}
@@ -253,7 +273,7 @@ export const Ownership: Machine<OwnershipConfig, OwnershipState> = {
   kind: 'monitor',
   name: 'Ownership',
   module: 'models/registry',
-  hash: '0015d195d4e2846f394b16849159dbab1359d5511640daefe3ed2a515a15a2fd',
+  hash: '3bce684b73a56cab072b70f20441a2098ebe321e81913b87306a7a5b0c9b350b',
   config: settingsOfOwnership.fields,
   phases: [],
   state: rulesOfOwnership.state,
@@ -362,7 +382,7 @@ export const Handler: Machine<HandlerConfig, HandlerState, {
   kind: 'machine',
   name: 'Handler',
   module: 'models/registry',
-  hash: '3f86fa1ed7087a18683109979be5e2fc6ba8fb7752ca4d6017918f557a066afa',
+  hash: 'b1b37f8361ffd0e19c3da82e200447349be4a091574d63aaa001a251f8cc0519',
   config: settingsOfHandler.fields,
   phases: [],
   state: rulesOfHandler.state,
@@ -432,6 +452,7 @@ function onCibSurveyed(x: SuccessorWork, { granted: has2 }: CibSurveyed, cluster
     quorate: true,
     fencing: true,
     needsQuorum: true,
+    maintenance: false,
   })
   x.emit(TakeOver$({
     kind: 'TakeOver',
@@ -484,7 +505,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'models/registry',
-  hash: '3ba5a95e772fe2a6a2397959f89c2db2ec00a470bf8579c1afa4499cc47df4f2',
+  hash: 'c1c02b4b82da9e72244e9bd79e049455db091dabd712d2f7ba2785b9a0279818',
   config: settingsOfSuccessor.fields,
   phases: [],
   state: rulesOfSuccessor.state,
@@ -587,7 +608,7 @@ export const Stopwatch: Machine<StopwatchConfig, StopwatchState, {
   kind: 'machine',
   name: 'Stopwatch',
   module: 'models/registry',
-  hash: 'ba1e78b0d429be6585ed4183ecfe3ead2c6261b242a9d6aefe3b612c47f2476d',
+  hash: '1988508c1eed958de20f9a6f4015c5bba14b88609859fcb213a872b2673e565e',
   config: settingsOfStopwatch.fields,
   phases: [],
   state: rulesOfStopwatch.state,

@@ -29,7 +29,7 @@ const file = 'spec/models/site-outages.mu'
 
 const timeout$ = maker<Named>('kind')
 const CibSurvey$ = maker<CibSurvey>('kind')
-const Partition$ = maker<Partition>('members', 'configured', 'quorate', 'fencing', 'needsQuorum')
+const Partition$ = maker<Partition>('members', 'configured', 'quorate', 'fencing', 'needsQuorum', 'maintenance')
 const ClusterSurvey$ = maker<ClusterSurvey>('partition', 'grant')
 const ClusterSurveyed$ = maker<ClusterSurveyed>('kind', 'survey')
 
@@ -87,6 +87,7 @@ function onCibSurveyed(x: SurveyorWork, { up: answers }: CibSurveyed, cluster: N
     quorate: true,
     fencing: true,
     needsQuorum: true,
+    maintenance: false,
   })
   x.emit(ClusterSurveyed$({
     kind: 'ClusterSurveyed',
@@ -125,7 +126,7 @@ export const Surveyor: Machine<SurveyorConfig, SurveyorState, {
   kind: 'machine',
   name: 'Surveyor',
   module: 'models/site-outages',
-  hash: 'fd72b9bb43b6ab431eaf317267d8f7e6115d6198ab0b0a6716aa7fbea4e7fc50',
+  hash: '64ffa9745fb83ec6181f50b0b476b7ea8d97fd19881abe9f20d7a3631575bb7c',
   config: settingsOfSurveyor.fields,
   phases: [],
   state: rulesOfSurveyor.state,
@@ -207,7 +208,7 @@ export const Crashes: Machine<CrashesConfig, CrashesState> = {
   kind: 'monitor',
   name: 'Crashes',
   module: 'models/site-outages',
-  hash: '6270e9f2357057e39f44a6aa116d2ff02006a6a50bbc5784f7cafe77429e5fbc',
+  hash: 'fd639a993e3c91d942d6723329aa7c1a61bf58b69b51ee19090989bac63db7df',
   config: settingsOfCrashes.fields,
   phases: [],
   state: rulesOfCrashes.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'models/ticket-convergence',
-  hash: 'b30e12fed4f0f6b3ec0dad0b06775ab27a40029852c5e448451690bd09d9b72f',
+  hash: '88c661cc21cad2e4b6b56255536c5a87f8b8894e792cf58adf25515cf202e574',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -83,7 +83,7 @@ export const Operator: Machine<OperatorConfig, OperatorState, { hears: never, em
   kind: 'machine',
   name: 'Operator',
   module: 'models/ticket',
-  hash: '26b856802d698e509df74a53044e7aceb9ca47bbe66dd052137b03162f43ed9c',
+  hash: '58a6c810f46679aacb715420cff16fa7c2c6021fdff0ed10c40ad3b35c8300bc',
   config: settings.fields,
   phases: [],
   state: rules.state,

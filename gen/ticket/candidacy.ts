@@ -49,7 +49,8 @@ export type Prerequisite = Rec & {
 
 /**
  * The partition of the cluster node beside this member. `configured`: all nodes of the site. `fencing`: `stonith-enabled`.
- * `needsQuorum`: `no-quorum-policy` is not `ignore`. (spec/ticket/candidacy.mu:11)
+ * `needsQuorum`: `no-quorum-policy` is not `ignore`. `maintenance`: `maintenance-mode`.
+ * (spec/ticket/candidacy.mu:11)
  */
 export type Partition = Rec & {
   readonly members: SortedSet<NodeId>
@@ -57,37 +58,38 @@ export type Partition = Rec & {
   readonly quorate: boolean
   readonly fencing: boolean
   readonly needsQuorum: boolean
+  readonly maintenance: boolean
 }
 
-/** spec/ticket/candidacy.mu:13 */
+/** spec/ticket/candidacy.mu:20 */
 export type SetBid = Rec & { readonly kind: 'SetBid'; readonly bid: Bid | null }
 
-/** spec/ticket/candidacy.mu:14 */
+/** spec/ticket/candidacy.mu:21 */
 export type SetAttribute = Rec & { readonly kind: 'SetAttribute'; readonly name: string; readonly value: string | null }
 
-/** To a floating member, at its start: what its predecessor left in the cluster. (spec/ticket/candidacy.mu:16) */
+/** To a floating member, at its start: what its predecessor left in the cluster. (spec/ticket/candidacy.mu:23) */
 export type Restore = Rec & {
   readonly kind: 'Restore'
   readonly bid: Bid | null
   readonly attributes: SortedMap<string, string>
 }
 
-/** To the host, before an election: ask the cluster now. (spec/ticket/candidacy.mu:18) */
+/** To the host, before an election: ask the cluster now. (spec/ticket/candidacy.mu:25) */
 export type SurveyCluster = Rec & { readonly kind: 'SurveyCluster' }
 
 /**
  * The answer. It also comes regularly while the site bids, its member floats or its cluster is `unavailable`. `None` if the node
- * does not answer. (spec/ticket/candidacy.mu:21)
+ * does not answer. (spec/ticket/candidacy.mu:28)
  */
 export type PartitionIs = Rec & { readonly kind: 'PartitionIs'; readonly partition: Partition | null }
 
-/** `run` tells the result from that of an earlier run. (spec/ticket/candidacy.mu:23) */
+/** `run` tells the result from that of an earlier run. (spec/ticket/candidacy.mu:30) */
 export type RunHandler = Rec & { readonly kind: 'RunHandler'; readonly run: number }
 
-/** spec/ticket/candidacy.mu:24 */
+/** spec/ticket/candidacy.mu:31 */
 export type KillHandler = Rec & { readonly kind: 'KillHandler' }
 
-/** spec/ticket/candidacy.mu:25 */
+/** spec/ticket/candidacy.mu:32 */
 export type HandlerEnded = Rec & { readonly kind: 'HandlerEnded'; readonly run: number; readonly passed: boolean }
 
 export const PrerequisiteShape: RecordShape = {
@@ -112,6 +114,7 @@ export const PartitionShape: RecordShape = {
     { name: 'quorate', shape: { kind: 'bool' } },
     { name: 'fencing', shape: { kind: 'bool' } },
     { name: 'needsQuorum', shape: { kind: 'bool' } },
+    { name: 'maintenance', shape: { kind: 'bool' } },
   ],
 }
 
@@ -186,20 +189,20 @@ const Offer$ = maker<Offer>('value', 'failback', 'nodes')
 /**
  * Whether this partition may act for its site. With fencing the cluster starts its member once only. Without, it takes more than half
  * of the nodes, or half with the lowest id: no two partitions have that, whatever their quorum options.
- * (spec/ticket/candidacy.mu:29)
+ * (spec/ticket/candidacy.mu:36)
  */
 export function isPrincipal(p: Partition): boolean {
   const share = 2 * size(intersect(p.members, p.configured)) - size(p.configured)
   return p.fencing ||
-    p.quorate && (share > 0 || share === 0 && p.members.items.some(n => n === min(p.configured, '31:94')))
+    p.quorate && (share > 0 || share === 0 && p.members.items.some(n => n === min(p.configured, '38:94')))
 }
 
-/** spec/ticket/candidacy.mu:34 */
+/** spec/ticket/candidacy.mu:41 */
 export function canRun(p: Partition): boolean {
   return p.quorate || !p.needsQuorum
 }
 
-/** A missing attribute equals no value. (spec/ticket/candidacy.mu:37) */
+/** A missing attribute equals no value. (spec/ticket/candidacy.mu:44) */
 export function unmet(
   prerequisites: List<Prerequisite>,
   attributes: SortedMap<string, string>,
@@ -238,6 +241,11 @@ export interface CandidacyState {
   /** With fencing, as last reported: then a node that does not answer leaves no doubt who acts for the site. */
   readonly principal: boolean
   readonly fencing: boolean
+  /**
+   * As last reported, no other partition can start a second member: the site has one node, or is in maintenance mode. A principal
+   * member then stays so. Its service may be running unmanaged, and would not stop if the lease expired.
+   */
+  readonly unrivalled: boolean
   /** The last result of the handler. */
   readonly passed: boolean | null
   readonly run: number
@@ -270,6 +278,7 @@ function fresh({ config }: CandidacyGiven): CandidacyState {
     partition: null,
     principal: !config.floating,
     fencing: false,
+    unrivalled: false,
     passed: null,
     run: 0,
     unavailable: false,
@@ -287,6 +296,7 @@ function copy(state: CandidacyState): Open<CandidacyState> {
     partition: state.partition,
     principal: state.principal,
     fencing: state.fencing,
+    unrivalled: state.unrivalled,
     passed: state.passed,
     run: state.run,
     unavailable: state.unavailable,
@@ -314,33 +324,33 @@ function react(name: string): Reaction<CandidacyWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/candidacy.mu:132 */
+/** spec/ticket/candidacy.mu:142 */
 function onStart(x: CandidacyWork): void {
   const { config } = x
-  if (!x.asked(15, !config.floating)) return x.refuse(15) // what it has stored may be outdated
+  if (!x.asked(16, !config.floating)) return x.refuse(16) // what it has stored may be outdated
   changed(x)
 }
 
-/** spec/ticket/candidacy.mu:136 */
+/** spec/ticket/candidacy.mu:146 */
 function onRestore(x: CandidacyWork, { bid: stored, attributes: all }: Restore): void {
   const { state } = x
-  state.bid = x.wrote(16, stored)
-  state.attributes = x.wrote(17, all)
+  state.bid = x.wrote(17, stored)
+  state.attributes = x.wrote(18, all)
   changed(x)
 }
 
-/** spec/ticket/candidacy.mu:141 */
+/** spec/ticket/candidacy.mu:151 */
 function onSetBid(x: CandidacyWork, { bid: next }: SetBid): void {
   const { state } = x
-  state.bid = x.wrote(18, next)
+  state.bid = x.wrote(19, next)
   changed(x)
 }
 
-/** spec/ticket/candidacy.mu:145 */
+/** spec/ticket/candidacy.mu:155 */
 function onSetAttribute(x: CandidacyWork, { name: name2, value }: SetAttribute): void {
   const { state } = x
   state.attributes = x.wrote(
-    19,
+    20,
     value !== null
       ? merge(state.attributes, mapOf<string, string>([[name2, value]]))
       : dropKeys(state.attributes, setOf<string>([name2])),
@@ -348,7 +358,7 @@ function onSetAttribute(x: CandidacyWork, { name: name2, value }: SetAttribute):
   publish(x)
 }
 
-/** spec/ticket/candidacy.mu:157 */
+/** spec/ticket/candidacy.mu:167 */
 function onPartitionIs(x: CandidacyWork, { partition: now }: PartitionIs): void {
   const { state } = x
   if (now !== null) {
@@ -356,12 +366,12 @@ function onPartitionIs(x: CandidacyWork, { partition: now }: PartitionIs): void 
   } else {
     observe(x, now, true)
   }
-  if (!x.asked(20, state.surveying)) return x.refuse(20) // no election waits
-  state.surveying = x.wrote(21, false)
+  if (!x.asked(21, state.surveying)) return x.refuse(21) // no election waits
+  state.surveying = x.wrote(22, false)
   consult(x, false)
 }
 
-/** spec/ticket/candidacy.mu:166 */
+/** spec/ticket/candidacy.mu:176 */
 function onReport(x: CandidacyWork): void {
   const { state } = x
   observe(x, null, state.unavailable)
@@ -369,15 +379,15 @@ function onReport(x: CandidacyWork): void {
 
 /**
  * A site without a cluster must not win an election, whether it bids or not: the service would run nowhere.
- * (spec/ticket/candidacy.mu:186)
+ * (spec/ticket/candidacy.mu:197)
  */
 function onConsult(x: CandidacyWork, { byOperator }: Consult): void {
   const { config, state } = x
   state.surveying = x.wrote(
-    22,
+    23,
     config.watches && !byOperator && !config.floating && (state.bid === null || state.partition === null),
   )
-  if (x.asked(23, state.surveying)) {
+  if (x.asked(24, state.surveying)) {
     x.emit(SurveyCluster$({ kind: 'SurveyCluster' }))
   } else {
     consult(x, byOperator)
@@ -386,39 +396,39 @@ function onConsult(x: CandidacyWork, { byOperator }: Consult): void {
 
 /**
  * The renewal does not wait for it: an owner whose handler fails or hangs releases the ticket cleanly.
- * (spec/ticket/candidacy.mu:205)
+ * (spec/ticket/candidacy.mu:216)
  */
 function onRenewing(x: CandidacyWork): void {
   runHandler(x)
 }
 
-/** A site that could not take the ticket must not ask for a fail-back. (spec/ticket/candidacy.mu:207) */
+/** A site that could not take the ticket must not ask for a fail-back. (spec/ticket/candidacy.mu:218) */
 function onProbe(x: CandidacyWork): void {
-  if (x.asked(24, bidValue(x) > 0)) {
+  if (x.asked(25, bidValue(x) > 0)) {
     runHandler(x)
   }
 }
 
-/** spec/ticket/candidacy.mu:217 */
+/** spec/ticket/candidacy.mu:228 */
 function onHandlerEnded(x: CandidacyWork, { run: which, passed: now }: HandlerEnded): void {
   const { state } = x
-  if (!x.asked(25, which === state.run && has(state.armed, deadline))) return x.refuse(25) // it was killed
+  if (!x.asked(26, which === state.run && has(state.armed, deadline))) return x.refuse(26) // it was killed
   x.cancel(deadline)
   conclude(x, now)
 }
 
-/** spec/ticket/candidacy.mu:222 */
+/** spec/ticket/candidacy.mu:233 */
 function onDeadline(x: CandidacyWork): void {
   x.emit(KillHandler$({ kind: 'KillHandler' }))
   conclude(x, false)
 }
 
-/** spec/ticket/candidacy.mu:234 */
+/** spec/ticket/candidacy.mu:245 */
 function onRecent(x: CandidacyWork): void {
   x.ignore('it only measures the time')
 }
 
-/** spec/ticket/candidacy.mu:120 */
+/** spec/ticket/candidacy.mu:130 */
 function publish(x: CandidacyWork): void {
   const { state } = x
   x.emit(Standing$({
@@ -433,7 +443,7 @@ function publish(x: CandidacyWork): void {
   }))
 }
 
-/** spec/ticket/candidacy.mu:152 */
+/** spec/ticket/candidacy.mu:162 */
 function changed(x: CandidacyWork): void {
   publish(x)
   if (x.asked(0, bidValue(x) > 0)) {
@@ -441,38 +451,39 @@ function changed(x: CandidacyWork): void {
   }
 }
 
-/** spec/ticket/candidacy.mu:167 */
+/** spec/ticket/candidacy.mu:177 */
 function observe(x: CandidacyWork, now: Partition | null, down: boolean): void {
   const { config, state } = x
   const before2 = state.principal
   if (now !== null) {
     x.arm(report, config.reportLife)
     state.fencing = x.wrote(1, now.fencing)
-    state.principal = x.wrote(2, !config.floating || isPrincipal(now))
+    state.unrivalled = x.wrote(2, now.maintenance || size(now.configured) === 1)
+    state.principal = x.wrote(3, !config.floating || isPrincipal(now) || state.principal && state.unrivalled)
   } else {
-    state.principal = x.wrote(3, !config.floating || state.fencing)
+    state.principal = x.wrote(4, !config.floating || state.fencing || state.principal && state.unrivalled)
   }
   // nothing has changed
-  if (!x.asked(4, !same(now, state.partition) || state.principal !== before2 || down !== state.unavailable)) return
-  state.partition = x.wrote(5, now)
-  state.unavailable = x.wrote(6, down)
+  if (!x.asked(5, !same(now, state.partition) || state.principal !== before2 || down !== state.unavailable)) return
+  state.partition = x.wrote(6, now)
+  state.unavailable = x.wrote(7, down)
   publish(x)
 }
 
-/** spec/ticket/candidacy.mu:190 */
+/** spec/ticket/candidacy.mu:201 */
 function consult(x: CandidacyWork, byOperator: boolean): void {
   const { config, state } = x
-  if (x.asked(7, obstacle(x, byOperator) !== null || !config.handler)) {
+  if (x.asked(8, obstacle(x, byOperator) !== null || !config.handler)) {
     x.emit(Consulted$({ kind: 'Consulted', obstacle: obstacle(x, byOperator), available: isAvailable(x) }))
-  } else if (x.asked(8, has(state.armed, recent) && !byOperator)) {
+  } else if (x.asked(9, has(state.armed, recent) && !byOperator)) {
     answer(x)
   } else {
-    state.waiting = x.wrote(9, true)
+    state.waiting = x.wrote(10, true)
     runHandler(x)
   }
 }
 
-/** spec/ticket/candidacy.mu:200 */
+/** spec/ticket/candidacy.mu:211 */
 function answer(x: CandidacyWork): void {
   const { state } = x
   x.emit(Consulted$({
@@ -482,45 +493,45 @@ function answer(x: CandidacyWork): void {
   }))
 }
 
-/** spec/ticket/candidacy.mu:211 */
+/** spec/ticket/candidacy.mu:222 */
 function runHandler(x: CandidacyWork): void {
   const { config, state } = x
-  if (!x.asked(10, config.handler && !has(state.armed, deadline))) return // there is none, or it is running
-  state.run = x.wrote(11, mod(int(state.run + 1, '213:13'), config.runs, '213:12'))
+  if (!x.asked(11, config.handler && !has(state.armed, deadline))) return // there is none, or it is running
+  state.run = x.wrote(12, mod(int(state.run + 1, '224:13'), config.runs, '224:12'))
   x.arm(deadline, config.renewalFreq)
   x.emit(RunHandler$({ kind: 'RunHandler', run: state.run }))
 }
 
-/** spec/ticket/candidacy.mu:226 */
+/** spec/ticket/candidacy.mu:237 */
 function conclude(x: CandidacyWork, now: boolean): void {
   const { config, state } = x
-  state.passed = x.wrote(12, now)
+  state.passed = x.wrote(13, now)
   x.arm(recent, config.fresh)
   x.arm(probe, config.renewalFreq)
   publish(x)
-  if (x.asked(13, state.waiting)) {
+  if (x.asked(14, state.waiting)) {
     answer(x)
   }
-  state.waiting = x.wrote(14, false)
+  state.waiting = x.wrote(15, false)
 }
 
-/** spec/ticket/candidacy.mu:87 */
+/** spec/ticket/candidacy.mu:97 */
 function bidValue({ state }: CandidacyReading): number {
   return (state.bid ?? Bid$({ value: 0, failback: false })).value
 }
 
-/** spec/ticket/candidacy.mu:88 */
+/** spec/ticket/candidacy.mu:98 */
 function isWithdrawn(x: CandidacyReading): boolean {
   const { state } = x
   return state.bid !== null && bidValue(x) === 0
 }
 
-/** Whether the site is surveyed all the time, and not only before elections. (spec/ticket/candidacy.mu:90) */
+/** Whether the site is surveyed all the time, and not only before elections. (spec/ticket/candidacy.mu:100) */
 function isWatched({ config, state }: CandidacyReading): boolean {
   return state.bid !== null || config.floating
 }
 
-/** spec/ticket/candidacy.mu:91 */
+/** spec/ticket/candidacy.mu:101 */
 function isAvailable(x: CandidacyReading): boolean {
   const { config, state } = x
   const p = state.partition
@@ -528,7 +539,7 @@ function isAvailable(x: CandidacyReading): boolean {
   return !config.watches || !isWatched(x) && !state.unavailable
 }
 
-/** What stands in the way, apart from the handler. (spec/ticket/candidacy.mu:97) */
+/** What stands in the way, apart from the handler. (spec/ticket/candidacy.mu:107) */
 function obstacle(x: CandidacyReading, byOperator: boolean): Obstacle | null {
   const { config, state } = x
   const name2 = unmet(config.prerequisites, state.attributes, byOperator)
@@ -548,10 +559,10 @@ function obstacle(x: CandidacyReading, byOperator: boolean): Obstacle | null {
   if (name2 === null) {
     return null
   }
-  return unmatched('97:46')
+  return unmatched('107:46')
 }
 
-/** spec/ticket/candidacy.mu:105 */
+/** spec/ticket/candidacy.mu:115 */
 function offer(x: CandidacyReading): Offer | null {
   const { config, state } = x
   const b = state.bid
@@ -590,32 +601,33 @@ const settings: Settings<CandidacyConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 154, column: 8, text: 'bidValue() > 0' },
-  /* 1 */ { kind: 'assign', file, line: 172, column: 9, text: 'fencing := p.fencing', field: 'fencing' },
-  /* 2 */ { kind: 'assign', file, line: 173, column: 9, text: 'principal := not config.floating or isPrincipal(p)', field: 'principal' },
-  /* 3 */ { kind: 'assign', file, line: 175, column: 15, text: 'principal := not config.floating or fencing', field: 'principal' },
-  /* 4 */ { kind: 'when', file, line: 177, column: 10, text: 'now != partition or principal != before or down != unavailable', reason: 'nothing has changed' },
-  /* 5 */ { kind: 'assign', file, line: 178, column: 5, text: 'partition := now', field: 'partition' },
-  /* 6 */ { kind: 'assign', file, line: 179, column: 5, text: 'unavailable := down', field: 'unavailable' },
-  /* 7 */ { kind: 'if', file, line: 191, column: 8, text: 'obstacle(byOperator) is Some(_) or not config.handler' },
-  /* 8 */ { kind: 'if', file, line: 193, column: 15, text: 'armed(recent) and not byOperator' },
-  /* 9 */ { kind: 'assign', file, line: 196, column: 7, text: 'waiting := true', field: 'waiting' },
-  /* 10 */ { kind: 'when', file, line: 212, column: 10, text: 'config.handler and not armed(deadline)', reason: 'there is none, or it is running' },
-  /* 11 */ { kind: 'assign', file, line: 213, column: 5, text: 'run := (run + 1) mod config.runs', field: 'run' },
-  /* 12 */ { kind: 'assign', file, line: 227, column: 5, text: 'passed := Some(now)', field: 'passed' },
-  /* 13 */ { kind: 'if', file, line: 231, column: 8, text: 'waiting' },
-  /* 14 */ { kind: 'assign', file, line: 232, column: 5, text: 'waiting := false', field: 'waiting' },
-  /* 15 */ { kind: 'when', file, line: 133, column: 10, text: 'not config.floating', reason: 'what it has stored may be outdated' },
-  /* 16 */ { kind: 'assign', file, line: 137, column: 5, text: 'bid := stored', field: 'bid' },
-  /* 17 */ { kind: 'assign', file, line: 138, column: 5, text: 'attributes := all', field: 'attributes' },
-  /* 18 */ { kind: 'assign', file, line: 142, column: 5, text: 'bid := next', field: 'bid' },
-  /* 19 */ { kind: 'assign', file, line: 146, column: 5, text: 'attributes := match value { Some(text) => attributes + { name: text } None => attributes - { name } }', field: 'attributes' },
-  /* 20 */ { kind: 'when', file, line: 162, column: 10, text: 'surveying', reason: 'no election waits' },
-  /* 21 */ { kind: 'assign', file, line: 163, column: 5, text: 'surveying := false', field: 'surveying' },
-  /* 22 */ { kind: 'assign', file, line: 187, column: 5, text: 'surveying := config.watches and not byOperator and not config.floating and (bid == None or partition == None)', field: 'surveying' },
-  /* 23 */ { kind: 'if', file, line: 188, column: 8, text: 'surveying' },
-  /* 24 */ { kind: 'if', file, line: 208, column: 8, text: 'bidValue() > 0' },
-  /* 25 */ { kind: 'when', file, line: 218, column: 10, text: 'which == run and armed(deadline)', reason: 'it was killed' },
+  /* 0 */ { kind: 'if', file, line: 164, column: 8, text: 'bidValue() > 0' },
+  /* 1 */ { kind: 'assign', file, line: 182, column: 9, text: 'fencing := p.fencing', field: 'fencing' },
+  /* 2 */ { kind: 'assign', file, line: 183, column: 9, text: 'unrivalled := p.maintenance or size(p.configured) == 1', field: 'unrivalled' },
+  /* 3 */ { kind: 'assign', file, line: 184, column: 9, text: 'principal := not config.floating or isPrincipal(p) or principal and unrivalled', field: 'principal' },
+  /* 4 */ { kind: 'assign', file, line: 186, column: 15, text: 'principal := not config.floating or fencing or principal and unrivalled', field: 'principal' },
+  /* 5 */ { kind: 'when', file, line: 188, column: 10, text: 'now != partition or principal != before or down != unavailable', reason: 'nothing has changed' },
+  /* 6 */ { kind: 'assign', file, line: 189, column: 5, text: 'partition := now', field: 'partition' },
+  /* 7 */ { kind: 'assign', file, line: 190, column: 5, text: 'unavailable := down', field: 'unavailable' },
+  /* 8 */ { kind: 'if', file, line: 202, column: 8, text: 'obstacle(byOperator) is Some(_) or not config.handler' },
+  /* 9 */ { kind: 'if', file, line: 204, column: 15, text: 'armed(recent) and not byOperator' },
+  /* 10 */ { kind: 'assign', file, line: 207, column: 7, text: 'waiting := true', field: 'waiting' },
+  /* 11 */ { kind: 'when', file, line: 223, column: 10, text: 'config.handler and not armed(deadline)', reason: 'there is none, or it is running' },
+  /* 12 */ { kind: 'assign', file, line: 224, column: 5, text: 'run := (run + 1) mod config.runs', field: 'run' },
+  /* 13 */ { kind: 'assign', file, line: 238, column: 5, text: 'passed := Some(now)', field: 'passed' },
+  /* 14 */ { kind: 'if', file, line: 242, column: 8, text: 'waiting' },
+  /* 15 */ { kind: 'assign', file, line: 243, column: 5, text: 'waiting := false', field: 'waiting' },
+  /* 16 */ { kind: 'when', file, line: 143, column: 10, text: 'not config.floating', reason: 'what it has stored may be outdated' },
+  /* 17 */ { kind: 'assign', file, line: 147, column: 5, text: 'bid := stored', field: 'bid' },
+  /* 18 */ { kind: 'assign', file, line: 148, column: 5, text: 'attributes := all', field: 'attributes' },
+  /* 19 */ { kind: 'assign', file, line: 152, column: 5, text: 'bid := next', field: 'bid' },
+  /* 20 */ { kind: 'assign', file, line: 156, column: 5, text: 'attributes := match value { Some(text) => attributes + { name: text } None => attributes - { name } }', field: 'attributes' },
+  /* 21 */ { kind: 'when', file, line: 172, column: 10, text: 'surveying', reason: 'no election waits' },
+  /* 22 */ { kind: 'assign', file, line: 173, column: 5, text: 'surveying := false', field: 'surveying' },
+  /* 23 */ { kind: 'assign', file, line: 198, column: 5, text: 'surveying := config.watches and not byOperator and not config.floating and (bid == None or partition == None)', field: 'surveying' },
+  /* 24 */ { kind: 'if', file, line: 199, column: 8, text: 'surveying' },
+  /* 25 */ { kind: 'if', file, line: 219, column: 8, text: 'bidValue() > 0' },
+  /* 26 */ { kind: 'when', file, line: 229, column: 10, text: 'which == run and armed(deadline)', reason: 'it was killed' },
 ]
 
 const rules: Rules<CandidacyConfig, CandidacyState> = {
@@ -625,6 +637,7 @@ const rules: Rules<CandidacyConfig, CandidacyState> = {
     { name: 'partition', shape: { kind: 'option', of: PartitionShape }, durable: false },
     { name: 'principal', shape: { kind: 'bool' }, durable: false },
     { name: 'fencing', shape: { kind: 'bool' }, durable: false },
+    { name: 'unrivalled', shape: { kind: 'bool' }, durable: false },
     { name: 'passed', shape: { kind: 'option', of: { kind: 'bool' } }, durable: false },
     { name: 'run', shape: { kind: 'int' }, durable: false },
     { name: 'unavailable', shape: { kind: 'bool' }, durable: false },
@@ -636,7 +649,7 @@ const rules: Rules<CandidacyConfig, CandidacyState> = {
   draft: (before, write) => produce<CandidacyState, Open<CandidacyState>>(before, write),
 }
 
-/** spec/ticket/candidacy.mu:46 */
+/** spec/ticket/candidacy.mu:53 */
 export const Candidacy: Machine<CandidacyConfig, CandidacyState, {
   hears: Restore | SetBid | SetAttribute | PartitionIs | Consult | Renewing | HandlerEnded,
   emits: Standing | Consulted | RunHandler | SurveyCluster | KillHandler,
@@ -645,7 +658,7 @@ export const Candidacy: Machine<CandidacyConfig, CandidacyState, {
   kind: 'machine',
   name: 'Candidacy',
   module: 'ticket/candidacy',
-  hash: '3c9e2df7b64943d4f3d1c89ceb69ed834ca14fbed3881651bdf4d628c783b0fc',
+  hash: '2b0ee7f9bc4e8d62c6f31f6f4224a1a95b2b4410d37543292c50b70ed1787cad',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -14,7 +14,7 @@ import type { Partition } from '../ticket/candidacy.ts'
 const file = 'spec/ticket/pacemaker.mu'
 const { itemAt, nested } = partialOps(file)
 
-const Partition$ = maker<Partition>('members', 'configured', 'quorate', 'fencing', 'needsQuorum')
+const Partition$ = maker<Partition>('members', 'configured', 'quorate', 'fencing', 'needsQuorum', 'maintenance')
 
 /**
  * `ids` has the node id of each ring node in `cib.nodes`. A `CIB_file` belongs to no running cluster, so it needs no quorum.
@@ -29,10 +29,11 @@ export function partitionIn(cib: Cib, ids: SortedMap<number, NodeId>, inFile: bo
     quorate: cib.quorate,
     fencing: optionsOf(cib).fencing,
     needsQuorum: optionsOf(cib).policy !== 'Ignore' && !inFile,
+    maintenance: optionsOf(cib).maintenance,
   })
 }
 
-/** spec/ticket/pacemaker.mu:18 */
+/** spec/ticket/pacemaker.mu:19 */
 export function isMember(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.member > 0
@@ -41,7 +42,7 @@ export function isMember(node: NodeEntry): boolean {
 
 /**
  * Whether nothing that depends on the ticket is or may be active. It may be on a node that is unclean, or that is offline for a
- * partition without quorum. (spec/ticket/pacemaker.mu:25)
+ * partition without quorum. (spec/ticket/pacemaker.mu:26)
  */
 export function dependentsStopped(work: Work_, ticket: string): boolean {
   const unseen = work.hosts.items.some(host => host.unclean || !work.options.quorate && !host.online)
@@ -50,17 +51,17 @@ export function dependentsStopped(work: Work_, ticket: string): boolean {
 
 /**
  * After a failed demote the role is unknown, so a failed resource counts as promoted.
- * (spec/ticket/pacemaker.mu:31)
+ * (spec/ticket/pacemaker.mu:32)
  */
 export function hasRole(work: Work_, r: number, role: number): boolean {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '32:18')
+      const resource = itemAt(work.resources, r, '33:18')
       if (size(resource.members) !== 0) {
         return resource.members.items.some(m => hasRole(work, m, role))
       }
       return size(resource.active) !== 0 && (role !== promoted || resource.role === promoted || resource.failed)
     },
-    '31:1',
+    '32:1',
   )
 }

@@ -261,7 +261,7 @@ export const SiteSurvey: Machine<SiteSurveyConfig, SiteSurveyState, {
   kind: 'machine',
   name: 'SiteSurvey',
   module: 'ticket/survey',
-  hash: 'fdcf9ad50866f057f454dd67eb16382c7ad0a4de42eb34457310ca1b4cb0e262',
+  hash: 'bad3e898a66005ebaf0dea25ceead1e6b2b0d46b577d0500adfb2e3f2affeaee',
   config: settings.fields,
   phases: [],
   state: rules.state,

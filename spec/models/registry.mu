@@ -9,7 +9,7 @@ use ticket/forwarder: Forwarder
 use ticket/survey: SiteSurvey, ClusterSurvey, ClusterGrant, StoredSettings, TakeOver
 use models/ticket: TicketRegistry
 use promises: ActiveOnce
-use models/sites: CibWriter, CibSurvey, CibSurveyed, Site, ProcessEnds, FirstGrant
+use models/sites: CibWriter, CibSurvey, CibSurveyed, Site, ProcessEnds, FirstGrant, Maintain
 
 monitor Ownership {
   state {
@@ -441,6 +441,36 @@ model RegistrySplits of RegistryMoves {
     ~> (exists n in here: n.running) or (exists n in there: n.running) or no m in first: m.Candidacy.principal
   sometimes moves: exists n in there: n.running
   expect holds, distinct 758_383
+}
+
+const alone: Partition? = Some(Partition(members: { 1 }, configured: { 1 }, quorate: true, fencing: false))
+const leftBehind: Partition? = Some(
+  Partition(members: { 2 }, configured: { 1, 2 }, quorate: false, fencing: false, maintenance: true)
+)
+/// A site without fencing is shut down in maintenance mode: first the other node, then that of the member. The service keeps running.
+model RegistryFloatsInMaintenance of RegistryMoves {
+  nodes first { Candidacy { reportLife: 2s } }
+  world {
+    reboots <= 0
+    schedule {
+      run Maintain(on: true) at 4
+      run PartitionIs(partition: leftBehind) at 1
+      run PartitionIs(partition: None) at 1
+    }
+  }
+  sometimes moves: exists m in first: m.Candidacy.partition == None and not m.Candidacy.fencing
+  expect holds, distinct 3_438
+}
+/// The same in a site of one node, which may itself be in maintenance.
+model RegistryFloatsAlone of RegistryFloatsInMaintenance {
+  world {
+    schedule {
+      run Maintain(on: true) at 4
+      run PartitionIs(partition: alone) at 1
+      run PartitionIs(partition: None) at 1
+    }
+  }
+  expect holds, distinct 3_438
 }
 
 /// The owner is heard, and hears nothing. booth never fails over then.

@@ -3,7 +3,8 @@
 use ticket: Ticket
 use ticket/candidacy: Candidacy
 use models/registry: RegistryElects, RegistryWithdraws, RegistryWithdrawsEarly, RegistryWithdrawsRestarts,
-  RegistryStays, RegistryRevokesCut, RegistryMoves, RegistryReleases, RegistryGrantWaits, RegistrySplits
+  RegistryStays, RegistryRevokesCut, RegistryMoves, RegistryReleases, RegistryGrantWaits, RegistrySplits,
+  RegistryFloatsInMaintenance, RegistryFloatsAlone
 use models/registry-assumptions: SiteSplits
 
 /// Whoever asks first wins.
@@ -76,4 +77,10 @@ mutant LesserPartitionOwns of Ticket on RegistrySplits {
 mutant QuorumSuffices of Candidacy on SiteSplits {
   change `not config.floating or isPrincipal(p)` to `p.quorate`
   caught by onePrincipal
+}
+
+/// A floating member without fencing falls silent when its node is shut down, although the service keeps running.
+mutant SilentInMaintenance of Candidacy on RegistryFloatsInMaintenance, RegistryFloatsAlone {
+  change `p.maintenance or size(p.configured) == 1` to `false`
+  caught by once
 }

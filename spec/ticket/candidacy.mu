@@ -7,8 +7,15 @@ use ticket/bids: Bid, Offer
 /// An `attr-prereq`. It applies to grants by an operator, or else to elections.
 type Prerequisite = { byOperator: bool, name: text, equal: bool, value: text }
 /// The partition of the cluster node beside this member. `configured`: all nodes of the site. `fencing`: `stonith-enabled`.
-/// `needsQuorum`: `no-quorum-policy` is not `ignore`.
-type Partition = { members: set<Node>, configured: set<Node>, quorate: bool, fencing: bool, needsQuorum: bool = true }
+/// `needsQuorum`: `no-quorum-policy` is not `ignore`. `maintenance`: `maintenance-mode`.
+type Partition = {
+  members: set<Node>,
+  configured: set<Node>,
+  quorate: bool,
+  fencing: bool,
+  needsQuorum: bool = true,
+  maintenance: bool = false
+}
 
 signal SetBid(bid: Bid?)
 signal SetAttribute(name: text, value: text?)
@@ -69,6 +76,9 @@ machine Candidacy {
     /// With fencing, as last reported: then a node that does not answer leaves no doubt who acts for the site.
     principal: bool = not config.floating
     fencing: bool = false
+    /// As last reported, no other partition can start a second member: the site has one node, or is in maintenance mode. A principal
+    /// member then stays so. Its service may be running unmanaged, and would not stop if the lease expired.
+    unrivalled: bool = false
     /// The last result of the handler.
     passed: bool? = None
     run: int = 0
@@ -170,9 +180,10 @@ machine Candidacy {
       Some(p) => {
         arm report
         fencing := p.fencing
-        principal := not config.floating or isPrincipal(p)
+        unrivalled := p.maintenance or size(p.configured) == 1
+        principal := not config.floating or isPrincipal(p) or principal and unrivalled
       }
-      None => principal := not config.floating or fencing
+      None => principal := not config.floating or fencing or principal and unrivalled
     }
     when now != partition or principal != before or down != unavailable else "nothing has changed"
     partition := now

@@ -12,7 +12,8 @@ fn partitionIn(cib: Cib, ids: map<int, Node>, inFile: bool): Partition =
     configured: toSet(values(ids)),
     quorate: cib.quorate,
     fencing: optionsOf(cib).fencing,
-    needsQuorum: optionsOf(cib).policy != Ignore and not inFile
+    needsQuorum: optionsOf(cib).policy != Ignore and not inFile,
+    maintenance: optionsOf(cib).maintenance
   )
 
 fn isMember(node: NodeEntry): bool = match node.peer {

@@ -3,7 +3,7 @@ import path from 'node:path'
 import type { Host } from '../../lab/hosts/host.ts'
 import { ownPrograms } from '../agents/shell.ts'
 import type { Scenario } from './scenario.ts'
-import { floatingAddress, type Sites, takeover } from './sites.ts'
+import { floatingAddress, floatingExpire, type Sites, takeover } from './sites.ts'
 
 async function stop(sites: Sites, host: Host, daemon: string): Promise<void> {
   await host.signal(daemon, 'TERM')
@@ -30,6 +30,14 @@ async function shutdownInMaintenance(sites: Sites): Promise<void> {
   await sites.stackOf(a).start(a)
   await maintenance(sites, 'off')
   await sites.runsAt([sites.b])
+}
+
+/** The same with a floating member in a site without fencing, which nobody stops. */
+async function floatingInMaintenance(sites: Sites): Promise<void> {
+  await maintenance(sites, 'on')
+  await sites.stays(floatingExpire + takeover, async () => {
+    for (const host of sites.first) await stop(sites, host, 'muster')
+  })
 }
 
 /** The steps for two sites under "Upgrading" in the manual, with pauses longer than a lease. */
@@ -100,6 +108,7 @@ async function memberByPcs(sites: Sites): Promise<void> {
 /** Sites whose member is there while their cluster is not, and the reverse. */
 export const outageScenarios: Readonly<Record<string, Scenario>> = {
   shutdown_in_maintenance: { play: shutdownInMaintenance },
+  floating_in_maintenance: { play: floatingInMaintenance, floating: true, nodes: 2, fencing: false },
   upgrade_steps: { play: upgradeSteps },
   missed_revoke: { play: missedRevoke },
   reboot_without_node: { play: rebootWithoutNode },

@@ -14,13 +14,14 @@ export function siteRequests({ node, state, members }: RequestsOptions): Handler
       if (!controller) return { error: 'this node runs no resources' }
       const { cluster } = controller.replica
       const decided = quorumReport(node, state())?.verdict ?? controller
-      const { fencing, policy } = optionsOf(cluster.cib)
+      const { fencing, policy, maintenance } = optionsOf(cluster.cib)
       const partition = {
         members: decided.members.items,
         configured: members().map(one => one.id),
         quorate: decided.quorate,
         fencing,
         needsQuorum: policy !== 'Ignore',
+        maintenance,
       }
       // The nodes time the lease themselves.
       const grants = Object.fromEntries([...cluster.cib.tickets].map(([ticket]) => [ticket, null]))

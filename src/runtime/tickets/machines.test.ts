@@ -147,6 +147,7 @@ test("Pacemaker's CIB gives the partition, and what is left of each grant", () =
       quorate: true,
       fencing: false,
       needsQuorum: true,
+      maintenance: false,
     }),
     grants: { a: 2000, b: 0 },
     properties: { 'ticket-a': '{}' },

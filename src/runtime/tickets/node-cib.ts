@@ -5,7 +5,7 @@ import { readShutdown } from '../daemon/departure-record.ts'
 import type { System } from '../daemon/system.ts'
 import type { Cib, Survey } from './cib.ts'
 
-/** The answer to `resources-site`. Nodes of earlier releases leave out `needsQuorum`. */
+/** The answer to `resources-site`. Nodes of earlier releases leave out the optional fields. */
 type SiteAnswer = Omit<Survey, 'partition'> & {
   readonly partition: {
     readonly members: readonly number[]
@@ -13,6 +13,7 @@ type SiteAnswer = Omit<Survey, 'partition'> & {
     readonly quorate: boolean
     readonly fencing: boolean
     readonly needsQuorum?: boolean
+    readonly maintenance?: boolean
   }
 }
 
@@ -28,9 +29,9 @@ export function nodeCib(
   return {
     survey: async () => {
       const { partition, ...rest } = (await ask(control, { do: 'resources-site' })) as SiteAnswer
-      const { members, configured, quorate, fencing, needsQuorum = true } = partition
+      const { members, configured, quorate, fencing, needsQuorum = true, maintenance = false } = partition
       const nodes = { members: setOf(members), configured: setOf(configured) }
-      return { ...rest, partition: rec({ ...nodes, quorate, fencing, needsQuorum }) }
+      return { ...rest, partition: rec({ ...nodes, quorate, fencing, needsQuorum, maintenance }) }
     },
     store: (name, value) => {
       const request = { do: 'cib-attribute', section: 'crm_config', set: propertySet, name, value }
