@@ -1,10 +1,10 @@
 import { MessageChannel, Worker } from 'node:worker_threads'
 import { wasmBacking } from '../explore/packed/backing.ts'
-import { mostWorkers } from '../explore/packed/heap.ts'
+import { maxWorkers } from '../explore/packed/heap.ts'
 import { compileKernel } from '../explore/packed/kernels.ts'
 import { type Functions, link } from '../explore/packed/link.ts'
 import type { Team } from '../explore/packed/team.ts'
-import { type Assignment, command, control, controlWords, mostArguments, names } from './team-words.ts'
+import { type Assignment, command, control, controlWords, maxArguments, names } from './team-words.ts'
 
 /** To wake a thread and to be woken costs some 60 us of processor time; a state or a successor some tenths of one. */
 const worthWaking = 8192
@@ -16,7 +16,7 @@ const worthWaking = 8192
  */
 export function teamOf(size: number, least = worthWaking): Team | undefined {
   const backing = wasmBacking(true)
-  if (!backing || size < 1 || size > mostWorkers) return undefined
+  if (!backing || size < 1 || size > maxWorkers) return undefined
   const members = [...Array(size - 1).keys()].map(() => hire(backing.memory))
   let own: readonly Functions[] = []
   let done = false
@@ -65,7 +65,7 @@ interface Member {
 type MessagePort = MessageChannel['port1']
 
 function hire(memory: unknown): Member {
-  const shared = new Int32Array(new SharedArrayBuffer(4 * (controlWords + mostArguments)))
+  const shared = new Int32Array(new SharedArrayBuffer(4 * (controlWords + maxArguments)))
   const { port1, port2 } = new MessageChannel()
   const worker = new Worker(new URL('./team-worker.js', import.meta.url), {
     workerData: { shared, port: port2, memory },

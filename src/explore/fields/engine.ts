@@ -7,7 +7,7 @@ import { type Ruling, rulingOf, viewOf } from '../state/judge.ts'
 import { type Locals, nothing } from '../state/locals.ts'
 import type { Space } from '../world/space.ts'
 import type { Write } from './field.ts'
-import { Memo } from './memo.ts'
+import { DecisionTree } from './memo.ts'
 import { type Effect, Steps } from './steps.ts'
 import { PackedVectors } from './store.ts'
 import { Tracer } from './tracer.ts'
@@ -25,7 +25,7 @@ export class FieldEngine {
   readonly #told: Told
   readonly #tracer: Tracer
   readonly #steps: Steps
-  readonly #rulings: readonly Memo<Ruling>[]
+  readonly #rulings: readonly DecisionTree<Ruling>[]
   readonly #closed: boolean[]
   readonly #store: PackedVectors
   readonly #branches: number
@@ -55,7 +55,7 @@ export class FieldEngine {
       viewOf(space.parts, this.#like, () => tracer.state),
       { stuck: () => true },
     )
-    this.#rulings = asked.map(({ judge }) => new Memo(tracer, () => rulingOf(() => judge.property.evaluate(view))))
+    this.#rulings = asked.map(({ judge }) => new DecisionTree(tracer, () => rulingOf(() => judge.property.evaluate(view))))
     this.#closed = asked.map(() => false)
     this.#store = new PackedVectors(tracer.columns.length + 1)
     this.#vector = new Int32Array(tracer.columns.length + 1)
@@ -136,7 +136,7 @@ export class FieldEngine {
       const vector = this.#store.read(index, this.#vector)
       const { inputs } = this.#steps
       for (let i = 0; i < inputs.length; i++) {
-        const { idle, writes } = (inputs[i] as Memo<Effect>).of(vector)
+        const { idle, writes } = (inputs[i] as DecisionTree<Effect>).of(vector)
         if (!idle) visit(i, this.#follow(index, vector, writes))
       }
     }
@@ -154,7 +154,7 @@ export class FieldEngine {
 
   #rule(q: number, vector: Int32Array): Ruling {
     const moves = this.#asked[q]?.judge.property.reads.stuck && this.#steps.enables(vector)
-    return moves || (this.#rulings[q] as Memo<Ruling>).of(vector)
+    return moves || (this.#rulings[q] as DecisionTree<Ruling>).of(vector)
   }
 
   #state(index: number): NodeState {

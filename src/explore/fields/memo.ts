@@ -25,7 +25,7 @@ const mostRoom = 32
  * A deterministic function of a state, remembered by what it reads: a decision tree over the questions that its runs asked.
  * Two states that answer alike make it ask the same next, and in the end give the same result.
  */
-export class Memo<R> {
+export class DecisionTree<R> {
   /** How many branches it has. */
   size = 0
   /** How often it had to run. */

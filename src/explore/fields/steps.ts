@@ -6,7 +6,7 @@ import type { SiteCounts } from '../results/coverage.ts'
 import type { Locals } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
 import type { Write } from './field.ts'
-import { Memo } from './memo.ts'
+import { DecisionTree } from './memo.ts'
 import type { Tracer } from './tracer.ts'
 
 /** What an input comes to in all states that agree in what its handler read. */
@@ -29,7 +29,7 @@ const effectBytes = 200
 /** The operator's inputs to the only node, each remembered by the fields that it reads. The machines' own reducers run them. */
 export class Steps {
   /** In the order of the actions. */
-  readonly inputs: readonly Memo<Effect>[]
+  readonly inputs: readonly DecisionTree<Effect>[]
   readonly #locals: Locals
   readonly #tracer: Tracer
   readonly #node: Node
@@ -60,7 +60,7 @@ export class Steps {
       const kept: Effect[] = []
       this.#ids.push(parts.operated[0]?.[i] as number)
       this.#kept.push(kept)
-      return new Memo(tracer, keeps => {
+      return new DecisionTree(tracer, keeps => {
         const effect = this.#run(input, keeps)
         if (keeps) kept.push(effect)
         return effect
@@ -76,7 +76,7 @@ export class Steps {
 
   /** What an input, by its place, comes to in a state that is expanded; it counts for coverage. */
   take(input: number, vector: Int32Array): Effect {
-    const effect = (this.inputs[input] as Memo<Effect>).of(vector)
+    const effect = (this.inputs[input] as DecisionTree<Effect>).of(vector)
     if (effect.times === 0 && !effect.idle) this.#locals.remember([], [this.#ids[input] as number])
     if (effect.kept) effect.times++
     else this.#count(effect, 1)

@@ -2,7 +2,7 @@ import type { Backing } from './heap.ts'
 
 const pageWords = 65536 / 4
 /** WebAssembly addresses four GiB. */
-const mostWords = 2 ** 30
+const maxWords = 2 ** 30
 /** Who needs more words than the first of these has the second at once. */
 const smallWords = 2 ** 19
 const largeWords = 2 ** 24
@@ -32,13 +32,13 @@ export function backingFor(engine: 'webassembly' | 'javascript' | 'reference'): 
 }
 
 /** WebAssembly's memory; `shared` ones may be used by several threads. */
-export function wasmBacking(shared: boolean, most = mostWords): WasmBacking | undefined {
+export function wasmBacking(shared: boolean, limit = maxWords): WasmBacking | undefined {
   if (!webAssembly) return undefined
   const memory = new webAssembly.Memory({ initial: 16, maximum: 65536, shared })
-  return backingOf(memory, shared, most)
+  return backingOf(memory, shared, limit)
 }
 
-export function backingOf(memory: WasmMemory, shared: boolean, most = mostWords): WasmBacking {
+export function backingOf(memory: WasmMemory, shared: boolean, limit = maxWords): WasmBacking {
   let words = new Int32Array(memory.buffer)
   return {
     lead: 0,
@@ -49,10 +49,10 @@ export function backingOf(memory: WasmMemory, shared: boolean, most = mostWords)
       if (words.length === 0 || memory.buffer !== words.buffer) words = new Int32Array(memory.buffer)
       return words
     },
-    grow: least => {
-      if (least > most) return false
+    grow: needed => {
+      if (needed > limit) return false
       // Pages that are not touched cost nothing, and growing often makes the collector of garbage run.
-      const wanted = Math.min(most, Math.max(least, words.length * 2, least > smallWords ? largeWords : 0))
+      const wanted = Math.min(limit, Math.max(needed, words.length * 2, needed > smallWords ? largeWords : 0))
       try {
         memory.grow(Math.ceil((wanted - words.length) / pageWords))
       } catch {
@@ -65,18 +65,18 @@ export function backingOf(memory: WasmMemory, shared: boolean, most = mostWords)
 }
 
 /** What Node's allocator keeps in front of a large array, in words: on another machine tables are a little slower. */
-const allocated = 4
+const allocatorHeaderWords = 4
 
 /** A plain array, for where there is no WebAssembly. */
-export function plainBacking(most = mostWords): Backing {
+export function plainBacking(limit = maxWords): Backing {
   let words = new Int32Array(1 << 18)
   return {
-    lead: allocated,
+    lead: allocatorHeaderWords,
     words: () => words,
-    grow: least => {
-      if (least > most) return false
+    grow: needed => {
+      if (needed > limit) return false
       // What is not touched costs nothing, and what is copied is touched.
-      const wider = new Int32Array(Math.min(most, Math.max(least, words.length * 2)))
+      const wider = new Int32Array(Math.min(limit, Math.max(needed, words.length * 2)))
       wider.set(words)
       words = wider
       return true

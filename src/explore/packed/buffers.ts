@@ -8,26 +8,26 @@ export class Buffers {
   /** How many successors there is room for in all of them. */
   records = 1 << 15
   /** A worker stops where a state that has so many successors might not fit any more. */
-  most = 0
+  maxSuccessors = 0
 
   /** Lays them out for records of this layout; states are known to have up to `known` successors. */
   make(heap: Heap, layout: Layout, workers: number, known: number): void {
     const region = heap.region('buffers')
     const record = recordWords(layout)
     // Twice what is known of now: so it seldom turns out to be too little.
-    this.most = 2 * known
-    this.records = Math.max(this.records, 2 * this.most * workers)
+    this.maxSuccessors = 2 * known
+    this.records = Math.max(this.records, 2 * this.maxSuccessors * workers)
     // Records of two workers have no mark in one word.
-    const each = Math.ceil(this.records / workers / 32) * 32
-    this.records = each * workers
+    const perWorker = Math.ceil(this.records / workers / 32) * 32
+    this.records = perWorker * workers
     heap.reserve(region, this.records * record)
     const { words } = heap
     for (let i = 0; i < workers; i++) {
       const own = privateSlots(i)
-      words[own.buffer] = (words[region] as number) + i * each * record
-      words[own.stop] = (words[own.buffer] as number) + (each - this.most) * record
+      words[own.buffer] = (words[region] as number) + i * perWorker * record
+      words[own.stop] = (words[own.buffer] as number) + (perWorker - this.maxSuccessors) * record
     }
-    words[slot.listed] = each
+    words[slot.listed] = perWorker
     for (let i = 0; workers > 1 && i < workers; i++) {
       const [lists, marks] = [heap.region(`successors of ${i}, by owner`), heap.region(`new ones of ${i}`)]
       heap.reserve(lists, this.records)
@@ -42,19 +42,19 @@ export class Buffers {
    * hold stays: a round goes the same way however large they were.
    */
   enlarge(heap: Heap, layout: Layout, workers: number, known: number): void {
-    const held = range(workers).map(worker => heldBy(heap.words, worker, workers))
-    if (known <= this.most) this.records *= 2
+    const contents = range(workers).map(worker => contentsOf(heap.words, worker, workers))
+    if (known <= this.maxSuccessors) this.records *= 2
     this.make(heap, layout, workers, known)
     const { words } = heap
-    for (const [worker, { at, records, lists }] of held.entries()) {
+    for (const [worker, { at, records, lists }] of contents.entries()) {
       const own = privateSlots(worker)
-      const by = (words[own.buffer] as number) - at
-      words.set(records, at + by)
-      for (const place of [own.filled, own.first + 1]) words[place] = (words[place] as number) + by
+      const offset = (words[own.buffer] as number) - at
+      words.set(records, at + offset)
+      for (const pointer of [own.filled, own.first + 1]) words[pointer] = (words[pointer] as number) + offset
       for (const [owner, list] of lists.entries()) {
         const first = listAt(words, worker, owner)
         words.set(
-          list.map(record => record + by),
+          list.map(record => record + offset),
           first,
         )
         words[own.ends + owner] = first + list.length
@@ -63,7 +63,7 @@ export class Buffers {
   }
 }
 
-function heldBy(words: Int32Array, worker: number, workers: number) {
+function contentsOf(words: Int32Array, worker: number, workers: number) {
   const own = privateSlots(worker)
   const at = words[own.buffer] as number
   const listOf = (owner: number) => words.slice(listAt(words, worker, owner), words[own.ends + owner])

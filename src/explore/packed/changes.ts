@@ -3,7 +3,7 @@ import type { ActionKind } from '../world/actions.ts'
 import type { Features } from './features.ts'
 
 /** The surroundings that faults of the network lead to: splits and heals, cuts and mends, pauses and their ends. */
-export function changesOf(parts: Parts, { pauses }: Features, s: number, fire: (kind: ActionKind) => void): number[] {
+export function networkFaultsOf(parts: Parts, { pauses }: Features, s: number, fire: (kind: ActionKind) => void): number[] {
   const { world, n } = parts
   const { partitions, cuts } = parts.model.world.faults
   const found: number[] = []

@@ -120,11 +120,11 @@ export class Codec {
   }
 
   #bitsOf(to: number, inbox: number): readonly number[] {
-    const name = to * 2 ** 32 + inbox
-    const known = this.#inboxBits.get(name)
+    const key = to * 2 ** 32 + inbox
+    const known = this.#inboxBits.get(key)
     if (known) return known
-    const made = (this.#parts.inboxes[to] as Inboxes).contents(inbox).map(input => this.bit(to, input))
-    this.#inboxBits.set(name, made)
-    return made
+    const bits = (this.#parts.inboxes[to] as Inboxes).contents(inbox).map(input => this.bit(to, input))
+    this.#inboxBits.set(key, bits)
+    return bits
   }
 }

@@ -48,11 +48,11 @@ export class Commuting {
     if (this.#removes) this.#noteSent(node, local, sent, bit)
     this.#known[node]?.set(local, bit, this.#steps.length)
     this.#steps.push({ next, sent })
-    const intos = this.#into[node] as Map<number, { readonly local: number; readonly bit: number }[]>
-    for (const before of intos.get(local) ?? []) this.#compare(node, before.local, before.bit, bit)
-    const into = intos.get(next)
+    const incoming = this.#into[node] as Map<number, { readonly local: number; readonly bit: number }[]>
+    for (const before of incoming.get(local) ?? []) this.#compare(node, before.local, before.bit, bit)
+    const into = incoming.get(next)
     if (into) into.push({ local, bit })
-    else intos.set(next, [{ local, bit }])
+    else incoming.set(next, [{ local, bit }])
   }
 
   #noteSent(node: number, local: number, sent: Int32Array, bit: number | undefined): void {
@@ -101,10 +101,10 @@ export class Commuting {
   }
 
   /** Sets a bit of the words at a place in the row of a local state. */
-  #mark(node: number, local: number, place: number, bit: number): void {
+  #mark(node: number, local: number, offset: number, bit: number): void {
     const { words } = this.#heap
     const row = (words[this.#regions.memo[node] as number] as number) + local * this.#row.words
-    const at = row + place + this.#net.indexOf(bit >>> 5)
+    const at = row + offset + this.#net.indexOf(bit >>> 5)
     words[at] = (words[at] as number) | (1 << (bit & 31))
   }
 }

@@ -8,17 +8,17 @@ import { Space } from '../world/space.ts'
 import { wasmBacking } from './backing.ts'
 import { type EngineOptions, PackedEngine } from './engine.ts'
 import type { Backing } from './heap.ts'
-import { alone } from './team.ts'
-import { inTurn } from './testing/in-turn.ts'
+import { singleThreadTeam } from './team.ts'
+import { sequentialTeam } from './testing/in-turn.ts'
 
-const nothingTold = { stopped: () => {}, failed: () => {}, judged: () => {} }
+const silent = { stopped: () => {}, failed: () => {}, judged: () => {} }
 const now: EngineOptions = { expand: 'webassembly', expected: 0, warm: 0 }
 
 /** All words of the log of a full search. */
 function logOf(text: string, options: EngineOptions): { parents: number[]; states: string[]; generated: number } {
   const space = new Space(closedOf(text), () => {})
   space.begin()
-  const engine = new PackedEngine(space, [], options, nothingTold)
+  const engine = new PackedEngine(space, [], options, silent)
   engine.begin()
   for (let from = 0; from < engine.count; ) from = engine.expand(from, engine.count)
   const all = [...Array(engine.count).keys()]
@@ -98,15 +98,15 @@ describe('a search', () => {
       within early: forall n in nodes: n.phase != Done or n.id != 3`
     const model = closedOf(ballots(3, world, properties).replace('last: int = 1', 'last: int = 2'))
     const options = { expand: 'webassembly' as const, expected: 0, warm: 100 }
-    const told = ({ distinct, generated, depth, verdict, findings, bounded }: Report) => ({
+    const summary = ({ distinct, generated, depth, verdict, findings, bounded }: Report) => ({
       ...{ distinct, generated, depth, verdict, findings, bounded },
     })
-    const whole = told(explore(model, noLimits, () => {}, ['oneWins', 'seldom'], options))
+    const whole = summary(explore(model, noLimits, () => {}, ['oneWins', 'seldom'], options))
     expect(whole.distinct).toBeGreaterThan(20_000)
     expect(whole.bounded).toBeGreaterThan(100)
     for (const words of thorough ? [1_400_000, 2_100_000, 2_600_000, 3_400_000] : [2_100_000]) {
-      const team = alone(wasmBacking(false, words) as Backing)
-      expect(told(explore(model, noLimits, () => {}, ['oneWins', 'seldom'], { ...options, team }))).toEqual(whole)
+      const team = singleThreadTeam(wasmBacking(false, words) as Backing)
+      expect(summary(explore(model, noLimits, () => {}, ['oneWins', 'seldom'], { ...options, team }))).toEqual(whole)
       expect(team.backing.words().length).toBeLessThanOrEqual(words + 16_384)
     }
   })
@@ -127,7 +127,7 @@ describe('the log of states', () => {
     fc.assert(
       fc.property(world, fc.integer({ min: 2, max: 5 }), fc.boolean(), (one, size, reversed) => {
         const text = textOf(one)
-        expect(logOf(text, { ...now, team: inTurn(size, reversed) })).toEqual(logOf(text, now))
+        expect(logOf(text, { ...now, team: sequentialTeam(size, reversed) })).toEqual(logOf(text, now))
       }),
       { numRuns: usually(4) },
     )
@@ -160,7 +160,7 @@ describe('a report', () => {
     now,
     { ...now, expand: 'javascript' },
     { ...now, expand: 'reference' },
-    { ...now, team: inTurn(3) },
+    { ...now, team: sequentialTeam(3) },
   ]
 
   test('of monitors, breaches and unhandled messages is the same whatever expands', () => {

@@ -9,19 +9,19 @@ import { hasKernel } from './features.ts'
 import { Heap, listAt, privateSlots, slot } from './heap.ts'
 import { inboxesIn, internInboxes } from './inboxes.ts'
 import type { Asked } from './judges.ts'
-import { Judging } from './judging.ts'
+import { PropertyChecker } from './judging.ts'
 import { type Engine, linkKernel } from './kernels.ts'
 import { type Layout, Overflow } from './layout.ts'
 import type { Functions } from './link.ts'
 import { logWords, range, recordWords } from './macros.ts'
 import { recoder } from './recode.ts'
 import { nextRound, Rounds, round, type Told } from './rounds.ts'
-import { Asleep } from './sleep.ts'
-import { losesBits, suited } from './suited.ts'
+import { SleepSets } from './sleep.ts'
+import { dropsMessageBits, chooseLayout } from './suited.ts'
 import { Table } from './table.ts'
 import { hashFnText, tableText } from './table-text.ts'
-import { alone, type Team } from './team.ts'
-import { walk } from './walk.ts'
+import { singleThreadTeam, type Team } from './team.ts'
+import { warmUpWalks } from './walk.ts'
 
 export interface EngineOptions {
   /** `reference`: every successor is built by `Space`, nothing is generated but the table. */
@@ -52,37 +52,37 @@ export class PackedEngine {
   readonly #space: Space
   readonly #parts: Parts
   readonly #options: EngineOptions
-  readonly #asked: readonly Asked[]
-  readonly #told: Told
+  readonly #properties: readonly Asked[]
+  readonly #listener: Told
   readonly #team: Team
   readonly #heap: Heap
   #codec: Codec
-  readonly #judging: Judging
+  readonly #checker: PropertyChecker
   #rounds: Rounds | undefined
   #table: Table
-  #asleep: Asleep | undefined
+  #sleepSets: SleepSets | undefined
   /** The kernels of the caller itself: they serve the reference. */
-  #run: Functions = {}
+  #ownKernels: Functions = {}
   #engine: Engine | 'reference' = 'reference'
   /** How many states the next round is of. */
-  #round: number = round.least
+  #roundSize: number = round.least
   readonly #buffers = new Buffers()
   /** Successors of enabled actions so far, and the first state. */
   generated = 1
   readonly #tuple: Int32Array
 
-  constructor(space: Space, asked: readonly Asked[], options: EngineOptions, told: Told) {
+  constructor(space: Space, properties: readonly Asked[], options: EngineOptions, listener: Told) {
     this.model = space.model
     this.#space = space
     this.#parts = space.parts
     this.#options = options
-    this.#asked = asked
-    this.#told = told
-    this.#team = options.team ?? alone(backingFor(options.expand))
+    this.#properties = properties
+    this.#listener = listener
+    this.#team = options.team ?? singleThreadTeam(backingFor(options.expand))
     this.#heap = new Heap(this.#team.backing)
-    this.#judging = new Judging(asked, space.parts, this.#heap, told.judged)
+    this.#checker = new PropertyChecker(properties, space.parts, this.#heap, listener.judged)
     this.#tuple = new Int32Array(space.parts.width)
-    this.#codec = new Codec(space.parts, suited(space.parts, false))
+    this.#codec = new Codec(space.parts, chooseLayout(space.parts, false))
     this.#table = new Table(this.#heap, this.#codec.layout, 1, 0, () => {})
   }
 
@@ -107,7 +107,7 @@ export class PackedEngine {
     const at = this.#logAt(0)
     return {
       ...{ layout, messages: messages.map(one => one ?? null), count: this.count, generated: this.generated },
-      ...{ engine: this.#engine, closed: [...this.#judging.closed] },
+      ...{ engine: this.#engine, closed: [...this.#checker.closed] },
       log: this.#heap.words.slice(at, at + this.count * logWords(layout)),
     }
   }
@@ -140,8 +140,8 @@ export class PackedEngine {
   warmUp(): void {
     const { expand, warm } = this.#options
     if (this.#engine === 'reference' && this.count >= warm && expand !== 'reference' && hasKernel(this.model)) {
-      const bounds = this.#asked.flatMap(one => (one.bound ? [one.judge] : []))
-      walk(this.#space, state => bounds.every(one => one.ruling(state) === true))
+      const bounds = this.#properties.flatMap(one => (one.bound ? [one.judge] : []))
+      warmUpWalks(this.#space, state => bounds.every(one => one.ruling(state) === true))
       this.#layOut(expand)
     }
   }
@@ -149,24 +149,24 @@ export class PackedEngine {
   /** Finds and stores the successors of some of the states `from` to `to`; says with which it has not begun. */
   expand(from: number, to: number): number {
     this.warmUp()
-    const end = Math.min(to, from + this.#round)
-    this.#again(() => (this.#engine === 'reference' ? this.#byReference(from, end) : this.#byKernel(from, end)))
+    const end = Math.min(to, from + this.#roundSize)
+    this.#retryOnOverflow(() => (this.#engine === 'reference' ? this.#expandByReference(from, end) : this.#expandByKernel(from, end)))
     return end
   }
 
   /** Asks the properties about the states `from` to `to`. */
   judge(from: number, to: number): void {
-    this.#judging.judge(from, to)
+    this.#checker.judge(from, to)
   }
 
   /** The value of a property, by its place among those asked, in a state. */
   ruling(q: number, index: number): Ruling {
-    return this.#judging.ruling(q, index)
+    return this.#checker.ruling(q, index)
   }
 
   /** Nothing more is to be found out about a property, by its place among those asked. */
   close(q: number): void {
-    this.#judging.close(q)
+    this.#checker.close(q)
   }
 
   /** Nothing goes on from this state; false when that was said before. */
@@ -183,7 +183,7 @@ export class PackedEngine {
   }
   /** The properties, by their places, of which nothing more is to be found out. */
   get closed(): readonly number[] {
-    return [...this.#judging.closed]
+    return [...this.#checker.closed]
   }
 
   /** The index of the state that a state was reached from first; -1 of the first. */
@@ -199,35 +199,35 @@ export class PackedEngine {
 
   // ---------------------------------------------------------------- a round
 
-  #byKernel(from: number, to: number): void {
-    this.#asleep?.roomFor(from, this.count)
+  #expandByKernel(from: number, to: number): void {
+    this.#sleepSets?.ensureCapacity(from, this.count)
     const { stored, generated, ends, missed } = (this.#rounds as Rounds).run(from, to)
-    this.#table.storeAtOnce(this.#buffers.records)
+    this.#table.setMaxPending(this.#buffers.records)
     this.generated += generated
-    this.#round = nextRound(this.#round, missed)
-    this.#asleep?.roomFor(from, this.count + stored + 1)
+    this.#roundSize = nextRound(this.#roundSize, missed)
+    this.#sleepSets?.ensureCapacity(from, this.count + stored + 1)
     this.#insert(stored, ends)
   }
 
   /** The same, each successor built by `Space`. */
-  #byReference(from: number, to: number): void {
+  #expandByReference(from: number, to: number): void {
     const { words: w } = this.#codec.layout
     const record = recordWords(this.#codec.layout)
-    const least = this.#bufferAt(0)
-    let end = least
+    const start = this.#bufferAt(0)
+    let end = start
     let dropped = 0
     for (let parent = from; parent < to; parent++) {
       const at = this.#logAt(parent)
       if ((this.#heap.words[at + w] as number) < 0) continue
       const state = this.#codec.decode(this.#heap.words, at, this.#tuple)
       this.#space.expand(state, (_kind, _node, _arg, outcome) => {
-        for (const one of this.#parts.monitors.take()) this.#told.failed(parent, one.property, one.text)
+        for (const one of this.#parts.monitors.take()) this.#listener.failed(parent, one.property, one.text)
         if (outcome !== undefined && (outcome.breach !== undefined || outcome.unhandled)) {
           dropped++
-          this.#told.stopped(parent, outcome)
+          this.#listener.stopped(parent, outcome)
           return
         }
-        if ((end - least) / record + 1 > this.#buffers.records) {
+        if ((end - start) / record + 1 > this.#buffers.records) {
           this.#buffers.records *= 2
           throw new Overflow('buffer')
         }
@@ -237,9 +237,9 @@ export class PackedEngine {
         end += record
       })
     }
-    for (let at = least; at < end; at += record) this.#call('hash', at)
-    this.generated += (end - least) / record + dropped
-    this.#insert((end - least) / record, [end])
+    for (let at = start; at < end; at += record) this.#call('hash', at)
+    this.generated += (end - start) / record + dropped
+    this.#insert((end - start) / record, [end])
   }
 
   // ---------------------------------------------------------------- the table
@@ -251,7 +251,7 @@ export class PackedEngine {
     return (this.#heap.words[slot.log] as number) + index * logWords(this.#codec.layout)
   }
   #call(name: string, ...args: number[]): number {
-    return (this.#run[name] as (...args: number[]) => number)(...args)
+    return (this.#ownKernels[name] as (...args: number[]) => number)(...args)
   }
   /** How many share the table. */
   get #owners(): number {
@@ -280,7 +280,7 @@ export class PackedEngine {
 
   /** Stores the new ones of so many successors, which end there in the buffers. */
   #insert(records: number, ends: readonly number[]): void {
-    this.#table.roomFor(records, this.#owners === 1 ? [records] : this.#shares())
+    this.#table.ensureCapacity(records, this.#owners === 1 ? [records] : this.#shares())
     if (this.#owners === 1) {
       this.#atOwners('insert', [this.#bufferAt(0), ends[0] as number], records)
       return
@@ -289,19 +289,19 @@ export class PackedEngine {
     const { words } = this.#heap
     const all = range(this.#team.size)
     let to = this.count
-    const places = all.map(worker => {
+    const ranges = all.map(worker => {
       const from = to
       for (const owner of all) to += words[privateSlots(owner).added + worker] as number
       return [from, to]
     })
-    this.#team.run('append', places, records)
+    this.#team.run('append', ranges, records)
     words[slot.count] = to
   }
 
   // ---------------------------------------------------------------- layouts
 
   /** Runs what may find that something does not fit; then all is laid out anew, and it is run again. */
-  #again<T>(run: () => T): T {
+  #retryOnOverflow<T>(run: () => T): T {
     for (;;) {
       try {
         return run()
@@ -318,30 +318,30 @@ export class PackedEngine {
    */
   #layOut(engine: Engine | 'reference'): void {
     const [heap, old, count] = [this.#heap, this.#codec, this.count]
-    const printed = engine === 'reference' ? 'javascript' : engine
+    const target = engine === 'reference' ? 'javascript' : engine
     const bits = engine !== 'reference'
-    if (losesBits(this.#parts, old.layout, bits)) {
+    if (dropsMessageBits(this.#parts, old.layout, bits)) {
       const log = heap.words.subarray(this.#logAt(0), this.#logAt(count))
       internInboxes(inboxesIn([log], old, this.#parts), old, this.#parts)
     }
-    const codec = new Codec(this.#parts, suited(this.#parts, bits))
+    const codec = new Codec(this.#parts, chooseLayout(this.#parts, bits))
     if (this.#engine !== 'reference' && codec.layout.net && !old.layout.net) codec.assignAll()
     this.#engine = engine
     heap.clearRegions()
-    if (count > 0) recoder(heap, old, codec, this.#parts, printed)(count)
+    if (count > 0) recoder(heap, old, codec, this.#parts, target)(count)
     // Not before: without room the states stay as they are, and another engine takes them from here.
     this.#codec = codec
     heap.stride = logWords(codec.layout)
-    this.#rounds = bits ? new Rounds(this.#team, this.#space, codec, heap, this.#buffers, this.#told) : undefined
+    this.#rounds = bits ? new Rounds(this.#team, this.#space, codec, heap, this.#buffers, this.#listener) : undefined
     if (!bits) this.#buffers.make(heap, codec.layout, this.#team.size, 0)
-    this.#asleep = codec.layout.asleep > 0 ? new Asleep(heap, codec.layout) : undefined
-    this.#asleep?.open(0, Math.max(2 * round.most, Math.ceil(this.#options.expected / 4.5)))
-    this.#judging.layOut(codec, printed)
+    this.#sleepSets = codec.layout.asleep > 0 ? new SleepSets(heap, codec.layout) : undefined
+    this.#sleepSets?.open(0, Math.max(2 * round.most, Math.ceil(this.#options.expected / 4.5)))
+    this.#checker.layOut(codec, target)
     const { layout } = codec
     const owners = this.#owners
     const table = tableText(layout, owners)
-    if (this.#rounds) this.#team.load([this.#rounds.text, table].join('\n'), printed)
-    else this.#run = linkKernel([hashFnText(layout), table].join('\n'), printed, heap.backing, {})
+    if (this.#rounds) this.#team.load([this.#rounds.text, table].join('\n'), target)
+    else this.#ownKernels = linkKernel([hashFnText(layout), table].join('\n'), target, heap.backing, {})
     this.#table = new Table(heap, layout, owners, this.#buffers.records, from =>
       this.#atOwners('rebuild', [0, from], from),
     )

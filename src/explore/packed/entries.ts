@@ -22,7 +22,7 @@ export class Entries {
   readonly #size: number
   readonly #stops = new Map<number, Outcome>()
   readonly #parcels: Interner<readonly number[]>[]
-  #entries = 1
+  #nextEntry = 1
 
   constructor(parts: Parts, codec: Codec, heap: Heap, features: Features, regions: Regions) {
     this.#parts = parts
@@ -78,7 +78,7 @@ export class Entries {
     const { net, words } = this.#codec.layout
     const { word, shift, mask } = this.#codec.layout.fields[node] as PackedField
     if ((next & ~mask) !== 0) throw new Overflow(`states of node ${node}`)
-    const entry = this.#entries
+    const entry = this.#nextEntry
     const size = this.#size
     const all = new Int32Array(words)
     for (let i = 0; net && i < posts.length; i += 2) {
@@ -86,14 +86,14 @@ export class Entries {
       all[bit >>> 5] = (all[bit >>> 5] as number) | (1 << (bit & 31))
     }
     const parcels = net || !this.#features.links ? [] : this.#parcelsOf(posts)
-    const heard = this.#features.monitors && signals.length > 0 ? this.#heardId(node, signals) : 0
+    const signalsId = this.#features.monitors && signals.length > 0 ? this.#signalsId(node, signals) : 0
     if (entry + size > this.#heap.sizeOf(this.#regions.entries))
-      this.#heap.reserve(this.#regions.entries, rounded(entry + size))
-    this.#entries = entry + size
+      this.#heap.reserve(this.#regions.entries, nextPowerOfTwo(entry + size))
+    this.#nextEntry = entry + size
     const heap = this.#heap.words
     const at = (heap[this.#regions.entries] as number) + entry
     heap[at] = flags
-    heap[at + 1] = heard
+    heap[at + 1] = signalsId
     heap[at + 2] = torn
     for (const [x, k] of this.#fieldWords.entries()) heap[at + entryHead + x] = k === word ? (local ^ next) << shift : 0
     const tail = at + entryHead + this.#fieldWords.length
@@ -103,7 +103,7 @@ export class Entries {
     return entry
   }
 
-  #heardId(node: number, signals: readonly Named[]): number {
+  #signalsId(node: number, signals: readonly Named[]): number {
     return this.#parts.monitors.heardId((this.#parts.locals[node] as Locals).node.self, signals) + 1
   }
 
@@ -117,6 +117,6 @@ export class Entries {
 }
 
 /** Regions grow by doubling. */
-export function rounded(words: number): number {
+export function nextPowerOfTwo(words: number): number {
   return 2 ** Math.ceil(Math.log2(words))
 }

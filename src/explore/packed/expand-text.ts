@@ -93,7 +93,7 @@ fn expand(parent, end) {
   /** `shape`, and by node `up`; with bits the masks `ok…` of what can be delivered and `up…` of what can be sent. */
   #connectivity(): string {
     const { splits, crashes, nodes, links, pauses } = this.#features
-    const { upMask, up } = this.#regions
+    const { inboxMask, up } = this.#regions
     const stopped = pauses
       ? `let pm = H[paused + s]; if (pm == 0) { missing(${missing.paused}, s, 0, 0); pm = 1; } pm = pm - 1;`
       : ''
@@ -106,12 +106,12 @@ fn expand(parent, end) {
     const n = this.#netWords.length
     const deliverable = this.#netWords.map((k, x) => {
       const reached = splits ? `H[reach + shape * ${n * (nodes + 1)} + ${x}]` : `${this.#layout.net?.[k]}`
-      const asleep = range(nodes).map(i => `(H[H[${upMask}] + ${i * n + x}] & -(pm >>> ${i} & 1))`)
-      return `let ok${k} = ${reached}${pauses ? ` & ~(${asleep.join(' | ')})` : ''};`
+      const sleep = range(nodes).map(i => `(H[H[${inboxMask}] + ${i * n + x}] & -(pm >>> ${i} & 1))`)
+      return `let ok${k} = ${reached}${pauses ? ` & ~(${sleep.join(' | ')})` : ''};`
     })
     const sendable = this.#netWords.map((k, x) => {
       if (!crashes) return ''
-      const downs = range(nodes).map(i => `(H[H[${upMask}] + ${i * n + x}] & (H[H[${up[i]}] + l${i}] - 1))`)
+      const downs = range(nodes).map(i => `(H[H[${inboxMask}] + ${i * n + x}] & (H[H[${up[i]}] + l${i}] - 1))`)
       return `let up${k} = ~(${downs.join(' | ')});`
     })
     return `${shape} ${deliverable.join(' ')} ${sendable.join(' ')}`
@@ -132,14 +132,14 @@ fn expand(parent, end) {
     const { nodes } = this.#features
     const lost = this.#step.spend(places.lossy, this.#features.lossy)
     const stride = rowOf(this.#layout, this.#features).words
-    const again = this.#step.spend(places.duplicating, this.#features.duplicates)
+    const duplicate = this.#step.spend(places.duplicating, this.#features.duplicates)
     const rowsText = range(nodes)
       .map(i => `H[rows + ${i}] = H[${memo[i]}] + l${i} * ${stride};`)
       .join(' ')
     const loops = this.#netWords.map(k => {
       const without = this.#step.words(k, `(w${k} ^ bit)`)
       const taken = this.#features.consumes ? without : this.#step.words()
-      const asleep = this.#sleep.delivered(k)
+      const sleep = this.#sleep.delivered(k)
       const delivery = `
           let to = H[H[${destinations}] + t]; let row = H[rows + to];
           let e = H[row + t];
@@ -149,15 +149,15 @@ fn expand(parent, end) {
           ${this.#notesWaiting ? `if (e == ${noEntry.waits}) { waiting${k} = waiting${k} | bit; }` : ''}
           if (e > 0) {
             let at = entries + e;
-            ${this.#delivery(taken, this.#step.words(), 'to', asleep)}
+            ${this.#delivery(taken, this.#step.words(), 'to', sleep)}
             ${this.#sleep.on ? `tried = zero(flags & ${flag.stop});` : ''}
           }`
       const loss = lost?.('sl', this.#step.emitWith(without, 'sl', this.#sleep.lost(k)))
       return `
       ${this.#notesWaiting ? `let waiting${k} = 0;` : ''}
       {
-      let b = w${k} & ${this.#layout.net?.[k]}${this.#pointless(k)};
-      ${this.#sleep.skip(k, again)}
+      let b = w${k} & ${this.#layout.net?.[k]}${this.#withoutNoOps(k)};
+      ${this.#sleep.skip(k, duplicate)}
       while (b != 0) {
         let bit = b & -b; b = b ^ bit;
         let t = ctz(bit) + ${k * 32};
@@ -174,12 +174,12 @@ fn expand(parent, end) {
   }
 
   /** Messages that are never taken away and that change nothing of their node as it is are not even looked at. */
-  #pointless(k: number): string {
+  #withoutNoOps(k: number): string {
     if (this.#features.consumes || this.#features.lossy) return ''
-    const { pointless } = this.#regions
+    const { noOp } = this.#regions
     const n = this.#netWords.length
     const x = this.#netWords.indexOf(k)
-    const masks = range(this.#features.nodes).map(i => `H[H[${pointless[i]}] + l${i} * ${n} + ${x}]`)
+    const masks = range(this.#features.nodes).map(i => `H[H[${noOp[i]}] + l${i} * ${n} + ${x}]`)
     return ` & ~(${masks.join(' | ')})`
   }
 
@@ -241,16 +241,16 @@ fn expand(parent, end) {
     taken: readonly string[],
     kept: readonly string[],
     node: string,
-    asleep: readonly string[],
+    sleep: readonly string[],
     inboxes?: readonly string[],
     keptInboxes?: readonly string[],
   ): string {
     const accepts = this.#step.accepts(node)
     const effect = (words: readonly string[], surroundings: string, of?: readonly string[]): string =>
-      this.#step.apply({ words, entry: 'at', surroundings, accepts, asleep, ...(of && { inboxes: of }) })
-    const again = this.#step.spend(places.duplicating, this.#features.duplicates)
-    const dup = again
-      ? again(
+      this.#step.apply({ words, entry: 'at', surroundings, accepts, asleep: sleep, ...(of && { inboxes: of }) })
+    const duplicate = this.#step.spend(places.duplicating, this.#features.duplicates)
+    const dup = duplicate
+      ? duplicate(
           'sd',
           `if ((flags & ${flag.stop}) != 0) { note(parent, 1, at - entries, 0); } else { ${effect(kept, 'sd', keptInboxes)} }`,
         )
@@ -287,7 +287,7 @@ fn expand(parent, end) {
         .map(i => `{ let p = H[H[${own[i]}] + l${i}]; ${this.#awake(`${i}`, this.#spontaneous(`${i}`, `l${i}`))} }`)
         .join('\n')
     const at = (i: number) => `H[rows + ${nodes + i}] = H[${own[i]}] + l${i};`
-    if (this.#sleep.on && !this.#regions.spends) {
+    if (this.#sleep.on && !this.#regions.hasBudgets) {
       // What sleeps is counted for all nodes at once: their lists are as long as there are actions.
       const count = range(nodes).map(i => `(H[lists + H[H[${own[i]}] + l${i}]] & -(zo >>> ${i} & 1))`)
       return `
@@ -313,18 +313,18 @@ fn expand(parent, end) {
   }
 
   /** Does something of a node unless it is paused. */
-  #awake(node: string, does: string): string {
-    return this.#features.pauses ? `if ((pm >>> ${node} & 1) == 0) { ${does} }` : does
+  #awake(node: string, body: string): string {
+    return this.#features.pauses ? `if ((pm >>> ${node} & 1) == 0) { ${body} }` : body
   }
 
   /** A list by local state: of what has to be left, what is spent, the entry. */
   #spontaneous(node: string, local: string | undefined): string {
     const { links, crashes, early } = this.#features
     const inboxes = links && !this.#layout.net ? range(this.#features.nodes).map(k => `i${k}`) : undefined
-    const free = !this.#regions.spends
+    const free = !this.#regions.hasBudgets
     const effect: Effect = {
       ...{ words: this.#step.words(), entry: 'at', surroundings: free ? 's' : 'so', accepts: this.#step.accepts(node) },
-      asleep: this.#sleep.done(node),
+      asleep: this.#sleep.spontaneous(node),
       ...(inboxes && { inboxes }),
     }
     const spend = (code: string, into: string) => `
@@ -337,14 +337,14 @@ fn expand(parent, end) {
     const applied = crashes
       ? `if ((H[at] & ${flag.clear}) != 0) { ${this.#step.apply(this.#step.cleared(effect, node))} } else { ${this.#step.apply(effect)} }`
       : this.#step.apply(effect)
-    const asleep = this.#sleep.on
+    const sleep = this.#sleep.on
     const taken = `
       let at = H[lists + p + 2];
       if (at == 0) { missing(${missing.item}, parent, ${node}, H[lists + p + 3]); }
       if (at > 0) {
         at = at + entries;
-        if ((H[at] & ${flag.stop}) != 0) { note(parent, 1, at - entries, 0);${asleep ? ' tried = 0;' : ''} }
-        else { ${asleep && !free ? `if (os != 0) { skipped = skipped + 1; } else { ${applied} }` : applied} }
+        if ((H[at] & ${flag.stop}) != 0) { note(parent, 1, at - entries, 0);${sleep ? ' tried = 0;' : ''} }
+        else { ${sleep && !free ? `if (os != 0) { skipped = skipped + 1; } else { ${applied} }` : applied} }
       }`
     const budgeted = `
       let asked = H[lists + p]; let spent = H[lists + p + 1];
@@ -357,13 +357,13 @@ fn expand(parent, end) {
     return `
       if (p == 0) { missing(${missing.own}, ${node}, ${local ?? `row - H[${this.#regions.own[0]} + ${node}]`}, 0); }
       let left = H[lists + p]; p = p + 1;
-      ${asleep && !free ? `let os = zo >>> ${node} & 1;` : ''} ${asleep ? 'let tried = 1;' : ''}
+      ${sleep && !free ? `let os = zo >>> ${node} & 1;` : ''} ${sleep ? 'let tried = 1;' : ''}
       while (left > 0) {
         left = left - 1;
         ${free ? taken : budgeted}
         p = p + 4;
       }
-      ${asleep ? `zo = zo | (tried << ${node});` : ''}`
+      ${sleep ? `zo = zo | (tried << ${node});` : ''}`
   }
 
   /** Whether nothing can be delivered right now; `busy` and `waiting…` are what the loops over the messages found. */

@@ -59,9 +59,9 @@ export function hasKernel(model: ClosedModel): boolean {
   // Kernels do not count what has no budget of its own.
   if (hasOnlyJointLimit(world)) return false
   const { pauses, crashes, reboots, restarts, partitions, cuts } = world.faults
-  const dies = crashes !== 0 || reboots !== 0 || restarts !== 0
-  const both = pauses !== 0 && dies
-  const breaks = world.transport === 'stream' && (dies || partitions !== 0 || cuts !== 0)
+  const canCrash = crashes !== 0 || reboots !== 0 || restarts !== 0
+  const pausesAndCrashes = pauses !== 0 && canCrash
+  const breaks = world.transport === 'stream' && (canCrash || partitions !== 0 || cuts !== 0)
   const plain = world.transport !== 'views' && world.clocks === undefined && world.gone === undefined
-  return plain && !world.kills && schedule.length === 0 && !both && !breaks
+  return plain && !world.kills && schedule.length === 0 && !pausesAndCrashes && !breaks
 }

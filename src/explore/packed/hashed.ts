@@ -1,7 +1,7 @@
 import type { Heap } from './heap.ts'
 
 /** A hashed region from pairs to a value that is not 0: word 0 the mask, word 1 the count, then triples. */
-export class Hashed {
+export class PairMap {
   readonly slot: number
   readonly #heap: Heap
 
@@ -34,7 +34,7 @@ export class Hashed {
       return
     }
     words[base + 1] = (words[base + 1] as number) + 1
-    place(words, base, mask, a, b, value)
+    store(words, base, mask, a, b, value)
   }
 
   #widen(mask: number): void {
@@ -47,7 +47,7 @@ export class Hashed {
     words[base] = wide
     words.fill(0, base + 2, base + 2 + 3 * (wide + 1))
     for (let i = 0; i < old.length; i += 3)
-      if (old[i + 2] !== 0) place(words, base, wide, old[i] as number, old[i + 1] as number, old[i + 2] as number)
+      if (old[i + 2] !== 0) store(words, base, wide, old[i] as number, old[i + 1] as number, old[i + 2] as number)
   }
 }
 
@@ -63,7 +63,7 @@ function slotOf(words: Int32Array, base: number, mask: number, a: number, b: num
   }
 }
 
-function place(words: Int32Array, base: number, mask: number, a: number, b: number, value: number): void {
+function store(words: Int32Array, base: number, mask: number, a: number, b: number, value: number): void {
   const at = slotOf(words, base, mask, a, b)
   words[at] = a
   words[at + 1] = b

@@ -17,14 +17,14 @@ export const slot = {
   shift: 8,
   capacity: 9,
   indexBits: 10,
-  asleepAt: 11,
-  asleepFrom: 12,
-  asleepRoom: 13,
+  sleepBase: 11,
+  sleepFrom: 12,
+  sleepCapacity: 13,
   listed: 14,
   owned: 16,
 } as const
 /** As many workers as there are slots for. */
-export const mostWorkers = 8
+export const maxWorkers = 8
 const firstRegion = 64
 /** Where the slots of the first worker are, and from a worker's to the next one's. */
 export const firstPrivate = 768
@@ -64,7 +64,7 @@ export const privateOffset: PrivateSlots = {
 export function privateSlots(worker: number): PrivateSlots {
   return allPrivate[worker] as PrivateSlots
 }
-const allPrivate = [...Array(mostWorkers).keys()].map(worker => {
+const allPrivate = [...Array(maxWorkers).keys()].map(worker => {
   const moved = Object.entries(privateOffset).map(([name, at]) => [name, firstPrivate + privateStride * worker + at])
   return Object.fromEntries(moved) as PrivateSlots
 })
@@ -81,7 +81,7 @@ export function listAt(words: Int32Array, worker: number, owner: number): number
 export class Heap {
   readonly backing: Backing
   /** How many words the backing had when it was handed over: another search may have written them. */
-  readonly #before: number
+  readonly #initialLength: number
   readonly #regions: { name: string; words: number }[] = []
   #free = firstFree
   #smallEnd: number
@@ -92,9 +92,9 @@ export class Heap {
 
   constructor(backing: Backing, small = 1 << 18) {
     this.backing = backing
-    this.#before = backing.words().length
-    this.#smallEnd = this.#lineFrom(small)
-    this.#need(this.#smallEnd)
+    this.#initialLength = backing.words().length
+    this.#smallEnd = this.#alignToLine(small)
+    this.#ensure(this.#smallEnd)
     const { words } = this
     words[slot.table] = this.#smallEnd
     words[slot.log] = this.#smallEnd
@@ -155,7 +155,7 @@ export class Heap {
 
   /** Room for so many words of table and log together: it grows once, and what it held before is moved once. */
   expect(words: number): void {
-    this.#need((this.words[slot.table] as number) + words)
+    this.#ensure((this.words[slot.table] as number) + words)
   }
 
   /** The table's zone, emptied, with this many words. */
@@ -173,13 +173,13 @@ export class Heap {
   /** At least this many words for the log. */
   reserveLog(words: number): void {
     if (words <= this.#logWords) return
-    this.#need((this.words[slot.log] as number) + words)
+    this.#ensure((this.words[slot.log] as number) + words)
     this.#logWords = words
   }
 
   /** The end of the zones, which never moves down: beyond it, and what a backing held before, is nothing but 0. */
   get #used(): number {
-    return Math.max(this.#before, (this.words[slot.log] as number) + this.#logWords)
+    return Math.max(this.#initialLength, (this.words[slot.log] as number) + this.#logWords)
   }
 
   get #logUsed(): number {
@@ -194,12 +194,12 @@ export class Heap {
     return at
   }
 
-  #enlarge(least: number): void {
-    const more = this.#lineFrom(Math.max(least * 1.0625, this.#smallEnd * 1.25)) - this.#smallEnd
+  #enlarge(needed: number): void {
+    const more = this.#alignToLine(Math.max(needed * 1.0625, this.#smallEnd * 1.25)) - this.#smallEnd
     const { words } = this
     const table = words[slot.table] as number
     const end = (words[slot.log] as number) + this.#logUsed
-    this.#need((words[slot.log] as number) + this.#logWords + more)
+    this.#ensure((words[slot.log] as number) + this.#logWords + more)
     this.words.copyWithin(table + more, table, end)
     this.#smallEnd += more
     this.words[slot.table] = table + more
@@ -208,18 +208,18 @@ export class Heap {
 
   #shiftLog(by: number): void {
     const log = this.words[slot.log] as number
-    this.#need(log + this.#logWords + by)
+    this.#ensure(log + this.#logWords + by)
     this.words.copyWithin(log + by, log, log + this.#logUsed)
     this.words[slot.log] = log + by
     this.#tableWords += by
   }
 
   /** The next place where a line of the cache begins: so no bucket of the table lies across two. */
-  #lineFrom(word: number): number {
+  #alignToLine(word: number): number {
     return Math.ceil((word + this.backing.lead) / 16) * 16 - this.backing.lead
   }
 
-  #need(words: number): void {
+  #ensure(words: number): void {
     if (words > this.words.length && !this.backing.grow(words)) throw new HeapFull()
   }
 }

@@ -32,7 +32,7 @@ export function internInboxes(inboxes: Int32Array, codec: Codec, parts: Parts): 
     while (k < words - 1 && inboxes[a + k] === inboxes[b + k]) k++
     return (inboxes[a + k] as number) - (inboxes[b + k] as number)
   }
-  const places = range(inboxes.length / words).map(i => i * words)
+  const offsets = range(inboxes.length / words).map(i => i * words)
   const tuple = new Int32Array(parts.width)
-  for (const at of places.sort(compare)) codec.decode(inboxes, at, tuple)
+  for (const at of offsets.sort(compare)) codec.decode(inboxes, at, tuple)
 }

@@ -3,7 +3,7 @@ import type { Layout } from './layout.ts'
 import { fieldsText, logWords, range } from './macros.ts'
 
 /** Parts that lie side by side in a word of a state, and are looked at together. */
-export interface Sight {
+export interface FieldGroup {
   /** Their places in the tuple, from the low bits on. */
   readonly parts: readonly [number, ...number[]]
   /** By what lies there, the sum of what is seen of each: -1 is not known yet. */
@@ -13,8 +13,8 @@ export interface Sight {
 
 /** How a kernel comes to the values of properties that read the same: what they see of each part of a state, and their
  * values there. */
-export interface JudgeTable {
-  readonly sights: readonly Sight[]
+export interface PropertyTable {
+  readonly fieldGroups: readonly FieldGroup[]
   /** By the sum of what they see; hashed when there are more than fit a table. Bit 0 is set, the others say what to tell. */
   readonly region: number
   readonly hashed: boolean
@@ -26,8 +26,8 @@ export interface JudgeTable {
 
 /** The text of `judge(from, to)`: asks the properties about the states of the log between. What has to be
  * told of a state goes to `note`, table by table, then `told` ends the list. */
-export function judgeText(layout: Layout, tables: readonly JudgeTable[]): string {
-  const parts = tables.flatMap(table => table.sights.flatMap(one => one.parts))
+export function propertyText(layout: Layout, tables: readonly PropertyTable[]): string {
+  const parts = tables.flatMap(table => table.fieldGroups.flatMap(one => one.parts))
   const words = range(layout.words).filter(k => parts.some(at => layout.fields[at]?.word === k))
   return `
 fn judge(from, to) {
@@ -35,7 +35,7 @@ fn judge(from, to) {
     let o = H[${slot.log}] + from * ${logWords(layout)};
     ${words.map(k => `let w${k} = H[o + ${k}];`).join(' ')}
     ${tables.map((_, group) => `let t${group} = 0;`).join(' ')}
-    ${tables.map((table, group) => rulingText(layout, table, group)).join('\n')}
+    ${tables.map((table, group) => lookupText(layout, table, group)).join('\n')}
     if ((${tables.map((_, group) => `t${group}`).join(' | ') || '0'}) != 0) {
       ${tables.map((_, group) => `if (t${group} != 0) { note(${group}, t${group}); }`).join(' ')}
       told(from);
@@ -46,14 +46,14 @@ fn judge(from, to) {
 }`
 }
 
-function rulingText(layout: Layout, table: JudgeTable, group: number): string {
+function lookupText(layout: Layout, table: PropertyTable, group: number): string {
   if (table.slow)
     return `let open${group} = H[${table.open}]; if (open${group} != 0) { t${group} = askAgain(${group}, from) & open${group}; }`
   const sum = (key: 0 | 1) => {
-    const sights = table.sights.flatMap((one, i) => (one.key === key ? [`p${i}`] : []))
-    return sights.length === 0 ? '0' : sights.join(' + ')
+    const fieldGroups = table.fieldGroups.flatMap((one, i) => (one.key === key ? [`p${i}`] : []))
+    return fieldGroups.length === 0 ? '0' : fieldGroups.join(' + ')
   }
-  const seen = table.sights.map(
+  const seen = table.fieldGroups.map(
     ({ parts, region }, i) => `
       let f${i} = ${fieldsText(layout, parts, 'w')};
       let p${i} = H[H[${region}] + f${i}]; if (p${i} < 0) { p${i} = fillSeen(${group}, ${i}, f${i}); }`,

@@ -7,12 +7,12 @@ import { type Compiled, type Functions, type Imports, link } from './link.ts'
 
 export type Engine = 'javascript' | 'webassembly'
 
-let vectors: boolean | undefined
+let hasSimd: boolean | undefined
 
 /** Whether WebAssembly is there and knows how to look at four words at once. */
 function hasWebAssembly(): boolean {
-  vectors ??= webAssembly?.validate(printWebAssembly(parseKernel('fn f() { return like4(0, -1, 0); }'), false)) ?? false
-  return vectors
+  hasSimd ??= webAssembly?.validate(printWebAssembly(parseKernel('fn f() { return like4(0, -1, 0); }'), false)) ?? false
+  return hasSimd
 }
 
 /** The functions of a kernel's text over a memory. WebAssembly needs a memory of its kind. */

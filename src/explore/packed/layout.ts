@@ -29,13 +29,13 @@ export class Overflow extends Error {}
  * needs at least. Bits that are left over go to the fields, those first that have seen most: they will see more.
  */
 export function layoutOf(sizes: readonly number[], messages: number | undefined): Layout {
-  const least = sizes.map(size => bitsFor(size))
-  const { words } = packed(least, messages)
-  const most = sizes.map((size, i) => ({ size, i })).filter(one => one.size > 1)
-  most.sort((a, b) => b.size - a.size || a.i - b.i)
-  let widths = least
+  const minimal = sizes.map(size => bitsFor(size))
+  const { words } = packed(minimal, messages)
+  const bySize = sizes.map((size, i) => ({ size, i })).filter(one => one.size > 1)
+  bySize.sort((a, b) => b.size - a.size || a.i - b.i)
+  let widths = minimal
   for (const extra of [2, 1, 1])
-    for (const { i } of most) {
+    for (const { i } of bySize) {
       const wider = widths.with(i, (widths[i] as number) + extra)
       if ((wider[i] as number) < 31 && packed(wider, messages).words === words) widths = wider
     }

@@ -27,7 +27,7 @@ export const flag = {
 /** What is remembered of a delivery that is no action, in place of an entry. */
 export const noEntry = {
   /** It changes nothing of the node, and the message is never taken away. */
-  pointless: -1,
+  noOp: -1,
   /** An `await` leaves the message in flight: it holds no timer back either. */
   waits: -2,
 } as const
@@ -124,11 +124,11 @@ fn find(region, a, b) {
 
 /** What can be missing, by the number that kernels note it with; each with up to three numbers that say where. */
 export const missing = {
-  ...{ delivery: 1, own: 2, item: 3, spend: 4, shape: 5, changes: 6, choices: 7, added: 8, hears: 9 },
+  ...{ delivery: 1, own: 2, item: 3, spend: 4, shape: 5, changes: 6, choices: 7, added: 8, monitorSteps: 9 },
   paused: 10,
 } as const
 /** How much a worker notes of a kind; what is beyond is met again when the rest has been seen to. */
-export const mostNotes = 2048
+export const maxNotes = 2048
 export const noteWords = 4
 
 /**
@@ -140,7 +140,7 @@ export function notedText(name: string, count: number, region: number): string {
 fn ${name}(a, b, c, d) {
   ${meText}
   let n = H[me + ${count}];
-  if (n < ${mostNotes}) {
+  if (n < ${maxNotes}) {
     let at = H[${region} + worker] + n * ${noteWords};
     H[at] = a; H[at + 1] = b; H[at + 2] = c; H[at + 3] = d;
   }

@@ -4,34 +4,34 @@ import { type Parts, places } from '../state/parts.ts'
 import { type ActionKind, kindOf } from '../world/actions.ts'
 import type { Space } from '../world/space.ts'
 import { crashed } from '../world/successor.ts'
-import { changesOf } from './changes.ts'
+import { networkFaultsOf } from './changes.ts'
 import type { Codec } from './codec.ts'
 import { Commuting } from './commuting.ts'
-import { Entries, rounded } from './entries.ts'
+import { Entries, nextPowerOfTwo } from './entries.ts'
 import type { Features } from './features.ts'
-import { Hashed } from './hashed.ts'
+import { PairMap } from './hashed.ts'
 import { type Heap, slot } from './heap.ts'
 import { Overflow, type PackedField } from './layout.ts'
 import {
   flag,
   logWords,
   missing,
-  mostNotes,
+  maxNotes,
   netWords,
   noEntry,
   noteWords,
   recentStates,
   recentWords,
 } from './macros.ts'
-import { Reach } from './reach.ts'
+import { Connectivity } from './reach.ts'
 import type { Regions } from './regions.ts'
 import { rowOf } from './sleep.ts'
 
 /** What a node may do that is no input to it. */
-const deed = { crash: -1, reboot: -2, restart: -3 } as const
+const lifecycle = { crash: -1, reboot: -2, restart: -3 } as const
 
 /** Everything that a step can come to, in the memory that the kernels read; what is missing is filled in when asked for. */
-export class MemoryOfSteps {
+export class StepCache {
   readonly #space: Space
   readonly #parts: Parts
   readonly #codec: Codec
@@ -43,11 +43,11 @@ export class MemoryOfSteps {
   readonly #row: number
   readonly #entries: Entries
   readonly #commuting: Commuting | undefined
-  readonly #reach: Reach
-  readonly #hears: Hashed
-  readonly #added: Hashed[]
-  readonly #memo: (Hashed | undefined)[]
-  readonly #most: { choices: number[]; own: number[]; changes: number }
+  readonly #connectivity: Connectivity
+  readonly #monitorSteps: PairMap
+  readonly #added: PairMap[]
+  readonly #memo: (PairMap | undefined)[]
+  readonly #maxCounts: { choices: number[]; own: number[]; changes: number }
   #lists = 1
 
   constructor(space: Space, codec: Codec, heap: Heap, features: Features, regions: Regions) {
@@ -62,19 +62,19 @@ export class MemoryOfSteps {
     this.#row = rowOf(codec.layout, features).words
     this.#entries = new Entries(parts, codec, heap, features, regions)
     this.#commuting = codec.layout.asleep > 0 ? new Commuting(codec, heap, features, regions) : undefined
-    this.#reach = new Reach(parts, codec, heap, features, regions)
-    this.#hears = new Hashed(heap, regions.hears)
-    this.#added = regions.added.map(one => new Hashed(heap, one))
-    this.#memo = regions.memo.map((one, i) => ((regions.denseBits[i] ?? -1) < 0 ? new Hashed(heap, one) : undefined))
-    this.#most = { choices: parts.locals.map(() => 0), own: parts.locals.map(() => 0), changes: 0 }
+    this.#connectivity = new Connectivity(parts, codec, heap, features, regions)
+    this.#monitorSteps = new PairMap(heap, regions.monitorSteps)
+    this.#added = regions.added.map(one => new PairMap(heap, one))
+    this.#memo = regions.memo.map((one, i) => ((regions.denseBits[i] ?? -1) < 0 ? new PairMap(heap, one) : undefined))
+    this.#maxCounts = { choices: parts.locals.map(() => 0), own: parts.locals.map(() => 0), changes: 0 }
     this.#open()
-    codec.onMessage = (bit, { to }) => this.#reach.newMessage(bit, to)
-    for (const [bit, message] of codec.messages.entries()) if (message) this.#reach.newMessage(bit, message.to)
+    codec.onMessage = (bit, { to }) => this.#connectivity.newMessage(bit, to)
+    for (const [bit, message] of codec.messages.entries()) if (message) this.#connectivity.newMessage(bit, message.to)
   }
 
   /** No state has more successors than this, as far as is known. */
-  get most(): number {
-    const { choices, own, changes } = this.#most
+  get maxSuccessors(): number {
+    const { choices, own, changes } = this.#maxCounts
     const messages = this.#codec.layout.net ? this.#codec.used : choices.reduce((sum, one) => sum + one, 0)
     return 4 * messages + own.reduce((sum, one) => sum + one, 0) + changes + 1
   }
@@ -88,31 +88,31 @@ export class MemoryOfSteps {
   }
 
   /** Fills in what a kernel noted as missing (`localize`), unless that was done since. */
-  fill(what: number, a: number, b: number, c: number): void {
-    switch (what) {
+  fill(kind: number, a: number, b: number, c: number): void {
+    switch (kind) {
       case missing.delivery:
         this.#delivery(a, b, c)
         return
       case missing.own:
-        this.#unless(this.#regions.own[a] as number, b, () => this.#own(a, b))
+        this.#fillIfEmpty(this.#regions.own[a] as number, b, () => this.#spontaneous(a, b))
         return
       case missing.item:
         this.#item(a, b, c)
         return
       case missing.spend:
-        this.#unless(this.#regions.spend, a * this.#regions.budgets + b, () => this.#spend(a, b))
+        this.#fillIfEmpty(this.#regions.spend, a * this.#regions.budgets + b, () => this.#spend(a, b))
         return
       case missing.shape:
-        this.#unless(this.#regions.shapes, a, () => this.#reach.shape(a))
+        this.#fillIfEmpty(this.#regions.shapes, a, () => this.#connectivity.shape(a))
         return
       case missing.changes:
-        this.#unless(this.#regions.changes, a, () => this.#changes(a))
+        this.#fillIfEmpty(this.#regions.changes, a, () => this.#changes(a))
         return
       case missing.choices:
-        this.#unless(this.#regions.choices[a] as number, b, () => this.#choices(a, b))
+        this.#fillIfEmpty(this.#regions.choices[a] as number, b, () => this.#choices(a, b))
         return
       case missing.paused:
-        this.#unless(
+        this.#fillIfEmpty(
           this.#regions.paused,
           a,
           () => this.#parts.world.at(a).paused.reduce((sum, i) => sum | (1 << i), 0) + 1,
@@ -121,20 +121,20 @@ export class MemoryOfSteps {
       case missing.added:
         this.#add(a, b, c)
         return
-      case missing.hears:
-        this.#hear(a, b)
+      case missing.monitorSteps:
+        this.#monitorStep(a, b)
         return
     }
   }
 
-  #notePointless(node: number, local: number, bit: number): void {
+  #markNoOp(node: number, local: number, bit: number): void {
     const { words } = this.#heap
     const net = this.#netWords
-    const at = (words[this.#regions.pointless[node] as number] as number) + local * net.length + net.indexOf(bit >>> 5)
+    const at = (words[this.#regions.noOp[node] as number] as number) + local * net.length + net.indexOf(bit >>> 5)
     words[at] = (words[at] as number) | (1 << (bit & 31))
   }
 
-  #unless(region: number, at: number, fill: () => number): void {
+  #fillIfEmpty(region: number, at: number, fill: () => number): void {
     const { words } = this.#heap
     if (words[(words[region] as number) + at] === 0) this.#set(region, at, fill())
   }
@@ -156,22 +156,22 @@ export class MemoryOfSteps {
     const { words } = this.#codec.layout
     const [states, shapes] = [this.#capacity(regions.surroundingsAt), 16]
     for (const region of regions.recent) heap.reserve(region, recentStates * recentWords(this.#codec.layout))
-    for (const region of [...regions.missing, ...regions.noted]) heap.reserve(region, mostNotes * noteWords)
+    for (const region of [...regions.missing, ...regions.noted]) heap.reserve(region, maxNotes * noteWords)
     heap.reserve(regions.entries, 1 << 12)
     heap.reserve(regions.lists, 1 << 12)
     heap.reserve(regions.spend, states * regions.budgets)
     heap.reserve(regions.shapes, states)
     heap.reserve(regions.changes, states)
     heap.reserve(regions.paused, states)
-    heap.reserve(regions.reach, shapes * this.#reach.words)
+    heap.reserve(regions.reach, shapes * this.#connectivity.words)
     for (const region of regions.rows) heap.reserve(region, 2 * features.nodes)
     heap.reserve(regions.destinations, 32 * words)
     heap.reserve(regions.senders, 32 * words)
-    heap.reserve(regions.upMask, features.nodes * Math.max(1, this.#netWords.length))
+    heap.reserve(regions.inboxMask, features.nodes * Math.max(1, this.#netWords.length))
     for (let i = 0; i < features.nodes; i++) {
       const locals = this.#capacity(i)
       heap.reserve(regions.own[i] as number, locals)
-      heap.reserve(regions.pointless[i] as number, locals * this.#netWords.length)
+      heap.reserve(regions.noOp[i] as number, locals * this.#netWords.length)
       heap.reserve(regions.up[i] as number, locals)
       heap.reserve(regions.sends[i] as number, locals * Math.max(1, this.#netWords.length))
       const dense = this.#codec.layout.net ? this.#row : 2 ** (regions.denseBits[i] ?? -1)
@@ -184,7 +184,7 @@ export class MemoryOfSteps {
       const known = this.#parts.locals[i] as Locals
       for (let local = 0; local < Math.min(known.states.size, locals); local++) this.#entries.noteUp(i, local)
     }
-    this.#hears.open()
+    this.#monitorSteps.open()
   }
 
   #set(region: number, at: number, value: number): void {
@@ -194,27 +194,27 @@ export class MemoryOfSteps {
 
   // ---------------------------------------------------------------- steps
 
-  #delivery(local: number, node: number, what: number): void {
+  #delivery(local: number, node: number, code: number): void {
     const { net } = this.#codec.layout
     const locals = this.#parts.locals[node] as Locals
     const bits = this.#regions.denseBits[node] ?? 0
-    const cell = net ? local * this.#row + what : local * 2 ** bits + what
+    const cell = net ? local * this.#row + code : local * 2 ** bits + code
     const hashed = this.#memo[node]
-    if (!net && !hashed && what >= 2 ** bits) throw new Overflow('inputs')
-    if (hashed?.has(local, what)) return
+    if (!net && !hashed && code >= 2 ** bits) throw new Overflow('inputs')
+    if (hashed?.has(local, code)) return
     const fill = () => {
-      const outcome = locals.take(local, net ? (this.#codec.messages[what] as { input: number }).input : what)
-      if (this.#regions.endless[places.lossy]) this.#fire('lose')
+      const outcome = locals.take(local, net ? (this.#codec.messages[code] as { input: number }).input : code)
+      if (this.#regions.unlimited[places.lossy]) this.#countFired('lose')
       if (outcome.waits) return noEntry.waits
-      if (outcome.idle && net) this.#notePointless(node, local, what)
-      if (!this.#features.consumes && outcome.idle) return noEntry.pointless
+      if (outcome.idle && net) this.#markNoOp(node, local, code)
+      if (!this.#features.consumes && outcome.idle) return noEntry.noOp
       const entry = this.#entries.step(node, local, outcome)
       if (outcome.breach === undefined && !outcome.unhandled)
-        this.#commuting?.delivery(node, local, what, outcome.next, entry)
+        this.#commuting?.delivery(node, local, code, outcome.next, entry)
       return entry
     }
-    if (hashed) hashed.set(local, what, fill())
-    else this.#unless(this.#regions.memo[node] as number, cell, fill)
+    if (hashed) hashed.set(local, code, fill())
+    else this.#fillIfEmpty(this.#regions.memo[node] as number, cell, fill)
   }
 
   // ---------------------------------------------------------------- what a node does by itself
@@ -223,50 +223,50 @@ export class MemoryOfSteps {
    * A list of what a node may do in a local state, each with what must be left, what is spent, its entry (0: not asked
    * for yet), and what it is: an input, twice its id and 1 for the crash within it, or one of `deed`.
    */
-  #own(node: number, local: number): number {
+  #spontaneous(node: number, local: number): number {
     const { up, timers } = (this.#parts.locals[node] as Locals).states.at(local)
     const items: number[] = []
-    const crash = this.#code(places.crashes)
-    const add = (input: number, asked: number | undefined) => {
-      if (asked === undefined) return
-      items.push(0, asked, 0, 2 * input)
-      if (crash !== undefined) items.push(asked, crash, 0, 2 * input + 1)
+    const crash = this.#budgetCode(places.crashes)
+    const add = (input: number, needs: number | undefined) => {
+      if (needs === undefined) return
+      items.push(0, needs, 0, 2 * input)
+      if (crash !== undefined) items.push(needs, crash, 0, 2 * input + 1)
     }
-    const early = this.#code(places.early) ?? (this.#features.early ? places.early + 1 : undefined)
+    const early = this.#budgetCode(places.early) ?? (this.#features.early ? places.early + 1 : undefined)
     for (const timer of up ? timers : []) add(timer, early)
     for (const [i, { operator, at }] of this.#parts.model.operators.entries())
       if (up && at.includes(node))
-        add((this.#parts.operated[node] as readonly number[])[i] as number, this.#code(places.operators + operator))
-    const [reboot, restart] = [this.#code(places.reboots), this.#code(places.restarts)]
-    if (up && crash !== undefined) items.push(0, crash, 0, deed.crash)
-    if (up && reboot !== undefined) items.push(0, reboot, 0, deed.reboot)
-    if (!up && restart !== undefined) items.push(0, restart, 0, deed.restart)
-    if (!this.#regions.spends) this.#takeAll(node, local, items)
-    this.#most.own[node] = Math.max(this.#most.own[node] as number, items.length / 4)
+        add((this.#parts.operated[node] as readonly number[])[i] as number, this.#budgetCode(places.operators + operator))
+    const [reboot, restart] = [this.#budgetCode(places.reboots), this.#budgetCode(places.restarts)]
+    if (up && crash !== undefined) items.push(0, crash, 0, lifecycle.crash)
+    if (up && reboot !== undefined) items.push(0, reboot, 0, lifecycle.reboot)
+    if (!up && restart !== undefined) items.push(0, restart, 0, lifecycle.restart)
+    if (!this.#regions.hasBudgets) this.#fillAll(node, local, items)
+    this.#maxCounts.own[node] = Math.max(this.#maxCounts.own[node] as number, items.length / 4)
     return this.#list(items.length / 4, items)
   }
 
   /** Where nothing has to be left for it, all that a node may do is done wherever its list is asked for. */
-  #takeAll(node: number, local: number, items: number[]): void {
+  #fillAll(node: number, local: number, items: number[]): void {
     const all = items.splice(0)
     for (let i = 3; i < all.length; i += 4) {
-      const what = all[i] as number
-      const entry = this.#deed(this.#parts.locals[node] as Locals, node, local, what)
+      const code = all[i] as number
+      const entry = this.#entryFor(this.#parts.locals[node] as Locals, node, local, code)
       if (entry < 0) continue
-      items.push(0, 0, entry, what)
+      items.push(0, 0, entry, code)
       this.#commuting?.sends(node, local, entry)
     }
   }
 
   /** The entry of an item of a node's list, by what it is. What turns out not to be possible leaves the list. */
-  #item(local: number, node: number, what: number): void {
+  #item(local: number, node: number, code: number): void {
     const { words } = this.#heap
     const list = words[(words[this.#regions.own[node] as number] as number) + local] as number
     const count = this.#listWord(list)
     for (let i = 0; i < count; i++) {
       const p = list + 1 + 4 * i
-      if (this.#listWord(p + 3) !== what || this.#listWord(p + 2) !== 0) continue
-      const entry = this.#deed(this.#parts.locals[node] as Locals, node, local, what)
+      if (this.#listWord(p + 3) !== code || this.#listWord(p + 2) !== 0) continue
+      const entry = this.#entryFor(this.#parts.locals[node] as Locals, node, local, code)
       if (entry >= 0) {
         this.#set(this.#regions.lists, p + 2, entry)
         this.#commuting?.sends(node, local, entry)
@@ -282,22 +282,22 @@ export class MemoryOfSteps {
     words[base - 1] = count - 1
   }
 
-  #deed(locals: Locals, node: number, local: number, what: number): number {
+  #entryFor(locals: Locals, node: number, local: number, code: number): number {
     const start = this.#parts.start[node] as number
-    switch (what) {
-      case deed.crash:
-        this.#fire('crash')
+    switch (code) {
+      case lifecycle.crash:
+        this.#countFired('crash')
         return this.#entries.write(node, local, locals.crashed(local), flag.clear, [], crashed)
-      case deed.reboot:
-        this.#fire('reboot')
+      case lifecycle.reboot:
+        this.#countFired('reboot')
         return this.#entries.step(node, local, { ...locals.take(locals.crashed(local), start), torn: -1 }, crashed)
-      case deed.restart:
-        this.#fire('restart')
+      case lifecycle.restart:
+        this.#countFired('restart')
         return this.#entries.step(node, local, { ...locals.take(local, start), torn: -1 })
     }
-    const outcome = locals.take(local, what >> 1)
+    const outcome = locals.take(local, code >> 1)
     if (outcome.idle) return -1
-    if ((what & 1) === 0) return this.#entries.step(node, local, outcome)
+    if ((code & 1) === 0) return this.#entries.step(node, local, outcome)
     const none = outcome.torn < 0 || outcome.breach !== undefined || outcome.unhandled === true
     return none ? -1 : this.#entries.write(node, local, outcome.torn, flag.clear, [], crashed)
   }
@@ -312,23 +312,23 @@ export class MemoryOfSteps {
   }
 
   /** The kind of action was met: the search proved something about it. */
-  #fire(kind: ActionKind): void {
+  #countFired(kind: ActionKind): void {
     const at = kindOf[kind]
     this.#space.fired[at] = (this.#space.fired[at] as number) + 1
   }
 
   /** How a list names a budget that the world has: 0 without end, else its place + 1. */
-  #code(place: number): number | undefined {
-    const first = this.#parts.world.at(0).left[place] as number
-    return first === 0 ? undefined : first < 0 ? 0 : place + 1
+  #budgetCode(budget: number): number | undefined {
+    const first = this.#parts.world.at(0).left[budget] as number
+    return first === 0 ? undefined : first < 0 ? 0 : budget + 1
   }
 
   // ---------------------------------------------------------------- the network and what surrounds it
 
-  #spend(s: number, place: number): number {
-    const next = this.#surroundings(this.#parts.world.spend(s, place))
-    if (next >= 0 && place === places.lossy) this.#fire('lose')
-    if (next >= 0 && place === places.duplicating) this.#fire('deliverAndKeep')
+  #spend(s: number, budget: number): number {
+    const next = this.#surroundings(this.#parts.world.spend(s, budget))
+    if (next >= 0 && budget === places.lossy) this.#countFired('lose')
+    if (next >= 0 && budget === places.duplicating) this.#countFired('deliverAndKeep')
     return next + 2
   }
 
@@ -338,8 +338,8 @@ export class MemoryOfSteps {
   }
 
   #changes(s: number): number {
-    const found = changesOf(this.#parts, this.#features, s, kind => this.#fire(kind))
-    this.#most.changes = Math.max(this.#most.changes, found.length)
+    const found = networkFaultsOf(this.#parts, this.#features, s, kind => this.#countFired(kind))
+    this.#maxCounts.changes = Math.max(this.#maxCounts.changes, found.length)
     return this.#list(
       found.length,
       found.map(one => this.#surroundings(one)),
@@ -357,7 +357,7 @@ export class MemoryOfSteps {
       locals.sender(input) - 1,
       this.#features.consumes || this.#features.lossy ? this.#inbox(node, inboxes.remove(inbox, input)) : inbox,
     ])
-    this.#most.choices[node] = Math.max(this.#most.choices[node] as number, choices.length)
+    this.#maxCounts.choices[node] = Math.max(this.#maxCounts.choices[node] as number, choices.length)
     return this.#list(choices.length, triples)
   }
 
@@ -379,16 +379,16 @@ export class MemoryOfSteps {
 
   // ---------------------------------------------------------------- monitors
 
-  #hear(m: number, heard: number): void {
-    if (this.#hears.has(m, heard)) return
-    const { next, failed } = this.#parts.monitors.hearing(m, heard - 1)
+  #monitorStep(m: number, signalsId: number): void {
+    if (this.#monitorSteps.has(m, signalsId)) return
+    const { next, failed } = this.#parts.monitors.hearing(m, signalsId - 1)
     if ((next & ~this.#field(this.#regions.monitorAt).mask) !== 0) throw new Overflow('monitors')
-    this.#hears.set(m, heard, failed.length > 0 ? -(next + 1) : next + 1)
+    this.#monitorSteps.set(m, signalsId, failed.length > 0 ? -(next + 1) : next + 1)
   }
 
   #list(count: number, items: readonly number[]): number {
     const list = this.#lists
-    this.#heap.reserve(this.#regions.lists, rounded(list + items.length + 1))
+    this.#heap.reserve(this.#regions.lists, nextPowerOfTwo(list + items.length + 1))
     this.#lists += items.length + 1
     const { words } = this.#heap
     const at = (words[this.#regions.lists] as number) + list

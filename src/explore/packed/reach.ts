@@ -1,21 +1,21 @@
 import type { Locals } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
 import type { Codec } from './codec.ts'
-import { rounded } from './entries.ts'
+import { nextPowerOfTwo } from './entries.ts'
 import type { Features } from './features.ts'
 import type { Heap } from './heap.ts'
 import { netWords } from './macros.ts'
 import type { Regions } from './regions.ts'
 
 /** Who reaches whom in each arrangement of the network, as the kernels ask for it, and which bits are messages to whom. */
-export class Reach {
+export class Connectivity {
   readonly #parts: Parts
   readonly #codec: Codec
   readonly #heap: Heap
   readonly #features: Features
   readonly #regions: Regions
   readonly #netWords: readonly number[]
-  readonly #reaching: number[] = []
+  readonly #representatives: number[] = []
   readonly #shapes = new Map<number, number>()
 
   constructor(parts: Parts, codec: Codec, heap: Heap, features: Features, regions: Regions) {
@@ -44,10 +44,10 @@ export class Reach {
     const shape = world.shapes[s] as number
     let id = this.#shapes.get(shape)
     if (id === undefined) {
-      id = this.#reaching.length
+      id = this.#representatives.length
       this.#shapes.set(shape, id)
-      this.#reaching.push(s)
-      this.#heap.reserve(this.#regions.reach, rounded((id + 1) * this.words))
+      this.#representatives.push(s)
+      this.#heap.reserve(this.#regions.reach, nextPowerOfTwo((id + 1) * this.words))
       this.#writeReach(id)
     }
     return id + 1
@@ -55,7 +55,7 @@ export class Reach {
 
   #writeReach(id: number): void {
     const n = this.#features.nodes
-    const s = this.#reaching[id] as number
+    const s = this.#representatives[id] as number
     const at = id * this.words
     if (!this.#codec.layout.net) {
       for (let link = 0; link < n * n; link++)
@@ -68,7 +68,7 @@ export class Reach {
   /** A message's bit among what can be delivered, and among what each sender can send. */
   #reachBit(id: number, bit: number, to: number): void {
     const { locals, world } = this.#parts
-    const s = this.#reaching[id] as number
+    const s = this.#representatives[id] as number
     const [n, width] = [this.#features.nodes, this.#netWords.length]
     const x = this.#netWords.indexOf(bit >>> 5)
     const input = (this.#codec.messages[bit] as { input: number }).input
@@ -89,8 +89,8 @@ export class Reach {
     this.#set(this.#regions.senders, bit, (this.#parts.locals[to] as Locals).sender(input) - 1)
     const x = this.#netWords.indexOf(bit >>> 5)
     const { words } = this.#heap
-    const at = (words[this.#regions.upMask] as number) + to * this.#netWords.length + x
+    const at = (words[this.#regions.inboxMask] as number) + to * this.#netWords.length + x
     words[at] = (words[at] as number) | (1 << (bit & 31))
-    for (let id = 0; id < this.#reaching.length; id++) this.#reachBit(id, bit, to)
+    for (let id = 0; id < this.#representatives.length; id++) this.#reachBit(id, bit, to)
   }
 }

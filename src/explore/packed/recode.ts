@@ -65,9 +65,9 @@ fn recode(count) {
 
 function fieldTerms(old: Codec, to: Codec, word: number): string[] {
   return to.layout.fields.flatMap((field, i) => {
-    const was = old.layout.fields[i] as PackedField
-    if (field.word !== word || field.bits === 0 || was.bits === 0) return []
-    return [`(((w${was.word} >>> ${was.shift}) & ${was.mask}) << ${field.shift})`]
+    const oldField = old.layout.fields[i] as PackedField
+    if (field.word !== word || field.bits === 0 || oldField.bits === 0) return []
+    return [`(((w${oldField.word} >>> ${oldField.shift}) & ${oldField.mask}) << ${field.shift})`]
   })
 }
 

@@ -17,9 +17,9 @@ export interface Regions {
   readonly spend: number
   /** How many budgets there are, and which of them never end. */
   readonly budgets: number
-  readonly endless: readonly boolean[]
+  readonly unlimited: readonly boolean[]
   /** Whether there is any budget that ends. */
-  readonly spends: boolean
+  readonly hasBudgets: boolean
   /** By surroundings, the id of who reaches whom + 1. */
   readonly shapes: number
   /** By that id: with bits, masks of what can be delivered and, by sender, sent; without, by sender and node, 1 or 0. */
@@ -33,7 +33,7 @@ export interface Regions {
   /** By node, how many bits inputs have in the table; -1: hashed. */
   readonly denseBits: readonly number[]
   /** With bits, by node and local state: the messages that change nothing there. */
-  readonly pointless: readonly number[]
+  readonly noOp: readonly number[]
   /** By node, the list of what it does by itself, by local state. */
   readonly own: readonly number[]
   /** By node, 1 where a local state is up. */
@@ -41,7 +41,7 @@ export interface Regions {
   /** By worker, of its present state, where each node's row of `memo` begins (with bits), then of `own`; by bit, whom it is to; by node, its bits. */
   readonly rows: readonly number[]
   readonly destinations: number
-  readonly upMask: number
+  readonly inboxMask: number
   /** With sleep sets: by bit, who sends it; by node and local state, the bits that some step from there sends. */
   readonly senders: number
   readonly sends: readonly number[]
@@ -49,12 +49,12 @@ export interface Regions {
   readonly choices: readonly number[]
   readonly added: readonly number[]
   /** The monitors after they heard something, + 1, hashed; negative where an assertion failed. */
-  readonly hears: number
+  readonly monitorSteps: number
 }
 
 export function regionsOf(parts: Parts, heap: Heap, denseBits: readonly number[], workers: number): Regions {
-  const each = (name: string) => parts.locals.map((_, i) => heap.region(`${name} ${i}`))
-  const by = (name: string) => {
+  const perNode = (name: string) => parts.locals.map((_, i) => heap.region(`${name} ${i}`))
+  const perWorker = (name: string) => {
     const all = [...Array(workers).keys()].map(i => heap.region(`${name} of worker ${i}`))
     // A kernel counts on from the first one's.
     if (all.some((slot, i) => slot !== (all[0] as number) + i)) throw new Error(`${name}: slots apart`)
@@ -64,23 +64,23 @@ export function regionsOf(parts: Parts, heap: Heap, denseBits: readonly number[]
   const { left } = parts.world.at(0)
   return {
     ...{ surroundingsAt: parts.surroundingsAt, monitorAt: parts.monitorAt, inboxAt: parts.inboxAt },
-    ...{ recent: by('recent'), missing: by('missing'), noted: by('noted') },
+    ...{ recent: perWorker('recent'), missing: perWorker('missing'), noted: perWorker('noted') },
     ...{ entries: one('entries'), lists: one('lists'), spend: one('spend'), shapes: one('shapes') },
     paused: one('paused'),
-    ...{ reach: one('reach'), changes: one('changes'), rows: by('rows'), destinations: one('destinations') },
-    ...{ upMask: one('masks of nodes'), hears: one('hears'), senders: one('senders') },
+    ...{ reach: one('reach'), changes: one('changes'), rows: perWorker('rows'), destinations: one('destinations') },
+    ...{ inboxMask: one('masks of nodes'), monitorSteps: one('hears'), senders: one('senders') },
     ...{
-      memo: each('memo'),
-      pointless: each('pointless'),
-      own: each('own'),
-      up: each('up'),
-      sends: each('sends'),
-      choices: each('choices'),
-      added: each('added'),
+      memo: perNode('memo'),
+      noOp: perNode('pointless'),
+      own: perNode('own'),
+      up: perNode('up'),
+      sends: perNode('sends'),
+      choices: perNode('choices'),
+      added: perNode('added'),
     },
     budgets: left.length,
-    endless: left.map(amount => amount < 0),
-    spends: left.some(amount => amount > 0) || left[places.early] === 0,
+    unlimited: left.map(amount => amount < 0),
+    hasBudgets: left.some(amount => amount > 0) || left[places.early] === 0,
     denseBits,
   }
 }

@@ -5,8 +5,8 @@ import type { Codec } from './codec.ts'
 import { expandText } from './expand-text.ts'
 import { featuresOf } from './features.ts'
 import { type Heap, listAt, privateSlots } from './heap.ts'
-import { findText, mostNotes, noteWords, range, recentStates, recentWords, recordWords } from './macros.ts'
-import { MemoryOfSteps } from './memory-of-steps.ts'
+import { findText, maxNotes, noteWords, range, recentStates, recentWords, recordWords } from './macros.ts'
+import { StepCache } from './memory-of-steps.ts'
 import { type Regions, regionsOf } from './regions.ts'
 import { denseBits } from './suited.ts'
 import type { Team } from './team.ts'
@@ -49,23 +49,23 @@ export class Rounds {
   readonly #codec: Codec
   readonly #heap: Heap
   readonly #regions: Regions
-  readonly #steps: MemoryOfSteps
+  readonly #steps: StepCache
   readonly #buffers: Buffers
-  readonly #told: Told
+  readonly #listener: Told
   /** By worker, the states of its part of the round, and the one that it goes on with. */
-  #parts: { readonly from: number; readonly to: number; next: number }[] = []
+  #ranges: { readonly from: number; readonly to: number; next: number }[] = []
 
-  constructor(team: Team, space: Space, codec: Codec, heap: Heap, buffers: Buffers, told: Told) {
+  constructor(team: Team, space: Space, codec: Codec, heap: Heap, buffers: Buffers, listener: Told) {
     const features = featuresOf(space.model)
     this.#team = team
     this.#space = space
     this.#codec = codec
     this.#heap = heap
     this.#regions = regionsOf(space.parts, heap, denseBits(space.parts, codec.layout), team.size)
-    this.#steps = new MemoryOfSteps(space, codec, heap, features, this.#regions)
+    this.#steps = new StepCache(space, codec, heap, features, this.#regions)
     this.#buffers = buffers
-    this.#told = told
-    buffers.make(heap, codec.layout, team.size, this.#steps.most)
+    this.#listener = listener
+    buffers.make(heap, codec.layout, team.size, this.#steps.maxSuccessors)
     this.text = [findText, expandText(codec.layout, features, this.#regions)].join('\n')
   }
 
@@ -79,27 +79,27 @@ export class Rounds {
       this.rewind(false)
     }
     const { ends, stored, generated } = this.result()
-    return { ends, stored, generated: generated + this.tell(this.noted(), 0), missed }
+    return { ends, stored, generated: generated + this.report(this.noted(), 0), missed }
   }
 
   begin(from: number, to: number): void {
     const { size } = this.#team
     const share = Math.ceil((to - from) / size)
     const at = (i: number) => Math.min(to, from + i * share)
-    this.#parts = range(size).map(i => ({ from: at(i), to: at(i + 1), next: at(i) }))
-    for (let i = 0; i < size; i++) this.#empty(i)
+    this.#ranges = range(size).map(i => ({ from: at(i), to: at(i + 1), next: at(i) }))
+    for (let i = 0; i < size; i++) this.#reset(i)
   }
 
   /** Goes on to the end of the round; the first notes of what was missing. */
   expand(): Int32Array {
     for (let full = false; ; full = true) {
-      const work = this.#parts.reduce((sum, one) => sum + one.to - one.next, 0)
+      const work = this.#ranges.reduce((sum, one) => sum + one.to - one.next, 0)
       if (work === 0) return this.#steps.localize(this.#notes('missing'))
-      if (full || this.#steps.most > this.#buffers.most)
-        this.#buffers.enlarge(this.#heap, this.#codec.layout, this.#team.size, this.#steps.most)
-      const left = this.#parts.map(one => [one.next, one.to])
+      if (full || this.#steps.maxSuccessors > this.#buffers.maxSuccessors)
+        this.#buffers.enlarge(this.#heap, this.#codec.layout, this.#team.size, this.#steps.maxSuccessors)
+      const left = this.#ranges.map(one => [one.next, one.to])
       const reached = this.#team.run('expand', left, work)
-      for (const [i, part] of this.#parts.entries()) part.next = reached[i] as number
+      for (const [i, part] of this.#ranges.entries()) part.next = reached[i] as number
     }
   }
 
@@ -110,16 +110,16 @@ export class Rounds {
 
   /** Takes back all from the first state on that something was missing for; `earlier`: that was before this team's states. */
   rewind(earlier: boolean): void {
-    let behind = earlier
-    for (const [i, part] of this.#parts.entries())
-      if (behind) {
-        this.#empty(i)
+    let afterMiss = earlier
+    for (const [i, part] of this.#ranges.entries())
+      if (afterMiss) {
+        this.#reset(i)
         part.next = part.from
       } else if (this.#heap.words[privateSlots(i).missing] !== 0) {
-        part.next = this.#fromFirstMissing(i)
-        behind = true
+        part.next = this.#rewindToFirstMiss(i)
+        afterMiss = true
       }
-    this.#forget()
+    this.#clearRecent()
   }
 
   /** Without the steps that have no successor: `tell` counts those. */
@@ -142,16 +142,16 @@ export class Rounds {
   }
 
   /** Passes on what was noted of a log that begins with the state `first`; how many steps had no successor. */
-  tell(notes: Int32Array, first: number): number {
+  report(notes: Int32Array, first: number): number {
     let stopped = 0
     for (let n = 0; n < notes.length; n += noteWords) {
       const [parent = 0, kind, a = 0, b = 0] = notes.subarray(n, n + noteWords)
       if (kind === 1) {
         stopped++
-        this.#told.stopped(first + parent, this.#steps.stop(a))
+        this.#listener.stopped(first + parent, this.#steps.stop(a))
       } else
         for (const one of this.#space.parts.monitors.hearing(a, b - 1).failed)
-          this.#told.failed(first + parent, one.property, one.text)
+          this.#listener.failed(first + parent, one.property, one.text)
     }
     return stopped
   }
@@ -161,7 +161,7 @@ export class Rounds {
     const { words } = this.#heap
     const counts = range(this.#team.size).map(i => (words[privateSlots(i)[kind]] as number) * noteWords)
     const all = counts.reduce((sum, one) => sum + one, 0)
-    const notes = new Int32Array(Math.min(all, mostNotes * noteWords))
+    const notes = new Int32Array(Math.min(all, maxNotes * noteWords))
     for (let i = 0, to = 0; to < notes.length; i++) {
       const at = words[this.#regions[kind][i] as number] as number
       const taken = Math.min(counts[i] as number, notes.length - to)
@@ -171,7 +171,7 @@ export class Rounds {
     return notes
   }
 
-  #empty(worker: number): void {
+  #reset(worker: number): void {
     const { words } = this.#heap
     const own = privateSlots(worker)
     words[own.filled] = words[own.buffer] as number
@@ -182,19 +182,19 @@ export class Rounds {
   }
 
   /** Puts a worker back to the first state that something was missing for, and says which that is. */
-  #fromFirstMissing(worker: number): number {
+  #rewindToFirstMiss(worker: number): number {
     const own = privateSlots(worker)
     const { words } = this.#heap
     words[own.missing] = 0
     words[own.filled] = words[own.first + 1] as number
     words[own.skipped] = words[own.first + 2] as number
     words[own.noted] = words[own.first + 3] as number
-    for (let owner = 0; owner < this.#team.size; owner++) this.#takeBack(worker, owner)
+    for (let owner = 0; owner < this.#team.size; owner++) this.#truncateList(worker, owner)
     return words[own.first] as number
   }
 
   /** Successors that a worker's buffer ends before are in no list of its. */
-  #takeBack(worker: number, owner: number): void {
+  #truncateList(worker: number, owner: number): void {
     const { words } = this.#heap
     const own = privateSlots(worker)
     const filled = words[own.filled] as number
@@ -205,7 +205,7 @@ export class Rounds {
   }
 
   /** What was put into the buffers was not stored: nothing was seen lately. */
-  #forget(): void {
+  #clearRecent(): void {
     const { words } = this.#heap
     for (const region of this.#regions.recent) {
       const at = words[region] as number

@@ -35,7 +35,7 @@ export class SleepText {
     if (!this.on) return ''
     const { deliveries, losses, own, words } = this.#plan
     const { nodes } = this.#features
-    const place = placeText('zp', 'parent', words)
+    const address = sleepAddressText('zp', 'parent', words)
     const loads = this.#net.map((k, x) => {
       const lost = losses[x] === undefined ? '' : `let zl${k} = H[zp + ${losses[x]}];`
       return `let zd${k} = H[zp + ${deliveries[x]}] & ${this.#layout.net?.[k]}; ${lost}`
@@ -44,24 +44,24 @@ export class SleepText {
       const all = range(nodes).map(i => `H[H[${this.#regions.sends[i]}] + l${i} * ${this.#net.length} + ${x}]`)
       return this.#removes ? `let ps${k} = ${all.join(' | ')};` : ''
     })
-    return `${place} ${loads.join(' ')} let zo = H[zp + ${own.place}] >>> ${own.shift} & ${2 ** nodes - 1}; ${sent.join(' ')}`
+    return `${address} ${loads.join(' ')} let zo = H[zp + ${own.word}] >>> ${own.shift} & ${2 ** nodes - 1}; ${sent.join(' ')}`
   }
 
   /** Counts what sleeps among the messages `b` of a word, and leaves in `b` those that something is to be tried with. */
-  skip(k: number, again: ((into: string, then: string) => string) | undefined): string {
+  skip(k: number, duplicate: ((into: string, then: string) => string) | undefined): string {
     if (!this.on) return ''
-    const { pointless } = this.#regions
+    const { noOp } = this.#regions
     const x = this.#net.indexOf(k)
-    const idle = range(this.#features.nodes).map(i => `H[H[${pointless[i]}] + l${i} * ${this.#net.length} + ${x}]`)
-    const kept = again
-      ? `still = still & ~(${idle.join(' | ')}); if (still != 0) { ${again('sd', 'skipped = skipped + ones(still);')} }`
+    const idle = range(this.#features.nodes).map(i => `H[H[${noOp[i]}] + l${i} * ${this.#net.length} + ${x}]`)
+    const kept = duplicate
+      ? `still = still & ~(${idle.join(' | ')}); if (still != 0) { ${duplicate('sd', 'skipped = skipped + ones(still);')} }`
       : ''
-    const over = this.#features.losesAll
+    const rest = this.#features.losesAll
       ? `skipped = skipped + ones(zl${k} & b); b = b & ~(zd${k} & zl${k});`
       : this.#features.lossy
         ? ''
         : `b = b & ~zd${k};`
-    return `let still = zd${k} & b; skipped = skipped + ones(still); ${kept} ${over}`
+    return `let still = zd${k} & b; skipped = skipped + ones(still); ${kept} ${rest}`
   }
 
   /** Before a message is taken away: in `cd${k}` and `co` what does not send it. `k` is the word of `bit`. */
@@ -92,7 +92,7 @@ export class SleepText {
     const n = this.#net.length
     const { commuting } = rowOf(this.#layout, this.#features)
     const kept = (x: number) =>
-      `(~H[H[${this.#regions.upMask}] + to * ${n} + ${x}] | H[row + ${commuting} + t * ${n} + ${x}])`
+      `(~H[H[${this.#regions.inboxMask}] + to * ${n} + ${x}] | H[row + ${commuting} + t * ${n} + ${x}])`
     return this.#set(
       (one, x) => `cd${one} & ${kept(x)}${this.#unsent(x)}`,
       (one, x) => `zl${one}${this.#unsent(x)}${one === k ? ' & ~bit' : ''}`,
@@ -102,20 +102,20 @@ export class SleepText {
 
   lost(k: number): string[] {
     if (!this.on) return []
-    const but = (one: number) => (one === k ? ' & ~bit' : '')
+    const except = (one: number) => (one === k ? ' & ~bit' : '')
     return this.#set(
-      one => `cd${one}${but(one)}`,
-      one => `zl${one}${but(one)}`,
+      one => `cd${one}${except(one)}`,
+      one => `zl${one}${except(one)}`,
       'co',
     )
   }
 
   /** Of a deed of a node by itself. */
-  done(node: string): string[] {
+  spontaneous(node: string): string[] {
     if (!this.on) return []
     const n = this.#net.length
     return this.#set(
-      (one, x) => `zd${one} & ~H[H[${this.#regions.upMask}] + ${node} * ${n} + ${x}]${this.#unsent(x)}`,
+      (one, x) => `zd${one} & ~H[H[${this.#regions.inboxMask}] + ${node} * ${n} + ${x}]${this.#unsent(x)}`,
       (one, x) => `zl${one}${this.#unsent(x)}`,
       `zo & ~(1 << ${node})`,
     )
@@ -134,16 +134,16 @@ export class SleepText {
     const set = this.#net.map((one, x) => delivery(one, x))
     if (losses.length > 0) set.push(...this.#net.map((one, x) => loss(one, x)))
     const nodes = at.shift === 0 ? `(${own})` : `(${own}) << ${at.shift}`
-    return range(words).map(place =>
-      place !== at.place ? `${set[place]}` : set[place] ? `(${set[place]}) | ${nodes}` : nodes,
+    return range(words).map(word =>
+      word !== at.word ? `${set[word]}` : set[word] ? `(${set[word]}) | ${nodes}` : nodes,
     )
   }
 }
 
 /** In a local of this name, where the set of a state is. */
-export function placeText(name: string, index: string, words: number): string {
+export function sleepAddressText(name: string, index: string, words: number): string {
   return `
-    let ${name} = ${index} - H[${slot.asleepFrom}];
-    ${name} = ${name} - H[${slot.asleepRoom}] * (${name} >= H[${slot.asleepRoom}]);
-    ${name} = H[${slot.asleepAt}] + ${name} * ${words};`
+    let ${name} = ${index} - H[${slot.sleepFrom}];
+    ${name} = ${name} - H[${slot.sleepCapacity}] * (${name} >= H[${slot.sleepCapacity}]);
+    ${name} = H[${slot.sleepBase}] + ${name} * ${words};`
 }

@@ -7,8 +7,8 @@ import { plainBacking } from './backing.ts'
 import { type EngineOptions, PackedEngine } from './engine.ts'
 import { Heap, slot } from './heap.ts'
 import { layoutOf } from './layout.ts'
-import { Asleep } from './sleep.ts'
-import { inTurn } from './testing/in-turn.ts'
+import { SleepSets } from './sleep.ts'
+import { sequentialTeam } from './testing/in-turn.ts'
 
 const options: EngineOptions = { expand: 'webassembly', expected: 0, warm: 0 }
 
@@ -69,7 +69,7 @@ describe('sleep sets', () => {
       fc.property(world, fc.integer({ min: 2, max: 4 }), (one, size) => {
         const found = searched(textOf(one))
         expect(searched(textOf(one), { expand: 'javascript' })).toEqual(found)
-        expect(searched(textOf(one), { team: inTurn(size) })).toEqual(found)
+        expect(searched(textOf(one), { team: sequentialTeam(size) })).toEqual(found)
       }),
       { numRuns: usually(3) },
     )
@@ -77,7 +77,7 @@ describe('sleep sets', () => {
 
   test('keep to their room when there are more states than it is for', () => {
     const heap = new Heap(plainBacking())
-    const sets = new Asleep(heap, { ...layoutOf([2], undefined), asleep: 2 })
+    const sets = new SleepSets(heap, { ...layoutOf([2], undefined), asleep: 2 })
     sets.open(0, 10)
     const behind = heap.region('behind')
     heap.reserve(behind, 4096, 7)
@@ -86,7 +86,7 @@ describe('sleep sets', () => {
     const { words } = heap
     const at = words[behind] as number
     expect([...new Set(words.subarray(at, at + 4096))]).toEqual([7])
-    expect(words[slot.asleepRoom]).toBe(10)
+    expect(words[slot.sleepCapacity]).toBe(10)
   })
 
   test.runIf(thorough)('outgrow the room they had at first', () => {

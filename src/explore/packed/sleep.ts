@@ -18,7 +18,7 @@ export interface SleepPlan {
   readonly deliveries: readonly number[]
   readonly losses: readonly number[]
   /** Where a bit by node says that all it does by itself sleeps. */
-  readonly own: { readonly place: number; readonly shift: number }
+  readonly own: { readonly word: number; readonly shift: number }
 }
 
 /**
@@ -30,16 +30,16 @@ export function sleepPlan(layout: Layout, features: Features): SleepPlan {
   const net = netWords(layout)
   const n = net.length
   if (n === 0 || nodes > 31 || monitors || bounded || splits || pauses || crashes || early)
-    return { words: 0, deliveries: [], losses: [], own: { place: 0, shift: 0 } }
+    return { words: 0, deliveries: [], losses: [], own: { word: 0, shift: 0 } }
   const losses = features.losesAll ? range(n).map(x => n + x) : []
   // The low bits of a word of the state are its fields: there is room for the nodes.
-  const place = net.findIndex(k => (~(layout.net?.[k] as number) & (2 ** nodes - 1)) === 2 ** nodes - 1)
+  const word = net.findIndex(k => (~(layout.net?.[k] as number) & (2 ** nodes - 1)) === 2 ** nodes - 1)
   const words = n + losses.length
   return {
-    words: place < 0 ? words + 1 : words,
+    words: word < 0 ? words + 1 : words,
     deliveries: range(n),
     losses,
-    own: { place: place < 0 ? words : place, shift: 0 },
+    own: { word: word < 0 ? words : word, shift: 0 },
   }
 }
 
@@ -64,7 +64,7 @@ export function rowOf(
 }
 
 /** The sets of the states that were found and are not expanded yet: a ring, in the order of the log. */
-export class Asleep {
+export class SleepSets {
   readonly #heap: Heap
   readonly #words: number
   readonly #region: number
@@ -76,45 +76,45 @@ export class Asleep {
   }
 
   /** Empty sets for the states that there are from this one on, and room for so many: who stores one writes its set. */
-  open(from: number, room: number): void {
-    this.#heap.reserve(this.#region, (room + 1) * this.#words)
+  open(from: number, capacity: number): void {
+    this.#heap.reserve(this.#region, (capacity + 1) * this.#words)
     const { words } = this.#heap
     const at = words[this.#region] as number
-    const states = Math.min(room + 1, Math.max(0, (words[slot.count] as number) - from))
+    const states = Math.min(capacity + 1, Math.max(0, (words[slot.count] as number) - from))
     words.fill(0, at, at + states * this.#words)
-    words[slot.asleepAt] = at
-    words[slot.asleepFrom] = from
-    words[slot.asleepRoom] = room
+    words[slot.sleepBase] = at
+    words[slot.sleepFrom] = from
+    words[slot.sleepCapacity] = capacity
   }
 
   /** The states before `from` are expanded; there is room for those up to `to`. */
-  roomFor(from: number, to: number): void {
+  ensureCapacity(from: number, to: number): void {
     const { words } = this.#heap
-    const room = words[slot.asleepRoom] as number
-    if (to - from > room) {
+    const capacity = words[slot.sleepCapacity] as number
+    if (to - from > capacity) {
       this.#widen(from, Math.ceil((to - from) * 1.5))
       return
     }
-    while (from - (words[slot.asleepFrom] as number) >= room)
-      words[slot.asleepFrom] = (words[slot.asleepFrom] as number) + room
+    while (from - (words[slot.sleepFrom] as number) >= capacity)
+      words[slot.sleepFrom] = (words[slot.sleepFrom] as number) + capacity
   }
 
-  #widen(from: number, room: number): void {
+  #widen(from: number, capacity: number): void {
     const { words } = this.#heap
     const count = words[slot.count] as number
-    const held = new Int32Array(Math.max(0, count - from) * this.#words)
+    const saved = new Int32Array(Math.max(0, count - from) * this.#words)
     for (let i = from; i < count; i++) {
       const at = this.#at(i)
-      held.set(words.subarray(at, at + this.#words), (i - from) * this.#words)
+      saved.set(words.subarray(at, at + this.#words), (i - from) * this.#words)
     }
-    this.open(from, room)
-    this.#heap.words.set(held, this.#heap.words[slot.asleepAt] as number)
+    this.open(from, capacity)
+    this.#heap.words.set(saved, this.#heap.words[slot.sleepBase] as number)
   }
 
   #at(index: number): number {
     const { words } = this.#heap
-    const room = words[slot.asleepRoom] as number
-    const place = (index - (words[slot.asleepFrom] as number)) % room
-    return (words[slot.asleepAt] as number) + place * this.#words
+    const capacity = words[slot.sleepCapacity] as number
+    const position = (index - (words[slot.sleepFrom] as number)) % capacity
+    return (words[slot.sleepBase] as number) + position * this.#words
   }
 }

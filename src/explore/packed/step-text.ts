@@ -43,7 +43,7 @@ export class StepText {
     if (this.#layout.net)
       return k => {
         const x = this.#netWords.indexOf(k)
-        const up = crashes ? `(up${k} | H[H[${this.#regions.upMask}] + ${i} * ${n} + ${x}])` : '-1'
+        const up = crashes ? `(up${k} | H[H[${this.#regions.inboxMask}] + ${i} * ${n} + ${x}])` : '-1'
         return splits ? `(${up} & H[reach + shape * ${n * (nodes + 1)} + (${i} + 1) * ${n} + ${x}])` : up
       }
     return to => {
@@ -70,12 +70,12 @@ export class StepText {
   }
 
   /** Code that runs `then` with a budget spent, in a local of this name; `undefined` where the world never has any. */
-  spend(place: number, has: boolean): ((into: string, then: string) => string) | undefined {
+  spend(budget: number, has: boolean): ((into: string, then: string) => string) | undefined {
     if (!has) return undefined
-    if (this.#regions.endless[place]) return (into, then) => `let ${into} = s; ${then}`
+    if (this.#regions.unlimited[budget]) return (into, then) => `let ${into} = s; ${then}`
     return (into, then) => `
-      let ${into} = H[spend + s * ${this.#regions.budgets} + ${place}];
-      if (${into} == 0) { missing(${missing.spend}, s, ${place}, 0); ${into} = 1; }
+      let ${into} = H[spend + s * ${this.#regions.budgets} + ${budget}];
+      if (${into} == 0) { missing(${missing.spend}, s, ${budget}, 0); ${into} = 1; }
       ${into} = ${into} - 2;
       if (${into} >= 0) { ${then} }`
   }
@@ -87,7 +87,7 @@ export class StepText {
       const n = this.#netWords.length
       const words = effect.words.map((text, k) => {
         const x = this.#netWords.indexOf(k)
-        return x < 0 ? text : `(${text} & ~H[H[${this.#regions.upMask}] + ${node} * ${n} + ${x}])`
+        return x < 0 ? text : `(${text} & ~H[H[${this.#regions.inboxMask}] + ${node} * ${n} + ${x}])`
       })
       return { ...effect, words }
     }
@@ -116,15 +116,15 @@ export class StepText {
       })
     else if (links)
       for (const to of range(nodes)) {
-        const now = inboxes?.[to] ?? `i${to}`
+        const inbox = inboxes?.[to] ?? `i${to}`
         const { word, shift, bits } = this.#layout.fields[this.#regions.inboxAt + to] as PackedField
-        const may = accepts(to)
+        const condition = accepts(to)
         before.push(`
           let x${to} = 0; let parcel${to} = H[${entry} + ${tail + to}];
-          if (parcel${to} != 0${may === undefined ? '' : ` && ${may}`}) {
-            let n${to} = find(${this.#regions.added[to]}, ${now}, parcel${to});
-            if (n${to} == 0) { missing(${missing.added}, ${to}, ${now}, parcel${to}); n${to} = 1; }
-            x${to} = (n${to} - 1) ^ ${now};
+          if (parcel${to} != 0${condition === undefined ? '' : ` && ${condition}`}) {
+            let n${to} = find(${this.#regions.added[to]}, ${inbox}, parcel${to});
+            if (n${to} == 0) { missing(${missing.added}, ${to}, ${inbox}, parcel${to}); n${to} = 1; }
+            x${to} = (n${to} - 1) ^ ${inbox};
           }`)
         if (bits > 0) after = after.map((text, k) => (k === word ? `(${text} ^ (x${to} << ${shift}))` : text))
       }
@@ -132,8 +132,8 @@ export class StepText {
       before.push(`
         let mx = 0; let heard = H[${entry} + 1];
         if (heard != 0) {
-          let mn = find(${this.#regions.hears}, m, heard);
-          if (mn == 0) { missing(${missing.hears}, m, heard, 0); mn = 1; }
+          let mn = find(${this.#regions.monitorSteps}, m, heard);
+          if (mn == 0) { missing(${missing.monitorSteps}, m, heard, 0); mn = 1; }
           if (mn < 0) { mn = -mn; note(parent, 2, m, heard); }
           mx = (mn - 1) ^ m;
         }`)

@@ -5,19 +5,19 @@ import { type Layout, layoutOf } from './layout.ts'
 import { rowOf, sleepPlan } from './sleep.ts'
 
 /** More cells than this the tables of steps shall not have in all. */
-const mostCells = 2 ** 23
+const maxCells = 2 ** 23
 /** Bits of a table of steps of one node. */
-const mostBits = 20
+const maxDenseBits = 20
 /** The reference is short-lived, and generous. */
-const generous = 1024
+const referenceCapacity = 1024
 
 /**
  * The layout for what was seen so far. With `bits` messages are bits where each can be under way once and there are few;
  * else an id stands for all that is under way to a node.
  */
-export function suited(parts: Parts, bits: boolean): Layout {
+export function chooseLayout(parts: Parts, bits: boolean): Layout {
   const { locals, model, inboxAt, inboxes } = parts
-  const sizes = sizesOf(parts, bits ? 0 : generous)
+  const sizes = sizesOf(parts, bits ? 0 : referenceCapacity)
   if (!bits || model.world.transport !== 'soup') return layoutOf(sizes, undefined)
   const layout = layoutOf(
     sizes.map((size, i) => (i >= inboxAt && i < inboxAt + inboxes.length ? 1 : size)),
@@ -27,14 +27,14 @@ export function suited(parts: Parts, bits: boolean): Layout {
   const asleep = { ...layout, asleep: sleepPlan(layout, features).words }
   const fits = (one: Layout) => {
     const row = rowOf(one, features).words
-    return locals.reduce((sum, _, i) => sum + 2 ** (one.fields[i]?.bits ?? 0) * row, 0) <= mostCells
+    return locals.reduce((sum, _, i) => sum + 2 ** (one.fields[i]?.bits ?? 0) * row, 0) <= maxCells
   }
   return fits(asleep) ? asleep : fits(layout) ? layout : layoutOf(sizes, undefined)
 }
 
 /** Whether messages are bits in a layout, and will not be in the next: that needs room for the inboxes of all states. */
-export function losesBits(parts: Parts, layout: Layout, bits: boolean): boolean {
-  return layout.net !== undefined && suited(parts, bits).net === undefined
+export function dropsMessageBits(parts: Parts, layout: Layout, bits: boolean): boolean {
+  return layout.net !== undefined && chooseLayout(parts, bits).net === undefined
 }
 
 /**
@@ -45,25 +45,25 @@ export function denseBits({ locals }: Parts, layout: Layout): number[] {
   if (layout.net) return locals.map(() => 0)
   return locals.map((one, i) => {
     const bits = 32 - Math.clz32(one.inputs.size * 2)
-    return (layout.fields[i]?.bits ?? 0) + bits <= mostBits ? bits : -1
+    return (layout.fields[i]?.bits ?? 0) + bits <= maxDenseBits ? bits : -1
   })
 }
 
 /** How many values of each part there are to be room for. */
-function sizesOf({ locals, inboxes, monitors, world, model }: Parts, least: number): number[] {
-  const room = (one: { size: number }) => Math.max(one.size, least)
+function sizesOf({ locals, inboxes, monitors, world, model }: Parts, minimum: number): number[] {
+  const capacity = (one: { size: number }) => Math.max(one.size, minimum)
   // What one node was seen in, those like it will be; and of phases that none was seen in, as many as of the others.
-  const alike = new Map<string, number>()
+  const byStack = new Map<string, number>()
   for (const { node } of locals) {
-    if (alike.has(node.stack.name)) continue
+    if (byStack.has(node.stack.name)) continue
     const same = locals.filter(one => one.node.stack.name === node.stack.name)
-    alike.set(node.stack.name, Math.max(...same.map(one => one.states.size)) * unseenPhases(same))
+    byStack.set(node.stack.name, Math.max(...same.map(one => one.states.size)) * unseenPhases(same))
   }
   return [
-    ...locals.map(one => Math.max(alike.get(one.node.stack.name) as number, least)),
-    ...inboxes.map(room),
-    model.monitors.length > 0 ? room(monitors) : 1,
-    world.size > 1 ? room(world) : 1,
+    ...locals.map(one => Math.max(byStack.get(one.node.stack.name) as number, minimum)),
+    ...inboxes.map(capacity),
+    model.monitors.length > 0 ? capacity(monitors) : 1,
+    world.size > 1 ? capacity(world) : 1,
   ]
 }
 

@@ -1,24 +1,24 @@
 import { firstPrivate, privateOffset, privateSlots, privateStride, slot } from './heap.ts'
 import type { Layout } from './layout.ts'
 import { hashText, logWords, meText, ownerText, range, recordWords } from './macros.ts'
-import { placeText } from './sleep-text.ts'
+import { sleepAddressText } from './sleep-text.ts'
 
 /** Up to so many words the table holds the states themselves; beyond, their index in the log and a tag of the hash. */
 const inlineWords = 2
 /** So many buckets are touched before the first of them is searched. */
-const touched = 512
+const prefetchCount = 512
 /** Half a line of the cache or so: these places are looked at together, without a branch for each. */
-const bucketPlaces = { inline: 4, indexed: 8 } as const
+const bucketCells = { inline: 4, indexed: 8 } as const
 /** So many words one look takes in. The first words of the states of a bucket lie together, then the second ones. */
-const together = 4
+const simdWords = 4
 
 export function isInline(layout: Layout): boolean {
   return layout.words <= inlineWords
 }
 /** How many words one bucket of the table takes, and how many states it holds. */
-export function bucketOf(layout: Layout): { words: number; places: number } {
-  const places = isInline(layout) ? bucketPlaces.inline : bucketPlaces.indexed
-  return { words: isInline(layout) ? places * layout.words : places, places }
+export function bucketOf(layout: Layout): { words: number; cells: number } {
+  const cells = isInline(layout) ? bucketCells.inline : bucketCells.indexed
+  return { words: isInline(layout) ? cells * layout.words : cells, cells }
 }
 
 /**
@@ -50,7 +50,7 @@ fn hash(at) {
 class TableText {
   readonly #layout: Layout
   readonly #inline: boolean
-  readonly #bucket: { words: number; places: number }
+  readonly #bucket: { words: number; cells: number }
   readonly #log: number
   readonly #owners: number
 
@@ -71,9 +71,9 @@ fn insert(from, to) {
   ${this.#head()}
   let sum = 0; let i = from;
   let count = H[${slot.count}]; let end = L + count * ${this.#log};
-  ${this.#asleepAt()}
+  ${this.#sleepCursor()}
   while (i < to) {
-    let stop = i + ${touched * record}; if (stop > to) { stop = to; }
+    let stop = i + ${prefetchCount * record}; if (stop > to) { stop = to; }
     let j = i;
     while (j < stop) { sum = sum ^ H[T + ((H[j + ${w}] >>> 4) * factor >>> shift) * ${this.#bucket.words}]; j = j + ${record}; }
     while (i < stop) {
@@ -82,9 +82,9 @@ fn insert(from, to) {
     let known = ${this.#found()};
     ${this.#overflow('known == 0 && ', `known = ${this.#found()};`)}
     if (known == 0) {
-      ${this.#hold('count + 1')}
+      ${this.#store('count + 1')}
       ${copy.join(' ')} H[end + ${w}] = H[i + ${w + 1}] + 1;
-      ${this.#keepAsleep()}
+      ${this.#copySleepSet()}
       end = end + ${this.#log}; count = count + 1;
     }
     i = i + ${record};
@@ -111,7 +111,7 @@ fn insert() {
   let other = ${firstPrivate} + from * ${privateStride};
   let mine = H[other + ${own.lists}] + worker * H[${slot.listed}]; let end = H[other + ${own.ends} + worker]; let added = 0;
   while (mine < end) {
-    let stop = mine + ${touched}; if (stop > end) { stop = end; }
+    let stop = mine + ${prefetchCount}; if (stop > end) { stop = end; }
     let j = mine;
     while (j < stop) { sum = sum ^ H[T + ((H[H[j] + ${w}] >>> 4) * factor >>> shift) * ${this.#bucket.words}]; j = j + 1; }
     while (mine < stop) {
@@ -122,7 +122,7 @@ fn insert() {
       ${this.#overflow('known == 0 && ', `known = ${this.#found()};`)}
       if (known == 0) {
         let n = ${divideText('i - first', record)};
-        ${this.#hold('n + count + 1')}
+        ${this.#store('n + count + 1')}
         let k = marks + (n >>> 5); H[k] = H[k] | 1 << n; added = added + 1;
         ${this.#inline ? '' : `H[i + ${w}] = at;`}
       }
@@ -148,8 +148,8 @@ ${this.#inline ? '' : this.#probe()}`
     const owners = range(this.#owners)
     const marks = owners.map(o => `let b${o} = H[${privateSlots(o).marks}] + first;`)
     const copy = range(w).map(k => `H[end + ${k}] = H[i + ${k}];`)
-    const keepPlace = this.#inline ? '' : `H[place] = H[i + ${w}]; place = place + 1;`
-    const settle = `
+    const saveCell = this.#inline ? '' : `H[place] = H[i + ${w}]; place = place + 1;`
+    const patchCells = `
       let low = (1 << H[${slot.indexBits}]) - 1; let all = place; place = H[me + ${lists}];
       while (place < all) { let at = H[place]; begin = begin + 1; H[at] = (H[at] & ~low) | begin; place = place + 1; }`
     return `
@@ -158,19 +158,19 @@ fn append(count, to) {
   let first = worker * H[${slot.listed}] >>> 5; ${marks.join(' ')}
   let group = H[me + ${buffer}]; let end = H[${slot.log}] + count * ${this.#log};
   let place = H[me + ${lists}]; let begin = count;
-  ${this.#asleepAt()}
+  ${this.#sleepCursor()}
   while (count < to) {
     let m = ${owners.map(o => `H[b${o}]`).join(' | ')};
     ${owners.map(o => `H[b${o}] = 0; b${o} = b${o} + 1;`).join(' ')}
     while (m != 0) {
       let i = group + ctz(m) * ${record}; m = m & (m - 1);
       ${copy.join(' ')} H[end + ${w}] = H[i + ${w + 1}] + 1;
-      ${keepPlace} ${this.#keepAsleep()}
+      ${saveCell} ${this.#copySleepSet()}
       count = count + 1; end = end + ${this.#log};
     }
     group = group + ${32 * record};
   }
-  ${this.#inline ? '' : settle}
+  ${this.#inline ? '' : patchCells}
   return count;
 }`
   }
@@ -186,7 +186,7 @@ fn rebuild(from, to) {
     if (${several ? `${ownerText('h', this.#owners)} == worker` : '1'}) {
       ${this.#bucketAt()}
       ${this.#overflow('', '')}
-      ${this.#hold('count + 1')}
+      ${this.#store('count + 1')}
       own = own + 1;
     }
     end = end + ${this.#log}; count = count + 1;
@@ -196,14 +196,14 @@ fn rebuild(from, to) {
 }`
   }
 
-  #asleepAt(): string {
+  #sleepCursor(): string {
     const { asleep } = this.#layout
     if (asleep === 0) return ''
-    return `${placeText('zp', 'count', asleep)} let zsize = H[${slot.asleepRoom}] * ${asleep}; let zend = H[${slot.asleepAt}] + zsize;`
+    return `${sleepAddressText('zp', 'count', asleep)} let zsize = H[${slot.sleepCapacity}] * ${asleep}; let zend = H[${slot.sleepBase}] + zsize;`
   }
 
   /** The sleep set of a new state goes to the ring. */
-  #keepAsleep(): string {
+  #copySleepSet(): string {
     const { asleep, words } = this.#layout
     if (asleep === 0) return ''
     const copy = range(asleep).map(k => `H[zp + ${k}] = H[i + ${words + 2 + k}];`)
@@ -234,13 +234,13 @@ fn rebuild(from, to) {
    * While the bucket is full, and so long as `wanted`: to the next one, and there `look`. By turns that is the other one of
    * the line, and one of the next line: so all buckets are come by.
    */
-  #overflow(wanted: string, look: string): string {
-    const { places, words } = this.#bucket
+  #overflow(condition: string, lookup: string): string {
+    const { cells, words } = this.#bucket
     return `let other = 1;
-    while (${wanted}H[at + ${places - 1}] != 0) {
+    while (${condition}H[at + ${cells - 1}] != 0) {
       if (other) { at = T + ((at - T) ^ ${words}); } else { at = at + ${2 * words}; at = at - size * (at > last); }
       other = 1 - other;
-      ${look}
+      ${lookup}
     }`
   }
 
@@ -256,7 +256,7 @@ fn rebuild(from, to) {
 
   #probe(): string {
     const { words } = this.#layout
-    const tags = [0, together].map(p => `like4(at + ${p}, ~low, tag) << ${p}`)
+    const tags = [0, simdWords].map(p => `like4(at + ${p}, ~low, tag) << ${p}`)
     const same = range(words).map(k => `(H[o + ${k}] ^ H[i + ${k}])`)
     const several = this.#owners > 1
     const where = several
@@ -278,13 +278,13 @@ fn probe(at, tag, low, L, i${several ? ', count, first' : ''}) {
   }
 
   /** Into the first free place of a bucket whose last place is free; `index` + 1 is what an indexed table holds. */
-  #hold(index: string): string {
+  #store(index: string): string {
     const before = [0, 1, 2].map(k => `zero(H[at + ${k}])`)
     const free = this.#inline
       ? `3 - (${before.join(' + ')})`
-      : `ctz(${[0, together].map(p => `like4(at + ${p}, -1, 0) << ${p}`).join(' | ')})`
+      : `ctz(${[0, simdWords].map(p => `like4(at + ${p}, -1, 0) << ${p}`).join(' | ')})`
     const store = this.#inline
-      ? range(this.#layout.words).map(k => `H[at + ${k * together}] = v${k};`)
+      ? range(this.#layout.words).map(k => `H[at + ${k * simdWords}] = v${k};`)
       : [`H[at] = tag | (${index});`]
     return `at = at + ${free}; ${store.join(' ')}`
   }

@@ -19,7 +19,7 @@ export interface Team {
 }
 
 /** A team of one, on the spot. */
-export function alone(backing: Backing): Team {
+export function singleThreadTeam(backing: Backing): Team {
   let functions: Functions = {}
   return {
     size: 1,

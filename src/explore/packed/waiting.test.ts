@@ -9,7 +9,7 @@ import { closedOf } from '../testing/closed-of.ts'
 import { Space } from '../world/space.ts'
 import type { EngineOptions } from './engine.ts'
 import { hasKernel } from './features.ts'
-import { inTurn } from './testing/in-turn.ts'
+import { sequentialTeam } from './testing/in-turn.ts'
 
 /** A turn waits for the one before it or for the timer; an old one is refused, and so consumed. */
 const modelOf = (world: string, properties = ''): ClosedModel =>
@@ -84,7 +84,7 @@ test('waiting is the same in any world, in JavaScript, and for several workers',
   fc.assert(
     fc.property(faulty, early, fc.boolean(), (links, timers, team) => {
       const model = modelOf(`links ${links.join('')} ${timers}`)
-      expectAsReference(model, team ? { team: inTurn(3) } : { expand: 'javascript' })
+      expectAsReference(model, team ? { team: sequentialTeam(3) } : { expand: 'javascript' })
     }),
     { numRuns: usually(2) },
   )

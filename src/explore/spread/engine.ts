@@ -4,13 +4,13 @@ import type { EngineState } from '../packed/engine.ts'
 import { Heap, slot } from '../packed/heap.ts'
 import { inboxesIn, internInboxes } from '../packed/inboxes.ts'
 import type { Asked } from '../packed/judges.ts'
-import { Judging } from '../packed/judging.ts'
+import { PropertyChecker } from '../packed/judging.ts'
 import type { Engine } from '../packed/kernels.ts'
 import { Overflow } from '../packed/layout.ts'
-import { logWords, mostNotes, noteWords } from '../packed/macros.ts'
+import { logWords, maxNotes, noteWords } from '../packed/macros.ts'
 import { recoder } from '../packed/recode.ts'
 import type { Told } from '../packed/rounds.ts'
-import { losesBits, suited } from '../packed/suited.ts'
+import { dropsMessageBits, chooseLayout } from '../packed/suited.ts'
 import type { Ruling } from '../state/judge.ts'
 import type { Space } from '../world/space.ts'
 import { type Batch, Batches } from './batches.ts'
@@ -54,7 +54,7 @@ export class SpreadEngine {
   readonly #told: Told
   readonly #ranks: Ranks
   readonly #heap: Heap
-  readonly #judging: Judging
+  readonly #checker: PropertyChecker
   readonly #visited: Visited
   readonly #frontier: Frontier
   readonly #batches: Batches
@@ -82,7 +82,7 @@ export class SpreadEngine {
     this.count = saved.count
     this.generated = saved.generated
     this.#heap = new Heap(backingFor(options.expand))
-    this.#judging = new Judging(asked, space.parts, this.#heap, (q, index) => this.#hear(q, index))
+    this.#checker = new PropertyChecker(asked, space.parts, this.#heap, (q, index) => this.#hear(q, index))
     for (const q of saved.closed) this.close(q)
     this.#visited = new Visited(options.ranks, options.shards, options.expand, saved.layout, pages)
     this.#frontier = new Frontier(saved.layout)
@@ -101,7 +101,7 @@ export class SpreadEngine {
     for (const one of opened.flatMap(part => part.segments.splice(0)).sort((a, b) => a.first - b.first))
       this.#frontier.add(one)
     yield* this.#distribute(() => joined(opened.map(part => part.next())))
-    const best = suited(this.#space.parts, true)
+    const best = chooseLayout(this.#space.parts, true)
     if (JSON.stringify(best) !== JSON.stringify(this.#expander.codec.layout)) yield* this.#layOut()
   }
 
@@ -110,7 +110,7 @@ export class SpreadEngine {
     const { pages } = this.#visited
     const engine = {
       ...{ layout, messages: messages.map(one => one ?? null), count: this.count, generated: this.generated },
-      ...{ engine: this.#options.expand, closed: [...this.#judging.closed] },
+      ...{ engine: this.#options.expand, closed: [...this.#checker.closed] },
     }
     return { engine, pages, part: partOf(this.#frontier.segments, pages.length, page => this.#visited.own(page)) }
   }
@@ -160,7 +160,7 @@ export class SpreadEngine {
     return this.#telling
   }
   close(q: number): void {
-    this.#judging.close(q)
+    this.#checker.close(q)
   }
   /** The rank that judged the state has seen to it. */
   end(): boolean {
@@ -203,13 +203,13 @@ export class SpreadEngine {
     const before = partAt(0, to - from, ranks.rank, ranks.size)
     if (sum(expanded.noted) > 0) {
       const notes = expander.rounds.noted().map((word, i) => (i % noteWords === 0 ? word + before : word))
-      this.generated += expander.rounds.tell(yield* this.#firstNotes(notes, expanded.noted), from)
+      this.generated += expander.rounds.report(yield* this.#firstNotes(notes, expanded.noted), from)
     }
     const page = { first: this.count, from, stride: Math.max(...expanded.widest) }
     const room = this.#fullest + Math.ceil(sum(expanded.stored) / this.#visited.owners)
     const added = expander.pick(yield* this.#visited.add(page, expander.successors(before, page.stride), room))
     this.#own = { judged: new Map(), bounded: 0 }
-    this.#judging.judge(0, added)
+    this.#checker.judge(0, added)
     const { judged, bounded } = this.#own
     const all = yield* gatherNamed(ranks, { added, bounded, judged: judged.size, fullest: this.#visited.fullest })
     const first = this.count + this.#before(all.added)
@@ -224,7 +224,7 @@ export class SpreadEngine {
 
   #hear(q: number, index: number): void {
     const { bound } = this.#asked[q] as Asked
-    const ruling = this.#judging.ruling(q, index)
+    const ruling = this.#checker.ruling(q, index)
     if (!bound) this.close(q)
     else if (this.#expander.end(index)) this.#own.bounded++
     const worthTelling = !bound || typeof ruling === 'string'
@@ -244,7 +244,7 @@ export class SpreadEngine {
 
   /** Of the notes of all ranks, those that a single process would have had room for. */
   #firstNotes(own: Int32Array, lengths: readonly number[]): Together<Int32Array> {
-    return gatherWords(this.#ranks, own.subarray(0, Math.max(0, mostNotes * noteWords - this.#before(lengths))))
+    return gatherWords(this.#ranks, own.subarray(0, Math.max(0, maxNotes * noteWords - this.#before(lengths))))
   }
 
   /** The sum over the lower ranks. */
@@ -257,9 +257,9 @@ export class SpreadEngine {
   /** As `PackedEngine` does; and other words have other hashes, so most states change their owner. */
   *#layOut(): Together<void> {
     const [{ parts }, heap, old] = [this.#space, this.#heap, this.#expander.codec]
-    if (losesBits(parts, old.layout, true))
+    if (dropsMessageBits(parts, old.layout, true))
       internInboxes(yield* gatherWords(this.#ranks, inboxesIn(this.#visited.allOwn(), old, parts)), old, parts)
-    const codec = new Codec(parts, suited(parts, true))
+    const codec = new Codec(parts, chooseLayout(parts, true))
     if (codec.layout.net && !old.layout.net) codec.assignAll()
     const recode = recoder(heap, old, codec, parts, this.#options.expand)
     this.#frontier.recode(codec.layout, states => {
@@ -277,7 +277,7 @@ export class SpreadEngine {
   #expanderFor(codec: Codec): Expander {
     const { expand } = this.#options
     const expander = new Expander(this.#space, codec, this.#heap, expand, this.#visited.owners, this.#told)
-    this.#judging.layOut(codec, expand)
+    this.#checker.layOut(codec, expand)
     return expander
   }
 

@@ -5,7 +5,7 @@ import { type Engine, linkKernel } from '../packed/kernels.ts'
 import type { Functions } from '../packed/link.ts'
 import { logWords, range, recordWords } from '../packed/macros.ts'
 import { Rounds, type Told } from '../packed/rounds.ts'
-import { alone } from '../packed/team.ts'
+import { singleThreadTeam } from '../packed/team.ts'
 import type { Space } from '../world/space.ts'
 import type { Segment } from './frontier.ts'
 import { lengthOf, putAll } from './ranks.ts'
@@ -29,7 +29,7 @@ export class Expander {
     this.#owners = owners
     heap.clearRegions()
     heap.stride = logWords(codec.layout)
-    const team = alone(heap.backing)
+    const team = singleThreadTeam(heap.backing)
     this.rounds = new Rounds(team, space, codec, heap, new Buffers(), told)
     team.load(this.rounds.text, engine)
     this.#kernel = linkKernel(routeText(codec.layout, owners), engine, heap.backing, {})
@@ -110,8 +110,8 @@ export class Expander {
     const { words } = heap
     const log = words[slot.log] as number
     words[slot.count] = count
-    words[slot.asleepAt] = at
-    words[slot.asleepRoom] = count
+    words[slot.sleepBase] = at
+    words[slot.sleepCapacity] = count
     return { states: words.subarray(log, log + count * heap.stride), asleep: words.subarray(at, at + sets) }
   }
 

@@ -3,7 +3,7 @@ import type { Layout } from '../packed/layout.ts'
 import { hashText, logWords, range, recordWords } from '../packed/macros.ts'
 
 /** No more shards than these in all ranks together: the owner of a state is computed in halves of a word. */
-export const mostOwners = 2 ** 16
+export const maxOwners = 2 ** 16
 
 /**
  * The kernels that send successors to their owners. What travels is a state and its key (`Page`).
@@ -46,7 +46,7 @@ fn sort(from, to, record, owners, places, out) {
   return 0;
 }
 fn pick(from, to, owners, places, marks) {
-  let end = H[${slot.log}]; let zp = H[${slot.asleepAt}]; let count = 0;
+  let end = H[${slot.log}]; let zp = H[${slot.sleepBase}]; let count = 0;
   while (from < to) {
     let p = places + H[owners]; let bit = H[p]; H[p] = bit + 1;
     let fresh = H[marks + (bit >>> 5)] >>> bit & 1;

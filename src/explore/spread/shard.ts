@@ -50,7 +50,7 @@ export class Shard {
     const [heap, kernel] = [this.#heap, this.#kernel]
     const states = lengthOf(pieces) / heap.stride
     const more = Math.max(states, least - this.count)
-    this.#table?.roomFor(more, [more])
+    this.#table?.ensureCapacity(more, [more])
     let from = scratch(heap, 'came', states * heap.stride)
     const records = scratch(heap, 'records', states * (heap.stride + 1))
     let marks = scratch(heap, 'marks', states / 32 + pieces.length)

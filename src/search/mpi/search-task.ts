@@ -3,7 +3,7 @@ import type { Progress, Report } from '../../explore/results/report.ts'
 import { usual } from '../../explore/search/search.ts'
 import { type SpreadOptions, SpreadSearch, type Usage } from '../../explore/search/spread.ts'
 import { gatherItems, gatherNamed, RankLost, type Ranks, sum, type Together } from '../../explore/spread/ranks.ts'
-import { mostOwners } from '../../explore/spread/route-text.ts'
+import { maxOwners } from '../../explore/spread/route-text.ts'
 import type { Head, Part } from '../../explore/spread/saved.ts'
 import type { TModel, TProgram } from '../../lang/typed.ts'
 import { count, growthText } from '../../report/check-text.ts'
@@ -61,7 +61,7 @@ function optionsOf(model: TModel, limits: SearchJob['limits'], { ranks, rooms }:
   const shards = Math.ceil(Math.min(room, 2 * Math.max(...rooms)) / shardBytes)
   return {
     ...{ ranks, warm: usual.warm, expected: model.expect.distinct ?? 0 },
-    shards: Math.max(1, Math.min(shards, Math.floor(mostOwners / ranks.size))),
+    shards: Math.max(1, Math.min(shards, Math.floor(maxOwners / ranks.size))),
     expand: limits.engine === 'javascript' ? 'javascript' : 'webassembly',
     ...(limits.checkpoint !== undefined && { keeper: keeperOf(ranks, limits.checkpoint) }),
   }

@@ -4,7 +4,7 @@ import { type Functions, link } from '../link.ts'
 import type { Team } from '../team.ts'
 
 /** A team whose members work one after the other in this thread, the last first where `reversed`: as threads may. */
-export function inTurn(size: number, reversed = false): Team {
+export function sequentialTeam(size: number, reversed = false): Team {
   const backing = wasmBacking(false) ?? plainBacking()
   let members: Functions[] = []
   return {
