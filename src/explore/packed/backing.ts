@@ -1,13 +1,13 @@
 import type { Backing } from './heap.ts'
 
 const pageWords = 65536 / 4
-/** WebAssembly addresses four GiB. */
+/** WebAssembly addresses at most 4 GiB. */
 const maxWords = 2 ** 30
-/** Who needs more words than the first of these has the second at once. */
+/** A memory that needs more than `smallWords` grows to `largeWords` in one step. */
 const smallWords = 2 ** 19
 const largeWords = 2 ** 24
 
-/** What this file needs of WebAssembly, which the language's own library of types does not have. */
+/** The part of the WebAssembly API that is used here. TypeScript's ECMAScript library does not declare it. */
 interface WasmMemory {
   readonly buffer: ArrayBuffer
   readonly grow: (pages: number) => number
@@ -18,7 +18,7 @@ interface Wasm {
   readonly validate: (bytes: Uint8Array<ArrayBuffer>) => boolean
   readonly Instance: new (module: object, imports: object) => { readonly exports: Record<string, unknown> }
 }
-/** `undefined` where there is none; then everything runs as JavaScript. */
+/** Undefined in a runtime without WebAssembly, where all kernels run as JavaScript. */
 export const webAssembly = (globalThis as { WebAssembly?: Wasm }).WebAssembly
 
 export interface WasmBacking extends Backing {
@@ -26,12 +26,12 @@ export interface WasmBacking extends Backing {
   readonly memory: WasmMemory
 }
 
-/** The memory of one thread, for kernels of this kind. */
+/** Creates an unshared memory for the given kind of kernel. */
 export function backingFor(engine: 'webassembly' | 'javascript' | 'reference'): Backing {
   return (engine === 'webassembly' ? wasmBacking(false) : undefined) ?? plainBacking()
 }
 
-/** WebAssembly's memory; `shared` ones may be used by several threads. */
+/** Creates a WebAssembly memory. Several threads may use a `shared` one. */
 export function wasmBacking(shared: boolean, limit = maxWords): WasmBacking | undefined {
   if (!webAssembly) return undefined
   const memory = new webAssembly.Memory({ initial: 16, maximum: 65536, shared })
@@ -45,13 +45,13 @@ export function backingOf(memory: WasmMemory, shared: boolean, limit = maxWords)
     memory,
     shared,
     words: () => {
-      // Another thread may have grown a shared memory; the array over it does not grow along.
+      // Another thread may have grown a shared memory, and an existing view does not grow with it.
       if (words.length === 0 || memory.buffer !== words.buffer) words = new Int32Array(memory.buffer)
       return words
     },
     grow: needed => {
       if (needed > limit) return false
-      // Pages that are not touched cost nothing, and growing often makes the collector of garbage run.
+      // Untouched pages cost nothing, whereas frequent growth triggers garbage collection.
       const wanted = Math.min(limit, Math.max(needed, words.length * 2, needed > smallWords ? largeWords : 0))
       try {
         memory.grow(Math.ceil((wanted - words.length) / pageWords))
@@ -64,10 +64,10 @@ export function backingOf(memory: WasmMemory, shared: boolean, limit = maxWords)
   }
 }
 
-/** What Node's allocator keeps in front of a large array, in words: on another machine tables are a little slower. */
+/** The size of the header that Node's allocator puts before a large array. A wrong value only makes tables slightly slower. */
 const allocatorHeaderWords = 4
 
-/** A plain array, for where there is no WebAssembly. */
+/** Creates a memory from a typed array, for kernels that run as JavaScript. */
 export function plainBacking(limit = maxWords): Backing {
   let words = new Int32Array(1 << 18)
   return {
@@ -75,7 +75,7 @@ export function plainBacking(limit = maxWords): Backing {
     words: () => words,
     grow: needed => {
       if (needed > limit) return false
-      // What is not touched costs nothing, and what is copied is touched.
+      // Untouched pages cost nothing, but copying touches them, so the array grows geometrically.
       const wider = new Int32Array(Math.min(limit, Math.max(needed, words.length * 2)))
       wider.set(words)
       words = wider

@@ -3,21 +3,21 @@ import { listAt, privateSlots, slot } from './heap.ts'
 import type { Layout } from './layout.ts'
 import { range, recordWords } from './macros.ts'
 
-/** Where workers put successors until the table takes them: a part of the heap for each, one behind the other. */
+/** The buffers that hold successors until they are inserted into the visited set: one per worker, contiguous in the heap. */
 export class Buffers {
-  /** How many successors there is room for in all of them. */
+  /** The total capacity of the buffers, in successors. */
   records = 1 << 15
-  /** A worker stops where a state that has so many successors might not fit any more. */
+  /** A worker stops when its buffer has space for no more than this many successors. */
   maxSuccessors = 0
 
-  /** Lays them out for records of this layout; states are known to have up to `known` successors. */
+  /** Allocates the buffers for a layout. `known` is the current upper bound on the successors of one state. */
   make(heap: Heap, layout: Layout, workers: number, known: number): void {
     const region = heap.region('buffers')
     const record = recordWords(layout)
-    // Twice what is known of now: so it seldom turns out to be too little.
+    // Doubling the current bound makes reallocation rare.
     this.maxSuccessors = 2 * known
     this.records = Math.max(this.records, 2 * this.maxSuccessors * workers)
-    // Records of two workers have no mark in one word.
+    // With a multiple of 32, the mark bits of two workers never share a word.
     const perWorker = Math.ceil(this.records / workers / 32) * 32
     this.records = perWorker * workers
     heap.reserve(region, this.records * record)
@@ -38,8 +38,8 @@ export class Buffers {
   }
 
   /**
-   * With room for twice as many successors, or where only what one state may have has grown, with room for that. What they
-   * hold stays: a round goes the same way however large they were.
+   * Doubles the buffers or, if the bound on a state's successors has outgrown them, resizes them for that bound. Their contents are
+   * preserved, so a round does not depend on their size.
    */
   enlarge(heap: Heap, layout: Layout, workers: number, known: number): void {
     const contents = range(workers).map(worker => contentsOf(heap.words, worker, workers))

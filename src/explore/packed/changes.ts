@@ -2,7 +2,7 @@ import { type Parts, places } from '../state/parts.ts'
 import type { ActionKind } from '../world/actions.ts'
 import type { Features } from './features.ts'
 
-/** The surroundings that faults of the network lead to: splits and heals, cuts and mends, pauses and their ends. */
+/** Returns the surroundings that `s` reaches by a partition or heal, a cut or repair of a link, or a pause or resumption. */
 export function networkFaultsOf(parts: Parts, { pauses }: Features, s: number, fire: (kind: ActionKind) => void): number[] {
   const { world, n } = parts
   const { partitions, cuts } = parts.model.world.faults

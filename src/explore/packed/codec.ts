@@ -3,21 +3,21 @@ import type { Parts } from '../state/parts.ts'
 import { type Layout, Overflow, type PackedField } from './layout.ts'
 import { netWords } from './macros.ts'
 
-/** A message as it lies in a state of bits: whom it is to, and the input it is to it. */
+/** The meaning of a message bit: the receiving node, and the id of the message among that node's inputs. */
 export interface Message {
   readonly to: number
   readonly input: number
 }
 
-/** Global states as packed words and as tuples of ids (`Parts`). */
+/** Converts global states between packed words and tuples of ids (`Parts`). */
 export class Codec {
   readonly layout: Layout
   readonly #parts: Parts
-  /** By place among all bits of a state. */
+  /** Indexed by bit position in the state. */
   readonly messages: (Message | undefined)[] = []
   readonly #bits: Map<number, number>[]
   #free: number[] = []
-  /** Told of each message that gets a bit. */
+  /** Called whenever a message is assigned a bit. */
   onMessage: (bit: number, message: Message) => void = () => {}
   readonly #inboxBits = new Map<number, readonly number[]>()
 
@@ -30,12 +30,12 @@ export class Codec {
     )
   }
 
-  /** How many messages have a bit. */
+  /** The number of messages that have a bit. */
   get used(): number {
     return this.#bits.reduce((sum, one) => sum + one.size, 0)
   }
 
-  /** The bit of a message; a new one when it is met first. */
+  /** Returns the bit of a message, and assigns one on first use. */
   bit(to: number, input: number): number {
     const own = this.#bits[to] as Map<number, number>
     const known = own.get(input)
@@ -48,28 +48,27 @@ export class Codec {
     return bit
   }
 
-  /** As it was in another search; `messages` by their bits. */
+  /** Restores the codec of a saved search. `messages` is indexed by bit. */
   static restored(parts: Parts, layout: Layout, messages: readonly (Message | null)[]): Codec {
     const codec = new Codec(parts, layout)
     for (const [bit, message] of messages.entries()) if (message) codec.#adopt(bit, message)
     return codec
   }
 
-  /** Gives a bit to every message that is known, in an order that no state has a say in. */
+  /** Assigns a bit to every known message, in an order that does not depend on the stored states. */
   assignAll(): void {
     for (const [to, { inputs }] of this.#parts.locals.entries())
       for (let input = 0; input < inputs.size; input++)
         if (inputs.at(input).input.kind === 'message') this.bit(to, input)
   }
 
-  /** Gives a message this bit, as it was in another search. */
   #adopt(bit: number, { to, input }: Message): void {
     this.#bits[to]?.set(input, bit)
     this.messages[bit] = { to, input }
     this.#free = this.#free.filter(one => one !== bit)
   }
 
-  /** Packs a tuple into `words` from `at` on. */
+  /** Packs a tuple into `words`, starting at `at`. */
   encode(state: Int32Array, words: Int32Array, at: number): void {
     const { layout } = this
     const { fields } = layout
@@ -88,7 +87,7 @@ export class Codec {
         words[at + (bit >>> 5)] = (words[at + (bit >>> 5)] as number) | (1 << (bit & 31))
   }
 
-  /** A state without what is under way, where that is bits. */
+  /** Decodes the fields only, and ignores message bits. */
   decodeFields(words: Int32Array, at: number, state: Int32Array): Int32Array {
     const { fields } = this.layout
     for (let i = 0; i < state.length; i++) {
@@ -113,7 +112,7 @@ export class Codec {
     return state
   }
 
-  /** Of a field alone. */
+  /** Decodes a single field. */
   field(words: Int32Array, at: number, i: number): number {
     const { word, shift, mask } = this.layout.fields[i] as PackedField
     return ((words[at + word] as number) >>> shift) & mask

@@ -8,11 +8,11 @@ import { removes, rowOf } from './sleep.ts'
 
 interface Step {
   readonly next: number
-  /** By word of messages, which it sends. */
+  /** The bits of the messages that the step sends, per message word. */
   readonly sent: Int32Array
 }
 
-/** Which deliveries commute, as sleep sets ask for it. What is not known yet does not commute: then less sleeps. */
+/** Computes which deliveries commute, for sleep sets. A pair with an uncached step counts as dependent, which is safe. */
 export class Commuting {
   readonly #heap: Heap
   readonly #regions: Regions
@@ -20,10 +20,10 @@ export class Commuting {
   readonly #row: { readonly words: number; readonly senders: number; readonly commuting: number }
   readonly #removes: boolean
   readonly #sentAt: number
-  /** By node: of a local state and a bit, the place of its delivery among `#steps`. */
+  /** Per node, maps a local state and a message bit to the index of that delivery in `#steps`. */
   readonly #known: PairTable[]
   readonly #steps: Step[] = []
-  /** By node and local state: the deliveries that lead there. */
+  /** Per node and local state, the deliveries that lead to that state. */
   readonly #into: Map<number, { readonly local: number; readonly bit: number }[]>[]
 
   constructor(codec: Codec, heap: Heap, features: Features, regions: Regions) {
@@ -37,12 +37,12 @@ export class Commuting {
     this.#into = range(features.nodes).map(() => new Map())
   }
 
-  /** A step of a node that has this entry; with `bit`, the delivery of that message. */
+  /** Records the messages that the step with this entry sends. `bit` is the delivered message, if the step is a delivery. */
   sends(node: number, local: number, entry: number, bit?: number): void {
     if (this.#removes) this.#noteSent(node, local, this.#sentOf(entry), bit)
   }
 
-  /** A delivery that leads from one local state of a node to another. */
+  /** Records a delivery from `local` to `next`, and compares it with the deliveries that lead to `local`. */
   delivery(node: number, local: number, bit: number, next: number, entry: number): void {
     const sent = this.#sentOf(entry)
     if (this.#removes) this.#noteSent(node, local, sent, bit)
@@ -69,7 +69,7 @@ export class Commuting {
     }
   }
 
-  /** Marks two deliveries if both orders are known and lead to the same. */
+  /** Marks two deliveries as commuting if both orders are cached, reach the same local state and leave the same messages. */
   #compare(node: number, local: number, a: number, b: number): void {
     if (a === b) return
     const first = this.#step(node, local, a)
@@ -100,7 +100,7 @@ export class Commuting {
     return words.slice(at, at + this.#net.length)
   }
 
-  /** Sets a bit of the words at a place in the row of a local state. */
+  /** Sets a message's bit in the bit set at `offset` in the row of a local state. */
   #mark(node: number, local: number, offset: number, bit: number): void {
     const { words } = this.#heap
     const row = (words[this.#regions.memo[node] as number] as number) + local * this.#row.words

@@ -14,7 +14,7 @@ import { sequentialTeam } from './testing/in-turn.ts'
 const silent = { stopped: () => {}, failed: () => {}, judged: () => {} }
 const now: EngineOptions = { expand: 'webassembly', expected: 0, warm: 0 }
 
-/** All words of the log of a full search. */
+/** Runs a full search and returns its state log. */
 function logOf(text: string, options: EngineOptions): { parents: number[]; states: string[]; generated: number } {
   const space = new Space(closedOf(text), () => {})
   space.begin()
@@ -49,7 +49,7 @@ const textOf = (one: typeof world extends fc.Arbitrary<infer T> ? T : never, mor
     ${more}
   }`
 
-/** One node says one of many words, another keeps which it heard: its local states and its inputs are many, messages are bits. */
+/** A speaker sends one of many words, and a listener stores those it receives. The listener has many states and inputs. */
 const words = `
 message Word(n: int)
 signal Go(n: int)
@@ -73,19 +73,19 @@ model Words {
 }`
 
 describe('a search', () => {
-  test.runIf(thorough)('whose messages are bits has rows for them, however many inputs and states a node has', () => {
+  test.runIf(thorough)('with message bits handles a node that has many inputs and local states', () => {
     const counts = (['reference', 'javascript', 'webassembly'] as const).map(expand => {
       const { verdict, distinct, generated, depth } = explore(closedOf(words), noLimits, () => {}, [], {
         ...{ expand, expected: 0, warm: 500 },
       })
       return { verdict, distinct, generated, depth }
     })
-    // Nothing was said, one word of 130 once or twice, or two words; each was heard or not.
+    // No word was sent, or one of the 130 once or twice, or two different words. Each was received or not.
     const distinct = 1 + 4 * 130 + 4 * ((130 * 129) / 2)
     expect(counts).toEqual(counts.map(() => ({ verdict: 'holds', distinct, generated: 101_531, depth: 5 })))
   })
 
-  test.runIf(thorough)('that outgrows the memory of the kernels goes on without them', () => {
+  test.runIf(thorough)('that outgrows the memory of the kernels continues without them', () => {
     const world = [
       'links datagram, lossy <= 1',
       'timers early <= 2',
@@ -123,7 +123,7 @@ describe('the log of states', () => {
     )
   })
 
-  test('is the same for any number of workers, whoever is faster', () => {
+  test('is the same for any number of workers, in either order', () => {
     fc.assert(
       fc.property(world, fc.integer({ min: 2, max: 5 }), fc.boolean(), (one, size, reversed) => {
         const text = textOf(one)
@@ -163,7 +163,7 @@ describe('a report', () => {
     { ...now, team: sequentialTeam(3) },
   ]
 
-  test('of monitors, breaches and unhandled messages is the same whatever expands', () => {
+  test('of monitors, runtime errors and unhandled messages is the same for every engine', () => {
     const monitored = (world: string) => `${ballot}
       model Judged {
         nodes 3 of Voting { peers: nodes, last: 2 }
@@ -184,7 +184,7 @@ describe('a report', () => {
     }
   })
 
-  test('of a world of views is the same whatever is asked for', () => {
+  test('of a world of views is the same for every engine', () => {
     const model = closedOf(`${census}
       model Views {
         nodes 3 of Voters

@@ -1,3 +1,22 @@
+/*
+ * The packed engine: breadth-first search over bit-packed states, with an inner loop that is generated for the model.
+ * The visited set is exact. `Space` is the reference semantics, and expands states until a search is large enough.
+ *
+ * Terms:
+ * - A kernel is a function in the language of `../kernel`, compiled to WebAssembly or JavaScript. The `*-text` files
+ *   generate kernels. They work on one linear memory, the heap.
+ * - The log is the array of visited states in order of discovery, each with its parent. It is also the search queue. The
+ *   table is the hash set over the log.
+ * - The layout assigns a bit field to each part of a state. If a value does not fit, `Overflow` is thrown and all states
+ *   are recoded. In a `soup` each message in flight may be one bit; otherwise each inbox is an interned id.
+ * - The surroundings are the part of a state that holds the budgets, partitions, cuts and pauses.
+ * - An entry is a cached local step, stored as bit masks. Kernels only read the cache and record their misses.
+ * - A round is a range of the log that a team of workers expands together.
+ *
+ * Read `layout`, `heap`, `rounds`, `expand-text`, `step-cache`, `table-text`, `property-checker` and `sleep` in this
+ * order.
+ */
+
 import type { ClosedModel } from '../model/closed.ts'
 import type { Ruling } from '../state/judge.ts'
 import type { Parts } from '../state/parts.ts'
@@ -24,20 +43,20 @@ import { singleThreadTeam, type Team } from './team.ts'
 import { warmUpWalks } from './walk.ts'
 
 export interface EngineOptions {
-  /** `reference`: every successor is built by `Space`, nothing is generated but the table. */
+  /** With `reference`, `Space` builds every successor, and no kernel is generated for expansion. */
   readonly expand: Engine | 'reference'
-  /** How many states the table is made for at first. */
+  /** The number of states for which the table is sized initially. */
   readonly expected: number
-  /** `Space` finds the successors until there are so many states: a smaller model is not worth a kernel of its own. */
+  /** `Space` expands states until this many are stored, because a smaller model does not repay compiling a kernel. */
   readonly warm: number
-  /** Who runs the kernels; nobody else than the caller when absent. */
+  /** The workers that run the kernels. By default, the calling thread runs them alone. */
   readonly team?: Team
 }
 
-/** A search's states and where it is with them. */
+/** The saved state of the engine, as stored in a checkpoint. */
 export interface EngineState {
   readonly layout: Layout
-  /** By place among the bits of a state, the messages. */
+  /** The message of each bit of a state. */
   readonly messages: readonly (Message | null)[]
   readonly count: number
   readonly generated: number
@@ -46,7 +65,6 @@ export interface EngineState {
   readonly log: Int32Array
 }
 
-/** The visited states, packed, and the kernels that find their successors; `Space` is what both are measured by. */
 export class PackedEngine {
   readonly model: ClosedModel
   readonly #space: Space
@@ -61,13 +79,12 @@ export class PackedEngine {
   #rounds: Rounds | undefined
   #table: Table
   #sleepSets: SleepSets | undefined
-  /** The kernels of the caller itself: they serve the reference. */
+  /** The table's kernels in reference mode, which the calling thread runs without the team. */
   #ownKernels: Functions = {}
   #engine: Engine | 'reference' = 'reference'
-  /** How many states the next round is of. */
   #roundSize: number = round.least
   readonly #buffers = new Buffers()
-  /** Successors of enabled actions so far, and the first state. */
+  /** The number of transitions so far, plus one for the initial state. */
   generated = 1
   readonly #tuple: Int32Array
 
@@ -92,16 +109,16 @@ export class PackedEngine {
   get layout(): Layout {
     return this.#codec.layout
   }
-  /** What expands at present. */
+  /** The engine that currently expands states. */
   get engine(): Engine | 'reference' {
     return this.#engine
   }
-  /** The memory it holds for states, in bytes: the table, the log, and what is remembered of steps. */
+  /** The size of the table, the log and the caches. */
   get bytes(): number {
     return this.#heap.bytes
   }
 
-  /** All that is needed to go on in another process, besides what the ids stand for. */
+  /** Returns what another process needs to resume the search, except for the interned values behind the ids. */
   save(): EngineState {
     const { layout, messages } = this.#codec
     const at = this.#logAt(0)
@@ -112,7 +129,6 @@ export class PackedEngine {
     }
   }
 
-  /** Goes on where another process saved. */
   restore(saved: EngineState): void {
     this.#codec = Codec.restored(this.#parts, saved.layout, saved.messages)
     this.#heap.reserveLog(saved.log.length)
@@ -125,7 +141,7 @@ export class PackedEngine {
     this.#layOut(saved.engine === 'reference' || expand === 'reference' ? 'reference' : expand)
   }
 
-  /** Stores the first state, which `Space.begin` left. */
+  /** Stores the initial state, which `Space.begin` has left in `Space.next`. */
   begin(): void {
     this.#heap.words[slot.count] = 0
     this.#layOut('reference')
@@ -136,7 +152,7 @@ export class PackedEngine {
     this.#insert(1, [at + recordWords(this.#codec.layout)])
   }
 
-  /** Lets a kernel take over from the reference, once there are enough states. */
+  /** Switches from the reference to a kernel once enough states are stored. */
   warmUp(): void {
     const { expand, warm } = this.#options
     if (this.#engine === 'reference' && this.count >= warm && expand !== 'reference' && hasKernel(this.model)) {
@@ -146,7 +162,7 @@ export class PackedEngine {
     }
   }
 
-  /** Finds and stores the successors of some of the states `from` to `to`; says with which it has not begun. */
+  /** Stores the successors of a prefix of the states `from` to `to`. Returns the first state that it did not expand. */
   expand(from: number, to: number): number {
     this.warmUp()
     const end = Math.min(to, from + this.#roundSize)
@@ -154,22 +170,22 @@ export class PackedEngine {
     return end
   }
 
-  /** Asks the properties about the states `from` to `to`. */
+  /** Checks the properties in the states `from` to `to`. */
   judge(from: number, to: number): void {
     this.#checker.judge(from, to)
   }
 
-  /** The value of a property, by its place among those asked, in a state. */
+  /** Evaluates property number `q` in a state. */
   ruling(q: number, index: number): Ruling {
     return this.#checker.ruling(q, index)
   }
 
-  /** Nothing more is to be found out about a property, by its place among those asked. */
+  /** Stops checking property number `q`. */
   close(q: number): void {
     this.#checker.close(q)
   }
 
-  /** Nothing goes on from this state; false when that was said before. */
+  /** Marks a state as not to be expanded. Returns false if it was already marked. */
   end(index: number): boolean {
     const at = this.#logAt(index) + this.#codec.layout.words
     const { words } = this.#heap
@@ -181,23 +197,21 @@ export class PackedEngine {
   ended(index: number): boolean {
     return (this.#heap.words[this.#logAt(index) + this.#codec.layout.words] as number) < 0
   }
-  /** The properties, by their places, of which nothing more is to be found out. */
+  /** The numbers of the properties that are no longer checked. */
   get closed(): readonly number[] {
     return [...this.#checker.closed]
   }
 
-  /** The index of the state that a state was reached from first; -1 of the first. */
+  /** Returns the index of the state from which a state was first reached, or -1 for the initial state. */
   parent(index: number): number {
     const word = this.#heap.words[this.#logAt(index) + this.#codec.layout.words] as number
     return (word & 0x7fff_ffff) - 1
   }
 
-  /** A state as the parts know it. */
+  /** Decodes a state into a tuple of ids. */
   tuple(index: number): Int32Array {
     return this.#codec.decode(this.#heap.words, this.#logAt(index), new Int32Array(this.#parts.width))
   }
-
-  // ---------------------------------------------------------------- a round
 
   #expandByKernel(from: number, to: number): void {
     this.#sleepSets?.ensureCapacity(from, this.count)
@@ -209,7 +223,6 @@ export class PackedEngine {
     this.#insert(stored, ends)
   }
 
-  /** The same, each successor built by `Space`. */
   #expandByReference(from: number, to: number): void {
     const { words: w } = this.#codec.layout
     const record = recordWords(this.#codec.layout)
@@ -242,8 +255,6 @@ export class PackedEngine {
     this.#insert((end - start) / record, [end])
   }
 
-  // ---------------------------------------------------------------- the table
-
   #bufferAt(worker: number): number {
     return this.#heap.words[privateSlots(worker).buffer] as number
   }
@@ -253,12 +264,12 @@ export class PackedEngine {
   #call(name: string, ...args: number[]): number {
     return (this.#ownKernels[name] as (...args: number[]) => number)(...args)
   }
-  /** How many share the table. */
+  /** The number of workers among which the table is partitioned. */
   get #owners(): number {
     return this.#engine === 'reference' ? 1 : this.#team.size
   }
 
-  /** Runs a function of the table at each of its owners. */
+  /** Runs a kernel of the table on each owner. */
   #atOwners(name: string, args: readonly number[], work: number): void {
     if (this.#engine === 'reference') this.#call(name, ...args)
     else
@@ -269,7 +280,7 @@ export class PackedEngine {
       )
   }
 
-  /** By owner, how many of the buffered successors are its. */
+  /** Counts the buffered successors of each owner. */
   #shares(): number[] {
     const { words } = this.#heap
     const all = range(this.#team.size)
@@ -278,7 +289,7 @@ export class PackedEngine {
     return all.map(owner => all.reduce((sum, worker) => sum + part(worker, owner), 0))
   }
 
-  /** Stores the new ones of so many successors, which end there in the buffers. */
+  /** Inserts the buffered successors into the visited set. `ends` holds the end address of each buffer's contents. */
   #insert(records: number, ends: readonly number[]): void {
     this.#table.ensureCapacity(records, this.#owners === 1 ? [records] : this.#shares())
     if (this.#owners === 1) {
@@ -298,9 +309,7 @@ export class PackedEngine {
     words[slot.count] = to
   }
 
-  // ---------------------------------------------------------------- layouts
-
-  /** Runs what may find that something does not fit; then all is laid out anew, and it is run again. */
+  /** Runs `run`, and repeats it with a new layout whenever it throws `Overflow`. */
   #retryOnOverflow<T>(run: () => T): T {
     for (;;) {
       try {
@@ -313,8 +322,8 @@ export class PackedEngine {
   }
 
   /**
-   * Lays everything out anew: the fields as wide as what was seen asks for, kernels for that layout, the states of the log
-   * moved to it. What is remembered of steps is asked for again, at the cost of a look-up each.
+   * Chooses a layout for the values seen so far, recodes the log and compiles kernels for it. The step cache starts empty, and refills
+   * from the cached outcomes in `Locals` at one lookup per step.
    */
   #layOut(engine: Engine | 'reference'): void {
     const [heap, old, count] = [this.#heap, this.#codec, this.count]
@@ -329,7 +338,7 @@ export class PackedEngine {
     this.#engine = engine
     heap.clearRegions()
     if (count > 0) recoder(heap, old, codec, this.#parts, target)(count)
-    // Not before: without room the states stay as they are, and another engine takes them from here.
+    // The codec is replaced only after recoding. If memory runs out before that, another engine can still read the states.
     this.#codec = codec
     heap.stride = logWords(codec.layout)
     this.#rounds = bits ? new Rounds(this.#team, this.#space, codec, heap, this.#buffers, this.#listener) : undefined

@@ -10,7 +10,7 @@ import { Overflow, type PackedField } from './layout.ts'
 import { entryHead, entryWords, fieldWords, flag, netWords } from './macros.ts'
 import type { Regions } from './regions.ts'
 
-/** What steps come to, as the kernels apply it to the words of a state; each by its place among the entries, from 1 on. */
+/** Stores cached steps as bit masks that kernels apply to a state. An entry is identified by its offset, which starts at 1. */
 export class Entries {
   readonly #parts: Parts
   readonly #codec: Codec
@@ -36,24 +36,24 @@ export class Entries {
     this.#parcels = parts.locals.map(() => new Interner<readonly number[]>())
   }
 
-  /** What an entry stands for whose flag says `stop`. */
+  /** Returns the outcome of an entry that has the `stop` flag. */
   stop(entry: number): Outcome {
     return this.#stops.get(entry) as Outcome
   }
 
-  /** The inputs that are sent to a node together. */
+  /** Returns a parcel: the inputs that one step sends to one node. */
   parcel(node: number, id: number): readonly number[] {
     return (this.#parcels[node] as Interner<readonly number[]>).at(id - 1)
   }
 
-  /** Says of a local state whether the node is up in it. */
+  /** Records whether the node is up in a local state. */
   noteUp(node: number, local: number): void {
     if (!(this.#parts.locals[node] as Locals).states.at(local).up) return
     const { words } = this.#heap
     words[(words[this.#regions.up[node] as number] as number) + local] = 1
   }
 
-  /** An entry for a step, and for the crash within it. */
+  /** Writes the entry of a step and, if the node can crash during it, a second entry for that crash. */
   step(node: number, local: number, outcome: Outcome, before: readonly Named[] = []): number {
     const { crashes } = this.#features
     const stop = outcome.breach !== undefined || outcome.unhandled === true
@@ -65,7 +65,7 @@ export class Entries {
     return entry
   }
 
-  /** An entry for going from one local state to another. */
+  /** Writes an entry that changes a node's local state from `local` to `next`. */
   write(
     node: number,
     local: number,
@@ -116,7 +116,6 @@ export class Entries {
   }
 }
 
-/** Regions grow by doubling. */
 export function nextPowerOfTwo(words: number): number {
   return 2 ** Math.ceil(Math.log2(words))
 }

@@ -9,10 +9,10 @@ import { SleepText } from './sleep-text.ts'
 import { type Effect, StepText } from './step-text.ts'
 
 /**
- * The text of `expand(parent, end)`: puts the successors of the states from `parent` to `end` into the buffer of a worker
- * and says where it stopped: before `end` only when the buffer is full. Every enabled action is one look-up of what is
- * remembered of it, a few integer operations on the words of the state, and its hash. What is not remembered yet is noted
- * as missing, and what depends on it is left out: then the states are to be expanded again once it is filled in.
+ * Generates `expand(parent, end)`, which writes the successors of the states `parent` to `end` to the worker's buffer. It returns the
+ * state at which it stopped, which is before `end` only if the buffer is full. An enabled action costs one cache lookup, a few integer
+ * operations and a hash. A cache miss is recorded with `missing`; the successors are then incomplete, and the caller fills the cache
+ * and expands the states again.
  */
 export function expandText(layout: Layout, features: Features, regions: Regions): string {
   return new ExpandText(layout, features, regions).text()
@@ -25,7 +25,7 @@ class ExpandText {
   readonly #step: StepText
   readonly #sleep: SleepText
   readonly #netWords: number[]
-  /** Timers have to tell the messages that wait from those that can be delivered. */
+  /** Whether to track messages that `await` defers. They do not count as deliverable when a timer would fire early. */
   readonly #notesWaiting: boolean
 
   constructor(layout: Layout, features: Features, regions: Regions) {
@@ -88,9 +88,7 @@ fn expand(parent, end) {
       .join(' ')
   }
 
-  // ---------------------------------------------------------------- who reaches whom
-
-  /** `shape`, and by node `up`; with bits the masks `ok…` of what can be delivered and `up…` of what can be sent. */
+  /** Declares `shape` and, per node, `up…`. With message bits, `ok…` masks deliverable messages and `up…` those to live nodes. */
   #connectivity(): string {
     const { splits, crashes, nodes, links, pauses } = this.#features
     const { inboxMask, up } = this.#regions
@@ -124,9 +122,7 @@ fn expand(parent, end) {
       .join(' ')
   }
 
-  // ---------------------------------------------------------------- deliveries
-
-  /** Messages as bits: the number of a message is its place among all bits of the state. */
+  /** Generates deliveries and losses for message bits. A message's number `t` is its bit position in the state. */
   #messages(): string {
     const { memo, destinations } = this.#regions
     const { nodes } = this.#features
@@ -173,7 +169,7 @@ fn expand(parent, end) {
     return `${rowsText} ${loops.join('\n')}`
   }
 
-  /** Messages that are never taken away and that change nothing of their node as it is are not even looked at. */
+  /** Masks out messages that are never removed and that do not change their receiver in its current state. */
   #withoutNoOps(k: number): string {
     if (this.#features.consumes || this.#features.lossy) return ''
     const { noOp } = this.#regions
@@ -183,7 +179,7 @@ fn expand(parent, end) {
     return ` & ~(${masks.join(' | ')})`
   }
 
-  /** What is under way to a node by an id: the choices of an inbox are a list of input, sender and the inbox without it. */
+  /** Generates deliveries and losses for interned inboxes. Each choice is a triple: input, sender, inbox without the input. */
   #inboxes(): string {
     const { choices } = this.#regions
     const { nodes, splits } = this.#features
@@ -236,7 +232,7 @@ fn expand(parent, end) {
     return bits >= 0 ? `H[H[${memo[j]}] + (l${j} << ${bits}) + input]` : `find(${memo[j]}, l${j}, input)`
   }
 
-  /** A message is taken; the network may deliver it again; the node may crash while it takes it. */
+  /** Generates the successors of one delivery: the plain one, one that keeps a duplicate, and a crash during the step. */
   #delivery(
     taken: readonly string[],
     kept: readonly string[],
@@ -263,7 +259,7 @@ fn expand(parent, end) {
       ${this.#torn(node, keptInboxes)}`
   }
 
-  /** The crash within a step is an entry of its own. */
+  /** Generates the successor for a crash during a step, which has its own entry. */
   #torn(node: string, inboxes: readonly string[] | undefined): string {
     const spend = this.#step.spend(places.crashes, this.#features.crashes)
     if (!spend) return ''
@@ -276,9 +272,7 @@ fn expand(parent, end) {
       if (torn != 0) { torn = torn + entries; ${spend('st', this.#step.apply(this.#step.cleared(effect, node)))} }`
   }
 
-  // ---------------------------------------------------------------- what a node does by itself
-
-  /** Timers, operators, crashes and starts of all nodes: one loop where nodes do not differ in the text. */
+  /** Generates the spontaneous actions of all nodes: timers, operator commands, crashes and restarts. */
   #allSpontaneous(): string {
     const { nodes, links } = this.#features
     const { own } = this.#regions
@@ -288,7 +282,7 @@ fn expand(parent, end) {
         .join('\n')
     const at = (i: number) => `H[rows + ${nodes + i}] = H[${own[i]}] + l${i};`
     if (this.#sleep.on && !this.#regions.hasBudgets) {
-      // What sleeps is counted for all nodes at once: their lists are as long as there are actions.
+      // Sleeping actions are counted for all nodes at once. Without budgets, a list's length is its number of enabled actions.
       const count = range(nodes).map(i => `(H[lists + H[H[${own[i]}] + l${i}]] & -(zo >>> ${i} & 1))`)
       return `
       ${range(nodes).map(at).join(' ')}
@@ -312,12 +306,12 @@ fn expand(parent, end) {
       }`
   }
 
-  /** Does something of a node unless it is paused. */
+  /** Runs `body` unless the node is paused. */
   #awake(node: string, body: string): string {
     return this.#features.pauses ? `if ((pm >>> ${node} & 1) == 0) { ${body} }` : body
   }
 
-  /** A list by local state: of what has to be left, what is spent, the entry. */
+  /** Generates the loop over a node's list of spontaneous actions. `StepCache` describes the items of the list. */
   #spontaneous(node: string, local: string | undefined): string {
     const { links, crashes, early } = this.#features
     const inboxes = links && !this.#layout.net ? range(this.#features.nodes).map(k => `i${k}`) : undefined
@@ -366,7 +360,7 @@ fn expand(parent, end) {
       ${sleep ? `zo = zo | (tried << ${node});` : ''}`
   }
 
-  /** Whether nothing can be delivered right now; `busy` and `waiting…` are what the loops over the messages found. */
+  /** Generates the condition that no message is deliverable. The delivery loops have set `busy` and `waiting…`. */
   #idle(): string {
     const { links, splits, pauses } = this.#features
     if (!links) return '1'
@@ -378,7 +372,7 @@ fn expand(parent, end) {
     return 'busy == 0'
   }
 
-  /** Splits, heals, cuts and mends change the surroundings and nothing else. */
+  /** Generates partitions, cuts, pauses and their ends, which change only the surroundings. */
   #network(): string {
     const { changes } = this.#regions
     return `

@@ -2,27 +2,26 @@ import { checksDeadlock, readsMail } from '../model/checker-only.ts'
 import type { ClosedModel } from '../model/closed.ts'
 import { hasOnlyJointLimit } from '../state/budgets.ts'
 
-/** What of the world a kernel has to know: all that is constant in a model, so that nothing else is asked in the loop. */
+/** The constants of a model for which a kernel is specialised, so that its loop need not test them. */
 export interface Features {
   readonly nodes: number
   readonly links: boolean
-  /** A message that is delivered is taken away. */
+  /** Delivery removes a message from the network. */
   readonly consumes: boolean
   /** A node may leave a message in flight until it is ready for it. */
   readonly awaits: boolean
   readonly lossy: boolean
-  /** Any message may be lost, as often as one likes. */
+  /** Message loss has no budget. */
   readonly losesAll: boolean
   readonly duplicates: boolean
   readonly crashes: boolean
-  /** Nodes may be out of each other's reach. */
+  /** Partitions or cuts may disconnect nodes. */
   readonly splits: boolean
-  /** Timers draw on a budget while something can be delivered. */
+  /** A timer that fires while a message is deliverable spends a budget. */
   readonly early: boolean
   readonly monitors: boolean
-  /** Nodes may stop for a while. */
   readonly pauses: boolean
-  /** Nothing goes on from some states. */
+  /** The model has state constraints (`within`), so some states are not expanded. */
   readonly bounded: boolean
 }
 
@@ -47,16 +46,15 @@ export function featuresOf(model: ClosedModel): Features {
 }
 
 /**
- * Worlds whose actions concern one node and the network; those of views concern whole components at once. A crash ends a
- * pause, so that a world with both has steps that change a node and two things around it; a connection that breaks changes
- * what is under way to several nodes; a tick of the clock changes all; somebody who leaves does so before all else; a kill has many outcomes.
- * They are left to the reference.
+ * Whether kernels support a model: each action must affect only one node and the network. They do not support views (which affect
+ * whole components), pauses together with crashes (a crash ends a pause), streams that can break (several inboxes change), clocks (a
+ * tick changes all nodes), departures (which take priority), kills (which have many outcomes) or schedules.
  */
 export function hasKernel(model: ClosedModel): boolean {
   const { world, schedule } = model
-  // Kernels keep a soup as bits that properties do not see, and expand nothing while they judge.
+  // Properties cannot read message bits, and kernels do not expand a state while they check it.
   if (checksDeadlock(model) || (world.transport === 'soup' && readsMail(model))) return false
-  // Kernels do not count what has no budget of its own.
+  // Kernels do not count faults that have no budget of their own.
   if (hasOnlyJointLimit(world)) return false
   const { pauses, crashes, reboots, restarts, partitions, cuts } = world.faults
   const canCrash = crashes !== 0 || reboots !== 0 || restarts !== 0

@@ -1,6 +1,6 @@
 import type { Heap } from './heap.ts'
 
-/** A hashed region from pairs to a value that is not 0: word 0 the mask, word 1 the count, then triples. */
+/** A hash map in a heap region from pairs of integers to non-zero values. Word 0 is the mask, word 1 the count; triples follow. */
 export class PairMap {
   readonly slot: number
   readonly #heap: Heap
@@ -10,7 +10,7 @@ export class PairMap {
     this.slot = slot
   }
 
-  /** Must be called after the regions were cleared, and before the first look-up. */
+  /** Must be called after the regions are cleared and before the first lookup. */
   open(): void {
     this.#heap.renew(this.slot, 2 + 3 * 256)
     const { words } = this.#heap
@@ -51,7 +51,7 @@ export class PairMap {
   }
 }
 
-/** Where a pair is or would be, as `find` in the kernels looks for it. */
+/** Returns the address where a pair is or would be stored. It must probe exactly like `find` in the kernels. */
 function slotOf(words: Int32Array, base: number, mask: number, a: number, b: number): number {
   let p = Math.imul(a ^ 0x9e3779b9, 0x85ebca6b) ^ Math.imul(b + 0x7f4a7c15, 0xc2b2ae35)
   p = Math.imul(p ^ (p >>> 15), 0x2c1b3c6d)

@@ -1,14 +1,14 @@
-/** Where a heap's words come from: WebAssembly's memory, shared or not, or a plain array that is copied to grow. */
+/** The storage of a heap: a WebAssembly memory, shared or not, or a typed array that is copied when it grows. */
 export interface Backing {
-  /** So many words the first one lies behind the beginning of a line of the cache. */
+  /** The offset of word 0 from the start of a cache line, in words. */
   readonly lead: number
-  /** The words there are now; another array after `grow`. */
+  /** Returns the current array, which `grow` may replace. */
   readonly words: () => Int32Array
-  /** At least this many words; false when that is more than there can be. */
+  /** Grows to at least this many words. Returns false if that is impossible. */
   readonly grow: (words: number) => boolean
 }
 
-/** The first words of the heap: what kernels and the engine tell each other, then the bases of the regions. */
+/** The addresses of the header words that the kernels and the engine share. The regions' base addresses follow them. */
 export const slot = {
   count: 4,
   table: 5,
@@ -23,39 +23,37 @@ export const slot = {
   listed: 14,
   owned: 16,
 } as const
-/** As many workers as there are slots for. */
 export const maxWorkers = 8
 const firstRegion = 64
-/** Where the slots of the first worker are, and from a worker's to the next one's. */
+/** The address of the first worker's private slots, and the distance between two workers' slots. */
 export const firstPrivate = 768
 export const privateStride = 32
 const firstFree = 1024
-/** A page of the machine's memory. */
+/** The size of an operating system page. */
 const pageWords = 1024
 
-/** The slots of one worker. */
 export interface PrivateSlots {
-  /** Its buffer's place, the end of what is in it, and where it is full. */
+  /** The start of the worker's buffer, the end of its contents, and the address at which it counts as full. */
   readonly buffer: number
   readonly filled: number
   readonly stop: number
-  /** How many successors it had seen lately, and did not put there. */
+  /** The number of successors that were counted but not buffered, because they were recently seen or asleep. */
   readonly skipped: number
   readonly sink: number
-  /** How much it noted, as missing and to be told. */
+  /** The numbers of cache misses and of events to report that the worker has recorded. */
   readonly missing: number
   readonly noted: number
-  /** The first state that something was missing for, and what there was before it: in the buffer, skipped, noted. */
+  /** Four words: the first state with a cache miss, and the values of `filled`, `skipped` and `noted` before that state. */
   readonly first: number
-  /** Where it lists its successors, `listed` places for each owner; then, by owner, where that list ends. */
+  /** The start of the worker's successor lists (`slot.listed` words per owner), and the end of each owner's list. */
   readonly lists: number
   readonly ends: number
-  /** As an owner, a bit for each record of all buffers, 1 where it is new; how many of each one's are. */
+  /** For the worker as an owner: a bitmap of the new records in all buffers, and the number of new records per buffer. */
   readonly marks: number
   readonly added: number
 }
 
-/** From where a worker's slots begin. */
+/** The offsets of the slots within a worker's block. */
 export const privateOffset: PrivateSlots = {
   ...{ buffer: 0, filled: 1, stop: 2, skipped: 3, sink: 4, missing: 5, noted: 6, first: 7 },
   ...{ marks: 11, lists: 15, ends: 16, added: 24 },
@@ -69,25 +67,25 @@ const allPrivate = [...Array(maxWorkers).keys()].map(worker => {
   return Object.fromEntries(moved) as PrivateSlots
 })
 
-/** Where the list begins of a worker's successors that one of the table's owners has to look at. */
+/** Returns the address of the list of a worker's successors that belong to one owner. */
 export function listAt(words: Int32Array, worker: number, owner: number): number {
   return (words[privateSlots(worker).lists] as number) + owner * (words[slot.listed] as number)
 }
 
 /**
- * One linear memory in three zones: small regions, each found by its slot; the table of visited states; at the end, free to
- * grow, the log of states. When an earlier zone grows the later ones are moved up.
+ * A linear memory with three zones: small regions, whose base addresses are stored in slots; the table of visited states; and the log,
+ * which can grow freely at the end. When a zone grows, the later ones are moved up.
  */
 export class Heap {
   readonly backing: Backing
-  /** How many words the backing had when it was handed over: another search may have written them. */
+  /** The initial length of the backing. An earlier search may have written to these words. */
   readonly #initialLength: number
   readonly #regions: { name: string; words: number }[] = []
   #free = firstFree
   #smallEnd: number
   #tableWords = 0
   #logWords = 0
-  /** How many words of the log a state takes: what lies behind the states is not worth moving. */
+  /** The number of words per state in the log. Only the occupied part of the log is moved. */
   stride = 0
 
   constructor(backing: Backing, small = 1 << 18) {
@@ -103,7 +101,6 @@ export class Heap {
   get words(): Int32Array {
     return this.backing.words()
   }
-  /** What is in use, in bytes. */
   get bytes(): number {
     return (this.#smallEnd + this.#tableWords + this.#logWords) * 4
   }
@@ -111,7 +108,7 @@ export class Heap {
     return this.#logWords
   }
 
-  /** The slot that holds the base of a region; a region has no words before `reserve`. */
+  /** Returns the slot that holds the base address of a region. The region is empty until `reserve` is called. */
   region(name: string): number {
     const known = this.#regions.findIndex(one => one.name === name)
     if (known >= 0) return firstRegion + known
@@ -120,7 +117,7 @@ export class Heap {
     return firstRegion + this.#regions.length - 1
   }
 
-  /** At least this many words in a region; what it held stays, what is new is `fill`. */
+  /** Grows a region to at least `words`. Its contents are preserved, and new words are set to `fill`. */
   reserve(region: number, words: number, fill = 0): void {
     const one = this.#regions[region - firstRegion] as { words: number }
     if (words <= one.words) return
@@ -133,7 +130,7 @@ export class Heap {
     one.words = words
   }
 
-  /** The same, and what it held is `fill` too. */
+  /** Like `reserve`, but also overwrites the old contents with `fill`. */
   renew(region: number, words: number, fill = 0): void {
     const at = this.words[region] as number
     this.words.fill(fill, at, at + this.sizeOf(region))
@@ -144,7 +141,7 @@ export class Heap {
     return (this.#regions[region - firstRegion] as { words: number }).words
   }
 
-  /** Gives up all regions: their slots stay, their words are gone. */
+  /** Frees all regions. Their slots remain assigned. */
   clearRegions(): void {
     for (const [i, one] of this.#regions.entries()) {
       one.words = 0
@@ -153,12 +150,12 @@ export class Heap {
     this.#free = firstFree
   }
 
-  /** Room for so many words of table and log together: it grows once, and what it held before is moved once. */
+  /** Grows the backing in one step for a table and a log of this total size, so that it is copied only once. */
   expect(words: number): void {
     this.#ensure((this.words[slot.table] as number) + words)
   }
 
-  /** The table's zone, emptied, with this many words. */
+  /** Clears the table's zone and grows it to at least `words`. */
   resetTable(words: number): void {
     const used = this.#used
     if (words > this.#tableWords) this.#shiftLog(words - this.#tableWords)
@@ -166,18 +163,17 @@ export class Heap {
     const from = all[slot.table] as number
     const to = from + this.#tableWords
     all.fill(0, from, Math.min(to, used))
-    // A page that is touched first costs time: less in this order than in the table's.
+    // The first access to a page is slow, and costs less in sequential order than in the table's random order.
     for (let at = Math.max(from, used); at < to; at += pageWords) all[at] = 0
   }
 
-  /** At least this many words for the log. */
   reserveLog(words: number): void {
     if (words <= this.#logWords) return
     this.#ensure((this.words[slot.log] as number) + words)
     this.#logWords = words
   }
 
-  /** The end of the zones, which never moves down: beyond it, and what a backing held before, is nothing but 0. */
+  /** The high-water mark of the heap. All words beyond it are still 0. */
   get #used(): number {
     return Math.max(this.#initialLength, (this.words[slot.log] as number) + this.#logWords)
   }
@@ -189,7 +185,7 @@ export class Heap {
   #allocate(words: number): number {
     if (this.#free + words > this.#smallEnd) this.#enlarge(this.#free + words)
     const at = this.#free
-    // Two threads must not write to one line of the cache, nor to two that are fetched together.
+    // Padding to 128 bytes prevents false sharing, also between adjacent cache lines that are prefetched together.
     this.#free += Math.ceil(words / 32) * 32
     return at
   }
@@ -214,7 +210,7 @@ export class Heap {
     this.#tableWords += by
   }
 
-  /** The next place where a line of the cache begins: so no bucket of the table lies across two. */
+  /** Rounds an address up to the start of a cache line, so that no bucket of the table straddles two lines. */
   #alignToLine(word: number): number {
     return Math.ceil((word + this.backing.lead) / 16) * 16 - this.backing.lead
   }
@@ -224,7 +220,7 @@ export class Heap {
   }
 }
 
-/** There is no more memory that a heap could have. */
+/** Thrown when the backing cannot grow any further. */
 export class HeapFull extends Error {
   constructor() {
     super('the search is out of memory')

@@ -3,9 +3,9 @@ import { Vectors } from '../tables/vectors.ts'
 import type { Codec } from './codec.ts'
 import { logWords, range } from './macros.ts'
 
-// Before messages cease to be bits, each inbox that some state has needs an id.
+// Before a layout gives up message bits, every inbox that occurs in a stored state must be interned.
 
-/** The different inboxes in these logs, each as the words of a state that has nothing else. */
+/** Returns the distinct inboxes in the logs, each as a packed state in which only that inbox's bits are set. */
 export function inboxesIn(logs: Iterable<Int32Array>, codec: Codec, parts: Parts): Int32Array {
   const { words } = codec.layout
   const masks = parts.inboxes.map(() => new Int32Array(words))
@@ -24,7 +24,7 @@ export function inboxesIn(logs: Iterable<Int32Array>, codec: Codec, parts: Parts
   return Int32Array.from(found)
 }
 
-/** In the order of their words: the ids do not depend on which rank held which state. */
+/** Interns inboxes in sorted order, so that their ids do not depend on which rank held which state. */
 export function internInboxes(inboxes: Int32Array, codec: Codec, parts: Parts): void {
   const { words } = codec.layout
   const compare = (a: number, b: number) => {

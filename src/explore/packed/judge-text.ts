@@ -2,30 +2,31 @@ import { slot } from './heap.ts'
 import type { Layout } from './layout.ts'
 import { fieldsText, logWords, range } from './macros.ts'
 
-/** Parts that lie side by side in a word of a state, and are looked at together. */
+/** Fields that are adjacent in one word of a state, and are projected by a single lookup. */
 export interface FieldGroup {
-  /** Their places in the tuple, from the low bits on. */
+  /** The fields' positions in the tuple, lowest bits first. */
   readonly parts: readonly [number, ...number[]]
-  /** By what lies there, the sum of what is seen of each: -1 is not known yet. */
+  /** Maps the fields' bits to the sum of their shifted projections, or to -1 if that is not cached yet. */
   readonly region: number
   readonly key: 0 | 1
 }
 
-/** How a kernel comes to the values of properties that read the same: what they see of each part of a state, and their
- * values there. */
+/** A cache for properties that read the same variables. Its key is the projection of a state on these variables. */
 export interface PropertyTable {
   readonly fieldGroups: readonly FieldGroup[]
-  /** By the sum of what they see; hashed when there are more than fit a table. Bit 0 is set, the others say what to tell. */
+  /** Maps the key to a bit mask, directly or by hashing. Bit 0 is always set; the other bits are the properties to report. */
   readonly region: number
   readonly hashed: boolean
-  /** They see more than two numbers hold: they are asked each time. */
+  /** The properties are evaluated in every state, because the key exceeds two words or omits something that they read. */
   readonly slow: boolean
-  /** The slot with the bits of those of which there is something to find out. */
+  /** The slot that holds the bit mask of the properties that are still checked. */
   readonly open: number
 }
 
-/** The text of `judge(from, to)`: asks the properties about the states of the log between. What has to be
- * told of a state goes to `note`, table by table, then `told` ends the list. */
+/**
+ * Generates `judge(from, to)`, which checks the properties in a range of the log. For a state with properties to report, it calls
+ * `note` for each table concerned and then `told`.
+ */
 export function propertyText(layout: Layout, tables: readonly PropertyTable[]): string {
   const parts = tables.flatMap(table => table.fieldGroups.flatMap(one => one.parts))
   const words = range(layout.words).filter(k => parts.some(at => layout.fields[at]?.word === k))

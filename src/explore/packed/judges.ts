@@ -7,28 +7,28 @@ import type { PropertyTable, FieldGroup } from './judge-text.ts'
 import { bitsFor, type Layout, Overflow, type PackedField } from './layout.ts'
 import { logWords } from './macros.ts'
 
-/** One property as the search asks it: `wanted` is the value that needs no telling. */
+/** A property that the search checks in each state. A value other than `wanted` is reported. */
 export interface Asked {
   readonly judge: Judge
   readonly wanted: boolean
-  /** A bound: nothing goes on from a state where it does not hold. */
+  /** The property is a state constraint: a state that violates it is not expanded. */
   readonly bound: boolean
 }
 
-/** A table of values up to so many bits; beyond that it is hashed. */
+/** Keys of up to this many bits index a table directly. Longer keys are hashed. */
 const tableBits = 16
-/** Parts are looked at together whose fields take no more bits: then what is seen of them stays in the cache. */
+/** Adjacent fields are projected together up to this many bits, so that their table stays in the CPU cache. */
 const fieldGroupBits = 10
-/** What a property sees of all parts together must fit in two numbers. */
+/** The width of each of the two words of a key. */
 const keyBits = 30
 
-/** So many properties share a table: a bit each, and one that says that they were asked. */
+/** The properties of a table share one word: a bit for each, and one that marks the word as cached. */
 const maxPerTable = 30
 
-/** Told of a property, by its place among those asked, that has another value in a state of the log than it should. */
+/** Called with a property's number and a state's index when the property does not have its wanted value there. */
 export type OnMismatch = (property: number, index: number) => void
 
-/** The values of all properties, remembered in the memory of the kernels: those that read the same in one table. */
+/** Caches the values of properties in the kernels' heap. Properties that read the same variables share a table. */
 export class PropertyTables {
   readonly tables: readonly PropertyTable[]
   readonly #properties: readonly Asked[]
@@ -36,13 +36,13 @@ export class PropertyTables {
   readonly #codec: Codec
   readonly #heap: Heap
   readonly #onMismatch: OnMismatch
-  /** By table, the places of its properties; the first of them says what all see. */
+  /** The numbers of the properties of each table. */
   readonly #groups: readonly (readonly number[])[]
-  /** By table and part, where what is seen of it lies in the sum. */
+  /** Per table and part of the state, the position of the part's projection within the key. */
   readonly #keyFields: readonly ReadonlyMap<number, { readonly shift: number; readonly bits: number }>[]
   readonly #hashed: readonly (PairMap | undefined)[]
   readonly #state: Int32Array
-  /** What is to be told of the state that is looked at. */
+  /** The properties to report for the current state. */
   #pending: number[] = []
 
   constructor(properties: readonly Asked[], parts: Parts, codec: Codec, heap: Heap, onMismatch: OnMismatch) {
@@ -59,7 +59,7 @@ export class PropertyTables {
       const own = new Map<number, { shift: number; bits: number }>()
       const used = [0, 0]
       const widths = this.#reads(judge).map(at => ({ at, seen: Math.max(2, this.#countProjections(judge, at)) }))
-      // Room for twice as much, unless it is the difference between a table and hashing.
+      // Leave space for twice as many projections, unless that alone would require hashing.
       const sum = (headroom: number) => widths.reduce((all, { seen }) => all + bitsFor(headroom * seen), 0)
       const headroom = sum(2) > tableBits && sum(1) <= tableBits ? 1 : 2
       const parts = widths.map(({ at, seen }) => {
@@ -86,7 +86,7 @@ export class PropertyTables {
     this.#open()
   }
 
-  /** Nothing more is to be found out about a property. */
+  /** Stops checking a property. */
   close(q: number): void {
     const group = this.#groups.findIndex(members => members.includes(q))
     const slot = this.tables[group]?.open as number
@@ -94,7 +94,7 @@ export class PropertyTables {
     words[slot] = (words[slot] as number) & ~bitOf((this.#groups[group] as readonly number[]).indexOf(q))
   }
 
-  /** The functions that the kernels call, by name. */
+  /** The functions that the kernel calls. */
   get imports(): Record<string, (...args: number[]) => number> {
     return {
       fillSeen: (group, fieldGroup, value) => this.#fillProjection(group as number, fieldGroup as number, value as number),
@@ -105,7 +105,7 @@ export class PropertyTables {
     }
   }
 
-  /** The value of a property in a state of the log. */
+  /** Evaluates a property in a state of the log. */
   ruling(q: number, index: number): Ruling {
     return (this.#properties[q] as Asked).judge.ruling(this.#stateAt(index))
   }
@@ -116,13 +116,13 @@ export class PropertyTables {
     return this.#codec.decodeFields(words, at, this.#state)
   }
 
-  /** Who says what the properties of a table see. */
+  /** Returns the first property of a table. All of its properties have the same projections. */
   #representative(group: number): Judge {
     const [first] = this.#groups[group] as readonly [number, ...number[]]
     return (this.#properties[first] as Asked).judge
   }
 
-  /** Which parts a property reads, by place in the tuple. */
+  /** Returns the tuple positions of the parts that a property reads. */
   #reads(judge: Judge): number[] {
     const { n, monitorAt, surroundingsAt, locals } = this.#parts
     const { fields, up, monitors, network } = judge.property.reads
@@ -138,12 +138,12 @@ export class PropertyTables {
     return at === monitorAt ? value : (world.shapes[value] as number)
   }
 
-  /** How many different things a property saw so far of a part. */
+  /** Counts the distinct projections of a part so far. */
   #countProjections(judge: Judge, at: number): number {
     const { n, monitorAt, world, monitors, locals, rounds } = this.#parts
     if (at === monitorAt) return monitors.size
     if (at >= n) return Math.max(0, ...world.shapes) + 1
-    // A round leads a node through many states in which it never stays.
+    // In a round of a world of views, a node passes through many local states that no global state contains.
     if (rounds) return 2 * judge.sights(at)
     let count = 0
     for (let local = 0; local < (locals[at]?.states.size ?? 0); local++)
@@ -174,7 +174,7 @@ export class PropertyTables {
     return sum
   }
 
-  /** What is seen of a part, where it lies in the sum. */
+  /** Returns the projection of a part, shifted to its position in the key. */
   #keyPart(group: number, at: number, value: number): number {
     const judge = this.#representative(group)
     const field = this.#keyFields[group]?.get(at)
@@ -184,7 +184,7 @@ export class PropertyTables {
     return seen << field.shift
   }
 
-  /** Of the open properties of a table, a bit each that has not the value it should have; bit 0 is always set. */
+  /** Returns a bit for each open property of a table that does not have its wanted value. Bit 0 is always set. */
   #values(group: number, ask: (judge: Judge) => Ruling): number {
     const open = this.#heap.words[this.tables[group]?.open as number] as number
     let values = 1
@@ -213,7 +213,7 @@ export class PropertyTables {
     return 0
   }
 
-  /** In the order in which the properties are asked, whichever table they are in. */
+  /** Reports the pending properties in the order of their numbers, whichever tables they belong to. */
   #report(index: number): number {
     const pending = this.#pending.sort((a, b) => a - b)
     this.#pending = []
@@ -222,7 +222,7 @@ export class PropertyTables {
   }
 }
 
-/** It reads what the tables do not tell apart. */
+/** Whether a property reads something that is not part of the key: messages in flight, or deadlock. */
 function isUncacheable({ property: { reads } }: Judge): boolean {
   return reads.mail === true || reads.stuck === true
 }
@@ -231,7 +231,7 @@ function bitOf(position: number): number {
   return 2 << position
 }
 
-/** The places of the properties, those together that read the same. */
+/** Groups the numbers of the properties that read the same variables. */
 function groupByReads(properties: readonly Asked[]): number[][] {
   const groups = new Map<string, number[][]>()
   for (const [q, { judge }] of properties.entries()) {
@@ -246,7 +246,7 @@ function groupByReads(properties: readonly Asked[]): number[][] {
   return [...groups.values()].flat()
 }
 
-/** Parts whose fields lie side by side in one word, together; of others each alone. */
+/** Groups the parts whose fields are adjacent in one word. */
 function groupAdjacent(
   layout: Layout,
   parts: readonly { readonly at: number; readonly key: 0 | 1 }[],

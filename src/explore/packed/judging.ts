@@ -10,11 +10,11 @@ import type { Functions } from './link.ts'
 import { findText } from './macros.ts'
 
 /**
- * Asks the properties about the states of a log. Where they see more than their tables hold, only those are made anew:
- * judging changes nothing that expanding depends on, so each rank judges its states by itself.
+ * Checks properties in the states of a log. If a projection outgrows its table, only the property tables are rebuilt. Checking changes
+ * nothing on which expansion depends, so each rank can check its states independently.
  */
 export class PropertyChecker {
-  /** The properties, by their places among those asked, of which nothing more is to be found out. */
+  /** The numbers of the properties that are no longer checked. */
   readonly closed = new Set<number>()
   readonly #properties: readonly Asked[]
   readonly #parts: Parts
@@ -36,7 +36,7 @@ export class PropertyChecker {
     this.#current = { codec, engine, cache, kernel: linkKernel(text, engine, this.#heap.backing, cache.imports) }
   }
 
-  /** A property that stays open may be told of twice for one state. */
+  /** After an overflow the range is checked again, so an open property may be reported twice for one state. */
   judge(from: number, to: number): void {
     if (!this.#current || this.#properties.length === 0 || from >= to) return
     try {

@@ -9,13 +9,13 @@ export type Engine = 'javascript' | 'webassembly'
 
 let hasSimd: boolean | undefined
 
-/** Whether WebAssembly is there and knows how to look at four words at once. */
+/** Whether the runtime has WebAssembly with SIMD instructions. */
 function hasWebAssembly(): boolean {
   hasSimd ??= webAssembly?.validate(printWebAssembly(parseKernel('fn f() { return like4(0, -1, 0); }'), false)) ?? false
   return hasSimd
 }
 
-/** The functions of a kernel's text over a memory. WebAssembly needs a memory of its kind. */
+/** Compiles a kernel and binds it to a memory. It falls back to JavaScript unless the memory is WebAssembly's. */
 export function linkKernel(text: string, engine: Engine, backing: Backing | WasmBacking, imports: Imports): Functions {
   return link(compileKernel(text, engine, backing), backing, imports)
 }

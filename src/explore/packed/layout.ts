@@ -1,32 +1,32 @@
-/** A part of a state that has an id: where its bits lie. A field of no bits is 0 in every state. */
+/** The bit field that holds the id of one part of a state. A field of width 0 is 0 in every state. */
 export interface PackedField {
   readonly word: number
   readonly shift: number
   readonly bits: number
-  /** Of `bits` ones, not shifted. */
+  /** A mask of `bits` ones, not shifted. */
   readonly mask: number
 }
 
 /**
- * How a global state is packed into 32-bit words. Fields do not straddle words. Bit 0 of word 0 is always set, so that a
- * word of zeros is no state. With `net`, what is under way to whom is a bit a message: all bits that no field has.
+ * Describes how a global state is packed into 32-bit words. Fields do not straddle words. Bit 0 of word 0 is always set, so a zero
+ * word marks an empty cell. With `net`, every bit outside the fields can stand for one message in flight.
  */
 export interface Layout {
   readonly words: number
-  /** By the place of the part in the tuple (`Parts`); with `net` the inboxes have no fields. */
+  /** Indexed by position in the tuple (`Parts`). With `net`, the fields of the inboxes have width 0. */
   readonly fields: readonly PackedField[]
-  /** By word, the bits that are messages; `undefined` where inboxes are fields. */
+  /** The mask of message bits in each word, or `undefined` if inboxes are fields. */
   readonly net: readonly number[] | undefined
-  /** How many words the sleep set of a state takes (`SleepPlan`). */
+  /** The number of words in a state's sleep set (`SleepPlan`). */
   readonly asleep: number
 }
 
-/** Something did not fit: a field, the messages, a buffer. The layout is made anew and the search goes on. */
+/** Thrown when a field, the message bits or a buffer is too small. The search continues with a new layout. */
 export class Overflow extends Error {}
 
 /**
- * Packs fields that have seen so many values each, in as few words as hold them; `messages` is how many bits the network
- * needs at least. Bits that are left over go to the fields, those first that have seen most: they will see more.
+ * Packs fields with `sizes` values each, and at least `messages` message bits, into few words. Spare bits go to the fields, the
+ * largest first, because these are the most likely to grow.
  */
 export function layoutOf(sizes: readonly number[], messages: number | undefined): Layout {
   const minimal = sizes.map(size => bitsFor(size))
@@ -67,7 +67,7 @@ function packed(widths: readonly number[], messages: number | undefined): Layout
   return { words: used.length, fields, net: used.map(one => ~one), asleep: 0 }
 }
 
-/** How many bits hold this many values. */
+/** Returns the number of bits needed for `count` values. */
 export function bitsFor(count: number): number {
   return count <= 1 ? 0 : 32 - Math.clz32(count - 1)
 }

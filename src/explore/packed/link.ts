@@ -1,20 +1,20 @@
 import { type WasmBacking, webAssembly } from './backing.ts'
 import type { Backing } from './heap.ts'
 
-// Apart from what compiles kernels: a thread that only runs them is to begin soon.
+// Linking is separate from compiling so that a worker thread, which only runs kernels, starts quickly.
 
 export type Imports = Readonly<Record<string, (...args: number[]) => number>>
 export type Functions = Readonly<Record<string, (...args: number[]) => number>>
 
-/** A kernel's text, compiled: it can be handed to other threads, and is compiled once for all of them. */
+/** A compiled kernel. It can be posted to other threads, so it is compiled only once. */
 export interface Compiled {
-  /** The body of a JavaScript function, or a module of WebAssembly. */
+  /** The body of a JavaScript function, or a WebAssembly module. */
   readonly code: string | object
-  /** The names of the functions that have to be given. */
+  /** The names of the functions that the caller must provide. */
   readonly imports: readonly string[]
 }
 
-/** The functions of a compiled kernel over a memory, of the kind that it was compiled for. */
+/** Binds a compiled kernel to its imports and to a memory of the kind for which it was compiled. */
 export function link({ code, imports: names }: Compiled, backing: Backing | WasmBacking, imports: Imports): Functions {
   const given = Object.fromEntries(names.map(name => [name, importOf(imports, name)]))
   if (typeof code === 'string') return new Function('imports', 'memory', code)(given, backing.words) as Functions

@@ -2,45 +2,43 @@ import type { Features } from './features.ts'
 import { firstPrivate, privateStride } from './heap.ts'
 import type { Layout } from './layout.ts'
 
-/** Names, slots and small pieces of text that the kernels are put together from. */
-
-/** How many words a successor takes in the buffer: the state, its hash, its parent, its sleep set. */
+/** The size of a successor's record in the buffer: the state, its hash, its parent and its sleep set. */
 export function recordWords(layout: Layout): number {
   return layout.words + 2 + layout.asleep
 }
-/** How many words a state takes in the log: the state and its parent's index + 1; the sign: beyond a bound. */
+/** The size of a state in the log: the state, then its parent's index + 1, whose sign bit means that it is not to be expanded. */
 export function logWords(layout: Layout): number {
   return layout.words + 1
 }
 
-/** What a step comes to, as the kernels apply it: `entry + 0` flags, `1` what monitors hear, `2` the crash within it. */
+/** An entry starts with three words: its flags, the id of its signals for monitors, and the entry for a crash during the step. */
 export const entryHead = 3
 export const flag = {
-  /** The step changes nothing of the node. */
+  /** The step does not change the node. */
   idle: 1,
-  /** It ends in a breach, or nobody takes the input: there is no successor. */
+  /** The step has no successor, because of a runtime error in the spec or an unhandled input. */
   stop: 2,
-  /** The node goes down: what is under way to it is lost. */
+  /** The node goes down, and the messages in flight to it are lost. */
   clear: 4,
 } as const
 
-/** What is remembered of a delivery that is no action, in place of an entry. */
+/** The values that are cached instead of an entry for a delivery that is not enabled. */
 export const noEntry = {
-  /** It changes nothing of the node, and the message is never taken away. */
+  /** The delivery does not change the node, and the message is never removed. */
   noOp: -1,
-  /** An `await` leaves the message in flight: it holds no timer back either. */
+  /** An `await` leaves the message in flight. It does not hold back timers. */
   waits: -2,
 } as const
 
-/** Words of a state that hold fields, in which entries are exclusive-ored. */
+/** Returns the words of a state that hold fields. An entry is applied to them by XOR. */
 export function fieldWords(layout: Layout): number[] {
   return range(layout.words).filter(word => layout.fields.some(one => one.bits > 0 && one.word === word))
 }
-/** Words of a state that hold messages, into which entries are or-ed. */
+/** Returns the words of a state that hold message bits. An entry is applied to them by OR. */
 export function netWords(layout: Layout): number[] {
   return layout.net ? range(layout.words).filter(word => layout.net?.[word] !== 0) : []
 }
-/** How many words an entry takes: exclusive-or words, then or-words or one parcel a node. */
+/** The size of an entry: its head, the XOR masks, and then either the OR masks or one parcel id per node. */
 export function entryWords(layout: Layout, { links, nodes }: Features): number {
   return entryHead + fieldWords(layout).length + (layout.net ? netWords(layout).length : links ? nodes : 0)
 }
@@ -49,27 +47,27 @@ export function range(n: number): number[] {
   return [...Array(n).keys()]
 }
 
-/** The hash of a state from its words, in `h`. The high bits choose the place in the table, the low ones are its tag. */
+/** Generates code that hashes a state into `h`. The high bits select the bucket, and the low bits are the tag. */
 export function hashText(word: (k: number) => string, words: number): string {
   const mixed = range(words).map(k => `h = (h ^ ${word(k)}) * 0x9E3779B1; h = h ^ (h >>> 15);`)
   return `let h = 0; ${mixed.join(' ')} h = h * 0x85EBCA6B; h = h ^ (h >>> 13);`
 }
 
-/** How many states are remembered as just seen: most successors are, and need not be looked up in the table. */
+/** The size of the direct-mapped cache of recent successors. Most successors hit it and need no lookup in the table. */
 export const recentStates = 8192
-/** How many words one of them takes: a power of two, so that none lies across two lines of the cache. */
+/** The size of one state in that cache. It is a power of two, so that states are aligned with cache lines. */
 export function recentWords(layout: Layout): number {
   return 2 ** Math.ceil(Math.log2(layout.words))
 }
 
-/** Whose share of the table a hash is of. Mixed once more: a part of its bits would leave a part of the owner's buckets empty. */
+/** Generates the owner of a hash. The hash is mixed again, since using its bits directly would leave some buckets empty. */
 export function ownerText(hash: string, owners: number): string {
   return `((${hash} * 0x2C1B3C6D >>> 16) * ${owners} >>> 16)`
 }
 
 /**
- * Puts a successor into the buffer, unless it was put there lately, and where the table has several owners into the list of
- * its owner; without a branch. All are expressions.
+ * Generates branch-free code that appends a successor to the buffer unless it was recently seen. If the table has several owners, the
+ * successor is also added to its owner's list. `words` and `asleep` are kernel expressions.
  */
 export function emitText(layout: Layout, words: readonly string[], asleep: readonly string[], owners: number): string {
   const w = layout.words
@@ -89,12 +87,12 @@ export function emitText(layout: Layout, words: readonly string[], asleep: reado
   }`
 }
 
-/** A field of a state whose words are `${name}0`, `${name}1`, … */
+/** Generates the value of a field, for a state whose words are the locals `${name}0`, `${name}1`, … */
 export function fieldText(layout: Layout, at: number, name: string): string {
   return fieldsText(layout, [at], name)
 }
 
-/** Fields that lie side by side, the first in the low bits, as one. */
+/** Generates the combined value of adjacent fields, with the first in the low bits. */
 export function fieldsText(layout: Layout, at: readonly [number, ...number[]], name: string): string {
   const bits = at.reduce((sum, one) => sum + (layout.fields[one]?.bits ?? 0), 0)
   const first = layout.fields[at[0]]
@@ -104,7 +102,7 @@ export function fieldsText(layout: Layout, at: readonly [number, ...number[]], n
   return first.shift === 0 ? `(${word} & ${mask})` : `((${word} >>> ${first.shift}) & ${mask})`
 }
 
-/** Looks a pair up in a hashed region: its value, or 0. Open addressing; `slot + 1` would move, so the mask is word 0. */
+/** The kernel that looks up a pair in a `PairMap` by open addressing. It returns the value, or 0. */
 export const findText = `
 fn find(region, a, b) {
   let base = H[region];
@@ -122,18 +120,18 @@ fn find(region, a, b) {
   return v;
 }`
 
-/** What can be missing, by the number that kernels note it with; each with up to three numbers that say where. */
+/** The kinds of cache miss. A kernel records a miss as its kind and up to three arguments. */
 export const missing = {
   ...{ delivery: 1, own: 2, item: 3, spend: 4, shape: 5, changes: 6, choices: 7, added: 8, monitorSteps: 9 },
   paused: 10,
 } as const
-/** How much a worker notes of a kind; what is beyond is met again when the rest has been seen to. */
+/** The maximum number of notes of one kind per worker. Further misses recur after the recorded ones are filled. */
 export const maxNotes = 2048
 export const noteWords = 4
 
 /**
- * A function of this name that notes four numbers in a region of the worker's; `count` is the slot of its that counts them
- * all, `region` the first worker's region.
+ * Generates a function that appends a note of four words to a region of the worker. `count` is the offset of the private slot that
+ * counts all notes, including dropped ones, and `region` is the slot of the first worker's region.
  */
 export function notedText(name: string, count: number, region: number): string {
   return `
@@ -149,5 +147,5 @@ fn ${name}(a, b, c, d) {
 }`
 }
 
-/** In `worker` who runs the kernel, which is one text for all, and in `me` where its slots begin. */
+/** Declares `worker`, the number of the executing worker, and `me`, the address of its private slots. */
 export const meText = `let worker = who(); let me = ${firstPrivate} + worker * ${privateStride};`

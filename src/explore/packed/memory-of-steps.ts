@@ -27,10 +27,10 @@ import { Connectivity } from './reach.ts'
 import type { Regions } from './regions.ts'
 import { rowOf } from './sleep.ts'
 
-/** What a node may do that is no input to it. */
+/** The codes of the spontaneous actions that are not inputs of a node. */
 const lifecycle = { crash: -1, reboot: -2, restart: -3 } as const
 
-/** Everything that a step can come to, in the memory that the kernels read; what is missing is filled in when asked for. */
+/** The cache of local steps and other transition data that kernels read from the heap. It is filled on demand. */
 export class StepCache {
   readonly #space: Space
   readonly #parts: Parts
@@ -39,7 +39,7 @@ export class StepCache {
   readonly #features: Features
   readonly #regions: Regions
   readonly #netWords: readonly number[]
-  /** How many words the row of a local state takes, with bits for messages. */
+  /** The size of a local state's row, if messages are bits. */
   readonly #row: number
   readonly #entries: Entries
   readonly #commuting: Commuting | undefined
@@ -72,14 +72,14 @@ export class StepCache {
     for (const [bit, message] of codec.messages.entries()) if (message) this.#connectivity.newMessage(bit, message.to)
   }
 
-  /** No state has more successors than this, as far as is known. */
+  /** An upper bound on the number of successors of a state, given the cached steps. */
   get maxSuccessors(): number {
     const { choices, own, changes } = this.#maxCounts
     const messages = this.#codec.layout.net ? this.#codec.used : choices.reduce((sum, one) => sum + one, 0)
     return 4 * messages + own.reduce((sum, one) => sum + one, 0) + changes + 1
   }
 
-  /** Puts the local state in place of each state of the log that notes name: then who has not that log can fill them in. */
+  /** Replaces the state indices in notes of misses with local states, so that a rank without this log can fill them. */
   localize(notes: Int32Array): Int32Array {
     for (let n = 0; n < notes.length; n += noteWords)
       if (notes[n] === missing.delivery || notes[n] === missing.item)
@@ -87,7 +87,7 @@ export class StepCache {
     return notes
   }
 
-  /** Fills in what a kernel noted as missing (`localize`), unless that was done since. */
+  /** Fills the cache for one miss that has passed through `localize`, unless it has been filled since. */
   fill(kind: number, a: number, b: number, c: number): void {
     switch (kind) {
       case missing.delivery:
@@ -139,7 +139,7 @@ export class StepCache {
     if (words[(words[region] as number) + at] === 0) this.#set(region, at, fill())
   }
 
-  /** What an entry stands for whose flag says `stop`. */
+  /** Returns the outcome of an entry that has the `stop` flag. */
   stop(entry: number): Outcome {
     return this.#entries.stop(entry)
   }
@@ -192,8 +192,6 @@ export class StepCache {
     words[(words[region] as number) + at] = value
   }
 
-  // ---------------------------------------------------------------- steps
-
   #delivery(local: number, node: number, code: number): void {
     const { net } = this.#codec.layout
     const locals = this.#parts.locals[node] as Locals
@@ -217,11 +215,10 @@ export class StepCache {
     else this.#fillIfEmpty(this.#regions.memo[node] as number, cell, fill)
   }
 
-  // ---------------------------------------------------------------- what a node does by itself
-
   /**
-   * A list of what a node may do in a local state, each with what must be left, what is spent, its entry (0: not asked
-   * for yet), and what it is: an input, twice its id and 1 for the crash within it, or one of `deed`.
+   * Builds the list of a node's spontaneous actions in a local state. An item has four words: the budget that must remain, the budget
+   * that it spends, its entry (0 until needed) and its code. The code is one of `lifecycle`, or twice an input's id, plus 1 for a
+   * crash during that input.
    */
   #spontaneous(node: number, local: number): number {
     const { up, timers } = (this.#parts.locals[node] as Locals).states.at(local)
@@ -246,7 +243,7 @@ export class StepCache {
     return this.#list(items.length / 4, items)
   }
 
-  /** Where nothing has to be left for it, all that a node may do is done wherever its list is asked for. */
+  /** Computes the entries of all items at once. Without finite budgets, every item is taken whenever its list is read. */
   #fillAll(node: number, local: number, items: number[]): void {
     const all = items.splice(0)
     for (let i = 3; i < all.length; i += 4) {
@@ -258,7 +255,7 @@ export class StepCache {
     }
   }
 
-  /** The entry of an item of a node's list, by what it is. What turns out not to be possible leaves the list. */
+  /** Computes the entry of the item with this code. An item that turns out not to be enabled is removed from the list. */
   #item(local: number, node: number, code: number): void {
     const { words } = this.#heap
     const list = words[(words[this.#regions.own[node] as number] as number) + local] as number
@@ -311,19 +308,17 @@ export class StepCache {
     return words[(words[this.#regions.lists] as number) + p] as number
   }
 
-  /** The kind of action was met: the search proved something about it. */
+  /** Records for coverage that an action of this kind has occurred. */
   #countFired(kind: ActionKind): void {
     const at = kindOf[kind]
     this.#space.fired[at] = (this.#space.fired[at] as number) + 1
   }
 
-  /** How a list names a budget that the world has: 0 without end, else its place + 1. */
+  /** Encodes a budget for a list: `undefined` if the model allows none, 0 if it is unlimited, otherwise its index + 1. */
   #budgetCode(budget: number): number | undefined {
     const first = this.#parts.world.at(0).left[budget] as number
     return first === 0 ? undefined : first < 0 ? 0 : budget + 1
   }
-
-  // ---------------------------------------------------------------- the network and what surrounds it
 
   #spend(s: number, budget: number): number {
     const next = this.#surroundings(this.#parts.world.spend(s, budget))
@@ -345,8 +340,6 @@ export class StepCache {
       found.map(one => this.#surroundings(one)),
     )
   }
-
-  // ---------------------------------------------------------------- inboxes by id
 
   #choices(node: number, inbox: number): number {
     const inboxes = this.#parts.inboxes[node] as Inboxes
@@ -376,8 +369,6 @@ export class StepCache {
     )
     this.#added[node]?.set(inbox, parcel, next + 1)
   }
-
-  // ---------------------------------------------------------------- monitors
 
   #monitorStep(m: number, signalsId: number): void {
     if (this.#monitorSteps.has(m, signalsId)) return

@@ -7,7 +7,7 @@ import type { Heap } from './heap.ts'
 import { netWords } from './macros.ts'
 import type { Regions } from './regions.ts'
 
-/** Who reaches whom in each arrangement of the network, as the kernels ask for it, and which bits are messages to whom. */
+/** Stores for kernels which nodes can reach each other in each network shape, and the sender and receiver of each message bit. */
 export class Connectivity {
   readonly #parts: Parts
   readonly #codec: Codec
@@ -32,13 +32,13 @@ export class Connectivity {
     words[(words[region] as number) + at] = value
   }
 
-  /** How many words one arrangement takes. */
+  /** The number of words per shape. */
   get words(): number {
     const n = this.#features.nodes
     return this.#codec.layout.net ? Math.max(1, this.#netWords.length) * (n + 1) : n * n
   }
 
-  /** The id of who reaches whom in these surroundings, + 1. */
+  /** Returns the id + 1 of the network shape in surroundings `s`. */
   shape(s: number): number {
     const { world } = this.#parts
     const shape = world.shapes[s] as number
@@ -65,7 +65,7 @@ export class Connectivity {
     for (const [bit, message] of this.#codec.messages.entries()) if (message) this.#reachBit(id, bit, message.to)
   }
 
-  /** A message's bit among what can be delivered, and among what each sender can send. */
+  /** Adds a message to a shape's masks: row 0 if it is deliverable, and row `from + 1` if node `from` reaches its receiver. */
   #reachBit(id: number, bit: number, to: number): void {
     const { locals, world } = this.#parts
     const s = this.#representatives[id] as number
@@ -82,7 +82,7 @@ export class Connectivity {
     for (let from = 0; from < n; from++) if (world.reaches(s, from, to)) on(from + 1)
   }
 
-  /** A message has got a bit. */
+  /** Registers a message that has just been assigned a bit. */
   newMessage(bit: number, to: number): void {
     this.#set(this.#regions.destinations, bit, to)
     const { input } = this.#codec.messages[bit] as { input: number }

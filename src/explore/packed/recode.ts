@@ -5,7 +5,7 @@ import { type Engine, linkKernel } from './kernels.ts'
 import type { PackedField } from './layout.ts'
 import { logWords, range } from './macros.ts'
 
-/** What moves the first so many states of a heap's log from one layout to another. */
+/** Returns a function that converts the first `count` states of a heap's log from one layout to another. */
 export function recoder(heap: Heap, old: Codec, to: Codec, parts: Parts, engine: Engine): (count: number) => void {
   const text = recodeText(old, to)
   const kernel = text === undefined ? undefined : linkKernel(text, engine, heap.backing, {})
@@ -16,12 +16,12 @@ export function recoder(heap: Heap, old: Codec, to: Codec, parts: Parts, engine:
   }
 }
 
-/** Moves the states of a log, from `base` on, from one layout to another, in place; parents stay with them. */
+/** Converts the log at `base` in place, and preserves the parents. */
 function recode(words: Int32Array, base: number, count: number, old: Codec, to: Codec, parts: Parts): void {
   const [from, into] = [logWords(old.layout), logWords(to.layout)]
   const state = new Int32Array(parts.width)
   const packed = new Int32Array(to.layout.words)
-  // A wider log is moved from its end, so that nothing is overwritten before it was read.
+  // A log that grows is converted from its end, so that no state is overwritten before it is read.
   const backwards = into > from
   for (let i = 0; i < count; i++) {
     const index = backwards ? count - 1 - i : i
@@ -33,8 +33,8 @@ function recode(words: Int32Array, base: number, count: number, old: Codec, to: 
 }
 
 /**
- * The same as the text of a kernel, `recode(count)`, where both layouts have the network as bits or neither has: fields and
- * runs of bits are shifted to where they belong. `undefined` where they differ in that.
+ * Generates the kernel `recode(count)`, which does the same by shifting fields and runs of message bits. Returns `undefined` if only
+ * one of the layouts has message bits.
  */
 function recodeText(old: Codec, to: Codec): string | undefined {
   if ((old.layout.net === undefined) !== (to.layout.net === undefined)) return undefined
@@ -71,7 +71,7 @@ function fieldTerms(old: Codec, to: Codec, word: number): string[] {
   })
 }
 
-/** Messages that move by the same number of bits between the same words. */
+/** Groups the message bits that move by the same distance between the same pair of words. */
 function runs(old: Codec, to: Codec): { word: number; target: number; mask: number; by: number }[] {
   const found = new Map<string, { word: number; target: number; mask: number; by: number }>()
   for (const [bit, message] of old.messages.entries()) {

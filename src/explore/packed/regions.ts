@@ -1,54 +1,55 @@
 import { type Parts, places } from '../state/parts.ts'
 import type { Heap } from './heap.ts'
 
-/** The slots of the regions that the expansion reads, and what else of the parts its text depends on. */
+/** The slots of the heap regions that the `expand` kernel reads, and the other constants on which its text depends. */
 export interface Regions {
   readonly surroundingsAt: number
   readonly monitorAt: number
   readonly inboxAt: number
-  /** By worker, one after the other: states that were put into the buffer lately, by their hash; what is missing, what is to be told. */
+  /** Per worker, in consecutive slots: the cache of recent successors, the notes of cache misses, and the events to report. */
   readonly recent: readonly number[]
   readonly missing: readonly number[]
   readonly noted: readonly number[]
-  /** Entries one after the other; a place in it is never 0. */
+  /** The entries and the lists. Offset 0 is unused in both. */
   readonly entries: number
   readonly lists: number
-  /** By surroundings and budget, where spending leads + 2; 1: nothing is left. */
+  /** Per surroundings and budget, the surroundings after spending + 2. The value 1 means that the budget is exhausted. */
   readonly spend: number
-  /** How many budgets there are, and which of them never end. */
+  /** The number of budgets, and which of them are unlimited. */
   readonly budgets: number
   readonly unlimited: readonly boolean[]
-  /** Whether there is any budget that ends. */
+  /** Whether a finite budget can disable an action. */
   readonly hasBudgets: boolean
-  /** By surroundings, the id of who reaches whom + 1. */
+  /** Per surroundings, the id of the network shape + 1. */
   readonly shapes: number
-  /** By that id: with bits, masks of what can be delivered and, by sender, sent; without, by sender and node, 1 or 0. */
+  /** Per shape: masks of deliverable and, per sender, sendable messages; without message bits, 0 or 1 per sender and receiver. */
   readonly reach: number
-  /** By surroundings, the nodes that are paused as bits, + 1. */
+  /** Per surroundings, the bit set of paused nodes + 1. */
   readonly paused: number
-  /** By surroundings, the list of where the network's faults lead, and pauses. */
+  /** Per surroundings, the list of surroundings that network faults and pauses lead to. */
   readonly changes: number
-  /** By node: what an input comes to by local state, as a table or hashed. */
+  /** Per node, the entry for each local state and delivered input, as a dense table or hashed. */
   readonly memo: readonly number[]
-  /** By node, how many bits inputs have in the table; -1: hashed. */
+  /** Per node, the number of bits of an input in the dense table, or -1 if it is hashed. */
   readonly denseBits: readonly number[]
-  /** With bits, by node and local state: the messages that change nothing there. */
+  /** Per node and local state, the mask of messages whose delivery does not change the node. */
   readonly noOp: readonly number[]
-  /** By node, the list of what it does by itself, by local state. */
+  /** Per node and local state, the list of spontaneous actions. */
   readonly own: readonly number[]
-  /** By node, 1 where a local state is up. */
+  /** Per node and local state, 1 if the node is up. */
   readonly up: readonly number[]
-  /** By worker, of its present state, where each node's row of `memo` begins (with bits), then of `own`; by bit, whom it is to; by node, its bits. */
+  /** Per worker, each node's address in `memo` (with message bits) and then in `own`, for the state being expanded. */
   readonly rows: readonly number[]
+  /** The receiver of each message bit, and the mask of the messages to each node. */
   readonly destinations: number
   readonly inboxMask: number
-  /** With sleep sets: by bit, who sends it; by node and local state, the bits that some step from there sends. */
+  /** For sleep sets: the sender of each message bit; per node and local state, the messages that any step sends. */
   readonly senders: number
   readonly sends: readonly number[]
-  /** Without bits, by node: the list of what may be taken out of an inbox; the inbox with a parcel added, hashed. */
+  /** Per node, without message bits: the list of choices of each inbox, and the hashed result of adding a parcel to an inbox. */
   readonly choices: readonly number[]
   readonly added: readonly number[]
-  /** The monitors after they heard something, + 1, hashed; negative where an assertion failed. */
+  /** Maps a monitor state and signals to the next monitor state + 1, which is negated if an assertion failed. */
   readonly monitorSteps: number
 }
 
@@ -56,7 +57,7 @@ export function regionsOf(parts: Parts, heap: Heap, denseBits: readonly number[]
   const perNode = (name: string) => parts.locals.map((_, i) => heap.region(`${name} ${i}`))
   const perWorker = (name: string) => {
     const all = [...Array(workers).keys()].map(i => heap.region(`${name} of worker ${i}`))
-    // A kernel counts on from the first one's.
+    // A kernel finds a worker's slot by adding the worker's number to the first slot.
     if (all.some((slot, i) => slot !== (all[0] as number) + i)) throw new Error(`${name}: slots apart`)
     return all
   }

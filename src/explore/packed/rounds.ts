@@ -11,38 +11,37 @@ import { type Regions, regionsOf } from './regions.ts'
 import { denseBits } from './suited.ts'
 import type { Team } from './team.ts'
 
-/** What the engine has to tell of while it goes; states by their index in the log. */
+/** Receives the events of a search from its engine. States are identified by their index in the log. */
 export interface Told {
-  /** A step without a successor. */
+  /** A step from `parent` has no successor, because of a runtime error in the spec or an unhandled input. */
   readonly stopped: (parent: number, outcome: Outcome) => void
   /** An assertion of a monitor failed in a step from `parent`. */
   readonly failed: (parent: number, property: string, text: string) => void
-  /** A property has another value in a state than it should. */
+  /** A property does not have its wanted value in a state. */
   readonly judged: (property: number, index: number) => void
 }
 
 /**
- * So many states are expanded together, whoever does it: what is missing of the memory of steps is filled in after each
- * such round, in the order of the states, so that all ids are the same for any number of workers or ranks. Then the round
- * begins again where something was missing first: so rounds are short as long as much is missing.
+ * The bounds on the number of states in a round. Cache misses are filled after a pass over the round, in state order, so ids are the
+ * same for any number of workers or ranks. The round then restarts at its first miss, so rounds stay short while misses are frequent.
  */
 export const round = { least: 1024, most: 16384 } as const
 
-/** How many states the round after one of this size has. */
+/** Returns the size of the round that follows one of this size. */
 export function nextRound(size: number, missed: boolean): number {
   return missed ? Math.max(round.least, size / 4) : Math.min(round.most, size * 2)
 }
 
-/** What a round came to: where the buffers end, how many successors lie in them, how many there were in all. */
+/** The result of a round: the end of each buffer, the number of buffered successors and the number of all successors. */
 export interface Round {
   readonly ends: readonly number[]
   readonly stored: number
   readonly generated: number
 }
 
-/** Lets a team expand states of one layout, and fills in what is missing of the memory of steps. */
+/** Expands rounds of states in one layout on a team, and fills the misses of the step cache. */
 export class Rounds {
-  /** The kernel that the team has to have. */
+  /** The kernel text that the team must load. */
   readonly text: string
   readonly #team: Team
   readonly #space: Space
@@ -52,7 +51,7 @@ export class Rounds {
   readonly #steps: StepCache
   readonly #buffers: Buffers
   readonly #listener: Told
-  /** By worker, the states of its part of the round, and the one that it goes on with. */
+  /** Per worker, its range of the round and the next state to expand. */
   #ranges: { readonly from: number; readonly to: number; next: number }[] = []
 
   constructor(team: Team, space: Space, codec: Codec, heap: Heap, buffers: Buffers, listener: Told) {
@@ -69,7 +68,7 @@ export class Rounds {
     this.text = [findText, expandText(codec.layout, features, this.#regions)].join('\n')
   }
 
-  /** Puts the successors of the states `from` to `to` into the buffers, in order: the first worker's come first. */
+  /** Writes the successors of the states `from` to `to` to the buffers, in order, starting with the first worker's. */
   run(from: number, to: number): Round & { readonly missed: boolean } {
     this.begin(from, to)
     let missed = false
@@ -90,7 +89,7 @@ export class Rounds {
     for (let i = 0; i < size; i++) this.#reset(i)
   }
 
-  /** Goes on to the end of the round; the first notes of what was missing. */
+  /** Expands the rest of the round, and returns the first notes of cache misses. */
   expand(): Int32Array {
     for (let full = false; ; full = true) {
       const work = this.#ranges.reduce((sum, one) => sum + one.to - one.next, 0)
@@ -108,7 +107,7 @@ export class Rounds {
       this.#steps.fill(notes[n] as number, notes[n + 1] as number, notes[n + 2] as number, notes[n + 3] as number)
   }
 
-  /** Takes back all from the first state on that something was missing for; `earlier`: that was before this team's states. */
+  /** Discards all work from the first state with a miss onwards. `earlier` means that this state precedes the team's range. */
   rewind(earlier: boolean): void {
     let afterMiss = earlier
     for (const [i, part] of this.#ranges.entries())
@@ -122,7 +121,7 @@ export class Rounds {
     this.#clearRecent()
   }
 
-  /** Without the steps that have no successor: `tell` counts those. */
+  /** The counts exclude steps without a successor, which `report` counts. */
   result(): Round {
     let [stored, skipped] = [0, 0]
     const { words } = this.#heap
@@ -136,12 +135,12 @@ export class Rounds {
     return { ends, stored, generated: skipped + stored }
   }
 
-  /** The first notes of what is to be told; each begins with its state. */
+  /** Returns the first notes of events to report. Each starts with the index of its state. */
   noted(): Int32Array {
     return this.#notes('noted')
   }
 
-  /** Passes on what was noted of a log that begins with the state `first`; how many steps had no successor. */
+  /** Passes events to the listener, adding `first` to their state indices. Returns the number of steps without a successor. */
   report(notes: Int32Array, first: number): number {
     let stopped = 0
     for (let n = 0; n < notes.length; n += noteWords) {
@@ -156,7 +155,7 @@ export class Rounds {
     return stopped
   }
 
-  /** Those that a single worker would have had room for. */
+  /** Concatenates the workers' notes, truncated to what a single worker could have recorded. */
   #notes(kind: 'missing' | 'noted'): Int32Array {
     const { words } = this.#heap
     const counts = range(this.#team.size).map(i => (words[privateSlots(i)[kind]] as number) * noteWords)
@@ -181,7 +180,7 @@ export class Rounds {
     for (let owner = 0; owner < this.#team.size; owner++) words[own.ends + owner] = listAt(words, worker, owner)
   }
 
-  /** Puts a worker back to the first state that something was missing for, and says which that is. */
+  /** Resets a worker to its first state with a miss, and returns that state. */
   #rewindToFirstMiss(worker: number): number {
     const own = privateSlots(worker)
     const { words } = this.#heap
@@ -193,7 +192,7 @@ export class Rounds {
     return words[own.first] as number
   }
 
-  /** Successors that a worker's buffer ends before are in no list of its. */
+  /** Removes the successors beyond the end of a worker's buffer from its list for an owner. */
   #truncateList(worker: number, owner: number): void {
     const { words } = this.#heap
     const own = privateSlots(worker)
@@ -204,7 +203,7 @@ export class Rounds {
     words[own.ends + owner] = end
   }
 
-  /** What was put into the buffers was not stored: nothing was seen lately. */
+  /** Clears the caches of recent successors, which may hold discarded ones. */
   #clearRecent(): void {
     const { words } = this.#heap
     for (const region of this.#regions.recent) {

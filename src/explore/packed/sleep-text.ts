@@ -6,8 +6,8 @@ import type { Regions } from './regions.ts'
 import { removes, rowOf, type SleepPlan, sleepPlan } from './sleep.ts'
 
 /**
- * The text of what concerns sleep sets in `expand`. By word `k` of messages `zd${k}` are the deliveries that sleep or were
- * tried, `zl${k}` the losses, and `zo` the nodes of whose own deeds that is true. All texts are empty without sleep sets.
+ * Generates the sleep set code of `expand`. For message word `k`, `zd${k}` holds the deliveries that are asleep or already explored,
+ * and `zl${k}` the losses. `zo` holds the nodes whose spontaneous actions are. Without sleep sets it generates nothing.
  */
 export class SleepText {
   readonly on: boolean
@@ -30,7 +30,7 @@ export class SleepText {
     this.#sentAt = entryHead + fieldWords(layout).length
   }
 
-  /** The set of the state that is expanded; in `ps${k}` the messages that a node sends when it takes another one. */
+  /** Loads the sleep set of the current state. `ps${k}` holds the messages that any cached step from its local states sends. */
   begin(): string {
     if (!this.on) return ''
     const { deliveries, losses, own, words } = this.#plan
@@ -47,7 +47,7 @@ export class SleepText {
     return `${address} ${loads.join(' ')} let zo = H[zp + ${own.word}] >>> ${own.shift} & ${2 ** nodes - 1}; ${sent.join(' ')}`
   }
 
-  /** Counts what sleeps among the messages `b` of a word, and leaves in `b` those that something is to be tried with. */
+  /** Counts the sleeping actions among the messages `b` of a word, and removes from `b` the messages with no action left. */
   skip(k: number, duplicate: ((into: string, then: string) => string) | undefined): string {
     if (!this.on) return ''
     const { noOp } = this.#regions
@@ -64,7 +64,7 @@ export class SleepText {
     return `let still = zd${k} & b; skipped = skipped + ones(still); ${kept} ${rest}`
   }
 
-  /** Before a message is taken away: in `cd${k}` and `co` what does not send it. `k` is the word of `bit`. */
+  /** Copies `zd…` and `zo` to `cd…` and `co`, without the actions that could resend the message `bit` of word `k`. */
   resent(k: number): string {
     if (!this.on) return ''
     const copies = `${this.#net.map(one => `let cd${one} = zd${one};`).join(' ')} let co = zo;`
@@ -80,13 +80,13 @@ export class SleepText {
       }`
   }
 
-  /** What is done if an action, a bit of a set, does not sleep; then it was tried. */
+  /** Runs `then` unless the action `bit` is in `set`, and afterwards adds it to the set if `tried` holds. */
   unless(set: string, bit: string, then: string, tried = '1'): string {
     if (!this.on) return then
     return `if ((${set} & ${bit}) == 0) { ${then} if (${tried}) { ${set} = ${set} | ${bit}; } }`
   }
 
-  /** The set of the state that a delivery leads to; `at` is its entry. */
+  /** Generates the sleep set of the successor by a delivery whose entry is `at`. */
   delivered(k: number): string[] {
     if (!this.on) return []
     const n = this.#net.length
@@ -110,7 +110,7 @@ export class SleepText {
     )
   }
 
-  /** Of a deed of a node by itself. */
+  /** Generates the sleep set of the successor by a spontaneous action of a node. */
   spontaneous(node: string): string[] {
     if (!this.on) return []
     const n = this.#net.length
@@ -140,7 +140,7 @@ export class SleepText {
   }
 }
 
-/** In a local of this name, where the set of a state is. */
+/** Declares a local with the address of a state's sleep set in the ring buffer. */
 export function sleepAddressText(name: string, index: string, words: number): string {
   return `
     let ${name} = ${index} - H[${slot.sleepFrom}];

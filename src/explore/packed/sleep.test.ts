@@ -12,7 +12,7 @@ import { sequentialTeam } from './testing/in-turn.ts'
 
 const options: EngineOptions = { expand: 'webassembly', expected: 0, warm: 0 }
 
-/** A full search: its log, and whether states had sleep sets. */
+/** Runs a full search. Returns its log, and whether it used sleep sets. */
 function searched(text: string, more: Partial<EngineOptions> = {}) {
   const space = new Space(closedOf(text), () => {})
   space.begin()
@@ -35,7 +35,7 @@ const world = fc.record({
 })
 type World = typeof world extends fc.Arbitrary<infer T> ? T : never
 
-/** With a bound, which every state is within, there are no sleep sets. */
+/** A state constraint disables sleep sets, even if every state satisfies it. */
 const textOf = (one: World, bound = '') => `${ballot}
   model Drawn {
     nodes ${one.nodes} of Voting { peers: nodes, last: ${one.nodes === 3 ? 1 : one.last} }
@@ -48,11 +48,11 @@ const textOf = (one: World, bound = '') => `${ballot}
   }`
 const bound = 'within all: forall n in nodes: n.id > 0'
 
-/** Two deliveries that lead to another state in the other order. */
+/** A world with two deliveries whose order affects the resulting state. */
 const commuting: World = { nodes: 2, lossy: '', duplicating: '', reboots: 'reboots <= 1', go: 2, last: 2 }
 
 describe('sleep sets', () => {
-  test('change neither a state, nor its place, nor its parent, nor the number of actions', () => {
+  test('change neither the states, their order, their parents nor the number of transitions', () => {
     fc.assert(
       fc.property(world, one => {
         const { asleep, ...found } = searched(textOf(one))
@@ -75,7 +75,7 @@ describe('sleep sets', () => {
     )
   })
 
-  test('keep to their room when there are more states than it is for', () => {
+  test('stay within their region when the states exceed its capacity', () => {
     const heap = new Heap(plainBacking())
     const sets = new SleepSets(heap, { ...layoutOf([2], undefined), asleep: 2 })
     sets.open(0, 10)
@@ -89,7 +89,7 @@ describe('sleep sets', () => {
     expect(words[slot.sleepCapacity]).toBe(10)
   })
 
-  test.runIf(thorough)('outgrow the room they had at first', () => {
+  test.runIf(thorough)('grow beyond their initial capacity', () => {
     const text = (bound: string) => `${ballot}
       model Large {
         nodes 3 of Voting { peers: nodes, last: 2 }

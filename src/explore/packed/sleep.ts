@@ -4,26 +4,25 @@ import type { Layout } from './layout.ts'
 import { netWords, range } from './macros.ts'
 
 /**
- * Sleep sets (Godefroid, "Partial-Order Methods for the Verification of Concurrent Systems", 1996), by which nothing is
- * lost, neither a state nor its place in the log. A state `t` was reached first from `s` by an action `a`. Let `b` be an
- * action that `s` tried before `a`, or that slept there, and that commutes with `a`. Then `s·b` has a smaller index than
- * `t`, it was expanded before `t`, and `a` led there to the very state that `b` leads to from `t`: `b` sleeps in `t`. It is
- * counted, and neither computed nor looked up. The sets are kept from when a state is found until it is expanded; a state
- * without one has nothing asleep.
+ * Sleep sets (Godefroid, "Partial-Order Methods for the Verification of Concurrent Systems", 1996). They omit no state and preserve
+ * the order of the log. Suppose that `t` was first reached from `s` by action `a`, and that `b` commutes with `a` and was explored
+ * before `a` in `s`, or was asleep there. Then `s·b` precedes `t` in the log and was expanded first, so `s·b·a`, which equals `t·b`,
+ * is already known. Hence `b` is asleep in `t`: it is counted, but neither computed nor looked up. A set is stored from a state's
+ * discovery until its expansion. A missing set counts as empty.
  */
 export interface SleepPlan {
-  /** How many words a state's set takes; 0: there are none in this model. */
+  /** The size of a sleep set, or 0 if the model uses none. */
   readonly words: number
-  /** By word of messages, where its deliveries are, and where its losses: bits as in the state. */
+  /** Per message word, the word of the set that holds its deliveries, and its losses. Bit positions are as in the state. */
   readonly deliveries: readonly number[]
   readonly losses: readonly number[]
-  /** Where a bit by node says that all it does by itself sleeps. */
+  /** The position of the bits, one per node, which mean that all spontaneous actions of the node are asleep. */
   readonly own: { readonly word: number; readonly shift: number }
 }
 
 /**
- * Where every action concerns one node and the messages. Monitors hear of all, bounds end states that are then not
- * expanded; splits, pauses, crashes and timers that wait for messages make steps depend on much else.
+ * Sleep sets require that every action depends only on one node and the messages. That excludes monitors (which observe all nodes),
+ * state constraints (which leave states unexpanded), partitions, pauses, crashes and timers that wait for messages.
  */
 export function sleepPlan(layout: Layout, features: Features): SleepPlan {
   const { monitors, bounded, splits, pauses, crashes, early, nodes } = features
@@ -32,7 +31,7 @@ export function sleepPlan(layout: Layout, features: Features): SleepPlan {
   if (n === 0 || nodes > 31 || monitors || bounded || splits || pauses || crashes || early)
     return { words: 0, deliveries: [], losses: [], own: { word: 0, shift: 0 } }
   const losses = features.losesAll ? range(n).map(x => n + x) : []
-  // The low bits of a word of the state are its fields: there is room for the nodes.
+  // The low bits of a state's word hold fields, not messages, so the node bits may fit there.
   const word = net.findIndex(k => (~(layout.net?.[k] as number) & (2 ** nodes - 1)) === 2 ** nodes - 1)
   const words = n + losses.length
   return {
@@ -43,14 +42,14 @@ export function sleepPlan(layout: Layout, features: Features): SleepPlan {
   }
 }
 
-/** Whether messages are ever taken away, so that sending one and taking it away do not commute. */
+/** Whether messages are ever removed. If so, sending a message does not commute with removing it. */
 export function removes({ consumes, lossy }: Features): boolean {
   return consumes || lossy
 }
 
 /**
- * How a row of the memory of steps is laid out, one for each local state: by bit of a message its entry; with sleep sets,
- * by bit the deliveries to the node that send this message, and those that commute with its delivery.
+ * Lays out a local state's row in the step cache. It holds the entry of each message bit. With sleep sets it also holds, for each
+ * message, the deliveries to this node that send it, and the deliveries that commute with its own.
  */
 export function rowOf(
   layout: Layout,
@@ -63,7 +62,7 @@ export function rowOf(
   return { words: commuting + n * bits, senders, commuting }
 }
 
-/** The sets of the states that were found and are not expanded yet: a ring, in the order of the log. */
+/** A ring buffer with the sleep sets of the discovered but unexpanded states, in the order of the log. */
 export class SleepSets {
   readonly #heap: Heap
   readonly #words: number
@@ -75,7 +74,7 @@ export class SleepSets {
     this.#region = heap.region('asleep')
   }
 
-  /** Empty sets for the states that there are from this one on, and room for so many: who stores one writes its set. */
+  /** Allocates `capacity` sets and clears those of the stored states from `from` on. Insertion writes the sets of later states. */
   open(from: number, capacity: number): void {
     this.#heap.reserve(this.#region, (capacity + 1) * this.#words)
     const { words } = this.#heap
@@ -87,7 +86,7 @@ export class SleepSets {
     words[slot.sleepCapacity] = capacity
   }
 
-  /** The states before `from` are expanded; there is room for those up to `to`. */
+  /** Makes space for the sets of the states `from` to `to`. All states before `from` must have been expanded. */
   ensureCapacity(from: number, to: number): void {
     const { words } = this.#heap
     const capacity = words[slot.sleepCapacity] as number

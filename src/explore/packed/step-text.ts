@@ -3,23 +3,23 @@ import type { Layout, PackedField } from './layout.ts'
 import { emitText, entryHead, fieldWords, missing, netWords, range } from './macros.ts'
 import type { Regions } from './regions.ts'
 
-/** What a step does, and to which words. */
+/** The operands for applying a step, as kernel expressions. */
 export interface Effect {
   /** The words of the state before the step. */
   readonly words: readonly string[]
-  /** The local that holds the entry's place in memory. */
+  /** The local that holds the entry's address. */
   readonly entry: string
-  /** By node, the id of what is under way to it before the step; without bits only. */
+  /** Per node, the id of its inbox before the step. Only without message bits. */
   readonly inboxes?: readonly string[]
-  /** The local that holds the surroundings after it, or `s`. */
+  /** The local that holds the surroundings after the step, or `s` if they are unchanged. */
   readonly surroundings: string
-  /** By or-word, what may be sent at all; by node, whether it can be sent to. */
+  /** Per message word, the mask of messages that can be sent. Without message bits, per node, whether it can be sent to. */
   readonly accepts: (which: number) => string | undefined
-  /** The sleep set of the state after it. */
+  /** The sleep set of the successor. */
   readonly asleep: readonly string[]
 }
 
-/** The text that applies the entry of a step to the words of a state, and what else a successor is made with. */
+/** Generates the code that applies a cached step to the words of a state and emits the successor. */
 export class StepText {
   readonly #layout: Layout
   readonly #features: Features
@@ -35,7 +35,7 @@ export class StepText {
     this.#netWords = netWords(layout)
   }
 
-  /** What node `i` (an expression) may send: masks by or-word, or a condition by node. Itself it always reaches. */
+  /** Builds `Effect.accepts` for the sender `i`, a kernel expression. A node can always send to itself. */
   accepts(i: string): (which: number) => string | undefined {
     const { splits, crashes, nodes } = this.#features
     if (!splits && !crashes) return () => undefined
@@ -52,24 +52,24 @@ export class StepText {
     }
   }
 
-  /** The words of the state that is expanded, one of them another text. */
+  /** Returns the words of the current state, with word `k` replaced by `text`. */
   words(k = -1, text = ''): string[] {
     return range(this.#layout.words).map(word => (word === k ? text : `w${word}`))
   }
 
-  /** The words with a field changed from one local to another. */
+  /** Returns the words with the field `at` changed from the value `from` to the value `to`. */
   field(words: readonly string[], at: number, from: string, to: string): string[] {
     const { word, shift, bits } = this.#layout.fields[at] as PackedField
     if (bits === 0 || from === to) return [...words]
     return words.map((text, k) => (k === word ? `(${text} ^ ((${from} ^ ${to}) << ${shift}))` : text))
   }
 
-  /** A successor with other surroundings. */
+  /** Emits a successor with the given surroundings. */
   emitWith(words: readonly string[], surroundings: string, asleep: readonly string[]): string {
     return this.#emit(this.field(words, this.#regions.surroundingsAt, 's', surroundings), asleep)
   }
 
-  /** Code that runs `then` with a budget spent, in a local of this name; `undefined` where the world never has any. */
+  /** Returns a generator of code that spends a budget, puts the new surroundings in `into` and runs `then`; only if `has`. */
   spend(budget: number, has: boolean): ((into: string, then: string) => string) | undefined {
     if (!has) return undefined
     if (this.#regions.unlimited[budget]) return (into, then) => `let ${into} = s; ${then}`
@@ -80,7 +80,7 @@ export class StepText {
       if (${into} >= 0) { ${then} }`
   }
 
-  /** Without what is under way to a node. */
+  /** Returns the effect with the messages in flight to a node removed. */
   cleared(effect: Effect, node: string): Effect {
     if (!this.#features.links) return effect
     if (this.#layout.net) {
@@ -96,7 +96,7 @@ export class StepText {
     return { ...effect, words, inboxes: (effect.inboxes ?? []).map((text, k) => (k === own ? '0' : text)) }
   }
 
-  /** The successor of a step. */
+  /** Generates the code that computes and emits the successor of a step. */
   apply({ words, entry, inboxes, surroundings, accepts, asleep }: Effect): string {
     const { links, monitors, nodes } = this.#features
     let after = words.map((text, k) => {

@@ -4,16 +4,16 @@ import { featuresOf } from './features.ts'
 import { type Layout, layoutOf } from './layout.ts'
 import { rowOf, sleepPlan } from './sleep.ts'
 
-/** More cells than this the tables of steps shall not have in all. */
+/** The limit on the total size of the step cache's rows, in words. */
 const maxCells = 2 ** 23
-/** Bits of a table of steps of one node. */
+/** The limit on the index width of one node's dense step table. */
 const maxDenseBits = 20
-/** The reference is short-lived, and generous. */
+/** The minimum capacity of a field in reference mode, which stores few states and can afford wide ones. */
 const referenceCapacity = 1024
 
 /**
- * The layout for what was seen so far. With `bits` messages are bits where each can be under way once and there are few;
- * else an id stands for all that is under way to a node.
+ * Chooses a layout for the values seen so far. With `bits`, the messages of a `soup` become bits if the step cache then stays small
+ * enough. Otherwise each inbox is an interned id.
  */
 export function chooseLayout(parts: Parts, bits: boolean): Layout {
   const { locals, model, inboxAt, inboxes } = parts
@@ -32,14 +32,14 @@ export function chooseLayout(parts: Parts, bits: boolean): Layout {
   return fits(asleep) ? asleep : fits(layout) ? layout : layoutOf(sizes, undefined)
 }
 
-/** Whether messages are bits in a layout, and will not be in the next: that needs room for the inboxes of all states. */
+/** Whether `layout` has message bits and the next layout will not. The inboxes of all states must then be interned first. */
 export function dropsMessageBits(parts: Parts, layout: Layout, bits: boolean): boolean {
   return layout.net !== undefined && chooseLayout(parts, bits).net === undefined
 }
 
 /**
- * By node, how many bits an input has in a table of steps; -1 where a table would be too large. Where messages are bits a
- * table has a row of them all, and `suited` has seen to its size.
+ * Returns, per node, the number of bits of an input in its dense step table, or -1 if the table would be too large. With message bits
+ * a table has one row per local state, and `chooseLayout` has limited its size.
  */
 export function denseBits({ locals }: Parts, layout: Layout): number[] {
   if (layout.net) return locals.map(() => 0)
@@ -49,10 +49,10 @@ export function denseBits({ locals }: Parts, layout: Layout): number[] {
   })
 }
 
-/** How many values of each part there are to be room for. */
+/** Estimates the number of values of each part of a state. */
 function sizesOf({ locals, inboxes, monitors, world, model }: Parts, minimum: number): number[] {
   const capacity = (one: { size: number }) => Math.max(one.size, minimum)
-  // What one node was seen in, those like it will be; and of phases that none was seen in, as many as of the others.
+  // Assume that nodes with the same stack reach equally many states, and that unseen phases have as many as seen ones.
   const byStack = new Map<string, number>()
   for (const { node } of locals) {
     if (byStack.has(node.stack.name)) continue
@@ -67,7 +67,7 @@ function sizesOf({ locals, inboxes, monitors, world, model }: Parts, minimum: nu
   ]
 }
 
-/** All phases of the machines over those that were seen; 1 where all were. */
+/** Returns the largest ratio of a machine's declared phases to its observed phases, and at least 1. */
 function unseenPhases(locals: readonly Locals[]): number {
   const machines = locals[0]?.node.stack.machines ?? []
   const ratios = machines.map((machine, m) => {
@@ -79,7 +79,7 @@ function unseenPhases(locals: readonly Locals[]): number {
   return Math.max(1, ...ratios)
 }
 
-/** How many messages there are to be bits for: of the kinds that were not seen yet, as many as of those that were. */
+/** Estimates the number of message bits, assuming that unseen kinds have as many messages as seen ones. */
 function messagesOf({ locals }: Parts): number {
   const seen = new Set<string>()
   let count = 0

@@ -3,41 +3,40 @@ import type { Layout } from './layout.ts'
 import { hashText, logWords, meText, ownerText, range, recordWords } from './macros.ts'
 import { sleepAddressText } from './sleep-text.ts'
 
-/** Up to so many words the table holds the states themselves; beyond, their index in the log and a tag of the hash. */
+/** States of up to this many words are stored in the table itself. For wider ones it stores a log index and a hash tag. */
 const inlineWords = 2
-/** So many buckets are touched before the first of them is searched. */
+/** The number of buckets that are prefetched before the first of them is searched. */
 const prefetchCount = 512
-/** Half a line of the cache or so: these places are looked at together, without a branch for each. */
+/** A bucket takes at most half a cache line. Its cells are compared together, without a branch for each. */
 const bucketCells = { inline: 4, indexed: 8 } as const
-/** So many words one look takes in. The first words of the states of a bucket lie together, then the second ones. */
+/** The number of words in one SIMD comparison. An inline bucket stores the first words of its states, then the second ones. */
 const simdWords = 4
 
 export function isInline(layout: Layout): boolean {
   return layout.words <= inlineWords
 }
-/** How many words one bucket of the table takes, and how many states it holds. */
+/** Returns the size of a bucket in words, and the number of states that it holds. */
 export function bucketOf(layout: Layout): { words: number; cells: number } {
   const cells = isInline(layout) ? bucketCells.inline : bucketCells.indexed
   return { words: isInline(layout) ? cells * layout.words : cells, cells }
 }
 
 /**
- * What owners of the table do: a state belongs to one of them by its hash, and each runs the same text. A bucket is found by
- * the hash's high bits, times one of a few factors: so the table is as large as it has to be, to within an eighth.
- * A full bucket overflows into the other one of its line of the cache, then into buckets of the next lines. Buckets are
- * touched before they are searched, so that the waits for memory overlap.
+ * Generates the kernels of the visited set. Each state belongs to one owner by its hash, and all owners run the same code. The bucket
+ * index is the hash's high bits times a small factor, so the table's size is within an eighth of what is needed. A full bucket
+ * overflows into its neighbour in the cache line, then into later lines. Buckets are prefetched to overlap cache misses.
  *
- * Of one owner, `insert(from, to)` moves the new ones of the buffered successors to the log, in their order. Of several,
- * `insert()` looks at those of its own in all buffers, in order, and marks the new ones, a bit for each record; then
- * `append(from, to)` moves those of the worker's own buffer to these places of the log, and tells an indexed table.
- * `rebuild(from, to)` puts states of the log into a table that has none of them.
+ * - With one owner, `insert(from, to)` appends the new states among the buffered successors to the log, in order.
+ * - With several, `insert()` looks up the owner's successors from all buffers, in order, and sets a mark bit for each new one.
+ *   `append(count, to)` then copies the marked records of the worker's own buffer to that range of the log.
+ * - `rebuild(from, to)` inserts states from the log into a table that contains none of them.
  */
 export function tableText(layout: Layout, owners: number): string {
   const table = new TableText(layout, owners)
   return [owners === 1 ? table.insert() : `${table.insertOwn()} ${table.append()}`, table.rebuild()].join('\n')
 }
 
-/** `hash(at)` fills in the hash of a buffered state. */
+/** Generates `hash(at)`, which fills in the hash of a buffered state. */
 export function hashFnText({ words }: Layout): string {
   return `
 fn hash(at) {
@@ -97,7 +96,7 @@ fn insert(from, to) {
 ${this.#inline ? '' : this.#probe()}`
   }
 
-  /** Buffers lie one behind the other, so that a record has a number: indexed tables hold it until the state has its own. */
+  /** The buffers are contiguous, so each record has a number. An indexed table stores it until the state has its log index. */
   insertOwn(): string {
     const { words: w } = this.#layout
     const record = recordWords(this.#layout)
@@ -138,8 +137,8 @@ ${this.#inline ? '' : this.#probe()}`
   }
 
   /**
-   * A new one's record holds its place in an indexed table instead of its hash. The places are told their states afterwards:
-   * looks at memory that wait for nothing else overlap. The worker's lists have done their service and hold them meanwhile.
+   * For an indexed table, a new record holds the address of its cell in place of its hash. The cells get their log indices in a second
+   * loop, whose independent memory accesses overlap. The worker's lists are free by now, and hold the addresses meanwhile.
    */
   append(): string {
     const { words: w } = this.#layout
@@ -202,7 +201,7 @@ fn rebuild(from, to) {
     return `${sleepAddressText('zp', 'count', asleep)} let zsize = H[${slot.sleepCapacity}] * ${asleep}; let zend = H[${slot.sleepBase}] + zsize;`
   }
 
-  /** The sleep set of a new state goes to the ring. */
+  /** Copies the sleep set of a new state to the ring buffer. */
   #copySleepSet(): string {
     const { asleep, words } = this.#layout
     if (asleep === 0) return ''
@@ -231,8 +230,8 @@ fn rebuild(from, to) {
   }
 
   /**
-   * While the bucket is full, and so long as `wanted`: to the next one, and there `look`. By turns that is the other one of
-   * the line, and one of the next line: so all buckets are come by.
+   * Generates the probe loop: while `condition` holds and the bucket is full, move on and run `lookup`. It alternates between the
+   * other bucket of the cache line and a bucket of the next line, so it visits every bucket.
    */
   #overflow(condition: string, lookup: string): string {
     const { cells, words } = this.#bucket
@@ -244,7 +243,7 @@ fn rebuild(from, to) {
     }`
   }
 
-  /** Whether the bucket holds the state; of an indexed one only whose tag is the same is looked at. */
+  /** Generates the test whether the bucket holds the state. An indexed table compares only the states with a matching tag. */
   #found(): string {
     const { words } = this.#layout
     if (!this.#inline)
@@ -277,7 +276,7 @@ fn probe(at, tag, low, L, i${several ? ', count, first' : ''}) {
 }`
   }
 
-  /** Into the first free place of a bucket whose last place is free; `index` + 1 is what an indexed table holds. */
+  /** Stores the state in the first free cell of a bucket that is not full. An indexed table stores `index`, which starts at 1. */
   #store(index: string): string {
     const before = [0, 1, 2].map(k => `zero(H[at + ${k}])`)
     const free = this.#inline
@@ -290,11 +289,11 @@ fn probe(at, tag, low, L, i${several ? ', count, first' : ''}) {
   }
 }
 
-/** Words divided by a record's size: a shift and a multiplication that are exact up to 2^31. */
+/** Generates the division of an offset by the record size as a shift and a multiplication, exact up to 2^31. */
 function divideText(words: string, record: number): string {
   const twos = Math.log2(record & -record)
   const odd = record >>> twos
-  // The inverse of an odd number modulo 2^32, by Newton's iteration: exact, since what is divided is a multiple of it.
+  // Newton's iteration gives the inverse of an odd number modulo 2^32. The division is exact since the dividend is a multiple.
   let inverse = odd
   for (let i = 0; i < 5; i++) inverse = Math.imul(inverse, 2 - Math.imul(odd, inverse))
   return `(${words} >>> ${twos}) * ${inverse >>> 0}`

@@ -3,15 +3,14 @@ import type { Layout } from './layout.ts'
 import { logWords } from './macros.ts'
 import { bucketOf, isInline } from './table-text.ts'
 
-/** How full the table may be. */
 const maxLoad = 0.75
 
-/** The room for visited states: the log, and the table in as many parts as it has owners. */
+/** Manages the capacity of the visited set: the log, and the hash table with one partition per owner. */
 export class Table {
   readonly #heap: Heap
   readonly #layout: Layout
   readonly #owners: number
-  /** The most states that may be stored at once. */
+  /** The maximum number of states in one insertion. */
   #maxPending: number
   readonly #rebuild: (states: number) => void
 
@@ -23,14 +22,14 @@ export class Table {
     this.#rebuild = rebuild
   }
 
-  /** A table for the states of the log, and for as many as are expected. */
+  /** Builds a table from the states in the log, sized for at least `expected` states. */
   make(expected: number): void {
     const states = Math.max(this.#count + 1, expected)
     this.#resize(states)
     this.#heap.reserveLog(states * logWords(this.#layout))
   }
 
-  /** No more states than these will be stored at once from now on. */
+  /** Sets the maximum number of states in one insertion, and rebuilds an indexed table if its indices need more bits. */
   setMaxPending(maxPending: number): void {
     this.#maxPending = maxPending
     const { words } = this.#heap
@@ -39,7 +38,7 @@ export class Table {
     this.#fill()
   }
 
-  /** The table and the log have room for so many states more, of which each owner gets so many. */
+  /** Grows the table and the log for `more` states, of which each owner receives its element of `shares`. */
   ensureCapacity(more: number, shares: readonly number[]): void {
     const { words } = this.#heap
     const limit = (words[slot.capacity] as number) * bucketOf(this.#layout).cells * maxLoad
@@ -57,7 +56,7 @@ export class Table {
   #resize(states: number, minimum = 0): void {
     const bucket = bucketOf(this.#layout)
     const owners = this.#owners
-    // Shares are not quite even: of a million states they differ by a thousandth or so.
+    // Partitions are not exactly even: with a million states they differ by about a thousandth.
     const part = owners === 1 ? states : Math.max(minimum, (states / owners) * 1.004)
     const { factor, shift, capacity } = sizeFor(part / bucket.cells / maxLoad)
     this.#heap.expect(capacity * bucket.words * owners + states * logWords(this.#layout))
@@ -69,20 +68,20 @@ export class Table {
     this.#fill()
   }
 
-  /** Puts all states into the table, which is empty. */
+  /** Inserts all states into the empty table. */
   #fill(): void {
     this.#heap.words[slot.indexBits] = this.#indexBits
     this.#rebuild(this.#count)
   }
 
-  /** An index may stand for a place in the buffers, too. */
+  /** An index may also denote a record in the buffers. */
   get #indexBits(): number {
     const cells = (this.#heap.words[slot.capacity] as number) * bucketOf(this.#layout).cells * this.#owners
     return 32 - Math.clz32(cells + this.#maxPending)
   }
 }
 
-/** The factor, shift and number of buckets of a table that has at least so many. */
+/** Returns the factor, shift and bucket count of the smallest table with at least `minimum` buckets. */
 function sizeFor(minimum: number): { factor: number; shift: number; capacity: number } {
   for (let k = 3; ; k++)
     for (let factor = 8; factor < 16; factor++)

@@ -2,23 +2,22 @@ import type { Backing } from './heap.ts'
 import { type Engine, linkKernel } from './kernels.ts'
 import type { Functions } from './link.ts'
 
-/** Those who run the kernels, over the one memory: in a kernel, `who()` says which of them runs it. */
+/** The workers that run kernels on one shared memory. In a kernel, `who()` returns the worker's number. */
 export interface Team {
   readonly size: number
-  /** Where all of them read and write. */
   readonly backing: Backing
-  /** Gives all members this text. */
+  /** Compiles a kernel text and loads it into every worker. */
   readonly load: (text: string, engine: Engine) => void
   /**
-   * Each runs the function of this name with its arguments; the results, when all are done. `work` is how many states or
-   * successors there are to see to: for a few the caller may do the others' part, too.
+   * Runs the named function on each worker with that worker's arguments, and returns all results. `work` is the number of states or
+   * successors to process. If it is small, the calling thread may run every worker's call itself.
    */
   readonly run: (name: string, args: readonly (readonly number[])[], work: number) => readonly number[]
-  /** Lets them go. */
+  /** Stops the workers. */
   readonly close: () => void
 }
 
-/** A team of one, on the spot. */
+/** Creates a team that consists of the calling thread. */
 export function singleThreadTeam(backing: Backing): Team {
   let functions: Functions = {}
   return {

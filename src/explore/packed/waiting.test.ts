@@ -11,7 +11,7 @@ import type { EngineOptions } from './engine.ts'
 import { hasKernel } from './features.ts'
 import { sequentialTeam } from './testing/in-turn.ts'
 
-/** A turn waits for the one before it or for the timer; an old one is refused, and so consumed. */
+/** A turn waits for the previous turn or for the timer. An old turn is refused, which consumes it. */
 const modelOf = (world: string, properties = ''): ClosedModel =>
   closedOf(`
   message Turn(number: int)
@@ -58,7 +58,7 @@ test.each([
   'links soup, duplicating timers early <= 1',
   'links soup, lossy <= 1 timers early <= 0 crashes <= 1 restarts',
   'links soup timers early <= 0 partitions <= 1',
-])('kernels leave in flight what waits, as the reference does: %s', world => {
+])('kernels leave awaited messages in flight, as the reference does: %s', world => {
   expect(expectAsReference(modelOf(world)).distinct).toBeGreaterThan(10)
 })
 
@@ -66,7 +66,7 @@ test.each(['stream', 'datagram', 'soup'])('a counterexample leads past messages 
   const model = modelOf(`links ${links} timers early <= 0`, 'always open: not 1.done')
   const { verdict, findings } = searched(model, { expand: 'reference' })
   expect(verdict).toBe('violated')
-  // Kernels try actions in another order, so they may find another of the shortest ways.
+  // Kernels try actions in a different order, so they may find a different shortest counterexample.
   const [found] = searched(model, {}).findings
   expect(found).toMatchObject({ property: 'open', length: findings[0]?.length })
   expect(replay(new Space(model, () => {}), found?.path ?? []).steps).toEqual(found?.steps)

@@ -3,14 +3,14 @@ import type { Space } from '../world/space.ts'
 
 const walks = 12
 const maxLength = 80
-/** A walk that learned nothing new in so many steps goes round in circles. */
+/** A walk ends after this many steps without a new local step, because it is probably in a cycle. */
 const maxStaleSteps = 16
-/** Steps of machines that were new: enough is known of a model whose every step is. */
+/** No further walk starts after this many new local steps. This bounds the cost for models whose steps never repeat. */
 const maxNewSteps = 4000
 
 /**
- * Walks at random, the same way every time, to get to know the states and messages that come late in a search: then the
- * layout has room for them from the start. It goes where `within` allows and leaves nothing but what is remembered.
+ * Takes random walks with a fixed seed to discover local states and messages that occur late in a search, so that the first layout has
+ * space for them. The walks expand only states that satisfy `within`, and store no global states.
  */
 export function warmUpWalks(space: Space, within: (state: Int32Array) => boolean): void {
   const rng = random(1)

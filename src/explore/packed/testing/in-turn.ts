@@ -3,7 +3,7 @@ import { compileKernel } from '../kernels.ts'
 import { type Functions, link } from '../link.ts'
 import type { Team } from '../team.ts'
 
-/** A team whose members work one after the other in this thread, the last first where `reversed`: as threads may. */
+/** Creates a team whose workers run sequentially in this thread, in forward or reverse order. */
 export function sequentialTeam(size: number, reversed = false): Team {
   const backing = wasmBacking(false) ?? plainBacking()
   let members: Functions[] = []
