@@ -7,7 +7,7 @@ import type { Head } from '../explore/spread/saved.ts'
 /** What the first line begins with; after it the SHA-256 of all that follows. */
 const magic = { whole: 'muster checkpoint 1 ', parted: 'muster checkpoint in parts 1 ' } as const
 /** Node reads, writes and hashes less than 2 GiB at once. */
-const mostBytes = 2 ** 30
+const maxBytes = 2 ** 30
 
 /** A checkpoint of several ranks, whose states are in files of these names (`writeParts`). */
 export interface PartedCheckpoint extends Head {
@@ -56,7 +56,7 @@ function write(file: string, kind: string, json: object, bytes: Uint8Array): voi
 function digestOf(...pieces: readonly Uint8Array[]): string {
   const hash = createHash('sha256')
   for (const piece of pieces)
-    for (let at = 0; at < piece.length; at += mostBytes) hash.update(piece.subarray(at, at + mostBytes))
+    for (let at = 0; at < piece.length; at += maxBytes) hash.update(piece.subarray(at, at + maxBytes))
   return hash.digest('hex')
 }
 
@@ -65,7 +65,7 @@ function readAll(file: string): Buffer {
   try {
     const { size } = fstatSync(from)
     // A pipe has no size.
-    if (size < mostBytes) return readFileSync(from)
+    if (size < maxBytes) return readFileSync(from)
     const all = Buffer.allocUnsafe(size)
     readAt(from, all, 0)
     return all
@@ -78,7 +78,7 @@ export function writeSynced(file: string, pieces: Iterable<Uint8Array>): void {
   const to = openSync(file, 'w')
   try {
     for (const piece of pieces)
-      for (let at = 0; at < piece.length; ) at += writeSync(to, piece, at, Math.min(mostBytes, piece.length - at))
+      for (let at = 0; at < piece.length; ) at += writeSync(to, piece, at, Math.min(maxBytes, piece.length - at))
     fsyncSync(to)
   } finally {
     closeSync(to)
@@ -88,7 +88,7 @@ export function writeSynced(file: string, pieces: Iterable<Uint8Array>): void {
 /** Fills the bytes from a position of an open file; how many they are. */
 export function readAt(from: number, bytes: Uint8Array, position: number): number {
   for (let at = 0; at < bytes.length; ) {
-    const read = readSync(from, bytes, at, Math.min(mostBytes, bytes.length - at), position + at)
+    const read = readSync(from, bytes, at, Math.min(maxBytes, bytes.length - at), position + at)
     if (read === 0) throw new Error('a checkpoint was truncated while it was read')
     at += read
   }

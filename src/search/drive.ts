@@ -3,12 +3,12 @@ import { getHeapStatistics, setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 
 /** How long a search goes on before signals and timers get their turn, in milliseconds. */
-const slice = 50
+const sliceMs = 50
 
 /** Runs a search that yields now and then, so that an interrupt can be heard; what it yields goes to `progress`. */
 export async function drive<P, R>(search: Generator<P, R>, progress: (now: P) => void): Promise<R> {
   let latest: P | undefined
-  for (let next = Date.now() + slice; ; ) {
+  for (let next = Date.now() + sliceMs; ; ) {
     const { done, value } = search.next()
     if (done) {
       if (latest !== undefined) progress(latest)
@@ -18,7 +18,7 @@ export async function drive<P, R>(search: Generator<P, R>, progress: (now: P) =>
     if (Date.now() < next) continue
     progress(value)
     await new Promise(resolve => setImmediate(resolve))
-    next = Date.now() + slice
+    next = Date.now() + sliceMs
   }
 }
 
@@ -40,12 +40,12 @@ export function isEnding(): boolean {
 
 export function interruptible(): Interrupt {
   let asked = false
-  const hear = () => {
+  const onSigint = () => {
     if (asked) process.exit(130)
     asked = true
   }
-  process.on('SIGINT', hear)
-  return { asked: () => asked || ending, release: () => void process.off('SIGINT', hear) }
+  process.on('SIGINT', onSigint)
+  return { asked: () => asked || ending, release: () => void process.off('SIGINT', onSigint) }
 }
 
 /** The name of the limit that is an interrupt. */
@@ -60,8 +60,8 @@ export interface Heap {
 
 const heap: Heap = {
   full: () => {
-    const { used_heap_size: used, heap_size_limit: most } = getHeapStatistics()
-    return used / most
+    const { used_heap_size: used, heap_size_limit: limit } = getHeapStatistics()
+    return used / limit
   },
   collect: () => {
     setFlagsFromString('--expose-gc')
@@ -74,11 +74,11 @@ const [nearlyFull, full] = [0.85, 0.75]
 
 /** Why a search has to end: an interrupt, the time, or the objects of the process; false while it may go on. */
 export function enough(interrupt: Interrupt, seconds: number | undefined, objects: Heap = heap): () => false | string {
-  const until = seconds === undefined ? Number.POSITIVE_INFINITY : Date.now() + 1000 * seconds
+  const deadline = seconds === undefined ? Number.POSITIVE_INFINITY : Date.now() + 1000 * seconds
   let asked = 0
   return () => {
     if (interrupt.asked()) return interrupted
-    if (Date.now() > until) return 'time'
+    if (Date.now() > deadline) return 'time'
     if (asked++ % 64 === 0 && objects.full() > nearlyFull) {
       objects.collect()
       if (objects.full() > full) return 'the JavaScript heap (node --max-old-space-size)'

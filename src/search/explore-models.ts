@@ -90,13 +90,13 @@ export async function exploreModel(
     : limits.search === 'depth'
       ? depthFirst(closed, within)
       : exploring(closed, within, wanted, options)
-  const bar = limits.watch ? told(limits.watch) : progressLine(model.name)
-  const saver = saverOf(limits.checkpoint)
+  const showProgress = limits.watch ? reportProgressTo(limits.watch) : progressLine(model.name)
+  const checkpointer = checkpointerOf(limits.checkpoint)
   const report = await drive(search, now => {
-    bar(now as Progress)
-    saver.now((now as Progress).save)
+    showProgress(now as Progress)
+    checkpointer.now((now as Progress).save)
   })
-  if (report.verdict === 'incomplete' && report.limit !== 'memory') saver.end()
+  if (report.verdict === 'incomplete' && report.limit !== 'memory') checkpointer.end()
   interrupt.release()
   team?.close()
   const used = process.cpuUsage(before)
@@ -183,7 +183,7 @@ export function limitsOf(limits: CheckLimits, interrupt: Interrupt): Limits {
 export const saveEvery = 300_000
 
 /** Puts a search away now and then, and at its end. */
-function saverOf(file: string | undefined): { now: (save: Progress['save']) => void; end: () => void } {
+function checkpointerOf(file: string | undefined): { now: (save: Progress['save']) => void; end: () => void } {
   let last = Date.now()
   let latest: Progress['save']
   return {
@@ -199,7 +199,7 @@ function saverOf(file: string | undefined): { now: (save: Progress['save']) => v
   }
 }
 
-function told({ tell }: Watch): (now: Progress) => void {
+function reportProgressTo({ tell }: Watch): (now: Progress) => void {
   return ({ depth, distinct }) => tell(() => `searching: ${count(distinct)} states, ${depth} steps deep`)
 }
 

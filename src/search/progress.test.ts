@@ -4,10 +4,10 @@ import { progressLine } from './progress.ts'
 function linesIn(seconds: number, isTTY: boolean): string[] {
   const lines: string[] = []
   let now = 0
-  const tell = progressLine('M', { isTTY, columns: 80, write: text => lines.push(String(text)) > 0 }, () => now)
+  const print = progressLine('M', { isTTY, columns: 80, write: text => lines.push(String(text)) > 0 }, () => now)
   const growing = () => [{ what: 'Beacon.round', measure: 'value', reached: 1200 } as const]
   for (; now <= seconds * 1000; now += 100)
-    tell({ depth: 9, distinct: 5000, generated: 9000, frontier: 7, bytes: 0, growing })
+    print({ depth: 9, distinct: 5000, generated: 9000, frontier: 7, bytes: 0, growing })
   return lines
 }
 
@@ -26,12 +26,12 @@ test('a terminal gets one line that fits, and none from a short search', () => {
 
 test('what grows is asked for seldom where that takes long', () => {
   let [now, asked] = [0, 0]
-  const tell = progressLine('M', { isTTY: true, columns: 80, write: () => true }, () => now)
+  const print = progressLine('M', { isTTY: true, columns: 80, write: () => true }, () => now)
   const growing = () => {
     asked++
     now += 200
     return []
   }
-  for (; now <= 30_000; now += 100) tell({ depth: 9, distinct: 5000, generated: 9000, frontier: 7, bytes: 0, growing })
+  for (; now <= 30_000; now += 100) print({ depth: 9, distinct: 5000, generated: 9000, frontier: 7, bytes: 0, growing })
   expect(asked).toBe(3)
 })

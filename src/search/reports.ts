@@ -45,11 +45,11 @@ export function writeReports(wanted: readonly Wanted[], results: readonly Result
   return wanted.flatMap(one => {
     const summary = summaries.find(format => format === one.format)
     if (summary) return [written(one.file, summaryText(summary, results))]
-    return drawn(one.format as Drawing, one.file, results)
+    return writeDrawings(one.format as Drawing, one.file, results)
   })
 }
 
-function drawn(format: Drawing, file: string | undefined, results: readonly Result[]): string[] {
+function writeDrawings(format: Drawing, file: string | undefined, results: readonly Result[]): string[] {
   const found = results.flatMap(({ closed, result }) => result.report.findings.map(finding => ({ closed, finding })))
   return found.map(({ closed, finding }, i) => {
     const space = new Space(closed, () => {})

@@ -35,16 +35,16 @@ export async function* sideBySide<J, R>(
   },
 ): AsyncGenerator<R> {
   const file = fileURLToPath(worker)
-  const several = Math.min(processes, jobs.length, availableParallelism(), mostProcesses)
+  const poolSize = Math.min(processes, jobs.length, availableParallelism(), mostProcesses)
   // Who runs from the sources has nothing to start.
-  if (several < 2 || !existsSync(file)) {
+  if (poolSize < 2 || !existsSync(file)) {
     for (const job of jobs) {
       if (ended()) return
       yield await work(job)
     }
     return
   }
-  const pool = new Pool<J, R>(file, several, jobs, ended)
+  const pool = new Pool<J, R>(file, poolSize, jobs, ended)
   try {
     for (let index = 0; index < jobs.length; index++) {
       const result = await pool.result(index)
@@ -67,7 +67,7 @@ class Pool<J, R> {
     this.#jobs = jobs
     this.#ended = ended
     this.#results = jobs.map(() => resolvers())
-    this.#children = Array.from({ length: processes }, () => this.#hire(file))
+    this.#children = Array.from({ length: processes }, () => this.#spawn(file))
   }
 
   /** `undefined`: the job was not begun. */
@@ -79,25 +79,25 @@ class Pool<J, R> {
     for (const child of this.#children) child.kill()
   }
 
-  #hire(file: string): ChildProcess {
+  #spawn(file: string): ChildProcess {
     const child = fork(file, { serialization: 'advanced', stdio: ['ignore', 'ignore', 'pipe', 'ipc'] })
     // No terminal of its own: what it says of its progress nobody could read beside the others'.
     child.stderr?.pipe(process.stderr)
-    let now = this.#hand(child)
+    let current = this.#assignNext(child)
     child.on('message', (answer: Answer<R>) => {
       const { resolve, reject } = this.#results[answer.index] as PromiseWithResolvers<{ readonly done: R } | undefined>
       if ('failed' in answer) reject(new Error(answer.failed))
       else resolve({ done: answer.done })
-      now = this.#hand(child)
+      current = this.#assignNext(child)
     })
-    const gone = (how: string) => this.#results[now ?? -1]?.reject(new Error(`a search process exited: ${how}`))
-    child.once('error', error => gone(error.message))
-    child.once('exit', (code, signal) => gone(signal ?? `exit code ${code}`))
+    const onExit = (how: string) => this.#results[current ?? -1]?.reject(new Error(`a search process exited: ${how}`))
+    child.once('error', error => onExit(error.message))
+    child.once('exit', (code, signal) => onExit(signal ?? `exit code ${code}`))
     return child
   }
 
   /** Gives a process the next job, if there is one. */
-  #hand(child: ChildProcess): number | undefined {
+  #assignNext(child: ChildProcess): number | undefined {
     if (this.#ended()) {
       for (let index = this.#next; index < this.#jobs.length; index++) this.#results[index]?.resolve(undefined)
       this.#next = this.#jobs.length

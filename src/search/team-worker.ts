@@ -12,17 +12,17 @@ function serve(shared: Int32Array, port: MessagePort, memory: Parameters<typeof 
   let functions: Functions = {}
   for (;;) {
     Atomics.wait(shared, control.command, 0)
-    const what = Atomics.load(shared, control.command)
-    if (what === command.leave) {
+    const code = Atomics.load(shared, control.command)
+    if (code === command.leave) {
       port.close()
       return
     }
     try {
-      if (what === command.load) {
+      if (code === command.load) {
         const given = receiveMessageOnPort(port) as { message: Assignment }
         const { compiled, worker } = given.message
         functions = link(compiled, backing, { who: () => worker })
-      } else if (what === command.run) {
+      } else if (code === command.run) {
         const args = [...shared.subarray(control.arguments, control.arguments + (shared[control.count] as number))]
         const run = functions[names[shared[control.name] as number] as string] as (...args: number[]) => number
         shared[control.result] = run(...args)

@@ -7,17 +7,17 @@ import type { Team } from '../explore/packed/team.ts'
 import { type Assignment, command, control, controlWords, maxArguments, names } from './team-words.ts'
 
 /** To wake a thread and to be woken costs some 60 us of processor time; a state or a successor some tenths of one. */
-const worthWaking = 8192
+const minParallelWork = 8192
 
 /**
  * A team of so many threads over one shared memory, the caller among them. Undefined where memory cannot be shared. They
  * wait without using the processor; what they do is the same for any number of them. Where there are fewer than `least`
  * states or successors, the caller sees to all of them.
  */
-export function teamOf(size: number, least = worthWaking): Team | undefined {
+export function teamOf(size: number, minWork = minParallelWork): Team | undefined {
   const backing = wasmBacking(true)
   if (!backing || size < 1 || size > maxWorkers) return undefined
-  const members = [...Array(size - 1).keys()].map(() => hire(backing.memory))
+  const members = [...Array(size - 1).keys()].map(() => spawn(backing.memory))
   let own: readonly Functions[] = []
   let done = false
   return {
@@ -33,7 +33,7 @@ export function teamOf(size: number, least = worthWaking): Team | undefined {
       for (const member of members) finish(member.shared)
     },
     run: (name, args, work) => {
-      if (work < least) return own.map((one, i) => call(one, name, args[i]))
+      if (work < minWork) return own.map((one, i) => call(one, name, args[i]))
       for (const [i, member] of members.entries()) {
         const given = args[i + 1] ?? []
         member.shared[control.name] = names.indexOf(name as (typeof names)[number])
@@ -64,7 +64,7 @@ interface Member {
 }
 type MessagePort = MessageChannel['port1']
 
-function hire(memory: unknown): Member {
+function spawn(memory: unknown): Member {
   const shared = new Int32Array(new SharedArrayBuffer(4 * (controlWords + maxArguments)))
   const { port1, port2 } = new MessageChannel()
   const worker = new Worker(new URL('./team-worker.js', import.meta.url), {
@@ -77,8 +77,8 @@ function hire(memory: unknown): Member {
   return { shared, port: port1 }
 }
 
-function start(shared: Int32Array, what: number): void {
-  Atomics.store(shared, control.command, what)
+function start(shared: Int32Array, code: number): void {
+  Atomics.store(shared, control.command, code)
   Atomics.notify(shared, control.command)
 }
 

@@ -27,10 +27,10 @@ const clock: Clock = {
 }
 
 /** Of the processor, where no other limit of time is given. */
-const usualSeconds = 60
+const defaultCpuSeconds = 60
 
 /** A line is written anew on a terminal, and is one more line elsewhere, where only who waits long wants to know. */
-const [anew, more] = [0.5, 10]
+const [terminalPause, logPause] = [0.5, 10]
 
 /** From now on Ctrl-C, or the time, ends everything that is watched. */
 export function watching(
@@ -40,9 +40,9 @@ export function watching(
 ): Watch {
   const interrupt = interruptible()
   const [begun, before] = [now(), worked()]
-  const isLate = () => (maxSeconds === undefined ? worked() - before > usualSeconds : now() - begun > maxSeconds)
-  const pause = stderr.isTTY ? anew : more
-  let next = begun + (stderr.isTTY ? 4 * anew : more)
+  const isLate = () => (maxSeconds === undefined ? worked() - before > defaultCpuSeconds : now() - begun > maxSeconds)
+  const pause = stderr.isTTY ? terminalPause : logPause
+  let next = begun + (stderr.isTTY ? 4 * terminalPause : logPause)
   let latest = () => 'searching'
   const write = () => {
     if (now() < next) return

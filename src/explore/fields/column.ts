@@ -4,7 +4,7 @@ import { key, type List, type SortedMap, type SortedSet, type Value } from '../.
 export type Patches = readonly (readonly [Value, Value])[]
 
 /** Small integers for the values of one type, in the order of first sight. */
-class Values {
+class ValueInterner {
   readonly all: unknown[] = []
   readonly #plain = new Map<unknown, number>()
   readonly #keyed = new Map<string, number>()
@@ -22,7 +22,7 @@ class Values {
 }
 
 /** A field with more values than this hardly repeats them: what the later ones come to is worked out each time. */
-const mostTabled = 1 << 14
+const maxCachedId = 1 << 14
 
 /** A function of the values of one field, on their ids: something that is asked of the field, or a change of it. */
 export class Lookup {
@@ -53,15 +53,15 @@ export class Lookup {
   }
 
   #fill(id: number): number {
-    const made = this.#compute(id)
-    if (id >= mostTabled) return made
+    const result = this.#compute(id)
+    if (id >= maxCachedId) return result
     if (id >= this.#table.length) {
-      const wider = new Int32Array(Math.min(2 * id, mostTabled))
+      const wider = new Int32Array(Math.min(2 * id, maxCachedId))
       wider.set(this.#table)
       this.#table = wider
     }
-    this.#table[id] = made + 1
-    return made
+    this.#table[id] = result + 1
+    return result
   }
 }
 
@@ -73,9 +73,9 @@ export class Column {
   /** How many items it has. */
   readonly size: Lookup
   readonly #kind: string
-  readonly #values = new Values()
-  readonly #keys = new Values()
-  readonly #items = new Values()
+  readonly #values = new ValueInterner()
+  readonly #keys = new ValueInterner()
+  readonly #items = new ValueInterner()
   readonly #atKeys: Lookup[] = []
   readonly #changes = new Map<string, Lookup>()
 
@@ -101,12 +101,12 @@ export class Column {
 
   /** What a list or a map has at a key, or whether a set has it. */
   item(at: Value): Lookup {
-    const place = this.#keys.id(at)
-    if (place === this.#atKeys.length) {
-      const answers = new Values()
+    const index = this.#keys.id(at)
+    if (index === this.#atKeys.length) {
+      const answers = new ValueInterner()
       this.#atKeys.push(new Lookup(this.slot, id => answers.id(itemOf(this.#kind, this.at(id), at))))
     }
-    return this.#atKeys[place] as Lookup
+    return this.#atKeys[index] as Lookup
   }
 
   /** The change that replaces some items, and leaves the others whatever they are. */
@@ -134,5 +134,5 @@ export function itemOf(kind: string, whole: Value, at: Value): Value | undefined
 
 /** Of a list or a map. */
 export function patched(whole: Value, patches: Patches): Value {
-  return patches.reduce((so, [at, item]) => so.with(at, item), whole as SortedMap<Value, Value>)
+  return patches.reduce((value, [at, item]) => value.with(at, item), whole as SortedMap<Value, Value>)
 }

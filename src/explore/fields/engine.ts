@@ -13,7 +13,7 @@ import { PackedVectors } from './store.ts'
 import { Tracer } from './tracer.ts'
 
 /** So many branches may be remembered, and one more for every four states. */
-const leastBranches = 1 << 18
+const defaultNodeLimit = 1 << 18
 
 /** The states of a model that `suitsFields`, as vectors of their fields' values; no local state is kept as an object. */
 export class FieldEngine {
@@ -21,42 +21,42 @@ export class FieldEngine {
   generated = 1
   readonly #space: Space
   readonly #locals: Locals
-  readonly #asked: readonly Asked[]
-  readonly #told: Told
+  readonly #properties: readonly Asked[]
+  readonly #listener: Told
   readonly #tracer: Tracer
   readonly #steps: Steps
   readonly #rulings: readonly DecisionTree<Ruling>[]
   readonly #closed: boolean[]
   readonly #store: PackedVectors
-  readonly #branches: number
+  readonly #nodeLimit: number
   /** State 0 as the parts know it; with `initially` it is the root. */
   readonly #first: Int32Array
   /** Some state of the model as the parts know it: the others differ in the local state alone. */
-  readonly #like: Int32Array
+  readonly #template: Int32Array
   /** The ids of the fields' values, and after them 1 for a root: an initial state may have the same values. */
   readonly #vector: Int32Array
   /** The successors of the root. */
   #initial: number[] = []
 
   /** After `Space.begin`. */
-  constructor(space: Space, asked: readonly Asked[], told: Told, branches = leastBranches) {
+  constructor(space: Space, properties: readonly Asked[], listener: Told, nodeLimit = defaultNodeLimit) {
     this.#space = space
-    this.#asked = asked
-    this.#told = told
-    this.#branches = branches
+    this.#properties = properties
+    this.#listener = listener
+    this.#nodeLimit = nodeLimit
     this.#locals = space.parts.locals[0] as Locals
     this.#first = space.next.slice()
-    this.#like = space.next.slice()
+    this.#template = space.next.slice()
     const tracer = new Tracer(this.#locals.node, this.#locals.states.at(this.#first[0] as number).state)
     this.#tracer = tracer
     this.#steps = new Steps(space.parts, tracer)
     // A property that asks whether the model is stuck is evaluated only where it is.
     const view = Object.assign(
-      viewOf(space.parts, this.#like, () => tracer.state),
+      viewOf(space.parts, this.#template, () => tracer.state),
       { stuck: () => true },
     )
-    this.#rulings = asked.map(({ judge }) => new DecisionTree(tracer, () => rulingOf(() => judge.property.evaluate(view))))
-    this.#closed = asked.map(() => false)
+    this.#rulings = properties.map(({ judge }) => new DecisionTree(tracer, () => rulingOf(() => judge.property.evaluate(view))))
+    this.#closed = properties.map(() => false)
     this.#store = new PackedVectors(tracer.columns.length + 1)
     this.#vector = new Int32Array(tracer.columns.length + 1)
   }
@@ -92,7 +92,7 @@ export class FieldEngine {
 
   /** Finds and stores what some of the states `from` to `to` lead to; says with which it has not begun. */
   expand(from: number, to: number): number {
-    this.#trim()
+    this.#evict()
     const end = Math.min(to, from + round.least)
     for (let parent = from; parent < end; parent++) {
       if (parent % 64 === 63) this.#space.parts.pulse()
@@ -105,13 +105,13 @@ export class FieldEngine {
   judge(from: number, to: number): void {
     for (let index = from; index < to; index++) {
       const vector = this.#store.read(index, this.#vector)
-      for (let q = 0; q < this.#asked.length; q++)
-        if (!this.#closed[q] && this.#rule(q, vector) !== (this.#asked[q] as Asked).wanted) this.#told.judged(q, index)
+      for (let q = 0; q < this.#properties.length; q++)
+        if (!this.#closed[q] && this.#evaluate(q, vector) !== (this.#properties[q] as Asked).wanted) this.#listener.judged(q, index)
     }
   }
 
   ruling(q: number, index: number): Ruling {
-    return this.#rule(q, this.#store.read(index, this.#vector))
+    return this.#evaluate(q, this.#store.read(index, this.#vector))
   }
 
   close(q: number): void {
@@ -132,12 +132,12 @@ export class FieldEngine {
   successors(index: number, visit: (input: number, target: number) => void): void {
     if (index === 0 && this.#space.model.initial) for (const target of this.#initial) visit(-1, target)
     else if (!this.ended(index)) {
-      if (index % round.least === 0) this.#trim()
+      if (index % round.least === 0) this.#evict()
       const vector = this.#store.read(index, this.#vector)
       const { inputs } = this.#steps
       for (let i = 0; i < inputs.length; i++) {
         const { idle, writes } = (inputs[i] as DecisionTree<Effect>).of(vector)
-        if (!idle) visit(i, this.#follow(index, vector, writes))
+        if (!idle) visit(i, this.#apply(index, vector, writes))
       }
     }
   }
@@ -149,12 +149,12 @@ export class FieldEngine {
   /** A state as the parts know it; from now on they do. */
   tuple(index: number): Int32Array {
     if (index === 0) return this.#first.slice()
-    return this.#like.with(0, this.#locals.adopt({ up: true, leaves: false, state: this.#state(index), left: [] }))
+    return this.#template.with(0, this.#locals.adopt({ up: true, leaves: false, state: this.#state(index), left: [] }))
   }
 
-  #rule(q: number, vector: Int32Array): Ruling {
-    const moves = this.#asked[q]?.judge.property.reads.stuck && this.#steps.enables(vector)
-    return moves || (this.#rulings[q] as DecisionTree<Ruling>).of(vector)
+  #evaluate(q: number, vector: Int32Array): Ruling {
+    const enabled = this.#properties[q]?.judge.property.reads.stuck && this.#steps.enables(vector)
+    return enabled || (this.#rulings[q] as DecisionTree<Ruling>).of(vector)
   }
 
   #state(index: number): NodeState {
@@ -170,11 +170,11 @@ export class FieldEngine {
 
   #expandRoot(): void {
     this.#initial = []
-    this.#space.expand(this.#first, (_kind, _node, _arg, wrong) => {
+    this.#space.expand(this.#first, (_kind, _node, _arg, failure) => {
       this.generated++
-      if (wrong) return this.#told.stopped(0, wrong)
-      this.#like.set(this.#space.next)
-      this.#initial.push(this.#add(this.#like, 0))
+      if (failure) return this.#listener.stopped(0, failure)
+      this.#template.set(this.#space.next)
+      this.#initial.push(this.#add(this.#template, 0))
     })
   }
 
@@ -186,13 +186,13 @@ export class FieldEngine {
       if (effect.idle) continue
       this.generated++
       const { breach, writes } = effect
-      if (breach !== undefined) this.#told.stopped(parent, { ...nothing, breach })
-      else this.#follow(parent, vector, writes)
+      if (breach !== undefined) this.#listener.stopped(parent, { ...nothing, breach })
+      else this.#apply(parent, vector, writes)
     }
   }
 
   /** The number of the state that these writes make of a stored one. */
-  #follow(parent: number, vector: Int32Array, writes: readonly Write[]): number {
+  #apply(parent: number, vector: Int32Array, writes: readonly Write[]): number {
     if (writes.length === 0) return parent
     const store = this.#store
     store.load(parent)
@@ -203,14 +203,14 @@ export class FieldEngine {
     return store.add(parent)
   }
 
-  get #remembered(): number {
+  get #treeNodes(): number {
     return [...this.#steps.inputs, ...this.#rulings].reduce((sum, one) => sum + one.size, 0)
   }
 
   /** When too much is remembered, those who hold more than half an even share of it begin anew. */
-  #trim(): void {
-    const [all, { inputs }] = [this.#remembered, this.#steps]
-    if (all <= this.#branches + this.count / 4) return
+  #evict(): void {
+    const [all, { inputs }] = [this.#treeNodes, this.#steps]
+    if (all <= this.#nodeLimit + this.count / 4) return
     const share = all / (inputs.length + this.#rulings.length) / 2
     for (const [i, one] of inputs.entries()) if (one.size > share) this.#steps.forget(i)
     for (const one of this.#rulings) if (one.size > share) one.forget()

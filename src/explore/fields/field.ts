@@ -12,8 +12,8 @@ export interface Write {
 export interface Run {
   readonly vector: Int32Array
   /** Notes that the run depends on the answer. */
-  readonly ask: (question: Lookup) => void
-  readonly knows: (question: Lookup) => boolean
+  readonly ask: (query: Lookup) => void
+  readonly knows: (query: Lookup) => boolean
 }
 
 /** How a field of a machine lies in the slots of a state's vector. What takes a run asks for all that its result depends on. */
@@ -31,16 +31,16 @@ export interface Field {
 }
 
 /** A longer list or map has one slot. */
-const mostSlots = 64
+const maxSlots = 64
 
 /** The field that begins at this slot. `first` is its first value, `kind` that of its shape. */
 export function fieldOf(slot: number, kind: string, first: Value): Field {
-  const splits = (first instanceof List || first instanceof SortedMap) && first.size > 1 && first.size <= mostSlots
-  return splits && (kind === 'list' || kind === 'map') ? new Split(slot, kind, first) : new Single(slot, kind)
+  const splits = (first instanceof List || first instanceof SortedMap) && first.size > 1 && first.size <= maxSlots
+  return splits && (kind === 'list' || kind === 'map') ? new SplitField(slot, kind, first) : new SingleField(slot, kind)
 }
 
 /** One slot, with the id of the value. */
-class Single implements Field {
+class SingleField implements Field {
   readonly columns: readonly Column[]
   readonly #column: Column
   readonly #kind: string
@@ -85,7 +85,7 @@ class Single implements Field {
  * A list or map that begins with some items usually keeps their keys, like a function over processes in TLA+: a slot for each
  * item. A value with other keys lies in one more slot, and leaves those of the items unused; so any of them tells which it is.
  */
-class Split implements Field {
+class SplitField implements Field {
   readonly columns: readonly Column[]
   readonly #kind: string
   /** Of a map. */

@@ -18,7 +18,7 @@ export interface Effect {
   /** The counters of the sites that it went through. */
   readonly sites: readonly number[]
   /** It is remembered, and will be given again. */
-  readonly kept: boolean
+  readonly cached: boolean
   /** In how many states it was taken that are not counted yet. */
   times: number
 }
@@ -37,7 +37,7 @@ export class Steps {
   readonly #counters: Float64Array
   readonly #firsts: number[] = []
   /** By input, the effects that are remembered. */
-  readonly #kept: Effect[][] = []
+  readonly #cached: Effect[][] = []
   /** By input, its id in `Locals`. */
   readonly #ids: number[] = []
   readonly #taken: readonly Set<string>[]
@@ -57,12 +57,12 @@ export class Steps {
     this.#counters = new Float64Array(counters)
     this.inputs = parts.model.operators.flatMap(({ at, input }, i) => {
       if (at.length === 0 || takers(node.stack, input).length === 0) return []
-      const kept: Effect[] = []
+      const cached: Effect[] = []
       this.#ids.push(parts.operated[0]?.[i] as number)
-      this.#kept.push(kept)
-      return new DecisionTree(tracer, keeps => {
-        const effect = this.#run(input, keeps)
-        if (keeps) kept.push(effect)
+      this.#cached.push(cached)
+      return new DecisionTree(tracer, caching => {
+        const effect = this.#run(input, caching)
+        if (caching) cached.push(effect)
         return effect
       })
     })
@@ -70,7 +70,7 @@ export class Steps {
 
   /** An estimate. */
   get bytes(): number {
-    const effects = this.#kept.reduce((sum, one) => sum + one.length, 0)
+    const effects = this.#cached.reduce((sum, one) => sum + one.length, 0)
     return this.inputs.reduce((sum, one) => sum + one.bytes, effects * effectBytes)
   }
 
@@ -78,7 +78,7 @@ export class Steps {
   take(input: number, vector: Int32Array): Effect {
     const effect = (this.inputs[input] as DecisionTree<Effect>).of(vector)
     if (effect.times === 0 && !effect.idle) this.#locals.remember([], [this.#ids[input] as number])
-    if (effect.kept) effect.times++
+    if (effect.cached) effect.times++
     else this.#count(effect, 1)
     return effect
   }
@@ -90,18 +90,18 @@ export class Steps {
 
   /** Drops what is remembered of an input, by its place. */
   forget(input: number): void {
-    this.#settle(this.#kept[input]?.splice(0) ?? [])
+    this.#flushCounts(this.#cached[input]?.splice(0) ?? [])
     this.inputs[input]?.forget()
   }
 
   /** What was gone through since this was last asked, as if the machines had run in every state. */
   takeCoverage(): Record<string, SiteCounts> {
-    for (const kept of this.#kept) this.#settle(kept)
+    for (const cached of this.#cached) this.#flushCounts(cached)
     const counters = this.#counters.slice()
     this.#counters.fill(0)
     return Object.fromEntries(
       this.#node.stack.machines.map(({ name, sites }, machine) => {
-        const of = (way: number) => sites.map((_, i) => counters[this.#counter(machine, i, way)] as number)
+        const of = (outcome: number) => sites.map((_, i) => counters[this.#counter(machine, i, outcome)] as number)
         return [name, { held: of(0), failed: of(1), made: of(2) }]
       }),
     )
@@ -113,11 +113,11 @@ export class Steps {
     },
   }
 
-  #counter(machine: number, site: number, way: number): number {
-    return (this.#firsts[machine] as number) + 3 * site + way
+  #counter(machine: number, site: number, outcome: number): number {
+    return (this.#firsts[machine] as number) + 3 * site + outcome
   }
 
-  #settle(effects: readonly Effect[]): void {
+  #flushCounts(effects: readonly Effect[]): void {
     for (const effect of effects) {
       this.#count(effect, effect.times)
       effect.times = 0
@@ -128,22 +128,22 @@ export class Steps {
     for (const at of sites) this.#counters[at] = (this.#counters[at] as number) + times
   }
 
-  #run(input: Input, kept: boolean): Effect {
+  #run(input: Input, cached: boolean): Effect {
     const sites: number[] = []
     this.#sites = sites
     try {
       const step = nodeStep(this.#node, this.#tracer.state, input, this.#options)
-      for (const part of step.parts) this.#took(part.machine, bodyOf(part.input).kind)
+      for (const part of step.parts) this.#recordTaken(part.machine, bodyOf(part.input).kind)
       // The state is written in place, so the step itself cannot tell whether it is another.
       const idle = step.idle && !this.#tracer.changed()
-      return { idle, breach: undefined, writes: idle ? noWrites : this.#tracer.writes(), sites, kept, times: 0 }
+      return { idle, breach: undefined, writes: idle ? noWrites : this.#tracer.writes(), sites, cached, times: 0 }
     } catch (error) {
       if (!(error instanceof Breach)) throw error
-      return { idle: false, breach: error.message, writes: noWrites, sites, kept, times: 0 }
+      return { idle: false, breach: error.message, writes: noWrites, sites, cached, times: 0 }
     }
   }
 
-  #took(machine: number, name: string): void {
+  #recordTaken(machine: number, name: string): void {
     const names = this.#taken[machine] as Set<string>
     if (names.has(name)) return
     names.add(name)

@@ -55,12 +55,12 @@ export class PackedVectors {
     const { words } = this.#layout
     const mask = slots.length - 1
     let at = hashOf(packed, 0, words) & mask
-    for (let held = slots[at] as number; held !== 0; held = slots[at] as number) {
-      const chunk = this.#chunks[(held - 1) >>> chunkBits] as Int32Array
-      const from = ((held - 1) & inChunk) * (words + 1)
+    for (let stored = slots[at] as number; stored !== 0; stored = slots[at] as number) {
+      const chunk = this.#chunks[(stored - 1) >>> chunkBits] as Int32Array
+      const from = ((stored - 1) & inChunk) * (words + 1)
       let i = 0
       while (i < words && chunk[from + i] === packed[i]) i++
-      if (i === words) return held - 1
+      if (i === words) return stored - 1
       at = (at + 1) & mask
     }
     const index = this.count++
@@ -108,8 +108,8 @@ export class PackedVectors {
     const one = new Int32Array(this.#bits.length)
     for (const [c, chunk] of this.#chunks.entries()) {
       const wider = layout.words === old.words ? chunk : new Int32Array((layout.words + 1) << chunkBits)
-      const held = Math.min(inChunk + 1, this.count - (c << chunkBits))
-      for (let i = 0; i < held; i++) {
+      const stored = Math.min(inChunk + 1, this.count - (c << chunkBits))
+      for (let i = 0; i < stored; i++) {
         const [from, to] = [i * (old.words + 1), i * (layout.words + 1)]
         pack(layout, unpack(old, chunk, from, one), wider, to)
         wider[to + layout.words] = chunk[from + old.words] as number

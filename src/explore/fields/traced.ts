@@ -71,12 +71,12 @@ class TracedSet extends Traced {
 }
 
 /** Makes a class pass for that of a sample: it is an instance of it, and what it does not do itself the whole value does. */
-function passingFor(kind: typeof Traced, sample: object): typeof Traced {
+function impersonate(kind: typeof Traced, sample: object): typeof Traced {
   const real = Object.getPrototypeOf(sample)
-  const between = Object.create(real, Object.getOwnPropertyDescriptors(Traced.prototype))
+  const forwarder = Object.create(real, Object.getOwnPropertyDescriptors(Traced.prototype))
   for (const name of [...Reflect.ownKeys(real), ...Reflect.ownKeys(sample)]) {
     if (name === 'constructor') continue
-    Object.defineProperty(between, name, {
+    Object.defineProperty(forwarder, name, {
       get(this: Traced) {
         const whole = this.whole() as object
         const member = Reflect.get(whole, name)
@@ -84,15 +84,15 @@ function passingFor(kind: typeof Traced, sample: object): typeof Traced {
       },
     })
   }
-  Object.setPrototypeOf(kind.prototype, between)
+  Object.setPrototypeOf(kind.prototype, forwarder)
   return kind
 }
 
 /** By the kind of a field's shape. */
 export const tracedKinds: Readonly<Record<string, typeof Traced | undefined>> = {
-  list: passingFor(TracedList, new List([])),
-  map: passingFor(TracedMap, new SortedMap([], [])),
-  set: passingFor(TracedSet, new SortedSet([])),
+  list: impersonate(TracedList, new List([])),
+  map: impersonate(TracedMap, new SortedMap([], [])),
+  set: impersonate(TracedSet, new SortedSet([])),
 }
 
 export function isTraced(value: unknown): value is Traced {

@@ -9,13 +9,13 @@ import { isTraced, type Traced, tracedKinds } from './traced.ts'
 type Fields = Record<string, Value>
 
 /** A field of one of the node's machines. */
-interface Placed {
+interface MachineField {
   readonly machine: number
   readonly name: string
   readonly field: Field
   readonly traced: typeof Traced | undefined
   /** What the run of this number has got of it, or has written. */
-  now: Value
+  current: Value
   run: number
 }
 
@@ -28,10 +28,10 @@ export class Tracer implements Run {
   /** What the run has asked so far, each once and in order. */
   asked: Lookup[] = []
   vector: Int32Array = new Int32Array(0)
-  readonly #fields: Placed[] = []
-  #written: Placed[] = []
+  readonly #fields: MachineField[] = []
+  #written: MachineField[] = []
   #run = 0
-  #noting = true
+  #tracing = true
 
   /** `first`: a state that has the keys which lists and maps are likely to keep. */
   constructor({ stack }: Node, first: NodeState) {
@@ -40,7 +40,7 @@ export class Tracer implements Run {
       for (const [name, kind] of phases.length > 0 ? [['phase', 'text'] as const, ...kinds] : kinds) {
         const field = fieldOf(this.columns.length, kind, fieldIn(first, machine, name))
         this.columns.push(...field.columns)
-        this.#fields.push({ machine, name, field, traced: tracedKinds[kind], now: null, run: -1 })
+        this.#fields.push({ machine, name, field, traced: tracedKinds[kind], current: null, run: -1 })
       }
     }
     this.state = this.#states(stack.machines.length, (state, one) => {
@@ -62,55 +62,55 @@ export class Tracer implements Run {
   }
 
   /** Begins a run in this state. Without `noting` it gets plain values, and what it asks is not all that it depends on. */
-  open(vector: Int32Array, noting: boolean): void {
+  open(vector: Int32Array, tracing: boolean): void {
     this.vector = vector
-    this.#noting = noting
+    this.#tracing = tracing
     this.#run++
     this.asked = []
     this.#written = []
   }
 
-  ask(question: Lookup): void {
-    if (question.run === this.#run) return
-    question.run = this.#run
-    this.asked.push(question)
+  ask(query: Lookup): void {
+    if (query.run === this.#run) return
+    query.run = this.#run
+    this.asked.push(query)
   }
 
-  knows(question: Lookup): boolean {
-    return question.run === this.#run
+  knows(query: Lookup): boolean {
+    return query.run === this.#run
   }
 
   /** What the run wrote. To tell may ask for more. */
   writes(): Write[] {
     const writes: Write[] = []
-    for (const { field, now } of this.#written) {
-      if (!isTraced(now)) field.assign(now, writes)
-      else if (now.field !== field || !field.patch(this, now.patches, writes)) field.assign(now.whole(), writes)
+    for (const { field, current } of this.#written) {
+      if (!isTraced(current)) field.assign(current, writes)
+      else if (current.field !== field || !field.patch(this, current.patches, writes)) field.assign(current.whole(), writes)
     }
     return writes
   }
 
   /** Whether the run left another state; that depends on all of the fields that it wrote. */
   changed(): boolean {
-    return this.#written.some(({ field, now }) => !same(field.whole(this), isTraced(now) ? now.whole() : now))
+    return this.#written.some(({ field, current }) => !same(field.whole(this), isTraced(current) ? current.whole() : current))
   }
 
-  #read(one: Placed): Value {
-    if (one.run === this.#run) return one.now
+  #read(one: MachineField): Value {
+    if (one.run === this.#run) return one.current
     const { field, traced } = one
     one.run = this.#run
-    if (!this.#noting) one.now = field.valueIn(this.vector)
-    else one.now = traced ? (new traced(field, this, []) as unknown as Value) : field.whole(this)
-    return one.now
+    if (!this.#tracing) one.current = field.valueIn(this.vector)
+    else one.current = traced ? (new traced(field, this, []) as unknown as Value) : field.whole(this)
+    return one.current
   }
 
-  #write(one: Placed, value: Value): void {
-    one.now = value
+  #write(one: MachineField, value: Value): void {
+    one.current = value
     one.run = this.#run
     if (!this.#written.includes(one)) this.#written.push(one)
   }
 
-  #states(machines: number, define: (state: Fields, one: Placed) => void): NodeState {
+  #states(machines: number, define: (state: Fields, one: MachineField) => void): NodeState {
     const states = Array.from({ length: machines }, (): Fields => ({}))
     for (const one of this.#fields) define(states[one.machine] as Fields, one)
     for (const state of states) state.armed = emptySet()

@@ -5,7 +5,7 @@ export function parseKernel(text: string): Kernel {
   return new Parser(text).kernel()
 }
 
-const levels: readonly (readonly BinaryOp[])[] = [
+const precedence: readonly (readonly BinaryOp[])[] = [
   ['||'],
   ['&&'],
   ['|'],
@@ -49,7 +49,7 @@ class Parser {
   }
 
   #fn(): Fn {
-    this.#take('fn')
+    this.#expect('fn')
     const name = this.#next()
     const params = this.#list(() => this.#next())
     this.#scopes = [new Map(params.map(one => [one, one]))]
@@ -60,11 +60,11 @@ class Parser {
   }
 
   #block(): Stmt[] {
-    this.#take('{')
+    this.#expect('{')
     this.#scopes.push(new Map())
     const found: Stmt[] = []
     while (!this.#is('}')) found.push(this.#stmt())
-    this.#take('}')
+    this.#expect('}')
     for (const unique of this.#scopes.pop()?.values() ?? []) this.#visible.delete(unique)
     return found
   }
@@ -75,9 +75,9 @@ class Parser {
       case 'let': {
         this.#next()
         const name = this.#next()
-        this.#take('=')
+        this.#expect('=')
         const value = this.#expr()
-        this.#take(';')
+        this.#expect(';')
         return { kind: 'set', name: this.#declare(name), value }
       }
       case 'if': {
@@ -96,7 +96,7 @@ class Parser {
       case 'return': {
         this.#next()
         const value = this.#expr()
-        this.#take(';')
+        this.#expect(';')
         return { kind: 'return', value }
       }
       default:
@@ -107,19 +107,19 @@ class Parser {
   #assignment(): Stmt {
     const target = this.#expr()
     if (target.kind === 'call') {
-      this.#take(';')
+      this.#expect(';')
       return { kind: 'run', call: target }
     }
-    this.#take('=')
+    this.#expect('=')
     const value = this.#expr()
-    this.#take(';')
+    this.#expect(';')
     if (target.kind === 'local') return { kind: 'set', name: target.name, value }
     if (target.kind === 'load') return { kind: 'store', at: target.at, value }
     throw new Error(`kernel: cannot assign to ${target.kind}`)
   }
 
   #expr(level = 0): Expr {
-    const ops = levels[level]
+    const ops = precedence[level]
     if (!ops) return this.#unary()
     let left = this.#expr(level + 1)
     while (ops.includes(this.#peek() as BinaryOp)) {
@@ -143,9 +143,9 @@ class Parser {
     const name = this.#next()
     if (/^\d/.test(name)) return { kind: 'number', value: Number(name) | 0 }
     if (name === 'H') {
-      this.#take('[')
+      this.#expect('[')
       const at = this.#expr()
-      this.#take(']')
+      this.#expect(']')
       return { kind: 'load', at }
     }
     if (this.#is('(')) {
@@ -170,20 +170,20 @@ class Parser {
   }
 
   #inBrackets(): Expr {
-    this.#take('(')
+    this.#expect('(')
     const found = this.#expr()
-    this.#take(')')
+    this.#expect(')')
     return found
   }
 
   #list<T>(item: () => T): T[] {
-    this.#take('(')
+    this.#expect('(')
     const found: T[] = []
     while (!this.#is(')')) {
       found.push(item())
-      if (!this.#is(')')) this.#take(',')
+      if (!this.#is(')')) this.#expect(',')
     }
-    this.#take(')')
+    this.#expect(')')
     return found
   }
 
@@ -196,7 +196,7 @@ class Parser {
   #next(): string {
     return this.#tokens[this.#at++] ?? ''
   }
-  #take(text: string): void {
+  #expect(text: string): void {
     const found = this.#next()
     if (found !== text)
       throw new Error(

@@ -24,8 +24,8 @@ const ones =
 function fnText(fn: Fn, imports: ReadonlySet<string>): string {
   const print = new Printer(imports)
   const declared = fn.locals.length > 0 ? `let ${fn.locals.map(one => `${one} = 0`).join(', ')};` : ''
-  const whole = fn.params.map(one => `${one} = ${one} | 0;`).join(' ')
-  return `function ${fn.name}(${fn.params.join(', ')}) { let H = memory(); ${whole} ${declared}\n${print.block(fn.body)}\nreturn 0; }`
+  const coercions = fn.params.map(one => `${one} = ${one} | 0;`).join(' ')
+  return `function ${fn.name}(${fn.params.join(', ')}) { let H = memory(); ${coercions} ${declared}\n${print.block(fn.body)}\nreturn 0; }`
 }
 
 class Printer {
@@ -42,7 +42,7 @@ class Printer {
   #stmt(stmt: Stmt): string {
     switch (stmt.kind) {
       case 'set':
-        return `${stmt.name} = ${this.#value(stmt.value)};${this.#again(stmt.value)}`
+        return `${stmt.name} = ${this.#value(stmt.value)};${this.#reloadMemory(stmt.value)}`
       case 'store':
         return `H[${this.#value(stmt.at)}] = ${this.#value(stmt.value)};`
       case 'if': {
@@ -54,12 +54,12 @@ class Printer {
       case 'return':
         return `return ${this.#value(stmt.value)};`
       case 'run':
-        return `${this.#value(stmt.call)};${this.#again(stmt.call)}`
+        return `${this.#value(stmt.call)};${this.#reloadMemory(stmt.call)}`
     }
   }
 
   /** An import may have moved the memory. The kernels call imports as whole statements only. */
-  #again(value: Expr): string {
+  #reloadMemory(value: Expr): string {
     return value.kind === 'call' && !(intrinsics as readonly string[]).includes(value.fn) ? ' H = memory();' : ''
   }
 
@@ -125,8 +125,8 @@ class Printer {
 }
 
 function like4([at, mask, x]: readonly [string, string, string]): string {
-  const place = (i: number) => (mask === '(-1 | 0)' ? `H[${at} + ${i}]` : `H[${at} + ${i}] & ${mask}`)
-  return `(${[0, 1, 2, 3].map(i => `zero((${place(i)}) ^ ${x}) << ${i}`).join(' | ')})`
+  const cell = (i: number) => (mask === '(-1 | 0)' ? `H[${at} + ${i}]` : `H[${at} + ${i}] & ${mask}`)
+  return `(${[0, 1, 2, 3].map(i => `zero((${cell(i)}) ^ ${x}) << ${i}`).join(' | ')})`
 }
 
 /** Of each place, how it differs; `d | -d` has a sign unless it does not: so has their conjunction unless one does not. */

@@ -42,7 +42,7 @@ const op = {
   },
 } as const
 /** On four words at once: the prefix and the number of the instruction. */
-const vector = {
+const simd = {
   load: [0xfd, 0x00],
   splat: [0xfd, 0x11],
   equal: [0xfd, 0x37],
@@ -51,7 +51,7 @@ const vector = {
   any: [0xfd, 0x53],
 } as const
 const noResult = 0x40
-const simple: Readonly<Record<Exclude<BinaryOp, '&&' | '||'>, number>> = {
+const binaryOpcodes: Readonly<Record<Exclude<BinaryOp, '&&' | '||'>, number>> = {
   ...{ '==': 0x46, '!=': 0x47, '<': 0x48, '>': 0x4a, '<=': 0x4c, '>=': 0x4e, '+': 0x6a, '-': 0x6b, '*': 0x6c },
   ...{ '&': 0x71, '|': 0x72, '^': 0x73, '<<': 0x74, '>>': 0x75, '>>>': 0x76 },
 }
@@ -70,14 +70,14 @@ class Printer {
 
   body(): number[] {
     const { locals } = this.#fn
-    if (locals.length > 0) this.#put(1, ...unsigned(locals.length), i32)
-    else this.#put(0)
+    if (locals.length > 0) this.#emit(1, ...unsigned(locals.length), i32)
+    else this.#emit(0)
     this.#block(this.#fn.body)
-    this.#put(op.const, 0, op.end)
+    this.#emit(op.const, 0, op.end)
     return this.#out
   }
 
-  #put(...bytes: readonly number[]): void {
+  #emit(...bytes: readonly number[]): void {
     for (const one of bytes) this.#out.push(one)
   }
 
@@ -89,38 +89,38 @@ class Printer {
     switch (stmt.kind) {
       case 'set':
         this.#value(stmt.value)
-        this.#put(op.localSet, ...unsigned(this.#local(stmt.name)))
+        this.#emit(op.localSet, ...unsigned(this.#local(stmt.name)))
         return
       case 'store': {
         const offset = this.#address(stmt.at)
         this.#value(stmt.value)
-        this.#put(op.store, 2, ...unsigned(offset))
+        this.#emit(op.store, 2, ...unsigned(offset))
         return
       }
       case 'if':
         this.#test(stmt.test)
-        this.#put(op.if, noResult)
+        this.#emit(op.if, noResult)
         this.#block(stmt.then)
         if (stmt.else.length > 0) {
-          this.#put(op.else)
+          this.#emit(op.else)
           this.#block(stmt.else)
         }
-        this.#put(op.end)
+        this.#emit(op.end)
         return
       case 'while':
-        this.#put(op.block, noResult, op.loop, noResult)
+        this.#emit(op.block, noResult, op.loop, noResult)
         this.#value(stmt.test)
-        this.#put(op.eqz, op.brIf, 1)
+        this.#emit(op.eqz, op.brIf, 1)
         this.#block(stmt.body)
-        this.#put(op.br, 0, op.end, op.end)
+        this.#emit(op.br, 0, op.end, op.end)
         return
       case 'return':
         this.#value(stmt.value)
-        this.#put(op.return)
+        this.#emit(op.return)
         return
       case 'run':
         this.#value(stmt.call)
-        this.#put(op.drop)
+        this.#emit(op.drop)
     }
   }
 
@@ -132,11 +132,11 @@ class Printer {
   #address(at: Expr): number {
     if (at.kind === 'binary' && at.op === '+' && at.right.kind === 'number' && at.right.value >= 0) {
       this.#value(at.left)
-      this.#put(op.const, 2, simple['<<'])
+      this.#emit(op.const, 2, binaryOpcodes['<<'])
       return at.right.value * 4
     }
     this.#value(at)
-    this.#put(op.const, 2, simple['<<'])
+    this.#emit(op.const, 2, binaryOpcodes['<<'])
     return 0
   }
 
@@ -147,14 +147,14 @@ class Printer {
   #value(expr: Expr): void {
     switch (expr.kind) {
       case 'number':
-        this.#put(op.const, ...signed(expr.value))
+        this.#emit(op.const, ...signed(expr.value))
         return
       case 'local':
-        this.#put(op.localGet, ...unsigned(this.#local(expr.name)))
+        this.#emit(op.localGet, ...unsigned(this.#local(expr.name)))
         return
       case 'load': {
         const offset = this.#address(expr.at)
-        this.#put(op.load, 2, ...unsigned(offset))
+        this.#emit(op.load, 2, ...unsigned(offset))
         return
       }
       case 'unary':
@@ -173,62 +173,62 @@ class Printer {
           return
         }
         for (const arg of expr.args) this.#value(arg)
-        if (expr.fn === 'ctz') this.#put(op.ctz)
-        else if (expr.fn === 'ones') this.#put(op.ones)
-        else if (expr.fn === 'zero') this.#put(op.eqz)
-        else this.#put(op.call, ...unsigned(this.#index.get(expr.fn) as number))
+        if (expr.fn === 'ctz') this.#emit(op.ctz)
+        else if (expr.fn === 'ones') this.#emit(op.ones)
+        else if (expr.fn === 'zero') this.#emit(op.eqz)
+        else this.#emit(op.call, ...unsigned(this.#index.get(expr.fn) as number))
     }
   }
 
   #like4([at, mask, x]: readonly [Expr, Expr, Expr]): void {
     const offset = this.#address(at)
-    this.#put(...vector.load, 2, ...unsigned(offset))
+    this.#emit(...simd.load, 2, ...unsigned(offset))
     if (!(mask.kind === 'unary' && mask.op === '-' && mask.of.kind === 'number' && mask.of.value === 1)) {
       this.#value(mask)
-      this.#put(...vector.splat, ...vector.and)
+      this.#emit(...simd.splat, ...simd.and)
     }
     this.#value(x)
-    this.#put(...vector.splat, ...vector.equal, ...vector.bits)
+    this.#emit(...simd.splat, ...simd.equal, ...simd.bits)
   }
 
   #among4([at, ...words]: readonly [Expr, ...Expr[]]): void {
     for (const [k, word] of words.entries()) {
       const offset = this.#address(at)
-      this.#put(...vector.load, 2, ...unsigned(offset + 16 * k))
+      this.#emit(...simd.load, 2, ...unsigned(offset + 16 * k))
       this.#value(word)
-      this.#put(...vector.splat, ...vector.equal)
-      if (k > 0) this.#put(...vector.and)
+      this.#emit(...simd.splat, ...simd.equal)
+      if (k > 0) this.#emit(...simd.and)
     }
-    this.#put(...vector.any)
+    this.#emit(...simd.any)
   }
 
   #unary(expr: Expr & { kind: 'unary' }): void {
-    if (expr.op === '-') this.#put(op.const, 0)
+    if (expr.op === '-') this.#emit(op.const, 0)
     this.#value(expr.of)
-    if (expr.op === '-') this.#put(simple['-'])
-    else if (expr.op === '~') this.#put(op.const, ...signed(-1), simple['^'])
-    else this.#put(op.eqz)
+    if (expr.op === '-') this.#emit(binaryOpcodes['-'])
+    else if (expr.op === '~') this.#emit(op.const, ...signed(-1), binaryOpcodes['^'])
+    else this.#emit(op.eqz)
   }
 
   #binary(expr: Expr & { kind: 'binary' }): void {
     if (expr.op !== '&&' && expr.op !== '||') {
       this.#value(expr.left)
       this.#value(expr.right)
-      this.#put(simple[expr.op])
+      this.#emit(binaryOpcodes[expr.op])
       return
     }
     this.#value(expr.left)
-    this.#put(op.if, i32)
+    this.#emit(op.if, i32)
     const rest = () => {
       this.#value(expr.right)
-      this.#put(op.eqz, op.eqz)
+      this.#emit(op.eqz, op.eqz)
     }
     if (expr.op === '&&') rest()
-    else this.#put(op.const, 1)
-    this.#put(op.else)
-    if (expr.op === '&&') this.#put(op.const, 0)
+    else this.#emit(op.const, 1)
+    this.#emit(op.else)
+    if (expr.op === '&&') this.#emit(op.const, 0)
     else rest()
-    this.#put(op.end)
+    this.#emit(op.end)
   }
 }
 

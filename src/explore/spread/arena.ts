@@ -1,6 +1,6 @@
 /** In words: a block has a quarter of what is in use, within these bounds. */
 const block = { least: 2 ** 14, most: 2 ** 21 } as const
-const mostSpare = 2
+const maxSpare = 2
 
 /** Room for arrays that are given back in the order in which they came. An array each would keep the garbage collector running. */
 export class Arena {
@@ -23,7 +23,7 @@ export class Arena {
     while (this.#blocks[0] && this.#blocks[0].buffer !== oldest?.buffer) {
       const free = this.#blocks.shift() as Int32Array
       this.bytes -= free.byteLength
-      if (this.#spare.length < mostSpare) this.#spare.push(free)
+      if (this.#spare.length < maxSpare) this.#spare.push(free)
     }
   }
 

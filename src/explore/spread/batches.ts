@@ -8,9 +8,9 @@ export interface Batch {
 }
 
 /** At most so many rounds for each rank: the successors of more would not stay in the cache. */
-const roundsEach = 2
+const roundsPerRank = 2
 /** A rank's part of a full batch. */
-export const statesEach = roundsEach * round.most
+export const statesEach = roundsPerRank * round.most
 
 /**
  * Ranks go through the very rounds of a single process, since ids depend on them. One round is too little work for many
@@ -18,7 +18,7 @@ export const statesEach = roundsEach * round.most
  * given up, and the round is found by bisection.
  */
 export class Batches {
-  readonly #most: number
+  readonly #maxRounds: number
   /** How many states the next round has, and how many rounds the next batch. */
   #size: number = round.least
   #rounds = 1
@@ -26,7 +26,7 @@ export class Batches {
   #suspect = 0
 
   constructor(ranks: number) {
-    this.#most = roundsEach * ranks
+    this.#maxRounds = roundsPerRank * ranks
   }
 
   next(from: number, end: number): Batch {
@@ -46,6 +46,6 @@ export class Batches {
   done({ to, rounds }: Batch, missed: boolean): void {
     for (let i = 0; i < rounds; i++) this.#size = nextRound(this.#size, missed)
     if (missed) [this.#rounds, this.#suspect] = [1, 0]
-    else this.#rounds = to < this.#suspect ? Math.ceil(rounds / 2) : Math.min(this.#most, 2 * this.#rounds)
+    else this.#rounds = to < this.#suspect ? Math.ceil(rounds / 2) : Math.min(this.#maxRounds, 2 * this.#rounds)
   }
 }

@@ -30,7 +30,7 @@ export interface SpreadEngineOptions {
 }
 
 /** A property that has not the value that it should have in a state. */
-interface Judged {
+interface Mismatch {
   readonly q: number
   readonly index: number
   readonly ruling: Ruling
@@ -49,9 +49,9 @@ export class SpreadEngine {
   count: number
   generated: number
   readonly #space: Space
-  readonly #asked: readonly Asked[]
+  readonly #properties: readonly Asked[]
   readonly #options: SpreadEngineOptions
-  readonly #told: Told
+  readonly #listener: Told
   readonly #ranks: Ranks
   readonly #heap: Heap
   readonly #checker: PropertyChecker
@@ -62,27 +62,27 @@ export class SpreadEngine {
   /** How many states the fullest shard of any rank has. */
   #fullest = 0
   /** Of the new states of a batch at this rank: by property the first to tell of, and how many lie beyond a bound. */
-  #own = { judged: new Map<number, Judged>(), bounded: 0 }
-  #telling: Ruling = false
+  #batchResult = { judged: new Map<number, Mismatch>(), bounded: 0 }
+  #reportedRuling: Ruling = false
   readonly #traced = new Map<number, { readonly codec: Codec; readonly state: Int32Array; readonly parent: number }>()
 
   constructor(
     space: Space,
-    asked: readonly Asked[],
+    properties: readonly Asked[],
     options: SpreadEngineOptions,
-    told: Told,
+    listener: Told,
     saved: Omit<EngineState, 'log'>,
     pages: readonly Page[],
   ) {
     this.#space = space
-    this.#asked = asked
+    this.#properties = properties
     this.#options = options
-    this.#told = told
+    this.#listener = listener
     this.#ranks = options.ranks
     this.count = saved.count
     this.generated = saved.generated
     this.#heap = new Heap(backingFor(options.expand))
-    this.#checker = new PropertyChecker(asked, space.parts, this.#heap, (q, index) => this.#hear(q, index))
+    this.#checker = new PropertyChecker(properties, space.parts, this.#heap, (q, index) => this.#onMismatch(q, index))
     for (const q of saved.closed) this.close(q)
     this.#visited = new Visited(options.ranks, options.shards, options.expand, saved.layout, pages)
     this.#frontier = new Frontier(saved.layout)
@@ -119,11 +119,11 @@ export class SpreadEngine {
    * Finds, stores and judges the successors of some of the states `from` to `to`, in no round that begins with `most` states
    * or more. Says with which it has not begun, and how many new ones lie beyond a bound.
    */
-  *advance(from: number, to: number, most: number): Together<{ readonly next: number; readonly bounded: number }> {
+  *advance(from: number, to: number, stateLimit: number): Together<{ readonly next: number; readonly bounded: number }> {
     for (;;) {
       const batch = this.#batches.next(from, to)
       try {
-        const expanded = yield* this.#expand(batch, most)
+        const expanded = yield* this.#expand(batch, stateLimit)
         if (expanded) return { next: batch.to, bounded: yield* this.#store(batch, expanded) }
       } catch (error) {
         // All ranks fill in the same steps: all are here.
@@ -135,13 +135,13 @@ export class SpreadEngine {
 
   /** Fetches the way to a state, for `parent` and `tuple`. */
   *trace(index: number): Together<void> {
-    const way = []
+    const path = []
     for (let at = index; at >= 0 && !this.#traced.has(at); ) {
       const found = yield* this.#visited.find(at)
-      way.push({ at, ...found })
+      path.push({ at, ...found })
       at = found.parent
     }
-    for (const { at, ...found } of way) this.#traced.set(at, { ...found, codec: this.#expander.codec })
+    for (const { at, ...found } of path) this.#traced.set(at, { ...found, codec: this.#expander.codec })
   }
 
   isTraced(index: number): boolean {
@@ -157,7 +157,7 @@ export class SpreadEngine {
 
   /** Of the property and the state that are being told of. */
   ruling(): Ruling {
-    return this.#telling
+    return this.#reportedRuling
   }
   close(q: number): void {
     this.#checker.close(q)
@@ -170,7 +170,7 @@ export class SpreadEngine {
   // ---------------------------------------------------------------- a batch
 
   /** Leaves this rank's successors in its buffer; `undefined` when the batch was given up. */
-  *#expand(batch: Batch, most: number): Together<Expanded | undefined> {
+  *#expand(batch: Batch, stateLimit: number): Together<Expanded | undefined> {
     const { rounds } = this.#expander
     this.#expander.load(yield* this.#frontier.deal(this.#ranks, batch.from, batch.to))
     for (let missed = false; ; missed = true) {
@@ -181,7 +181,7 @@ export class SpreadEngine {
         ...{ stored, generated, widest: this.#expander.widest },
       })
       const keysFit = (batch.to - batch.from) * Math.max(...all.widest) < 2 ** 31
-      const uneventful = sum(all.missing) + sum(all.noted) === 0 && this.count + sum(all.stored) < most
+      const uneventful = sum(all.missing) + sum(all.noted) === 0 && this.count + sum(all.stored) < stateLimit
       if (batch.rounds > 1 && !(uneventful && keysFit)) {
         rounds.rewind(true)
         this.#batches.giveUp(batch)
@@ -206,11 +206,11 @@ export class SpreadEngine {
       this.generated += expander.rounds.report(yield* this.#firstNotes(notes, expanded.noted), from)
     }
     const page = { first: this.count, from, stride: Math.max(...expanded.widest) }
-    const room = this.#fullest + Math.ceil(sum(expanded.stored) / this.#visited.owners)
-    const added = expander.pick(yield* this.#visited.add(page, expander.successors(before, page.stride), room))
-    this.#own = { judged: new Map(), bounded: 0 }
+    const capacity = this.#fullest + Math.ceil(sum(expanded.stored) / this.#visited.owners)
+    const added = expander.pick(yield* this.#visited.add(page, expander.successors(before, page.stride), capacity))
+    this.#batchResult = { judged: new Map(), bounded: 0 }
     this.#checker.judge(0, added)
-    const { judged, bounded } = this.#own
+    const { judged, bounded } = this.#batchResult
     const all = yield* gatherNamed(ranks, { added, bounded, judged: judged.size, fullest: this.#visited.fullest })
     const first = this.count + this.#before(all.added)
     this.#frontier.dropBefore(to)
@@ -218,27 +218,27 @@ export class SpreadEngine {
     this.count += sum(all.added)
     this.generated += sum(expanded.generated)
     this.#fullest = Math.max(...all.fullest)
-    if (sum(all.judged) > 0) yield* this.#tell([...judged.values()].map(one => ({ ...one, index: first + one.index })))
+    if (sum(all.judged) > 0) yield* this.#report([...judged.values()].map(one => ({ ...one, index: first + one.index })))
     return sum(all.bounded)
   }
 
-  #hear(q: number, index: number): void {
-    const { bound } = this.#asked[q] as Asked
+  #onMismatch(q: number, index: number): void {
+    const { bound } = this.#properties[q] as Asked
     const ruling = this.#checker.ruling(q, index)
     if (!bound) this.close(q)
-    else if (this.#expander.end(index)) this.#own.bounded++
-    const worthTelling = !bound || typeof ruling === 'string'
-    if (worthTelling && !this.#own.judged.has(q)) this.#own.judged.set(q, { q, index, ruling })
+    else if (this.#expander.end(index)) this.#batchResult.bounded++
+    const reportable = !bound || typeof ruling === 'string'
+    if (reportable && !this.#batchResult.judged.has(q)) this.#batchResult.judged.set(q, { q, index, ruling })
   }
 
   /** Of each property, the first state of any rank. */
-  *#tell(own: readonly Judged[]): Together<void> {
-    const told = new Set<number>()
+  *#report(own: readonly Mismatch[]): Together<void> {
+    const reported = new Set<number>()
     for (const { q, index, ruling } of yield* gatherItems(this.#ranks, own)) {
-      if (told.has(q)) continue
-      told.add(q)
-      this.#telling = ruling
-      this.#told.judged(q, index)
+      if (reported.has(q)) continue
+      reported.add(q)
+      this.#reportedRuling = ruling
+      this.#listener.judged(q, index)
     }
   }
 
@@ -276,7 +276,7 @@ export class SpreadEngine {
 
   #expanderFor(codec: Codec): Expander {
     const { expand } = this.#options
-    const expander = new Expander(this.#space, codec, this.#heap, expand, this.#visited.owners, this.#told)
+    const expander = new Expander(this.#space, codec, this.#heap, expand, this.#visited.owners, this.#listener)
     this.#checker.layOut(codec, expand)
     return expander
   }

@@ -23,14 +23,14 @@ export class Expander {
   readonly #owners: number
   readonly #kernel: Functions
 
-  constructor(space: Space, codec: Codec, heap: Heap, engine: Engine, owners: number, told: Told) {
+  constructor(space: Space, codec: Codec, heap: Heap, engine: Engine, owners: number, listener: Told) {
     this.codec = codec
     this.#heap = heap
     this.#owners = owners
     heap.clearRegions()
     heap.stride = logWords(codec.layout)
     const team = singleThreadTeam(heap.backing)
-    this.rounds = new Rounds(team, space, codec, heap, new Buffers(), told)
+    this.rounds = new Rounds(team, space, codec, heap, new Buffers(), listener)
     team.load(this.rounds.text, engine)
     this.#kernel = linkKernel(routeText(codec.layout, owners), engine, heap.backing, {})
   }
@@ -39,7 +39,7 @@ export class Expander {
   load(segments: readonly Segment[]): void {
     const { stride } = this.#heap
     const count = lengthOf(segments.map(one => one.states)) / stride
-    const { states, asleep } = this.#roomFor(count)
+    const { states, asleep } = this.#reserveStates(count)
     asleep.fill(0)
     for (const one of segments) {
       states.set(one.states, one.first * stride)
@@ -70,17 +70,17 @@ export class Expander {
   pick(marks: readonly Int32Array[]): number {
     const heap = this.#heap
     const [from, to] = this.#buffered
-    this.#roomFor((to - from) / recordWords(this.codec.layout))
+    this.#reserveStates((to - from) / recordWords(this.codec.layout))
     const at = scratch(heap, 'marks', lengthOf(marks))
-    const [owners, places] = [scratch(heap, 'owners', 0), scratch(heap, 'places', 0)]
+    const [owners, offsets] = [scratch(heap, 'owners', 0), scratch(heap, 'places', 0)]
     const { words } = heap
     putAll(marks, words, at)
     let bit = 0
     for (const [owner, { length }] of marks.entries()) {
-      words[places + owner] = bit
+      words[offsets + owner] = bit
       bit += 32 * length
     }
-    return this.#kernel.pick?.(from, to, owners, places, at) as number
+    return this.#kernel.pick?.(from, to, owners, offsets, at) as number
   }
 
   /** Nothing goes on from this state of the log; false when that was said before. */
@@ -94,7 +94,7 @@ export class Expander {
 
   /** A view of the first states of the log. */
   segment(first: number, count: number): Segment {
-    return { first, ...this.#roomFor(count) }
+    return { first, ...this.#reserveStates(count) }
   }
 
   get #buffered(): [number, number] {
@@ -102,7 +102,7 @@ export class Expander {
     return [words[own.buffer] as number, words[own.filled] as number]
   }
 
-  #roomFor(count: number): Omit<Segment, 'first'> {
+  #reserveStates(count: number): Omit<Segment, 'first'> {
     const heap = this.#heap
     const sets = count * this.codec.layout.asleep
     const at = scratch(heap, 'asleep', sets)
@@ -118,11 +118,11 @@ export class Expander {
   #sorted(from: number, to: number, record: number): Int32Array[] {
     const heap = this.#heap
     const count = (to - from) / record
-    const [owners, places] = [scratch(heap, 'owners', count), scratch(heap, 'places', this.#owners)]
+    const [owners, offsets] = [scratch(heap, 'owners', count), scratch(heap, 'places', this.#owners)]
     const out = scratch(heap, 'sorted', count * heap.stride)
     const { words } = heap
-    words.fill(0, places, places + this.#owners)
-    this.#kernel.sort?.(from, to, record, owners, places, out)
-    return range(this.#owners).map(i => words.subarray(i === 0 ? out : words[places + i - 1], words[places + i]))
+    words.fill(0, offsets, offsets + this.#owners)
+    this.#kernel.sort?.(from, to, record, owners, offsets, out)
+    return range(this.#owners).map(i => words.subarray(i === 0 ? out : words[offsets + i - 1], words[offsets + i]))
   }
 }

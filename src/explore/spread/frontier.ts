@@ -66,17 +66,17 @@ export class Frontier {
     const beyond = this.#segments.findIndex(one => one.first >= to)
     const due = beyond < 0 ? this.#segments : this.#segments.slice(0, beyond)
     const piecesFor = (rank: number) => {
-      const [least, end] = [partAt(from, to, rank, ranks.size), partAt(from, to, rank + 1, ranks.size)]
+      const [start, end] = [partAt(from, to, rank, ranks.size), partAt(from, to, rank + 1, ranks.size)]
       return due.flatMap(one => {
-        const [a, b] = [Math.max(least, one.first) - one.first, Math.min(end, this.#endOf(one)) - one.first]
+        const [a, b] = [Math.max(start, one.first) - one.first, Math.min(end, this.#endOf(one)) - one.first]
         if (a >= b) return []
-        const first = Int32Array.of(one.first + a - least)
+        const first = Int32Array.of(one.first + a - start)
         return [first, one.states.subarray(a * log, b * log), one.asleep.subarray(a * asleep, b * asleep)]
       })
     }
-    const came = (yield* ranks.allToAll(range(ranks.size).map(piecesFor))).flat()
-    return range(came.length / 3).map(i => {
-      const [first, states, asleep] = came.slice(3 * i, 3 * i + 3) as [Int32Array, Int32Array, Int32Array]
+    const received = (yield* ranks.allToAll(range(ranks.size).map(piecesFor))).flat()
+    return range(received.length / 3).map(i => {
+      const [first, states, asleep] = received.slice(3 * i, 3 * i + 3) as [Int32Array, Int32Array, Int32Array]
       return { first: first[0] as number, states, asleep }
     })
   }

@@ -25,7 +25,7 @@ export class Shard {
   /** By page, its first state in the log; then the end of the last. */
   #starts = [0]
   /** While states change their owners: the pages that came, and those of them that have no room in the log yet. */
-  #coming = { starts: [0], written: 0, waiting: [] as Int32Array[] }
+  #incoming = { starts: [0], written: 0, waiting: [] as Int32Array[] }
 
   constructor(engine: Engine, layout: Layout) {
     this.#engine = engine
@@ -46,10 +46,10 @@ export class Shard {
   }
 
   /** Stores the new ones of these as the next page, with room for `least` states in all; by piece, a bit for each new one. */
-  admit(pieces: readonly Int32Array[], least: number): Int32Array[] {
+  admit(pieces: readonly Int32Array[], capacity: number): Int32Array[] {
     const [heap, kernel] = [this.#heap, this.#kernel]
     const states = lengthOf(pieces) / heap.stride
-    const more = Math.max(states, least - this.count)
+    const more = Math.max(states, capacity - this.count)
     this.#table?.ensureCapacity(more, [more])
     let from = scratch(heap, 'came', states * heap.stride)
     const records = scratch(heap, 'records', states * (heap.stride + 1))
@@ -76,18 +76,18 @@ export class Shard {
 
   /** Other states for the next page, in the room of those that have left: there is no memory for a second log. */
   replacePage(pieces: readonly Int32Array[]): void {
-    const coming = this.#coming
+    const incoming = this.#incoming
     const { stride } = this.#heap
     const page = joined(pieces)
-    coming.waiting.push(page)
-    coming.starts.push((coming.starts.at(-1) as number) + page.length / stride)
-    const more = coming.starts.length < this.#starts.length
-    const free = more ? (this.#starts[coming.starts.length - 1] as number) * stride : Number.POSITIVE_INFINITY
-    for (let [next] = coming.waiting; next && coming.written + next.length <= free; [next] = coming.waiting) {
-      this.#heap.reserveLog(coming.written + next.length)
-      this.#heap.words.set(next, this.#at(0) + coming.written)
-      coming.written += next.length
-      coming.waiting.shift()
+    incoming.waiting.push(page)
+    incoming.starts.push((incoming.starts.at(-1) as number) + page.length / stride)
+    const more = incoming.starts.length < this.#starts.length
+    const free = more ? (this.#starts[incoming.starts.length - 1] as number) * stride : Number.POSITIVE_INFINITY
+    for (let [next] = incoming.waiting; next && incoming.written + next.length <= free; [next] = incoming.waiting) {
+      this.#heap.reserveLog(incoming.written + next.length)
+      this.#heap.words.set(next, this.#at(0) + incoming.written)
+      incoming.written += next.length
+      incoming.waiting.shift()
     }
   }
 
@@ -95,8 +95,8 @@ export class Shard {
   settle(layout: Layout, expected: number): void {
     const heap = this.#heap
     const plain = { ...layout, asleep: 0 }
-    this.#starts = this.#coming.starts
-    this.#coming = { starts: [0], written: 0, waiting: [] }
+    this.#starts = this.#incoming.starts
+    this.#incoming = { starts: [0], written: 0, waiting: [] }
     heap.words[slot.count] = this.#starts.at(-1) as number
     this.#kernel = linkKernel([tableText(plain, 1), admitText(plain)].join('\n'), this.#engine, heap.backing, {})
     this.#table = new Table(heap, plain, 1, 0, count => this.#kernel.rebuild?.(0, count))

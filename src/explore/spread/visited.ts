@@ -21,9 +21,9 @@ export interface Page {
 export type Sort = (states: Int32Array) => readonly Int32Array[]
 
 /** When states change their owners, so many pages travel together, or fewer with so many states for each rank. */
-const together = { pages: 64, states: 2 ** 16 } as const
+const transferLimit = { pages: 64, states: 2 ** 16 } as const
 /** No table is made for more states before they are there. */
-const mostExpected = 2 ** 26
+const maxExpected = 2 ** 26
 
 /** The visited states of all ranks, as one of them sees them: each state is in one shard of one rank, by its hash. */
 export class Visited {
@@ -64,11 +64,11 @@ export class Visited {
    * Sends successors to their owners; by owner, a bit for each that was new. Every shard makes room for `least` states: tables
    * that grew one after the other would each keep all ranks waiting.
    */
-  *add(page: Page, byOwner: readonly Int32Array[], least: number): Together<Int32Array[]> {
-    const came = yield* this.#ranks.allToAll(this.#byRank([byOwner]))
-    const marks = this.#shards.map((shard, i) => shard.admit(column(came, i), least))
+  *add(page: Page, byOwner: readonly Int32Array[], capacity: number): Together<Int32Array[]> {
+    const received = yield* this.#ranks.allToAll(this.#byRank([byOwner]))
+    const marks = this.#shards.map((shard, i) => shard.admit(column(received, i), capacity))
     this.pages.push(page)
-    return (yield* this.#ranks.allToAll(came.map((_, rank) => column(marks, rank)))).flat()
+    return (yield* this.#ranks.allToAll(received.map((_, rank) => column(marks, rank)))).flat()
   }
 
   /** Afterwards the states have to be distributed anew. */
@@ -81,14 +81,14 @@ export class Visited {
   *distribute(source: (page: number) => Int32Array, sort: Sort, expected: number): Together<void> {
     const shards = this.#shards
     for (let from = 0; from < this.pages.length; ) {
-      const end = (this.pages[from] as Page).first + together.states * this.#ranks.size
-      const some = this.pages.slice(from, from + together.pages).filter(page => page.first < end)
+      const end = (this.pages[from] as Page).first + transferLimit.states * this.#ranks.size
+      const some = this.pages.slice(from, from + transferLimit.pages).filter(page => page.first < end)
       const sorted = some.map((_, i) => sort(source(from + i)).map(piece => piece.slice()))
-      const came = yield* this.#ranks.allToAll(this.#byRank(sorted))
-      for (let i = 0; i < some.length * shards.length; i++) shards[i % shards.length]?.replacePage(column(came, i))
+      const received = yield* this.#ranks.allToAll(this.#byRank(sorted))
+      for (let i = 0; i < some.length * shards.length; i++) shards[i % shards.length]?.replacePage(column(received, i))
       from += some.length
     }
-    for (const shard of shards) shard.settle(this.#layout, Math.min(mostExpected, Math.ceil(expected / this.owners)))
+    for (const shard of shards) shard.settle(this.#layout, Math.min(maxExpected, Math.ceil(expected / this.owners)))
   }
 
   /** The state of a number, and its parent's number. Its key is selected among those of its page, a byte at a time. */

@@ -46,10 +46,10 @@ function writePart(folder: string, rank: number, part: Part): string {
       }
   }
   mkdirSync(folder, { recursive: true })
-  const beside = path.join(folder, `${rank}.new`)
-  writeSynced(beside, pieces())
+  const temporary = path.join(folder, `${rank}.new`)
+  writeSynced(temporary, pieces())
   const name = `${rank}-${hash.digest('hex')}`
-  renameSync(beside, path.join(folder, name))
+  renameSync(temporary, path.join(folder, name))
   return name
 }
 

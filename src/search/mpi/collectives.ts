@@ -1,17 +1,17 @@
 import { lengthOf, putAll, RankLost, type Ranks, type Together } from '../../explore/spread/ranks.ts'
-import type { Divided, Mpi, Request } from './library.ts'
+import type { RankBuffer, Mpi, Request } from './library.ts'
 
 /** The name of the limit that is a rank which does not answer. */
 export const lostRank = 'a lost rank'
 
 /** In milliseconds: so long a rank asks without a pause, since no sleep is shorter; and its longest sleep. */
-const [eager, longest] = [0.05, 10]
+const [spinMs, maxSleepMs] = [0.05, 10]
 /** It sleeps for this share of the time that it has waited, and so wakes late by no more than that. */
-const share = 1 / 4
-const nobodyWakes = new Int32Array(new SharedArrayBuffer(4))
+const sleepFraction = 1 / 4
+const sleepCell = new Int32Array(new SharedArrayBuffer(4))
 
 /** The collectives of a search over MPI. `hopeless` says of a wait of so many milliseconds that it will not end. */
-export function collectivesOf(mpi: Mpi, hopeless: (waited: number) => boolean): Ranks {
+export function collectivesOf(mpi: Mpi, timedOut: (waited: number) => boolean): Ranks {
   const { rank, size } = mpi
   const [outgoing, incoming] = [reusable(), reusable()]
   let sent = 0
@@ -21,9 +21,9 @@ export function collectivesOf(mpi: Mpi, hopeless: (waited: number) => boolean): 
     // Twice, since one call often only takes the operation a step further.
     while (!done() && !done()) {
       const waited = performance.now() - begun
-      if (waited < eager) continue
-      if (hopeless(waited)) throw new RankLost(lostRank)
-      Atomics.wait(nobodyWakes, 0, 0, Math.min(longest, waited * share))
+      if (waited < spinMs) continue
+      if (timedOut(waited)) throw new RankLost(lostRank)
+      Atomics.wait(sleepCell, 0, 0, Math.min(maxSleepMs, waited * sleepFraction))
       yield
     }
   }
@@ -50,7 +50,7 @@ export function collectivesOf(mpi: Mpi, hopeless: (waited: number) => boolean): 
 }
 
 /** A buffer that grows, divided anew each time. */
-function reusable(): (counts: Int32Array) => Divided {
+function reusable(): (counts: Int32Array) => RankBuffer {
   let words = new Int32Array(1024)
   return counts => {
     let end = 0

@@ -3,7 +3,7 @@ import { endAll, interrupted, isEnding } from '../drive.ts'
 import type { Mailbox } from './mailbox.ts'
 import { type Order, pollEvery, type Reply, type Work } from './task.ts'
 
-export interface Farming<R> {
+export interface FarmOptions<R> {
   /** Names a limit once all jobs are to end. */
   readonly ended?: () => false | string
   /** After such a result the later jobs are of no use. */
@@ -14,35 +14,35 @@ export interface Farming<R> {
 export class Farm<J, R> {
   readonly #mailbox: Mailbox<Order, Reply>
   readonly #jobs: Iterator<J>
-  readonly #farming: Farming<R>
+  readonly #options: FarmOptions<R>
   /** By other rank, how many jobs it has not answered. */
-  readonly #open = new Map<number, number>()
+  readonly #outstanding = new Map<number, number>()
   readonly #results = new Map<number, R>()
   #next = 0
   #last = Number.POSITIVE_INFINITY
   #stopped: { readonly after: number; readonly why: string } | undefined
 
-  constructor(mailbox: Mailbox<Order, Reply>, size: number, jobs: Iterable<J>, farming: Farming<R>) {
+  constructor(mailbox: Mailbox<Order, Reply>, size: number, jobs: Iterable<J>, options: FarmOptions<R>) {
     this.#mailbox = mailbox
     this.#jobs = jobs[Symbol.iterator]()
-    this.#farming = farming
-    for (let rank = 1; rank < size; rank++) this.#open.set(rank, 0)
+    this.#options = options
+    for (let rank = 1; rank < size; rank++) this.#outstanding.set(rank, 0)
   }
 
   /** The results of the jobs that were begun, in their order. */
-  async run(work: Work<J, R>, hopeless: (waited: number) => boolean): Promise<R[]> {
+  async run(work: Work<J, R>, timedOut: (waited: number) => boolean): Promise<R[]> {
     const timer = setInterval(() => this.#poll(), pollEvery).unref()
     for (let own = this.#take(); own; own = this.#take()) {
       const { index, job } = own
       this.#poll()
-      this.#note(
+      this.#record(
         index,
         await work(job, () => this.#stopped !== undefined && index > this.#stopped.after && this.#stopped.why),
       )
       await setImmediate()
     }
     const begun = performance.now()
-    while ([...this.#open.values()].some(jobs => jobs > 0) && !hopeless(performance.now() - begun))
+    while ([...this.#outstanding.values()].some(jobs => jobs > 0) && !timedOut(performance.now() - begun))
       await setTimeout(pollEvery)
     clearInterval(timer)
     const wanted = [...this.#results].filter(([index]) => index <= this.#last)
@@ -50,20 +50,20 @@ export class Farm<J, R> {
   }
 
   #poll(): void {
-    for (const { from, letter } of this.#mailbox.take()) {
-      this.#open.set(from, (this.#open.get(from) as number) - 1)
-      if ('result' in letter) this.#note(letter.index, letter.result as R)
-      if (letter.ending) endAll()
+    for (const { from, message } of this.#mailbox.take()) {
+      this.#outstanding.set(from, (this.#outstanding.get(from) as number) - 1)
+      if ('result' in message) this.#record(message.index, message.result as R)
+      if (message.ending) endAll()
     }
-    const why = isEnding() ? interrupted : this.#farming.ended?.()
+    const why = isEnding() ? interrupted : this.#options.ended?.()
     if (why) this.#stop(-1, why)
     // A second job waits at each rank: rank 0 may be busy when the first is done.
-    for (const most of [1, 2])
-      for (const [rank, jobs] of this.#open) {
-        const one = jobs < most && this.#take()
+    for (const depth of [1, 2])
+      for (const [rank, jobs] of this.#outstanding) {
+        const one = jobs < depth && this.#take()
         if (!one) continue
         this.#mailbox.send(rank, { kind: 'job', ...one })
-        this.#open.set(rank, jobs + 1)
+        this.#outstanding.set(rank, jobs + 1)
       }
   }
 
@@ -72,9 +72,9 @@ export class Farm<J, R> {
     return next && !next.done ? { index: this.#next++, job: next.value } : undefined
   }
 
-  #note(index: number, result: R): void {
+  #record(index: number, result: R): void {
     this.#results.set(index, result)
-    if (!this.#farming.isLast?.(result)) return
+    if (!this.#options.isLast?.(result)) return
     this.#last = Math.min(this.#last, index)
     this.#stop(index, 'an earlier result')
   }
@@ -82,6 +82,6 @@ export class Farm<J, R> {
   #stop(after: number, why: string): void {
     if (this.#stopped && this.#stopped.after <= after) return
     this.#stopped = { after, why }
-    for (const rank of this.#open.keys()) this.#mailbox.send(rank, { kind: 'stop', after, why })
+    for (const rank of this.#outstanding.keys()) this.#mailbox.send(rank, { kind: 'stop', after, why })
   }
 }

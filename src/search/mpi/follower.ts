@@ -1,17 +1,17 @@
 import { setImmediate, setTimeout } from 'node:timers/promises'
 import { endAll, interrupted, isEnding } from '../drive.ts'
 import type { Mailbox } from './mailbox.ts'
-import { type AnyTask, type Order, type Place, pollEvery, type Reply, type Work } from './task.ts'
+import { type AnyTask, type Order, type RankContext, pollEvery, type Reply, type Work } from './task.ts'
 
 /** What every rank but the first does: the orders of that one, until it says that there are no more. */
-export async function follow(mailbox: Mailbox<Reply, Order>, tasks: readonly AnyTask[], place: Place): Promise<void> {
+export async function follow(mailbox: Mailbox<Reply, Order>, tasks: readonly AnyTask[], context: RankContext): Promise<void> {
   const orders: Order[] = []
   let stop: Extract<Order, { kind: 'stop' }> | undefined
   const poll = () => {
-    for (const { letter } of mailbox.take()) {
-      if (letter.kind === 'task') stop = undefined
-      if (letter.kind === 'stop') stop = letter
-      else orders.push(letter)
+    for (const { message } of mailbox.take()) {
+      if (message.kind === 'task') stop = undefined
+      if (message.kind === 'stop') stop = message
+      else orders.push(message)
       if (stop?.why === interrupted) endAll()
     }
   }
@@ -20,7 +20,7 @@ export async function follow(mailbox: Mailbox<Reply, Order>, tasks: readonly Any
   for (let order: Order | undefined; order?.kind !== 'end'; poll(), order = orders.shift()) {
     if (order?.kind === 'task') {
       const { name, setup } = order
-      work = await (tasks.find(one => one.name === name) as AnyTask).prepare(setup as never, place)
+      work = await (tasks.find(one => one.name === name) as AnyTask).prepare(setup as never, context)
     } else if (order?.kind === 'job') {
       const { index, job } = order
       const ended = () => (isEnding() ? interrupted : stop !== undefined && (index ?? 0) > stop.after && stop.why)

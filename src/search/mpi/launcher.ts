@@ -30,10 +30,10 @@ const launchers = [
 ] as const
 
 /** The default of Slurm's KillWait. */
-const usualGrace = 30
+const slurmGrace = 30
 
 /** `undefined` unless this process is one of several ranks. */
-export function launchOf(env: Environment, isTaken: (variable: string) => boolean = takenAbove): Launch | undefined {
+export function launchOf(env: Environment, isTaken: (variable: string) => boolean = isAncestorsRank): Launch | undefined {
   const launcher = launchers.find(one => numberOf(env[one.rank]) !== undefined)
   // A command that is typed into the shell of `srun --pty` has no peers.
   if (!launcher || env.MUSTER_MPI === 'off' || env.SLURM_PTY_PORT !== undefined) return undefined
@@ -45,15 +45,15 @@ export function launchOf(env: Environment, isTaken: (variable: string) => boolea
     libraries: env.MUSTER_MPI_LIBRARY ? [env.MUSTER_MPI_LIBRARY] : launcher.kinds.flatMap(one => one.libraries),
     packages: launcher.kinds[0].packages,
     abrupt: launcher === launchers[0] && env.npm_command === 'exec',
-    grace: launcher === launchers[0] ? (numberOf(env.OMPI_MCA_odls_base_sigkill_timeout) ?? 1) : usualGrace,
+    grace: launcher === launchers[0] ? (numberOf(env.OMPI_MCA_odls_base_sigkill_timeout) ?? 1) : slurmGrace,
   }
 }
 
 /** Whether this is the first of several tasks that `srun` started without a process manager. */
 export function lacksManager(env: Environment): boolean {
   const first = Number(env.SLURM_STEP_NUM_TASKS) > 1 && env.SLURM_PROCID === '0'
-  const meant = env.MUSTER_MPI === 'off' || env.SLURM_PTY_PORT !== undefined
-  return first && !meant && launchers.every(one => env[one.rank] === undefined)
+  const intended = env.MUSTER_MPI === 'off' || env.SLURM_PTY_PORT !== undefined
+  return first && !intended && launchers.every(one => env[one.rank] === undefined)
 }
 
 function numberOf(text: string | undefined): number | undefined {
@@ -64,7 +64,7 @@ function numberOf(text: string | undefined): number | undefined {
  * Whether the variable was inherited from a program that is the rank itself, and not from `npx` or a shell: such a program
  * has loaded MPI. Only Linux tells.
  */
-function takenAbove(variable: string): boolean {
+function isAncestorsRank(variable: string): boolean {
   const read = (pid: number, name: string) => readFileSync(`/proc/${pid}/${name}`, 'latin1')
   try {
     for (let pid = process.ppid; read(pid, 'environ').split('\0').includes(variable); ) {

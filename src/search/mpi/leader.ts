@@ -1,37 +1,37 @@
 import { setTimeout } from 'node:timers/promises'
-import { Farm, type Farming } from './farm.ts'
+import { Farm, type FarmOptions } from './farm.ts'
 import type { Mailbox } from './mailbox.ts'
-import type { Order, Place, Reply, Task } from './task.ts'
+import type { Order, RankContext, Reply, Task } from './task.ts'
 
 /** Rank 0, which runs the command: it alone reads the specs and prints, and it gives the others their work. */
 export class Leader {
   readonly size: number
   readonly #mailbox: Mailbox<Order, Reply>
-  readonly #place: Place
-  readonly #hopeless: (waited: number) => boolean
+  readonly #context: RankContext
+  readonly #timedOut: (waited: number) => boolean
 
-  constructor(mailbox: Mailbox<Order, Reply>, place: Place, hopeless: (waited: number) => boolean) {
-    this.size = place.ranks.size
+  constructor(mailbox: Mailbox<Order, Reply>, context: RankContext, timedOut: (waited: number) => boolean) {
+    this.size = context.ranks.size
     this.#mailbox = mailbox
-    this.#place = place
-    this.#hopeless = hopeless
+    this.#context = context
+    this.#timedOut = timedOut
   }
 
   /** What lets all ranks do one job together; the result is that of rank 0. */
   async together<S, J, R>(task: Task<S, J, R>, setup: S): Promise<(job: J, others?: J) => Promise<R>> {
-    await this.#tellAll({ kind: 'task', name: task.name, setup })
-    const work = await task.prepare(setup, this.#place)
+    await this.#broadcast({ kind: 'task', name: task.name, setup })
+    const work = await task.prepare(setup, this.#context)
     return async (job, others = job) => {
-      await this.#tellAll({ kind: 'job', job: others })
+      await this.#broadcast({ kind: 'job', job: others })
       return work(job, () => false)
     }
   }
 
   /** Each job is done by one rank; the results of those that were begun, in their order. */
-  async farm<S, J, R>(task: Task<S, J, R>, setup: S, jobs: Iterable<J>, farming: Farming<R> = {}): Promise<R[]> {
-    await this.#tellAll({ kind: 'task', name: task.name, setup })
-    const work = await task.prepare(setup, this.#place)
-    return new Farm(this.#mailbox, this.size, jobs, farming).run(work, this.#hopeless)
+  async farm<S, J, R>(task: Task<S, J, R>, setup: S, jobs: Iterable<J>, options: FarmOptions<R> = {}): Promise<R[]> {
+    await this.#broadcast({ kind: 'task', name: task.name, setup })
+    const work = await task.prepare(setup, this.#context)
+    return new Farm(this.#mailbox, this.size, jobs, options).run(work, this.#timedOut)
   }
 
   /** Says that the other ranks have no part in something. */
@@ -40,13 +40,13 @@ export class Leader {
   }
 
   dismiss(): Promise<void> {
-    return this.#tellAll({ kind: 'end' })
+    return this.#broadcast({ kind: 'end' })
   }
 
-  async #tellAll(order: Order): Promise<void> {
-    if (this.#hopeless(0)) return
+  async #broadcast(order: Order): Promise<void> {
+    if (this.#timedOut(0)) return
     for (let rank = 1; rank < this.size; rank++) this.#mailbox.send(rank, order)
     const begun = performance.now()
-    while (this.#mailbox.isSending() && !this.#hopeless(performance.now() - begun)) await setTimeout(1)
+    while (this.#mailbox.isSending() && !this.#timedOut(performance.now() - begun)) await setTimeout(1)
   }
 }

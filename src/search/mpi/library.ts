@@ -7,7 +7,7 @@ import type { Launch } from './launcher.ts'
 export type Request = () => boolean
 
 /** Words for or from each rank, in one buffer. */
-export interface Divided {
+export interface RankBuffer {
   readonly words: Int32Array
   readonly counts: Int32Array
   readonly starts: Int32Array
@@ -20,7 +20,7 @@ export interface Mpi {
   readonly allGather: (own: Float64Array, all: Float64Array) => Request
   /** One word for each rank. */
   readonly allToAll: (out: Int32Array, into: Int32Array) => Request
-  readonly allToAllV: (out: Divided, into: Divided) => Request
+  readonly allToAllV: (out: RankBuffer, into: RankBuffer) => Request
   readonly send: (to: number, bytes: Uint8Array) => Request
   /** Begins to receive a message, if one has come. */
   readonly receive: () => { readonly from: number; readonly bytes: Uint8Array; readonly done: Request } | undefined
@@ -55,7 +55,7 @@ export async function openMpi({ libraries, packages, size }: Launch): Promise<Mp
   // To test its memory hooks UCX grows and shrinks the C heap. Where V8's code lies right behind it, that cuts off a page in use.
   process.env.UCX_MEM_EVENTS ??= 'no'
   const errors: string[] = []
-  for (const name of libraries.flatMap(placesOf)) {
+  for (const name of libraries.flatMap(candidatePaths)) {
     let library: LibraryHandle
     try {
       // Global, since the plugins of Open MPI look for its symbols.
@@ -74,7 +74,7 @@ export async function openMpi({ libraries, packages, size }: Launch): Promise<Mp
 }
 
 /** An installation of its own has the library beside the folder of `mpiexec`; else the system finds it. */
-function placesOf(name: string): string[] {
+function candidatePaths(name: string): string[] {
   const bin = process.env.PATH?.split(path.delimiter).find(one => existsSync(path.join(one, 'mpiexec')))
   const beside = bin !== undefined && path.basename(name) === name && path.join(bin, '..', 'lib', name)
   return beside && existsSync(beside) ? [beside, name] : [name]

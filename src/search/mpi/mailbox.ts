@@ -3,28 +3,28 @@ import type { Mpi, Request } from './library.ts'
 
 /** Values from one rank to another, in the order in which they were sent. Nothing moves unless `take` is called now and then. */
 export interface Mailbox<Out, In> {
-  readonly send: (to: number, letter: Out) => void
+  readonly send: (to: number, message: Out) => void
   /** What has come since. */
-  readonly take: () => { readonly from: number; readonly letter: In }[]
+  readonly take: () => { readonly from: number; readonly message: In }[]
   readonly isSending: () => boolean
 }
 
 export function mailboxOf<Out, In>(mpi: Pick<Mpi, 'send' | 'receive'>): Mailbox<Out, In> {
   let sending: Request[] = []
-  let coming: ReturnType<Mpi['receive']>
+  let incoming: ReturnType<Mpi['receive']>
   const isSending = () => {
     sending = sending.filter(done => !done())
     return sending.length > 0
   }
   return {
-    send: (to, letter) => void sending.push(mpi.send(to, serialize(letter))),
+    send: (to, message) => void sending.push(mpi.send(to, serialize(message))),
     take: () => {
       isSending()
-      const letters = []
+      const messages = []
       // A probe that finds nothing fetches what has arrived: the next one sees it.
-      for (coming ??= mpi.receive() ?? mpi.receive(); coming?.done(); coming = mpi.receive())
-        letters.push({ from: coming.from, letter: deserialize(coming.bytes) as In })
-      return letters
+      for (incoming ??= mpi.receive() ?? mpi.receive(); incoming?.done(); incoming = mpi.receive())
+        messages.push({ from: incoming.from, message: deserialize(incoming.bytes) as In })
+      return messages
     },
     isSending,
   }

@@ -8,7 +8,7 @@ import type { Launch } from './launcher.ts'
 import { Leader } from './leader.ts'
 import { openMpi } from './library.ts'
 import { mailboxOf } from './mailbox.ts'
-import { hearSignals } from './signals.ts'
+import { handleSignals } from './signals.ts'
 import type { AnyTask } from './task.ts'
 
 const misuse = 4
@@ -17,38 +17,38 @@ const misuse = 4
  * The life of a rank. The exit code is the verb's at rank 0, and 0 at the others. What is thrown ends the process without
  * MPI_Finalize, and the launcher then ends the job.
  */
-export async function asRank(launch: Launch, tasks: readonly AnyTask[], verb: Verb): Promise<number> {
+export async function asRank(launch: Launch, tasks: readonly AnyTask[], command: Command): Promise<number> {
   const mpi = await openMpi(launch)
   if (typeof mpi === 'string') return refuse(launch, mpi)
   // Child processes inherit the launcher's variables.
   process.env.MUSTER_MPI = 'off'
-  const { rooms, oneCommand } = await introduced(collectivesOf(mpi, () => false))
+  const { memoryShares, oneCommand } = await handshake(collectivesOf(mpi, () => false))
   if (mpi.size === 1 || !oneCommand) {
     mpi.finalize()
-    return verb()
+    return command()
   }
-  const hopeless = hearSignals(launch)
+  const timedOut = handleSignals(launch)
   if (mpi.rank > 0) {
-    await follow(mailboxOf(mpi), tasks, { rooms, ranks: collectivesOf(mpi, () => false) })
+    await follow(mailboxOf(mpi), tasks, { memoryShares, ranks: collectivesOf(mpi, () => false) })
     mpi.finalize()
     return 0
   }
-  const leader = new Leader(mailboxOf(mpi), { rooms, ranks: collectivesOf(mpi, hopeless) }, hopeless)
-  const code = await verb(leader)
+  const leader = new Leader(mailboxOf(mpi), { memoryShares, ranks: collectivesOf(mpi, timedOut) }, timedOut)
+  const code = await command(leader)
   // MPI_Finalize blocks, and the launcher may not wait for it.
   await new Promise(resolve => process.stdout.write('', resolve))
   await leader.dismiss()
-  if (!hopeless(0)) mpi.finalize()
+  if (!timedOut(0)) mpi.finalize()
   return code
 }
 
 /** Ranks of one machine share its memory. Ranks with different arguments, such as a seed for each, are separate commands. */
-async function introduced(ranks: Ranks): Promise<{ readonly rooms: number[]; readonly oneCommand: boolean }> {
+async function handshake(ranks: Ranks): Promise<{ readonly memoryShares: number[]; readonly oneCommand: boolean }> {
   const room = Math.min(roomForSearch(), 0.8 * (process.constrainedMemory() || Number.POSITIVE_INFINITY))
   const own = { host: hostname(), room, command: process.argv.slice(2).join('\0') }
   const all = await drive(gatherItems(ranks, [own]), () => {})
   return {
-    rooms: all.map(one => one.room / all.filter(other => other.host === one.host).length),
+    memoryShares: all.map(one => one.room / all.filter(other => other.host === one.host).length),
     oneCommand: all.every(one => one.command === own.command),
   }
 }
@@ -61,4 +61,4 @@ async function refuse({ rank }: Launch, why: string): Promise<number> {
 }
 
 /** A verb, with its exit code. It gets a leader when there are other ranks. */
-export type Verb = (leader?: Leader) => Promise<number>
+export type Command = (leader?: Leader) => Promise<number>

@@ -13,7 +13,7 @@ import { compileLate } from '../compile-late.ts'
 import { drive, isEnding } from '../drive.ts'
 import { type CheckLimits, limitsOf, saveEvery } from '../explore-models.ts'
 import { readPart, writeParts } from './checkpoint-parts.ts'
-import type { Place, Task } from './task.ts'
+import type { RankContext, Task } from './task.ts'
 
 export interface SearchJob {
   readonly model: string
@@ -27,27 +27,27 @@ export type Searched = { readonly report: Report; readonly cpuSeconds: number } 
 /** What a shard is to hold at most: below the end of its memory there is room for wider states. */
 const shardBytes = 2.5 * 2 ** 30
 /** Milliseconds before the first line of progress, and between two: a launcher's stderr is no terminal. */
-const [firstLine, nextLine] = [2000, 10_000]
+const [firstLineMs, nextLineMs] = [2000, 10_000]
 
 /** The search of one model by all ranks. */
 export const searchTask: Task<readonly Source[], SearchJob, Searched> = {
   name: 'search',
-  prepare: async (sources, place) => {
+  prepare: async (sources, context) => {
     const program = (await loaded(sources)).program as TProgram
     const machineOf = await linkMachines(program)
     return async ({ model: name, limits, resume }) => {
-      const { ranks, rooms } = place
+      const { ranks, memoryShares } = context
       const before = process.cpuUsage()
-      const resumed = resume && 'file' in resume ? await drive(opened(ranks, resume), () => {}) : resume
+      const resumed = resume && 'file' in resume ? await drive(openParts(ranks, resume), () => {}) : resume
       if (typeof resumed === 'string') return { refused: resumed }
       const model = modelsOf(program).get(name) as TModel
-      const options = { ...optionsOf(model, limits, place), ...(resumed && { resume: resumed }) }
+      const options = { ...optionsOf(model, limits, context), ...(resumed && { resume: resumed }) }
       compileLate(options.expand)
-      const maxMemory = limits.maxMemory ?? (rooms[ranks.rank] as number) / 2 ** 20
+      const maxMemory = limits.maxMemory ?? (memoryShares[ranks.rank] as number) / 2 ** 20
       const within = limitsOf({ ...limits, maxMemory }, { asked: isEnding, release: () => {} })
       const wanted = model.expect.violated.map(one => one.property)
       const search = new SpreadSearch(close(model, program, machineOf), within, wanted, options)
-      const report = await shown(name, search, ranks)
+      const report = await runWithProgress(name, search, ranks)
       const { user, system } = process.cpuUsage(before)
       const own = (user + system) / 1e6
       return { report, cpuSeconds: search.lost ? own : await drive(total(ranks, own), () => {}) }
@@ -55,30 +55,30 @@ export const searchTask: Task<readonly Source[], SearchJob, Searched> = {
   },
 }
 
-function optionsOf(model: TModel, limits: SearchJob['limits'], { ranks, rooms }: Place): SpreadOptions {
-  const room = limits.maxMemory === undefined ? Math.max(...rooms) : limits.maxMemory * 2 ** 20
+function optionsOf(model: TModel, limits: SearchJob['limits'], { ranks, memoryShares }: RankContext): SpreadOptions {
+  const memory = limits.maxMemory === undefined ? Math.max(...memoryShares) : limits.maxMemory * 2 ** 20
   // A limit far above what there is would only make many empty shards.
-  const shards = Math.ceil(Math.min(room, 2 * Math.max(...rooms)) / shardBytes)
+  const shards = Math.ceil(Math.min(memory, 2 * Math.max(...memoryShares)) / shardBytes)
   return {
     ...{ ranks, warm: usual.warm, expected: model.expect.distinct ?? 0 },
     shards: Math.max(1, Math.min(shards, Math.floor(maxOwners / ranks.size))),
     expand: limits.engine === 'javascript' ? 'javascript' : 'webassembly',
-    ...(limits.checkpoint !== undefined && { keeper: keeperOf(ranks, limits.checkpoint) }),
+    ...(limits.checkpoint !== undefined && { keeper: checkpointerOf(ranks, limits.checkpoint) }),
   }
 }
 
 /** The parts go round the ranks; or what is wrong with one of them. */
-function* opened(ranks: Ranks, { file, parts, ...head }: PartedCheckpoint & { readonly file: string }) {
-  const [own, wrong]: [Part[], string[]] = [[], []]
+function* openParts(ranks: Ranks, { file, parts, ...head }: PartedCheckpoint & { readonly file: string }) {
+  const [own, errors]: [Part[], string[]] = [[], []]
   try {
     for (let i = ranks.rank; i < parts.length; i += ranks.size) own.push(readPart(file, parts[i] as string))
   } catch (error) {
-    wrong.push((error as Error).message)
+    errors.push((error as Error).message)
   }
-  return (yield* gatherItems(ranks, wrong))[0] ?? { ...head, parts: own }
+  return (yield* gatherItems(ranks, errors))[0] ?? { ...head, parts: own }
 }
 
-function keeperOf(ranks: Ranks, file: string): NonNullable<SpreadOptions['keeper']> {
+function checkpointerOf(ranks: Ranks, file: string): NonNullable<SpreadOptions['keeper']> {
   let last = Date.now()
   return {
     due: () => Date.now() - last > saveEvery,
@@ -97,20 +97,20 @@ function keeperOf(ranks: Ranks, file: string): NonNullable<SpreadOptions['keeper
 }
 
 /** Runs a search; rank 0 says how far it is. */
-async function shown(model: string, search: SpreadSearch, ranks: Ranks): Promise<Report> {
-  const tell = ({ depth, distinct, growing }: Pick<Progress, 'depth' | 'distinct' | 'growing'>) => {
+async function runWithProgress(model: string, search: SpreadSearch, ranks: Ranks): Promise<Report> {
+  const print = ({ depth, distinct, growing }: Pick<Progress, 'depth' | 'distinct' | 'growing'>) => {
     if (ranks.rank > 0 || ranks.size === 1) return
     const [grows] = growing?.() ?? []
     const states = `depth ${depth}, ${count(distinct)} distinct${grows ? `, growing: ${growthText(grows)}` : ''}`
     process.stderr.write(`${model} on ${ranks.size} ranks: ${states}, ${usageText(search.usage)}\n`)
   }
-  let next = Date.now() + firstLine
+  let next = Date.now() + firstLineMs
   const report = await drive(search.run(), now => {
     if (Date.now() < next) return
-    next = Date.now() + nextLine
-    tell(now)
+    next = Date.now() + nextLineMs
+    print(now)
   })
-  tell({ depth: report.depth, distinct: report.distinct })
+  print({ depth: report.depth, distinct: report.distinct })
   return report
 }
 

@@ -26,15 +26,15 @@ export function spreadExplorer(
     const closed = close(model, program, machineOf)
     const refused = refusedBy(model, closed, resumed?.checkpoint)
     if (refused.length > 0) return refusal(closed, refused)
-    const what = notSpread(closed, limits)
-    if (what !== undefined) {
-      if (resumed && 'parts' in resumed) return refusal(closed, [`a multi-rank checkpoint cannot be used with ${what}`])
-      leader?.alone(`${model.name}: ${what}`)
+    const feature = undistributableFeature(closed, limits)
+    if (feature !== undefined) {
+      if (resumed && 'parts' in resumed) return refusal(closed, [`a multi-rank checkpoint cannot be used with ${feature}`])
+      leader?.alone(`${model.name}: ${feature}`)
       return exploreModel(model, program, machineOf, { ...limits, ...(resumed && { resumed }) })
     }
     if (!search && (limits.workers ?? 1) > 1)
       process.stderr.write('muster: --workers is ignored: a rank is one thread\n')
-    search ??= await (leader ? leader.together(searchTask, sources) : here(sources))
+    search ??= await (leader ? leader.together(searchTask, sources) : localSearch(sources))
     const found = await search(...jobsOf({ model: model.name, limits }, resumed))
     if ('refused' in found) return refusal(closed, [found.refused])
     return { ...found, closed, unmet: unmetOf(model, found.report), refused: [], notes: [] }
@@ -42,7 +42,7 @@ export function spreadExplorer(
 }
 
 /** The reference engine gives out ids while it expands, and ranks would disagree on them. Liveness needs the whole graph. */
-function notSpread(model: ClosedModel, { search, symmetry, partialOrder, engine }: CheckLimits): string | undefined {
+function undistributableFeature(model: ClosedModel, { search, symmetry, partialOrder, engine }: CheckLimits): string | undefined {
   if (search === 'depth') return '--search depth'
   if (symmetry) return '--symmetry'
   if (partialOrder) return '--partial-order'
@@ -67,8 +67,8 @@ function jobsOf(job: SearchJob, resume: Resumed | undefined): [SearchJob, Search
   ]
 }
 
-async function here(sources: readonly Source[]): Promise<Search> {
-  const work = await searchTask.prepare(sources, { ranks: single, rooms: [roomForSearch()] })
+async function localSearch(sources: readonly Source[]): Promise<Search> {
+  const work = await searchTask.prepare(sources, { ranks: single, memoryShares: [roomForSearch()] })
   return job => {
     process.once('SIGINT', endAll)
     return work(job, () => false).finally(() => process.off('SIGINT', endAll))

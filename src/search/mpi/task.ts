@@ -1,10 +1,10 @@
 import type { Ranks } from '../../explore/spread/ranks.ts'
 
 /** What a rank has to work with. */
-export interface Place {
+export interface RankContext {
   readonly ranks: Ranks
   /** By rank, its share of the free memory of its machine, in bytes. */
-  readonly rooms: readonly number[]
+  readonly memoryShares: readonly number[]
 }
 
 /** Does a job; `ended` names a limit once the job is to end early. */
@@ -13,7 +13,7 @@ export type Work<J, R> = (job: J, ended: () => false | string) => Promise<R>
 /** Something that rank 0 can have others do. Setup, jobs and results travel as structured clones. */
 export interface Task<S, J, R> {
   readonly name: string
-  readonly prepare: (setup: S, place: Place) => Promise<Work<J, R>>
+  readonly prepare: (setup: S, context: RankContext) => Promise<Work<J, R>>
 }
 export type AnyTask = Task<never, never, unknown>
 

@@ -19,7 +19,7 @@ export function inStep<T>(size: number, work: (ranks: Ranks) => Generator<unknow
   }
   const ranksOf = (rank: number): Ranks => {
     let sent = 0
-    let came: Int32Array[][] = []
+    let received: Int32Array[][] = []
     return {
       ...{ rank, size, sent: () => sent },
       allGather: numbers => meet(rank, `allGather of ${numbers.length}`, numbers),
@@ -27,9 +27,9 @@ export function inStep<T>(size: number, work: (ranks: Ranks) => Generator<unknow
         sent += 4 * lengthOf(pieces.filter((_, to) => to !== rank).flat())
         const copies = pieces.map(some => some.map(one => one.slice()))
         // As MPI's buffer is used again.
-        for (const piece of came.flat()) piece.fill(-1)
-        came = (yield* meet(rank, 'allToAll', copies)).map(from => from[rank] as Int32Array[])
-        return came
+        for (const piece of received.flat()) piece.fill(-1)
+        received = (yield* meet(rank, 'allToAll', copies)).map(from => from[rank] as Int32Array[])
+        return received
       },
     }
   }
