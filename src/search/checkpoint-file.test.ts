@@ -36,7 +36,7 @@ const texts = [
   }`,
 ]
 
-/** The report of a search that is put away after so many rounds, and gone on with from the file. */
+/** Saves a search after some rounds, resumes it from the file, and returns its report. */
 function interrupted(text: string, rounds: number): Report {
   const options = { ...usual, warm: 60 }
   let put: Put | undefined
@@ -56,10 +56,10 @@ function interrupted(text: string, rounds: number): Report {
     if (done) return value
   }
 }
-/** What was remembered of steps is not in the file: they are run again when they are met again. */
+/** The file omits cached steps, so they run again after resuming and these counts differ. */
 const plain = ({ bytes: _, reducerRuns: _r, coverage: _c, ...rest }: Report) => rest
 
-test('a search that is put away and gone on with comes to what it would have come to', () => {
+test('a resumed search gives the same report as an uninterrupted one', () => {
   for (const text of texts) {
     const whole = plain(interrupted(text, Number.POSITIVE_INFINITY))
     expect(whole.distinct).toBeGreaterThan(100)
@@ -67,7 +67,7 @@ test('a search that is put away and gone on with comes to what it would have com
   }
 })
 
-test('a file that is not as it was written is refused', () => {
+test('a damaged file is refused', () => {
   interrupted(texts[0] as string, 3)
   const good = readFileSync(file)
   fc.assert(

@@ -4,29 +4,29 @@ import type { Checkpoint } from '../explore/results/checkpoint.ts'
 import type { Put } from '../explore/results/report.ts'
 import type { Head } from '../explore/spread/saved.ts'
 
-/** What the first line begins with; after it the SHA-256 of all that follows. */
+/** The start of the first line, which continues with the SHA-256 of the rest of the file. */
 const magic = { whole: 'muster checkpoint 1 ', parted: 'muster checkpoint in parts 1 ' } as const
 /** Node reads, writes and hashes less than 2 GiB at once. */
 const maxBytes = 2 ** 30
 
-/** A checkpoint of several ranks, whose states are in files of these names (`writeParts`). */
+/** The head of a distributed checkpoint. `parts` names the files that hold its states (`writeParts`). */
 export interface PartedCheckpoint extends Head {
   readonly parts: readonly string[]
 }
 
 export type Resumed = Put | (PartedCheckpoint & { readonly file: string })
 
-/** Two lines of text, the second JSON, then the words of all states. */
+/** Writes the line with the digest, a line of JSON, and then the words of all states. */
 export function writeCheckpoint(file: string, { checkpoint, log }: Put): void {
   write(file, magic.whole, checkpoint, bytesOf(log))
 }
 
-/** The same without states. */
+/** Writes the head of a distributed checkpoint, which has the same format but no states. */
 export function writeHead(file: string, head: PartedCheckpoint): void {
   write(file, magic.parted, head, new Uint8Array(0))
 }
 
-/** Throws with what is wrong when the file is no checkpoint, or not just as it was written. */
+/** Throws if the file is not a checkpoint or is damaged. */
 export function readCheckpoint(file: string): Resumed {
   const all = readAll(file)
   const first = all.indexOf(10)
@@ -45,7 +45,7 @@ export function readCheckpoint(file: string): Resumed {
   return { checkpoint: header as Checkpoint, log }
 }
 
-/** Written beside, synced and renamed: there is always a whole one. */
+/** Writes a temporary file, syncs it and renames it, so that a crash never leaves a partial checkpoint. */
 function write(file: string, kind: string, json: object, bytes: Uint8Array): void {
   const header = Buffer.from(`${JSON.stringify(json)}\n`)
   const digest = digestOf(header, bytes)
@@ -85,7 +85,7 @@ export function writeSynced(file: string, pieces: Iterable<Uint8Array>): void {
   }
 }
 
-/** Fills the bytes from a position of an open file; how many they are. */
+/** Fills `bytes` from a position in an open file, and returns their number. */
 export function readAt(from: number, bytes: Uint8Array, position: number): number {
   for (let at = 0; at < bytes.length; ) {
     const read = readSync(from, bytes, at, Math.min(maxBytes, bytes.length - at), position + at)

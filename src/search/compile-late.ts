@@ -1,16 +1,15 @@
 import { setFlagsFromString } from 'node:v8'
 import type { SearchOptions } from '../explore/search/search.ts'
 
-/** Eight times the usual: what a function must have run before V8 compiles it with optimization, in bytes of its code. */
+/** The bytes of bytecode that a function executes before V8 optimises it: eight times the default. */
 const budget = 540_672
-/** Later releases of V8 have no such flag, and print an error. They count calls, and have a cheaper compiler in between. */
+/** Later releases of V8 reject this flag with an error message. They count calls, and have a cheaper intermediate compiler. */
 const hasBudget = process.versions.node.startsWith('20.')
 
 /**
- * Lets V8 wait longer before it optimizes. A search runs each reducer a few thousand times and its kernels hundreds of
- * millions of times: optimizing the former costs more processor time than the whole search, while the latter are
- * WebAssembly or reach any budget within milliseconds. Kernels in JavaScript are called again every few thousand states:
- * what V8 compiles besides, to go on in the midst of a call (`--use-osr`), comes too late to be of use.
+ * Delays V8's optimising compiler. A search runs each reducer a few thousand times, and optimising the reducers costs more CPU time
+ * than the whole search. Kernels are WebAssembly, or reach any budget within milliseconds. JavaScript kernels are called again every
+ * few thousand states, so on-stack replacement (`--use-osr`) comes too late to help them.
  */
 export function compileLate(kernels: SearchOptions['expand']): void {
   if (hasBudget) setFlagsFromString(`--interrupt-budget=${budget}`)

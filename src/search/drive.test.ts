@@ -3,8 +3,8 @@ import { enough } from './drive.ts'
 
 const calm = { asked: () => false, release: () => {} }
 
-describe('what ends a search', () => {
-  it('is a heap full of objects that are needed, not one that waits to be collected', () => {
+describe('a search ends', () => {
+  it('when live objects fill the heap, but not when garbage does', () => {
     let [garbage, needed, collected] = [0, 0, 0]
     const ends = enough(calm, undefined, {
       full: () => garbage + needed,
@@ -26,7 +26,7 @@ describe('what ends a search', () => {
     expect(asked()).toMatch(/^the JavaScript heap/)
   })
 
-  it('is an interrupt, and the time', () => {
+  it('at an interrupt or at the time limit', () => {
     expect(enough({ ...calm, asked: () => true }, undefined)()).toBe('Ctrl-C')
     expect(enough(calm, -1)()).toBe('time')
     expect(enough(calm, 60)()).toBe(false)

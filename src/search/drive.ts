@@ -2,10 +2,10 @@ import { freemem } from 'node:os'
 import { getHeapStatistics, setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 
-/** How long a search goes on before signals and timers get their turn, in milliseconds. */
+/** How long a search runs before signals and timers are handled. */
 const sliceMs = 50
 
-/** Runs a search that yields now and then, so that an interrupt can be heard; what it yields goes to `progress`. */
+/** Runs a search generator in time slices, so that signals are handled, and passes its latest value to `progress`. */
 export async function drive<P, R>(search: Generator<P, R>, progress: (now: P) => void): Promise<R> {
   let latest: P | undefined
   for (let next = Date.now() + sliceMs; ; ) {
@@ -22,7 +22,7 @@ export async function drive<P, R>(search: Generator<P, R>, progress: (now: P) =>
   }
 }
 
-/** While it is there, the first Ctrl-C ends the search, which says what it found so far; the second ends the process. */
+/** Until it is released, the first Ctrl-C ends the search with its results so far, and the second ends the process. */
 export interface Interrupt {
   readonly asked: () => boolean
   readonly release: () => void
@@ -30,7 +30,7 @@ export interface Interrupt {
 
 let ending = false
 
-/** As a Ctrl-C to every search of this process, now and later: its job is coming to an end. */
+/** Interrupts all current and future searches of this process, because its job is ending. */
 export function endAll(): void {
   ending = true
 }
@@ -48,12 +48,12 @@ export function interruptible(): Interrupt {
   return { asked: () => asked || ending, release: () => void process.off('SIGINT', onSigint) }
 }
 
-/** The name of the limit that is an interrupt. */
+/** The name under which an interrupt is reported as a limit. */
 export const interrupted = 'Ctrl-C'
 
-/** Where the objects of the process lie; it ends when that is full. */
+/** The JavaScript heap. The process aborts if it fills up. */
 export interface Heap {
-  /** As a share of what it can be, with what nobody needs any more and was not collected yet. */
+  /** The fraction in use, including garbage that has not been collected yet. */
   readonly full: () => number
   readonly collect: () => void
 }
@@ -69,10 +69,10 @@ const heap: Heap = {
   },
 }
 
-/** When to look whether it is full of what is needed, and when it is: between them there is room for a while. */
+/** Above `nearlyFull` a collection is forced, and the search ends if the heap is still above `full`. The gap keeps this rare. */
 const [nearlyFull, full] = [0.85, 0.75]
 
-/** Why a search has to end: an interrupt, the time, or the objects of the process; false while it may go on. */
+/** Returns a function that names the reason to end a search (an interrupt, the time limit or a full heap), or returns false. */
 export function enough(interrupt: Interrupt, seconds: number | undefined, objects: Heap = heap): () => false | string {
   const deadline = seconds === undefined ? Number.POSITIVE_INFINITY : Date.now() + 1000 * seconds
   let asked = 0
@@ -87,7 +87,7 @@ export function enough(interrupt: Interrupt, seconds: number | undefined, object
   }
 }
 
-/** What a search may hold when nothing is said: most of what the machine can give, in bytes. */
+/** The default memory limit of a search, in bytes. */
 export function roomForSearch(): number {
   return freemem() * 0.8
 }

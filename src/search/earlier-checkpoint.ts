@@ -5,7 +5,7 @@ import type { TModel, TProgram } from '../lang/typed.ts'
 import { earlierRelease } from '../specs/earlier.ts'
 import { linkMachines, modelsOf, readSources, type Source, shippedFolder } from '../specs/load.ts'
 
-/** Models with all that it takes to explore them. */
+/** Models together with the program and the machines needed to explore them. */
 export interface Explorable {
   readonly models: readonly TModel[]
   readonly program: TProgram
@@ -13,7 +13,7 @@ export interface Explorable {
   readonly machineOf: (name: string) => AnyMachine
 }
 
-/** A shipped model as the earlier release had it that wrote a checkpoint; `undefined` when today's fits, or none does. */
+/** Finds a shipped model in the earlier release that wrote a checkpoint. Returns `undefined` if today's matches, or none does. */
 export async function earlierModel(checkpoint: Checkpoint, today: Explorable): Promise<Explorable | undefined> {
   const fits = ({ models, program, machineOf }: Explorable) =>
     models.some(model => hashOf(close(model, program, machineOf)) === checkpoint.hash)

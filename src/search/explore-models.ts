@@ -20,23 +20,23 @@ import type { Watch } from './watch.ts'
 
 export interface CheckLimits {
   readonly maxStates?: number
-  /** The same of states in which nodes have no names; they are dear, and each stands for many. */
+  /** The state limit of an orbit search, whose states are expensive and each stand for many. */
   readonly maxOrbits?: number
   /** See `Limits.work`. */
   readonly maxWork?: number
   readonly maxDepth?: number
   readonly maxMemory?: number
   readonly maxSeconds?: number
-  /** Of a command that searches several times. */
+  /** The shared limits and progress line of a command that runs several searches. */
   readonly watch?: Watch
-  /** Where a search is put away when a limit ends it, and every few minutes. */
+  /** The file to which the search is saved every few minutes and when a limit ends it. */
   readonly checkpoint?: string
   readonly resumed?: Put
   readonly workers?: number
   readonly search?: 'breadth' | 'depth'
   readonly engine?: SearchOptions['expand']
   readonly symmetry?: boolean
-  /** In worlds of views nodes that are alike have no names; then findings have no path. */
+  /** Use the orbit search for worlds of views with symmetric nodes. Its findings have no path. */
   readonly orbits?: boolean
   readonly partialOrder?: boolean
 }
@@ -45,15 +45,15 @@ export interface ModelResult {
   readonly report: Report
   readonly closed: ClosedModel
   readonly cpuSeconds: number
-  /** What the model's `expect` says and did not come true. */
+  /** The expectations of the model's `expect` that were not met. */
   readonly unmet: readonly string[]
-  /** Why it could not be explored at all: a refused configuration, or a construct that the explorer does not have yet. */
+  /** The reasons why the model could not be explored, such as a refused configuration or an unsupported construct. */
   readonly refused: readonly string[]
-  /** What a reduction comes to in this model, or why to nothing. */
+  /** Notes on the effect of the requested reductions, or on why they have none. */
   readonly notes: readonly string[]
 }
 
-/** Explores one model, with the time it took and what its `expect` says of the outcome. `wanted` as in `explore`. */
+/** Explores one model, measures its CPU time and compares the report with its `expect`. `wanted` is as in `explore`. */
 export async function exploreModel(
   model: TModel,
   program: TProgram,
@@ -68,7 +68,7 @@ export async function exploreModel(
   compileLate(expand)
   const before = process.cpuUsage()
   const expected = model.expect.distinct ?? 0
-  // The result is the same for any number, and threads that wait for a processor only take time.
+  // The result does not depend on the number of threads, and more threads than processors only cost time.
   const threads = Math.min(limits.workers ?? 1, availableParallelism())
   const team = threads === 1 ? undefined : teamOf(threads)
   const { reduce, notes } = reductionOf(model, closed, limits)
@@ -104,7 +104,7 @@ export async function exploreModel(
   return { report, closed, cpuSeconds, unmet: unmetOf(model, report, reduce), refused: [], notes }
 }
 
-/** Why a model cannot be explored, or not from this checkpoint. */
+/** Returns the reasons why a model cannot be explored, or cannot be resumed from this checkpoint. */
 export function refusedBy(model: TModel, closed: ClosedModel, checkpoint: Checkpoint | undefined): string[] {
   const refused = [...closed.refused]
   if (model.world.running) refused.push('it has `clocks running`: use `muster simulate`')
@@ -117,7 +117,7 @@ export function refusal(closed: ClosedModel, refused: readonly string[]): ModelR
   return { report: emptyReport(closed.name), closed, cpuSeconds: 0, unmet: [], refused, notes: [] }
 }
 
-/** The search over nodes without names, where this model allows it. Loaded when it is asked for: most searches are others. */
+/** Returns the orbit search if the model is symmetric. It is imported on demand, because most searches do not need it. */
 async function orbitsOf(model: TModel, closed: ClosedModel) {
   const [{ symmetryOf }, { exploringOrbits }] = await Promise.all([
     import('../explore/orbits/symmetry.ts'),
@@ -127,7 +127,7 @@ async function orbitsOf(model: TModel, closed: ClosedModel) {
   return symmetry && ((limits: Limits, wanted: readonly string[]) => exploringOrbits(closed, limits, wanted, symmetry))
 }
 
-/** The reduction that is asked for, as far as the model allows it. */
+/** Returns the requested reduction, as far as the model allows it. */
 function reductionOf(
   model: TModel,
   closed: ClosedModel,
@@ -150,7 +150,7 @@ function reductionOf(
   return { reduce: { classes, ...(idle && { idle }), ...(partialOrder && { order: model }) }, notes }
 }
 
-/** Counts are those of the full search; with one order of actions for all, so are the lengths. */
+/** Lists the unmet expectations. Counts are compared only without a reduction, and lengths only without partial order. */
 export function unmetOf(model: TModel, report: Report, reduce?: Reduction): string[] {
   const { expect } = model
   const unmet: string[] = []
@@ -182,7 +182,7 @@ export function limitsOf(limits: CheckLimits, interrupt: Interrupt): Limits {
 /** Milliseconds from one checkpoint to the next. */
 export const saveEvery = 300_000
 
-/** Puts a search away now and then, and at its end. */
+/** Writes checkpoints periodically (`now`) and at the end of a search (`end`). */
 function checkpointerOf(file: string | undefined): { now: (save: Progress['save']) => void; end: () => void } {
   let last = Date.now()
   let latest: Progress['save']
@@ -225,7 +225,7 @@ function emptyReport(model: string): Report {
   }
 }
 
-/** Colours on a terminal only. Open MPI gives a rank one wherever the output goes. */
+/** Uses colours only on a terminal. Open MPI gives a rank a pseudo-terminal wherever its output goes. */
 export function ink(): Ink {
   return pc.isColorSupported && process.stdout.isTTY && process.env.OMPI_COMM_WORLD_RANK === undefined
     ? { good: pc.green, bad: pc.red, dim: pc.dim, bold: pc.bold }

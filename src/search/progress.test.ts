@@ -11,7 +11,7 @@ function linesIn(seconds: number, isTTY: boolean): string[] {
   return lines
 }
 
-test('a log gets a line now and then, with what grows', () => {
+test('a log gets lines at increasing intervals, which name the growing variables', () => {
   const lines = linesIn(200, false)
   expect(lines.map(line => Number.parseInt(line, 10))).toEqual([5, 10, 20, 40, 80, 140, 200])
   expect(lines[0]).toBe(
@@ -24,7 +24,7 @@ test('a terminal gets one line that fits, and none from a short search', () => {
   expect(linesIn(2, true)[0]?.replace('\r\x1b[K', '')).toHaveLength(79)
 })
 
-test('what grows is asked for seldom where that takes long', () => {
+test('growth is measured rarely if measuring it is slow', () => {
   let [now, asked] = [0, 0]
   const print = progressLine('M', { isTTY: true, columns: 80, write: () => true }, () => now)
   const growing = () => {

@@ -2,13 +2,13 @@ import type { Growth } from '../explore/results/growth.ts'
 import type { Progress } from '../explore/results/report.ts'
 import { count, growthText } from '../report/check-text.ts'
 
-/** Milliseconds. A terminal's line is written anew; a log gets one more, each after twice the pause before. */
+/** Delays in milliseconds. A terminal's line is overwritten; a log gets new lines at doubling intervals. */
 const terminal = { first: 2000, pause: 500 }
 const log = { first: 5000, longest: 60_000 }
-/** To find what grows takes long in large states: the search gets this many times as long before it is asked again. */
+/** Measuring growth is slow for large states, so the search runs this many times as long before the next measurement. */
 const searchShare = 50
 
-/** Tells on stderr how far the search of a model is, and what grows, once it has taken some seconds. */
+/** Returns a function that prints a search's progress and growing variables to stderr, once it has run for a few seconds. */
 export function progressLine(
   model: string,
   stderr: Pick<NodeJS.WriteStream, 'isTTY' | 'write' | 'columns'> = process.stderr,
@@ -32,7 +32,7 @@ export function progressLine(
       `${count(Math.round((now.generated / spent) * 1000))}/s`,
       `frontier ${count(now.frontier)}, ${Math.round(now.bytes / 2 ** 20)} MB`,
     ].join(', ')
-    // A line that wraps cannot be written over.
+    // A line that wraps cannot be overwritten.
     if (stderr.isTTY) stderr.write(`\r\x1b[K${text.slice(0, (stderr.columns || 100) - 1)}`)
     else stderr.write(`${count(Math.round(spent / 1000))} s: ${text}\n`)
   }

@@ -15,19 +15,19 @@ import { storyOfPath } from '../report/story-of-path.ts'
 import { packageRoot } from '../specs/load.ts'
 import type { ModelResult } from './explore-models.ts'
 
-/** One for a whole check, and one for each counterexample or run. */
+/** A summary covers a whole check. A drawing shows one counterexample or run. */
 export const summaries = ['junit', 'sarif', 'json'] as const
 export const drawings = ['html', 'itf', 'shiviz', 'mermaid'] as const
 type Summary = (typeof summaries)[number]
 type Drawing = (typeof drawings)[number]
 
-/** `--report FORMAT[=FILE]`; without a file to standard output. */
+/** A parsed `--report FORMAT[=FILE]`. Without a file, the report goes to standard output. */
 export interface Wanted {
   readonly format: Summary | Drawing
   readonly file?: string
 }
 
-/** Undefined where the format is none. */
+/** Returns `undefined` for an unknown format. */
 export function wantedReport(text: string): Wanted | undefined {
   const [format = '', ...rest] = text.split('=')
   const known = [...summaries, ...drawings].find(one => one === format)
@@ -40,7 +40,7 @@ export interface Result {
   readonly closed: ClosedModel
 }
 
-/** Writes the reports that are wanted; of several counterexamples each gets a file of its own. The files that were written. */
+/** Writes the requested reports, with a separate file for each counterexample. Returns the names of the files. */
 export function writeReports(wanted: readonly Wanted[], results: readonly Result[]): string[] {
   return wanted.flatMap(one => {
     const summary = summaries.find(format => format === one.format)
@@ -59,7 +59,7 @@ function writeDrawings(format: Drawing, file: string | undefined, results: reado
   })
 }
 
-/** A story in one of the formats that draw. */
+/** Renders a story in one of the drawing formats. */
 export function draw(format: Exclude<Drawing, 'itf'>, story: Story): string {
   if (format === 'shiviz') return shiviz(story)
   if (format === 'mermaid') return mermaid(story)
@@ -108,7 +108,7 @@ function summaryText(format: Summary, results: readonly Result[]): string {
   return `${JSON.stringify(sarif(checked, version, machines), null, 2)}\n`
 }
 
-/** As a reader of the result finds it: below where the command runs, if it is there. */
+/** Returns the path relative to the working directory if the file lies below it, and otherwise unchanged. */
 export function relative(file: string): string {
   const from = path.relative(process.cwd(), path.resolve(packageRoot(), file))
   return from.startsWith('..') ? file : from

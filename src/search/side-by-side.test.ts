@@ -10,7 +10,7 @@ import { sideBySide } from './side-by-side.ts'
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-side-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
-/** A worker with this body of a function of `job`. */
+/** Writes a worker module whose job function has this body. */
 function workerOf(body: string): URL {
   const file = path.join(folder, `worker-${Buffer.from(body).toString('hex').slice(0, 40)}.mjs`)
   const from = JSON.stringify(pathToFileURL(built('src/search/side-by-side.js')).href)
@@ -25,8 +25,8 @@ async function results(jobs: readonly number[], worker: URL, ended = () => false
   return found
 }
 
-describe.skipIf(availableParallelism() < 2)('jobs side by side', () => {
-  it('end in any order, and their results come in theirs', async () => {
+describe.skipIf(availableParallelism() < 2)('jobs in a process pool', () => {
+  it('return their results in job order, whichever finishes first', async () => {
     const slowFirst = workerOf(
       'await new Promise(done => setTimeout(done, 200 / (job + 1))); return [job, process.pid]',
     )
@@ -35,14 +35,14 @@ describe.skipIf(availableParallelism() < 2)('jobs side by side', () => {
     expect(new Set(found.map(([, pid]) => pid)).size).toBeGreaterThan(1)
   })
 
-  it('say what went wrong in one of them, or that its process is gone', async () => {
+  it('report an error in a job, or the exit of its process', async () => {
     await expect(results([1, 2], workerOf("if (job === 2) throw new Error('no 2'); return job"))).rejects.toThrow(
       'no 2',
     )
     await expect(results([1, 2], workerOf('if (job === 2) process.exit(9); return job'))).rejects.toThrow('exit code 9')
   })
 
-  it('are not begun once it is enough', async () => {
+  it('are not started after a limit is reached', async () => {
     let asked = 0
     const found = await results([1, 2, 3, 4, 5, 6], workerOf('return job'), () => asked++ >= 3)
     expect(found).toEqual([1, 2, 3])
@@ -56,7 +56,7 @@ describe.skipIf(availableParallelism() < 2)('jobs side by side', () => {
     expect(one.stdout).toContain('The fewest faults')
   })
 
-  it('end with what was begun at Ctrl-C', async () => {
+  it('end with the rows already started at Ctrl-C', async () => {
     const before = process.listenerCount('SIGINT')
     const ran = muster('check', '--matrix', '--nodes', '1', '--faults', '1')
     while (process.listenerCount('SIGINT') === before) await new Promise(resolve => setImmediate(resolve))

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
 
-/** What a process is told, and what it answers. */
+/** The messages to and from a worker process. */
 export interface Order<J> {
   readonly index: number
   readonly job: J
@@ -12,13 +12,13 @@ export type Answer<R> =
   | { readonly index: number; readonly done: R }
   | { readonly index: number; readonly failed: string }
 
-/** No more than this many at once, whatever the machine has. */
+/** The maximum size of a pool, however many processors there are. */
 export const mostProcesses = 8
 
 /**
- * The results of all jobs, in their order, each as soon as it and those before it are done. With several processes they are done side by
- * side by `worker`, a module that calls `serve`; else here by `work`. The results are the same. No more are used than there are
- * processors, and no more jobs begun once `ended`. Throws what a job throws.
+ * Yields the results of the jobs in order, each as soon as it and all earlier ones are done. With several processes, the jobs run in
+ * parallel in `worker`, a module that calls `serve`; otherwise `work` runs them in this process, with the same results. There is at
+ * most one process per processor, and no job starts once `ended` holds. An error in a job is rethrown.
  */
 export async function* sideBySide<J, R>(
   jobs: readonly J[],
@@ -36,7 +36,7 @@ export async function* sideBySide<J, R>(
 ): AsyncGenerator<R> {
   const file = fileURLToPath(worker)
   const poolSize = Math.min(processes, jobs.length, availableParallelism(), mostProcesses)
-  // Who runs from the sources has nothing to start.
+  // The compiled worker does not exist when the program runs from its sources.
   if (poolSize < 2 || !existsSync(file)) {
     for (const job of jobs) {
       if (ended()) return
@@ -70,7 +70,7 @@ class Pool<J, R> {
     this.#children = Array.from({ length: processes }, () => this.#spawn(file))
   }
 
-  /** `undefined`: the job was not begun. */
+  /** Resolves to `undefined` if the job was never started. */
   result(index: number): Promise<{ readonly done: R } | undefined> {
     return (this.#results[index] as PromiseWithResolvers<{ readonly done: R } | undefined>).promise
   }
@@ -81,7 +81,7 @@ class Pool<J, R> {
 
   #spawn(file: string): ChildProcess {
     const child = fork(file, { serialization: 'advanced', stdio: ['ignore', 'ignore', 'pipe', 'ipc'] })
-    // No terminal of its own: what it says of its progress nobody could read beside the others'.
+    // A pipe keeps the child from seeing a terminal, on which the children's progress lines would overwrite each other.
     child.stderr?.pipe(process.stderr)
     let current = this.#assignNext(child)
     child.on('message', (answer: Answer<R>) => {
@@ -120,12 +120,12 @@ function resolvers<T>(): PromiseWithResolvers<T> {
   const promise = new Promise<T>((resolve, reject) => {
     settle = { resolve, reject }
   })
-  // Who waits for an earlier result hears of this one later.
+  // Avoid an unhandled rejection while the caller still awaits an earlier result.
   promise.catch(() => undefined)
   return { promise, ...(settle as Pick<PromiseWithResolvers<T>, 'resolve' | 'reject'>) }
 }
 
-/** What a worker does: each job that it is handed, until whoever hands them out is gone. */
+/** The main loop of a worker process: it runs each job that it receives, until its parent disconnects. */
 export function serve<J, R>(work: (job: J) => Promise<R>): void {
   process.on('message', async ({ index, job }: Order<J>) => {
     let answer: Answer<R>
@@ -137,6 +137,6 @@ export function serve<J, R>(work: (job: J) => Promise<R>): void {
     process.send?.(answer)
   })
   process.once('disconnect', () => process.exit())
-  // The one who hands out the jobs hears of it as well, and sees to the end; a search that is under way ends by itself.
+  // The parent also receives SIGINT and shuts the pool down. A running search ends by itself.
   process.on('SIGINT', () => undefined)
 }

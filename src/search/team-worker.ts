@@ -3,7 +3,7 @@ import { backingOf } from '../explore/packed/backing.ts'
 import { type Functions, link } from '../explore/packed/link.ts'
 import { type Assignment, command, control, names } from './team-words.ts'
 
-/** What one member of a team does in its thread: it waits for a command, does it, and says so by setting it to 0. */
+/** The entry point of a worker thread. It waits for a command, executes it, and resets the command to 0. */
 const given = workerData as { shared: Int32Array; port: MessagePort; memory: Parameters<typeof backingOf>[0] } | null
 if (given?.shared) serve(given.shared, given.port, given.memory)
 

@@ -17,7 +17,7 @@ async function found(model: string, size: number, least?: number) {
   return { verdict, distinct, generated, depth, findings }
 }
 
-// With larger ones `.ci/run` sees to it that two threads find what one finds.
+// `.ci/run` compares one thread with two on larger models.
 test.each(['TwoPhase5', 'WaitsAgain'])('%s is the same for 1, 2 and 4 threads', async model => {
   const alone = await found(model, 1)
   expect(alone.distinct).toBeGreaterThan(50)

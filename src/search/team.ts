@@ -6,13 +6,12 @@ import { type Functions, link } from '../explore/packed/link.ts'
 import type { Team } from '../explore/packed/team.ts'
 import { type Assignment, command, control, controlWords, maxArguments, names } from './team-words.ts'
 
-/** To wake a thread and to be woken costs some 60 us of processor time; a state or a successor some tenths of one. */
+/** Waking a thread and being woken costs about 60 µs of CPU time; one state or successor costs a few tenths of a µs. */
 const minParallelWork = 8192
 
 /**
- * A team of so many threads over one shared memory, the caller among them. Undefined where memory cannot be shared. They
- * wait without using the processor; what they do is the same for any number of them. Where there are fewer than `least`
- * states or successors, the caller sees to all of them.
+ * Creates a team of `size` threads, including the caller, on one shared memory. Returns `undefined` without WebAssembly or for an
+ * unsupported size. Idle threads block. With fewer than `minWork` states or successors, the caller runs every worker's call itself.
  */
 export function teamOf(size: number, minWork = minParallelWork): Team | undefined {
   const backing = wasmBacking(true)
@@ -71,7 +70,7 @@ function spawn(memory: unknown): Member {
     workerData: { shared, port: port2, memory },
     transferList: [port2],
   })
-  // The search must end when the caller does, whatever the threads do.
+  // The workers must not keep the process alive.
   worker.unref()
   port1.unref()
   return { shared, port: port1 }
@@ -82,7 +81,7 @@ function start(shared: Int32Array, code: number): void {
   Atomics.notify(shared, control.command)
 }
 
-/** Waits until a member has done what it was told to; its result. */
+/** Waits until a worker has executed its command, and returns the result. */
 function finish(shared: Int32Array): number {
   for (let state = Atomics.load(shared, control.command); state !== 0; state = Atomics.load(shared, control.command)) {
     if (state === command.failed) throw new Error('a worker of the search failed')

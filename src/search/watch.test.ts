@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { watching } from './watch.ts'
 
-/** What is written, and a clock that is set by hand. */
+/** Creates a watch with captured output and a manual clock. */
 function watched(isTTY: boolean, maxSeconds?: number) {
   const time = { now: 1000, worked: 7 }
   const written: string[] = []
@@ -10,8 +10,8 @@ function watched(isTTY: boolean, maxSeconds?: number) {
   return { time, written, watch }
 }
 
-describe('what several searches have in common', () => {
-  it('is a minute of the processor, however long that takes', () => {
+describe('a watch over several searches', () => {
+  it('ends them after a minute of CPU time by default', () => {
     const { time, watch } = watched(false)
     time.now += 500
     time.worked += 59
@@ -21,7 +21,7 @@ describe('what several searches have in common', () => {
     watch.release()
   })
 
-  it('is the time that somebody gives instead', () => {
+  it('ends them after the given wall-clock time instead', () => {
     const { time, watch } = watched(false, 90)
     time.worked += 200
     time.now += 89
@@ -31,7 +31,7 @@ describe('what several searches have in common', () => {
     watch.release()
   })
 
-  it('is a Ctrl-C, and nobody hears it afterwards', () => {
+  it('ends them at Ctrl-C, and removes its listener on release', () => {
     const before = process.listenerCount('SIGINT')
     const { watch } = watched(false)
     process.emit('SIGINT')
@@ -40,7 +40,7 @@ describe('what several searches have in common', () => {
     expect(process.listenerCount('SIGINT')).toBe(before)
   })
 
-  it('is a line now and then, where nobody looks on only after a while', () => {
+  it('prints progress periodically, and less often without a terminal', () => {
     for (const [isTTY, lines] of [
       [false, ['10 s: at 10\n', '20 s: at 20\n']],
       [true, ['\r\x1b[K2 s: at 2', '\r\x1b[K3 s: at 3', '\r\x1b[K4 s: at 4']],

@@ -1,20 +1,20 @@
 import { count } from '../report/check-text.ts'
 import { interrupted, interruptible } from './drive.ts'
 
-/** What all searches of one command have in common: when they end, and who hears how far they are. */
+/** The time limit, interrupt and progress line that all searches of one command share. */
 export interface Watch {
-  /** Why nothing goes on any more; false while it may. */
+  /** Returns the reason to end all searches, or false. */
   readonly over: () => false | string
-  /** Writes what is being done now to stderr, if it is time to. */
+  /** Sets the description of the current activity, and writes it to stderr if a line is due. */
   readonly tell: (doing: () => string) => void
   readonly release: () => void
 }
 
-/** Seconds. */
+/** Times are in seconds. */
 export interface Clock {
-  /** Since some moment. */
+  /** The wall-clock time. */
   readonly now: () => number
-  /** That the process has worked since it began. */
+  /** The CPU time of the process. */
   readonly worked: () => number
 }
 
@@ -26,13 +26,12 @@ const clock: Clock = {
   },
 }
 
-/** Of the processor, where no other limit of time is given. */
 const defaultCpuSeconds = 60
 
-/** A line is written anew on a terminal, and is one more line elsewhere, where only who waits long wants to know. */
+/** Seconds between progress lines. A terminal's line is overwritten, whereas a log gets a new line each time. */
 const [terminalPause, logPause] = [0.5, 10]
 
-/** From now on Ctrl-C, or the time, ends everything that is watched. */
+/** Starts a watch, which ends its searches at Ctrl-C or at the time limit. */
 export function watching(
   maxSeconds: number | undefined,
   stderr: Pick<NodeJS.WriteStream, 'isTTY' | 'write'> = process.stderr,
@@ -52,7 +51,7 @@ export function watching(
   }
   return {
     over: () => {
-      // A search asks this also where it has nothing new to tell for long.
+      // A search calls `over` even when it has no new progress to report for a long time.
       write()
       return interrupt.asked() ? interrupted : isLate() && 'time'
     },

@@ -1,9 +1,9 @@
 import { key, type List, type SortedMap, type SortedSet, type Value } from '../../core/value.ts'
 
-/** Items of a list, or values of a map, that are replaced: each a key and what is there afterwards, in the order of writing. */
+/** Replacements of list items or map values, as pairs of key and new value, in the order of writing. */
 export type Patches = readonly (readonly [Value, Value])[]
 
-/** Small integers for the values of one type, in the order of first sight. */
+/** Interns the values of one type as consecutive integers. */
 class ValueInterner {
   readonly all: unknown[] = []
   readonly #plain = new Map<unknown, number>()
@@ -21,19 +21,19 @@ class ValueInterner {
   }
 }
 
-/** A field with more values than this hardly repeats them: what the later ones come to is worked out each time. */
+/** Results for higher ids are not cached, because a field with this many values rarely repeats one. */
 const maxCachedId = 1 << 14
 
-/** A function of the values of one field, on their ids: something that is asked of the field, or a change of it. */
+/** A cached function on the value ids of one slot: either a query, such as the item at a key, or an update. */
 export class Lookup {
-  /** Where the id lies in a state's vector. */
+  /** The position of the id in a state vector. */
   readonly slot: number
-  /** The answer is the id itself. */
+  /** The function is the identity. */
   readonly direct: boolean
   readonly #compute: (id: number) => number
-  /** Counted from 1. */
+  /** Holds each result + 1, or 0 if it is not cached. */
   #table = new Int32Array(16)
-  /** The last run that asked it. */
+  /** The number of the last run that made this query. */
   run = -1
 
   constructor(slot: number, compute?: (id: number) => number) {
@@ -65,12 +65,12 @@ export class Lookup {
   }
 }
 
-/** One slot of a state's vector: the values that it was seen with, what is asked of them, and how they are changed. */
+/** One slot of the state vector, with its interned values and the queries and updates on them. */
 export class Column {
   readonly slot: number
-  /** Which value it is. */
+  /** The query for the whole value. */
   readonly whole: Lookup
-  /** How many items it has. */
+  /** The query for the number of items. */
   readonly size: Lookup
   readonly #kind: string
   readonly #values = new ValueInterner()
@@ -79,7 +79,6 @@ export class Column {
   readonly #atKeys: Lookup[] = []
   readonly #changes = new Map<string, Lookup>()
 
-  /** `kind`: of the field's shape. */
   constructor(slot: number, kind: string) {
     this.slot = slot
     this.#kind = kind
@@ -99,7 +98,7 @@ export class Column {
     return this.at(vector[this.slot] as number)
   }
 
-  /** What a list or a map has at a key, or whether a set has it. */
+  /** Returns the query for the item of a list or map at a key, or for membership in a set. */
   item(at: Value): Lookup {
     const index = this.#keys.id(at)
     if (index === this.#atKeys.length) {
@@ -109,7 +108,7 @@ export class Column {
     return this.#atKeys[index] as Lookup
   }
 
-  /** The change that replaces some items, and leaves the others whatever they are. */
+  /** Returns the update that replaces some items and leaves the others unchanged. */
   patch(patches: Patches): Lookup {
     const name = patches.map(([at, item]) => `${key(at)}:${this.#items.id(item)}`).join()
     let change = this.#changes.get(name)
@@ -120,7 +119,6 @@ export class Column {
     return change
   }
 
-  /** An estimate. */
   get bytes(): number {
     const lookups = [...this.#atKeys, ...this.#changes.values()]
     return lookups.reduce((sum, one) => sum + one.bytes, this.#values.bytes + this.#keys.bytes + this.#items.bytes)
@@ -132,7 +130,7 @@ export function itemOf(kind: string, whole: Value, at: Value): Value | undefined
   return kind === 'map' ? (whole as SortedMap<Value, Value>).get(at) : (whole as SortedSet<Value>).has(at)
 }
 
-/** Of a list or a map. */
+/** Applies patches to a list or map. */
 export function patched(whole: Value, patches: Patches): Value {
   return patches.reduce((value, [at, item]) => value.with(at, item), whole as SortedMap<Value, Value>)
 }

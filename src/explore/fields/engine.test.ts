@@ -120,7 +120,7 @@ function both(model: ClosedModel, limits: Limits, branches?: number): [Report, R
   ]
 }
 
-/** Steps on the way to initial states, and those that only look for a deadlock, are counted by the engines differently. */
+/** Omits what the engines count differently: steps that lead to initial states, and steps that only probe for a deadlock. */
 function plain({ bytes: _, reducerRuns: _r, ...report }: Report, { initial, properties }: ClosedModel): object {
   const probes = properties.some(one => one.reads.stuck) && (report.verdict !== 'holds' || report.bounded > 0)
   return {
@@ -131,7 +131,7 @@ function plain({ bytes: _, reducerRuns: _r, ...report }: Report, { initial, prop
 }
 
 describe('a search field by field', () => {
-  test('reports what the reference reports of random machines, however little it may remember', () => {
+  test('reports what the reference reports of random machines, even with a minimal cache', () => {
     fc.assert(
       fc.property(models, fc.constantFrom(undefined, 0), (text, branches) => {
         const model = closedOf(text)
@@ -143,7 +143,7 @@ describe('a search field by field', () => {
     )
   })
 
-  test.each(['', 'fair weak operators', 'fair strong operators'])('finds the same endless runs with "%s"', fair => {
+  test.each(['', 'fair weak operators', 'fair strong operators'])('finds the same liveness violations with "%s"', fair => {
     const model = closedOf(`
       signal Set(a: int)
       signal Turn(i: int)
@@ -204,7 +204,7 @@ describe('a search field by field', () => {
         nodes 1 of One
         world { operator Up(i in 0 .. 3) at 1 }
       }`)
-    // Five values of each of four items, and the start.
+    // The reducer runs for five values of each of four items, and once for the start.
     expect(explore(counters)).toMatchObject({ distinct: 625, generated: 2001, depth: 17, reducerRuns: 21 })
   })
 

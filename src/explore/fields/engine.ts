@@ -1,3 +1,10 @@
+/*
+ * The engine for models of one node (`suitsFields`), whose local steps never repeat as a whole. A state is a vector of
+ * value ids, with a slot for each field or for each item of a list or map (`field`, `store`). Each handler and each
+ * property is cached as a decision tree over the queries that it makes on the state (`decision-tree`). On a miss, the
+ * machine's own reducer runs on a state that records its reads and writes (`steps`, `tracer`, `traced`).
+ */
+
 import type { NodeState } from '../../core/stack.ts'
 import type { Asked } from '../packed/judges.ts'
 import { round, type Told } from '../packed/rounds.ts'
@@ -12,12 +19,11 @@ import { type Effect, Steps } from './steps.ts'
 import { PackedVectors } from './store.ts'
 import { Tracer } from './tracer.ts'
 
-/** So many branches may be remembered, and one more for every four states. */
+/** The decision trees may have this many nodes in total, plus one for every four states. */
 const defaultNodeLimit = 1 << 18
 
-/** The states of a model that `suitsFields`, as vectors of their fields' values; no local state is kept as an object. */
 export class FieldEngine {
-  /** Enabled actions of the states that were expanded, and the first state. */
+  /** The number of transitions so far, plus one for the initial state. */
   generated = 1
   readonly #space: Space
   readonly #locals: Locals
@@ -29,16 +35,16 @@ export class FieldEngine {
   readonly #closed: boolean[]
   readonly #store: PackedVectors
   readonly #nodeLimit: number
-  /** State 0 as the parts know it; with `initially` it is the root. */
+  /** State 0 as a tuple of `Parts`. With `initially` it is the root. */
   readonly #first: Int32Array
-  /** Some state of the model as the parts know it: the others differ in the local state alone. */
+  /** Any state of the model as a tuple. All others differ from it only in the local state. */
   readonly #template: Int32Array
-  /** The ids of the fields' values, and after them 1 for a root: an initial state may have the same values. */
+  /** The value ids, followed by 1 for the root, which distinguishes it from an initial state with the same values. */
   readonly #vector: Int32Array
   /** The successors of the root. */
   #initial: number[] = []
 
-  /** After `Space.begin`. */
+  /** Must be called after `Space.begin`. */
   constructor(space: Space, properties: readonly Asked[], listener: Told, nodeLimit = defaultNodeLimit) {
     this.#space = space
     this.#properties = properties
@@ -50,7 +56,7 @@ export class FieldEngine {
     const tracer = new Tracer(this.#locals.node, this.#locals.states.at(this.#first[0] as number).state)
     this.#tracer = tracer
     this.#steps = new Steps(space.parts, tracer)
-    // A property that asks whether the model is stuck is evaluated only where it is.
+    // A property that tests for deadlock is evaluated only in states without an enabled action.
     const view = Object.assign(
       viewOf(space.parts, this.#template, () => tracer.state),
       { stuck: () => true },
@@ -75,7 +81,7 @@ export class FieldEngine {
   takeCoverage(): Record<string, SiteCounts> {
     return this.#steps.takeCoverage()
   }
-  /** The node's states in the order of first sight, as `Locals` would have them: the one before its start is first. */
+  /** The node's states in order of discovery, numbered as in `Locals`: state 0 is the one before the node starts. */
   get states(): LocalStates {
     return { size: this.count + 1, at: id => (id === 0 ? this.#locals.states.at(0) : { state: this.#state(id - 1) }) }
   }
@@ -90,7 +96,7 @@ export class FieldEngine {
     this.#add(this.#first, -1)
   }
 
-  /** Finds and stores what some of the states `from` to `to` lead to; says with which it has not begun. */
+  /** Stores the successors of a prefix of the states `from` to `to`. Returns the first state that it did not expand. */
   expand(from: number, to: number): number {
     this.#evict()
     const end = Math.min(to, from + round.least)
@@ -128,7 +134,7 @@ export class FieldEngine {
     return this.#store.ended(index)
   }
 
-  /** The enabled actions of a state that was expanded, each by the place of its input (-1 from the root) and where it leads. */
+  /** Visits the transitions of an expanded state, each with the index of its input (-1 from the root) and its target. */
   successors(index: number, visit: (input: number, target: number) => void): void {
     if (index === 0 && this.#space.model.initial) for (const target of this.#initial) visit(-1, target)
     else if (!this.ended(index)) {
@@ -146,7 +152,7 @@ export class FieldEngine {
     return this.#store.parent(index)
   }
 
-  /** A state as the parts know it; from now on they do. */
+  /** Returns a state as a tuple of `Parts`, and interns its local state there. */
   tuple(index: number): Int32Array {
     if (index === 0) return this.#first.slice()
     return this.#template.with(0, this.#locals.adopt({ up: true, leaves: false, state: this.#state(index), left: [] }))
@@ -191,7 +197,7 @@ export class FieldEngine {
     }
   }
 
-  /** The number of the state that these writes make of a stored one. */
+  /** Applies writes to a stored state, stores the result if it is new, and returns its index. */
   #apply(parent: number, vector: Int32Array, writes: readonly Write[]): number {
     if (writes.length === 0) return parent
     const store = this.#store
@@ -207,7 +213,7 @@ export class FieldEngine {
     return [...this.#steps.inputs, ...this.#rulings].reduce((sum, one) => sum + one.size, 0)
   }
 
-  /** When too much is remembered, those who hold more than half an even share of it begin anew. */
+  /** If the trees exceed their limit, clears each tree that is larger than half the average. */
   #evict(): void {
     const [all, { inputs }] = [this.#treeNodes, this.#steps]
     if (all <= this.#nodeLimit + this.count / 4) return

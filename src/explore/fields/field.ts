@@ -1,45 +1,45 @@
 import { List, SortedMap, search, type Value } from '../../core/value.ts'
 import { Column, itemOf, type Lookup, type Patches } from './column.ts'
 
-/** What a step does to a slot of the vector: gives it the value of this id, or changes what it has. */
+/** A write to one slot of the vector: it assigns the id `value`, or applies `change` to the current id. */
 export interface Write {
   readonly slot: number
   readonly value: number
   readonly change: Lookup | undefined
 }
 
-/** One step or property under way. */
+/** One execution of a handler or a property. */
 export interface Run {
   readonly vector: Int32Array
-  /** Notes that the run depends on the answer. */
+  /** Records that the result depends on this query. */
   readonly ask: (query: Lookup) => void
   readonly knows: (query: Lookup) => boolean
 }
 
-/** How a field of a machine lies in the slots of a state's vector. What takes a run asks for all that its result depends on. */
+/** Maps a field of a machine to slots of the state vector. Each method that takes a run records the queries that it depends on. */
 export interface Field {
   readonly columns: readonly Column[]
   readonly valueIn: (vector: Int32Array) => Value
   readonly whole: (run: Run) => Value
-  /** What a list or a map has at a key, or whether a set has it. */
+  /** Returns the item of a list or map at a key, or whether a set contains it. */
   readonly item: (run: Run, at: Value) => Value | undefined
-  /** Of a list. */
+  /** Returns the length of a list. */
   readonly size: (run: Run) => number
   readonly assign: (value: Value, writes: Write[]) => void
-  /** Replaces items and leaves the others whatever they are; false where that takes the whole value. */
+  /** Replaces some items without reading the others. Returns false if the caller must assign the whole value instead. */
   readonly patch: (run: Run, patches: Patches, writes: Write[]) => boolean
 }
 
-/** A longer list or map has one slot. */
+/** A longer list or map is stored in a single slot. */
 const maxSlots = 64
 
-/** The field that begins at this slot. `first` is its first value, `kind` that of its shape. */
+/** Creates the field that starts at `slot`, given the kind of its shape and its initial value. */
 export function fieldOf(slot: number, kind: string, first: Value): Field {
   const splits = (first instanceof List || first instanceof SortedMap) && first.size > 1 && first.size <= maxSlots
   return splits && (kind === 'list' || kind === 'map') ? new SplitField(slot, kind, first) : new SingleField(slot, kind)
 }
 
-/** One slot, with the id of the value. */
+/** A field that is stored as one value id. */
 class SingleField implements Field {
   readonly columns: readonly Column[]
   readonly #column: Column
@@ -82,13 +82,13 @@ class SingleField implements Field {
 }
 
 /**
- * A list or map that begins with some items usually keeps their keys, like a function over processes in TLA+: a slot for each
- * item. A value with other keys lies in one more slot, and leaves those of the items unused; so any of them tells which it is.
+ * A list or map with one slot per item. One that starts with items usually keeps their keys, like a function over processes in TLA+. A
+ * value with other keys is stored in an extra slot and leaves all item slots `unused`, so any one of them shows the form.
  */
 class SplitField implements Field {
   readonly columns: readonly Column[]
   readonly #kind: string
-  /** Of a map. */
+  /** The keys, if the field is a map. */
   readonly #keys: readonly Value[] | undefined
   readonly #items: readonly Column[]
   readonly #head: Column
@@ -140,7 +140,7 @@ class SplitField implements Field {
     return true
   }
 
-  /** Asks for one item's slot, and where that is unused for the whole value. */
+  /** Queries one item's slot and, if that is unused, the slot of the whole value. */
   #isSplit(run: Run, column: Column): boolean {
     run.ask(column.whole)
     if (run.vector[column.slot] !== unused) return true
@@ -148,7 +148,7 @@ class SplitField implements Field {
     return false
   }
 
-  /** A slot that costs no new question, if there is one. */
+  /** Returns an item slot that the run has already queried, or else the first. */
   #known(run: Run): Column {
     return this.#items.find(column => run.knows(column.whole)) ?? this.#head
   }

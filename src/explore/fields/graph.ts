@@ -2,7 +2,7 @@ import type { Explicit } from '../live/explicit.ts'
 import type { ClosedModel } from '../model/closed.ts'
 import type { FieldEngine } from './engine.ts'
 
-/** What `explicit` gives, from a finished search that found nothing wrong: its steps are remembered, so they need not run again. */
+/** Builds the same state graph as `explicit` from a finished search without violations, using its cached steps. */
 export function* graphOf(engine: FieldEngine, { fair }: ClosedModel): Generator<number, Explicit> {
   const { count } = engine
   const edges = engine.generated - 1

@@ -3,9 +3,8 @@ import type { Lookup } from './column.ts'
 import type { Tracer } from './tracer.ts'
 
 /**
- * The words of a branch. `slot`: what its question is about, or `leaf`. `what`: the place of the question, `direct` where it asks
- * for the id itself; of a leaf the place of its result. `room` and `next`: how many answers have a word for the branch that
- * follows them, and where those words begin.
+ * The offsets of the words of a tree node. `slot` is the slot that it queries, or `leaf`. `payload` is the index of the query,
+ * `direct` for the id itself, or the index of a leaf's result. `children` is the address of `fanOut` child pointers, one per answer.
  */
 const slot = 0
 const payload = 1
@@ -14,21 +13,21 @@ const children = 3
 const nodeWords = 4
 const leaf = -1
 const direct = -1
-/** A branch that is made and has no question or result yet. */
+/** Marks a new node that has no query or result yet. */
 const blank = -2
-/** No branch lies at 0, which stands for none. */
+/** Address 0 is the null pointer. */
 const root = nodeWords
-/** Answers from this on are looked up in a hash table. */
+/** The children for answers from this value on are stored in a hash table. */
 const maxFanOut = 32
 
 /**
- * A deterministic function of a state, remembered by what it reads: a decision tree over the questions that its runs asked.
- * Two states that answer alike make it ask the same next, and in the end give the same result.
+ * Caches a deterministic function of a state as a decision tree over the queries that it makes. In two states that have given the same
+ * answers so far, the function makes the same next query, or returns the same result.
  */
 export class DecisionTree<R> {
-  /** How many branches it has. */
+  /** The number of nodes. */
   size = 0
-  /** How often it had to run. */
+  /** The number of cache misses. */
   runs = 0
   readonly #tracer: Tracer
   readonly #run: (kept: boolean) => R
@@ -40,14 +39,14 @@ export class DecisionTree<R> {
   #caching = true
   #hits = 0
 
-  /** `run` reads the tracer's state, and is told whether its result will be given again. */
+  /** `run` reads the tracer's state. Its argument says whether the result will be cached. */
   constructor(tracer: Tracer, run: (kept: boolean) => R) {
     this.#tracer = tracer
     this.#run = run
     this.#newNode()
   }
 
-  /** Without the results themselves. */
+  /** Excludes the size of the results. */
   get bytes(): number {
     return this.#words.byteLength + (this.#sparse?.bytes ?? 0) + 8 * this.#results.length
   }
@@ -70,7 +69,7 @@ export class DecisionTree<R> {
     return this.#learn(vector)
   }
 
-  /** Begins anew; if it had to run more often than not, it remembers nothing from now on. */
+  /** Clears the tree. Unless it had more hits than misses, it caches nothing from now on. */
   forget(): void {
     this.#caching = this.#hits > this.#results.length
     this.#results = []
@@ -109,7 +108,7 @@ export class DecisionTree<R> {
     words[at + payload] = index
   }
 
-  /** The branch after an answer; made if there is none. */
+  /** Returns the child for an answer, and creates it if necessary. */
   #child(at: number, answer: number): number {
     if (answer >= maxFanOut) {
       this.#sparse ??= new PairTable()

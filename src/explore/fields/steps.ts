@@ -9,36 +9,36 @@ import type { Write } from './field.ts'
 import { DecisionTree } from './memo.ts'
 import type { Tracer } from './tracer.ts'
 
-/** What an input comes to in all states that agree in what its handler read. */
+/** The result of an input in all states that agree on the values that its handler read. */
 export interface Effect {
   /** The action is not enabled. */
   readonly idle: boolean
   readonly breach: string | undefined
   readonly writes: readonly Write[]
-  /** The counters of the sites that it went through. */
+  /** The indices of the coverage counters that the step passed. */
   readonly sites: readonly number[]
-  /** It is remembered, and will be given again. */
+  /** The effect is stored in a decision tree. */
   readonly cached: boolean
-  /** In how many states it was taken that are not counted yet. */
+  /** The number of uses that have not been added to the coverage counters yet. */
   times: number
 }
 
 const noWrites: readonly Write[] = []
 const effectBytes = 200
 
-/** The operator's inputs to the only node, each remembered by the fields that it reads. The machines' own reducers run them. */
+/** Caches the operator's inputs to the only node, with a decision tree for each. A miss runs the machines' own reducers. */
 export class Steps {
   /** In the order of the actions. */
   readonly inputs: readonly DecisionTree<Effect>[]
   readonly #locals: Locals
   readonly #tracer: Tracer
   readonly #node: Node
-  /** Three for each site: held, failed, made. By machine, where its own begin. */
+  /** Three coverage counters per site (held, failed, made), and the index of each machine's first counter. */
   readonly #counters: Float64Array
   readonly #firsts: number[] = []
-  /** By input, the effects that are remembered. */
+  /** The cached effects of each input. */
   readonly #cached: Effect[][] = []
-  /** By input, its id in `Locals`. */
+  /** The id of each input in `Locals`. */
   readonly #ids: number[] = []
   readonly #taken: readonly Set<string>[]
   #sites: number[] = []
@@ -68,13 +68,12 @@ export class Steps {
     })
   }
 
-  /** An estimate. */
   get bytes(): number {
     const effects = this.#cached.reduce((sum, one) => sum + one.length, 0)
     return this.inputs.reduce((sum, one) => sum + one.bytes, effects * effectBytes)
   }
 
-  /** What an input, by its place, comes to in a state that is expanded; it counts for coverage. */
+  /** Returns the effect of an input in a state that is being expanded, and counts it for coverage. */
   take(input: number, vector: Int32Array): Effect {
     const effect = (this.inputs[input] as DecisionTree<Effect>).of(vector)
     if (effect.times === 0 && !effect.idle) this.#locals.remember([], [this.#ids[input] as number])
@@ -88,13 +87,13 @@ export class Steps {
     return this.inputs.some(one => !one.of(vector).idle)
   }
 
-  /** Drops what is remembered of an input, by its place. */
+  /** Clears the cache of an input. */
   forget(input: number): void {
     this.#flushCounts(this.#cached[input]?.splice(0) ?? [])
     this.inputs[input]?.forget()
   }
 
-  /** What was gone through since this was last asked, as if the machines had run in every state. */
+  /** Returns and resets the coverage counts. They are the same as if the reducers had run in every state. */
   takeCoverage(): Record<string, SiteCounts> {
     for (const cached of this.#cached) this.#flushCounts(cached)
     const counters = this.#counters.slice()
@@ -134,7 +133,7 @@ export class Steps {
     try {
       const step = nodeStep(this.#node, this.#tracer.state, input, this.#options)
       for (const part of step.parts) this.#recordTaken(part.machine, bodyOf(part.input).kind)
-      // The state is written in place, so the step itself cannot tell whether it is another.
+      // The state is written in place, so `nodeStep` cannot detect whether it changed.
       const idle = step.idle && !this.#tracer.changed()
       return { idle, breach: undefined, writes: idle ? noWrites : this.#tracer.writes(), sites, cached, times: 0 }
     } catch (error) {
@@ -151,7 +150,7 @@ export class Steps {
   }
 }
 
-/** The same machine, writing to the state that it is given: a copy would read every field. */
+/** Returns a variant of a machine that updates its state in place, because copying the state would read every field. */
 function inPlace({ quick: _, ...machine }: AnyMachine): AnyMachine {
   const rules: Rules<unknown, MachineState> = {
     ...(machine.rules as Rules<unknown, MachineState>),
@@ -164,7 +163,7 @@ function inPlace({ quick: _, ...machine }: AnyMachine): AnyMachine {
     ...machine,
     step: (context, state, input, watch) => {
       const step = takeStep(rules, context, state, input, watch)
-      // Fields that are tied to phases are settled in a copy.
+      // `takeStep` adjusts the fields that belong to phases in a copy.
       return step.state === state ? step : { ...step, state: Object.assign(state, step.state) }
     },
   }

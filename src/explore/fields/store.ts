@@ -1,4 +1,4 @@
-/** Where each field lies in the words of a state; none lies in two. */
+/** The position of each field in the words of a state. No field straddles two words. */
 interface Layout {
   readonly words: number
   readonly word: Int32Array
@@ -6,18 +6,18 @@ interface Layout {
   readonly mask: Int32Array
 }
 
-/** States lie in chunks of so many, so that none is copied when there are more. */
+/** States are stored in chunks of 2^14, so that growth copies none of them. */
 const chunkBits = 14
 const inChunk = (1 << chunkBits) - 1
 
-/** Vectors of small ids by number, each with its parent. A field takes the bits that its ids need, and gets more when they grow. */
+/** A numbered set of vectors of small ids, each with its parent. A field has as many bits as its ids need, and widens on demand. */
 export class PackedVectors {
   count = 0
   readonly #bits: number[]
   #layout: Layout
-  /** Of each state its words, then its parent counted from 1, with the highest bit set where nothing goes on from it. */
+  /** Holds each state's words, then its parent's index + 1, whose sign bit means that the state is not to be expanded. */
   #chunks: Int32Array[] = []
-  /** Open addressing: the number of a state, counted from 1. */
+  /** A hash table with open addressing that holds state indices + 1. */
   #slots = new Int32Array(1 << 10)
   #packed: Int32Array
 
@@ -31,7 +31,7 @@ export class PackedVectors {
     return this.#slots.byteLength + this.#chunks.length * (this.#chunks[0]?.byteLength ?? 0)
   }
 
-  /** Begins to build a vector from a stored one. */
+  /** Starts a new vector as a copy of a stored one. */
   load(index: number): void {
     const { words } = this.#layout
     const chunk = this.#chunk(index)
@@ -39,7 +39,7 @@ export class PackedVectors {
     for (let i = 0; i < words; i++) this.#packed[i] = chunk[from + i] as number
   }
 
-  /** Changes the vector that is being built. */
+  /** Sets a field of the new vector. */
   set(field: number, id: number): void {
     if (id > (this.#layout.mask[field] as number)) this.#widen(field, id)
     const { word, shift, mask } = this.#layout
@@ -48,7 +48,7 @@ export class PackedVectors {
     this.#packed[at] = ((this.#packed[at] as number) & ~((mask[field] as number) << by)) | (id << by)
   }
 
-  /** The number of the vector that was built, which is appended when it was not there. */
+  /** Returns the index of the new vector, and stores it if it is not present. */
   add(parent: number): number {
     const packed = this.#packed
     const slots = this.#slots
@@ -100,7 +100,7 @@ export class PackedVectors {
     return (index & inChunk) * (words + 1) + words
   }
 
-  /** Makes room for an id. A field with many values will have more: it gets two bits more than it needs. */
+  /** Widens a field to hold `id`. A field with many values is likely to grow further, so it gets two spare bits. */
   #widen(field: number, id: number): void {
     const old = this.#layout
     this.#bits[field] = Math.min(31, 32 - Math.clz32(id) + (id < 8 ? 0 : 2))

@@ -2,8 +2,8 @@ import type { ClosedModel } from '../model/closed.ts'
 import { allowed, places } from '../state/budgets.ts'
 
 /**
- * Whether a model is one node that nothing but an operator without a budget acts on, as a spec in the manner of TLA+ is.
- * Then each state is another local state, and a cache of whole steps never hits.
+ * Whether a model is a single node on which only an operator without a budget acts, as in a TLA+-style spec. Every global state is
+ * then a different local state, so a cache of whole steps never hits.
  */
 export function suitsFields({ nodes, monitors, world, schedule, begins }: ClosedModel): boolean {
   const budgets = allowed(world)

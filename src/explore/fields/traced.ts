@@ -3,8 +3,8 @@ import { itemOf, type Patches, patched } from './column.ts'
 import type { Field, Run } from './field.ts'
 
 /**
- * Stands in for the list, map or set in a field while one step runs, and tells which items the step looks at. Whatever else
- * is done with it asks for the whole value first; from then on it is that value, wherever it is kept.
+ * A proxy for the list, map or set in a field during one step, which records the items that the step reads. Any other operation
+ * queries the whole value first. From then on the proxy behaves as that value, wherever it is stored.
  */
 export class Traced {
   readonly field: Field
@@ -70,7 +70,7 @@ class TracedSet extends Traced {
   }
 }
 
-/** Makes a class pass for that of a sample: it is an instance of it, and what it does not do itself the whole value does. */
+/** Makes instances of `kind` also instances of the sample's class. Members that `kind` lacks are forwarded to the whole value. */
 function impersonate(kind: typeof Traced, sample: object): typeof Traced {
   const real = Object.getPrototypeOf(sample)
   const forwarder = Object.create(real, Object.getOwnPropertyDescriptors(Traced.prototype))
@@ -88,7 +88,7 @@ function impersonate(kind: typeof Traced, sample: object): typeof Traced {
   return kind
 }
 
-/** By the kind of a field's shape. */
+/** The proxy class for each kind of shape. */
 export const tracedKinds: Readonly<Record<string, typeof Traced | undefined>> = {
   list: impersonate(TracedList, new List([])),
   map: impersonate(TracedMap, new SortedMap([], [])),

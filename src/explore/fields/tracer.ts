@@ -14,18 +14,18 @@ interface MachineField {
   readonly name: string
   readonly field: Field
   readonly traced: typeof Traced | undefined
-  /** What the run of this number has got of it, or has written. */
+  /** The value that the run numbered `run` last read or wrote. */
   current: Value
   run: number
 }
 
-/** The state of a node as a vector of the ids of its fields' values, and a state to run on that notes what is read and written. */
+/** Converts a node's state to and from a vector of value ids, and provides a state object that records reads and writes. */
 export class Tracer implements Run {
   /** By slot. */
   readonly columns: Column[] = []
-  /** The same objects in every run. */
+  /** The recording state. All runs use the same objects. */
   readonly state: NodeState
-  /** What the run has asked so far, each once and in order. */
+  /** The distinct queries of the current run, in order. */
   asked: Lookup[] = []
   vector: Int32Array = new Int32Array(0)
   readonly #fields: MachineField[] = []
@@ -33,7 +33,7 @@ export class Tracer implements Run {
   #run = 0
   #tracing = true
 
-  /** `first`: a state that has the keys which lists and maps are likely to keep. */
+  /** `first` is a state whose lists and maps have the keys that they are likely to keep. */
   constructor({ stack }: Node, first: NodeState) {
     for (const [machine, { phases, state }] of stack.machines.entries()) {
       const kinds = state.map(({ name, shape }) => [name, shape.kind] as const)
@@ -61,7 +61,7 @@ export class Tracer implements Run {
     })
   }
 
-  /** Begins a run in this state. Without `noting` it gets plain values, and what it asks is not all that it depends on. */
+  /** Starts a run in a state. Without `tracing`, the run reads plain values and `asked` is incomplete. */
   open(vector: Int32Array, tracing: boolean): void {
     this.vector = vector
     this.#tracing = tracing
@@ -80,7 +80,7 @@ export class Tracer implements Run {
     return query.run === this.#run
   }
 
-  /** What the run wrote. To tell may ask for more. */
+  /** Returns the writes of the run. This may record further queries. */
   writes(): Write[] {
     const writes: Write[] = []
     for (const { field, current } of this.#written) {
@@ -90,7 +90,7 @@ export class Tracer implements Run {
     return writes
   }
 
-  /** Whether the run left another state; that depends on all of the fields that it wrote. */
+  /** Whether the run changed the state. This queries the whole value of the written fields that it compares. */
   changed(): boolean {
     return this.#written.some(({ field, current }) => !same(field.whole(this), isTraced(current) ? current.whole() : current))
   }

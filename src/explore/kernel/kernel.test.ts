@@ -36,7 +36,7 @@ fn run(a, b) {
   ${body}
 }`
 
-/** What a text comes to by each printer: the result, and the words of memory it leaves. */
+/** Runs a kernel as JavaScript and as WebAssembly. Returns each result with the memory words afterwards. */
 function both(text: string, a: number, b: number): [number, number[]][] {
   const wasm = wasmBacking(false)
   if (!wasm) throw new Error('no WebAssembly here')
@@ -49,7 +49,7 @@ function both(text: string, a: number, b: number): [number, number[]][] {
 }
 
 describe('a kernel', () => {
-  test('comes to the same as JavaScript and as WebAssembly, whatever it computes', () => {
+  test('computes the same values in JavaScript and in WebAssembly', () => {
     fc.assert(
       fc.property(expression, expression, fc.integer(), fc.integer(), (x, y, a, b) => {
         const text = texts(`H[64 + (a & 7)] = ${x}; c = ${y}; H[72] = c; return c;`)
@@ -60,7 +60,7 @@ describe('a kernel', () => {
     )
   })
 
-  test('looks at four words at once', () => {
+  test('compares four words at once', () => {
     const text = (mask: string, x: string) => texts(`return like4(64 + a, ${mask}, ${x});`)
     const word = (k: number) => Math.imul(k + 1, 0x01234567)
     for (let k = 0; k < 8; k++)
@@ -77,7 +77,7 @@ describe('a kernel', () => {
       }
   })
 
-  test('finds words side by side among four places', () => {
+  test('finds a state among the four cells of a bucket', () => {
     const word = (k: number) => Math.imul(k + 1, 0x01234567)
     for (let k = 0; k < 8; k++) {
       const found = (at: number) => both(texts('return among4(64, a, b);'), word(k), word(at)).map(([x]) => x)
@@ -104,7 +104,7 @@ describe('a kernel', () => {
     )
   })
 
-  test('knows where a name belongs, and who has to be given', () => {
+  test('resolves scoped names and lists its imports', () => {
     const { fns, imports } = parseKernel(
       'fn f(a) { let x = 1; { let x = 2; H[0] = x; } if (a) { ask(a, x); } return x; }',
     )

@@ -1,6 +1,6 @@
 import { type BinaryOp, type Expr, type Fn, intrinsics, type Kernel, type Stmt } from './tree.ts'
 
-/** Reads a kernel's text. The text is made by this program, so an error is a mistake of ours and is thrown. */
+/** Parses a kernel. Its text is generated, so a syntax error is an internal error and is thrown. */
 export function parseKernel(text: string): Kernel {
   return new Parser(text).kernel()
 }
@@ -25,7 +25,7 @@ class Parser {
   #at = 0
   readonly #calls = new Map<string, number>()
   #scopes: Map<string, string>[] = []
-  /** The names that the scopes give, and all that were given in the function. */
+  /** The unique names of the locals that are in scope, and of all locals of the function. */
   #visible = new Set<string>()
   #locals = new Set<string>()
 

@@ -1,9 +1,8 @@
 import { type Expr, type Fn, intrinsics, type Kernel, type Stmt } from './tree.ts'
 
 /**
- * A kernel as the body of a JavaScript function: called with the imports by name and a function `memory` that gives the
- * present `Int32Array`, it returns the functions by name. The memory may move while an import runs; it is asked for again
- * after each.
+ * Prints a kernel as the body of a JavaScript function. That function takes `imports` and a function `memory`, which returns the
+ * current `Int32Array`, and returns the kernel's functions by name. An import may move the memory, so it is reloaded after each call.
  */
 export function printJavaScript(kernel: Kernel): string {
   const names = kernel.imports.map(one => one.name)
@@ -15,9 +14,9 @@ export function printJavaScript(kernel: Kernel): string {
 }
 
 const ctz = 'const ctz = x => 31 - clz(x & -x) & (x === 0 ? 32 : 31);'
-/** What is not 0 has its sign, or its negative has. */
+/** For any non-zero `x`, either `x` or `-x` has its sign bit set. */
 const zero = 'const signed = x => x | -x; const zero = x => (signed(x) >>> 31) ^ 1;'
-/** Sums of ever more bits side by side, then of the four bytes by one multiplication. */
+/** Population count: parallel sums of ever wider bit groups, then one multiplication that adds the four bytes. */
 const ones =
   'const ones = x => { x = x - ((x >>> 1) & 0x55555555) | 0; x = (x & 0x33333333) + ((x >>> 2) & 0x33333333) | 0; return imul((x + (x >>> 4)) & 0x0F0F0F0F, 0x01010101) >>> 24; };'
 
@@ -58,7 +57,7 @@ class Printer {
     }
   }
 
-  /** An import may have moved the memory. The kernels call imports as whole statements only. */
+  /** A call may have moved the memory. Kernels call imports only as a statement or as the whole value of an assignment. */
   #reloadMemory(value: Expr): string {
     return value.kind === 'call' && !(intrinsics as readonly string[]).includes(value.fn) ? ' H = memory();' : ''
   }
@@ -129,7 +128,7 @@ function like4([at, mask, x]: readonly [string, string, string]): string {
   return `(${[0, 1, 2, 3].map(i => `zero((${cell(i)}) ^ ${x}) << ${i}`).join(' | ')})`
 }
 
-/** Of each place, how it differs; `d | -d` has a sign unless it does not: so has their conjunction unless one does not. */
+/** `d | -d` is negative unless a cell's difference `d` is 0, so the AND over all cells is negative unless one matches. */
 function among4([at, ...words]: readonly [string, ...string[]]): string {
   const differs = (i: number) => words.map((word, k) => `(H[${at} + ${4 * k + i}] ^ ${word})`).join(' | ')
   return `((${[0, 1, 2, 3].map(i => `signed(${differs(i)})`).join(' & ')}) >>> 31 ^ 1)`

@@ -1,6 +1,6 @@
 import type { BinaryOp, Expr, Fn, Kernel, Stmt } from './tree.ts'
 
-/** A kernel as a WebAssembly module: imports `env.memory` and its functions from `env`, exports every function by name. */
+/** Encodes a kernel as a WebAssembly module that imports its memory and functions from `env` and exports all of its own. */
 export function printWebAssembly(kernel: Kernel, shared: boolean): Uint8Array<ArrayBuffer> {
   const arities = [...new Set([...kernel.imports.map(one => one.arity), ...kernel.fns.map(one => one.params.length)])]
   const typeOf = (arity: number) => arities.indexOf(arity)
@@ -41,7 +41,7 @@ const op = {
     ones: 0x69,
   },
 } as const
-/** On four words at once: the prefix and the number of the instruction. */
+/** The SIMD instructions on four words, each as its prefix and opcode. */
 const simd = {
   load: [0xfd, 0x00],
   splat: [0xfd, 0x11],
@@ -128,7 +128,7 @@ class Printer {
     return this.#locals.get(name) as number
   }
 
-  /** Leaves a byte address and says what is to be added to it: a constant at the end of a sum costs nothing. */
+  /** Pushes a byte address and returns the static offset to add to it. A trailing constant in a sum becomes that offset. */
   #address(at: Expr): number {
     if (at.kind === 'binary' && at.op === '+' && at.right.kind === 'number' && at.right.value >= 0) {
       this.#value(at.left)

@@ -1,6 +1,6 @@
 /**
- * The kernel language: what the explorer's inner loop is written in, once, to be printed as JavaScript and as WebAssembly.
- * Every value is a 32-bit integer that wraps; `H[i]` is the i-th 32-bit word of one linear memory. There is nothing else.
+ * The syntax tree of the kernel language. The explorer's inner loops are written in it once, and printed as JavaScript or WebAssembly.
+ * Its only values are wrapping 32-bit integers, and its only memory is the array of words `H`.
  */
 export type Expr =
   | { readonly kind: 'number'; readonly value: number }
@@ -10,7 +10,7 @@ export type Expr =
   | { readonly kind: 'binary'; readonly op: BinaryOp; readonly left: Expr; readonly right: Expr }
   | { readonly kind: 'call'; readonly fn: string; readonly args: readonly Expr[] }
 
-/** `>>>` is logical, `>>` arithmetic; comparisons are signed and give 0 or 1; `&&` and `||` give 0 or 1 and stop early. */
+/** `>>>` is logical and `>>` arithmetic. Comparisons are signed. They, and the short-circuiting `&&` and `||`, yield 0 or 1. */
 export type BinaryOp = (typeof binaryOps)[number]
 export const binaryOps = [
   ...(['||', '&&', '|', '^', '&', '==', '!=', '<', '<=', '>', '>='] as const),
@@ -18,7 +18,7 @@ export const binaryOps = [
 ] as const
 
 export type Stmt =
-  /** Locals are named apart by the parser: one name, one local of the function. */
+  /** The parser renames shadowing locals, so each name denotes one local of the function. */
   | { readonly kind: 'set'; readonly name: string; readonly value: Expr }
   | { readonly kind: 'store'; readonly at: Expr; readonly value: Expr }
   | { readonly kind: 'if'; readonly test: Expr; readonly then: readonly Stmt[]; readonly else: readonly Stmt[] }
@@ -30,20 +30,20 @@ export interface Fn {
   readonly name: string
   readonly params: readonly string[]
   readonly locals: readonly string[]
-  /** Ends with 0 where no `return` is met. */
+  /** A function that reaches the end of its body returns 0. */
   readonly body: readonly Stmt[]
 }
 
 export interface Kernel {
   readonly fns: readonly Fn[]
-  /** Functions that are called and not defined, with their number of arguments: given from outside. */
+  /** The functions that are called but not defined, which the host must provide. */
   readonly imports: readonly { readonly name: string; readonly arity: number }[]
 }
 
 /**
- * What a processor does in one instruction or a few: `ctz(x)` counts trailing zeros, 32 of none; `ones(x)` counts ones;
- * `zero(x)` is 1 of 0, else 0; `like4(at, mask, x)` looks at four words from `at` on: bit `i` says whether `H[at + i] & mask`
- * is `x`; `among4(at, x, y)` is 1 when for one of the first four `i` both `H[at + i]` is `x` and `H[at + 4 + i]` is `y`, else
- * 0; likewise of fewer or more words.
+ * The built-in functions, each of which takes a few machine instructions:
+ * - `ctz(x)` counts trailing zero bits (32 for 0), `ones(x)` counts set bits, and `zero(x)` is 1 if `x` is 0, otherwise 0.
+ * - `like4(at, mask, x)` returns four bits, of which bit `i` says whether `H[at + i] & mask` equals `x`.
+ * - `among4(at, x, y, …)` is 1 if, for some `i` below 4, `H[at + i]` is `x`, `H[at + 4 + i]` is `y`, and so on; otherwise 0.
  */
 export const intrinsics = ['ctz', 'ones', 'zero', 'like4', 'among4'] as const

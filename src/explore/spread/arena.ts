@@ -1,13 +1,13 @@
-/** In words: a block has a quarter of what is in use, within these bounds. */
+/** The bounds on the size of a new block, in words. Within them, it is a quarter of the memory in use. */
 const block = { least: 2 ** 14, most: 2 ** 21 } as const
 const maxSpare = 2
 
-/** Room for arrays that are given back in the order in which they came. An array each would keep the garbage collector running. */
+/** An allocator for arrays that are freed in the order of allocation. Separate arrays would keep the garbage collector busy. */
 export class Arena {
   bytes = 0
   readonly #blocks: Int32Array[] = []
   readonly #spare: Int32Array[] = []
-  /** Of the last block. */
+  /** The number of used words in the last block. */
   #used = 0
 
   copy(words: Int32Array): Int32Array {
@@ -18,7 +18,7 @@ export class Arena {
     return into.subarray(this.#used - words.length, this.#used)
   }
 
-  /** All arrays before this one are given back; without one, all. */
+  /** Frees the blocks before the one that contains `oldest`, or all blocks if it is undefined. */
   keepFrom(oldest: Int32Array | undefined): void {
     while (this.#blocks[0] && this.#blocks[0].buffer !== oldest?.buffer) {
       const free = this.#blocks.shift() as Int32Array

@@ -7,22 +7,22 @@ export interface Batch {
   readonly rounds: number
 }
 
-/** At most so many rounds for each rank: the successors of more would not stay in the cache. */
+/** The successors of more rounds per rank would not fit in the CPU cache. */
 const roundsPerRank = 2
-/** A rank's part of a full batch. */
+/** The number of states per rank in a full batch. */
 export const statesEach = roundsPerRank * round.most
 
 /**
- * Ranks go through the very rounds of a single process, since ids depend on them. One round is too little work for many
- * ranks, so several are tried as one batch. That comes to the same unless something happens between them: then the batch is
- * given up, and the round is found by bisection.
+ * Chooses the batches. Ranks must follow exactly the rounds of a single process, because ids depend on them. One round is too little
+ * work for many ranks, so several are expanded speculatively as one batch. That is equivalent unless a round has a cache miss, an
+ * event to report or reaches the state limit. The batch is then abandoned, and that round is found by bisection.
  */
 export class Batches {
   readonly #maxRounds: number
-  /** How many states the next round has, and how many rounds the next batch. */
+  /** The number of states in the next round, and of rounds in the next batch. */
   #size: number = round.least
   #rounds = 1
-  /** Before this state lies a round that has to be taken alone. */
+  /** Some round before this state has to be expanded on its own. */
   #suspect = 0
 
   constructor(ranks: number) {

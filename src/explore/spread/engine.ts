@@ -1,3 +1,11 @@
+/*
+ * The engine of one rank in a distributed breadth-first search. Visited states are sharded by hash (`visited`, `shard`).
+ * For each batch (`batches`), the ranks divide the frontier (`frontier`), expand their ranges (`expander`), send the
+ * successors to their owners, and check those that were new. Every rank fills the cache misses of all ranks in the same
+ * order, so ids agree without negotiation. States get the same numbers as in `PackedEngine`, and every rank learns of
+ * every finding.
+ */
+
 import { backingFor } from '../packed/backing.ts'
 import { Codec } from '../packed/codec.ts'
 import type { EngineState } from '../packed/engine.ts'
@@ -22,30 +30,25 @@ import { type Page, Visited } from './visited.ts'
 
 export interface SpreadEngineOptions {
   readonly ranks: Ranks
-  /** How many each rank has; the same at all. */
+  /** The number of shards per rank, which is the same on all ranks. */
   readonly shards: number
   readonly expand: Engine
-  /** How many states the tables of all ranks are made for at first. */
+  /** The number of states for which the tables of all ranks together are sized initially. */
   readonly expected: number
 }
 
-/** A property that has not the value that it should have in a state. */
+/** A state in which property `q` does not have its wanted value. */
 interface Mismatch {
   readonly q: number
   readonly index: number
   readonly ruling: Ruling
 }
 
-/** By rank, what came of expanding its part. `missing` and `noted` count words of notes. */
+/** Each rank's counts from expanding its range. `missing` and `noted` are lengths of notes in words. */
 type Expanded = Record<'missing' | 'noted' | 'stored' | 'generated' | 'widest', number[]>
 
-/**
- * One rank's engine of a search whose states are divided among ranks. Every rank fills in the missing steps of all, in the
- * same order, so ids need not be agreed on. States get the numbers that `PackedEngine` would give them, and every rank is told
- * of all that is found.
- */
 export class SpreadEngine {
-  /** Of all ranks. */
+  /** The totals of all ranks. */
   count: number
   generated: number
   readonly #space: Space
@@ -59,9 +62,9 @@ export class SpreadEngine {
   readonly #frontier: Frontier
   readonly #batches: Batches
   #expander: Expander
-  /** How many states the fullest shard of any rank has. */
+  /** The number of states in the fullest shard of any rank. */
   #fullest = 0
-  /** Of the new states of a batch at this rank: by property the first to tell of, and how many lie beyond a bound. */
+  /** Among this rank's new states of a batch: the first mismatch per property, and the number that violate a constraint. */
   #batchResult = { judged: new Map<number, Mismatch>(), bounded: 0 }
   #reportedRuling: Ruling = false
   readonly #traced = new Map<number, { readonly codec: Codec; readonly state: Int32Array; readonly parent: number }>()
@@ -90,12 +93,12 @@ export class SpreadEngine {
     this.#expander = this.#expanderFor(Codec.restored(space.parts, saved.layout, saved.messages))
   }
 
-  /** The memory of this rank. */
+  /** The memory use of this rank. */
   get bytes(): number {
     return this.#heap.bytes + this.#visited.bytes + this.#frontier.bytes
   }
 
-  /** Takes over the states of a search; each of its parts is given to one rank. */
+  /** Takes over the states of a saved search. Each part must be passed to exactly one rank. */
   *adopt(parts: readonly Part[]): Together<void> {
     const opened = parts.map(openPart)
     for (const one of opened.flatMap(part => part.segments.splice(0)).sort((a, b) => a.first - b.first))
@@ -116,8 +119,8 @@ export class SpreadEngine {
   }
 
   /**
-   * Finds, stores and judges the successors of some of the states `from` to `to`, in no round that begins with `most` states
-   * or more. Says with which it has not begun, and how many new ones lie beyond a bound.
+   * Stores and checks the successors of a prefix of the states `from` to `to`. No further round starts once `stateLimit` states are
+   * stored. Returns the first unexpanded state, and the number of new states that violate a constraint.
    */
   *advance(from: number, to: number, stateLimit: number): Together<{ readonly next: number; readonly bounded: number }> {
     for (;;) {
@@ -126,14 +129,14 @@ export class SpreadEngine {
         const expanded = yield* this.#expand(batch, stateLimit)
         if (expanded) return { next: batch.to, bounded: yield* this.#store(batch, expanded) }
       } catch (error) {
-        // All ranks fill in the same steps: all are here.
+        // All ranks fill the same steps, so all of them overflow together.
         if (!(error instanceof Overflow)) throw error
         yield* this.#layOut()
       }
     }
   }
 
-  /** Fetches the way to a state, for `parent` and `tuple`. */
+  /** Fetches the path to a state from the owners, for `parent` and `tuple`. */
   *trace(index: number): Together<void> {
     const path = []
     for (let at = index; at >= 0 && !this.#traced.has(at); ) {
@@ -155,21 +158,19 @@ export class SpreadEngine {
     return found?.codec.decode(found.state, 0, new Int32Array(this.#space.parts.width)) as Int32Array
   }
 
-  /** Of the property and the state that are being told of. */
+  /** Returns the value of the property in the state that is being reported. */
   ruling(): Ruling {
     return this.#reportedRuling
   }
   close(q: number): void {
     this.#checker.close(q)
   }
-  /** The rank that judged the state has seen to it. */
+  /** Does nothing, because the rank that checked the state has already marked and counted it. */
   end(): boolean {
     return false
   }
 
-  // ---------------------------------------------------------------- a batch
-
-  /** Leaves this rank's successors in its buffer; `undefined` when the batch was given up. */
+  /** Writes this rank's successors to its buffer. Returns `undefined` if the batch was abandoned. */
   *#expand(batch: Batch, stateLimit: number): Together<Expanded | undefined> {
     const { rounds } = this.#expander
     this.#expander.load(yield* this.#frontier.deal(this.#ranks, batch.from, batch.to))
@@ -197,7 +198,7 @@ export class SpreadEngine {
     }
   }
 
-  /** How many of the new states lie beyond a bound. */
+  /** Stores and checks the buffered successors. Returns the number of new states that violate a constraint. */
   *#store({ from, to }: Batch, expanded: Expanded): Together<number> {
     const [ranks, expander] = [this.#ranks, this.#expander]
     const before = partAt(0, to - from, ranks.rank, ranks.size)
@@ -231,7 +232,7 @@ export class SpreadEngine {
     if (reportable && !this.#batchResult.judged.has(q)) this.#batchResult.judged.set(q, { q, index, ruling })
   }
 
-  /** Of each property, the first state of any rank. */
+  /** Reports, for each property, the first mismatch of any rank. */
   *#report(own: readonly Mismatch[]): Together<void> {
     const reported = new Set<number>()
     for (const { q, index, ruling } of yield* gatherItems(this.#ranks, own)) {
@@ -242,19 +243,17 @@ export class SpreadEngine {
     }
   }
 
-  /** Of the notes of all ranks, those that a single process would have had room for. */
+  /** Gathers the notes of all ranks, truncated to what a single process could have recorded. */
   #firstNotes(own: Int32Array, lengths: readonly number[]): Together<Int32Array> {
     return gatherWords(this.#ranks, own.subarray(0, Math.max(0, maxNotes * noteWords - this.#before(lengths))))
   }
 
-  /** The sum over the lower ranks. */
+  /** Sums the values of the lower ranks. */
   #before(byRank: readonly number[]): number {
     return sum(byRank.slice(0, this.#ranks.rank))
   }
 
-  // ---------------------------------------------------------------- layouts
-
-  /** As `PackedEngine` does; and other words have other hashes, so most states change their owner. */
+  /** Changes the layout as `PackedEngine` does. Hashes change with it, so most states move to another owner. */
   *#layOut(): Together<void> {
     const [{ parts }, heap, old] = [this.#space, this.#heap, this.#expander.codec]
     if (dropsMessageBits(parts, old.layout, true))

@@ -13,8 +13,8 @@ import { routeText } from './route-text.ts'
 import { scratch } from './scratch.ts'
 
 /**
- * Where a rank expands its part of a batch, in one layout, with the kernels of a single process. The log of its heap holds
- * only that part, and then the new states among its successors.
+ * Expands a rank's range of a batch, in one layout, with the same kernels as a single process. The log of its heap holds only that
+ * range, and afterwards the new states among its successors.
  */
 export class Expander {
   readonly codec: Codec
@@ -35,7 +35,7 @@ export class Expander {
     this.#kernel = linkKernel(routeText(codec.layout, owners), engine, heap.backing, {})
   }
 
-  /** Begins a round of these states. */
+  /** Starts a round with these states. */
   load(segments: readonly Segment[]): void {
     const { stride } = this.#heap
     const count = lengthOf(segments.map(one => one.states)) / stride
@@ -48,25 +48,25 @@ export class Expander {
     this.rounds.begin(0, count)
   }
 
-  /** The most successors in the buffer that one state has. */
+  /** The largest number of buffered successors of one state. */
   get widest(): number {
     return this.#kernel.widest?.(...this.#buffered) as number
   }
 
-  /** By owner, the successors with their keys; `before` states of the batch are those of lower ranks. */
+  /** Returns the successors with their keys, grouped by owner. Lower ranks hold the first `before` states of the batch. */
   successors(before: number, stride: number): Int32Array[] {
     this.#kernel.keys?.(...this.#buffered, before, stride)
     return this.#sorted(...this.#buffered, recordWords(this.codec.layout))
   }
 
-  /** By owner, states that have their keys. */
+  /** Groups keyed states by owner. */
   readonly sort = (states: Int32Array): Int32Array[] => {
     const at = scratch(this.#heap, 'unsorted', states.length)
     this.#heap.words.set(states, at)
     return this.#sorted(at, at + states.length, this.#heap.stride)
   }
 
-  /** Makes the log those successors that their owners have marked; how many they are. */
+  /** Replaces the log with the successors that their owners marked as new, and returns their number. */
   pick(marks: readonly Int32Array[]): number {
     const heap = this.#heap
     const [from, to] = this.#buffered
@@ -83,7 +83,7 @@ export class Expander {
     return this.#kernel.pick?.(from, to, owners, offsets, at) as number
   }
 
-  /** Nothing goes on from this state of the log; false when that was said before. */
+  /** Marks a state of the log as not to be expanded. Returns false if it was already marked. */
   end(index: number): boolean {
     const { words, stride } = this.#heap
     const at = (words[slot.log] as number) + (index + 1) * stride - 1
@@ -92,7 +92,7 @@ export class Expander {
     return open
   }
 
-  /** A view of the first states of the log. */
+  /** Returns a view of the first `count` states of the log. */
   segment(first: number, count: number): Segment {
     return { first, ...this.#reserveStates(count) }
   }

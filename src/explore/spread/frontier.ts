@@ -3,7 +3,7 @@ import { logWords, range } from '../packed/macros.ts'
 import { Arena } from './arena.ts'
 import type { Ranks, Together } from './ranks.ts'
 
-/** States with consecutive numbers, as in a log but without parents; and their sleep sets, or none at all. */
+/** Consecutively numbered states, stored as in a log but without parents. `asleep` holds their sleep sets, or is empty. */
 export interface Segment {
   readonly first: number
   readonly states: Int32Array
@@ -12,12 +12,12 @@ export interface Segment {
 
 export const noWords = new Int32Array(0)
 
-/** Where a rank's part of the states `from` to `to` begins. */
+/** Returns the first state of a rank's share of the states `from` to `to`. */
 export function partAt(from: number, to: number, rank: number, size: number): number {
   return from + Math.floor(((to - from) * rank) / size)
 }
 
-/** The states that this rank found and that nobody has expanded yet, in their order. */
+/** The unexpanded states that this rank discovered, in order. */
 export class Frontier {
   readonly #segments: Segment[] = []
   #layout: Layout
@@ -35,19 +35,19 @@ export class Frontier {
     return this.#arena.bytes
   }
 
-  /** Keeps a copy. */
+  /** Stores a copy of a segment. */
   add({ first, states, asleep }: Segment): void {
     if (states.length > 0)
       this.#segments.push({ first, states: this.#arena.copy(states), asleep: this.#arena.copy(asleep) })
   }
 
-  /** The states before this one are expanded. */
+  /** Frees the segments that end before this state. */
   dropBefore(number: number): void {
     while (this.#segments[0] && this.#endOf(this.#segments[0]) <= number) this.#segments.shift()
     this.#arena.keepFrom(this.#segments[0]?.states)
   }
 
-  /** Sleep sets are bits of the old layout, and are given up. */
+  /** Converts the states to a new layout. Sleep sets depend on the old layout, and are discarded. */
   recode(layout: Layout, recoded: (states: Int32Array) => Int32Array): void {
     this.#layout = layout
     for (let left = this.#segments.length; left > 0; left--) {
@@ -58,8 +58,8 @@ export class Frontier {
   }
 
   /**
-   * Gives each rank its part of the states `from` to `to`, numbered from the beginning of that part. Neighbours stay together:
-   * they have many successors in common, which then travel once.
+   * Sends each rank its share of the states `from` to `to`, numbered from the start of that share. Shares are contiguous because
+   * neighbouring states have many successors in common, which are then sent only once.
    */
   *deal(ranks: Ranks, from: number, to: number): Together<Segment[]> {
     const [log, { asleep }] = [logWords(this.#layout), this.#layout]

@@ -1,22 +1,22 @@
-/** Something that all ranks do together. It yields while it waits for the others. */
+/** An operation that all ranks perform together. It yields while it waits for the others. */
 export type Together<T> = Generator<undefined, T>
 
 /** The collectives that a search needs. All ranks call them in the same order. */
 export interface Ranks {
   readonly rank: number
   readonly size: number
-  /** Each gives as many numbers as the others; by rank, what they gave. */
+  /** Every rank contributes equally many numbers, and receives those of each rank. */
   readonly allGather: (numbers: readonly number[]) => Together<readonly (readonly number[])[]>
-  /** By rank, the pieces that it is to get; by rank, those that came from it. They last until the next `allToAll`. */
+  /** Sends `pieces[r]` to rank `r`, and returns the pieces from each rank. They are valid until the next `allToAll`. */
   readonly allToAll: (pieces: readonly (readonly Int32Array[])[]) => Together<readonly (readonly Int32Array[])[]>
   /** Bytes that this rank has sent to others. */
   readonly sent: () => number
 }
 
-/** Thrown by a collective that will never end. The message names the limit that this is to a search. */
+/** Thrown by a collective that can never complete. The search reports the message as the limit that ended it. */
 export class RankLost extends Error {}
 
-/** One rank, for a checkpoint of several that is resumed without them. */
+/** The collectives of a single rank, for resuming a distributed checkpoint without MPI. */
 export const single: Ranks = {
   rank: 0,
   size: 1,
@@ -31,13 +31,13 @@ export const single: Ranks = {
   sent: () => 0,
 }
 
-/** The words of all ranks, one behind the other. */
+/** Concatenates the words of all ranks. */
 export function* gatherWords(ranks: Ranks, words: Int32Array): Together<Int32Array> {
   const all = yield* ranks.allToAll(Array.from({ length: ranks.size }, () => [words]))
   return joined(all.flat())
 }
 
-/** The items of all ranks, in the order of the ranks. They travel as JSON. */
+/** Concatenates the items of all ranks in rank order. They are sent as JSON. */
 export function* gatherItems<T>(ranks: Ranks, items: readonly T[]): Together<T[]> {
   const bytes = new TextEncoder().encode(items.map(one => `${JSON.stringify(one)},`).join(''))
   const padded = new Uint8Array(Math.ceil(bytes.length / 4) * 4).fill(' '.charCodeAt(0))
@@ -46,7 +46,7 @@ export function* gatherItems<T>(ranks: Ranks, items: readonly T[]): Together<T[]
   return JSON.parse(`[${new TextDecoder().decode(all).trimEnd().slice(0, -1)}]`) as T[]
 }
 
-/** By name, the number of each rank. */
+/** Gathers named numbers, and returns each name's values by rank. */
 export function* gatherNamed<K extends string>(ranks: Ranks, own: Record<K, number>): Together<Record<K, number[]>> {
   const all = yield* ranks.allGather(Object.values(own))
   const columns = Object.keys(own).map((name, i) => [name, all.map(one => one[i])])
@@ -59,7 +59,7 @@ export function joined(pieces: readonly Int32Array[]): Int32Array {
   return all
 }
 
-/** Copies pieces to a place, one behind the other; where they end. */
+/** Copies the pieces consecutively into `words` from `at`, and returns the end address. */
 export function putAll(pieces: readonly Int32Array[], words: Int32Array, at: number): number {
   let end = at
   for (const piece of pieces) {

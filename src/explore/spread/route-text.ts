@@ -2,18 +2,18 @@ import { slot } from '../packed/heap.ts'
 import type { Layout } from '../packed/layout.ts'
 import { hashText, logWords, range, recordWords } from '../packed/macros.ts'
 
-/** No more shards than these in all ranks together: the owner of a state is computed in halves of a word. */
+/** The limit on the total number of shards, because the owner of a state is computed with 16-bit multiplications. */
 export const maxOwners = 2 ** 16
 
 /**
- * The kernels that send successors to their owners. What travels is a state and its key (`Page`).
+ * Generates the kernels that route successors to their owners. Each state is sent with its key (see `Page`).
  *
- * - `widest(from, to)`: the most records of the buffer that have one parent.
- * - `keys(from, to, before, stride)` puts its key in place of each record's hash.
- * - `sort(from, to, record, owners, places, out)` copies states and keys to `out`, by owner and else in their order. It
- *   leaves each record's owner in `owners`, and in `places` where each owner's end.
- * - `pick(from, to, owners, places, marks)` moves the records that were marked as new to the log, with their sleep sets, and
- *   counts them. `places` has, by owner, the bit at which its marks begin.
+ * - `widest(from, to)` returns the largest number of buffered records with the same parent.
+ * - `keys(from, to, before, stride)` replaces each record's hash with its key.
+ * - `sort(from, to, record, owners, places, out)` copies states and keys to `out`, stably sorted by owner. It leaves each record's
+ *   owner in `owners`, and the end of each owner's states in `places`.
+ * - `pick(from, to, owners, places, marks)` copies the records marked as new to the log, with their sleep sets, and counts them.
+ *   `places` holds the first mark bit of each owner.
  */
 export function routeText(layout: Layout, owners: number): string {
   const { words: w, asleep } = layout
@@ -60,10 +60,10 @@ fn pick(from, to, owners, places, marks) {
 }
 
 /**
- * The kernels of an owner, around the table's `insert`; `layout` has no sleep sets.
+ * Generates the kernels that an owner runs before and after the table's `insert`. `layout` must have no sleep sets.
  *
- * - `unpack(from, to, out)` makes records of what came, so that the log gets the key where it would get a parent.
- * - `mark(from, to, added, end, marks)` sets a bit for each that came and is now in the log, between `added` and `end`.
+ * - `unpack(from, to, out)` turns received states into records, such that the log stores the key in place of the parent.
+ * - `mark(from, to, added, end, marks)` sets a bit for each received state that is now in the log between `added` and `end`.
  */
 export function admitText(layout: Layout): string {
   const { words: w } = layout
@@ -88,7 +88,7 @@ fn mark(from, to, added, end, marks) {
 }`
 }
 
-/** By another hash than the table's: each shard needs all 32 bits of that one for its own states. */
+/** The owner is chosen by a second hash function, because each shard needs all 32 bits of the table's hash. */
 function ownerText(words: number, owners: number): string {
   const mixed = range(words).map(k => `g = (g + H[i + ${k}]) * 0x7FEB352D; g = g ^ (g >>> 16);`)
   return `let g = 0; ${mixed.join(' ')} g = g * 0x846CA68B;

@@ -4,15 +4,15 @@ import type { Checkpoint } from '../results/checkpoint.ts'
 import { noWords, type Segment } from './frontier.ts'
 import type { Page } from './visited.ts'
 
-/** What all ranks know of a search that is put away. */
+/** The part of a distributed checkpoint that is the same on all ranks. */
 export interface Head {
   readonly checkpoint: Checkpoint
   readonly pages: readonly Page[]
 }
 
 /**
- * What one rank held, in chunks: the first numbers of its segments of the frontier, as doubles; the states of each; its
- * states of each page. Any rank can read any part.
+ * One rank's share of a checkpoint, as chunks: the first state numbers of its frontier segments, as doubles; the states of each
+ * segment; its states of each page. Any rank can read any part.
  */
 export type Part = Iterable<Int32Array>
 
@@ -26,7 +26,7 @@ export function* partOf(
   for (let index = 0; index < pages; index++) yield page(index)
 }
 
-/** The frontier of a part, and what gives one page after the other. */
+/** Reads the frontier of a part. Each call of `next` then returns the next page. */
 export function openPart(part: Part): { readonly segments: Segment[]; readonly next: () => Int32Array } {
   const chunks = part[Symbol.iterator]()
   const next = () => {
@@ -38,10 +38,10 @@ export function openPart(part: Part): { readonly segments: Segment[]; readonly n
   return { segments: [...firsts].map(first => ({ first, states: next(), asleep: noWords })), next }
 }
 
-/** A page of a log has no more states and spans no more parents: so its keys fit in a word. */
+/** The limit on a page's states and on its range of parents, so that its keys fit in a word. */
 const stride = 2 ** 15
 
-/** The log of a single process as one part, the first state on a page of its own; `next` is the first state that it has not expanded. */
+/** Converts the log of a single process to one part, with state 0 on its own page. `next` is the first unexpanded state. */
 export function pagedLog(log: Int32Array, layout: Layout, next: number): { pages: Page[]; part: Part } {
   const width = logWords(layout)
   const count = log.length / width

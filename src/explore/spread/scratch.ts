@@ -1,7 +1,7 @@
 import { nextPowerOfTwo } from '../packed/entries.ts'
 import type { Heap } from '../packed/heap.ts'
 
-/** Where a region of at least so many words begins. */
+/** Reserves a named region of at least `words`, and returns its address. */
 export function scratch(heap: Heap, name: string, words: number): number {
   const region = heap.region(name)
   heap.reserve(region, nextPowerOfTwo(Math.max(1024, words)))

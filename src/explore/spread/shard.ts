@@ -14,17 +14,17 @@ import { admitText } from './route-text.ts'
 import { scratch } from './scratch.ts'
 
 /**
- * The visited states of one owner: a table and a log in a memory of their own, which ends at 4 GiB. The log has each state
- * with its key, page by page.
+ * The visited states of one owner: a table and a log in a separate memory of at most 4 GiB. The log holds each state with its key,
+ * page by page.
  */
 export class Shard {
   readonly #heap: Heap
   readonly #engine: Engine
   #table: Table | undefined
   #kernel: Functions = {}
-  /** By page, its first state in the log; then the end of the last. */
+  /** The log index at which each page starts, followed by the end of the last page. */
   #starts = [0]
-  /** While states change their owners: the pages that came, and those of them that have no room in the log yet. */
+  /** During redistribution: the starts of the received pages, the words written, and the pages that do not fit yet. */
   #incoming = { starts: [0], written: 0, waiting: [] as Int32Array[] }
 
   constructor(engine: Engine, layout: Layout) {
@@ -40,12 +40,12 @@ export class Shard {
     return this.#heap.bytes
   }
 
-  /** Its states of a page, with their keys; a view that lasts until the shard changes. */
+  /** Returns this shard's states of a page with their keys, as a view that is valid until the shard changes. */
   page(page: number): Int32Array {
     return this.#heap.words.subarray(this.#at(this.#starts[page] as number), this.#at(this.#starts[page + 1] as number))
   }
 
-  /** Stores the new ones of these as the next page, with room for `least` states in all; by piece, a bit for each new one. */
+  /** Stores the new states as the next page, reserving space for `capacity` in total. Returns a bitmap of new states per piece. */
   admit(pieces: readonly Int32Array[], capacity: number): Int32Array[] {
     const [heap, kernel] = [this.#heap, this.#kernel]
     const states = lengthOf(pieces) / heap.stride
@@ -68,13 +68,13 @@ export class Shard {
     })
   }
 
-  /** Afterwards its states belong to other owners: each page has to be replaced. */
+  /** Converts the log to a new layout. Owners change with it, so every page must then be replaced. */
   recode(old: Codec, codec: Codec, parts: Parts): void {
     recoder(this.#heap, old, codec, parts, this.#engine)(this.count)
     this.#heap.stride = logWords(codec.layout)
   }
 
-  /** Other states for the next page, in the room of those that have left: there is no memory for a second log. */
+  /** Replaces the next page, reusing the space of the pages already sent, since there is no memory for a second log. */
   replacePage(pieces: readonly Int32Array[]): void {
     const incoming = this.#incoming
     const { stride } = this.#heap
@@ -91,7 +91,7 @@ export class Shard {
     }
   }
 
-  /** All pages are replaced: makes the table, for as many states as are expected. */
+  /** Rebuilds the table, sized for `expected` states, once all pages are replaced. */
   settle(layout: Layout, expected: number): void {
     const heap = this.#heap
     const plain = { ...layout, asleep: 0 }

@@ -7,9 +7,8 @@ import { gatherWords, joined, type Ranks, sum, type Together } from './ranks.ts'
 import { Shard } from './shard.ts'
 
 /**
- * The states that one batch found, numbered from `first` on in the order of their keys. A key is
- * `(parent - from) * stride + n`, where `n` orders the successors of one parent. So one word of a state tells its number
- * and its parent's, however large these are.
+ * The states that one batch discovered, numbered from `first` in the order of their keys. A key is `(parent - from) * stride + n`,
+ * where `n` orders the successors of one parent. One word per state thus determines its number and its parent's, however large.
  */
 export interface Page {
   readonly first: number
@@ -17,17 +16,17 @@ export interface Page {
   readonly stride: number
 }
 
-/** States with their keys, sorted by owner; the pieces last until the next call. */
+/** Groups keyed states by owner. The pieces are valid until the next call. */
 export type Sort = (states: Int32Array) => readonly Int32Array[]
 
-/** When states change their owners, so many pages travel together, or fewer with so many states for each rank. */
+/** Redistribution sends at most this many pages at once, and stops adding pages at this many states per rank. */
 const transferLimit = { pages: 64, states: 2 ** 16 } as const
-/** No table is made for more states before they are there. */
+/** The limit on the initial size of a shard's table, in states. */
 const maxExpected = 2 ** 26
 
-/** The visited states of all ranks, as one of them sees them: each state is in one shard of one rank, by its hash. */
+/** One rank's view of the distributed visited set. Each state is in one shard of one rank, chosen by its hash. */
 export class Visited {
-  /** Of all ranks. */
+  /** The same on all ranks. */
   readonly pages: Page[]
   readonly #ranks: Ranks
   readonly #shards: readonly Shard[]
@@ -46,7 +45,7 @@ export class Visited {
   get bytes(): number {
     return sum(this.#shards.map(one => one.bytes))
   }
-  /** How many states the fullest of this rank's shards has. */
+  /** The number of states in this rank's fullest shard. */
   get fullest(): number {
     return Math.max(...this.#shards.map(one => one.count))
   }
@@ -61,8 +60,8 @@ export class Visited {
   }
 
   /**
-   * Sends successors to their owners; by owner, a bit for each that was new. Every shard makes room for `least` states: tables
-   * that grew one after the other would each keep all ranks waiting.
+   * Sends successors to their owners, and returns a bitmap of the new ones per owner. Every shard reserves space for `capacity`
+   * states, because tables that grew at different times would each make all ranks wait.
    */
   *add(page: Page, byOwner: readonly Int32Array[], capacity: number): Together<Int32Array[]> {
     const received = yield* this.#ranks.allToAll(this.#byRank([byOwner]))
@@ -71,13 +70,13 @@ export class Visited {
     return (yield* this.#ranks.allToAll(received.map((_, rank) => column(marks, rank)))).flat()
   }
 
-  /** Afterwards the states have to be distributed anew. */
+  /** Converts all shards to a new layout. `distribute` must follow. */
   recode(old: Codec, codec: Codec, parts: Parts): void {
     for (const shard of this.#shards) shard.recode(old, codec, parts)
     this.#layout = codec.layout
   }
 
-  /** Gives every state to its owner. `source` has this rank's states of each page, and is asked in their order. */
+  /** Sends every state to its owner. `source` returns this rank's states of a page, and is called in page order. */
   *distribute(source: (page: number) => Int32Array, sort: Sort, expected: number): Together<void> {
     const shards = this.#shards
     for (let from = 0; from < this.pages.length; ) {
@@ -91,7 +90,7 @@ export class Visited {
     for (const shard of shards) shard.settle(this.#layout, Math.min(maxExpected, Math.ceil(expected / this.owners)))
   }
 
-  /** The state of a number, and its parent's number. Its key is selected among those of its page, a byte at a time. */
+  /** Finds a state by its number, with its parent's number, by distributed radix selection on the keys of its page. */
   *find(number: number): Together<{ readonly state: Int32Array; readonly parent: number }> {
     const page = this.pages.findLastIndex(one => one.first <= number)
     const { first, from, stride } = this.pages[page] as Page
@@ -112,7 +111,7 @@ export class Visited {
     return { state, parent: from + Math.floor((state[w] as number) / stride) }
   }
 
-  /** Of lists by owner, for each rank the pieces of its shards. */
+  /** Regroups lists that are indexed by owner into the pieces for each rank. */
   #byRank(lists: readonly (readonly Int32Array[])[]): Int32Array[][] {
     const { length } = this.#shards
     return range(this.#ranks.size).map(rank => lists.flatMap(one => one.slice(rank * length, (rank + 1) * length)))

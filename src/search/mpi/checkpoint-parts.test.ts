@@ -21,7 +21,7 @@ function write(parts: readonly Part[]): void {
 const names = () => (readCheckpoint(file) as PartedCheckpoint).parts
 const read = () => names().map(name => [...readPart(file, name)])
 
-test('parts come back as they were written, and those of before are gone', () => {
+test('parts are read back unchanged, and the previous parts are removed', () => {
   fc.assert(
     fc.property(fc.array(fc.array(fc.int32Array()), { minLength: 1, maxLength: 4 }), parts => {
       write(parts)
@@ -32,7 +32,7 @@ test('parts come back as they were written, and those of before are gone', () =>
   )
 })
 
-test('when one rank cannot write, the checkpoint of before stays whole', () => {
+test('when one rank cannot write, the previous checkpoint stays intact', () => {
   function* failing(): Part {
     yield Int32Array.of(9)
     throw new Error('no space left')
@@ -42,7 +42,7 @@ test('when one rank cannot write, the checkpoint of before stays whole', () => {
   expect(read()).toEqual([some, some])
 })
 
-test('a part that is not as it was written is refused', () => {
+test('a damaged or missing part is refused', () => {
   write([some])
   const part = path.join(`${file}.parts`, names()[0] as string)
   const good = readFileSync(part)

@@ -5,7 +5,7 @@ import { gatherItems, type Ranks, type Together } from '../../explore/spread/ran
 import type { Head, Part } from '../../explore/spread/saved.ts'
 import { bytesOf, readAt, writeHead, writeSynced } from '../checkpoint-file.ts'
 
-/** The rank that wrote a part, and the SHA-256 of its chunks, each behind its length. */
+/** A part's name is the rank that wrote it and the SHA-256 of its length-prefixed chunks. */
 const partName = /^\d+-([0-9a-f]{64})$/
 
 function folderOf(file: string): string {
@@ -13,8 +13,8 @@ function folderOf(file: string): string {
 }
 
 /**
- * Each rank writes its part under a new name. Only then does rank 0 replace the head, which names them, and remove the parts
- * of before: there is always a whole checkpoint. Throws at rank 0 what went wrong at any.
+ * Each rank writes its part under a new name. Only then does rank 0 replace the head, which lists the parts, and remove the previous
+ * ones, so a complete checkpoint always exists. A failure on any rank is thrown on rank 0.
  */
 export function* writeParts(ranks: Ranks, file: string, { part, ...head }: Head & { part: Part }): Together<void> {
   const folder = folderOf(file)
@@ -53,7 +53,7 @@ function writePart(folder: string, rank: number, part: Part): string {
   return name
 }
 
-/** A part that a head names, to be read chunk by chunk. Throws at once when it is missing, or not as it was written. */
+/** Opens a part that a head lists, for reading chunk by chunk. Throws immediately if it is missing or damaged. */
 export function readPart(file: string, name: string): Part {
   const digest = partName.exec(name)?.[1]
   const at = path.join(folderOf(file), name)
@@ -64,7 +64,7 @@ export function readPart(file: string, name: string): Part {
   return chunksOf(at)
 }
 
-/** The file is opened for each chunk: one rank may read more parts side by side than it may have open files. */
+/** The file is reopened for each chunk, because one rank may read more parts concurrently than it can have open files. */
 function* chunksOf(file: string): Part {
   const { size } = statSync(file)
   let at = 0

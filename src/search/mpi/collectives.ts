@@ -1,16 +1,16 @@
 import { lengthOf, putAll, RankLost, type Ranks, type Together } from '../../explore/spread/ranks.ts'
 import type { RankBuffer, Mpi, Request } from './library.ts'
 
-/** The name of the limit that is a rank which does not answer. */
+/** The name under which an unresponsive rank is reported as a limit. */
 export const lostRank = 'a lost rank'
 
-/** In milliseconds: so long a rank asks without a pause, since no sleep is shorter; and its longest sleep. */
+/** A waiting rank spins at first, because no sleep is that short. Afterwards it sleeps between tests. */
 const [spinMs, maxSleepMs] = [0.05, 10]
-/** It sleeps for this share of the time that it has waited, and so wakes late by no more than that. */
+/** A sleep lasts this fraction of the time waited so far, which bounds the added latency. */
 const sleepFraction = 1 / 4
 const sleepCell = new Int32Array(new SharedArrayBuffer(4))
 
-/** The collectives of a search over MPI. `hopeless` says of a wait of so many milliseconds that it will not end. */
+/** Implements the collectives over MPI. `timedOut` decides whether to abandon a wait that has lasted so many milliseconds. */
 export function collectivesOf(mpi: Mpi, timedOut: (waited: number) => boolean): Ranks {
   const { rank, size } = mpi
   const [outgoing, incoming] = [reusable(), reusable()]
@@ -18,7 +18,7 @@ export function collectivesOf(mpi: Mpi, timedOut: (waited: number) => boolean): 
 
   function* completed(done: Request): Together<void> {
     const begun = performance.now()
-    // Twice, since one call often only takes the operation a step further.
+    // Test twice, because one call often only advances the operation.
     while (!done() && !done()) {
       const waited = performance.now() - begun
       if (waited < spinMs) continue
@@ -49,7 +49,7 @@ export function collectivesOf(mpi: Mpi, timedOut: (waited: number) => boolean): 
   }
 }
 
-/** A buffer that grows, divided anew each time. */
+/** Returns a function that divides one growing buffer among the ranks. */
 function reusable(): (counts: Int32Array) => RankBuffer {
   let words = new Int32Array(1024)
   return counts => {
@@ -63,7 +63,7 @@ function reusable(): (counts: Int32Array) => RankBuffer {
   }
 }
 
-/** Each piece behind its length. */
+/** Writes each piece, prefixed with its length. */
 function pack(pieces: readonly Int32Array[], words: Int32Array, from: number): void {
   let at = from
   for (const piece of pieces) {

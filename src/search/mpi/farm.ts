@@ -4,18 +4,18 @@ import type { Mailbox } from './mailbox.ts'
 import { type Order, pollEvery, type Reply, type Work } from './task.ts'
 
 export interface FarmOptions<R> {
-  /** Names a limit once all jobs are to end. */
+  /** Returns the name of a limit once all jobs must end. */
   readonly ended?: () => false | string
-  /** After such a result the later jobs are of no use. */
+  /** Whether a result makes all later jobs unnecessary. */
   readonly isLast?: (result: R) => boolean
 }
 
-/** Independent jobs at rank 0, which hands the next one to whoever is free, and works on them too. */
+/** Runs on rank 0 and distributes independent jobs: it gives the next job to any free rank, and also runs jobs itself. */
 export class Farm<J, R> {
   readonly #mailbox: Mailbox<Order, Reply>
   readonly #jobs: Iterator<J>
   readonly #options: FarmOptions<R>
-  /** By other rank, how many jobs it has not answered. */
+  /** The number of unanswered jobs of each other rank. */
   readonly #outstanding = new Map<number, number>()
   readonly #results = new Map<number, R>()
   #next = 0
@@ -29,7 +29,7 @@ export class Farm<J, R> {
     for (let rank = 1; rank < size; rank++) this.#outstanding.set(rank, 0)
   }
 
-  /** The results of the jobs that were begun, in their order. */
+  /** Returns the results of the jobs that were started, in job order. */
   async run(work: Work<J, R>, timedOut: (waited: number) => boolean): Promise<R[]> {
     const timer = setInterval(() => this.#poll(), pollEvery).unref()
     for (let own = this.#take(); own; own = this.#take()) {
@@ -57,7 +57,7 @@ export class Farm<J, R> {
     }
     const why = isEnding() ? interrupted : this.#options.ended?.()
     if (why) this.#stop(-1, why)
-    // A second job waits at each rank: rank 0 may be busy when the first is done.
+    // Each rank gets a second job in advance, because rank 0 may be busy when the first one finishes.
     for (const depth of [1, 2])
       for (const [rank, jobs] of this.#outstanding) {
         const one = jobs < depth && this.#take()

@@ -3,7 +3,7 @@ import { endAll, interrupted, isEnding } from '../drive.ts'
 import type { Mailbox } from './mailbox.ts'
 import { type AnyTask, type Order, type RankContext, pollEvery, type Reply, type Work } from './task.ts'
 
-/** What every rank but the first does: the orders of that one, until it says that there are no more. */
+/** The main loop of every rank except rank 0: it executes the orders of rank 0 until it receives `end`. */
 export async function follow(mailbox: Mailbox<Reply, Order>, tasks: readonly AnyTask[], context: RankContext): Promise<void> {
   const orders: Order[] = []
   let stop: Extract<Order, { kind: 'stop' }> | undefined

@@ -2,17 +2,17 @@ import { readFileSync } from 'node:fs'
 
 type Environment = Readonly<Record<string, string | undefined>>
 
-/** What the launcher of an MPI job has told a process. */
+/** The description of an MPI job that the launcher passes to a process in its environment. */
 export interface Launch {
   readonly rank: number
-  /** Not every launcher says it. */
+  /** Not every launcher provides the size. */
   readonly size: number | undefined
-  /** Libraries that can talk to this launcher, the likeliest first, and the packages that have them. */
+  /** The MPI libraries that work with this launcher, the likeliest first, and the packages that contain them. */
   readonly libraries: readonly string[]
   readonly packages: string
   /** Seconds from the launcher's SIGTERM to its SIGKILL. */
   readonly grace: number
-  /** There is no grace after all: `npx` ends at SIGTERM, and Open MPI then kills what is left. */
+  /** The grace period does not apply: `npx` exits on SIGTERM, and Open MPI then kills the remaining processes. */
   readonly abrupt: boolean
 }
 
@@ -22,7 +22,7 @@ const openMpi = {
 }
 const mpich = { libraries: ['libmpi.so.12', 'libmpich.so.12', 'libmpi.12.dylib'], packages: 'mpich' }
 
-/** Slurm's own variables tell nothing: a batch script has them too. Only those of a process manager do. */
+/** Only a process manager's variables identify a rank. Slurm's own variables are also set in a batch script. */
 const launchers = [
   { rank: 'OMPI_COMM_WORLD_RANK', size: 'OMPI_COMM_WORLD_SIZE', kinds: [openMpi] },
   { rank: 'PMIX_RANK', size: 'SLURM_STEP_NUM_TASKS', kinds: [openMpi, mpich] },
@@ -61,8 +61,8 @@ function numberOf(text: string | undefined): number | undefined {
 }
 
 /**
- * Whether the variable was inherited from a program that is the rank itself, and not from `npx` or a shell: such a program
- * has loaded MPI. Only Linux tells.
+ * Whether the variable was inherited from an ancestor that is itself the rank, rather than from `npx` or a shell. Such an ancestor has
+ * loaded MPI. This can be detected only on Linux.
  */
 function isAncestorsRank(variable: string): boolean {
   const read = (pid: number, name: string) => readFileSync(`/proc/${pid}/${name}`, 'latin1')
@@ -72,7 +72,7 @@ function isAncestorsRank(variable: string): boolean {
       pid = Number(/^PPid:\s*(\d+)/m.exec(read(pid, 'status'))?.[1])
     }
   } catch {
-    // A process that may not be read is the launcher's.
+    // A process that cannot be read belongs to the launcher.
   }
   return false
 }

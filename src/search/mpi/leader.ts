@@ -3,7 +3,7 @@ import { Farm, type FarmOptions } from './farm.ts'
 import type { Mailbox } from './mailbox.ts'
 import type { Order, RankContext, Reply, Task } from './task.ts'
 
-/** Rank 0, which runs the command: it alone reads the specs and prints, and it gives the others their work. */
+/** Rank 0, which runs the command. It alone reads the specs and prints results, and it assigns work to the other ranks. */
 export class Leader {
   readonly size: number
   readonly #mailbox: Mailbox<Order, Reply>
@@ -17,7 +17,7 @@ export class Leader {
     this.#timedOut = timedOut
   }
 
-  /** What lets all ranks do one job together; the result is that of rank 0. */
+  /** Returns a function that runs one job on all ranks together and returns the result of rank 0. */
   async together<S, J, R>(task: Task<S, J, R>, setup: S): Promise<(job: J, others?: J) => Promise<R>> {
     await this.#broadcast({ kind: 'task', name: task.name, setup })
     const work = await task.prepare(setup, this.#context)
@@ -27,14 +27,14 @@ export class Leader {
     }
   }
 
-  /** Each job is done by one rank; the results of those that were begun, in their order. */
+  /** Runs each job on one rank. Returns the results of the jobs that were started, in job order. */
   async farm<S, J, R>(task: Task<S, J, R>, setup: S, jobs: Iterable<J>, options: FarmOptions<R> = {}): Promise<R[]> {
     await this.#broadcast({ kind: 'task', name: task.name, setup })
     const work = await task.prepare(setup, this.#context)
     return new Farm(this.#mailbox, this.size, jobs, options).run(work, this.#timedOut)
   }
 
-  /** Says that the other ranks have no part in something. */
+  /** Warns that rank 0 runs `what` without the other ranks. */
   alone(what: string): void {
     process.stderr.write(`muster: ${what} is not distributed: rank 0 of ${this.size} runs it alone\n`)
   }

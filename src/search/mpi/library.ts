@@ -3,62 +3,62 @@ import path from 'node:path'
 import type { LibraryHandle } from 'koffi'
 import type { Launch } from './launcher.ts'
 
-/** Says whether an operation is complete. Until then it has to be asked again, and holds on to the buffers. */
+/** Tests whether a non-blocking operation is complete. It must be polled until then, and keeps the buffers alive. */
 export type Request = () => boolean
 
-/** Words for or from each rank, in one buffer. */
+/** A buffer with a range of words for or from each rank. */
 export interface RankBuffer {
   readonly words: Int32Array
   readonly counts: Int32Array
   readonly starts: Int32Array
 }
 
-/** The calls of MPI that are needed, on MPI_COMM_WORLD. None blocks, since MPI spins while it waits. Errors end the job. */
+/** The required MPI calls, on MPI_COMM_WORLD. Communication is non-blocking because MPI spins while it waits. Errors end the job. */
 export interface Mpi {
   readonly rank: number
   readonly size: number
   readonly allGather: (own: Float64Array, all: Float64Array) => Request
-  /** One word for each rank. */
+  /** Exchanges one word with each rank. */
   readonly allToAll: (out: Int32Array, into: Int32Array) => Request
   readonly allToAllV: (out: RankBuffer, into: RankBuffer) => Request
   readonly send: (to: number, bytes: Uint8Array) => Request
-  /** Begins to receive a message, if one has come. */
+  /** Starts to receive a message, if one has arrived. */
   readonly receive: () => { readonly from: number; readonly bytes: Uint8Array; readonly done: Request } | undefined
   readonly finalize: () => void
 }
 
-/** What differs between the two binary interfaces: handles are addresses in Open MPI, integers in MPICH and its relatives. */
+/** The constants that differ between the two ABIs. Handles are addresses in Open MPI, and integers in MPICH and its relatives. */
 interface Abi {
   readonly handle: string
   readonly world: unknown
   readonly byte: unknown
   readonly int: unknown
   readonly anySource: number
-  /** The place of MPI_SOURCE among the words of a status. */
+  /** The word offset of MPI_SOURCE in a status. */
   readonly source: number
 }
 
 const mpichAbi: Abi = { handle: 'int', world: 0x44000000, byte: 0x4c00010d, int: 0x4c000405, anySource: -2, source: 2 }
-/** Node has other threads, which make no calls. */
+/** MPI_THREAD_FUNNELED: Node has other threads, but they make no MPI calls. */
 const threadFunneled = 1
 const tag = 0
 
-/** Loads and initializes MPI; or says what is missing. */
+/** Loads and initialises MPI, or returns an error message. */
 export async function openMpi({ libraries, packages, size }: Launch): Promise<Mpi | string> {
   const koffi = await import('koffi').then(
     found => found.default,
     () => undefined,
   )
   if (!koffi) return 'MPI needs the npm package koffi, an optional dependency: npm install koffi'
-  // A waiting rank sleeps; to yield the processor in every test besides costs a time slice each.
+  // A waiting rank already sleeps. Yielding the processor in every test as well would cost a time slice each.
   process.env.OMPI_MCA_mpi_yield_when_idle ??= '0'
-  // To test its memory hooks UCX grows and shrinks the C heap. Where V8's code lies right behind it, that cuts off a page in use.
+  // UCX grows and shrinks the C heap to test its memory hooks. If V8's code lies directly behind it, a page in use is lost.
   process.env.UCX_MEM_EVENTS ??= 'no'
   const errors: string[] = []
   for (const name of libraries.flatMap(candidatePaths)) {
     let library: LibraryHandle
     try {
-      // Global, since the plugins of Open MPI look for its symbols.
+      // The symbols must be global, because Open MPI's plugins look them up.
       library = koffi.load(name, { global: true, lazy: true })
       library.symbol('MPI_Ialltoallv')
     } catch (error) {
@@ -73,7 +73,7 @@ export async function openMpi({ libraries, packages, size }: Launch): Promise<Mp
   return `cannot load the MPI library ${libraries[0]}: install its package (${packages}), or name the file in MUSTER_MPI_LIBRARY\n  ${errors[0]}`
 }
 
-/** An installation of its own has the library beside the folder of `mpiexec`; else the system finds it. */
+/** Prefers the library in `../lib` relative to `mpiexec`, as in a private installation, to the one that the system finds. */
 function candidatePaths(name: string): string[] {
   const bin = process.env.PATH?.split(path.delimiter).find(one => existsSync(path.join(one, 'mpiexec')))
   const beside = bin !== undefined && path.basename(name) === name && path.join(bin, '..', 'lib', name)

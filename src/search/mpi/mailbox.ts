@@ -1,10 +1,10 @@
 import { deserialize, serialize } from 'node:v8'
 import type { Mpi, Request } from './library.ts'
 
-/** Values from one rank to another, in the order in which they were sent. Nothing moves unless `take` is called now and then. */
+/** Ordered point-to-point messages between ranks. Transfers progress only while `take` or `isSending` is polled. */
 export interface Mailbox<Out, In> {
   readonly send: (to: number, message: Out) => void
-  /** What has come since. */
+  /** Returns the messages that have arrived since the last call. */
   readonly take: () => { readonly from: number; readonly message: In }[]
   readonly isSending: () => boolean
 }
@@ -21,7 +21,7 @@ export function mailboxOf<Out, In>(mpi: Pick<Mpi, 'send' | 'receive'>): Mailbox<
     take: () => {
       isSending()
       const messages = []
-      // A probe that finds nothing fetches what has arrived: the next one sees it.
+      // A probe that finds nothing still fetches pending data, so a second probe may find a message.
       for (incoming ??= mpi.receive() ?? mpi.receive(); incoming?.done(); incoming = mpi.receive())
         messages.push({ from: incoming.from, message: deserialize(incoming.bytes) as In })
       return messages

@@ -2,7 +2,7 @@ import { lacksManager, launchOf } from './launcher.ts'
 import type { Command } from './rank.ts'
 import type { AnyTask } from './task.ts'
 
-/** Runs a verb; of several ranks only the first does, and may give the others these tasks. Without them nothing of MPI is loaded. */
+/** Runs a command. Under MPI only rank 0 runs it, and can assign `tasks` to the others. Otherwise MPI is not loaded. */
 export async function onRanks(tasks: () => Promise<readonly AnyTask[]>, command: Command): Promise<number> {
   const launch = launchOf(process.env)
   if (launch) return (await import('./rank.ts')).asRank(launch, await tasks(), command)

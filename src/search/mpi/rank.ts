@@ -14,8 +14,8 @@ import type { AnyTask } from './task.ts'
 const misuse = 4
 
 /**
- * The life of a rank. The exit code is the verb's at rank 0, and 0 at the others. What is thrown ends the process without
- * MPI_Finalize, and the launcher then ends the job.
+ * The main function of a rank. It returns the command's exit code on rank 0, and 0 on the others. An exception ends the process
+ * without MPI_Finalize, and the launcher then ends the job.
  */
 export async function asRank(launch: Launch, tasks: readonly AnyTask[], command: Command): Promise<number> {
   const mpi = await openMpi(launch)
@@ -42,7 +42,7 @@ export async function asRank(launch: Launch, tasks: readonly AnyTask[], command:
   return code
 }
 
-/** Ranks of one machine share its memory. Ranks with different arguments, such as a seed for each, are separate commands. */
+/** Divides each host's memory among its ranks. Ranks with different arguments, such as a seed each, run separate commands. */
 async function handshake(ranks: Ranks): Promise<{ readonly memoryShares: number[]; readonly oneCommand: boolean }> {
   const room = Math.min(roomForSearch(), 0.8 * (process.constrainedMemory() || Number.POSITIVE_INFINITY))
   const own = { host: hostname(), room, command: process.argv.slice(2).join('\0') }
@@ -53,12 +53,12 @@ async function handshake(ranks: Ranks): Promise<{ readonly memoryShares: number[
   }
 }
 
-/** Mostly all ranks lack the same: rank 0 says it, and the launcher ends the others before they do. */
+/** Usually all ranks fail for the same reason. The others wait, so that the launcher ends them once rank 0 has reported it. */
 async function refuse({ rank }: Launch, why: string): Promise<number> {
   if (rank > 0) await setTimeout(5000)
   process.stderr.write(`muster: rank ${rank} on ${hostname()}: ${why}\n`)
   return misuse
 }
 
-/** A verb, with its exit code. It gets a leader when there are other ranks. */
+/** A command that returns its exit code. It receives a leader if there are other ranks. */
 export type Command = (leader?: Leader) => Promise<number>

@@ -21,12 +21,12 @@ export interface SearchJob {
   readonly resume?: Resumed | (Head & { readonly parts: readonly Part[] })
 }
 
-/** CPU seconds are those of all ranks. */
+/** `cpuSeconds` is the sum over all ranks. */
 export type Searched = { readonly report: Report; readonly cpuSeconds: number } | { readonly refused: string }
 
-/** What a shard is to hold at most: below the end of its memory there is room for wider states. */
+/** The planned maximum size of a shard. It leaves space below the 4 GiB limit for states to become wider. */
 const shardBytes = 2.5 * 2 ** 30
-/** Milliseconds before the first line of progress, and between two: a launcher's stderr is no terminal. */
+/** The delays before the first progress line and between lines. A launcher's stderr is not a terminal. */
 const [firstLineMs, nextLineMs] = [2000, 10_000]
 
 /** The search of one model by all ranks. */
@@ -57,7 +57,7 @@ export const searchTask: Task<readonly Source[], SearchJob, Searched> = {
 
 function optionsOf(model: TModel, limits: SearchJob['limits'], { ranks, memoryShares }: RankContext): SpreadOptions {
   const memory = limits.maxMemory === undefined ? Math.max(...memoryShares) : limits.maxMemory * 2 ** 20
-  // A limit far above what there is would only make many empty shards.
+  // A limit far above the available memory would only create many empty shards.
   const shards = Math.ceil(Math.min(memory, 2 * Math.max(...memoryShares)) / shardBytes)
   return {
     ...{ ranks, warm: usual.warm, expected: model.expect.distinct ?? 0 },
@@ -67,7 +67,7 @@ function optionsOf(model: TModel, limits: SearchJob['limits'], { ranks, memorySh
   }
 }
 
-/** The parts go round the ranks; or what is wrong with one of them. */
+/** Assigns the parts of a checkpoint to the ranks round robin. Returns an error message if any rank cannot read one. */
 function* openParts(ranks: Ranks, { file, parts, ...head }: PartedCheckpoint & { readonly file: string }) {
   const [own, errors]: [Part[], string[]] = [[], []]
   try {
@@ -87,7 +87,7 @@ function checkpointerOf(ranks: Ranks, file: string): NonNullable<SpreadOptions['
         if ('part' in saved) yield* writeParts(ranks, file, saved)
         else if (ranks.rank === 0) writeCheckpoint(file, saved)
       } catch (error) {
-        // A full disk is no reason to lose the search as well.
+        // A failed write, for example to a full disk, must not end the search.
         process.stderr.write(`muster: the checkpoint ${file} was not written: ${(error as Error).message}\n`)
         if (error instanceof RankLost) throw error
       }
@@ -96,7 +96,7 @@ function checkpointerOf(ranks: Ranks, file: string): NonNullable<SpreadOptions['
   }
 }
 
-/** Runs a search; rank 0 says how far it is. */
+/** Runs a search while rank 0 prints its progress. */
 async function runWithProgress(model: string, search: SpreadSearch, ranks: Ranks): Promise<Report> {
   const print = ({ depth, distinct, growing }: Pick<Progress, 'depth' | 'distinct' | 'growing'>) => {
     if (ranks.rank > 0 || ranks.size === 1) return

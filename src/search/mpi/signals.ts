@@ -1,12 +1,12 @@
 import { endAll } from '../drive.ts'
 import type { Launch } from './launcher.ts'
 
-/** Milliseconds between two looks at the clock, and the gap between them that may have been a suspension. */
+/** The interval between clock readings, and the gap between them that indicates a suspension of the process. */
 const [tickMs, suspensionMs] = [100, 700]
 
 /**
- * Signals end the work as Ctrl-C does. A launcher sends SIGTERM also when a rank has died, and nothing else tells of that: so
- * afterwards a long wait is hopeless, and so are all later ones. Gives what says so of a wait in milliseconds.
+ * Makes signals end the work as Ctrl-C does. A launcher also sends SIGTERM when a rank has died, and gives no other notice. After
+ * SIGTERM a long wait therefore times out, and so do all later ones. Returns that test for a wait in milliseconds.
  */
 export function handleSignals({ grace, abrupt }: Launch): (waited: number) => boolean {
   let terminated = Number.POSITIVE_INFINITY
@@ -23,7 +23,7 @@ export function handleSignals({ grace, abrupt }: Launch): (waited: number) => bo
   }
 }
 
-/** Open MPI sends SIGCONT one period of grace before SIGTERM. One that ends a suspension means nothing. */
+/** Open MPI sends SIGCONT one grace period before SIGTERM. A SIGCONT that ends a suspension is ignored. */
 function onSpuriousContinue(then: () => void): void {
   let [earlier, latest] = [performance.now(), performance.now()]
   setInterval(() => {

@@ -15,7 +15,7 @@ import { type Searched, type SearchJob, searchTask } from './search-task.ts'
 
 type Search = (job: SearchJob, others: SearchJob) => Promise<Searched>
 
-/** `exploreModel` with the memory of all ranks; without a leader, for a checkpoint that several ranks wrote. */
+/** Returns a distributed `exploreModel`. Without a leader, it resumes a distributed checkpoint in this process alone. */
 export function spreadExplorer(
   leader: Leader | undefined,
   { program, sources, machineOf }: Explorable,
@@ -41,7 +41,7 @@ export function spreadExplorer(
   }
 }
 
-/** The reference engine gives out ids while it expands, and ranks would disagree on them. Liveness needs the whole graph. */
+/** The reference engine assigns ids while it expands, so ranks would disagree on them. Liveness needs the whole graph. */
 function undistributableFeature(model: ClosedModel, { search, symmetry, partialOrder, engine }: CheckLimits): string | undefined {
   if (search === 'depth') return '--search depth'
   if (symmetry) return '--symmetry'
@@ -53,7 +53,7 @@ function undistributableFeature(model: ClosedModel, { search, symmetry, partialO
   return hasKernel(model) ? undefined : 'a world that needs the reference engine'
 }
 
-/** That of rank 0, and that of the others: they get their share of a single process's log once the search has begun. */
+/** Returns the jobs of rank 0 and of the others. The others receive their share of a single-process log once the search starts. */
 function jobsOf(job: SearchJob, resume: Resumed | undefined): [SearchJob, SearchJob] {
   if (!resume || 'parts' in resume || resume.checkpoint.engine.engine === 'reference') {
     const same = { ...job, ...(resume && { resume }) }

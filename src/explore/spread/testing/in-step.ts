@@ -1,7 +1,7 @@
 import { range } from '../../packed/macros.ts'
 import { lengthOf, RankLost, type Ranks, type Together } from '../ranks.ts'
 
-/** Runs so many ranks in turn, in one thread; what each came to. One that ends is lost to those that still wait for it. */
+/** Runs `size` ranks in turn in one thread, and returns their results. A rank that ends is lost to those that wait for it. */
 export function inStep<T>(size: number, work: (ranks: Ranks) => Generator<unknown, T>): T[] {
   const results = new Map<number, T>()
   let open = { kind: '', given: new Map<number, unknown>() }
@@ -26,7 +26,7 @@ export function inStep<T>(size: number, work: (ranks: Ranks) => Generator<unknow
       *allToAll(pieces) {
         sent += 4 * lengthOf(pieces.filter((_, to) => to !== rank).flat())
         const copies = pieces.map(some => some.map(one => one.slice()))
-        // As MPI's buffer is used again.
+        // Overwrite the previous result, as MPI's reused buffer would.
         for (const piece of received.flat()) piece.fill(-1)
         received = (yield* meet(rank, 'allToAll', copies)).map(from => from[rank] as Int32Array[])
         return received
