@@ -1,7 +1,7 @@
 import { type MessagePort, receiveMessageOnPort, workerData } from 'node:worker_threads'
 import { backingOf } from '../explore/packed/backing.ts'
 import { type Functions, link } from '../explore/packed/link.ts'
-import { type Assignment, command, control, names } from './team-words.ts'
+import { type Assignment, command, control, names } from './team-protocol.ts'
 
 /** The entry point of a worker thread. It waits for a command, executes it, and resets the command to 0. */
 const given = workerData as { shared: Int32Array; port: MessagePort; memory: Parameters<typeof backingOf>[0] } | null

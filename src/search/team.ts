@@ -4,7 +4,7 @@ import { maxWorkers } from '../explore/packed/heap.ts'
 import { compileKernel } from '../explore/packed/kernels.ts'
 import { type Functions, link } from '../explore/packed/link.ts'
 import type { Team } from '../explore/packed/team.ts'
-import { type Assignment, command, control, controlWords, maxArguments, names } from './team-words.ts'
+import { type Assignment, command, control, controlWords, maxArguments, names } from './team-protocol.ts'
 
 /** Waking a thread and being woken costs about 60 µs of CPU time; one state or successor costs a few tenths of a µs. */
 const minParallelWork = 8192

@@ -9,7 +9,7 @@ import { wasmBacking } from './backing.ts'
 import { type EngineOptions, PackedEngine } from './engine.ts'
 import type { Backing } from './heap.ts'
 import { singleThreadTeam } from './team.ts'
-import { sequentialTeam } from './testing/in-turn.ts'
+import { sequentialTeam } from './testing/sequential-team.ts'
 
 const silent = { stopped: () => {}, failed: () => {}, judged: () => {} }
 const now: EngineOptions = { expand: 'webassembly', expected: 0, warm: 0 }

@@ -1,9 +1,9 @@
 import type { Judge, Ruling } from '../state/judge.ts'
 import type { Parts } from '../state/parts.ts'
 import type { Codec } from './codec.ts'
-import { PairMap } from './hashed.ts'
+import { PairMap } from './pair-map.ts'
 import { type Heap, slot } from './heap.ts'
-import type { PropertyTable, FieldGroup } from './judge-text.ts'
+import type { PropertyTable, FieldGroup } from './property-text.ts'
 import { bitsFor, type Layout, Overflow, type PackedField } from './layout.ts'
 import { logWords } from './macros.ts'
 

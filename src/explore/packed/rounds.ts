@@ -6,9 +6,9 @@ import { expandText } from './expand-text.ts'
 import { featuresOf } from './features.ts'
 import { type Heap, listAt, privateSlots } from './heap.ts'
 import { findText, maxNotes, noteWords, range, recentStates, recentWords, recordWords } from './macros.ts'
-import { StepCache } from './memory-of-steps.ts'
+import { StepCache } from './step-cache.ts'
 import { type Regions, regionsOf } from './regions.ts'
-import { denseBits } from './suited.ts'
+import { denseBits } from './choose-layout.ts'
 import type { Team } from './team.ts'
 
 /** Receives the events of a search from its engine. States are identified by their index in the log. */

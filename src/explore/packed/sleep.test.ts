@@ -8,7 +8,7 @@ import { type EngineOptions, PackedEngine } from './engine.ts'
 import { Heap, slot } from './heap.ts'
 import { layoutOf } from './layout.ts'
 import { SleepSets } from './sleep.ts'
-import { sequentialTeam } from './testing/in-turn.ts'
+import { sequentialTeam } from './testing/sequential-team.ts'
 
 const options: EngineOptions = { expand: 'webassembly', expected: 0, warm: 0 }
 

@@ -9,7 +9,7 @@ import { closedOf } from '../testing/closed-of.ts'
 import { Space } from '../world/space.ts'
 import type { EngineOptions } from './engine.ts'
 import { hasKernel } from './features.ts'
-import { sequentialTeam } from './testing/in-turn.ts'
+import { sequentialTeam } from './testing/sequential-team.ts'
 
 /** A turn waits for the previous turn or for the timer. An old turn is refused, which consumes it. */
 const modelOf = (world: string, properties = ''): ClosedModel =>

@@ -4,12 +4,12 @@ import { type Parts, places } from '../state/parts.ts'
 import { type ActionKind, kindOf } from '../world/actions.ts'
 import type { Space } from '../world/space.ts'
 import { crashed } from '../world/successor.ts'
-import { networkFaultsOf } from './changes.ts'
+import { networkFaultsOf } from './network-faults.ts'
 import type { Codec } from './codec.ts'
 import { Commuting } from './commuting.ts'
 import { Entries, nextPowerOfTwo } from './entries.ts'
 import type { Features } from './features.ts'
-import { PairMap } from './hashed.ts'
+import { PairMap } from './pair-map.ts'
 import { type Heap, slot } from './heap.ts'
 import { Overflow, type PackedField } from './layout.ts'
 import {
@@ -23,7 +23,7 @@ import {
   recentStates,
   recentWords,
 } from './macros.ts'
-import { Connectivity } from './reach.ts'
+import { Connectivity } from './connectivity.ts'
 import type { Regions } from './regions.ts'
 import { rowOf } from './sleep.ts'
 
