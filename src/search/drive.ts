@@ -52,7 +52,7 @@ export function interruptible(): Interrupt {
 export const interrupted = 'Ctrl-C'
 
 /** The JavaScript heap. The process aborts if it fills up. */
-export interface Heap {
+interface Heap {
   /** The fraction in use, including garbage that has not been collected yet. */
   readonly full: () => number
   readonly collect: () => void

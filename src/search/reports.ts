@@ -34,7 +34,7 @@ export function wantedReport(text: string): Wanted | undefined {
   return known && { format: known, ...(rest.length > 0 && { file: rest.join('=') }) }
 }
 
-export interface Result {
+interface Result {
   readonly model: TModel
   readonly result: ModelResult
   readonly closed: ClosedModel
@@ -91,10 +91,17 @@ function deadlockOf({ deadlock }: TModel) {
 function summaryText(format: Summary, results: readonly Result[]): string {
   const checked = results.map(
     ({ model, result }): Checked => ({
-      ...{ report: result.report, cpuSeconds: result.cpuSeconds, unmet: result.unmet },
-      ...{ file: relative(model.file), line: model.span.line },
+      report: result.report,
+      cpuSeconds: result.cpuSeconds,
+      unmet: result.unmet,
+      file: relative(model.file),
+      line: model.span.line,
       properties: [...model.properties, ...deadlockOf(model)].map(one => ({
-        ...{ name: one.name, severity: one.severity, file: relative(one.file), line: one.span.line, text: one.text },
+        name: one.name,
+        severity: one.severity,
+        file: relative(one.file),
+        line: one.span.line,
+        text: one.text,
       })),
     }),
   )

@@ -4,11 +4,11 @@ import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
 
 /** The messages to and from a worker process. */
-export interface Order<J> {
+interface Order<J> {
   readonly index: number
   readonly job: J
 }
-export type Answer<R> =
+type Answer<R> =
   | { readonly index: number; readonly done: R }
   | { readonly index: number; readonly failed: string }
 

@@ -11,7 +11,7 @@ export interface Watch {
 }
 
 /** Times are in seconds. */
-export interface Clock {
+interface Clock {
   /** The wall-clock time. */
   readonly now: () => number
   /** The CPU time of the process. */

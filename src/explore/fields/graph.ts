@@ -26,7 +26,8 @@ export function* graphOf(engine: FieldEngine, { fair }: ClosedModel): Generator<
   }
   firsts[count] = edge
   return {
-    ...{ size: count, labels: names.size },
+    size: count,
+    labels: names.size,
     first: one => firsts[one] as number,
     target: one => targets[one] as number,
     label: one => labels[one] as number,

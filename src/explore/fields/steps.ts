@@ -5,8 +5,8 @@ import { bodyOf } from '../../core/work.ts'
 import type { SiteCounts } from '../results/coverage.ts'
 import type { Locals } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
-import type { Write } from './field.ts'
 import { DecisionTree } from './decision-tree.ts'
+import type { Write } from './field.ts'
 import type { Tracer } from './tracer.ts'
 
 /** The result of an input in all states that agree on the values that its handler read. */

@@ -15,7 +15,7 @@ interface MachineField {
   readonly field: Field
   readonly traced: typeof Traced | undefined
   /** The value that the run numbered `run` last read or wrote. */
-  current: Value
+  now: Value
   run: number
 }
 
@@ -40,7 +40,7 @@ export class Tracer implements Run {
       for (const [name, kind] of phases.length > 0 ? [['phase', 'text'] as const, ...kinds] : kinds) {
         const field = fieldOf(this.columns.length, kind, fieldIn(first, machine, name))
         this.columns.push(...field.columns)
-        this.#fields.push({ machine, name, field, traced: tracedKinds[kind], current: null, run: -1 })
+        this.#fields.push({ machine, name, field, traced: tracedKinds[kind], now: null, run: -1 })
       }
     }
     this.state = this.#states(stack.machines.length, (state, one) => {
@@ -83,29 +83,29 @@ export class Tracer implements Run {
   /** Returns the writes of the run. This may record further queries. */
   writes(): Write[] {
     const writes: Write[] = []
-    for (const { field, current } of this.#written) {
-      if (!isTraced(current)) field.assign(current, writes)
-      else if (current.field !== field || !field.patch(this, current.patches, writes)) field.assign(current.whole(), writes)
+    for (const { field, now } of this.#written) {
+      if (!isTraced(now)) field.assign(now, writes)
+      else if (now.field !== field || !field.patch(this, now.patches, writes)) field.assign(now.whole(), writes)
     }
     return writes
   }
 
   /** Whether the run changed the state. This queries the whole value of the written fields that it compares. */
   changed(): boolean {
-    return this.#written.some(({ field, current }) => !same(field.whole(this), isTraced(current) ? current.whole() : current))
+    return this.#written.some(({ field, now }) => !same(field.whole(this), isTraced(now) ? now.whole() : now))
   }
 
   #read(one: MachineField): Value {
-    if (one.run === this.#run) return one.current
+    if (one.run === this.#run) return one.now
     const { field, traced } = one
     one.run = this.#run
-    if (!this.#tracing) one.current = field.valueIn(this.vector)
-    else one.current = traced ? (new traced(field, this, []) as unknown as Value) : field.whole(this)
-    return one.current
+    if (!this.#tracing) one.now = field.valueIn(this.vector)
+    else one.now = traced ? (new traced(field, this, []) as unknown as Value) : field.whole(this)
+    return one.now
   }
 
   #write(one: MachineField, value: Value): void {
-    one.current = value
+    one.now = value
     one.run = this.#run
     if (!this.#written.includes(one)) this.#written.push(one)
   }

@@ -27,19 +27,10 @@ export function printWebAssembly(kernel: Kernel, shared: boolean): Uint8Array<Ar
 }
 
 const i32 = 0x7f
+// biome-ignore format: a table of constants
 const op = {
-  ...{ block: 0x02, loop: 0x03, if: 0x04, else: 0x05, end: 0x0b, br: 0x0c, brIf: 0x0d, return: 0x0f, call: 0x10 },
-  ...{
-    drop: 0x1a,
-    localGet: 0x20,
-    localSet: 0x21,
-    load: 0x28,
-    store: 0x36,
-    const: 0x41,
-    eqz: 0x45,
-    ctz: 0x68,
-    ones: 0x69,
-  },
+  block: 0x02, loop: 0x03, if: 0x04, else: 0x05, end: 0x0b, br: 0x0c, brIf: 0x0d, return: 0x0f, call: 0x10,
+  drop: 0x1a, localGet: 0x20, localSet: 0x21, load: 0x28, store: 0x36, const: 0x41, eqz: 0x45, ctz: 0x68, ones: 0x69,
 } as const
 /** The SIMD instructions on four words, each as its prefix and opcode. */
 const simd = {
@@ -51,9 +42,10 @@ const simd = {
   any: [0xfd, 0x53],
 } as const
 const noResult = 0x40
+// biome-ignore format: a table of constants
 const binaryOpcodes: Readonly<Record<Exclude<BinaryOp, '&&' | '||'>, number>> = {
-  ...{ '==': 0x46, '!=': 0x47, '<': 0x48, '>': 0x4a, '<=': 0x4c, '>=': 0x4e, '+': 0x6a, '-': 0x6b, '*': 0x6c },
-  ...{ '&': 0x71, '|': 0x72, '^': 0x73, '<<': 0x74, '>>': 0x75, '>>>': 0x76 },
+  '==': 0x46, '!=': 0x47, '<': 0x48, '>': 0x4a, '<=': 0x4c, '>=': 0x4e, '+': 0x6a, '-': 0x6b, '*': 0x6c,
+  '&': 0x71, '|': 0x72, '^': 0x73, '<<': 0x74, '>>': 0x75, '>>>': 0x76,
 }
 
 class Printer {
@@ -98,7 +90,7 @@ class Printer {
         return
       }
       case 'if':
-        this.#test(stmt.test)
+        this.#value(stmt.test)
         this.#emit(op.if, noResult)
         this.#block(stmt.then)
         if (stmt.else.length > 0) {
@@ -138,10 +130,6 @@ class Printer {
     this.#value(at)
     this.#emit(op.const, 2, binaryOpcodes['<<'])
     return 0
-  }
-
-  #test(expr: Expr): void {
-    this.#value(expr)
   }
 
   #value(expr: Expr): void {

@@ -75,9 +75,8 @@ model Words {
 describe('a search', () => {
   test.runIf(thorough)('with message bits handles a node that has many inputs and local states', () => {
     const counts = (['reference', 'javascript', 'webassembly'] as const).map(expand => {
-      const { verdict, distinct, generated, depth } = explore(closedOf(words), noLimits, () => {}, [], {
-        ...{ expand, expected: 0, warm: 500 },
-      })
+      const options = { expand, expected: 0, warm: 500 }
+      const { verdict, distinct, generated, depth } = explore(closedOf(words), noLimits, () => {}, [], options)
       return { verdict, distinct, generated, depth }
     })
     // No word was sent, or one of the 130 once or twice, or two different words. Each was received or not.
@@ -98,9 +97,9 @@ describe('a search', () => {
       within early: forall n in nodes: n.phase != Done or n.id != 3`
     const model = closedOf(ballots(3, world, properties).replace('last: int = 1', 'last: int = 2'))
     const options = { expand: 'webassembly' as const, expected: 0, warm: 100 }
-    const summary = ({ distinct, generated, depth, verdict, findings, bounded }: Report) => ({
-      ...{ distinct, generated, depth, verdict, findings, bounded },
-    })
+    const summary = ({ distinct, generated, depth, verdict, findings, bounded }: Report) => {
+      return { distinct, generated, depth, verdict, findings, bounded }
+    }
     const whole = summary(explore(model, noLimits, () => {}, ['oneWins', 'seldom'], options))
     expect(whole.distinct).toBeGreaterThan(20_000)
     expect(whole.bounded).toBeGreaterThan(100)

@@ -23,20 +23,20 @@ import type { Parts } from '../state/parts.ts'
 import type { Space } from '../world/space.ts'
 import { backingFor } from './backing.ts'
 import { Buffers } from './buffers.ts'
+import { chooseLayout, dropsMessageBits } from './choose-layout.ts'
 import { Codec, type Message } from './codec.ts'
 import { hasKernel } from './features.ts'
 import { Heap, listAt, privateSlots, slot } from './heap.ts'
 import { inboxesIn, internInboxes } from './inboxes.ts'
 import type { Asked } from './judges.ts'
-import { PropertyChecker } from './property-checker.ts'
 import { type Engine, linkKernel } from './kernels.ts'
 import { type Layout, Overflow } from './layout.ts'
 import type { Functions } from './link.ts'
 import { logWords, range, recordWords } from './macros.ts'
+import { PropertyChecker } from './property-checker.ts'
 import { recoder } from './recode.ts'
 import { nextRound, Rounds, round, type Told } from './rounds.ts'
 import { SleepSets } from './sleep.ts'
-import { dropsMessageBits, chooseLayout } from './choose-layout.ts'
 import { Table } from './table.ts'
 import { hashFnText, tableText } from './table-text.ts'
 import { singleThreadTeam, type Team } from './team.ts'
@@ -123,8 +123,12 @@ export class PackedEngine {
     const { layout, messages } = this.#codec
     const at = this.#logAt(0)
     return {
-      ...{ layout, messages: messages.map(one => one ?? null), count: this.count, generated: this.generated },
-      ...{ engine: this.#engine, closed: [...this.#checker.closed] },
+      layout,
+      messages: messages.map(one => one ?? null),
+      count: this.count,
+      generated: this.generated,
+      engine: this.#engine,
+      closed: [...this.#checker.closed],
       log: this.#heap.words.slice(at, at + this.count * logWords(layout)),
     }
   }
@@ -166,7 +170,7 @@ export class PackedEngine {
   expand(from: number, to: number): number {
     this.warmUp()
     const end = Math.min(to, from + this.#roundSize)
-    this.#retryOnOverflow(() => (this.#engine === 'reference' ? this.#expandByReference(from, end) : this.#expandByKernel(from, end)))
+    this.#retrying(() => (this.#engine === 'reference' ? this.#byReference(from, end) : this.#byKernel(from, end)))
     return end
   }
 
@@ -213,7 +217,7 @@ export class PackedEngine {
     return this.#codec.decode(this.#heap.words, this.#logAt(index), new Int32Array(this.#parts.width))
   }
 
-  #expandByKernel(from: number, to: number): void {
+  #byKernel(from: number, to: number): void {
     this.#sleepSets?.ensureCapacity(from, this.count)
     const { stored, generated, ends, missed } = (this.#rounds as Rounds).run(from, to)
     this.#table.setMaxPending(this.#buffers.records)
@@ -223,7 +227,7 @@ export class PackedEngine {
     this.#insert(stored, ends)
   }
 
-  #expandByReference(from: number, to: number): void {
+  #byReference(from: number, to: number): void {
     const { words: w } = this.#codec.layout
     const record = recordWords(this.#codec.layout)
     const start = this.#bufferAt(0)
@@ -310,7 +314,7 @@ export class PackedEngine {
   }
 
   /** Runs `run`, and repeats it with a new layout whenever it throws `Overflow`. */
-  #retryOnOverflow<T>(run: () => T): T {
+  #retrying<T>(run: () => T): T {
     for (;;) {
       try {
         return run()

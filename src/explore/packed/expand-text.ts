@@ -264,7 +264,11 @@ fn expand(parent, end) {
     const spend = this.#step.spend(places.crashes, this.#features.crashes)
     if (!spend) return ''
     const effect: Effect = {
-      ...{ words: this.#step.words(), entry: 'torn', surroundings: 'st', accepts: () => undefined, asleep: [] },
+      words: this.#step.words(),
+      entry: 'torn',
+      surroundings: 'st',
+      accepts: () => undefined,
+      asleep: [],
       ...(inboxes && { inboxes }),
     }
     return `
@@ -317,7 +321,10 @@ fn expand(parent, end) {
     const inboxes = links && !this.#layout.net ? range(this.#features.nodes).map(k => `i${k}`) : undefined
     const free = !this.#regions.hasBudgets
     const effect: Effect = {
-      ...{ words: this.#step.words(), entry: 'at', surroundings: free ? 's' : 'so', accepts: this.#step.accepts(node) },
+      words: this.#step.words(),
+      entry: 'at',
+      surroundings: free ? 's' : 'so',
+      accepts: this.#step.accepts(node),
       asleep: this.#sleep.spontaneous(node),
       ...(inboxes && { inboxes }),
     }

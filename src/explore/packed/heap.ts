@@ -32,7 +32,7 @@ const firstFree = 1024
 /** The size of an operating system page. */
 const pageWords = 1024
 
-export interface PrivateSlots {
+interface PrivateSlots {
   /** The start of the worker's buffer, the end of its contents, and the address at which it counts as full. */
   readonly buffer: number
   readonly filled: number
@@ -54,9 +54,10 @@ export interface PrivateSlots {
 }
 
 /** The offsets of the slots within a worker's block. */
+// biome-ignore format: a table of constants
 export const privateOffset: PrivateSlots = {
-  ...{ buffer: 0, filled: 1, stop: 2, skipped: 3, sink: 4, missing: 5, noted: 6, first: 7 },
-  ...{ marks: 11, lists: 15, ends: 16, added: 24 },
+  buffer: 0, filled: 1, stop: 2, skipped: 3, sink: 4, missing: 5, noted: 6, first: 7,
+  marks: 11, lists: 15, ends: 16, added: 24,
 }
 
 export function privateSlots(worker: number): PrivateSlots {

@@ -1,11 +1,11 @@
 import type { Judge, Ruling } from '../state/judge.ts'
 import type { Parts } from '../state/parts.ts'
 import type { Codec } from './codec.ts'
-import { PairMap } from './pair-map.ts'
 import { type Heap, slot } from './heap.ts'
-import type { PropertyTable, FieldGroup } from './property-text.ts'
 import { bitsFor, type Layout, Overflow, type PackedField } from './layout.ts'
 import { logWords } from './macros.ts'
+import { PairMap } from './pair-map.ts'
+import type { PropertyTable, FieldGroup } from './property-text.ts'
 
 /** A property that the search checks in each state. A value other than `wanted` is reported. */
 export interface Asked {
@@ -73,7 +73,7 @@ export class PropertyTables {
       keyFields.push(own)
       const hashed = (used[0] as number) > tableBits || (used[1] as number) > 0
       const region = heap.region(`values of properties ${q}`)
-      const slow = (used[1] as number) > keyBits || isUncacheable(judge)
+      const slow = (used[1] as number) > keyBits || readsMore(judge)
       const fieldGroups = groupAdjacent(codec.layout, parts).map(({ parts, key }) => {
         const region = heap.region(`what properties ${q} see of ${parts}`)
         return { parts, key, region }
@@ -97,7 +97,7 @@ export class PropertyTables {
   /** The functions that the kernel calls. */
   get imports(): Record<string, (...args: number[]) => number> {
     return {
-      fillSeen: (group, fieldGroup, value) => this.#fillProjection(group as number, fieldGroup as number, value as number),
+      fillSeen: (group, i, value) => this.#fillProjection(group as number, i as number, value as number),
       askAgain: (group, index) => this.#values(group as number, judge => judge.ruling(this.#stateAt(index as number))),
       fillRuling: (group, index, a, b) => this.#fillValues(group as number, index as number, a as number, b as number),
       note: (group, bits) => this.#note(group as number, bits as number),
@@ -223,7 +223,7 @@ export class PropertyTables {
 }
 
 /** Whether a property reads something that is not part of the key: messages in flight, or deadlock. */
-function isUncacheable({ property: { reads } }: Judge): boolean {
+function readsMore({ property: { reads } }: Judge): boolean {
   return reads.mail === true || reads.stuck === true
 }
 
@@ -236,7 +236,7 @@ function groupByReads(properties: readonly Asked[]): number[][] {
   const groups = new Map<string, number[][]>()
   for (const [q, { judge }] of properties.entries()) {
     const { fields, up, network, monitors } = judge.property.reads
-    const reads = JSON.stringify([fields.map(one => [one.machine, one.name]), up, network, monitors, isUncacheable(judge)])
+    const reads = JSON.stringify([fields.map(one => [one.machine, one.name]), up, network, monitors, readsMore(judge)])
     const known = groups.get(reads) ?? []
     const last = known.at(-1)
     if (last && last.length < maxPerTable) last.push(q)

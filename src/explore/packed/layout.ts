@@ -71,8 +71,3 @@ function packed(widths: readonly number[], messages: number | undefined): Layout
 export function bitsFor(count: number): number {
   return count <= 1 ? 0 : 32 - Math.clz32(count - 1)
 }
-
-export function fieldOf(layout: Layout, at: number, words: Int32Array, from: number): number {
-  const { word, shift, mask } = layout.fields[at] as PackedField
-  return ((words[from + word] as number) >>> shift) & mask
-}

@@ -121,9 +121,9 @@ fn find(region, a, b) {
 }`
 
 /** The kinds of cache miss. A kernel records a miss as its kind and up to three arguments. */
+// biome-ignore format: a table of constants
 export const missing = {
-  ...{ delivery: 1, own: 2, item: 3, spend: 4, shape: 5, changes: 6, choices: 7, added: 8, monitorSteps: 9 },
-  paused: 10,
+  delivery: 1, own: 2, item: 3, spend: 4, shape: 5, changes: 6, choices: 7, added: 8, monitorSteps: 9, paused: 10,
 } as const
 /** The maximum number of notes of one kind per worker. Further misses recur after the recorded ones are filled. */
 export const maxNotes = 2048

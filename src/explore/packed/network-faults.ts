@@ -3,7 +3,7 @@ import type { ActionKind } from '../world/actions.ts'
 import type { Features } from './features.ts'
 
 /** Returns the surroundings that `s` reaches by a partition or heal, a cut or repair of a link, or a pause or resumption. */
-export function networkFaultsOf(parts: Parts, { pauses }: Features, s: number, fire: (kind: ActionKind) => void): number[] {
+export function faultsOf(parts: Parts, { pauses }: Features, s: number, fire: (kind: ActionKind) => void): number[] {
   const { world, n } = parts
   const { partitions, cuts } = parts.model.world.faults
   const found: number[] = []

@@ -2,12 +2,12 @@ import type { Ruling } from '../state/judge.ts'
 import type { Parts } from '../state/parts.ts'
 import type { Codec } from './codec.ts'
 import type { Heap } from './heap.ts'
-import { propertyText } from './property-text.ts'
 import { type Asked, type OnMismatch, PropertyTables } from './judges.ts'
 import { type Engine, linkKernel } from './kernels.ts'
 import { Overflow } from './layout.ts'
 import type { Functions } from './link.ts'
 import { findText } from './macros.ts'
+import { propertyText } from './property-text.ts'
 
 /**
  * Checks properties in the states of a log. If a projection outgrows its table, only the property tables are rebuilt. Checking changes

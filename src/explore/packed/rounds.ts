@@ -1,14 +1,14 @@
 import type { Outcome } from '../state/locals.ts'
 import type { Space } from '../world/space.ts'
 import type { Buffers } from './buffers.ts'
+import { denseBits } from './choose-layout.ts'
 import type { Codec } from './codec.ts'
 import { expandText } from './expand-text.ts'
 import { featuresOf } from './features.ts'
 import { type Heap, listAt, privateSlots } from './heap.ts'
 import { findText, maxNotes, noteWords, range, recentStates, recentWords, recordWords } from './macros.ts'
-import { StepCache } from './step-cache.ts'
 import { type Regions, regionsOf } from './regions.ts'
-import { denseBits } from './choose-layout.ts'
+import { StepCache } from './step-cache.ts'
 import type { Team } from './team.ts'
 
 /** Receives the events of a search from its engine. States are identified by their index in the log. */
@@ -33,7 +33,7 @@ export function nextRound(size: number, missed: boolean): number {
 }
 
 /** The result of a round: the end of each buffer, the number of buffered successors and the number of all successors. */
-export interface Round {
+interface Round {
   readonly ends: readonly number[]
   readonly stored: number
   readonly generated: number

@@ -4,12 +4,11 @@ import { type Parts, places } from '../state/parts.ts'
 import { type ActionKind, kindOf } from '../world/actions.ts'
 import type { Space } from '../world/space.ts'
 import { crashed } from '../world/successor.ts'
-import { networkFaultsOf } from './network-faults.ts'
 import type { Codec } from './codec.ts'
 import { Commuting } from './commuting.ts'
+import { Connectivity } from './connectivity.ts'
 import { Entries, nextPowerOfTwo } from './entries.ts'
 import type { Features } from './features.ts'
-import { PairMap } from './pair-map.ts'
 import { type Heap, slot } from './heap.ts'
 import { Overflow, type PackedField } from './layout.ts'
 import {
@@ -23,7 +22,8 @@ import {
   recentStates,
   recentWords,
 } from './macros.ts'
-import { Connectivity } from './connectivity.ts'
+import { faultsOf } from './network-faults.ts'
+import { PairMap } from './pair-map.ts'
 import type { Regions } from './regions.ts'
 import { rowOf } from './sleep.ts'
 
@@ -152,7 +152,7 @@ export class StepCache {
   }
 
   #open(): void {
-    const { regions, heap, features } = { regions: this.#regions, heap: this.#heap, features: this.#features }
+    const [regions, heap, features] = [this.#regions, this.#heap, this.#features]
     const { words } = this.#codec.layout
     const [states, shapes] = [this.#capacity(regions.surroundingsAt), 16]
     for (const region of regions.recent) heap.reserve(region, recentStates * recentWords(this.#codec.layout))
@@ -333,7 +333,7 @@ export class StepCache {
   }
 
   #changes(s: number): number {
-    const found = networkFaultsOf(this.#parts, this.#features, s, kind => this.#countFired(kind))
+    const found = faultsOf(this.#parts, this.#features, s, kind => this.#countFired(kind))
     this.#maxCounts.changes = Math.max(this.#maxCounts.changes, found.length)
     return this.#list(
       found.length,

@@ -7,18 +7,18 @@
  */
 
 import { backingFor } from '../packed/backing.ts'
+import { chooseLayout, dropsMessageBits } from '../packed/choose-layout.ts'
 import { Codec } from '../packed/codec.ts'
 import type { EngineState } from '../packed/engine.ts'
 import { Heap, slot } from '../packed/heap.ts'
 import { inboxesIn, internInboxes } from '../packed/inboxes.ts'
 import type { Asked } from '../packed/judges.ts'
-import { PropertyChecker } from '../packed/property-checker.ts'
 import type { Engine } from '../packed/kernels.ts'
 import { Overflow } from '../packed/layout.ts'
 import { logWords, maxNotes, noteWords } from '../packed/macros.ts'
+import { PropertyChecker } from '../packed/property-checker.ts'
 import { recoder } from '../packed/recode.ts'
 import type { Told } from '../packed/rounds.ts'
-import { dropsMessageBits, chooseLayout } from '../packed/choose-layout.ts'
 import type { Ruling } from '../state/judge.ts'
 import type { Space } from '../world/space.ts'
 import { type Batch, Batches } from './batches.ts'
@@ -112,21 +112,25 @@ export class SpreadEngine {
     const { layout, messages } = this.#expander.codec
     const { pages } = this.#visited
     const engine = {
-      ...{ layout, messages: messages.map(one => one ?? null), count: this.count, generated: this.generated },
-      ...{ engine: this.#options.expand, closed: [...this.#checker.closed] },
+      layout,
+      messages: messages.map(one => one ?? null),
+      count: this.count,
+      generated: this.generated,
+      engine: this.#options.expand,
+      closed: [...this.#checker.closed],
     }
     return { engine, pages, part: partOf(this.#frontier.segments, pages.length, page => this.#visited.own(page)) }
   }
 
   /**
-   * Stores and checks the successors of a prefix of the states `from` to `to`. No further round starts once `stateLimit` states are
+   * Stores and checks the successors of a prefix of the states `from` to `to`. No further round starts once `limit` states are
    * stored. Returns the first unexpanded state, and the number of new states that violate a constraint.
    */
-  *advance(from: number, to: number, stateLimit: number): Together<{ readonly next: number; readonly bounded: number }> {
+  *advance(from: number, to: number, limit: number): Together<{ readonly next: number; readonly bounded: number }> {
     for (;;) {
       const batch = this.#batches.next(from, to)
       try {
-        const expanded = yield* this.#expand(batch, stateLimit)
+        const expanded = yield* this.#expand(batch, limit)
         if (expanded) return { next: batch.to, bounded: yield* this.#store(batch, expanded) }
       } catch (error) {
         // All ranks fill the same steps, so all of them overflow together.
@@ -171,18 +175,21 @@ export class SpreadEngine {
   }
 
   /** Writes this rank's successors to its buffer. Returns `undefined` if the batch was abandoned. */
-  *#expand(batch: Batch, stateLimit: number): Together<Expanded | undefined> {
+  *#expand(batch: Batch, limit: number): Together<Expanded | undefined> {
     const { rounds } = this.#expander
     this.#expander.load(yield* this.#frontier.deal(this.#ranks, batch.from, batch.to))
     for (let missed = false; ; missed = true) {
       const notes = rounds.expand()
       const { stored, generated } = rounds.result()
       const all = yield* gatherNamed(this.#ranks, {
-        ...{ missing: notes.length, noted: rounds.noted().length },
-        ...{ stored, generated, widest: this.#expander.widest },
+        missing: notes.length,
+        noted: rounds.noted().length,
+        stored,
+        generated,
+        widest: this.#expander.widest,
       })
       const keysFit = (batch.to - batch.from) * Math.max(...all.widest) < 2 ** 31
-      const uneventful = sum(all.missing) + sum(all.noted) === 0 && this.count + sum(all.stored) < stateLimit
+      const uneventful = sum(all.missing) + sum(all.noted) === 0 && this.count + sum(all.stored) < limit
       if (batch.rounds > 1 && !(uneventful && keysFit)) {
         rounds.rewind(true)
         this.#batches.giveUp(batch)

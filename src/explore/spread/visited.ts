@@ -17,7 +17,7 @@ export interface Page {
 }
 
 /** Groups keyed states by owner. The pieces are valid until the next call. */
-export type Sort = (states: Int32Array) => readonly Int32Array[]
+type Sort = (states: Int32Array) => readonly Int32Array[]
 
 /** Redistribution sends at most this many pages at once, and stops adding pages at this many states per rank. */
 const transferLimit = { pages: 64, states: 2 ** 16 } as const

@@ -2,7 +2,7 @@ import { lengthOf, putAll, RankLost, type Ranks, type Together } from '../../exp
 import type { RankBuffer, Mpi, Request } from './library.ts'
 
 /** The name under which an unresponsive rank is reported as a limit. */
-export const lostRank = 'a lost rank'
+const lostRank = 'a lost rank'
 
 /** A waiting rank spins at first, because no sleep is that short. Afterwards it sleeps between tests. */
 const [spinMs, maxSleepMs] = [0.05, 10]
@@ -29,7 +29,9 @@ export function collectivesOf(mpi: Mpi, timedOut: (waited: number) => boolean): 
   }
 
   return {
-    ...{ rank, size, sent: () => sent },
+    rank,
+    size,
+    sent: () => sent,
     *allGather(numbers) {
       const [own, all] = [Float64Array.from(numbers), new Float64Array(numbers.length * size)]
       yield* completed(mpi.allGather(own, all))

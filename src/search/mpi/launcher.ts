@@ -33,7 +33,7 @@ const launchers = [
 const slurmGrace = 30
 
 /** `undefined` unless this process is one of several ranks. */
-export function launchOf(env: Environment, isTaken: (variable: string) => boolean = isAncestorsRank): Launch | undefined {
+export function launchOf(env: Environment, isTaken: (variable: string) => boolean = parentHasMpi): Launch | undefined {
   const launcher = launchers.find(one => numberOf(env[one.rank]) !== undefined)
   // A command that is typed into the shell of `srun --pty` has no peers.
   if (!launcher || env.MUSTER_MPI === 'off' || env.SLURM_PTY_PORT !== undefined) return undefined
@@ -64,7 +64,7 @@ function numberOf(text: string | undefined): number | undefined {
  * Whether the variable was inherited from an ancestor that is itself the rank, rather than from `npx` or a shell. Such an ancestor has
  * loaded MPI. This can be detected only on Linux.
  */
-function isAncestorsRank(variable: string): boolean {
+function parentHasMpi(variable: string): boolean {
   const read = (pid: number, name: string) => readFileSync(`/proc/${pid}/${name}`, 'latin1')
   try {
     for (let pid = process.ppid; read(pid, 'environ').split('\0').includes(variable); ) {

@@ -60,7 +60,9 @@ function optionsOf(model: TModel, limits: SearchJob['limits'], { ranks, memorySh
   // A limit far above the available memory would only create many empty shards.
   const shards = Math.ceil(Math.min(memory, 2 * Math.max(...memoryShares)) / shardBytes)
   return {
-    ...{ ranks, warm: usual.warm, expected: model.expect.distinct ?? 0 },
+    ranks,
+    warm: usual.warm,
+    expected: model.expect.distinct ?? 0,
     shards: Math.max(1, Math.min(shards, Math.floor(maxOwners / ranks.size))),
     expand: limits.engine === 'javascript' ? 'javascript' : 'webassembly',
     ...(limits.checkpoint !== undefined && { keeper: checkpointerOf(ranks, limits.checkpoint) }),

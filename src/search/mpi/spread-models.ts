@@ -26,10 +26,10 @@ export function spreadExplorer(
     const closed = close(model, program, machineOf)
     const refused = refusedBy(model, closed, resumed?.checkpoint)
     if (refused.length > 0) return refusal(closed, refused)
-    const feature = undistributableFeature(closed, limits)
-    if (feature !== undefined) {
-      if (resumed && 'parts' in resumed) return refusal(closed, [`a multi-rank checkpoint cannot be used with ${feature}`])
-      leader?.alone(`${model.name}: ${feature}`)
+    const what = obstacleOf(closed, limits)
+    if (what !== undefined) {
+      if (resumed && 'parts' in resumed) return refusal(closed, [`a multi-rank checkpoint cannot be used with ${what}`])
+      leader?.alone(`${model.name}: ${what}`)
       return exploreModel(model, program, machineOf, { ...limits, ...(resumed && { resumed }) })
     }
     if (!search && (limits.workers ?? 1) > 1)
@@ -42,7 +42,7 @@ export function spreadExplorer(
 }
 
 /** The reference engine assigns ids while it expands, so ranks would disagree on them. Liveness needs the whole graph. */
-function undistributableFeature(model: ClosedModel, { search, symmetry, partialOrder, engine }: CheckLimits): string | undefined {
+function obstacleOf(model: ClosedModel, { search, symmetry, partialOrder, engine }: CheckLimits): string | undefined {
   if (search === 'depth') return '--search depth'
   if (symmetry) return '--symmetry'
   if (partialOrder) return '--partial-order'

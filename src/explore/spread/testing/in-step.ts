@@ -21,7 +21,9 @@ export function inStep<T>(size: number, work: (ranks: Ranks) => Generator<unknow
     let sent = 0
     let received: Int32Array[][] = []
     return {
-      ...{ rank, size, sent: () => sent },
+      rank,
+      size,
+      sent: () => sent,
       allGather: numbers => meet(rank, `allGather of ${numbers.length}`, numbers),
       *allToAll(pieces) {
         sent += 4 * lengthOf(pieces.filter((_, to) => to !== rank).flat())
