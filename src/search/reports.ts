@@ -59,7 +59,6 @@ function writeDrawings(format: Drawing, file: string | undefined, results: reado
   })
 }
 
-/** Renders a story in one of the drawing formats. */
 export function draw(format: Exclude<Drawing, 'itf'>, story: Story): string {
   if (format === 'shiviz') return shiviz(story)
   if (format === 'mermaid') return mermaid(story)

@@ -68,9 +68,7 @@ export class Lookup {
 /** One slot of the state vector, with its interned values and the queries and updates on them. */
 export class Column {
   readonly slot: number
-  /** The query for the whole value. */
   readonly whole: Lookup
-  /** The query for the number of items. */
   readonly size: Lookup
   readonly #kind: string
   readonly #values = new ValueInterner()

@@ -23,7 +23,6 @@ export interface Field {
   readonly whole: (run: Run) => Value
   /** Returns the item of a list or map at a key, or whether a set contains it. */
   readonly item: (run: Run, at: Value) => Value | undefined
-  /** Returns the length of a list. */
   readonly size: (run: Run) => number
   readonly assign: (value: Value, writes: Write[]) => void
   /** Replaces some items without reading the others. Returns false if the caller must assign the whole value instead. */

@@ -82,12 +82,10 @@ export class Steps {
     return effect
   }
 
-  /** Whether any action is enabled. */
   enables(vector: Int32Array): boolean {
     return this.inputs.some(one => !one.of(vector).idle)
   }
 
-  /** Clears the cache of an input. */
   forget(input: number): void {
     this.#flushCounts(this.#cached[input]?.splice(0) ?? [])
     this.inputs[input]?.forget()

@@ -112,7 +112,6 @@ export class Codec {
     return state
   }
 
-  /** Decodes a single field. */
   field(words: Int32Array, at: number, i: number): number {
     const { word, shift, mask } = this.layout.fields[i] as PackedField
     return ((words[at + word] as number) >>> shift) & mask

@@ -32,7 +32,6 @@ export class Connectivity {
     words[(words[region] as number) + at] = value
   }
 
-  /** The number of words per shape. */
   get words(): number {
     const n = this.#features.nodes
     return this.#codec.layout.net ? Math.max(1, this.#netWords.length) * (n + 1) : n * n

@@ -212,7 +212,6 @@ export class PackedEngine {
     return (word & 0x7fff_ffff) - 1
   }
 
-  /** Decodes a state into a tuple of ids. */
   tuple(index: number): Int32Array {
     return this.#codec.decode(this.#heap.words, this.#logAt(index), new Int32Array(this.#parts.width))
   }

@@ -29,7 +29,6 @@ const firstRegion = 64
 export const firstPrivate = 768
 export const privateStride = 32
 const firstFree = 1024
-/** The size of an operating system page. */
 const pageWords = 1024
 
 interface PrivateSlots {

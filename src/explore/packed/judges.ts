@@ -86,7 +86,6 @@ export class PropertyTables {
     this.#open()
   }
 
-  /** Stops checking a property. */
   close(q: number): void {
     const group = this.#groups.findIndex(members => members.includes(q))
     const slot = this.tables[group]?.open as number
@@ -94,7 +93,6 @@ export class PropertyTables {
     words[slot] = (words[slot] as number) & ~bitOf((this.#groups[group] as readonly number[]).indexOf(q))
   }
 
-  /** The functions that the kernel calls. */
   get imports(): Record<string, (...args: number[]) => number> {
     return {
       fillSeen: (group, i, value) => this.#fillProjection(group as number, i as number, value as number),
@@ -105,7 +103,6 @@ export class PropertyTables {
     }
   }
 
-  /** Evaluates a property in a state of the log. */
   ruling(q: number, index: number): Ruling {
     return (this.#properties[q] as Asked).judge.ruling(this.#stateAt(index))
   }

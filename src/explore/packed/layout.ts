@@ -67,7 +67,6 @@ function packed(widths: readonly number[], messages: number | undefined): Layout
   return { words: used.length, fields, net: used.map(one => ~one), asleep: 0 }
 }
 
-/** Returns the number of bits needed for `count` values. */
 export function bitsFor(count: number): number {
   return count <= 1 ? 0 : 32 - Math.clz32(count - 1)
 }

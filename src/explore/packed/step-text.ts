@@ -64,7 +64,6 @@ export class StepText {
     return words.map((text, k) => (k === word ? `(${text} ^ ((${from} ^ ${to}) << ${shift}))` : text))
   }
 
-  /** Emits a successor with the given surroundings. */
   emitWith(words: readonly string[], surroundings: string, asleep: readonly string[]): string {
     return this.#emit(this.field(words, this.#regions.surroundingsAt, 's', surroundings), asleep)
   }

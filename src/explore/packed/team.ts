@@ -13,7 +13,6 @@ export interface Team {
    * successors to process. If it is small, the calling thread may run every worker's call itself.
    */
   readonly run: (name: string, args: readonly (readonly number[])[], work: number) => readonly number[]
-  /** Stops the workers. */
   readonly close: () => void
 }
 

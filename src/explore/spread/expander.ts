@@ -59,7 +59,6 @@ export class Expander {
     return this.#sorted(...this.#buffered, recordWords(this.codec.layout))
   }
 
-  /** Groups keyed states by owner. */
   readonly sort = (states: Int32Array): Int32Array[] => {
     const at = scratch(this.#heap, 'unsorted', states.length)
     this.#heap.words.set(states, at)

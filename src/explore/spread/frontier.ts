@@ -35,7 +35,6 @@ export class Frontier {
     return this.#arena.bytes
   }
 
-  /** Stores a copy of a segment. */
   add({ first, states, asleep }: Segment): void {
     if (states.length > 0)
       this.#segments.push({ first, states: this.#arena.copy(states), asleep: this.#arena.copy(asleep) })

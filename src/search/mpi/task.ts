@@ -1,6 +1,5 @@
 import type { Ranks } from '../../explore/spread/ranks.ts'
 
-/** The resources of a rank. */
 export interface RankContext {
   readonly ranks: Ranks
   /** Each rank's share of the free memory of its host, in bytes. */
