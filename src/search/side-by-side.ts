@@ -8,9 +8,7 @@ interface Order<J> {
   readonly index: number
   readonly job: J
 }
-type Answer<R> =
-  | { readonly index: number; readonly done: R }
-  | { readonly index: number; readonly failed: string }
+type Answer<R> = { readonly index: number; readonly done: R } | { readonly index: number; readonly failed: string }
 
 /** The maximum size of a pool, however many processors there are. */
 export const mostProcesses = 8

@@ -143,8 +143,10 @@ describe('a search field by field', () => {
     )
   })
 
-  test.each(['', 'fair weak operators', 'fair strong operators'])('finds the same liveness violations with "%s"', fair => {
-    const model = closedOf(`
+  test.each(['', 'fair weak operators', 'fair strong operators'])(
+    'finds the same liveness violations with "%s"',
+    fair => {
+      const model = closedOf(`
       signal Set(a: int)
       signal Turn(i: int)
       signal Leave
@@ -173,10 +175,11 @@ describe('a search field by field', () => {
         eventually leaves: 1.away
         leadsTo turns: 1.at[1] == 1 ~> 1.at[1] == 2
       }`)
-    const [fields, reference] = both(model, noLimits)
-    expect(fields.findings.length).toBe(fair === '' ? 2 : fair.includes('weak') ? 1 : 0)
-    expect(plain(fields, model)).toEqual(plain(reference, model))
-  })
+      const [fields, reference] = both(model, noLimits)
+      expect(fields.findings.length).toBe(fair === '' ? 2 : fair.includes('weak') ? 1 : 0)
+      expect(plain(fields, model)).toEqual(plain(reference, model))
+    },
+  )
 
   test('reports what the reference reports of a shipped model, with its generated reducer', async () => {
     const program = (await loadModels(['TransactionCommit'])).program as TProgram

@@ -61,7 +61,9 @@ export class FieldEngine {
       viewOf(space.parts, this.#template, () => tracer.state),
       { stuck: () => true },
     )
-    this.#rulings = properties.map(({ judge }) => new DecisionTree(tracer, () => rulingOf(() => judge.property.evaluate(view))))
+    this.#rulings = properties.map(
+      ({ judge }) => new DecisionTree(tracer, () => rulingOf(() => judge.property.evaluate(view))),
+    )
     this.#closed = properties.map(() => false)
     this.#store = new PackedVectors(tracer.columns.length + 1)
     this.#vector = new Int32Array(tracer.columns.length + 1)
@@ -112,7 +114,8 @@ export class FieldEngine {
     for (let index = from; index < to; index++) {
       const vector = this.#store.read(index, this.#vector)
       for (let q = 0; q < this.#properties.length; q++)
-        if (!this.#closed[q] && this.#evaluate(q, vector) !== (this.#properties[q] as Asked).wanted) this.#listener.judged(q, index)
+        if (!this.#closed[q] && this.#evaluate(q, vector) !== (this.#properties[q] as Asked).wanted)
+          this.#listener.judged(q, index)
     }
   }
 

@@ -5,7 +5,7 @@ import { type Heap, slot } from './heap.ts'
 import { bitsFor, type Layout, Overflow, type PackedField } from './layout.ts'
 import { logWords } from './macros.ts'
 import { PairMap } from './pair-map.ts'
-import type { PropertyTable, FieldGroup } from './property-text.ts'
+import type { FieldGroup, PropertyTable } from './property-text.ts'
 
 /** A property that the search checks in each state. A value other than `wanted` is reported. */
 export interface Asked {
@@ -150,7 +150,8 @@ export class PropertyTables {
 
   #open(): void {
     for (const [group, table] of this.tables.entries()) {
-      for (const { parts, region } of table.fieldGroups) this.#heap.renew(region, 2 ** bitsOf(this.#codec.layout, parts), -1)
+      for (const { parts, region } of table.fieldGroups)
+        this.#heap.renew(region, 2 ** bitsOf(this.#codec.layout, parts), -1)
       if (table.hashed) this.#hashed[group]?.open()
       else this.#heap.renew(table.region, 2 ** tableBits)
       const bits = (this.#groups[group] as readonly number[]).map((_, position) => bitOf(position))

@@ -11,17 +11,7 @@ import { Entries, nextPowerOfTwo } from './entries.ts'
 import type { Features } from './features.ts'
 import { type Heap, slot } from './heap.ts'
 import { Overflow, type PackedField } from './layout.ts'
-import {
-  flag,
-  logWords,
-  missing,
-  maxNotes,
-  netWords,
-  noEntry,
-  noteWords,
-  recentStates,
-  recentWords,
-} from './macros.ts'
+import { flag, logWords, maxNotes, missing, netWords, noEntry, noteWords, recentStates, recentWords } from './macros.ts'
 import { faultsOf } from './network-faults.ts'
 import { PairMap } from './pair-map.ts'
 import type { Regions } from './regions.ts'
@@ -233,7 +223,10 @@ export class StepCache {
     for (const timer of up ? timers : []) add(timer, early)
     for (const [i, { operator, at }] of this.#parts.model.operators.entries())
       if (up && at.includes(node))
-        add((this.#parts.operated[node] as readonly number[])[i] as number, this.#budgetCode(places.operators + operator))
+        add(
+          (this.#parts.operated[node] as readonly number[])[i] as number,
+          this.#budgetCode(places.operators + operator),
+        )
     const [reboot, restart] = [this.#budgetCode(places.reboots), this.#budgetCode(places.restarts)]
     if (up && crash !== undefined) items.push(0, crash, 0, lifecycle.crash)
     if (up && reboot !== undefined) items.push(0, reboot, 0, lifecycle.reboot)

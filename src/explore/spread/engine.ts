@@ -226,7 +226,8 @@ export class SpreadEngine {
     this.count += sum(all.added)
     this.generated += sum(expanded.generated)
     this.#fullest = Math.max(...all.fullest)
-    if (sum(all.judged) > 0) yield* this.#report([...judged.values()].map(one => ({ ...one, index: first + one.index })))
+    if (sum(all.judged) > 0)
+      yield* this.#report([...judged.values()].map(one => ({ ...one, index: first + one.index })))
     return sum(all.bounded)
   }
 

@@ -1,5 +1,5 @@
 import { lengthOf, putAll, RankLost, type Ranks, type Together } from '../../explore/spread/ranks.ts'
-import type { RankBuffer, Mpi, Request } from './library.ts'
+import type { Mpi, RankBuffer, Request } from './library.ts'
 
 /** The name under which an unresponsive rank is reported as a limit. */
 const lostRank = 'a lost rank'

@@ -1,10 +1,14 @@
 import { setImmediate, setTimeout } from 'node:timers/promises'
 import { endAll, interrupted, isEnding } from '../drive.ts'
 import type { Mailbox } from './mailbox.ts'
-import { type AnyTask, type Order, type RankContext, pollEvery, type Reply, type Work } from './task.ts'
+import { type AnyTask, type Order, pollEvery, type RankContext, type Reply, type Work } from './task.ts'
 
 /** The main loop of every rank except rank 0: it executes the orders of rank 0 until it receives `end`. */
-export async function follow(mailbox: Mailbox<Reply, Order>, tasks: readonly AnyTask[], context: RankContext): Promise<void> {
+export async function follow(
+  mailbox: Mailbox<Reply, Order>,
+  tasks: readonly AnyTask[],
+  context: RankContext,
+): Promise<void> {
   const orders: Order[] = []
   let stop: Extract<Order, { kind: 'stop' }> | undefined
   const poll = () => {
