@@ -22,7 +22,7 @@ test('without a file nothing is accepted', () => {
   expect(readAccepted(path.join(folder, 'other.conf'))).toBeUndefined()
 })
 
-test('what is accepted does not count, and what no longer occurs is told', () => {
+test('accepted findings do not count, and outdated entries are reported', () => {
   accept('# known\r\noneQuorate: fencing is tested\r\n\r\nagreed: for now\r\n')
   const accepted = readAccepted(conf)
   if (accepted === undefined || typeof accepted === 'string') throw new Error('it is a good file')
@@ -34,7 +34,7 @@ test('what is accepted does not count, and what no longer occurs is told', () =>
   expect(two.findings.map(finding => finding.property)).toEqual(['inReach', 'oneQuorate'])
 })
 
-test('a line without a reason is refused at its place', () => {
+test('a line without a reason is refused with its line number', () => {
   accept('oneQuorate: yes\noneQuorate\n')
   expect(readAccepted(conf)).toMatch(/corosync\.conf\.accepted:2: expected/)
 })

@@ -2,13 +2,13 @@ import { existsSync, readFileSync } from 'node:fs'
 import { graver } from '../../report/severity.ts'
 import type { ConfCheck } from './finding.ts'
 
-/** What somebody knows of a configuration and accepts: the reason by the name of the finding. */
+/** The findings that the user has accepted: the reason and its line, by the name of the finding. */
 export interface Accepted {
   readonly file: string
   readonly reasons: ReadonlyMap<string, { readonly reason: string; readonly line: number }>
 }
 
-/** `FILE.accepted`, beside the configuration: `finding: reason`, a line each. Gives a text where that is wrong. */
+/** Reads `FILE.accepted`, which has one `finding: reason` per line. Returns an error message if a line is malformed. */
 export function readAccepted(conf: string): Accepted | undefined | string {
   const file = `${conf}.accepted`
   if (!existsSync(file)) return undefined
@@ -25,7 +25,7 @@ export function readAccepted(conf: string): Accepted | undefined | string {
   return { file, reasons }
 }
 
-/** Accepted findings do not count. One that is accepted and does not occur is told: nobody need accept it any more. */
+/** Marks accepted findings, which then do not count for the verdict. Entries whose finding does not occur are listed as outdated. */
 export function withAccepted(check: ConfCheck, { file, reasons }: Accepted): ConfCheck {
   const findings = check.findings
     .map(one => ({ ...one, ...(reasons.has(one.property) && { accepted: reasons.get(one.property)?.reason ?? '' }) }))

@@ -3,13 +3,13 @@ import { causesOf, causesText, type Surprises } from '../../report/candidates.ts
 import { thorough } from '../../testing/random.ts'
 import { causeJobs, causesOfJob } from './causes.ts'
 
-/** Of each cause the plainest choice of options, and one with more. */
+/** For each cause, the simplest combination of options and a larger one. */
 const enough = [
   ...['two_node', 'two_node,wait_for_all', 'wait_for_all', 'wait_for_all,auto_tie_breaker', 'qdevice: ffsplit'],
   ...['two_node,expected_votes_tracking', 'wait_for_all,expected_votes_tracking'],
 ]
 
-/** Of two nodes with one fault, of three with two. */
+/** Two nodes are searched with one fault, and three nodes with two. */
 async function rowsOf(nodes: 2 | 3, more: readonly string[] = []): Promise<Surprises[]> {
   const asked = (options: readonly string[]) => thorough || [...enough, ...more].includes(options.join())
   const rows: Surprises[] = []
@@ -22,8 +22,8 @@ const causes = causesOf(rows)
 const by = (property: string, options: string) =>
   causes.find(one => one.property === property && one.options.join() === options)
 
-describe('the surprising histories of all options', () => {
-  it('are grouped by the lines that make the difference, those first of which the manual does not tell', () => {
+describe('the counterexamples of all combinations of options', () => {
+  it('are grouped by the spec lines that cause them, undocumented causes first', () => {
     expect(
       causes.map(({ property, nodes, options, warned, shortest }) => ({
         ...{ property, nodes, options: options.join(), warned, steps: shortest.schedule.length },
@@ -40,7 +40,7 @@ describe('the surprising histories of all options', () => {
     ])
   })
 
-  it.runIf(thorough)('are looked for beyond a view that disagrees until all its windows are over', async () => {
+  it.runIf(thorough)('are searched for past a view that disagrees until its windows expire', async () => {
     const [row] = await causesOfJob({ nodes: 4 }, { faults: 2 }, options => options.join() === 'last_man_standing')
     expect(row?.options).toEqual(['last_man_standing'])
     const acting = row?.surprises.filter(one => one.property === 'oneQuorate') ?? []
@@ -48,7 +48,7 @@ describe('the surprising histories of all options', () => {
     expect(acting.some(({ schedule }) => schedule.slice(0, -1).some(({ views }) => apart(views)))).toBe(true)
   })
 
-  it('name conditions as they were answered, and functions that hold, by their lines', () => {
+  it('cite the values of conditions, and the functions that hold, by line', () => {
     const texts = (property: string, options: string) => by(property, options)?.lines.map(one => one.text)
     const tied = texts('oneQuorate', 'wait_for_all,auto_tie_breaker')
     expect(tied).toEqual(expect.arrayContaining(['waits() and waiting', 'tieBroken()', 'tieBreakerHere()']))
@@ -59,7 +59,7 @@ describe('the surprising histories of all options', () => {
       for (const { file, line } of lines) expect(`${file}:${line}`).toMatch(/^spec\/votequorum\.mu:[1-9]\d*$/)
   })
 
-  it('say where else they are: with more options, and of more nodes', () => {
+  it('list the other options and cluster sizes with which they occur', () => {
     expect(by('agreed', 'wait_for_all')?.choices).toContainEqual(['wait_for_all', 'expected_votes_tracking'])
     expect(by('oneQuorate', 'two_node')?.sizes).toEqual([2, 3])
     for (const { options, choices } of causes)
@@ -84,7 +84,7 @@ describe('the surprising histories of all options', () => {
     },
   )
 
-  it('say where incomplete search', async () => {
+  it('report an incomplete search', async () => {
     const [value] = await causesOfJob({ nodes: 2 }, { faults: 1, maxStates: 3 }, options => options.length === 0)
     expect(value?.stopped).toBe('stopped at 3 states')
     expect(causesText(value ? [value] : [])).toContain('incomplete search: 2 nodes with no option: stopped at 3 states')

@@ -20,7 +20,7 @@ import { linkedConf } from './linked.ts'
 import { type Dimension, devices, dimensions, plain } from './matrix.ts'
 import { scenes } from './words.ts'
 
-/** What is worth playing on real nodes: two views that act, or one that disagrees. The graver comes first. */
+/** The properties whose counterexamples are worth replaying on real nodes, the more severe first. */
 const surprising = ['oneQuorate', 'agreed']
 
 const options: readonly Dimension[] = [
@@ -29,13 +29,13 @@ const options: readonly Dimension[] = [
   { name: 'expected_votes_tracking', on: { expectedVotesTracking: true } },
 ]
 
-/** Of more nodes all speak first: what they remember of each other is kept here, and late words make too much of it. */
+/** Late senders are explored only up to this many nodes. This search retains per-peer data, so they multiply its states. */
 const mostLateHere = 5
 
-/** All choices of options for a number of nodes with a quorum device, or without one: they are held against the same. */
+/** All combinations of options for one cluster size and one quorum device (or none). They share a baseline. */
 export interface CauseJob {
   readonly nodes: number
-  /** Its name. */
+  /** The name of one of `devices`. */
   readonly device?: string
 }
 
@@ -44,9 +44,9 @@ export function causeJobs(sizes: readonly number[]): CauseJob[] {
 }
 
 /**
- * Every choice of options, of one vote each: the ways with up to `faults` faults to two views that act or one that disagrees, a
- * shortest one of each sort, with the lines of the spec that tell it from what happens without options, or with nothing but a
- * quorum device. Configurations that are refused have no row, nor have choices that are not `asked` for.
+ * For every combination of options, with one vote per node, finds shortest counterexamples to `replayedProperties`. Each comes with
+ * the spec lines that distinguish it from the baseline: no options, or only the quorum device. Combinations that corosync refuses or
+ * that `asked` rejects have no row.
  */
 export async function causesOfJob(
   { nodes, device: named }: CauseJob,
@@ -67,13 +67,13 @@ export async function causesOfJob(
   return rows
 }
 
-/** Every choice of the options, with this quorum device. */
+/** Every subset of the options, each with this quorum device. */
 function choices(device: Dimension | undefined): Dimension[][] {
   const all = Array.from({ length: 2 ** options.length }, (_, set) => options.filter((_, i) => (set >> i) & 1))
   return device ? all.map(chosen => [...chosen, device]) : all
 }
 
-/** What else is unusual with a quorum device is held against one whose votes are expected from the beginning. */
+/** The baseline for a quorum device: expected_votes includes the device's votes from the start. */
 function asItShouldBe(nodes: number, { on }: Dimension): QuorumConf {
   const { votes = nodes - 1, ...device } = on.device as NonNullable<QuorumConf['device']>
   return { ...plain, expectedVotes: nodes + votes, device: { ...device, votes } }
@@ -85,7 +85,7 @@ interface Made {
   readonly closed: ClosedModel
   readonly reports: readonly Report[]
   readonly stopped?: string
-  /** Why nodes would need their names. */
+  /** Why the symmetry reduction does not apply. */
   readonly unlike?: string
 }
 
@@ -93,7 +93,7 @@ function unlike(made: Made, why: string): Made {
   return { ...made, unlike: why, stopped: why }
 }
 
-/** As much as the search without names can look at: a node that leaves says so first, or, where that is too much, seems to crash. */
+/** Runs the orbit search. If leave announcements break the symmetry, it runs again with a clean shutdown treated as a crash. */
 async function explored(nodes: number, quorum: QuorumConf, limits: ExploreLimits): Promise<Made | undefined> {
   const all = await exploredWith(nodes, quorum, limits)
   if (all?.unlike === undefined || !quorum.allowDownscale) return all
@@ -118,7 +118,7 @@ async function exploredWith(nodes: number, quorum: QuorumConf, limits: ExploreLi
     enough: enough(interrupt, limits.maxSeconds),
   }
   try {
-    // A view that disagrees, if only until all its timers have fired, ends a way: two views that act are looked for beyond it, too.
+    // A violation of `agreed`, even a transient one, ends a path. A second search looks past it for `oneQuorate`.
     for (let wanted = surprising; wanted.length > 0; wanted = beyond(wanted, made.reports.at(-1)))
       made.reports.push(await drive(exploringOrbits(closed, within, wanted, symmetry, 'patterns'), () => {}))
     const limit = made.reports.find(one => one.limit !== undefined)?.limit
@@ -131,7 +131,7 @@ async function exploredWith(nodes: number, quorum: QuorumConf, limits: ExploreLi
   }
 }
 
-/** What is still to be looked for where ways ended at something less grave. */
+/** If the least severe of the wanted properties was violated, the more severe ones need another search. */
 function beyond(wanted: readonly string[], report: Report | undefined): string[] {
   const graver = wanted.slice(0, -1)
   return report?.findings.some(one => one.property === wanted.at(-1)) ? graver : []
@@ -157,7 +157,7 @@ function surprisesOf({ reports, closed, program, ids }: Made, usual: Made | unde
   })
 }
 
-/** The conditions that some node answered on this way as no node ever does usually; what stands in for the world has none. */
+/** The conditions that take a value on this trace that they never take in the baseline. Machines under `models/` are ignored. */
 function unusual(way: ConcreteTrace, usual: Report | undefined): CauseLine[] {
   const machines = new Map<string, AnyMachine>()
   for (const { stack } of way.parts.model.nodes)
@@ -179,7 +179,10 @@ function unusual(way: ConcreteTrace, usual: Report | undefined): CauseLine[] {
   return [...found.values()].sort((a, b) => a.line - b.line)
 }
 
-/** What holds of some node in the end and of none usually at first: functions of its machines without parameters. */
+/**
+ * The parameterless boolean functions that hold for a running node at the end of the trace, but not for it in the baseline's initial
+ * state.
+ */
 function holding({ parts, first, steps }: ConcreteTrace, program: TProgram, usual: ClosedModel): CauseLine[] {
   const last = steps.at(-1)?.next ?? first
   const space = new Space(usual, () => {})

@@ -1,3 +1,17 @@
+/*
+ * Checks a `corosync.conf`. The votes and quorum options become a model of the votequorum spec (`model`), whose invariants are
+ * first proved for any number of faults where possible (`proof`), and then model-checked up to a bound on the faults
+ * (`search`). `explore` divides the budget between these and merges their results. `schedule` renders counterexamples. `fix`
+ * and `recommend` check changed files in the same way. `survival` simulates node losses and splits. `matrix` and `causes` check
+ * all combinations of options.
+ *
+ * Terms:
+ * - A history is a sequence of boots and faults. The "options" model checks what needs none.
+ * - A late sender multicasts its nodeinfo in a new ring after it has received that of other members.
+ * - A ring is abandoned if a membership change interrupts it before its members have exchanged nodeinfo.
+ * - The arbiter is the model's node for the server of a quorum device.
+ */
+
 import type { Span } from '../../core/diagnostic.ts'
 import { readAnyCorosyncConf } from '../../formats/any-corosync-conf.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
@@ -13,7 +27,7 @@ import type { Told } from './summary.ts'
 import { exploreCluster } from './uncounted.ts'
 
 export interface AdviceOptions extends CheckLimits {
-  /** At most this many partitions and crashes in all; boots and heals are free. */
+  /** The maximum number of partitions and crashes together. Boots and heals are not counted. */
   readonly faults?: number
   readonly abandoned?: number
   readonly promises?: 'manual' | 'corosync31'
@@ -22,15 +36,15 @@ export interface AdviceOptions extends CheckLimits {
   /** How many of the faults may be an operator's commands. */
   readonly commands?: number
   readonly spec?: string
-  /** Told at once what reading the file found, as people read it. */
+  /** Receives the parser's rendered diagnostics before the search starts. */
   readonly tell?: (text: string) => void
 }
 
 const defaultFaults = 2
 
 /**
- * Explores what a configuration allows under any sequence of up to `faults` partitions and crashes, boots included. Gives
- * the text of the errors when the file is no configuration.
+ * Checks a configuration under every sequence of boots and up to `faults` partitions and crashes. Returns the rendered errors if the
+ * file, or its list of accepted findings, is invalid.
  */
 export async function checkConf(file: string, options: AdviceOptions): Promise<Told | string> {
   const loaded = await loadCorosyncConf(file)
@@ -46,7 +60,7 @@ export async function checkConf(file: string, options: AdviceOptions): Promise<T
   const reasons = [...explored.reasons, ...missing.map(one => one.message)]
   const verdict = explored.verdict === 'holds' && missing.length > 0 ? 'incomplete' : explored.verdict
   const findings = explored.findings.map(one => ({ ...one, at: placeOf(one, conf) }))
-  // What is not explored may decide each of them.
+  // A setting that the model omits could affect any property.
   const unsure = missing.length > 0 ? properties.map(one => one.name) : explored.undecided
   const undecided = unsure.filter(name => !findings.some(one => one.property === name))
   const found: ConfCheck = {
@@ -65,7 +79,7 @@ export async function checkConf(file: string, options: AdviceOptions): Promise<T
   return { check, conf, text, diagnostics: said, properties }
 }
 
-/** Where a file says what a finding is about: the first option that the finding names and the file gives. */
+/** The location of a finding: the first option that its text names and the file sets, or else the quorum section or the nodelist. */
 function placeOf({ meaning, remedy }: ConfFinding, { spans }: CorosyncConf): Span {
   const words = `${meaning} ${remedy ?? ''}`.match(/[a-z]+(?:_[a-z]+)+/g) ?? []
   const named = words.map(word => spans.get(`quorum.${word}`)).find(span => span !== undefined)
@@ -75,7 +89,7 @@ function placeOf({ meaning, remedy }: ConfFinding, { spans }: CorosyncConf): Spa
   return named ?? somewhere ?? { start: 0, end: 0, line: 1, column: 1 }
 }
 
-/** What it says otherwise than the first file of the same cluster among those before it. */
+/** Adds a finding for each setting in which this file differs from an earlier file of the same cluster. */
 export function compared(one: Told, before: readonly Told[]): Told {
   const found = before
     .flatMap(other => differences(other.conf, one.conf, [other.text, one.text]) ?? [])

@@ -11,7 +11,7 @@ const plain: QuorumConf = {
   ...{ lastManStandingWindow: 10_000, allowDownscale: false, expectedVotesTracking: false },
 }
 
-/** So many nodes and a device with so many votes; without a number as many as follow from the nodes. */
+/** A cluster with a quorum device. By default the device's votes follow from the number of nodes. */
 function voters(nodes: number, votes?: number, more: Partial<QuorumConf> = {}, own = () => 1): Voters {
   const device = { model: 'net', timeout: 10_000, syncTimeout: 30_000, ...(votes !== undefined && { votes }) }
   return {
@@ -73,7 +73,7 @@ describe('a quorum device', () => {
     expect(await names(conf, faults)).toEqual(expected)
   })
 
-  // Some seconds of CPU each: of fewer nodes corosync refuses the one, and of a pair the other is only half as much.
+  // These cases need more than two nodes, and take a few seconds of CPU each.
   it.runIf(thorough).each<[string, Voters, Record<string, number>]>([
     [
       'is of no help where too few votes are expected',
@@ -85,7 +85,7 @@ describe('a quorum device', () => {
     expect(await names(conf, 1)).toEqual(expected)
   })
 
-  it('is spoken of by what it is to nodes', async () => {
+  it('is described by its effect on the nodes', async () => {
     const one = await Promise.all([
       found(voters(3, 1), 1),
       found(voters(2, 1), 2),
@@ -127,8 +127,8 @@ const someDevice = fc
 
 const bounds = fc.constantFrom({ faults: 0 }, { faults: 1 }, { faults: 2 }, { faults: 1, commands: 1 })
 
-describe('a configuration with a quorum device whose nodes have no names', () => {
-  it('has the findings that it has with them, by as short a way', async () => {
+describe('a configuration with a quorum device in the orbit search', () => {
+  it('has the same findings and schedule lengths as in the full search', async () => {
     let compared = 0
     await fc.assert(
       fc.asyncProperty(someDevice, bounds, async (conf, bound) => {

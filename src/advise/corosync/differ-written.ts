@@ -1,10 +1,10 @@
 import { type ConfKey, type ConfSection, parseConf } from '../../formats/conf-tree.ts'
 import { report } from '../../formats/report.ts'
 
-/** Of `totem`: they are not in a `CorosyncConf`, and nodes have to agree on them all the same. */
+/** Keys of `totem` that `CorosyncConf` omits, but on which all nodes must agree. */
 const ofTotem = /^(config_version|ip_version|link_mode|knet_\w+|send_join|downcheck|max_network_delay)$/
 
-/** Keys that decide nothing in Muster, as they are written, by a name that is the same in every file of a cluster. */
+/** The raw keys that Muster does not interpret, by a name that is the same in every file of a cluster. */
 export function writtenIn(text: string): ReadonlyMap<string, ConfKey> {
   const root = parseConf(text, report('', []))
   const found = new Map<string, ConfKey>()

@@ -4,9 +4,9 @@ import { writtenIn } from './differ-written.ts'
 import { type ConfFinding, faultsIn } from './finding.ts'
 
 /**
- * What two files of one cluster say otherwise, on the lines of the second; `undefined` when they are of two clusters. They
- * are of one when the name of the cluster is the same and some node has the same id and address in both. Logging is
- * each node's own. `texts` are those of both files.
+ * The settings in which two files differ, located in the second file. Returns `undefined` unless both describe one cluster: they have
+ * the same cluster name, and some node has the same id and address in both. Logging may differ between nodes. `texts` are the contents
+ * of the two files.
  */
 export function differences(
   first: CorosyncConf,
@@ -45,12 +45,12 @@ export function differences(
 
 interface Valued {
   readonly value: string
-  /** Of `CorosyncConf.spans`. */
+  /** The key in `CorosyncConf.spans`. */
   readonly key: string
   readonly at?: Span
 }
 
-/** Everything that decides, by a name that is the same in every file: nodes go by their ids, not by their places. */
+/** The settings to compare, by a name that is the same in every file: nodes are identified by id, not by position. */
 function valuesOf({ totem, quorum, nodes }: CorosyncConf, text: string): Map<string, Valued> {
   const found = new Map<string, Valued>()
   const add = (name: string, value: unknown, key = name) => {

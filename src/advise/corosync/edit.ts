@@ -1,10 +1,9 @@
-/** One change of a text: lines (from 1) that go, and what comes after a line (0: before the first). */
+/** An edit of a text: the lines to delete (numbered from 1), and the lines to insert after a given line (0 is the start). */
 export interface Edit {
   readonly without: readonly number[]
   readonly insert: readonly { readonly after: number; readonly line: string }[]
 }
 
-/** The text with all these changes. */
 export function edited(text: string, edit: Edit): string {
   return shape(text, edit)
     .filter(one => one.mark !== '-')
@@ -12,7 +11,7 @@ export function edited(text: string, edit: Edit): string {
     .join('\n')
 }
 
-/** The changes as a unified diff, with two lines of context; lines keep what ends them. */
+/** The edit as a unified diff with two lines of context. */
 export function unifiedDiff(text: string, edit: Edit, file: string): string {
   const lines = shape(text, edit)
   const changed = lines.flatMap(({ mark }, i) => (mark === ' ' ? [] : [i]))

@@ -16,47 +16,46 @@ import {
 } from './search.ts'
 
 export interface ExploreLimits extends ConfLimits {
-  /** What a proof may cost, in units of `Limits.work`; and one that is made already. */
+  /** The proof's budget, in units of `Limits.work`. If `proof` is given, it is used instead of a new one. */
   readonly proofWork?: number
   readonly proof?: ConfProof
 }
 
-/**
- * What histories may cost when no other limit is given, so that they take less than a minute of CPU: of each node, since all that is
- * done with a state is more where there are more.
- */
+/** The default budget for histories, under a minute of CPU. It is divided by the number of nodes, as larger states cost more. */
 const mostWork = 4_000_000
-/** Where nodes are so many that it comes to little. */
+/** The same budget for clusters of more than `manyNodes` nodes. */
 const mostOfMany = 1_000_000
-/** And these seconds: where a ring has very many orders of words a unit of work takes longer than elsewhere. */
+/** Default time limits. They are needed because a unit of work takes longer if a ring has very many delivery orders. */
 const [mostSeconds, secondsOfMany] = [40, 15]
 
-/** The shares of that, or of the time that is given: for late speakers, and of the time for a proof before. */
+/** The share of the budget for the search with late senders, and the share of the time limit for the proof. */
 const lateShare = 0.75
 const proofShare = 0.5
 
-/** Of more nodes it takes minutes to begin. */
+/** With more nodes, merely starting the search takes minutes. */
 const mostTogether = 64
 
-/** With how many faults histories are searched, at most, where a proof has told what comes of any number. */
+/** The maximum number of faults in the search that cross-checks a complete proof. */
 const secondFaults = 2
 
-/** What looking at a ring that is given up may cost where nobody asked for it: some 5 s of CPU. It is so many times as much, at least. */
+/**
+ * The budget for the search with an abandoned ring that runs by default (about 5 s of CPU), and the least factor by which that search
+ * costs more than one without.
+ */
 const mostGivenUpWork = 150_000
 const leastGivenUpTimes = 8
 
 /**
- * Explores what votes and options allow under any sequence of up to `faults` partitions and crashes, boots included: each
- * property of the models of configurations that can be violated, with a shortest schedule. What votequorum refuses
- * to start with is a finding as well. What can be proved for any number of faults is proved first; where that is everything, the
- * search is a second opinion, in which all speak before anybody is heard. Throws when the specs do not check.
+ * Checks the votes and options under every sequence of boots and up to `faults` partitions and crashes. Each violated property is a
+ * finding with a shortest schedule, and so is a configuration that votequorum refuses. A proof for any number of faults is tried
+ * first. If it covers every invariant, the search only cross-checks it, without late senders. Throws if the specs have errors.
  */
 export async function exploreConf(conf: Voters, limits: ExploreLimits): Promise<Result> {
   if (limits.only) return await explored(conf, limits)
   const areMany = conf.nodes.length > mostTogether || isManyNodes(conf, limits)
   const result = await (areMany ? exploredInPart : exploredWithProof)(conf, limits)
   const { stopped, undecided } = result.explored
-  // Who looks for a change of options asks only what is left of these nodes' findings.
+  // If the search stopped early, a smaller cluster with the same options gives a hint. Fix searches (`first`) do not need it.
   const isWanted = stopped && undecided.length > 0 && limits.first === undefined && !limits.watch?.over()
   const some = isWanted && !isLimited(limits) ? fewOf(conf) : undefined
   if (!some) return result
@@ -76,7 +75,7 @@ async function exploredWithProof(conf: Voters, limits: ExploreLimits): Promise<R
   return proven(joined(options, histories), proof)
 }
 
-/** Nothing is said of so many nodes but what there would be to say. */
+/** Reports every property as undecided. A search of two nodes only supplies the list of properties. */
 async function unexplored({ nodes, quorum }: Voters, limits: ExploreLimits): Promise<Result> {
   const some = { nodes: nodes.slice(0, 2), quorum }
   const { explored, properties } = await searchConf(some, { ...limits, faults: 0, late: false, leaving: true })
@@ -88,7 +87,7 @@ async function unexplored({ nodes, quorum }: Voters, limits: ExploreLimits): Pro
   return { explored: { ...explored, ...told, searched: limits.faults, stopped: true }, properties, work: 0 }
 }
 
-/** All that can be said of the options, and of histories what comes first. */
+/** For large clusters: checks the options, then histories without late senders until a small budget is spent. */
 async function exploredInPart(conf: Voters, limits: ExploreLimits): Promise<Result> {
   if (conf.nodes.length > mostTogether) return await unexplored(conf, limits)
   const within = { ...limits, abandoned: 0, leaving: true, maxSeconds: secondsOfMany }
@@ -103,7 +102,7 @@ async function exploredInPart(conf: Voters, limits: ExploreLimits): Promise<Resu
   return { ...result, explored: { ...result.explored, reasons } }
 }
 
-/** A search with what is proved: that is decided, whatever was not looked at. */
+/** Merges a proof into a search result. Proved properties are decided even if the search was incomplete. */
 function proven(result: Result, { proved, cpuSeconds, whole }: ConfProof): Result {
   const { reasons, undecided, ...rest } = result.explored
   const wrong = rest.findings.find(one => proved.includes(one.property))
@@ -118,9 +117,8 @@ function proven(result: Result, { proved, cpuSeconds, whole }: ConfProof): Resul
 }
 
 /**
- * Where a limit ends the search before all is looked at, histories in which all members speak before anybody is heard are looked
- * at by themselves: they are fewer. One ring is given up before its members have heard each other where that is little more;
- * `abandoned` says how many are, or that none is.
+ * Searches with the given number of abandoned rings. If none is given, searches without any, and then with one if the first search was
+ * cheap enough.
  */
 async function explored(conf: Voters, limits: ExploreLimits): Promise<Result> {
   if (limits.abandoned !== undefined) return await exploredInAll(conf, limits)
@@ -136,7 +134,7 @@ async function explored(conf: Voters, limits: ExploreLimits): Promise<Result> {
   return after({ ...one, explored: { ...explored, cpuSeconds, ...told } }, one === tried ? whole : tried)
 }
 
-/** Nothing where another limit is given. */
+/** The default budget, which applies only if the user set no limit. */
 function usualWork({ nodes }: Voters, limits: ConfLimits): Pick<ConfLimits, 'maxWork'> {
   return isLimited(limits) ? {} : { maxWork: Math.round(mostWork / nodes.length) }
 }
@@ -145,12 +143,12 @@ function shareOf({ maxSeconds }: ConfLimits, share: number): Pick<ConfLimits, 'm
   return maxSeconds === undefined ? {} : { maxSeconds: share * maxSeconds }
 }
 
-/** The rest of the time that is given. */
+/** The remainder of the time limit, at least one second. */
 function leftOf({ maxSeconds }: ConfLimits, begun: number): Pick<ConfLimits, 'maxSeconds'> {
   return maxSeconds === undefined ? {} : { maxSeconds: Math.max(1, maxSeconds - (Date.now() - begun) / 1000) }
 }
 
-/** The shorter ways of both; of two that are as short that of the second, which is plainer. */
+/** The shorter counterexample of each property. `plain` wins ties, because its schedules are simpler. */
 function shortest(result: Result, plain: Result): Map<string, ConfFinding> {
   const found = new Map(result.explored.findings.map(one => [one.property, one]))
   for (const one of plain.explored.findings) {
@@ -160,7 +158,7 @@ function shortest(result: Result, plain: Result): Map<string, ConfFinding> {
   return found
 }
 
-/** `undefined` where that cannot be looked at without the names of nodes. */
+/** Searches with one abandoned ring. Returns `undefined` if the orbit search does not apply. */
 async function withOneGivenUp(conf: Voters, limits: ExploreLimits): Promise<Result | undefined> {
   const { maxWork = mostGivenUpWork, late = true, orbits = true } = limits
   if (conf.quorum.device || conf.nodes.length < 2 || !orbits) return undefined
@@ -173,6 +171,7 @@ async function withOneGivenUp(conf: Voters, limits: ExploreLimits): Promise<Resu
   }
 }
 
+/** Searches with late senders. If that hits a limit, the rest of the budget goes to the smaller search without them. */
 async function exploredInAll(conf: Voters, limits: ExploreLimits): Promise<Result> {
   const { late = true, orbits = true } = limits
   const members = conf.nodes.length + (conf.quorum.device ? 1 : 0)
@@ -188,7 +187,7 @@ async function exploredInAll(conf: Voters, limits: ExploreLimits): Promise<Resul
   return merged(result, early)
 }
 
-/** Less where the nodes would need their names for it, of which there would be too many. */
+/** Searches the widest scope that keeps the nodes symmetric: drops leave announcements first, then late senders. */
 async function asMuchAsCanBe(
   conf: Voters,
   limits: ExploreLimits,
@@ -205,7 +204,7 @@ async function asMuchAsCanBe(
   return { scope, result: await searchConf(conf, { ...limits, ...scope }) }
 }
 
-/** What came of all histories, as far as they were looked at, and of those in which nobody speaks late. */
+/** Merges an incomplete search with late senders and a search without them. */
 function merged(late: Result, early: Result): Result {
   const [all, some] = [late.explored, early.explored]
   const reasons = new Set([
@@ -219,7 +218,7 @@ function merged(late: Result, early: Result): Result {
   return { ...early, ...late, explored, properties: early.properties }
 }
 
-/** What two searches took; else what is said of the first. */
+/** Adds up the statistics of two searches. All other fields come from `a`. */
 function together(a: Explored, b: Explored): Explored {
   return {
     ...a,
@@ -230,7 +229,7 @@ function together(a: Explored, b: Explored): Explored {
   }
 }
 
-/** Two searches for different properties. */
+/** Merges two searches that checked different properties. */
 function joined(a: Result, b: Result): Result {
   const [one, other] = [a.explored, b.explored]
   const explored = {
@@ -244,7 +243,7 @@ function joined(a: Result, b: Result): Result {
   return { ...a, ...b, explored, properties: [...a.properties, ...b.properties], work: a.work + b.work }
 }
 
-/** With the time that another took before. */
+/** Adds the CPU time of another search. */
 function after(result: Result, { explored: { cpuSeconds } }: Result): Result {
   return { ...result, explored: { ...result.explored, cpuSeconds: result.explored.cpuSeconds + cpuSeconds } }
 }

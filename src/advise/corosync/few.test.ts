@@ -9,7 +9,7 @@ const equal = (nodes: number, quorum: Partial<Voters['quorum']> = {}): Voters =>
   quorum: { ...plain, ...quorum },
 })
 
-test('a few nodes stand for many that are like them, and halves stay halves', () => {
+test('a sample of a uniform cluster keeps the parity of its size', () => {
   expect([32, 17, 6, 5, 4].map(nodes => fewOf(equal(nodes))?.nodes.length)).toEqual([4, 5, 4, undefined, undefined])
   expect(fewOf(equal(8, { expectedVotes: 8 }))).toBeUndefined()
   expect(fewOf(equal(8, { autoTieBreaker: true, autoTieBreakerNode: [7] }))).toBeUndefined()
@@ -17,13 +17,13 @@ test('a few nodes stand for many that are like them, and halves stay halves', ()
   expect(fewOf({ nodes: [...nodes, { id: 9, votes: 2 }], quorum })).toBeUndefined()
 })
 
-test('of very many nothing is said but what a few come to', async () => {
+test('a very large cluster gets only the result of its sample', async () => {
   const { explored } = await exploreConf(equal(384), { faults: 0 })
   expect(explored).toMatchObject({ verdict: 'incomplete', findings: [], few: { nodes: 4, violated: [] } })
   expect(explored.undecided).toContain('oneQuorate')
 })
 
-test('many are looked at in part, unless somebody gives a limit', () => {
+test('a large cluster is partly explored, unless the user sets a limit', () => {
   expect([16, 17].map(nodes => isManyNodes(equal(nodes), {}))).toEqual([false, true])
   expect(isManyNodes(equal(17), { maxSeconds: 600 })).toBe(false)
 })

@@ -2,11 +2,11 @@ import type { Few } from './finding.ts'
 import type { Voters } from './model.ts'
 import type { ConfLimits, Result } from './search.ts'
 
-/** Of more nodes little can be looked at in a minute. */
+/** With more nodes, a minute of search covers little. */
 export const many = 16
 const few = 4
 
-/** Whoever gives a limit wants to know as much as it allows. */
+/** Whether the user set a limit, which then replaces the default budgets. */
 export function isLimited({ maxStates, maxWork, maxSeconds }: Partial<ConfLimits>): boolean {
   return [maxStates, maxWork, maxSeconds].some(one => one !== undefined)
 }
@@ -15,7 +15,10 @@ export function isManyNodes({ nodes }: Voters, limits: Partial<ConfLimits>): boo
   return nodes.length > many && !isLimited(limits)
 }
 
-/** An odd number of nodes stays odd. `undefined` where an option speaks of certain nodes, or of a number of votes. */
+/**
+ * A cluster of four or five nodes with the same options and parity. Returns `undefined` if that is no smaller, if votes are unequal,
+ * or if an option names particular nodes or a number of votes.
+ */
 export function fewOf({ nodes, quorum }: Voters): Voters | undefined {
   const { expectedVotes, autoTieBreakerNode, device } = quorum
   const some = nodes.slice(0, few + (nodes.length % 2))

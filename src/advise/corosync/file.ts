@@ -14,12 +14,12 @@ interface ReadConf {
 }
 
 /**
- * A corosync.conf from the disk; a file that cannot be had is a diagnostic like any other. Read for Muster, it is one that nodes of
- * Muster run with.
+ * Reads a corosync.conf from disk. An unreadable file yields a diagnostic. If `reader` is Muster, the file must also be one that
+ * Muster's nodes can run with.
  */
 export async function loadCorosyncConf(file: string, reader: Reader = 'corosync'): Promise<ReadConf> {
   try {
-    // Four bytes a character at most; what is longer is refused unread.
+    // A character has at most four bytes. A longer file is refused without being read.
     return readConfText(textOf(Buffer.from(bytesOf(file, 4 * longestFile))), file, reader)
   } catch (error) {
     const span = { start: 0, end: 0, line: 1, column: 1 }
@@ -28,7 +28,7 @@ export async function loadCorosyncConf(file: string, reader: Reader = 'corosync'
   }
 }
 
-/** `loadCorosyncConf` for a text that is at hand. */
+/** Like `loadCorosyncConf`, for a text in memory. */
 export function readConfText(text: string, file: string, reader: Reader): ReadConf {
   const read = readCorosyncConf(text, file, reader)
   if (reader === 'corosync' || !read.conf) return { ...read, text }
@@ -37,7 +37,7 @@ export function readConfText(text: string, file: string, reader: Reader): ReadCo
   return { conf: more.some(one => one.severity === 'error') ? undefined : read.conf, diagnostics, text }
 }
 
-/** corosync takes any bytes in comments and values: what is not UTF-8 is one character a byte. */
+/** corosync accepts any bytes in comments and values, so a file that is not valid UTF-8 is read as Latin-1. */
 function textOf(bytes: Buffer): string {
   try {
     return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes)
@@ -46,7 +46,7 @@ function textOf(bytes: Buffer): string {
   }
 }
 
-/** What there is to say of a file, as a person on stderr reads it. */
+/** Renders a file's diagnostics for stderr. */
 export function sayFindings(diagnostics: readonly Diagnostic[], file: string, text: string): string {
   return printDiagnostics(diagnostics, new Map([[file, text]]), { colour: pc.isColorSupported && process.stderr.isTTY })
 }

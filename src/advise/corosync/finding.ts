@@ -5,77 +5,77 @@ import type { AnyCorosyncConf } from '../../formats/any-corosync-conf.ts'
 import type { Severity } from '../../lang/tree.ts'
 import type { Survival } from './survival.ts'
 
-/** What was found out about one configuration. */
+/** The result of checking one configuration. */
 export interface ConfCheck extends Explored {
   readonly file: string
-  /** What was asked for. */
+  /** The requested bound on faults. */
   readonly faults: number
   readonly survival?: Survival
   readonly corosync2?: NonNullable<AnyCorosyncConf['corosync2']>
-  /** Findings that somebody accepted and that do not occur. */
+  /** Messages about accepted findings that no longer occur. */
   readonly outdated?: readonly string[]
 }
 
 export interface Explored {
-  /** `violated` by errors and warnings; notes alone leave it as it is. */
+  /** Errors and warnings make it `violated`; notes do not. */
   readonly verdict: Verdict
-  /** The faults of the histories that were searched, at most: fewer than were asked for where any number is proved. */
+  /** The bound on faults that the search used. It can be below the requested one if a proof covers every invariant. */
   readonly searched: number
-  /** How many rings were given up, at most, before their members had heard each other. */
+  /** The bound on abandoned rings that the search used. */
   readonly abandoned: number
   readonly distinct: number
   readonly generated: number
   readonly cpuSeconds: number
-  /** The gravest first, of equal ones the shortest schedule. */
+  /** Sorted by severity, then by the length of the schedule. */
   readonly findings: readonly ConfFinding[]
-  /** Of `incomplete` and `vacuous`: why. */
+  /** Why the verdict is `incomplete` or `vacuous`. */
   readonly reasons: readonly string[]
-  /** Some search met a limit. */
+  /** Whether a search reached a limit. */
   readonly stopped: boolean
-  /** Properties without a finding that not all histories were looked at for. */
+  /** Properties that have no finding, but whose search was incomplete. */
   readonly undecided: readonly string[]
-  /** Properties that hold with any number of faults and of rings that are given up; and whether these are all. */
+  /** The invariants proved for any number of faults and abandoned rings. `whole` says whether all were proved. */
   readonly proved: readonly string[]
   readonly whole: boolean
-  /** Of many nodes. */
+  /** The result for a smaller cluster, if this one was too large to decide. */
   readonly few?: Few
 }
 
 export interface ConfFinding {
-  /** The property of the models of configurations that is violated; `refused` and `differing` are no properties. */
+  /** The name of the violated property, or `refused`, or `differing-` and a setting. */
   readonly property: string
   readonly severity: Severity
-  /** What it means, in the words of the property's comment. */
+  /** The explanation, from the property's doc comment. */
   readonly meaning: string
-  /** What would prevent it. */
+  /** How to prevent the violation. */
   readonly remedy?: string
   readonly partitions: number
   readonly crashes: number
-  /** Of the quorum device: it is gone, or one node no longer reaches it, or it goes over to other nodes. */
+  /** Faults of the quorum device: it crashes, a node loses its connection to it, or a split changes which nodes reach it. */
   readonly losses: number
-  /** Nodes that leave in good order: only with allow_downscale that is another thing than a crash. */
+  /** Clean shutdowns. They differ from crashes only with allow_downscale. */
   readonly leaves: number
-  /** A shortest one; empty when nothing needs to happen. */
+  /** A shortest counterexample. It is empty if the finding needs no steps. */
   readonly schedule: readonly Scene[]
-  /** Where the file says what it is about. */
+  /** The location of the setting in the file. */
   readonly at?: Span
-  /** Why somebody accepts it: it does not count then. */
+  /** The user's reason for accepting the finding, which then does not count for the verdict. */
   readonly accepted?: string
 }
 
 /** One step of a schedule, for an operator. */
 export interface Scene {
-  /** How many steps came before. */
+  /** The index of the step, from 0. */
   readonly action: number
   readonly text: string
   readonly fault?: 'partition' | 'crash' | 'loss' | 'leave'
-  /** The views after it, each with its verdict: `{1, 2} quorate`. */
+  /** The views after the step, each with its quorum state: `{1, 2} quorate`. */
   readonly views: readonly string[]
-  /** Every node that is up, ascending. */
+  /** The status of every running node, by ascending id. */
   readonly nodes: readonly NodeStatus[]
 }
 
-/** What `corosync-quorumtool -s` says on a node; `flags` in its order. */
+/** The output of `corosync-quorumtool -s` on one node, with `flags` in the tool's order. */
 export interface NodeStatus {
   readonly id: NodeId
   readonly members: readonly NodeId[]
@@ -87,7 +87,7 @@ export interface NodeStatus {
   readonly flags: readonly string[]
 }
 
-/** `Quorate: Yes, Expected votes: 4, …`, the lines of `corosync-quorumtool -s` on one. */
+/** The output of `corosync-quorumtool -s` as one line: `Quorate: Yes, Expected votes: 4, …`. */
 export function statusText({ quorate, expected, highest, total, quorum, flags, members }: NodeStatus): string {
   const blocked = quorate ? '' : ' Activity blocked'
   const votes = `Expected votes: ${expected}, Highest expected: ${highest}, Total votes: ${total}`
@@ -114,10 +114,10 @@ export function faultsIn(schedule: readonly Scene[]): Faults {
   return { partitions: count('partition'), crashes: count('crash'), losses: count('loss'), leaves: count('leave') }
 }
 
-/** What the same options come to with so few nodes that all can be looked at. */
+/** The result for the same options on a cluster that is small enough to explore. */
 export interface Few {
   readonly nodes: number
-  /** Properties that hold with any number of faults, and those that do not hold. */
+  /** The properties proved for any number of faults, and the violated ones. */
   readonly proved: readonly string[]
   readonly violated: readonly string[]
 }

@@ -2,7 +2,7 @@ import { readAnyCorosyncConf } from '../../formats/any-corosync-conf.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { type Edit, edited } from './edit.ts'
 
-/** How a file without a quorum provider comes to one: in words, and by line. */
+/** The edit that adds a quorum provider to a file, with its description. */
 export interface Provision {
   readonly changes: readonly string[]
   readonly edit: Edit
@@ -10,7 +10,7 @@ export interface Provision {
 
 const provider = 'provider: corosync_votequorum'
 
-/** A section that is misspelt gets its name, one that has no provider the line; else there is a new section at the end. */
+/** Renames a misspelt quorum section, adds the provider to a section that lacks it, or appends a new section. */
 export function provided(conf: CorosyncConf, text: string): Provision {
   const section = conf.spans.get('quorum')
   if (!section) {

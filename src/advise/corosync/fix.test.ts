@@ -35,7 +35,7 @@ function written(name: string, text: string): string {
   return file
 }
 
-/** Of histories alone, the fewest that show what is wrong. */
+/** No proof, and the smallest search that shows the findings. */
 const searching = { proofWork: 0, abandoned: 0 }
 
 async function told(name: string, text: string, faults = 2): Promise<Told> {
@@ -72,13 +72,13 @@ describe('the smallest change', () => {
     expect((await told('after.conf', rest.join('\n'), faults)).check).toMatchObject({ verdict: 'holds' })
   })
 
-  it('leaves the least where nothing removes all', async () => {
+  it('leaves the fewest findings if no change removes all', async () => {
     const fix = await fixOf(await told('pair.conf', textOf(2, ['two_node: 1'])), searching)
     expect(fix?.changes).toEqual(['remove two_node'])
     expect(fix?.left.map(one => [one.property, one.severity])).toEqual([['oneLoss', 'warning']])
   })
 
-  it('is none where there is nothing to change, or nothing leaves less', async () => {
+  it('is absent if there are no findings or no change reduces them', async () => {
     expect(await fixOf(await told('plain.conf', textOf(3, [])), searching)).toBeUndefined()
     expect(await fixOf(await told('bare.conf', textOf(2, [])), searching)).toBeUndefined()
   })
@@ -93,7 +93,7 @@ describe('a unified diff', () => {
       })
       .map((edit): [string, Edit] => [lines.join('\n'), edit]),
   )
-  it('makes the changed text of the old one, hunk by hunk', () => {
+  it('turns the old text into the new one, hunk by hunk', () => {
     fc.assert(
       fc.property(edits, ([text, edit]) => {
         const [, , ...lines] = unifiedDiff(text, edit, 'x.conf').trimEnd().split('\n')
@@ -125,7 +125,7 @@ describe('files of one cluster', () => {
     return conf
   }
 
-  it('are held to the same values, each difference on its line', () => {
+  it('must have the same values, each difference on its line', () => {
     const [a, b] = [textOf(3, ['wait_for_all: 1']), textOf(3, ['expected_votes: 5'], [2])]
     const found = differences(read(a, 'a.conf'), read(b, 'b.conf'))
     expect(found?.map(one => [one.property, one.at?.line])).toEqual([
@@ -138,7 +138,7 @@ describe('files of one cluster', () => {
     expect(differences(read(a), read(a.replace('version: 2', 'version: 2\n  cluster_name: y')))).toBeUndefined()
   })
 
-  it('are held to the same config_version, which Muster does not use', () => {
+  it('must have the same config_version, which Muster does not use', () => {
     const version = (n: number) => textOf(2, []).replace('version: 2', `version: 2\n  config_version: ${n}`)
     expect(differences(read(version(1)), read(version(2)), [version(1), version(2)])).toMatchObject([
       { property: 'differing-totem.config_version', severity: 'error', at: { line: 3 } },
@@ -152,7 +152,7 @@ describe('files of one cluster', () => {
 })
 
 describe('a report', () => {
-  it('is SARIF on the lines of the file, with what reading it found', async () => {
+  it('is SARIF on the lines of the file, with the diagnostics of the parser', async () => {
     const one = await told('report.conf', textOf(2, ['two_node: 1', 'wait_for_al: 1']))
     const made = JSON.parse(confSummary('sarif', [one], {}))
     const valid = new Ajv({ strict: false }).compile(sarifSchema)

@@ -10,21 +10,21 @@ import { exploreCluster } from './uncounted.ts'
 
 /** A change of options that was checked like the file itself. */
 export interface Fix {
-  /** In words: `take out two_node`, `wait_for_all: 1`. */
+  /** Descriptions such as `remove two_node` and `wait_for_all: 1`. */
   readonly changes: readonly string[]
-  /** Unified. */
+  /** A unified diff. */
   readonly diff: string
   readonly verdict: Explored['verdict']
-  /** The errors and warnings that stay; empty when it removes all. */
+  /** The errors and warnings that remain. */
   readonly left: readonly ConfFinding[]
-  /** The configuration that it leads to. */
+  /** The configuration after the change. */
   readonly conf: CorosyncConf
 }
 
-/** A change as it is offered: with what the cluster survives then. */
+/** A fix as it is reported, with the failures that the changed cluster survives. */
 export type Offered = Omit<Fix, 'conf'> & { readonly survival?: Survival }
 
-/** One option given, taken out or set: the keys of `quorum` that it is about, and the lines. */
+/** Sets or removes one option: `without` lists the lines to delete, and `line` is the line to insert. */
 interface Change {
   readonly text: string
   /** Two changes of one key are never made together. */
@@ -34,9 +34,8 @@ interface Change {
 }
 
 /**
- * The smallest change of options that removes every error and warning, or, where none does, leaves the fewest errors
- * and of those the fewest warnings; `undefined` when none leaves less than there is. Each is checked with as many
- * faults, and rings given up, as the file was.
+ * Finds the smallest change of options that removes every error and warning. Failing that, returns the one that leaves the fewest
+ * errors, then the fewest warnings, or `undefined` if none is an improvement. Candidates are checked with the same bounds as the file.
  */
 export async function fixOf(
   { check, conf, text }: Told,
@@ -56,11 +55,11 @@ export async function fixOf(
   }
   const changes = changesOf(conf)
   const sets = subsets(changes).map(all => ({ all, edit: editOf(all, conf) }))
-  // Where rings that are given up were too much for the file itself, nobody looks at them with other options.
+  // If the file itself was checked without abandoned rings, so are the candidates.
   const most = limits.abandoned === undefined && check.abandoned === 0 ? { abandoned: 0 } : {}
   let best: Fix | undefined
-  // First whether anything is left at all, which is soon seen; only where it always is, how much. Where findings are
-  // accepted, the first one seen says nothing about the others.
+  // The first pass stops each search at its first finding, which is fast. Only if every candidate has one does the second pass count
+  // them. With accepted findings the first pass is skipped, because its one finding may be an accepted one.
   for (const first of accepted.size > 0 ? [false] : [true, false])
     for (const { all, edit } of sets) {
       if (limits.watch?.over()) return best
@@ -88,7 +87,7 @@ function weight(findings: readonly ConfFinding[]): number {
   return findings.reduce((sum, one) => sum + (one.severity === 'error' ? 1000 : 1), 0)
 }
 
-/** What could be changed in this file, the likeliest first. */
+/** The candidate changes for this file, the likeliest first. */
 function changesOf({ quorum, nodes, spans }: CorosyncConf): Change[] {
   const given = (...keys: string[]) => keys.flatMap(key => spans.get(`quorum.${key}`)?.line ?? [])
   const changes: Change[] = []
@@ -123,7 +122,7 @@ function changesOf({ quorum, nodes, spans }: CorosyncConf): Change[] {
   return changes
 }
 
-/** Every set of changes that can be made together, the small ones first, in the order of the list. */
+/** Every non-empty set of compatible changes, sorted by size and then by the order of `changes`. */
 function subsets(changes: readonly Change[]): Change[][] {
   const all: Change[][] = [[]]
   for (const one of changes)
@@ -137,7 +136,7 @@ function compare(a: readonly number[], b: readonly number[]): number {
   return i < 0 ? 0 : (a[i] as number) - (b[i] as number)
 }
 
-/** New options come where the old ones stood, else behind the provider, and are set in like it. */
+/** A new option takes the line of the one that it replaces, or else follows the provider. */
 function editOf(changes: readonly Change[], { spans }: CorosyncConf): Edit {
   const provider = spans.get('quorum.provider')
   const others = [...spans].flatMap(([name, span]) => (/^quorum\.[a-z_]+$/.test(name) ? [span.line] : []))

@@ -4,10 +4,7 @@ import { createSim } from '../../runtime/simulated/sim.ts'
 import { linkedConf } from './linked.ts'
 import type { Bounds, Voters } from './model.ts'
 
-/**
- * Whether, of two halves that lose each other, the one that the quorum device votes for goes on, and the other stops: seen by
- * letting it happen to the nodes of the model.
- */
+/** Simulates an even split. Returns whether the half that reaches the quorum device keeps quorum and the other half loses it. */
 export async function deviceDecides(conf: Voters, { promises }: Pick<Bounds, 'promises'>): Promise<boolean> {
   const { program, machineOf, models } = await linkedConf(conf, { faults: 1, ...(promises && { promises }) })
   const model = models.at(-1)

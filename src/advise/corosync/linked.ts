@@ -9,13 +9,13 @@ import { type Bounds, confModels, type Voters } from './model.ts'
 export interface LinkedConf {
   readonly program: TProgram
   readonly machineOf: (name: string) => AnyMachine
-  /** The first is of the whole cluster without any history. */
+  /** The first model checks the options alone, and the last checks histories. */
   readonly models: readonly TModel[]
-  /** The node id that stands for each node of the models. */
+  /** The configured node id of each node of the models. */
   readonly ids: readonly NodeId[]
 }
 
-/** `spec`: a folder of specs to use instead of the shipped ones. Throws when they do not check. */
+/** Compiles the models of a configuration. `spec` is a folder that replaces the shipped specs. Throws if they have errors. */
 export async function linkedConf(conf: Voters, { spec, ...bounds }: Bounds & { spec?: string }): Promise<LinkedConf> {
   const { text, models, ids } = confModels(conf, bounds)
   const source = { module: 'checked/conf', file: 'the model of the configuration', text }

@@ -1,5 +1,5 @@
 import { serve } from '../../search/side-by-side.ts'
 import { done } from './table-jobs.ts'
 
-// A process of its own: see `sideBySide`.
+// The entry point of a worker process of `sideBySide`.
 serve(done)

@@ -6,7 +6,7 @@ import type { Voters } from './model.ts'
 import { proofOf } from './proof.ts'
 import type { Listed } from './search.ts'
 
-/** An option of the table: on or off. */
+/** An option that the table switches on and off. */
 export interface Dimension {
   readonly name: string
   readonly on: Partial<QuorumConf>
@@ -14,13 +14,13 @@ export interface Dimension {
 
 const device = { model: 'net', timeout: 10_000, syncTimeout: 30_000 }
 
-/** The quorum devices that there are to choose from, by the algorithm of corosync-qdevice(8) whose votes they have. */
+/** The quorum devices of the table, each named after the algorithm of corosync-qdevice(8) whose number of votes it has. */
 export const devices: readonly Dimension[] = [
   { name: 'qdevice: ffsplit', on: { device: { ...device, votes: 1 } } },
   { name: 'qdevice: lms', on: { device } },
 ]
 
-/** In the order of the columns; another option is one more line here. */
+/** The options of the table, in the order of its columns. */
 export const dimensions: readonly Dimension[] = [
   { name: 'two_node', on: { twoNode: true } },
   { name: 'wait_for_all', on: { waitForAll: true } },
@@ -28,7 +28,7 @@ export const dimensions: readonly Dimension[] = [
   { name: 'auto_tie_breaker', on: { autoTieBreaker: true } },
 ]
 
-/** What the table would have as well, and does not. */
+/** The options that the table omits. */
 export const leftOutOfMatrix = ['allow_downscale', 'expected_votes_tracking']
 
 /** No option is on. */
@@ -38,7 +38,7 @@ export const plain: QuorumConf = {
   ...{ allowDownscale: false, expectedVotesTracking: false },
 }
 
-/** For each choice of options and share of the faults, so that the table ends. */
+/** The limits for each combination of options and number of faults, so that the table finishes. */
 function limitsFor(nodes: number): Omit<ExploreLimits, 'faults'> {
   const maxWork = nodes < 6 ? 2_000_000 : 800_000
   return { maxStates: nodes < 6 ? 50_000 : 25_000, maxOrbits: 20_000, maxWork }
@@ -51,18 +51,18 @@ export interface MatrixJob {
   readonly options: readonly string[]
 }
 
-/** What a row comes to, and the properties that it was asked for. */
+/** A computed row, and the properties that were checked for it. */
 export interface MatrixMade {
   readonly row: MatrixRow
   readonly properties: readonly Listed[]
 }
 
-/** Every choice of the options for every number of nodes, one vote each. */
+/** Every combination of options for every cluster size, with one vote per node. */
 export function matrixJobs(sizes: readonly number[]): MatrixJob[] {
   return sizes.flatMap(nodes => choices().map(chosen => ({ nodes, options: chosen.map(one => one.name) })))
 }
 
-/** For each finding the fewest faults, up to `faults`, that lead there. */
+/** Computes a row: for each violated property, the fewest faults (up to `limits.faults`) that violate it. */
 export async function rowOfJob({ nodes, options }: MatrixJob, limits: ExploreLimits): Promise<MatrixMade> {
   const chosen = [...dimensions, ...devices].filter(one => options.includes(one.name))
   const quorum = Object.assign({}, plain, ...chosen.map(one => one.on)) as QuorumConf
@@ -72,7 +72,7 @@ export async function rowOfJob({ nodes, options }: MatrixJob, limits: ExploreLim
   return { row: { nodes, options, ...row }, properties }
 }
 
-/** The rows of all these, and in what order their properties have columns. */
+/** Assembles the table. Its columns are the properties, in order of first appearance. */
 export function matrixOf(all: readonly MatrixMade[]): Pick<Matrix, 'rows' | 'columns'> {
   const columns = new Map<string, Listed>()
   for (const { properties } of all) for (const one of properties) if (!columns.has(one.name)) columns.set(one.name, one)
@@ -85,7 +85,7 @@ function choices(): readonly (readonly Dimension[])[] {
   return [sets, ...devices.map(one => sets.map(set => [...set, one]))].flat()
 }
 
-/** With ever more faults, until each finding is known or there are no more. */
+/** Searches with 0, 1, … faults, and records the first counterexample of each property. */
 async function rowOf(
   voters: Voters,
   limits: ExploreLimits,
@@ -108,7 +108,7 @@ async function rowOf(
       else open.delete(one.name)
     }
     if (found.has('refused')) break
-    // Where even fewer faults were too many, what can be said of the options alone still ends.
+    // Once a search has hit a limit, searches with more faults check only the options model, which still finishes.
     optionsOnly ||= explored.stopped
   }
   const undecided = [...open].filter(name => !found.has(name))

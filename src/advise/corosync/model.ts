@@ -1,50 +1,50 @@
 import type { NodeId } from '../../core/machine.ts'
 import type { NodeConf, QuorumConf } from '../../formats/corosync-conf.ts'
 
-/** Models of one configuration, as a text in the spec language. */
+/** The models of one configuration, as source text in the spec language. */
 export interface ConfModels {
   readonly text: string
-  /** By name. The first, `Options`, is of the whole cluster without any history. */
+  /** Their names. The first checks the options alone, and the second checks histories. */
   readonly models: readonly string[]
-  /** The node id that stands for each node of the models, which count from 1, in the same order. */
+  /** The configured node ids in ascending order. Node `i` of the models has the id `ids[i - 1]`. */
   readonly ids: readonly NodeId[]
 }
 
-/** How much goes wrong at most. */
+/** The faults and behaviours that a model includes. */
 export interface Bounds {
-  /** Partitions and crashes in all; boots and heals are free. */
+  /** The maximum number of partitions and crashes together. Boots and heals are not counted. */
   readonly faults: number
-  /** Rings that are given up before their members have heard each other. */
+  /** The maximum number of rings that are interrupted before their members have exchanged nodeinfo. */
   readonly abandoned?: number
-  /** Whose promises are kept where corosync 3.1 differs from votequorum(5): its own, unless it is said otherwise. */
+  /** Which behaviour to model where corosync 3.1 differs from votequorum(5). The default is that of corosync 3.1. */
   readonly promises?: 'manual' | 'corosync31'
-  /** How many of the faults may be an operator's commands: other expected votes, or an end to waiting for all. */
+  /** How many of the faults may be an operator's commands: setting expected votes, or cancelling wait_for_all. */
   readonly commands?: number
-  /** Members may speak in a new ring when they have heard others already, as in corosync; else all speak first. */
+  /** Whether a member may send its nodeinfo after receiving that of others, as in corosync. Otherwise all send first. */
   readonly late?: boolean
-  /** With allow_downscale a node that leaves says so first; else it is a crash to the others. */
+  /** Whether a node announces a clean shutdown under allow_downscale. Otherwise its peers see a crash. */
   readonly leaving?: boolean
 }
 
-/** What votes there are and how they are counted: all of a configuration that votequorum sees. */
+/** The part of a configuration that votequorum reads. */
 export interface Voters {
   readonly nodes: readonly Pick<NodeConf, 'id' | 'votes'>[]
   readonly quorum: QuorumConf
 }
 
-/** Where nodes are not alike, of more of them the words come in the order of ids: n of them have n! orders in every new ring. */
+/** Without symmetry, larger clusters receive nodeinfo in id order only, because each new ring has n! delivery orders. */
 export const mostHeard = 5
 
 /**
- * Where nodes are not alike, or rings are given up, of more of them (a device counts as one) all speak before anybody is heard;
- * where both, of as many too.
+ * Without the orbit search, late senders are explored only up to this many nodes, the arbiter included. At exactly this size, a search
+ * with abandoned rings also needs some interchangeable nodes.
  */
 export const mostLate = 3
 
 /**
- * The models in which a configuration is explored: nodes boot in any order, and up to `faults` partitions and crashes
- * come at any moment. Nodes are named by their rank, since only the order of ids decides anything; a tie-breaker node that is
- * not in the nodelist can never be a member and is left out.
+ * Generates the models of a configuration: nodes boot in any order, and up to `faults` partitions and crashes happen at any moment.
+ * Nodes are numbered by rank, since only the order of ids matters. A tie-breaker node that is not in the nodelist can never be a
+ * member, and is omitted.
  */
 export function confModels(conf: Voters, bounds: Bounds): ConfModels {
   const { faults, abandoned = 0, commands = 0, late = true, leaving = true, promises = 'corosync31' } = bounds
@@ -63,7 +63,7 @@ export function confModels(conf: Voters, bounds: Bounds): ConfModels {
   const leaves = leaving && conf.quorum.allowDownscale && faults > 0
   const asked = [
     ...operators,
-    // Otherwise who leaves is a crash to the others.
+    // Without these lines, a node that leaves looks like a crash to its peers.
     ...(leaves ? [`operator ShutDown at ${at} <= ${faults}`, 'gone after Leave'] : []),
     ...(commands > 0 ? commanded(ids.length, at, commands) : []),
   ]
@@ -72,7 +72,7 @@ export function confModels(conf: Voters, bounds: Bounds): ConfModels {
     {
       name: 'Checked',
       base: bases.conf,
-      // With a device a client knows a new ring by its members, and that is not enough where rings are given up.
+      // The device's client identifies a new ring by its members, which is ambiguous if rings are abandoned.
       world: [
         `abandoned <= ${conf.quorum.device ? 0 : abandoned}`,
         'partitions',
@@ -102,15 +102,15 @@ export function confModels(conf: Voters, bounds: Bounds): ConfModels {
   }
 }
 
-/** What the models of a configuration are made of. */
+/** The fragments of model text that depend on whether there is a quorum device. */
 interface Makings {
   readonly uses: readonly string[]
   readonly bases: { readonly options: string; readonly conf: string }
   readonly groups: readonly string[]
   readonly views: string
-  /** As many crashes as what is said of the options alone is about. */
+  /** The maximum number of crashes in the options model. */
   readonly most: number
-  /** Where an operator commands. */
+  /** The nodes at which an operator may give commands. */
   readonly at: string
   readonly operators: readonly string[]
 }
@@ -124,7 +124,7 @@ function withoutDevice(nodes: number, settings: readonly string[]): Makings {
   }
 }
 
-/** The arbiter is one node more, the last. */
+/** The arbiter is an extra node, numbered last. */
 function withDevice(
   quorum: QuorumConf,
   nodes: number,
@@ -132,7 +132,7 @@ function withDevice(
   { faults, commands = 0 }: Bounds,
 ): Makings {
   const own = [...settings, 'steadyDevice: true'].map(one => `      ${one}`).join(',\n')
-  // An operator's commands may end it.
+  // An operator's command may cancel wait_for_all.
   const waiting = quorum.waitForAll && commands === 0
   const client = `arbiter: ${nodes + 1}, everywhere: ${quorum.device?.algorithm === 'test'}, all: ${waiting ? nodes : 0}`
   const conf = waiting ? 'DeviceWaitingConf' : 'DeviceConf'

@@ -6,7 +6,7 @@ import { exploreConf } from './explore.ts'
 import { plain } from './matrix.ts'
 import { mostLate, type Voters } from './model.ts'
 
-/** Few nodes and any options, so that the search with every name of every node ends as well. */
+/** Few nodes and any options, so that the full search with concrete ids also finishes. */
 const voters = fc
   .record({
     votes: fc.oneof(
@@ -43,8 +43,8 @@ const tied = fc.record({
 
 const bounds = fc.constantFrom({ faults: 0 }, { faults: 1 }, { faults: 1 }, { faults: 2 }, { faults: 1, commands: 1 })
 
-describe('a configuration whose nodes have no names', () => {
-  it('has the findings that it has with them, by as short a way', async () => {
+describe('a configuration in the orbit search', () => {
+  it('has the same findings and schedule lengths as in the full search', async () => {
     let compared = 0
     await fc.assert(
       fc.asyncProperty(voters, bounds, async (conf, bound) => {
@@ -55,7 +55,7 @@ describe('a configuration whose nodes have no names', () => {
     expect(compared).toBeGreaterThan(0)
   })
 
-  it.runIf(thorough)('has them also where rings are given up', async () => {
+  it.runIf(thorough)('has the same findings with abandoned rings', async () => {
     let fewer = 0
     const few = voters.map(one => ({ ...one, nodes: one.nodes.slice(0, 3) }))
     await fc.assert(
@@ -68,7 +68,7 @@ describe('a configuration whose nodes have no names', () => {
     expect(fewer).toBeGreaterThan(0)
   })
 
-  it.runIf(thorough)('has them also with a tie-breaker, in far fewer states', async () => {
+  it.runIf(thorough)('has the same findings with a tie-breaker, in far fewer states', async () => {
     let fewer = 0
     await fc.assert(
       fc.asyncProperty(tied, bounds, async ({ nodes, ...chosen }, bound) => {
@@ -83,7 +83,7 @@ describe('a configuration whose nodes have no names', () => {
   })
 })
 
-/** How many states there are in each search, unless that with names has too many. */
+/** The number of states in each search, unless the full search has too many. */
 async function isSame(
   conf: Voters,
   bound: Parameters<typeof exploreConf>[1],

@@ -18,34 +18,34 @@ const voters = (votes: readonly number[], quorum: Partial<QuorumConf> = {}): Vot
 const equal = (nodes: number, quorum?: Partial<QuorumConf>) => voters(Array(nodes).fill(1), quorum)
 const all = ['oneQuorate', 'agreed', 'wholeRecovers', 'majorityRecovers']
 
-describe('what is proved of a configuration', () => {
-  it('is everything for a plain majority, whatever votes nodes have', async () => {
+describe('the proof of a configuration', () => {
+  it('covers every invariant of a plain majority, whatever votes nodes have', async () => {
     for (const nodes of thorough ? [2, 3, 4, 5, 6, 7] : [2, 3])
       expect(await proofOf(equal(nodes), {})).toMatchObject({ proved: all, whole: true })
     expect(await proofOf(voters([2, 1, 1]), {})).toMatchObject({ proved: all, whole: true })
   })
 
-  it('is for wait_for_all that never two partitions act', async () => {
+  it('shows that two partitions are never both quorate with wait_for_all', async () => {
     expect(await proofOf(equal(3, { waitForAll: true }), {})).toMatchObject({ proved: ['oneQuorate', 'wholeRecovers'] })
     expect((await proofOf(equal(4, { twoNode: true }), {})).proved).not.toContain('oneQuorate')
   })
 
-  it('is everything where a tie-breaker is off', async () => {
+  it('covers every invariant if the tie-breaker is off', async () => {
     expect(await proofOf(equal(3, { autoTieBreaker: true }), {})).toMatchObject({ proved: all, whole: true })
     expect((await proofOf(equal(2, { autoTieBreaker: true }), {})).proved).toContain('agreed')
   })
 
-  it('is nothing with a quorum device, or an operator', async () => {
+  it('covers nothing with a quorum device or an operator', async () => {
     const device = { model: 'net', timeout: 10_000, syncTimeout: 30_000, votes: 1 }
     expect(await proofOf(equal(3, { device }), {})).toMatchObject({ proved: [] })
     expect(await proofOf(equal(3), { commands: 1 })).toMatchObject({ proved: [] })
   })
 
-  it('ends where it may cost no more', async () => {
+  it('stops when its budget is spent', async () => {
     expect(await proofOf(equal(6), { proofWork: 1_000 })).toMatchObject({ proved: [], whole: false })
   })
 
-  it('is nothing that is broken: a quorum of half the votes', async () => {
+  it('fails for a broken quorum of half the votes', async () => {
     const spec = mkdtempSync(path.join(tmpdir(), 'muster-spec-'))
     cpSync(path.join(packageRoot(), 'spec'), spec, { recursive: true })
     const file = path.join(spec, 'votequorum.mu')
@@ -61,7 +61,7 @@ describe('what is proved of a configuration', () => {
     rmSync(spec, { recursive: true })
   })
 
-  it('is nothing that a search finds violated', async () => {
+  it('covers no property that a search finds violated', async () => {
     let proved = 0
     const options = fc.record({
       votes: fc.oneof(

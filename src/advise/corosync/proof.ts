@@ -6,11 +6,10 @@ import type { Watch } from '../../search/watch.ts'
 import { linkedConf } from './linked.ts'
 import type { Voters } from './model.ts'
 
-/** Which properties of a configuration hold whatever happens. */
+/** The invariants of a configuration that are proved for any number of faults. */
 export interface ConfProof {
-  /** Their names. */
   readonly proved: readonly string[]
-  /** All that can be proved of it: then nothing that a search leaves out could make a difference. */
+  /** Whether every invariant was proved. If so, an incomplete search cannot change the verdict on them. */
   readonly whole: boolean
   readonly cpuSeconds: number
 }
@@ -21,19 +20,19 @@ export interface ProofLimits {
   readonly commands?: number
   readonly maxSeconds?: number
   readonly watch?: Watch
-  /** What it may cost, in units of `Limits.work`; 0: nothing is proved. */
+  /** The budget, in units of `Limits.work`. With 0, no proof is attempted. */
   readonly proofWork?: number
 }
 
-/** Some seconds of CPU; and most of a minute, where it will probably come to something. */
+/** The default budget (a few seconds of CPU), and the budget after a success on a sample (nearly a minute). */
 const [mostWork, mostHopeful] = [100_000, 600_000]
 
-/** Of more nodes as many are looked at first, or one less, so that halves stay halves. */
+/** A larger cluster is first tried on a sample of this many nodes, or one fewer to keep the parity. */
 const few = 5
 
 /**
- * Proves what it can of a configuration for any number of partitions, crashes, boots and rings that are given up, and for members
- * that speak at any moment. Not with a quorum device, nor where an operator commands.
+ * Tries to prove each invariant for any number of partitions, crashes, boots and abandoned rings, with late senders. Proves nothing if
+ * there is a quorum device or if an operator gives commands.
  */
 export async function proofOf(conf: Voters, limits: ProofLimits): Promise<ConfProof> {
   const { proofWork: work } = limits

@@ -7,7 +7,7 @@ import { recommended } from './recommend.ts'
 import { recommendedText } from './report.ts'
 import { exploreCluster } from './uncounted.ts'
 
-/** Of histories alone: proofs take longer than all the rest. */
+/** Proofs are skipped, because they take longer than everything else. */
 const searching = { proofWork: 0, abandoned: 0 }
 
 function read(nodes: number, options: readonly string[]) {
@@ -26,7 +26,7 @@ async function advice(nodes: number, options: readonly string[], limits: Partial
   return await recommended(told, { ...searching, ...limits })
 }
 
-test('a pair that relies on fencing is told so, and of a quorum device with which nothing is found', async () => {
+test('a two_node pair is advised to use fencing and a quorum device', async () => {
   const found = await advice(2, ['two_node: 1'])
   expect(found).toMatchObject({ fencing: true, device: { gone: ['oneQuorate'], left: [], nodes: 2 } })
   const text = recommendedText(found)
@@ -35,7 +35,7 @@ test('a pair that relies on fencing is told so, and of a quorum device with whic
   expect(text).toMatch(/\n {4}- {2}two_node: 1\n/)
 })
 
-test('a device is recommended only where it was looked at to the end', async () => {
+test('a device is recommended only if its check was complete', async () => {
   expect(await advice(2, [], { maxStates: 2 })).toEqual({})
 })
 
@@ -43,7 +43,7 @@ test('an odd number of nodes has no halves', async () => {
   expect(await advice(3, [])).toEqual({})
 })
 
-test.runIf(thorough)('what comes with a device is told, too', async () => {
+test.runIf(thorough)('the warnings that a device introduces are reported', async () => {
   expect((await advice(4, [])).device).toMatchObject({ gone: [], left: ['reachAlike'], nodes: 4 })
 })
 

@@ -6,21 +6,21 @@ import { fewOf } from './few.ts'
 import { deviceDecides } from './halves.ts'
 import type { Told } from './summary.ts'
 
-/** A quorum device that would help: somebody has to install it, so no change of options is as good. */
+/** The advice to add a quorum device. It is separate from `Fix` because the user has to install the device. */
 export interface DeviceAdvice {
-  /** The lines to add, and those that go, unified. */
+  /** A unified diff. */
   readonly diff: string
-  /** Errors and warnings that are gone with it, and those that there are then. */
+  /** The errors and warnings that the device removes, and those found with it. */
   readonly gone: readonly string[]
   readonly left: readonly string[]
-  /** What was looked at: as many nodes, with up to so many faults. */
+  /** The cluster size and the bound on faults with which the advice was checked. */
   readonly nodes: number
   readonly faults: number
 }
 
-/** What people who run clusters would do, beyond other options. */
+/** Advice that goes beyond changing quorum options. */
 export interface Recommended {
-  /** Nothing but that keeps two halves that both go on from the same data, and it is Pacemaker's. */
+  /** Only fencing, which is configured in Pacemaker, protects the data when both nodes of a pair stay quorate. */
   readonly fencing?: true
   readonly device?: DeviceAdvice
 }
@@ -31,7 +31,7 @@ export async function recommended(told: Told, limits: Omit<ExploreLimits, 'fault
   return { ...(isPair && { fencing: true }), ...(device && { device }) }
 }
 
-/** Options that do not go together with a device, or that wait for it and for each node. */
+/** The options to remove: they are incompatible with a device, or make the cluster wait for it and for every node. */
 const others = [
   ...['two_node', 'wait_for_all', 'expected_votes', 'allow_downscale', 'last_man_standing', 'last_man_standing_window'],
   ...['auto_tie_breaker', 'auto_tie_breaker_node'],
@@ -43,8 +43,8 @@ const section = [
 ]
 
 /**
- * For an even number of nodes, which may fall into halves. `undefined` where it was not seen to help: one half has to go on with
- * it and the other to stop, and nothing may stay that is found without it.
+ * Recommends a device for an even number of nodes with one vote each, if the check shows that it helps: exactly one half of an even
+ * split keeps quorum, no earlier error or warning remains, and there is no new error.
  */
 async function deviceFor(
   { check, conf, text }: Told,
@@ -69,7 +69,7 @@ async function deviceFor(
   return { diff: unifiedDiff(text, edit, conf.file), gone: before, left, nodes: some.nodes.length, faults }
 }
 
-/** Behind the provider, and set in like it. */
+/** Inserts the device section after the provider, with the same indentation. */
 function editOf({ spans }: CorosyncConf, text: string): Edit {
   const line = spans.get('quorum.provider')?.line ?? 0
   const [margin = ''] = /^[ \t]*/.exec(text.split('\n')[line - 1] ?? '') ?? []

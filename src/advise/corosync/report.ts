@@ -5,7 +5,7 @@ import type { Offered } from './fix.ts'
 import type { Recommended } from './recommend.ts'
 import { survivalText } from './survival-text.ts'
 
-/** What was found out about one configuration, for a person, within 100 columns; the same however long it took. */
+/** The text report of one configuration. It fits in 100 columns and contains no timings. */
 export function confText(check: ConfCheck, ink: Ink = terminal()): string {
   const { file, verdict, distinct, generated, findings, reasons, undecided, proved } = check
   const mark = verdict === 'holds' ? ink.good(verdict) : ink.bad(verdict)
@@ -33,7 +33,7 @@ export function confText(check: ConfCheck, ink: Ink = terminal()): string {
   return `${lines.join('\n')}\n`
 }
 
-/** Nobody takes it for what is true of more nodes. */
+/** States the smaller cluster's size, so that its result is not mistaken for that of the real one. */
 function fewText({ nodes, ...few }: Few, undecided: readonly string[]): string[] {
   const [violated, proved] = [few.violated, few.proved].map(names => names.filter(one => undecided.includes(one)))
   const say = (names: readonly string[] = [], what: string) =>
@@ -45,7 +45,7 @@ function mostOf({ searched }: ConfCheck): string {
   return `up to ${searched} fault${searched === 1 ? '' : 's'}`
 }
 
-/** What was looked at, when nothing ended it before. */
+/** Describes the bounds of the search. */
 function scopeOf(check: ConfCheck): string {
   const { abandoned } = check
   const all = [
@@ -56,7 +56,7 @@ function scopeOf(check: ConfCheck): string {
   return `with ${listed(all)}`
 }
 
-/** A finding; of its last step, what every node shows. */
+/** Renders a finding, with each node's status after the last step. */
 function findingText(finding: ConfFinding, file: string, ink: Ink): string[] {
   const { property, severity, meaning, remedy, schedule, at } = finding
   const shown = severity === 'error' ? ink.bad(severity) : ink.bold(severity)
@@ -76,7 +76,7 @@ function findingText(finding: ConfFinding, file: string, ink: Ink): string[] {
   ]
 }
 
-/** What to change, and what it comes to. */
+/** Renders the proposed fix and its result. `isCut` says that the search for it ran out of time. */
 export function fixText(
   fix: Offered | undefined,
   { findings, survival }: ConfCheck,
@@ -93,7 +93,7 @@ export function fixText(
     left.length === 0
       ? `then it ${verdict === 'holds' ? ink.good('holds') : `is ${verdict}`}`
       : `remaining: ${left.map(one => `${one.property} (${one.severity})`).join(', ')}`
-  // What a change costs is said, too.
+  // Also report how the fix changes the failures that the cluster survives.
   const before = survival ? survivalText(survival) : []
   const other = fix.survival ? survivalText(fix.survival).filter(line => !before.includes(line)) : []
   const isLeast =
@@ -110,7 +110,7 @@ export function fixText(
     .join('')
 }
 
-/** What no other options can do. Where something stays it is said, so that nobody takes it for a cure of everything. */
+/** Renders the advice on fencing and on a quorum device, including any warnings that the device introduces. */
 export function recommendedText({ fencing, device }: Recommended): string {
   const lines: string[] = []
   if (fencing)
@@ -143,7 +143,7 @@ export function recommendedText({ fencing, device }: Recommended): string {
   return lines.map(line => `${line}\n`).join('')
 }
 
-/** The same for machines, version 2. */
+/** The JSON report, version 2. */
 export function confJson(
   checks: readonly {
     readonly check: ConfCheck

@@ -15,34 +15,34 @@ import { scenes, wayAlong } from './words.ts'
 
 export interface ConfLimits extends CheckLimits, Bounds {
   readonly spec?: string
-  /** Ends with the first error or warning instead of a shortest schedule to every one. */
+  /** Stop at the first error or warning, instead of finding a shortest schedule for each. */
   readonly first?: boolean
-  /** Only what can be said without any history, or only what takes one; see `confModels`. */
+  /** Check only the options model, or only histories; see `confModels`. */
   readonly only?: 'options' | 'histories'
-  /** Properties that are known to hold: a search ends when all others are violated. */
+  /** Properties that are already proved. The search ends once all others are violated. */
   readonly proved?: readonly string[]
 }
 
-/** With more nodes the states are too many for a default that ends. */
+/** The default limit on states, which makes the search of a large cluster end. */
 const defaultStates = 1_000_000
 
-/** A property of the models of configurations, as reports list it: `meaning` is that of its violation. */
+/** A property as reports list it. `meaning` explains its violation. */
 export interface Listed extends Pick<TProperty, 'name' | 'severity'> {
   readonly meaning: string
 }
 
-/** Which histories are looked at. */
+/** Which behaviours a search includes; see `Bounds`. */
 export interface Scope {
   readonly late: boolean
   readonly leaving: boolean
-  /** Not at all where nodes would need their names. */
+  /** Throw `NotSymmetric` instead of falling back to a search with concrete node ids. */
   readonly nameless?: boolean
 }
 
 export interface Result {
   readonly explored: Explored
   readonly properties: readonly Listed[]
-  /** Which one ended a search. */
+  /** The limit that ended a search, if any. */
   readonly limit?: string
   /** See `Limits.work`. */
   readonly work: number
@@ -53,12 +53,12 @@ export const notLate = `${lateOnes} were not explored`
 const notLeaving = 'leave announcements on clean shutdown were not explored with these options'
 export const stoppedAt = 'stopped at '
 
-/** Work is how time is counted so that it is the same on any machine. */
+/** Units of work are a machine-independent measure of time, so both limits are reported alike. */
 function limitText(limit: string): string {
   return /^(time|\d+ units of work)$/.test(limit) ? 'the time limit (--max-seconds)' : limit
 }
 
-/** One search for everything that can be said of a configuration. */
+/** Model-checks each model of a configuration once, within the given scope. */
 export async function searchConf(conf: Voters, limits: ConfLimits & Scope): Promise<Result> {
   const { program, machineOf, models, ids } = await linkedConf(conf, limits)
   const search: Search = { program, machineOf, ids, found: new Map(), reasons: new Set(), open: new Set() }
@@ -80,7 +80,7 @@ export async function searchConf(conf: Voters, limits: ConfLimits & Scope): Prom
       .filter(one => one.temporal === 'always' && !limits.proved?.includes(one.name))
       .map(one => one.name)
     const wanted = limits.first && model !== first ? [] : always
-    // Where names are kept, like nodes are exchanged all the same.
+    // `symmetry` still reduces interchangeable nodes when the orbit search does not apply.
     const result = await resultOf(
       model,
       search,
@@ -122,13 +122,16 @@ interface Search {
   readonly machineOf: (name: string) => AnyMachine
   readonly ids: readonly number[]
   readonly found: Map<string, ConfFinding>
-  /** Why some search did not end, or did not look at everything. */
+  /** Why a search stopped early or omitted behaviours. */
   readonly reasons: Set<string>
-  /** Properties of such searches. */
+  /** The properties that such searches leave undecided. */
   readonly open: Set<string>
 }
 
-/** Without names where nodes are alike. That some step tells them apart may come out on the way. */
+/**
+ * Explores a model with the orbit search. If a step turns out to break the symmetry, explores it again with concrete node ids, or
+ * throws `NotSymmetric` if that would be too large.
+ */
 async function resultOf(
   model: TModel,
   search: Search,
@@ -138,7 +141,7 @@ async function resultOf(
   const { program, machineOf } = search
   const closed = close(model, program, machineOf)
   const few = closed.nodes.length <= mostLate
-  // Of few nodes every order of words and turns can be looked at, with their names.
+  // For a few nodes, every order of sends and deliveries can be explored with concrete ids.
   const manageable = () => {
     if (!few || nameless) return symmetryOf(model, closed).symmetry !== undefined
     const { abandoned } = model.world.faults
@@ -155,7 +158,7 @@ async function resultOf(
   }
 }
 
-/** With nodes that are not alike, of many only one order of their words. */
+/** Restricts a large model without symmetry to one delivery order, and records that as a reason for incompleteness. */
 function heardIn(model: TModel, { program, machineOf, ids, reasons }: Search, { orbits }: CheckLimits): TModel {
   const { views } = model.world
   if (ids.length <= mostHeard || !views || model.world.faults.abandoned > 0) return model
@@ -165,7 +168,7 @@ function heardIn(model: TModel, { program, machineOf, ids, reasons }: Search, { 
   return { ...model, world: { ...model.world, views: { ...views, anyOrder: false } } }
 }
 
-/** The shortest schedule of each property stays. */
+/** Records a finding, unless its property already has a schedule that is at least as short. */
 function note({ found, program, machineOf, ids }: Search, finding: Finding, model: TModel): void {
   const known = found.get(finding.property)
   if (known && known.schedule.length <= finding.length) return
@@ -181,7 +184,7 @@ function note({ found, program, machineOf, ids }: Search, finding: Finding, mode
   })
 }
 
-/** Something that no history ever showed, such as anybody being quorate. */
+/** Records a finding for each `sometimes` property that no history satisfied, such as a node being quorate. */
 function noteUnseen({ found }: Search, model: TModel, unseen: readonly string[]): void {
   for (const one of model.properties)
     if (one.temporal === 'sometimes' && unseen.includes(`sometimes ${one.name}`))
@@ -201,7 +204,7 @@ export function conclusion({
   return { verdict, findings, reasons: [...reasons], undecided: [...open].filter(name => !found.has(name)) }
 }
 
-/** The comment of a property: what its violation means, and after an empty line what prevents it. */
+/** Splits a property's doc comment at its first empty line, into the meaning of a violation and the remedy. */
 export function saidOf({ doc, temporal, name, text }: TProperty): { meaning: string; remedy?: string } {
   const gap = doc.indexOf('')
   const [meaning, remedy] = gap < 0 ? [doc, []] : [doc.slice(0, gap), doc.slice(gap + 1)]
@@ -211,7 +214,7 @@ export function saidOf({ doc, temporal, name, text }: TProperty): { meaning: str
   }
 }
 
-/** The same `require` speaks for every node: once is enough. */
+/** The finding for a refused configuration. Every node fails the same `require`, so duplicates are removed. */
 function refusal(refused: readonly string[]): ConfFinding {
   const words = new Set(refused.map(why => why.replace(/^node \d+, \w+: /, '')))
   return {

@@ -9,18 +9,18 @@ import { packageRoot } from '../../specs/load.ts'
 import { type ConfCheck, statusText } from './finding.ts'
 import type { Listed } from './search.ts'
 
-/** A file that was checked, with all that reports say of it. */
+/** A checked file, with everything that the reports need. */
 export interface Told {
   readonly check: ConfCheck
   readonly conf: CorosyncConf
   readonly text: string
-  /** What reading it found. */
+  /** The parser's diagnostics. */
   readonly diagnostics: readonly Diagnostic[]
-  /** What it was held to. */
+  /** The properties that were checked. */
   readonly properties: readonly Listed[]
 }
 
-/** Configurations as JUnit, SARIF, or the JSON that is given. */
+/** Renders the results as JUnit or SARIF, or prints the given JSON. */
 export function confSummary(format: Wanted['format'], told: readonly Told[], json: object): string {
   if (format === 'json') return `${JSON.stringify(json, null, 2)}\n`
   const checked = told.map(checkedOf)
@@ -29,7 +29,7 @@ export function confSummary(format: Wanted['format'], told: readonly Told[], jso
   return `${JSON.stringify(sarif(checked, version, []), null, 2)}\n`
 }
 
-/** A finding lies on a line of the file; its schedule is told step by step, with what every node shows. */
+/** Converts a result for JUnit and SARIF. Each finding has a line in the file, and each step lists every node's status. */
 function checkedOf({ check, properties, diagnostics }: Told): Checked {
   const file = relative(path.resolve(check.file))
   const { distinct, generated, cpuSeconds, verdict, reasons, undecided } = check

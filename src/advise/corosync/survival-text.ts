@@ -1,6 +1,6 @@
 import type { Survival } from './survival.ts'
 
-/** In the words of somebody who asks what the cluster survives. */
+/** Describes which failures the cluster survives, one statement per line. */
 export function survivalText({ nodes, without, stopsWithout, inTurn, halves, starts, device }: Survival): string[] {
   if (nodes === 1) return ['single node: quorate as long as it runs']
   const some = (count: number) => `any ${count} of its ${nodes} nodes`

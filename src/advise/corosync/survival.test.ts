@@ -67,7 +67,7 @@ test.each([
   expect(await told(nodes, options)).toEqual(lines)
 })
 
-test('a quorum device lets one half go on', async () => {
+test('a quorum device lets one half keep quorum', async () => {
   expect(
     await told(4, 'device {\n model: net\n votes: 1\n net {\n host: 127.0.0.9\n algorithm: ffsplit\n }\n }'),
   ).toEqual([

@@ -8,31 +8,31 @@ import { configureNode, machineConfigs, type Promises } from '../../runtime/cont
 import { createSim, type Sim } from '../../runtime/simulated/sim.ts'
 import { generatedMachines } from '../../specs/load.ts'
 
-/** What a cluster with this configuration survives: seen by letting it happen, not by a formula. */
+/** The failures that a cluster survives with quorum. They are found by simulating the spec, not by a formula. */
 export interface Survival {
   readonly nodes: number
-  /** All this holds while a quorum device votes for those who are left; of two halves for one. */
+  /** The results assume that a quorum device votes for the surviving nodes, and for one half of an even split. */
   readonly device?: true
-  /** It goes on when any so many nodes are lost at once. */
+  /** The cluster keeps quorum when any set of this many nodes is lost at once. */
   readonly without: number
-  /** It stops whenever so many are lost at once; absent when the last node goes on alone. */
+  /** The cluster loses quorum whenever this many nodes are lost at once. Absent if some node keeps quorum alone. */
   readonly stopsWithout?: number
-  /** It goes on when so many are lost one after the other, where that is more. */
+  /** How many nodes can be lost one at a time, if that exceeds `without`. */
   readonly inTurn?: number
-  /** What two halves do that lose each other; absent with an odd number of nodes. */
+  /** Which halves keep quorum in an even split. Absent for an odd number of nodes. */
   readonly halves?: { readonly going: 'neither' | 'one' | 'both'; readonly with?: NodeId }
-  /** After an outage it starts with any so many nodes; absent when it does not start at all. */
+  /** After an outage, any set of this many nodes gains quorum. Absent if even all nodes do not. */
   readonly starts?: number
 }
 
-/** More take too long, one by one. */
+/** Larger clusters take too long to simulate. */
 const mostNodes = 64
-/** Of more numbers of nodes not each is tried. */
+/** Longer ranges of node counts are bisected instead of scanned. */
 const mostNumbers = 32
-/** Sets of nodes that differ, at most: each is tried. */
+/** The maximum number of inequivalent sets of nodes, each of which is simulated. */
 const mostChoices = 600
 
-/** Nothing for a cluster that does not start or whose votes nobody counts, and a very large or mixed one. */
+/** Returns `undefined` if there is no quorum provider, if corosync refuses the file, or if the cluster is too large or varied. */
 export async function survivalOf(conf: CorosyncConf, promises: Promises = 'Corosync31'): Promise<Survival | undefined> {
   const { nodes, quorum } = conf
   if (quorum.provider === undefined || nodes.length > mostNodes) return undefined
@@ -57,7 +57,7 @@ export async function survivalOf(conf: CorosyncConf, promises: Promises = 'Coros
 
   const started = (some: readonly NodeId[]) =>
     play(sim => {
-      // Nobody has to form a ring with those who are to crash as well.
+      // Isolate the nodes first, so that each crash does not form a new ring among the rest.
       sim.reach.split(ids.map(id => [id]))
       for (const id of ids) sim.crash(id, 'now')
       boot(sim, some)
@@ -82,7 +82,7 @@ async function votersOf(conf: CorosyncConf, ids: readonly NodeId[], promises: Pr
   if (machines.length < names.length) return undefined
   const configs = {
     Votequorum: { ...machineConfigs(conf, 'AtOnce', promises).Votequorum, steadyDevice: true },
-    // The device has an id that no node has. It is no party to the network here, and votes for all who have not lost it.
+    // The arbiter gets an unused id. It is not simulated, and votes for every node that has not received `LoseArbiter`.
     DeviceClient: {
       arbiter: [0, ...ids].map(id => id + 1).find(id => !ids.includes(id)) as NodeId,
       everywhere: true,
@@ -92,14 +92,14 @@ async function votersOf(conf: CorosyncConf, ids: readonly NodeId[], promises: Pr
   const voters: Node[] = []
   for (const id of ids) {
     const made = configureNode({ name: 'Voting', machines }, id, configs)
-    // corosync does not start with it: a finding says why.
+    // corosync refuses this configuration, which a finding reports.
     if ('refused' in made) return undefined
     voters.push(made.node)
   }
   return voters
 }
 
-/** Up to which of these it holds, or the number before them. Of many, what holds for one is taken to hold for those below. */
+/** The last count up to which `holds` is true, or `from - 1`. Long ranges are bisected, which assumes that it is monotonic. */
 function last(from: number, to: number, holds: (count: number) => boolean): number {
   let [yes, no] = [from - 1, to + 1]
   while (no - yes > 1) {
@@ -130,12 +130,12 @@ function halvesOf(
   if (parts.some(({ on }) => on.length > 1)) return { going: 'both' }
   if (parts.some(({ on }) => on.length === 0)) return { going: 'neither' }
   if (deviceChooses) return { going: 'one' }
-  // The node that every half that goes on has.
+  // The tie-breaker is a node that belongs to every surviving half.
   const decider = ids.find(id => parts.every(({ on }) => on[0]?.includes(id)))
   return { going: 'one', ...(decider !== undefined && { with: decider }) }
 }
 
-/** The fewest that may go one after the other, of the orders by id. */
+/** How many nodes can crash `apart` ms apart without loss of quorum: the minimum over ascending and descending id order. */
 function longestWay(ids: readonly NodeId[], apart: number, play: Play): number {
   const ways = [ids, [...ids].reverse()].map(order =>
     play(sim => {
@@ -150,7 +150,7 @@ function longestWay(ids: readonly NodeId[], apart: number, play: Play): number {
   return Math.min(...ways)
 }
 
-/** All nodes are up and have one view. */
+/** A simulation in which all nodes are up and share one view. */
 function together(nodes: readonly Node[], device: boolean): Sim {
   const signals = device
     ? { installed: MetShape, multicast: SayShape, deliver: HearShape }
@@ -163,7 +163,7 @@ function together(nodes: readonly Node[], device: boolean): Sim {
   return sim
 }
 
-/** Each alone first, so that they meet once and not one by one. */
+/** Starts the nodes in isolation and then connects them, so that they form one ring in a single membership change. */
 function boot(sim: Sim, some: readonly NodeId[]): void {
   sim.reach.split(some.map(id => [id]))
   for (const id of some) sim.start(id)
@@ -175,7 +175,7 @@ function acts(sim: Sim, some: readonly NodeId[]): boolean {
   return some.some(id => sim.up(id) && (sim.state(id).at(-1) as unknown as { quorate: boolean }).quorate)
 }
 
-/** Nodes that no option tells apart. */
+/** Groups the nodes that neither their votes nor the tie-breaker distinguish. */
 function kindsOf({ nodes, quorum }: CorosyncConf, ids: readonly NodeId[]): readonly (readonly NodeId[])[] {
   const { autoTieBreaker, autoTieBreakerNode: chosen } = quorum
   const breaks = (id: NodeId) =>
@@ -188,7 +188,7 @@ function kindsOf({ nodes, quorum }: CorosyncConf, ids: readonly NodeId[]): reado
   return [...kinds.values()]
 }
 
-/** So many nodes in all ways that differ. */
+/** Every set of `count` nodes, up to exchanging nodes within a class. */
 function choices(kinds: readonly (readonly NodeId[])[], count: number): readonly (readonly NodeId[])[] {
   const found: (readonly NodeId[])[] = []
   const choose = (from: number, chosen: readonly NodeId[]): void => {

@@ -7,13 +7,13 @@ import { type CauseJob, causeJobs, causesOfJob } from './causes.ts'
 import type { ExploreLimits } from './explore.ts'
 import { type MatrixJob, type MatrixMade, matrixJobs, rowOfJob } from './matrix.ts'
 
-/** A row of the table of options, or the candidates of some choices together. */
+/** A row of the table of options, or one `CauseJob`. */
 export type TableJob = { readonly limits: ExploreLimits } & (
   | { readonly row: MatrixJob }
   | { readonly causes: CauseJob }
 )
 
-/** Does one job, wherever it is done. */
+/** Runs one job, in this process, a worker or an MPI rank. */
 export async function done(job: TableJob): Promise<MatrixMade | Surprises[]> {
   const made = 'row' in job ? await rowOfJob(job.row, job.limits) : await causesOfJob(job.causes, job.limits)
   clearProgress()
@@ -25,14 +25,14 @@ export const tableTask: Task<undefined, TableJob, MatrixMade | Surprises[]> = {
   prepare: async () => done,
 }
 
-/** How the jobs are done: by ranks or in how many processes, and whether it is enough. */
+/** Where the jobs run (on MPI ranks or in local processes), and whether to stop early. */
 export interface Doing {
   readonly leader?: Leader
   readonly processes: number
   readonly ended: () => boolean
 }
 
-/** The rows of the table, in their order. */
+/** Yields the rows of the table in order. */
 export async function* matrixRows(
   sizes: readonly number[],
   limits: ExploreLimits,
@@ -42,7 +42,7 @@ export async function* matrixRows(
   yield* all(jobs, doing) as AsyncGenerator<MatrixMade>
 }
 
-/** The candidates of every choice of options for every number of nodes, in their order. */
+/** Yields the counterexamples of every combination of options and cluster size, in order. */
 export async function* causeRows(
   sizes: readonly number[],
   limits: ExploreLimits,

@@ -30,7 +30,7 @@ describe('a file without a quorum provider', () => {
       'quorom {\n  wait_for_all: 1\n}',
       ['write quorum instead of quorom', 'add provider: corosync_votequorum'],
     ],
-  ])('%s: every partition acts, and the fix gives one', async (_, quorum, changes) => {
+  ])('%s: every partition is quorate, and the fix adds a provider', async (_, quorum, changes) => {
     const told = await check(quorum)
     expect(told.check.verdict).toBe('violated')
     expect(told.check.findings.map(one => [one.property, one.severity])).toEqual([['oneQuorate', 'error']])
@@ -42,7 +42,7 @@ describe('a file without a quorum provider', () => {
     )
     expect(fix?.left.filter(one => one.severity === 'error')).toEqual([])
   })
-  it('cannot part a cluster of one node', async () => {
+  it('cannot partition a cluster of one node', async () => {
     expect((await check('', 1)).check.verdict).toBe('holds')
   })
 })

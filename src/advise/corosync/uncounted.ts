@@ -7,12 +7,12 @@ import { faultsIn } from './finding.ts'
 import { conclusion, type Result, saidOf } from './search.ts'
 import { scenes, wayAlong } from './words.ts'
 
-/** Explores what the cluster of a file does: by its votes and options where it has a provider that counts them. */
+/** Explores a file's cluster: with votequorum if the file has a quorum provider, and otherwise without any vote counting. */
 export async function exploreCluster(conf: CorosyncConf, limits: ExploreLimits): Promise<Result> {
   return conf.quorum.provider === undefined ? await exploreUncounted(conf) : await exploreConf(conf, limits)
 }
 
-/** Two nodes, and a partition between them, tell everything: nothing else in the file has a say. */
+/** Without a provider no other setting matters, and two nodes with one partition show every behaviour. */
 async function exploreUncounted({ nodes }: CorosyncConf): Promise<Result> {
   const name = 'Unprovided'
   const { program } = await loadModels([name], shippedFolder())
@@ -42,7 +42,7 @@ async function exploreUncounted({ nodes }: CorosyncConf): Promise<Result> {
   return { explored: { ...sum, ...told }, properties, work: 0 }
 }
 
-/** A cluster of one node cannot be parted. */
+/** Reduces the model to one node for a single-node cluster, which cannot be partitioned. */
 function of(model: TModel, nodes: number): TModel {
   return nodes > 1 ? model : { ...model, groups: model.groups.map(group => ({ ...group, count: 1 })) }
 }

@@ -13,7 +13,7 @@ import { evaluate } from '../../lang/interpret/evaluate.ts'
 import type { TExpr, TProgram } from '../../lang/typed.ts'
 import type { NodeStatus, Scene } from './finding.ts'
 
-/** What a schedule does, step by step, with the node ids of the configuration. */
+/** Describes each step of a trace, using the configuration's node ids. */
 export function scenes({ parts, first, steps }: ConcreteTrace, ids: readonly NodeId[], program: TProgram): Scene[] {
   const status = statusOf(program)
   const booted = new Set<number>()
@@ -27,7 +27,7 @@ export function scenes({ parts, first, steps }: ConcreteTrace, ids: readonly Nod
   })
 }
 
-/** The way of a path of action indices. */
+/** Replays a path of action indices from the initial state. */
 export function wayAlong(model: ClosedModel, path: readonly number[]): ConcreteTrace {
   const space = new Space(model, () => {})
   space.begin()
@@ -55,7 +55,7 @@ export function wayAlong(model: ClosedModel, path: readonly number[]): ConcreteT
   return { parts: space.parts, first, steps }
 }
 
-/** Asks the model of configurations what each node would show: nothing where nobody counts votes. */
+/** Returns a function that evaluates `status` of `models/conf` for each running node. Without a provider there is no status. */
 function statusOf(program: TProgram): (parts: Parts, state: Int32Array, ids: readonly NodeId[]) => NodeStatus[] {
   const models = program.modules.get('models/conf')
   if (!models) return () => []
@@ -78,7 +78,7 @@ function statusOf(program: TProgram): (parts: Parts, state: Int32Array, ids: rea
   }
 }
 
-/** The arbiter of a quorum device is one node more than the configuration has. */
+/** The arbiter of a quorum device is an extra node after the configured ones. */
 function isArbiter(node: number, ids: readonly NodeId[]): boolean {
   return node >= ids.length
 }
@@ -149,13 +149,13 @@ function splitWords(parts: Parts, before: Int32Array, next: Int32Array, ids: rea
   return `the network splits into ${blocks(parts, next, ids).join(' and ')}${device}`
 }
 
-/** A split that is between nodes as it was, and only the arbiter is elsewhere. */
+/** Whether a split moves only the arbiter, and leaves the partition of the other nodes unchanged. */
 function isOfArbiter(parts: Parts, before: Int32Array, next: Int32Array, ids: readonly NodeId[]): boolean {
   if (parts.locals.length === ids.length) return false
   return blocks(parts, before, ids).join() === blocks(parts, next, ids).join()
 }
 
-/** The components of the network; the arbiter of a device is in none of them. */
+/** The connected components of the network, without the arbiter. */
 function blocks(parts: Parts, state: Int32Array, ids: readonly NodeId[]): string[] {
   const { world, surroundingsAt } = parts
   const of = world.at(state[surroundingsAt] as number).blocks.slice(0, ids.length)
@@ -169,7 +169,7 @@ function arbiterAmong({ world, surroundingsAt }: Parts, state: Int32Array, ids: 
   return beside.length === 0 ? undefined : braces(beside)
 }
 
-/** Nodes that show the same view, verdict and quorum together; members of one view that disagree are told apart. */
+/** Describes the views. Nodes with the same members and quorum state share an entry, so members that disagree appear separately. */
 function views(parts: Parts, state: Int32Array, ids: readonly NodeId[]): string[] {
   const shown = new Map<string, { readonly what: string; readonly quorum: number; readonly nodes: NodeId[] }>()
   for (const [i, locals] of parts.locals.entries()) {
@@ -186,13 +186,13 @@ function views(parts: Parts, state: Int32Array, ids: readonly NodeId[]): string[
   }
   const all = [...shown.values()]
   return all.map(({ what, quorum, nodes }) => {
-    // The number matters only where members count differently.
+    // The quorum is shown only if it is all that distinguishes two entries.
     const counted = all.filter(one => one.what === what).length > 1 ? `${what} by a quorum of ${quorum}` : what
     return what.startsWith(`${braces(nodes)} `) ? counted : `${counted} on ${nodes.join(', ')}`
   })
 }
 
-/** The state of the machine that decides on quorum; `Uncounted` has the first two fields alone. */
+/** The state of the machine that decides on quorum. `Uncounted` has only the first two fields. */
 function shownBy(machines: readonly AnyMachine[], state: NodeState) {
   return state[machines.findIndex(one => one.name === 'Votequorum' || one.name === 'Uncounted')] as unknown as {
     readonly current: SortedSet<NodeId>
