@@ -30,14 +30,14 @@ export function withAccepted(check: ConfCheck, { file, reasons }: Accepted): Con
   const findings = check.findings
     .map(one => ({ ...one, ...(reasons.has(one.property) && { accepted: reasons.get(one.property)?.reason ?? '' }) }))
     .sort((a, b) => Number('accepted' in a) - Number('accepted' in b) || graver(a, b))
-  const past = [...reasons].filter(([name]) => !check.findings.some(one => one.property === name))
-  const counts = findings.some(one => one.accepted === undefined && one.severity !== 'note')
-  const settled = check.verdict === 'violated' && !counts
-  const verdict = settled
+  const unused = [...reasons].filter(([name]) => !check.findings.some(one => one.property === name))
+  const hasUnaccepted = findings.some(one => one.accepted === undefined && one.severity !== 'note')
+  const allAccepted = check.verdict === 'violated' && !hasUnaccepted
+  const verdict = allAccepted
     ? check.reasons.length > 0 || check.undecided.length > 0
       ? 'incomplete'
       : 'holds'
     : check.verdict
-  const outdated = past.map(([name, { line }]) => `${file}:${line}: ${name} no longer occurs`)
+  const outdated = unused.map(([name, { line }]) => `${file}:${line}: ${name} no longer occurs`)
   return { ...check, findings, verdict, ...(outdated.length > 0 && { outdated }) }
 }

@@ -15,13 +15,13 @@ import type { TExpr, TFn, TModel, TProgram } from '../../lang/typed.ts'
 import type { CauseLine, Surprise, Surprises } from '../../report/candidates.ts'
 import { drive, enough, interruptible } from '../../search/drive.ts'
 import type { ExploreLimits } from './explore.ts'
-import { faultsIn, faultsText, type Scene, statusText } from './finding.ts'
+import { faultsIn, faultsText, type ScheduleStep, statusText } from './finding.ts'
 import { linkedConf } from './linked.ts'
 import { type Dimension, devices, dimensions, plain } from './matrix.ts'
-import { scenes } from './words.ts'
+import { scheduleOf } from './words.ts'
 
 /** The properties whose counterexamples are worth replaying on real nodes, the more severe first. */
-const surprising = ['oneQuorate', 'agreed']
+const replayedProperties = ['oneQuorate', 'agreed']
 
 const options: readonly Dimension[] = [
   ...dimensions,
@@ -30,7 +30,7 @@ const options: readonly Dimension[] = [
 ]
 
 /** Late senders are explored only up to this many nodes. This search retains per-peer data, so they multiply its states. */
-const mostLateHere = 5
+const maxNodesWithLateSenders = 5
 
 /** All combinations of options for one cluster size and one quorum device (or none). They share a baseline. */
 export interface CauseJob {
@@ -54,15 +54,15 @@ export async function causesOfJob(
   asked: (options: readonly string[]) => boolean = () => true,
 ): Promise<Surprises[]> {
   const device = devices.find(one => one.name === named)
-  const usual = await explored(nodes, device ? asItShouldBe(nodes, device) : plain, limits)
+  const baseline = await exploreOptions(nodes, device ? deviceBaseline(nodes, device) : plain, limits)
   const rows: Surprises[] = []
   for (const chosen of choices(device)) {
     if (!asked(chosen.map(one => one.name))) continue
     const quorum = Object.assign({}, plain, ...chosen.map(one => one.on)) as QuorumConf
-    const made = chosen.length === 0 ? usual : await explored(nodes, quorum, limits)
-    if (!made) continue
-    const row = { nodes, options: chosen.map(one => one.name), surprises: surprisesOf(made, usual) }
-    rows.push(made.stopped === undefined ? row : { ...row, stopped: made.stopped })
+    const exploration = chosen.length === 0 ? baseline : await exploreOptions(nodes, quorum, limits)
+    if (!exploration) continue
+    const row = { nodes, options: chosen.map(one => one.name), surprises: counterexamplesOf(exploration, baseline) }
+    rows.push(exploration.stopped === undefined ? row : { ...row, stopped: exploration.stopped })
   }
   return rows
 }
@@ -74,43 +74,43 @@ function choices(device: Dimension | undefined): Dimension[][] {
 }
 
 /** The baseline for a quorum device: expected_votes includes the device's votes from the start. */
-function asItShouldBe(nodes: number, { on }: Dimension): QuorumConf {
+function deviceBaseline(nodes: number, { on }: Dimension): QuorumConf {
   const { votes = nodes - 1, ...device } = on.device as NonNullable<QuorumConf['device']>
   return { ...plain, expectedVotes: nodes + votes, device: { ...device, votes } }
 }
 
-interface Made {
+interface Exploration {
   readonly ids: readonly number[]
   readonly program: TProgram
   readonly closed: ClosedModel
   readonly reports: readonly Report[]
   readonly stopped?: string
   /** Why the symmetry reduction does not apply. */
-  readonly unlike?: string
+  readonly asymmetry?: string
 }
 
-function unlike(made: Made, why: string): Made {
-  return { ...made, unlike: why, stopped: why }
+function withAsymmetry(exploration: Exploration, why: string): Exploration {
+  return { ...exploration, asymmetry: why, stopped: why }
 }
 
 /** Runs the orbit search. If leave announcements break the symmetry, it runs again with a clean shutdown treated as a crash. */
-async function explored(nodes: number, quorum: QuorumConf, limits: ExploreLimits): Promise<Made | undefined> {
-  const all = await exploredWith(nodes, quorum, limits)
-  if (all?.unlike === undefined || !quorum.allowDownscale) return all
-  const less = await exploredWith(nodes, quorum, { ...limits, leaving: false })
-  const why = `nodes that announce a clean shutdown: ${all.unlike}`
+async function exploreOptions(nodes: number, quorum: QuorumConf, limits: ExploreLimits): Promise<Exploration | undefined> {
+  const all = await exploreOrbits(nodes, quorum, limits)
+  if (all?.asymmetry === undefined || !quorum.allowDownscale) return all
+  const less = await exploreOrbits(nodes, quorum, { ...limits, leaving: false })
+  const why = `nodes that announce a clean shutdown: ${all.asymmetry}`
   return less && { ...less, stopped: less.stopped === undefined ? why : `${why}; ${less.stopped}` }
 }
 
-async function exploredWith(nodes: number, quorum: QuorumConf, limits: ExploreLimits): Promise<Made | undefined> {
+async function exploreOrbits(nodes: number, quorum: QuorumConf, limits: ExploreLimits): Promise<Exploration | undefined> {
   const voters = { quorum, nodes: Array.from({ length: nodes }, (_, i) => ({ id: i + 1, votes: 1 })) }
-  const { program, machineOf, models, ids } = await linkedConf(voters, { ...limits, late: nodes <= mostLateHere })
+  const { program, machineOf, models, ids } = await linkedConf(voters, { ...limits, late: nodes <= maxNodesWithLateSenders })
   const model = models.at(-1) as TModel
   const closed = close(model, program, machineOf)
   if (closed.refused.length > 0) return undefined
   const { symmetry } = symmetryOf(model, closed)
-  const made = { program, closed, ids, reports: [] as Report[] }
-  if (!symmetry) return unlike(made, 'its nodes are not symmetric')
+  const exploration = { program, closed, ids, reports: [] as Report[] }
+  if (!symmetry) return withAsymmetry(exploration, 'its nodes are not symmetric')
   const interrupt = interruptible()
   const within = {
     ...noLimits,
@@ -119,36 +119,36 @@ async function exploredWith(nodes: number, quorum: QuorumConf, limits: ExploreLi
   }
   try {
     // A violation of `agreed`, even a transient one, ends a path. A second search looks past it for `oneQuorate`.
-    for (let wanted = surprising; wanted.length > 0; wanted = beyond(wanted, made.reports.at(-1)))
-      made.reports.push(await drive(exploringOrbits(closed, within, wanted, symmetry, 'patterns'), () => {}))
-    const limit = made.reports.find(one => one.limit !== undefined)?.limit
-    return limit === undefined ? made : { ...made, stopped: `stopped at ${limit}` }
+    for (let wanted = replayedProperties; wanted.length > 0; wanted = stillWanted(wanted, exploration.reports.at(-1)))
+      exploration.reports.push(await drive(exploringOrbits(closed, within, wanted, symmetry, 'patterns'), () => {}))
+    const limit = exploration.reports.find(one => one.limit !== undefined)?.limit
+    return limit === undefined ? exploration : { ...exploration, stopped: `stopped at ${limit}` }
   } catch (error) {
     if (!(error instanceof NotSymmetric)) throw error
-    return unlike(made, error.message)
+    return withAsymmetry(exploration, error.message)
   } finally {
     interrupt.release()
   }
 }
 
 /** If the least severe of the wanted properties was violated, the more severe ones need another search. */
-function beyond(wanted: readonly string[], report: Report | undefined): string[] {
-  const graver = wanted.slice(0, -1)
-  return report?.findings.some(one => one.property === wanted.at(-1)) ? graver : []
+function stillWanted(wanted: readonly string[], report: Report | undefined): string[] {
+  const moreSevere = wanted.slice(0, -1)
+  return report?.findings.some(one => one.property === wanted.at(-1)) ? moreSevere : []
 }
 
-function surprisesOf({ reports, closed, program, ids }: Made, usual: Made | undefined): Surprise[] {
-  const findings = reports.flatMap(one => one.findings).filter(one => surprising.includes(one.property))
+function counterexamplesOf({ reports, closed, program, ids }: Exploration, baseline: Exploration | undefined): Surprise[] {
+  const findings = reports.flatMap(one => one.findings).filter(one => replayedProperties.includes(one.property))
   return findings.flatMap(finding => {
-    const way = traceOf(finding)
-    if (!way) return []
-    const schedule = scenes(way, ids, program)
+    const trace = traceOf(finding)
+    if (!trace) return []
+    const schedule = scheduleOf(trace, ids, program)
     return [
       {
         property: finding.property,
         needs: faultsText(faultsIn(schedule)),
-        lines: [...unusual(way, usual?.reports[0]), ...holding(way, program, usual?.closed ?? closed)],
-        schedule: schedule.map(({ text, views, nodes }: Scene) => ({
+        lines: [...unusualConditions(trace, baseline?.reports[0]), ...newlyTruePredicates(trace, program, baseline?.closed ?? closed)],
+        schedule: schedule.map(({ text, views, nodes }: ScheduleStep) => ({
           ...{ text, views },
           nodes: nodes.map(node => `node ${node.id}: ${statusText(node)}`),
         })),
@@ -158,18 +158,18 @@ function surprisesOf({ reports, closed, program, ids }: Made, usual: Made | unde
 }
 
 /** The conditions that take a value on this trace that they never take in the baseline. Machines under `models/` are ignored. */
-function unusual(way: ConcreteTrace, usual: Report | undefined): CauseLine[] {
+function unusualConditions(trace: ConcreteTrace, baseline: Report | undefined): CauseLine[] {
   const machines = new Map<string, AnyMachine>()
-  for (const { stack } of way.parts.model.nodes)
+  for (const { stack } of trace.parts.model.nodes)
     for (const one of stack.machines) if (!one.module.startsWith('models/')) machines.set(one.name, one)
   const found = new Map<string, CauseLine>()
-  for (const of of conditionValuesOn(way))
-    for (const [name, answers] of of) {
+  for (const of of conditionValuesOn(trace))
+    for (const [name, values] of of) {
       const [machine = '', at = '0'] = name.split(' ')
       const site = machines.get(machine)?.sites[Number(at)]
       if (!site) continue
-      const counts = usual?.coverage[machine]
-      for (const held of answers)
+      const counts = baseline?.coverage[machine]
+      for (const held of values)
         if (!counts || (held ? counts.held : counts.failed)[Number(at)] === 0)
           found.set(`${name} ${held}`, {
             ...{ file: site.file, line: site.line },
@@ -183,12 +183,12 @@ function unusual(way: ConcreteTrace, usual: Report | undefined): CauseLine[] {
  * The parameterless boolean functions that hold for a running node at the end of the trace, but not for it in the baseline's initial
  * state.
  */
-function holding({ parts, first, steps }: ConcreteTrace, program: TProgram, usual: ClosedModel): CauseLine[] {
+function newlyTruePredicates({ parts, first, steps }: ConcreteTrace, program: TProgram, baseline: ClosedModel): CauseLine[] {
   const last = steps.at(-1)?.next ?? first
-  const space = new Space(usual, () => {})
+  const space = new Space(baseline, () => {})
   space.begin()
   const seen = (of: Parts, state: Int32Array) => environment(program, new Map(), viewOf(of, state))
-  const [begun, done] = [seen(space.parts, space.next), seen(parts, last)]
+  const [initialEnv, finalEnv] = [seen(space.parts, space.next), seen(parts, last)]
   const { nodes } = parts.model
   // The arbiter of a quorum device has other machines.
   const alive = (machine: string) =>
@@ -197,20 +197,20 @@ function holding({ parts, first, steps }: ConcreteTrace, program: TProgram, usua
         ? [i + 1]
         : [],
     )
-  const names = new Set(usual.nodes.flatMap(({ stack }) => stack.machines.map(one => one.name)))
+  const names = new Set(baseline.nodes.flatMap(({ stack }) => stack.machines.map(one => one.name)))
   return [...program.modules.values()]
     .flatMap(one => one.machines.filter(({ name }) => names.has(name)))
     .flatMap(machine =>
       machine.fns.flatMap(fn => {
         if (fn.params.length > 0 || fn.result.kind !== 'bool') return []
-        const holds = (node: number, env: Environment) => evaluate(askedOf(node, machine.name, fn), env) === true
-        if (!alive(machine.name).some(node => holds(node, done) && !holds(node, begun))) return []
+        const holds = (node: number, env: Environment) => evaluate(callOnNode(node, machine.name, fn), env) === true
+        if (!alive(machine.name).some(node => holds(node, finalEnv) && !holds(node, initialEnv))) return []
         return [{ file: machine.file, line: fn.span.line, text: `${fn.name}()` }]
       }),
     )
 }
 
-function askedOf(node: number, machine: string, fn: TFn): TExpr {
+function callOnNode(node: number, machine: string, fn: TFn): TExpr {
   const { span } = fn
   const id: TExpr = { kind: 'literal', value: node, type: { kind: 'node' }, span }
   const base: TExpr = { kind: 'viewOf', id, type: { kind: 'view', machines: [machine] }, span }

@@ -52,14 +52,14 @@ export async function checkConf(file: string, options: AdviceOptions): Promise<T
   const { conf, diagnostics }: ReturnType<typeof readAnyCorosyncConf> =
     loaded.conf || text === '' ? loaded : readAnyCorosyncConf(text, file)
   const missing = conf ? leftOut(conf, 'explored') : []
-  const said = [...diagnostics, ...missing]
-  if (!conf) return print(said, new Map([[file, text]]))
-  if (said.length > 0) options.tell?.(print(said, new Map([[file, text]])))
+  const allDiagnostics = [...diagnostics, ...missing]
+  if (!conf) return print(allDiagnostics, new Map([[file, text]]))
+  if (allDiagnostics.length > 0) options.tell?.(print(allDiagnostics, new Map([[file, text]])))
   const faults = options.faults ?? defaultFaults
   const { explored, properties } = await exploreCluster(conf, { ...options, faults })
   const reasons = [...explored.reasons, ...missing.map(one => one.message)]
   const verdict = explored.verdict === 'holds' && missing.length > 0 ? 'incomplete' : explored.verdict
-  const findings = explored.findings.map(one => ({ ...one, at: placeOf(one, conf) }))
+  const findings = explored.findings.map(one => ({ ...one, at: spanOf(one, conf) }))
   // A setting that the model omits could affect any property.
   const unsure = missing.length > 0 ? properties.map(one => one.name) : explored.undecided
   const undecided = unsure.filter(name => !findings.some(one => one.property === name))
@@ -76,26 +76,26 @@ export async function checkConf(file: string, options: AdviceOptions): Promise<T
   const accepted = readAccepted(file)
   if (typeof accepted === 'string') return `muster check: ${accepted}\n`
   const check = accepted ? withAccepted(found, accepted) : found
-  return { check, conf, text, diagnostics: said, properties }
+  return { check, conf, text, diagnostics: allDiagnostics, properties }
 }
 
 /** The location of a finding: the first option that its text names and the file sets, or else the quorum section or the nodelist. */
-function placeOf({ meaning, remedy }: ConfFinding, { spans }: CorosyncConf): Span {
+function spanOf({ meaning, remedy }: ConfFinding, { spans }: CorosyncConf): Span {
   const words = `${meaning} ${remedy ?? ''}`.match(/[a-z]+(?:_[a-z]+)+/g) ?? []
   const named = words.map(word => spans.get(`quorum.${word}`)).find(span => span !== undefined)
   const device = /quorum device/.test(meaning) ? spans.get('quorum.device.model') : undefined
   const section = spans.get('quorum.provider') ?? spans.get('quorum')
-  const somewhere = device ?? section ?? spans.get('nodelist.node.0.ring0_addr')
-  return named ?? somewhere ?? { start: 0, end: 0, line: 1, column: 1 }
+  const fallback = device ?? section ?? spans.get('nodelist.node.0.ring0_addr')
+  return named ?? fallback ?? { start: 0, end: 0, line: 1, column: 1 }
 }
 
 /** Adds a finding for each setting in which this file differs from an earlier file of the same cluster. */
 export function compared(one: Told, before: readonly Told[]): Told {
   const found = before
     .flatMap(other => differences(other.conf, one.conf, [other.text, one.text]) ?? [])
-    .slice(0, mostDifferences)
+    .slice(0, maxDifferences)
   if (found.length === 0) return one
   const findings = [...one.check.findings, ...found].sort(graver)
   return { ...one, check: { ...one.check, verdict: 'violated', findings } }
 }
-const mostDifferences = 20
+const maxDifferences = 20

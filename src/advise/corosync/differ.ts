@@ -1,6 +1,6 @@
 import type { Span } from '../../core/diagnostic.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
-import { writtenIn } from './differ-written.ts'
+import { rawKeysIn } from './differ-written.ts'
 import { type ConfFinding, faultsIn } from './finding.ts'
 
 /**
@@ -14,9 +14,9 @@ export function differences(
   texts: readonly [string, string] = ['', ''],
 ): readonly ConfFinding[] | undefined {
   const known = new Set(first.nodes.map(node => `${node.id} ${node.address}`))
-  const together = second.nodes.some(node => known.has(`${node.id} ${node.address}`))
-  if (!together || first.totem.clusterName !== second.totem.clusterName) return undefined
-  const [before, after] = [valuesOf(first, texts[0]), valuesOf(second, texts[1])]
+  const shareNode = second.nodes.some(node => known.has(`${node.id} ${node.address}`))
+  if (!shareNode || first.totem.clusterName !== second.totem.clusterName) return undefined
+  const [before, after] = [settingsOf(first, texts[0]), settingsOf(second, texts[1])]
   const names = [...new Set([...before.keys(), ...after.keys()])]
   return names.flatMap(name => {
     const [was, is] = [before.get(name), after.get(name)]
@@ -43,7 +43,7 @@ export function differences(
   })
 }
 
-interface Valued {
+interface Setting {
   readonly value: string
   /** The key in `CorosyncConf.spans`. */
   readonly key: string
@@ -51,8 +51,8 @@ interface Valued {
 }
 
 /** The settings to compare, by a name that is the same in every file: nodes are identified by id, not by position. */
-function valuesOf({ totem, quorum, nodes }: CorosyncConf, text: string): Map<string, Valued> {
-  const found = new Map<string, Valued>()
+function settingsOf({ totem, quorum, nodes }: CorosyncConf, text: string): Map<string, Setting> {
+  const found = new Map<string, Setting>()
   const add = (name: string, value: unknown, key = name) => {
     if (value !== undefined) found.set(name, { value: shown(value), key })
   }
@@ -68,7 +68,7 @@ function valuesOf({ totem, quorum, nodes }: CorosyncConf, text: string): Map<str
     add(`the address of ${of}`, node.address, `nodelist.node.${i}.ring0_addr`)
     add(`the votes of ${of}`, node.votes, `nodelist.node.${i}.quorum_votes`)
   }
-  for (const [key, { value, valueSpan }] of writtenIn(text))
+  for (const [key, { value, valueSpan }] of rawKeysIn(text))
     if (!found.has(key)) found.set(key, { value: shown(value), key, at: valueSpan })
   return found
 }

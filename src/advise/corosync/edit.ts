@@ -5,7 +5,7 @@ export interface Edit {
 }
 
 export function edited(text: string, edit: Edit): string {
-  return shape(text, edit)
+  return markedLines(text, edit)
     .filter(one => one.mark !== '-')
     .map(one => one.line)
     .join('\n')
@@ -13,7 +13,7 @@ export function edited(text: string, edit: Edit): string {
 
 /** The edit as a unified diff with two lines of context. */
 export function unifiedDiff(text: string, edit: Edit, file: string): string {
-  const lines = shape(text, edit)
+  const lines = markedLines(text, edit)
   const changed = lines.flatMap(({ mark }, i) => (mark === ' ' ? [] : [i]))
   const hunks: { from: number; to: number }[] = []
   for (const i of changed) {
@@ -36,7 +36,7 @@ export function unifiedDiff(text: string, edit: Edit, file: string): string {
 }
 const context = 2
 
-function shape(text: string, { without, insert }: Edit): { mark: ' ' | '-' | '+'; line: string }[] {
+function markedLines(text: string, { without, insert }: Edit): { mark: ' ' | '-' | '+'; line: string }[] {
   const gone = new Set(without)
   const added = (after: number) =>
     insert.filter(one => one.after === after).map(({ line }) => ({ mark: '+' as const, line }))

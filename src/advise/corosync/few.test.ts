@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { exploreConf } from './explore.ts'
-import { fewOf, isManyNodes } from './few.ts'
+import { sampleOf, isManyNodes } from './few.ts'
 import { plain } from './matrix.ts'
 import type { Voters } from './model.ts'
 
@@ -10,11 +10,11 @@ const equal = (nodes: number, quorum: Partial<Voters['quorum']> = {}): Voters =>
 })
 
 test('a sample of a uniform cluster keeps the parity of its size', () => {
-  expect([32, 17, 6, 5, 4].map(nodes => fewOf(equal(nodes))?.nodes.length)).toEqual([4, 5, 4, undefined, undefined])
-  expect(fewOf(equal(8, { expectedVotes: 8 }))).toBeUndefined()
-  expect(fewOf(equal(8, { autoTieBreaker: true, autoTieBreakerNode: [7] }))).toBeUndefined()
+  expect([32, 17, 6, 5, 4].map(nodes => sampleOf(equal(nodes))?.nodes.length)).toEqual([4, 5, 4, undefined, undefined])
+  expect(sampleOf(equal(8, { expectedVotes: 8 }))).toBeUndefined()
+  expect(sampleOf(equal(8, { autoTieBreaker: true, autoTieBreakerNode: [7] }))).toBeUndefined()
   const { nodes, quorum } = equal(8)
-  expect(fewOf({ nodes: [...nodes, { id: 9, votes: 2 }], quorum })).toBeUndefined()
+  expect(sampleOf({ nodes: [...nodes, { id: 9, votes: 2 }], quorum })).toBeUndefined()
 })
 
 test('a very large cluster gets only the result of its sample', async () => {

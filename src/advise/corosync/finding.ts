@@ -38,7 +38,7 @@ export interface Explored {
   readonly proved: readonly string[]
   readonly whole: boolean
   /** The result for a smaller cluster, if this one was too large to decide. */
-  readonly few?: Few
+  readonly few?: SampleResult
 }
 
 export interface ConfFinding {
@@ -56,7 +56,7 @@ export interface ConfFinding {
   /** Clean shutdowns. They differ from crashes only with allow_downscale. */
   readonly leaves: number
   /** A shortest counterexample. It is empty if the finding needs no steps. */
-  readonly schedule: readonly Scene[]
+  readonly schedule: readonly ScheduleStep[]
   /** The location of the setting in the file. */
   readonly at?: Span
   /** The user's reason for accepting the finding, which then does not count for the verdict. */
@@ -64,7 +64,7 @@ export interface ConfFinding {
 }
 
 /** One step of a schedule, for an operator. */
-export interface Scene {
+export interface ScheduleStep {
   /** The index of the step, from 0. */
   readonly action: number
   readonly text: string
@@ -109,13 +109,13 @@ export function faultsText({ partitions, crashes, losses, leaves }: Faults): str
 
 export type Faults = Pick<ConfFinding, 'partitions' | 'crashes' | 'losses' | 'leaves'>
 
-export function faultsIn(schedule: readonly Scene[]): Faults {
-  const count = (what: Scene['fault']) => schedule.filter(one => one.fault === what).length
+export function faultsIn(schedule: readonly ScheduleStep[]): Faults {
+  const count = (what: ScheduleStep['fault']) => schedule.filter(one => one.fault === what).length
   return { partitions: count('partition'), crashes: count('crash'), losses: count('loss'), leaves: count('leave') }
 }
 
 /** The result for the same options on a cluster that is small enough to explore. */
-export interface Few {
+export interface SampleResult {
   readonly nodes: number
   /** The properties proved for any number of faults, and the violated ones. */
   readonly proved: readonly string[]

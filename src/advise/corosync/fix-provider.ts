@@ -3,7 +3,7 @@ import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { type Edit, edited } from './edit.ts'
 
 /** The edit that adds a quorum provider to a file, with its description. */
-export interface Provision {
+export interface ProviderFix {
   readonly changes: readonly string[]
   readonly edit: Edit
 }
@@ -11,7 +11,7 @@ export interface Provision {
 const provider = 'provider: corosync_votequorum'
 
 /** Renames a misspelt quorum section, adds the provider to a section that lacks it, or appends a new section. */
-export function provided(conf: CorosyncConf, text: string): Provision {
+export function addProvider(conf: CorosyncConf, text: string): ProviderFix {
   const section = conf.spans.get('quorum')
   if (!section) {
     const lines = text.split('\n')

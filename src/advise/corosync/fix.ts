@@ -3,7 +3,7 @@ import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { type Edit, edited, unifiedDiff } from './edit.ts'
 import type { ExploreLimits } from './explore.ts'
 import type { ConfFinding, Explored } from './finding.ts'
-import { provided } from './fix-provider.ts'
+import { addProvider } from './fix-provider.ts'
 import type { Told } from './summary.ts'
 import type { Survival } from './survival.ts'
 import { exploreCluster } from './uncounted.ts'
@@ -42,11 +42,11 @@ export async function fixOf(
   limits: Omit<ExploreLimits, 'faults' | 'first'>,
 ): Promise<Fix | undefined> {
   const accepted = new Set(check.findings.flatMap(one => (one.accepted === undefined ? [] : [one.property])))
-  const counting = (some: readonly ConfFinding[]) => grave(some).filter(one => !accepted.has(one.property))
+  const counting = (some: readonly ConfFinding[]) => errorsAndWarnings(some).filter(one => !accepted.has(one.property))
   const findings = counting(check.findings).filter(one => !one.property.startsWith('differing'))
   if (findings.length === 0) return undefined
   if (conf.quorum.provider === undefined) {
-    const { changes, edit } = provided(conf, text)
+    const { changes, edit } = addProvider(conf, text)
     const read = readAnyCorosyncConf(edited(text, edit), conf.file).conf
     if (!read) return undefined
     const { explored } = await exploreCluster(read, { ...limits, faults: check.faults })
@@ -70,15 +70,15 @@ export async function fixOf(
       const left = counting(explored.findings)
       const fix = { changes: all.map(one => one.text), verdict: explored.verdict, left, conf: read }
       const diff = unifiedDiff(text, edit, conf.file)
-      const looked = !explored.stopped && explored.undecided.length === 0
-      const whole = explored.verdict === 'holds' || (explored.verdict === 'violated' && accepted.size > 0 && looked)
+      const isComplete = !explored.stopped && explored.undecided.length === 0
+      const whole = explored.verdict === 'holds' || (explored.verdict === 'violated' && accepted.size > 0 && isComplete)
       if (left.length === 0 && whole) return { ...fix, verdict: 'holds', diff }
       if (!first && weight(left) < weight(best?.left ?? findings)) best = { ...fix, diff }
     }
   return best
 }
 
-function grave(findings: readonly ConfFinding[]): ConfFinding[] {
+function errorsAndWarnings(findings: readonly ConfFinding[]): ConfFinding[] {
   return findings.filter(one => one.severity !== 'note')
 }
 
@@ -91,31 +91,31 @@ function weight(findings: readonly ConfFinding[]): number {
 function changesOf({ quorum, nodes, spans }: CorosyncConf): Change[] {
   const given = (...keys: string[]) => keys.flatMap(key => spans.get(`quorum.${key}`)?.line ?? [])
   const changes: Change[] = []
-  const takeOut = (key: string, ...more: string[]) =>
+  const remove = (key: string, ...more: string[]) =>
     changes.push({ text: `remove ${key}`, key, without: given(key, ...more) })
   const put = (key: string, value: number) =>
     changes.push({ text: `${key}: ${value}`, key, without: given(key), line: `${key}: ${value}` })
   const { device } = quorum
-  if (quorum.expectedVotes !== undefined) takeOut('expected_votes')
+  if (quorum.expectedVotes !== undefined) remove('expected_votes')
   if (device?.votes !== undefined) {
     const all = nodes.reduce((sum, one) => sum + one.votes, device.votes)
     if (quorum.expectedVotes !== all) put('expected_votes', all)
-    takeOut('device.votes')
+    remove('device.votes')
   }
-  if (quorum.twoNode) takeOut('two_node')
+  if (quorum.twoNode) remove('two_node')
   else if (nodes.length === 2 && !device) put('two_node', 1)
   if (quorum.waitForAll !== true) put('wait_for_all', 1)
-  if (quorum.waitForAll !== undefined) takeOut('wait_for_all')
-  if (quorum.autoTieBreaker) takeOut('auto_tie_breaker', 'auto_tie_breaker_node')
+  if (quorum.waitForAll !== undefined) remove('wait_for_all')
+  if (quorum.autoTieBreaker) remove('auto_tie_breaker', 'auto_tie_breaker_node')
   if (quorum.autoTieBreaker && given('auto_tie_breaker_node').length > 0)
     changes.push({
       text: 'remove auto_tie_breaker_node',
       key: 'auto_tie_breaker',
       without: given('auto_tie_breaker_node'),
     })
-  if (quorum.lastManStanding) takeOut('last_man_standing', 'last_man_standing_window')
-  if (quorum.allowDownscale) takeOut('allow_downscale')
-  if (quorum.expectedVotesTracking) takeOut('expected_votes_tracking')
+  if (quorum.lastManStanding) remove('last_man_standing', 'last_man_standing_window')
+  if (quorum.allowDownscale) remove('allow_downscale')
+  if (quorum.expectedVotesTracking) remove('expected_votes_tracking')
   const votes = nodes.flatMap((_, i) => spans.get(`nodelist.node.${i}.quorum_votes`)?.line ?? [])
   if (new Set(nodes.map(node => node.votes)).size > 1)
     changes.push({ text: 'one vote for every node', key: 'votes', without: [...votes, ...given('votes')] })
@@ -127,12 +127,12 @@ function subsets(changes: readonly Change[]): Change[][] {
   const all: Change[][] = [[]]
   for (const one of changes)
     all.push(...all.filter(set => set.every(other => other.key !== one.key)).map(set => [...set, one]))
-  const places = (set: readonly Change[]) => set.map(one => changes.indexOf(one))
-  return all.filter(set => set.length > 0).sort((a, b) => a.length - b.length || compare(places(a), places(b)))
+  const indices = (set: readonly Change[]) => set.map(one => changes.indexOf(one))
+  return all.filter(set => set.length > 0).sort((a, b) => a.length - b.length || compare(indices(a), indices(b)))
 }
 
 function compare(a: readonly number[], b: readonly number[]): number {
-  const i = a.findIndex((one, place) => one !== b[place])
+  const i = a.findIndex((one, index) => one !== b[index])
   return i < 0 ? 0 : (a[i] as number) - (b[i] as number)
 }
 
@@ -140,11 +140,11 @@ function compare(a: readonly number[], b: readonly number[]): number {
 function editOf(changes: readonly Change[], { spans }: CorosyncConf): Edit {
   const provider = spans.get('quorum.provider')
   const others = [...spans].flatMap(([name, span]) => (/^quorum\.[a-z_]+$/.test(name) ? [span.line] : []))
-  const behind = provider?.line ?? others[0]
+  const anchorLine = provider?.line ?? others[0]
   return {
     without: changes.flatMap(one => one.without),
     insert: changes.flatMap(({ without, line }) => {
-      const after = without[0] ?? behind
+      const after = without[0] ?? anchorLine
       return line === undefined || after === undefined ? [] : [{ after, line: `  ${line}` }]
     }),
   }

@@ -1,5 +1,5 @@
 import { serve } from '../../search/side-by-side.ts'
-import { done } from './table-jobs.ts'
+import { runJob } from './table-jobs.ts'
 
 // The entry point of a worker process of `sideBySide`.
-serve(done)
+serve(runJob)

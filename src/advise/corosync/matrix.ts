@@ -1,10 +1,10 @@
 import type { QuorumConf } from '../../formats/corosync-conf.ts'
 import type { Matrix, MatrixRow } from '../../report/matrix.ts'
 import { type ExploreLimits, exploreConf } from './explore.ts'
-import { type ConfFinding, faultsText, type Scene, statusText } from './finding.ts'
+import { type ConfFinding, faultsText, type ScheduleStep, statusText } from './finding.ts'
 import type { Voters } from './model.ts'
 import { proofOf } from './proof.ts'
-import type { Listed } from './search.ts'
+import type { ListedProperty } from './search.ts'
 
 /** An option that the table switches on and off. */
 export interface Dimension {
@@ -54,7 +54,7 @@ export interface MatrixJob {
 /** A computed row, and the properties that were checked for it. */
 export interface MatrixMade {
   readonly row: MatrixRow
-  readonly properties: readonly Listed[]
+  readonly properties: readonly ListedProperty[]
 }
 
 /** Every combination of options for every cluster size, with one vote per node. */
@@ -74,7 +74,7 @@ export async function rowOfJob({ nodes, options }: MatrixJob, limits: ExploreLim
 
 /** Assembles the table. Its columns are the properties, in order of first appearance. */
 export function matrixOf(all: readonly MatrixMade[]): Pick<Matrix, 'rows' | 'columns'> {
-  const columns = new Map<string, Listed>()
+  const columns = new Map<string, ListedProperty>()
   for (const { properties } of all) for (const one of properties) if (!columns.has(one.name)) columns.set(one.name, one)
   return { rows: all.map(one => one.row), columns: [...columns.values()] }
 }
@@ -89,9 +89,9 @@ function choices(): readonly (readonly Dimension[])[] {
 async function rowOf(
   voters: Voters,
   limits: ExploreLimits,
-): Promise<{ row: Omit<MatrixRow, 'nodes' | 'options'>; properties: readonly Listed[] }> {
+): Promise<{ row: Omit<MatrixRow, 'nodes' | 'options'>; properties: readonly ListedProperty[] }> {
   const found = new Map<string, MatrixRow['findings'][number]>()
-  const properties = new Map<string, Listed>()
+  const properties = new Map<string, ListedProperty>()
   const open = new Set<string>()
   let cpuSeconds = 0
   let optionsOnly = false
@@ -101,7 +101,7 @@ async function rowOf(
     const only = optionsOnly ? ({ only: 'options' } as const) : { proof: { ...proof, cpuSeconds: 0 } }
     const { explored, ...made } = await exploreConf(voters, { abandoned: 0, ...limits, faults, ...only })
     cpuSeconds += explored.cpuSeconds
-    for (const one of explored.findings) if (!found.has(one.property)) found.set(one.property, toldOf(one))
+    for (const one of explored.findings) if (!found.has(one.property)) found.set(one.property, matrixFinding(one))
     for (const one of made.properties) {
       properties.set(one.name, one)
       if (explored.undecided.includes(one.name)) open.add(one.name)
@@ -118,12 +118,12 @@ async function rowOf(
   }
 }
 
-function toldOf(finding: ConfFinding) {
+function matrixFinding(finding: ConfFinding) {
   const { property, severity, meaning, remedy, schedule } = finding
   return {
     ...{ property, severity, meaning, faults: schedule.filter(one => one.fault).length, needs: faultsText(finding) },
     ...(remedy !== undefined && { remedy }),
-    schedule: schedule.map(({ text, views, nodes }: Scene) => ({
+    schedule: schedule.map(({ text, views, nodes }: ScheduleStep) => ({
       ...{ text, views },
       nodes: nodes.map(node => `node ${node.id}: ${statusText(node)}`),
     })),

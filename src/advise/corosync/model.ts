@@ -33,13 +33,13 @@ export interface Voters {
 }
 
 /** Without symmetry, larger clusters receive nodeinfo in id order only, because each new ring has n! delivery orders. */
-export const mostHeard = 5
+export const maxNodesAnyOrder = 5
 
 /**
  * Without the orbit search, late senders are explored only up to this many nodes, the arbiter included. At exactly this size, a search
  * with abandoned rings also needs some interchangeable nodes.
  */
-export const mostLate = 3
+export const maxNodesLate = 3
 
 /**
  * Generates the models of a configuration: nodes boot in any order, and up to `faults` partitions and crashes happen at any moment.
@@ -57,18 +57,18 @@ export function confModels(conf: Voters, bounds: Bounds): ConfModels {
     ...(promises === 'corosync31' ? ['promises: Corosync31'] : []),
     ...settingsOf(conf.quorum, ids),
   ]
-  const { uses, bases, groups, views, most, at, operators } = conf.quorum.device
+  const { uses, bases, groups, views, maxCrashes, at, operators } = conf.quorum.device
     ? withDevice(conf.quorum, ids.length, settings, { faults, commands })
     : withoutDevice(ids.length, settings)
   const leaves = leaving && conf.quorum.allowDownscale && faults > 0
-  const asked = [
+  const operatorLines = [
     ...operators,
     // Without these lines, a node that leaves looks like a crash to its peers.
     ...(leaves ? [`operator ShutDown at ${at} <= ${faults}`, 'gone after Leave'] : []),
-    ...(commands > 0 ? commanded(ids.length, at, commands) : []),
+    ...(commands > 0 ? operatorCommands(ids.length, at, commands) : []),
   ]
   const all = [
-    { name: 'CheckedOptions', base: bases.options, world: [`crashes <= ${Math.min(faults, most)}`] },
+    { name: 'CheckedOptions', base: bases.options, world: [`crashes <= ${Math.min(faults, maxCrashes)}`] },
     {
       name: 'Checked',
       base: bases.conf,
@@ -77,7 +77,7 @@ export function confModels(conf: Voters, bounds: Bounds): ConfModels {
         `abandoned <= ${conf.quorum.device ? 0 : abandoned}`,
         'partitions',
         'crashes',
-        ...asked,
+        ...operatorLines,
         `faults <= ${faults}`,
       ],
     },
@@ -103,24 +103,24 @@ export function confModels(conf: Voters, bounds: Bounds): ConfModels {
 }
 
 /** The fragments of model text that depend on whether there is a quorum device. */
-interface Makings {
+interface ModelFragments {
   readonly uses: readonly string[]
   readonly bases: { readonly options: string; readonly conf: string }
   readonly groups: readonly string[]
   readonly views: string
   /** The maximum number of crashes in the options model. */
-  readonly most: number
+  readonly maxCrashes: number
   /** The nodes at which an operator may give commands. */
   readonly at: string
   readonly operators: readonly string[]
 }
 
-function withoutDevice(nodes: number, settings: readonly string[]): Makings {
+function withoutDevice(nodes: number, settings: readonly string[]): ModelFragments {
   return {
     uses: ['use types: Regular, Multicast, Deliver', 'use sync: Speak', 'use models/conf: Conf, Options, Voting'],
     bases: { options: 'Options', conf: 'Conf' },
     groups: [`nodes ${nodes} of Voting {\n    ${settings.join(',\n    ')}\n  }`],
-    ...{ views: 'Regular, Multicast, Deliver', most: 1, at: 'any node', operators: [] },
+    ...{ views: 'Regular, Multicast, Deliver', maxCrashes: 1, at: 'any node', operators: [] },
   }
 }
 
@@ -130,7 +130,7 @@ function withDevice(
   nodes: number,
   settings: readonly string[],
   { faults, commands = 0 }: Bounds,
-): Makings {
+): ModelFragments {
   const own = [...settings, 'steadyDevice: true'].map(one => `      ${one}`).join(',\n')
   // An operator's command may cancel wait_for_all.
   const waiting = quorum.waitForAll && commands === 0
@@ -145,15 +145,15 @@ function withDevice(
     ],
     bases: { options: 'DeviceOptions', conf },
     groups: [`nodes members: ${nodes} of VotingWithDevice {\n    ${stack}\n  }`, 'nodes arbiter: 1 of Arbiters'],
-    ...{ views: 'Met, Say, Hear', most: 2, at: 'members' },
+    ...{ views: 'Met, Say, Hear', maxCrashes: 2, at: 'members' },
     operators: [`operator LoseArbiter at members <= ${faults}`],
   }
 }
 
-function commanded(nodes: number, at: string, most: number): readonly string[] {
+function operatorCommands(nodes: number, at: string, limit: number): readonly string[] {
   return [
-    `operator SetExpectedVotes(expected in [1 .. ${nodes}]) at ${at} <= ${most}`,
-    `operator CancelWaitForAll at ${at} <= ${most}`,
+    `operator SetExpectedVotes(expected in [1 .. ${nodes}]) at ${at} <= ${limit}`,
+    `operator CancelWaitForAll at ${at} <= ${limit}`,
   ]
 }
 

@@ -4,7 +4,7 @@ import type { QuorumConf } from '../../formats/corosync-conf.ts'
 import { thorough, usually } from '../../testing/random.ts'
 import { exploreConf } from './explore.ts'
 import { plain } from './matrix.ts'
-import { mostLate, type Voters } from './model.ts'
+import { maxNodesLate, type Voters } from './model.ts'
 
 /** Few nodes and any options, so that the full search with concrete ids also finishes. */
 const voters = fc
@@ -88,7 +88,7 @@ async function isSame(
   conf: Voters,
   bound: Parameters<typeof exploreConf>[1],
 ): Promise<{ readonly named: number; readonly nameless: number } | undefined> {
-  const late = conf.nodes.length <= (bound.abandoned ? 2 : mostLate)
+  const late = conf.nodes.length <= (bound.abandoned ? 2 : maxNodesLate)
   const named = await exploreConf(conf, {
     abandoned: 0,
     proofWork: 0,

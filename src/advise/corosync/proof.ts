@@ -25,10 +25,10 @@ export interface ProofLimits {
 }
 
 /** The default budget (a few seconds of CPU), and the budget after a success on a sample (nearly a minute). */
-const [mostWork, mostHopeful] = [100_000, 600_000]
+const [defaultWork, extendedWork] = [100_000, 600_000]
 
 /** A larger cluster is first tried on a sample of this many nodes, or one fewer to keep the parity. */
-const few = 5
+const sampleSize = 5
 
 /**
  * Tries to prove each invariant for any number of partitions, crashes, boots and abandoned rings, with late senders. Proves nothing if
@@ -37,10 +37,10 @@ const few = 5
 export async function proofOf(conf: Voters, limits: ProofLimits): Promise<ConfProof> {
   const { proofWork: work } = limits
   const { nodes } = conf
-  if (work !== undefined || nodes.length <= few) return await proofWithin(conf, limits, work ?? mostWork)
-  const sample = await proofWithin({ ...conf, nodes: nodes.slice(0, few - 1 + (nodes.length % 2)) }, limits, mostWork)
+  if (work !== undefined || nodes.length <= sampleSize) return await proofWithin(conf, limits, work ?? defaultWork)
+  const sample = await proofWithin({ ...conf, nodes: nodes.slice(0, sampleSize - 1 + (nodes.length % 2)) }, limits, defaultWork)
   if (sample.proved.length === 0) return sample
-  const most = limits.maxSeconds === undefined ? mostHopeful : Number.POSITIVE_INFINITY
+  const most = limits.maxSeconds === undefined ? extendedWork : Number.POSITIVE_INFINITY
   const proof = await proofWithin(conf, limits, most)
   return { ...proof, cpuSeconds: sample.cpuSeconds + proof.cpuSeconds }
 }

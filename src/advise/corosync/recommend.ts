@@ -2,7 +2,7 @@ import { readAnyCorosyncConf } from '../../formats/any-corosync-conf.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { type Edit, edited, unifiedDiff } from './edit.ts'
 import { type ExploreLimits, exploreConf } from './explore.ts'
-import { fewOf } from './few.ts'
+import { sampleOf } from './few.ts'
 import { deviceDecides } from './halves.ts'
 import type { Told } from './summary.ts'
 
@@ -25,19 +25,19 @@ export interface Recommended {
   readonly device?: DeviceAdvice
 }
 
-export async function recommended(told: Told, limits: Omit<ExploreLimits, 'faults'>): Promise<Recommended> {
-  const device = await deviceFor(told, limits)
-  const isPair = told.conf.quorum.twoNode && told.check.findings.some(one => one.property === 'oneQuorate')
+export async function recommended(checked: Told, limits: Omit<ExploreLimits, 'faults'>): Promise<Recommended> {
+  const device = await deviceFor(checked, limits)
+  const isPair = checked.conf.quorum.twoNode && checked.check.findings.some(one => one.property === 'oneQuorate')
   return { ...(isPair && { fencing: true }), ...(device && { device }) }
 }
 
 /** The options to remove: they are incompatible with a device, or make the cluster wait for it and for every node. */
-const others = [
+const conflictingOptions = [
   ...['two_node', 'wait_for_all', 'expected_votes', 'allow_downscale', 'last_man_standing', 'last_man_standing_window'],
   ...['auto_tie_breaker', 'auto_tie_breaker_node'],
 ]
 
-const section = [
+const deviceSection = [
   ...['device {', '  model: net', '  votes: 1', '  net {', '    host: qnetd.example.org', '    algorithm: ffsplit'],
   ...['  }', '}'],
 ]
@@ -54,9 +54,9 @@ async function deviceFor(
   const isOdd = nodes.length % 2 === 1 || nodes.some(({ votes }) => votes !== 1)
   if (isOdd || quorum.device || !spans.has('quorum.provider') || limits.watch?.over()) return undefined
   const edit = editOf(conf, text)
-  const then = readAnyCorosyncConf(edited(text, edit), conf.file).conf
-  if (!then?.quorum.device || !(await deviceDecides(then, limits))) return undefined
-  const some = fewOf(then) ?? then
+  const withDevice = readAnyCorosyncConf(edited(text, edit), conf.file).conf
+  if (!withDevice?.quorum.device || !(await deviceDecides(withDevice, limits))) return undefined
+  const some = sampleOf(withDevice) ?? withDevice
   const faults = Math.min(check.faults, some.nodes.length > 2 ? 1 : 2)
   limits.watch?.tell(() => 'checking the same nodes with a quorum device')
   const { explored } = await exploreConf(some, { ...limits, faults })
@@ -72,9 +72,9 @@ async function deviceFor(
 /** Inserts the device section after the provider, with the same indentation. */
 function editOf({ spans }: CorosyncConf, text: string): Edit {
   const line = spans.get('quorum.provider')?.line ?? 0
-  const [margin = ''] = /^[ \t]*/.exec(text.split('\n')[line - 1] ?? '') ?? []
+  const [indent = ''] = /^[ \t]*/.exec(text.split('\n')[line - 1] ?? '') ?? []
   return {
-    without: others.flatMap(key => spans.get(`quorum.${key}`)?.line ?? []),
-    insert: section.map(one => ({ after: line, line: `${margin}${one}` })),
+    without: conflictingOptions.flatMap(key => spans.get(`quorum.${key}`)?.line ?? []),
+    insert: deviceSection.map(one => ({ after: line, line: `${indent}${one}` })),
   }
 }

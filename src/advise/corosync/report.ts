@@ -1,6 +1,6 @@
 import { count, type Ink, listed, wrapped } from '../../report/check-text.ts'
 import { ink as terminal } from '../../search/explore-models.ts'
-import { type ConfCheck, type ConfFinding, type Few, faultsText, statusText } from './finding.ts'
+import { type ConfCheck, type ConfFinding, type SampleResult, faultsText, statusText } from './finding.ts'
 import type { Offered } from './fix.ts'
 import type { Recommended } from './recommend.ts'
 import { survivalText } from './survival-text.ts'
@@ -10,10 +10,10 @@ export function confText(check: ConfCheck, ink: Ink = terminal()): string {
   const { file, verdict, distinct, generated, findings, reasons, undecided, proved } = check
   const mark = verdict === 'holds' ? ink.good(verdict) : ink.bad(verdict)
   const counts = `${count(distinct)} distinct, ${count(generated)} generated`
-  const looked = check.stopped ? 'partly explored' : counts
+  const extent = check.stopped ? 'partly explored' : counts
   const scope = check.whole
-    ? `with any number of faults (a search with ${mostOf(check)}: ${looked})`
-    : `${scopeOf(check)}; ${looked}`
+    ? `with any number of faults (a search with ${faultBoundText(check)}: ${extent})`
+    : `${scopeOf(check)}; ${extent}`
   const lines = [`${ink.bold(file)}  ${mark}  ${ink.dim(scope)}`]
   if (check.corosync2) lines.push('  this is a file for corosync 2, and is checked as such; corosync 3 refuses it')
   if (check.corosync2?.assumption) lines.push(`  ${check.corosync2.assumption}`)
@@ -27,21 +27,21 @@ export function confText(check: ConfCheck, ink: Ink = terminal()): string {
   for (const line of check.outdated ?? []) lines.push(...wrapped(`  note: ${line}`, 4))
   for (const reason of reasons) lines.push(...wrapped(`  note: ${reason}`, 4))
   if (undecided.length > 0) lines.push(...wrapped(`  not decided: ${undecided.join(', ')}`, 4))
-  if (check.few) lines.push(...fewText(check.few, undecided))
+  if (check.few) lines.push(...sampleText(check.few, undecided))
   if (proved.length > 0)
     lines.push(...wrapped(`  proved for any number of faults, at any moment: ${proved.join(', ')}`, 4))
   return `${lines.join('\n')}\n`
 }
 
 /** States the smaller cluster's size, so that its result is not mistaken for that of the real one. */
-function fewText({ nodes, ...few }: Few, undecided: readonly string[]): string[] {
+function sampleText({ nodes, ...few }: SampleResult, undecided: readonly string[]): string[] {
   const [violated, proved] = [few.violated, few.proved].map(names => names.filter(one => undecided.includes(one)))
-  const say = (names: readonly string[] = [], what: string) =>
+  const listLine = (names: readonly string[] = [], what: string) =>
     names.length === 0 ? [] : wrapped(`  with ${nodes} nodes and the same options ${what}: ${names.join(', ')}`, 4)
-  return [...say(violated, 'violated'), ...say(proved, 'proved for any number of faults')]
+  return [...listLine(violated, 'violated'), ...listLine(proved, 'proved for any number of faults')]
 }
 
-function mostOf({ searched }: ConfCheck): string {
+function faultBoundText({ searched }: ConfCheck): string {
   return `up to ${searched} fault${searched === 1 ? '' : 's'}`
 }
 
@@ -50,7 +50,7 @@ function scopeOf(check: ConfCheck): string {
   const { abandoned } = check
   const all = [
     'any boot order',
-    mostOf(check),
+    faultBoundText(check),
     ...(abandoned > 0 ? [`${abandoned} interrupted membership change${abandoned === 1 ? '' : 's'}`] : []),
   ]
   return `with ${listed(all)}`
@@ -127,11 +127,11 @@ export function recommendedText({ fencing, device }: Recommended): string {
       ...(gone.length > 0 ? [`resolved: ${gone.join(', ')}`] : []),
       left.length > 0 ? `it introduces ${left.join(', ')} (warning)` : 'no other findings',
     ]
-    const looked = `${nodes} nodes, up to ${faults} fault${faults === 1 ? '' : 's'}`
+    const extent = `${nodes} nodes, up to ${faults} fault${faults === 1 ? '' : 's'}`
     lines.push(
       ...wrapped(
         '  recommended: a quorum device on another host (corosync-qnetd there, corosync-qdevice on each node). In an even ' +
-          `split the half that gets its vote keeps quorum; ${after.join('; ')} (${looked})`,
+          `split the half that gets its vote keeps quorum; ${after.join('; ')} (${extent})`,
         4,
       ),
       ...diff
@@ -156,13 +156,13 @@ export function confJson(
     configurations: checks.map(({ check: { cpuSeconds, findings, ...check }, fix, recommended }) => ({
       ...check,
       cpuSeconds: Math.round(cpuSeconds * 1000) / 1000,
-      findings: findings.map(toldFinding),
+      findings: findings.map(findingJson),
       ...(fix && { fix: { ...fix, left: fix.left.map(one => one.property) } }),
       ...(recommended && { recommended }),
     })),
   }
 }
 
-function toldFinding({ at, ...finding }: ConfFinding): object {
+function findingJson({ at, ...finding }: ConfFinding): object {
   return { ...finding, length: finding.schedule.length, ...(at && { line: at.line, column: at.column }) }
 }

@@ -10,8 +10,8 @@ import { graver } from '../../report/severity.ts'
 import { type CheckLimits, exploreModel } from '../../search/explore-models.ts'
 import { type ConfFinding, type Explored, faultsIn } from './finding.ts'
 import { linkedConf } from './linked.ts'
-import { type Bounds, mostHeard, mostLate, type Voters } from './model.ts'
-import { scenes, wayAlong } from './words.ts'
+import { type Bounds, maxNodesAnyOrder, maxNodesLate, type Voters } from './model.ts'
+import { scheduleOf, traceAlong } from './words.ts'
 
 export interface ConfLimits extends CheckLimits, Bounds {
   readonly spec?: string
@@ -27,7 +27,7 @@ export interface ConfLimits extends CheckLimits, Bounds {
 const defaultStates = 1_000_000
 
 /** A property as reports list it. `meaning` explains its violation. */
-export interface Listed extends Pick<TProperty, 'name' | 'severity'> {
+export interface ListedProperty extends Pick<TProperty, 'name' | 'severity'> {
   readonly meaning: string
 }
 
@@ -36,21 +36,21 @@ export interface Scope {
   readonly late: boolean
   readonly leaving: boolean
   /** Throw `NotSymmetric` instead of falling back to a search with concrete node ids. */
-  readonly nameless?: boolean
+  readonly requireOrbits?: boolean
 }
 
 export interface Result {
   readonly explored: Explored
-  readonly properties: readonly Listed[]
+  readonly properties: readonly ListedProperty[]
   /** The limit that ended a search, if any. */
   readonly limit?: string
   /** See `Limits.work`. */
   readonly work: number
 }
 
-export const lateOnes = 'members that send their nodeinfo after receiving that of others'
-export const notLate = `${lateOnes} were not explored`
-const notLeaving = 'leave announcements on clean shutdown were not explored with these options'
+export const lateSenders = 'members that send their nodeinfo after receiving that of others'
+export const lateSendersOmitted = `${lateSenders} were not explored`
+const leavesOmitted = 'leave announcements on clean shutdown were not explored with these options'
 export const stoppedAt = 'stopped at '
 
 /** Units of work are a machine-independent measure of time, so both limits are reported alike. */
@@ -65,23 +65,23 @@ export async function searchConf(conf: Voters, limits: ConfLimits & Scope): Prom
   const abandoned = conf.quorum.device ? 0 : (limits.abandoned ?? 0)
   const sum = { searched: limits.faults, abandoned, distinct: 0, generated: 0, cpuSeconds: 0, proved: [], whole: false }
   let work = 0
-  const properties = new Map<string, Listed>()
-  if (conf.quorum.device && limits.abandoned) search.reasons.add(notGivenUp)
-  if (!limits.late && conf.nodes.length > 1) search.reasons.add(notLate)
-  if (!limits.leaving) search.reasons.add(notLeaving)
+  const properties = new Map<string, ListedProperty>()
+  if (conf.quorum.device && limits.abandoned) search.reasons.add(abandonedRingsOmitted)
+  if (!limits.late && conf.nodes.length > 1) search.reasons.add(lateSendersOmitted)
+  if (!limits.leaving) search.reasons.add(leavesOmitted)
   let limit: string | undefined
   let last: { model: TModel; unseen: readonly string[] } | undefined
   const [first] = models
   for (const model of models) {
     if (limits.only && (limits.only === 'options') !== (model === first)) continue
     for (const one of model.properties)
-      properties.set(one.name, { name: one.name, severity: one.severity, meaning: saidOf(one).meaning })
+      properties.set(one.name, { name: one.name, severity: one.severity, meaning: explanationOf(one).meaning })
     const always = model.properties
       .filter(one => one.temporal === 'always' && !limits.proved?.includes(one.name))
       .map(one => one.name)
     const wanted = limits.first && model !== first ? [] : always
     // `symmetry` still reduces interchangeable nodes when the orbit search does not apply.
-    const result = await resultOf(
+    const result = await exploreWithFallback(
       model,
       search,
       { maxStates: defaultStates, orbits: true, symmetry: true, ...limits },
@@ -106,16 +106,16 @@ export async function searchConf(conf: Voters, limits: ConfLimits & Scope): Prom
     if (search.reasons.size > 0)
       for (const { name, temporal } of model.properties)
         if (temporal === 'always' || unseen.includes(name)) search.open.add(name)
-    for (const finding of report.findings) note(search, finding, model)
+    for (const finding of report.findings) recordFinding(search, finding, model)
     if (limits.first && [...search.found.values()].some(one => one.severity !== 'note')) break
     last = { model, unseen: limit === undefined ? report.vacuous : [] }
   }
-  if (last && last.model !== first) noteUnseen(search, last.model, last.unseen)
+  if (last && last.model !== first) recordUnreached(search, last.model, last.unseen)
   const explored = { ...sum, stopped: limit !== undefined, ...conclusion(search) }
   return { explored, properties: [...properties.values()], work, ...(limit !== undefined && { limit }) }
 }
 
-const notGivenUp = 'interrupted membership changes are not explored with a quorum device'
+const abandonedRingsOmitted = 'interrupted membership changes are not explored with a quorum device'
 
 interface Search {
   readonly program: TProgram
@@ -132,64 +132,64 @@ interface Search {
  * Explores a model with the orbit search. If a step turns out to break the symmetry, explores it again with concrete node ids, or
  * throws `NotSymmetric` if that would be too large.
  */
-async function resultOf(
+async function exploreWithFallback(
   model: TModel,
   search: Search,
-  { late, nameless = false, ...limits }: CheckLimits & Pick<Scope, 'late' | 'nameless'>,
+  { late, requireOrbits = false, ...limits }: CheckLimits & Pick<Scope, 'late' | 'requireOrbits'>,
   wanted: readonly string[],
 ) {
   const { program, machineOf } = search
   const closed = close(model, program, machineOf)
-  const few = closed.nodes.length <= mostLate
+  const few = closed.nodes.length <= maxNodesLate
   // For a few nodes, every order of sends and deliveries can be explored with concrete ids.
   const manageable = () => {
-    if (!few || nameless) return symmetryOf(model, closed).symmetry !== undefined
+    if (!few || requireOrbits) return symmetryOf(model, closed).symmetry !== undefined
     const { abandoned } = model.world.faults
-    return abandoned === 0 || closed.nodes.length < mostLate || exchangeable(model, closed).classes.length > 0
+    return abandoned === 0 || closed.nodes.length < maxNodesLate || exchangeable(model, closed).classes.length > 0
   }
-  if ((late || nameless) && closed.refused.length === 0 && !manageable())
+  if ((late || requireOrbits) && closed.refused.length === 0 && !manageable())
     throw new NotSymmetric('nodes are not symmetric')
   try {
-    return await exploreModel(heardIn(model, search, limits), program, machineOf, limits, wanted)
+    return await exploreModel(withDeliveryOrders(model, search, limits), program, machineOf, limits, wanted)
   } catch (error) {
-    if ((late && !few) || nameless || !(error instanceof NotSymmetric)) throw error
+    if ((late && !few) || requireOrbits || !(error instanceof NotSymmetric)) throw error
     const named = { ...limits, orbits: false }
-    return await exploreModel(heardIn(model, search, named), program, machineOf, named, wanted)
+    return await exploreModel(withDeliveryOrders(model, search, named), program, machineOf, named, wanted)
   }
 }
 
 /** Restricts a large model without symmetry to one delivery order, and records that as a reason for incompleteness. */
-function heardIn(model: TModel, { program, machineOf, ids, reasons }: Search, { orbits }: CheckLimits): TModel {
+function withDeliveryOrders(model: TModel, { program, machineOf, ids, reasons }: Search, { orbits }: CheckLimits): TModel {
   const { views } = model.world
-  if (ids.length <= mostHeard || !views || model.world.faults.abandoned > 0) return model
+  if (ids.length <= maxNodesAnyOrder || !views || model.world.faults.abandoned > 0) return model
   const closed = close(model, program, machineOf)
   if (closed.refused.length > 0 || (orbits && symmetryOf(model, closed).symmetry)) return model
-  reasons.add(`above ${mostHeard} nodes only one delivery order of nodeinfo messages was explored`)
+  reasons.add(`above ${maxNodesAnyOrder} nodes only one delivery order of nodeinfo messages was explored`)
   return { ...model, world: { ...model.world, views: { ...views, anyOrder: false } } }
 }
 
 /** Records a finding, unless its property already has a schedule that is at least as short. */
-function note({ found, program, machineOf, ids }: Search, finding: Finding, model: TModel): void {
+function recordFinding({ found, program, machineOf, ids }: Search, finding: Finding, model: TModel): void {
   const known = found.get(finding.property)
   if (known && known.schedule.length <= finding.length) return
-  const way = traceOf(finding) ?? wayAlong(close(model, program, machineOf), finding.path)
-  const schedule = scenes(way, ids, program)
+  const trace = traceOf(finding) ?? traceAlong(close(model, program, machineOf), finding.path)
+  const schedule = scheduleOf(trace, ids, program)
   const property = model.properties.find(one => one.name === finding.property)
   found.set(finding.property, {
     property: finding.property,
     severity: property?.severity ?? 'error',
-    ...(property ? saidOf(property) : { meaning: finding.text }),
+    ...(property ? explanationOf(property) : { meaning: finding.text }),
     ...faultsIn(schedule),
     schedule,
   })
 }
 
 /** Records a finding for each `sometimes` property that no history satisfied, such as a node being quorate. */
-function noteUnseen({ found }: Search, model: TModel, unseen: readonly string[]): void {
+function recordUnreached({ found }: Search, model: TModel, unseen: readonly string[]): void {
   for (const one of model.properties)
     if (one.temporal === 'sometimes' && unseen.includes(`sometimes ${one.name}`))
       found.set(one.name, {
-        ...{ property: one.name, severity: one.severity, ...saidOf(one), ...faultsIn([]), schedule: [] },
+        ...{ property: one.name, severity: one.severity, ...explanationOf(one), ...faultsIn([]), schedule: [] },
       })
 }
 
@@ -205,7 +205,7 @@ export function conclusion({
 }
 
 /** Splits a property's doc comment at its first empty line, into the meaning of a violation and the remedy. */
-export function saidOf({ doc, temporal, name, text }: TProperty): { meaning: string; remedy?: string } {
+export function explanationOf({ doc, temporal, name, text }: TProperty): { meaning: string; remedy?: string } {
   const gap = doc.indexOf('')
   const [meaning, remedy] = gap < 0 ? [doc, []] : [doc.slice(0, gap), doc.slice(gap + 1)]
   return {
@@ -216,9 +216,9 @@ export function saidOf({ doc, temporal, name, text }: TProperty): { meaning: str
 
 /** The finding for a refused configuration. Every node fails the same `require`, so duplicates are removed. */
 function refusal(refused: readonly string[]): ConfFinding {
-  const words = new Set(refused.map(why => why.replace(/^node \d+, \w+: /, '')))
+  const messages = new Set(refused.map(why => why.replace(/^node \d+, \w+: /, '')))
   return {
     ...{ property: 'refused', severity: 'error', ...faultsIn([]), schedule: [] },
-    meaning: `corosync does not start with this configuration: ${[...words].join('; ')}`,
+    meaning: `corosync does not start with this configuration: ${[...messages].join('; ')}`,
   }
 }

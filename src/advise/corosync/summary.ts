@@ -7,7 +7,7 @@ import { sarif } from '../../report/sarif.ts'
 import { relative, type Wanted } from '../../search/reports.ts'
 import { packageRoot } from '../../specs/load.ts'
 import { type ConfCheck, statusText } from './finding.ts'
-import type { Listed } from './search.ts'
+import type { ListedProperty } from './search.ts'
 
 /** A checked file, with everything that the reports need. */
 export interface Told {
@@ -17,13 +17,13 @@ export interface Told {
   /** The parser's diagnostics. */
   readonly diagnostics: readonly Diagnostic[]
   /** The properties that were checked. */
-  readonly properties: readonly Listed[]
+  readonly properties: readonly ListedProperty[]
 }
 
 /** Renders the results as JUnit or SARIF, or prints the given JSON. */
-export function confSummary(format: Wanted['format'], told: readonly Told[], json: object): string {
+export function confSummary(format: Wanted['format'], files: readonly Told[], json: object): string {
   if (format === 'json') return `${JSON.stringify(json, null, 2)}\n`
-  const checked = told.map(checkedOf)
+  const checked = files.map(checkedOf)
   if (format === 'junit') return junit(checked)
   const { version } = JSON.parse(readFileSync(path.join(packageRoot(), 'package.json'), 'utf8')) as { version: string }
   return `${JSON.stringify(sarif(checked, version, []), null, 2)}\n`

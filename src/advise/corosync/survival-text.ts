@@ -4,16 +4,16 @@ import type { Survival } from './survival.ts'
 export function survivalText({ nodes, without, stopsWithout, inTurn, halves, starts, device }: Survival): string[] {
   if (nodes === 1) return ['single node: quorate as long as it runs']
   const some = (count: number) => `any ${count} of its ${nodes} nodes`
-  const goes = without === 0 ? 'may lose quorum when a node is lost' : `keeps quorum without ${some(without)}`
+  const keeps = without === 0 ? 'may lose quorum when a node is lost' : `keeps quorum without ${some(without)}`
   const stops =
     stopsWithout === undefined
       ? ''
       : stopsWithout === 1
         ? 'loses quorum when a node is lost'
         : `loses quorum when ${stopsWithout} are lost at once`
-  const losses = without === 0 && stopsWithout === 1 ? [stops] : [goes, ...(stops === '' ? [] : [stops])]
+  const losses = without === 0 && stopsWithout === 1 ? [stops] : [keeps, ...(stops === '' ? [] : [stops])]
   const half = nodes / 2
-  const parted =
+  const split =
     halves &&
     {
       neither: 'both lose quorum',
@@ -22,7 +22,7 @@ export function survivalText({ nodes, without, stopsWithout, inTurn, halves, sta
     }[halves.going]
   return [
     `${device ? 'with the votes of the quorum device it ' : ''}${losses.join('; ')}${inTurn === undefined ? '' : `; it survives the loss of ${inTurn} one at a time`}`,
-    ...(parted ? [`split ${half}|${half}: ${parted}`] : []),
+    ...(split ? [`split ${half}|${half}: ${split}`] : []),
     starts === undefined
       ? 'after an outage it does not gain quorum, even with all nodes'
       : `after an outage it gains quorum with ${starts === nodes ? `all ${nodes} nodes` : starts === 1 ? 'a single node' : `any ${starts} of ${nodes}`}`,

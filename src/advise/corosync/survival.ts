@@ -26,46 +26,46 @@ export interface Survival {
 }
 
 /** Larger clusters take too long to simulate. */
-const mostNodes = 64
+const maxNodes = 64
 /** Longer ranges of node counts are bisected instead of scanned. */
-const mostNumbers = 32
+const maxLinearScan = 32
 /** The maximum number of inequivalent sets of nodes, each of which is simulated. */
-const mostChoices = 600
+const maxNodeSets = 600
 
 /** Returns `undefined` if there is no quorum provider, if corosync refuses the file, or if the cluster is too large or varied. */
 export async function survivalOf(conf: CorosyncConf, promises: Promises = 'Corosync31'): Promise<Survival | undefined> {
   const { nodes, quorum } = conf
-  if (quorum.provider === undefined || nodes.length > mostNodes) return undefined
+  if (quorum.provider === undefined || nodes.length > maxNodes) return undefined
   const ids = nodes.map(node => node.id).sort((a, b) => a - b)
-  const kinds = kindsOf(conf, ids)
-  if (kinds.reduce((sets, kind) => sets * (kind.length + 1), 1) > mostChoices) return undefined
+  const classes = equivalenceClasses(conf, ids)
+  if (classes.reduce((sets, kind) => sets * (kind.length + 1), 1) > maxNodeSets) return undefined
   const voters = await votersOf(conf, ids, promises)
   if (!voters) return undefined
-  const play = <T>(what: (sim: Sim) => T): T => what(together(voters, quorum.device !== undefined))
-  const all = (count: number, goesOn: (some: readonly NodeId[]) => boolean) => choices(kinds, count).map(goesOn)
+  const simulate = <T>(scenario: (sim: Sim) => T): T => scenario(formedCluster(voters, quorum.device !== undefined))
+  const all = (count: number, isQuorate: (some: readonly NodeId[]) => boolean) => choices(classes, count).map(isQuorate)
 
-  const lost = (some: readonly NodeId[]) =>
-    play(sim => {
+  const quorateWithout = (some: readonly NodeId[]) =>
+    simulate(sim => {
       const rest = ids.filter(id => !some.includes(id))
       sim.reach.split([rest, ...some.map(id => [id])])
       sim.reconnected()
-      return acts(sim, rest)
+      return anyQuorate(sim, rest)
     })
-  const without = last(1, ids.length - 1, count => all(count, lost).every(Boolean))
-  const stopsWithout = last(without + 1, ids.length - 1, count => all(count, lost).some(Boolean)) + 1
-  const inTurn = quorum.lastManStanding ? longestWay(ids, quorum.lastManStandingWindow + 1_000, play) : without
+  const without = lastHolding(1, ids.length - 1, count => all(count, quorateWithout).every(Boolean))
+  const stopsWithout = lastHolding(without + 1, ids.length - 1, count => all(count, quorateWithout).some(Boolean)) + 1
+  const inTurn = quorum.lastManStanding ? sequentialLosses(ids, quorum.lastManStandingWindow + 1_000, simulate) : without
 
-  const started = (some: readonly NodeId[]) =>
-    play(sim => {
+  const quorateAfterBoot = (some: readonly NodeId[]) =>
+    simulate(sim => {
       // Isolate the nodes first, so that each crash does not form a new ring among the rest.
       sim.reach.split(ids.map(id => [id]))
       for (const id of ids) sim.crash(id, 'now')
       boot(sim, some)
-      return acts(sim, ids)
+      return anyQuorate(sim, ids)
     })
-  const starts = last(1, ids.length, count => !all(count, started).every(Boolean)) + 1
+  const starts = lastHolding(1, ids.length, count => !all(count, quorateAfterBoot).every(Boolean)) + 1
   const chooses = quorum.device !== undefined && quorum.device.algorithm !== 'test'
-  const halves = ids.length % 2 === 0 ? halvesOf(ids, kinds, play, chooses) : undefined
+  const halves = ids.length % 2 === 0 ? halvesOf(ids, classes, simulate, chooses) : undefined
   return {
     ...{ nodes: ids.length, without },
     ...(stopsWithout < ids.length && { stopsWithout }),
@@ -100,31 +100,31 @@ async function votersOf(conf: CorosyncConf, ids: readonly NodeId[], promises: Pr
 }
 
 /** The last count up to which `holds` is true, or `from - 1`. Long ranges are bisected, which assumes that it is monotonic. */
-function last(from: number, to: number, holds: (count: number) => boolean): number {
+function lastHolding(from: number, to: number, holds: (count: number) => boolean): number {
   let [yes, no] = [from - 1, to + 1]
   while (no - yes > 1) {
-    const next = to - from < mostNumbers ? yes + 1 : Math.floor((yes + no) / 2)
+    const next = to - from < maxLinearScan ? yes + 1 : Math.floor((yes + no) / 2)
     if (holds(next)) yes = next
     else no = next
   }
   return yes
 }
 
-type Play = <T>(what: (sim: Sim) => T) => T
+type Simulate = <T>(scenario: (sim: Sim) => T) => T
 
 function halvesOf(
   ids: readonly NodeId[],
-  kinds: readonly (readonly NodeId[])[],
-  play: Play,
+  classes: readonly (readonly NodeId[])[],
+  simulate: Simulate,
   deviceChooses: boolean,
 ): Survival['halves'] {
-  const parts = choices(kinds, ids.length / 2).map(one => {
+  const parts = choices(classes, ids.length / 2).map(one => {
     const other = ids.filter(id => !one.includes(id))
-    return play(sim => {
+    return simulate(sim => {
       sim.reach.split([one, other])
       sim.reconnected()
       if (deviceChooses) for (const id of other) sim.hear(id, rec({ kind: 'LoseArbiter' }))
-      return { one, other, on: [one, other].filter(part => acts(sim, part)) }
+      return { one, other, on: [one, other].filter(part => anyQuorate(sim, part)) }
     })
   })
   if (parts.some(({ on }) => on.length > 1)) return { going: 'both' }
@@ -136,22 +136,22 @@ function halvesOf(
 }
 
 /** How many nodes can crash `apart` ms apart without loss of quorum: the minimum over ascending and descending id order. */
-function longestWay(ids: readonly NodeId[], apart: number, play: Play): number {
-  const ways = [ids, [...ids].reverse()].map(order =>
-    play(sim => {
+function sequentialLosses(ids: readonly NodeId[], apart: number, simulate: Simulate): number {
+  const counts = [ids, [...ids].reverse()].map(order =>
+    simulate(sim => {
       for (const [gone, id] of order.slice(0, -1).entries()) {
         sim.crash(id, 'now')
-        if (!acts(sim, ids)) return gone
+        if (!anyQuorate(sim, ids)) return gone
         sim.run(apart)
       }
       return ids.length - 1
     }),
   )
-  return Math.min(...ways)
+  return Math.min(...counts)
 }
 
 /** A simulation in which all nodes are up and share one view. */
-function together(nodes: readonly Node[], device: boolean): Sim {
+function formedCluster(nodes: readonly Node[], device: boolean): Sim {
   const signals = device
     ? { installed: MetShape, multicast: SayShape, deliver: HearShape }
     : { installed: RegularShape, multicast: MulticastShape, deliver: DeliverShape }
@@ -171,29 +171,29 @@ function boot(sim: Sim, some: readonly NodeId[]): void {
   sim.reconnected()
 }
 
-function acts(sim: Sim, some: readonly NodeId[]): boolean {
+function anyQuorate(sim: Sim, some: readonly NodeId[]): boolean {
   return some.some(id => sim.up(id) && (sim.state(id).at(-1) as unknown as { quorate: boolean }).quorate)
 }
 
 /** Groups the nodes that neither their votes nor the tie-breaker distinguish. */
-function kindsOf({ nodes, quorum }: CorosyncConf, ids: readonly NodeId[]): readonly (readonly NodeId[])[] {
+function equivalenceClasses({ nodes, quorum }: CorosyncConf, ids: readonly NodeId[]): readonly (readonly NodeId[])[] {
   const { autoTieBreaker, autoTieBreakerNode: chosen } = quorum
   const breaks = (id: NodeId) =>
     autoTieBreaker && (id === ids[0] || id === ids.at(-1) || (Array.isArray(chosen) && chosen.includes(id)))
-  const kinds = new Map<string, NodeId[]>()
+  const classes = new Map<string, NodeId[]>()
   for (const { id, votes } of nodes) {
     const kind = breaks(id) ? `node ${id}` : `${votes} votes`
-    kinds.set(kind, [...(kinds.get(kind) ?? []), id])
+    classes.set(kind, [...(classes.get(kind) ?? []), id])
   }
-  return [...kinds.values()]
+  return [...classes.values()]
 }
 
 /** Every set of `count` nodes, up to exchanging nodes within a class. */
-function choices(kinds: readonly (readonly NodeId[])[], count: number): readonly (readonly NodeId[])[] {
+function choices(classes: readonly (readonly NodeId[])[], count: number): readonly (readonly NodeId[])[] {
   const found: (readonly NodeId[])[] = []
   const choose = (from: number, chosen: readonly NodeId[]): void => {
     const left = count - chosen.length
-    const kind = kinds[from]
+    const kind = classes[from]
     if (left === 0) found.push(chosen)
     else if (kind)
       for (let n = Math.min(left, kind.length); n >= 0; n--) choose(from + 1, [...chosen, ...kind.slice(0, n)])

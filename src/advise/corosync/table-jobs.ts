@@ -14,7 +14,7 @@ export type TableJob = { readonly limits: ExploreLimits } & (
 )
 
 /** Runs one job, in this process, a worker or an MPI rank. */
-export async function done(job: TableJob): Promise<MatrixMade | Surprises[]> {
+export async function runJob(job: TableJob): Promise<MatrixMade | Surprises[]> {
   const made = 'row' in job ? await rowOfJob(job.row, job.limits) : await causesOfJob(job.causes, job.limits)
   clearProgress()
   return made
@@ -22,7 +22,7 @@ export async function done(job: TableJob): Promise<MatrixMade | Surprises[]> {
 
 export const tableTask: Task<undefined, TableJob, MatrixMade | Surprises[]> = {
   name: 'table',
-  prepare: async () => done,
+  prepare: async () => runJob,
 }
 
 /** Where the jobs run (on MPI ranks or in local processes), and whether to stop early. */
@@ -36,30 +36,30 @@ export interface Doing {
 export async function* matrixRows(
   sizes: readonly number[],
   limits: ExploreLimits,
-  doing: Doing = here,
+  runner: Doing = inProcess,
 ): AsyncGenerator<MatrixMade> {
   const jobs = matrixJobs(sizes).map((row): TableJob => ({ row, limits }))
-  yield* all(jobs, doing) as AsyncGenerator<MatrixMade>
+  yield* runJobs(jobs, runner) as AsyncGenerator<MatrixMade>
 }
 
 /** Yields the counterexamples of every combination of options and cluster size, in order. */
 export async function* causeRows(
   sizes: readonly number[],
   limits: ExploreLimits,
-  doing: Doing = here,
+  runner: Doing = inProcess,
 ): AsyncGenerator<Surprises> {
   const jobs = causeJobs(sizes).map((causes): TableJob => ({ causes, limits }))
-  for await (const rows of all(jobs, doing) as AsyncGenerator<Surprises[]>) yield* rows
+  for await (const rows of runJobs(jobs, runner) as AsyncGenerator<Surprises[]>) yield* rows
 }
 
-const here: Doing = { processes: 1, ended: () => false }
+const inProcess: Doing = { processes: 1, ended: () => false }
 
-async function* all(
+async function* runJobs(
   jobs: readonly TableJob[],
   { leader, processes, ended }: Doing,
 ): AsyncGenerator<MatrixMade | Surprises[]> {
   const worker = new URL('./matrix-worker.js', import.meta.url)
   yield* leader
     ? await leader.farm(tableTask, undefined, jobs)
-    : sideBySide(jobs, { work: done, worker, processes, ended })
+    : sideBySide(jobs, { work: runJob, worker, processes, ended })
 }

@@ -5,7 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { checkConf } from './check.ts'
 import { edited } from './edit.ts'
 import { fixOf } from './fix.ts'
-import { provided } from './fix-provider.ts'
+import { addProvider } from './fix-provider.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-uncounted-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -37,7 +37,7 @@ describe('a file without a quorum provider', () => {
     expect(told.check.findings[0]?.schedule.at(-1)?.views).toEqual(['{11} quorate', '{12} quorate'])
     const fix = await fixOf(told, { proofWork: 0 })
     expect(fix?.changes).toEqual(changes)
-    expect(edited(told.text, provided(told.conf, told.text).edit)).toMatch(
+    expect(edited(told.text, addProvider(told.conf, told.text).edit)).toMatch(
       /\nquorum \{\n(.*\n)*? {2}provider: corosync_votequorum\n/,
     )
     expect(fix?.left.filter(one => one.severity === 'error')).toEqual([])

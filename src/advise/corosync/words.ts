@@ -11,15 +11,15 @@ import { actionKinds, Space } from '../../explore/world/space.ts'
 import type { Taken } from '../../explore/world/taken.ts'
 import { evaluate } from '../../lang/interpret/evaluate.ts'
 import type { TExpr, TProgram } from '../../lang/typed.ts'
-import type { NodeStatus, Scene } from './finding.ts'
+import type { NodeStatus, ScheduleStep } from './finding.ts'
 
 /** Describes each step of a trace, using the configuration's node ids. */
-export function scenes({ parts, first, steps }: ConcreteTrace, ids: readonly NodeId[], program: TProgram): Scene[] {
+export function scheduleOf({ parts, first, steps }: ConcreteTrace, ids: readonly NodeId[], program: TProgram): ScheduleStep[] {
   const status = statusOf(program)
   const booted = new Set<number>()
   return steps.map((taken, action) => {
     const before = steps[action - 1]?.next ?? first
-    const text = words(parts, before, taken, ids, booted)
+    const text = stepText(parts, before, taken, ids, booted)
     const fault = faultOf(parts, before, taken, ids)
     if (actionKinds[taken.kind] === 'restart') booted.add(taken.node)
     const shown = { views: views(parts, taken.next, ids), nodes: status(parts, taken.next, ids) }
@@ -28,7 +28,7 @@ export function scenes({ parts, first, steps }: ConcreteTrace, ids: readonly Nod
 }
 
 /** Replays a path of action indices from the initial state. */
-export function wayAlong(model: ClosedModel, path: readonly number[]): ConcreteTrace {
+export function traceAlong(model: ClosedModel, path: readonly number[]): ConcreteTrace {
   const space = new Space(model, () => {})
   space.begin()
   const first = space.next.slice()
@@ -61,18 +61,18 @@ function statusOf(program: TProgram): (parts: Parts, state: Int32Array, ids: rea
   if (!models) return () => []
   const fn = models.fns.find(one => one.name === 'status')
   if (!fn) throw new TypeError('models/conf has no fn status')
-  const asked: TExpr[] = []
+  const calls: TExpr[] = []
   return (parts, state, ids) => {
     const view = viewOf(parts, state)
     const env = environment(program, new Map(), view)
     return ids.flatMap((id, i) => {
       if (!view.up(i + 1)) return []
       const node: TExpr = { kind: 'literal', value: i + 1, type: { kind: 'node' }, span: fn.span }
-      asked[i] ??= { kind: 'call', fn, args: [node], type: fn.result, span: fn.span }
-      const said = evaluate(asked[i], env) as unknown as Omit<NodeStatus, 'flags'> & { flags: List<string> }
+      calls[i] ??= { kind: 'call', fn, args: [node], type: fn.result, span: fn.span }
+      const value = evaluate(calls[i], env) as unknown as Omit<NodeStatus, 'flags'> & { flags: List<string> }
       const members = [...(env.viewField(i + 1, 'Votequorum', 'current') as unknown as SortedSet<NodeId>)]
-      const { quorate, expected, highest, total, quorum } = said
-      const shown = { quorate, expected, highest, total, quorum, flags: said.flags.items }
+      const { quorate, expected, highest, total, quorum } = value
+      const shown = { quorate, expected, highest, total, quorum, flags: value.flags.items }
       return [{ id, members: members.map(one => ids[one - 1] ?? one), ...shown }]
     })
   }
@@ -83,13 +83,13 @@ function isArbiter(node: number, ids: readonly NodeId[]): boolean {
   return node >= ids.length
 }
 
-function faultOf(parts: Parts, before: Int32Array, taken: Taken, ids: readonly NodeId[]): Scene['fault'] {
+function faultOf(parts: Parts, before: Int32Array, taken: Taken, ids: readonly NodeId[]): ScheduleStep['fault'] {
   const { kind, node, arg, next } = taken
   switch (actionKinds[kind]) {
     case 'crash':
       return isArbiter(node, ids) ? 'loss' : 'crash'
     case 'split':
-      return isOfArbiter(parts, before, next, ids) ? 'loss' : 'partition'
+      return movesOnlyArbiter(parts, before, next, ids) ? 'loss' : 'partition'
     case 'operator':
       return faultOfOperator(parts.model.operators[arg]?.input.signal.kind)
     default:
@@ -97,12 +97,12 @@ function faultOf(parts: Parts, before: Int32Array, taken: Taken, ids: readonly N
   }
 }
 
-function faultOfOperator(signal: string | undefined): Scene['fault'] {
+function faultOfOperator(signal: string | undefined): ScheduleStep['fault'] {
   if (signal === 'LoseArbiter') return 'loss'
   return signal === 'ShutDown' ? 'leave' : undefined
 }
 
-function words(
+function stepText(
   parts: Parts,
   before: Int32Array,
   { kind, node, arg, next, why }: Taken,
@@ -119,7 +119,7 @@ function words(
     case 'crash':
       return `${arbiter ? 'the quorum device is lost' : `node ${id} crashes`}${rings}`
     case 'split':
-      return `${splitWords(parts, before, next, ids)}${rings}`
+      return `${splitText(parts, before, next, ids)}${rings}`
     case 'heal':
       return `the partition heals${rings}`
     case 'complete': {
@@ -141,16 +141,16 @@ function words(
   }
 }
 
-function splitWords(parts: Parts, before: Int32Array, next: Int32Array, ids: readonly NodeId[]): string {
-  const place = arbiterAmong(parts, next, ids)
-  if (isOfArbiter(parts, before, next, ids))
-    return place === undefined ? 'no node reaches the quorum device' : `only ${place} can reach the quorum device`
-  const device = parts.locals.length === ids.length ? '' : `; ${place ?? 'none'} can reach the quorum device`
+function splitText(parts: Parts, before: Int32Array, next: Int32Array, ids: readonly NodeId[]): string {
+  const reaching = nodesReachingArbiter(parts, next, ids)
+  if (movesOnlyArbiter(parts, before, next, ids))
+    return reaching === undefined ? 'no node reaches the quorum device' : `only ${reaching} can reach the quorum device`
+  const device = parts.locals.length === ids.length ? '' : `; ${reaching ?? 'none'} can reach the quorum device`
   return `the network splits into ${blocks(parts, next, ids).join(' and ')}${device}`
 }
 
 /** Whether a split moves only the arbiter, and leaves the partition of the other nodes unchanged. */
-function isOfArbiter(parts: Parts, before: Int32Array, next: Int32Array, ids: readonly NodeId[]): boolean {
+function movesOnlyArbiter(parts: Parts, before: Int32Array, next: Int32Array, ids: readonly NodeId[]): boolean {
   if (parts.locals.length === ids.length) return false
   return blocks(parts, before, ids).join() === blocks(parts, next, ids).join()
 }
@@ -163,7 +163,7 @@ function blocks(parts: Parts, state: Int32Array, ids: readonly NodeId[]): string
 }
 
 /** The nodes that can reach the arbiter, if any can. */
-function arbiterAmong({ world, surroundingsAt }: Parts, state: Int32Array, ids: readonly NodeId[]): string | undefined {
+function nodesReachingArbiter({ world, surroundingsAt }: Parts, state: Int32Array, ids: readonly NodeId[]): string | undefined {
   const { blocks: of } = world.at(state[surroundingsAt] as number)
   const beside = ids.filter((_, i) => of[i] === of[ids.length])
   return beside.length === 0 ? undefined : braces(beside)
@@ -175,7 +175,7 @@ function views(parts: Parts, state: Int32Array, ids: readonly NodeId[]): string[
   for (const [i, locals] of parts.locals.entries()) {
     const { up, leaves, state: own } = locals.states.at(state[i] as number)
     if (!up || leaves || isArbiter(i, ids)) continue
-    const { current, quorate, waiting = false, quorum = 0, known: all } = shownBy(locals.node.stack.machines, own)
+    const { current, quorate, waiting = false, quorum = 0, known: all } = quorumStateOf(locals.node.stack.machines, own)
     const members = braces([...current].map(id => ids[id - 1] ?? id))
     const device = all?.get(locals.node.self)?.flags.has('DeviceCastsVote') ? ' with the device' : ''
     const what = `${members} ${quorate ? 'quorate' : waiting ? 'blocked by wait_for_all' : 'not quorate'}${device}`
@@ -193,7 +193,7 @@ function views(parts: Parts, state: Int32Array, ids: readonly NodeId[]): string[
 }
 
 /** The state of the machine that decides on quorum. `Uncounted` has only the first two fields. */
-function shownBy(machines: readonly AnyMachine[], state: NodeState) {
+function quorumStateOf(machines: readonly AnyMachine[], state: NodeState) {
   return state[machines.findIndex(one => one.name === 'Votequorum' || one.name === 'Uncounted')] as unknown as {
     readonly current: SortedSet<NodeId>
     readonly quorate: boolean
