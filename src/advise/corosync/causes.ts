@@ -18,7 +18,7 @@ import type { ExploreLimits } from './explore.ts'
 import { faultsIn, faultsText, type ScheduleStep, statusText } from './finding.ts'
 import { linkedConf } from './linked.ts'
 import { type Dimension, devices, dimensions, plain } from './matrix.ts'
-import { scheduleOf } from './words.ts'
+import { scheduleOf } from './schedule.ts'
 
 /** The properties whose counterexamples are worth replaying on real nodes, the more severe first. */
 const replayedProperties = ['oneQuorate', 'agreed']

@@ -1,6 +1,6 @@
 import type { Span } from '../../core/diagnostic.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
-import { rawKeysIn } from './differ-written.ts'
+import { rawKeysIn } from './raw-keys.ts'
 import { type ConfFinding, faultsIn } from './finding.ts'
 
 /**

@@ -1,6 +1,6 @@
 import { NotSymmetric } from '../../explore/orbits/payloads.ts'
 import { interrupted } from '../../search/drive.ts'
-import { sampleOf, isLimited, isManyNodes, manyNodes, sampleResult } from './few.ts'
+import { sampleOf, isLimited, isManyNodes, manyNodes, sampleResult } from './sample.ts'
 import type { ConfFinding, Explored } from './finding.ts'
 import { maxNodesAnyOrder, maxNodesLate, type Voters } from './model.ts'
 import { type ConfProof, proofOf } from './proof.ts'

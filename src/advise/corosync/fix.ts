@@ -6,7 +6,7 @@ import type { ConfFinding, Explored } from './finding.ts'
 import { addProvider } from './fix-provider.ts'
 import type { Told } from './summary.ts'
 import type { Survival } from './survival.ts'
-import { exploreCluster } from './uncounted.ts'
+import { exploreCluster } from './no-provider.ts'
 
 /** A change of options that was checked like the file itself. */
 export interface Fix {

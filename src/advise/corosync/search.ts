@@ -11,7 +11,7 @@ import { type CheckLimits, exploreModel } from '../../search/explore-models.ts'
 import { type ConfFinding, type Explored, faultsIn } from './finding.ts'
 import { linkedConf } from './linked.ts'
 import { type Bounds, maxNodesAnyOrder, maxNodesLate, type Voters } from './model.ts'
-import { scheduleOf, traceAlong } from './words.ts'
+import { scheduleOf, traceAlong } from './schedule.ts'
 
 export interface ConfLimits extends CheckLimits, Bounds {
   readonly spec?: string

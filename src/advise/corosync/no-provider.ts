@@ -5,7 +5,7 @@ import { linkMachines, loadModels, modelsOf, shippedFolder } from '../../specs/l
 import { type ExploreLimits, exploreConf } from './explore.ts'
 import { faultsIn } from './finding.ts'
 import { conclusion, type Result, explanationOf } from './search.ts'
-import { scheduleOf, traceAlong } from './words.ts'
+import { scheduleOf, traceAlong } from './schedule.ts'
 
 /** Explores a file's cluster: with votequorum if the file has a quorum provider, and otherwise without any vote counting. */
 export async function exploreCluster(conf: CorosyncConf, limits: ExploreLimits): Promise<Result> {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { exploreConf } from './explore.ts'
-import { sampleOf, isManyNodes } from './few.ts'
+import { sampleOf, isManyNodes } from './sample.ts'
 import { plain } from './matrix.ts'
 import type { Voters } from './model.ts'
 
