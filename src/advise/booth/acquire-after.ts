@@ -7,14 +7,14 @@ import { some } from '../cib/finding.ts'
 import { type StopTime, stopTimes } from './stop-time.ts'
 import { type Term, total } from './terms.ts'
 
-/** What `acquire-after` must be for one ticket at one site. Times are milliseconds. */
+/** The `acquire-after` that one ticket needs at one site. Times are in milliseconds. */
 export interface Margin extends StopTime {
   readonly ticket: string
   readonly cib: string
   readonly acquireAfter: number
-  /** With `--registry`, in whole seconds; null if no value is safe. */
+  /** The smallest safe value with `--registry`, rounded up to whole seconds. It is null if no value is safe. */
   readonly smallest: number | null
-  /** What booth's protocol needs in addition: its owner's lease can end later than the others know. */
+  /** The extra time that booth's protocol needs, because the owner's lease can end later than the other members know. */
   readonly boothExtra: number
 }
 
@@ -91,7 +91,7 @@ function roundedUp(ms: number): number {
   return Math.ceil(ms / 1000) * 1000
 }
 
-/** The sum, a term on each line. */
+/** Renders the sum with one term per line. */
 export function marginText({ ticket, cib, acquireAfter, smallest, boothExtra, terms, unfenced }: Margin): string {
   if (smallest === null) return ''
   const line = ({ what, ms }: Term): string => `${(ms / 1000).toFixed(1).padStart(9)} s  ${what}\n`

@@ -2,11 +2,11 @@ import type { Diagnostic, Span } from '../../core/diagnostic.ts'
 import { type BoothConf, longestName } from '../../formats/booth/booth-conf.ts'
 import { renewalOf, sayTime, type TicketConf } from '../../formats/booth/tickets.ts'
 
-/** Keys that `__defaults__` does not hand on. */
+/** Keys that tickets do not inherit from `__defaults__`. */
 const notInherited = ['renewal-freq', 'acquire-after', 'before-acquire-handler', 'attr-prereq']
 const top: Span = { start: 0, end: 0, line: 1, column: 1 }
 
-/** What a booth.conf that boothd starts with does not do, although it says so; and what it lets happen. */
+/** Warns of settings in a valid booth.conf that boothd ignores or reads unexpectedly, and of unsafe ones. */
 export function advise(conf: BoothConf): Diagnostic[] {
   const said: Diagnostic[] = []
   const warn = (span: Span, message: string, hint: string, code = 'BC003') =>
@@ -21,7 +21,7 @@ export function advise(conf: BoothConf): Diagnostic[] {
   return said
 }
 
-/** What the file relies on, and only the CIBs of the sites can show. */
+/** The assumptions of the file that only the sites' CIBs can confirm. */
 export function assumptionsOf({ tickets }: BoothConf): string[] {
   return tickets
     .filter(one => !one.manual)

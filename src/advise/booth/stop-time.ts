@@ -24,7 +24,10 @@ export interface StopTime {
   readonly inactive: readonly string[]
 }
 
-/** By ticket, from the transition that follows its loss, with all nodes up. Undefined if nothing depends on it. */
+/**
+ * Returns a function that computes a ticket's stop time from the transition that follows its loss, with all nodes up. The result is
+ * undefined if no resource depends on the ticket.
+ */
 export function stopTimes(input: PolicyInput): (ticket: string) => StopTime | undefined {
   const site = siteOf(input.document, input)
   const { at, survey } = new Reactor(site, newTally()).settle(gathered(asRecorded(input.cib), site))
@@ -108,7 +111,7 @@ function stopTime(decision: Decision, all: readonly Dependent[], fences: readonl
   }
 }
 
-/** These actions and all that they wait for, each after its inputs. */
+/** These actions and their transitive inputs, in topological order. */
 function inOrder(ends: readonly number[], inputs: ReadonlyMap<number, readonly number[]>): number[] {
   const [entered, done, stack] = [new Set<number>(), new Set<number>(), [...ends]]
   for (let id = stack.pop(); id !== undefined; id = stack.pop()) {

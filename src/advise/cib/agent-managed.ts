@@ -2,7 +2,7 @@ import type { Element } from '../../formats/cib/xml.ts'
 import { settingsIn } from './configured.ts'
 import type { Subject } from './subject.ts'
 
-/** A constraint that an agent has written, or steers through a node attribute. No remedy changes it. */
+/** A constraint that a resource agent wrote, or controls through a node attribute. No remedy changes it. */
 export interface AgentManaged {
   readonly explanation: string
   readonly advice: string
@@ -10,7 +10,7 @@ export interface AgentManaged {
   readonly attribute?: string
 }
 
-/** Node attributes by their usual names: who sets each, and from what. */
+/** Well-known node attributes: the pattern of the name, the agent that sets it, and the source of its value. */
 const attributes: readonly (readonly [RegExp, string, string])[] = [
   [/^runs_ers_/, 'SAPInstance', 'where the enqueue replica runs'],
   [/^hana_\w+_/, 'the SAP HANA agents', 'the state of system replication'],

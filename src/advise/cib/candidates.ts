@@ -19,7 +19,7 @@ import { edgesOf, reached } from './linked.ts'
 import type { Sighting } from './search/sightings.ts'
 import { isBan, isMandatory, type Subject } from './subject.ts'
 
-/** Changes that might remove a violation, the gentlest first. Whether one does is for a search to say. */
+/** Changes that might remove a violation, the least invasive first. `Trials` checks whether they do. */
 export function candidatesFor(sighting: Sighting, subject: Subject): readonly Change[] {
   return changesFor(sighting, subject).filter(one => !one.ids.some(id => isEssential(id, subject)))
 }
@@ -79,7 +79,7 @@ function forLack({ goal, cause }: Lack, already: boolean, subject: Subject): rea
 
 function lifted(id: string, { document, constraints }: Subject): Change | [] {
   const element = document.byId(id)
-  // The engine makes locations of its own, for the health of nodes.
+  // The scheduler generates location constraints for node health, which have no element.
   if (!element) return []
   if (!isManual(element)) return removing([id])
   const { rsc = '' } = element.attributes
@@ -90,7 +90,7 @@ function lifted(id: string, { document, constraints }: Subject): Change | [] {
   )
 }
 
-/** What has to be together is never parted, though that would start it: a server would run without its disk. */
+/** Changes for a colocation that keeps a resource stopped. A positive one is never removed: a server could run without its disk. */
 function untied(id: string, subject: Subject): readonly Change[] {
   const one = subject.colocations.find(each => each.name === id)
   if (!one) return []
@@ -121,14 +121,14 @@ function stickier(top: string, subject: Subject): readonly Change[] {
   ])
 }
 
-/** The mandatory orders that a resource waits behind, the nearest first. */
+/** The mandatory ordering constraints that a resource depends on, directly or indirectly, the nearest first. */
 function ordersBefore(name: string, subject: Subject): readonly Order[] {
   const orders = subject.orders.filter(one => one.strength === 'Mandatory')
   const earlier = edgesOf(orders.map(one => [subject.top(one.next), subject.top(one.first)] as const))
   return [...reached(earlier, subject.top(name))].flatMap(top => orders.filter(one => subject.top(one.next) === top))
 }
 
-/** An order between resources that have to be together is taken to be needed. */
+/** Relaxes an ordering constraint: interleaves two clones, or makes it optional. Colocated resources are assumed to need their order. */
 export function loosened(order: Order, subject: Subject): readonly CibEdit[] {
   const [first, next] = subject.ends(order)
   const written = subject.resources.get(next)

@@ -6,15 +6,15 @@ import { type Edit, withSection } from '../../policy/edits/tree.ts'
 import { elementsAt } from '../../policy/elements.ts'
 import { reconfigured, type Scope } from './search/scope.ts'
 
-/** A small change of a CIB: in words, and as it is tried. */
+/** A small change of a CIB: its description, and a function that applies it to a search scope. */
 export interface Change {
   readonly text: string
-  /** The ids of the elements that it is about. */
+  /** The ids of the affected elements. */
   readonly ids: readonly string[]
   readonly apply: (scope: Scope) => Scope
 }
 
-/** One that changes the configuration alone. */
+/** A change that affects only the configuration, not the status. */
 export interface CibEdit extends Change {
   readonly edit: Edit
 }
@@ -49,7 +49,7 @@ export function adding(text: string, name: string, attributes: Element['attribut
   ])
 }
 
-/** For a resource, in place of what it and its members say. */
+/** Sets a meta-attribute of a resource, and removes the existing values from it and its members. */
 export function settingMeta(id: string, name: string, value: string): CibEdit {
   return editing(`set ${name}=${value} for ${id}`, [id], 'resources', all =>
     all.map(one =>

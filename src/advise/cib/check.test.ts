@@ -12,7 +12,7 @@ const unfenced = { options: { 'stonith-enabled': 'false' }, devices: '' }
 const level = (index: number, devices: string) =>
   `<fencing-level id="l${index}" target-pattern=".*" index="${index}" devices="${devices}"/>`
 
-test('a cluster that survives: where everything goes', async () => {
+test('the report of a cluster that survives shows every placement', async () => {
   const check = await checked({})
   expect(cibText(check)).toMatchInlineSnapshot(`
     "cib.xml  holds  2 nodes, 2 resources; up to 1 fault, 12 states
@@ -170,14 +170,14 @@ test.each<[string, Parts, RegExp]>([
   expect(await found({ ...parts, faults: 0 })).toMatch(expected)
 })
 
-test('what ends early says how far it got', async () => {
+test('a search that stops early reports how far it got', async () => {
   expect(await checked({ over: async () => 'time' })).toMatchObject({
     verdict: 'incomplete',
     explored: { searched: 0 },
   })
 })
 
-test('accepted findings do not count, and those that are gone are told', async () => {
+test('accepted findings do not count, and outdated entries are reported', async () => {
   const reasons = new Map(['runsOnce', 'cleared'].map((name, i) => [name, { reason: 'a lab', line: i + 1 }]))
   const check = await checked({ ...unfenced, faults: 0, accepted: { file: 'x', reasons } })
   expect(check).toMatchObject({ verdict: 'holds', outdated: ['x:2: cleared no longer occurs'] })

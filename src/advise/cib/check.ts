@@ -1,3 +1,14 @@
+/*
+ * Checks a Pacemaker CIB, in two ways. Static checks inspect the configuration; each is a function `…Findings` that this file
+ * calls. A bounded search (`search/`) injects faults, runs the scheduler spec until the cluster is idle, and checks the
+ * properties of `spec/survival`. `candidates` proposes a remedy for each violation, `trials` checks it by another search, and
+ * `wording` describes it.
+ *
+ * Terms from the specs: a host is a node's index; a scene is the cluster after it has reacted to an event; a survey lists where
+ * each resource runs; a lack is a resource that should run or be promoted and is not; a bar is the reason why one node cannot
+ * run it.
+ */
+
 import { schedule } from '../../../gen/policy/graph.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import type { Verdict } from '../../explore/results/report.ts'
@@ -30,15 +41,15 @@ export interface CibCheck {
   readonly file: string
   readonly verdict: Verdict
   readonly findings: readonly CibFinding[]
-  /** Why not all was looked at. */
+  /** Why the check is incomplete. */
   readonly reasons: readonly string[]
-  /** Findings that somebody accepted and that do not occur. */
+  /** Messages about accepted findings that no longer occur. */
   readonly outdated: readonly string[]
   /** Absent where Pacemaker would refuse the file. */
   readonly explored?: Explored
 }
 
-/** `faults` were asked for; all schedules with `searched` were looked at. */
+/** `faults` is the requested bound, and `searched` the bound up to which the search was complete. */
 export interface Explored extends Required<Bounds>, Readonly<Tally> {
   readonly searched: number
   readonly overview: Overview
@@ -48,13 +59,13 @@ export interface CibOptions extends Bounds {
   /** Seconds since 1970. */
   readonly now: number
   readonly accepted?: Accepted
-  /** Hears how far the search is, and says why it is to end, if it is. */
+  /** Receives the progress of the search. Returns the name of the limit that ends it, or false. */
   readonly over?: (doing: () => string, states: number) => Promise<false | string>
-  /** Hears of the placement and the node losses before a long search. */
+  /** Receives the placement and the effect of each node loss before a long search. */
   readonly early?: (overview: Overview) => void
 }
 
-/** What a cluster with this CIB does not survive, and what is wrong with the file. `diagnostics` are those of reading it. */
+/** Finds the faults that the cluster does not survive, and the mistakes in the file. `diagnostics` come from the parser. */
 export async function checkCib(
   file: string,
   root: Element,
@@ -68,7 +79,7 @@ export async function checkCib(
     return { file, verdict: 'violated', findings: refused, reasons: [], outdated: [] }
   const subject = new Subject(document)
   const misspelt = read.flatMap(one => (one.property === 'defined' ? (one.names ?? []) : []))
-  // A warning of a misspelt name comes before the placement that it spoils.
+  // Skip the early overview, so that a warning about a misspelt name comes before the placement that it distorts.
   const bare = diagnostics.some(({ message }) => message.startsWith('a status shows no constraints'))
   const { found, stopped, ...search } = await explore(
     subject,
@@ -117,7 +128,7 @@ function wordsIn(text: string): readonly string[] {
   return text.split(/[\s,;:]+/)
 }
 
-/** Whatever else is wrong with a constraint of an agent, it is not for the operator to remove. */
+/** Replaces the advice to remove a constraint if an agent wrote that constraint. */
 function sparingAgents(one: CibFinding, subject: Subject): CibFinding {
   if (!one.remedy?.startsWith('remove ')) return one
   const [managed] = wordsIn(one.remedy).flatMap(word => agentManaged(word, subject) ?? [])
@@ -163,7 +174,7 @@ async function explore(subject: Subject, options: CibOptions) {
   return { explored, found, stopped }
 }
 
-/** Each finding once, the gravest first and the accepted last. */
+/** Removes duplicates, marks accepted findings, and sorts by severity with the accepted ones last. */
 function withAccepted(
   all: readonly CibFinding[],
   accepted: Accepted | undefined,
@@ -188,7 +199,7 @@ function withAccepted(
   }
 }
 
-/** What the reader had to say. A name of nothing is more than a warning here: the cluster would not take the file. */
+/** Converts a parser diagnostic. A reference to an undefined id (CB005) is an error, because Pacemaker would reject the file. */
 function readFinding({ code, message, hint, span }: Diagnostic): CibFinding {
   if (code === 'CB013')
     return { ...finding('warning', 'defined', [span.line], `${message}.`, hint), names: wordsIn(message).slice(0, 1) }

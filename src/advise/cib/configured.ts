@@ -7,7 +7,7 @@ export interface Setting {
   readonly line: number
 }
 
-/** A resource as somebody wrote it, with the group or clone around it. */
+/** A resource as the configuration states it, with its enclosing group, clone or bundle. */
 export interface Written {
   readonly id: string
   readonly element: Element
@@ -16,7 +16,7 @@ export interface Written {
   readonly meta: ReadonlyMap<string, Setting>
 }
 
-/** All resources by their id, each behind its parent. */
+/** All resources by id, each after its parent. */
 export function writtenIn(document: Document): ReadonlyMap<string, Written> {
   const found = new Map<string, Written>()
   const read = (element: Element, parent: Written | undefined): Written => {
@@ -39,7 +39,7 @@ export function writtenIn(document: Document): ReadonlyMap<string, Written> {
 
 const kinds = new Set(['primitive', 'group', 'clone', 'master', 'bundle'])
 
-/** The pairs of all sets of this name. Their rules are left aside: whoever wrote a value means it. */
+/** The name-value pairs of all sets with this element name. Rules are ignored, so conditional values are included. */
 export function settingsIn(document: Document, element: Element, sets: string): ReadonlyMap<string, Setting> {
   return new Map(
     resolvedChildren(document, element, sets).flatMap(set =>
@@ -70,7 +70,7 @@ export function isDevice({ element }: Written): boolean {
   return element.attributes.class === 'stonith'
 }
 
-/** Its own, and those of its template. */
+/** The operations of a resource and of its template. */
 export function operationsOf(document: Document, { element }: Written): readonly Element[] {
   const template = document.byId(element.attributes.template ?? '')
   return [element, ...(template ? [template] : [])].flatMap(holder =>

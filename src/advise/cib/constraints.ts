@@ -6,7 +6,7 @@ import { type CibFinding, finding, some } from './finding.ts'
 import { edgesOf, reached } from './linked.ts'
 import { isBan, isMandatory, type Subject } from './subject.ts'
 
-/** Colocations and orders that do less, or something else, than they seem to say. `survey` is of the cluster before any fault. */
+/** Finds colocations and orderings that probably do not do what was intended. `survey` describes the cluster before any fault. */
 export function constraintFindings(subject: Subject, survey: Survey): readonly CibFinding[] {
   const ties = subject.colocations.filter(one => isMandatory(one) && new Set(subject.ends(one)).size === 2)
   const later = edgesOf(
@@ -40,7 +40,7 @@ export function constraintFindings(subject: Subject, survey: Survey): readonly C
   ]
 }
 
-/** An address often follows its service, whichever starts first. */
+/** Whether a resource consists only of IP addresses, which are often colocated with a service regardless of start order. */
 function isAddress(id: string, subject: Subject): boolean {
   const { members = [], element } = subject.resources.get(id) ?? {}
   return members.length > 0
@@ -116,7 +116,7 @@ function withoutOrder(ties: readonly Colocation[], subject: Subject): CibFinding
   ]
 }
 
-/** An order says when, not where. What waits for a promotion nearly always has to be beside it. */
+/** Finds orderings without a colocation. A resource that waits for a promotion almost always belongs on the promoted node. */
 function withoutColocation(subject: Subject, { services }: Survey): CibFinding[] {
   const where = (top: string) =>
     some(

@@ -4,7 +4,7 @@ import { type CibFinding, finding, some } from './finding.ts'
 import { bothWays, edgesOf, reached } from './linked.ts'
 import { isBan, isMandatory, type Subject } from './subject.ts'
 
-/** Constraints that cannot all be kept. */
+/** Finds constraints that cannot all be satisfied. */
 export function contradictionFindings(subject: Subject): readonly CibFinding[] {
   return [...overruled(subject), ...tornApart(subject), ...circular(subject)]
 }
@@ -29,7 +29,7 @@ function overruled(subject: Subject): CibFinding[] {
   })
 }
 
-/** Clones are left out: to be with one of their instances binds nobody to the others. */
+/** Finds mandatory anti-colocations between colocated resources. Clones are skipped, as a colocation binds only one instance. */
 function tornApart(subject: Subject): CibFinding[] {
   const isPlain = (one: Colocation) =>
     one.attribute === '#uname' && !subject.ends(one).some(top => subject.isCloned(top))
@@ -51,7 +51,7 @@ function tornApart(subject: Subject): CibFinding[] {
   })
 }
 
-/** Starts that wait for each other. A group begins before its first member and ends after its last. */
+/** Finds cycles among mandatory start orderings. A group's start begins before its first member's and ends after its last member's. */
 function circular(subject: Subject): CibFinding[] {
   const [begin, end] = [(at: number) => 2 * at, (at: number) => 2 * at + 1]
   const orders = subject.orders.filter(

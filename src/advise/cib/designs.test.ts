@@ -61,7 +61,7 @@ test.each<[string, string, RegExp, RegExp]>([
   expect(report).not.toMatch(unsaid)
 })
 
-test('node losses are told before a long search, and outlast its limit', async () => {
+test('node losses are reported before a long search, and kept if it reaches its limit', async () => {
   let losses = 0
   const check = await checkedText(primitives(...Array.from({ length: 20 }, (_, i) => `r${i}`)), {
     early: overview => {

@@ -1,7 +1,7 @@
 import type { Severity } from '../../lang/tree.ts'
 import { listed } from '../../report/check-text.ts'
 
-/** What a CIB is held to. Findings are accepted, and reports name their rules, by these names. */
+/** The properties that a CIB is checked against. Their names appear in reports and in the file of accepted findings. */
 export const properties = {
   valid: 'Pacemaker accepts the file',
   defined: 'no constraint misspells the name of a resource',
@@ -36,25 +36,25 @@ export const properties = {
   supported: 'Muster nodes accept the CIB',
 } as const
 
-/** What was found out about a CIB, for whoever runs the cluster. Errors and warnings count; notes are to be known. */
+/** A finding about a CIB. Errors and warnings affect the verdict; notes do not. */
 export interface CibFinding {
   readonly property: keyof typeof properties
   readonly severity: Severity
   readonly meaning: string
   readonly remedy?: string
-  /** The changed CIB was explored, and is rid of it. */
+  /** Whether a search of the changed CIB confirmed that the remedy removes the finding. */
   readonly remedyChecked?: boolean
-  /** Where the CIB says so; the first is the one to look at first. */
+  /** The relevant lines of the CIB, the most important first. */
   readonly lines: readonly number[]
-  /** What has to happen for it; nothing when it is so already. */
+  /** The events that lead to the violation. The list is empty if the cluster is already in that state. */
   readonly schedule: readonly string[]
-  /** The resources or nodes that it is about, where `meaning` may name only some. */
+  /** All affected resources or nodes. `meaning` may name only some of them. */
   readonly names?: readonly string[]
-  /** Why somebody accepts it: it does not count then. */
+  /** The user's reason for accepting the finding, which then does not count for the verdict. */
   readonly accepted?: string
 }
 
-/** A finding that needs nothing to happen. */
+/** Creates a finding with an empty schedule. */
 export function finding(
   severity: Severity,
   property: CibFinding['property'],
@@ -65,12 +65,12 @@ export function finding(
   return { property, severity, meaning, ...(remedy !== undefined && { remedy }), lines, schedule: [] }
 }
 
-/** Resources, nodes or reasons in a sentence, which many would make unreadable. */
+/** Lists distinct names for a sentence, and abbreviates a long list. */
 export function some(names: readonly string[]): string {
   return listed([...new Set(names)], 6)
 }
 
-/** Names, and the form of a verb that goes with so many. */
+/** Lists names, followed by the singular or plural form of a verb. */
 export function saying(names: readonly string[], one: string, many: string): string {
   return `${some(names)} ${new Set(names).size === 1 ? one : many}`
 }

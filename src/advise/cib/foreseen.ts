@@ -15,7 +15,7 @@ interface Told {
   readonly remedy: Remedy | undefined
 }
 
-/** What the searches saw, as findings with their remedies. `start` is the cluster at rest, with all nodes up. */
+/** Turns the search's counterexamples into findings with remedies. `start` describes the idle cluster with all nodes up. */
 export async function foreseenFindings(
   sightings: readonly Sighting[],
   subject: Subject,
@@ -23,7 +23,7 @@ export async function foreseenFindings(
   start: Survey,
 ): Promise<readonly CibFinding[]> {
   const all: Told[] = []
-  // The grave ones first, while there is time to try remedies.
+  // Serious violations come first, while there is still budget to try remedies.
   const ordered = sightings.toSorted(
     (a, b) =>
       Number(isDisturbance(a)) - Number(isDisturbance(b)) || a.faults - b.faults || a.events.length - b.events.length,

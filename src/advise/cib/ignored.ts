@@ -18,7 +18,7 @@ import type { Subject } from './subject.ts'
 
 type Settings = ReadonlyMap<string, Setting>
 
-/** Options that Pacemaker takes without a word and does nothing with: misspelt, gone, misplaced, or with a value that is none. */
+/** Finds options that Pacemaker silently ignores: misspelt, obsolete or misplaced ones, and those with invalid values. */
 export function ignoredFindings({ document, options, defaults, resources }: Subject): readonly CibFinding[] {
   const usual = within(document.configuration, 'op_defaults')
   return [
@@ -44,7 +44,7 @@ export function ignoredFindings({ document, options, defaults, resources }: Subj
   ]
 }
 
-/** The same for values that an operator is about to set: cluster properties, or else meta-attributes of a resource. */
+/** Checks values that an operator is about to set: the meta-attributes of `resource` if given, or else cluster properties. */
 export function ignoredAmong(
   values: Readonly<Record<string, string | null>>,
   resource?: string,
@@ -59,12 +59,12 @@ export function ignoredAmong(
   ]
 }
 
-/** For the operator of a Muster cluster. */
+/** Words a finding for the operator of a Muster cluster. */
 export function ignoredText({ meaning, remedy }: CibFinding): string {
   return `${meaning.replace(/^Pacemaker/, 'The scheduler').slice(0, -1)}: ${remedy}.`
 }
 
-/** Parameters of agents have no hyphens. */
+/** Agents' parameters have no hyphens, so a hyphenated one that is named like a meta-attribute is misplaced. */
 function ofResource(one: Written, parameters: Settings): readonly CibFinding[] {
   return [
     ...unknown(one.meta, metaOptions, one.id),
@@ -91,7 +91,7 @@ function misplaced(given: Settings, test: (name: string) => boolean, whose: stri
   return [...given].flatMap(([name, { line }]) => (test(name) ? ignored(name, whose, line, remedy) : []))
 }
 
-/** Anybody may keep values of their own there: only what nearly is an option was meant as one. */
+/** Finds invalid values and unknown names. Users may store their own attributes, so only a name close to an option is reported. */
 function unknown(given: Settings, known: ReadonlySet<string>, whose: string): CibFinding[] {
   return [...given].flatMap(([name, { value, line }]) => {
     if (known.has(name)) {
@@ -103,7 +103,7 @@ function unknown(given: Settings, known: ReadonlySet<string>, whose: string): Ci
   })
 }
 
-/** Nothing where the value is one. */
+/** Describes the values that an option accepts, or returns `undefined` if this value is valid. */
 function expectedOf(name: string, value: string): string | undefined {
   if (value === '#default' || value === 'default') return undefined
   if (truths.has(name) && readTruth(value) === null) return 'true or false'

@@ -78,7 +78,7 @@ function empty(element: Element, { locations }: Subject): CibFinding[] {
     : []
 }
 
-/** Finite scores add up; all else says nothing new the second time. */
+/** Finds duplicate constraints. Those with finite scores are skipped, because their scores add up. */
 function repeated({ constraints }: Subject): CibFinding[] {
   const absolute = constraints.filter(one => one.children.length === 0 && !/^[+-]?\d/.test(one.attributes.score ?? ''))
   const said = ({ attributes }: Element) =>

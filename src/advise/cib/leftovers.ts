@@ -5,7 +5,7 @@ import { type CibFinding, finding } from './finding.ts'
 import { edgesOf } from './linked.ts'
 import type { Subject } from './subject.ts'
 
-/** `move` and `ban` write constraints that stay until somebody clears them. */
+/** Finds constraints left by `move` and `ban`, which persist until an operator clears them. */
 export function leftoverFindings({ constraints }: Subject): readonly CibFinding[] {
   const lasting = constraints.filter(
     one => isManual(one) && !expressionsOf(one).some(each => each.name === 'date_expression'),

@@ -1,12 +1,12 @@
-/** All that can be reached from `from` along these edges, itself included. */
+/** The vertices that are reachable from `from`, including `from` itself. */
 export function reached<T>(edges: ReadonlyMap<T, readonly T[]>, ...from: readonly T[]): ReadonlySet<T> {
   const seen = new Set(from)
-  // What is added while a set is walked is walked, too.
+  // Iterating over a set also visits the elements that are added meanwhile.
   for (const one of seen) for (const next of edges.get(one) ?? []) seen.add(next)
   return seen
 }
 
-/** For each first of a pair all its seconds. */
+/** Groups the second elements of the pairs by their first, as an adjacency list. */
 export function edgesOf<K, V>(pairs: Iterable<readonly [K, V]>): Map<K, V[]> {
   const edges = new Map<K, V[]>()
   for (const [from, to] of pairs) {

@@ -1,4 +1,4 @@
-/** Names that Pacemaker knows. It takes others without a word. */
+/** The options that Pacemaker knows. It silently accepts other names. */
 export const clusterOptions = new Set(
   `no-quorum-policy stonith-enabled fencing-enabled stonith-action fencing-action stonith-timeout fencing-timeout
   stonith-max-attempts stonith-watchdog-timeout fencing-watchdog-timeout concurrent-fencing fence-reaction fencing-reaction
@@ -29,7 +29,7 @@ export const cloneOptions = new Set(
   ),
 )
 
-/** Names that are gone, or never were, and what stands for them. */
+/** Obsolete or commonly mistaken names, and their replacements. */
 export const replaced: ReadonlyMap<string, string> = new Map([
   ['default-resource-stickiness', 'resource-stickiness in the resource defaults'],
   ['default-resource-failure-stickiness', 'migration-threshold in the resource defaults'],

@@ -10,7 +10,7 @@ import { edgesOf } from './linked.ts'
 import type { Outlook } from './search/prospect.ts'
 import type { Subject } from './subject.ts'
 
-/** Where a resource runs: the nodes of a clone, the one of any other; `promoted` are those with that role. */
+/** The nodes on which a resource runs, and those on which it is promoted. */
 export interface Where {
   readonly on: readonly string[]
   readonly promoted: readonly string[]
@@ -21,27 +21,27 @@ export type Places = Readonly<Record<string, Where>>
 export interface Loss {
   readonly node: string
   readonly fenced: readonly string[]
-  /** The cluster waits for a fencing that fails. */
+  /** Whether recovery waits for a fencing action that fails. */
   readonly blocked: boolean
   readonly quorate: boolean
   readonly resources: Places
 }
 
-/** What a cluster does, right or wrong. */
+/** The predicted behaviour of a cluster, independent of any findings. */
 export interface Overview {
   readonly nodes: readonly string[]
-  /** What it does from the status that the CIB records, in its order. */
+  /** The actions that follow from the status recorded in the CIB, in order. */
   readonly next: readonly string[]
-  /** Nodes that this status has as offline. */
+  /** The nodes that are offline in that status. */
   readonly offline: readonly string[]
-  /** With all nodes up. */
+  /** The placement with all nodes up. */
   readonly resources: Places
-  /** By resource what speaks for its node. */
+  /** For each resource, the reasons for its placement. */
   readonly reasons: Readonly<Record<string, readonly string[]>>
   readonly devices: readonly string[]
   readonly losses: readonly Loss[]
   readonly fenceRace: boolean
-  /** It rests on a status alone, which shows neither constraints nor options. */
+  /** Set if the input was only a status output, which shows neither constraints nor options. */
   readonly assumed?: true
 }
 
@@ -64,7 +64,7 @@ export function overviewOf(
   }
 }
 
-/** In the order of the configuration. */
+/** The placement of each resource, in configuration order. */
 export function placesOf({ services }: Survey, subject: Subject): Places {
   const named = (hosts: Iterable<number>) => [...hosts].map(host => subject.node(host))
   const all = [...services].sort(([, a], [, b]) => a.instance - b.instance)
@@ -79,12 +79,12 @@ function lossOf(host: number, { at, survey, finish, done }: Scene, subject: Subj
   }
 }
 
-/** The same for all members of a group: its colocations, else its locations, else stickiness. */
+/** The reasons for each placement: colocations, or else location constraints, or else stickiness. A group's members share them. */
 function groundsOf({ services, available }: Survey, work: Work_, subject: Subject): Overview['reasons'] {
   const everywhere = new Set(
     services.values.flatMap(one => (one.cloned && available.items.every(h => one.hosts.has(h)) ? one.top : [])),
   )
-  // A partner that runs on all nodes chooses none of them.
+  // A primary that runs on every node does not influence the placement.
   const chooses = ({ primary }: Colocation) =>
     primary.role === promoted || primary.role === unpromoted || !everywhere.has(subject.top(primary.resource))
   const binding = subject.colocations.filter(one => one.score !== 0 && one.dependent.role !== promoted && chooses(one))
@@ -109,7 +109,7 @@ function groundsOf({ services, available }: Survey, work: Work_, subject: Subjec
   return Object.fromEntries([...services].map(([name, { top, cloned }]) => [name, cloned ? [] : grounds(top)]))
 }
 
-/** Like deeds that follow each other are told together. */
+/** Describes the actions. Consecutive actions of one kind are grouped by node. */
 function deedsText(deeds: readonly Deed[], subject: Subject): readonly string[] {
   const runs: { verb: string; names: string[]; where: string }[] = []
   const add = (verb: string, name: string, where: string) => {

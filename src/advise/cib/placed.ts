@@ -9,11 +9,11 @@ import { barsText } from './words.ts'
 interface Placed {
   readonly name: string
   readonly service: Service
-  /** Of the nodes where it does not run. */
+  /** Why it cannot run on each of the other nodes. */
   readonly bars: readonly Bar[]
 }
 
-/** Nodes that resources are kept from before any fault. `work` and `survey` are of that cluster. */
+/** Finds nodes from which resources are excluded before any fault. `work` and `survey` describe the cluster in that state. */
 export function placedFindings(subject: Subject, work: Work_, { services, available }: Survey): readonly CibFinding[] {
   const all = [...services].flatMap(([name, service]) =>
     service.hosts.size === 0
@@ -60,7 +60,7 @@ function unlisted({ service: { cloned, top }, bars }: Placed, subject: Subject):
   ]
 }
 
-/** A node that only votes seldom has the software that a probe needs. */
+/** Finds a node that only votes but is still probed. It seldom has the software that a probe needs. */
 function probedInVain(host: number, all: readonly Placed[], subject: Subject, work: Work_): CibFinding[] {
   const bans = all.flatMap(({ bars }) =>
     bars.flatMap(({ host: h, obstacle }) => (h === host && obstacle.kind === 'Banned' ? obstacle.constraint : [])),

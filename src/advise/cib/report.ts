@@ -5,7 +5,7 @@ import { type CibFinding, saying, some } from './finding.ts'
 import { edgesOf } from './linked.ts'
 import type { Loss, Overview, Where } from './overview.ts'
 
-/** Of more nobody reads a line each; `--json` has them all. */
+/** The maximum lengths of lists in the text report. `--json` is not abbreviated. */
 const most = { nodes: 32, deeds: 8, alike: 5, lines: 4 }
 
 const needsConfiguration =
@@ -14,7 +14,7 @@ const needsConfiguration =
 const isAssumption = ({ property, severity, meaning }: CibFinding): boolean =>
   property === 'read' && severity === 'note' && /assum/.test(meaning)
 
-/** For a person, within 100 columns. Of a file that Pacemaker refuses there is one line for each cause. */
+/** The text report, within 100 columns. For a file that Pacemaker rejects, it has one line per error. */
 export function cibText(
   {
     file,
@@ -34,9 +34,9 @@ export function cibText(
       .join('')
   const mark = verdict === 'holds' ? ink.good(verdict) : ink.bad(verdict)
   const { overview } = explored
-  // A cluster that is in trouble does not behave as one with the defaults would.
+  // If the status shows errors, a prediction from default settings would mislead.
   const troubled = overview.assumed && now.some(one => one.severity === 'error')
-  // Every predicted recovery rests on what is assumed of fencing, so that is spelt out.
+  // Every predicted recovery depends on the assumptions about fencing, so those are printed in full.
   const spelt = (one: CibFinding) => !isAssumption(one) || (!troubled && one.meaning.includes('fence device'))
   const findings = overview.assumed ? all.filter(spelt) : all
   const predicted = overviewShown ? [] : troubled ? [needsConfiguration] : overviewText(overview)
@@ -103,7 +103,7 @@ function shortened(all: readonly string[]): string {
   return [...all.slice(0, most.deeds), ...(all.length > most.deeds ? ['…'] : [])].join('; ')
 }
 
-/** Where everything goes that the lost node ran. */
+/** Describes where the resources go when a node is lost. */
 function lossText({ fenced, blocked, resources }: Loss, running: readonly (readonly [string, Where])[]): string {
   if (blocked) return 'recovery waits for fencing'
   const moves = edgesOf(running.map(([name, before]) => [changeOf(before, resources[name] as Where), name] as const))

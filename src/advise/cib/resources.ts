@@ -5,7 +5,7 @@ import { isClone, isDevice, isPromotable, operationsOf, outermost, type Setting,
 import { type CibFinding, finding, saying } from './finding.ts'
 import type { Subject } from './subject.ts'
 
-/** Options of resources and of the cluster that are missing, or were forgotten. */
+/** Finds missing settings of resources and of the cluster, and temporary ones that were left in place. */
 export function resourceFindings(subject: Subject): readonly CibFinding[] {
   const all = [...subject.resources.values()]
   return [
@@ -24,7 +24,7 @@ function deviceless(subject: Subject): readonly CibFinding[] {
   return [finding('error', 'fenced', subject.optionLines('stonith-enabled', 'fencing-enabled'), meaning, remedy)]
 }
 
-/** For a cluster in which no split shows it today, as when nothing runs. */
+/** Warns of missing fencing when the search found no split brain to show it, for example because no resource runs. */
 export function unfencedFindings(subject: Subject): readonly CibFinding[] {
   const { document, input } = subject
   const devices = devicesOf(document.root, input)
@@ -58,7 +58,7 @@ function unmanaged({ options, defaults }: Subject, all: readonly Written[]): rea
   )
 }
 
-/** Agents whose instances all wait to be promoted. */
+/** Agents that provide no service until an instance is promoted. */
 const promoting = new Set(['drbd', 'pgsqlms', 'SAPHana', 'SAPHanaController', 'galera', 'redis', 'Stateful'])
 
 function plain(one: Written): readonly CibFinding[] {
@@ -112,10 +112,10 @@ function unwatched({ document }: Subject, all: readonly Written[]): readonly Cib
   ]
 }
 
-/** Up to here failures that have nothing to do with each other soon add up. */
+/** Unrelated failures soon reach a migration-threshold of this size or less. */
 const few = 3
 
-/** Failures count for ever without a `failure-timeout`. */
+/** Finds low migration thresholds without a `failure-timeout`, whose fail counts never expire. */
 function forgetful({ defaults }: Subject, all: readonly Written[]): readonly CibFinding[] {
   const setting = (one: Written | undefined, name: string): Setting | undefined =>
     one ? (one.meta.get(name) ?? setting(one.parent, name)) : defaults.get(name)
@@ -142,7 +142,7 @@ function forgetful({ defaults }: Subject, all: readonly Written[]): readonly Cib
   ]
 }
 
-/** A posted text names it and does not define it. */
+/** Whether the parser invented this resource, because an excerpt names it without defining it. */
 function isAssumed({ element }: Written): boolean {
   return element.attributes.type === 'unknown'
 }

@@ -6,7 +6,7 @@ import { inputOf, type PolicyInput } from '../../policy/input.ts'
 import { type Setting, settingsIn, type Written, writtenIn } from './configured.ts'
 import { bothWays, reached } from './linked.ts'
 
-/** The CIB that is checked: as it is written, and with its sets, tags and patterns spelt out. */
+/** The CIB under check, both as written and with its resource sets, tags and patterns expanded. */
 export class Subject {
   readonly document: Document
   readonly input: PolicyInput
@@ -47,7 +47,7 @@ export class Subject {
     return this.input.resources[resource]?.entry.name ?? ''
   }
 
-  /** Where a resource stands in the configuration. */
+  /** The index of a resource in the configuration, or -1. */
   place(name: string): number {
     return this.#places.get(name) ?? -1
   }
@@ -65,14 +65,14 @@ export class Subject {
     return sort === 'Clone' || sort === 'Bundle'
   }
 
-  /** The outermost resources of a constraint: the one that is depended on, then the one that depends. */
+  /** The top-level resources of a constraint: the primary (or first), then the dependent (or then). */
   ends(one: Colocation | Order): readonly [string, string] {
     return 'first' in one
       ? [this.top(one.first), this.top(one.next)]
       : [this.top(one.primary.resource), this.top(one.dependent.resource)]
   }
 
-  /** The outermost resources that colocations draw together with this one, through others as well. */
+  /** The top-level resources that positive colocations connect to this one, directly or indirectly, including itself. */
   boundTo(top: string): ReadonlySet<string> {
     return reached(this.#bonds, top)
   }

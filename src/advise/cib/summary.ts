@@ -4,7 +4,7 @@ import { relative } from '../../search/reports.ts'
 import type { CibCheck } from './check.ts'
 import { properties } from './finding.ts'
 
-/** As JUnit and SARIF take it. Accepted findings are left out. */
+/** Converts a result for JUnit and SARIF, without the accepted findings. */
 export function checkedOf(
   { file: given, verdict, findings: all, reasons, explored }: CibCheck,
   cpuSeconds: number,

@@ -46,7 +46,7 @@ function unownedFindings(subject: Subject): readonly CibFinding[] {
   ]
 }
 
-/** Ticket dependencies whose resources can outlast the loss of the ticket. Only notes: `acquire-after` is not in the CIB. */
+/** Finds ticket dependencies whose resources can outlast the ticket. These are only notes, as `acquire-after` is not in the CIB. */
 function lossFindings({ constraints, options }: Subject): readonly CibFinding[] {
   const fencing = readTruth(options.get('stonith-enabled')?.value ?? 'true') !== false
   const exposed = constraints.filter(

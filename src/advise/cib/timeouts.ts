@@ -38,7 +38,7 @@ const advised: ReadonlyMap<string, readonly number[]> = new Map(
   }),
 )
 
-/** Timeouts that somebody wrote, and that are shorter than the agent advises. */
+/** Finds explicit timeouts that are shorter than the agent advises. */
 export function timeoutFindings({ document, resources }: Subject): readonly CibFinding[] {
   const short = [...resources.values()].flatMap(one => {
     const { class: standard, type = '' } = one.element.attributes

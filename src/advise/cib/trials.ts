@@ -16,18 +16,18 @@ export interface Remedy {
   readonly checked: boolean
 }
 
-/** Trials end once they have together taken this effort: some seconds. */
+/** The total effort allowed for all trials: a few seconds. */
 const mostEffort = 300_000
 const mostCandidates = 6
 
 interface Tried extends Pick<Search, 'sightings' | 'start'> {
-  /** Colocations that were not honoured, by their id and the kinds of events before. */
+  /** The colocations that were not honoured, keyed by their id and the kinds of the preceding events. */
   readonly unmet: ReadonlyMap<string, { readonly id: string; readonly duringFault: boolean }>
 }
 
 const unchanged: Change = { text: '', ids: [], apply: scope => scope }
 
-/** Searches that follow the main one: of changed CIBs, and of the whole cluster for what a part has shown. */
+/** Follow-up searches, which check remedies on changed CIBs and confirm a part's counterexample on the whole cluster. */
 export class Trials {
   readonly #prospect: Prospect
   readonly #subject: Subject
@@ -44,7 +44,7 @@ export class Trials {
     this.#run = { tally, over: async () => tally.effort > mostEffort || over() }
   }
 
-  /** The first change that helps, or that could not be tried any more; nothing when all were tried in vain. */
+  /** The first change that helps, or the first unchecked one once the budget is spent. Returns `undefined` if none helps. */
   async remedy(sighting: Sighting, changes: readonly Change[]): Promise<Remedy | undefined> {
     for (const change of [...new Map(changes.map(one => [one.text, one])).values()].slice(0, mostCandidates)) {
       const tried = await this.#search(sighting, change)
@@ -56,7 +56,7 @@ export class Trials {
     return undefined
   }
 
-  /** Whether its schedule leads to it in the whole cluster; nothing where that could not be tried any more. */
+  /** Whether the schedule also causes the violation in the whole cluster. Returns `undefined` if the budget is spent. */
   async confirms({ scope, events, key }: Sighting): Promise<boolean | undefined> {
     if (scope.root === this.#prospect.whole.root) return true
     if (await this.#run.over()) return undefined
@@ -67,7 +67,7 @@ export class Trials {
   }
 
   async #search({ scope, events }: Sighting, change: Change): Promise<Tried | undefined> {
-    // A change that mends the start may still spoil a failover.
+    // A change that fixes the initial placement may still break a failover, so try at least one fault.
     const least = scope === this.#prospect.whole ? Math.min(1, this.#prospect.searched) : 0
     const faults = Math.max(least, faultsIn(events))
     const tried = this.#tried.get(scope) ?? new Map<string, Tried>()
@@ -100,7 +100,7 @@ export class Trials {
     return !all.some(one => one.faults <= Math.max(faults, 1) && this.#isWorse(one))
   }
 
-  /** What never ran before is no worse off. Nor is a resource that moves or restarts, since it runs. */
+  /** Whether a violation is a regression. Moves and restarts are not, nor is a stopped resource that did not run before. */
   #isWorse({ key, violation }: Sighting): boolean {
     if (this.#known.has(key)) return false
     const { survey } = this.#prospect.start
@@ -124,9 +124,9 @@ export class Trials {
     }
   }
 
-  /** Whether resources end up together, or apart, against a colocation that held before; nothing if that is not known. */
+  /** Whether the change breaks a colocation that held before. Returns `undefined` if the budget is spent. */
   async #defeatsColocation(sighting: Sighting, change: Change, { unmet }: Tried): Promise<boolean | undefined> {
-    // Loosening a colocation is meant to let it give way, but only while there is no other choice.
+    // A colocation that the change relaxed may be broken, but only while there is no alternative.
     const suspect = [...unmet].filter(
       ([, { id, duringFault }]) => !(change.ids.includes(id) && (duringFault || sighting.events.length === 0)),
     )

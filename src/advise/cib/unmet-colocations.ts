@@ -3,7 +3,7 @@ import { promoted, unpromoted } from '../../../gen/policy/state.ts'
 import type { Survey } from '../../../gen/survival/survey.ts'
 import type { Subject } from './subject.ts'
 
-/** The ids of the subject's colocations that a placement goes against, although both resources run. */
+/** The ids of the colocations that a placement violates although both resources run. */
 export function unmetColocations({ services }: Survey, subject: Subject): readonly string[] {
   const hostsOf = ({ resource, role }: Colocation['primary']) => {
     const name = subject.name(resource)

@@ -11,13 +11,13 @@ import { fencingLevels } from './search/site.ts'
 import type { Subject } from './subject.ts'
 import { barsText, constraintsIn } from './words.ts'
 
-/** A violation for a person. Those with the same sentence become one finding, with all their names. */
+/** The description of a violation. Violations with the same sentence become one finding that lists all their names. */
 export interface Wording extends Pick<CibFinding, 'property' | 'severity' | 'lines'> {
   readonly names: readonly string[]
   readonly sentence: (names: readonly string[]) => string
-  /** What to do where no change of the CIB was found that helps. */
+  /** The advice to give if no change of the CIB helps. */
   readonly advice?: string
-  /** An agent or the design wants it so: no change is looked for. */
+  /** Set if an agent or the design intends this outcome, so that no remedy is sought. */
   readonly intended?: true
 }
 

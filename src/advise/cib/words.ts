@@ -43,7 +43,7 @@ export function eventText(event: Event, subject: Subject): string {
   }
 }
 
-/** Sentences, each with a blank before it: ` Not on a and b: …` */
+/** Explains why nodes are excluded. Each sentence has a leading space: ` Not on a and b: …` */
 export function barsText(bars: readonly Bar[], subject: Subject): string {
   const nodes = [...edgesOf(bars.map(one => [obstacleText(one.obstacle, subject), subject.node(one.host)] as const))]
   const more = nodes.slice(mostReasons).flatMap(([, names]) => names)

@@ -1,3 +1,8 @@
+/*
+ * Checks that the files of one cluster (CIB, corosync.conf and sbd's settings) are consistent with each other. `quorum`
+ * compares quorum options with fencing, and the node lists. `sbd` compares timeouts and devices. The comparisons are static.
+ */
+
 import type { Verdict } from '../../explore/results/report.ts'
 import { type Ink, wrapped } from '../../report/check-text.ts'
 import { graver } from '../../report/severity.ts'
@@ -11,14 +16,14 @@ import { sbdGaps, sbdMismatches } from './sbd.ts'
 /** Whether the files of a cluster fit each other. */
 export interface ClusterCheck {
   readonly files: readonly string[]
-  /** Covers the checks of the single files. */
+  /** The verdict, which includes those of the individual files. */
   readonly verdict: Verdict
   readonly findings: readonly Mismatch[]
-  /** What was not read, or not compared. */
+  /** The lines that could not be parsed, and the settings that could not be compared. */
   readonly reasons: readonly string[]
 }
 
-/** `verdicts` are those of the single files. */
+/** `verdicts` are those of the individual files. */
 export function checkCluster(
   files: readonly string[],
   cluster: Cluster,
@@ -48,7 +53,7 @@ export function checkCluster(
   return { files, verdict: verdict ?? 'holds', findings, reasons: [...unread, ...sbdGaps(cluster)] }
 }
 
-/** Under two_node both halves of a split are quorate by design. That does not count where the CIB's fencing settles it. */
+/** Accepts the finding `oneQuorate` if the CIB can fence both nodes. With two_node, both sides of a split are quorate by design. */
 export function withFencing(told: Told, cib: ClusterCib, { findings }: CibCheck): Told {
   const fails = findings.some(one => one.property === 'fenced' || one.property === 'runsOnce')
   if (!isPair(told.conf) || fencingOf(cib) !== 'device' || fails) return told

@@ -29,7 +29,7 @@ export interface Mismatch {
   readonly meaning: string
   readonly remedy: string
   readonly places: readonly Place[]
-  /** Why somebody accepts it: it does not count then. */
+  /** The user's reason for accepting the finding, which then does not count for the verdict. */
   readonly accepted?: string
 }
 
@@ -63,14 +63,14 @@ export function propertyOf({ file, subject }: ClusterCib, name: string): Given<s
   return setting && { ...setting, file }
 }
 
-/** `stonith-NAME`, which Pacemaker 3 also calls `fencing-NAME`. */
+/** The value in seconds of `fencing-NAME` (Pacemaker 3), or else of `stonith-NAME`. */
 export function secondsOf(cib: ClusterCib, name: string): Given<number> | undefined {
   const given = propertyOf(cib, `fencing-${name}`) ?? propertyOf(cib, `stonith-${name}`)
   const ms = given ? readMs(given.value.replace(/^-/, '')) : null
   return given && ms !== null ? { ...given, value: (given.value.startsWith('-') ? -ms : ms) / 1000 } : undefined
 }
 
-/** The first of these paths that the file has. */
+/** The location of the first of these keys that the file sets. */
 export function placeIn({ file, spans }: CorosyncConf, ...paths: readonly string[]): Place | undefined {
   const span = paths.map(one => spans.get(one)).find(one => one !== undefined)
   return span && { file, line: span.line }

@@ -5,12 +5,12 @@ import { saying } from '../cib/finding.ts'
 import { siteOf } from '../cib/search/site.ts'
 import { type ClusterCib, fencingOf, type Mismatch, mismatch, placeIn, propertyOf, secondsOf } from './cluster.ts'
 
-/** Whether both nodes of a pair keep quorum when they lose each other. */
+/** Whether the cluster has two nodes that both keep quorum in a split. */
 export function isPair({ nodes, quorum }: CorosyncConf): boolean {
   return nodes.length === 2 && quorum.twoNode && !quorum.device && !quorum.autoTieBreaker
 }
 
-/** corosync's quorum options against Pacemaker's fencing. */
+/** Compares corosync's quorum options with Pacemaker's fencing. */
 export function quorumMismatches(conf: CorosyncConf, cib: ClusterCib): readonly Mismatch[] {
   const { nodes, quorum } = conf
   const fencing = fencingOf(cib)
@@ -70,7 +70,7 @@ export function quorumMismatches(conf: CorosyncConf, cib: ClusterCib): readonly 
   return []
 }
 
-/** Devices that cut off storage leave both nodes up, and the storage decides between them. */
+/** Whether two nodes can fence each other at once. With storage fencing they cannot: both stay up, and the storage arbitrates. */
 function races({ subject: { document, input } }: ClusterCib): boolean {
   const { levels, priorities } = siteOf(document, input).fencer
   const first = levels.items.map(own => own.items[0]?.items ?? [])
@@ -84,7 +84,7 @@ function races({ subject: { document, input } }: ClusterCib): boolean {
   )
 }
 
-/** Names of nodes and of the cluster. */
+/** Compares the names of the cluster, its nodes and its satellites. */
 export function nameMismatches(conf: CorosyncConf, cib: ClusterCib): readonly Mismatch[] {
   const name = propertyOf(cib, 'cluster-name')
   const own = 'corosync2' in conf && conf.totem.clusterName === 'unnamed' ? '' : conf.totem.clusterName

@@ -3,10 +3,10 @@ import type { Given, SbdFile, SbdHeader } from '../../formats/sbd.ts'
 import { settingsIn } from '../cib/configured.ts'
 import { type Cluster, type ClusterCib, fencingOf, type Mismatch, mismatch, placeIn, secondsOf } from './cluster.ts'
 
-/** Seconds, where nothing else is set. */
+/** The default timeouts, in seconds. */
 const defaults = { watchdog: 5, fencing: 60 }
 
-/** sbd's timeouts and devices against those of Pacemaker and corosync. */
+/** Compares sbd's timeouts and devices with those of Pacemaker and corosync. */
 export function sbdMismatches(cluster: Cluster): readonly Mismatch[] {
   const { cib, sbd } = cluster
   const headers = sbd.flatMap(one => one.headers)
@@ -21,7 +21,7 @@ export function sbdMismatches(cluster: Cluster): readonly Mismatch[] {
   ]
 }
 
-/** What could not be compared, and which file would allow it. */
+/** The settings that could not be compared, each with the file that is needed. */
 export function sbdGaps({ cib, conf, sbd }: Cluster): readonly string[] {
   const hasDisk = sbd.some(one => disksOf(one).length > 0) || (cib !== undefined && diskFencers(cib).length > 0)
   const selfFences = cib !== undefined && fencingOf(cib) === 'watchdog'
@@ -60,7 +60,7 @@ function slowQuorumDevice(watchdog: Given<number>, { conf, sbd }: Cluster): Mism
   const sync = (conf?.quorum.device?.syncTimeout ?? 0) / 1000
   if (!conf || sync <= watchdog.value) return []
   if (sbd.some(one => readTruth(one.settings.get('SBD_PACEMAKER')?.value ?? '') === false)) return []
-  // The header of a disk overrides the variable, and may say something else.
+  // A disk's header overrides SBD_WATCHDOG_TIMEOUT, and may have a different value.
   const isGuess = sbd.every(one => one.headers.length === 0) && sbd.some(one => disksOf(one).length > 0)
   const isSet = sbd.some(one => one.settings.has('SBD_WATCHDOG_TIMEOUT'))
   if (isGuess && !isSet) return []
@@ -94,7 +94,7 @@ function shortFencing({ watchdog, msgwait }: SbdHeader, cib: ClusterCib): Mismat
   })
 }
 
-/** Pacemaker compares with the variable; the node resets after the timeout of its disk, if it has one. */
+/** Pacemaker checks stonith-watchdog-timeout against SBD_WATCHDOG_TIMEOUT, but a node with a disk resets after the disk's timeout. */
 function shortSelfFencing(config: SbdFile, headers: readonly SbdHeader[], cib: ClusterCib): Mismatch[] {
   const wait = secondsOf(cib, 'watchdog-timeout')
   if (!wait || wait.value <= 0) return []

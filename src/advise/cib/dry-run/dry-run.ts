@@ -39,9 +39,9 @@ export interface Proposal {
 export interface DryRun extends Exposure {
   readonly fenced: readonly string[]
   readonly changes: readonly PlacementChange[]
-  /** Why resources that are enabled would not run, and what else the operator hardly intends. */
+  /** Why enabled resources would not run, and other effects that the operator probably does not intend. */
   readonly warnings: readonly string[]
-  /** Where everything would be. */
+  /** The placement after the change. */
   readonly resources: Places
 }
 
@@ -104,7 +104,7 @@ function settled(root: Element, proposal: Proposal, now: number): Settled {
   const subject = new Subject(documentOf(root, now))
   const scope = scopeOf(subject.document, subject.input)
   const reactor = new Reactor(scope.site, newTally())
-  // A reactor remembers plans by status alone, so each configuration needs its own.
+  // A reactor caches plans by status alone, so each configuration needs its own.
   const interim =
     proposal.interim && new Reactor(scope.site, newTally()).settle(reconfigured(scope, proposal.interim).start)
   const last = reactor.settle(

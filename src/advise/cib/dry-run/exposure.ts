@@ -15,11 +15,11 @@ export interface Settled {
   readonly scene: Scene
 }
 
-/** What a fault costs: resources, and for `unfenced` the nodes that cannot be fenced. */
+/** The damage done by a fault. Each list names resources, except `unfenced`, which names the nodes that cannot be fenced. */
 export type Harm = Readonly<Record<'stopped' | 'unpromoted' | 'activeTwice' | 'unfenced', readonly string[]>>
 
 export interface Exposure {
-  /** Single faults that cost more after the change than before, and by what. */
+  /** The single faults that do more damage after the change than before, each with the additional damage. */
   readonly faults: readonly (Harm & { readonly fault: string })[]
   readonly faultsTried: number
   /** False if the search ran out of time, or the cluster would not become idle. */
@@ -48,7 +48,7 @@ export function exposureOf(before: Settled, after: Settled, over: () => boolean)
   return { faults, faultsTried, complete: true }
 }
 
-/** A resource fails within the part of the cluster that constraints connect it to, which keeps large CIBs affordable. */
+/** Yields the faults to try. In a large CIB, a resource failure is simulated only within its independent part of the cluster. */
 function* trialsOf(whole: Settled): Generator<readonly [Settled, Event]> {
   for (const event of faultsOf(whole)) if (event.kind === 'NodeLost') yield [whole, event]
   const parts = whole.scope.start.cib.resources.size <= fewResources ? [whole.scope] : partsOf(whole.scope)

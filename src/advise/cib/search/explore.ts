@@ -6,10 +6,10 @@ import { Reactor, type Tally } from './reactor.ts'
 import type { Scope } from './scope.ts'
 import { keepShortest, type Sighting, sightingOf } from './sightings.ts'
 
-/** What the searches of one check share. */
+/** The statistics and the limit that all searches of one check share. */
 export interface Run {
   readonly tally: Tally
-  /** Asked before each event; once true, it stays so. */
+  /** Called before each event to test the limit. Once it returns true, it always does. */
   readonly over: () => Promise<boolean>
 }
 
@@ -18,14 +18,14 @@ export interface Visit {
   readonly events: readonly Event[]
 }
 
-/** A search through one scope, breadth first by the number of faults. The end of a fault is an event that costs none. */
+/** A breadth-first search of one scope, by number of faults. A repair is an event that does not count as a fault. */
 export class Search {
   readonly sightings = new Map<string, Sighting>()
   readonly start: Scene
   readonly #scope: Scope
   readonly #run: Run
   readonly #reactor: Reactor
-  /** With how many faults and events each scene was first reached. */
+  /** The fewest faults, and then the fewest events, with which each scene was reached. */
   readonly #seen = new Map<string, readonly [number, number]>()
 
   constructor(scope: Scope, run: Run) {
@@ -36,7 +36,7 @@ export class Search {
     this.#note(violationsIn(this.start, null), [])
   }
 
-  /** Gives the number of faults up to which all was looked at. `met` hears of every scene, new or not. */
+  /** Returns the number of faults up to which the search was complete. `onVisit` receives every scene, new or not. */
   async explore(faults: number, met: (visit: Visit) => void = () => {}): Promise<number> {
     if (faults === 0) return 0
     const likeness = likenessIn(this.#scope)
@@ -60,7 +60,7 @@ export class Search {
     return faults
   }
 
-  /** The scenes after the loss of each node, as far as the limit allows. `explore` then finds their plans ready. */
+  /** The scenes after the loss of each node, as far as the limit allows. Their plans stay cached for `explore`. */
   async losses(): Promise<Map<number, Scene>> {
     const { at, survey } = this.start
     const scenes = new Map<number, Scene>()
@@ -73,7 +73,7 @@ export class Search {
     return scenes
   }
 
-  /** Plays one schedule; nothing where one of its events cannot happen. */
+  /** Replays a schedule. Returns `undefined` if one of its events is not enabled. */
   replay(events: readonly Event[]): Scene | undefined {
     const hosts = setOf(this.start.at.cib.nodes.items.keys())
     let visit: Visit = { scene: this.start, events: [] }
@@ -103,7 +103,7 @@ export class Search {
     return { scene, events }
   }
 
-  /** A scene is gone on from again when as many faults reach it in fewer events. */
+  /** Records a visit. A known scene is expanded again if it is reached with as many faults but fewer events. */
   #isNew(key: string, faults: number, events: number): boolean {
     const known = this.#seen.get(key)
     if (known && (known[0] < faults || known[1] <= events)) return false
@@ -117,7 +117,7 @@ export class Search {
   }
 }
 
-/** A cluster that waits for fencing needs an operator, and so does one that a fault has made restless. */
+/** Whether to expand a scene. A cluster that waits for fencing, or that loops after a fault, needs an operator. */
 function goesOn({ scene: { finish }, events }: Visit): boolean {
   return finish.kind === 'Rests' || (finish.kind === 'Loops' && events.length === 0)
 }

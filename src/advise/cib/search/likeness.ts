@@ -6,20 +6,20 @@ import { key, rec, type SortedSet, setOf } from '../../../core/value.ts'
 import { digest } from './reactor.ts'
 import type { Scope } from './scope.ts'
 
-/** Which nodes, and which scenes, a search takes for the same. */
+/** The symmetry reduction: which nodes and which scenes a search treats as equivalent. */
 export interface Likeness {
-  /** One of each kind. */
+  /** One representative of each class of equivalent nodes. */
   readonly hosts: (scene: Scene) => SortedSet<number>
   readonly key: (scene: Scene) => string
 }
 
 /**
- * Scenes are the same when all runs in the same places, with the same failures that still count. Where a scope tries only
- * unlike nodes, it does not matter which of several like nodes is which. That is not exact: a tie goes by the nodes' names.
+ * Scenes are equivalent if they have the same placement and the same relevant failures. With `tries: 'unlike'`, nodes that are
+ * configured alike are also interchangeable. That is not exact, because the scheduler breaks ties by node name.
  */
 export function likenessIn(scope: Scope): Likeness {
   const kinds = scope.tries === 'unlike' ? kindsOf(scope) : scope.start.cib.nodes.items.map(one => one.name)
-  // Each node that cannot be fenced is to be named.
+  // Nodes that cannot be fenced stay distinct, so that the report names each of them.
   const isExposed = ({ at }: Scene, host: number) => at.silent.size > 0 && !confirms(scope.site.fencer, at, host)
   const looks = (scene: Scene) =>
     kinds.map((kind, host) => `${kind} ${stateOf(scene, host)} ${isExposed(scene, host) && host}`)
@@ -33,12 +33,12 @@ export function likenessIn(scope: Scope): Likeness {
   }
 }
 
-/** Equal for parts of one cluster that differ only in the names of resources and constraints, and in which like node is which. */
+/** A digest that is equal for parts that differ only in the names of resources and constraints, or by exchanging equivalent nodes. */
 export function shapeOf(scope: Scope, start: Scene): string {
   const { resources, constraints } = scope.start.cib
   const unnamed = (one: object) => key(rec({ ...one, name: '' }))
   const entries = resources.items.map(one => [unnamed(one), scope.failing.has(one.name), scope.devices.has(one.name)])
-  // The kinds of nodes cover the scores of locations.
+  // The node classes already cover the per-node scores of location constraints.
   const ties = constraints.items.map(one =>
     one.kind === 'Places'
       ? [one._1.resource, one._1.role, one._1.score, one._1.discovery]
@@ -48,7 +48,7 @@ export function shapeOf(scope: Scope, start: Scene): string {
   return digest(JSON.stringify([entries, ties, services, likenessIn(scope).key(start)]))
 }
 
-/** All that the configuration says of each node. Nodes beyond the ring differ by their connections. */
+/** For each node, a digest of everything that the configuration says about it. Remote nodes differ by their connection resources. */
 function kindsOf({ start, site }: Scope): readonly string[] {
   const { hosts, locations, colocations } = schedule(start.cib).work
   const compared = [...new Set(colocations.items.map(one => one.attribute))].filter(one => one !== '#uname')

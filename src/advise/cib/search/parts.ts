@@ -8,11 +8,11 @@ import { bothWays, edgesOf, reached } from '../linked.ts'
 import { reconfigured, type Scope } from './scope.ts'
 
 /**
- * Divides a cluster into parts that no constraint, container or utilization connects. What makes nodes or unfences them is in
- * every part; it fails only in the first, and only there do fence devices stop answering.
- * A clone that many resources stand on does not connect them: each of their parts has a copy of it.
+ * Divides a cluster into parts that no constraint, container or utilization connects. Remote connections and unfencing devices are in
+ * every part, but fail only in the first, which is also the only one in which fence devices stop responding. A clone with many
+ * dependents does not connect them: each of their parts gets a copy of it.
  *
- * Not exact: between nodes of equal score Pacemaker chooses by how many resources they have, and a part counts only its own.
+ * This is not exact: Pacemaker breaks ties between nodes by their number of resources, and a part counts only its own.
  */
 export function* partsOf(whole: Scope): Generator<Scope> {
   const { cib } = whole.start
@@ -24,7 +24,7 @@ export function* partsOf(whole: Scope): Generator<Scope> {
   const needs = edgesOf([...own, ...own.map(([a, b]): Link => [b, a]), ...onBase])
   const around = (test: (entry: ResourceEntry) => boolean) => reached(links, ...indicesOf(entries, test))
   const shared = reached(needs, ...around(one => one.type === 'remote' || merged(one.meta, nobody).has('provides')))
-  // Each part would be nearly the whole.
+  // With so many shared resources, each part would be almost the whole cluster.
   if (2 * shared.size > entries.length) return yield whole
   const part = (members: ReadonlySet<number>): Scope => {
     const needed = reached(needs, ...members)
@@ -68,10 +68,10 @@ function linksIn(cib: Cib): readonly Link[] {
   ]
 }
 
-/** From so many dependents on, exploring them apart is faster than exploring them together. */
+/** With at least this many dependents of a clone, exploring them separately is faster. */
 const manyDependents = 4
 
-/** Links to plain clones that run on every node they can, whatever depends on them. */
+/** The links from dependents to widely used plain clones, which run on every node they can regardless of those dependents. */
 function linksToBases({ resources: { items: entries }, constraints }: Cib): readonly Link[] {
   const isBase = (at: number) => {
     const entry = entries[at]

@@ -15,35 +15,35 @@ import { siteOf } from './site.ts'
 
 export interface Bounds {
   readonly faults: number
-  /** Whether to use independence and symmetry; without it the size of the cluster decides. */
+  /** Whether to use the independence and symmetry reductions. By default the size of the cluster decides. */
   readonly reduced?: boolean
 }
 
-/** All that the searches found out about a cluster. */
+/** The combined results of all searches of a cluster. */
 export interface Prospect {
   readonly whole: Scope
-  /** Where a CIB with a status goes from there, if nothing happens. */
+  /** If the CIB has a status, the scene that follows from it without any fault. */
   readonly recorded: { readonly scope: Scope; readonly scene: Scene } | undefined
-  /** At rest, with all nodes up. */
+  /** The idle cluster with all nodes up. */
   readonly start: Scene
-  /** After the loss of each node. */
+  /** The scene after the loss of each node. */
   readonly losses: ReadonlyMap<number, Scene>
   readonly sightings: readonly Sighting[]
   readonly reduced: boolean
-  /** All schedules with so many faults were looked at. */
+  /** The number of faults up to which the search was complete. */
   readonly searched: number
 }
 
-/** What is known once the loss of each node has been tried. */
+/** The results that are available once the loss of each node has been tried. */
 export type Outlook = Omit<Prospect, 'reduced' | 'searched'>
 
-/** The effort from which a search keeps a reader waiting: about a second. */
+/** The effort above which node losses are reported early: about a second. */
 const noticeable = 2_000
 
-/** The effort up to which a search goes without reductions: a few seconds. */
+/** The effort up to which a search runs without reductions: a few seconds. */
 const affordable = 50_000
 
-/** `doing` hears what is searched next; `early` hears of the node losses before a long search. */
+/** Runs all searches of a cluster. `onPhase` receives the name of each phase, and `early` the node losses before a long search. */
 export async function prospectOf(
   document: Document,
   input: PolicyInput,
@@ -76,7 +76,7 @@ export async function prospectOf(
   return { ...known, reduced, searched, sightings: [...found.values()] }
 }
 
-/** A cluster as its CIB records it. */
+/** The scope of the whole cluster, in the state that its CIB records. */
 export function scopeOf(document: Document, input: PolicyInput): Scope {
   const devices = setOf(input.resources.flatMap(({ entry }) => (entry.class === 'stonith' ? entry.name : [])))
   const failing = setOf(input.resources.map(one => one.entry.name))
@@ -90,20 +90,20 @@ export function scopeOf(document: Document, input: PolicyInput): Scope {
   }
 }
 
-/** Roughly: there are three faults for each node and for each running instance. */
+/** Estimates the effort of a search, assuming three possible faults for each node and each running instance. */
 function effortOf({ at, survey }: Scene, faults: number): number {
   const places = survey.services.values.reduce((sum, one) => sum + one.hosts.size, at.cib.nodes.size)
   return sizeOf(at.cib) * (3 * places) ** faults
 }
 
-/** A resource restarts because the clone beneath it has failed: that is no reason to explore each like part. */
+/** Whether a resource restarts because a clone failed. This violation does not require a search of each equivalent part. */
 function restartsWithClone({ violation, events }: Sighting, { survey: { services } }: Scene): boolean {
   const last = events.at(-1)
   if (violation.kind !== 'Restarted' || last?.kind !== 'Fails') return false
   return services.get(last.name)?.cloned === true && services.get(violation.name)?.cloned === false
 }
 
-/** All parts with one fault, then all with two: what ends early has looked at the likelier schedules. */
+/** Searches every part with one fault, then with two, and so on. A search that is cut short has then covered the likelier schedules. */
 async function inParts(
   whole: Scope,
   faults: number,
@@ -114,9 +114,9 @@ async function inParts(
   const parts = [...partsOf({ ...whole, tries: 'unlike' })]
   const before = { distinct: run.tally.distinct, generated: run.tally.generated }
   for (let depth = 1; depth <= faults; depth++) {
-    // Each pass goes through the states of the one before.
+    // Each pass revisits the states of the previous one, so reset the counts.
     Object.assign(run.tally, before)
-    // Of parts that differ only in names, one without a violation stands for the others.
+    // A part without violations represents all parts that differ from it only in names.
     const sound = new Set<string>()
     for (const [i, part] of parts.entries()) {
       doing(`fault ${depth} of ${faults}, part ${i + 1} of ${parts.length}`)

@@ -16,13 +16,13 @@ import { List, rec, setOf } from '../../../core/value.ts'
 
 /** Counts the work of all reactors of one check. */
 export interface Tally {
-  /** Scenes, and the events that were tried. */
+  /** The distinct scenes reached, and the events tried. */
   distinct: number
   generated: number
-  /** Runs of the policy engine, and the answers that were remembered instead. */
+  /** Runs of the scheduler, and cache hits that replaced a run. */
   runs: number
   remembered: number
-  /** Runs, each weighed by the size of its CIB: a measure of time that is the same on every machine. */
+  /** The runs weighted by the size of their CIBs, as a machine-independent measure of time. */
   effort: number
 }
 
@@ -30,10 +30,10 @@ export function newTally(): Tally {
   return { distinct: 1, generated: 0, runs: 0, remembered: 0, effort: 0 }
 }
 
-/** So many steps and services are kept in plans; then all are forgotten. */
+/** The plan cache is cleared when it holds more than this many steps and services. */
 const mostKept = 500_000
 
-/** Lets clusters of one configuration react until they rest. The engine runs once for equal CIBs. */
+/** Simulates how a cluster with one configuration reacts until it is idle. The scheduler's plans are cached by status. */
 export class Reactor {
   readonly #plans = new Map<string, Plan>()
   readonly #site: Site_
@@ -45,7 +45,7 @@ export class Reactor {
     this.#tally = tally
   }
 
-  /** The scene after an event, and all that is wrong with it. */
+  /** Applies an event, and returns the resulting scene with its violations. */
   step(start: Scene, was: Scene, event: Event): { readonly scene: Scene; readonly violations: readonly Violation[] } {
     const { fencer } = this.#site
     const struck = befallen(was.at, was.survey, this.#site, event)
@@ -58,7 +58,7 @@ export class Reactor {
     return { scene, violations }
   }
 
-  /** Transition after transition, until there is none or a CIB repeats. */
+  /** Executes transitions until one is empty, a CIB repeats, or `mostRounds` is reached. */
   settle(from: Situation): Scene {
     const keys: string[] = []
     const rounds: Round[] = []
@@ -119,7 +119,7 @@ export function digest(text: string): string {
   return hash('sha1', text, 'base64')
 }
 
-/** Of all in a CIB that events and transitions change. */
+/** The cache key: a digest of the parts of a CIB that events and transitions change. */
 function keyOf({ nodes, quorate, panics, coordinator, tickets }: Cib): string {
   const each = nodes.items.map(node => {
     if (!digests.has(node)) digests.set(node, digest(node.canonical))

@@ -4,7 +4,7 @@ import type { SortedSet } from '../../../core/value.ts'
 import type { Element } from '../../../formats/cib/xml.ts'
 import { inputOf } from '../../../policy/input.ts'
 
-/** What one search goes through: a whole cluster, or some of its resources. */
+/** The subject of one search: a whole cluster, or some of its resources. */
 export interface Scope {
   readonly root: Element
   readonly site: Site_
@@ -12,7 +12,7 @@ export interface Scope {
   /** The resources that may fail, and the fence devices that may stop answering. */
   readonly failing: SortedSet<string>
   readonly devices: SortedSet<string>
-  /** Which faults are tried: all; all on one of several like nodes; only losses of nodes. */
+  /** Which faults are tried: all, all on one node of each equivalence class, or only node losses. */
   readonly tries: 'all' | 'unlike' | 'losses'
 }
 

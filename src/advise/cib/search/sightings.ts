@@ -3,9 +3,9 @@ import { leastFaults, type Violation } from '../../../../gen/survival/promises.t
 import { List } from '../../../core/value.ts'
 import type { Scope } from './scope.ts'
 
-/** A violation, and a way to it. */
+/** A counterexample: a violation and the events that lead to it. */
 export interface Sighting {
-  /** Equal for violations that are the same to whoever has to mend them. */
+  /** The key is equal for violations that an operator would regard as one problem. */
   readonly key: string
   readonly violation: Violation
   readonly events: readonly Event[]
@@ -32,14 +32,14 @@ function subjectOf(violation: Violation, last: Event | undefined): string {
       return ''
     case 'Moved':
     case 'Restarted':
-      // One may be avoidable where the other is not.
+      // A disturbance after a repair is distinct from one after a fault, since only one of them may be avoidable.
       return `${violation.name} ${last && isRepair(last) ? 'repair' : 'fault'}`
     default:
       return violation.name
   }
 }
 
-/** Of each violation the way with the fewest faults, and of these the first with the fewest events. */
+/** Keeps the counterexample with the fewest faults for each key, and among those the first with the fewest events. */
 export function keepShortest(all: Map<string, Sighting>, one: Sighting): void {
   const known = all.get(one.key)
   if (!known || (one.faults - known.faults || one.events.length - known.events.length) < 0) all.set(one.key, one)

@@ -17,7 +17,7 @@ import { matchingLevels } from '../../../policy/topology.ts'
 
 type Texts = ReadonlyMap<string, string>
 
-/** What a CIB says that the policy engine does not read: how nodes are fenced, and which attributes agents set. */
+/** Extracts the parts of a CIB that the scheduler does not read: how nodes are fenced, and which attributes agents set. */
 export function siteOf(document: Document, input: PolicyInput): Site_ {
   const find = parametersIn(document, input.resources, mapOf<string, never>([]))
   const parameters = (name: string): Texts => find(name)?.parameters ?? new Map()
@@ -56,7 +56,7 @@ function levelsOf(document: Document, input: PolicyInput, parameters: (name: str
       const able = devices.flatMap((one): Device[] => {
         const [told, hosts] = [parameters(one.name), users.get(one.name)]
         if (!hosts || !reaches(told, one.fences, node)) return []
-        // Nothing is known of the delay of a device that was assumed for a posted text.
+        // A device that the parser assumed for an excerpt has an unknown delay, which is treated as random.
         const { delay, random } = delayOf(told, node)
         return [
           rec({ name: one.name, hosts, real: isReal(one), delay, random: random || one.type === 'fence_unknown' }),
@@ -72,7 +72,7 @@ function levelsOf(document: Document, input: PolicyInput, parameters: (name: str
   )
 }
 
-/** Agents of Linux-HA name their nodes in parameters of their own. */
+/** Whether a device can fence a node. Linux-HA's agents list their nodes in `hostlist` or `hostname`. */
 function reaches(told: Texts, listed: readonly string[] | undefined, node: string): boolean {
   const names =
     listed ?? (told.get('hostlist') ?? told.get('hostname'))?.split(/[\s,]+/).map(one => one.replace(/:.*/, ''))

@@ -34,7 +34,7 @@ export const colocation = (id: string, rsc: string, other: string, score = 'INFI
 export const order = (id: string, first: string, next: string) =>
   `<rsc_order id="${id}" first="${first}" then="${next}"/>`
 
-/** A sound pair of nodes with one resource, but for what the parts say. Resources are on line 4, constraints on line 5. */
+/** A correct two-node CIB with one resource, overridden by `parts`. Resources are on line 4, constraints on line 5. */
 export function cibOf(parts: Parts): string {
   const { nodes = ['a', 'b'], devices = device('power', { pcmk_delay_max: '5s' }), resources = dummy('web') } = parts
   return `<cib have-quorum="1"><configuration>
@@ -61,7 +61,7 @@ export function checkedText(lines: string, options: Partial<CibOptions> = {}): P
   return checkCib('cib.crm', root, diagnostics, { faults: 1, now: 1_700_000_000, ...options })
 }
 
-/** Each finding on a line: grade, property, meaning, schedule, and the remedy if it was checked. */
+/** One line per finding: severity, property, meaning, schedule, and the remedy if it was checked. */
 export async function found(parts: Parts): Promise<string> {
   const { findings } = await checked(parts)
   return findings
