@@ -4,21 +4,21 @@ import { renewalOf, sayTime, type TicketConf } from '../../formats/booth/tickets
 
 /** Keys that tickets do not inherit from `__defaults__`. */
 const notInherited = ['renewal-freq', 'acquire-after', 'before-acquire-handler', 'attr-prereq']
-const top: Span = { start: 0, end: 0, line: 1, column: 1 }
+const fileStart: Span = { start: 0, end: 0, line: 1, column: 1 }
 
 /** Warns of settings in a valid booth.conf that boothd ignores or reads unexpectedly, and of unsafe ones. */
 export function advise(conf: BoothConf): Diagnostic[] {
-  const said: Diagnostic[] = []
+  const diagnostics: Diagnostic[] = []
   const warn = (span: Span, message: string, hint: string, code = 'BC003') =>
-    said.push({ severity: 'warning', code, message, file: conf.file, span, hint })
+    diagnostics.push({ severity: 'warning', code, message, file: conf.file, span, hint })
   adviseMembers(conf, warn)
   for (const name of notInherited) {
     const given = conf.defaults.written.get(name)
     if (given) warn(given.at, `tickets do not inherit \`${name}\` from \`__defaults__\``, 'set it for each ticket')
   }
   for (const ticket of [conf.defaults, ...conf.tickets]) adviseTicket(ticket, warn)
-  if (conf.tickets.length === 0) warn(top, 'there is no ticket', 'ticket = "NAME"')
-  return said
+  if (conf.tickets.length === 0) warn(fileStart, 'there is no ticket', 'ticket = "NAME"')
+  return diagnostics
 }
 
 /** The assumptions of the file that only the sites' CIBs can confirm. */
@@ -36,7 +36,7 @@ export function assumptionsOf({ tickets }: BoothConf): string[] {
 type Warn = (span: Span, message: string, hint: string, code?: string) => void
 
 function adviseMembers({ members, port, spans }: BoothConf, warn: Warn): void {
-  const portAt = spans.get('port') ?? top
+  const portAt = spans.get('port') ?? fileStart
   if (port < 1 || port > 65535) warn(portAt, 'invalid port: no member will reach another', 'port = 9929')
   else if (members.some(one => one.port !== port))
     warn(portAt, '`port` applies only to the members below it', 'move `port` above the first `site`')
@@ -49,10 +49,10 @@ function adviseMembers({ members, port, spans }: BoothConf, warn: Warn): void {
       warn(at, `boothd takes the last word of its own command line for \`${key}\`, and not this value`, 'leave it out')
   }
   const sites = members.filter(one => one.role === 'site').length
-  if (sites < 2) warn(members[0]?.at ?? top, 'with fewer than two sites no ticket can move', 'site = ADDRESS')
+  if (sites < 2) warn(members[0]?.at ?? fileStart, 'with fewer than two sites no ticket can move', 'site = ADDRESS')
   else if (members.length % 2 === 0)
     warn(
-      members.at(-1)?.at ?? top,
+      members.at(-1)?.at ?? fileStart,
       `${members.length} members: when half of them are unreachable, the others have no majority, and no ticket moves`,
       'add an `arbitrator` at a third location',
     )

@@ -78,7 +78,7 @@ function stopTime(decision: Decision, all: readonly Dependent[], fences: readonl
 
   const inputs = new Map(synapses.items.map(one => [one.action, one.inputs.items]))
   const ends = active.flatMap(one => idsOf(one.task, one.resource))
-  const awaited = inOrder(ends, inputs)
+  const awaited = topologicalOrder(ends, inputs)
   const real = awaited.map(actionAt).filter(one => !one.pseudo && (one.task === 'Stop' || one.task === 'Demote'))
   const stopped = new Set(real.filter(one => one.task === 'Stop').map(one => one.resource))
   const paths = new Map<number, readonly Term[]>()
@@ -89,11 +89,11 @@ function stopTime(decision: Decision, all: readonly Dependent[], fences: readonl
   const escalates = (resource: number): boolean =>
     fenceable && (settings(decision, resource, 'stop')['on-fail'] ?? 'fence') === 'fence'
   const fenced = awaited.some(id => actionAt(id).task === 'Fence')
-  const beside = total(synapses.items.flatMap(one => cost(one.action))) - total(path)
+  const otherMs = total(synapses.items.flatMap(one => cost(one.action))) - total(path)
   const terms = [
     ...beforeTransition(decision),
     ...path,
-    ...throttled(work, beside),
+    ...throttled(work, otherMs),
     ...(real.length > 0 ? fence.map(one => ({ ...one, what: `${one.what}, if a stop fails` })) : []),
   ]
   const names = (some: readonly { readonly resource: number | null }[]): string[] => [
@@ -112,7 +112,7 @@ function stopTime(decision: Decision, all: readonly Dependent[], fences: readonl
 }
 
 /** These actions and their transitive inputs, in topological order. */
-function inOrder(ends: readonly number[], inputs: ReadonlyMap<number, readonly number[]>): number[] {
+function topologicalOrder(ends: readonly number[], inputs: ReadonlyMap<number, readonly number[]>): number[] {
   const [entered, done, stack] = [new Set<number>(), new Set<number>(), [...ends]]
   for (let id = stack.pop(); id !== undefined; id = stack.pop()) {
     if (entered.has(id)) done.add(id)
@@ -128,9 +128,9 @@ function beforeTransition(decision: Decision): Term[] {
   const possible = work.resources.items.flatMap(({ sort, entry }, id) => {
     if (sort !== 'Primitive') return []
     const ops = decision.input.resources[entry]?.element.children.find(one => one.name === 'operations')?.children ?? []
-    const usual = ['start', 'stop', ...(resourceAt(work, topOf(work, id)).promotable ? ['promote', 'demote'] : [])]
+    const standardTasks = ['start', 'stop', ...(resourceAt(work, topOf(work, id)).promotable ? ['promote', 'demote'] : [])]
     return [
-      ...usual.map(name => operation(decision, id, name)),
+      ...standardTasks.map(name => operation(decision, id, name)),
       ...ops.map(({ attributes: { name = '', interval = '' } }) =>
         operation(decision, id, name, readMs(interval) ?? 0),
       ),

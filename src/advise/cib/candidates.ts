@@ -3,44 +3,44 @@ import { infinity } from '../../../gen/policy/scores.ts'
 import type { Bar, Lack } from '../../../gen/survival/lacks.ts'
 import { isManual } from '../../policy/edits/placement.ts'
 import {
-  adding,
-  amending,
+  addConstraint,
+  amendConstraint,
   type Change,
   type CibEdit,
-  cleaning,
-  removing,
+  cleanUp,
+  removeConstraints,
   settingDefault,
-  settingMeta,
+  setMeta,
 } from './changes.ts'
 import { isTrue } from './configured.ts'
 import { isEssential, steeredResources } from './designs.ts'
 import { clearing } from './leftovers.ts'
-import { edgesOf, reached } from './linked.ts'
-import type { Sighting } from './search/sightings.ts'
+import { edgesOf, reachable } from './linked.ts'
+import type { Counterexample } from './search/sightings.ts'
 import { isBan, isMandatory, type Subject } from './subject.ts'
 
 /** Changes that might remove a violation, the least invasive first. `Trials` checks whether they do. */
-export function candidatesFor(sighting: Sighting, subject: Subject): readonly Change[] {
-  return changesFor(sighting, subject).filter(one => !one.ids.some(id => isEssential(id, subject)))
+export function candidatesFor(counterexample: Counterexample, subject: Subject): readonly Change[] {
+  return changesFor(counterexample, subject).filter(one => !one.ids.some(id => isEssential(id, subject)))
 }
 
-function changesFor({ violation, events }: Sighting, subject: Subject): readonly Change[] {
+function changesFor({ violation, events }: Counterexample, subject: Subject): readonly Change[] {
   switch (violation.kind) {
     case 'Stranded':
       return forLack(violation.lack, events.length === 0, subject)
     case 'Moved':
     case 'Flaps':
-      return stickier(subject.top(violation.name), subject)
+      return raiseStickiness(subject.top(violation.name), subject)
     case 'Restarted':
       return ordersBefore(violation.name, subject).flatMap(one => loosened(one, subject))
     case 'Restless': {
       const orders = ordersBefore(violation.name, subject)
-      return [...orders.map(one => joined(subject.ends(one))), ...orders.map(optional)]
+      return [...orders.map(one => colocate(subject.ends(one))), ...orders.map(makeOptional)]
     }
     case 'Retried':
       return [
         settingDefault('migration-threshold', '3'),
-        settingMeta(subject.top(violation.name), 'migration-threshold', '3'),
+        setMeta(subject.top(violation.name), 'migration-threshold', '3'),
       ]
     default:
       return []
@@ -49,7 +49,7 @@ function changesFor({ violation, events }: Sighting, subject: Subject): readonly
 
 function forLack({ goal, cause }: Lack, already: boolean, subject: Subject): readonly Change[] {
   const top = subject.top(goal.name)
-  if (cause.kind === 'Unmanaged') return [settingMeta(top, 'is-managed', 'true')]
+  if (cause.kind === 'Unmanaged') return [setMeta(top, 'is-managed', 'true')]
   if (cause.kind !== 'Barred') return []
   const failures = (one: Bar) => Number(one.obstacle.kind === 'Threshold')
   return cause.bars.items
@@ -59,14 +59,14 @@ function forLack({ goal, cause }: Lack, already: boolean, subject: Subject): rea
       switch (obstacle.kind) {
         case 'Threshold': {
           const recorded = subject.input.cib.nodes.at(host)?.failures.items.some(one => one.name === obstacle.name)
-          return already || recorded ? cleaning(obstacle.name) : settingDefault('failure-timeout', '10min')
+          return already || recorded ? cleanUp(obstacle.name) : settingDefault('failure-timeout', '10min')
         }
         case 'Banned':
-          return lifted(obstacle.constraint, subject)
+          return liftBan(obstacle.constraint, subject)
         case 'Colocated':
-          return untied(obstacle.constraint, subject)
+          return relaxColocation(obstacle.constraint, subject)
         case 'Unlisted':
-          return adding(`add a location constraint with score 0 for ${top} on ${node}`, 'rsc_location', {
+          return addConstraint(`add a location constraint with score 0 for ${top} on ${node}`, 'rsc_location', {
             rsc: top,
             node,
             score: '0',
@@ -77,21 +77,21 @@ function forLack({ goal, cause }: Lack, already: boolean, subject: Subject): rea
     })
 }
 
-function lifted(id: string, { document, constraints }: Subject): Change | [] {
+function liftBan(id: string, { document, constraints }: Subject): Change | [] {
   const element = document.byId(id)
   // The scheduler generates location constraints for node health, which have no element.
   if (!element) return []
-  if (!isManual(element)) return removing([id])
+  if (!isManual(element)) return removeConstraints([id])
   const { rsc = '' } = element.attributes
   const all = constraints.filter(one => isManual(one) && one.attributes.rsc === rsc)
-  return removing(
+  return removeConstraints(
     all.map(one => one.attributes.id ?? ''),
     clearing(rsc),
   )
 }
 
 /** Changes for a colocation that keeps a resource stopped. A positive one is never removed: a server could run without its disk. */
-function untied(id: string, subject: Subject): readonly Change[] {
+function relaxColocation(id: string, subject: Subject): readonly Change[] {
   const one = subject.colocations.find(each => each.name === id)
   if (!one) return []
   const [primary, dependent] = subject.ends(one)
@@ -101,14 +101,14 @@ function untied(id: string, subject: Subject): readonly Change[] {
     .flatMap(([other, own]) => (own === dependent && other !== primary && !subject.isCloned(other) ? other : []))
   const members = primary !== subject.name(one.primary.resource) || dependent !== subject.name(one.dependent.resource)
   return [
-    ...(members ? [amending(id, { rsc: dependent, 'with-rsc': primary })] : []),
-    ...others.map(other => joined([primary, other])),
-    ...(isBan(one) ? [amending(id, { score: '-1000' })] : []),
-    ...(one.score < 0 ? [removing([id])] : []),
+    ...(members ? [amendConstraint(id, { rsc: dependent, 'with-rsc': primary })] : []),
+    ...others.map(other => colocate([primary, other])),
+    ...(isBan(one) ? [amendConstraint(id, { score: '-1000' })] : []),
+    ...(one.score < 0 ? [removeConstraints([id])] : []),
   ]
 }
 
-function stickier(top: string, subject: Subject): readonly Change[] {
+function raiseStickiness(top: string, subject: Subject): readonly Change[] {
   const { locations, colocations } = subject
   // The search keeps agents' attributes constant, so it would not see a move that stickiness prevents.
   const steered = steeredResources(subject)
@@ -117,7 +117,7 @@ function stickier(top: string, subject: Subject): readonly Change[] {
   const enough = String(10 ** String(scores.reduce((a, b) => Math.max(a, b), 10)).length)
   return [enough, 'INFINITY'].flatMap(value => [
     ...(steered.size === 0 ? [settingDefault('resource-stickiness', value)] : []),
-    settingMeta(top, 'resource-stickiness', value),
+    setMeta(top, 'resource-stickiness', value),
   ])
 }
 
@@ -125,7 +125,7 @@ function stickier(top: string, subject: Subject): readonly Change[] {
 function ordersBefore(name: string, subject: Subject): readonly Order[] {
   const orders = subject.orders.filter(one => one.strength === 'Mandatory')
   const earlier = edgesOf(orders.map(one => [subject.top(one.next), subject.top(one.first)] as const))
-  return [...reached(earlier, subject.top(name))].flatMap(top => orders.filter(one => subject.top(one.next) === top))
+  return [...reachable(earlier, subject.top(name))].flatMap(top => orders.filter(one => subject.top(one.next) === top))
 }
 
 /** Relaxes an ordering constraint: interleaves two clones, or makes it optional. Colocated resources are assumed to need their order. */
@@ -133,14 +133,14 @@ export function loosened(order: Order, subject: Subject): readonly CibEdit[] {
   const [first, next] = subject.ends(order)
   const written = subject.resources.get(next)
   if (subject.isCloned(first) && subject.isCloned(next))
-    return written && !isTrue(written, 'interleave') ? [settingMeta(next, 'interleave', 'true')] : []
-  return subject.boundTo(first).has(next) || order.firstTask !== 'start' ? [] : [optional(order)]
+    return written && !isTrue(written, 'interleave') ? [setMeta(next, 'interleave', 'true')] : []
+  return subject.boundTo(first).has(next) || order.firstTask !== 'start' ? [] : [makeOptional(order)]
 }
 
-function optional({ name }: Order): CibEdit {
-  return amending(name, { kind: 'Optional' })
+function makeOptional({ name }: Order): CibEdit {
+  return amendConstraint(name, { kind: 'Optional' })
 }
 
-function joined([first, next]: readonly [string, string]): Change {
-  return adding(`colocate ${next} with ${first}`, 'rsc_colocation', { rsc: next, 'with-rsc': first, score: 'INFINITY' })
+function colocate([first, next]: readonly [string, string]): Change {
+  return addConstraint(`colocate ${next} with ${first}`, 'rsc_colocation', { rsc: next, 'with-rsc': first, score: 'INFINITY' })
 }

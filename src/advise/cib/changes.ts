@@ -19,7 +19,7 @@ export interface CibEdit extends Change {
   readonly edit: Edit
 }
 
-function editing(
+function editSection(
   text: string,
   ids: readonly string[],
   section: string,
@@ -29,29 +29,29 @@ function editing(
   return { text, ids, edit: whole, apply: scope => reconfigured(scope, whole(scope.root)) }
 }
 
-export function removing(ids: readonly string[], text = `remove ${ids.join(' and ')}`): Change {
-  return editing(text, ids, 'constraints', all => all.filter(one => !ids.includes(one.attributes.id ?? '')))
+export function removeConstraints(ids: readonly string[], text = `remove ${ids.join(' and ')}`): Change {
+  return editSection(text, ids, 'constraints', all => all.filter(one => !ids.includes(one.attributes.id ?? '')))
 }
 
-export function amending(id: string, attributes: Element['attributes']): CibEdit {
+export function amendConstraint(id: string, attributes: Element['attributes']): CibEdit {
   const text = `set ${Object.entries(attributes)
     .map(pair => pair.join('='))
     .join(' ')} in ${id}`
-  return editing(text, [id], 'constraints', all =>
+  return editSection(text, [id], 'constraints', all =>
     all.map(one => (one.attributes.id === id ? { ...one, attributes: { ...one.attributes, ...attributes } } : one)),
   )
 }
 
-export function adding(text: string, name: string, attributes: Element['attributes']): Change {
-  return editing(text, [], 'constraints', (all, root) => [
+export function addConstraint(text: string, name: string, attributes: Element['attributes']): Change {
+  return editSection(text, [], 'constraints', (all, root) => [
     ...all,
     elementsAt(root).element(name, { id: text, ...attributes }),
   ])
 }
 
 /** Sets a meta-attribute of a resource, and removes the existing values from it and its members. */
-export function settingMeta(id: string, name: string, value: string): CibEdit {
-  return editing(`set ${name}=${value} for ${id}`, [id], 'resources', all =>
+export function setMeta(id: string, name: string, value: string): CibEdit {
+  return editSection(`set ${name}=${value} for ${id}`, [id], 'resources', all =>
     all.map(one =>
       one.attributes.id === id
         ? { ...one, children: withPair(one.children, one, 'meta_attributes', name, value) }
@@ -61,12 +61,12 @@ export function settingMeta(id: string, name: string, value: string): CibEdit {
 }
 
 export function settingDefault(name: string, value: string): CibEdit {
-  return editing(`set ${name}=${value} in the resource defaults`, [], 'rsc_defaults', (all, root) =>
+  return editSection(`set ${name}=${value} in the resource defaults`, [], 'rsc_defaults', (all, root) =>
     withPair(all, root, 'meta_attributes', name, value),
   )
 }
 
-export function cleaning(name: string): Change {
+export function cleanUp(name: string): Change {
   const text = `repair ${name}, then run pcs resource cleanup ${shellWord(name)} (or crm resource cleanup)`
   return { text, ids: [], apply: scope => ({ ...scope, start: cleaned(scope.start, setOf([name])) }) }
 }

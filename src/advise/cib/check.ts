@@ -21,15 +21,15 @@ import { agentManaged } from './agent-managed.ts'
 import { constraintFindings } from './constraints.ts'
 import { contradictionFindings } from './contradictions.ts'
 import { type CibFinding, finding } from './finding.ts'
-import { foreseenFindings } from './foreseen.ts'
+import { searchFindings } from './foreseen.ts'
 import { ignoredFindings } from './ignored.ts'
 import { ineffectiveFindings } from './ineffective.ts'
 import { leftoverFindings } from './leftovers.ts'
 import { type Overview, overviewOf } from './overview.ts'
-import { placedFindings } from './placed.ts'
+import { placementFindings } from './placed.ts'
 import { refusedFindings } from './refused.ts'
 import { resourceFindings, unfencedFindings } from './resources.ts'
-import { type Bounds, type Outlook, prospectOf } from './search/prospect.ts'
+import { type Bounds, type EarlyResults, prospectOf } from './search/prospect.ts'
 import { newTally, type Tally } from './search/reactor.ts'
 import { Subject } from './subject.ts'
 import { ticketFindings } from './tickets.ts'
@@ -60,7 +60,7 @@ export interface CibOptions extends Bounds {
   readonly now: number
   readonly accepted?: Accepted
   /** Receives the progress of the search. Returns the name of the limit that ends it, or false. */
-  readonly over?: (doing: () => string, states: number) => Promise<false | string>
+  readonly over?: (phase: () => string, states: number) => Promise<false | string>
   /** Receives the placement and the effect of each node loss before a long search. */
   readonly early?: (overview: Overview) => void
 }
@@ -80,15 +80,15 @@ export async function checkCib(
   const subject = new Subject(document)
   const misspelt = read.flatMap(one => (one.property === 'defined' ? (one.names ?? []) : []))
   // Skip the early overview, so that a warning about a misspelt name comes before the placement that it distorts.
-  const bare = diagnostics.some(({ message }) => message.startsWith('a status shows no constraints'))
+  const isStatusOnly = diagnostics.some(({ message }) => message.startsWith('a status shows no constraints'))
   const { found, stopped, ...search } = await explore(
     subject,
-    misspelt.length > 0 || bare ? { ...options, early: () => {} } : options,
+    misspelt.length > 0 || isStatusOnly ? { ...options, early: () => {} } : options,
   )
   // A status does not show the delays of fence devices.
-  const overview = { ...search.explored.overview, ...(bare && ({ fenceRace: false, assumed: true } as const)) }
+  const overview = { ...search.explored.overview, ...(isStatusOnly && ({ fenceRace: false, assumed: true } as const)) }
   const explored = { ...search.explored, overview }
-  const written = [
+  const staticChecks = [
     leftoverFindings,
     ineffectiveFindings,
     contradictionFindings,
@@ -97,17 +97,17 @@ export async function checkCib(
     ticketFindings,
     timeoutFindings,
   ]
-  const advised = [...found, ...written.flatMap(find => find(subject))]
-    .filter(one => !bare || one.property !== 'forgiven')
+  const advised = [...found, ...staticChecks.flatMap(find => find(subject))]
+    .filter(one => !isStatusOnly || one.property !== 'forgiven')
     // Notes would mostly be about the effects of the misspelling.
     .filter(one => misspelt.length === 0 || one.severity !== 'note')
     .filter(one => !wordsIn(one.remedy ?? '').some(word => misspelt.includes(word)))
-    .map(one => sparingAgents(one, subject))
+    .map(one => keepAgentConstraints(one, subject))
   const { findings, outdated } = withAccepted([...read, ...advised, ...unsupportedFindings(root)], options.accepted)
   const reasons = [
     ...(explored.searched < options.faults
       ? [
-          `the search was stopped (${stopped}) at fault ${explored.searched + 1} of ${options.faults}${raising(stopped)}`,
+          `the search was stopped (${stopped}) at fault ${explored.searched + 1} of ${options.faults}${limitHint(stopped)}`,
         ]
       : []),
     ...(diagnostics.some(one => one.code === 'CB008')
@@ -120,7 +120,7 @@ export async function checkCib(
   return { file, verdict, findings, reasons, outdated: reasons.length > 0 ? [] : outdated, explored }
 }
 
-function raising(limit: boolean | string): string {
+function limitHint(limit: boolean | string): string {
   return limit === 'time' ? '; raise --max-seconds to go on' : limit === 'states' ? '; raise --max-states to go on' : ''
 }
 
@@ -129,7 +129,7 @@ function wordsIn(text: string): readonly string[] {
 }
 
 /** Replaces the advice to remove a constraint if an agent wrote that constraint. */
-function sparingAgents(one: CibFinding, subject: Subject): CibFinding {
+function keepAgentConstraints(one: CibFinding, subject: Subject): CibFinding {
   if (!one.remedy?.startsWith('remove ')) return one
   const [managed] = wordsIn(one.remedy).flatMap(word => agentManaged(word, subject) ?? [])
   if (!managed || managed.attribute !== undefined) return one
@@ -138,28 +138,28 @@ function sparingAgents(one: CibFinding, subject: Subject): CibFinding {
 
 async function explore(subject: Subject, options: CibOptions) {
   const tally = newTally()
-  let doing = ''
+  let phase = ''
   let stopped: false | string = false
   const over = async () => {
-    stopped ||= (await options.over?.(() => `${doing}, ${count(tally.distinct)} states`, tally.distinct)) ?? false
+    stopped ||= (await options.over?.(() => `${phase}, ${count(tally.distinct)} states`, tally.distinct)) ?? false
     return stopped !== false
   }
-  const tell = (what: string) => {
-    doing = what
+  const onPhase = (what: string) => {
+    phase = what
   }
-  const early = (outlook: Outlook) => options.early?.(overviewOf(subject, outlook, schedule(outlook.start.at.cib).work))
-  const prospect = await prospectOf(subject.document, subject.input, options, { tally, over }, tell, early)
-  doing = 'trying remedies'
-  const { start, sightings, reduced, searched } = prospect
+  const early = (partial: EarlyResults) => options.early?.(overviewOf(subject, partial, schedule(partial.start.at.cib).work))
+  const results = await prospectOf(subject.document, subject.input, options, { tally, over }, onPhase, early)
+  phase = 'trying remedies'
+  const { start, sightings, reduced, searched } = results
   const { work } = schedule(start.at.cib)
   const found = [
-    ...(await foreseenFindings(
+    ...(await searchFindings(
       sightings.filter(one => one.faults <= options.faults),
       subject,
-      new Trials(prospect, subject, over),
+      new Trials(results, subject, over),
       start.survey,
     )),
-    ...placedFindings(subject, work, start.survey),
+    ...placementFindings(subject, work, start.survey),
     ...constraintFindings(subject, start.survey),
   ]
   if (!found.some(one => one.property === 'runsOnce' && one.schedule.length > 0))
@@ -169,7 +169,7 @@ async function explore(subject: Subject, options: CibOptions) {
     searched,
     reduced,
     ...tally,
-    overview: overviewOf(subject, prospect, work),
+    overview: overviewOf(subject, results, work),
   }
   return { explored, found, stopped }
 }
@@ -192,10 +192,10 @@ function withAccepted(
         graver(a, b) ||
         (a.lines[0] ?? 0) - (b.lines[0] ?? 0),
     )
-  const past = [...(accepted?.reasons ?? [])].filter(([name]) => !all.some(one => one.property === name))
+  const unused = [...(accepted?.reasons ?? [])].filter(([name]) => !all.some(one => one.property === name))
   return {
     findings,
-    outdated: past.map(([name, { line }]) => `${accepted?.file}:${line}: ${name} no longer occurs`),
+    outdated: unused.map(([name, { line }]) => `${accepted?.file}:${line}: ${name} no longer occurs`),
   }
 }
 

@@ -8,19 +8,19 @@ export interface Setting {
 }
 
 /** A resource as the configuration states it, with its enclosing group, clone or bundle. */
-export interface Written {
+export interface ConfiguredResource {
   readonly id: string
   readonly element: Element
-  readonly parent: Written | undefined
-  readonly members: readonly Written[]
+  readonly parent: ConfiguredResource | undefined
+  readonly members: readonly ConfiguredResource[]
   readonly meta: ReadonlyMap<string, Setting>
 }
 
 /** All resources by id, each after its parent. */
-export function writtenIn(document: Document): ReadonlyMap<string, Written> {
-  const found = new Map<string, Written>()
-  const read = (element: Element, parent: Written | undefined): Written => {
-    const members: Written[] = []
+export function configuredResources(document: Document): ReadonlyMap<string, ConfiguredResource> {
+  const found = new Map<string, ConfiguredResource>()
+  const read = (element: Element, parent: ConfiguredResource | undefined): ConfiguredResource => {
+    const members: ConfiguredResource[] = []
     const id = element.attributes.id ?? ''
     const template = document.byId(element.attributes.template ?? '')
     const meta = new Map([
@@ -50,28 +50,28 @@ export function settingsIn(document: Document, element: Element, sets: string): 
   )
 }
 
-export function isClone({ element }: Written): boolean {
+export function isClone({ element }: ConfiguredResource): boolean {
   return element.name === 'clone' || element.name === 'master' || element.name === 'bundle'
 }
 
-export function isPromotable(one: Written): boolean {
+export function isPromotable(one: ConfiguredResource): boolean {
   return one.element.name === 'master' || one.element.name === 'bundle' || isTrue(one, 'promotable')
 }
 
-export function isTrue({ meta }: Written, name: string): boolean {
+export function isTrue({ meta }: ConfiguredResource, name: string): boolean {
   return readTruth(meta.get(name)?.value ?? '') === true
 }
 
-export function outermost(one: Written): Written {
+export function outermost(one: ConfiguredResource): ConfiguredResource {
   return one.parent ? outermost(one.parent) : one
 }
 
-export function isDevice({ element }: Written): boolean {
+export function isDevice({ element }: ConfiguredResource): boolean {
   return element.attributes.class === 'stonith'
 }
 
 /** The operations of a resource and of its template. */
-export function operationsOf(document: Document, { element }: Written): readonly Element[] {
+export function operationsOf(document: Document, { element }: ConfiguredResource): readonly Element[] {
   const template = document.byId(element.attributes.template ?? '')
   return [element, ...(template ? [template] : [])].flatMap(holder =>
     resolvedChildren(document, holder, 'operations').flatMap(one => resolvedChildren(document, one, 'op')),

@@ -3,35 +3,35 @@ import { promoted } from '../../../gen/policy/state.ts'
 import type { Survey } from '../../../gen/survival/survey.ts'
 import { isPromotable, isTrue } from './configured.ts'
 import { type CibFinding, finding, some } from './finding.ts'
-import { edgesOf, reached } from './linked.ts'
+import { edgesOf, reachable } from './linked.ts'
 import { isBan, isMandatory, type Subject } from './subject.ts'
 
 /** Finds colocations and orderings that probably do not do what was intended. `survey` describes the cluster before any fault. */
 export function constraintFindings(subject: Subject, survey: Survey): readonly CibFinding[] {
-  const ties = subject.colocations.filter(one => isMandatory(one) && new Set(subject.ends(one)).size === 2)
+  const mandatory = subject.colocations.filter(one => isMandatory(one) && new Set(subject.ends(one)).size === 2)
   const later = edgesOf(
     subject.orders.map(one => {
       const [first, next] = subject.ends(one)
       return one.firstTask === 'stop' && one.nextTask === 'stop' ? ([next, first] as const) : ([first, next] as const)
     }),
   )
-  const precedes = (first: string, next: string) => reached(later, first).has(next)
-  const confining = ties.filter(one => confinesClone(one, subject))
-  const others = ties.filter(one => !confining.includes(one))
+  const precedes = (first: string, next: string) => reachable(later, first).has(next)
+  const confining = mandatory.filter(one => confinesClone(one, subject))
+  const others = mandatory.filter(one => !confining.includes(one))
   const unordered = others.filter(one => {
     const [primary, dependent] = subject.ends(one)
     return !precedes(primary, dependent) && !precedes(dependent, primary)
   })
-  const turned = others.filter(one => {
+  const reversed = others.filter(one => {
     const [primary, dependent] = subject.ends(one)
-    const mutual = () => ties.some(other => subject.ends(other).join() === [dependent, primary].join())
+    const mutual = () => mandatory.some(other => subject.ends(other).join() === [dependent, primary].join())
     return precedes(dependent, primary) && !precedes(primary, dependent) && !isAddress(dependent, subject) && !mutual()
   })
   return [
-    ...ties.flatMap(one => besideMember(one, subject)),
-    ...subject.colocations.flatMap(one => shunning(one, subject)),
-    ...confining.map(one => confined(one, subject)),
-    ...turned.map(one => turnedRound(one, subject)),
+    ...mandatory.flatMap(one => colocatedGroupMember(one, subject)),
+    ...subject.colocations.flatMap(one => groupAntiColocation(one, subject)),
+    ...confining.map(one => confinedClone(one, subject)),
+    ...reversed.map(one => reversedColocation(one, subject)),
     ...withoutOrder(
       unordered.filter(one => !isAddress(subject.ends(one)[1], subject)),
       subject,
@@ -48,7 +48,7 @@ function isAddress(id: string, subject: Subject): boolean {
     : /IPaddr|IPv6addr/.test(element?.attributes.type ?? '')
 }
 
-function besideMember(one: Colocation, subject: Subject): CibFinding[] {
+function colocatedGroupMember(one: Colocation, subject: Subject): CibFinding[] {
   const member = subject.resources.get(subject.name(one.dependent.resource))
   const group = member?.parent
   if (group?.element.name !== 'group' || group.members[0] === member) return []
@@ -64,7 +64,7 @@ function besideMember(one: Colocation, subject: Subject): CibFinding[] {
   ]
 }
 
-function shunning(one: Colocation, subject: Subject): CibFinding[] {
+function groupAntiColocation(one: Colocation, subject: Subject): CibFinding[] {
   const [primary, dependent] = subject.ends(one)
   if (one.score >= 0 || isBan(one) || subject.resources.get(dependent)?.element.name !== 'group') return []
   const meaning = `${one.name} (${one.score}) makes the node of ${primary} negative for ${dependent}. Pacemaker 2.1.5 then leaves a failed member stopped rather than move the group there, however small the score.`
@@ -79,7 +79,7 @@ function confinesClone(one: Colocation, subject: Subject): boolean {
   return !meant && one.dependent.role !== promoted && one.attribute === '#uname' && subject.input.nodes.length > 1
 }
 
-function confined(one: Colocation, subject: Subject): CibFinding {
+function confinedClone(one: Colocation, subject: Subject): CibFinding {
   const [primary, dependent] = subject.ends(one)
   const clone = subject.resources.get(dependent)
   const meaning = `${one.name} may be reversed: it confines the clone ${dependent} to one node, that of ${primary}, and stops it on all others.`
@@ -88,12 +88,12 @@ function confined(one: Colocation, subject: Subject): CibFinding {
   return finding('warning', 'directed', subject.lines(one.name), meaning, `colocate ${primary} with ${partner} instead`)
 }
 
-function turnedRound(one: Colocation, subject: Subject): CibFinding {
+function reversedColocation(one: Colocation, subject: Subject): CibFinding {
   const [primary, dependent] = subject.ends(one)
   const meaning = `${one.name} may be reversed: ${dependent} starts before ${primary}, yet is placed relative to it, and stops when ${primary} cannot run.`
-  const grave = subject.isCloned(dependent) && !subject.isCloned(primary)
+  const isSerious = subject.isCloned(dependent) && !subject.isCloned(primary)
   return finding(
-    grave ? 'warning' : 'note',
+    isSerious ? 'warning' : 'note',
     'directed',
     subject.lines(one.name),
     meaning,
@@ -101,15 +101,15 @@ function turnedRound(one: Colocation, subject: Subject): CibFinding {
   )
 }
 
-function withoutOrder(ties: readonly Colocation[], subject: Subject): CibFinding[] {
-  if (ties.length === 0) return []
-  const pairs = ties.map(one => subject.ends(one))
+function withoutOrder(mandatory: readonly Colocation[], subject: Subject): CibFinding[] {
+  if (mandatory.length === 0) return []
+  const pairs = mandatory.map(one => subject.ends(one))
   const meaning = `Colocated, but started and stopped in any order: ${some(pairs.map(([a, b]) => `${b} with ${a}`))}.`
   return [
     finding(
       'note',
       'ordered',
-      subject.lines(...ties.map(one => one.name)),
+      subject.lines(...mandatory.map(one => one.name)),
       meaning,
       `if one needs the other, add an ordering constraint: ${pairs[0]?.join(' then ')}`,
     ),

@@ -1,12 +1,12 @@
 import type { Colocation, Location } from '../../../gen/policy/cib.ts'
 import { promoted } from '../../../gen/policy/state.ts'
 import { type CibFinding, finding, some } from './finding.ts'
-import { bothWays, edgesOf, reached } from './linked.ts'
+import { undirected, edgesOf, reachable } from './linked.ts'
 import { isBan, isMandatory, type Subject } from './subject.ts'
 
 /** Finds constraints that cannot all be satisfied. */
 export function contradictionFindings(subject: Subject): readonly CibFinding[] {
-  return [...overruled(subject), ...tornApart(subject), ...circular(subject)]
+  return [...bannedPreferences(subject), ...conflictingColocations(subject), ...orderingCycles(subject)]
 }
 
 function contradiction(subject: Subject, ids: readonly string[], meaning: string): CibFinding {
@@ -14,34 +14,34 @@ function contradiction(subject: Subject, ids: readonly string[], meaning: string
 }
 
 /** A ban beats every preference, INFINITY included. */
-function overruled(subject: Subject): CibFinding[] {
+function bannedPreferences(subject: Subject): CibFinding[] {
   const about = (one: Location) => `${one.resource} ${one.rule.canonical}`
   const bans = edgesOf(subject.locations.filter(isBan).map(one => [about(one), one] as const))
-  return subject.locations.flatMap(wish => {
-    const ban = bans.get(about(wish))?.find(one => one.role !== promoted || wish.role === promoted)
-    if (!ban || wish.score <= 0) return []
-    const where = subject.document.byId(wish.name)?.attributes.node ?? 'some nodes'
+  return subject.locations.flatMap(preference => {
+    const ban = bans.get(about(preference))?.find(one => one.role !== promoted || preference.role === promoted)
+    if (!ban || preference.score <= 0) return []
+    const where = subject.document.byId(preference.name)?.attributes.node ?? 'some nodes'
     return contradiction(
       subject,
-      [wish.name, ban.name],
-      `${wish.name} prefers ${subject.name(wish.resource)} on ${where}, and ${ban.name} bans it from there: the ban takes precedence.`,
+      [preference.name, ban.name],
+      `${preference.name} prefers ${subject.name(preference.resource)} on ${where}, and ${ban.name} bans it from there: the ban takes precedence.`,
     )
   })
 }
 
 /** Finds mandatory anti-colocations between colocated resources. Clones are skipped, as a colocation binds only one instance. */
-function tornApart(subject: Subject): CibFinding[] {
+function conflictingColocations(subject: Subject): CibFinding[] {
   const isPlain = (one: Colocation) =>
     one.attribute === '#uname' && !subject.ends(one).some(top => subject.isCloned(top))
   const plain = subject.colocations.filter(isPlain)
-  const ties = plain.filter(isMandatory)
-  const edges = bothWays(ties.map(one => subject.ends(one)))
+  const mandatory = plain.filter(isMandatory)
+  const edges = undirected(mandatory.map(one => subject.ends(one)))
   return plain.filter(isBan).flatMap(apart => {
     const [primary, dependent] = subject.ends(apart)
-    const bound = reached(edges, primary)
+    const bound = reachable(edges, primary)
     if (!bound.has(dependent)) return []
     const by =
-      primary === dependent ? [primary] : ties.filter(one => bound.has(subject.ends(one)[0])).map(one => one.name)
+      primary === dependent ? [primary] : mandatory.filter(one => bound.has(subject.ends(one)[0])).map(one => one.name)
     const pair = `${subject.name(apart.dependent.resource)} away from ${subject.name(apart.primary.resource)}`
     return contradiction(
       subject,
@@ -52,7 +52,7 @@ function tornApart(subject: Subject): CibFinding[] {
 }
 
 /** Finds cycles among mandatory start orderings. A group's start begins before its first member's and ends after its last member's. */
-function circular(subject: Subject): CibFinding[] {
+function orderingCycles(subject: Subject): CibFinding[] {
   const [begin, end] = [(at: number) => 2 * at, (at: number) => 2 * at + 1]
   const orders = subject.orders.filter(
     one => one.strength === 'Mandatory' && one.firstTask === 'start' && one.nextTask === 'start',
@@ -62,7 +62,7 @@ function circular(subject: Subject): CibFinding[] {
     return chain.slice(1).map((next, i) => [chain[i] as number, next] as const)
   })
   const edges = edgesOf([...inner, ...orders.map(one => [end(one.first), begin(one.next)] as const)])
-  const cyclic = orders.filter(one => reached(edges, begin(one.next)).has(end(one.first)))
+  const cyclic = orders.filter(one => reachable(edges, begin(one.next)).has(end(one.first)))
   if (cyclic.length === 0) return []
   const ids = cyclic.map(one => one.name)
   const names = cyclic.flatMap(one => [subject.name(one.first), subject.name(one.next)])

@@ -9,7 +9,7 @@ export function whyStoppedByDesign(name: string, bars: readonly Bar[], subject: 
   if (!bars.every(({ obstacle: { kind } }) => kind === 'Banned' || kind === 'Colocated' || kind === 'Unlisted'))
     return undefined
   const own = subject.colocations.filter(one => subject.ends(one)[1] === subject.top(name))
-  const yielding = own.find(one => isBan(one) && makesRoom(subject.ends(one), subject))
+  const yielding = own.find(one => isBan(one) && stopsBeforePrimary(subject.ends(one), subject))
   if (yielding) return `it yields to ${subject.ends(yielding)[0]}`
   const blocking = (id: string) => bars.some(({ obstacle }) => 'constraint' in obstacle && obstacle.constraint === id)
   const reading = own.find(one => isMandatory(one) && one.primary.role === unpromoted && blocking(one.name))
@@ -17,7 +17,7 @@ export function whyStoppedByDesign(name: string, bars: readonly Bar[], subject: 
 }
 
 /** Whether an ordering constraint stops the dependent resource before the primary, or its partner, starts. */
-function makesRoom([primary, dependent]: readonly [string, string], subject: Subject): boolean {
+function stopsBeforePrimary([primary, dependent]: readonly [string, string], subject: Subject): boolean {
   return subject.orders.some(one => {
     const [first, next] = subject.ends(one)
     const clears = one.firstTask === 'stop' && (one.nextTask === 'start' || one.nextTask === 'promote')
@@ -28,8 +28,8 @@ function makesRoom([primary, dependent]: readonly [string, string], subject: Sub
 /** Constraints that no remedy changes: those of agents, and those that keep SAP's instances apart. */
 export function isEssential(id: string, subject: Subject): boolean {
   if (agentManaged(id, subject)) return true
-  const parting = subject.colocations.filter(one => one.name === id && one.score < 0)
-  return parting.some(one => subject.ends(one).some(top => sapResources(subject).has(top)))
+  const antiColocations = subject.colocations.filter(one => one.name === id && one.score < 0)
+  return antiColocations.some(one => subject.ends(one).some(top => sapResources(subject).has(top)))
 }
 
 /** Outermost resources whose finite scores have to outweigh stickiness when an agent asks for a move. */
@@ -37,8 +37,8 @@ export function steeredResources(subject: Subject): ReadonlySet<string> {
   const ruled = subject.locations.filter(
     one => !isBan(one) && !isMandatory(one) && agentManaged(one.name, subject)?.attribute !== undefined,
   )
-  const parted = subject.colocations.filter(one => one.score < 0 && isEssential(one.name, subject))
-  const tops = [...ruled.map(one => subject.top(one.resource)), ...parted.flatMap(one => subject.ends(one))]
+  const antiColocations = subject.colocations.filter(one => one.score < 0 && isEssential(one.name, subject))
+  const tops = [...ruled.map(one => subject.top(one.resource)), ...antiColocations.flatMap(one => subject.ends(one))]
   return new Set(tops.flatMap(top => [top, ...subject.boundTo(top)]))
 }
 

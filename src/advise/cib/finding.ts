@@ -71,6 +71,6 @@ export function some(names: readonly string[]): string {
 }
 
 /** Lists names, followed by the singular or plural form of a verb. */
-export function saying(names: readonly string[], one: string, many: string): string {
+export function namesWithVerb(names: readonly string[], one: string, many: string): string {
   return `${some(names)} ${new Set(names).size === 1 ? one : many}`
 }

@@ -1,18 +1,18 @@
 import { readMs, readScore, readTruth } from '../../formats/cib/readings.ts'
 import { within } from '../../formats/cib/xml.ts'
 import { nearest } from '../../formats/nearest.ts'
-import { isClone, operationsOf, outermost, type Setting, settingsIn, type Written } from './configured.ts'
+import { isClone, operationsOf, outermost, type Setting, settingsIn, type ConfiguredResource } from './configured.ts'
 import { type CibFinding, finding } from './finding.ts'
 import {
-  choices,
+  enumOptions,
   cloneOptions,
   clusterOptions,
-  durations,
+  durationOptions,
   metaOptions,
   operationOptions,
-  replaced,
-  scores,
-  truths,
+  replacedOptions,
+  scoreOptions,
+  booleanOptions,
 } from './options.ts'
 import type { Subject } from './subject.ts'
 
@@ -20,14 +20,14 @@ type Settings = ReadonlyMap<string, Setting>
 
 /** Finds options that Pacemaker silently ignores: misspelt, obsolete or misplaced ones, and those with invalid values. */
 export function ignoredFindings({ document, options, defaults, resources }: Subject): readonly CibFinding[] {
-  const usual = within(document.configuration, 'op_defaults')
+  const opDefaults = within(document.configuration, 'op_defaults')
   return [
     ...unknown(options, clusterOptions, 'the cluster'),
     ...misplaced(options, name => metaOptions.has(name), 'the cluster', 'move it to the resource defaults'),
     ...unknown(defaults, metaOptions, 'the resource defaults'),
     ...misplaced(defaults, name => clusterOptions.has(name), 'the resource defaults', 'make it a cluster property'),
-    ...(usual
-      ? unknown(settingsIn(document, usual, 'meta_attributes'), operationOptions, 'the operation defaults')
+    ...(opDefaults
+      ? unknown(settingsIn(document, opDefaults, 'meta_attributes'), operationOptions, 'the operation defaults')
       : []),
     ...[...resources.values()].flatMap(one => [
       ...ofResource(one, settingsIn(document, one.element, 'instance_attributes')),
@@ -65,7 +65,7 @@ export function ignoredText({ meaning, remedy }: CibFinding): string {
 }
 
 /** Agents' parameters have no hyphens, so a hyphenated one that is named like a meta-attribute is misplaced. */
-function ofResource(one: Written, parameters: Settings): readonly CibFinding[] {
+function ofResource(one: ConfiguredResource, parameters: Settings): readonly CibFinding[] {
   return [
     ...unknown(one.meta, metaOptions, one.id),
     ...misplaced(
@@ -83,32 +83,32 @@ function ofResource(one: Written, parameters: Settings): readonly CibFinding[] {
   ]
 }
 
-function ignored(what: string, whose: string, line: number, remedy: string): CibFinding {
-  return finding('warning', 'known', [line], `Pacemaker ignores ${what} in ${whose}.`, remedy)
+function ignored(what: string, owner: string, line: number, remedy: string): CibFinding {
+  return finding('warning', 'known', [line], `Pacemaker ignores ${what} in ${owner}.`, remedy)
 }
 
-function misplaced(given: Settings, test: (name: string) => boolean, whose: string, remedy: string): CibFinding[] {
-  return [...given].flatMap(([name, { line }]) => (test(name) ? ignored(name, whose, line, remedy) : []))
+function misplaced(given: Settings, test: (name: string) => boolean, owner: string, remedy: string): CibFinding[] {
+  return [...given].flatMap(([name, { line }]) => (test(name) ? ignored(name, owner, line, remedy) : []))
 }
 
 /** Finds invalid values and unknown names. Users may store their own attributes, so only a name close to an option is reported. */
-function unknown(given: Settings, known: ReadonlySet<string>, whose: string): CibFinding[] {
+function unknown(given: Settings, known: ReadonlySet<string>, owner: string): CibFinding[] {
   return [...given].flatMap(([name, { value, line }]) => {
     if (known.has(name)) {
       const expected = expectedOf(name, value.toLowerCase())
-      return expected === undefined ? [] : ignored(`the value "${value}" of ${name}`, whose, line, `write ${expected}`)
+      return expected === undefined ? [] : ignored(`the value "${value}" of ${name}`, owner, line, `write ${expected}`)
     }
-    const meant = replaced.get(name.replaceAll('_', '-')) ?? nearest(name.replaceAll('_', '-'), known)
-    return meant === undefined ? [] : ignored(name, whose, line, `write ${meant} instead`)
+    const meant = replacedOptions.get(name.replaceAll('_', '-')) ?? nearest(name.replaceAll('_', '-'), known)
+    return meant === undefined ? [] : ignored(name, owner, line, `write ${meant} instead`)
   })
 }
 
 /** Describes the values that an option accepts, or returns `undefined` if this value is valid. */
 function expectedOf(name: string, value: string): string | undefined {
   if (value === '#default' || value === 'default') return undefined
-  if (truths.has(name) && readTruth(value) === null) return 'true or false'
-  if (scores.has(name) && readScore(value.toUpperCase()) === null) return 'a number or INFINITY'
-  if (durations.has(name) && readMs(value) === null && !value.startsWith('p')) return 'a duration such as 60s'
-  const all = choices.get(name)
+  if (booleanOptions.has(name) && readTruth(value) === null) return 'true or false'
+  if (scoreOptions.has(name) && readScore(value.toUpperCase()) === null) return 'a number or INFINITY'
+  if (durationOptions.has(name) && readMs(value) === null && !value.startsWith('p')) return 'a duration such as 60s'
+  const all = enumOptions.get(name)
   return !all || all.includes(value) ? undefined : (nearest(value, all) ?? `one of ${all.join(', ')}`)
 }

@@ -22,27 +22,27 @@ export function ineffectiveFindings(subject: Subject): readonly CibFinding[] {
   ]
 }
 
-function inVain({ attributes: { id }, line }: Element, why: string, remedy: string): CibFinding {
+function noEffect({ attributes: { id }, line }: Element, why: string, remedy: string): CibFinding {
   return finding('warning', 'effective', [line], `${id} has no effect: ${why}.`, remedy)
 }
 
 /** Only instances of promotable clones ever have the role Promoted. */
 function withoutRole(element: Element, { resources }: Subject): CibFinding[] {
   const { attributes: a, children } = element
-  const leads = (role: string | undefined) => readRole(role) === promoted
+  const isPromotedRole = (role: string | undefined) => readRole(role) === promoted
   const changes = (action: string | undefined) => action === 'promote' || action === 'demote'
-  const asked = [
-    leads(a['rsc-role'] ?? a.role ?? (children.length === 1 ? children[0]?.attributes.role : undefined)) && a.rsc,
-    leads(a['with-rsc-role']) && a['with-rsc'],
+  const needPromotion = [
+    isPromotedRole(a['rsc-role'] ?? a.role ?? (children.length === 1 ? children[0]?.attributes.role : undefined)) && a.rsc,
+    isPromotedRole(a['with-rsc-role']) && a['with-rsc'],
     changes(a['first-action']) && a.first,
     changes(a['then-action'] ?? a['first-action']) && a.then,
   ]
-  return asked.flatMap(id => {
+  return needPromotion.flatMap(id => {
     const one = resources.get(id || '')
     if (!one || isPromotable(outermost(one))) return []
     const plain = element.name === 'rsc_order' ? `use start or stop as the action of ${id}` : `remove the role of ${id}`
     const remedy = isClone(outermost(one)) ? `set promotable=true for ${outermost(one).id}, or ${plain}` : plain
-    return inVain(element, `it refers to the Promoted role of ${id}, which is not promotable`, remedy)
+    return noEffect(element, `it refers to the Promoted role of ${id}, which is not promotable`, remedy)
   })
 }
 
@@ -53,13 +53,13 @@ function withoutNode(element: Element, { input }: Subject): CibFinding[] {
   const node = element.attributes.node ?? element.attributes.target ?? compared
   const names = input.nodes.map(one => one.name)
   if (node === undefined || names.length === 0 || names.some(one => one.toLowerCase() === node.toLowerCase())) return []
-  return [inVain(element, `there is no node ${node}`, corrected(node, names))]
+  return [noEffect(element, `there is no node ${node}`, corrected(node, names))]
 }
 
 function withoutDevice(level: Element, { resources }: Subject): CibFinding[] {
   return devicesIn(level)
     .filter(name => !resources.has(name) && name !== 'watchdog')
-    .map(name => inVain(level, `there is no device ${name}`, corrected(name, resources.keys())))
+    .map(name => noEffect(level, `there is no device ${name}`, corrected(name, resources.keys())))
 }
 
 function corrected(name: string, known: Iterable<string>): string {
@@ -70,24 +70,24 @@ function corrected(name: string, known: Iterable<string>): string {
 function empty(element: Element, { locations }: Subject): CibFinding[] {
   const { name, attributes: a, children } = element
   if (a['rsc-pattern'] !== undefined && !locations.some(one => one.name === a.id))
-    return [inVain(element, `no resource matches ${a['rsc-pattern']}`, 'correct the pattern')]
+    return [noEffect(element, `no resource matches ${a['rsc-pattern']}`, 'correct the pattern')]
   if (name !== 'rsc_colocation' || children.length > 0) return []
-  if (a.rsc === a['with-rsc']) return [inVain(element, `it colocates ${a.rsc} with itself`, 'name the other resource')]
+  if (a.rsc === a['with-rsc']) return [noEffect(element, `it colocates ${a.rsc} with itself`, 'name the other resource')]
   return (readScore(a.score ?? '') ?? 0) === 0
-    ? [inVain(element, 'its score is 0', 'give it a score, or remove it')]
+    ? [noEffect(element, 'its score is 0', 'give it a score, or remove it')]
     : []
 }
 
 /** Finds duplicate constraints. Those with finite scores are skipped, because their scores add up. */
 function repeated({ constraints }: Subject): CibFinding[] {
   const absolute = constraints.filter(one => one.children.length === 0 && !/^[+-]?\d/.test(one.attributes.score ?? ''))
-  const said = ({ attributes }: Element) =>
+  const signature = ({ attributes }: Element) =>
     Object.entries({ ...attributes, id: '' })
       .sort()
       .join()
-  return [...edgesOf(absolute.map(one => [said(one), one] as const)).values()].flatMap(([first, ...again]) =>
-    again.map(one => ({
-      ...inVain(one, `it duplicates ${first?.attributes.id}`, 'remove it'),
+  return [...edgesOf(absolute.map(one => [signature(one), one] as const)).values()].flatMap(([first, ...duplicates]) =>
+    duplicates.map(one => ({
+      ...noEffect(one, `it duplicates ${first?.attributes.id}`, 'remove it'),
       severity: 'note' as const,
     })),
   )
@@ -107,5 +107,5 @@ function withinGroup(element: Element, subject: Subject): CibFinding[] {
     return []
   const starts = [a['first-action'], a['then-action']].every(one => (one ?? 'start') === 'start')
   if (!starts || a.score?.startsWith('-') || subject.place(first) >= subject.place(next)) return []
-  return [{ ...inVain(element, `group ${group.id} already implies it`, 'remove it'), severity: 'note' }]
+  return [{ ...noEffect(element, `group ${group.id} already implies it`, 'remove it'), severity: 'note' }]
 }

@@ -1,5 +1,5 @@
 /** The vertices that are reachable from `from`, including `from` itself. */
-export function reached<T>(edges: ReadonlyMap<T, readonly T[]>, ...from: readonly T[]): ReadonlySet<T> {
+export function reachable<T>(edges: ReadonlyMap<T, readonly T[]>, ...from: readonly T[]): ReadonlySet<T> {
   const seen = new Set(from)
   // Iterating over a set also visits the elements that are added meanwhile.
   for (const one of seen) for (const next of edges.get(one) ?? []) seen.add(next)
@@ -17,6 +17,6 @@ export function edgesOf<K, V>(pairs: Iterable<readonly [K, V]>): Map<K, V[]> {
   return edges
 }
 
-export function bothWays<T>(pairs: readonly (readonly [T, T])[]): Map<T, T[]> {
+export function undirected<T>(pairs: readonly (readonly [T, T])[]): Map<T, T[]> {
   return edgesOf([...pairs, ...pairs.map(([a, b]) => [b, a] as const)])
 }

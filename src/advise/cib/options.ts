@@ -30,7 +30,7 @@ export const cloneOptions = new Set(
 )
 
 /** Obsolete or commonly mistaken names, and their replacements. */
-export const replaced: ReadonlyMap<string, string> = new Map([
+export const replacedOptions: ReadonlyMap<string, string> = new Map([
   ['default-resource-stickiness', 'resource-stickiness in the resource defaults'],
   ['default-resource-failure-stickiness', 'migration-threshold in the resource defaults'],
   ['default-migration-threshold', 'migration-threshold in the resource defaults'],
@@ -40,14 +40,14 @@ export const replaced: ReadonlyMap<string, string> = new Map([
   ['stickiness', 'resource-stickiness'],
 ])
 
-export const truths = new Set(
+export const booleanOptions = new Set(
   `stonith-enabled fencing-enabled symmetric-cluster maintenance-mode start-failure-is-fatal startup-fencing concurrent-fencing
   is-managed maintenance allow-migrate critical notify globally-unique ordered interleave promotable`.split(/\s+/),
 )
-export const scores = new Set(['resource-stickiness', 'migration-threshold', 'priority', 'clone-max', 'promoted-max'])
-export const durations = new Set(['failure-timeout', 'timeout', 'stonith-timeout', 'cluster-recheck-interval'])
+export const scoreOptions = new Set(['resource-stickiness', 'migration-threshold', 'priority', 'clone-max', 'promoted-max'])
+export const durationOptions = new Set(['failure-timeout', 'timeout', 'stonith-timeout', 'cluster-recheck-interval'])
 
-export const choices: ReadonlyMap<string, readonly string[]> = new Map(
+export const enumOptions: ReadonlyMap<string, readonly string[]> = new Map(
   Object.entries({
     'no-quorum-policy': 'stop freeze ignore demote fence suicide',
     'stonith-action': 'reboot off poweroff',

@@ -7,7 +7,7 @@ import { isUp, kindOf } from '../../../gen/survival/situation.ts'
 import type { Survey } from '../../../gen/survival/survey.ts'
 import { some } from './finding.ts'
 import { edgesOf } from './linked.ts'
-import type { Outlook } from './search/prospect.ts'
+import type { EarlyResults } from './search/prospect.ts'
 import type { Subject } from './subject.ts'
 
 /** The nodes on which a resource runs, and those on which it is promoted. */
@@ -47,17 +47,17 @@ export interface Overview {
 
 export function overviewOf(
   subject: Subject,
-  { whole, start, recorded, losses, sightings }: Outlook,
+  { whole, start, recorded, losses, sightings }: EarlyResults,
   work: Work_,
 ): Overview {
   return {
     nodes: subject.input.nodes.map(one => one.name),
-    next: recorded?.scene.finish.kind === 'Rests' ? deedsText(recorded.scene.done.items, subject) : [],
+    next: recorded?.scene.finish.kind === 'Rests' ? actionsText(recorded.scene.done.items, subject) : [],
     offline: recorded
       ? subject.input.cib.nodes.items.flatMap(one => (kindOf(one) === 'cluster' && !isUp(one) ? one.name : []))
       : [],
     resources: placesOf(start.survey, subject),
-    reasons: groundsOf(start.survey, work, subject),
+    reasons: placementReasons(start.survey, work, subject),
     devices: whole.devices.items,
     losses: [...losses].map(([host, scene]) => lossOf(host, scene, subject)),
     fenceRace: sightings.some(one => one.violation.kind === 'FenceRace' && one.events.length === 1),
@@ -80,7 +80,7 @@ function lossOf(host: number, { at, survey, finish, done }: Scene, subject: Subj
 }
 
 /** The reasons for each placement: colocations, or else location constraints, or else stickiness. A group's members share them. */
-function groundsOf({ services, available }: Survey, work: Work_, subject: Subject): Overview['reasons'] {
+function placementReasons({ services, available }: Survey, work: Work_, subject: Subject): Overview['reasons'] {
   const everywhere = new Set(
     services.values.flatMap(one => (one.cloned && available.items.every(h => one.hosts.has(h)) ? one.top : [])),
   )
@@ -101,16 +101,16 @@ function groundsOf({ services, available }: Survey, work: Work_, subject: Subjec
       ),
     ),
   )
-  const grounds = (top: string) => {
+  const reasonsFor = (top: string) => {
     const own = [...new Set(scored.get(top))]
     const placing = own.filter(one => locations.has(one))
     return partners.get(top) ?? (placing.length > 0 ? placing : own.filter(one => one === 'stickiness'))
   }
-  return Object.fromEntries([...services].map(([name, { top, cloned }]) => [name, cloned ? [] : grounds(top)]))
+  return Object.fromEntries([...services].map(([name, { top, cloned }]) => [name, cloned ? [] : reasonsFor(top)]))
 }
 
 /** Describes the actions. Consecutive actions of one kind are grouped by node. */
-function deedsText(deeds: readonly Deed[], subject: Subject): readonly string[] {
+function actionsText(deeds: readonly Deed[], subject: Subject): readonly string[] {
   const runs: { verb: string; names: string[]; where: string }[] = []
   const add = (verb: string, name: string, where: string) => {
     const last = runs.slice(runs.findLastIndex(one => one.verb !== verb) + 1).find(one => one.where === where)

@@ -1,7 +1,7 @@
 import type { Work_ } from '../../../gen/policy/state.ts'
 import { type Bar, barsTo } from '../../../gen/survival/lacks.ts'
 import type { Service, Survey } from '../../../gen/survival/survey.ts'
-import { cleaning } from './changes.ts'
+import { cleanUp } from './changes.ts'
 import { type CibFinding, finding, some } from './finding.ts'
 import type { Subject } from './subject.ts'
 import { barsText } from './words.ts'
@@ -14,17 +14,17 @@ interface Placed {
 }
 
 /** Finds nodes from which resources are excluded before any fault. `work` and `survey` describe the cluster in that state. */
-export function placedFindings(subject: Subject, work: Work_, { services, available }: Survey): readonly CibFinding[] {
+export function placementFindings(subject: Subject, work: Work_, { services, available }: Survey): readonly CibFinding[] {
   const all = [...services].flatMap(([name, service]) =>
     service.hosts.size === 0
       ? []
       : { name, service, bars: barsTo(work, service.instance).items.filter(one => !service.hosts.has(one.host)) },
   )
   return [
-    ...all.flatMap(one => (one.service.expires ? [] : unforgiven(one, subject))),
+    ...all.flatMap(one => (one.service.expires ? [] : permanentFailCountBans(one, subject))),
     ...all.flatMap(one => unlisted(one, subject)),
     ...available.items.flatMap(host =>
-      probedInVain(
+      needlessProbes(
         host,
         all.filter(one => !one.service.auxiliary),
         subject,
@@ -34,14 +34,14 @@ export function placedFindings(subject: Subject, work: Work_, { services, availa
   ]
 }
 
-function unforgiven({ name, bars }: Placed, subject: Subject): CibFinding[] {
+function permanentFailCountBans({ name, bars }: Placed, subject: Subject): CibFinding[] {
   return bars.flatMap(({ host, obstacle }) => {
     if (obstacle.kind !== 'Threshold') return []
     const last = subject.input.cib.nodes.at(host)?.failures.items.find(one => one.name === name && one.last)?.last
     const date = new Date(1000 * (last ?? Number.NaN)).toJSON()
     const when = date ? ` at ${date.slice(0, 16).replace('T', ' ')} UTC` : ''
     const meaning = `${name} is banned from ${subject.node(host)} by its fail count${when}, and no failure-timeout expires it.`
-    return finding('warning', 'forgiven', subject.lines(name), meaning, cleaning(name).text)
+    return finding('warning', 'forgiven', subject.lines(name), meaning, cleanUp(name).text)
   })
 }
 
@@ -61,7 +61,7 @@ function unlisted({ service: { cloned, top }, bars }: Placed, subject: Subject):
 }
 
 /** Finds a node that only votes but is still probed. It seldom has the software that a probe needs. */
-function probedInVain(host: number, all: readonly Placed[], subject: Subject, work: Work_): CibFinding[] {
+function needlessProbes(host: number, all: readonly Placed[], subject: Subject, work: Work_): CibFinding[] {
   const bans = all.flatMap(({ bars }) =>
     bars.flatMap(({ host: h, obstacle }) => (h === host && obstacle.kind === 'Banned' ? obstacle.constraint : [])),
   )

@@ -1,12 +1,12 @@
 import { count, type Ink, wrapped } from '../../report/check-text.ts'
 import { ink as terminal } from '../../search/explore-models.ts'
 import type { CibCheck, Explored } from './check.ts'
-import { type CibFinding, saying, some } from './finding.ts'
+import { type CibFinding, namesWithVerb, some } from './finding.ts'
 import { edgesOf } from './linked.ts'
 import type { Loss, Overview, Where } from './overview.ts'
 
 /** The maximum lengths of lists in the text report. `--json` is not abbreviated. */
-const most = { nodes: 32, deeds: 8, alike: 5, lines: 4 }
+const maxShown = { nodes: 32, actions: 8, alike: 5, lines: 4 }
 
 const needsConfiguration =
   'what the cluster does next depends on its configuration: check the output of cibadmin --query'
@@ -37,8 +37,8 @@ export function cibText(
   // If the status shows errors, a prediction from default settings would mislead.
   const troubled = overview.assumed && now.some(one => one.severity === 'error')
   // Every predicted recovery depends on the assumptions about fencing, so those are printed in full.
-  const spelt = (one: CibFinding) => !isAssumption(one) || (!troubled && one.meaning.includes('fence device'))
-  const findings = overview.assumed ? all.filter(spelt) : all
+  const isPrinted = (one: CibFinding) => !isAssumption(one) || (!troubled && one.meaning.includes('fence device'))
+  const findings = overview.assumed ? all.filter(isPrinted) : all
   const predicted = overviewShown ? [] : troubled ? [needsConfiguration] : overviewText(overview)
   const assumptions = overview.assumed && !troubled ? all.filter(isAssumption).length : 0
   const kinds = edgesOf(
@@ -86,21 +86,21 @@ function overviewText(overview: Overview): readonly string[] {
     const here = running.flatMap(([name, { on, promoted }]) =>
       on.includes(node) ? [[promoted.includes(node) ? 'promoted' : some(reasons[name] ?? []), name] as const] : [],
     )
-    const told = [...edgesOf(here)].map(([why, names]) => (why === '' ? some(names) : `${some(names)} (${why})`))
-    return told.length === 0 ? [] : `on ${node}: ${shortened(told)}`
+    const groups = [...edgesOf(here)].map(([why, names]) => (why === '' ? some(names) : `${some(names)} (${why})`))
+    return groups.length === 0 ? [] : `on ${node}: ${shortened(groups)}`
   })
   return [
     ...(next.length > 0 ? [`next: ${shortened(next)}`] : []),
-    ...(offline.length > 0 ? [`once ${saying(offline, 'is', 'are')} back:`] : []),
-    ...placed.slice(0, most.nodes),
-    ...losses.slice(0, most.nodes).map(loss => `without ${loss.node}: ${lossText(loss, running)}`),
-    ...(nodes.length > most.nodes ? ['for the other nodes see --json'] : []),
+    ...(offline.length > 0 ? [`once ${namesWithVerb(offline, 'is', 'are')} back:`] : []),
+    ...placed.slice(0, maxShown.nodes),
+    ...losses.slice(0, maxShown.nodes).map(loss => `without ${loss.node}: ${lossText(loss, running)}`),
+    ...(nodes.length > maxShown.nodes ? ['for the other nodes see --json'] : []),
     ...(fenceRace ? ['in a partition: each node fences the other; no delay decides the fence race'] : []),
   ]
 }
 
 function shortened(all: readonly string[]): string {
-  return [...all.slice(0, most.deeds), ...(all.length > most.deeds ? ['…'] : [])].join('; ')
+  return [...all.slice(0, maxShown.actions), ...(all.length > maxShown.actions ? ['…'] : [])].join('; ')
 }
 
 /** Describes where the resources go when a node is lost. */
@@ -108,7 +108,7 @@ function lossText({ fenced, blocked, resources }: Loss, running: readonly (reado
   if (blocked) return 'recovery waits for fencing'
   const moves = edgesOf(running.map(([name, before]) => [changeOf(before, resources[name] as Where), name] as const))
   const all = [...moves].flatMap(([what, names]) => (what === undefined ? [] : `${some(names)} ${what}`))
-  return `${fenced.length > 0 ? `${saying(fenced, 'is', 'are')} fenced; ` : ''}${shortened(all) || 'nothing moves'}`
+  return `${fenced.length > 0 ? `${namesWithVerb(fenced, 'is', 'are')} fenced; ` : ''}${shortened(all) || 'nothing moves'}`
 }
 
 function changeOf(before: Where, now: Where): string | undefined {
@@ -123,16 +123,16 @@ function changeOf(before: Where, now: Where): string | undefined {
 function alikeText(alike: readonly CibFinding[], ink: Ink): readonly string[] {
   const { accepted, property } = alike[0] as CibFinding
   if (accepted !== undefined) return wrapped(`  accepted ${property}: ${accepted}`, 4)
-  const more = alike.length - most.alike
+  const more = alike.length - maxShown.alike
   return [
-    ...alike.slice(0, most.alike).flatMap(one => findingText(one, ink)),
+    ...alike.slice(0, maxShown.alike).flatMap(one => findingText(one, ink)),
     ...(more > 0 ? [ink.dim(`  and ${more} more of ${property}: see --json`)] : []),
   ]
 }
 
 function findingText({ severity, property, meaning, remedy, remedyChecked, lines, schedule }: CibFinding, ink: Ink) {
   const shown = severity === 'error' ? ink.bad(severity) : ink.bold(severity)
-  const numbers = `${lines.slice(0, most.lines).join(', ')}${lines.length > most.lines ? ', …' : ''}`
+  const numbers = `${lines.slice(0, maxShown.lines).join(', ')}${lines.length > maxShown.lines ? ', …' : ''}`
   const at = lines.length === 0 ? '' : ` (line${lines.length > 1 ? 's' : ''} ${numbers})`
   return [
     ...wrapped(`  ${shown} ${property}${at}: ${meaning}`, 4),

@@ -1,23 +1,23 @@
 import { optionsOf, unarmed } from '../../../gen/policy/options.ts'
 import { readMs, readTruth } from '../../formats/cib/readings.ts'
 import { devicesOf, isReal } from '../../policy/devices.ts'
-import { isClone, isDevice, isPromotable, operationsOf, outermost, type Setting, type Written } from './configured.ts'
-import { type CibFinding, finding, saying } from './finding.ts'
+import { isClone, isDevice, isPromotable, operationsOf, outermost, type Setting, type ConfiguredResource } from './configured.ts'
+import { type CibFinding, finding, namesWithVerb } from './finding.ts'
 import type { Subject } from './subject.ts'
 
 /** Finds missing settings of resources and of the cluster, and temporary ones that were left in place. */
 export function resourceFindings(subject: Subject): readonly CibFinding[] {
   const all = [...subject.resources.values()]
   return [
-    ...deviceless(subject),
+    ...missingFenceDevice(subject),
     ...unmanaged(subject, all),
-    ...all.flatMap(plain),
-    ...unwatched(subject, all),
-    ...forgetful(subject, all),
+    ...all.flatMap(unpromotable),
+    ...missingMonitors(subject, all),
+    ...thresholdsWithoutTimeout(subject, all),
   ]
 }
 
-function deviceless(subject: Subject): readonly CibFinding[] {
+function missingFenceDevice(subject: Subject): readonly CibFinding[] {
   if (!unarmed(optionsOf(subject.input.cib))) return []
   const meaning = 'Nothing starts or moves: fencing is enabled, and there is no fence device.'
   const remedy = 'configure a fence device and test it; stonith-enabled=false is only for resources that share no data'
@@ -31,18 +31,18 @@ export function unfencedFindings(subject: Subject): readonly CibFinding[] {
   const { fencing } = optionsOf(input.cib)
   if (input.nodes.length < 2 || (fencing && (devices.length === 0 || devices.some(isReal)))) return []
   const fakes = fencing ? devices.map(one => one.name) : []
-  const meaning = `Nothing stops a partitioned node: ${fencing ? `${saying(fakes, 'is', 'are')} not real fencing` : 'fencing is disabled'}.`
+  const meaning = `Nothing stops a partitioned node: ${fencing ? `${namesWithVerb(fakes, 'is', 'are')} not real fencing` : 'fencing is disabled'}.`
   const lines = [...subject.lines(...fakes), ...subject.optionLines('stonith-enabled', 'fencing-enabled')]
   return [finding('warning', 'runsOnce', lines, meaning, 'configure a power or storage fence device')]
 }
 
-function unmanaged({ options, defaults }: Subject, all: readonly Written[]): readonly CibFinding[] {
+function unmanaged({ options, defaults }: Subject, all: readonly ConfiguredResource[]): readonly CibFinding[] {
   const holders = [...all, { id: 'every resource', meta: new Map([...options, ...defaults]) }]
   return Object.entries({ 'is-managed': false, maintenance: true, 'maintenance-mode': true }).flatMap(
     ([name, value]) => {
       const found = holders.filter(one => readTruth(one.meta.get(name)?.value ?? '') === value)
       if (found.length === 0) return []
-      const meaning = `${saying(
+      const meaning = `${namesWithVerb(
         found.map(one => one.id),
         'is',
         'are',
@@ -61,7 +61,7 @@ function unmanaged({ options, defaults }: Subject, all: readonly Written[]): rea
 /** Agents that provide no service until an instance is promoted. */
 const promoting = new Set(['drbd', 'pgsqlms', 'SAPHana', 'SAPHanaController', 'galera', 'redis', 'Stateful'])
 
-function plain(one: Written): readonly CibFinding[] {
+function unpromotable(one: ConfiguredResource): readonly CibFinding[] {
   const { type = '', class: standard } = one.element.attributes
   const clone = outermost(one)
   if (standard !== 'ocf' || !promoting.has(type) || !isClone(clone) || isPromotable(clone)) return []
@@ -72,18 +72,18 @@ function plain(one: Written): readonly CibFinding[] {
 /** Agents that need no monitor. A recovery of SAPStartSrv would restart the SAP instance behind it; MailTo only sends mail. */
 const unmonitored = new Set(['SAPStartSrv', 'MailTo'])
 
-function unwatched({ document }: Subject, all: readonly Written[]): readonly CibFinding[] {
-  const monitors = (one: Written) =>
+function missingMonitors({ document }: Subject, all: readonly ConfiguredResource[]): readonly CibFinding[] {
+  const monitors = (one: ConfiguredResource) =>
     operationsOf(document, one).filter(
       ({ attributes: a }) =>
         a.name === 'monitor' && readMs(a.interval ?? '0') !== 0 && readTruth(a.enabled ?? '') !== false,
     )
   const primitives = all.filter(one => one.element.name === 'primitive' && !isDevice(one) && !isAssumed(one))
-  const leaders = primitives.filter(
+  const promotable = primitives.filter(
     one => isPromotable(outermost(one)) && outermost(one).element.name !== 'bundle' && monitors(one).length > 0,
   )
-  const told = (found: readonly Written[], which: string) => {
-    const meaning = `The cluster does not detect when ${saying(
+  const report = (found: readonly ConfiguredResource[], which: string) => {
+    const meaning = `The cluster does not detect when ${namesWithVerb(
       found.map(one => one.id),
       'fails',
       'fail',
@@ -101,28 +101,28 @@ function unwatched({ document }: Subject, all: readonly Written[]): readonly Cib
         ]
   }
   return [
-    ...told(
+    ...report(
       primitives.filter(one => monitors(one).length === 0 && !unmonitored.has(one.element.attributes.type ?? '')),
       '',
     ),
-    ...told(
-      leaders.filter(one => !monitors(one).some(each => /^(master|promoted)$/i.test(each.attributes.role ?? ''))),
+    ...report(
+      promotable.filter(one => !monitors(one).some(each => /^(master|promoted)$/i.test(each.attributes.role ?? ''))),
       ' for the Promoted role',
     ),
   ]
 }
 
 /** Unrelated failures soon reach a migration-threshold of this size or less. */
-const few = 3
+const lowThreshold = 3
 
 /** Finds low migration thresholds without a `failure-timeout`, whose fail counts never expire. */
-function forgetful({ defaults }: Subject, all: readonly Written[]): readonly CibFinding[] {
-  const setting = (one: Written | undefined, name: string): Setting | undefined =>
+function thresholdsWithoutTimeout({ defaults }: Subject, all: readonly ConfiguredResource[]): readonly CibFinding[] {
+  const setting = (one: ConfiguredResource | undefined, name: string): Setting | undefined =>
     one ? (one.meta.get(name) ?? setting(one.parent, name)) : defaults.get(name)
   const found = all.flatMap(one => {
     const { value = '', line = 0 } = setting(one, 'migration-threshold') ?? {}
     const expires = (readMs(setting(one, 'failure-timeout')?.value ?? '') ?? 0) > 0
-    return one.members.length === 0 && !expires && Number(value) > 0 && Number(value) <= few
+    return one.members.length === 0 && !expires && Number(value) > 0 && Number(value) <= lowThreshold
       ? { id: one.id, value, line }
       : []
   })
@@ -130,7 +130,7 @@ function forgetful({ defaults }: Subject, all: readonly Written[]): readonly Cib
   if (!first) return []
   const names = found.filter(one => one.value === first.value).map(one => one.id)
   const times = first.value === '1' ? 'one failure' : `${first.value} failures`
-  const meaning = `After ${times} on each node, however far apart, ${saying(names, 'stays', 'stay')} stopped: migration-threshold has no failure-timeout.`
+  const meaning = `After ${times} on each node, however far apart, ${namesWithVerb(names, 'stays', 'stay')} stopped: migration-threshold has no failure-timeout.`
   return [
     finding(
       'note',
@@ -143,6 +143,6 @@ function forgetful({ defaults }: Subject, all: readonly Written[]): readonly Cib
 }
 
 /** Whether the parser invented this resource, because an excerpt names it without defining it. */
-function isAssumed({ element }: Written): boolean {
+function isAssumed({ element }: ConfiguredResource): boolean {
   return element.attributes.type === 'unknown'
 }

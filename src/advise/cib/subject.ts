@@ -3,22 +3,22 @@ import { infinity } from '../../../gen/policy/scores.ts'
 import { type Element, within } from '../../formats/cib/xml.ts'
 import type { Document } from '../../policy/document.ts'
 import { inputOf, type PolicyInput } from '../../policy/input.ts'
-import { type Setting, settingsIn, type Written, writtenIn } from './configured.ts'
-import { bothWays, reached } from './linked.ts'
+import { type Setting, settingsIn, type ConfiguredResource, configuredResources } from './configured.ts'
+import { undirected, reachable } from './linked.ts'
 
 /** The CIB under check, both as written and with its resource sets, tags and patterns expanded. */
 export class Subject {
   readonly document: Document
   readonly input: PolicyInput
-  readonly resources: ReadonlyMap<string, Written>
+  readonly resources: ReadonlyMap<string, ConfiguredResource>
   readonly constraints: readonly Element[]
   readonly options: ReadonlyMap<string, Setting>
   readonly defaults: ReadonlyMap<string, Setting>
   readonly locations: readonly Location[]
   readonly colocations: readonly Colocation[]
   readonly orders: readonly Order[]
-  readonly #bonds: ReadonlyMap<string, readonly string[]>
-  readonly #places: ReadonlyMap<string, number>
+  readonly #colocated: ReadonlyMap<string, readonly string[]>
+  readonly #indices: ReadonlyMap<string, number>
 
   constructor(document: Document) {
     const settings = (section: string, sets: string) => {
@@ -27,7 +27,7 @@ export class Subject {
     }
     this.document = document
     this.input = inputOf(document.root, document.now)
-    this.resources = writtenIn(document)
+    this.resources = configuredResources(document)
     this.constraints = within(document.configuration, 'constraints')?.children ?? []
     this.options = settings('crm_config', 'cluster_property_set')
     this.defaults = settings('rsc_defaults', 'meta_attributes')
@@ -35,8 +35,8 @@ export class Subject {
     this.locations = all.flatMap(one => (one.kind === 'Places' ? one._1 : []))
     this.colocations = all.flatMap(one => (one.kind === 'Together' ? one._1 : []))
     this.orders = all.flatMap(one => (one.kind === 'Ordered' ? one._1 : []))
-    this.#places = new Map(this.input.resources.map((one, at) => [one.entry.name, at]))
-    this.#bonds = bothWays(this.colocations.filter(one => one.score > 0).map(one => this.ends(one)))
+    this.#indices = new Map(this.input.resources.map((one, at) => [one.entry.name, at]))
+    this.#colocated = undirected(this.colocations.filter(one => one.score > 0).map(one => this.ends(one)))
   }
 
   node(host: number): string {
@@ -49,7 +49,7 @@ export class Subject {
 
   /** The index of a resource in the configuration, or -1. */
   place(name: string): number {
-    return this.#places.get(name) ?? -1
+    return this.#indices.get(name) ?? -1
   }
 
   /** The outermost parent of a resource, or itself. */
@@ -74,7 +74,7 @@ export class Subject {
 
   /** The top-level resources that positive colocations connect to this one, directly or indirectly, including itself. */
   boundTo(top: string): ReadonlySet<string> {
-    return reached(this.#bonds, top)
+    return reachable(this.#colocated, top)
   }
 
   /** The lines of the elements with these ids. */

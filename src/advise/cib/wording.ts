@@ -3,10 +3,10 @@ import { isRepair } from '../../../gen/survival/faults.ts'
 import type { Bar, Goal, Lack } from '../../../gen/survival/lacks.ts'
 import type { Violation } from '../../../gen/survival/promises.ts'
 import { agentManaged, isRecorded } from './agent-managed.ts'
-import { type Change, cleaning } from './changes.ts'
+import { type Change, cleanUp } from './changes.ts'
 import { whyStoppedByDesign } from './designs.ts'
-import { type CibFinding, saying, some } from './finding.ts'
-import type { Sighting } from './search/sightings.ts'
+import { type CibFinding, namesWithVerb, some } from './finding.ts'
+import type { Counterexample } from './search/sightings.ts'
 import { fencingLevels } from './search/site.ts'
 import type { Subject } from './subject.ts'
 import { barsText, constraintsIn } from './words.ts'
@@ -21,30 +21,30 @@ export interface Wording extends Pick<CibFinding, 'property' | 'severity' | 'lin
   readonly intended?: true
 }
 
-export function wordingOf(sighting: Sighting, change: Change | undefined, subject: Subject): Wording {
-  const { violation } = sighting
-  if (violation.kind === 'Stranded') return stranded(violation.lack, sighting, subject)
-  if (violation.kind === 'Unfenceable') return unfenceable(violation, sighting, subject)
-  if (violation.kind === 'FenceRace') return race(sighting, subject)
+export function wordingOf(counterexample: Counterexample, change: Change | undefined, subject: Subject): Wording {
+  const { violation } = counterexample
+  if (violation.kind === 'Stranded') return stranded(violation.lack, counterexample, subject)
+  if (violation.kind === 'Unfenceable') return unfenceable(violation, counterexample, subject)
+  if (violation.kind === 'FenceRace') return race(counterexample, subject)
   const about = { names: [violation.name], lines: subject.lines(...(change?.ids ?? []), violation.name) }
   switch (violation.kind) {
     case 'SplitBrain':
     case 'Overlaps':
-      return { ...about, ...split(sighting, subject) }
+      return { ...about, ...split(counterexample, subject) }
     case 'Moved':
     case 'Restarted':
-      return { ...about, ...disturbed(sighting, change) }
+      return { ...about, ...disturbed(counterexample, change) }
     case 'Doubled':
       return {
         ...{ ...about, property: 'runsOnce', severity: 'error' },
-        sentence: names => `${saying(names, 'is', 'are')} active on several nodes at once.`,
+        sentence: names => `${namesWithVerb(names, 'is', 'are')} active on several nodes at once.`,
         advice: 'check the data, and disable the service at boot so that only the cluster starts it',
       }
     case 'Restless':
       return {
         ...{ ...about, property: 'settles', severity: 'error' },
         sentence: names =>
-          `The cluster never reaches a stable state: ${saying(names, 'is', 'are')} restarted or moved in every transition.`,
+          `The cluster never reaches a stable state: ${namesWithVerb(names, 'is', 'are')} restarted or moved in every transition.`,
         advice:
           'look for an ordering constraint after a resource that cannot start, and for scores that change with each move',
       }
@@ -59,19 +59,19 @@ export function wordingOf(sighting: Sighting, change: Change | undefined, subjec
       return {
         ...{ ...about, property: 'settles', severity: 'note' },
         sentence: names =>
-          `After each failure-timeout ${saying(names, 'moves', 'move')} back to the node where a start fails, and away again.`,
+          `After each failure-timeout ${namesWithVerb(names, 'moves', 'move')} back to the node where a start fails, and away again.`,
       }
   }
 }
 
-function disturbed({ violation, events }: Sighting, change: Change | undefined): Omit<Wording, 'names' | 'lines'> {
+function disturbed({ violation, events }: Counterexample, change: Change | undefined): Omit<Wording, 'names' | 'lines'> {
   if (violation.kind === 'Moved') {
     const when = events.slice(-1).some(isRepair)
       ? 'again after the fault ends (failback): a second interruption'
       : 'away from a healthy node'
-    return { property: 'staysPut', severity: 'note', sentence: names => `${saying(names, 'moves', 'move')} ${when}.` }
+    return { property: 'staysPut', severity: 'note', sentence: names => `${namesWithVerb(names, 'moves', 'move')} ${when}.` }
   }
-  const restarts = (names: readonly string[]) => `${saying(names, 'restarts', 'restart')} although healthy`
+  const restarts = (names: readonly string[]) => `${namesWithVerb(names, 'restarts', 'restart')} although healthy`
   return change?.text.includes('interleave=')
     ? {
         property: 'interleaved',
@@ -86,14 +86,14 @@ function disturbed({ violation, events }: Sighting, change: Change | undefined):
       }
 }
 
-function stranded({ goal, cause, followers }: Lack, { events, scope }: Sighting, subject: Subject): Wording {
+function stranded({ goal, cause, followers }: Lack, { events, scope }: Counterexample, subject: Subject): Wording {
   const already = events.length === 0
   const base = {
     ...({ property: already ? 'allRun' : 'survives', severity: already ? 'error' : 'warning' } as const),
     ...{ names: [goal.name], lines: subject.lines(goal.name) },
   }
   const missing = (names: readonly string[]) =>
-    goal.leads ? `No instance of ${some(names)} is promoted` : `${saying(names, 'stays', 'stay')} stopped`
+    goal.leads ? `No instance of ${some(names)} is promoted` : `${namesWithVerb(names, 'stays', 'stay')} stopped`
   const behind = followers.size === 0 ? '' : ` That also blocks ${some(followers.items.map(goalText))}.`
   const because = (why: string) => (names: readonly string[]) => `${missing(names)}${why}${behind}`
   switch (cause.kind) {
@@ -101,7 +101,7 @@ function stranded({ goal, cause, followers }: Lack, { events, scope }: Sighting,
       return {
         ...{ ...base, severity: 'warning' },
         sentence: names =>
-          `${saying(names, 'is', 'are')} disabled, and that also stops ${some(followers.items.map(goalText))}.`,
+          `${namesWithVerb(names, 'is', 'are')} disabled, and that also stops ${some(followers.items.map(goalText))}.`,
         advice: 'if they do not need it, give them groups of their own or remove the constraint between them',
       }
     case 'Blocked':
@@ -116,7 +116,7 @@ function stranded({ goal, cause, followers }: Lack, { events, scope }: Sighting,
     case 'Inquorate':
       return {
         ...base,
-        sentence: names => `${saying(names, 'does', 'do')} not start: the cluster has no quorum.`,
+        sentence: names => `${namesWithVerb(names, 'does', 'do')} not start: the cluster has no quorum.`,
         advice: 'bring the other nodes back',
       }
     case 'TicketOwned':
@@ -131,7 +131,7 @@ function stranded({ goal, cause, followers }: Lack, { events, scope }: Sighting,
       const out =
         others.length === 0 || goal.leads
           ? ''
-          : ` ${saying(
+          : ` ${namesWithVerb(
               others.map(one => one.name),
               'is',
               'are',
@@ -158,9 +158,9 @@ function adviceFor({ name }: Goal, bars: readonly Bar[]): string {
   if (bars.length === 0) return 'make a node available'
   if (has('Unwilling'))
     return "check the agent's log for the cause; no location constraint outweighs a score of -INFINITY"
-  if (has('GivenUp')) return `${cleaning(name).text}; with on-fail=restart the cluster recovers by itself`
+  if (has('GivenUp')) return `${cleanUp(name).text}; with on-fail=restart the cluster recovers by itself`
   return has('Threshold')
-    ? `${cleaning(name).text}, or set failure-timeout`
+    ? `${cleanUp(name).text}, or set failure-timeout`
     : `allow ${name} and its dependencies on another node`
 }
 
@@ -173,7 +173,7 @@ function blocked(already: boolean, subject: Subject): Omit<Wording, 'names' | 'l
   const why = fencing ? 'on-fail is block' : 'a failed stop cannot be recovered without fencing'
   return {
     ...{ property: 'recovers', severity: already ? 'error' : 'note' },
-    sentence: names => `${saying(names, 'stays', 'stay')} blocked after a failure: ${why}.`,
+    sentence: names => `${namesWithVerb(names, 'stays', 'stay')} blocked after a failure: ${why}.`,
     advice: already
       ? 'stop it manually, then clean up its failure'
       : fencing
@@ -184,21 +184,21 @@ function blocked(already: boolean, subject: Subject): Omit<Wording, 'names' | 'l
 
 const fencingOptions = ['stonith-enabled', 'fencing-enabled']
 
-function devicesOf({ scope }: Sighting) {
+function devicesOf({ scope }: Counterexample) {
   return scope.site.fencer.levels.items.flatMap(levels => levels.items.flatMap(level => level.items))
 }
 
-function split(sighting: Sighting, subject: Subject): Omit<Wording, 'names'> {
+function split(counterexample: Counterexample, subject: Subject): Omit<Wording, 'names'> {
   const { fencing, policy } = optionsOf(subject.input.cib)
-  const fakes = devicesOf(sighting).flatMap(one => (one.real || !fencing ? [] : one.name))
+  const fakes = devicesOf(counterexample).flatMap(one => (one.real || !fencing ? [] : one.name))
   const cause = !fencing
     ? 'fencing is disabled'
     : fakes.length > 0
-      ? `${saying(fakes, 'is', 'are')} not real fencing`
+      ? `${namesWithVerb(fakes, 'is', 'are')} not real fencing`
       : 'the start does not wait for fencing'
   const ignored = policy === 'Ignore'
   const why = ignored ? `${cause}, and no-quorum-policy is ignore` : cause
-  const lasting = sighting.violation.kind === 'SplitBrain'
+  const lasting = counterexample.violation.kind === 'SplitBrain'
   const roles = (names: readonly string[]) =>
     some(names.map(name => (subject.isCloned(name) ? `${name} (promoted)` : name)))
   return {
@@ -217,7 +217,7 @@ function split(sighting: Sighting, subject: Subject): Omit<Wording, 'names'> {
 
 function unfenceable(
   { host, on, silent }: Extract<Violation, { kind: 'Unfenceable' }>,
-  { scope, events }: Sighting,
+  { scope, events }: Counterexample,
   subject: Subject,
 ): Wording {
   const node = subject.node(host)
@@ -244,7 +244,7 @@ function unfenceable(
     return worded(`${some(dead)} failed to start on every node`, 'test the device manually, then clean up its failures')
   if (own.length > 0)
     return worded(
-      `${saying(own, 'is', 'are')} disabled, or banned from the remaining nodes`,
+      `${namesWithVerb(own, 'is', 'are')} disabled, or banned from the remaining nodes`,
       'enable the device, and allow it on the other nodes',
     )
   if (levels.length > 0)
@@ -255,8 +255,8 @@ function unfenceable(
   return worded('no fence device targets it', 'add a fence device with the node in its pcmk_host_list or pcmk_host_map')
 }
 
-function race(sighting: Sighting, subject: Subject): Wording {
-  const names = devicesOf(sighting).map(one => one.name)
+function race(counterexample: Counterexample, subject: Subject): Wording {
+  const names = devicesOf(counterexample).map(one => one.name)
   return {
     ...{ property: 'noFenceRace', severity: 'warning', names, lines: subject.lines(...names) },
     sentence: () =>

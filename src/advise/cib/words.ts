@@ -46,12 +46,12 @@ export function eventText(event: Event, subject: Subject): string {
 /** Explains why nodes are excluded. Each sentence has a leading space: ` Not on a and b: …` */
 export function barsText(bars: readonly Bar[], subject: Subject): string {
   const nodes = [...edgesOf(bars.map(one => [obstacleText(one.obstacle, subject), subject.node(one.host)] as const))]
-  const more = nodes.slice(mostReasons).flatMap(([, names]) => names)
-  const told = nodes.slice(0, mostReasons).map(([why, names]) => ` Not on ${some(names)}: ${why}.`)
-  return told.join('') + (more.length > 0 ? ` Nor on ${some(more)}.` : '')
+  const more = nodes.slice(maxReasons).flatMap(([, names]) => names)
+  const sentences = nodes.slice(0, maxReasons).map(([why, names]) => ` Not on ${some(names)}: ${why}.`)
+  return sentences.join('') + (more.length > 0 ? ` Nor on ${some(more)}.` : '')
 }
 
-const mostReasons = 4
+const maxReasons = 4
 
 export function constraintsIn(bars: readonly Bar[]): readonly string[] {
   return bars.flatMap(({ obstacle }) => ('constraint' in obstacle ? obstacle.constraint : []))

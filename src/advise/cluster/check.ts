@@ -54,14 +54,14 @@ export function checkCluster(
 }
 
 /** Accepts the finding `oneQuorate` if the CIB can fence both nodes. With two_node, both sides of a split are quorate by design. */
-export function withFencing(told: Told, cib: ClusterCib, { findings }: CibCheck): Told {
+export function withFencing(checked: Told, cib: ClusterCib, { findings }: CibCheck): Told {
   const fails = findings.some(one => one.property === 'fenced' || one.property === 'runsOnce')
-  if (!isPair(told.conf) || fencingOf(cib) !== 'device' || fails) return told
-  if (!told.check.findings.some(one => one.property === 'oneQuorate' && one.accepted === undefined)) return told
+  if (!isPair(checked.conf) || fencingOf(cib) !== 'device' || fails) return checked
+  if (!checked.check.findings.some(one => one.property === 'oneQuorate' && one.accepted === undefined)) return checked
   const reason = `two_node relies on fencing, and ${cib.file} can fence both nodes`
   return {
-    ...told,
-    check: withAccepted(told.check, { file: cib.file, reasons: new Map([['oneQuorate', { reason, line: 1 }]]) }),
+    ...checked,
+    check: withAccepted(checked.check, { file: cib.file, reasons: new Map([['oneQuorate', { reason, line: 1 }]]) }),
   }
 }
 

@@ -20,7 +20,7 @@ export interface ClusterCib {
   readonly listsNodes: boolean
 }
 
-export type Place = Pick<Given<unknown>, 'file' | 'line'>
+export type FileLine = Pick<Given<unknown>, 'file' | 'line'>
 
 /** Settings that do not fit each other. */
 export interface Mismatch {
@@ -28,7 +28,7 @@ export interface Mismatch {
   readonly severity: Severity
   readonly meaning: string
   readonly remedy: string
-  readonly places: readonly Place[]
+  readonly places: readonly FileLine[]
   /** The user's reason for accepting the finding, which then does not count for the verdict. */
   readonly accepted?: string
 }
@@ -36,7 +36,7 @@ export interface Mismatch {
 export function mismatch(
   severity: Severity,
   property: Mismatch['property'],
-  places: readonly (Place | undefined)[],
+  places: readonly (FileLine | undefined)[],
   meaning: string,
   remedy: string,
 ): Mismatch {
@@ -71,7 +71,7 @@ export function secondsOf(cib: ClusterCib, name: string): Given<number> | undefi
 }
 
 /** The location of the first of these keys that the file sets. */
-export function placeIn({ file, spans }: CorosyncConf, ...paths: readonly string[]): Place | undefined {
+export function lineIn({ file, spans }: CorosyncConf, ...paths: readonly string[]): FileLine | undefined {
   const span = paths.map(one => spans.get(one)).find(one => one !== undefined)
   return span && { file, line: span.line }
 }

@@ -1,9 +1,9 @@
 import { isIP } from 'node:net'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { satellitesIn } from '../../policy/satellites.ts'
-import { saying } from '../cib/finding.ts'
+import { namesWithVerb } from '../cib/finding.ts'
 import { siteOf } from '../cib/search/site.ts'
-import { type ClusterCib, fencingOf, type Mismatch, mismatch, placeIn, propertyOf, secondsOf } from './cluster.ts'
+import { type ClusterCib, fencingOf, type Mismatch, mismatch, lineIn, propertyOf, secondsOf } from './cluster.ts'
 
 /** Whether the cluster has two nodes that both keep quorum in a split. */
 export function isPair({ nodes, quorum }: CorosyncConf): boolean {
@@ -16,8 +16,8 @@ export function quorumMismatches(conf: CorosyncConf, cib: ClusterCib): readonly 
   const fencing = fencingOf(cib)
   const policy = propertyOf(cib, 'no-quorum-policy')
   const ignores = policy?.value.toLowerCase() === 'ignore'
-  const option = placeIn(conf, 'quorum.two_node', 'quorum.provider')
-  const told = (
+  const option = lineIn(conf, 'quorum.two_node', 'quorum.provider')
+  const report = (
     severity: Mismatch['severity'],
     other: Parameters<typeof mismatch>[2][number],
     meaning: string,
@@ -25,28 +25,28 @@ export function quorumMismatches(conf: CorosyncConf, cib: ClusterCib): readonly 
   ) => [mismatch(severity, 'quorumFitsFencing', [option, other], meaning, remedy)]
   const third = 'add a quorum device (qdevice) or a third node, or fence through a shared disk or a power device'
   if (isPair(conf) && fencing === 'watchdog')
-    return told(
+    return report(
       'error',
       secondsOf(cib, 'watchdog-timeout'),
       'sbd without a disk cannot settle a split under two_node: both nodes keep quorum, so neither watchdog resets its node.',
       third,
     )
   if (isPair(conf) && fencing === 'none')
-    return told(
+    return report(
       'error',
       propertyOf(cib, 'stonith-enabled'),
       'two_node lets both nodes keep quorum in a split, and the CIB shows no fencing that stops one of them.',
       'configure a power or storage fence device, with stonith-enabled=true',
     )
   if (ignores && fencing === 'watchdog')
-    return told(
+    return report(
       'error',
       policy,
       'Watchdog fencing relies on a node without quorum resetting itself, and no-quorum-policy=ignore keeps it running.',
       'remove no-quorum-policy=ignore',
     )
   if (ignores && (nodes.length > 2 || quorum.device))
-    return told(
+    return report(
       'warning',
       policy,
       'no-quorum-policy=ignore overrides the vote: a minority keeps its resources, and may fence the majority.',
@@ -54,14 +54,14 @@ export function quorumMismatches(conf: CorosyncConf, cib: ClusterCib): readonly 
     )
   if (nodes.length !== 2 || quorum.device || quorum.autoTieBreaker) return []
   if (!quorum.twoNode && !ignores && nodes[0]?.votes === nodes[1]?.votes)
-    return told(
+    return report(
       'error',
       policy,
       'Two nodes without two_node or a quorum device: the survivor has no quorum, so it neither fences nor takes over, whatever the CIB alone promises.',
       fencing === 'device' ? 'set two_node: 1, or add a quorum device' : third,
     )
-  if (fencing === 'device' && (quorum.twoNode || ignores) && races(cib))
-    return told(
+  if (fencing === 'device' && (quorum.twoNode || ignores) && hasFenceRace(cib))
+    return report(
       'warning',
       undefined,
       'In a split both nodes may fence, and no delay decides the fence race: both may go down.',
@@ -71,7 +71,7 @@ export function quorumMismatches(conf: CorosyncConf, cib: ClusterCib): readonly 
 }
 
 /** Whether two nodes can fence each other at once. With storage fencing they cannot: both stay up, and the storage arbitrates. */
-function races({ subject: { document, input } }: ClusterCib): boolean {
+function hasFenceRace({ subject: { document, input } }: ClusterCib): boolean {
   const { levels, priorities } = siteOf(document, input).fencer
   const first = levels.items.map(own => own.items[0]?.items ?? [])
   const reserves = input.resources.some(({ entry }) => /^fence_(?:scsi|mpath)$/.test(entry.type))
@@ -92,7 +92,7 @@ export function nameMismatches(conf: CorosyncConf, cib: ClusterCib): readonly Mi
   const renamed = mismatch(
     'warning',
     'sameCluster',
-    [placeIn(conf, 'totem.cluster_name'), name],
+    [lineIn(conf, 'totem.cluster_name'), name],
     meaning,
     'check that the files are of one cluster',
   )
@@ -132,7 +132,7 @@ function nodeMismatches(conf: CorosyncConf, { file, subject }: ClusterCib): read
   )
   if (!isNamed) {
     const meaning = `The node lists differ: ${conf.file} has ${inConf.length} nodes, and ${file} has ${inCib.length}.`
-    const places = [placeIn(conf, 'nodelist.node.0.ring0_addr'), { file, line: lineOf(inCib[0] ?? '') }]
+    const places = [lineIn(conf, 'nodelist.node.0.ring0_addr'), { file, line: lineOf(inCib[0] ?? '') }]
     return inConf.length === inCib.length
       ? []
       : [mismatch('error', 'sameCluster', places, meaning, 'list the same nodes in both')]
@@ -147,7 +147,7 @@ function nodeMismatches(conf: CorosyncConf, { file, subject }: ClusterCib): read
         'error',
         'sameCluster',
         onlyCib.map(name => ({ file, line: lineOf(name) })),
-        `The node lists differ: ${saying(onlyCib, 'is', 'are')} in ${file} but not in the nodelist of ${conf.file}. Such a node cannot join, and Pacemaker wants it fenced.`,
+        `The node lists differ: ${namesWithVerb(onlyCib, 'is', 'are')} in ${file} but not in the nodelist of ${conf.file}. Such a node cannot join, and Pacemaker wants it fenced.`,
         'add it to the nodelist under the same name, or remove it with crm_node --remove',
       ),
     )
@@ -156,8 +156,8 @@ function nodeMismatches(conf: CorosyncConf, { file, subject }: ClusterCib): read
       mismatch(
         'warning',
         'sameCluster',
-        onlyConf.map(name => placeIn(conf, `nodelist.node.${inConf.indexOf(name)}.name`)),
-        `The node lists differ: ${saying(onlyConf, 'is', 'are')} in the nodelist of ${conf.file} but not in ${file}. Its vote is expected, and the check of the CIB does not cover it.`,
+        onlyConf.map(name => lineIn(conf, `nodelist.node.${inConf.indexOf(name)}.name`)),
+        `The node lists differ: ${namesWithVerb(onlyConf, 'is', 'are')} in the nodelist of ${conf.file} but not in ${file}. Its vote is expected, and the check of the CIB does not cover it.`,
         'start the cluster on it, or remove it from the nodelist',
       ),
     )

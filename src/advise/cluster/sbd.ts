@@ -1,7 +1,7 @@
 import { readMs, readTruth } from '../../formats/cib/readings.ts'
 import type { Given, SbdFile, SbdHeader } from '../../formats/sbd.ts'
 import { settingsIn } from '../cib/configured.ts'
-import { type Cluster, type ClusterCib, fencingOf, type Mismatch, mismatch, placeIn, secondsOf } from './cluster.ts'
+import { type Cluster, type ClusterCib, fencingOf, type Mismatch, mismatch, lineIn, secondsOf } from './cluster.ts'
 
 /** The default timeouts, in seconds. */
 const defaults = { watchdog: 5, fencing: 60 }
@@ -67,8 +67,8 @@ function slowQuorumDevice(watchdog: Given<number>, { conf, sbd }: Cluster): Mism
   const given = conf.spans.has('quorum.device.sync_timeout') ? '' : ' by default'
   const meaning = `The quorum device's sync_timeout (${sync} s${given}) exceeds sbd's watchdog timeout (${watchdog.value} s${isGuess ? ", unless the disk's header says more" : ''}): sbd distrusts quorum, and a node may reset while it waits for the vote.`
   const remedy = `raise the watchdog timeout to ${Math.ceil(sync) + 5} s, and stonith-watchdog-timeout or msgwait to twice that`
-  const place = placeIn(conf, 'quorum.device.sync_timeout', 'quorum.device.model')
-  return [mismatch(isGuess ? 'warning' : 'error', 'timeoutsFit', [place, watchdog], meaning, remedy)]
+  const location = lineIn(conf, 'quorum.device.sync_timeout', 'quorum.device.model')
+  return [mismatch(isGuess ? 'warning' : 'error', 'timeoutsFit', [location, watchdog], meaning, remedy)]
 }
 
 function shortFencing({ watchdog, msgwait }: SbdHeader, cib: ClusterCib): Mismatch[] {
@@ -101,26 +101,26 @@ function shortSelfFencing(config: SbdFile, headers: readonly SbdHeader[], cib: C
   const variable = watchdogOf(config)
   const longest = headers.reduce((most, one) => (one.watchdog.value > most.value ? one.watchdog : most), variable)
   if (wait.value >= 2 * longest.value) return []
-  const told = (severity: Mismatch['severity'], other: Given<number>, relation: string, effect: string) => {
+  const report = (severity: Mismatch['severity'], other: Given<number>, relation: string, effect: string) => {
     const name = other === variable ? 'SBD_WATCHDOG_TIMEOUT' : "the disk's watchdog timeout"
     const meaning = `stonith-watchdog-timeout (${wait.value} s) is ${relation} ${name} (${other.value} s): ${effect}.`
     return [
       mismatch(severity, 'timeoutsFit', [wait, other], meaning, `set stonith-watchdog-timeout=${2 * longest.value}`),
     ]
   }
-  if (wait.value < variable.value) return told('error', variable, 'shorter than', 'Pacemaker shuts down')
+  if (wait.value < variable.value) return report('error', variable, 'shorter than', 'Pacemaker shuts down')
   if (wait.value <= longest.value)
-    return told('error', longest, 'not longer than', 'resources may be recovered before the node has reset')
-  return told('note', longest, 'less than twice', 'that leaves little margin')
+    return report('error', longest, 'not longer than', 'resources may be recovered before the node has reset')
+  return report('note', longest, 'less than twice', 'that leaves little margin')
 }
 
 function devices(config: SbdFile, cib: ClusterCib): Mismatch[] {
   const disks = disksOf(config)
-  const place = config.settings.get('SBD_DEVICE') ?? { file: config.file, line: 1 }
+  const location = config.settings.get('SBD_DEVICE') ?? { file: config.file, line: 1 }
   const watchdog = config.settings.get('SBD_WATCHDOG_DEV')
   const found = diskFencers(cib).flatMap(({ id, line, parameters }) => {
     const written = (parameters.get('devices') ?? parameters.get('sbd_device'))?.value.split(/[,;\s]+/) ?? []
-    const places = [{ file: cib.file, line }, place]
+    const places = [{ file: cib.file, line }, location]
     const remedy = 'name the same disks in SBD_DEVICE and in the fence device'
     if (disks.length === 0)
       return mismatch(

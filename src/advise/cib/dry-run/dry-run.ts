@@ -17,7 +17,7 @@ import { type Places, placesOf } from '../overview.ts'
 import { scopeOf } from '../search/prospect.ts'
 import { newTally, Reactor } from '../search/reactor.ts'
 import { reconfigured, type Scope } from '../search/scope.ts'
-import { sightingOf } from '../search/sightings.ts'
+import { counterexampleOf } from '../search/sightings.ts'
 import { Subject } from '../subject.ts'
 import { wordingOf } from '../wording.ts'
 import { type Exposure, exposureOf, type Settled } from './exposure.ts'
@@ -51,13 +51,13 @@ export interface DryRun extends Exposure {
  */
 export function dryRun(live: Element, proposal: Proposal, now: number, over: () => boolean): DryRun {
   const before = settled(live, {}, now)
-  const after = settled(withTransient(proposal.cib ? underStatus(proposal.cib, live) : live, proposal), proposal, now)
+  const after = settled(withTransient(proposal.cib ? withLiveStatus(proposal.cib, live) : live, proposal), proposal, now)
   const { scene, subject } = after
   const deeds = scene.done.items
   const present = placesOf(planOf(before.subject.input.cib).survey, before.subject)
   const resources = placesOf(scene.survey, subject)
   const known = warningsOf(before)
-  const kept = abandoned(present, after)
+  const kept = unstoppedOrphans(present, after)
   return {
     fenced: [
       ...new Set(deeds.flatMap(one => (one.kind === 'Fences' && one.action !== 'on' ? subject.node(one.host) : []))),
@@ -73,7 +73,7 @@ export function dryRun(live: Element, proposal: Proposal, now: number, over: () 
 }
 
 /** Nodes that the new CIB omits are added, as the cluster adds them. */
-function underStatus(cib: Element, live: Element): Element {
+function withLiveStatus(cib: Element, live: Element): Element {
   const complete = withSection(cib, 'nodes', listed => [
     ...listed,
     ...childrenOf(within(live, 'configuration', 'nodes'), 'node')
@@ -157,7 +157,7 @@ function changesOf(
 }
 
 /** Removed resources are not stopped in maintenance mode, or with `stop-orphan-resources=false`. */
-function abandoned(present: Places, { scene }: Settled): readonly string[] {
+function unstoppedOrphans(present: Places, { scene }: Settled): readonly string[] {
   const stopped = new Set(
     scene.done.items.flatMap(one => (one.kind === 'Runs' && one.job.task === 'stop' ? one.job.name : [])),
   )
@@ -168,7 +168,7 @@ function abandoned(present: Places, { scene }: Settled): readonly string[] {
 
 function warningsOf({ scene, scope, subject }: Settled): readonly string[] {
   const sentences = violationsIn(scene, null).items.map(one => {
-    const { sentence, names } = wordingOf(sightingOf(one, [], scope), undefined, subject)
+    const { sentence, names } = wordingOf(counterexampleOf(one, [], scope), undefined, subject)
     return sentence(names)
   })
   return [

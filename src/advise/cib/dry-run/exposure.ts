@@ -42,7 +42,7 @@ export function exposureOf(before: Settled, after: Settled, over: () => boolean)
     const same =
       earlier.find(one => eventText(one, before.subject) === fault) ??
       earlier.find(one => one.kind === event.kind && 'name' in one && 'name' in event && one.name === event.name)
-    const added = same ? beyond(harm, harmOf(before, same)) : harm
+    const added = same ? additionalHarm(harm, harmOf(before, same)) : harm
     if (!isHarmless(added)) faults.push({ fault, ...added })
   }
   return { faults, faultsTried, complete: true }
@@ -82,7 +82,7 @@ function harmOf({ reactor, scene: start, subject }: Settled, event: Event): Harm
   }
 }
 
-function beyond(harm: Harm, known: Harm): Harm {
+function additionalHarm(harm: Harm, known: Harm): Harm {
   const added = (kind: keyof Harm): readonly string[] => harm[kind].filter(name => !known[kind].includes(name))
   return {
     stopped: added('stopped'),

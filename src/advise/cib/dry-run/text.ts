@@ -1,5 +1,5 @@
 import { placementLines } from '../../../report/placement-changes.ts'
-import { saying, some } from '../finding.ts'
+import { namesWithVerb, some } from '../finding.ts'
 import type { DryRun } from './dry-run.ts'
 import type { Exposure, Harm } from './exposure.ts'
 
@@ -26,8 +26,8 @@ function exposureLines({ faults, faultsTried, complete }: Exposure): readonly st
 function harmText({ stopped, unpromoted, activeTwice, unfenced }: Harm): string {
   return [
     unfenced.length > 0 && `${some(unfenced)} cannot be fenced`,
-    stopped.length > 0 && `${saying(stopped, 'stays', 'stay')} down`,
-    unpromoted.length > 0 && `${saying(unpromoted, 'is', 'are')} not promoted`,
+    stopped.length > 0 && `${namesWithVerb(stopped, 'stays', 'stay')} down`,
+    unpromoted.length > 0 && `${namesWithVerb(unpromoted, 'is', 'are')} not promoted`,
     activeTwice.length > 0 && `${some(activeTwice)} can be active twice`,
   ]
     .filter(Boolean)

@@ -1,10 +1,10 @@
 import { type Event, faultsAt, repairsAt } from '../../../../gen/survival/faults.ts'
 import { type Scene, type Violation, violationsIn } from '../../../../gen/survival/promises.ts'
 import { same, setOf } from '../../../core/value.ts'
-import { type Likeness, likenessIn } from './likeness.ts'
+import { type NodeSymmetry, nodeSymmetryOf } from './likeness.ts'
 import { Reactor, type Tally } from './reactor.ts'
 import type { Scope } from './scope.ts'
-import { keepShortest, type Sighting, sightingOf } from './sightings.ts'
+import { keepShortest, type Counterexample, counterexampleOf } from './sightings.ts'
 
 /** The statistics and the limit that all searches of one check share. */
 export interface Run {
@@ -20,7 +20,7 @@ export interface Visit {
 
 /** A breadth-first search of one scope, by number of faults. A repair is an event that does not count as a fault. */
 export class Search {
-  readonly sightings = new Map<string, Sighting>()
+  readonly sightings = new Map<string, Counterexample>()
   readonly start: Scene
   readonly #scope: Scope
   readonly #run: Run
@@ -33,24 +33,24 @@ export class Search {
     this.#run = run
     this.#reactor = new Reactor(scope.site, run.tally)
     this.start = this.#reactor.settle(scope.start)
-    this.#note(violationsIn(this.start, null), [])
+    this.#record(violationsIn(this.start, null), [])
   }
 
   /** Returns the number of faults up to which the search was complete. `onVisit` receives every scene, new or not. */
-  async explore(faults: number, met: (visit: Visit) => void = () => {}): Promise<number> {
+  async explore(faults: number, onVisit: (visit: Visit) => void = () => {}): Promise<number> {
     if (faults === 0) return 0
-    const likeness = likenessIn(this.#scope)
+    const symmetry = nodeSymmetryOf(this.#scope)
     let frontier: Visit[] = [{ scene: this.start, events: [] }]
-    this.#seen.set(likeness.key(this.start), [0, 0])
+    this.#seen.set(symmetry.key(this.start), [0, 0])
     for (let depth = 1; depth <= faults && frontier.length > 0; depth++) {
       const next: Visit[] = []
-      for (const from of frontier.filter(goesOn).sort((a, b) => a.events.length - b.events.length)) {
-        const queue = this.#faults(from.scene, likeness).map(event => ({ from, event }))
+      for (const from of frontier.filter(isExpandable).sort((a, b) => a.events.length - b.events.length)) {
+        const queue = this.#faults(from.scene, symmetry).map(event => ({ from, event }))
         for (let head = queue.shift(); head; head = queue.shift()) {
           if (await this.#run.over()) return depth - 1
           const visit = this.#take(head.from, head.event)
-          met(visit)
-          if (!this.#isNew(likeness.key(visit.scene), depth, visit.events.length) || !goesOn(visit)) continue
+          onVisit(visit)
+          if (!this.#isNew(symmetry.key(visit.scene), depth, visit.events.length) || !isExpandable(visit)) continue
           if (depth < faults) next.push(visit)
           for (const event of repairsAt(visit.scene.at, visit.scene.survey)) queue.push({ from: visit, event })
         }
@@ -67,7 +67,7 @@ export class Search {
     for (const event of faultsAt(at, survey, setOf(at.cib.nodes.items.keys()), setOf([]), setOf([]))) {
       if (event.kind !== 'NodeLost' || (await this.#run.over())) continue
       const { scene, violations } = this.#reactor.step(this.start, this.start, event)
-      this.#note(violations, [event])
+      this.#record(violations, [event])
       scenes.set(event.host, scene)
     }
     return scenes
@@ -89,9 +89,9 @@ export class Search {
     return visit.scene
   }
 
-  #faults(scene: Scene, likeness: Likeness): readonly Event[] {
+  #faults(scene: Scene, symmetry: NodeSymmetry): readonly Event[] {
     const { failing, devices, tries } = this.#scope
-    const all = faultsAt(scene.at, scene.survey, likeness.hosts(scene), failing, devices).items
+    const all = faultsAt(scene.at, scene.survey, symmetry.hosts(scene), failing, devices).items
     return tries === 'losses' ? all.filter(one => one.kind === 'NodeLost') : all
   }
 
@@ -99,7 +99,7 @@ export class Search {
     const { scene, violations } = this.#reactor.step(this.start, from.scene, event)
     const events = [...from.events, event]
     this.#run.tally.generated++
-    this.#note(violations, events)
+    this.#record(violations, events)
     return { scene, events }
   }
 
@@ -112,12 +112,12 @@ export class Search {
     return true
   }
 
-  #note(violations: Iterable<Violation>, events: readonly Event[]): void {
-    for (const one of violations) keepShortest(this.sightings, sightingOf(one, events, this.#scope))
+  #record(violations: Iterable<Violation>, events: readonly Event[]): void {
+    for (const one of violations) keepShortest(this.sightings, counterexampleOf(one, events, this.#scope))
   }
 }
 
 /** Whether to expand a scene. A cluster that waits for fencing, or that loops after a fault, needs an operator. */
-function goesOn({ scene: { finish }, events }: Visit): boolean {
+function isExpandable({ scene: { finish }, events }: Visit): boolean {
   return finish.kind === 'Rests' || (finish.kind === 'Loops' && events.length === 0)
 }

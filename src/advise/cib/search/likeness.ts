@@ -7,7 +7,7 @@ import { digest } from './reactor.ts'
 import type { Scope } from './scope.ts'
 
 /** The symmetry reduction: which nodes and which scenes a search treats as equivalent. */
-export interface Likeness {
+export interface NodeSymmetry {
   /** One representative of each class of equivalent nodes. */
   readonly hosts: (scene: Scene) => SortedSet<number>
   readonly key: (scene: Scene) => string
@@ -17,18 +17,18 @@ export interface Likeness {
  * Scenes are equivalent if they have the same placement and the same relevant failures. With `tries: 'unlike'`, nodes that are
  * configured alike are also interchangeable. That is not exact, because the scheduler breaks ties by node name.
  */
-export function likenessIn(scope: Scope): Likeness {
-  const kinds = scope.tries === 'unlike' ? kindsOf(scope) : scope.start.cib.nodes.items.map(one => one.name)
+export function nodeSymmetryOf(scope: Scope): NodeSymmetry {
+  const classes = scope.tries === 'unlike' ? nodeClasses(scope) : scope.start.cib.nodes.items.map(one => one.name)
   // Nodes that cannot be fenced stay distinct, so that the report names each of them.
   const isExposed = ({ at }: Scene, host: number) => at.silent.size > 0 && !confirms(scope.site.fencer, at, host)
-  const looks = (scene: Scene) =>
-    kinds.map((kind, host) => `${kind} ${stateOf(scene, host)} ${isExposed(scene, host) && host}`)
+  const signatures = (scene: Scene) =>
+    classes.map((kind, host) => `${kind} ${stateOf(scene, host)} ${isExposed(scene, host) && host}`)
   return {
-    hosts: scene => setOf(looks(scene).map((one, _, all) => all.indexOf(one))),
+    hosts: scene => setOf(signatures(scene).map((one, _, all) => all.indexOf(one))),
     key: scene => {
       const { silent, revoked, outvoted } = scene.at
       const lacks = scene.survey.lacks.items.map(one => one.goal.name + one.cause.kind)
-      return digest([scene.finish.kind, key(silent), key(revoked), outvoted, lacks, ...looks(scene).sort()].join('\n'))
+      return digest([scene.finish.kind, key(silent), key(revoked), outvoted, lacks, ...signatures(scene).sort()].join('\n'))
     },
   }
 }
@@ -39,17 +39,17 @@ export function shapeOf(scope: Scope, start: Scene): string {
   const unnamed = (one: object) => key(rec({ ...one, name: '' }))
   const entries = resources.items.map(one => [unnamed(one), scope.failing.has(one.name), scope.devices.has(one.name)])
   // The node classes already cover the per-node scores of location constraints.
-  const ties = constraints.items.map(one =>
+  const constraintKeys = constraints.items.map(one =>
     one.kind === 'Places'
       ? [one._1.resource, one._1.role, one._1.score, one._1.discovery]
       : [one.kind, unnamed(one._1)],
   )
   const services = start.survey.services.values.map(one => one.instance)
-  return digest(JSON.stringify([entries, ties, services, likenessIn(scope).key(start)]))
+  return digest(JSON.stringify([entries, constraintKeys, services, nodeSymmetryOf(scope).key(start)]))
 }
 
 /** For each node, a digest of everything that the configuration says about it. Remote nodes differ by their connection resources. */
-function kindsOf({ start, site }: Scope): readonly string[] {
+function nodeClasses({ start, site }: Scope): readonly string[] {
   const { hosts, locations, colocations } = schedule(start.cib).work
   const compared = [...new Set(colocations.items.map(one => one.attribute))].filter(one => one !== '#uname')
   const devices = site.fencer.levels.items.flatMap(levels => levels.items.flatMap(level => level.items))

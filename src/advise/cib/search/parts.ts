@@ -4,7 +4,7 @@ import { oppositesIn } from '../../../../gen/policy/unowned.ts'
 import { merged, nobody, room } from '../../../../gen/policy/values.ts'
 import { setOf } from '../../../core/value.ts'
 import { withSection } from '../../../policy/edits/tree.ts'
-import { bothWays, edgesOf, reached } from '../linked.ts'
+import { undirected, edgesOf, reachable } from '../linked.ts'
 import { reconfigured, type Scope } from './scope.ts'
 
 /**
@@ -20,14 +20,14 @@ export function* partsOf(whole: Scope): Generator<Scope> {
   const onBase = linksToBases(cib)
   const cut = new Set(onBase.map(String))
   const own = linksIn(cib).filter(one => !cut.has(String(one)))
-  const links = bothWays(own)
+  const links = undirected(own)
   const needs = edgesOf([...own, ...own.map(([a, b]): Link => [b, a]), ...onBase])
-  const around = (test: (entry: ResourceEntry) => boolean) => reached(links, ...indicesOf(entries, test))
-  const shared = reached(needs, ...around(one => one.type === 'remote' || merged(one.meta, nobody).has('provides')))
+  const around = (test: (entry: ResourceEntry) => boolean) => reachable(links, ...indicesOf(entries, test))
+  const shared = reachable(needs, ...around(one => one.type === 'remote' || merged(one.meta, nobody).has('provides')))
   // With so many shared resources, each part would be almost the whole cluster.
   if (2 * shared.size > entries.length) return yield whole
   const part = (members: ReadonlySet<number>): Scope => {
-    const needed = reached(needs, ...members)
+    const needed = reachable(needs, ...members)
     const names = (all: Iterable<number>) => setOf([...all].map(at => entries[at]?.name ?? ''))
     const kept = names([...needed, ...shared])
     const root = withSection(whole.root, 'resources', all =>
@@ -43,7 +43,7 @@ export function* partsOf(whole: Scope): Generator<Scope> {
   if (taken.size > 0) yield { ...part(taken), devices: whole.devices }
   for (const at of entries.keys()) {
     if (taken.has(at)) continue
-    const members = reached(links, at)
+    const members = reachable(links, at)
     for (const one of members) taken.add(one)
     yield part(members)
   }

@@ -10,7 +10,7 @@ import { shapeOf } from './likeness.ts'
 import { partsOf } from './parts.ts'
 import { sizeOf } from './reactor.ts'
 import type { Scope } from './scope.ts'
-import { keepShortest, type Sighting, sightingOf } from './sightings.ts'
+import { keepShortest, type Counterexample, counterexampleOf } from './sightings.ts'
 import { siteOf } from './site.ts'
 
 export interface Bounds {
@@ -20,7 +20,7 @@ export interface Bounds {
 }
 
 /** The combined results of all searches of a cluster. */
-export interface Prospect {
+export interface SearchResults {
   readonly whole: Scope
   /** If the CIB has a status, the scene that follows from it without any fault. */
   readonly recorded: { readonly scope: Scope; readonly scene: Scene } | undefined
@@ -28,20 +28,21 @@ export interface Prospect {
   readonly start: Scene
   /** The scene after the loss of each node. */
   readonly losses: ReadonlyMap<number, Scene>
-  readonly sightings: readonly Sighting[]
+  /** A shortest counterexample for each violation. */
+  readonly sightings: readonly Counterexample[]
   readonly reduced: boolean
   /** The number of faults up to which the search was complete. */
   readonly searched: number
 }
 
 /** The results that are available once the loss of each node has been tried. */
-export type Outlook = Omit<Prospect, 'reduced' | 'searched'>
+export type EarlyResults = Omit<SearchResults, 'reduced' | 'searched'>
 
 /** The effort above which node losses are reported early: about a second. */
-const noticeable = 2_000
+const earlyReportEffort = 2_000
 
 /** The effort up to which a search runs without reductions: a few seconds. */
-const affordable = 50_000
+const maxUnreducedEffort = 50_000
 
 /** Runs all searches of a cluster. `onPhase` receives the name of each phase, and `early` the node losses before a long search. */
 export async function prospectOf(
@@ -49,28 +50,28 @@ export async function prospectOf(
   input: PolicyInput,
   bounds: Bounds,
   run: Run,
-  doing: (what: string) => void,
-  early?: (outlook: Outlook) => void,
-): Promise<Prospect> {
+  onPhase: (what: string) => void,
+  early?: (results: EarlyResults) => void,
+): Promise<SearchResults> {
   const given = scopeOf(document, input)
   const recorded = members(input.cib).size > 0 ? new Search(given, run) : undefined
   const { start } = new Search({ ...given, start: gathered(given.start, given.site) }, run)
-  const reduced = bounds.reduced ?? effortOf(start, bounds.faults) > affordable
+  const reduced = bounds.reduced ?? effortOf(start, bounds.faults) > maxUnreducedEffort
   const whole: Scope = { ...given, start: start.at, tries: reduced ? 'losses' : 'all' }
   const search = new Search(whole, run)
   const found = new Map(search.sightings)
-  const twice = recorded ? doubled(planOf(given.start.cib).survey).items.map(one => sightingOf(one, [], given)) : []
-  const isLong = bounds.faults > 0 && effortOf(start, 1) > noticeable
-  doing('the loss of each node')
+  const twice = recorded ? doubled(planOf(given.start.cib).survey).items.map(one => counterexampleOf(one, [], given)) : []
+  const isLong = bounds.faults > 0 && effortOf(start, 1) > earlyReportEffort
+  onPhase('the loss of each node')
   const losses = isLong ? await search.losses() : new Map<number, Scene>()
   const known = { whole, start, losses, recorded: recorded && { scope: given, scene: recorded.start } }
   if (isLong) early?.({ ...known, sightings: [...search.sightings.values()] })
-  const met = ({ scene, events: [first, second] }: Visit) => {
+  const onVisit = ({ scene, events: [first, second] }: Visit) => {
     if (first?.kind === 'NodeLost' && !second) losses.set(first.host, scene)
   }
-  doing(reduced ? 'the return of each node' : 'all faults')
-  let searched = await search.explore(reduced ? Math.min(1, bounds.faults) : bounds.faults, met)
-  if (reduced && searched > 0) searched = await inParts(whole, bounds.faults, found, run, doing)
+  onPhase(reduced ? 'the return of each node' : 'all faults')
+  let searched = await search.explore(reduced ? Math.min(1, bounds.faults) : bounds.faults, onVisit)
+  if (reduced && searched > 0) searched = await searchParts(whole, bounds.faults, found, run, onPhase)
   for (const one of [...search.sightings.values(), ...twice, ...(recorded?.sightings.values() ?? [])])
     keepShortest(found, one)
   return { ...known, reduced, searched, sightings: [...found.values()] }
@@ -92,24 +93,24 @@ export function scopeOf(document: Document, input: PolicyInput): Scope {
 
 /** Estimates the effort of a search, assuming three possible faults for each node and each running instance. */
 function effortOf({ at, survey }: Scene, faults: number): number {
-  const places = survey.services.values.reduce((sum, one) => sum + one.hosts.size, at.cib.nodes.size)
-  return sizeOf(at.cib) * (3 * places) ** faults
+  const faultTargets = survey.services.values.reduce((sum, one) => sum + one.hosts.size, at.cib.nodes.size)
+  return sizeOf(at.cib) * (3 * faultTargets) ** faults
 }
 
 /** Whether a resource restarts because a clone failed. This violation does not require a search of each equivalent part. */
-function restartsWithClone({ violation, events }: Sighting, { survey: { services } }: Scene): boolean {
+function restartsWithClone({ violation, events }: Counterexample, { survey: { services } }: Scene): boolean {
   const last = events.at(-1)
   if (violation.kind !== 'Restarted' || last?.kind !== 'Fails') return false
   return services.get(last.name)?.cloned === true && services.get(violation.name)?.cloned === false
 }
 
 /** Searches every part with one fault, then with two, and so on. A search that is cut short has then covered the likelier schedules. */
-async function inParts(
+async function searchParts(
   whole: Scope,
   faults: number,
-  found: Map<string, Sighting>,
+  found: Map<string, Counterexample>,
   run: Run,
-  doing: (what: string) => void,
+  onPhase: (what: string) => void,
 ): Promise<number> {
   const parts = [...partsOf({ ...whole, tries: 'unlike' })]
   const before = { distinct: run.tally.distinct, generated: run.tally.generated }
@@ -117,14 +118,14 @@ async function inParts(
     // Each pass revisits the states of the previous one, so reset the counts.
     Object.assign(run.tally, before)
     // A part without violations represents all parts that differ from it only in names.
-    const sound = new Set<string>()
+    const cleanShapes = new Set<string>()
     for (const [i, part] of parts.entries()) {
-      doing(`fault ${depth} of ${faults}, part ${i + 1} of ${parts.length}`)
+      onPhase(`fault ${depth} of ${faults}, part ${i + 1} of ${parts.length}`)
       const search = new Search(part, run)
       const shape = shapeOf(part, search.start)
-      if (sound.has(shape)) continue
+      if (cleanShapes.has(shape)) continue
       const searched = await search.explore(depth)
-      if ([...search.sightings.values()].every(one => restartsWithClone(one, search.start))) sound.add(shape)
+      if ([...search.sightings.values()].every(one => restartsWithClone(one, search.start))) cleanShapes.add(shape)
       for (const one of search.sightings.values()) if (one.events.length > 0) keepShortest(found, one)
       if (searched < depth) return depth - 1
     }

@@ -31,14 +31,14 @@ export function newTally(): Tally {
 }
 
 /** The plan cache is cleared when it holds more than this many steps and services. */
-const mostKept = 500_000
+const maxCacheSize = 500_000
 
 /** Simulates how a cluster with one configuration reacts until it is idle. The scheduler's plans are cached by status. */
 export class Reactor {
   readonly #plans = new Map<string, Plan>()
   readonly #site: Site_
   readonly #tally: Tally
-  #kept = 0
+  #cacheSize = 0
 
   constructor(site: Site_, tally: Tally) {
     this.#site = site
@@ -48,10 +48,10 @@ export class Reactor {
   /** Applies an event, and returns the resulting scene with its violations. */
   step(start: Scene, was: Scene, event: Event): { readonly scene: Scene; readonly violations: readonly Violation[] } {
     const { fencer } = this.#site
-    const struck = befallen(was.at, was.survey, this.#site, event)
-    const scene = this.settle(struck)
+    const afterEvent = befallen(was.at, was.survey, this.#site, event)
+    const scene = this.settle(afterEvent)
     const violations = [...violationsIn(scene, start.survey), ...disturbances(was, event, scene)]
-    if (event.kind === 'NodeLost' && mayGoOn(fencer, struck, event.host)) {
+    if (event.kind === 'NodeLost' && mayGoOn(fencer, afterEvent, event.host)) {
       const alone = this.settle(parted(was.at, setOf([event.host])))
       violations.push(...violationsApart(fencer, was, event.host, scene, alone))
     }
@@ -68,7 +68,7 @@ export class Reactor {
       const cycle = rounds.length < mostRounds(at.cib) ? keys.indexOf(key) : rounds.length - 2
       if (plan.steps.size === 0 || cycle >= 0) {
         const finish = plan.steps.size === 0 ? rests : finishOf(rounds.slice(cycle))
-        return rec({ at, survey: plan.survey, finish, done: deedsOf(rounds) })
+        return rec({ at, survey: plan.survey, finish, done: actionsOf(rounds) })
       }
       const round = carriedOut(at, plan, this.#site.fencer)
       keys.push(key)
@@ -86,10 +86,10 @@ export class Reactor {
     const plan = planOf(cib)
     this.#tally.runs++
     this.#tally.effort += sizeOf(cib)
-    this.#kept += 1 + plan.steps.size + plan.survey.services.size
-    if (this.#kept > mostKept) {
+    this.#cacheSize += 1 + plan.steps.size + plan.survey.services.size
+    if (this.#cacheSize > maxCacheSize) {
       this.#plans.clear()
-      this.#kept = 0
+      this.#cacheSize = 0
     }
     this.#plans.set(key, plan)
     return plan
@@ -102,14 +102,14 @@ export function sizeOf({ nodes, resources }: Cib): number {
 
 const rests: Finish = rec({ kind: 'Rests' as const })
 
-function deedsOf(rounds: readonly Round[]): Round['done'] {
+function actionsOf(rounds: readonly Round[]): Round['done'] {
   return new List(rounds.flatMap(one => one.done.items))
 }
 
 function finishOf(cycle: readonly Round[]): Finish {
   const unanswered = setOf(cycle.flatMap(one => one.unanswered.items))
   if (unanswered.size > 0) return rec({ kind: 'Waits' as const, unanswered })
-  return rec({ kind: 'Loops' as const, again: deedsOf(cycle), failed: setOf(cycle.flatMap(one => one.failed.items)) })
+  return rec({ kind: 'Loops' as const, again: actionsOf(cycle), failed: setOf(cycle.flatMap(one => one.failed.items)) })
 }
 
 /** An event changes few nodes, so each node is digested once. */

@@ -4,7 +4,7 @@ import { List } from '../../../core/value.ts'
 import type { Scope } from './scope.ts'
 
 /** A counterexample: a violation and the events that lead to it. */
-export interface Sighting {
+export interface Counterexample {
   /** The key is equal for violations that an operator would regard as one problem. */
   readonly key: string
   readonly violation: Violation
@@ -13,7 +13,7 @@ export interface Sighting {
   readonly scope: Scope
 }
 
-export function sightingOf(violation: Violation, events: readonly Event[], scope: Scope): Sighting {
+export function counterexampleOf(violation: Violation, events: readonly Event[], scope: Scope): Counterexample {
   const faults = Math.max(faultsIn(events), leastFaults(violation, new List(events)))
   return { key: `${violation.kind} ${subjectOf(violation, events.at(-1))}`, violation, events, faults, scope }
 }
@@ -40,7 +40,7 @@ function subjectOf(violation: Violation, last: Event | undefined): string {
 }
 
 /** Keeps the counterexample with the fewest faults for each key, and among those the first with the fewest events. */
-export function keepShortest(all: Map<string, Sighting>, one: Sighting): void {
+export function keepShortest(all: Map<string, Counterexample>, one: Counterexample): void {
   const known = all.get(one.key)
   if (!known || (one.faults - known.faults || one.events.length - known.events.length) < 0) all.set(one.key, one)
 }

@@ -29,7 +29,7 @@ export function siteOf(document: Document, input: PolicyInput): Site_ {
     priorities: isSet('priority-fencing-delay'),
   })
   const pings = input.resources.flatMap(({ entry }) =>
-    /^pingd?$/.test(entry.type) ? pinged(parameters(entry.name)) : [],
+    /^pingd?$/.test(entry.type) ? pingAttribute(parameters(entry.name)) : [],
   )
   return rec({
     fencer,
@@ -38,11 +38,11 @@ export function siteOf(document: Document, input: PolicyInput): Site_ {
 }
 
 /** The attribute of a ping resource that reaches all its hosts. */
-function pinged(told: Texts): Block {
-  const hosts = (told.get('host_list') ?? '').trim().split(/\s+/).length
-  const value = hosts * (readNumber(told.get('multiplier') ?? '') ?? 1)
+function pingAttribute(params: Texts): Block {
+  const hosts = (params.get('host_list') ?? '').trim().split(/\s+/).length
+  const value = hosts * (readNumber(params.get('multiplier') ?? '') ?? 1)
   const rule = rec({ kind: 'Known', holds: true }) as Rule
-  return make.block({ rule, values: valuesOf([[told.get('name') ?? 'pingd', String(value)]]) })
+  return make.block({ rule, values: valuesOf([[params.get('name') ?? 'pingd', String(value)]]) })
 }
 
 function levelsOf(document: Document, input: PolicyInput, parameters: (name: string) => Texts) {
@@ -54,10 +54,10 @@ function levelsOf(document: Document, input: PolicyInput, parameters: (name: str
   return new List(
     input.nodes.map(({ name: node }, host) => {
       const able = devices.flatMap((one): Device[] => {
-        const [told, hosts] = [parameters(one.name), users.get(one.name)]
-        if (!hosts || !reaches(told, one.fences, node)) return []
+        const [params, hosts] = [parameters(one.name), users.get(one.name)]
+        if (!hosts || !canFence(params, one.fences, node)) return []
         // A device that the parser assumed for an excerpt has an unknown delay, which is treated as random.
-        const { delay, random } = delayOf(told, node)
+        const { delay, random } = delayOf(params, node)
         return [
           rec({ name: one.name, hosts, real: isReal(one), delay, random: random || one.type === 'fence_unknown' }),
         ]
@@ -73,20 +73,20 @@ function levelsOf(document: Document, input: PolicyInput, parameters: (name: str
 }
 
 /** Whether a device can fence a node. Linux-HA's agents list their nodes in `hostlist` or `hostname`. */
-function reaches(told: Texts, listed: readonly string[] | undefined, node: string): boolean {
+function canFence(params: Texts, listed: readonly string[] | undefined, node: string): boolean {
   const names =
-    listed ?? (told.get('hostlist') ?? told.get('hostname'))?.split(/[\s,]+/).map(one => one.replace(/:.*/, ''))
+    listed ?? (params.get('hostlist') ?? params.get('hostname'))?.split(/[\s,]+/).map(one => one.replace(/:.*/, ''))
   return (
-    told.get('pcmk_host_check') === 'none' || (names?.some(one => one.toLowerCase() === node.toLowerCase()) ?? true)
+    params.get('pcmk_host_check') === 'none' || (names?.some(one => one.toLowerCase() === node.toLowerCase()) ?? true)
   )
 }
 
 /** `pcmk_delay_base` is a duration, or one for each node: `a:5s;b:0`. */
-function delayOf(told: Texts, node: string): Pick<Device, 'delay' | 'random'> {
+function delayOf(params: Texts, node: string): Pick<Device, 'delay' | 'random'> {
   const ms = (text: string | undefined) => readMs(text ?? '') ?? 0
-  const bases = (told.get('pcmk_delay_base') ?? '').split(/[\s;]+/)
+  const bases = (params.get('pcmk_delay_base') ?? '').split(/[\s;]+/)
   const base = ms(bases.find(one => one.startsWith(`${node}:`) || !one.includes(':'))?.replace(/.*:/, ''))
-  return { delay: base + ms(told.get('delay')), random: ms(told.get('pcmk_delay_max')) > base }
+  return { delay: base + ms(params.get('delay')), random: ms(params.get('pcmk_delay_max')) > base }
 }
 
 export function fencingLevels({ configuration }: Document): readonly Element[] {
