@@ -16,7 +16,7 @@ import { isTrue } from './configured.ts'
 import { isEssential, steeredResources } from './designs.ts'
 import { clearing } from './leftovers.ts'
 import { edgesOf, reachable } from './linked.ts'
-import type { Counterexample } from './search/sightings.ts'
+import type { Counterexample } from './search/counterexamples.ts'
 import { isBan, isMandatory, type Subject } from './subject.ts'
 
 /** Changes that might remove a violation, the least invasive first. `Trials` checks whether they do. */

@@ -6,7 +6,7 @@ import { type Run, Search, type Visit } from './search/explore.ts'
 import type { SearchResults } from './search/prospect.ts'
 import { newTally } from './search/reactor.ts'
 import type { Scope } from './search/scope.ts'
-import { faultsIn, type Counterexample } from './search/sightings.ts'
+import { faultsIn, type Counterexample } from './search/counterexamples.ts'
 import type { Subject } from './subject.ts'
 import { unmetColocations } from './unmet-colocations.ts'
 

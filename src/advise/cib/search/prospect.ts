@@ -6,11 +6,11 @@ import { setOf } from '../../../core/value.ts'
 import type { Document } from '../../../policy/document.ts'
 import type { PolicyInput } from '../../../policy/input.ts'
 import { type Run, Search, type Visit } from './explore.ts'
-import { shapeOf } from './likeness.ts'
+import { shapeOf } from './symmetry.ts'
 import { partsOf } from './parts.ts'
 import { sizeOf } from './reactor.ts'
 import type { Scope } from './scope.ts'
-import { keepShortest, type Counterexample, counterexampleOf } from './sightings.ts'
+import { keepShortest, type Counterexample, counterexampleOf } from './counterexamples.ts'
 import { siteOf } from './site.ts'
 
 export interface Bounds {
