@@ -10,7 +10,7 @@ import { byVersion, valuesBelow } from './versions.ts'
 const noBlocks = new List<Block>([])
 const always = rec({ kind: 'Known', holds: true }) as Rule
 
-/** Sets of values, those with a higher score first, and of the same score the last; cluster options begin with the set that carries their usual name. */
+/** The nvpair sets in order of precedence: the set with the id `first`, then by descending score, and on a tie the last one first. */
 export function setsOf(
   document: Document,
   element: Element | undefined,
@@ -34,7 +34,7 @@ export function blocksOf(document: Document, element: Element | undefined, name:
   )
 }
 
-/** Utilization goes among other values, where its names cannot be taken for theirs. */
+/** The utilization sets, with each name prefixed by `#utilization:` so that they can be stored among other attributes. */
 export function roomOf(document: Document, element: Element | undefined): readonly Block[] {
   return blocksOf(document, element, 'utilization').items.map(({ rule, values }) =>
     make.block({ rule, values: mapOf([...values].map(([name, value]) => [`#utilization:${name}`, value] as const)) }),
@@ -58,14 +58,14 @@ const tests: Readonly<Record<string, string>> = {
 
 const kinds: Readonly<Record<string, string>> = { integer: 'Whole', number: 'Decimal' }
 
-/** What the rule of a location may ask of its resource. */
+/** The resource-dependent inputs to the rule of a location constraint. */
 export interface RuleSubject {
-  /** The name of an attribute, with what the groups of the `rsc-pattern` caught in the place of `%1` and so on. */
+  /** Replaces `%0` to `%9` in an attribute name with the submatches of the `rsc-pattern`. */
   readonly expanded: (name: string) => string
   readonly textOf: (source: string, name: string) => string | undefined
 }
 
-/** A rule as the engine judges it; what it asks of the calendar is answered here. */
+/** Converts a rule for the scheduler. Date expressions are evaluated here. */
 export function ruleOf(document: Document, element: Element | undefined, subject?: RuleSubject): Rule {
   if (!element) return always
   const { attributes } = element
@@ -87,7 +87,7 @@ function expressionOf(document: Document, a: Element['attributes'], subject: Rul
   if (test === 'Defined' || test === 'Undefined') return attributeRule(name, test, '')
   const source = a['value-source'] ?? 'literal'
   const than = source === 'literal' ? a.value : subject?.textOf(source, a.value ?? '')
-  // What is absent equals only what is absent, too.
+  // An undefined reference value equals only an undefined attribute.
   if (than === undefined)
     return test === 'Equal' || test === 'Unequal'
       ? attributeRule(name, test === 'Equal' ? 'Undefined' : 'Defined', '')
@@ -97,7 +97,7 @@ function expressionOf(document: Document, a: Element['attributes'], subject: Rul
   return attributeRule(name, test, than, kinds[a.type ?? (ordered ? 'number' : 'string')])
 }
 
-/** The engine does not take texts apart: it is told which of the versions that nodes have would pass. */
+/** The scheduler cannot parse versions, so the rule lists those values of the nodes' attribute that pass the comparison. */
 function versionRule({ configuration, status }: Document, name: string, test: Test, than: string): Rule {
   const versions = new Set([...valuesBelow(within(configuration, 'nodes'), name), ...valuesBelow(status, name)])
   const parts = [...versions]

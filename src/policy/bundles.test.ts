@@ -25,7 +25,7 @@ describe('a bundle', () => {
     ])
   })
 
-  test('has others beside its containers, and nothing else inside', () => {
+  test('lets other resources run beside its containers, but not inside them', () => {
     const resources = bundle('replicas="1"', 'control-port="3121"', dummy('x')) + dummy('y')
     const constraints = `<rsc_location id="l" rsc="web" node="b" score="10"/>
 <rsc_colocation id="c" rsc="y" with-rsc="web" score="INFINITY"/>`

@@ -3,7 +3,7 @@ import { childrenOf, type Element } from '../formats/cib/xml.ts'
 import { elementsAt } from './elements.ts'
 import { connection } from './remotes.ts'
 
-/** What a bundle says of its replicas. */
+/** The settings of a bundle that determine its replicas. */
 interface Bundle {
   readonly id: string
   readonly element: Element
@@ -17,8 +17,8 @@ interface Bundle {
 const remotePort = '3121'
 
 /**
- * A bundle spelt out: for each replica a container, its address and the connection into it; and a clone of what runs inside. The
- * engine tells the parts of a replica by their number.
+ * Expands a bundle into its implicit resources: a container, an IP address and a remote connection for each replica, and a clone of
+ * the bundled primitive. The meta-attribute `#replica` tells the scheduler which of them belong together.
  */
 export function spelledOut(element: Element): readonly Element[] {
   const bundle = bundleOf(element)
@@ -45,7 +45,7 @@ function bundleOf(element: Element): Bundle | undefined {
   const inside = childrenOf(element, 'primitive')[0]
   const first = network['ip-range-start']
   const port = network['control-port']
-  // Without either nobody could reach what runs inside.
+  // A bundled primitive is unreachable without an IP range or a control port.
   if (!agent || element.attributes.id === undefined || (inside && first === undefined && port === undefined))
     return undefined
   const count = readNumber(agent.attributes.replicas ?? '') ?? promotedMax(agent)
@@ -58,7 +58,7 @@ function promotedMax({ attributes }: Element): number {
   return Math.max(0, readNumber(attributes['promoted-max'] ?? attributes.masters ?? '') ?? 0)
 }
 
-/** The next address of a range; the last part goes from 1 to 254. */
+/** The next address of a range. The last octet runs from 1 to 254. */
 function following(address: string | undefined): string | undefined {
   const parts = address?.split('.').map(Number)
   if (parts?.length !== 4 || parts.some(Number.isNaN)) return undefined
@@ -94,7 +94,7 @@ interface Mount {
   readonly source: string
   readonly target: string
   readonly options?: string | undefined
-  /** It lies in a folder that each replica has one of. */
+  /** Whether each replica has its own subdirectory of the source. */
   readonly own: boolean
 }
 
@@ -122,7 +122,7 @@ function folders(bundle: Bundle, at: number): readonly string[] {
     .map(one => sourceOf(bundle, one, at))
 }
 
-/** The options of a container, to the letter: their digest tells whether it has to start anew. */
+/** The container's `run_opts`. They must match Pacemaker's exactly, because their digest decides whether it restarts. */
 function optionsOf(bundle: Bundle, at: number): string {
   const { id, element, agent, network, inside, addresses, port } = bundle
   const address = addresses[at]
@@ -167,7 +167,7 @@ function addressOf({ id, element, network }: Bundle, address: string, at: number
   ])
 }
 
-/** Without an address of its own a container is reached at the node that it runs on. */
+/** A container without its own address is reached through the node that runs it. */
 function connectionOf({ id, addresses, port }: Bundle, container: Element, at: number): Element {
   return connection(`${id}-${at}`, container, {
     meta: { '#replica': String(at), '#part': 'connection' },
@@ -184,7 +184,7 @@ function cloneOf({ id, element, agent, addresses }: Bundle, inside: Element, eac
     'globally-unique': String(each !== '1'),
     ...(promoted > 0 && { promotable: 'true', 'promoted-max': String(promoted) }),
   })
-  // The container takes the room.
+  // The utilization is charged to the container instead.
   const children = inside.children.filter(child => child.name !== 'utilization')
   return made.element('clone', { id: name }, [meta, { ...inside, children }])
 }

@@ -3,7 +3,7 @@ import type { Action, Resource } from '../../gen/policy/state.ts'
 import type { Decision } from './decide.ts'
 import { longName, nameAction } from './names.ts'
 
-/** Scripts look for these words in what crm_simulate prints, so they are its own. */
+/** These are crm_simulate's exact phrases, because scripts match them. */
 const words = {
   NoQuorum: 'no quorum',
   QuorumFrozen: 'quorum freeze',
@@ -28,7 +28,7 @@ const words = {
   CutOffUnprobed: 'resources are in unknown state and connection is unrecoverable',
 }
 
-/** What follows "due to" in a summary, or stands behind a fencing. */
+/** The reason for an action: the text after "due to" in a transition summary, or after a fencing action. */
 export function causeText(cause: Cause, { work, input }: Pick<Decision, 'work'> & Partial<Decision>): string {
   const resource = (id: number) => longName(work.resources.at(id) as Resource)
   const action = (id: number) => {

@@ -2,12 +2,12 @@ import type { Cib } from '../../gen/policy/cib.ts'
 import type { Document } from './document.ts'
 import { Intractable } from './intractable.ts'
 
-/** `depth` is in calls of the engine: three for a colocation, and one for each member of a group on the way. */
+/** `depth` counts the scheduler's nested calls: three for each colocation, and one for each member of a group in the chain. */
 const most = { chains: 1_000_000, depth: 900 }
 
 /**
- * Scores are handed on along every chain of colocations, here as in Pacemaker, and n resources that all avoid each other make 2ⁿ
- * chains. Throws `Intractable` where there are too many, or too long ones.
+ * Throws `Intractable` if the chains of colocations are too many or too long. Like Pacemaker, the scheduler propagates scores along
+ * every chain, and n resources that all avoid each other form 2ⁿ chains.
  */
 export function checkChains({ resources, constraints }: Cib, document: Document): void {
   const topOf = (at: number): number => {

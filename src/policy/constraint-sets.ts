@@ -8,7 +8,7 @@ type Attributes = Element['attributes']
 
 const members = makes<Members>(MembersShape)
 
-/** What a colocation of sets says, as one of two resources for each pair. */
+/** Expands a colocation of resource sets into the attributes of pairwise colocations. */
 export function colocationSets({ attributes }: Element, sets: readonly Element[]): readonly Attributes[] {
   const score = (set: Element) => set.attributes.score ?? attributes.score ?? '0'
   const all = sets.map(set => membersOf(set, says(set, 'sequential') ?? true, (readScore(score(set)) ?? 0) < 0))
@@ -22,13 +22,13 @@ export function colocationSets({ attributes }: Element, sets: readonly Element[]
   })
 }
 
-/** An order of two resources that follows from sets; `among` where one member of a set is enough. */
+/** A pairwise ordering that follows from resource sets. `among` is present if a set has `require-all=false`. */
 export interface SpeltOrder {
   readonly attributes: Attributes
   readonly among?: { readonly firstSet: string | null; readonly nextSet: string | null; readonly neighbours: boolean }
 }
 
-/** What an order of sets says, in the same way. */
+/** Expands an ordering of resource sets into pairwise orderings. */
 export function orderSets({ attributes }: Element, sets: readonly Element[]): readonly SpeltOrder[] {
   return sets.flatMap((set, at) => {
     const before = sets[at - 1]
@@ -43,7 +43,7 @@ function ordersWithin(constraint: Attributes, set: Element): readonly SpeltOrder
   return pairs.items.map(({ one, other }) => ({ attributes: { ...shared, first: one, then: other } }))
 }
 
-/** Here Pacemaker takes a set for sequential only if it says so. */
+/** Between sets, Pacemaker treats a set as sequential only if `sequential` is explicitly true. */
 function ordersBetween(constraint: Attributes, first: Element, next: Element): readonly SpeltOrder[] {
   const pairs = (ends: boolean) => {
     const side = (set: Element) => membersOf(set, ends && says(set, 'sequential') === true, false)

@@ -9,11 +9,11 @@ import { type Document, resolvedChildren } from './document.ts'
 import { fitting, withGroups } from './patterns.ts'
 import { make, readingOf } from './records.ts'
 
-/** Whom an id means: a resource, those with a tag, or those made of a template; without an id all that have no parent. */
+/** Resolves ids to resource indices. `of` takes the id of a resource, tag or template; without one it gives all top-level resources. */
 export interface Named {
   readonly of: (id?: string) => readonly number[]
   readonly idOf: (resource: number) => string
-  /** A value in the sets of this name: the resource's own, its parents', or a default. */
+  /** Looks a value up in the sets with this element name: in the resource, then its parents, then the defaults. */
   readonly textOf: (resource: number, sets: string, name: string) => string | undefined
 }
 
@@ -21,7 +21,7 @@ type Attributes = Element['attributes']
 
 const booleanOf = (text: string | undefined) => (text === undefined ? null : readTruth(text))
 
-/** All constraints, sets and tags spelt out. */
+/** Converts all constraints, with resource sets and tags expanded. */
 export function constraintsOf(document: Document, named: Named): readonly Constraint[] {
   return (within(document.configuration, 'constraints')?.children ?? []).flatMap(element => {
     const sets = resolvedChildren(document, element, 'resource_set').map(set => withoutTags(set, named))
@@ -49,7 +49,7 @@ export function constraintsOf(document: Document, named: Named): readonly Constr
   })
 }
 
-/** A tag or a template in a set stands for its resources, one after the other. */
+/** Replaces each tag or template in a set with its resources, in order. */
 function withoutTags(set: Element, named: Named): Element {
   const children = childrenOf(set, 'resource_ref').flatMap(reference =>
     named
@@ -120,7 +120,7 @@ function colocations(a: Attributes, named: Named) {
 
 function orders(a: Attributes, named: Named) {
   const firstTask = a['first-action'] ?? 'start'
-  // Before there were kinds, a score of 0 meant an optional order.
+  // In the legacy syntax without `kind`, a score of 0 means an optional ordering.
   const kind = a.kind ?? (a.score !== undefined && readScore(a.score) === 0 ? 'Optional' : 'Mandatory')
   return named.of(a.first).flatMap(first =>
     a.then === undefined

@@ -19,7 +19,7 @@ describe('the policy engine', () => {
     expect(placement).toMatchObject({ node: 'b', scores: { a: '-INFINITY' }, reasons: [{ node: 'a', because: 'c' }] })
   })
 
-  test('counts room where the placement strategy says so', () => {
+  test('respects utilization if the placement strategy requires it', () => {
     const room = (id: string, memory: number) =>
       `<utilization id="u-${id}"><nvpair id="m-${id}" name="memory" value="${memory}"/></utilization>`
     const parts = {
@@ -29,11 +29,11 @@ describe('the policy engine', () => {
     const started = (strategy: string, more: Partial<Parts> = {}) =>
       changes({ ...parts, options: { 'placement-strategy': strategy }, ...more }).map(one => one.replace('Start ', ''))
     expect(started('default')).toEqual(['x a', 'y b', 'z a'])
-    // What has no room left stays stopped.
+    // A resource that fits on no node stays stopped.
     expect(started('utilization')).toEqual(['x a', 'y b'])
     expect(started('minimal', { nodes: { a: room('a', 9), b: room('b', 9) } })).toEqual(['x a', 'y a', 'z a'])
     expect(started('balanced', { nodes: { a: room('a', 4), b: room('b', 9) } })).toEqual(['x b', 'y b', 'z a'])
-    // Who has to run together needs room together.
+    // Colocated resources must fit on one node together.
     const constraints = '<rsc_colocation id="c" rsc="y" with-rsc="x" score="INFINITY"/>'
     expect(started('utilization', { constraints, nodes: { a: room('a', 4), b: room('b', 5) } })).toEqual([
       'x b',
@@ -42,7 +42,7 @@ describe('the policy engine', () => {
     ])
   })
 
-  test('lets a resource say otherwise than its template', () => {
+  test('lets a resource override its template', () => {
     const role = (id: string, value: string) =>
       `<meta_attributes id="${id}"><nvpair id="${id}-r" name="target-role" value="${value}"/></meta_attributes>`
     const template = `<template id="t" class="ocf" provider="pacemaker" type="Dummy">${role('m', 'Stopped')}</template>`
@@ -87,7 +87,7 @@ describe('the policy engine', () => {
     expect(changes({ resources: dummy('x'), constraints, states: { a: runs('x') } })).toEqual(['Stop x a'])
   })
 
-  test('promotes the instance that wants it most', () => {
+  test('promotes the instance with the highest promotion score', () => {
     const promotable = '<meta_attributes id="m"><nvpair id="p" name="promotable" value="true"/></meta_attributes>'
     const wish = `<transient_attributes id="b"><instance_attributes id="i">
 <nvpair id="w" name="master-x" value="9"/></instance_attributes></transient_attributes>`

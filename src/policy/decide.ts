@@ -1,3 +1,14 @@
+/*
+ * Runs the scheduler on a CIB. The scheduler itself is the spec in `spec/policy`; this folder converts its input and output.
+ *
+ * - `input` unpacks the XML into the spec's `Cib`. It expands templates, tags, resource sets and bundles, and compares digests.
+ * - `graph/` writes the transition graph, `simulation/` implements crm_simulate, and `picture/` draws a transition.
+ * - `why/` explains placements, `edits/` implements an operator's changes, and `support/` finds features that Muster lacks.
+ *
+ * The spec refers to nodes ("hosts"), resources and actions by index. `work` is the scheduler's state, and a resource's `place`
+ * is its assigned node.
+ */
+
 import { schedule, type Transition } from '../../gen/policy/graph.ts'
 import type { Action, Resource, Work_ } from '../../gen/policy/state.ts'
 import { isLocal, tiesBefore } from '../../gen/policy/synapses.ts'
@@ -6,14 +17,14 @@ import type { Element } from '../formats/cib/xml.ts'
 import { inputOf, type PolicyInput } from './input.ts'
 import { drawnKey, nameAction } from './names.ts'
 
-/** What the policy engine makes of a CIB. */
+/** The scheduler's result for a CIB. */
 export interface Decision {
   readonly input: PolicyInput
   readonly work: Work_
   readonly synapses: Transition['synapses']
 }
 
-/** `now` is in seconds since 1970; it counts where the CIB has no time of its own. */
+/** `now` is in seconds since 1970. The CIB's `execution-date` overrides it. */
 export function decide(root: Element, now: number): Decision {
   return decideOn(inputOf(root, now))
 }
@@ -23,12 +34,12 @@ export function decideOn(input: PolicyInput): Decision {
   return { input, work, synapses }
 }
 
-/** The actions of the graph, in its order. */
+/** The actions of the transition graph, in order. */
 export function actionsOf({ work, synapses, input }: Decision): readonly GraphAction[] {
   return synapses.items.map(synapse => nameAction(synapse.action, work, input))
 }
 
-/** The graph as a drawing, with what would be needed and cannot be. */
+/** The transition graph in Graphviz format, including required actions that are unrunnable. */
 export function dotText({ work, synapses, input }: Decision): string {
   const done = new Map(
     synapses.items.map(({ action, inputs, missing }) => [action, new Set([...inputs, ...missing])] as const),
@@ -42,7 +53,7 @@ export function dotText({ work, synapses, input }: Decision): string {
   const edges = [...shown].flatMap(([next, to]) =>
     tiesBefore(work, next).items.flatMap(tie => {
       const waits = done.get(next)?.has(tie.first) === true
-      // What counts on one node alone matters only to who waits for it.
+      // An ordering that applies only on one node is drawn only if the later action waits for it.
       const idle = !shown.has(tie.first) || (isLocal(tie) && (done.has(next) || tie.bonds.has('Room')))
       return !waits && idle ? [] : [{ from: shown.get(tie.first) ?? drawnName(tie.first, work, input), to, waits }]
     }),

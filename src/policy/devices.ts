@@ -4,14 +4,14 @@ import { documentOf } from './document.ts'
 import type { PolicyInput } from './input.ts'
 import { parametersIn } from './parameters.ts'
 
-/** A fence device; without names it is taken to fence everybody. */
+/** A fence device. If `fences` is undefined, it is assumed to fence every node. */
 export interface FenceDevice {
   readonly name: string
   readonly type: string
   readonly fences: readonly string[] | undefined
 }
 
-/** Agents that say yes, and fence nobody; and those that a node has to be alive for. */
+/** Agents that report success without fencing, or that work only while the target is responsive. */
 const fakes = new Set(['null', 'external/null', 'ssh', 'external/ssh', 'fence_dummy', 'meatware'])
 
 export function isReal({ type }: FenceDevice): boolean {

@@ -2,16 +2,16 @@ import { childrenOf, type Element, within } from '../formats/cib/xml.ts'
 import { spelledOut } from './bundles.ts'
 import { guestConnections } from './remotes.ts'
 
-/** A CIB as a tree, with what is asked of it again and again. */
+/** A parsed CIB, with shortcuts to its frequently used parts. */
 export interface Document {
   readonly root: Element
   readonly configuration: Element | undefined
   readonly status: Element | undefined
-  /** What stands among the resources, and what follows from it. */
+  /** The top-level resources, with bundles expanded and the implicit connections to guest nodes added. */
   readonly resources: readonly Element[]
-  /** Elements by id, for whoever refers to them instead of repeating them. */
+  /** Finds an element of the configuration by id, for example to resolve an `id-ref`. */
   readonly byId: (id: string) => Element | undefined
-  /** When the decision is made: seconds since 1970. */
+  /** The effective time, in seconds since 1970. */
   readonly now: number
 }
 
@@ -47,7 +47,7 @@ export function resolved(document: Document, element: Element): Element {
   return (reference === undefined ? undefined : document.byId(reference)) ?? element
 }
 
-/** Elements of this name, references followed. */
+/** The children with this name, with each `id-ref` resolved. */
 export function resolvedChildren(document: Document, element: Element | undefined, name: string): readonly Element[] {
   return childrenOf(element, name).map(child => resolved(document, child))
 }

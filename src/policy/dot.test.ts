@@ -6,7 +6,7 @@ const stopped = '<meta_attributes id="m"><nvpair id="m-t" name="target-role" val
 
 const order = '<rsc_order id="o" first="disk" then="web"/>'
 
-test('a drawing has what cannot be done, dashed, with nowhere for a node', () => {
+test('the graph shows an unrunnable action dashed and without a node', () => {
   const resources = dummy('disk', stopped) + dummy('web')
   const drawn = dotText(decided({ resources, constraints: order, states: { a: runs('disk'), b: runs('web') } }))
   expect(drawn).toContain('"disk_stop_0 a" [ style=bold color="green"')
@@ -14,7 +14,7 @@ test('a drawing has what cannot be done, dashed, with nowhere for a node', () =>
   expect(drawn).toContain('"disk_stop_0 a" -> "disk_start_0 <none>" [ style = dashed]')
 })
 
-test('what waits for something else is tied to it by a bold line', () => {
+test('an action is joined to its inputs by bold edges', () => {
   const drawn = dotText(decided({ resources: dummy('disk') + dummy('web'), constraints: order }))
   expect(drawn).toMatch(/"disk_start_0 \w" -> "web_start_0 \w" \[ style = bold\]/)
 })

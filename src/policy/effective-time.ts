@@ -2,7 +2,7 @@ import { readInstant } from '../formats/cib/dates.ts'
 import type { Element } from '../formats/cib/xml.ts'
 import { WrongRequest } from './wrong-request.ts'
 
-/** The CIB as if it were decided about at this time, whatever date it carries. */
+/** Sets the CIB's `execution-date` to this ISO 8601 time, if one is given. */
 export function dated(root: Element, time: string | undefined): Element {
   if (time === undefined) return root
   const seconds = readInstant(time)

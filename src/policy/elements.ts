@@ -2,7 +2,7 @@ import type { Element } from '../formats/cib/xml.ts'
 
 type Values = Readonly<Record<string, string | undefined>>
 
-/** Makes elements that nobody wrote, at the place of the one that they follow from. */
+/** Constructors for implicit elements, which take the source position of the element that implies them. */
 export function elementsAt({ line, column }: Element): {
   readonly element: (name: string, attributes: Element['attributes'], children?: Element[]) => Element
   readonly pairs: (name: string, id: string, values: Values) => Element

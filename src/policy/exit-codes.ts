@@ -1,4 +1,4 @@
-/** What resource agents end with, by the OCF standard. */
+/** Exit codes of OCF resource agents. */
 export const ocf = { ok: 0, notRunning: 7, promoted: 8 }
 
 const meanings = [
@@ -6,7 +6,7 @@ const meanings = [
   ...['Not installed', 'Not configured', 'Not running', 'Promoted', 'Failed in promoted role'],
 ]
 
-/** Under the name that Pacemaker's tools print. */
+/** The description of an exit code, as Pacemaker's tools print it. */
 export function exitText(code: number): string {
   return meanings[code] ?? 'Unknown exit status'
 }

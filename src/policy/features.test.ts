@@ -35,7 +35,7 @@ test('a restart names its cause, and waits for the probes that could make it nee
   expect(dotText(decision)).toContain('"disk_monitor_0 b" -> "web_stop_0 a" [ style = bold]')
 })
 
-test('a node is unfenced before anything is looked for there, unless it was already', () => {
+test('a node is unfenced before anything is probed there, unless it was already', () => {
   const resources = device(pair('meta', 'provides', 'unfencing')) + dummy('web')
   const drawn = dotText(decided({ resources, options: fencing, states: { b: transient('#node-unfenced', '17') } }))
   expect(drawn).toContain(`"stonith 'on' a" -> "web_monitor_0 a"`)
@@ -92,7 +92,7 @@ test('without quorum and with the policy demote, an instance that moves is not p
   expect(keys({ ...parts, quorate: false })).not.toContain('db_promote_0')
 })
 
-test('a month of a duration is one of the calendar', () => {
+test('a month in a duration is a calendar month', () => {
   // The decision is made on the 14th of November 2023, at 22:13; October has 31 days.
   const since = (start: string) =>
     changes({
@@ -103,7 +103,7 @@ test('a month of a duration is one of the calendar', () => {
   expect([since('2023-10-15'), since('2023-10-14')]).toEqual([[], ['Start web a']])
 })
 
-test('a number beyond all measure keeps nothing from moving', () => {
+test('a huge number does not keep resources from moving', () => {
   const resources = dummy('web', pair('meta', 'failure-timeout', '9'.repeat(30)))
   expect(changes({ resources, states: { a: runs('web') + transient('standby', 'on') } })).toEqual(['Move web a b'])
 })
@@ -111,14 +111,14 @@ test('a number beyond all measure keeps nothing from moving', () => {
 test.each([
   [30, '-10', /line 4: with all, colocations form more than/],
   [400, '10', /line 4: with all, the chain of dependent resources is too long/],
-])('a set of %i with the score %s is refused instead of being worked on for ever', (length, score, message) => {
+])('a set of %i with the score %s is refused as intractable', (length, score, message) => {
   const ids = Array.from({ length }, (_, i) => `r${i}`)
   const set = `<resource_set id="s">${ids.map(id => `<resource_ref id="${id}"/>`).join('')}</resource_set>`
   const constraints = `<rsc_colocation id="all" score="${score}">${set}</rsc_colocation>`
   expect(() => decided({ resources: ids.map(id => dummy(id)).join(''), constraints })).toThrow(message)
 })
 
-test('nodes leave undone what waits for an action that is not in the graph, and all that follows', () => {
+test('nodes skip an action whose input is not in the graph, and all that follow it', () => {
   const { input } = decided({ resources: dummy('web', '<operations><op name="monitor" interval="5"/></operations>') })
   const whole = schedule(input.cib)
   const synapses = whole.synapses.items.map(one =>

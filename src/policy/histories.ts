@@ -6,7 +6,7 @@ import { childrenOf, type Element, eachChild, within } from '../formats/cib/xml.
 import type { Compare } from './parameters.ts'
 import { make } from './records.ts'
 
-/** What was recorded of each resource on a node. */
+/** The operation history of each resource on a node. */
 export function historiesOf(state: Element, compare: Compare, absences: Absences): List<History> {
   const all: History[] = []
   for (const element of eachChild(within(state, 'lrm', 'lrm_resources'))) {
@@ -17,10 +17,10 @@ export function historiesOf(state: Element, compare: Compare, absences: Absences
   return new List(all)
 }
 
-/** By the name of a resource, the history of a node that looked for it in vain: others are likely to have the same. */
+/** Histories that hold only a negative probe, by resource name. Nodes usually have equal ones, which then share one record. */
 export type Absences = Map<string, History>
 
-/** The number of a call orders it among others of its resource, and there are none. */
+/** Reuses an equivalent record. Call ids are ignored, since they only order the operations of one history and this has just one. */
 function shared(history: History, absences: Absences): History {
   const known = absences.get(history.name)
   const agent = known?.class === history.class && known.provider === history.provider && known.type === history.type
@@ -47,7 +47,7 @@ function historyOf(element: Element, compare: Compare): History {
   })
 }
 
-/** What did not run had no parameters to compare. */
+/** Whether the operation is a probe that found the resource stopped. Such a probe has no parameters to compare. */
 function foundNothing({ attributes: a }: Element): boolean {
   return a['rc-code'] === '7' && a.interval === '0' && a.operation === 'monitor' && !isLastFailure(a)
 }
@@ -75,7 +75,7 @@ function outcomeOf({ attributes: a }: Element, parameters: Change): Outcome {
   })
 }
 
-/** Oldest first: by the number of the call, then by the clock; what is under way has no number, but a transition. */
+/** Sorts operations oldest first: by call id, then by time. Pending operations have no call id, and are ordered by transition. */
 function inOrder(operations: readonly Element[]): readonly Element[] {
   return operations.length < 2 ? operations : operations.toReversed().sort(byAge)
 }

@@ -12,7 +12,7 @@ import { textsOf } from './parameters.ts'
 import { make } from './records.ts'
 import { type Configured, resourcesOf } from './resources.ts'
 
-/** What the policy engine takes, and what it needs not know: names and elements, for whoever prints what it decided. */
+/** The scheduler's input (`cib`), with the names and XML elements that are needed to print its result. */
 export interface PolicyInput {
   readonly cib: Cib
   readonly document: Document
@@ -20,7 +20,7 @@ export interface PolicyInput {
   readonly resources: readonly Configured[]
 }
 
-/** `now` is in seconds since 1970; a CIB may bring its own. */
+/** Unpacks a CIB for the scheduler. `now` is in seconds since 1970, and the CIB's `execution-date` overrides it. */
 export function inputOf(root: Element, now: number): PolicyInput {
   const written = readNumber(root.attributes['execution-date'] ?? '')
   const document = documentOf(root, written ?? now)

@@ -1,2 +1,2 @@
-/** A CIB on which the engine would work for ever, or nearly. */
+/** Thrown for a CIB that would take the scheduler impractically long. */
 export class Intractable extends Error {}

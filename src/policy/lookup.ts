@@ -1,6 +1,6 @@
 import type { Action, Host, Resource, Work_ } from '../../gen/policy/state.ts'
 
-/** By the numbers that roles have in the specs. */
+/** Role names, indexed by the spec's role numbers. */
 const roles = ['Unknown', 'Stopped', 'Started', 'Unpromoted', 'Promoted']
 
 export const roleName = (role: number): string => roles[role] ?? ''
@@ -12,12 +12,12 @@ export function hostName(work: Work_, id: number | null | undefined): string | u
   return typeof id === 'number' ? hostAt(work, id).name : undefined
 }
 
-/** All actions of a resource, also those that are not needed, the oldest first. */
+/** All actions of a resource, including optional ones, in order of creation. */
 export function actionsFor(work: Work_, id: number): readonly Action[] {
   return (work.acts.at(id)?.items ?? []).map(action => actionAt(work, action))
 }
 
-/** The primitives that a resource consists of; those of a bundle replica by replica. */
+/** The primitives of a resource. Those of a bundle are listed replica by replica. */
 export function primitivesOf(work: Work_, id: number): readonly number[] {
   const { sort, members, replicas } = resourceAt(work, id)
   if (sort === 'Primitive') return [id]
@@ -31,7 +31,7 @@ export function allPrimitives(work: Work_): readonly number[] {
   return work.top.items.flatMap(id => primitivesOf(work, id))
 }
 
-/** A resource and those that it is a part of, from the inside out. */
+/** A resource and its ancestors, innermost first. */
 export function lineage(work: Work_, id: number): readonly number[] {
   const { parent } = resourceAt(work, id)
   return parent === null ? [id] : [id, ...lineage(work, parent)]
@@ -43,7 +43,7 @@ export function launcherOf(work: Work_, host: number | null): number | null {
   return connection === null ? null : resourceAt(work, connection).container
 }
 
-/** A function that computes each answer once. */
+/** Memoises a function. */
 export function remembered<K, V>(compute: (key: K) => V): (key: K) => V {
   const known = new Map<K, V>()
   return key => {
@@ -52,7 +52,7 @@ export function remembered<K, V>(compute: (key: K) => V): (key: K) => V {
   }
 }
 
-/** Values by their keys, both in the order given. */
+/** Groups values by key, and preserves the order of both. */
 export function grouped<K, V>(pairs: Iterable<readonly [K, V]>): ReadonlyMap<K, readonly V[]> {
   const groups = new Map<K, V[]>()
   for (const [key, value] of pairs) {

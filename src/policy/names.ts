@@ -11,18 +11,18 @@ const words: Readonly<Record<Task, string>> = {
   ...{ Maintained: 'maintenance_nodes', OneOfSet: 'one-or-more', ClearHistory: 'lrm_delete' },
 }
 
-/** An instance has a number behind its name. */
+/** The name of a resource, with `:N` appended for a clone instance. */
 export function longName({ name, number }: Resource): string {
   return number === null ? name : `${name}:${number}`
 }
 
-/** As history calls it. */
+/** The name under which the operation history records a resource. */
 function shortName(resource: Resource): string {
   if (!resource.renamed) return longName(resource)
   return resource.alias === null ? resource.name : `${resource.name}:${resource.alias}`
 }
 
-/** Of a notification that follows from fencing, history has the stop. */
+/** The operation key under the history's name. For a renamed instance, a notification caused by fencing is keyed as one of a stop. */
 function shortKey(resource: Resource, key: Key): string {
   const name = shortName(resource)
   if (key.about !== 'Fence' || name === longName(resource)) return keyText(name, key)
@@ -33,13 +33,13 @@ function keyText(name: string, { task, interval, about, moment }: Key): string {
   return about === null ? `${name}_${words[task]}_${interval}` : `${name}_${moment}_notify_${words[about]}_0`
 }
 
-/** In a drawing, a notification of an instance that history knows is called after its occasion. */
+/** The key in the Graphviz output, where a notification of a renamed instance is named after the event that caused it. */
 export function drawnKey(resource: Resource, { key, occasion }: Action): string {
   const name = shortName(resource)
   return keyText(name, resource.renamed && occasion !== null ? ({ ...key, about: occasion } as Key) : key)
 }
 
-/** An action under the names that the controller and the agents have for it. */
+/** The element name, operation and key of an action in the transition graph. */
 export function nameAction(id: number, work: Work_, input: PolicyInput): GraphAction {
   const action = work.actions.at(id) as Action
   const node = action.host === null ? undefined : input.nodes[action.host]

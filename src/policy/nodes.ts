@@ -13,16 +13,16 @@ import type { Configured } from './resources.ts'
 import { satelliteIdOf } from './satellites.ts'
 import { deviceChanged } from './unfencing.ts'
 
-/** A node by its name and its id, as configuration and status have them. */
+/** The name, id and kind of a node. */
 export interface NodeName {
   readonly name: string
   readonly id: string
   readonly kind: 'cluster' | 'remote' | 'container'
-  /** Of a guest that only history knows: the resource that it runs in. */
+  /** For a guest node that appears only in the history, the resource in which it runs. */
   readonly launcher?: string | undefined
 }
 
-/** In the order that everything goes by: of the names, numbers in them by size. */
+/** All nodes in the scheduler's order: by name, with embedded numbers compared numerically. */
 export function nodeNames(document: Document): readonly NodeName[] {
   const nodes = childrenOf(within(document.configuration, 'nodes'), 'node').flatMap(({ attributes }): NodeName[] => {
     const { id, uname = id, type = 'member' } = attributes
@@ -33,7 +33,7 @@ export function nodeNames(document: Document): readonly NodeName[] {
   const configured = new Set(document.resources.map(one => one.attributes.id))
   for (const { name, kind } of remoteNodes(document.resources))
     all.set(name, { id: all.get(name)?.id ?? name, name, kind })
-  // Connections that are configured no more may still be up.
+  // Connections that were removed from the configuration may still be active.
   for (const state of childrenOf(document.status, 'node_state'))
     for (const { attributes } of eachChild(within(state, 'lrm', 'lrm_resources'), /type="remote"/))
       if (
@@ -103,7 +103,7 @@ export function nodesOf(
             ...(element &&
               satelliteIdOf(element) &&
               !connects(document.byId(name)?.attributes ?? {}) && { '#satellite': 'true', '#kind': 'satellite' }),
-            // As a name, since values lose their capitals.
+            // The launcher is stored as a name, because values are converted to lower case.
             ...(launcher && { [launcher]: '#launcher' }),
             ...(element?.attributes.score && { '#score': element.attributes.score }),
             ...(changed && { '#device-changed': 'true' }),
@@ -137,7 +137,7 @@ export function nodesOf(
 
 const always = rec({ kind: 'Known', holds: true }) as Rule
 
-/** By name; what is known of the node's present life goes first. */
+/** The node attributes by name. Later holders override earlier ones, so transient attributes override permanent ones. */
 function attributesOf(...holders: readonly (Element | undefined)[]): ReadonlyMap<string, string> {
   return new Map(
     holders.flatMap(holder =>
@@ -148,7 +148,7 @@ function attributesOf(...holders: readonly (Element | undefined)[]): ReadonlyMap
   )
 }
 
-/** `fail-count-NAME#OPERATION_INTERVAL` and `last-failure-…`; instances have `NAME:NUMBER`. */
+/** Parses the attributes `fail-count-NAME#OPERATION_INTERVAL` and `last-failure-…`. Clone instances have `NAME:NUMBER`. */
 function failuresOf(attributes: ReadonlyMap<string, string>): List<Failures> {
   const found = [...attributes].flatMap(([name, value]) => {
     const parts = /^(fail-count|last-failure)-(.+?)(?::(\d+))?#(.+)_(\d+)$/.exec(name)
@@ -169,7 +169,7 @@ function failuresOf(attributes: ReadonlyMap<string, string>): List<Failures> {
   return new List(found)
 }
 
-/** `master-NAME`, which agents set for themselves. */
+/** Parses the promotion scores, which agents set as `master-NAME`. */
 export function promotionsOf(attributes: ReadonlyMap<string, string>): List<Promotion> {
   const found = [...attributes].flatMap(([name, value]) => {
     const parts = /^master-(.+?)(?::(\d+))?$/.exec(name)

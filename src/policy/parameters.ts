@@ -9,12 +9,12 @@ import { ruleOf, setsOf } from './blocks.ts'
 import { type Document, resolved, resolvedChildren } from './document.ts'
 import type { Configured } from './resources.ts'
 
-/** Whether a recorded action ran with the parameters that it has today. */
+/** Compares the digests of a recorded operation with the resource's current parameters. */
 export type Compare = (resource: string, operation: Element) => Change
 
 type Texts = ReadonlyMap<string, string>
 
-/** For the history of a node; parameters may depend on its attributes. */
+/** Creates the comparison for one node, since rules can make parameters depend on its attributes. */
 export function comparing(
   document: Document,
   resources: readonly Configured[],
@@ -27,7 +27,7 @@ export function comparing(
   }
 }
 
-/** A primitive as configured, and what its agent is told on a node with these attributes. */
+/** A configured primitive, with its parameters on one node. */
 export interface Parameterized {
   readonly configured: Configured
   readonly parameters: Texts
@@ -44,7 +44,7 @@ function primitivesIn(resources: readonly Configured[]): ReadonlyMap<string, Con
   return byName
 }
 
-/** By the names of primitives. */
+/** Returns a memoised look-up of a primitive's parameters by its name, for a node with these attributes. */
 export function parametersIn(
   document: Document,
   resources: readonly Configured[],
@@ -65,7 +65,7 @@ export function parametersIn(
   }
 }
 
-/** Values of the sets that count, as they are written; the first goes. */
+/** The values of the sets whose rules hold, in their original case. The first value of each name wins. */
 export function textsOf(document: Document, element: Element | undefined, name: string, about: About): Texts {
   const texts = new Map<string, string>()
   for (const set of setsOf(document, element, name)) {
@@ -81,7 +81,7 @@ function add(to: Map<string, string>, texts: Texts): void {
   for (const [name, text] of texts) if (!to.has(name)) to.set(name, text)
 }
 
-/** `all`: the parameters that the digest of an action covers. `more`: those of its operation. */
+/** `all` holds the parameters that an action's digest covers, and `more` those that its operation defines. */
 export function digestedParameters(
   document: Document,
   { configured: { element, entry }, parameters: own }: Parameterized,
@@ -114,13 +114,13 @@ function compare(
   const [own, { entry }] = [found.parameters, found.configured]
   const judged = (texts: Texts, of: Texts) => judge(texts, recorded, interval === 0 && more.size > 0, of, entry.class)
   if (all.get('addr') !== '#uname') return judged(all, own)
-  // The container was reached at the node that it ran on.
+  // The digest contains the name of the node that ran the container, so try each node.
   const hosts = childrenOf(within(document.configuration, 'nodes'), 'node').map(one => one.attributes.uname ?? '')
   const changes = hosts.map(addr => judged(new Map([...all, ['addr', addr]]), new Map([...own, ['addr', addr]])))
   return changes.find(one => one === 'Same') ?? changes[0] ?? 'Same'
 }
 
-/** How long a recurring action may take is one of its parameters. */
+/** The timeout of an operation, which is part of a recurring action's digest. */
 function timeoutOf(document: Document, op: Element | undefined, about: About): number {
   const defaults = within(document.configuration, 'op_defaults')
   const texts = [textsOf(document, op, 'meta_attributes', about), textsOf(document, defaults, 'meta_attributes', about)]
@@ -134,7 +134,7 @@ function judge(all: Texts, recorded: Element['attributes'], restarts: boolean, o
   const forced = recorded['op-force-restart']
   const needed = forced === undefined ? all : only(all, name => words(forced).has(name))
   const secrets = words(recorded['op-secure-params'])
-  // Pacemaker before 3.16 left the parameters of fencing out, and those of the operation.
+  // Before feature set 3.16, the secure digest omitted the fencing parameters and those of the operation.
   const old = versionOf(recorded.crm_feature_set) < 3016
   const ofFencing = (name: string) => standard === 'stonith' && /^(pcmk_|provides$|stonith-timeout$)/.test(name)
   const open = only(old ? own : all, name => !secrets.has(name) && !(old && ofFencing(name)))
@@ -155,7 +155,7 @@ function only(texts: Texts, keep: (name: string) => boolean): Texts {
   return new Map([...texts].filter(([name]) => keep(name)))
 }
 
-/** 3.16.0 as 3016. */
+/** Encodes the feature set 3.16.0 as 3016. */
 function versionOf(text: string | undefined): number {
   const [major = 3, minor = 19] = text?.split('.').map(Number) ?? []
   return major * 1000 + minor

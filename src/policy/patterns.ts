@@ -1,12 +1,12 @@
 import { runInNewContext } from 'node:vm'
 import { Intractable } from './intractable.ts'
 
-/** For all names together, in milliseconds: a pattern that somebody means takes less than one. */
+/** The time limit in milliseconds for matching all names. A reasonable pattern takes less than one. */
 const patience = 250
 
 /**
- * Which names an `rsc-pattern` fits. Extended regular expressions of POSIX are nearly those of JavaScript; a leading `!` means all
- * others. One that is none fits nothing.
+ * Tests each name against an `rsc-pattern`. POSIX extended regular expressions are close to JavaScript's, which are used here. A
+ * leading `!` inverts the match. An invalid pattern matches nothing.
  */
 export function fitting(pattern: string, names: readonly string[]): readonly boolean[] {
   const inverted = pattern.startsWith('!')
@@ -17,7 +17,7 @@ export function fitting(pattern: string, names: readonly string[]): readonly boo
     return names.map(() => false)
   }
   try {
-    // Only there an expression can be stopped.
+    // Only code in a VM context can be interrupted by a timeout.
     const fits = runInNewContext(
       'names.map(name => expression.test(name))',
       { names, expression },
@@ -32,7 +32,7 @@ export function fitting(pattern: string, names: readonly string[]): readonly boo
   }
 }
 
-/** A text with what the groups of a pattern catch in a name in the place of `%0` to `%9`. The name is known to fit, in time. */
+/** Replaces `%0` to `%9` with the pattern's submatches in `name`. The name is known to match within the time limit. */
 export function withGroups(text: string, pattern: string, name: string): string {
   if (pattern.startsWith('!')) return text
   return text.replace(/%(\d)/g, (_, group: string) => new RegExp(pattern).exec(name)?.[Number(group)] ?? '')

@@ -8,7 +8,7 @@ export function makes<T extends Rec>(shape: RecordShape): (fields: Fields<T>) =>
   return maker<T>(...shape.fields.map(field => field.name))
 }
 
-/** What makes the records that the policy engine takes. */
+/** Constructors for the records of the scheduler's input. */
 export const make = {
   value: makes<values.Value>(values.ValueShape),
   block: makes<values.Block>(values.BlockShape),
@@ -31,7 +31,7 @@ export const make = {
 
 const known = new Map<string, values.Value>()
 
-/** A value in all its readings. Few differ, so each is read once. */
+/** Parses a text as each type of value: boolean, score, duration and number. Results are cached, since few texts are distinct. */
 export function readingOf(text: string): values.Value {
   let value = known.get(text)
   if (!value) {

@@ -38,7 +38,7 @@ describe('remote nodes', () => {
     expect(actionsOf(decision).map(one => `${one.key} ${one.node?.name ?? ''}`)).toContain('stonith-far-reboot far')
   })
 
-  test('are left once their connection is configured no more', () => {
+  test('are vacated once their connection is removed from the configuration', () => {
     const states = { a: runs('far', '', 'remote'), far: runs('x') }
     expect(changes({ resources: dummy('x'), states })).toEqual(['Move x far a', 'Stop far a'])
   })
@@ -67,11 +67,11 @@ describe('guest nodes', () => {
   const resources = dummy('vm', meta('vm', 'remote-node', 'guest')) + dummy('x')
   const constraints = only('x', 'guest')
 
-  test('are connected to as soon as what they run in has started', () => {
+  test('are connected to as soon as their container has started', () => {
     expect(changes({ resources, constraints })).toEqual(['Start vm a', 'Start x guest', 'Start guest a'])
   })
 
-  test('are fenced by a new start of what they run in', () => {
+  test('are fenced by restarting their container', () => {
     const failure = `<lrm_rsc_op id="vm_monitor_10000" operation="monitor" call-id="6" rc-code="7" op-status="0"
  interval="10000" transition-key="1:2:0:x"/>`
     const connection = runs('guest', '', 'remote').replace('<lrm><lrm_resources>', '')

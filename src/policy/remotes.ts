@@ -1,18 +1,18 @@
 import { childrenOf, type Element } from '../formats/cib/xml.ts'
 import { elementsAt } from './elements.ts'
 
-/** Whether a resource connects to a remote node; the node has its name. */
+/** Whether a resource is the connection to a remote node, which then has the resource's name. */
 export function connects({ class: standard, provider, type }: Element['attributes']): boolean {
   return type === 'remote' && provider === 'pacemaker' && standard === 'ocf'
 }
 
-/** Connections to guest nodes, which are only hinted at by `remote-node`. */
+/** The implicit connections to guest nodes, which the meta-attribute `remote-node` defines. */
 export function guestConnections(configured: readonly Element[]): readonly Element[] {
   const alone = configured.flatMap(one => (one.name === 'group' ? one.children : one.name === 'primitive' ? [one] : []))
   return alone.flatMap(one => connectionOf(one, configured))
 }
 
-/** The nodes that connections lead to; those to what runs inside a resource are guests. */
+/** The remote and guest nodes that these resources connect to. A connection with a `container` leads to a guest. */
 export function remoteNodes(
   resources: readonly Element[],
 ): readonly { readonly name: string; readonly kind: 'remote' | 'container' }[] {
@@ -25,7 +25,7 @@ export function remoteNodes(
     }))
 }
 
-/** As it is written; the last one counts. */
+/** The last value of this name in the element's sets, ignoring rules and references. */
 export function pairIn(element: Element, sets: string, name: string): string | undefined {
   return childrenOf(element, sets)
     .flatMap(set => childrenOf(set, 'nvpair'))
@@ -51,7 +51,7 @@ interface Options {
   readonly patience?: string
 }
 
-/** A primitive that connects to what runs inside another one. */
+/** Creates the implicit connection resource for a guest that runs in `inside`. */
 export function connection(id: string, inside: Element, { meta, parameters, patience }: Options): Element {
   const { element, pairs } = elementsAt(inside)
   const start =

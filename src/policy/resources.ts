@@ -10,15 +10,15 @@ import { connects, pairIn } from './remotes.ts'
 
 const sorts = { primitive: 'Primitive', group: 'Group', clone: 'Clone', master: 'Clone', bundle: 'Bundle' } as const
 
-/** A resource as configured, templates filled in. */
+/** A configured resource, with its template applied. */
 export interface Configured {
   readonly element: Element
   readonly entry: ResourceEntry
 }
 
-/** All resources, members behind their parent. */
+/** All resources, each after its parent. */
 export function resourcesOf(document: Document): readonly Configured[] {
-  // A simulation writes into the status.
+  // A simulation mutates the status, so only a CIB without one is cached.
   if (document.status?.children.length) return resourcesIn(document)
   const known = byRoot.get(document.root)
   if (known?.now === document.now) return known.resources
@@ -27,7 +27,7 @@ export function resourcesOf(document: Document): readonly Configured[] {
   return resources
 }
 
-/** The admission of a CIB, its limitations and its parameters all ask. */
+/** A cache, because admitting a CIB, finding its limitations and reading its parameters all need the resources. */
 const byRoot = new WeakMap<Element, { readonly now: number; readonly resources: readonly Configured[] }>()
 
 function resourcesIn(document: Document): readonly Configured[] {
@@ -63,7 +63,7 @@ function locksIn({ status }: Document): ReadonlyMap<string, Lock> {
   return locks
 }
 
-/** What a resource says of others goes by their places, under names that nobody can give. */
+/** Adds internal meta-attributes, whose names begin with `#`: the container's index, the reconnect interval and the shutdown lock. */
 function withLinks(
   { element, entry }: Configured,
   places: ReadonlyMap<string, number>,
@@ -121,7 +121,7 @@ function operationsOf(document: Document, element: Element): Operation[] {
   })
 }
 
-/** Thousands of resources have the same few operations. */
+/** A cache, because thousands of resources share a few operation definitions. */
 const alike = new Map<string, Operation>()
 
 function operationOf(document: Document, op: Element): Operation {
@@ -135,7 +135,7 @@ function operationOf(document: Document, op: Element): Operation {
   })
 }
 
-/** What a template says, unless the resource says it itself; of operations those with another name or role. */
+/** Applies a resource's template. The resource's own attributes win, and so do its operations with the same name and role. */
 function withTemplate(document: Document, element: Element): Element {
   const { template: reference } = element.attributes
   const template = reference === undefined ? undefined : document.byId(reference)

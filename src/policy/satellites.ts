@@ -1,6 +1,6 @@
 import { childrenOf, type Element, within } from '../formats/cib/xml.ts'
 
-/** Pacemaker's remote nodes have their name for an id. A satellite has its nodeid. */
+/** The nodeid of a satellite, which is a remote node with a numeric id. Pacemaker's remote nodes use their name as their id. */
 export function satelliteIdOf({ name, attributes: { id = '', type } }: Element): number | undefined {
   const numbered = name === 'node' && type?.toLowerCase() === 'remote' && /^[1-9]\d{0,9}$/.test(id)
   return numbered && Number(id) < 2 ** 32 ? Number(id) : undefined

@@ -28,7 +28,7 @@ export function scoresText({ work, input }: Decision): string {
   return [...assigned, ...promoted].map(line => `${line}\n`).join('')
 }
 
-/** One thing that was said for or against a resource on a node. */
+/** One contribution to the score of a resource on a node. */
 export interface Because {
   readonly node: string
   readonly score: string
@@ -42,7 +42,7 @@ export interface Placement {
   readonly reasons: readonly Because[]
 }
 
-/** Why a resource, or each instance of a clone, is where it will be; nothing for a name that is none. */
+/** The node, scores and score contributions of each primitive of a resource. The result is empty for an unknown name. */
 export function placementsOf({ work, input }: Decision, name: string): readonly Placement[] {
   const nodeName = (host: number) => input.nodes[host]?.name ?? ''
   const under = (id: number): readonly number[] => {

@@ -4,7 +4,7 @@ import type { Decision } from './decide.ts'
 import { actionsFor, resourceAt, roleName } from './lookup.ts'
 import { longName } from './names.ts'
 
-/** What happens to a resource, in a word, and where. */
+/** The change of one resource, such as `Move`, with its old and new node. */
 export interface Change {
   readonly what: string
   readonly resource: string
@@ -13,7 +13,7 @@ export interface Change {
   readonly blocked: boolean
 }
 
-/** The changes of all primitives that have any, in the order in which they are decided about. */
+/** The changes of all primitives, in the scheduler's order of resources. */
 export function changesOf({ work, input }: Decision): readonly Change[] {
   const name = (host: number | null | undefined) => (typeof host === 'number' ? input.nodes[host]?.name : undefined)
   return work.top.items
@@ -39,7 +39,7 @@ export function changesOf({ work, input }: Decision): readonly Change[] {
     })
 }
 
-/** What happens to a primitive: `Move`, `Recover`, `Stop`, … */
+/** Classifies the change of a primitive: `Move`, `Recover`, `Stop`, … */
 export function changeOf(work: Work_, id: number): string | undefined {
   const { failed, active, place, managed } = resourceAt(work, id)
   if (!managed) return undefined
@@ -55,7 +55,7 @@ export function changeOf(work: Work_, id: number): string | undefined {
   return needed('Reload') ? 'Reload' : undefined
 }
 
-/** Nodes that are fenced or leave. */
+/** The nodes that are fenced or shut down. */
 export function nodeChanges({ work, input }: Decision): readonly { what: string; node: string }[] {
   return work.actions.items
     .filter(({ task, optional }) => !optional && (task === 'Fence' || task === 'Shutdown'))

@@ -5,7 +5,7 @@ import type { Configured } from './resources.ts'
 
 const secrets = new Set(['passwd', 'password', 'user'])
 
-/** Whether a device that unfences has other parameters than at a node's last unfencing, of which the node has the digests. */
+/** Whether the parameters of an unfencing device differ from the digests that the node stored at its last unfencing. */
 export function deviceChanged(
   resources: readonly Configured[],
   attributes: ReadonlyMap<string, string>,

@@ -1,6 +1,6 @@
 import type { Element } from '../formats/cib/xml.ts'
 
-/** Part by part, as numbers: below 0 when `a` is older. */
+/** Compares dotted versions numerically. The result is negative if `a` is older. */
 export function byVersion(a: string, b: string): number {
   const parts = (text: string) => text.split('.').map(part => Number.parseInt(part, 10) || 0)
   const [left, right] = [parts(a), parts(b)]
@@ -11,7 +11,7 @@ export function byVersion(a: string, b: string): number {
   return 0
 }
 
-/** All values that an attribute has below an element. Histories have none, and are most of a CIB. */
+/** All values of an attribute below an element. Histories are skipped: they have none, and make up most of a CIB. */
 export function valuesBelow(element: Element | undefined, attribute: string): readonly string[] {
   if (!element || element.name === 'lrm') return []
   const { name, value } = element.attributes

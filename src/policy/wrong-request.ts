@@ -1,6 +1,6 @@
 import { nearest } from '../formats/nearest.ts'
 
-/** What was asked for cannot be done; the message is for the one who asked. */
+/** Thrown for a request that cannot be carried out. The message is meant for the user. */
 export class WrongRequest extends Error {}
 
 export function unknownName(kind: string, name: string, known: Iterable<string>): never {

@@ -19,7 +19,7 @@ const unpacked = new WeakMap<Element, Work_>()
 export function instancesOf(root: Element, id: string): readonly Instance[] {
   const [resource] = lineageOf(root, id)
   const names = new Set([resource, ...membersOf(resource)].map(idOf))
-  // Not the time 0: members count as such since now, and 0 means that they are none.
+  // The time is 1, not 0: members get it as their joining time, and 0 would mean that they are not members.
   const work = unpacked.get(root) ?? withHistory(found(inputOf(bare(root), 1).cib))
   unpacked.set(root, work)
   return work.resources.items

@@ -10,7 +10,7 @@ import { freshId, idOf, isClone, lineageOf, membersOf, nodeIn, unameOf, withSect
 export interface Placement {
   readonly resource: string
   readonly node?: string | undefined
-  /** Only the promoted role is meant. */
+  /** Restricts the request to the promoted role. */
   readonly promoted?: boolean | undefined
 }
 
@@ -67,7 +67,7 @@ export function isManual(constraint: Element): boolean {
   return constraint.name === 'rsc_location' && /^cli-(ban|prefer|standby)-/.test(idOf(constraint))
 }
 
-/** What such a constraint does: `may not run on alpha (cli-ban-web-on-alpha)`. */
+/** Describes a constraint left by a move or ban: `may not run on alpha (cli-ban-web-on-alpha)`. */
 export function manualEffect(constraint: Element): string {
   const { id = '', score = '', role } = { ...within(constraint, 'rule')?.attributes, ...constraint.attributes }
   const where = nodeOf(constraint) ?? 'one node'

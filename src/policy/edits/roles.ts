@@ -8,7 +8,7 @@ import { manualConstraints, type Placement, withLocation, withoutConstraints } f
 import { idOf, isClone, lineageOf, membersOf, withResources } from './tree.ts'
 import { ownValue, withValue } from './values.ts'
 
-/** Members that were disabled by themselves stay so when their group is enabled again. */
+/** Sets `target-role=Stopped`. Members that were disabled individually stay disabled when their group is enabled again. */
 export function disabled(given: Element, id: string): Element {
   const root = afterRestart(given, { resource: id })
   const overriding = membersOf(lineageOf(root, id)[0]).filter(one => !isDisabled(one))
@@ -31,7 +31,7 @@ export function enabled(given: Element, id: string): Element {
   return staysStopped(explicit) ? withoutMeta(plain, membersOf(resource), 'target-role') : explicit
 }
 
-/** For a resource and all in it, whatever its members say. */
+/** Sets or clears `maintenance` for a resource, and removes its members' own values. */
 export function inMaintenance(root: Element, id: string, on: boolean): Element {
   const members = membersOf(lineageOf(root, id)[0])
   return withMeta(withoutMeta(root, members, 'maintenance'), id, 'maintenance', on ? 'true' : null)
@@ -74,7 +74,7 @@ export function afterRestart(root: Element, { resource: id, node }: Placement): 
   return withResources(free, ids, one => ({ ...one, children: one.children.filter(set => !isRestartSet(set)) }))
 }
 
-/** A resource as it is configured, without what a restart has added to it or its members. */
+/** A resource without the meta-attributes that a restart has added to it or its members. */
 export function withoutRestartHolds(resource: Element): Element {
   return { ...resource, children: resource.children.filter(one => !isRestartSet(one)).map(withoutRestartHolds) }
 }

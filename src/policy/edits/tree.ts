@@ -22,14 +22,14 @@ export function membersOf(element: Element | undefined): Element[] {
   return (element?.children ?? []).flatMap(one => (kinds.includes(one.name) ? [one, ...membersOf(one)] : []))
 }
 
-/** A resource and its parents, from the inside out. */
+/** A resource and its ancestors, innermost first. */
 export function lineageOf(root: Element, id: string): readonly [Element, ...Element[]] {
   const all = membersOf(within(root, 'configuration', 'resources'))
   const resource = all.find(one => idOf(one) === id) ?? unknownName('resource', id, all.map(idOf))
   return [resource, ...all.filter(one => membersOf(one).includes(resource)).reverse()]
 }
 
-/** By name, or else by node id. */
+/** Finds a node by name, or else by id. */
 export function nodeIn(root: Element, name: string): Element {
   const all = childrenOf(within(root, 'configuration', 'nodes'), 'node')
   return (
@@ -43,7 +43,7 @@ export function unameOf(node: Element): string {
   return node.attributes.uname ?? idOf(node)
 }
 
-/** With other children in a section of the configuration; a missing section is appended. */
+/** Replaces the children of a section of the configuration. A missing section is appended. */
 export function withSection(root: Element, name: string, change: (children: Element[]) => Element[]): Element {
   const inside = (configuration: Element): Element => {
     const old = within(configuration, name)

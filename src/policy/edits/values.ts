@@ -36,7 +36,7 @@ export function withNodeAttribute(
   return withSection(root, 'nodes', all => all.with(all.indexOf(node), { ...node, children }))
 }
 
-/** What an element says itself, without references, templates and inheritance. */
+/** An element's own value, ignoring references, templates and inheritance. */
 export function ownValue({ children }: Element, kind: ValueSet, name: string): string | undefined {
   return children.flatMap(set => (set.name === kind ? set.children : [])).find(one => one.attributes.name === name)
     ?.attributes.value

@@ -11,18 +11,18 @@ import { elementOf, parametersOf, settingsOf, type Values } from './configuratio
 import { fencingMeta } from './fencing.ts'
 import { announcedTask, noticeOf, occasionOf } from './notifications.ts'
 
-/** What goes with an action: `meta` reaches the agent with CRM_meta_ before each name. */
+/** The attributes of an action. The agent receives each name in `meta` with the prefix `CRM_meta_`. */
 export interface Attributes {
   readonly parameters: Values
   readonly meta: Values
 }
 
-/** The version of the format of graphs and histories that is written. */
+/** The CRM feature set of the graphs and histories that Muster writes. */
 export const featureSet = '3.16.2'
 
 const notified: readonly Task[] = ['Start', 'Stop', 'Promote', 'Demote', 'Notify']
 
-/** For the actions of one decision: in its transition graph, and in the environment of the agents that a node runs. */
+/** Returns a function that computes an action's attributes, for the transition graph and for the agent's environment. */
 export function attributesIn(
   decision: Decision,
 ): (action: Action, named: Pick<GraphAction, 'operation' | 'node'>) => Attributes {
@@ -104,7 +104,7 @@ function taskMeta(work: Work_, action: Action, id: number): Values {
   }
 }
 
-/** The call of a monitor that ends because it is not wanted any more, rather than for a change of role. */
+/** The call id of a monitor that is cancelled because it is no longer wanted, rather than for a change of role. */
 function obsoleteCall(work: Work_, { host, key: { interval } }: Action, id: number): number | undefined {
   const wanted = !resourceAt(work, id).maintenance && configured(work, id).items.some(one => one.interval === interval)
   return wanted || host === null
@@ -112,7 +112,7 @@ function obsoleteCall(work: Work_, { host, key: { interval } }: Action, id: numb
     : recorded(work, id, host).items.findLast(one => one.interval === interval)?.call
 }
 
-/** The exit code of a monitor, unless it is 0: a probe finds the state before the transition, others the one after it. */
+/** The expected exit code of a monitor, unless it is 0. A probe expects the state before the transition, other monitors the one after. */
 function expectedOf(work: Work_, { key, host }: Action, id: number): number | undefined {
   const { active, place, role, next } = resourceAt(work, id)
   const probes = key.interval === 0
@@ -120,7 +120,7 @@ function expectedOf(work: Work_, { key, host }: Action, id: number): number | un
   return (probes ? role : next) === promoted ? ocf.promoted : undefined
 }
 
-/** On a guest node the agent learns which machine it is on. */
+/** On a guest node, the meta-attributes that name the physical host. */
 function guestMeta(work: Work_, action: Action, id: number): Values {
   const launcher = launcherOf(work, action.host)
   if (launcher === null) return {}
@@ -137,7 +137,7 @@ function guestMeta(work: Work_, action: Action, id: number): Values {
   return host === undefined ? {} : { physical_host: host, container_attribute_target: target }
 }
 
-/** Of what runs in a bundle: the address of its replica. */
+/** The IP address of the replica in which a bundled resource runs. */
 function addressOf(decision: Pick<Decision, 'work' | 'input'>, id: number): string | undefined {
   const { bundle, number } = resourceAt(decision.work, id)
   return bundle === null || number === null

@@ -8,11 +8,11 @@ import { resolvedChildren } from '../document.ts'
 import { hostAt, lineage, resourceAt } from '../lookup.ts'
 import { textsOf } from '../parameters.ts'
 
-/** Values by name, as they are written: the engine has them in lower case only. */
+/** Values by name, in their original case. The scheduler has them only in lower case. */
 export type Values = Readonly<Record<string, string | undefined>>
 
 type Cluster = Pick<Decision, 'work' | 'input'>
-/** As much of an action as its configuration depends on. */
+/** The fields of an action that its configuration depends on. */
 type Call = Pick<Action, 'resource' | 'host'> & { readonly key: { readonly interval: number } }
 
 const usualTimeout = 20_000
@@ -21,12 +21,12 @@ function valuesIn({ input }: Cluster, element: Element | undefined, sets: string
   return Object.fromEntries(textsOf(input.document, element, sets, about))
 }
 
-/** Nothing for a resource that only history knows. */
+/** The XML of a resource, or `undefined` for an orphan. */
 export function elementOf({ work, input }: Cluster, resource: number): Element | undefined {
   return input.resources[resourceAt(work, resource).entry]?.element
 }
 
-/** What the agent is told: the parameters of the operation, of the resource, and of its parents, the first that has one. */
+/** The agent's parameters. Those of the operation override the resource's, which override its parents'. */
 export function parametersOf(cluster: Cluster, { resource, host, key }: Call, operation: string): Values {
   const { work } = cluster
   if (resource === null || resourceAt(work, resource).sort !== 'Primitive') return {}
@@ -89,7 +89,7 @@ function definitionOf(operations: readonly Element[], name: string, interval: nu
   return exact ?? (name.startsWith('migrate_') ? definitionOf(operations, 'migrate', 0) : undefined)
 }
 
-/** Those that recur, the most frequent first. */
+/** The enabled recurring monitors, the most frequent first. */
 function monitorsIn(operations: readonly Element[]): readonly Values[] {
   return operations
     .map(one => one.attributes)
@@ -97,7 +97,7 @@ function monitorsIn(operations: readonly Element[]): readonly Values[] {
     .sort((a, b) => intervalOf(a) - intervalOf(b))
 }
 
-/** An operation with an origin waits until a whole number of intervals has passed since then. */
+/** The start delay. With `interval-origin`, an operation waits until a whole number of intervals has passed since then. */
 function delayOf(
   { 'start-delay': delay, 'interval-origin': origin }: Values,
   interval: number,
@@ -108,7 +108,7 @@ function delayOf(
   return since === undefined ? undefined : ((((since - now) * 1000) % interval) + interval) % interval
 }
 
-/** A value that makes no sense for the operation is dropped; a demotion takes that of the promoted role's monitor. */
+/** The effective `on-fail`. A value that is invalid for the operation is dropped, and demote defaults to that of the promoted monitor. */
 function onFailOf(
   { 'on-fail': given, role }: Values,
   operation: string,

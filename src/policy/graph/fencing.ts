@@ -11,7 +11,7 @@ export function fenceAction(work: Work_, { key }: Action): string {
   return key.moment || work.options.fenceAction
 }
 
-/** What the fencer is told. */
+/** The meta-attributes of a fencing action. */
 export function fencingMeta(decision: Decision, action: Action): Values {
   const { work } = decision
   return {
@@ -21,7 +21,7 @@ export function fencingMeta(decision: Decision, action: Action): Values {
   }
 }
 
-/** A node keeps them after unfencing, so that a later change of a device is noticed. */
+/** The digests of the unfencing devices. A node stores them after unfencing, so that a later change of a device is detected. */
 function deviceDigests({ work, input }: Decision, host: number): Values {
   const find = parametersIn(input.document, input.resources, hostAt(work, host).attributes)
   const devices = allPrimitives(work)

@@ -9,7 +9,7 @@ import { type Attributes, attributesIn, featureSet } from './attributes.ts'
 import { fenceAction } from './fencing.ts'
 import { announcedTask } from './notifications.ts'
 
-/** The transition graph as the controller reads it: each action with what its agent is told, and those that it waits for. */
+/** The transition graph as XML: one synapse for each action, with its attributes and inputs. */
 export function graphText(decision: Decision): string {
   const { work, synapses, input } = decision
   const attributesOf = attributesIn(decision)
@@ -66,7 +66,7 @@ export type Primitive = {
   readonly type: string | undefined
 }
 
-/** Anonymous instances go by the name that they share, unless an old history has a number for them. */
+/** Anonymous clone instances use their shared name, unless an old history numbers them. */
 export function primitiveOf(work: Work_, resource: Resource): Primitive {
   const { name, unique, removed, renamed, alias } = resource
   const entry = work.cib.resources.at(resource.entry)
@@ -85,7 +85,7 @@ function headOf(work: Work_, action: Action, { element, id, operation, key, long
   })
 }
 
-/** The stop that locks a resource to a node says when the node was told to shut down. */
+/** For a stop that creates a shutdown lock, the time at which the node's shutdown was requested. */
 function lockTime(work: Work_, { resource, host, task }: Action): number | undefined {
   if (task !== 'Stop' || resource === null || host === null || resourceAt(work, resource).lock !== host)
     return undefined
@@ -94,7 +94,7 @@ function lockTime(work: Work_, { resource, host, task }: Action): number | undef
 
 const beforeMove: readonly Task[] = ['Cancel', 'Stop', 'Demote', 'MigrateTo', 'MigrateFrom']
 
-/** The member that holds the connection to a remote node at the time of an action there. */
+/** The router node: the cluster node that holds the connection to a remote node while an action runs there. */
 function routerOf(work: Work_, action: Action): number | null {
   const connection = action.host === null || action.task === 'Fence' ? null : hostAt(work, action.host).connection
   if (connection === null) return null
@@ -103,7 +103,7 @@ function routerOf(work: Work_, action: Action): number | null {
   return migration === null && beforeMove.includes(announcedTask(action)) ? (now ?? place) : (place ?? now)
 }
 
-/** A parameter whose name XML does not allow for an attribute gets an element. */
+/** A parameter whose name is not a valid XML attribute name becomes a `param` element. */
 function attributesTag({ parameters, meta }: Attributes): Tag {
   const prefixed = Object.entries(meta).map(
     ([name, value]) => [`CRM_meta_${name.replaceAll('-', '_')}`, value] as const,
@@ -119,7 +119,7 @@ function attributesTag({ parameters, meta }: Attributes): Tag {
   )
 }
 
-/** Nodes whose state the action changes, so that the controller is not surprised. */
+/** The nodes that the action takes down or whose maintenance state it changes, so that the controller expects the change. */
 function nodeLists({ work, input }: Decision, action: Action): readonly Tag[] {
   if (action.task === 'Maintained') {
     const changed = work.hosts.items.flatMap(({ reach, maintenance, maintained }, at) =>

@@ -11,10 +11,10 @@ import { actionsFor, hostAt, hostName, launcherOf, primitivesOf, resourceAt } fr
 import { longName } from '../names.ts'
 import type { Values } from './configuration.ts'
 
-/** An instance, and the node that it is named with. */
+/** An instance, and the node that is listed with it. */
 type Entry = readonly [resource: number, host: number | null | undefined]
 
-/** What the instances of a clone are told of each other: which run where, and what each is about to do. */
+/** The `notify_*` lists of a clone: which instances are in each role, and which will start, stop, be promoted or be demoted. */
 export function noticeOf(work: Work_, clone: number): Values {
   const instances = primitivesOf(work, clone)
   const being = (test: (role: number) => boolean) =>
@@ -70,10 +70,10 @@ function listed(work: Work_, name: string, entries: readonly Entry[]): Values {
   }
 }
 
-/** Agents get a blank for an empty list. */
+/** Agents receive a single space for an empty list. */
 const words = (all: readonly (string | undefined)[]) => all.join(' ') || ' '
 
-/** The task that a notification is about, also where its key names the event that ends the task. */
+/** The task that a notification is about, even if its key names the task's completion. For other actions, their own task. */
 export function announcedTask({ task, key: { about } }: Action): Task {
   const begun: Partial<Record<Task, Task>> = {
     Running: 'Start',
@@ -85,7 +85,7 @@ export function announcedTask({ task, key: { about } }: Action): Task {
   return about === null ? task : (begun[about] ?? about)
 }
 
-/** Which notification an action is; nothing for other actions. */
+/** The type and operation of a notification. The result is empty for other actions. */
 export function occasionOf(action: Action): Values {
   const { about, moment } = action.key
   if (about === null) return {}

@@ -8,7 +8,7 @@ const size = { letter: 7.3, box: 22, row: 28, gap: 44, margin: 8 }
 /** More lines than this hide the boxes and slow the browser. */
 const mostEdges = 3000
 
-/** A lane for each node that does something, with time from left to right. */
+/** Draws one lane for each node that has actions, with time running from left to right. */
 export function drawingOf(work: Work_, boxes: readonly Box[]): string {
   const lanes = groupsOf(boxes, box => box.host)
   const heights = lanes.map(([, some]) => (most(some.map(box => box.row)) + 1) * size.row + size.margin)
@@ -51,7 +51,7 @@ function groupsOf(boxes: readonly Box[], key: (box: Box) => number) {
   return [...grouped(boxes.map(box => [key(box), box] as const))].sort(([a], [b]) => a - b)
 }
 
-/** Where each begins, and where the last one ends. */
+/** The start offset of each length, followed by the total. */
 function offsets(lengths: readonly number[]): readonly number[] {
   const all = [0]
   for (const length of lengths) all.push((all.at(-1) ?? 0) + length)

@@ -7,20 +7,20 @@ import type { Executed } from '../simulation/execution.ts'
 /** One action in the drawing, or several that are drawn as one. */
 export interface Box {
   readonly host: number
-  /** It is to the right of all that it waits for. */
+  /** A box lies to the right of all its inputs. */
   readonly column: number
-  /** Among the boxes of its node in that column. */
+  /** The position among the node's boxes in this column. */
   readonly row: number
-  /** The operation; `probes` and `more` are boxes for several. */
+  /** The operation. The kinds `probes` and `more` combine several actions. */
   readonly kind: string
   readonly labels: string[]
   readonly inputs: Set<Box>
 }
 
-/** So many boxes of a node in one column; further actions share a box. */
+/** The maximum number of boxes for one node in a column. Further actions share a box. */
 const mostRows = 8
 
-/** Boxes for the actions that do something. Whoever waits for a pseudo action waits for what that one waits for. */
+/** Lays out the real actions. An action that waits for a pseudo action inherits that action's inputs. */
 export function boxesOf(decision: Decision, executed: readonly Executed[]): readonly Box[] {
   const inputsOf = new Map(decision.synapses.items.map(({ action, inputs }) => [action, inputs.items]))
   const drawn = new Map<number, readonly Box[]>()
@@ -40,7 +40,7 @@ export function boxesOf(decision: Decision, executed: readonly Executed[]): read
     const box: Box = shared ?? { host, column, row: cell.length, kind, labels: [], inputs: new Set() }
     if (!shared) cell.push(box)
     box.labels.push(labelOf(decision, one))
-    // Nearly everything waits for probes: lines from them would cover the drawing.
+    // Almost every action waits for probes, so most edges from them are omitted.
     for (const input of inputs)
       if (input.kind !== 'probes' || (input.host === host && input.column === column - 1)) box.inputs.add(input)
     drawn.set(one.id, [box])

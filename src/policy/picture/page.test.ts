@@ -11,7 +11,7 @@ test('an action stands to the right of what it waits for, also through pseudo ac
   expect(starts.map(box => `${box.column} ${box.labels}`)).toEqual(['1 start x', '2 start y'])
 })
 
-test('a crowd of actions shares a box, and names are no markup', () => {
+test('many actions share a box, and names are escaped', () => {
   const resources = Array.from({ length: 24 }, (_, at) => dummy(`&lt;i&gt;${at}`)).join('')
   const page = pageOf('<i>', played(cold({ resources })))
   expect(page).toMatch(/>24 probes<.*>4 more</s)

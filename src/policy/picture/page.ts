@@ -12,14 +12,14 @@ import { drawingOf } from './drawing.ts'
 import { boxesOf } from './layout.ts'
 import { script, style } from './style.ts'
 
-/** A resource on the card of a node; `kind` gives the colour, and is empty for one that is left alone. */
+/** A resource on a node's card. `kind` selects the colour, and is empty if the resource is unchanged. */
 interface Chip {
   readonly name: string
   readonly kind: string
   readonly note: string
 }
 
-/** One page that needs no other file: the nodes with their resources, and the actions in their order. */
+/** A self-contained HTML page that shows the nodes with their resources, and the actions in order. */
 export function pageOf(title: string, { decision, modifications, outcome }: Simulation): string {
   const boxes = boxesOf(decision, outcome?.executed ?? executionOf(decision, []))
   const events = [...modifications, ...fencingLines(decision)]
@@ -50,7 +50,7 @@ function cardsOf(decision: Decision): readonly string[] {
   ]
 }
 
-/** A primitive is shown where it runs and where it goes. */
+/** A primitive is shown on its current nodes and on its target node. */
 function chipsOf(decision: Decision, id: number): readonly (readonly [number | null, Chip])[] {
   const { work } = decision
   const resource = resourceAt(work, id)
@@ -92,7 +92,7 @@ function chipsOf(decision: Decision, id: number): readonly (readonly [number | n
   ]
 }
 
-/** What changes comes first. */
+/** Renders a node's card, with the changed resources first. */
 function card(name: string, state: string, chips: readonly Chip[]): string {
   const items = [...chips]
     .sort((a, b) => Number(a.kind === '') - Number(b.kind === ''))

@@ -26,7 +26,7 @@ path { fill: none; stroke: #7b8798; opacity: .5 } path.lit { stroke: var(--ink);
 g:hover rect { stroke: var(--ink) } .dim { opacity: .2 }
 `
 
-/** The page is complete without it: it only filters and highlights. */
+/** The page works without this script, which only filters and highlights. */
 export const script = `
 const all = selector => document.querySelectorAll(selector)
 document.querySelector('input').oninput = ({ target }) => {

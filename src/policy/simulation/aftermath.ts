@@ -9,7 +9,7 @@ import { draftOf, set, takeDown, transientPair } from './draft.ts'
 import type { Executed } from './execution.ts'
 import { countFailure, record } from './results.ts'
 
-/** The CIB with the results of these actions in its status, and the lines that say what was done. */
+/** Records the results of these actions in a copy of the CIB. Also returns crm_simulate's line for each action. */
 export function aftermathOf(
   decision: Decision,
   executed: readonly Executed[],
@@ -28,7 +28,7 @@ export function aftermathOf(
     if (!subject || named.element !== 'rsc_op' || task === 'Delete' || task === 'Notify') return []
     const attributes = attributesOf(action, named)
     const expected = Number(attributes.meta.op_target_rc ?? ocf.ok)
-    // After a reload the resource is as if it had been started with today's parameters.
+    // A reload is recorded as a start with the current parameters.
     const operation = task === 'Reload' ? 'start' : named.operation
     record(
       draft,

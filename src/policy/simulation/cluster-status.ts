@@ -1,7 +1,7 @@
 import type { Work_ } from '../../../gen/policy/state.ts'
 import type { PolicyInput } from '../input.ts'
 
-/** A cluster as its history has it, before anything is decided. */
+/** The state of a cluster after its history is unpacked, and before anything is scheduled. */
 export interface Status {
   readonly input: PolicyInput
   readonly work: Work_

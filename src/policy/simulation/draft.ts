@@ -3,14 +3,14 @@ import type { Values } from '../graph/configuration.ts'
 import { remembered } from '../lookup.ts'
 import type { NodeName } from '../nodes.ts'
 
-/** A copy of a CIB whose status and list of nodes may be written to. */
+/** A copy of a CIB in which everything but the resources section may be mutated. */
 export interface Draft {
   readonly root: Element
-  /** The `node_state` of a node; made if there is none. */
+  /** Finds or creates the `node_state` of a node. */
   readonly stateOf: (node: Pick<NodeName, 'name' | 'id'>) => Element
-  /** The child with this id, found without a search however many there are. */
+  /** Finds the child with this id through an index. */
   readonly find: (parent: Element, id: string) => Element | undefined
-  /** The same, made with these attributes if there is none. */
+  /** Finds the child with this id, or creates it with these attributes. */
   readonly entry: (parent: Element, name: string, id: string, attributes?: Values) => Element
 }
 
@@ -38,7 +38,7 @@ function copyOf(element: Element): Element {
   return element.name === 'resources' ? element : { ...element, children: element.children.map(copyOf) }
 }
 
-/** A value that is undefined removes the attribute. */
+/** Sets attributes. An undefined value removes the attribute. */
 export function set(element: Element, values: Values): void {
   const attributes = { ...element.attributes }
   for (const [name, value] of Object.entries(values)) {
@@ -55,12 +55,12 @@ export function append(parent: Element, name: string, attributes: Values): Eleme
   return element
 }
 
-/** The first child of this name; made if there is none. */
+/** Finds or creates the first child with this name. */
 export function part(parent: Element, name: string, id?: string): Element {
   return within(parent, name) ?? append(parent, name, { id })
 }
 
-/** The `nvpair` of this name in one of the sets of an element; made, without a value, if there is none. */
+/** Finds the `nvpair` with this name in an element's sets, or creates it without a value. */
 export function pairOf(holder: Element, sets: string, id: string, name: string): Element {
   const known = childrenOf(holder, sets)
     .flatMap(one => one.children)
@@ -68,7 +68,7 @@ export function pairOf(holder: Element, sets: string, id: string, name: string):
   return known ?? append(part(holder, sets, id), 'nvpair', { id: `${id}-${name.replace(/[#:]/g, '.')}`, name })
 }
 
-/** The same among the attributes that a node has until it goes down. */
+/** Finds or creates a transient node attribute. */
 export function transientPair(state: Element, name: string): Element {
   const { id } = state.attributes
   return pairOf(part(state, 'transient_attributes', id), 'instance_attributes', `status-${id}`, name)

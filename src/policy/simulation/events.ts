@@ -12,7 +12,7 @@ import { bringUp, type Draft, draftOf, pairOf, part, set, takeDown } from './dra
 import { primitiveNamed, readOperationSpec } from './operation-spec.ts'
 import { countFailure, record } from './results.ts'
 
-/** What is to happen to a cluster before it decides, under the names of crm_simulate's options. */
+/** The events to inject before scheduling, named after crm_simulate's options. */
 export interface Events {
   readonly quorum?: string
   readonly watchdog?: string
@@ -28,14 +28,14 @@ export interface Events {
 
 interface Scene extends Status {
   readonly draft: Draft
-  /** With those that join. */
+  /** The nodes, including those that the events add. */
   readonly nodes: NodeName[]
 }
 
-/** Changes the draft, and says what it did. */
+/** Applies an event to the draft, and returns the lines that describe it. */
 type Effect = (scene: Scene, value: string) => string | readonly string[]
 
-/** In the order in which they are applied. */
+/** The effects, in the order in which they are applied. */
 const effects: Readonly<Record<keyof Events, Effect>> = {
   quorum: ({ draft }, value) => {
     set(draft.root, { 'have-quorum': truthOf('--quorum', value) })
@@ -71,7 +71,7 @@ const effects: Readonly<Record<keyof Events, Effect>> = {
   opInject: inject,
 }
 
-/** The CIB after the events, and a line for each change. The one given stays as it is. */
+/** Applies the events to a copy of the CIB, and returns it with a line for each change. */
 export function afterEvents(
   status: Status,
   events: Events,
@@ -102,7 +102,7 @@ export function nodeNamed(nodes: readonly NodeName[], name: string): NodeName {
   )
 }
 
-/** The membership says nothing of other nodes, so a change of it would quietly have no effect. */
+/** Finds a cluster node. Remote and guest nodes are refused, because a change of membership would have no effect on them. */
 function member({ nodes }: Scene, name: string): NodeName {
   const node = nodeNamed(nodes, name)
   if (node.kind === 'cluster') return node
@@ -127,7 +127,7 @@ function ticket(change: Element['attributes'], say: (id: string) => string): Eff
   }
 }
 
-/** The result is recorded with today's parameters: without them it would pass for outdated, and be forgiven. */
+/** Injects an operation result. It is recorded with the current parameters, or its digest would look outdated and clear the failure. */
 function inject(scene: Scene, text: string): readonly string[] {
   const { draft, work, nodes } = scene
   const spec = readOperationSpec(text)

@@ -10,7 +10,7 @@ import { longName, nameAction } from '../names.ts'
 import { makes } from '../records.ts'
 import type { OperationSpec } from './operation-spec.ts'
 
-/** An action of the graph, to be carried out. */
+/** An action of the graph that the simulation executes. */
 export interface Executed {
   readonly id: number
   readonly action: Action
@@ -22,7 +22,7 @@ export interface Executed {
 
 const makeCue = makes<Cue>(CueShape)
 
-/** The actions that happen, in their order, if these operations fail and all others succeed. */
+/** The actions that are executed, in order, if these operations fail and all others succeed. */
 export function executionOf(
   { work, input, synapses }: Decision,
   failures: readonly OperationSpec[],
@@ -33,7 +33,7 @@ export function executionOf(
       ...(one.renamed ? [one.alias === null ? one.name : `${one.name}:${one.alias}`] : []),
     ]),
   )
-  // An instance is called by its number until some history knows it without.
+  // A clone instance is printed with its number, unless a history records it without one.
   const subjectOf = remembered((id: number) => {
     const primitive = primitiveOf(work, resourceAt(work, id))
     return { primitive, name: known.has(primitive.id) ? primitive.id : (primitive['long-id'] ?? primitive.id) }

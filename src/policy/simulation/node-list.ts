@@ -6,7 +6,7 @@ import { remarks, roll } from './outline.ts'
 
 const prefixes = { Member: '', Remote: 'Remote', Guest: 'Guest' }
 
-/** Nodes with something to say about them have a line each; the others are listed by state, except guests that are down. */
+/** Nodes in an unusual state get a line each. The others are listed by state, except for offline guests. */
 export function nodeList(work: Work_): readonly string[] {
   const states = nodeStates(work)
   const having = (reach: Host['reach'], state: string) =>

@@ -4,12 +4,12 @@ import { longName } from '../names.ts'
 import { unknownName, WrongRequest } from '../wrong-request.ts'
 import type { Result } from './results.ts'
 
-/** A result that somebody asks for, on a node. */
+/** An operation result to inject on a node. */
 export interface OperationSpec extends Result {
   readonly node: string
 }
 
-/** Reads `RESOURCE_OPERATION_INTERVAL@NODE=CODE`. Names of resources may have underscores, and two operations do. */
+/** Parses `RESOURCE_OPERATION_INTERVAL@NODE=CODE`. Resource names may contain underscores, as `migrate_to` and `migrate_from` do. */
 export function readOperationSpec(text: string): OperationSpec {
   const [, resource, operation, interval, node, code] =
     /^([^@]+?)_(migrate_to|migrate_from|[a-z-]+)_(\d{1,10})@([^=]+)=(\d{1,3})$/.exec(text) ?? []
@@ -18,7 +18,7 @@ export function readOperationSpec(text: string): OperationSpec {
   return { resource, operation, interval: Number(interval), node, code: Number(code) }
 }
 
-/** The primitive that is meant; anonymous instances may be named without their number. */
+/** Finds a primitive by name. Anonymous clone instances may be named without their number. */
 export function primitiveNamed(work: Work_, name: string): number {
   const names = new Map(
     allPrimitives(work).flatMap(id => {

@@ -19,7 +19,7 @@ export function roll(label: string, names: readonly string[]): readonly string[]
   return names.length === 0 ? [] : [`${label}: [ ${names.join(' ')} ]`]
 }
 
-/** ` (promotable, unique)`: those remarks that apply. */
+/** Formats the remarks that apply, as in ` (promotable, unique)`. */
 export function remarks(...all: readonly (string | false | undefined)[]): string {
   const made = all.filter(Boolean)
   return made.length === 0 ? '' : ` (${made.join(', ')})`

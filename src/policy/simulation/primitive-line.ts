@@ -18,7 +18,7 @@ export interface Display extends Status {
   readonly unusual: ReadonlyMap<string, readonly Recorded[]>
 }
 
-/** By resource, the recorded actions that are under way or did not end as expected. */
+/** The recorded operations that are pending or had an unexpected result, by resource. */
 export function unusualOutcomes({ cib }: Work_): Display['unusual'] {
   return grouped(
     cib.nodes.items.flatMap(({ peer }, host) =>

@@ -17,7 +17,7 @@ import {
   unusualOutcomes,
 } from './primitive-line.ts'
 
-/** All resources that are configured, and those that are not but still run. */
+/** Lists the configured resources and the active orphans. */
 export function resourceList(status: Status, { pending }: { readonly pending: boolean }): readonly Item[] {
   const { work, input } = status
   const display = { ...status, pending, unusual: unusualOutcomes(work) }
@@ -74,7 +74,7 @@ function cloneItem(display: Display, id: number): Item {
   }
 }
 
-/** Anonymous instances that are well are listed by role, with nothing but their nodes. */
+/** Healthy instances of an anonymous clone are listed by role, with only their nodes. */
 function anonymousItems(display: Display, id: number): readonly Item[] {
   const { work } = display
   const clone = resourceAt(work, id)
@@ -98,7 +98,7 @@ function anonymousItems(display: Display, id: number): readonly Item[] {
   ]
 }
 
-/** The node of an instance, if all of it runs there and there is no more to say. */
+/** The node of an instance, if it runs there completely and is healthy, managed and not pending. */
 function wellOn(display: Display, instance: number): number | undefined {
   const { work } = display
   const whole = resourceAt(work, instance)

@@ -12,14 +12,14 @@ import { append, type Draft, part, set, transientPair } from './draft.ts'
 
 /** How an operation ended. */
 export interface Result {
-  /** The name under which the node may have a history of the resource already. */
+  /** The name under which the node may already have a history of the resource. */
   readonly resource: string
   readonly operation: string
   readonly interval: number
   readonly code: number
 }
 
-/** What else the executor notes of it. */
+/** The other data that the executor records with a result. */
 export interface Details {
   readonly primitive: Primitive
   readonly expected: number
@@ -27,7 +27,7 @@ export interface Details {
   readonly attributes: Attributes
 }
 
-/** Stands where the id of a coordinator would. */
+/** The placeholder for the DC's UUID in transition keys. */
 const coordinator = 'xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx'
 
 /** Writes a result into the history of a node. */
@@ -65,7 +65,7 @@ export function record(
   }
 }
 
-/** Digests of an earlier action in the same slot go: they would pass for a change of parameters. */
+/** The digest and migration attributes. Older digests in the same entry are removed, or they would look like changed parameters. */
 function notesOf({ parameters, meta }: Attributes): Values {
   const digested = {
     ...parameters,
@@ -92,7 +92,7 @@ function slotsFor({ operation, interval, code }: Result, expected: number): read
   return interval > 0 ? ['last_failure_0'] : ['last_failure_0', 'last_0']
 }
 
-/** Counts a failure in the attributes of a node, and says what was written. */
+/** Updates the node's fail count and last-failure attributes, and returns a line for each. */
 export function countFailure(
   work: Work_,
   state: Element,

@@ -12,18 +12,18 @@ import { section } from './outline.ts'
 import { statusOf, statusText, warningsOf } from './status.ts'
 import { transitionSummary } from './transition-summary.ts'
 
-/** What is asked of a simulation, under the names of crm_simulate's options. */
+/** The options of a simulation, named after crm_simulate's. */
 export interface Request extends Events {
   readonly setDatetime?: string | undefined
   readonly opFail?: readonly string[]
-  /** Carry the transition out; else it is only decided on. */
+  /** Whether to execute the transition, rather than only compute it. */
   readonly simulate?: boolean
   readonly showScores?: boolean
 }
 
 export interface Simulation {
   readonly before: Status
-  /** What the events changed, in words. */
+  /** Descriptions of the injected events. */
   readonly modifications: readonly string[]
   readonly decision: Decision
   /** Absent unless the transition was carried out. */
@@ -36,17 +36,17 @@ interface Outcome {
   readonly root: Element
   /** Requested failures of operations that did not happen. */
   readonly unmet: readonly string[]
-  /** How many actions could not happen although nothing failed: they wait for each other. */
+  /** The number of actions that never ran although nothing failed, because they wait for each other. */
   readonly stuck: number
 }
 
-/** All that `crm_simulate --simulate` prints for a CIB. `now`, in seconds since 1970, counts where no other time is given. */
+/** The output of `crm_simulate --simulate`. `now`, in seconds since 1970, applies if no other time is given. */
 export function simulationText(root: Element, now: number, setDatetime?: string): string {
   const request = { simulate: true, setDatetime }
   return reportOf(simulate(root, now, request), request)
 }
 
-/** Throws `WrongRequest` for a request that is malformed or names what the CIB does not have. */
+/** Throws `WrongRequest` if the request is malformed or names a node or resource that the CIB lacks. */
 export function simulate(given: Element, now: number, request: Request): Simulation {
   const before = statusOf(inputOf(dated(given, request.setDatetime), now))
   const { root, lines: modifications } = afterEvents(before, request)
@@ -71,7 +71,7 @@ function outcomeOf(decision: Decision, opFail: readonly string[]): Outcome {
   return { executed, unmet, stuck, ...aftermathOf(decision, executed) }
 }
 
-/** In the sections and words of crm_simulate, which scripts rely on. */
+/** Renders a simulation with crm_simulate's sections and wording, which scripts rely on. */
 export function reportOf({ before, modifications, decision, outcome }: Simulation, request: Request): string {
   const time = timeLine(before, request)
   const sections = [...warningsOf(before), statusText('Current cluster status', before, { pending: true })]

@@ -19,7 +19,7 @@ export function statusText(heading: string, status: Status, show: { readonly pen
   return section(heading, [...nodes, { heading: 'Full List of Resources', items: resourceList(status, show) }])
 }
 
-/** Paragraphs on what keeps the cluster from acting. */
+/** Warnings about maintenance mode, and about disabled or blocked resources. */
 export function warningsOf({ work }: Status): readonly string[] {
   const all = allPrimitives(work)
     .map(id => resourceAt(work, id))

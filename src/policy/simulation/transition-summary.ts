@@ -16,7 +16,7 @@ import { actionsFor, allPrimitives, hostName, launcherOf, resourceAt, roleName }
 import { longName } from '../names.ts'
 import { remarks, section } from './outline.ts'
 
-/** What happens to a primitive, as a line of crm_simulate's summary has it. */
+/** One line of crm_simulate's transition summary for a primitive. */
 export interface Step {
   readonly what: string
   /** Roles and nodes, before and after. */
@@ -58,17 +58,17 @@ function reasonOf(decision: Decision, action: Action | undefined): string {
   return action?.reason ? causeText(action.reason, decision) : ''
 }
 
-/** A primitive on its way from one node and role to another. */
+/** A primitive's change of node and role. */
 interface Course {
   readonly resource: Resource
   readonly role: number
   readonly from: number | null
   readonly to: number | null
-  /** Its action with this task, on a node or on any. */
+  /** Finds its action with this task on a node, or on any node if `host` is null. */
   readonly find: (task: Task, host: number | null) => Action | undefined
 }
 
-/** `action` is the one that may be blocked; the first of `causes` that has a reason gives it. */
+/** A classified change. It is blocked if `action` is unrunnable, and its reason is the first one among `causes`. */
 interface Verdict {
   readonly what: string
   readonly action: Action | undefined
@@ -77,7 +77,7 @@ interface Verdict {
   readonly to?: null
 }
 
-/** Nothing for a primitive that is left alone; one that stops has a step for each node that it runs on. */
+/** The summary lines of a primitive: none if it is unchanged, and one for each active node if it stops. */
 export function stepsOf(decision: Decision, id: number): readonly Step[] {
   const { work } = decision
   const resource = resourceAt(work, id)

@@ -1,7 +1,7 @@
 import type { Element } from '../../formats/cib/xml.ts'
 import { differs, type Limitation, type Pair, unsafe } from './limitation.ts'
 
-/** A primitive, with what its template, its parents and the defaults add. */
+/** A primitive, with the settings that it inherits from its template, its parents and the defaults. */
 export interface Primitive {
   readonly element: Element
   readonly parameters: readonly Pair[]

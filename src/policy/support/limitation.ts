@@ -25,7 +25,7 @@ export interface Pair {
   readonly value: string
 }
 
-/** The pairs of all sets of a kind, whatever their rules say: each may come to apply. */
+/** The pairs of all sets of a kind. Rules are ignored, because any set may come to apply. */
 export function pairsOf(document: Document, holder: Element | undefined, sets: string): readonly Pair[] {
   if (!holder?.children.some(child => child.name === sets)) return []
   return resolvedChildren(document, holder, sets)

@@ -13,10 +13,10 @@ import { onRing } from './on-ring.ts'
 import { optionLimitations } from './options.ts'
 import { satelliteLimitations } from './satellites.ts'
 
-/** A transition waits for a delayed action, so no `start-delay` is longer. */
+/** The upper limit on `start-delay`, because a transition waits for a delayed action. */
 export const longestStartDelay = 300_000
 
-/** All that Muster nodes would not run as Pacemaker does, in the order of the text. Without `toolsOf`, agents go by their names. */
+/** The features that Muster does not run as Pacemaker does, in source order. Without `toolsOf`, agents are checked by name only. */
 export function limitationsOf(given: Element, toolsOf: ToolsOf = () => []): readonly Limitation[] {
   const { root, limitations } = onRing(given)
   const document = documentOf(root, 0)

@@ -15,7 +15,7 @@ const switches = [
 ]
 const quorumPolicies = ['stop', 'freeze', 'ignore', 'demote', 'suicide', 'fence']
 
-/** Slips by which a cluster would silently do something else than was meant. `muster check` finds many more. */
+/** Finds mistakes that would silently change the cluster's behaviour. `muster check` finds many more. */
 export function mistakesIn({ configuration }: Document): readonly Limitation[] {
   const ids = new Set<string>()
   const found: Limitation[] = []

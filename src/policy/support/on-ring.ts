@@ -6,7 +6,7 @@ import { connects } from '../remotes.ts'
 import { satelliteIdOf } from '../satellites.ts'
 import { type Limitation, unsafe } from './limitation.ts'
 
-/** Muster runs resources on ring nodes and satellites only. This is a CIB without its bundles, other remote nodes and guest nodes. */
+/** Removes bundles, guest nodes and remote nodes other than satellites from a CIB, and reports each as a limitation. */
 export function onRing(root: Element): { readonly root: Element; readonly limitations: readonly Limitation[] } {
   const sections = childrenOf(root, 'configuration').flatMap(one => one.children)
   if (!sections.some(hasBeyond)) return { root, limitations: [] }
@@ -49,7 +49,7 @@ function beyond(element: Element): string | undefined {
   return undefined
 }
 
-/** A mandatory constraint is dropped with the resource that it names, and the other one would start without it. */
+/** The dependency that a mandatory constraint states. Removing a resource drops its constraints, so its dependents must be blocked. */
 function dependencyOf({ attributes: a }: Element): readonly (readonly [needed: string, dependent: string])[] {
   if (a.first && a.then && (a.kind ?? 'Mandatory') === 'Mandatory' && a.score !== '0') return [[a.first, a.then]]
   return a.rsc && a['with-rsc'] && readScore(a.score ?? '') === infinity ? [[a['with-rsc'], a.rsc]] : []

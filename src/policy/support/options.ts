@@ -4,7 +4,7 @@ import { isTrue } from '../blocks.ts'
 import type { Document } from '../document.ts'
 import { differs, type Limitation, pairsOf, unsafe } from './limitation.ts'
 
-/** The names of an option, the values that matter, and what nodes do. */
+/** An option's names, a test for the values that matter, and a description of what Muster does instead. */
 type Option = readonly [names: string, matters: (value: string) => boolean, instead: string]
 
 const any = (): boolean => true
@@ -14,7 +14,7 @@ const refused: readonly Option[] = [
   ['shutdown-lock', isTrue, 'the resources of a node that shuts down start elsewhere'],
 ]
 
-/** Options of the scheduler are absent, since nodes run it; so are those for elections and files that Muster does not have. */
+/** Scheduler options are not listed, since Muster honours them. Nor are those for DC elections and files, which Muster lacks. */
 const ignored: readonly Option[] = [
   [
     'enable-acl',

@@ -4,7 +4,7 @@ import type { Document } from '../document.ts'
 import { satellitesIn } from '../satellites.ts'
 import { descendants, differs, type Limitation, unsafe } from './limitation.ts'
 
-/** What a cluster cannot do once its CIB has satellites. */
+/** The features that are unavailable in a CIB with satellites. */
 export function satelliteLimitations({ configuration }: Document): readonly Limitation[] {
   if (satellitesIn(configuration).length === 0) return []
   const tickets = childrenOf(within(configuration, 'constraints'), 'rsc_ticket').map(at =>

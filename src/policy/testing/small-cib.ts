@@ -6,9 +6,9 @@ export interface Parts {
   readonly resources: string
   readonly constraints?: string
   readonly options?: Readonly<Record<string, string>>
-  /** By node what is configured of it. */
+  /** The XML inside each `node` element, by node. */
   readonly nodes?: Readonly<Record<string, string>>
-  /** By node what its state has inside: history, attributes. */
+  /** The XML inside each `node_state` element (history and attributes), by node. */
   readonly states?: Readonly<Record<string, string>>
   readonly lost?: readonly string[]
   readonly quorate?: boolean
@@ -17,7 +17,7 @@ export interface Parts {
 export const dummy = (id: string, inside = '') =>
   `<primitive id="${id}" class="ocf" provider="pacemaker" type="Dummy">${inside}</primitive>`
 
-/** What history has of a resource that runs. */
+/** The operation history of a running resource. */
 export const runs = (id: string, more = '', type = 'Dummy') =>
   `<lrm><lrm_resources><lrm_resource id="${id}" class="ocf" provider="pacemaker" type="${type}">
 <lrm_rsc_op id="${id}_last_0" operation="start" call-id="5" rc-code="0" op-status="0" interval="0"

@@ -10,7 +10,7 @@ import { listText, type Said, type Share, shareWords, unavailability } from './r
 /** Why a primitive is not on a node. */
 export interface Rejection extends Said {
   readonly host: number
-  /** The nearer the node came to being chosen, the higher. */
+  /** The higher the rank, the closer the node came to being chosen. */
   readonly rank: number
 }
 
@@ -20,17 +20,17 @@ interface Standing {
   readonly shares: readonly Share[]
 }
 
-/** Below all scores: a node that is not there, and one that another instance has, say little about a choice. */
+/** Ranks below every score. Unavailable nodes, and those taken by another instance, explain little about a choice. */
 export const ranks = { taken: -2 * infinity, unavailable: -3 * infinity }
 
-/** For each node that was not chosen, what decided against it; the closest rival first. */
+/** The deciding reason against each node that was not chosen, the runner-up first. */
 export function rejectionsOf(work: Work_, id: number): readonly Rejection[] {
   const { place, scores, device, connects } = resourceAt(work, id)
   const sharesOf = remembered((whose: number) =>
     grouped(reasonsOf(work, whose).items.map(one => [one.host, one] as const)),
   )
   const standings = scores.items.map((score, host) => ({ host, score, shares: sharesOf(id).get(host) ?? [] }))
-  // An instance may not go where its clone may not.
+  // An instance inherits the bans of its clone.
   const inherited = ({ host }: Standing) => lineage(work, id).flatMap(whose => sharesOf(whose).get(host) ?? [])
   const siblings = siblingsOf(work, id)
   const reject = (one: Standing): Omit<Rejection, 'host'> => {
@@ -73,7 +73,7 @@ function excluded(work: Work_, id: number, { score, shares }: Standing): Said {
   return worst.score <= -infinity ? said : { ...said, text: `${said.text}, and a total below 0 rules a node out` }
 }
 
-/** Ways to lose a node that leave no entry among the engine's reasons. */
+/** Explains a rejection for which the scheduler recorded no reason. */
 function unrecorded(work: Work_, id: number, score: number): string {
   if (score < 0) return `its score is ${scoreText(score)}`
   const musts = wishesOf(work, id)
@@ -83,7 +83,7 @@ function unrecorded(work: Work_, id: number, score: number): string {
   return `colocation ${listText(musts.map(one => one.name))} finds no instance for it to run with`
 }
 
-/** The share that makes most of the difference between two nodes. */
+/** Names the contribution that accounts for most of the difference between two nodes' scores. */
 function outscored(work: Work_, id: number, winner: Standing, loser: Standing): Said {
   const [high, low] = [winner.score ?? 0, loser.score ?? 0]
   const { name } = hostAt(work, winner.host)

@@ -10,20 +10,20 @@ import { unknownName } from '../wrong-request.ts'
 import { type Rejection, ranks, rejectionsOf } from './comparison.ts'
 import { failureWords, listText, type Said } from './reason-words.ts'
 
-/** A placement with what decided it, in words. */
+/** A placement, with its explanation. */
 export interface Explanation extends Placement {
   /** The first sentence is about the resource; those after it are about the resources that it follows. */
   readonly explanation: readonly string[]
-  /** By node, why it is not there. */
+  /** The reason against each other node. */
   readonly rejected: Readonly<Record<string, string>>
-  /** What the transition does to it. */
+  /** The resource's lines in the transition summary. */
   readonly steps: readonly string[]
 }
 
 /** How far a chain of colocations is followed. */
 const longestChain = 12
 
-/** One for each primitive of the resource. Throws `WrongRequest` if there is no such resource. */
+/** Explains the placement of each primitive of a resource. Throws `WrongRequest` if there is no such resource. */
 export function explanationsOf(decision: Decision, name: string): readonly Explanation[] {
   const { work } = decision
   const ids = new Map(work.resources.items.map((one, id) => [longName(one), id]))
@@ -67,7 +67,7 @@ export function explanationText({ explanation, rejected, steps, scores, reasons 
   return `${lines.join('\n  ')}\n`
 }
 
-/** What settles the matter whatever the scores are. */
+/** The reason that decides the placement regardless of scores, if there is one. */
 function overriding(work: Work_, id: number): Said | undefined {
   const { managed, target, removed, place, bundle, number, active, meta } = resourceAt(work, id)
   if (!managed) return { text: `${unmanagedWords(work, id)}, so the cluster leaves it unchanged` }
@@ -95,7 +95,7 @@ function unmanagedWords(work: Work_, id: number): string {
   return failed ? `it is blocked after a failure${failureWords(work, id, active.at(0) ?? 0)}` : 'it is blocked'
 }
 
-/** Of a resource that has a node, what ruled out the one that it leaves and the closest rival; else what ruled out each. */
+/** For an assigned resource, the reasons against its current node and the runner-up. Otherwise, the reasons against each node. */
 function deciding(work: Work_, id: number, rejections: readonly Rejection[]): Said {
   const [rival] = rejections
   const { place, number } = resourceAt(work, id)
@@ -140,7 +140,7 @@ function sentenceOf(decision: Decision, id: number, { text, leader }: Said): Sai
   }
 }
 
-/** Where it is, unless that is where it is to be. */
+/** Describes the current location, unless the resource is already healthy where it is assigned. */
 function presentWords(work: Work_, id: number): string | undefined {
   const { active, place, failed } = resourceAt(work, id)
   const hosts = [...active].map(host => hostAt(work, host))

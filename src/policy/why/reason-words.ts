@@ -7,13 +7,13 @@ import { hostAt, lineage, primitivesOf, resourceAt, roleName } from '../lookup.t
 import { longName } from '../names.ts'
 import { scoreText } from '../scores.ts'
 
-/** A reason in words. `leader` is the primitive whose own place lies behind it. */
+/** A reason as text. `leader` is the primitive whose own placement causes it. */
 export interface Said {
   readonly text: string
   readonly leader?: number | undefined
 }
 
-/** What one constraint, or one rule of the engine, adds to the score of a resource on a node. */
+/** The contribution of one constraint, or one rule of the scheduler, to a resource's score on a node. */
 export interface Share {
   readonly because: string
   readonly host: number
@@ -36,7 +36,7 @@ export function unavailability(host: Host): string | undefined {
   return host.maintenance ? 'the node is in maintenance' : undefined
 }
 
-/** The engine names a constraint or ticket by its id, and has a phrase for anything else. */
+/** Describes a contribution. Its `because` is the id of a constraint or ticket, or else a phrase of the scheduler. */
 export function shareWords(work: Work_, id: number, share: Share): Said {
   const { because, host, score } = share
   const node = hostAt(work, host).name
@@ -50,7 +50,7 @@ export function shareWords(work: Work_, id: number, share: Share): Said {
       text: `the preferences of ${resourceAt(work, follower.dependent).name}, which is colocated with it, contribute ${scoreText(score)} for ${node}`,
     }
   if (because === 'shutdown-lock') return { text: 'shutdown-lock holds it for the node that was shut down' }
-  // The engine has this name for whatever made Stopped the next role.
+  // The scheduler gives this reason whenever the next role was set to Stopped, whatever the cause.
   if (because === 'target-role' && resourceAt(work, id).target !== stopped)
     return {
       text: `it is kept stopped after a failure${work.hosts.items.map((_, at) => failureWords(work, id, at)).find(Boolean) ?? ''}`,
@@ -75,7 +75,7 @@ function locationWords({ because, score }: Share, node: string): string {
 function colocationWords(work: Work_, { name, dependent, primary, primaryRole, score }: Pull): Said {
   const other = resourceAt(work, primary)
   const parts = primitivesOf(work, primary)
-  // A group is where its last member is: that one needs all the others.
+  // A group counts as placed where its last member is, since that member needs all the others.
   const candidates = other.sort === 'Group' && score >= infinity ? parts.slice(-1) : parts
   const placed = candidates.filter(
     id =>
@@ -96,7 +96,7 @@ function colocationWords(work: Work_, { name, dependent, primary, primaryRole, s
   return { text: `colocation ${name} ${force} ${score > 0 ? 'with' : 'away from'} ${whom}`, leader }
 }
 
-/** The last failure on a node and the count, in brackets; nothing if there is none. */
+/** The last failure on a node and the fail count, in brackets. The result is empty if there is neither. */
 export function failureWords(work: Work_, id: number, host: number): string {
   const last = recorded(work, id, host).items.findLast(one => one.latest)
   const { count } = failuresOn(work, id, host)
@@ -111,5 +111,5 @@ export function failureWords(work: Work_, id: number, host: number): string {
   return facts.length === 0 ? '' : ` (${facts.join('; ')})`
 }
 
-/** The executor's status for it. */
+/** The executor's status code for a timeout. */
 const timedOut = 2
