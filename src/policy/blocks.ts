@@ -35,7 +35,7 @@ export function blocksOf(document: Document, element: Element | undefined, name:
 }
 
 /** The utilization sets, with each name prefixed by `#utilization:` so that they can be stored among other attributes. */
-export function roomOf(document: Document, element: Element | undefined): readonly Block[] {
+export function utilizationOf(document: Document, element: Element | undefined): readonly Block[] {
   return blocksOf(document, element, 'utilization').items.map(({ rule, values }) =>
     make.block({ rule, values: mapOf([...values].map(([name, value]) => [`#utilization:${name}`, value] as const)) }),
   )

@@ -20,7 +20,7 @@ const remotePort = '3121'
  * Expands a bundle into its implicit resources: a container, an IP address and a remote connection for each replica, and a clone of
  * the bundled primitive. The meta-attribute `#replica` tells the scheduler which of them belong together.
  */
-export function spelledOut(element: Element): readonly Element[] {
+export function expandBundle(element: Element): readonly Element[] {
   const bundle = bundleOf(element)
   if (!bundle) return []
   const { id, agent, inside, addresses } = bundle
@@ -50,7 +50,7 @@ function bundleOf(element: Element): Bundle | undefined {
     return undefined
   const count = readNumber(agent.attributes.replicas ?? '') ?? promotedMax(agent)
   const addresses: (string | undefined)[] = [first]
-  while (addresses.length < Math.max(1, count)) addresses.push(following(addresses.at(-1)))
+  while (addresses.length < Math.max(1, count)) addresses.push(nextAddress(addresses.at(-1)))
   return { id: element.attributes.id, element, agent, network, inside, addresses, port: port ?? remotePort }
 }
 
@@ -59,7 +59,7 @@ function promotedMax({ attributes }: Element): number {
 }
 
 /** The next address of a range. The last octet runs from 1 to 254. */
-function following(address: string | undefined): string | undefined {
+function nextAddress(address: string | undefined): string | undefined {
   const parts = address?.split('.').map(Number)
   if (parts?.length !== 4 || parts.some(Number.isNaN)) return undefined
   const [a, b, c = 0, d = 0] = parts
@@ -69,18 +69,18 @@ function following(address: string | undefined): string | undefined {
 
 function containerOf(bundle: Bundle, at: number): Element {
   const { id, element, agent, inside } = bundle
-  const made = elementsAt(element)
+  const build = elementsAt(element)
   const name = `${id}-${agent.name}-${at}`
   const { image, 'run-command': command } = agent.attributes
-  const room = childrenOf(inside, 'utilization')
-  return made.element('primitive', { id: name, class: 'ocf', provider: 'heartbeat', type: agent.name }, [
-    made.pairs('meta_attributes', name, { '#replica': String(at), '#part': 'container' }),
-    made.pairs('instance_attributes', name, {
+  const utilization = childrenOf(inside, 'utilization')
+  return build.element('primitive', { id: name, class: 'ocf', provider: 'heartbeat', type: agent.name }, [
+    build.pairs('meta_attributes', name, { '#replica': String(at), '#part': 'container' }),
+    build.pairs('instance_attributes', name, {
       ...{ image, allow_pull: 'true', force_kill: 'false', reuse: 'false', monitor_cmd: '/bin/true' },
-      ...{ run_opts: optionsOf(bundle, at), mount_points: folders(bundle, at).join(',') },
+      ...{ run_opts: optionsOf(bundle, at), mount_points: replicaFolders(bundle, at).join(',') },
       run_cmd: command ?? (inside ? '/usr/sbin/pacemaker-remoted' : undefined),
     }),
-    ...room,
+    ...utilization,
     monitored(element, name, '60s'),
   ])
 }
@@ -116,7 +116,7 @@ function sourceOf({ id }: Bundle, { source, own }: Mount, at: number): string {
   return own ? `${source}/${id}-${at}` : source
 }
 
-function folders(bundle: Bundle, at: number): readonly string[] {
+function replicaFolders(bundle: Bundle, at: number): readonly string[] {
   return mountsOf(bundle)
     .filter(one => one.own)
     .map(one => sourceOf(bundle, one, at))
@@ -156,11 +156,11 @@ function optionsOf(bundle: Bundle, at: number): string {
 }
 
 function addressOf({ id, element, network }: Bundle, address: string, at: number): Element {
-  const made = elementsAt(element)
+  const build = elementsAt(element)
   const name = `${id}-ip-${address}`
-  return made.element('primitive', { id: name, class: 'ocf', provider: 'heartbeat', type: 'IPaddr2' }, [
-    made.pairs('meta_attributes', name, { '#replica': String(at), '#part': 'address' }),
-    made.pairs('instance_attributes', name, {
+  return build.element('primitive', { id: name, class: 'ocf', provider: 'heartbeat', type: 'IPaddr2' }, [
+    build.pairs('meta_attributes', name, { '#replica': String(at), '#part': 'address' }),
+    build.pairs('instance_attributes', name, {
       ...{ ip: address, nic: network['host-interface'], cidr_netmask: network['host-netmask'] ?? '32' },
     }),
     monitored(element, name, '60s'),
@@ -176,15 +176,15 @@ function connectionOf({ id, addresses, port }: Bundle, container: Element, at: n
 }
 
 function cloneOf({ id, element, agent, addresses }: Bundle, inside: Element, each: string): Element {
-  const made = elementsAt(element)
+  const build = elementsAt(element)
   const promoted = promotedMax(agent)
   const name = `${id}-${promoted > 0 ? 'master' : 'clone'}`
-  const meta = made.pairs('meta_attributes', name, {
+  const meta = build.pairs('meta_attributes', name, {
     ...{ ordered: 'true', 'clone-max': String(addresses.length), 'clone-node-max': each },
     'globally-unique': String(each !== '1'),
     ...(promoted > 0 && { promotable: 'true', 'promoted-max': String(promoted) }),
   })
   // The utilization is charged to the container instead.
   const children = inside.children.filter(child => child.name !== 'utilization')
-  return made.element('clone', { id: name }, [meta, { ...inside, children }])
+  return build.element('clone', { id: name }, [meta, { ...inside, children }])
 }

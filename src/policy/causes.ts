@@ -4,7 +4,7 @@ import type { Decision } from './decide.ts'
 import { longName, nameAction } from './names.ts'
 
 /** These are crm_simulate's exact phrases, because scripts match them. */
-const words = {
+const phrases = {
   NoQuorum: 'no quorum',
   QuorumFrozen: 'quorum freeze',
   Redefined: 'resource definition change',
@@ -32,8 +32,8 @@ const words = {
 export function causeText(cause: Cause, { work, input }: Pick<Decision, 'work'> & Partial<Decision>): string {
   const resource = (id: number) => longName(work.resources.at(id) as Resource)
   const action = (id: number) => {
-    const { resource: whose, task } = work.actions.at(id) as Action
-    return `${whose === null ? '' : `${resource(whose)} `}${input ? nameAction(id, work, input).operation : task.toLowerCase()}`
+    const { resource: owner, task } = work.actions.at(id) as Action
+    return `${owner === null ? '' : `${resource(owner)} `}${input ? nameAction(id, work, input).operation : task.toLowerCase()}`
   }
   switch (cause.kind) {
     case 'ByRequired':
@@ -55,6 +55,6 @@ export function causeText(cause: Cause, { work, input }: Pick<Decision, 'work'> 
     case 'DeviceChanged':
       return `Device parameters changed${cause.reload ? ' (reload)' : ''}`
     default:
-      return words[cause.kind]
+      return phrases[cause.kind]
   }
 }

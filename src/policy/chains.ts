@@ -3,7 +3,7 @@ import type { Document } from './document.ts'
 import { Intractable } from './intractable.ts'
 
 /** `depth` counts the scheduler's nested calls: three for each colocation, and one for each member of a group in the chain. */
-const most = { chains: 1_000_000, depth: 900 }
+const limits = { chains: 1_000_000, depth: 900 }
 
 /**
  * Throws `Intractable` if the chains of colocations are too many or too long. Like Pacemaker, the scheduler propagates scores along
@@ -21,19 +21,19 @@ export function checkChains({ resources, constraints }: Cib, document: Document)
     if (!dependents.has(primary)) dependents.set(primary, [])
     dependents.get(primary)?.push({ name: one._1.name, resource: topOf(one._1.dependent.resource) })
   }
-  const onTheWay = new Set<number>()
+  const onPath = new Set<number>()
   let chains = 0
   const refuse = (id: string, why: string) =>
     new Intractable(`line ${document.byId(id)?.line ?? 1}: with ${id}, ${why}`)
   const follow = (at: number, by: string, above: number): void => {
     const depth = above + 3 + (resources.at(at)?.members.size ?? 0)
-    if (depth > most.depth) throw refuse(by, 'the chain of dependent resources is too long')
-    if (++chains > most.chains)
-      throw refuse(by, `colocations form more than ${most.chains} chains; use utilization to keep many resources apart`)
-    onTheWay.add(at)
+    if (depth > limits.depth) throw refuse(by, 'the chain of dependent resources is too long')
+    if (++chains > limits.chains)
+      throw refuse(by, `colocations form more than ${limits.chains} chains; use utilization to keep many resources apart`)
+    onPath.add(at)
     for (const { name, resource } of dependents.get(at) ?? [])
-      if (!onTheWay.has(resource)) follow(resource, name, depth)
-    onTheWay.delete(at)
+      if (!onPath.has(resource)) follow(resource, name, depth)
+    onPath.delete(at)
   }
   for (const [at, { name, sort }] of resources.items.entries())
     if (sort === 'Group' || dependents.has(at)) follow(at, name, 0)

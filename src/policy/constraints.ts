@@ -4,13 +4,13 @@ import { readRole, readScore, readTruth } from '../formats/cib/readings.ts'
 import { readTicketName } from '../formats/cib/ticket-name.ts'
 import { childrenOf, type Element, within } from '../formats/cib/xml.ts'
 import { type RuleSubject, ruleOf } from './blocks.ts'
-import { colocationSets, orderSets, type SpeltOrder } from './constraint-sets.ts'
+import { colocationSets, orderSets, type PairwiseOrder } from './constraint-sets.ts'
 import { type Document, resolvedChildren } from './document.ts'
-import { fitting, withGroups } from './patterns.ts'
+import { matchPattern, expandSubmatches } from './patterns.ts'
 import { make, readingOf } from './records.ts'
 
 /** Resolves ids to resource indices. `of` takes the id of a resource, tag or template; without one it gives all top-level resources. */
-export interface Named {
+export interface ResourceResolver {
   readonly of: (id?: string) => readonly number[]
   readonly idOf: (resource: number) => string
   /** Looks a value up in the sets with this element name: in the resource, then its parents, then the defaults. */
@@ -22,19 +22,19 @@ type Attributes = Element['attributes']
 const booleanOf = (text: string | undefined) => (text === undefined ? null : readTruth(text))
 
 /** Converts all constraints, with resource sets and tags expanded. */
-export function constraintsOf(document: Document, named: Named): readonly Constraint[] {
+export function constraintsOf(document: Document, resolver: ResourceResolver): readonly Constraint[] {
   return (within(document.configuration, 'constraints')?.children ?? []).flatMap(element => {
-    const sets = resolvedChildren(document, element, 'resource_set').map(set => withoutTags(set, named))
+    const sets = resolvedChildren(document, element, 'resource_set').map(set => withoutTags(set, resolver))
     switch (element.name) {
       case 'rsc_location':
-        return locations(document, element, sets, named).map(one => rec({ kind: 'Places', _1: one }) as Constraint)
+        return locations(document, element, sets, resolver).map(one => rec({ kind: 'Places', _1: one }) as Constraint)
       case 'rsc_colocation':
         return (sets.length > 0 ? colocationSets(element, sets) : [element.attributes])
-          .flatMap(one => colocations(one, named))
+          .flatMap(one => colocations(one, resolver))
           .map(one => rec({ kind: 'Together', _1: one }) as Constraint)
       case 'rsc_order':
-        return (sets.length > 0 ? orderSets(element, sets) : [element]).flatMap(({ attributes, among }: SpeltOrder) =>
-          orders(attributes, named).map(
+        return (sets.length > 0 ? orderSets(element, sets) : [element]).flatMap(({ attributes, among }: PairwiseOrder) =>
+          orders(attributes, resolver).map(
             order =>
               rec(
                 among ? { kind: 'OrderedAmong', _1: make.among({ order, ...among }) } : { kind: 'Ordered', _1: order },
@@ -42,7 +42,7 @@ export function constraintsOf(document: Document, named: Named): readonly Constr
           ),
         )
       case 'rsc_ticket':
-        return tickets(element, sets, named)
+        return tickets(element, sets, resolver)
       default:
         return []
     }
@@ -50,46 +50,46 @@ export function constraintsOf(document: Document, named: Named): readonly Constr
 }
 
 /** Replaces each tag or template in a set with its resources, in order. */
-function withoutTags(set: Element, named: Named): Element {
+function withoutTags(set: Element, resolver: ResourceResolver): Element {
   const children = childrenOf(set, 'resource_ref').flatMap(reference =>
-    named
+    resolver
       .of(reference.attributes.id ?? '')
-      .map(resource => ({ ...reference, attributes: { id: named.idOf(resource) } })),
+      .map(resource => ({ ...reference, attributes: { id: resolver.idOf(resource) } })),
   )
   return { ...set, children }
 }
 
-function locations(document: Document, element: Element, sets: readonly Element[], named: Named) {
+function locations(document: Document, element: Element, sets: readonly Element[], resolver: ResourceResolver) {
   const { attributes: a } = element
   const pattern = a['rsc-pattern']
-  const whom = sets.flatMap(set =>
+  const targets = sets.flatMap(set =>
     childrenOf(set, 'resource_ref').flatMap(({ attributes: { id } }) =>
-      named
+      resolver
         .of(id)
         .map(resource => ({ resource, role: set.attributes.role ?? a.role, score: set.attributes.score ?? a.score })),
     ),
   )
-  const plain = (pattern === undefined ? (a.rsc === undefined ? [] : named.of(a.rsc)) : matching(pattern, named)).map(
+  const plain = (pattern === undefined ? (a.rsc === undefined ? [] : resolver.of(a.rsc)) : matching(pattern, resolver)).map(
     resource => ({
       ...{ resource, role: a.role, score: a.score },
     }),
   )
   // Before Pacemaker 3 a location could have several rules, each with its score.
   const rules = a.node === undefined ? resolvedChildren(document, element, 'rule') : [undefined]
-  const each = (sets.length > 0 ? whom : plain).flatMap(one => rules.map(rule => ({ ...one, rule })))
+  const each = (sets.length > 0 ? targets : plain).flatMap(one => rules.map(rule => ({ ...one, rule })))
   return each.flatMap(({ resource, role, score, rule }) => {
     const subject: RuleSubject = {
-      expanded: name => (pattern === undefined ? name : withGroups(name, pattern, named.idOf(resource))),
+      expanded: name => (pattern === undefined ? name : expandSubmatches(name, pattern, resolver.idOf(resource))),
       textOf: (source, name) =>
-        named.textOf(resource, source === 'meta' ? 'meta_attributes' : 'instance_attributes', name),
+        resolver.textOf(resource, source === 'meta' ? 'meta_attributes' : 'instance_attributes', name),
     }
     const by: Readonly<Record<string, string | undefined>> | undefined =
       a.node === undefined ? rule?.attributes : { score }
     if (!by) return []
-    const there = { kind: 'Attribute', name: '#uname', test: 'Equal', than: readingOf(a.node ?? ''), as: 'Text' }
+    const nodeRule = { kind: 'Attribute', name: '#uname', test: 'Equal', than: readingOf(a.node ?? ''), as: 'Text' }
     return make.location({
       ...{ name: a.id ?? '', resource, role: readRole(a.node === undefined ? by.role : role) },
-      rule: a.node === undefined ? ruleOf(document, rule, subject) : (rec(there) as never),
+      rule: a.node === undefined ? ruleOf(document, rule, subject) : (rec(nodeRule) as never),
       score: readScore(by.score ?? '') ?? 0,
       attribute: by['score-attribute'] === undefined ? null : subject.expanded(by['score-attribute']),
       discovery: a['resource-discovery']?.toLowerCase() ?? 'always',
@@ -97,15 +97,15 @@ function locations(document: Document, element: Element, sets: readonly Element[
   })
 }
 
-function matching(pattern: string, named: Named): readonly number[] {
-  const all = named.of()
-  const fits = fitting(pattern, all.map(named.idOf))
+function matching(pattern: string, resolver: ResourceResolver): readonly number[] {
+  const all = resolver.of()
+  const fits = matchPattern(pattern, all.map(resolver.idOf))
   return all.filter((_, i) => fits[i])
 }
 
-function colocations(a: Attributes, named: Named) {
-  return (a.rsc === undefined ? [] : named.of(a.rsc)).flatMap(dependent =>
-    named.of(a['with-rsc']).map(primary =>
+function colocations(a: Attributes, resolver: ResourceResolver) {
+  return (a.rsc === undefined ? [] : resolver.of(a.rsc)).flatMap(dependent =>
+    resolver.of(a['with-rsc']).map(primary =>
       make.colocation({
         name: a.id ?? '',
         dependent: make.party({ resource: dependent, role: readRole(a['rsc-role']) }),
@@ -118,14 +118,14 @@ function colocations(a: Attributes, named: Named) {
   )
 }
 
-function orders(a: Attributes, named: Named) {
+function orders(a: Attributes, resolver: ResourceResolver) {
   const firstTask = a['first-action'] ?? 'start'
   // In the legacy syntax without `kind`, a score of 0 means an optional ordering.
   const kind = a.kind ?? (a.score !== undefined && readScore(a.score) === 0 ? 'Optional' : 'Mandatory')
-  return named.of(a.first).flatMap(first =>
+  return resolver.of(a.first).flatMap(first =>
     a.then === undefined
       ? []
-      : named.of(a.then).map(next =>
+      : resolver.of(a.then).map(next =>
           make.order({
             ...{ name: a.id ?? '', first, firstTask, next, nextTask: a['then-action'] ?? firstTask },
             strength: kind === 'Optional' || kind === 'Serialize' ? kind : 'Mandatory',
@@ -136,17 +136,17 @@ function orders(a: Attributes, named: Named) {
   )
 }
 
-function tickets({ attributes: a }: Element, sets: readonly Element[], named: Named): Constraint[] {
+function tickets({ attributes: a }: Element, sets: readonly Element[], resolver: ResourceResolver): Constraint[] {
   const { ticket, owned } = readTicketName(a.ticket ?? '')
-  const whom =
+  const targets =
     sets.length === 0
-      ? (a.rsc === undefined ? [] : named.of(a.rsc)).map(resource => ({ resource, role: a['rsc-role'] }))
+      ? (a.rsc === undefined ? [] : resolver.of(a.rsc)).map(resource => ({ resource, role: a['rsc-role'] }))
       : sets.flatMap(set =>
           childrenOf(set, 'resource_ref').flatMap(({ attributes: { id } }) =>
-            named.of(id).map(resource => ({ resource, role: set.attributes.role })),
+            resolver.of(id).map(resource => ({ resource, role: set.attributes.role })),
           ),
         )
-  return whom.map(({ resource, role }) => {
+  return targets.map(({ resource, role }) => {
     const one = make.ticket({ ticket, resource, role: readRole(role), loss: a['loss-policy']?.toLowerCase() ?? '' })
     return rec({ kind: owned ? 'Needs' : 'Unowned', _1: one }) as Constraint
   })

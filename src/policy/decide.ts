@@ -15,7 +15,7 @@ import { isLocal, tiesBefore } from '../../gen/policy/synapses.ts'
 import { type GraphAction, printDot } from '../formats/cib/print-graph.ts'
 import type { Element } from '../formats/cib/xml.ts'
 import { inputOf, type PolicyInput } from './input.ts'
-import { drawnKey, nameAction } from './names.ts'
+import { dotKey, nameAction } from './names.ts'
 
 /** The scheduler's result for a CIB. */
 export interface Decision {
@@ -41,25 +41,25 @@ export function actionsOf({ work, synapses, input }: Decision): readonly GraphAc
 
 /** The transition graph in Graphviz format, including required actions that are unrunnable. */
 export function dotText({ work, synapses, input }: Decision): string {
-  const done = new Map(
+  const inGraph = new Map(
     synapses.items.map(({ action, inputs, missing }) => [action, new Set([...inputs, ...missing])] as const),
   )
   const shown = new Map<number, string>()
   for (const [id, action] of work.actions.items.entries()) {
     const managed = action.resource === null || work.resources.at(action.resource)?.managed
-    if (!done.has(id) && (!managed || action.optional)) continue
+    if (!inGraph.has(id) && (!managed || action.optional)) continue
     shown.set(id, drawnName(id, work, input))
   }
   const edges = [...shown].flatMap(([next, to]) =>
     tiesBefore(work, next).items.flatMap(tie => {
-      const waits = done.get(next)?.has(tie.first) === true
+      const waits = inGraph.get(next)?.has(tie.first) === true
       // An ordering that applies only on one node is drawn only if the later action waits for it.
-      const idle = !shown.has(tie.first) || (isLocal(tie) && (done.has(next) || tie.bonds.has('Room')))
+      const idle = !shown.has(tie.first) || (isLocal(tie) && (inGraph.has(next) || tie.bonds.has('Room')))
       return !waits && idle ? [] : [{ from: shown.get(tie.first) ?? drawnName(tie.first, work, input), to, waits }]
     }),
   )
   const actions = [...shown].map(([id, name]) => ({
-    ...{ name, done: done.has(id), pseudo: work.actions.at(id)?.pseudo === true },
+    ...{ name, done: inGraph.has(id), pseudo: work.actions.at(id)?.pseudo === true },
   }))
   return printDot(actions, edges)
 }
@@ -71,6 +71,6 @@ function drawnName(id: number, work: Work_, input: PolicyInput): string {
   if (task === 'Fence') return `stonith '${action.key.moment || work.options.fenceAction}'${node}`
   if (task === 'Shutdown') return `do_shutdown${node}`
   const key =
-    resource === null ? nameAction(id, work, input).key : drawnKey(work.resources.at(resource) as Resource, action)
+    resource === null ? nameAction(id, work, input).key : dotKey(work.resources.at(resource) as Resource, action)
   return `${task === 'Cancel' ? 'Cancel ' : ''}${key}${node}`
 }

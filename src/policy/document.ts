@@ -1,5 +1,5 @@
 import { childrenOf, type Element, within } from '../formats/cib/xml.ts'
-import { spelledOut } from './bundles.ts'
+import { expandBundle } from './bundles.ts'
 import { guestConnections } from './remotes.ts'
 
 /** A parsed CIB, with shortcuts to its frequently used parts. */
@@ -36,7 +36,7 @@ export function documentOf(root: Element, now: number): Document {
 function resourcesIn(configuration: Element | undefined): readonly Element[] {
   const configured = within(configuration, 'resources')?.children ?? []
   return [
-    ...configured.flatMap(one => (one.name === 'bundle' ? spelledOut(one) : [one])),
+    ...configured.flatMap(one => (one.name === 'bundle' ? expandBundle(one) : [one])),
     ...guestConnections(configured),
   ]
 }

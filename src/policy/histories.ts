@@ -7,26 +7,26 @@ import type { Compare } from './parameters.ts'
 import { make } from './records.ts'
 
 /** The operation history of each resource on a node. */
-export function historiesOf(state: Element, compare: Compare, absences: Absences): List<History> {
+export function historiesOf(state: Element, compare: Compare, negativeProbes: NegativeProbes): List<History> {
   const all: History[] = []
   for (const element of eachChild(within(state, 'lrm', 'lrm_resources'))) {
     if (element.name !== 'lrm_resource') continue
     const history = historyOf(element, compare)
-    all.push(isNegativeProbe(history.outcomes) ? shared(history, absences) : history)
+    all.push(isNegativeProbe(history.outcomes) ? shared(history, negativeProbes) : history)
   }
   return new List(all)
 }
 
 /** Histories that hold only a negative probe, by resource name. Nodes usually have equal ones, which then share one record. */
-export type Absences = Map<string, History>
+export type NegativeProbes = Map<string, History>
 
 /** Reuses an equivalent record. Call ids are ignored, since they only order the operations of one history and this has just one. */
-function shared(history: History, absences: Absences): History {
-  const known = absences.get(history.name)
+function shared(history: History, negativeProbes: NegativeProbes): History {
+  const known = negativeProbes.get(history.name)
   const agent = known?.class === history.class && known.provider === history.provider && known.type === history.type
   if (agent && known.number === history.number && known.outcomes.at(0)?.changed === history.outcomes.at(0)?.changed)
     return known
-  absences.set(history.name, history)
+  negativeProbes.set(history.name, history)
   return history
 }
 
@@ -35,7 +35,7 @@ function historyOf(element: Element, compare: Compare): History {
   const instance = id.includes(':') ? /^(.*):(\d+)$/.exec(id) : null
   const name = instance?.[1] ?? id
   const outcomes = inOrder(childrenOf(element, 'lrm_rsc_op')).map(one =>
-    outcomeOf(one, foundNothing(one) ? 'Same' : compare(name, one)),
+    outcomeOf(one, probedAsStopped(one) ? 'Same' : compare(name, one)),
   )
   return make.history({
     name,
@@ -48,7 +48,7 @@ function historyOf(element: Element, compare: Compare): History {
 }
 
 /** Whether the operation is a probe that found the resource stopped. Such a probe has no parameters to compare. */
-function foundNothing({ attributes: a }: Element): boolean {
+function probedAsStopped({ attributes: a }: Element): boolean {
   return a['rc-code'] === '7' && a.interval === '0' && a.operation === 'monitor' && !isLastFailure(a)
 }
 

@@ -5,7 +5,7 @@ import { readNumber } from '../formats/cib/readings.ts'
 import { childrenOf, type Element, within } from '../formats/cib/xml.ts'
 import { blocksOf, isTrue } from './blocks.ts'
 import { checkChains } from './chains.ts'
-import { constraintsOf, type Named } from './constraints.ts'
+import { constraintsOf, type ResourceResolver } from './constraints.ts'
 import { type Document, documentOf } from './document.ts'
 import { type NodeName, nodeNames, nodesOf } from './nodes.ts'
 import { textsOf } from './parameters.ts'
@@ -45,7 +45,7 @@ export function inputOf(root: Element, now: number): PolicyInput {
   return { cib, document, nodes, resources }
 }
 
-function namesIn(document: Document, resources: readonly Configured[]): Named {
+function namesIn(document: Document, resources: readonly Configured[]): ResourceResolver {
   const byId = new Map<string, number[]>()
   const add = (id: string, resource: number) => byId.set(id, [...(byId.get(id) ?? []), resource])
   for (const [at, { element, entry }] of resources.entries()) {

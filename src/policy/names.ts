@@ -2,7 +2,7 @@ import type { Action, Key, Resource, Task, Work_ } from '../../gen/policy/state.
 import type { GraphAction } from '../formats/cib/print-graph.ts'
 import type { PolicyInput } from './input.ts'
 
-const words: Readonly<Record<Task, string>> = {
+const operationNames: Readonly<Record<Task, string>> = {
   ...{ Monitor: 'monitor', Start: 'start', Running: 'running', Stop: 'stop', Stopped: 'stopped' },
   ...{ Promote: 'promote', Promoted: 'promoted', Demote: 'demote', Demoted: 'demoted' },
   ...{ Notify: 'notify', Notified: 'notified', MigrateTo: 'migrate_to', MigrateFrom: 'migrate_from' },
@@ -30,11 +30,11 @@ function shortKey(resource: Resource, key: Key): string {
 }
 
 function keyText(name: string, { task, interval, about, moment }: Key): string {
-  return about === null ? `${name}_${words[task]}_${interval}` : `${name}_${moment}_notify_${words[about]}_0`
+  return about === null ? `${name}_${operationNames[task]}_${interval}` : `${name}_${moment}_notify_${operationNames[about]}_0`
 }
 
 /** The key in the Graphviz output, where a notification of a renamed instance is named after the event that caused it. */
-export function drawnKey(resource: Resource, { key, occasion }: Action): string {
+export function dotKey(resource: Resource, { key, occasion }: Action): string {
   const name = shortName(resource)
   return keyText(name, resource.renamed && occasion !== null ? ({ ...key, about: occasion } as Key) : key)
 }
@@ -43,7 +43,7 @@ export function drawnKey(resource: Resource, { key, occasion }: Action): string 
 export function nameAction(id: number, work: Work_, input: PolicyInput): GraphAction {
   const action = work.actions.at(id) as Action
   const node = action.host === null ? undefined : input.nodes[action.host]
-  const operation = words[action.task]
+  const operation = operationNames[action.task]
   if (action.resource === null) {
     const name =
       action.task === 'Maintained'

@@ -3,12 +3,12 @@ import type { Rule } from '../../gen/policy/values.ts'
 import { List, rec } from '../core/value.ts'
 import { readNumber, readScore, readTruth } from '../formats/cib/readings.ts'
 import { childrenOf, type Element, eachChild, within } from '../formats/cib/xml.ts'
-import { blocksOf, roomOf } from './blocks.ts'
+import { blocksOf, utilizationOf } from './blocks.ts'
 import type { Document } from './document.ts'
-import { type Absences, historiesOf } from './histories.ts'
-import { comparing, parametersIn } from './parameters.ts'
+import { type NegativeProbes, historiesOf } from './histories.ts'
+import { digestComparer, parametersIn } from './parameters.ts'
 import { make, readingOf, valuesOf } from './records.ts'
-import { connects, pairIn, remoteNodes } from './remotes.ts'
+import { isRemoteConnection, pairIn, remoteNodes } from './remotes.ts'
 import type { Configured } from './resources.ts'
 import { satelliteIdOf } from './satellites.ts'
 import { deviceChanged } from './unfencing.ts'
@@ -38,7 +38,7 @@ export function nodeNames(document: Document): readonly NodeName[] {
     for (const { attributes } of eachChild(within(state, 'lrm', 'lrm_resources'), /type="remote"/))
       if (
         attributes.id !== undefined &&
-        connects(attributes) &&
+        isRemoteConnection(attributes) &&
         !configured.has(attributes.id) &&
         (all.get(attributes.id)?.kind ?? 'remote') === 'remote'
       )
@@ -72,7 +72,7 @@ export function nodesOf(
   const states = childrenOf(document.status, 'node_state')
   const options = within(document.configuration, 'crm_config')
   const cluster = options && pairIn(options, 'cluster_property_set', 'cluster-name')
-  const absences: Absences = new Map()
+  const absences: NegativeProbes = new Map()
   const coordinator = document.root.attributes['dc-uuid']
   return new List(
     names.map(({ id, name, kind, launcher }) => {
@@ -102,7 +102,7 @@ export function nodesOf(
             ...(!element && kind === 'remote' && !document.byId(name) && { '#former': 'true' }),
             ...(element &&
               satelliteIdOf(element) &&
-              !connects(document.byId(name)?.attributes ?? {}) && { '#satellite': 'true', '#kind': 'satellite' }),
+              !isRemoteConnection(document.byId(name)?.attributes ?? {}) && { '#satellite': 'true', '#kind': 'satellite' }),
             // The launcher is stored as a name, because values are converted to lower case.
             ...(launcher && { [launcher]: '#launcher' }),
             ...(element?.attributes.score && { '#score': element.attributes.score }),
@@ -112,17 +112,17 @@ export function nodesOf(
           }),
         ),
       })
-      const compare = comparing(document, resources, values)
+      const compare = digestComparer(document, resources, values)
       return make.node({
         name,
         permanent: new List([
           builtIn,
           ...blocksOf(document, element, 'instance_attributes').items,
-          ...roomOf(document, element),
+          ...utilizationOf(document, element),
         ]),
         transient: new List([
           ...blocksOf(document, transient, 'instance_attributes').items,
-          ...roomOf(document, transient),
+          ...utilizationOf(document, transient),
         ]),
         failures: failuresOf(attributes),
         promotions: promotionsOf(attributes),

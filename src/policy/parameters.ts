@@ -15,7 +15,7 @@ export type Compare = (resource: string, operation: Element) => Change
 type Texts = ReadonlyMap<string, string>
 
 /** Creates the comparison for one node, since rules can make parameters depend on its attributes. */
-export function comparing(
+export function digestComparer(
   document: Document,
   resources: readonly Configured[],
   attributes: SortedMap<string, Value>,
@@ -112,11 +112,11 @@ function compare(
   const interval = readNumber(recorded.interval ?? '') ?? 0
   const { all, more } = digestedParameters(document, found, { task: recorded.operation ?? '', interval }, attributes)
   const [own, { entry }] = [found.parameters, found.configured]
-  const judged = (texts: Texts, of: Texts) => judge(texts, recorded, interval === 0 && more.size > 0, of, entry.class)
-  if (all.get('addr') !== '#uname') return judged(all, own)
+  const compareWith = (texts: Texts, of: Texts) => compareDigests(texts, recorded, interval === 0 && more.size > 0, of, entry.class)
+  if (all.get('addr') !== '#uname') return compareWith(all, own)
   // The digest contains the name of the node that ran the container, so try each node.
   const hosts = childrenOf(within(document.configuration, 'nodes'), 'node').map(one => one.attributes.uname ?? '')
-  const changes = hosts.map(addr => judged(new Map([...all, ['addr', addr]]), new Map([...own, ['addr', addr]])))
+  const changes = hosts.map(addr => compareWith(new Map([...all, ['addr', addr]]), new Map([...own, ['addr', addr]])))
   return changes.find(one => one === 'Same') ?? changes[0] ?? 'Same'
 }
 
@@ -129,7 +129,7 @@ function timeoutOf(document: Document, op: Element | undefined, about: About): n
   return ms !== null && ms > 0 ? ms : 20_000
 }
 
-function judge(all: Texts, recorded: Element['attributes'], restarts: boolean, own: Texts, standard: string): Change {
+function compareDigests(all: Texts, recorded: Element['attributes'], restarts: boolean, own: Texts, standard: string): Change {
   const words = (text: string | undefined) => new Set(text?.split(' '))
   const forced = recorded['op-force-restart']
   const needed = forced === undefined ? all : only(all, name => words(forced).has(name))

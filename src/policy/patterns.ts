@@ -2,13 +2,13 @@ import { runInNewContext } from 'node:vm'
 import { Intractable } from './intractable.ts'
 
 /** The time limit in milliseconds for matching all names. A reasonable pattern takes less than one. */
-const patience = 250
+const timeLimitMs = 250
 
 /**
  * Tests each name against an `rsc-pattern`. POSIX extended regular expressions are close to JavaScript's, which are used here. A
  * leading `!` inverts the match. An invalid pattern matches nothing.
  */
-export function fitting(pattern: string, names: readonly string[]): readonly boolean[] {
+export function matchPattern(pattern: string, names: readonly string[]): readonly boolean[] {
   const inverted = pattern.startsWith('!')
   let expression: RegExp
   try {
@@ -21,7 +21,7 @@ export function fitting(pattern: string, names: readonly string[]): readonly boo
     const fits = runInNewContext(
       'names.map(name => expression.test(name))',
       { names, expression },
-      { timeout: patience },
+      { timeout: timeLimitMs },
     )
     return [...(fits as boolean[])].map(one => one !== inverted)
   } catch (error) {
@@ -33,7 +33,7 @@ export function fitting(pattern: string, names: readonly string[]): readonly boo
 }
 
 /** Replaces `%0` to `%9` with the pattern's submatches in `name`. The name is known to match within the time limit. */
-export function withGroups(text: string, pattern: string, name: string): string {
+export function expandSubmatches(text: string, pattern: string, name: string): string {
   if (pattern.startsWith('!')) return text
   return text.replace(/%(\d)/g, (_, group: string) => new RegExp(pattern).exec(name)?.[Number(group)] ?? '')
 }

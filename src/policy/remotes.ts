@@ -2,7 +2,7 @@ import { childrenOf, type Element } from '../formats/cib/xml.ts'
 import { elementsAt } from './elements.ts'
 
 /** Whether a resource is the connection to a remote node, which then has the resource's name. */
-export function connects({ class: standard, provider, type }: Element['attributes']): boolean {
+export function isRemoteConnection({ class: standard, provider, type }: Element['attributes']): boolean {
   return type === 'remote' && provider === 'pacemaker' && standard === 'ocf'
 }
 
@@ -18,7 +18,7 @@ export function remoteNodes(
 ): readonly { readonly name: string; readonly kind: 'remote' | 'container' }[] {
   return resources
     .flatMap(one => (one.name === 'bundle' ? one.children : [one]))
-    .filter(({ name, attributes }) => name === 'primitive' && connects(attributes))
+    .filter(({ name, attributes }) => name === 'primitive' && isRemoteConnection(attributes))
     .map(one => ({
       name: one.attributes.id ?? '',
       kind: pairIn(one, 'meta_attributes', 'container') === undefined ? 'remote' : 'container',
@@ -33,14 +33,14 @@ export function pairIn(element: Element, sets: string, name: string): string | u
 }
 
 function connectionOf(host: Element, configured: readonly Element[]): readonly Element[] {
-  const said = (name: string) => pairIn(host, 'meta_attributes', name)
-  const name = said('remote-node')
+  const metaValue = (name: string) => pairIn(host, 'meta_attributes', name)
+  const name = metaValue('remote-node')
   if (name === undefined || configured.some(one => one.attributes.id === name)) return []
   return [
     connection(name, host, {
-      meta: { 'allow-migrate': said('remote-allow-migrate'), 'is-managed': said('is-managed') },
-      parameters: { addr: said('remote-addr'), port: said('remote-port') },
-      patience: said('remote-connect-timeout') ?? '60s',
+      meta: { 'allow-migrate': metaValue('remote-allow-migrate'), 'is-managed': metaValue('is-managed') },
+      parameters: { addr: metaValue('remote-addr'), port: metaValue('remote-port') },
+      startTimeout: metaValue('remote-connect-timeout') ?? '60s',
     }),
   ]
 }
@@ -48,16 +48,16 @@ function connectionOf(host: Element, configured: readonly Element[]): readonly E
 interface Options {
   readonly meta: Readonly<Record<string, string | undefined>>
   readonly parameters: Readonly<Record<string, string | undefined>>
-  readonly patience?: string
+  readonly startTimeout?: string
 }
 
 /** Creates the implicit connection resource for a guest that runs in `inside`. */
-export function connection(id: string, inside: Element, { meta, parameters, patience }: Options): Element {
+export function connection(id: string, inside: Element, { meta, parameters, startTimeout }: Options): Element {
   const { element, pairs } = elementsAt(inside)
   const start =
-    patience === undefined
+    startTimeout === undefined
       ? []
-      : [element('op', { id: `${id}-start`, name: 'start', interval: '0', timeout: patience })]
+      : [element('op', { id: `${id}-start`, name: 'start', interval: '0', timeout: startTimeout })]
   return element('primitive', { id, class: 'ocf', provider: 'pacemaker', type: 'remote' }, [
     pairs('meta_attributes', id, { container: inside.attributes.id, ...meta }),
     pairs('instance_attributes', id, parameters),

@@ -3,10 +3,10 @@ import type { Rule } from '../../gen/policy/values.ts'
 import { List, rec } from '../core/value.ts'
 import { readRole } from '../formats/cib/readings.ts'
 import { childrenOf, type Element, eachChild, within } from '../formats/cib/xml.ts'
-import { blocksOf, roomOf } from './blocks.ts'
+import { blocksOf, utilizationOf } from './blocks.ts'
 import { type Document, resolved } from './document.ts'
 import { make, readingOf, valuesOf } from './records.ts'
-import { connects, pairIn } from './remotes.ts'
+import { isRemoteConnection, pairIn } from './remotes.ts'
 
 const sorts = { primitive: 'Primitive', group: 'Group', clone: 'Clone', master: 'Clone', bundle: 'Bundle' } as const
 
@@ -44,9 +44,9 @@ function resourcesIn(document: Document): readonly Configured[] {
     return at
   }
   for (const child of document.resources) add(child, null)
-  const places = new Map(all.map(({ entry }, at) => [entry.name, at]))
+  const indices = new Map(all.map(({ entry }, at) => [entry.name, at]))
   const locks = locksIn(document)
-  return all.map(one => ({ ...one, entry: withLinks(one, places, locks.get(one.entry.name)) }))
+  return all.map(one => ({ ...one, entry: withLinks(one, indices, locks.get(one.entry.name)) }))
 }
 
 type Lock = Readonly<Record<'#locked-to' | '#locked-since', string>>
@@ -66,11 +66,11 @@ function locksIn({ status }: Document): ReadonlyMap<string, Lock> {
 /** Adds internal meta-attributes, whose names begin with `#`: the container's index, the reconnect interval and the shutdown lock. */
 function withLinks(
   { element, entry }: Configured,
-  places: ReadonlyMap<string, number>,
+  indices: ReadonlyMap<string, number>,
   lock: Lock | undefined,
 ): ResourceEntry {
-  const container = places.get(pairIn(element, 'meta_attributes', 'container') ?? '')
-  const pause = connects(element.attributes) ? pairIn(element, 'instance_attributes', 'reconnect_interval') : undefined
+  const container = indices.get(pairIn(element, 'meta_attributes', 'container') ?? '')
+  const pause = isRemoteConnection(element.attributes) ? pairIn(element, 'instance_attributes', 'reconnect_interval') : undefined
 
   if (container === undefined && pause === undefined && !lock) return entry
   const links = {
@@ -90,7 +90,7 @@ function entryOf(
   parent: number | null,
 ): ResourceEntry {
   const { id = '', class: standard = '', provider = '', type = '' } = element.attributes
-  const meta = [...blocksOf(document, element, 'meta_attributes').items, ...roomOf(document, element)]
+  const meta = [...blocksOf(document, element, 'meta_attributes').items, ...utilizationOf(document, element)]
 
   return make.resource({
     name: id,
@@ -115,14 +115,14 @@ function operationsOf(document: Document, element: Element): Operation[] {
     if (op.children.length > 0) return operationOf(document, op)
     let written = ''
     for (const name in op.attributes) if (name !== 'id') written += `${name}\0${op.attributes[name]}\0`
-    const operation = alike.get(written) ?? operationOf(document, op)
-    if (alike.size < 10_000) alike.set(written, operation)
+    const operation = operationCache.get(written) ?? operationOf(document, op)
+    if (operationCache.size < 10_000) operationCache.set(written, operation)
     return operation
   })
 }
 
 /** A cache, because thousands of resources share a few operation definitions. */
-const alike = new Map<string, Operation>()
+const operationCache = new Map<string, Operation>()
 
 function operationOf(document: Document, op: Element): Operation {
   const { name = '', interval, role } = op.attributes

@@ -29,7 +29,7 @@ export function scoresText({ work, input }: Decision): string {
 }
 
 /** One contribution to the score of a resource on a node. */
-export interface Because {
+export interface ScoreReason {
   readonly node: string
   readonly score: string
   readonly because: string
@@ -39,7 +39,7 @@ export interface Placement {
   readonly resource: string
   readonly node?: string
   readonly scores: Readonly<Record<string, string>>
-  readonly reasons: readonly Because[]
+  readonly reasons: readonly ScoreReason[]
 }
 
 /** The node, scores and score contributions of each primitive of a resource. The result is empty for an unknown name. */

@@ -4,7 +4,7 @@ import { merged, nobody } from '../../gen/policy/values.ts'
 import { List, rec } from '../core/value.ts'
 import { readNumber } from '../formats/cib/readings.ts'
 import { childrenOf, type Element, within } from '../formats/cib/xml.ts'
-import { fitting } from './patterns.ts'
+import { matchPattern } from './patterns.ts'
 
 const selectors = ['target', 'target-pattern', 'target-attribute', 'target-value']
 
@@ -24,6 +24,6 @@ export function matchingLevels(configuration: Element | undefined, node: NodeEnt
 
 function matches(level: Element['attributes'], { name, permanent }: NodeEntry): boolean {
   const { 'target-pattern': pattern, 'target-attribute': attribute, 'target-value': value = '' } = level
-  if (pattern !== undefined) return fitting(pattern, [name])[0] === true
+  if (pattern !== undefined) return matchPattern(pattern, [name])[0] === true
   return attribute !== undefined && merged(permanent, nobody).get(attribute)?.text === value.toLowerCase()
 }

@@ -9,7 +9,7 @@ import { hostName, launcherOf, lineage, remembered, resourceAt } from '../lookup
 import { pairIn } from '../remotes.ts'
 import { elementOf, parametersOf, settingsOf, type Values } from './configuration.ts'
 import { fencingMeta } from './fencing.ts'
-import { announcedTask, noticeOf, occasionOf } from './notifications.ts'
+import { announcedTask, notifyDataOf, notificationMeta } from './notifications.ts'
 
 /** The attributes of an action. The agent receives each name in `meta` with the prefix `CRM_meta_`. */
 export interface Attributes {
@@ -27,7 +27,7 @@ export function attributesIn(
   decision: Decision,
 ): (action: Action, named: Pick<GraphAction, 'operation' | 'node'>) => Attributes {
   const { work } = decision
-  const notice = remembered((clone: number) => noticeOf(work, clone))
+  const notice = remembered((clone: number) => notifyDataOf(work, clone))
   const ofResource = remembered((id: number) => resourceMeta(decision, id))
   return (action, { operation, node }) => {
     const { resource, task } = action
@@ -37,15 +37,15 @@ export function attributesIn(
     const parameters = parametersOf(decision, action, name)
     const top = topOf(work, resource)
     const { sort, notify } = resourceAt(work, top)
-    const hears = sort === 'Clone' && notify && action.host !== null && !action.optional && notified.includes(task)
+    const getsNotifyData = sort === 'Clone' && notify && action.host !== null && !action.optional && notified.includes(task)
     const meta = Object.assign(
       {},
       ofResource(resource),
       settingsOf(decision, action, name, parameters),
       taskMeta(work, action, resource),
       guestMeta(work, action, resource),
-      occasionOf(action),
-      hears && notice(top),
+      notificationMeta(action),
+      getsNotifyData && notice(top),
       where,
     )
     return { parameters: { pcmk_external_ip: addressOf(decision, resource), ...parameters }, meta }

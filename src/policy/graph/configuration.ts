@@ -15,7 +15,7 @@ type Cluster = Pick<Decision, 'work' | 'input'>
 /** The fields of an action that its configuration depends on. */
 type Call = Pick<Action, 'resource' | 'host'> & { readonly key: { readonly interval: number } }
 
-const usualTimeout = 20_000
+const defaultTimeout = 20_000
 
 function valuesIn({ input }: Cluster, element: Element | undefined, sets: string, about: About): Values {
   return Object.fromEntries(textsOf(input.document, element, sets, about))
@@ -72,7 +72,7 @@ export function settingsOf(
     ...all,
     id: undefined,
     interval: interval > 0 ? String(interval) : undefined,
-    timeout: String(timeout > 0 ? timeout : usualTimeout),
+    timeout: String(timeout > 0 ? timeout : defaultTimeout),
     'start-delay': delayOf(all, interval, cluster.input.cib.now)?.toString(),
     'on-fail': onFailOf(all, operation, monitors),
   }

@@ -15,31 +15,31 @@ import type { Values } from './configuration.ts'
 type Entry = readonly [resource: number, host: number | null | undefined]
 
 /** The `notify_*` lists of a clone: which instances are in each role, and which will start, stop, be promoted or be demoted. */
-export function noticeOf(work: Work_, clone: number): Values {
+export function notifyDataOf(work: Work_, clone: number): Values {
   const instances = primitivesOf(work, clone)
-  const being = (test: (role: number) => boolean) =>
+  const inRole = (test: (role: number) => boolean) =>
     instances.filter(id => test(resourceAt(work, id).role)).map((id): Entry => [id, resourceAt(work, id).active.at(0)])
-  const doing = (task: Task) =>
+  const withTask = (task: Task) =>
     instances.flatMap(id =>
       actionsFor(work, id)
         .filter(action => action.task === task && happens(work, action))
         .slice(0, 1)
         .map(({ host }): Entry => [id, host]),
     )
-  const [upper, lower] = [being(role => role === promoted), being(role => role === unpromoted)]
+  const [upper, lower] = [inRole(role => role === promoted), inRole(role => role === unpromoted)]
   const lists = {
-    ...{ start: doing('Start'), stop: doing('Stop'), promote: doing('Promote'), demote: doing('Demote') },
-    ...{ active: being(role => role > stopped), promoted: upper, master: upper, unpromoted: lower, slave: lower },
+    ...{ start: withTask('Start'), stop: withTask('Stop'), promote: withTask('Promote'), demote: withTask('Demote') },
+    ...{ active: inRole(role => role > stopped), promoted: upper, master: upper, unpromoted: lower, slave: lower },
   }
   const { scores, meta } = resourceAt(work, clone)
   const hosts = [...work.hosts.items.keys()]
-  const names = (some: readonly number[]) => words(some.map(host => hostName(work, host)))
+  const names = (some: readonly number[]) => spaceSeparated(some.map(host => hostName(work, host)))
   return {
     ...Object.assign({}, ...Object.entries(lists).map(([name, entries]) => listed(work, name, entries))),
     ...listed(
       work,
       'inactive',
-      being(role => role === stopped),
+      inRole(role => role === stopped),
     ),
     notify_inactive_uname: undefined,
     notify_available_uname: names(hosts.filter(host => scores.at(host) !== null)),
@@ -65,13 +65,13 @@ function listed(work: Work_, name: string, entries: readonly Entry[]): Values {
     .map(([id, host]) => ({ resource: longName(resourceAt(work, id)), node: hostName(work, host) }))
     .sort((a, b) => (a.resource < b.resource ? -1 : 1))
   return {
-    [`notify_${name}_resource`]: words(sorted.map(one => one.resource)),
-    [`notify_${name}_uname`]: words(sorted.map(one => one.node)),
+    [`notify_${name}_resource`]: spaceSeparated(sorted.map(one => one.resource)),
+    [`notify_${name}_uname`]: spaceSeparated(sorted.map(one => one.node)),
   }
 }
 
 /** Agents receive a single space for an empty list. */
-const words = (all: readonly (string | undefined)[]) => all.join(' ') || ' '
+const spaceSeparated = (all: readonly (string | undefined)[]) => all.join(' ') || ' '
 
 /** The task that a notification is about, even if its key names the task's completion. For other actions, their own task. */
 export function announcedTask({ task, key: { about } }: Action): Task {
@@ -86,7 +86,7 @@ export function announcedTask({ task, key: { about } }: Action): Task {
 }
 
 /** The type and operation of a notification. The result is empty for other actions. */
-export function occasionOf(action: Action): Values {
+export function notificationMeta(action: Action): Values {
   const { about, moment } = action.key
   if (about === null) return {}
   const event = action.occasion ?? about

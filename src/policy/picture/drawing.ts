@@ -6,14 +6,14 @@ import type { Box } from './layout.ts'
 /** In pixels. */
 const size = { letter: 7.3, box: 22, row: 28, gap: 44, margin: 8 }
 /** More lines than this hide the boxes and slow the browser. */
-const mostEdges = 3000
+const maxEdges = 3000
 
 /** Draws one lane for each node that has actions, with time running from left to right. */
 export function drawingOf(work: Work_, boxes: readonly Box[]): string {
   const lanes = groupsOf(boxes, box => box.host)
-  const heights = lanes.map(([, some]) => (most(some.map(box => box.row)) + 1) * size.row + size.margin)
+  const heights = lanes.map(([, some]) => (maxOf(some.map(box => box.row)) + 1) * size.row + size.margin)
   const widths = groupsOf(boxes, box => box.column).map(
-    ([, some]) => Math.ceil(most(some.map(box => captionOf(box).length)) * size.letter) + 2 * size.margin,
+    ([, some]) => Math.ceil(maxOf(some.map(box => captionOf(box).length)) * size.letter) + 2 * size.margin,
   )
   const [tops, lefts] = [offsets(heights), offsets(widths.map(width => width + size.gap))]
   const topOf = new Map(lanes.map(([host], at) => [host, tops[at] ?? 0]))
@@ -24,11 +24,11 @@ export function drawingOf(work: Work_, boxes: readonly Box[]): string {
   })
   const numbers = new Map(boxes.map((box, at) => [box, at]))
   const count = boxes.reduce((sum, box) => sum + box.inputs.size, 0)
-  const edges = (count > mostEdges ? [] : boxes).flatMap((to, at) =>
+  const edges = (count > maxEdges ? [] : boxes).flatMap((to, at) =>
     [...to.inputs].map(from => `<path class="b${numbers.get(from)} b${at}" d="${curve(frameOf(from), frameOf(to))}"/>`),
   )
   return [
-    count > mostEdges ? `<p>The ${count} ordering edges are omitted. --save-dotfile writes the whole graph.</p>` : '',
+    count > maxEdges ? `<p>The ${count} ordering edges are omitted. --save-dotfile writes the whole graph.</p>` : '',
     '<div class="graph"><div class="lanes">',
     ...lanes.map(([host], at) => `<div style="height:${heights[at]}px">${escaped(hostAt(work, host).name)}</div>`),
     `</div><svg width="${lefts.at(-1)}" height="${tops.at(-1)}" aria-label="Actions by node, in their order">`,
@@ -45,7 +45,7 @@ interface Frame {
   readonly width: number
 }
 
-const most = (all: readonly number[]) => all.reduce((a, b) => Math.max(a, b), 0)
+const maxOf = (all: readonly number[]) => all.reduce((a, b) => Math.max(a, b), 0)
 
 function groupsOf(boxes: readonly Box[], key: (box: Box) => number) {
   return [...grouped(boxes.map(box => [key(box), box] as const))].sort(([a], [b]) => a - b)

@@ -18,7 +18,7 @@ export interface Box {
 }
 
 /** The maximum number of boxes for one node in a column. Further actions share a box. */
-const mostRows = 8
+const maxRows = 8
 
 /** Lays out the real actions. An action that waits for a pseudo action inherits that action's inputs. */
 export function boxesOf(decision: Decision, executed: readonly Executed[]): readonly Box[] {
@@ -35,7 +35,7 @@ export function boxesOf(decision: Decision, executed: readonly Executed[]): read
     const column = inputs.reduce((most, input) => Math.max(most, input.column + 1), 0)
     const cell = cells.get(`${host} ${column}`) ?? []
     cells.set(`${host} ${column}`, cell)
-    const kind = kindOf(one, cell.length >= mostRows)
+    const kind = kindOf(one, cell.length >= maxRows)
     const shared = kind === 'probes' || kind === 'more' ? cell.find(box => box.kind === kind) : undefined
     const box: Box = shared ?? { host, column, row: cell.length, kind, labels: [], inputs: new Set() }
     if (!shared) cell.push(box)

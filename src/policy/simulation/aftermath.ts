@@ -10,7 +10,7 @@ import type { Executed } from './execution.ts'
 import { countFailure, record } from './results.ts'
 
 /** Records the results of these actions in a copy of the CIB. Also returns crm_simulate's line for each action. */
-export function aftermathOf(
+export function applyResults(
   decision: Decision,
   executed: readonly Executed[],
 ): { readonly root: Element; readonly lines: readonly string[] } {

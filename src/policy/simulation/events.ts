@@ -26,14 +26,14 @@ export interface Events {
   readonly opInject?: readonly string[]
 }
 
-interface Scene extends Status {
+interface Injection extends Status {
   readonly draft: Draft
   /** The nodes, including those that the events add. */
   readonly nodes: NodeName[]
 }
 
 /** Applies an event to the draft, and returns the lines that describe it. */
-type Effect = (scene: Scene, value: string) => string | readonly string[]
+type Effect = (injection: Injection, value: string) => string | readonly string[]
 
 /** The effects, in the order in which they are applied. */
 const effects: Readonly<Record<keyof Events, Effect>> = {
@@ -48,18 +48,18 @@ const effects: Readonly<Record<keyof Events, Effect>> = {
     })
     return `Setting watchdog: ${value}`
   },
-  nodeUp: (scene, name) => {
+  nodeUp: (injection, name) => {
     bringUp(
-      scene.draft.stateOf(scene.nodes.some(one => one.name === name) ? member(scene, name) : newMember(scene, name)),
+      injection.draft.stateOf(injection.nodes.some(one => one.name === name) ? member(injection, name) : newMember(injection, name)),
     )
     return `Bringing node ${name} online`
   },
-  nodeDown: (scene, name) => {
-    takeDown(scene.draft.stateOf(member(scene, name)))
+  nodeDown: (injection, name) => {
+    takeDown(injection.draft.stateOf(member(injection, name)))
     return `Taking node ${name} offline`
   },
-  nodeFail: (scene, name) => {
-    const state = scene.draft.stateOf(member(scene, name))
+  nodeFail: (injection, name) => {
+    const state = injection.draft.stateOf(member(injection, name))
     bringUp(state)
     set(state, { in_ccm: 'false' })
     return `Failing node ${name}`
@@ -81,8 +81,8 @@ export function afterEvents(
     [events[kind as keyof Events] ?? []].flat().map(value => ({ effect, value })),
   )
   if (asked.length === 0) return { root: document.root, lines: [] }
-  const scene = { ...status, draft: draftOf(document.root), nodes: [...nodes] }
-  return { root: scene.draft.root, lines: asked.flatMap(({ effect, value }) => effect(scene, value)) }
+  const injection = { ...status, draft: draftOf(document.root), nodes: [...nodes] }
+  return { root: injection.draft.root, lines: asked.flatMap(({ effect, value }) => effect(injection, value)) }
 }
 
 function truthOf(option: string, value: string): string {
@@ -103,7 +103,7 @@ export function nodeNamed(nodes: readonly NodeName[], name: string): NodeName {
 }
 
 /** Finds a cluster node. Remote and guest nodes are refused, because a change of membership would have no effect on them. */
-function member({ nodes }: Scene, name: string): NodeName {
+function member({ nodes }: Injection, name: string): NodeName {
   const node = nodeNamed(nodes, name)
   if (node.kind === 'cluster') return node
   throw new WrongRequest(
@@ -111,7 +111,7 @@ function member({ nodes }: Scene, name: string): NodeName {
   )
 }
 
-function newMember({ draft, nodes }: Scene, name: string): NodeName {
+function newMember({ draft, nodes }: Injection, name: string): NodeName {
   const holder = nodes.find(one => one.id === name)
   if (holder) throw new WrongRequest(`${name} is the id of node ${holder.name}: give its name`)
   const node = { id: name, name, kind: 'cluster' } as const
@@ -120,23 +120,23 @@ function newMember({ draft, nodes }: Scene, name: string): NodeName {
   return node
 }
 
-function ticket(change: Element['attributes'], say: (id: string) => string): Effect {
+function ticket(change: Element['attributes'], describe: (id: string) => string): Effect {
   return ({ draft }, id) => {
     set(draft.entry(part(part(draft.root, 'status'), 'tickets'), 'ticket_state', id), change)
-    return say(id)
+    return describe(id)
   }
 }
 
 /** Injects an operation result. It is recorded with the current parameters, or its digest would look outdated and clear the failure. */
-function inject(scene: Scene, text: string): readonly string[] {
-  const { draft, work, nodes } = scene
+function inject(injection: Injection, text: string): readonly string[] {
+  const { draft, work, nodes } = injection
   const spec = readOperationSpec(text)
   const resource = primitiveNamed(work, spec.resource)
   const state = draft.stateOf(nodeNamed(nodes, spec.node))
   const host = work.hosts.items.findIndex(one => one.name === spec.node)
   const call = { resource, host: host < 0 ? null : host, key: spec }
-  const parameters = parametersOf(scene, call, spec.operation)
-  const attributes = { parameters, meta: settingsOf(scene, call, spec.operation, parameters) }
+  const parameters = parametersOf(injection, call, spec.operation)
+  const attributes = { parameters, meta: settingsOf(injection, call, spec.operation, parameters) }
   const primitive = primitiveOf(work, resourceAt(work, resource))
   record(draft, state, spec, { primitive, attributes, expected: ocf.ok, now: work.cib.now })
   return [`Injecting ${text} into the configuration`, ...countFailure(work, state, spec)]

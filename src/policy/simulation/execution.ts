@@ -48,10 +48,10 @@ export function executionOf(
     }
     return { ...one, failure: failures.find(spec => concerns(spec, one)) }
   })
-  const places = new Map(synapses.items.map(({ action }, at) => [action, at]))
+  const positions = new Map(synapses.items.map(({ action }, at) => [action, at]))
   // An action that waits for one that is not in the graph never begins, as if it waited for itself.
   const awaited = ({ inputs, missing }: Synapse, at: number) =>
-    [...inputs.items, ...missing.items].map(id => places.get(id) ?? at)
+    [...inputs.items, ...missing.items].map(id => positions.get(id) ?? at)
   const cues = all.map(({ action, failure }, at) =>
     makeCue({
       inputs: new List(awaited(synapses.at(at) as Synapse, at)),

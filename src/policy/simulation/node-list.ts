@@ -2,7 +2,7 @@ import { worth } from '../../../gen/policy/health.ts'
 import type { Host, Work_ } from '../../../gen/policy/state.ts'
 import { merged, nobody, word } from '../../../gen/policy/values.ts'
 import { readingOf } from '../records.ts'
-import { remarks, roll } from './outline.ts'
+import { remarks, nameList } from './outline.ts'
 
 const prefixes = { Member: '', Remote: 'Remote', Guest: 'Guest' }
 
@@ -15,11 +15,11 @@ export function nodeList(work: Work_): readonly string[] {
     ...work.hosts.items.flatMap(({ reach, name }, at) =>
       states[at] === 'online' || states[at] === 'OFFLINE' ? [] : [`${prefixes[reach]}Node ${name}: ${states[at]}`],
     ),
-    ...roll('Online', having('Member', 'online')),
-    ...roll('OFFLINE', having('Member', 'OFFLINE')),
-    ...roll('RemoteOnline', having('Remote', 'online')),
-    ...roll('RemoteOFFLINE', having('Remote', 'OFFLINE')),
-    ...roll('GuestOnline', having('Guest', 'online')),
+    ...nameList('Online', having('Member', 'online')),
+    ...nameList('OFFLINE', having('Member', 'OFFLINE')),
+    ...nameList('RemoteOnline', having('Remote', 'online')),
+    ...nameList('RemoteOFFLINE', having('Remote', 'OFFLINE')),
+    ...nameList('GuestOnline', having('Guest', 'online')),
   ]
 }
 

@@ -15,7 +15,7 @@ function lines(items: readonly Item[], indent: string): string {
 }
 
 /** `Online: [ a b ]`, or nothing without names. */
-export function roll(label: string, names: readonly string[]): readonly string[] {
+export function nameList(label: string, names: readonly string[]): readonly string[] {
   return names.length === 0 ? [] : [`${label}: [ ${names.join(' ')} ]`]
 }
 

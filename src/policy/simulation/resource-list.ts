@@ -6,7 +6,7 @@ import { replicaAddress } from '../graph/attributes.ts'
 import { grouped, hostAt, primitivesOf, resourceAt } from '../lookup.ts'
 import { longName } from '../names.ts'
 import type { Status } from './cluster-status.ts'
-import { type Item, remarks, roll } from './outline.ts'
+import { type Item, remarks, nameList } from './outline.ts'
 import {
   type Display,
   failedProbe,
@@ -80,7 +80,7 @@ function anonymousItems(display: Display, id: number): readonly Item[] {
   const clone = resourceAt(work, id)
   const present = clone.members.items
     .filter(member => runs(work, member) || pendingTask(display, resourceAt(work, member)) !== undefined)
-    .map(member => ({ member, host: wellOn(display, member) }))
+    .map(member => ({ member, host: healthyNodeOf(display, member) }))
   const hosts = (upper: boolean) =>
     present
       .flatMap(({ member, host }) =>
@@ -92,14 +92,14 @@ function anonymousItems(display: Display, id: number): readonly Item[] {
   const { target } = clone.meta.has('target-role') ? clone : resourceAt(work, clone.members.at(0) ?? id)
   return [
     ...present.filter(one => one.host === undefined).map(one => itemOf(display, one.member)),
-    ...roll('Promoted', upper),
-    ...roll(clone.promotable ? `Unpromoted${remarks(target === unpromoted && 'target-role')}` : 'Started', lower),
+    ...nameList('Promoted', upper),
+    ...nameList(clone.promotable ? `Unpromoted${remarks(target === unpromoted && 'target-role')}` : 'Started', lower),
     ...(upper.length + lower.length < instances(work, id) ? idleNodes(display, id, target) : []),
   ]
 }
 
 /** The node of an instance, if it runs there completely and is healthy, managed and not pending. */
-function wellOn(display: Display, instance: number): number | undefined {
+function healthyNodeOf(display: Display, instance: number): number | undefined {
   const { work } = display
   const whole = resourceAt(work, instance)
   const parts = primitivesOf(work, instance).map(id => resourceAt(work, id))
@@ -122,7 +122,7 @@ function idleNodes(display: Display, id: number, target: number): readonly strin
     `Stopped${remarks(failedProbe(display, members.at(0) ?? id, host) ?? (target === stopped && 'disabled'))}`
   return [...grouped(idle.map(host => [stateOn(host), hostAt(work, host).name] as const))]
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .flatMap(([state, names]) => roll(state, names))
+    .flatMap(([state, names]) => nameList(state, names))
 }
 
 function bundleItem(display: Display, id: number): Item {

@@ -56,7 +56,7 @@ export function record(
     'op-status': '0',
     interval: String(interval),
     'last-rc-change': String(now),
-    ...notesOf(attributes),
+    ...digestAttributes(attributes),
   }
   for (const slot of slotsFor(result, expected)) {
     const known = history.children.find(one => one.attributes.id === `${id}_${slot}`)
@@ -66,7 +66,7 @@ export function record(
 }
 
 /** The digest and migration attributes. Older digests in the same entry are removed, or they would look like changed parameters. */
-function notesOf({ parameters, meta }: Attributes): Values {
+function digestAttributes({ parameters, meta }: Attributes): Values {
   const digested = {
     ...parameters,
     id: undefined,

@@ -3,7 +3,7 @@ import { type Decision, decide, decideOn } from '../decide.ts'
 import { dated } from '../effective-time.ts'
 import { inputOf } from '../input.ts'
 import { scoresText } from '../scores.ts'
-import { aftermathOf } from './aftermath.ts'
+import { applyResults } from './aftermath.ts'
 import type { Status } from './cluster-status.ts'
 import { afterEvents, type Events, nodeNamed } from './events.ts'
 import { type Executed, executionOf } from './execution.ts'
@@ -68,7 +68,7 @@ function outcomeOf(decision: Decision, opFail: readonly string[]): Outcome {
   const executed = executionOf(decision, failures)
   const unmet = opFail.filter((_, at) => !executed.some(one => one.failure === failures[at]))
   const stuck = unmet.length < failures.length ? 0 : decision.synapses.size - executed.length
-  return { executed, unmet, stuck, ...aftermathOf(decision, executed) }
+  return { executed, unmet, stuck, ...applyResults(decision, executed) }
 }
 
 /** Renders a simulation with crm_simulate's sections and wording, which scripts rely on. */

@@ -2,20 +2,20 @@ import { infinity } from '../../../gen/policy/scores.ts'
 import { readScore } from '../../formats/cib/readings.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { grouped } from '../lookup.ts'
-import { connects } from '../remotes.ts'
+import { isRemoteConnection } from '../remotes.ts'
 import { satelliteIdOf } from '../satellites.ts'
 import { type Limitation, unsafe } from './limitation.ts'
 
 /** Removes bundles, guest nodes and remote nodes other than satellites from a CIB, and reports each as a limitation. */
 export function onRing(root: Element): { readonly root: Element; readonly limitations: readonly Limitation[] } {
   const sections = childrenOf(root, 'configuration').flatMap(one => one.children)
-  if (!sections.some(hasBeyond)) return { root, limitations: [] }
+  if (!sections.some(hasUnsupported)) return { root, limitations: [] }
   const limitations: Limitation[] = []
   const dependents = grouped(within(root, 'configuration', 'constraints')?.children.flatMap(dependencyOf) ?? [])
   const without = (element: Element): Element => ({
     ...element,
     children: element.children.flatMap(child => {
-      const what = beyond(child)
+      const what = unsupportedKind(child)
       if (what === undefined) return [without(child)]
       const { id, value = id } = child.attributes
       limitations.push({ ...unsafe(child, `${what} are not supported`), blocks: dependents.get(value ?? '') ?? [] })
@@ -35,13 +35,13 @@ export function onRing(root: Element): { readonly root: Element; readonly limita
   return { root: configuration(root), limitations }
 }
 
-function hasBeyond(element: Element): boolean {
-  return beyond(element) !== undefined || element.children.some(hasBeyond)
+function hasUnsupported(element: Element): boolean {
+  return unsupportedKind(element) !== undefined || element.children.some(hasUnsupported)
 }
 
-function beyond(element: Element): string | undefined {
+function unsupportedKind(element: Element): string | undefined {
   const { name, attributes: a } = element
-  if (name === 'primitive' && connects(a)) return `${a.id}: connections to remote nodes`
+  if (name === 'primitive' && isRemoteConnection(a)) return `${a.id}: connections to remote nodes`
   if (name === 'bundle') return `${a.id}: bundles`
   if (name === 'node' && a.type?.toLowerCase() === 'remote' && !satelliteIdOf(element))
     return `${a.uname ?? a.id}: remote nodes`

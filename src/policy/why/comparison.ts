@@ -5,19 +5,19 @@ import type { Work_ } from '../../../gen/policy/state.ts'
 import { grouped, hostAt, lineage, primitivesOf, remembered, resourceAt } from '../lookup.ts'
 
 import { scoreText } from '../scores.ts'
-import { listText, type Said, type Share, shareWords, unavailability } from './reason-words.ts'
+import { listText, type Reason, type Contribution, contributionReason, unavailability } from './reason-words.ts'
 
 /** Why a primitive is not on a node. */
-export interface Rejection extends Said {
+export interface Rejection extends Reason {
   readonly host: number
   /** The higher the rank, the closer the node came to being chosen. */
   readonly rank: number
 }
 
-interface Standing {
+interface NodeScore {
   readonly host: number
   readonly score: number | null
-  readonly shares: readonly Share[]
+  readonly shares: readonly Contribution[]
 }
 
 /** Ranks below every score. Unavailable nodes, and those taken by another instance, explain little about a choice. */
@@ -26,14 +26,14 @@ export const ranks = { taken: -2 * infinity, unavailable: -3 * infinity }
 /** The deciding reason against each node that was not chosen, the runner-up first. */
 export function rejectionsOf(work: Work_, id: number): readonly Rejection[] {
   const { place, scores, device, connects } = resourceAt(work, id)
-  const sharesOf = remembered((whose: number) =>
-    grouped(reasonsOf(work, whose).items.map(one => [one.host, one] as const)),
+  const sharesOf = remembered((owner: number) =>
+    grouped(reasonsOf(work, owner).items.map(one => [one.host, one] as const)),
   )
-  const standings = scores.items.map((score, host) => ({ host, score, shares: sharesOf(id).get(host) ?? [] }))
+  const nodeScores = scores.items.map((score, host) => ({ host, score, shares: sharesOf(id).get(host) ?? [] }))
   // An instance inherits the bans of its clone.
-  const inherited = ({ host }: Standing) => lineage(work, id).flatMap(whose => sharesOf(whose).get(host) ?? [])
+  const inherited = ({ host }: NodeScore) => lineage(work, id).flatMap(owner => sharesOf(owner).get(host) ?? [])
   const siblings = siblingsOf(work, id)
-  const reject = (one: Standing): Omit<Rejection, 'host'> => {
+  const reject = (one: NodeScore): Omit<Rejection, 'host'> => {
     const down = unavailability(hostAt(work, one.host))
     if (down !== undefined) return { text: down, rank: ranks.unavailable }
     if (hostAt(work, one.host).reach !== 'Member' && (device || connects !== null))
@@ -41,7 +41,7 @@ export function rejectionsOf(work: Work_, id: number): readonly Rejection[] {
     if (one.score === null)
       return { text: 'no location constraint allows it there, and symmetric-cluster is false', rank: -infinity - 1 }
     if (one.score < 0 && siblings.has(one.host)) return { text: 'another instance is there', rank: ranks.taken }
-    const winner = standings[place ?? -1]
+    const winner = nodeScores[place ?? -1]
     return {
       ...(winner && one.score >= 0
         ? outscored(work, id, winner, one)
@@ -49,7 +49,7 @@ export function rejectionsOf(work: Work_, id: number): readonly Rejection[] {
       rank: one.score,
     }
   }
-  return standings
+  return nodeScores
     .filter(({ host }) => host !== place && !hostAt(work, host).closed)
     .map(one => ({ host: one.host, ...reject(one) }))
     .sort((a, b) => b.rank - a.rank)
@@ -66,42 +66,42 @@ function siblingsOf(work: Work_, id: number): ReadonlySet<number | null> {
   return new Set(all.map(one => resourceAt(work, one).place))
 }
 
-function excluded(work: Work_, id: number, { score, shares }: Standing): Said {
+function excluded(work: Work_, id: number, { score, shares }: NodeScore): Reason {
   const [worst] = shares.filter(one => one.score < 0).sort((a, b) => a.score - b.score)
   if (!worst || (score ?? 0) >= 0) return { text: unrecorded(work, id, score ?? 0) }
-  const said = shareWords(work, id, worst)
-  return worst.score <= -infinity ? said : { ...said, text: `${said.text}, and a total below 0 rules a node out` }
+  const reason = contributionReason(work, id, worst)
+  return worst.score <= -infinity ? reason : { ...reason, text: `${reason.text}, and a total below 0 rules a node out` }
 }
 
 /** Explains a rejection for which the scheduler recorded no reason. */
 function unrecorded(work: Work_, id: number, score: number): string {
   if (score < 0) return `its score is ${scoreText(score)}`
-  const musts = wishesOf(work, id)
+  const mandatory = wishesOf(work, id)
     .items.flatMap(at => work.colocations.at(at) ?? [])
     .filter(one => one.score >= infinity)
-  if (musts.length === 0) return 'the rest of its instance has no node'
-  return `colocation ${listText(musts.map(one => one.name))} finds no instance for it to run with`
+  if (mandatory.length === 0) return 'the rest of its instance has no node'
+  return `colocation ${listText(mandatory.map(one => one.name))} finds no instance for it to run with`
 }
 
 /** Names the contribution that accounts for most of the difference between two nodes' scores. */
-function outscored(work: Work_, id: number, winner: Standing, loser: Standing): Said {
+function outscored(work: Work_, id: number, winner: NodeScore, loser: NodeScore): Reason {
   const [high, low] = [winner.score ?? 0, loser.score ?? 0]
   const { name } = hostAt(work, winner.host)
-  if (high <= low) return { text: tieWords(work, id, winner.host, high, low) }
-  const sum = ({ shares }: Standing, because?: string) =>
+  if (high <= low) return { text: tieText(work, id, winner.host, high, low) }
+  const sum = ({ shares }: NodeScore, because?: string) =>
     shares.reduce((total, one) => total + ((because ?? one.because) === one.because ? one.score : 0), 0)
   const [best] = [...winner.shares, ...loser.shares]
     .map(share => ({ share, gain: sum(winner, share.because) - sum(loser, share.because) }))
     .sort((a, b) => b.gain - a.gain)
   const result = `${name} wins by ${scoreText(high)} to ${scoreText(low)}`
   if (best && best.gain > 0 && best.gain >= high - low - sum(winner) + sum(loser)) {
-    const said = shareWords(work, id, best.share)
-    return { ...said, text: `${said.text}; ${result}` }
+    const reason = contributionReason(work, id, best.share)
+    return { ...reason, text: `${reason.text}; ${result}` }
   }
   return { text: resourceAt(work, id).promotable ? `${result} through its promotion score` : result }
 }
 
-function tieWords(work: Work_, id: number, host: number, high: number, low: number): string {
+function tieText(work: Work_, id: number, host: number, high: number, low: number): string {
   const { name } = hostAt(work, host)
   if (high < low) return `it is held on ${name} although it scores ${scoreText(high)} there against ${scoreText(low)}`
   const tie = `the scores are equal (${scoreText(high)}), and`

@@ -8,7 +8,7 @@ import { type Placement, placementsOf, scoreText } from '../scores.ts'
 import { stepsOf } from '../simulation/transition-summary.ts'
 import { unknownName } from '../wrong-request.ts'
 import { type Rejection, ranks, rejectionsOf } from './comparison.ts'
-import { failureWords, listText, type Said } from './reason-words.ts'
+import { failureWords, listText, type Reason } from './reason-words.ts'
 
 /** A placement, with its explanation. */
 export interface Explanation extends Placement {
@@ -68,9 +68,9 @@ export function explanationText({ explanation, rejected, steps, scores, reasons 
 }
 
 /** The reason that decides the placement regardless of scores, if there is one. */
-function overriding(work: Work_, id: number): Said | undefined {
+function overriding(work: Work_, id: number): Reason | undefined {
   const { managed, target, removed, place, bundle, number, active, meta } = resourceAt(work, id)
-  if (!managed) return { text: `${unmanagedWords(work, id)}, so the cluster leaves it unchanged` }
+  if (!managed) return { text: `${unmanagedText(work, id)}, so the cluster leaves it unchanged` }
   if (place === null && target === stopped) return { text: 'its target-role is Stopped' }
   if (place === null && active.size > 1 && meta.get('multiple-active')?.text === 'stop_only')
     return { text: 'it is active on several nodes, and multiple-active is stop_only' }
@@ -86,7 +86,7 @@ function overriding(work: Work_, id: number): Said | undefined {
   return undefined
 }
 
-function unmanagedWords(work: Work_, id: number): string {
+function unmanagedText(work: Work_, id: number): string {
   const { blocked, failed, maintenance, active } = resourceAt(work, id)
   if (unarmed(work.options)) return 'fencing is enabled and there is no fence device'
   if (maintenance) return work.options.maintenance ? 'maintenance-mode is set' : 'it or its node is in maintenance'
@@ -96,13 +96,13 @@ function unmanagedWords(work: Work_, id: number): string {
 }
 
 /** For an assigned resource, the reasons against its current node and the runner-up. Otherwise, the reasons against each node. */
-function deciding(work: Work_, id: number, rejections: readonly Rejection[]): Said {
+function deciding(work: Work_, id: number, rejections: readonly Rejection[]): Reason {
   const [rival] = rejections
   const { place, number } = resourceAt(work, id)
   const left = rejections.find(one => one.host === current(work, id))
   if (place === null) {
-    const telling = rejections.filter(one => one.rank > ranks.unavailable || one === left || number !== null)
-    return telling.length === 0 ? { text: 'no node is available' } : joined(work, telling)
+    const relevant = rejections.filter(one => one.rank > ranks.unavailable || one === left || number !== null)
+    return relevant.length === 0 ? { text: 'no node is available' } : joined(work, relevant)
   }
   const contest = rival !== undefined && rival.rank > ranks.taken
   if (left) return joined(work, contest && left !== rival ? [left, rival] : [left])
@@ -112,7 +112,7 @@ function deciding(work: Work_, id: number, rejections: readonly Rejection[]): Sa
   }
 }
 
-function joined(work: Work_, rejections: readonly Rejection[]): Said {
+function joined(work: Work_, rejections: readonly Rejection[]): Reason {
   const texts = [...grouped(rejections.map(one => [one.text, one] as const))].map(([text, alike]) =>
     alike.some(one => one.rank >= 0 || one.leader !== undefined)
       ? text
@@ -124,24 +124,24 @@ function joined(work: Work_, rejections: readonly Rejection[]): Said {
   }
 }
 
-function sentenceOf(decision: Decision, id: number, { text, leader }: Said): Said {
+function sentenceOf(decision: Decision, id: number, { text, leader }: Reason): Reason {
   const { work } = decision
   const resource = resourceAt(work, id)
   const [name, node] = [longName(resource), hostName(work, resource.place)]
-  const now = presentWords(work, id)
+  const now = currentLocationText(work, id)
   const runs = (where: string): string => (now ? `${name} is to run ${where} (now ${now})` : `${name} runs ${where}`)
   if (node === undefined) return { text: `${runs('nowhere')}: ${text}.`, leader }
   const start = actionsFor(work, id).find(one => one.task === 'Start' && !one.runnable && !one.optional)
-  if (!start || !resource.managed) return { text: `${runs(`on ${node}`)}: ${text}.${promotionWords(work, id)}`, leader }
+  if (!start || !resource.managed) return { text: `${runs(`on ${node}`)}: ${text}.${promotionText(work, id)}`, leader }
   const awaited = start.reason && 'action' in start.reason ? work.actions.at(start.reason.action)?.resource : undefined
   return {
-    text: `${name} cannot start on ${node}: it is blocked ${start.reason ? `due to ${causeText(start.reason, decision)}` : blockWords(work)}.`,
+    text: `${name} cannot start on ${node}: it is blocked ${start.reason ? `due to ${causeText(start.reason, decision)}` : blockedText(work)}.`,
     leader: typeof awaited === 'number' && resourceAt(work, awaited).sort === 'Primitive' ? awaited : undefined,
   }
 }
 
 /** Describes the current location, unless the resource is already healthy where it is assigned. */
-function presentWords(work: Work_, id: number): string | undefined {
+function currentLocationText(work: Work_, id: number): string | undefined {
   const { active, place, failed } = resourceAt(work, id)
   const hosts = [...active].map(host => hostAt(work, host))
   if (hosts.length === 0) return place === null ? undefined : 'stopped'
@@ -150,12 +150,12 @@ function presentWords(work: Work_, id: number): string | undefined {
   return `${failed ? 'failed ' : ''}on ${names}`
 }
 
-function blockWords(work: Work_): string {
+function blockedText(work: Work_): string {
   const unclean = work.hosts.items.filter(one => one.unclean).map(one => one.name)
   return `by an unrunnable action${unclean.length === 0 ? '' : ` (not fenced yet: ${listText(unclean)})`}`
 }
 
-function promotionWords(work: Work_, id: number): string {
+function promotionText(work: Work_, id: number): string {
   const family = lineage(work, id)
   const chosen = work.chosen.items.findLast(one => family.includes(one.resource))
   if (!chosen) return ''

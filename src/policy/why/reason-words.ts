@@ -8,13 +8,13 @@ import { longName } from '../names.ts'
 import { scoreText } from '../scores.ts'
 
 /** A reason as text. `leader` is the primitive whose own placement causes it. */
-export interface Said {
+export interface Reason {
   readonly text: string
   readonly leader?: number | undefined
 }
 
 /** The contribution of one constraint, or one rule of the scheduler, to a resource's score on a node. */
-export interface Share {
+export interface Contribution {
   readonly because: string
   readonly host: number
   readonly score: number
@@ -37,13 +37,13 @@ export function unavailability(host: Host): string | undefined {
 }
 
 /** Describes a contribution. Its `because` is the id of a constraint or ticket, or else a phrase of the scheduler. */
-export function shareWords(work: Work_, id: number, share: Share): Said {
+export function contributionReason(work: Work_, id: number, share: Contribution): Reason {
   const { because, host, score } = share
   const node = hostAt(work, host).name
   const family = lineage(work, id)
   const among = (some: readonly number[]) => some.map(at => work.colocations.at(at)).find(one => one?.name === because)
-  const pull = among([...wishesOf(work, id).items, ...family.flatMap(one => work.wishes.at(one)?.items ?? [])])
-  if (pull) return colocationWords(work, pull)
+  const colocation = among([...wishesOf(work, id).items, ...family.flatMap(one => work.wishes.at(one)?.items ?? [])])
+  if (colocation) return colocationReason(work, colocation)
   const follower = among(followersOf(work, id).items)
   if (follower)
     return {
@@ -57,7 +57,7 @@ export function shareWords(work: Work_, id: number, share: Share): Said {
     }
   if (because === 'stickiness') return { text: `it runs on ${node} already, with a stickiness of ${scoreText(score)}` }
   if (because === 'node health') return { text: `the health of ${node} contributes ${scoreText(score)}` }
-  if (work.locations.items.some(one => one.name === because)) return { text: locationWords(share, node) }
+  if (work.locations.items.some(one => one.name === because)) return { text: locationText(share, node) }
   if (work.tickets.items.some(one => one.ticket === because))
     return {
       text: `it needs ticket ${because}, which is ${work.cib.tickets.has(because) ? 'in standby' : 'not granted'}`,
@@ -67,12 +67,12 @@ export function shareWords(work: Work_, id: number, share: Share): Said {
 
 const failurePhrases = /failed there|cannot work|configured wrongly|probe could not/
 
-function locationWords({ because, score }: Share, node: string): string {
+function locationText({ because, score }: Contribution, node: string): string {
   const origin = /^cli-(ban|prefer)-/.test(because) ? ', left by a move or ban command,' : ''
   return `location ${because}${origin} ${score <= -infinity ? 'bans it' : `gives ${node} a score of ${scoreText(score)}`}`
 }
 
-function colocationWords(work: Work_, { name, dependent, primary, primaryRole, score }: Pull): Said {
+function colocationReason(work: Work_, { name, dependent, primary, primaryRole, score }: Pull): Reason {
   const other = resourceAt(work, primary)
   const parts = primitivesOf(work, primary)
   // A group counts as placed where its last member is, since that member needs all the others.
@@ -83,17 +83,17 @@ function colocationWords(work: Work_, { name, dependent, primary, primaryRole, s
   )
   const nodes = [...new Set(placed.map(id => hostAt(work, resourceAt(work, id).place ?? 0).name))]
   const state = primaryRole === unknown_ ? 'is placed' : `is ${roleName(primaryRole).toLowerCase()}`
-  const whom = `${longName(other)}, which ${state} ${nodes.length === 0 ? 'nowhere' : `on ${listText(nodes)}`}`
+  const primaryText = `${longName(other)}, which ${state} ${nodes.length === 0 ? 'nowhere' : `on ${listText(nodes)}`}`
   const leader =
     placed.length > 1
       ? undefined
       : (placed[0] ?? candidates.find(id => resourceAt(work, id).place !== null) ?? candidates[0])
   const whole = other.bundle ?? other.parent
   if (whole !== null && lineage(work, dependent).includes(whole))
-    return { text: `as a part of ${resourceAt(work, whole).name} it follows ${whom}`, leader }
-  if (resourceAt(work, dependent).container === primary) return { text: `it belongs to ${whom}`, leader }
+    return { text: `as a part of ${resourceAt(work, whole).name} it follows ${primaryText}`, leader }
+  if (resourceAt(work, dependent).container === primary) return { text: `it belongs to ${primaryText}`, leader }
   const force = Math.abs(score) >= infinity ? 'keeps it' : `(score ${score}) prefers it`
-  return { text: `colocation ${name} ${force} ${score > 0 ? 'with' : 'away from'} ${whom}`, leader }
+  return { text: `colocation ${name} ${force} ${score > 0 ? 'with' : 'away from'} ${primaryText}`, leader }
 }
 
 /** The last failure on a node and the fail count, in brackets. The result is empty if there is neither. */
