@@ -70,9 +70,7 @@ function locations(document: Document, element: Element, sets: readonly Element[
     ),
   )
   const plain = (pattern === undefined ? (a.rsc === undefined ? [] : resolver.of(a.rsc)) : matching(pattern, resolver)).map(
-    resource => ({
-      ...{ resource, role: a.role, score: a.score },
-    }),
+    resource => ({ resource, role: a.role, score: a.score }),
   )
   // Before Pacemaker 3 a location could have several rules, each with its score.
   const rules = a.node === undefined ? resolvedChildren(document, element, 'rule') : [undefined]
@@ -88,7 +86,7 @@ function locations(document: Document, element: Element, sets: readonly Element[
     if (!by) return []
     const nodeRule = { kind: 'Attribute', name: '#uname', test: 'Equal', than: readingOf(a.node ?? ''), as: 'Text' }
     return make.location({
-      ...{ name: a.id ?? '', resource, role: readRole(a.node === undefined ? by.role : role) },
+      name: a.id ?? '', resource, role: readRole(a.node === undefined ? by.role : role),
       rule: a.node === undefined ? ruleOf(document, rule, subject) : (rec(nodeRule) as never),
       score: readScore(by.score ?? '') ?? 0,
       attribute: by['score-attribute'] === undefined ? null : subject.expanded(by['score-attribute']),
@@ -127,7 +125,7 @@ function orders(a: Attributes, resolver: ResourceResolver) {
       ? []
       : resolver.of(a.then).map(next =>
           make.order({
-            ...{ name: a.id ?? '', first, firstTask, next, nextTask: a['then-action'] ?? firstTask },
+            name: a.id ?? '', first, firstTask, next, nextTask: a['then-action'] ?? firstTask,
             strength: kind === 'Optional' || kind === 'Serialize' ? kind : 'Mandatory',
             symmetrical: booleanOf(a.symmetrical),
             requireAll: booleanOf(a['require-all']) ?? true,

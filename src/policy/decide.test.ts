@@ -71,12 +71,10 @@ describe('the policy engine', () => {
   test('fences a lost node before anything else starts', () => {
     const device = '<primitive id="f" class="stonith" type="fence_dummy"/>'
     const decision = decided({
-      ...{
-        resources: device + dummy('x'),
-        options: { 'stonith-enabled': 'true' },
-        lost: ['b'],
-        states: { b: runs('x') },
-      },
+      resources: device + dummy('x'),
+      options: { 'stonith-enabled': 'true' },
+      lost: ['b'],
+      states: { b: runs('x') },
     })
     expect(actionsOf(decision).map(one => `${one.key} ${one.node?.name ?? ''}`)).toContain('stonith-b-reboot b')
     expect(graphText(decision)).toMatch(/operation_key="x_start_0" on_node="a".*?<inputs>.*?stonith-b-reboot/s)

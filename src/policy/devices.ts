@@ -5,7 +5,7 @@ import type { PolicyInput } from './input.ts'
 import { parametersIn } from './parameters.ts'
 
 /** A fence device. If `fences` is undefined, it is assumed to fence every node. */
-export interface FenceDevice {
+interface FenceDevice {
   readonly name: string
   readonly type: string
   readonly fences: readonly string[] | undefined

@@ -51,7 +51,7 @@ export function nodeNames(document: Document): readonly NodeName[] {
   return [...all.values()].sort((a, b) => byName(a.name, b.name))
 }
 
-export function byName(a: string, b: string): number {
+function byName(a: string, b: string): number {
   const parts = (text: string) => text.toLowerCase().match(/\d+|\D/g) ?? []
   const [left, right] = [parts(a), parts(b)]
   for (let i = 0; i < left.length && i < right.length; i++) {

@@ -6,7 +6,7 @@ export function satelliteIdOf({ name, attributes: { id = '', type } }: Element):
   return numbered && Number(id) < 2 ** 32 ? Number(id) : undefined
 }
 
-export interface SatelliteNode {
+interface SatelliteNode {
   readonly id: number
   readonly name: string
   readonly at: Element

@@ -29,7 +29,7 @@ export function scoresText({ work, input }: Decision): string {
 }
 
 /** One contribution to the score of a resource on a node. */
-export interface ScoreReason {
+interface ScoreReason {
   readonly node: string
   readonly score: string
   readonly because: string

@@ -5,7 +5,7 @@ import { actionsFor, resourceAt, roleName } from './lookup.ts'
 import { longName } from './names.ts'
 
 /** The change of one resource, such as `Move`, with its old and new node. */
-export interface Change {
+interface Change {
   readonly what: string
   readonly resource: string
   readonly from?: string
@@ -31,7 +31,7 @@ export function changesOf({ work, input }: Decision): readonly Change[] {
       const act = needed(word === 'Stop' ? 'Stop' : 'Start') ?? needed('Promote')
       return [
         {
-          ...{ what: word, resource: longName(resource), blocked: act !== undefined && !act.runnable },
+          what: word, resource: longName(resource), blocked: act !== undefined && !act.runnable,
           ...(from !== undefined && { from: `${role(resource.role)}${from}` }),
           ...(to !== undefined && { to: `${role(resource.next)}${to}` }),
         },

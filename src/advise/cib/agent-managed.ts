@@ -3,7 +3,7 @@ import { settingsIn } from './configured.ts'
 import type { Subject } from './subject.ts'
 
 /** A constraint that a resource agent wrote, or controls through a node attribute. No remedy changes it. */
-export interface AgentManaged {
+interface AgentManaged {
   readonly explanation: string
   readonly advice: string
   /** Absent where the agent writes the constraint itself. */

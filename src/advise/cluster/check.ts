@@ -14,7 +14,7 @@ import { isPair, nameMismatches, quorumMismatches } from './quorum.ts'
 import { sbdGaps, sbdMismatches } from './sbd.ts'
 
 /** Whether the files of a cluster fit each other. */
-export interface ClusterCheck {
+interface ClusterCheck {
   readonly files: readonly string[]
   /** The verdict, which includes those of the individual files. */
   readonly verdict: Verdict

@@ -20,7 +20,7 @@ export interface ClusterCib {
   readonly listsNodes: boolean
 }
 
-export type FileLine = Pick<Given<unknown>, 'file' | 'line'>
+type FileLine = Pick<Given<unknown>, 'file' | 'line'>
 
 /** Settings that do not fit each other. */
 export interface Mismatch {

@@ -32,7 +32,7 @@ export function sbdGaps({ cib, conf, sbd }: Cluster): readonly string[] {
   return [`SBD_WATCHDOG_TIMEOUT${device} was not compared: add /etc/sysconfig/sbd or /etc/default/sbd`]
 }
 
-export function disksOf({ settings }: SbdFile): readonly string[] {
+function disksOf({ settings }: SbdFile): readonly string[] {
   return (settings.get('SBD_DEVICE')?.value ?? '').split(/[;\s]+/).filter(one => one !== '')
 }
 

@@ -149,7 +149,7 @@ function counterexamplesOf({ reports, closed, program, ids }: Exploration, basel
         needs: faultsText(faultsIn(schedule)),
         lines: [...unusualConditions(trace, baseline?.reports[0]), ...newlyTruePredicates(trace, program, baseline?.closed ?? closed)],
         schedule: schedule.map(({ text, views, nodes }: ScheduleStep) => ({
-          ...{ text, views },
+          text, views,
           nodes: nodes.map(node => `node ${node.id}: ${statusText(node)}`),
         })),
       },
@@ -172,7 +172,7 @@ function unusualConditions(trace: ConcreteTrace, baseline: Report | undefined): 
       for (const held of values)
         if (!counts || (held ? counts.held : counts.failed)[Number(at)] === 0)
           found.set(`${name} ${held}`, {
-            ...{ file: site.file, line: site.line },
+            file: site.file, line: site.line,
             text: held ? site.text : `not (${site.text})`,
           })
     }

@@ -29,12 +29,10 @@ export function differences(
         : 'nodes with different configurations can reach different decisions'
     const at = is?.at ?? second.spans.get(key) ?? second.spans.get('quorum.provider')
     const finding: ConfFinding = {
-      ...{
-        property: `differing-${name.replaceAll(' ', '-')}`,
-        ...faultsIn([]),
-        schedule: [],
-        ...(at && { at }),
-      },
+      property: `differing-${name.replaceAll(' ', '-')}`,
+      ...faultsIn([]),
+      schedule: [],
+      ...(at && { at }),
       severity: name.startsWith('totem.') && !isVersion ? 'warning' : 'error',
       meaning: `${name} is ${is?.value ?? 'not set'} here and ${was?.value ?? 'not set'} in ${first.file}: ${outcome}.`,
       remedy: 'Copy one file to every node.',

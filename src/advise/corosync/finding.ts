@@ -107,7 +107,7 @@ export function faultsText({ partitions, crashes, losses, leaves }: Faults): str
   return all.join(' and ') || 'no fault'
 }
 
-export type Faults = Pick<ConfFinding, 'partitions' | 'crashes' | 'losses' | 'leaves'>
+type Faults = Pick<ConfFinding, 'partitions' | 'crashes' | 'losses' | 'leaves'>
 
 export function faultsIn(schedule: readonly ScheduleStep[]): Faults {
   const count = (what: ScheduleStep['fault']) => schedule.filter(one => one.fault === what).length

@@ -3,7 +3,7 @@ import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { type Edit, edited } from './edit.ts'
 
 /** The edit that adds a quorum provider to a file, with its description. */
-export interface ProviderFix {
+interface ProviderFix {
   readonly changes: readonly string[]
   readonly edit: Edit
 }

@@ -6,7 +6,7 @@ import { print } from '../../specs/problems.ts'
 import { type Bounds, confModels, type Voters } from './model.ts'
 
 /** The models of a configuration, ready to be closed. */
-export interface LinkedConf {
+interface LinkedConf {
   readonly program: TProgram
   readonly machineOf: (name: string) => AnyMachine
   /** The first model checks the options alone, and the last checks histories. */

@@ -2,7 +2,7 @@ import type { NodeId } from '../../core/machine.ts'
 import type { NodeConf, QuorumConf } from '../../formats/corosync-conf.ts'
 
 /** The models of one configuration, as source text in the spec language. */
-export interface ConfModels {
+interface ConfModels {
   readonly text: string
   /** Their names. The first checks the options alone, and the second checks histories. */
   readonly models: readonly string[]
@@ -120,7 +120,7 @@ function withoutDevice(nodes: number, settings: readonly string[]): ModelFragmen
     uses: ['use types: Regular, Multicast, Deliver', 'use sync: Speak', 'use models/conf: Conf, Options, Voting'],
     bases: { options: 'Options', conf: 'Conf' },
     groups: [`nodes ${nodes} of Voting {\n    ${settings.join(',\n    ')}\n  }`],
-    ...{ views: 'Regular, Multicast, Deliver', maxCrashes: 1, at: 'any node', operators: [] },
+    views: 'Regular, Multicast, Deliver', maxCrashes: 1, at: 'any node', operators: [],
   }
 }
 
@@ -145,7 +145,7 @@ function withDevice(
     ],
     bases: { options: 'DeviceOptions', conf },
     groups: [`nodes members: ${nodes} of VotingWithDevice {\n    ${stack}\n  }`, 'nodes arbiter: 1 of Arbiters'],
-    ...{ views: 'Met, Say, Hear', maxCrashes: 2, at: 'members' },
+    views: 'Met, Say, Hear', maxCrashes: 2, at: 'members',
     operators: [`operator LoseArbiter at members <= ${faults}`],
   }
 }

@@ -28,7 +28,7 @@ async function exploreUncounted({ nodes }: CorosyncConf): Promise<Result> {
       severity,
       ...explanation
     } = properties.find(one => one.name === finding.property) ?? {
-      ...{ name: finding.property, severity: 'error' as const, meaning: finding.text },
+      name: finding.property, severity: 'error' as const, meaning: finding.text,
     }
     return { property, severity, ...explanation, ...faultsIn(schedule), schedule }
   })

@@ -14,7 +14,7 @@ export interface ConfProof {
   readonly cpuSeconds: number
 }
 
-export interface ProofLimits {
+interface ProofLimits {
   readonly spec?: string
   readonly promises?: 'manual' | 'corosync31'
   readonly commands?: number

@@ -7,7 +7,7 @@ import { deviceDecides } from './device-split.ts'
 import type { Told } from './summary.ts'
 
 /** The advice to add a quorum device. It is separate from `Fix` because the user has to install the device. */
-export interface DeviceAdvice {
+interface DeviceAdvice {
   /** A unified diff. */
   readonly diff: string
   /** The errors and warnings that the device removes, and those found with it. */

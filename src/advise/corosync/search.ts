@@ -189,7 +189,7 @@ function recordUnreached({ found }: Search, model: TModel, unseen: readonly stri
   for (const one of model.properties)
     if (one.temporal === 'sometimes' && unseen.includes(`sometimes ${one.name}`))
       found.set(one.name, {
-        ...{ property: one.name, severity: one.severity, ...explanationOf(one), ...faultsIn([]), schedule: [] },
+        property: one.name, severity: one.severity, ...explanationOf(one), ...faultsIn([]), schedule: [],
       })
 }
 
@@ -218,7 +218,7 @@ export function explanationOf({ doc, temporal, name, text }: TProperty): { meani
 function refusal(refused: readonly string[]): ConfFinding {
   const messages = new Set(refused.map(why => why.replace(/^node \d+, \w+: /, '')))
   return {
-    ...{ property: 'refused', severity: 'error', ...faultsIn([]), schedule: [] },
+    property: 'refused', severity: 'error', ...faultsIn([]), schedule: [],
     meaning: `corosync does not start with this configuration: ${[...messages].join('; ')}`,
   }
 }

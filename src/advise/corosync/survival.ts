@@ -67,7 +67,7 @@ export async function survivalOf(conf: CorosyncConf, promises: Promises = 'Coros
   const chooses = quorum.device !== undefined && quorum.device.algorithm !== 'test'
   const halves = ids.length % 2 === 0 ? halvesOf(ids, classes, simulate, chooses) : undefined
   return {
-    ...{ nodes: ids.length, without },
+    nodes: ids.length, without,
     ...(stopsWithout < ids.length && { stopsWithout }),
     ...(inTurn > without && { inTurn }),
     ...(halves && { halves }),

@@ -8,7 +8,7 @@ import type { ExploreLimits } from './explore.ts'
 import { type MatrixJob, type MatrixMade, matrixJobs, rowOfJob } from './matrix.ts'
 
 /** A row of the table of options, or one `CauseJob`. */
-export type TableJob = { readonly limits: ExploreLimits } & (
+type TableJob = { readonly limits: ExploreLimits } & (
   | { readonly row: MatrixJob }
   | { readonly causes: CauseJob }
 )

@@ -7,7 +7,7 @@ import { inputOf } from '../input.ts'
 import { hostAt } from '../lookup.ts'
 import { idOf, lineageOf, membersOf } from './tree.ts'
 
-export interface Instance {
+interface Instance {
   readonly instance: Resource
   /** Where it is active. */
   readonly nodes: readonly string[]

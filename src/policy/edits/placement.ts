@@ -76,7 +76,7 @@ export function manualEffect(constraint: Element): string {
 }
 
 /** The one node on which the resource is active, or promoted. */
-export function currentNode(root: Element, placement: Placement): string {
+function currentNode(root: Element, placement: Placement): string {
   const [node, ...more] = activeNodes(root, placement)
   if (node !== undefined && more.length === 0) return node
   const role = placement.promoted ? 'promoted' : 'active'
@@ -90,7 +90,7 @@ export function activeNodes(root: Element, { resource, promoted }: Placement): r
 }
 
 /** The ids of a resource's outermost parent, and of all resources in it. */
-export function familyOf(root: Element, resource: string): readonly string[] {
+function familyOf(root: Element, resource: string): readonly string[] {
   const top = lineageOf(root, resource).at(-1) as Element
   return [top, ...membersOf(top)].map(idOf)
 }

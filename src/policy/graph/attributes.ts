@@ -76,8 +76,8 @@ function cloneMeta(work: Work_, clone: number): Values {
   const { unique, notify, promotable } = resourceAt(work, clone)
   const [all, each] = [String(promotions(work, clone)), String(promotionsPerNode(work, clone))]
   return {
-    ...{ globally_unique: String(unique), notify: String(notify) },
-    ...{ clone_max: String(instances(work, clone)), clone_node_max: String(perNode(work, clone)) },
+    globally_unique: String(unique), notify: String(notify),
+    clone_max: String(instances(work, clone)), clone_node_max: String(perNode(work, clone)),
     ...(promotable && { promoted_max: all, promoted_node_max: each, master_max: all, master_node_max: each }),
   }
 }
@@ -96,7 +96,7 @@ function taskMeta(work: Work_, action: Action, id: number): Values {
     case 'MigrateTo':
     case 'MigrateFrom':
       return {
-        ...{ migrate_source: hostName(work, current(work, id)), migrate_target: hostName(work, place) },
+        migrate_source: hostName(work, current(work, id)), migrate_target: hostName(work, place),
         ...(action.task === 'MigrateTo' && connects === null && { 'record-pending': 'true' }),
       }
     default:

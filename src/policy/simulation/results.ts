@@ -20,7 +20,7 @@ export interface Result {
 }
 
 /** The other data that the executor records with a result. */
-export interface Details {
+interface Details {
   readonly primitive: Primitive
   readonly expected: number
   readonly now: number

@@ -17,7 +17,7 @@ import { longName } from '../names.ts'
 import { remarks, section } from './outline.ts'
 
 /** One line of crm_simulate's transition summary for a primitive. */
-export interface Step {
+interface Step {
   readonly what: string
   /** Roles and nodes, before and after. */
   readonly where: string
@@ -85,7 +85,7 @@ export function stepsOf(decision: Decision, id: number): readonly Step[] {
   if (!resource.managed || (from === null && (to === null || resource.removed))) return []
   const actions = actionsFor(work, id)
   const course: Course = {
-    ...{ resource, from, to, role: from === null ? resource.role : Math.max(started, resource.role) },
+    resource, from, to, role: from === null ? resource.role : Math.max(started, resource.role),
     find: (task, host) => actions.find(one => one.task === task && (host === null || (one.host ?? host) === host)),
   }
   return verdictsOf(course).flatMap(({ what, action, causes = [action], ...ends }) => {

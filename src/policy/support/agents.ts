@@ -2,7 +2,7 @@ import type { Element } from '../../formats/cib/xml.ts'
 import { differs, type Limitation, type Pair, unsafe } from './limitation.ts'
 
 /** A primitive, with the settings that it inherits from its template, its parents and the defaults. */
-export interface Primitive {
+interface Primitive {
   readonly element: Element
   readonly parameters: readonly Pair[]
   readonly promotable: boolean

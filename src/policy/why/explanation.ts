@@ -11,7 +11,7 @@ import { type Rejection, ranks, rejectionsOf } from './comparison.ts'
 import { failureWords, listText, type Reason } from './reason-words.ts'
 
 /** A placement, with its explanation. */
-export interface Explanation extends Placement {
+interface Explanation extends Placement {
   /** The first sentence is about the resource; those after it are about the resources that it follows. */
   readonly explanation: readonly string[]
   /** The reason against each other node. */

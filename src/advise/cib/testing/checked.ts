@@ -20,7 +20,7 @@ const pairs = (set: string, id: string, values: Values) =>
     .map(([name, value]) => `<nvpair id="${id}-${name}" name="${name}" value="${value}"/>`)
     .join('')}</${set}>`
 
-export const meta = (of: string, values: Values) => pairs('meta_attributes', `${of}-meta`, values)
+const meta = (of: string, values: Values) => pairs('meta_attributes', `${of}-meta`, values)
 export const dummy = (id: string, values: Values = {}, type = 'Dummy') =>
   `<primitive id="${id}" class="ocf" provider="pacemaker" type="${type}">${meta(id, values)}<operations><op id="${id}-monitor" name="monitor" interval="10s"/></operations></primitive>`
 export const clone = (id: string, values: Values = {}) =>
