@@ -5,7 +5,6 @@ import { readMs, readScore, readTruth } from '../formats/cib/readings.ts'
 import { childrenOf, type Element, within } from '../formats/cib/xml.ts'
 import { type Document, resolvedChildren } from './document.ts'
 import { make, readingOf, valuesOf } from './records.ts'
-import { byVersion, valuesBelow } from './versions.ts'
 
 const noBlocks = new List<Block>([])
 const always = rec({ kind: 'Known', holds: true }) as Rule
@@ -129,4 +128,23 @@ const never = rec({ kind: 'Known', holds: false }) as Rule
 
 export function isTrue(text: string | undefined): boolean {
   return text !== undefined && readTruth(text) === true
+}
+
+/** Compares dotted versions numerically. The result is negative if `a` is older. */
+function byVersion(a: string, b: string): number {
+  const parts = (text: string) => text.split('.').map(part => Number.parseInt(part, 10) || 0)
+  const [left, right] = [parts(a), parts(b)]
+  for (let i = 0; i < Math.max(left.length, right.length); i++) {
+    const order = (left[i] ?? 0) - (right[i] ?? 0)
+    if (order !== 0) return order
+  }
+  return 0
+}
+
+/** All values of an attribute below an element. Histories are skipped: they have none, and make up most of a CIB. */
+function valuesBelow(element: Element | undefined, attribute: string): readonly string[] {
+  if (!element || element.name === 'lrm') return []
+  const { name, value } = element.attributes
+  if (element.name === 'nvpair') return name === attribute && value !== undefined ? [value] : []
+  return element.children.flatMap(child => valuesBelow(child, attribute))
 }

@@ -12,8 +12,10 @@
 import { schedule } from '../../../gen/policy/graph.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import type { Verdict } from '../../explore/results/report.ts'
+import { repeatedIds } from '../../formats/cib/repeated-ids.ts'
 import type { Element } from '../../formats/cib/xml.ts'
-import { documentOf } from '../../policy/document.ts'
+import { type Document, documentOf } from '../../policy/document.ts'
+import { limitationsOf } from '../../policy/support/limitations.ts'
 import { count } from '../../report/check-text.ts'
 import { graver } from '../../report/severity.ts'
 import type { Accepted } from '../corosync/accepted.ts'
@@ -27,7 +29,6 @@ import { ineffectiveFindings } from './ineffective.ts'
 import { leftoverFindings } from './leftovers.ts'
 import { type Overview, overviewOf } from './overview.ts'
 import { placementFindings } from './placement-findings.ts'
-import { refusedFindings } from './refused.ts'
 import { resourceFindings, unfencedFindings } from './resources.ts'
 import { type Bounds, type EarlyResults, prospectOf } from './search/prospect.ts'
 import { newTally, type Tally } from './search/reactor.ts'
@@ -35,7 +36,6 @@ import { Subject } from './subject.ts'
 import { ticketFindings } from './tickets.ts'
 import { timeoutFindings } from './timeouts.ts'
 import { Trials } from './trials.ts'
-import { unsupportedFindings } from './unsupported.ts'
 
 export interface CibCheck {
   readonly file: string
@@ -206,4 +206,24 @@ function readFinding({ code, message, hint, span }: Diagnostic): CibFinding {
   return code === 'CB005'
     ? finding('error', 'valid', [span.line], `Pacemaker rejects this CIB: ${message}.`, hint ?? 'remove the constraint')
     : finding('note', 'read', [span.line], `${message}.`, hint)
+}
+
+/** Finds duplicate ids, for which Pacemaker rejects a configuration. */
+function refusedFindings({ configuration }: Document): readonly CibFinding[] {
+  return (configuration ? repeatedIds(configuration) : []).map(([{ attributes, line }, first]) => {
+    const meaning = `Pacemaker rejects this CIB: id ${attributes.id} is already used on line ${first.line}.`
+    return finding('error', 'valid', [line, first.line], meaning, 'rename one of them')
+  })
+}
+
+const maxNamed = 3
+
+/** The verdict is about the cluster under Pacemaker, so this is a single note. */
+function unsupportedFindings(root: Element): readonly CibFinding[] {
+  const unsafe = limitationsOf(root).filter(one => one.unsafe)
+  if (unsafe.length === 0) return []
+  const messages = [...new Set(unsafe.map(one => one.message))]
+  const more = messages.length > maxNamed ? `; and ${messages.length - maxNamed} more` : ''
+  const meaning = `Muster nodes would refuse this CIB: ${messages.slice(0, maxNamed).join('; ')}${more}.`
+  return [finding('note', 'supported', [...new Set(unsafe.map(one => one.at.line))], meaning)]
 }
