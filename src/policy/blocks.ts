@@ -51,8 +51,14 @@ function pairsOf(document: Document, set: Element): Block['values'] {
 }
 
 const tests: Readonly<Record<string, string>> = {
-  defined: 'Defined', not_defined: 'Undefined', eq: 'Equal', ne: 'Unequal',
-  lt: 'Less', lte: 'AtMost', gt: 'More', gte: 'AtLeast',
+  defined: 'Defined',
+  not_defined: 'Undefined',
+  eq: 'Equal',
+  ne: 'Unequal',
+  lt: 'Less',
+  lte: 'AtMost',
+  gt: 'More',
+  gte: 'AtLeast',
 }
 
 const kinds: Readonly<Record<string, string>> = { integer: 'Whole', number: 'Decimal' }
@@ -115,7 +121,8 @@ function conditionOf(document: Document, element: Element, subject: RuleSubject 
     return rec({ kind: 'Agent', class: text(a.class), provider: text(a.provider), type: text(a.type) }) as Rule
   if (name === 'op_expression')
     return rec({
-      kind: 'Operation', name: a.name ?? '',
+      kind: 'Operation',
+      name: a.name ?? '',
       interval: a.interval === undefined ? null : readMs(a.interval),
     }) as Rule
   return rec({

@@ -76,8 +76,13 @@ function containerOf(bundle: Bundle, at: number): Element {
   return build.element('primitive', { id: name, class: 'ocf', provider: 'heartbeat', type: agent.name }, [
     build.pairs('meta_attributes', name, { '#replica': String(at), '#part': 'container' }),
     build.pairs('instance_attributes', name, {
-      image, allow_pull: 'true', force_kill: 'false', reuse: 'false', monitor_cmd: '/bin/true',
-      run_opts: optionsOf(bundle, at), mount_points: replicaFolders(bundle, at).join(','),
+      image,
+      allow_pull: 'true',
+      force_kill: 'false',
+      reuse: 'false',
+      monitor_cmd: '/bin/true',
+      run_opts: optionsOf(bundle, at),
+      mount_points: replicaFolders(bundle, at).join(','),
       run_cmd: command ?? (inside ? '/usr/sbin/pacemaker-remoted' : undefined),
     }),
     ...utilization,
@@ -161,7 +166,9 @@ function addressOf({ id, element, network }: Bundle, address: string, at: number
   return build.element('primitive', { id: name, class: 'ocf', provider: 'heartbeat', type: 'IPaddr2' }, [
     build.pairs('meta_attributes', name, { '#replica': String(at), '#part': 'address' }),
     build.pairs('instance_attributes', name, {
-      ip: address, nic: network['host-interface'], cidr_netmask: network['host-netmask'] ?? '32',
+      ip: address,
+      nic: network['host-interface'],
+      cidr_netmask: network['host-netmask'] ?? '32',
     }),
     monitored(element, name, '60s'),
   ])
@@ -180,7 +187,9 @@ function cloneOf({ id, element, agent, addresses }: Bundle, inside: Element, eac
   const promoted = promotedMax(agent)
   const name = `${id}-${promoted > 0 ? 'master' : 'clone'}`
   const meta = build.pairs('meta_attributes', name, {
-    ordered: 'true', 'clone-max': String(addresses.length), 'clone-node-max': each,
+    ordered: 'true',
+    'clone-max': String(addresses.length),
+    'clone-node-max': each,
     'globally-unique': String(each !== '1'),
     ...(promoted > 0 && { promotable: 'true', 'promoted-max': String(promoted) }),
   })

@@ -29,10 +29,12 @@ export function checkChains({ resources, constraints }: Cib, document: Document)
     const depth = above + 3 + (resources.at(at)?.members.size ?? 0)
     if (depth > limits.depth) throw refuse(by, 'the chain of dependent resources is too long')
     if (++chains > limits.chains)
-      throw refuse(by, `colocations form more than ${limits.chains} chains; use utilization to keep many resources apart`)
+      throw refuse(
+        by,
+        `colocations form more than ${limits.chains} chains; use utilization to keep many resources apart`,
+      )
     onPath.add(at)
-    for (const { name, resource } of dependents.get(at) ?? [])
-      if (!onPath.has(resource)) follow(resource, name, depth)
+    for (const { name, resource } of dependents.get(at) ?? []) if (!onPath.has(resource)) follow(resource, name, depth)
     onPath.delete(at)
   }
   for (const [at, { name, sort }] of resources.items.entries())

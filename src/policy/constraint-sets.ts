@@ -15,8 +15,11 @@ export function colocationSets({ attributes }: Element, sets: readonly Element[]
   return together(new List(all)).items.map(({ one, oneSet, other, otherSet }) => {
     const [dependent, primary] = [sets[oneSet] as Element, sets[otherSet] as Element]
     return withoutUndefined({
-      ...attributes, rsc: one, 'with-rsc': other,
-      'rsc-role': dependent.attributes.role, 'with-rsc-role': primary.attributes.role,
+      ...attributes,
+      rsc: one,
+      'with-rsc': other,
+      'rsc-role': dependent.attributes.role,
+      'with-rsc-role': primary.attributes.role,
       score: oneSet === otherSet ? score(primary) : (attributes.score ?? '0'),
     })
   })

@@ -6,7 +6,7 @@ import { childrenOf, type Element, within } from '../formats/cib/xml.ts'
 import { type RuleSubject, ruleOf } from './blocks.ts'
 import { colocationSets, orderSets, type PairwiseOrder } from './constraint-sets.ts'
 import { type Document, resolvedChildren } from './document.ts'
-import { matchPattern, expandSubmatches } from './patterns.ts'
+import { expandSubmatches, matchPattern } from './patterns.ts'
 import { make, readingOf } from './records.ts'
 
 /** Resolves ids to resource indices. `of` takes the id of a resource, tag or template; without one it gives all top-level resources. */
@@ -33,13 +33,16 @@ export function constraintsOf(document: Document, resolver: ResourceResolver): r
           .flatMap(one => colocations(one, resolver))
           .map(one => rec({ kind: 'Together', _1: one }) as Constraint)
       case 'rsc_order':
-        return (sets.length > 0 ? orderSets(element, sets) : [element]).flatMap(({ attributes, among }: PairwiseOrder) =>
-          orders(attributes, resolver).map(
-            order =>
-              rec(
-                among ? { kind: 'OrderedAmong', _1: make.among({ order, ...among }) } : { kind: 'Ordered', _1: order },
-              ) as Constraint,
-          ),
+        return (sets.length > 0 ? orderSets(element, sets) : [element]).flatMap(
+          ({ attributes, among }: PairwiseOrder) =>
+            orders(attributes, resolver).map(
+              order =>
+                rec(
+                  among
+                    ? { kind: 'OrderedAmong', _1: make.among({ order, ...among }) }
+                    : { kind: 'Ordered', _1: order },
+                ) as Constraint,
+            ),
         )
       case 'rsc_ticket':
         return tickets(element, sets, resolver)
@@ -69,9 +72,9 @@ function locations(document: Document, element: Element, sets: readonly Element[
         .map(resource => ({ resource, role: set.attributes.role ?? a.role, score: set.attributes.score ?? a.score })),
     ),
   )
-  const plain = (pattern === undefined ? (a.rsc === undefined ? [] : resolver.of(a.rsc)) : matching(pattern, resolver)).map(
-    resource => ({ resource, role: a.role, score: a.score }),
-  )
+  const plain = (
+    pattern === undefined ? (a.rsc === undefined ? [] : resolver.of(a.rsc)) : matching(pattern, resolver)
+  ).map(resource => ({ resource, role: a.role, score: a.score }))
   // Before Pacemaker 3 a location could have several rules, each with its score.
   const rules = a.node === undefined ? resolvedChildren(document, element, 'rule') : [undefined]
   const each = (sets.length > 0 ? targets : plain).flatMap(one => rules.map(rule => ({ ...one, rule })))
@@ -86,7 +89,9 @@ function locations(document: Document, element: Element, sets: readonly Element[
     if (!by) return []
     const nodeRule = { kind: 'Attribute', name: '#uname', test: 'Equal', than: readingOf(a.node ?? ''), as: 'Text' }
     return make.location({
-      name: a.id ?? '', resource, role: readRole(a.node === undefined ? by.role : role),
+      name: a.id ?? '',
+      resource,
+      role: readRole(a.node === undefined ? by.role : role),
       rule: a.node === undefined ? ruleOf(document, rule, subject) : (rec(nodeRule) as never),
       score: readScore(by.score ?? '') ?? 0,
       attribute: by['score-attribute'] === undefined ? null : subject.expanded(by['score-attribute']),
@@ -125,7 +130,11 @@ function orders(a: Attributes, resolver: ResourceResolver) {
       ? []
       : resolver.of(a.then).map(next =>
           make.order({
-            name: a.id ?? '', first, firstTask, next, nextTask: a['then-action'] ?? firstTask,
+            name: a.id ?? '',
+            first,
+            firstTask,
+            next,
+            nextTask: a['then-action'] ?? firstTask,
             strength: kind === 'Optional' || kind === 'Serialize' ? kind : 'Mandatory',
             symmetrical: booleanOf(a.symmetrical),
             requireAll: booleanOf(a['require-all']) ?? true,

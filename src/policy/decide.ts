@@ -59,7 +59,9 @@ export function dotText({ work, synapses, input }: Decision): string {
     }),
   )
   const actions = [...shown].map(([id, name]) => ({
-    name, done: inGraph.has(id), pseudo: work.actions.at(id)?.pseudo === true,
+    name,
+    done: inGraph.has(id),
+    pseudo: work.actions.at(id)?.pseudo === true,
   }))
   return printDot(actions, edges)
 }

@@ -25,7 +25,11 @@ export function documentOf(root: Element, now: number): Document {
   }
   const configuration = within(root, 'configuration')
   return {
-    root, configuration, status: within(root, 'status'), resources: resourcesIn(configuration), now,
+    root,
+    configuration,
+    status: within(root, 'status'),
+    resources: resourcesIn(configuration),
+    now,
     byId: id => {
       ids ??= configuration ? collect(configuration, new Map()) : new Map()
       return ids.get(id)

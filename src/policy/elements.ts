@@ -8,7 +8,11 @@ export function elementsAt({ line, column }: Element): {
   readonly pairs: (name: string, id: string, values: Values) => Element
 } {
   const element = (name: string, attributes: Element['attributes'], children: Element[] = []): Element => ({
-    name, attributes, line, column, children,
+    name,
+    attributes,
+    line,
+    column,
+    children,
   })
   const pairs = (name: string, id: string, values: Values) =>
     element(

@@ -3,12 +3,30 @@ import type { GraphAction } from '../formats/cib/print-graph.ts'
 import type { PolicyInput } from './input.ts'
 
 const operationNames: Readonly<Record<Task, string>> = {
-  Monitor: 'monitor', Start: 'start', Running: 'running', Stop: 'stop', Stopped: 'stopped',
-  Promote: 'promote', Promoted: 'promoted', Demote: 'demote', Demoted: 'demoted',
-  Notify: 'notify', Notified: 'notified', MigrateTo: 'migrate_to', MigrateFrom: 'migrate_from',
-  Reload: 'reload-agent', Cancel: 'cancel', Delete: 'delete', ClearFailures: 'clear_failcount',
-  Fence: 'stonith', Shutdown: 'do_shutdown', Enough: 'clone-one-or-more', Unloaded: 'load_stopped',
-  Maintained: 'maintenance_nodes', OneOfSet: 'one-or-more', ClearHistory: 'lrm_delete',
+  Monitor: 'monitor',
+  Start: 'start',
+  Running: 'running',
+  Stop: 'stop',
+  Stopped: 'stopped',
+  Promote: 'promote',
+  Promoted: 'promoted',
+  Demote: 'demote',
+  Demoted: 'demoted',
+  Notify: 'notify',
+  Notified: 'notified',
+  MigrateTo: 'migrate_to',
+  MigrateFrom: 'migrate_from',
+  Reload: 'reload-agent',
+  Cancel: 'cancel',
+  Delete: 'delete',
+  ClearFailures: 'clear_failcount',
+  Fence: 'stonith',
+  Shutdown: 'do_shutdown',
+  Enough: 'clone-one-or-more',
+  Unloaded: 'load_stopped',
+  Maintained: 'maintenance_nodes',
+  OneOfSet: 'one-or-more',
+  ClearHistory: 'lrm_delete',
 }
 
 /** The name of a resource, with `:N` appended for a clone instance. */
@@ -30,7 +48,9 @@ function shortKey(resource: Resource, key: Key): string {
 }
 
 function keyText(name: string, { task, interval, about, moment }: Key): string {
-  return about === null ? `${name}_${operationNames[task]}_${interval}` : `${name}_${moment}_notify_${operationNames[about]}_0`
+  return about === null
+    ? `${name}_${operationNames[task]}_${interval}`
+    : `${name}_${moment}_notify_${operationNames[about]}_0`
 }
 
 /** The key in the Graphviz output, where a notification of a renamed instance is named after the event that caused it. */
@@ -72,7 +92,10 @@ export function nameAction(id: number, work: Work_, input: PolicyInput): GraphAc
         : 'rsc_op'
   const [key, longKey] = [shortKey(resource, action.key), keyText(longName(resource), action.key)]
   return {
-    element, id: id + 1, operation, key,
+    element,
+    id: id + 1,
+    operation,
+    key,
     ...(key !== longKey && { longKey }),
     ...(node && element !== 'pseudo_event' && { node }),
     ...(element === 'rsc_op' && { resource: agentOf(resource, input) }),

@@ -5,7 +5,7 @@ import { readNumber, readScore, readTruth } from '../formats/cib/readings.ts'
 import { childrenOf, type Element, eachChild, within } from '../formats/cib/xml.ts'
 import { blocksOf, utilizationOf } from './blocks.ts'
 import type { Document } from './document.ts'
-import { type NegativeProbes, historiesOf } from './histories.ts'
+import { historiesOf, type NegativeProbes } from './histories.ts'
 import { digestComparer, parametersIn } from './parameters.ts'
 import { make, readingOf, valuesOf } from './records.ts'
 import { isRemoteConnection, pairIn, remoteNodes } from './remotes.ts'
@@ -102,7 +102,10 @@ export function nodesOf(
             ...(!element && kind === 'remote' && !document.byId(name) && { '#former': 'true' }),
             ...(element &&
               satelliteIdOf(element) &&
-              !isRemoteConnection(document.byId(name)?.attributes ?? {}) && { '#satellite': 'true', '#kind': 'satellite' }),
+              !isRemoteConnection(document.byId(name)?.attributes ?? {}) && {
+                '#satellite': 'true',
+                '#kind': 'satellite',
+              }),
             // The launcher is stored as a name, because values are converted to lower case.
             ...(launcher && { [launcher]: '#launcher' }),
             ...(element?.attributes.score && { '#score': element.attributes.score }),

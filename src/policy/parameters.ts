@@ -112,7 +112,8 @@ function compare(
   const interval = readNumber(recorded.interval ?? '') ?? 0
   const { all, more } = digestedParameters(document, found, { task: recorded.operation ?? '', interval }, attributes)
   const [own, { entry }] = [found.parameters, found.configured]
-  const compareWith = (texts: Texts, of: Texts) => compareDigests(texts, recorded, interval === 0 && more.size > 0, of, entry.class)
+  const compareWith = (texts: Texts, of: Texts) =>
+    compareDigests(texts, recorded, interval === 0 && more.size > 0, of, entry.class)
   if (all.get('addr') !== '#uname') return compareWith(all, own)
   // The digest contains the name of the node that ran the container, so try each node.
   const hosts = childrenOf(within(document.configuration, 'nodes'), 'node').map(one => one.attributes.uname ?? '')
@@ -129,7 +130,13 @@ function timeoutOf(document: Document, op: Element | undefined, about: About): n
   return ms !== null && ms > 0 ? ms : 20_000
 }
 
-function compareDigests(all: Texts, recorded: Element['attributes'], restarts: boolean, own: Texts, standard: string): Change {
+function compareDigests(
+  all: Texts,
+  recorded: Element['attributes'],
+  restarts: boolean,
+  own: Texts,
+  standard: string,
+): Change {
   const words = (text: string | undefined) => new Set(text?.split(' '))
   const forced = recorded['op-force-restart']
   const needed = forced === undefined ? all : only(all, name => words(forced).has(name))

@@ -45,7 +45,8 @@ describe('remote nodes', () => {
 
   test('are told that they are in maintenance', () => {
     const decision = decided({
-      resources: far + dummy('x'), options: { 'maintenance-mode': 'true' },
+      resources: far + dummy('x'),
+      options: { 'maintenance-mode': 'true' },
       states: { a: runs('far', '', 'remote'), far: runs('x') },
     })
     expect(actionsOf(decision).map(one => one.key)).toContain('maintenance_nodes')

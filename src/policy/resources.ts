@@ -70,7 +70,9 @@ function withLinks(
   lock: Lock | undefined,
 ): ResourceEntry {
   const container = indices.get(pairIn(element, 'meta_attributes', 'container') ?? '')
-  const pause = isRemoteConnection(element.attributes) ? pairIn(element, 'instance_attributes', 'reconnect_interval') : undefined
+  const pause = isRemoteConnection(element.attributes)
+    ? pairIn(element, 'instance_attributes', 'reconnect_interval')
+    : undefined
 
   if (container === undefined && pause === undefined && !lock) return entry
   const links = {

@@ -31,7 +31,9 @@ export function changesOf({ work, input }: Decision): readonly Change[] {
       const act = needed(word === 'Stop' ? 'Stop' : 'Start') ?? needed('Promote')
       return [
         {
-          what: word, resource: longName(resource), blocked: act !== undefined && !act.runnable,
+          what: word,
+          resource: longName(resource),
+          blocked: act !== undefined && !act.runnable,
           ...(from !== undefined && { from: `${role(resource.role)}${from}` }),
           ...(to !== undefined && { to: `${role(resource.next)}${to}` }),
         },

@@ -128,7 +128,11 @@ function beforeTransition(decision: Decision): Term[] {
   const possible = work.resources.items.flatMap(({ sort, entry }, id) => {
     if (sort !== 'Primitive') return []
     const ops = decision.input.resources[entry]?.element.children.find(one => one.name === 'operations')?.children ?? []
-    const standardTasks = ['start', 'stop', ...(resourceAt(work, topOf(work, id)).promotable ? ['promote', 'demote'] : [])]
+    const standardTasks = [
+      'start',
+      'stop',
+      ...(resourceAt(work, topOf(work, id)).promotable ? ['promote', 'demote'] : []),
+    ]
     return [
       ...standardTasks.map(name => operation(decision, id, name)),
       ...ops.map(({ attributes: { name = '', interval = '' } }) =>

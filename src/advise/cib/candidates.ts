@@ -9,8 +9,8 @@ import {
   type CibEdit,
   cleanUp,
   removeConstraints,
-  settingDefault,
   setMeta,
+  settingDefault,
 } from './changes.ts'
 import { isTrue } from './configured.ts'
 import { isEssential, steeredResources } from './designs.ts'
@@ -142,5 +142,9 @@ function makeOptional({ name }: Order): CibEdit {
 }
 
 function colocate([first, next]: readonly [string, string]): Change {
-  return addConstraint(`colocate ${next} with ${first}`, 'rsc_colocation', { rsc: next, 'with-rsc': first, score: 'INFINITY' })
+  return addConstraint(`colocate ${next} with ${first}`, 'rsc_colocation', {
+    rsc: next,
+    'with-rsc': first,
+    score: 'INFINITY',
+  })
 }

@@ -23,7 +23,6 @@ import { agentManaged } from './agent-managed.ts'
 import { constraintFindings } from './constraints.ts'
 import { contradictionFindings } from './contradictions.ts'
 import { type CibFinding, finding } from './finding.ts'
-import { searchFindings } from './search-findings.ts'
 import { ignoredFindings } from './ignored.ts'
 import { ineffectiveFindings } from './ineffective.ts'
 import { leftoverFindings } from './leftovers.ts'
@@ -32,6 +31,7 @@ import { placementFindings } from './placement-findings.ts'
 import { resourceFindings, unfencedFindings } from './resources.ts'
 import { type Bounds, type EarlyResults, prospectOf } from './search/prospect.ts'
 import { newTally, type Tally } from './search/reactor.ts'
+import { searchFindings } from './search-findings.ts'
 import { Subject } from './subject.ts'
 import { ticketFindings } from './tickets.ts'
 import { timeoutFindings } from './timeouts.ts'
@@ -147,7 +147,8 @@ async function explore(subject: Subject, options: CibOptions) {
   const onPhase = (what: string) => {
     phase = what
   }
-  const early = (partial: EarlyResults) => options.early?.(overviewOf(subject, partial, schedule(partial.start.at.cib).work))
+  const early = (partial: EarlyResults) =>
+    options.early?.(overviewOf(subject, partial, schedule(partial.start.at.cib).work))
   const results = await prospectOf(subject.document, subject.input, options, { tally, over }, onPhase, early)
   phase = 'trying remedies'
   const { start, sightings, reduced, searched } = results

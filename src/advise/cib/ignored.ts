@@ -1,18 +1,18 @@
 import { readMs, readScore, readTruth } from '../../formats/cib/readings.ts'
 import { within } from '../../formats/cib/xml.ts'
 import { nearest } from '../../formats/nearest.ts'
-import { isClone, operationsOf, outermost, type Setting, settingsIn, type ConfiguredResource } from './configured.ts'
+import { type ConfiguredResource, isClone, operationsOf, outermost, type Setting, settingsIn } from './configured.ts'
 import { type CibFinding, finding } from './finding.ts'
 import {
-  enumOptions,
+  booleanOptions,
   cloneOptions,
   clusterOptions,
   durationOptions,
+  enumOptions,
   metaOptions,
   operationOptions,
   replacedOptions,
   scoreOptions,
-  booleanOptions,
 } from './options.ts'
 import type { Subject } from './subject.ts'
 

@@ -32,7 +32,8 @@ function withoutRole(element: Element, { resources }: Subject): CibFinding[] {
   const isPromotedRole = (role: string | undefined) => readRole(role) === promoted
   const changes = (action: string | undefined) => action === 'promote' || action === 'demote'
   const needPromotion = [
-    isPromotedRole(a['rsc-role'] ?? a.role ?? (children.length === 1 ? children[0]?.attributes.role : undefined)) && a.rsc,
+    isPromotedRole(a['rsc-role'] ?? a.role ?? (children.length === 1 ? children[0]?.attributes.role : undefined)) &&
+      a.rsc,
     isPromotedRole(a['with-rsc-role']) && a['with-rsc'],
     changes(a['first-action']) && a.first,
     changes(a['then-action'] ?? a['first-action']) && a.then,
@@ -72,7 +73,8 @@ function empty(element: Element, { locations }: Subject): CibFinding[] {
   if (a['rsc-pattern'] !== undefined && !locations.some(one => one.name === a.id))
     return [noEffect(element, `no resource matches ${a['rsc-pattern']}`, 'correct the pattern')]
   if (name !== 'rsc_colocation' || children.length > 0) return []
-  if (a.rsc === a['with-rsc']) return [noEffect(element, `it colocates ${a.rsc} with itself`, 'name the other resource')]
+  if (a.rsc === a['with-rsc'])
+    return [noEffect(element, `it colocates ${a.rsc} with itself`, 'name the other resource')]
   return (readScore(a.score ?? '') ?? 0) === 0
     ? [noEffect(element, 'its score is 0', 'give it a score, or remove it')]
     : []

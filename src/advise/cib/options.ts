@@ -44,7 +44,13 @@ export const booleanOptions = new Set(
   `stonith-enabled fencing-enabled symmetric-cluster maintenance-mode start-failure-is-fatal startup-fencing concurrent-fencing
   is-managed maintenance allow-migrate critical notify globally-unique ordered interleave promotable`.split(/\s+/),
 )
-export const scoreOptions = new Set(['resource-stickiness', 'migration-threshold', 'priority', 'clone-max', 'promoted-max'])
+export const scoreOptions = new Set([
+  'resource-stickiness',
+  'migration-threshold',
+  'priority',
+  'clone-max',
+  'promoted-max',
+])
 export const durationOptions = new Set(['failure-timeout', 'timeout', 'stonith-timeout', 'cluster-recheck-interval'])
 
 export const enumOptions: ReadonlyMap<string, readonly string[]> = new Map(

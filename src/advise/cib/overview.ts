@@ -75,7 +75,9 @@ function lossOf(host: number, { at, survey, finish, done }: Scene, subject: Subj
   return {
     node: subject.node(host),
     fenced: done.items.flatMap(one => (one.kind === 'Fences' && one.action !== 'on' ? subject.node(one.host) : [])),
-    blocked: finish.kind === 'Waits', quorate: at.cib.quorate, resources: placesOf(survey, subject),
+    blocked: finish.kind === 'Waits',
+    quorate: at.cib.quorate,
+    resources: placesOf(survey, subject),
   }
 }
 

@@ -14,7 +14,11 @@ interface Placed {
 }
 
 /** Finds nodes from which resources are excluded before any fault. `work` and `survey` describe the cluster in that state. */
-export function placementFindings(subject: Subject, work: Work_, { services, available }: Survey): readonly CibFinding[] {
+export function placementFindings(
+  subject: Subject,
+  work: Work_,
+  { services, available }: Survey,
+): readonly CibFinding[] {
   const all = [...services].flatMap(([name, service]) =>
     service.hosts.size === 0
       ? []

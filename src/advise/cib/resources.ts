@@ -1,7 +1,15 @@
 import { optionsOf, unarmed } from '../../../gen/policy/options.ts'
 import { readMs, readTruth } from '../../formats/cib/readings.ts'
 import { devicesOf, isReal } from '../../policy/devices.ts'
-import { isClone, isDevice, isPromotable, operationsOf, outermost, type Setting, type ConfiguredResource } from './configured.ts'
+import {
+  type ConfiguredResource,
+  isClone,
+  isDevice,
+  isPromotable,
+  operationsOf,
+  outermost,
+  type Setting,
+} from './configured.ts'
 import { type CibFinding, finding, namesWithVerb } from './finding.ts'
 import type { Subject } from './subject.ts'
 

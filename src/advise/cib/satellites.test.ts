@@ -14,7 +14,8 @@ test('a satellite is up at first; when it is lost, it is fenced and its resource
   expect(findings.map(one => one.schedule)).toEqual([['far is lost', 'far rejoins']])
   expect(explored?.overview.resources.web?.on).toEqual(['far'])
   expect(explored?.overview.losses.find(one => one.node === 'far')).toMatchObject({
-    fenced: ['far'], quorate: true,
+    fenced: ['far'],
+    quorate: true,
     resources: { web: { on: [expect.stringMatching(/^[abc]$/)] } },
   })
 })

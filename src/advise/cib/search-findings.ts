@@ -63,9 +63,13 @@ async function findingOf(alike: readonly Described[], subject: Subject, trials: 
     (await trials.confirms(counterexample)) === false ? ' This depends on how ties between equal nodes are broken.' : ''
   const text = remedy?.change.text ?? wording.advice
   return {
-    property: wording.property, severity: wording.severity, meaning: wording.sentence(names) + doubt,
+    property: wording.property,
+    severity: wording.severity,
+    meaning: wording.sentence(names) + doubt,
     ...(text !== undefined && { remedy: text, remedyChecked: alike.every(one => one.remedy?.checked) }),
-    lines: [...new Set(alike.flatMap(one => one.wording.lines))], schedule: scheduleOf(counterexample, subject), names,
+    lines: [...new Set(alike.flatMap(one => one.wording.lines))],
+    schedule: scheduleOf(counterexample, subject),
+    names,
   }
 }
 

@@ -3,8 +3,8 @@ import { infinity } from '../../../gen/policy/scores.ts'
 import { type Element, within } from '../../formats/cib/xml.ts'
 import type { Document } from '../../policy/document.ts'
 import { inputOf, type PolicyInput } from '../../policy/input.ts'
-import { type Setting, settingsIn, type ConfiguredResource, configuredResources } from './configured.ts'
-import { undirected, reachable } from './linked.ts'
+import { type ConfiguredResource, configuredResources, type Setting, settingsIn } from './configured.ts'
+import { reachable, undirected } from './linked.ts'
 
 /** The CIB under check, both as written and with its resource sets, tags and patterns expanded. */
 export class Subject {

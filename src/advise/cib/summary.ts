@@ -12,17 +12,36 @@ export function checkedOf(
   const file = relative(path.resolve(given))
   const counting = all.filter(one => one.accepted === undefined)
   const findings = counting.map(({ property, severity, lines, meaning, remedy, schedule }) => ({
-    property, text: remedy ? `${meaning} Remedy: ${remedy}` : meaning, length: schedule.length, path: [],
+    property,
+    text: remedy ? `${meaning} Remedy: ${remedy}` : meaning,
+    length: schedule.length,
+    path: [],
     steps: schedule.map((text, action) => ({ action, text, changes: [] })),
     own: { severity, lines, identity: meaning },
   }))
   const { distinct = 0, generated = 0, searched: depth = 0, runs: reducerRuns = 0 } = explored ?? {}
   return {
-    file, line: 1, cpuSeconds, unmet: [], rules: 'cib', exhaustive: explored !== undefined,
+    file,
+    line: 1,
+    cpuSeconds,
+    unmet: [],
+    rules: 'cib',
+    exhaustive: explored !== undefined,
     properties: Object.entries(properties).map(([name, text]) => ({ name, text, file, line: 1 })),
     report: {
-      model: file, verdict, distinct, generated, depth, bytes: 0, findings, vacuous: [],
-      oneSided: [], neverTaken: [], bounded: 0, reducerRuns, coverage: {},
+      model: file,
+      verdict,
+      distinct,
+      generated,
+      depth,
+      bytes: 0,
+      findings,
+      vacuous: [],
+      oneSided: [],
+      neverTaken: [],
+      bounded: 0,
+      reducerRuns,
+      coverage: {},
     },
     ...(reasons.length > 0 && { open: { why: reasons.join('; '), properties: Object.keys(properties) } }),
   }

@@ -2,11 +2,11 @@ import { optionsOf } from '../../../gen/policy/options.ts'
 import { isRepair } from '../../../gen/survival/faults.ts'
 import { isMet } from '../../../gen/survival/promises.ts'
 import type { Change } from './changes.ts'
+import { type Counterexample, faultsIn } from './search/counterexamples.ts'
 import { type Run, Search, type Visit } from './search/explore.ts'
 import type { SearchResults } from './search/prospect.ts'
 import { newTally } from './search/reactor.ts'
 import type { Scope } from './search/scope.ts'
-import { faultsIn, type Counterexample } from './search/counterexamples.ts'
 import type { Subject } from './subject.ts'
 import { unmetColocations } from './unmet-colocations.ts'
 
@@ -125,7 +125,11 @@ export class Trials {
   }
 
   /** Whether the change breaks a colocation that held before. Returns `undefined` if the budget is spent. */
-  async #defeatsColocation(counterexample: Counterexample, change: Change, { unmet }: Tried): Promise<boolean | undefined> {
+  async #defeatsColocation(
+    counterexample: Counterexample,
+    change: Change,
+    { unmet }: Tried,
+  ): Promise<boolean | undefined> {
     // A colocation that the change relaxed may be broken, but only while there is no alternative.
     const suspect = [...unmet].filter(
       ([, { id, duringFault }]) => !(change.ids.includes(id) && (duringFault || counterexample.events.length === 0)),

@@ -36,13 +36,17 @@ export function wordingOf(counterexample: Counterexample, change: Change | undef
       return { ...about, ...disturbed(counterexample, change) }
     case 'Doubled':
       return {
-        ...about, property: 'runsOnce', severity: 'error',
+        ...about,
+        property: 'runsOnce',
+        severity: 'error',
         sentence: names => `${namesWithVerb(names, 'is', 'are')} active on several nodes at once.`,
         advice: 'check the data, and disable the service at boot so that only the cluster starts it',
       }
     case 'Restless':
       return {
-        ...about, property: 'settles', severity: 'error',
+        ...about,
+        property: 'settles',
+        severity: 'error',
         sentence: names =>
           `The cluster never reaches a stable state: ${namesWithVerb(names, 'is', 'are')} restarted or moved in every transition.`,
         advice:
@@ -50,26 +54,37 @@ export function wordingOf(counterexample: Counterexample, change: Change | undef
       }
     case 'Retried':
       return {
-        ...about, property: 'settles', severity: 'warning',
+        ...about,
+        property: 'settles',
+        severity: 'warning',
         lines: [...subject.optionLines('start-failure-is-fatal'), ...about.lines],
         sentence: names =>
           `A failing operation of ${some(names)} is retried on the same node indefinitely: no migration-threshold limits it.`,
       }
     case 'Flaps':
       return {
-        ...about, property: 'settles', severity: 'note',
+        ...about,
+        property: 'settles',
+        severity: 'note',
         sentence: names =>
           `After each failure-timeout ${namesWithVerb(names, 'moves', 'move')} back to the node where a start fails, and away again.`,
       }
   }
 }
 
-function disturbed({ violation, events }: Counterexample, change: Change | undefined): Omit<Wording, 'names' | 'lines'> {
+function disturbed(
+  { violation, events }: Counterexample,
+  change: Change | undefined,
+): Omit<Wording, 'names' | 'lines'> {
   if (violation.kind === 'Moved') {
     const when = events.slice(-1).some(isRepair)
       ? 'again after the fault ends (failback): a second interruption'
       : 'away from a healthy node'
-    return { property: 'staysPut', severity: 'note', sentence: names => `${namesWithVerb(names, 'moves', 'move')} ${when}.` }
+    return {
+      property: 'staysPut',
+      severity: 'note',
+      sentence: names => `${namesWithVerb(names, 'moves', 'move')} ${when}.`,
+    }
   }
   const restarts = (names: readonly string[]) => `${namesWithVerb(names, 'restarts', 'restart')} although healthy`
   return change?.text.includes('interleave=')
@@ -90,7 +105,8 @@ function stranded({ goal, cause, followers }: Lack, { events, scope }: Counterex
   const already = events.length === 0
   const base = {
     ...({ property: already ? 'allRun' : 'survives', severity: already ? 'error' : 'warning' } as const),
-    names: [goal.name], lines: subject.lines(goal.name),
+    names: [goal.name],
+    lines: subject.lines(goal.name),
   }
   const missing = (names: readonly string[]) =>
     goal.leads ? `No instance of ${some(names)} is promoted` : `${namesWithVerb(names, 'stays', 'stay')} stopped`
@@ -99,7 +115,8 @@ function stranded({ goal, cause, followers }: Lack, { events, scope }: Counterex
   switch (cause.kind) {
     case 'Disabled':
       return {
-        ...base, severity: 'warning',
+        ...base,
+        severity: 'warning',
         sentence: names =>
           `${namesWithVerb(names, 'is', 'are')} disabled, and that also stops ${some(followers.items.map(goalText))}.`,
         advice: 'if they do not need it, give them groups of their own or remove the constraint between them',
@@ -146,7 +163,9 @@ function stranded({ goal, cause, followers }: Lack, { events, scope }: Counterex
       const unknown = managed.attribute !== undefined && !isRecorded(managed.attribute, subject)
       const caveat = unknown ? ' The CIB has no value of it, so the outcome may differ.' : ''
       return {
-        ...barred, ...(unknown && { severity: 'note', intended: true }), advice: managed.advice,
+        ...barred,
+        ...(unknown && { severity: 'note', intended: true }),
+        advice: managed.advice,
         sentence: because(`${why} ${managed.explanation}${caveat}`),
       }
     }
@@ -172,7 +191,8 @@ function blocked(already: boolean, subject: Subject): Omit<Wording, 'names' | 'l
   const { fencing } = optionsOf(subject.input.cib)
   const why = fencing ? 'on-fail is block' : 'a failed stop cannot be recovered without fencing'
   return {
-    property: 'recovers', severity: already ? 'error' : 'note',
+    property: 'recovers',
+    severity: already ? 'error' : 'note',
     sentence: names => `${namesWithVerb(names, 'stays', 'stay')} blocked after a failure: ${why}.`,
     advice: already
       ? 'stop it manually, then clean up its failure'
@@ -202,7 +222,8 @@ function split(counterexample: Counterexample, subject: Subject): Omit<Wording, 
   const roles = (names: readonly string[]) =>
     some(names.map(name => (subject.isCloned(name) ? `${name} (promoted)` : name)))
   return {
-    property: 'runsOnce', severity: lasting ? 'error' : 'warning',
+    property: 'runsOnce',
+    severity: lasting ? 'error' : 'warning',
     lines: [
       ...subject.lines(...fakes),
       ...subject.optionLines(...fencingOptions, ...(ignored ? ['no-quorum-policy'] : [])),
@@ -224,7 +245,10 @@ function unfenceable(
   const own = scope.site.fencer.levels.at(host)?.items.flatMap(level => level.items.map(one => one.name)) ?? []
   const levels = fencingLevels(subject.document).filter(one => one.attributes.target === node)
   const worded = (why: string, advice: string): Wording => ({
-    property: 'fenced', severity: 'error', names: [node], advice,
+    property: 'fenced',
+    severity: 'error',
+    names: [node],
+    advice,
     lines: [...levels.map(one => one.line), ...subject.lines(...(own.length > 0 ? own : scope.devices))],
     sentence: names =>
       on
@@ -237,7 +261,8 @@ function unfenceable(
         'no other device takes over',
         'add a second fencing level with another device, or watchdog fencing with sbd',
       ),
-      property: 'fencedTwoWays', severity: 'note',
+      property: 'fencedTwoWays',
+      severity: 'note',
     }
   const dead = own.filter(name => silent.has(name))
   if (dead.length > 0)
@@ -258,7 +283,10 @@ function unfenceable(
 function race(counterexample: Counterexample, subject: Subject): Wording {
   const names = devicesOf(counterexample).map(one => one.name)
   return {
-    property: 'noFenceRace', severity: 'warning', names, lines: subject.lines(...names),
+    property: 'noFenceRace',
+    severity: 'warning',
+    names,
+    lines: subject.lines(...names),
     sentence: () =>
       'Fence race: in a partition both nodes fence each other after the same delay, and both may go down.',
     advice: 'set pcmk_delay_base for one of the nodes, or pcmk_delay_max, or priority-fencing-delay',

@@ -3,7 +3,7 @@ import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { satellitesIn } from '../../policy/satellites.ts'
 import { namesWithVerb } from '../cib/finding.ts'
 import { siteOf } from '../cib/search/site.ts'
-import { type ClusterCib, fencingOf, type Mismatch, mismatch, lineIn, propertyOf, secondsOf } from './cluster.ts'
+import { type ClusterCib, fencingOf, lineIn, type Mismatch, mismatch, propertyOf, secondsOf } from './cluster.ts'
 
 /** Whether the cluster has two nodes that both keep quorum in a split. */
 export function isPair({ nodes, quorum }: CorosyncConf): boolean {

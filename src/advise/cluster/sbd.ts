@@ -1,7 +1,7 @@
 import { readMs, readTruth } from '../../formats/cib/readings.ts'
 import type { Given, SbdFile, SbdHeader } from '../../formats/sbd.ts'
 import { settingsIn } from '../cib/configured.ts'
-import { type Cluster, type ClusterCib, fencingOf, type Mismatch, mismatch, lineIn, secondsOf } from './cluster.ts'
+import { type Cluster, type ClusterCib, fencingOf, lineIn, type Mismatch, mismatch, secondsOf } from './cluster.ts'
 
 /** The default timeouts, in seconds. */
 const defaults = { watchdog: 5, fencing: 60 }

@@ -26,7 +26,11 @@ describe('the counterexamples of all combinations of options', () => {
   it('are grouped by the spec lines that cause them, undocumented causes first', () => {
     expect(
       causes.map(({ property, nodes, options, warned, shortest }) => ({
-        property, nodes, options: options.join(), warned, steps: shortest.schedule.length,
+        property,
+        nodes,
+        options: options.join(),
+        warned,
+        steps: shortest.schedule.length,
       })),
     ).toMatchObject([
       { property: 'agreed', nodes: 2, options: 'wait_for_all,qdevice: ffsplit', warned: false, steps: 4 },

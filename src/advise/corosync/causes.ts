@@ -94,7 +94,11 @@ function withAsymmetry(exploration: Exploration, why: string): Exploration {
 }
 
 /** Runs the orbit search. If leave announcements break the symmetry, it runs again with a clean shutdown treated as a crash. */
-async function exploreOptions(nodes: number, quorum: QuorumConf, limits: ExploreLimits): Promise<Exploration | undefined> {
+async function exploreOptions(
+  nodes: number,
+  quorum: QuorumConf,
+  limits: ExploreLimits,
+): Promise<Exploration | undefined> {
   const all = await exploreOrbits(nodes, quorum, limits)
   if (all?.asymmetry === undefined || !quorum.allowDownscale) return all
   const less = await exploreOrbits(nodes, quorum, { ...limits, leaving: false })
@@ -102,9 +106,16 @@ async function exploreOptions(nodes: number, quorum: QuorumConf, limits: Explore
   return less && { ...less, stopped: less.stopped === undefined ? why : `${why}; ${less.stopped}` }
 }
 
-async function exploreOrbits(nodes: number, quorum: QuorumConf, limits: ExploreLimits): Promise<Exploration | undefined> {
+async function exploreOrbits(
+  nodes: number,
+  quorum: QuorumConf,
+  limits: ExploreLimits,
+): Promise<Exploration | undefined> {
   const voters = { quorum, nodes: Array.from({ length: nodes }, (_, i) => ({ id: i + 1, votes: 1 })) }
-  const { program, machineOf, models, ids } = await linkedConf(voters, { ...limits, late: nodes <= maxNodesWithLateSenders })
+  const { program, machineOf, models, ids } = await linkedConf(voters, {
+    ...limits,
+    late: nodes <= maxNodesWithLateSenders,
+  })
   const model = models.at(-1) as TModel
   const closed = close(model, program, machineOf)
   if (closed.refused.length > 0) return undefined
@@ -137,7 +148,10 @@ function stillWanted(wanted: readonly string[], report: Report | undefined): str
   return report?.findings.some(one => one.property === wanted.at(-1)) ? moreSevere : []
 }
 
-function counterexamplesOf({ reports, closed, program, ids }: Exploration, baseline: Exploration | undefined): Surprise[] {
+function counterexamplesOf(
+  { reports, closed, program, ids }: Exploration,
+  baseline: Exploration | undefined,
+): Surprise[] {
   const findings = reports.flatMap(one => one.findings).filter(one => replayedProperties.includes(one.property))
   return findings.flatMap(finding => {
     const trace = traceOf(finding)
@@ -147,9 +161,13 @@ function counterexamplesOf({ reports, closed, program, ids }: Exploration, basel
       {
         property: finding.property,
         needs: faultsText(faultsIn(schedule)),
-        lines: [...unusualConditions(trace, baseline?.reports[0]), ...newlyTruePredicates(trace, program, baseline?.closed ?? closed)],
+        lines: [
+          ...unusualConditions(trace, baseline?.reports[0]),
+          ...newlyTruePredicates(trace, program, baseline?.closed ?? closed),
+        ],
         schedule: schedule.map(({ text, views, nodes }: ScheduleStep) => ({
-          text, views,
+          text,
+          views,
           nodes: nodes.map(node => `node ${node.id}: ${statusText(node)}`),
         })),
       },
@@ -172,7 +190,8 @@ function unusualConditions(trace: ConcreteTrace, baseline: Report | undefined): 
       for (const held of values)
         if (!counts || (held ? counts.held : counts.failed)[Number(at)] === 0)
           found.set(`${name} ${held}`, {
-            file: site.file, line: site.line,
+            file: site.file,
+            line: site.line,
             text: held ? site.text : `not (${site.text})`,
           })
     }
@@ -183,7 +202,11 @@ function unusualConditions(trace: ConcreteTrace, baseline: Report | undefined): 
  * The parameterless boolean functions that hold for a running node at the end of the trace, but not for it in the baseline's initial
  * state.
  */
-function newlyTruePredicates({ parts, first, steps }: ConcreteTrace, program: TProgram, baseline: ClosedModel): CauseLine[] {
+function newlyTruePredicates(
+  { parts, first, steps }: ConcreteTrace,
+  program: TProgram,
+  baseline: ClosedModel,
+): CauseLine[] {
   const last = steps.at(-1)?.next ?? first
   const space = new Space(baseline, () => {})
   space.begin()

@@ -23,8 +23,8 @@ import { readAccepted, withAccepted } from './accepted.ts'
 import { differences } from './differ.ts'
 import { loadCorosyncConf } from './file.ts'
 import type { ConfCheck, ConfFinding } from './finding.ts'
-import type { Told } from './summary.ts'
 import { exploreCluster } from './no-provider.ts'
+import type { Told } from './summary.ts'
 
 export interface AdviceOptions extends CheckLimits {
   /** The maximum number of partitions and crashes together. Boots and heals are not counted. */

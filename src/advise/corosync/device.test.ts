@@ -7,8 +7,14 @@ import { faultsText } from './finding.ts'
 import type { Voters } from './model.ts'
 
 const plain: QuorumConf = {
-  votes: 1, twoNode: false, autoTieBreaker: false, autoTieBreakerNode: 'lowest', lastManStanding: false,
-  lastManStandingWindow: 10_000, allowDownscale: false, expectedVotesTracking: false,
+  votes: 1,
+  twoNode: false,
+  autoTieBreaker: false,
+  autoTieBreakerNode: 'lowest',
+  lastManStanding: false,
+  lastManStandingWindow: 10_000,
+  allowDownscale: false,
+  expectedVotesTracking: false,
 }
 
 /** A cluster with a quorum device. By default the device's votes follow from the number of nodes. */

@@ -95,9 +95,17 @@ function rawKeysIn(text: string): ReadonlyMap<string, ConfKey> {
   }
   for (const totem of subsections([root], 'totem')) add(totem, rawTotemKeys, key => `totem.${key}`)
   for (const link of subsections(subsections([root], 'totem'), 'interface'))
-    add(link, /^knet_/, key => `totem.interface.${valueOfKey(link, 'linknumber') ?? valueOfKey(link, 'ringnumber') ?? 0}.${key}`)
+    add(
+      link,
+      /^knet_/,
+      key => `totem.interface.${valueOfKey(link, 'linknumber') ?? valueOfKey(link, 'ringnumber') ?? 0}.${key}`,
+    )
   for (const node of subsections(subsections([root], 'nodelist'), 'node'))
-    add(node, /^(name|ring[1-7]_addr)$/, key => `${key} of node ${valueOfKey(node, 'nodeid') ?? valueOfKey(node, 'ring0_addr')}`)
+    add(
+      node,
+      /^(name|ring[1-7]_addr)$/,
+      key => `${key} of node ${valueOfKey(node, 'nodeid') ?? valueOfKey(node, 'ring0_addr')}`,
+    )
   return found
 }
 

@@ -1,9 +1,9 @@
 import { NotSymmetric } from '../../explore/orbits/payloads.ts'
 import { interrupted } from '../../search/drive.ts'
-import { sampleOf, isLimited, isManyNodes, manyNodes, sampleResult } from './sample.ts'
 import type { ConfFinding, Explored } from './finding.ts'
 import { maxNodesAnyOrder, maxNodesLate, type Voters } from './model.ts'
 import { type ConfProof, proofOf } from './proof.ts'
+import { isLimited, isManyNodes, manyNodes, sampleOf, sampleResult } from './sample.ts'
 import {
   type ConfLimits,
   conclusion,
@@ -180,10 +180,20 @@ async function exploreWithLateSenders(conf: Voters, limits: ExploreLimits): Prom
   const startedAt = Date.now()
   const { maxWork } = defaultBudget(conf, limits)
   const share = maxWork === undefined ? {} : { maxWork: lateShare * maxWork, maxSeconds: defaultSeconds }
-  const { scope, result } = await searchWidestScope(conf, { ...share, ...limits, ...timeShare(limits, lateShare) }, wanted)
+  const { scope, result } = await searchWidestScope(
+    conf,
+    { ...share, ...limits, ...timeShare(limits, lateShare) },
+    wanted,
+  )
   if (!scope.late || result.limit === undefined || result.limit === interrupted) return result
   const rest = maxWork === undefined ? {} : { maxWork: maxWork - result.work }
-  const early = await searchConf(conf, { ...rest, ...limits, ...remainingTime(limits, startedAt), ...scope, late: false })
+  const early = await searchConf(conf, {
+    ...rest,
+    ...limits,
+    ...remainingTime(limits, startedAt),
+    ...scope,
+    late: false,
+  })
   return merged(result, early)
 }
 

@@ -4,9 +4,9 @@ import { type Edit, edited, unifiedDiff } from './edit.ts'
 import type { ExploreLimits } from './explore.ts'
 import type { ConfFinding, Explored } from './finding.ts'
 import { addProvider } from './fix-provider.ts'
+import { exploreCluster } from './no-provider.ts'
 import type { Told } from './summary.ts'
 import type { Survival } from './survival.ts'
-import { exploreCluster } from './no-provider.ts'
 
 /** A change of options that was checked like the file itself. */
 export interface Fix {

@@ -33,9 +33,16 @@ export const leftOutOfMatrix = ['allow_downscale', 'expected_votes_tracking']
 
 /** No option is on. */
 export const plain: QuorumConf = {
-  provider: 'corosync_votequorum', votes: 1, twoNode: false, waitForAll: false, autoTieBreaker: false,
-  autoTieBreakerNode: 'lowest', lastManStanding: false, lastManStandingWindow: 10_000,
-  allowDownscale: false, expectedVotesTracking: false,
+  provider: 'corosync_votequorum',
+  votes: 1,
+  twoNode: false,
+  waitForAll: false,
+  autoTieBreaker: false,
+  autoTieBreakerNode: 'lowest',
+  lastManStanding: false,
+  lastManStandingWindow: 10_000,
+  allowDownscale: false,
+  expectedVotesTracking: false,
 }
 
 /** The limits for each combination of options and number of faults, so that the table finishes. */
@@ -121,10 +128,15 @@ async function rowOf(
 function matrixFinding(finding: ConfFinding) {
   const { property, severity, meaning, remedy, schedule } = finding
   return {
-    property, severity, meaning, faults: schedule.filter(one => one.fault).length, needs: faultsText(finding),
+    property,
+    severity,
+    meaning,
+    faults: schedule.filter(one => one.fault).length,
+    needs: faultsText(finding),
     ...(remedy !== undefined && { remedy }),
     schedule: schedule.map(({ text, views, nodes }: ScheduleStep) => ({
-      text, views,
+      text,
+      views,
       nodes: nodes.map(node => `node ${node.id}: ${statusText(node)}`),
     })),
   }

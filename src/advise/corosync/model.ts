@@ -120,7 +120,10 @@ function withoutDevice(nodes: number, settings: readonly string[]): ModelFragmen
     uses: ['use types: Regular, Multicast, Deliver', 'use sync: Speak', 'use models/conf: Conf, Options, Voting'],
     bases: { options: 'Options', conf: 'Conf' },
     groups: [`nodes ${nodes} of Voting {\n    ${settings.join(',\n    ')}\n  }`],
-    views: 'Regular, Multicast, Deliver', maxCrashes: 1, at: 'any node', operators: [],
+    views: 'Regular, Multicast, Deliver',
+    maxCrashes: 1,
+    at: 'any node',
+    operators: [],
   }
 }
 
@@ -145,7 +148,9 @@ function withDevice(
     ],
     bases: { options: 'DeviceOptions', conf },
     groups: [`nodes members: ${nodes} of VotingWithDevice {\n    ${stack}\n  }`, 'nodes arbiter: 1 of Arbiters'],
-    views: 'Met, Say, Hear', maxCrashes: 2, at: 'members',
+    views: 'Met, Say, Hear',
+    maxCrashes: 2,
+    at: 'members',
     operators: [`operator LoseArbiter at members <= ${faults}`],
   }
 }

@@ -4,8 +4,8 @@ import { exploreModel } from '../../search/explore-models.ts'
 import { linkMachines, loadModels, modelsOf, shippedFolder } from '../../specs/load.ts'
 import { type ExploreLimits, exploreConf } from './explore.ts'
 import { faultsIn } from './finding.ts'
-import { conclusion, type Result, explanationOf } from './search.ts'
 import { scheduleOf, traceAlong } from './schedule.ts'
+import { conclusion, explanationOf, type Result } from './search.ts'
 
 /** Explores a file's cluster: with votequorum if the file has a quorum provider, and otherwise without any vote counting. */
 export async function exploreCluster(conf: CorosyncConf, limits: ExploreLimits): Promise<Result> {
@@ -20,7 +20,11 @@ async function exploreUncounted({ nodes }: CorosyncConf): Promise<Result> {
   if (!program || !model) throw new Error(`the shipped specs have no model ${name}`)
   const ids = nodes.map(node => node.id).sort((a, b) => a - b)
   const properties = model.properties.map(one => ({ name: one.name, severity: one.severity, ...explanationOf(one) }))
-  const { report, closed, cpuSeconds } = await exploreModel(sizedFor(model, ids.length), program, await linkMachines(program))
+  const { report, closed, cpuSeconds } = await exploreModel(
+    sizedFor(model, ids.length),
+    program,
+    await linkMachines(program),
+  )
   const findings = report.findings.map(finding => {
     const schedule = scheduleOf(traceAlong(closed, finding.path), ids.slice(0, closed.nodes.length), program)
     const {
@@ -28,7 +32,9 @@ async function exploreUncounted({ nodes }: CorosyncConf): Promise<Result> {
       severity,
       ...explanation
     } = properties.find(one => one.name === finding.property) ?? {
-      name: finding.property, severity: 'error' as const, meaning: finding.text,
+      name: finding.property,
+      severity: 'error' as const,
+      meaning: finding.text,
     }
     return { property, severity, ...explanation, ...faultsIn(schedule), schedule }
   })

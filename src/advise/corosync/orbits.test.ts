@@ -26,7 +26,9 @@ const voters = fc
     return {
       nodes: votes.map((own, i) => ({ id: i + 1, votes: own })),
       quorum: {
-        votes: 1, lastManStandingWindow: 10_000, ...quorum,
+        votes: 1,
+        lastManStandingWindow: 10_000,
+        ...quorum,
         ...(expectedVotes !== undefined && { expectedVotes }),
         ...(waitForAll !== undefined && { waitForAll }),
       },

@@ -38,7 +38,11 @@ export async function proofOf(conf: Voters, limits: ProofLimits): Promise<ConfPr
   const { proofWork: work } = limits
   const { nodes } = conf
   if (work !== undefined || nodes.length <= sampleSize) return await proofWithin(conf, limits, work ?? defaultWork)
-  const sample = await proofWithin({ ...conf, nodes: nodes.slice(0, sampleSize - 1 + (nodes.length % 2)) }, limits, defaultWork)
+  const sample = await proofWithin(
+    { ...conf, nodes: nodes.slice(0, sampleSize - 1 + (nodes.length % 2)) },
+    limits,
+    defaultWork,
+  )
   if (sample.proved.length === 0) return sample
   const most = limits.maxSeconds === undefined ? extendedWork : Number.POSITIVE_INFINITY
   const proof = await proofWithin(conf, limits, most)

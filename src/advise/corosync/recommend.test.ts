@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { readCorosyncConf } from '../../formats/corosync-conf.ts'
 import { thorough } from '../../testing/random.ts'
-import type { ExploreLimits } from './explore.ts'
 import { deviceDecides } from './device-split.ts'
+import type { ExploreLimits } from './explore.ts'
+import { exploreCluster } from './no-provider.ts'
 import { recommended } from './recommend.ts'
 import { recommendedText } from './report.ts'
-import { exploreCluster } from './no-provider.ts'
 
 /** Proofs are skipped, because they take longer than everything else. */
 const searching = { proofWork: 0, abandoned: 0 }

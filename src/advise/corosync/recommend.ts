@@ -1,9 +1,9 @@
 import { readAnyCorosyncConf } from '../../formats/any-corosync-conf.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
+import { deviceDecides } from './device-split.ts'
 import { type Edit, edited, unifiedDiff } from './edit.ts'
 import { type ExploreLimits, exploreConf } from './explore.ts'
 import { sampleOf } from './sample.ts'
-import { deviceDecides } from './device-split.ts'
 import type { Told } from './summary.ts'
 
 /** The advice to add a quorum device. It is separate from `Fix` because the user has to install the device. */

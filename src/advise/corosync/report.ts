@@ -1,6 +1,6 @@
 import { count, type Ink, listed, wrapped } from '../../report/check-text.ts'
 import { ink as terminal } from '../../search/explore-models.ts'
-import { type ConfCheck, type ConfFinding, type SampleResult, faultsText, statusText } from './finding.ts'
+import { type ConfCheck, type ConfFinding, faultsText, type SampleResult, statusText } from './finding.ts'
 import type { Offered } from './fix.ts'
 import type { Recommended } from './recommend.ts'
 import { survivalText } from './survival-text.ts'

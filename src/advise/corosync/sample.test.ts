@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { exploreConf } from './explore.ts'
-import { sampleOf, isManyNodes } from './sample.ts'
 import { plain } from './matrix.ts'
 import type { Voters } from './model.ts'
+import { isManyNodes, sampleOf } from './sample.ts'
 
 const equal = (nodes: number, quorum: Partial<Voters['quorum']> = {}): Voters => ({
   nodes: Array.from({ length: nodes }, (_, i) => ({ id: i + 1, votes: 1 })),

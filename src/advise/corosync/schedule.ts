@@ -14,7 +14,11 @@ import type { TExpr, TProgram } from '../../lang/typed.ts'
 import type { NodeStatus, ScheduleStep } from './finding.ts'
 
 /** Describes each step of a trace, using the configuration's node ids. */
-export function scheduleOf({ parts, first, steps }: ConcreteTrace, ids: readonly NodeId[], program: TProgram): ScheduleStep[] {
+export function scheduleOf(
+  { parts, first, steps }: ConcreteTrace,
+  ids: readonly NodeId[],
+  program: TProgram,
+): ScheduleStep[] {
   const status = statusOf(program)
   const booted = new Set<number>()
   return steps.map((taken, action) => {
@@ -163,7 +167,11 @@ function blocks(parts: Parts, state: Int32Array, ids: readonly NodeId[]): string
 }
 
 /** The nodes that can reach the arbiter, if any can. */
-function nodesReachingArbiter({ world, surroundingsAt }: Parts, state: Int32Array, ids: readonly NodeId[]): string | undefined {
+function nodesReachingArbiter(
+  { world, surroundingsAt }: Parts,
+  state: Int32Array,
+  ids: readonly NodeId[],
+): string | undefined {
   const { blocks: of } = world.at(state[surroundingsAt] as number)
   const beside = ids.filter((_, i) => of[i] === of[ids.length])
   return beside.length === 0 ? undefined : braces(beside)

@@ -159,7 +159,11 @@ async function exploreWithFallback(
 }
 
 /** Restricts a large model without symmetry to one delivery order, and records that as a reason for incompleteness. */
-function withDeliveryOrders(model: TModel, { program, machineOf, ids, reasons }: Search, { orbits }: CheckLimits): TModel {
+function withDeliveryOrders(
+  model: TModel,
+  { program, machineOf, ids, reasons }: Search,
+  { orbits }: CheckLimits,
+): TModel {
   const { views } = model.world
   if (ids.length <= maxNodesAnyOrder || !views || model.world.faults.abandoned > 0) return model
   const closed = close(model, program, machineOf)
@@ -189,7 +193,11 @@ function recordUnreached({ found }: Search, model: TModel, unseen: readonly stri
   for (const one of model.properties)
     if (one.temporal === 'sometimes' && unseen.includes(`sometimes ${one.name}`))
       found.set(one.name, {
-        property: one.name, severity: one.severity, ...explanationOf(one), ...faultsIn([]), schedule: [],
+        property: one.name,
+        severity: one.severity,
+        ...explanationOf(one),
+        ...faultsIn([]),
+        schedule: [],
       })
 }
 
@@ -218,7 +226,10 @@ export function explanationOf({ doc, temporal, name, text }: TProperty): { meani
 function refusal(refused: readonly string[]): ConfFinding {
   const messages = new Set(refused.map(why => why.replace(/^node \d+, \w+: /, '')))
   return {
-    property: 'refused', severity: 'error', ...faultsIn([]), schedule: [],
+    property: 'refused',
+    severity: 'error',
+    ...faultsIn([]),
+    schedule: [],
     meaning: `corosync does not start with this configuration: ${[...messages].join('; ')}`,
   }
 }

@@ -35,23 +35,48 @@ function checkedOf({ check, properties, diagnostics }: Told): Checked {
   const { distinct, generated, cpuSeconds, verdict, reasons, undecided } = check
   const counting = check.findings.filter(one => one.accepted === undefined)
   const findings = counting.map(({ property, meaning, remedy, schedule }) => ({
-    property, text: remedy ? `${meaning} ${remedy}` : meaning, length: schedule.length, path: [],
+    property,
+    text: remedy ? `${meaning} ${remedy}` : meaning,
+    length: schedule.length,
+    path: [],
     steps: schedule.map(({ action, text, nodes }) => ({
-      action, text,
+      action,
+      text,
       changes: nodes.map(node => `node ${node.id}: ${statusText(node)}`),
     })),
   }))
   const found = counting.map(({ property, severity, meaning, at }) => ({
-    name: property, severity, text: meaning, file, line: at?.line ?? 1,
+    name: property,
+    severity,
+    text: meaning,
+    file,
+    line: at?.line ?? 1,
   }))
   const held = properties
     .filter(({ name }) => !found.some(one => one.name === name))
     .map(({ name, severity, meaning }) => ({ name, severity, text: meaning, file, line: 1 }))
   return {
-    file, line: 1, cpuSeconds, unmet: [], rules: 'corosync.conf', properties: [...found, ...held], diagnostics,
+    file,
+    line: 1,
+    cpuSeconds,
+    unmet: [],
+    rules: 'corosync.conf',
+    properties: [...found, ...held],
+    diagnostics,
     report: {
-      model: file, verdict, distinct, generated, depth: 0, bytes: 0, findings, vacuous: [],
-      oneSided: [], neverTaken: [], bounded: 0, reducerRuns: 0, coverage: {},
+      model: file,
+      verdict,
+      distinct,
+      generated,
+      depth: 0,
+      bytes: 0,
+      findings,
+      vacuous: [],
+      oneSided: [],
+      neverTaken: [],
+      bounded: 0,
+      reducerRuns: 0,
+      coverage: {},
     },
     ...(reasons.length > 0 && { open: { why: reasons.join('; '), properties: undecided } }),
   }

@@ -53,7 +53,9 @@ export async function survivalOf(conf: CorosyncConf, promises: Promises = 'Coros
     })
   const without = lastHolding(1, ids.length - 1, count => all(count, quorateWithout).every(Boolean))
   const stopsWithout = lastHolding(without + 1, ids.length - 1, count => all(count, quorateWithout).some(Boolean)) + 1
-  const inTurn = quorum.lastManStanding ? sequentialLosses(ids, quorum.lastManStandingWindow + 1_000, simulate) : without
+  const inTurn = quorum.lastManStanding
+    ? sequentialLosses(ids, quorum.lastManStandingWindow + 1_000, simulate)
+    : without
 
   const quorateAfterBoot = (some: readonly NodeId[]) =>
     simulate(sim => {
@@ -67,7 +69,8 @@ export async function survivalOf(conf: CorosyncConf, promises: Promises = 'Coros
   const chooses = quorum.device !== undefined && quorum.device.algorithm !== 'test'
   const halves = ids.length % 2 === 0 ? halvesOf(ids, classes, simulate, chooses) : undefined
   return {
-    nodes: ids.length, without,
+    nodes: ids.length,
+    without,
     ...(stopsWithout < ids.length && { stopsWithout }),
     ...(inTurn > without && { inTurn }),
     ...(halves && { halves }),

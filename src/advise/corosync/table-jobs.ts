@@ -8,10 +8,7 @@ import type { ExploreLimits } from './explore.ts'
 import { type MatrixJob, type MatrixMade, matrixJobs, rowOfJob } from './matrix.ts'
 
 /** A row of the table of options, or one `CauseJob`. */
-type TableJob = { readonly limits: ExploreLimits } & (
-  | { readonly row: MatrixJob }
-  | { readonly causes: CauseJob }
-)
+type TableJob = { readonly limits: ExploreLimits } & ({ readonly row: MatrixJob } | { readonly causes: CauseJob })
 
 /** Runs one job, in this process, a worker or an MPI rank. */
 export async function runJob(job: TableJob): Promise<MatrixMade | Surprises[]> {

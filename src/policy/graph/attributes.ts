@@ -9,7 +9,7 @@ import { hostName, launcherOf, lineage, remembered, resourceAt } from '../lookup
 import { pairIn } from '../remotes.ts'
 import { elementOf, parametersOf, settingsOf, type Values } from './configuration.ts'
 import { fencingMeta } from './fencing.ts'
-import { announcedTask, notifyDataOf, notificationMeta } from './notifications.ts'
+import { announcedTask, notificationMeta, notifyDataOf } from './notifications.ts'
 
 /** The attributes of an action. The agent receives each name in `meta` with the prefix `CRM_meta_`. */
 export interface Attributes {
@@ -37,7 +37,8 @@ export function attributesIn(
     const parameters = parametersOf(decision, action, name)
     const top = topOf(work, resource)
     const { sort, notify } = resourceAt(work, top)
-    const getsNotifyData = sort === 'Clone' && notify && action.host !== null && !action.optional && notified.includes(task)
+    const getsNotifyData =
+      sort === 'Clone' && notify && action.host !== null && !action.optional && notified.includes(task)
     const meta = Object.assign(
       {},
       ofResource(resource),
@@ -76,8 +77,10 @@ function cloneMeta(work: Work_, clone: number): Values {
   const { unique, notify, promotable } = resourceAt(work, clone)
   const [all, each] = [String(promotions(work, clone)), String(promotionsPerNode(work, clone))]
   return {
-    globally_unique: String(unique), notify: String(notify),
-    clone_max: String(instances(work, clone)), clone_node_max: String(perNode(work, clone)),
+    globally_unique: String(unique),
+    notify: String(notify),
+    clone_max: String(instances(work, clone)),
+    clone_node_max: String(perNode(work, clone)),
     ...(promotable && { promoted_max: all, promoted_node_max: each, master_max: all, master_node_max: each }),
   }
 }
@@ -96,7 +99,8 @@ function taskMeta(work: Work_, action: Action, id: number): Values {
     case 'MigrateTo':
     case 'MigrateFrom':
       return {
-        migrate_source: hostName(work, current(work, id)), migrate_target: hostName(work, place),
+        migrate_source: hostName(work, current(work, id)),
+        migrate_target: hostName(work, place),
         ...(action.task === 'MigrateTo' && connects === null && { 'record-pending': 'true' }),
       }
     default:

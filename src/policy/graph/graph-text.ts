@@ -80,7 +80,10 @@ export function primitiveOf(work: Work_, resource: Resource): Primitive {
 function headOf(work: Work_, action: Action, { element, id, operation, key, longKey, node }: GraphAction): Tag {
   return tag(element, {
     mode: action.task === 'ClearHistory' ? 'cib' : undefined,
-    id, operation, operation_key: key, internal_operation_key: longKey,
+    id,
+    operation,
+    operation_key: key,
+    internal_operation_key: longKey,
     ...(node && { on_node: node.name, on_node_uuid: node.id, router_node: hostName(work, routerOf(work, action)) }),
   })
 }

@@ -28,8 +28,15 @@ export function notifyDataOf(work: Work_, clone: number): Values {
     )
   const [upper, lower] = [inRole(role => role === promoted), inRole(role => role === unpromoted)]
   const lists = {
-    start: withTask('Start'), stop: withTask('Stop'), promote: withTask('Promote'), demote: withTask('Demote'),
-    active: inRole(role => role > stopped), promoted: upper, master: upper, unpromoted: lower, slave: lower,
+    start: withTask('Start'),
+    stop: withTask('Stop'),
+    promote: withTask('Promote'),
+    demote: withTask('Demote'),
+    active: inRole(role => role > stopped),
+    promoted: upper,
+    master: upper,
+    unpromoted: lower,
+    slave: lower,
   }
   const { scores, meta } = resourceAt(work, clone)
   const hosts = [...work.hosts.items.keys()]

@@ -50,7 +50,9 @@ const effects: Readonly<Record<keyof Events, Effect>> = {
   },
   nodeUp: (injection, name) => {
     bringUp(
-      injection.draft.stateOf(injection.nodes.some(one => one.name === name) ? member(injection, name) : newMember(injection, name)),
+      injection.draft.stateOf(
+        injection.nodes.some(one => one.name === name) ? member(injection, name) : newMember(injection, name),
+      ),
     )
     return `Bringing node ${name} online`
   },

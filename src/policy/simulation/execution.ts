@@ -55,7 +55,9 @@ export function executionOf(
   const cues = all.map(({ action, failure }, at) =>
     makeCue({
       inputs: new List(awaited(synapses.at(at) as Synapse, at)),
-      pseudo: action.pseudo, priority: priorityOf(work, action), fails: failure !== undefined,
+      pseudo: action.pseudo,
+      priority: priorityOf(work, action),
+      fails: failure !== undefined,
     }),
   )
   return rehearsed(new List(cues)).items.map(at => all[at] as Executed)

@@ -2,7 +2,7 @@ import { worth } from '../../../gen/policy/health.ts'
 import type { Host, Work_ } from '../../../gen/policy/state.ts'
 import { merged, nobody, word } from '../../../gen/policy/values.ts'
 import { readingOf } from '../records.ts'
-import { remarks, nameList } from './outline.ts'
+import { nameList, remarks } from './outline.ts'
 
 const prefixes = { Member: '', Remote: 'Remote', Guest: 'Guest' }
 

@@ -32,8 +32,12 @@ export function unusualOutcomes({ cib }: Work_): Display['unusual'] {
 }
 
 export const underWay: Readonly<Record<string, string>> = {
-  start: 'Starting', stop: 'Stopping', promote: 'Promoting', demote: 'Demoting',
-  migrate_to: 'Migrating', migrate_from: 'Migrating',
+  start: 'Starting',
+  stop: 'Stopping',
+  promote: 'Promoting',
+  demote: 'Demoting',
+  migrate_to: 'Migrating',
+  migrate_from: 'Migrating',
 }
 
 /** `web (ocf:heartbeat:apache): Started alpha (unmanaged)`. */

@@ -6,7 +6,7 @@ import { replicaAddress } from '../graph/attributes.ts'
 import { grouped, hostAt, primitivesOf, resourceAt } from '../lookup.ts'
 import { longName } from '../names.ts'
 import type { Status } from './cluster-status.ts'
-import { type Item, remarks, nameList } from './outline.ts'
+import { type Item, nameList, remarks } from './outline.ts'
 import {
   type Display,
   failedProbe,

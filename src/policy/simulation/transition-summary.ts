@@ -85,7 +85,10 @@ export function stepsOf(decision: Decision, id: number): readonly Step[] {
   if (!resource.managed || (from === null && (to === null || resource.removed))) return []
   const actions = actionsFor(work, id)
   const course: Course = {
-    resource, from, to, role: from === null ? resource.role : Math.max(started, resource.role),
+    resource,
+    from,
+    to,
+    role: from === null ? resource.role : Math.max(started, resource.role),
     find: (task, host) => actions.find(one => one.task === task && (host === null || (one.host ?? host) === host)),
   }
   return verdictsOf(course).flatMap(({ what, action, causes = [action], ...ends }) => {

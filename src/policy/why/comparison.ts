@@ -5,7 +5,7 @@ import type { Work_ } from '../../../gen/policy/state.ts'
 import { grouped, hostAt, lineage, primitivesOf, remembered, resourceAt } from '../lookup.ts'
 
 import { scoreText } from '../scores.ts'
-import { listText, type Reason, type Contribution, contributionReason, unavailability } from './reason-words.ts'
+import { type Contribution, contributionReason, listText, type Reason, unavailability } from './reason-words.ts'
 
 /** Why a primitive is not on a node. */
 export interface Rejection extends Reason {

@@ -14,10 +14,10 @@ import { grouped } from '../../../policy/lookup.ts'
 import { type PlacementChange, placementChanges } from '../../../report/placement-changes.ts'
 import { ignoredFindings, ignoredText } from '../ignored.ts'
 import { type Places, placesOf } from '../overview.ts'
+import { counterexampleOf } from '../search/counterexamples.ts'
 import { scopeOf } from '../search/prospect.ts'
 import { newTally, Reactor } from '../search/reactor.ts'
 import { reconfigured, type Scope } from '../search/scope.ts'
-import { counterexampleOf } from '../search/counterexamples.ts'
 import { Subject } from '../subject.ts'
 import { wordingOf } from '../wording.ts'
 import { type Exposure, exposureOf, type Settled } from './exposure.ts'
@@ -51,7 +51,11 @@ export interface DryRun extends Exposure {
  */
 export function dryRun(live: Element, proposal: Proposal, now: number, over: () => boolean): DryRun {
   const before = settled(live, {}, now)
-  const after = settled(withTransient(proposal.cib ? withLiveStatus(proposal.cib, live) : live, proposal), proposal, now)
+  const after = settled(
+    withTransient(proposal.cib ? withLiveStatus(proposal.cib, live) : live, proposal),
+    proposal,
+    now,
+  )
   const { scene, subject } = after
   const deeds = scene.done.items
   const present = placesOf(planOf(before.subject.input.cib).survey, before.subject)

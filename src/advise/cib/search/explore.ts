@@ -1,10 +1,10 @@
 import { type Event, faultsAt, repairsAt } from '../../../../gen/survival/faults.ts'
 import { type Scene, type Violation, violationsIn } from '../../../../gen/survival/promises.ts'
 import { same, setOf } from '../../../core/value.ts'
-import { type NodeSymmetry, nodeSymmetryOf } from './symmetry.ts'
+import { type Counterexample, counterexampleOf, keepShortest } from './counterexamples.ts'
 import { Reactor, type Tally } from './reactor.ts'
 import type { Scope } from './scope.ts'
-import { keepShortest, type Counterexample, counterexampleOf } from './counterexamples.ts'
+import { type NodeSymmetry, nodeSymmetryOf } from './symmetry.ts'
 
 /** The statistics and the limit that all searches of one check share. */
 export interface Run {

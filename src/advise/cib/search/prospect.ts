@@ -5,13 +5,13 @@ import { members } from '../../../../gen/survival/situation.ts'
 import { setOf } from '../../../core/value.ts'
 import type { Document } from '../../../policy/document.ts'
 import type { PolicyInput } from '../../../policy/input.ts'
+import { type Counterexample, counterexampleOf, keepShortest } from './counterexamples.ts'
 import { type Run, Search, type Visit } from './explore.ts'
-import { shapeOf } from './symmetry.ts'
 import { partsOf } from './parts.ts'
 import { sizeOf } from './reactor.ts'
 import type { Scope } from './scope.ts'
-import { keepShortest, type Counterexample, counterexampleOf } from './counterexamples.ts'
 import { siteOf } from './site.ts'
+import { shapeOf } from './symmetry.ts'
 
 export interface Bounds {
   readonly faults: number
@@ -60,7 +60,9 @@ export async function prospectOf(
   const whole: Scope = { ...given, start: start.at, tries: reduced ? 'losses' : 'all' }
   const search = new Search(whole, run)
   const found = new Map(search.sightings)
-  const twice = recorded ? doubled(planOf(given.start.cib).survey).items.map(one => counterexampleOf(one, [], given)) : []
+  const twice = recorded
+    ? doubled(planOf(given.start.cib).survey).items.map(one => counterexampleOf(one, [], given))
+    : []
   const isLong = bounds.faults > 0 && effortOf(start, 1) > earlyReportEffort
   onPhase('the loss of each node')
   const losses = isLong ? await search.losses() : new Map<number, Scene>()

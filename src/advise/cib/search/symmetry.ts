@@ -28,7 +28,9 @@ export function nodeSymmetryOf(scope: Scope): NodeSymmetry {
     key: scene => {
       const { silent, revoked, outvoted } = scene.at
       const lacks = scene.survey.lacks.items.map(one => one.goal.name + one.cause.kind)
-      return digest([scene.finish.kind, key(silent), key(revoked), outvoted, lacks, ...signatures(scene).sort()].join('\n'))
+      return digest(
+        [scene.finish.kind, key(silent), key(revoked), outvoted, lacks, ...signatures(scene).sort()].join('\n'),
+      )
     },
   }
 }
