@@ -1,5 +1,5 @@
 import { missingForMpi, muster } from '../../conformance/suites/mpi/mpirun.ts'
-import { statesEach } from '../explore/spread/batches.ts'
+import { statesPerRank } from '../explore/spread/batches.ts'
 import { count } from '../report/check-text.ts'
 import { median, writeFigures } from './figures.ts'
 
@@ -84,13 +84,13 @@ function stepsFor(machines: number, two: Figures, four: Figures): (readonly [str
   const ranks = machines * machine.ranks
   const cpu = two.cpu / two.distinct
   const leaving = (four.sent / 0.75) * (1 - 1 / machines)
-  const computing = statesEach * cpu
-  const sending = (machine.ranks * statesEach * leaving) / machine.network
+  const computing = statesPerRank * cpu
+  const sending = (machine.ranks * statesPerRank * leaving) / machine.network
   const messaging = collectives * ranks * machine.message
-  const rate = (ranks * statesEach) / (computing + sending + messaging)
+  const rate = (ranks * statesPerRank) / (computing + sending + messaging)
   const states = (machines * machine.memory * 0.8) / four.memory
   const ms = (seconds: number) => `${(seconds * 1000).toFixed(1)} ms`
-  const each = count(statesEach)
+  const each = count(statesPerRank)
   return [
     ['ranks', `${machine.ranks} on each machine, assumed`, `${ranks}`],
     ['CPU for a state', 'CPU of 2 ranks ÷ states', `${(cpu * 1e6).toFixed(2)} µs`],

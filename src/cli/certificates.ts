@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { sayFindings } from '../advise/corosync/file.ts'
+import { renderDiagnostics } from '../advise/corosync/file.ts'
 import { shellWord } from '../core/shell.ts'
 import { readBoothConf } from '../formats/booth/booth-conf.ts'
 import { makeTrialCertificates } from '../runtime/ring/tls/trial-certificates.ts'
@@ -13,7 +13,7 @@ export async function run(file: string, folder: string): Promise<number> {
   try {
     const text = readFileSync(file, 'utf8')
     const { conf, diagnostics } = readBoothConf(text, file)
-    if (!conf) process.stderr.write(sayFindings(diagnostics, file, text))
+    if (!conf) process.stderr.write(renderDiagnostics(diagnostics, file, text))
     if (!conf?.members.length) return refuse(`${file} is not a valid booth.conf`)
     // Backdated, for members whose clocks are behind.
     const valid = { from: Date.now() - day, until: Date.now() + 365 * day }

@@ -9,7 +9,7 @@ import { lanesOf } from '../logs/incident/lanes.ts'
 import { pictureOf } from '../logs/incident/picture.ts'
 import { lanesHtml } from '../report/lanes.ts'
 import { storyOfTrace } from '../report/story-of-trace.ts'
-import { draw, drawings, viewerParts, wantedReport, written } from '../search/reports.ts'
+import { draw, drawings, parseReportRequest, viewerParts, writeOutput } from '../search/reports.ts'
 import type { Event, Header } from '../trace/format.ts'
 import { type InputSources, withReplays } from './conform/replays.ts'
 import { conformSupport } from './conform/support.ts'
@@ -31,7 +31,7 @@ interface Drawn {
 /** Draws recorded runs, or what the logs of a cluster tell: all files together, in one order of all nodes. */
 export async function run(files: readonly string[], options: ShowOptions): Promise<number> {
   const title = files.map(one => (one === '-' ? 'standard input' : one)).join(', ')
-  const wanted = options.report.map(wantedReport)
+  const wanted = options.report.map(parseReportRequest)
   for (const [i, one] of wanted.entries())
     if (!one || !drawings.some(format => format === one.format && format !== 'itf')) {
       process.stderr.write(`muster: show supports html, shiviz and mermaid, not ${options.report[i]}\n`)
@@ -77,8 +77,9 @@ async function showLogs(
   const incident = await withReplays(await incidentOf(tellers), tellers, sources)
   const heading = files.length > 3 && title.length > 100 ? `${files.length} logs` : title
   for (const { format, file } of drawn)
-    if (format === 'html') written(file, lanesHtml(lanesOf(heading, incident, tellers, unread), viewerParts('lanes')))
-    else written(file, draw(format, pictureOf(title, incident)))
+    if (format === 'html')
+      writeOutput(file, lanesHtml(lanesOf(heading, incident, tellers, unread), viewerParts('lanes')))
+    else writeOutput(file, draw(format, pictureOf(title, incident)))
   return 0
 }
 
@@ -101,6 +102,6 @@ function showTraces(
     }
   }
   const story = storyOfTrace(title, headers, events)
-  for (const { format, file } of drawn) written(file, draw(format, story))
+  for (const { format, file } of drawn) writeOutput(file, draw(format, story))
   return 0
 }

@@ -44,7 +44,7 @@ export function launcherOf(work: Work_, host: number | null): number | null {
 }
 
 /** Memoises a function. */
-export function remembered<K, V>(compute: (key: K) => V): (key: K) => V {
+export function memoised<K, V>(compute: (key: K) => V): (key: K) => V {
   const known = new Map<K, V>()
   return key => {
     if (!known.has(key)) known.set(key, compute(key))

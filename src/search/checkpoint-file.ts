@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { closeSync, fstatSync, fsyncSync, openSync, readFileSync, readSync, renameSync, writeSync } from 'node:fs'
 import type { Checkpoint } from '../explore/results/checkpoint.ts'
 import type { Put } from '../explore/results/report.ts'
-import type { Head } from '../explore/spread/saved.ts'
+import type { CheckpointHead } from '../explore/spread/saved.ts'
 
 /** The start of the first line, which continues with the SHA-256 of the rest of the file. */
 const magic = { whole: 'muster checkpoint 1 ', parted: 'muster checkpoint in parts 1 ' } as const
@@ -10,7 +10,7 @@ const magic = { whole: 'muster checkpoint 1 ', parted: 'muster checkpoint in par
 const maxBytes = 2 ** 30
 
 /** The head of a distributed checkpoint. `parts` names the files that hold its states (`writeParts`). */
-export interface PartedCheckpoint extends Head {
+export interface PartedCheckpoint extends CheckpointHead {
   readonly parts: readonly string[]
 }
 

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { enough } from './drive.ts'
+import { stopCondition } from './drive.ts'
 
 const calm = { asked: () => false, release: () => {} }
 
 describe('a search ends', () => {
   it('when live objects fill the heap, but not when garbage does', () => {
     let [garbage, needed, collected] = [0, 0, 0]
-    const ends = enough(calm, undefined, {
+    const ends = stopCondition(calm, undefined, {
       full: () => garbage + needed,
       collect: () => {
         garbage = 0
@@ -27,8 +27,8 @@ describe('a search ends', () => {
   })
 
   it('at an interrupt or at the time limit', () => {
-    expect(enough({ ...calm, asked: () => true }, undefined)()).toBe('Ctrl-C')
-    expect(enough(calm, -1)()).toBe('time')
-    expect(enough(calm, 60)()).toBe(false)
+    expect(stopCondition({ ...calm, asked: () => true }, undefined)()).toBe('Ctrl-C')
+    expect(stopCondition(calm, -1)()).toBe('time')
+    expect(stopCondition(calm, 60)()).toBe(false)
   })
 })

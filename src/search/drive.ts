@@ -73,7 +73,11 @@ const heap: Heap = {
 const [nearlyFull, full] = [0.85, 0.75]
 
 /** Returns a function that names the reason to end a search (an interrupt, the time limit or a full heap), or returns false. */
-export function enough(interrupt: Interrupt, seconds: number | undefined, objects: Heap = heap): () => false | string {
+export function stopCondition(
+  interrupt: Interrupt,
+  seconds: number | undefined,
+  objects: Heap = heap,
+): () => false | string {
   const deadline = seconds === undefined ? Number.POSITIVE_INFINITY : Date.now() + 1000 * seconds
   let asked = 0
   return () => {
@@ -88,6 +92,6 @@ export function enough(interrupt: Interrupt, seconds: number | undefined, object
 }
 
 /** The default memory limit of a search, in bytes. */
-export function roomForSearch(): number {
+export function defaultMemoryLimit(): number {
   return freemem() * 0.8
 }

@@ -13,7 +13,7 @@ import type { TModel, TProgram } from '../lang/typed.ts'
 import { count, type Ink, plain } from '../report/check-text.ts'
 import { writeCheckpoint } from './checkpoint-file.ts'
 import { compileLate } from './compile-late.ts'
-import { drive, enough, type Interrupt, interruptible, roomForSearch } from './drive.ts'
+import { defaultMemoryLimit, drive, type Interrupt, interruptible, stopCondition } from './drive.ts'
 import { progressLine } from './progress.ts'
 import { teamOf } from './team.ts'
 import type { Watch } from './watch.ts'
@@ -169,12 +169,12 @@ export function unmetOf(model: TModel, report: Report, reduce?: Reduction): stri
 }
 
 export function limitsOf(limits: CheckLimits, interrupt: Interrupt): Limits {
-  const own = enough(interrupt, limits.maxSeconds)
+  const own = stopCondition(interrupt, limits.maxSeconds)
   return {
     states: limits.maxStates ?? noLimits.states,
     ...(limits.maxWork !== undefined && { work: limits.maxWork }),
     depth: limits.maxDepth ?? noLimits.depth,
-    bytes: limits.maxMemory === undefined ? roomForSearch() : limits.maxMemory * 2 ** 20,
+    bytes: limits.maxMemory === undefined ? defaultMemoryLimit() : limits.maxMemory * 2 ** 20,
     enough: () => limits.watch?.over() || own(),
   }
 }

@@ -22,13 +22,13 @@ type Summary = (typeof summaries)[number]
 type Drawing = (typeof drawings)[number]
 
 /** A parsed `--report FORMAT[=FILE]`. Without a file, the report goes to standard output. */
-export interface Wanted {
+export interface ReportRequest {
   readonly format: Summary | Drawing
   readonly file?: string
 }
 
 /** Returns `undefined` for an unknown format. */
-export function wantedReport(text: string): Wanted | undefined {
+export function parseReportRequest(text: string): ReportRequest | undefined {
   const [format = '', ...rest] = text.split('=')
   const known = [...summaries, ...drawings].find(one => one === format)
   return known && { format: known, ...(rest.length > 0 && { file: rest.join('=') }) }
@@ -41,10 +41,10 @@ interface Result {
 }
 
 /** Writes the requested reports, with a separate file for each counterexample. Returns the names of the files. */
-export function writeReports(wanted: readonly Wanted[], results: readonly Result[]): string[] {
+export function writeReports(wanted: readonly ReportRequest[], results: readonly Result[]): string[] {
   return wanted.flatMap(one => {
     const summary = summaries.find(format => format === one.format)
-    if (summary) return [written(one.file, summaryText(summary, results))]
+    if (summary) return [writeOutput(one.file, summaryText(summary, results))]
     return writeDrawings(one.format as Drawing, one.file, results)
   })
 }
@@ -55,7 +55,7 @@ function writeDrawings(format: Drawing, file: string | undefined, results: reado
     const space = new Space(closed, () => {})
     const text =
       format === 'itf' ? `${JSON.stringify(itf(space, finding), null, 1)}\n` : draw(format, storyOfPath(space, finding))
-    return written(file && numbered(file, i, found.length), text)
+    return writeOutput(file && numbered(file, i, found.length), text)
   })
 }
 
@@ -70,7 +70,7 @@ export function viewerParts(page: 'viewer' | 'lanes'): ViewerParts {
   return { script: part(`${page}.js`), style: part('theme.css') + part(`${page}.css`) }
 }
 
-export function written(file: string | undefined, text: string): string {
+export function writeOutput(file: string | undefined, text: string): string {
   if (file === undefined) process.stdout.write(text)
   else writeFileSync(file, text)
   return file ?? '-'

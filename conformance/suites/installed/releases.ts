@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { remembered } from '../../../src/policy/lookup.ts'
+import { memoised } from '../../../src/policy/lookup.ts'
 import { packageRoot } from '../../../src/specs/load.ts'
 import { command } from '../../lab/hosts/command.ts'
 import { muster } from '../../lab/hosts/muster.ts'
@@ -14,7 +14,7 @@ const build = `cd "$1"
   nice npm run build`
 
 /** An earlier commit of this repository, built with today's dependencies. MUSTER_RELEASES names a folder that keeps the builds. */
-export const release: (commit: string) => Promise<Stack> = remembered(async (commit: string) => {
+export const release: (commit: string) => Promise<Stack> = memoised(async (commit: string) => {
   const folder = path.join(process.env.MUSTER_RELEASES ?? temporaryFolder(), commit)
   const script = `mkdir -p "$1"; ${build}`
   const { ok, output } = await command(

@@ -1,4 +1,4 @@
-import { remembered } from '../../../src/policy/lookup.ts'
+import { memoised } from '../../../src/policy/lookup.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import type { Stack } from '../../lab/hosts/stack.ts'
 import type { Cluster } from './cluster.ts'
@@ -42,9 +42,9 @@ export function compared<T>(
   scenarioOf: (record: Map<string, T>) => Scenario,
   compare: (ours: ReadonlyMap<string, T>, theirs: ReadonlyMap<string, T>) => Differences,
 ): Compared {
-  const recordOf = remembered((_: Stack) => new Map<string, T>())
+  const recordOf = memoised((_: Stack) => new Map<string, T>())
   return {
-    on: remembered((stack: Stack) => scenarioOf(recordOf(stack))),
+    on: memoised((stack: Stack) => scenarioOf(recordOf(stack))),
     compare: (ours, theirs) => compare(recordOf(ours), recordOf(theirs)),
   }
 }

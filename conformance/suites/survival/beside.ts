@@ -4,13 +4,13 @@ import path from 'node:path'
 import { type Event, faultsAt, gathered } from '../../../gen/survival/faults.ts'
 import type { Scene } from '../../../gen/survival/promises.ts'
 import { isUp } from '../../../gen/survival/situation.ts'
-import { placesOf } from '../../../src/advise/cib/overview.ts'
+import { eventText } from '../../../src/advise/cib/event-text.ts'
+import { placementsByResource } from '../../../src/advise/cib/overview.ts'
+import { scopeOf } from '../../../src/advise/cib/search/cluster-search.ts'
 import { Search } from '../../../src/advise/cib/search/explore.ts'
-import { scopeOf } from '../../../src/advise/cib/search/prospect.ts'
 import { newTally } from '../../../src/advise/cib/search/reactor.ts'
 import type { Scope } from '../../../src/advise/cib/search/scope.ts'
 import type { Subject } from '../../../src/advise/cib/subject.ts'
-import { eventText } from '../../../src/advise/cib/words.ts'
 import { rec } from '../../../src/core/value.ts'
 import type { Played } from './played.ts'
 import { placesIn, Simulated, subjectOf } from './simulated.ts'
@@ -84,7 +84,7 @@ function compared(events: readonly Event[], search: Search, cluster: Simulated, 
 
 function differences({ survey }: Scene, simulated: string, subject: Subject): readonly string[] {
   const theirs = placesIn(simulated)
-  return Object.entries(placesOf(survey, subject)).flatMap(([name, where]) => {
+  return Object.entries(placementsByResource(survey, subject)).flatMap(([name, where]) => {
     const [ours, other] = [JSON.stringify(where), JSON.stringify(theirs[name])]
     return ours === other ? [] : [`${name} ${ours}, with crm_simulate ${other}`]
   })

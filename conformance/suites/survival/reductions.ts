@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { prospectOf } from '../../../src/advise/cib/search/prospect.ts'
+import { searchCluster } from '../../../src/advise/cib/search/cluster-search.ts'
 import { newTally } from '../../../src/advise/cib/search/reactor.ts'
 import {
   checked,
@@ -127,7 +127,7 @@ async function compared(name: string, text: string, faults: number): Promise<Pla
 
 async function violations(text: string, faults: number, reduced: boolean): Promise<readonly string[]> {
   const { document, input } = subjectOf(text)
-  const { sightings } = await prospectOf(
+  const { sightings } = await searchCluster(
     document,
     input,
     { faults, reduced },

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { planOf } from '../../../gen/survival/reaction.ts'
-import { type Places, placesOf } from '../../../src/advise/cib/overview.ts'
+import { type Placements, placementsByResource } from '../../../src/advise/cib/overview.ts'
 import { Subject } from '../../../src/advise/cib/subject.ts'
 import { readCib } from '../../../src/formats/cib/read-cib.ts'
 import { documentOf } from '../../../src/policy/document.ts'
@@ -64,9 +64,9 @@ export class Simulated {
 }
 
 /** Where each resource runs by what a CIB records. */
-export function placesIn(text: string): Places {
+export function placesIn(text: string): Placements {
   const subject = subjectOf(text)
-  return placesOf(planOf(subject.input.cib).survey, subject)
+  return placementsByResource(planOf(subject.input.cib).survey, subject)
 }
 
 export function subjectOf(text: string): Subject {

@@ -10,12 +10,12 @@ import {
   cleanUp,
   removeConstraints,
   setMeta,
-  settingDefault,
+  setResourceDefault,
 } from './changes.ts'
 import { isTrue } from './configured.ts'
 import { isEssential, steeredResources } from './designs.ts'
-import { clearing } from './leftovers.ts'
-import { edgesOf, reachable } from './linked.ts'
+import { edgesOf, reachable } from './graph.ts'
+import { clearAdvice } from './leftovers.ts'
 import type { Counterexample } from './search/counterexamples.ts'
 import { isBan, isMandatory, type Subject } from './subject.ts'
 
@@ -32,14 +32,14 @@ function changesFor({ violation, events }: Counterexample, subject: Subject): re
     case 'Flaps':
       return raiseStickiness(subject.top(violation.name), subject)
     case 'Restarted':
-      return ordersBefore(violation.name, subject).flatMap(one => loosened(one, subject))
+      return ordersBefore(violation.name, subject).flatMap(one => relaxOrder(one, subject))
     case 'Restless': {
       const orders = ordersBefore(violation.name, subject)
       return [...orders.map(one => colocate(subject.ends(one))), ...orders.map(makeOptional)]
     }
     case 'Retried':
       return [
-        settingDefault('migration-threshold', '3'),
+        setResourceDefault('migration-threshold', '3'),
         setMeta(subject.top(violation.name), 'migration-threshold', '3'),
       ]
     default:
@@ -59,7 +59,7 @@ function forLack({ goal, cause }: Lack, already: boolean, subject: Subject): rea
       switch (obstacle.kind) {
         case 'Threshold': {
           const recorded = subject.input.cib.nodes.at(host)?.failures.items.some(one => one.name === obstacle.name)
-          return already || recorded ? cleanUp(obstacle.name) : settingDefault('failure-timeout', '10min')
+          return already || recorded ? cleanUp(obstacle.name) : setResourceDefault('failure-timeout', '10min')
         }
         case 'Banned':
           return liftBan(obstacle.constraint, subject)
@@ -86,7 +86,7 @@ function liftBan(id: string, { document, constraints }: Subject): Change | [] {
   const all = constraints.filter(one => isManual(one) && one.attributes.rsc === rsc)
   return removeConstraints(
     all.map(one => one.attributes.id ?? ''),
-    clearing(rsc),
+    clearAdvice(rsc),
   )
 }
 
@@ -116,7 +116,7 @@ function raiseStickiness(top: string, subject: Subject): readonly Change[] {
   const scores = [...locations, ...colocations].map(one => Math.abs(one.score)).filter(one => one < infinity / 10)
   const enough = String(10 ** String(scores.reduce((a, b) => Math.max(a, b), 10)).length)
   return [enough, 'INFINITY'].flatMap(value => [
-    ...(steered.size === 0 ? [settingDefault('resource-stickiness', value)] : []),
+    ...(steered.size === 0 ? [setResourceDefault('resource-stickiness', value)] : []),
     setMeta(top, 'resource-stickiness', value),
   ])
 }
@@ -129,7 +129,7 @@ function ordersBefore(name: string, subject: Subject): readonly Order[] {
 }
 
 /** Relaxes an ordering constraint: interleaves two clones, or makes it optional. Colocated resources are assumed to need their order. */
-export function loosened(order: Order, subject: Subject): readonly CibEdit[] {
+export function relaxOrder(order: Order, subject: Subject): readonly CibEdit[] {
   const [first, next] = subject.ends(order)
   const written = subject.resources.get(next)
   if (subject.isCloned(first) && subject.isCloned(next))

@@ -60,7 +60,7 @@ export function setMeta(id: string, name: string, value: string): CibEdit {
   )
 }
 
-export function settingDefault(name: string, value: string): CibEdit {
+export function setResourceDefault(name: string, value: string): CibEdit {
   return editSection(`set ${name}=${value} in the resource defaults`, [], 'rsc_defaults', (all, root) =>
     withPair(all, root, 'meta_attributes', name, value),
   )

@@ -29,7 +29,7 @@ import { leftoverFindings } from './leftovers.ts'
 import { type Overview, overviewOf } from './overview.ts'
 import { placementFindings } from './placement-findings.ts'
 import { resourceFindings, unfencedFindings } from './resources.ts'
-import { type Bounds, type EarlyResults, prospectOf } from './search/prospect.ts'
+import { type Bounds, type EarlyResults, searchCluster } from './search/cluster-search.ts'
 import { newTally, type Tally } from './search/reactor.ts'
 import { searchFindings } from './search-findings.ts'
 import { Subject } from './subject.ts'
@@ -149,7 +149,7 @@ async function explore(subject: Subject, options: CibOptions) {
   }
   const early = (partial: EarlyResults) =>
     options.early?.(overviewOf(subject, partial, schedule(partial.start.at.cib).work))
-  const results = await prospectOf(subject.document, subject.input, options, { tally, over }, onPhase, early)
+  const results = await searchCluster(subject.document, subject.input, options, { tally, over }, onPhase, early)
   phase = 'trying remedies'
   const { start, sightings, reduced, searched } = results
   const { work } = schedule(start.at.cib)

@@ -3,7 +3,7 @@ import { promoted } from '../../../gen/policy/state.ts'
 import type { Survey } from '../../../gen/survival/survey.ts'
 import { isPromotable, isTrue } from './configured.ts'
 import { type CibFinding, finding, some } from './finding.ts'
-import { edgesOf, reachable } from './linked.ts'
+import { edgesOf, reachable } from './graph.ts'
 import { isBan, isMandatory, type Subject } from './subject.ts'
 
 /** Finds colocations and orderings that probably do not do what was intended. `survey` describes the cluster before any fault. */

@@ -1,7 +1,7 @@
 import type { Colocation, Location } from '../../../gen/policy/cib.ts'
 import { promoted } from '../../../gen/policy/state.ts'
 import { type CibFinding, finding, some } from './finding.ts'
-import { edgesOf, reachable, undirected } from './linked.ts'
+import { edgesOf, reachable, undirected } from './graph.ts'
 import { isBan, isMandatory, type Subject } from './subject.ts'
 
 /** Finds constraints that cannot all be satisfied. */

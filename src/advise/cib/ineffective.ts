@@ -4,7 +4,7 @@ import type { Element } from '../../formats/cib/xml.ts'
 import { nearest } from '../../formats/nearest.ts'
 import { isClone, isPromotable, outermost } from './configured.ts'
 import { type CibFinding, finding } from './finding.ts'
-import { edgesOf } from './linked.ts'
+import { edgesOf } from './graph.ts'
 import { devicesIn, fencingLevels } from './search/site.ts'
 import type { Subject } from './subject.ts'
 

@@ -2,7 +2,7 @@ import { shellWord } from '../../core/shell.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { isManual, manualEffect } from '../../policy/edits/placement.ts'
 import { type CibFinding, finding } from './finding.ts'
-import { edgesOf } from './linked.ts'
+import { edgesOf } from './graph.ts'
 import type { Subject } from './subject.ts'
 
 /** Finds constraints left by `move` and `ban`, which persist until an operator clears them. */
@@ -16,12 +16,12 @@ export function leftoverFindings({ constraints }: Subject): readonly CibFinding[
       'cleared',
       all.map(one => one.line),
       `Left over from a move or ban: ${rsc} ${all.map(manualEffect).join(' and ')}.`,
-      `${clearing(rsc)}; if it is meant to stay, give it another id`,
+      `${clearAdvice(rsc)}; if it is meant to stay, give it another id`,
     ),
   )
 }
 
-export function clearing(resource: string): string {
+export function clearAdvice(resource: string): string {
   return `run pcs resource clear ${shellWord(resource)} (or crm resource clear)`
 }
 

@@ -6,8 +6,8 @@ import type { Scene } from '../../../gen/survival/promises.ts'
 import { isUp, kindOf } from '../../../gen/survival/situation.ts'
 import type { Survey } from '../../../gen/survival/survey.ts'
 import { some } from './finding.ts'
-import { edgesOf } from './linked.ts'
-import type { EarlyResults } from './search/prospect.ts'
+import { edgesOf } from './graph.ts'
+import type { EarlyResults } from './search/cluster-search.ts'
 import type { Subject } from './subject.ts'
 
 /** The nodes on which a resource runs, and those on which it is promoted. */
@@ -16,7 +16,7 @@ export interface Where {
   readonly promoted: readonly string[]
 }
 
-export type Places = Readonly<Record<string, Where>>
+export type Placements = Readonly<Record<string, Where>>
 
 export interface Loss {
   readonly node: string
@@ -24,7 +24,7 @@ export interface Loss {
   /** Whether recovery waits for a fencing action that fails. */
   readonly blocked: boolean
   readonly quorate: boolean
-  readonly resources: Places
+  readonly resources: Placements
 }
 
 /** The predicted behaviour of a cluster, independent of any findings. */
@@ -35,7 +35,7 @@ export interface Overview {
   /** The nodes that are offline in that status. */
   readonly offline: readonly string[]
   /** The placement with all nodes up. */
-  readonly resources: Places
+  readonly resources: Placements
   /** For each resource, the reasons for its placement. */
   readonly reasons: Readonly<Record<string, readonly string[]>>
   readonly devices: readonly string[]
@@ -56,7 +56,7 @@ export function overviewOf(
     offline: recorded
       ? subject.input.cib.nodes.items.flatMap(one => (kindOf(one) === 'cluster' && !isUp(one) ? one.name : []))
       : [],
-    resources: placesOf(start.survey, subject),
+    resources: placementsByResource(start.survey, subject),
     reasons: placementReasons(start.survey, work, subject),
     devices: whole.devices.items,
     losses: [...losses].map(([host, scene]) => lossOf(host, scene, subject)),
@@ -65,7 +65,7 @@ export function overviewOf(
 }
 
 /** The placement of each resource, in configuration order. */
-export function placesOf({ services }: Survey, subject: Subject): Places {
+export function placementsByResource({ services }: Survey, subject: Subject): Placements {
   const named = (hosts: Iterable<number>) => [...hosts].map(host => subject.node(host))
   const all = [...services].sort(([, a], [, b]) => a.instance - b.instance)
   return Object.fromEntries(all.map(([name, one]) => [name, { on: named(one.hosts), promoted: named(one.leaders) }]))
@@ -77,7 +77,7 @@ function lossOf(host: number, { at, survey, finish, done }: Scene, subject: Subj
     fenced: done.items.flatMap(one => (one.kind === 'Fences' && one.action !== 'on' ? subject.node(one.host) : [])),
     blocked: finish.kind === 'Waits',
     quorate: at.cib.quorate,
-    resources: placesOf(survey, subject),
+    resources: placementsByResource(survey, subject),
   }
 }
 

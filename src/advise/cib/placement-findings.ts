@@ -2,9 +2,9 @@ import type { Work_ } from '../../../gen/policy/state.ts'
 import { type Bar, barsTo } from '../../../gen/survival/lacks.ts'
 import type { Service, Survey } from '../../../gen/survival/survey.ts'
 import { cleanUp } from './changes.ts'
+import { barsText } from './event-text.ts'
 import { type CibFinding, finding, some } from './finding.ts'
 import type { Subject } from './subject.ts'
-import { barsText } from './words.ts'
 
 interface Placed {
   readonly name: string

@@ -2,7 +2,7 @@ import { count, type Ink, wrapped } from '../../report/check-text.ts'
 import { ink as terminal } from '../../search/explore-models.ts'
 import type { CibCheck, Explored } from './check.ts'
 import { type CibFinding, namesWithVerb, some } from './finding.ts'
-import { edgesOf } from './linked.ts'
+import { edgesOf } from './graph.ts'
 import type { Loss, Overview, Where } from './overview.ts'
 
 /** The maximum lengths of lists in the text report. `--json` is not abbreviated. */

@@ -1,13 +1,13 @@
 import { isMet } from '../../../gen/survival/promises.ts'
 import type { Survey } from '../../../gen/survival/survey.ts'
 import { candidatesFor } from './candidates.ts'
+import { eventText } from './event-text.ts'
 import type { CibFinding } from './finding.ts'
-import { edgesOf } from './linked.ts'
+import { edgesOf } from './graph.ts'
 import type { Counterexample } from './search/counterexamples.ts'
 import type { Subject } from './subject.ts'
 import type { Remedy, Trials } from './trials.ts'
 import { type Wording, wordingOf } from './wording.ts'
-import { eventText } from './words.ts'
 
 interface Described {
   readonly counterexample: Counterexample

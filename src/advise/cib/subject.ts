@@ -4,7 +4,7 @@ import { type Element, within } from '../../formats/cib/xml.ts'
 import type { Document } from '../../policy/document.ts'
 import { inputOf, type PolicyInput } from '../../policy/input.ts'
 import { type ConfiguredResource, configuredResources, type Setting, settingsIn } from './configured.ts'
-import { reachable, undirected } from './linked.ts'
+import { reachable, undirected } from './graph.ts'
 
 /** The CIB under check, both as written and with its resource sets, tags and patterns expanded. */
 export class Subject {

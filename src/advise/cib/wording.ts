@@ -5,11 +5,11 @@ import type { Violation } from '../../../gen/survival/promises.ts'
 import { agentManaged, isRecorded } from './agent-managed.ts'
 import { type Change, cleanUp } from './changes.ts'
 import { whyStoppedByDesign } from './designs.ts'
+import { barsText, constraintsIn } from './event-text.ts'
 import { type CibFinding, namesWithVerb, some } from './finding.ts'
 import type { Counterexample } from './search/counterexamples.ts'
 import { fencingLevels } from './search/site.ts'
 import type { Subject } from './subject.ts'
-import { barsText, constraintsIn } from './words.ts'
 
 /** The description of a violation. Violations with the same sentence become one finding that lists all their names. */
 export interface Wording extends Pick<CibFinding, 'property' | 'severity' | 'lines'> {

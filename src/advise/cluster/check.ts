@@ -8,7 +8,7 @@ import { type Ink, wrapped } from '../../report/check-text.ts'
 import { graver } from '../../report/severity.ts'
 import type { CibCheck } from '../cib/check.ts'
 import { type Accepted, withAccepted } from '../corosync/accepted.ts'
-import type { Told } from '../corosync/summary.ts'
+import type { CheckedConf } from '../corosync/summary.ts'
 import { type Cluster, type ClusterCib, fencingOf, type Mismatch } from './cluster.ts'
 import { isPair, nameMismatches, quorumMismatches } from './quorum.ts'
 import { sbdGaps, sbdMismatches } from './sbd.ts'
@@ -54,7 +54,7 @@ export function checkCluster(
 }
 
 /** Accepts the finding `oneQuorate` if the CIB can fence both nodes. With two_node, both sides of a split are quorate by design. */
-export function withFencing(checked: Told, cib: ClusterCib, { findings }: CibCheck): Told {
+export function withFencing(checked: CheckedConf, cib: ClusterCib, { findings }: CibCheck): CheckedConf {
   const fails = findings.some(one => one.property === 'fenced' || one.property === 'runsOnce')
   if (!isPair(checked.conf) || fencingOf(cib) !== 'device' || fails) return checked
   if (!checked.check.findings.some(one => one.property === 'oneQuorate' && one.accepted === undefined)) return checked

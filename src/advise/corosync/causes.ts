@@ -13,7 +13,7 @@ import type { QuorumConf } from '../../formats/corosync-conf.ts'
 import { type Environment, evaluate } from '../../lang/interpret/evaluate.ts'
 import type { TExpr, TFn, TModel, TProgram } from '../../lang/typed.ts'
 import type { CauseLine, Surprise, Surprises } from '../../report/candidates.ts'
-import { drive, enough, interruptible } from '../../search/drive.ts'
+import { drive, interruptible, stopCondition } from '../../search/drive.ts'
 import type { ExploreLimits } from './explore.ts'
 import { faultsIn, faultsText, type ScheduleStep, statusText } from './finding.ts'
 import { linkedConf } from './linked.ts'
@@ -126,7 +126,7 @@ async function exploreOrbits(
   const within = {
     ...noLimits,
     states: limits.maxStates ?? noLimits.states,
-    enough: enough(interrupt, limits.maxSeconds),
+    enough: stopCondition(interrupt, limits.maxSeconds),
   }
   try {
     // A violation of `agreed`, even a transient one, ends a path. A second search looks past it for `oneQuorate`.

@@ -24,7 +24,7 @@ import { differences } from './differ.ts'
 import { loadCorosyncConf } from './file.ts'
 import type { ConfCheck, ConfFinding } from './finding.ts'
 import { exploreCluster } from './no-provider.ts'
-import type { Told } from './summary.ts'
+import type { CheckedConf } from './summary.ts'
 
 export interface AdviceOptions extends CheckLimits {
   /** The maximum number of partitions and crashes together. Boots and heals are not counted. */
@@ -46,7 +46,7 @@ const defaultFaults = 2
  * Checks a configuration under every sequence of boots and up to `faults` partitions and crashes. Returns the rendered errors if the
  * file, or its list of accepted findings, is invalid.
  */
-export async function checkConf(file: string, options: AdviceOptions): Promise<Told | string> {
+export async function checkConf(file: string, options: AdviceOptions): Promise<CheckedConf | string> {
   const loaded = await loadCorosyncConf(file)
   const { text } = loaded
   const { conf, diagnostics }: ReturnType<typeof readAnyCorosyncConf> =
@@ -90,7 +90,7 @@ function spanOf({ meaning, remedy }: ConfFinding, { spans }: CorosyncConf): Span
 }
 
 /** Adds a finding for each setting in which this file differs from an earlier file of the same cluster. */
-export function compared(one: Told, before: readonly Told[]): Told {
+export function withDifferences(one: CheckedConf, before: readonly CheckedConf[]): CheckedConf {
   const found = before
     .flatMap(other => differences(other.conf, one.conf, [other.text, one.text]) ?? [])
     .slice(0, maxDifferences)

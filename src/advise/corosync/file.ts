@@ -47,6 +47,6 @@ function textOf(bytes: Buffer): string {
 }
 
 /** Renders a file's diagnostics for stderr. */
-export function sayFindings(diagnostics: readonly Diagnostic[], file: string, text: string): string {
+export function renderDiagnostics(diagnostics: readonly Diagnostic[], file: string, text: string): string {
   return printDiagnostics(diagnostics, new Map([[file, text]]), { colour: pc.isColorSupported && process.stderr.isTTY })
 }

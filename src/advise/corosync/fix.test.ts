@@ -11,7 +11,7 @@ import { checkConf } from './check.ts'
 import { differences } from './differ.ts'
 import { type Edit, edited, unifiedDiff } from './edit.ts'
 import { fixOf } from './fix.ts'
-import { confSummary, type Told } from './summary.ts'
+import { type CheckedConf, confSummary } from './summary.ts'
 
 let folder: string
 beforeAll(() => {
@@ -38,7 +38,7 @@ function written(name: string, text: string): string {
 /** No proof, and the smallest search that shows the findings. */
 const searching = { proofWork: 0, abandoned: 0 }
 
-async function told(name: string, text: string, faults = 2): Promise<Told> {
+async function told(name: string, text: string, faults = 2): Promise<CheckedConf> {
   const made = await checkConf(written(name, text), { faults, ...searching })
   if (typeof made === 'string') throw new Error(made)
   return made

@@ -5,7 +5,7 @@ import type { ExploreLimits } from './explore.ts'
 import type { ConfFinding, Explored } from './finding.ts'
 import { addProvider } from './fix-provider.ts'
 import { exploreCluster } from './no-provider.ts'
-import type { Told } from './summary.ts'
+import type { CheckedConf } from './summary.ts'
 import type { Survival } from './survival.ts'
 
 /** A change of options that was checked like the file itself. */
@@ -22,7 +22,7 @@ export interface Fix {
 }
 
 /** A fix as it is reported, with the failures that the changed cluster survives. */
-export type Offered = Omit<Fix, 'conf'> & { readonly survival?: Survival }
+export type OfferedFix = Omit<Fix, 'conf'> & { readonly survival?: Survival }
 
 /** Sets or removes one option: `without` lists the lines to delete, and `line` is the line to insert. */
 interface Change {
@@ -38,7 +38,7 @@ interface Change {
  * errors, then the fewest warnings, or `undefined` if none is an improvement. Candidates are checked with the same bounds as the file.
  */
 export async function fixOf(
-  { check, conf, text }: Told,
+  { check, conf, text }: CheckedConf,
   limits: Omit<ExploreLimits, 'faults' | 'first'>,
 ): Promise<Fix | undefined> {
   const accepted = new Set(check.findings.flatMap(one => (one.accepted === undefined ? [] : [one.property])))

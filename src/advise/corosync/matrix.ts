@@ -59,7 +59,7 @@ export interface MatrixJob {
 }
 
 /** A computed row, and the properties that were checked for it. */
-export interface MatrixMade {
+export interface MatrixRowResult {
   readonly row: MatrixRow
   readonly properties: readonly ListedProperty[]
 }
@@ -70,7 +70,7 @@ export function matrixJobs(sizes: readonly number[]): MatrixJob[] {
 }
 
 /** Computes a row: for each violated property, the fewest faults (up to `limits.faults`) that violate it. */
-export async function rowOfJob({ nodes, options }: MatrixJob, limits: ExploreLimits): Promise<MatrixMade> {
+export async function rowOfJob({ nodes, options }: MatrixJob, limits: ExploreLimits): Promise<MatrixRowResult> {
   const chosen = [...dimensions, ...devices].filter(one => options.includes(one.name))
   const quorum = Object.assign({}, plain, ...chosen.map(one => one.on)) as QuorumConf
   const voters: Voters = { quorum, nodes: Array.from({ length: nodes }, (_, i) => ({ id: i + 1, votes: 1 })) }
@@ -80,7 +80,7 @@ export async function rowOfJob({ nodes, options }: MatrixJob, limits: ExploreLim
 }
 
 /** Assembles the table. Its columns are the properties, in order of first appearance. */
-export function matrixOf(all: readonly MatrixMade[]): Pick<Matrix, 'rows' | 'columns'> {
+export function matrixOf(all: readonly MatrixRowResult[]): Pick<Matrix, 'rows' | 'columns'> {
   const columns = new Map<string, ListedProperty>()
   for (const { properties } of all) for (const one of properties) if (!columns.has(one.name)) columns.set(one.name, one)
   return { rows: all.map(one => one.row), columns: [...columns.values()] }

@@ -1,7 +1,7 @@
 import { close } from '../../explore/model/close.ts'
 import { proveInvariants } from '../../explore/modular/proof.ts'
 import { symmetryOf } from '../../explore/orbits/symmetry.ts'
-import { drive, enough, interruptible } from '../../search/drive.ts'
+import { drive, interruptible, stopCondition } from '../../search/drive.ts'
 import type { Watch } from '../../search/watch.ts'
 import { linkedConf } from './linked.ts'
 import type { Voters } from './model.ts'
@@ -65,7 +65,7 @@ async function proofWithin(
   const { symmetry } = symmetryOf(model, closed)
   if (!symmetry) return none
   const interrupt = interruptible()
-  const own = enough(interrupt, maxSeconds)
+  const own = stopCondition(interrupt, maxSeconds)
   const search = proveInvariants(model, closed, symmetry, { work, enough: () => watch?.over() || own() })
   const proved = await drive(search, () => watch?.tell(() => 'looking for a proof for any number of faults'))
   interrupt.release()

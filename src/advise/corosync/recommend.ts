@@ -4,7 +4,7 @@ import { deviceDecides } from './device-split.ts'
 import { type Edit, edited, unifiedDiff } from './edit.ts'
 import { type ExploreLimits, exploreConf } from './explore.ts'
 import { sampleOf } from './sample.ts'
-import type { Told } from './summary.ts'
+import type { CheckedConf } from './summary.ts'
 
 /** The advice to add a quorum device. It is separate from `Fix` because the user has to install the device. */
 interface DeviceAdvice {
@@ -25,7 +25,7 @@ export interface Recommended {
   readonly device?: DeviceAdvice
 }
 
-export async function recommended(checked: Told, limits: Omit<ExploreLimits, 'faults'>): Promise<Recommended> {
+export async function recommended(checked: CheckedConf, limits: Omit<ExploreLimits, 'faults'>): Promise<Recommended> {
   const device = await deviceFor(checked, limits)
   const isPair = checked.conf.quorum.twoNode && checked.check.findings.some(one => one.property === 'oneQuorate')
   return { ...(isPair && { fencing: true }), ...(device && { device }) }
@@ -47,7 +47,7 @@ const deviceSection = [
  * split keeps quorum, no earlier error or warning remains, and there is no new error.
  */
 async function deviceFor(
-  { check, conf, text }: Told,
+  { check, conf, text }: CheckedConf,
   limits: Omit<ExploreLimits, 'faults'>,
 ): Promise<DeviceAdvice | undefined> {
   const { nodes, quorum, spans } = conf

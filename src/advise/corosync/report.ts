@@ -1,7 +1,7 @@
 import { count, type Ink, listed, wrapped } from '../../report/check-text.ts'
 import { ink as terminal } from '../../search/explore-models.ts'
 import { type ConfCheck, type ConfFinding, faultsText, type SampleResult, statusText } from './finding.ts'
-import type { Offered } from './fix.ts'
+import type { OfferedFix } from './fix.ts'
 import type { Recommended } from './recommend.ts'
 import { survivalText } from './survival-text.ts'
 
@@ -78,7 +78,7 @@ function findingText(finding: ConfFinding, file: string, ink: Ink): string[] {
 
 /** Renders the proposed fix and its result. `isCut` says that the search for it ran out of time. */
 export function fixText(
-  fix: Offered | undefined,
+  fix: OfferedFix | undefined,
   { findings, survival }: ConfCheck,
   isCut = false,
   ink: Ink = terminal(),
@@ -147,7 +147,7 @@ export function recommendedText({ fencing, device }: Recommended): string {
 export function confJson(
   checks: readonly {
     readonly check: ConfCheck
-    readonly fix?: Offered | undefined
+    readonly fix?: OfferedFix | undefined
     readonly recommended?: Recommended
   }[],
 ): object {

@@ -4,13 +4,13 @@ import type { Diagnostic } from '../../core/diagnostic.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { type Checked, junit } from '../../report/junit.ts'
 import { sarif } from '../../report/sarif.ts'
-import { relative, type Wanted } from '../../search/reports.ts'
+import { type ReportRequest, relative } from '../../search/reports.ts'
 import { packageRoot } from '../../specs/load.ts'
 import { type ConfCheck, statusText } from './finding.ts'
 import type { ListedProperty } from './search.ts'
 
 /** A checked file, with everything that the reports need. */
-export interface Told {
+export interface CheckedConf {
   readonly check: ConfCheck
   readonly conf: CorosyncConf
   readonly text: string
@@ -21,7 +21,7 @@ export interface Told {
 }
 
 /** Renders the results as JUnit or SARIF, or prints the given JSON. */
-export function confSummary(format: Wanted['format'], files: readonly Told[], json: object): string {
+export function confSummary(format: ReportRequest['format'], files: readonly CheckedConf[], json: object): string {
   if (format === 'json') return `${JSON.stringify(json, null, 2)}\n`
   const checked = files.map(checkedOf)
   if (format === 'junit') return junit(checked)
@@ -30,7 +30,7 @@ export function confSummary(format: Wanted['format'], files: readonly Told[], js
 }
 
 /** Converts a result for JUnit and SARIF. Each finding has a line in the file, and each step lists every node's status. */
-function checkedOf({ check, properties, diagnostics }: Told): Checked {
+function checkedOf({ check, properties, diagnostics }: CheckedConf): Checked {
   const file = relative(path.resolve(check.file))
   const { distinct, generated, cpuSeconds, verdict, reasons, undecided } = check
   const counting = check.findings.filter(one => one.accepted === undefined)

@@ -2,28 +2,28 @@ import type { Surprises } from '../../report/candidates.ts'
 import { clearProgress } from '../../search/explore-models.ts'
 import type { Leader } from '../../search/mpi/leader.ts'
 import type { Task } from '../../search/mpi/task.ts'
-import { sideBySide } from '../../search/side-by-side.ts'
+import { mapInProcesses } from '../../search/process-pool.ts'
 import { type CauseJob, causeJobs, causesOfJob } from './causes.ts'
 import type { ExploreLimits } from './explore.ts'
-import { type MatrixJob, type MatrixMade, matrixJobs, rowOfJob } from './matrix.ts'
+import { type MatrixJob, type MatrixRowResult, matrixJobs, rowOfJob } from './matrix.ts'
 
 /** A row of the table of options, or one `CauseJob`. */
 type TableJob = { readonly limits: ExploreLimits } & ({ readonly row: MatrixJob } | { readonly causes: CauseJob })
 
 /** Runs one job, in this process, a worker or an MPI rank. */
-export async function runJob(job: TableJob): Promise<MatrixMade | Surprises[]> {
+export async function runJob(job: TableJob): Promise<MatrixRowResult | Surprises[]> {
   const made = 'row' in job ? await rowOfJob(job.row, job.limits) : await causesOfJob(job.causes, job.limits)
   clearProgress()
   return made
 }
 
-export const tableTask: Task<undefined, TableJob, MatrixMade | Surprises[]> = {
+export const tableTask: Task<undefined, TableJob, MatrixRowResult | Surprises[]> = {
   name: 'table',
   prepare: async () => runJob,
 }
 
 /** Where the jobs run (on MPI ranks or in local processes), and whether to stop early. */
-export interface Doing {
+export interface JobRunner {
   readonly leader?: Leader
   readonly processes: number
   readonly ended: () => boolean
@@ -33,30 +33,30 @@ export interface Doing {
 export async function* matrixRows(
   sizes: readonly number[],
   limits: ExploreLimits,
-  runner: Doing = inProcess,
-): AsyncGenerator<MatrixMade> {
+  runner: JobRunner = inProcess,
+): AsyncGenerator<MatrixRowResult> {
   const jobs = matrixJobs(sizes).map((row): TableJob => ({ row, limits }))
-  yield* runJobs(jobs, runner) as AsyncGenerator<MatrixMade>
+  yield* runJobs(jobs, runner) as AsyncGenerator<MatrixRowResult>
 }
 
 /** Yields the counterexamples of every combination of options and cluster size, in order. */
 export async function* causeRows(
   sizes: readonly number[],
   limits: ExploreLimits,
-  runner: Doing = inProcess,
+  runner: JobRunner = inProcess,
 ): AsyncGenerator<Surprises> {
   const jobs = causeJobs(sizes).map((causes): TableJob => ({ causes, limits }))
   for await (const rows of runJobs(jobs, runner) as AsyncGenerator<Surprises[]>) yield* rows
 }
 
-const inProcess: Doing = { processes: 1, ended: () => false }
+const inProcess: JobRunner = { processes: 1, ended: () => false }
 
 async function* runJobs(
   jobs: readonly TableJob[],
-  { leader, processes, ended }: Doing,
-): AsyncGenerator<MatrixMade | Surprises[]> {
+  { leader, processes, ended }: JobRunner,
+): AsyncGenerator<MatrixRowResult | Surprises[]> {
   const worker = new URL('./matrix-worker.js', import.meta.url)
   yield* leader
     ? await leader.farm(tableTask, undefined, jobs)
-    : sideBySide(jobs, { work: runJob, worker, processes, ended })
+    : mapInProcesses(jobs, { work: runJob, worker, processes, ended })
 }

@@ -1,5 +1,5 @@
 import { some } from '../cib/finding.ts'
-import { edgesOf } from '../cib/linked.ts'
+import { edgesOf } from '../cib/graph.ts'
 import { type Trouble, trouble } from './trouble.ts'
 import { type Container, type Instance, isAiling, isIntended, isStopped, type View } from './view.ts'
 

@@ -1,7 +1,7 @@
 import { shellWord } from '../../core/shell.ts'
 import { isInfinite, meaningOfInfinity } from '../../formats/agent-results.ts'
 import { some } from '../cib/finding.ts'
-import { edgesOf } from '../cib/linked.ts'
+import { edgesOf } from '../cib/graph.ts'
 import { cloneTroubles, why } from './clones.ts'
 import { bars, failureTrouble, fencingTrouble } from './failures.ts'
 import { type Trouble, trouble } from './trouble.ts'

@@ -25,7 +25,7 @@ import type { Explorable } from '../../search/earlier-checkpoint.ts'
 import { type CheckLimits, clearProgress, exploreModel, ink, type ModelResult } from '../../search/explore-models.ts'
 import type { Leader } from '../../search/mpi/leader.ts'
 import { onRanks } from '../../search/mpi/on-ranks.ts'
-import { drawings, summaries, wantedReport, writeReports } from '../../search/reports.ts'
+import { drawings, parseReportRequest, summaries, writeReports } from '../../search/reports.ts'
 import {
   declaresModel,
   linkMachines,
@@ -161,7 +161,7 @@ async function check(targets: readonly string[], options: CheckOptions, leader: 
   const { models } = selection
   const machineOf = await linkMachines(specs.program)
   if (options.path !== undefined) return replayPath(specs, models, options.path, machineOf)
-  const wanted = (options.report ?? []).map(wantedReport)
+  const wanted = (options.report ?? []).map(parseReportRequest)
   const none = wanted.indexOf(undefined)
   if (none >= 0)
     return refuse(

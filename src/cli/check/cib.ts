@@ -15,7 +15,7 @@ import { sarif } from '../../report/sarif.ts'
 import { troublesText } from '../../report/troubles-text.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { clearProgress, ink } from '../../search/explore-models.ts'
-import { summaries, type Wanted, wantedReport, written } from '../../search/reports.ts'
+import { parseReportRequest, type ReportRequest, summaries, writeOutput } from '../../search/reports.ts'
 import { type Watch, watching } from '../../search/watch.ts'
 import { packageRoot } from '../../specs/load.ts'
 import { type OpenedCib, openCib } from '../shared/load-cib.ts'
@@ -40,7 +40,7 @@ const patientSeconds = 900
 
 /** Says whether clusters with these CIBs survive, and what is wrong with them. The exit code is that of the worst verdict. */
 export async function run(files: readonly string[], options: CheckCibOptions): Promise<number> {
-  const none = options.report?.find(text => !summaries.some(one => one === wantedReport(text)?.format))
+  const none = options.report?.find(text => !summaries.some(one => one === parseReportRequest(text)?.format))
   if (none !== undefined) {
     process.stderr.write(
       `muster: report format ${none} is not available for a CIB; available: ${summaries.join(', ')}\n`,
@@ -48,7 +48,9 @@ export async function run(files: readonly string[], options: CheckCibOptions): P
     return misuse
   }
   compileBriefly()
-  const reports = [...(options.json ? ['json'] : []), ...(options.report ?? [])].flatMap(one => wantedReport(one) ?? [])
+  const reports = [...(options.json ? ['json'] : []), ...(options.report ?? [])].flatMap(
+    one => parseReportRequest(one) ?? [],
+  )
   const quiet = reports.some(one => one.file === undefined)
   const watch = watching(options.maxSeconds ?? ((options.faults ?? 1) > 1 ? patientSeconds : undefined))
   const checks: CibCheck[] = []
@@ -79,7 +81,7 @@ export async function run(files: readonly string[], options: CheckCibOptions): P
     watch.release()
   }
   for (const { format, file } of reports) {
-    const name = written(file, reportText(format, checks, checked))
+    const name = writeOutput(file, reportText(format, checks, checked))
     if (!quiet) process.stdout.write(`wrote ${name}\n`)
   }
   return codeOfWorst(checks.map(one => one.verdict))
@@ -104,7 +106,7 @@ export async function checkOpened(
   const accepted = readAccepted(file)
   if (typeof accepted === 'string') return `muster check: ${accepted}\n`
   const now = troublesIn([{ file, text }])
-  if (!json && report.every(one => wantedReport(one)?.file !== undefined)) process.stdout.write(statusText(now))
+  if (!json && report.every(one => parseReportRequest(one)?.file !== undefined)) process.stdout.write(statusText(now))
   const check = await checkCib(file, root, diagnostics, {
     ...{ faults, now: Math.floor(Date.now() / 1000), ...(exact && { reduced: false }), ...(accepted && { accepted }) },
     early,
@@ -126,7 +128,7 @@ async function openLive(state: string | undefined, output: NodeJS.WriteStream): 
   return { root, diagnostics: [], findings: '' }
 }
 
-function reportText(format: Wanted['format'], checks: readonly CibCheck[], checked: readonly Checked[]): string {
+function reportText(format: ReportRequest['format'], checks: readonly CibCheck[], checked: readonly Checked[]): string {
   if (format === 'junit') return junit(checked)
   const { version } = JSON.parse(readFileSync(path.join(packageRoot(), 'package.json'), 'utf8')) as { version: string }
   return `${JSON.stringify(format === 'json' ? cibJson(checks) : sarif(checked, version, []), null, 2)}\n`

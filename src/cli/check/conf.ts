@@ -1,12 +1,12 @@
-import { type AdviceOptions, checkConf, compared } from '../../advise/corosync/check.ts'
-import { type Fix, fixOf, type Offered } from '../../advise/corosync/fix.ts'
+import { type AdviceOptions, checkConf, withDifferences } from '../../advise/corosync/check.ts'
+import { type Fix, fixOf, type OfferedFix } from '../../advise/corosync/fix.ts'
 import { type Recommended, recommended } from '../../advise/corosync/recommend.ts'
 import { confJson, confText, fixText, recommendedText } from '../../advise/corosync/report.ts'
-import { confSummary, type Told } from '../../advise/corosync/summary.ts'
+import { type CheckedConf, confSummary } from '../../advise/corosync/summary.ts'
 import { type Survival, survivalOf } from '../../advise/corosync/survival.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { clearProgress } from '../../search/explore-models.ts'
-import { summaries, type Wanted, wantedReport, written } from '../../search/reports.ts'
+import { parseReportRequest, type ReportRequest, summaries, writeOutput } from '../../search/reports.ts'
 import { type Watch, watching } from '../../search/watch.ts'
 import { codeOfWorst, misuse } from '../shared/verdict-code.ts'
 
@@ -17,7 +17,7 @@ export interface CheckConfOptions extends AdviceOptions {
   readonly report?: readonly string[]
 }
 
-async function offered({ conf, ...fix }: Fix, options: CheckConfOptions): Promise<Offered> {
+async function offered({ conf, ...fix }: Fix, options: CheckConfOptions): Promise<OfferedFix> {
   return { ...fix, ...(await surviving(conf, options)) }
 }
 
@@ -34,7 +34,7 @@ async function surviving(
  * code is that of the worst verdict. All of it has one limit of time, and Ctrl-C ends all of it.
  */
 export async function run(files: readonly string[], options: CheckConfOptions): Promise<number> {
-  const wanted = (options.report ?? []).map(text => ({ text, report: wantedReport(text) }))
+  const wanted = (options.report ?? []).map(text => ({ text, report: parseReportRequest(text) }))
   const none = wanted.find(({ report }) => !summaries.some(one => one === report?.format))
   if (none) {
     process.stderr.write(
@@ -64,22 +64,25 @@ function shareOf({ maxSeconds, fix }: CheckConfOptions, files: number): Pick<Che
 }
 
 /** Gives the text of the errors when a file is no configuration. */
-export async function toldOf(files: readonly string[], options: CheckConfOptions): Promise<readonly Told[] | string> {
-  const told: Told[] = []
+export async function toldOf(
+  files: readonly string[],
+  options: CheckConfOptions,
+): Promise<readonly CheckedConf[] | string> {
+  const told: CheckedConf[] = []
   for (const file of files) {
     const one = await checkConf(file, { ...options, tell: text => void process.stderr.write(text) })
     clearProgress()
     if (typeof one === 'string') return one
-    const { check, ...more } = compared(one, told)
+    const { check, ...more } = withDifferences(one, told)
     told.push({ ...more, check: { ...check, ...(await surviving(one.conf, options)) } })
   }
   return told
 }
 
 /** What was found of each file is there before anybody looks for a change of it. */
-async function say(told: readonly Told[], options: Watched, reports: readonly Wanted[]): Promise<void> {
+async function say(told: readonly CheckedConf[], options: Watched, reports: readonly ReportRequest[]): Promise<void> {
   const quiet = options.json === true || reports.some(({ file }) => file === undefined)
-  const cures: { readonly fix?: Offered; readonly recommended: Recommended }[] = []
+  const cures: { readonly fix?: OfferedFix; readonly recommended: Recommended }[] = []
   for (const one of told) {
     if (!quiet) process.stdout.write(confText(one.check))
     if (!options.fix) continue
@@ -95,7 +98,7 @@ async function say(told: readonly Told[], options: Watched, reports: readonly Wa
   const json = confJson(told.map(({ check }, i) => ({ check, ...cures[i] })))
   if (options.json) process.stdout.write(`${JSON.stringify(json, null, 2)}\n`)
   for (const { format, file } of reports) {
-    const name = written(file, confSummary(format, told, json))
+    const name = writeOutput(file, confSummary(format, told, json))
     if (!quiet) process.stdout.write(`wrote ${name}\n`)
   }
 }

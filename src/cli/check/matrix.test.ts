@@ -3,7 +3,7 @@ import type { ExploreLimits } from '../../advise/corosync/explore.ts'
 import {
   leftOutOfMatrix,
   type MatrixJob,
-  type MatrixMade,
+  type MatrixRowResult,
   matrixJobs,
   matrixOf,
   rowOfJob,
@@ -28,7 +28,7 @@ const asked = ({ options }: MatrixJob) =>
   (options.length === 2 && options[1] === 'qdevice: lms')
 
 async function table(jobs: readonly MatrixJob[], faults: number, limits: Partial<ExploreLimits> = {}): Promise<Matrix> {
-  const made: MatrixMade[] = []
+  const made: MatrixRowResult[] = []
   for (const job of jobs) made.push(await rowOfJob(job, { faults, proofWork: 0, ...limits }))
   return { faults, ...matrixOf(made), leftOut: leftOutOfMatrix }
 }

@@ -2,14 +2,14 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { ExploreLimits } from '../../advise/corosync/explore.ts'
 import { leftOutOfMatrix, matrixOf } from '../../advise/corosync/matrix.ts'
-import { causeRows, type Doing, matrixRows } from '../../advise/corosync/table-jobs.ts'
+import { causeRows, type JobRunner, matrixRows } from '../../advise/corosync/table-jobs.ts'
 import { causesOf, causesText } from '../../report/candidates.ts'
 import { type Matrix, matrixHtml, matrixJson, matrixText } from '../../report/matrix.ts'
 import { interruptible } from '../../search/drive.ts'
 import { type CheckLimits, clearProgress } from '../../search/explore-models.ts'
 import type { Leader } from '../../search/mpi/leader.ts'
-import { wantedReport, written } from '../../search/reports.ts'
-import { mostProcesses } from '../../search/side-by-side.ts'
+import { maxProcesses } from '../../search/process-pool.ts'
+import { parseReportRequest, writeOutput } from '../../search/reports.ts'
 import { packageRoot } from '../../specs/load.ts'
 import { refuse } from '../shared/refuse.ts'
 
@@ -34,7 +34,7 @@ const mostCandidates = 50_000
 /** The table of options: what each choice allows. Exit code 0 when every history was looked at, else 2. */
 export async function run(options: CheckMatrixOptions, leader?: Leader): Promise<number> {
   const sizes = sizesOf(options.nodes ?? '2..4')
-  const wanted = (options.report ?? []).map(wantedReport)
+  const wanted = (options.report ?? []).map(parseReportRequest)
   if (!sizes) return refuse(`--nodes takes a number or a range such as 2..8, from 1 to ${mostNodes}`)
   if (wanted.some(one => one?.format !== 'html' && one?.format !== 'json'))
     return refuse('--matrix supports only json and html reports')
@@ -49,7 +49,7 @@ export async function run(options: CheckMatrixOptions, leader?: Leader): Promise
   else if (!quiet) process.stdout.write(matrixText(matrix))
   for (const one of wanted) {
     if (!one) continue
-    const file = written(
+    const file = writeOutput(
       one.file,
       one.format === 'html' ? page(matrix) : `${JSON.stringify(matrixJson(matrix), null, 2)}\n`,
     )
@@ -92,11 +92,11 @@ function limitsIn({
 async function told<R>(
   { workers }: CheckMatrixOptions,
   leader: Leader | undefined,
-  rowsOf: (doing: Doing) => AsyncIterable<R>,
+  rowsOf: (doing: JobRunner) => AsyncIterable<R>,
 ): Promise<{ readonly rows: readonly R[]; readonly ended: boolean }> {
   const interrupt = interruptible()
   const rows: R[] = []
-  const doing = { processes: workers ?? mostProcesses, ended: interrupt.asked, ...(leader && { leader }) }
+  const doing = { processes: workers ?? maxProcesses, ended: interrupt.asked, ...(leader && { leader }) }
   for await (const row of rowsOf(doing)) {
     rows.push(row)
     if (process.stderr.isTTY) process.stderr.write(`\r\x1b[K${rows.length} rows`)

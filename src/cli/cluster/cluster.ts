@@ -5,7 +5,7 @@ import { conform } from '../../../conformance/checker/traces/conform.ts'
 import { exitCodes, type Judgement } from '../../../conformance/checker/traces/judgement.ts'
 import { lawsOf } from '../../../conformance/checker/traces/laws.ts'
 import { report } from '../../../conformance/checker/traces/report.ts'
-import { loadCorosyncConf, sayFindings } from '../../advise/corosync/file.ts'
+import { loadCorosyncConf, renderDiagnostics } from '../../advise/corosync/file.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import { shellWord } from '../../core/shell.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
@@ -82,7 +82,7 @@ export function exitCode(result: ClusterResult & { readonly kind: 'ran' }): numb
 /** Runs every node of a corosync.conf here, through faults, and rechecks what they recorded. */
 export async function runCluster(options: ClusterOptions, progress: (line: string) => void): Promise<ClusterResult> {
   const { conf, diagnostics, text } = await loadCorosyncConf(options.config, 'Muster')
-  const findings = sayFindings([...diagnostics, ...(conf ? leftOut(conf) : [])], options.config, text)
+  const findings = renderDiagnostics([...diagnostics, ...(conf ? leftOut(conf) : [])], options.config, text)
   if (!conf) return { kind: 'refused', diagnostics, why: findings }
   if (findings !== '') progress(findings.trimEnd())
   const wrong = options.views === undefined ? undefined : wrongGroup(options.views, longestViewGroup)
@@ -140,7 +140,7 @@ function plan(conf: CorosyncConf, { faults, duration: seconds }: ClusterOptions,
   if (script.text === undefined) return { acts: [], refused: { diagnostics: [], why: script.why } }
   const { acts, diagnostics } = readFaults(script.text, faults, nodes)
   if (diagnostics.length > 0)
-    return { acts, refused: { diagnostics, why: sayFindings(diagnostics, faults, script.text) } }
+    return { acts, refused: { diagnostics, why: renderDiagnostics(diagnostics, faults, script.text) } }
   if (seconds === undefined) return { acts }
   const end = seconds * 1000
   return { acts: [...acts.filter(act => act.at < end), { at: end, kind: 'stop' }] }

@@ -2,7 +2,7 @@ import { judgeLogs, type LogJudgement, logLawsOf } from '../../../conformance/ch
 import { reportLogs } from '../../../conformance/checker/logs/report.ts'
 import type { NodeLogs } from '../../../conformance/checker/logs/source.ts'
 import { exitCodes } from '../../../conformance/checker/traces/judgement.ts'
-import { loadCorosyncConf, sayFindings } from '../../advise/corosync/file.ts'
+import { loadCorosyncConf, renderDiagnostics } from '../../advise/corosync/file.ts'
 import { survivalOf } from '../../advise/corosync/survival.ts'
 import { survivalText } from '../../advise/corosync/survival-text.ts'
 import type { TProgram } from '../../lang/typed.ts'
@@ -30,7 +30,7 @@ export async function conformLogs(
   if (!laws) return misuse('these specs have no monitor LogLaws, which is needed to check logs')
   const read = config === undefined ? undefined : await loadCorosyncConf(config)
   if (read && !read.conf) {
-    process.stderr.write(sayFindings(read.diagnostics, config ?? '', read.text))
+    process.stderr.write(renderDiagnostics(read.diagnostics, config ?? '', read.text))
     return 4
   }
   const tellers = await tellersIn(files, read?.conf, nameOf)

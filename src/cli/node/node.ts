@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { hostname } from 'node:os'
 import path from 'node:path'
-import { loadCorosyncConf, sayFindings } from '../../advise/corosync/file.ts'
+import { loadCorosyncConf, renderDiagnostics } from '../../advise/corosync/file.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import {
   configureFromConf,
@@ -58,7 +58,7 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
     return fail(`--metrics: expected [ADDRESS:]PORT such as 127.0.0.1:9664, found ${options.metrics}`, misuse)
   const { conf, diagnostics, text } = await loadCorosyncConf(options.config, 'Muster')
   const unused = conf ? leftOut(conf, options.corosyncIpc ? 'served' : 'run') : []
-  process.stderr.write(sayFindings([...diagnostics, ...unused], options.config, text))
+  process.stderr.write(renderDiagnostics([...diagnostics, ...unused], options.config, text))
   if (!conf) return misuse
   const addresses = await resolveAddresses(conf.nodes, spokenKnet(conf)?.family)
   const self = options.id ?? ownOf(addresses) ?? namedAsHost(conf)

@@ -1,6 +1,6 @@
 import { lookup } from 'node:dns/promises'
 import { readFileSync } from 'node:fs'
-import { sayFindings } from '../../advise/corosync/file.ts'
+import { renderDiagnostics } from '../../advise/corosync/file.ts'
 import { type BoothConf, readBoothConf } from '../../formats/booth/booth-conf.ts'
 
 /** Host names are looked up once, before the file is read. Its errors go to stderr. */
@@ -14,6 +14,6 @@ export async function loadBooth(file: string): Promise<BoothConf | undefined> {
       if (found) hosts.set(address, found.address)
     }
   const { conf, diagnostics } = readBoothConf(text, file, { lookup: host => hosts.get(host) })
-  process.stderr.write(sayFindings(diagnostics, file, text))
+  process.stderr.write(renderDiagnostics(diagnostics, file, text))
   return conf
 }

@@ -31,7 +31,8 @@ export const walksTask: Task<Simulated, Required<Walks>, TimedSimulation> = {
   name: 'walks',
   prepare: async (simulated, { ranks, memoryShares }) => {
     const closed = await closedOf(simulated)
-    const bytes = simulated.maxMemory === undefined ? (memoryShares[ranks.rank] as number) : simulated.maxMemory * 2 ** 20
+    const bytes =
+      simulated.maxMemory === undefined ? (memoryShares[ranks.rank] as number) : simulated.maxMemory * 2 ** 20
     return async (walks, enough) => {
       const before = process.cpuUsage()
       const all = await drive(simulating(closed, walks, { ...noLimits, bytes, enough }), () => {})

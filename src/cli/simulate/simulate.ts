@@ -7,7 +7,7 @@ import { simulating, type Walks } from '../../explore/search/simulate.ts'
 import { drillsText } from '../../report/drills-text.ts'
 import { simulationJson, simulationText } from '../../report/simulation.ts'
 import { type Drills, drilling } from '../../runtime/simulated/drill.ts'
-import { drive, enough, interruptible, roomForSearch } from '../../search/drive.ts'
+import { defaultMemoryLimit, drive, interruptible, stopCondition } from '../../search/drive.ts'
 import { clearProgress, ink } from '../../search/explore-models.ts'
 import type { Leader } from '../../search/mpi/leader.ts'
 import { onRanks } from '../../search/mpi/on-ranks.ts'
@@ -66,8 +66,8 @@ async function simulate(names: readonly string[], options: SimulateOptions, lead
     const interrupt = interruptible()
     const limits = {
       ...noLimits,
-      bytes: options.maxMemory === undefined ? roomForSearch() : options.maxMemory * 2 ** 20,
-      enough: enough(interrupt, options.maxSeconds ?? usualSeconds),
+      bytes: options.maxMemory === undefined ? defaultMemoryLimit() : options.maxMemory * 2 ** 20,
+      enough: stopCondition(interrupt, options.maxSeconds ?? usualSeconds),
     }
     const simulated = { sources: specs.sources, model: name, maxMemory: options.maxMemory }
     if (model.world.running) {

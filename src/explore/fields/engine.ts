@@ -6,8 +6,8 @@
  */
 
 import type { NodeState } from '../../core/stack.ts'
-import type { Asked } from '../packed/judges.ts'
-import { round, type Told } from '../packed/rounds.ts'
+import type { CheckedProperty } from '../packed/property-tables.ts'
+import { round, type SearchListener } from '../packed/rounds.ts'
 import type { SiteCounts } from '../results/coverage.ts'
 import type { LocalStates } from '../results/growth.ts'
 import { type Ruling, rulingOf, viewOf } from '../state/judge.ts'
@@ -27,8 +27,8 @@ export class FieldEngine {
   generated = 1
   readonly #space: Space
   readonly #locals: Locals
-  readonly #properties: readonly Asked[]
-  readonly #listener: Told
+  readonly #properties: readonly CheckedProperty[]
+  readonly #listener: SearchListener
   readonly #tracer: Tracer
   readonly #steps: Steps
   readonly #rulings: readonly DecisionTree<Ruling>[]
@@ -45,7 +45,12 @@ export class FieldEngine {
   #initial: number[] = []
 
   /** Must be called after `Space.begin`. */
-  constructor(space: Space, properties: readonly Asked[], listener: Told, nodeLimit = defaultNodeLimit) {
+  constructor(
+    space: Space,
+    properties: readonly CheckedProperty[],
+    listener: SearchListener,
+    nodeLimit = defaultNodeLimit,
+  ) {
     this.#space = space
     this.#properties = properties
     this.#listener = listener
@@ -114,7 +119,7 @@ export class FieldEngine {
     for (let index = from; index < to; index++) {
       const vector = this.#store.read(index, this.#vector)
       for (let q = 0; q < this.#properties.length; q++)
-        if (!this.#closed[q] && this.#evaluate(q, vector) !== (this.#properties[q] as Asked).wanted)
+        if (!this.#closed[q] && this.#evaluate(q, vector) !== (this.#properties[q] as CheckedProperty).wanted)
           this.#listener.judged(q, index)
     }
   }

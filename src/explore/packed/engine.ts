@@ -28,14 +28,14 @@ import { Codec, type Message } from './codec.ts'
 import { hasKernel } from './features.ts'
 import { Heap, listAt, privateSlots, slot } from './heap.ts'
 import { inboxesIn, internInboxes } from './inboxes.ts'
-import type { Asked } from './judges.ts'
 import { type Engine, linkKernel } from './kernels.ts'
 import { type Layout, Overflow } from './layout.ts'
 import type { Functions } from './link.ts'
 import { logWords, range, recordWords } from './macros.ts'
 import { PropertyChecker } from './property-checker.ts'
+import type { CheckedProperty } from './property-tables.ts'
 import { recoder } from './recode.ts'
-import { nextRound, Rounds, round, type Told } from './rounds.ts'
+import { nextRound, Rounds, round, type SearchListener } from './rounds.ts'
 import { SleepSets } from './sleep.ts'
 import { Table } from './table.ts'
 import { hashFnText, tableText } from './table-text.ts'
@@ -70,8 +70,8 @@ export class PackedEngine {
   readonly #space: Space
   readonly #parts: Parts
   readonly #options: EngineOptions
-  readonly #properties: readonly Asked[]
-  readonly #listener: Told
+  readonly #properties: readonly CheckedProperty[]
+  readonly #listener: SearchListener
   readonly #team: Team
   readonly #heap: Heap
   #codec: Codec
@@ -88,7 +88,7 @@ export class PackedEngine {
   generated = 1
   readonly #tuple: Int32Array
 
-  constructor(space: Space, properties: readonly Asked[], options: EngineOptions, listener: Told) {
+  constructor(space: Space, properties: readonly CheckedProperty[], options: EngineOptions, listener: SearchListener) {
     this.model = space.model
     this.#space = space
     this.#parts = space.parts

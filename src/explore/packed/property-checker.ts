@@ -2,11 +2,11 @@ import type { Ruling } from '../state/judge.ts'
 import type { Parts } from '../state/parts.ts'
 import type { Codec } from './codec.ts'
 import type { Heap } from './heap.ts'
-import { type Asked, type OnMismatch, PropertyTables } from './judges.ts'
 import { type Engine, linkKernel } from './kernels.ts'
 import { Overflow } from './layout.ts'
 import type { Functions } from './link.ts'
 import { findText } from './macros.ts'
+import { type CheckedProperty, type OnMismatch, PropertyTables } from './property-tables.ts'
 import { propertyText } from './property-text.ts'
 
 /**
@@ -16,13 +16,13 @@ import { propertyText } from './property-text.ts'
 export class PropertyChecker {
   /** The numbers of the properties that are no longer checked. */
   readonly closed = new Set<number>()
-  readonly #properties: readonly Asked[]
+  readonly #properties: readonly CheckedProperty[]
   readonly #parts: Parts
   readonly #heap: Heap
   readonly #onMismatch: OnMismatch
   #current: { codec: Codec; engine: Engine; cache: PropertyTables; kernel: Functions } | undefined
 
-  constructor(properties: readonly Asked[], parts: Parts, heap: Heap, onMismatch: OnMismatch) {
+  constructor(properties: readonly CheckedProperty[], parts: Parts, heap: Heap, onMismatch: OnMismatch) {
     this.#properties = properties
     this.#parts = parts
     this.#heap = heap

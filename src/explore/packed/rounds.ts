@@ -12,7 +12,7 @@ import { StepCache } from './step-cache.ts'
 import type { Team } from './team.ts'
 
 /** Receives the events of a search from its engine. States are identified by their index in the log. */
-export interface Told {
+export interface SearchListener {
   /** A step from `parent` has no successor, because of a runtime error in the spec or an unhandled input. */
   readonly stopped: (parent: number, outcome: Outcome) => void
   /** An assertion of a monitor failed in a step from `parent`. */
@@ -50,11 +50,11 @@ export class Rounds {
   readonly #regions: Regions
   readonly #steps: StepCache
   readonly #buffers: Buffers
-  readonly #listener: Told
+  readonly #listener: SearchListener
   /** Per worker, its range of the round and the next state to expand. */
   #ranges: { readonly from: number; readonly to: number; next: number }[] = []
 
-  constructor(team: Team, space: Space, codec: Codec, heap: Heap, buffers: Buffers, listener: Told) {
+  constructor(team: Team, space: Space, codec: Codec, heap: Heap, buffers: Buffers, listener: SearchListener) {
     const features = featuresOf(space.model)
     this.#team = team
     this.#space = space

@@ -1,7 +1,7 @@
 import type { AnyMachine } from '../../core/machine.ts'
 import type { TModel } from '../../lang/typed.ts'
-import type { Asked } from '../packed/judges.ts'
-import type { Told } from '../packed/rounds.ts'
+import type { CheckedProperty } from '../packed/property-tables.ts'
+import type { SearchListener } from '../packed/rounds.ts'
 import type { Ruling } from '../state/judge.ts'
 import { hashOf, Store } from '../tables/store.ts'
 import type { Space } from '../world/space.ts'
@@ -36,8 +36,8 @@ export class TupleEngine {
   /** States of which not every action was gone on with. */
   reduced = 0
   readonly #space: Space
-  readonly #asked: readonly Asked[]
-  readonly #told: Told
+  readonly #asked: readonly CheckedProperty[]
+  readonly #told: SearchListener
   readonly #store: Store
   readonly #symmetry: Symmetry | undefined
   readonly #ample: Ample | undefined
@@ -45,7 +45,12 @@ export class TupleEngine {
   readonly #ended = new Set<number>()
   readonly #state: Int32Array
 
-  constructor(space: Space, asked: readonly Asked[], { classes, order, idle }: Reduction, told: Told) {
+  constructor(
+    space: Space,
+    asked: readonly CheckedProperty[],
+    { classes, order, idle }: Reduction,
+    told: SearchListener,
+  ) {
     this.#space = space
     this.#asked = asked
     this.#told = told
@@ -99,7 +104,7 @@ export class TupleEngine {
   }
 
   ruling(q: number, index: number): Ruling {
-    return (this.#asked[q] as Asked).judge.ruling(this.#store.read(index, this.#state))
+    return (this.#asked[q] as CheckedProperty).judge.ruling(this.#store.read(index, this.#state))
   }
 
   close(q: number): void {

@@ -1,10 +1,10 @@
 import type { ClosedProperty } from '../model/closed.ts'
-import type { Asked } from '../packed/judges.ts'
+import type { CheckedProperty } from '../packed/property-tables.ts'
 import { Judge } from '../state/judge.ts'
 import type { Parts } from '../state/parts.ts'
 
 /** A property, and what it is to the search. */
-export type Role = Asked & { readonly role: 'always' | 'sometimes' | 'antecedent' | 'bound' }
+export type Role = CheckedProperty & { readonly role: 'always' | 'sometimes' | 'antecedent' | 'bound' }
 
 /** What a breadth-first search asks of each state, in the order in which it asks. */
 export function askedOf(parts: Parts): Role[] {

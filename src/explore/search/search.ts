@@ -5,7 +5,7 @@ import { isLive, liveness } from '../live/liveness.ts'
 import type { ClosedModel } from '../model/closed.ts'
 import { type EngineOptions, type EngineState, PackedEngine } from '../packed/engine.ts'
 import { HeapFull } from '../packed/heap.ts'
-import type { Told } from '../packed/rounds.ts'
+import type { SearchListener } from '../packed/rounds.ts'
 import { type Reduction, TupleEngine } from '../reduce/engine.ts'
 import { refined } from '../refine/refinement.ts'
 import {
@@ -105,7 +105,7 @@ export class Search {
   /** How often the limits were looked at, and what the parts held lately. */
   #looked = 0
   #partsBytes = 0
-  protected readonly told: Told
+  protected readonly told: SearchListener
   #coverage: Coverage
   /** Where the level begins, the state of it that is expanded next, and where it ends. */
   #from = 0

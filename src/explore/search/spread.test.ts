@@ -5,8 +5,8 @@ import { thorough, usually } from '../../testing/random.ts'
 import { close } from '../model/close.ts'
 import type { ClosedModel } from '../model/closed.ts'
 import { type Limits, noLimits, type Put, type Report } from '../results/report.ts'
-import { type Head, pagedLog } from '../spread/saved.ts'
-import { inStep } from '../spread/testing/in-step.ts'
+import { type CheckpointHead, pagedLog } from '../spread/saved.ts'
+import { runRanksInTurn } from '../spread/testing/in-step.ts'
 import { ballots, closedOf, oneWins } from '../testing/closed-of.ts'
 import { explore, usual } from './search.ts'
 import { type SpreadOptions, SpreadSearch } from './spread.ts'
@@ -33,7 +33,7 @@ function spread(
   limits: Limits,
   more: (rank: number) => Partial<SpreadOptions>,
 ): Report {
-  const all = inStep(size, ranks =>
+  const all = runRanksInTurn(size, ranks =>
     new SpreadSearch(model, limits, wanted, { ...options, ranks, ...more(ranks.rank) }).run(),
   )
   for (const one of all) expect(one).toEqual(all[0])
@@ -114,9 +114,13 @@ describe('ranks come to the report of a single process', () => {
 })
 
 /** A search up to a limit, and its checkpoint; a property that is violated would leave none. */
-function kept(model: ClosedModel, size: number, limits: Limits): { report: Report; head: Head; parts: Int32Array[][] } {
+function kept(
+  model: ClosedModel,
+  size: number,
+  limits: Limits,
+): { report: Report; head: CheckpointHead; parts: Int32Array[][] } {
   const parts: Int32Array[][] = []
-  let head: Head | undefined
+  let head: CheckpointHead | undefined
   const report = spread(model, size, limits, rank => ({
     keeper: {
       due: () => false,
@@ -126,13 +130,13 @@ function kept(model: ClosedModel, size: number, limits: Limits): { report: Repor
       },
     },
   }))
-  return { report, head: head as Head, parts }
+  return { report, head: head as CheckpointHead, parts }
 }
 
 describe('a search', () => {
   const whole = alone(election)
   const early = { ...noLimits, depth: 3 }
-  const resumed = (size: number, head: Head, parts: readonly Iterable<Int32Array>[]) =>
+  const resumed = (size: number, head: CheckpointHead, parts: readonly Iterable<Int32Array>[]) =>
     spread(election, size, noLimits, rank => ({
       resume: { ...head, parts: parts.filter((_, i) => i % size === rank) },
     }))
@@ -153,7 +157,7 @@ describe('a search', () => {
       numbers.set(numbers.map(first => first + by))
     }
     // The first state has no parent, and so a page of its own.
-    const pages = moved.with(0, { ...(moved[0] as Head['pages'][0]), from: -1 })
+    const pages = moved.with(0, { ...(moved[0] as CheckpointHead['pages'][0]), from: -1 })
     expect(whole.findings).not.toEqual([])
     expect(counted(resumed(2, { checkpoint, pages }, parts))).toEqual({
       ...counted(whole),
@@ -181,14 +185,14 @@ describe('a search', () => {
   test('ends at all ranks when one meets a limit', () => {
     let asked = 0
     const late = { ...noLimits, enough: () => ++asked > 5 && 'time' }
-    const all = inStep(2, ranks =>
+    const all = runRanksInTurn(2, ranks =>
       new SpreadSearch(election, ranks.rank === 1 ? late : noLimits, wanted, { ...options, ranks }).run(),
     )
     expect(all.map(one => one.limit)).toEqual(['time', 'time'])
   })
 
   test('keeps its counterexample when a rank is lost', () => {
-    const [first] = inStep(2, function* (ranks) {
+    const [first] = runRanksInTurn(2, function* (ranks) {
       const search = new SpreadSearch(election, noLimits, wanted, { ...options, ranks }).run()
       if (ranks.rank === 0) return yield* search
       for (const now of search) {

@@ -3,19 +3,19 @@ import { PackedEngine } from '../packed/engine.ts'
 import { HeapFull } from '../packed/heap.ts'
 import { Limited, type Limits, type Progress, type Put, type Report } from '../results/report.ts'
 import { SpreadEngine, type SpreadEngineOptions } from '../spread/engine.ts'
-import { gatherItems, gatherNamed, RankLost, sum, type Together } from '../spread/ranks.ts'
-import { type Head, type Part, pagedLog } from '../spread/saved.ts'
+import { type Collective, gatherItems, gatherNamed, RankLost, sum } from '../spread/ranks.ts'
+import { type CheckpointHead, type Part, pagedLog } from '../spread/saved.ts'
 import { Search } from './search.ts'
 
 export interface SpreadOptions extends SpreadEngineOptions {
   /** See `EngineOptions`. Until a kernel takes over, every rank has all states. */
   readonly warm: number
   /** A checkpoint from before a kernel took over; or a later one, with the parts that this rank is to read. */
-  readonly resume?: Put | (Head & { readonly parts: readonly Part[] })
+  readonly resume?: Put | (CheckpointHead & { readonly parts: readonly Part[] })
   /** Where the search is put away: when that is due at some rank, and when it ends incomplete. */
   readonly keeper?: {
     readonly due: () => boolean
-    readonly keep: (saved: Put | (Head & { readonly part: Part })) => Together<void>
+    readonly keep: (saved: Put | (CheckpointHead & { readonly part: Part })) => Collective<void>
   }
 }
 
@@ -74,7 +74,7 @@ export class SpreadSearch extends Search {
     yield this.progress(this.parent)
   }
 
-  *#batch(engine: SpreadEngine): Together<void> {
+  *#batch(engine: SpreadEngine): Collective<void> {
     const { next, bounded } = yield* engine.advance(this.parent, this.to, this.limits.states)
     this.parent = next
     this.bounded += bounded
@@ -82,11 +82,11 @@ export class SpreadSearch extends Search {
   }
 
   /** At once, not at the end: then a counterexample outlives a rank that holds some of its states. */
-  *#trace(engine: SpreadEngine): Together<void> {
+  *#trace(engine: SpreadEngine): Collective<void> {
     for (const { index } of this.found.values()) yield* engine.trace(index)
   }
 
-  *#takeOver(packed: PackedEngine): Together<void> {
+  *#takeOver(packed: PackedEngine): Collective<void> {
     packed.warmUp()
     if (packed.engine === 'reference') return
     const { log, ...saved } = packed.save()
@@ -94,7 +94,11 @@ export class SpreadSearch extends Search {
     yield* this.#spread(saved, pages, this.#options.ranks.rank === 0 ? [part] : [])
   }
 
-  *#spread(saved: Head['checkpoint']['engine'], pages: Head['pages'], parts: readonly Part[]): Together<void> {
+  *#spread(
+    saved: CheckpointHead['checkpoint']['engine'],
+    pages: CheckpointHead['pages'],
+    parts: readonly Part[],
+  ): Collective<void> {
     const engine = new SpreadEngine(this.space, this.asked, this.#options, this.told, saved, pages)
     this.engine = engine
     yield* engine.adopt(parts)
@@ -102,7 +106,7 @@ export class SpreadSearch extends Search {
   }
 
   /** The limit of the lowest rank that has met one. Without any, puts the search away if some rank wants that. */
-  *#agree(limit: string | undefined, keep: boolean): Together<string | undefined> {
+  *#agree(limit: string | undefined, keep: boolean): Collective<string | undefined> {
     const { ranks, keeper } = this.#options
     const all = yield* gatherNamed(ranks, {
       ...{ limited: Number(limit !== undefined), keep: Number(keep) },
@@ -119,7 +123,7 @@ export class SpreadSearch extends Search {
     return undefined
   }
 
-  *#waiting<T>(together: Together<T>): Generator<Progress, T> {
+  *#waiting<T>(together: Collective<T>): Generator<Progress, T> {
     try {
       for (let now: Progress | undefined; ; ) {
         const { done, value } = together.next()

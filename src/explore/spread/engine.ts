@@ -12,19 +12,19 @@ import { Codec } from '../packed/codec.ts'
 import type { EngineState } from '../packed/engine.ts'
 import { Heap, slot } from '../packed/heap.ts'
 import { inboxesIn, internInboxes } from '../packed/inboxes.ts'
-import type { Asked } from '../packed/judges.ts'
 import type { Engine } from '../packed/kernels.ts'
 import { Overflow } from '../packed/layout.ts'
 import { logWords, maxNotes, noteWords } from '../packed/macros.ts'
 import { PropertyChecker } from '../packed/property-checker.ts'
+import type { CheckedProperty } from '../packed/property-tables.ts'
 import { recoder } from '../packed/recode.ts'
-import type { Told } from '../packed/rounds.ts'
+import type { SearchListener } from '../packed/rounds.ts'
 import type { Ruling } from '../state/judge.ts'
 import type { Space } from '../world/space.ts'
 import { type Batch, Batches } from './batches.ts'
 import { Expander } from './expander.ts'
 import { Frontier, partAt } from './frontier.ts'
-import { gatherItems, gatherNamed, gatherWords, joined, type Ranks, sum, type Together } from './ranks.ts'
+import { type Collective, gatherItems, gatherNamed, gatherWords, joined, type Ranks, sum } from './ranks.ts'
 import { openPart, type Part, partOf } from './saved.ts'
 import { type Page, Visited } from './visited.ts'
 
@@ -52,9 +52,9 @@ export class SpreadEngine {
   count: number
   generated: number
   readonly #space: Space
-  readonly #properties: readonly Asked[]
+  readonly #properties: readonly CheckedProperty[]
   readonly #options: SpreadEngineOptions
-  readonly #listener: Told
+  readonly #listener: SearchListener
   readonly #ranks: Ranks
   readonly #heap: Heap
   readonly #checker: PropertyChecker
@@ -71,9 +71,9 @@ export class SpreadEngine {
 
   constructor(
     space: Space,
-    properties: readonly Asked[],
+    properties: readonly CheckedProperty[],
     options: SpreadEngineOptions,
-    listener: Told,
+    listener: SearchListener,
     saved: Omit<EngineState, 'log'>,
     pages: readonly Page[],
   ) {
@@ -99,7 +99,7 @@ export class SpreadEngine {
   }
 
   /** Takes over the states of a saved search. Each part must be passed to exactly one rank. */
-  *adopt(parts: readonly Part[]): Together<void> {
+  *adopt(parts: readonly Part[]): Collective<void> {
     const opened = parts.map(openPart)
     for (const one of opened.flatMap(part => part.segments.splice(0)).sort((a, b) => a.first - b.first))
       this.#frontier.add(one)
@@ -126,7 +126,7 @@ export class SpreadEngine {
    * Stores and checks the successors of a prefix of the states `from` to `to`. No further round starts once `limit` states are
    * stored. Returns the first unexpanded state, and the number of new states that violate a constraint.
    */
-  *advance(from: number, to: number, limit: number): Together<{ readonly next: number; readonly bounded: number }> {
+  *advance(from: number, to: number, limit: number): Collective<{ readonly next: number; readonly bounded: number }> {
     for (;;) {
       const batch = this.#batches.next(from, to)
       try {
@@ -141,7 +141,7 @@ export class SpreadEngine {
   }
 
   /** Fetches the path to a state from the owners, for `parent` and `tuple`. */
-  *trace(index: number): Together<void> {
+  *trace(index: number): Collective<void> {
     const path = []
     for (let at = index; at >= 0 && !this.#traced.has(at); ) {
       const found = yield* this.#visited.find(at)
@@ -175,7 +175,7 @@ export class SpreadEngine {
   }
 
   /** Writes this rank's successors to its buffer. Returns `undefined` if the batch was abandoned. */
-  *#expand(batch: Batch, limit: number): Together<Expanded | undefined> {
+  *#expand(batch: Batch, limit: number): Collective<Expanded | undefined> {
     const { rounds } = this.#expander
     this.#expander.load(yield* this.#frontier.deal(this.#ranks, batch.from, batch.to))
     for (let missed = false; ; missed = true) {
@@ -206,7 +206,7 @@ export class SpreadEngine {
   }
 
   /** Stores and checks the buffered successors. Returns the number of new states that violate a constraint. */
-  *#store({ from, to }: Batch, expanded: Expanded): Together<number> {
+  *#store({ from, to }: Batch, expanded: Expanded): Collective<number> {
     const [ranks, expander] = [this.#ranks, this.#expander]
     const before = partAt(0, to - from, ranks.rank, ranks.size)
     if (sum(expanded.noted) > 0) {
@@ -232,7 +232,7 @@ export class SpreadEngine {
   }
 
   #onMismatch(q: number, index: number): void {
-    const { bound } = this.#properties[q] as Asked
+    const { bound } = this.#properties[q] as CheckedProperty
     const ruling = this.#checker.ruling(q, index)
     if (!bound) this.close(q)
     else if (this.#expander.end(index)) this.#batchResult.bounded++
@@ -241,7 +241,7 @@ export class SpreadEngine {
   }
 
   /** Reports, for each property, the first mismatch of any rank. */
-  *#report(own: readonly Mismatch[]): Together<void> {
+  *#report(own: readonly Mismatch[]): Collective<void> {
     const reported = new Set<number>()
     for (const { q, index, ruling } of yield* gatherItems(this.#ranks, own)) {
       if (reported.has(q)) continue
@@ -252,7 +252,7 @@ export class SpreadEngine {
   }
 
   /** Gathers the notes of all ranks, truncated to what a single process could have recorded. */
-  #firstNotes(own: Int32Array, lengths: readonly number[]): Together<Int32Array> {
+  #firstNotes(own: Int32Array, lengths: readonly number[]): Collective<Int32Array> {
     return gatherWords(this.#ranks, own.subarray(0, Math.max(0, maxNotes * noteWords - this.#before(lengths))))
   }
 
@@ -262,7 +262,7 @@ export class SpreadEngine {
   }
 
   /** Changes the layout as `PackedEngine` does. Hashes change with it, so most states move to another owner. */
-  *#layOut(): Together<void> {
+  *#layOut(): Collective<void> {
     const [{ parts }, heap, old] = [this.#space, this.#heap, this.#expander.codec]
     if (dropsMessageBits(parts, old.layout, true))
       internInboxes(yield* gatherWords(this.#ranks, inboxesIn(this.#visited.allOwn(), old, parts)), old, parts)
@@ -288,7 +288,7 @@ export class SpreadEngine {
     return expander
   }
 
-  #distribute(source: (page: number) => Int32Array): Together<void> {
+  #distribute(source: (page: number) => Int32Array): Collective<void> {
     return this.#visited.distribute(source, this.#expander.sort, this.#options.expected)
   }
 }

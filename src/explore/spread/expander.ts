@@ -4,7 +4,7 @@ import { type Heap, privateSlots, slot } from '../packed/heap.ts'
 import { type Engine, linkKernel } from '../packed/kernels.ts'
 import type { Functions } from '../packed/link.ts'
 import { logWords, range, recordWords } from '../packed/macros.ts'
-import { Rounds, type Told } from '../packed/rounds.ts'
+import { Rounds, type SearchListener } from '../packed/rounds.ts'
 import { singleThreadTeam } from '../packed/team.ts'
 import type { Space } from '../world/space.ts'
 import type { Segment } from './frontier.ts'
@@ -23,7 +23,7 @@ export class Expander {
   readonly #owners: number
   readonly #kernel: Functions
 
-  constructor(space: Space, codec: Codec, heap: Heap, engine: Engine, owners: number, listener: Told) {
+  constructor(space: Space, codec: Codec, heap: Heap, engine: Engine, owners: number, listener: SearchListener) {
     this.codec = codec
     this.#heap = heap
     this.#owners = owners

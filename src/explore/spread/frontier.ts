@@ -1,7 +1,7 @@
 import type { Layout } from '../packed/layout.ts'
 import { logWords, range } from '../packed/macros.ts'
 import { Arena } from './arena.ts'
-import type { Ranks, Together } from './ranks.ts'
+import type { Collective, Ranks } from './ranks.ts'
 
 /** Consecutively numbered states, stored as in a log but without parents. `asleep` holds their sleep sets, or is empty. */
 export interface Segment {
@@ -60,7 +60,7 @@ export class Frontier {
    * Sends each rank its share of the states `from` to `to`, numbered from the start of that share. Shares are contiguous because
    * neighbouring states have many successors in common, which are then sent only once.
    */
-  *deal(ranks: Ranks, from: number, to: number): Together<Segment[]> {
+  *deal(ranks: Ranks, from: number, to: number): Collective<Segment[]> {
     const [log, { asleep }] = [logWords(this.#layout), this.#layout]
     const beyond = this.#segments.findIndex(one => one.first >= to)
     const due = beyond < 0 ? this.#segments : this.#segments.slice(0, beyond)

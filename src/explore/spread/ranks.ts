@@ -1,14 +1,14 @@
 /** An operation that all ranks perform together. It yields while it waits for the others. */
-export type Together<T> = Generator<undefined, T>
+export type Collective<T> = Generator<undefined, T>
 
 /** The collectives that a search needs. All ranks call them in the same order. */
 export interface Ranks {
   readonly rank: number
   readonly size: number
   /** Every rank contributes equally many numbers, and receives those of each rank. */
-  readonly allGather: (numbers: readonly number[]) => Together<readonly (readonly number[])[]>
+  readonly allGather: (numbers: readonly number[]) => Collective<readonly (readonly number[])[]>
   /** Sends `pieces[r]` to rank `r`, and returns the pieces from each rank. They are valid until the next `allToAll`. */
-  readonly allToAll: (pieces: readonly (readonly Int32Array[])[]) => Together<readonly (readonly Int32Array[])[]>
+  readonly allToAll: (pieces: readonly (readonly Int32Array[])[]) => Collective<readonly (readonly Int32Array[])[]>
   /** Bytes that this rank has sent to others. */
   readonly sent: () => number
 }
@@ -32,13 +32,13 @@ export const single: Ranks = {
 }
 
 /** Concatenates the words of all ranks. */
-export function* gatherWords(ranks: Ranks, words: Int32Array): Together<Int32Array> {
+export function* gatherWords(ranks: Ranks, words: Int32Array): Collective<Int32Array> {
   const all = yield* ranks.allToAll(Array.from({ length: ranks.size }, () => [words]))
   return joined(all.flat())
 }
 
 /** Concatenates the items of all ranks in rank order. They are sent as JSON. */
-export function* gatherItems<T>(ranks: Ranks, items: readonly T[]): Together<T[]> {
+export function* gatherItems<T>(ranks: Ranks, items: readonly T[]): Collective<T[]> {
   const bytes = new TextEncoder().encode(items.map(one => `${JSON.stringify(one)},`).join(''))
   const padded = new Uint8Array(Math.ceil(bytes.length / 4) * 4).fill(' '.charCodeAt(0))
   padded.set(bytes)
@@ -47,7 +47,7 @@ export function* gatherItems<T>(ranks: Ranks, items: readonly T[]): Together<T[]
 }
 
 /** Gathers named numbers, and returns each name's values by rank. */
-export function* gatherNamed<K extends string>(ranks: Ranks, own: Record<K, number>): Together<Record<K, number[]>> {
+export function* gatherNamed<K extends string>(ranks: Ranks, own: Record<K, number>): Collective<Record<K, number[]>> {
   const all = yield* ranks.allGather(Object.values(own))
   const columns = Object.keys(own).map((name, i) => [name, all.map(one => one[i])])
   return Object.fromEntries(columns)

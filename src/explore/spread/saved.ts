@@ -5,7 +5,7 @@ import { noWords, type Segment } from './frontier.ts'
 import type { Page } from './visited.ts'
 
 /** The part of a distributed checkpoint that is the same on all ranks. */
-export interface Head {
+export interface CheckpointHead {
   readonly checkpoint: Checkpoint
   readonly pages: readonly Page[]
 }

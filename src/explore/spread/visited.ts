@@ -3,7 +3,7 @@ import type { Engine } from '../packed/kernels.ts'
 import type { Layout } from '../packed/layout.ts'
 import { logWords, range } from '../packed/macros.ts'
 import type { Parts } from '../state/parts.ts'
-import { gatherWords, joined, type Ranks, sum, type Together } from './ranks.ts'
+import { type Collective, gatherWords, joined, type Ranks, sum } from './ranks.ts'
 import { Shard } from './shard.ts'
 
 /**
@@ -63,7 +63,7 @@ export class Visited {
    * Sends successors to their owners, and returns a bitmap of the new ones per owner. Every shard reserves space for `capacity`
    * states, because tables that grew at different times would each make all ranks wait.
    */
-  *add(page: Page, byOwner: readonly Int32Array[], capacity: number): Together<Int32Array[]> {
+  *add(page: Page, byOwner: readonly Int32Array[], capacity: number): Collective<Int32Array[]> {
     const received = yield* this.#ranks.allToAll(this.#byRank([byOwner]))
     const marks = this.#shards.map((shard, i) => shard.admit(column(received, i), capacity))
     this.pages.push(page)
@@ -77,7 +77,7 @@ export class Visited {
   }
 
   /** Sends every state to its owner. `source` returns this rank's states of a page, and is called in page order. */
-  *distribute(source: (page: number) => Int32Array, sort: Sort, expected: number): Together<void> {
+  *distribute(source: (page: number) => Int32Array, sort: Sort, expected: number): Collective<void> {
     const shards = this.#shards
     for (let from = 0; from < this.pages.length; ) {
       const end = (this.pages[from] as Page).first + transferLimit.states * this.#ranks.size
@@ -91,7 +91,7 @@ export class Visited {
   }
 
   /** Finds a state by its number, with its parent's number, by distributed radix selection on the keys of its page. */
-  *find(number: number): Together<{ readonly state: Int32Array; readonly parent: number }> {
+  *find(number: number): Collective<{ readonly state: Int32Array; readonly parent: number }> {
     const page = this.pages.findLastIndex(one => one.first <= number)
     const { first, from, stride } = this.pages[page] as Page
     const [own, w, log] = [this.own(page), this.#layout.words, logWords(this.#layout)]

@@ -9,8 +9,8 @@ import { mismatchHint } from './hints.ts'
 import { binaryExpr } from './operators.ts'
 import { elaborateMatch, elaboratePattern } from './patterns.ts'
 import { callExpr, dotExpr, nameExpr, upperExpr } from './references.ts'
-import { conditionalAsMatch } from './sugar.ts'
 import { refuseRepeatedNames, refuseRepeats, sourceOf } from './repeats.ts'
+import { conditionalAsMatch } from './sugar.ts'
 import {
   bool,
   duration,

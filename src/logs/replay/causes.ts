@@ -1,15 +1,15 @@
 import { wishesOf } from '../../../gen/policy/colocations.ts'
 import { infinity } from '../../../gen/policy/scores.ts'
-import { loosened } from '../../advise/cib/candidates.ts'
+import { relaxOrder } from '../../advise/cib/candidates.ts'
 import { isEssential } from '../../advise/cib/designs.ts'
 import { Subject } from '../../advise/cib/subject.ts'
 import { causeText } from '../../policy/causes.ts'
 import type { Decision } from '../../policy/decide.ts'
 import { fenceAction } from '../../policy/graph/fencing.ts'
-import { actionAt, actionsFor, hostAt, lineage, primitivesOf, remembered, resourceAt } from '../../policy/lookup.ts'
+import { actionAt, actionsFor, hostAt, lineage, memoised, primitivesOf, resourceAt } from '../../policy/lookup.ts'
 import { scoreText } from '../../policy/scores.ts'
 import { rejectionsOf } from '../../policy/why/comparison.ts'
-import { listText } from '../../policy/why/reason-words.ts'
+import { listText } from '../../policy/why/reasons.ts'
 import { avoids, type Disruption, disruptionsOf, notReturning, stays } from './disruptions.ts'
 import { evidentReason, fencingReason } from './evident.ts'
 import { type Inquiry, type Reason, stickier, topOf } from './reason.ts'
@@ -53,7 +53,7 @@ export function causesOf(decision: Decision, { resource, node }: Focus): readonl
       groupOf(fencingReason(decision, action.host)).fencings.push(
         `Fence (${fenceAction(work, action)}) ${hostAt(work, action.host).name}`,
       )
-  const ownReason = remembered((one: Disruption) => reasonOf(inquiry, one))
+  const ownReason = memoised((one: Disruption) => reasonOf(inquiry, one))
   for (const disruption of disruptions) {
     const chain = new Set([disruption])
     for (const one of chain) chain.add(ownReason(one).after ?? one)
@@ -105,7 +105,7 @@ function ordered(inquiry: Inquiry, disruption: Disruption): Link {
   )
   const ids = orders.map(one => one.name)
   const rule = ids.length > 0 ? `order ${listText(ids)}` : earlier === later ? `the order within ${later}` : 'an order'
-  const remedies = orders.flatMap(one => (isEssential(one.name, subject) ? [] : loosened(one, subject)))
+  const remedies = orders.flatMap(one => (isEssential(one.name, subject) ? [] : relaxOrder(one, subject)))
   const reason = {
     kind: 'order' as const,
     ids,

@@ -3,7 +3,7 @@ import type { Element } from '../../formats/cib/xml.ts'
 import { causeText } from '../../policy/causes.ts'
 import type { Decision } from '../../policy/decide.ts'
 import { actionsFor, hostAt, lineage, resourceAt } from '../../policy/lookup.ts'
-import { failureWords } from '../../policy/why/reason-words.ts'
+import { failureText } from '../../policy/why/reasons.ts'
 import type { Disruption } from './disruptions.ts'
 import { type Inquiry, type Reason, settingMeta } from './reason.ts'
 
@@ -16,7 +16,7 @@ export function fencingReason(decision: Decision, host: number): Reason {
     const resource = resourceAt(work, cause.resource).name
     return {
       ...{ kind: 'on-fail', ids: [resource, name] },
-      text: `${resource} failed on ${name}${failureWords(work, cause.resource, host)}, and on-fail of that operation is fence, which is the default for a stop`,
+      text: `${resource} failed on ${name}${failureText(work, cause.resource, host)}, and on-fail of that operation is fence, which is the default for a stop`,
       guard: `fencing ensures that ${resource} does not run twice. Repair the operation, or raise its timeout if it was only slow; a replay cannot test either`,
     }
   }
@@ -46,10 +46,10 @@ export function evidentReason(inquiry: Inquiry, disruption: Disruption): Reason 
     return { ...configured(`the target-role of ${name} is Unpromoted`), kind: 'target-role' }
   if (place !== from) return undefined
   if (causes.includes('Redefined')) return configured(`a parameter of ${name} changed, and the agent cannot reload it`)
-  if (!failed || causes.includes('MultiplyActive') || failureWords(work, id, from) === '') return undefined
+  if (!failed || causes.includes('MultiplyActive') || failureText(work, id, from) === '') return undefined
   return {
     ...{ kind: 'failure', ids: [name] },
-    text: `${name} failed on ${hostAt(work, from).name}${failureWords(work, id, from)}, and is recovered there as on-fail says`,
+    text: `${name} failed on ${hostAt(work, from).name}${failureText(work, id, from)}, and is recovered there as on-fail says`,
     guard: 'ignoring the failure would leave it broken. Repair the resource; a replay cannot test that',
   }
 }

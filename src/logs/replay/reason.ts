@@ -1,5 +1,5 @@
 import { infinity } from '../../../gen/policy/scores.ts'
-import { settingDefault } from '../../advise/cib/changes.ts'
+import { setResourceDefault } from '../../advise/cib/changes.ts'
 import { steeredResources } from '../../advise/cib/designs.ts'
 import type { Subject } from '../../advise/cib/subject.ts'
 import type { Decision } from '../../policy/decide.ts'
@@ -60,6 +60,6 @@ export function stickier(inquiry: Inquiry, id: number): readonly Variation[] {
   const forAll = stickiness === 0 && steeredResources(inquiry.subject).size === 0 ? ['1', '100'] : []
   return [
     ...values.map(one => settingMeta(topOf(inquiry, id), 'resource-stickiness', one)),
-    ...forAll.map(one => settingDefault('resource-stickiness', one)),
+    ...forAll.map(one => setResourceDefault('resource-stickiness', one)),
   ]
 }

@@ -2,7 +2,7 @@ import { failuresOn, isTired } from '../../../gen/policy/failures.ts'
 import { infinity } from '../../../gen/policy/scores.ts'
 import { type Pull, promoted, type Spot } from '../../../gen/policy/state.ts'
 import { agentManaged } from '../../advise/cib/agent-managed.ts'
-import { clearing } from '../../advise/cib/leftovers.ts'
+import { clearAdvice } from '../../advise/cib/leftovers.ts'
 import { shellWord } from '../../core/shell.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { isManual, manualEffect, withoutConstraints } from '../../policy/edits/placement.ts'
@@ -10,7 +10,7 @@ import { idOf, withSection } from '../../policy/edits/tree.ts'
 import { allPrimitives, hostAt, resourceAt } from '../../policy/lookup.ts'
 import { scoreText } from '../../policy/scores.ts'
 import { descendants } from '../../policy/support/limitation.ts'
-import { failureWords } from '../../policy/why/reason-words.ts'
+import { failureText } from '../../policy/why/reasons.ts'
 import { type Disruption, stays } from './disruptions.ts'
 import { type Inquiry, isSteered, type Reason, settingMeta, stickier, topOf } from './reason.ts'
 import type { Variation } from './trials.ts'
@@ -93,7 +93,7 @@ function threshold(inquiry: Inquiry, id: number, from: number): Suspect {
   const node = hostAt(work, from).name
   const reason = {
     ...{ kind: 'migration-threshold' as const, ids: [name], undo: settingMeta(name, 'migration-threshold', '0') },
-    text: `${name} reached its migration-threshold on ${node}${failureWords(work, id, from)}`,
+    text: `${name} reached its migration-threshold on ${node}${failureText(work, id, from)}`,
   }
   const cleanup = `Repair ${name}, then run pcs resource cleanup ${shellWord(name)} (or crm resource cleanup)`
   if (count >= infinity)
@@ -141,7 +141,7 @@ function location(inquiry: Inquiry, spot: Spot, { id: primitive, from }: Disrupt
     return {
       ...{ kind: 'move-or-ban', ids: [id], undo },
       text: `${rsc} ${manualEffect(element)}; a move or ban command wrote this constraint, and it stays until it is cleared`,
-      remedies: [{ text: clearing(rsc), edit: root => withoutConstraints(root, isLeft) }],
+      remedies: [{ text: clearAdvice(rsc), edit: root => withoutConstraints(root, isLeft) }],
     }
   }
   const own = spot.scores.at(from) ?? 0

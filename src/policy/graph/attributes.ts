@@ -5,7 +5,7 @@ import { type Action, current, promoted, type Task, topOf, type Work_ } from '..
 import type { GraphAction } from '../../formats/cib/print-graph.ts'
 import type { Decision } from '../decide.ts'
 import { ocf } from '../exit-codes.ts'
-import { hostName, launcherOf, lineage, remembered, resourceAt } from '../lookup.ts'
+import { hostName, launcherOf, lineage, memoised, resourceAt } from '../lookup.ts'
 import { pairIn } from '../remotes.ts'
 import { elementOf, parametersOf, settingsOf, type Values } from './configuration.ts'
 import { fencingMeta } from './fencing.ts'
@@ -27,8 +27,8 @@ export function attributesIn(
   decision: Decision,
 ): (action: Action, named: Pick<GraphAction, 'operation' | 'node'>) => Attributes {
   const { work } = decision
-  const notice = remembered((clone: number) => notifyDataOf(work, clone))
-  const ofResource = remembered((id: number) => resourceMeta(decision, id))
+  const notice = memoised((clone: number) => notifyDataOf(work, clone))
+  const ofResource = memoised((id: number) => resourceMeta(decision, id))
   return (action, { operation, node }) => {
     const { resource, task } = action
     const where = { on_node: node?.name, on_node_uuid: node?.id }

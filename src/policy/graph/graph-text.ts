@@ -3,7 +3,7 @@ import { merged, nobody, truth, word } from '../../../gen/policy/values.ts'
 import type { GraphAction } from '../../formats/cib/print-graph.ts'
 import { printXml, type Tag, tag } from '../../formats/cib/print-xml.ts'
 import type { Decision } from '../decide.ts'
-import { actionAt, actionsFor, hostAt, hostName, launcherOf, remembered, resourceAt } from '../lookup.ts'
+import { actionAt, actionsFor, hostAt, hostName, launcherOf, memoised, resourceAt } from '../lookup.ts'
 import { longName, nameAction } from '../names.ts'
 import { type Attributes, attributesIn, featureSet } from './attributes.ts'
 import { fenceAction } from './fencing.ts'
@@ -13,8 +13,8 @@ import { announcedTask } from './notifications.ts'
 export function graphText(decision: Decision): string {
   const { work, synapses, input } = decision
   const attributesOf = attributesIn(decision)
-  const named = remembered((id: number) => nameAction(id, work, input))
-  const head = remembered((id: number) => headOf(work, actionAt(work, id), named(id)))
+  const named = memoised((id: number) => nameAction(id, work, input))
+  const head = memoised((id: number) => headOf(work, actionAt(work, id), named(id)))
   const all = synapses.items.map(({ action: id, inputs }, at) => {
     const action = actionAt(work, id)
     const children = [

@@ -1,6 +1,6 @@
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import type { Values } from '../graph/configuration.ts'
-import { remembered } from '../lookup.ts'
+import { memoised } from '../lookup.ts'
 import type { NodeName } from '../nodes.ts'
 
 /** A copy of a CIB in which everything but the resources section may be mutated. */
@@ -17,7 +17,7 @@ export interface Draft {
 export function draftOf(original: Element): Draft {
   const root = copyOf(original)
   const status = part(root, 'status')
-  const index = remembered((parent: Element) => new Map(parent.children.map(one => [one.attributes.id, one])))
+  const index = memoised((parent: Element) => new Map(parent.children.map(one => [one.attributes.id, one])))
   const find: Draft['find'] = (parent, id) => index(parent).get(id)
   const entry: Draft['entry'] = (parent, name, id, attributes) => {
     const element = find(parent, id) ?? append(parent, name, { id, ...attributes })

@@ -5,7 +5,7 @@ import { List } from '../../core/value.ts'
 import type { GraphAction } from '../../formats/cib/print-graph.ts'
 import type { Decision } from '../decide.ts'
 import { type Primitive, primitiveOf, priorityOf } from '../graph/graph-text.ts'
-import { actionAt, remembered, resourceAt } from '../lookup.ts'
+import { actionAt, memoised, resourceAt } from '../lookup.ts'
 import { longName, nameAction } from '../names.ts'
 import { makes } from '../records.ts'
 import type { OperationSpec } from './operation-spec.ts'
@@ -34,7 +34,7 @@ export function executionOf(
     ]),
   )
   // A clone instance is printed with its number, unless a history records it without one.
-  const subjectOf = remembered((id: number) => {
+  const subjectOf = memoised((id: number) => {
     const primitive = primitiveOf(work, resourceAt(work, id))
     return { primitive, name: known.has(primitive.id) ? primitive.id : (primitive['long-id'] ?? primitive.id) }
   })

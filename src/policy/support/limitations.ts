@@ -3,13 +3,13 @@ import { readMs, readRole } from '../../formats/cib/readings.ts'
 import { type Element, within } from '../../formats/cib/xml.ts'
 import { isTrue } from '../blocks.ts'
 import { type Document, documentOf } from '../document.ts'
-import { remembered } from '../lookup.ts'
+import { memoised } from '../lookup.ts'
 import { type Configured, resourcesOf } from '../resources.ts'
 import { satellitesIn } from '../satellites.ts'
 import { agentLimitations, type ToolsOf } from './agents.ts'
 import { descendants, differs, type Limitation, pairsOf, unsafe } from './limitation.ts'
 import { mistakesIn } from './mistakes.ts'
-import { onRing } from './on-ring.ts'
+import { withoutRemotes } from './on-ring.ts'
 import { optionLimitations } from './options.ts'
 import { satelliteLimitations } from './satellites.ts'
 
@@ -18,7 +18,7 @@ export const longestStartDelay = 300_000
 
 /** The features that Muster does not run as Pacemaker does, in source order. Without `toolsOf`, agents are checked by name only. */
 export function limitationsOf(given: Element, toolsOf: ToolsOf = () => []): readonly Limitation[] {
-  const { root, limitations } = onRing(given)
+  const { root, limitations } = withoutRemotes(given)
   const document = documentOf(root, 0)
   const ofElements: Limitation[] = []
   for (const element of descendants(document.configuration)) ofElements.push(...elementLimitations(element))
@@ -37,7 +37,7 @@ function resourceLimitations(document: Document, toolsOf: ToolsOf): readonly Lim
   const lineage = (one: Configured | undefined): readonly Element[] =>
     one ? [one.element, ...lineage(resources[one.entry.parent ?? -1])] : []
   const defaults = pairsOf(document, within(document.configuration, 'rsc_defaults'), 'meta_attributes')
-  const isPromotable = remembered((holder: Element) => {
+  const isPromotable = memoised((holder: Element) => {
     if (holder.name !== 'clone') return holder.name === 'master'
     const own = pairsOf(document, holder, 'meta_attributes').filter(({ name }) => name === 'promotable')
     return (own.length > 0 ? own : defaults).some(({ name, value }) => name === 'promotable' && isTrue(value))

@@ -7,7 +7,7 @@ import { satelliteIdOf } from '../satellites.ts'
 import { type Limitation, unsafe } from './limitation.ts'
 
 /** Removes bundles, guest nodes and remote nodes other than satellites from a CIB, and reports each as a limitation. */
-export function onRing(root: Element): { readonly root: Element; readonly limitations: readonly Limitation[] } {
+export function withoutRemotes(root: Element): { readonly root: Element; readonly limitations: readonly Limitation[] } {
   const sections = childrenOf(root, 'configuration').flatMap(one => one.children)
   if (!sections.some(hasUnsupported)) return { root, limitations: [] }
   const limitations: Limitation[] = []

@@ -2,10 +2,10 @@ import { wishesOf } from '../../../gen/policy/colocations.ts'
 import { reasonsOf } from '../../../gen/policy/preferences.ts'
 import { infinity } from '../../../gen/policy/scores.ts'
 import type { Work_ } from '../../../gen/policy/state.ts'
-import { grouped, hostAt, lineage, primitivesOf, remembered, resourceAt } from '../lookup.ts'
+import { grouped, hostAt, lineage, memoised, primitivesOf, resourceAt } from '../lookup.ts'
 
 import { scoreText } from '../scores.ts'
-import { type Contribution, contributionReason, listText, type Reason, unavailability } from './reason-words.ts'
+import { type Contribution, contributionReason, listText, type Reason, unavailability } from './reasons.ts'
 
 /** Why a primitive is not on a node. */
 export interface Rejection extends Reason {
@@ -26,7 +26,7 @@ export const ranks = { taken: -2 * infinity, unavailable: -3 * infinity }
 /** The deciding reason against each node that was not chosen, the runner-up first. */
 export function rejectionsOf(work: Work_, id: number): readonly Rejection[] {
   const { place, scores, device, connects } = resourceAt(work, id)
-  const sharesOf = remembered((owner: number) =>
+  const sharesOf = memoised((owner: number) =>
     grouped(reasonsOf(work, owner).items.map(one => [one.host, one] as const)),
   )
   const nodeScores = scores.items.map((score, host) => ({ host, score, shares: sharesOf(id).get(host) ?? [] }))

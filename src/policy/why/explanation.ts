@@ -2,13 +2,13 @@ import { unarmed } from '../../../gen/policy/options.ts'
 import { current, promoted, stopped, unpromoted, type Work_ } from '../../../gen/policy/state.ts'
 import { causeText } from '../causes.ts'
 import type { Decision } from '../decide.ts'
-import { actionsFor, grouped, hostAt, hostName, launcherOf, lineage, remembered, resourceAt } from '../lookup.ts'
+import { actionsFor, grouped, hostAt, hostName, launcherOf, lineage, memoised, resourceAt } from '../lookup.ts'
 import { longName } from '../names.ts'
 import { type Placement, placementsOf, scoreText } from '../scores.ts'
 import { stepsOf } from '../simulation/transition-summary.ts'
 import { unknownName } from '../wrong-request.ts'
 import { type Rejection, ranks, rejectionsOf } from './comparison.ts'
-import { failureWords, listText, type Reason } from './reason-words.ts'
+import { failureText, listText, type Reason } from './reasons.ts'
 
 /** A placement, with its explanation. */
 interface Explanation extends Placement {
@@ -34,7 +34,7 @@ export function explanationsOf(decision: Decision, name: string): readonly Expla
       name,
       work.resources.items.map(one => one.name),
     )
-  const verdict = remembered((id: number) => {
+  const verdict = memoised((id: number) => {
     const fixed = overriding(work, id)
     const rejections = fixed ? [] : rejectionsOf(work, id)
     return { rejections, ...sentenceOf(decision, id, fixed ?? deciding(work, id, rejections)) }
@@ -92,7 +92,7 @@ function unmanagedText(work: Work_, id: number): string {
   if (maintenance) return work.options.maintenance ? 'maintenance-mode is set' : 'it or its node is in maintenance'
   if (!blocked) return 'it is unmanaged'
   if (active.size > 1) return 'it is blocked, being active on several nodes'
-  return failed ? `it is blocked after a failure${failureWords(work, id, active.at(0) ?? 0)}` : 'it is blocked'
+  return failed ? `it is blocked after a failure${failureText(work, id, active.at(0) ?? 0)}` : 'it is blocked'
 }
 
 /** For an assigned resource, the reasons against its current node and the runner-up. Otherwise, the reasons against each node. */

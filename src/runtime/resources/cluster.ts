@@ -13,7 +13,7 @@ import { satellitesIn } from '../../policy/satellites.ts'
 import type { ToolsOf } from '../../policy/support/agents.ts'
 import { descendants } from '../../policy/support/limitation.ts'
 import { limitationsOf } from '../../policy/support/limitations.ts'
-import { onRing } from '../../policy/support/on-ring.ts'
+import { withoutRemotes } from '../../policy/support/on-ring.ts'
 import { encrypted } from '../../trace/encrypted.ts'
 import { textOf } from '../../trace/values.ts'
 
@@ -73,7 +73,7 @@ export function clusterOf(
   })
   const diagnostics = [...found, ...misplaced.slice(0, mostFindings), ...unsupportedIn(given, at, admission)]
   if (diagnostics.some(one => one.severity === 'error')) return { cluster: undefined, diagnostics }
-  const root = withoutSecrets(withMembers(onRing(given).root, members))
+  const root = withoutSecrets(withMembers(withoutRemotes(given).root, members))
   const refused = (code: string, message: string) => {
     const span = { start: 0, end: 0, line: 1, column: 1 }
     return {

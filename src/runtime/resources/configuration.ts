@@ -6,7 +6,7 @@ import { type Document, documentOf } from '../../policy/document.ts'
 import { type Configured, resourcesOf } from '../../policy/resources.ts'
 import type { Limitation } from '../../policy/support/limitation.ts'
 import { limitationsOf } from '../../policy/support/limitations.ts'
-import { onRing } from '../../policy/support/on-ring.ts'
+import { withoutRemotes } from '../../policy/support/on-ring.ts'
 import { decrypted } from '../../trace/encrypted.ts'
 
 /** The XML of a running cluster, which has what the controller does not need: parameters, alerts, line numbers. */
@@ -38,6 +38,6 @@ function read(source: string): Configuration | undefined {
   const { root: tree } = readVerbatim(text, 'CIB')
   const { root } = cibFrom({ root: tree && bare(tree), diagnostics: [] }, text, 'CIB')
   if (!tree || !root) return undefined
-  const document = documentOf(onRing(root).root, 0)
+  const document = documentOf(withoutRemotes(root).root, 0)
   return { tree, document, resources: resourcesOf(document), limitations: limitationsOf(root) }
 }

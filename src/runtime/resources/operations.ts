@@ -4,7 +4,7 @@ import { attributesOf } from '../../../gen/policy/hosts.ts'
 import { type About, nobody } from '../../../gen/policy/values.ts'
 import { childrenOf } from '../../formats/cib/xml.ts'
 import { type Document, resolvedChildren } from '../../policy/document.ts'
-import { remembered } from '../../policy/lookup.ts'
+import { memoised } from '../../policy/lookup.ts'
 import { type Parameterized, parametersIn, textsOf } from '../../policy/parameters.ts'
 import { configurationOf } from './configuration.ts'
 
@@ -34,7 +34,7 @@ type Finder = (resource: string) => Found | undefined
 const finders = new WeakMap<Cluster, (host: number) => Finder>()
 
 function find(cluster: Cluster, host: number, resource: string): Found | undefined {
-  const onHost = finders.get(cluster) ?? remembered((at: number) => finderOn(cluster, at))
+  const onHost = finders.get(cluster) ?? memoised((at: number) => finderOn(cluster, at))
   finders.set(cluster, onHost)
   return onHost(host)(resource)
 }

@@ -5,7 +5,7 @@ import fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
 import type { Checkpoint } from '../../explore/results/checkpoint.ts'
 import type { Part } from '../../explore/spread/saved.ts'
-import { inStep } from '../../explore/spread/testing/in-step.ts'
+import { runRanksInTurn } from '../../explore/spread/testing/in-step.ts'
 import { type PartedCheckpoint, readCheckpoint } from '../checkpoint-file.ts'
 import { readPart, writeParts } from './checkpoint-parts.ts'
 
@@ -16,7 +16,7 @@ const some = [Int32Array.of(1, 2, 3), Int32Array.of(), Int32Array.of(-4)]
 
 function write(parts: readonly Part[]): void {
   const head = { checkpoint: {} as Checkpoint, pages: [] }
-  inStep(parts.length, ranks => writeParts(ranks, file, { ...head, part: parts[ranks.rank] as Part }))
+  runRanksInTurn(parts.length, ranks => writeParts(ranks, file, { ...head, part: parts[ranks.rank] as Part }))
 }
 const names = () => (readCheckpoint(file) as PartedCheckpoint).parts
 const read = () => names().map(name => [...readPart(file, name)])

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto'
 import { closeSync, existsSync, mkdirSync, openSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs'
 import path from 'node:path'
-import { gatherItems, type Ranks, type Together } from '../../explore/spread/ranks.ts'
-import type { Head, Part } from '../../explore/spread/saved.ts'
+import { type Collective, gatherItems, type Ranks } from '../../explore/spread/ranks.ts'
+import type { CheckpointHead, Part } from '../../explore/spread/saved.ts'
 import { bytesOf, readAt, writeHead, writeSynced } from '../checkpoint-file.ts'
 
 /** A part's name is the rank that wrote it and the SHA-256 of its length-prefixed chunks. */
@@ -16,7 +16,11 @@ function folderOf(file: string): string {
  * Each rank writes its part under a new name. Only then does rank 0 replace the head, which lists the parts, and remove the previous
  * ones, so a complete checkpoint always exists. A failure on any rank is thrown on rank 0.
  */
-export function* writeParts(ranks: Ranks, file: string, { part, ...head }: Head & { part: Part }): Together<void> {
+export function* writeParts(
+  ranks: Ranks,
+  file: string,
+  { part, ...head }: CheckpointHead & { part: Part },
+): Collective<void> {
   const folder = folderOf(file)
   let own: { name: string; failed?: string }
   try {

@@ -1,4 +1,4 @@
-import { lengthOf, putAll, RankLost, type Ranks, type Together } from '../../explore/spread/ranks.ts'
+import { type Collective, lengthOf, putAll, RankLost, type Ranks } from '../../explore/spread/ranks.ts'
 import type { Mpi, RankBuffer, Request } from './library.ts'
 
 /** The name under which an unresponsive rank is reported as a limit. */
@@ -16,7 +16,7 @@ export function collectivesOf(mpi: Mpi, timedOut: (waited: number) => boolean): 
   const [outgoing, incoming] = [reusable(), reusable()]
   let sent = 0
 
-  function* completed(done: Request): Together<void> {
+  function* completed(done: Request): Collective<void> {
     const begun = performance.now()
     // Test twice, because one call often only advances the operation.
     while (!done() && !done()) {

@@ -2,9 +2,9 @@ import { close } from '../../explore/model/close.ts'
 import type { Progress, Report } from '../../explore/results/report.ts'
 import { usual } from '../../explore/search/search.ts'
 import { type SpreadOptions, SpreadSearch, type Usage } from '../../explore/search/spread.ts'
-import { gatherItems, gatherNamed, RankLost, type Ranks, sum, type Together } from '../../explore/spread/ranks.ts'
+import { type Collective, gatherItems, gatherNamed, RankLost, type Ranks, sum } from '../../explore/spread/ranks.ts'
 import { maxOwners } from '../../explore/spread/route-text.ts'
-import type { Head, Part } from '../../explore/spread/saved.ts'
+import type { CheckpointHead, Part } from '../../explore/spread/saved.ts'
 import type { TModel, TProgram } from '../../lang/typed.ts'
 import { count, growthText } from '../../report/check-text.ts'
 import { linkMachines, loaded, modelsOf, type Source } from '../../specs/load.ts'
@@ -18,7 +18,7 @@ import type { RankContext, Task } from './task.ts'
 export interface SearchJob {
   readonly model: string
   readonly limits: Omit<CheckLimits, 'resumed' | 'watch'>
-  readonly resume?: Resumed | (Head & { readonly parts: readonly Part[] })
+  readonly resume?: Resumed | (CheckpointHead & { readonly parts: readonly Part[] })
 }
 
 /** `cpuSeconds` is the sum over all ranks. */
@@ -121,7 +121,7 @@ function usageText({ fullest, sent }: Usage): string {
   return `${megabytes(fullest)} at the fullest rank, ${megabytes(sent)} sent`
 }
 
-function* total(ranks: Ranks, seconds: number): Together<number> {
+function* total(ranks: Ranks, seconds: number): Collective<number> {
   try {
     return sum((yield* gatherNamed(ranks, { seconds })).seconds)
   } catch (error) {

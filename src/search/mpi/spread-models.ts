@@ -7,7 +7,7 @@ import { pagedLog } from '../../explore/spread/saved.ts'
 import type { TModel } from '../../lang/typed.ts'
 import type { Source } from '../../specs/load.ts'
 import type { Resumed } from '../checkpoint-file.ts'
-import { endAll, roomForSearch } from '../drive.ts'
+import { defaultMemoryLimit, endAll } from '../drive.ts'
 import type { Explorable } from '../earlier-checkpoint.ts'
 import { type CheckLimits, exploreModel, type ModelResult, refusal, refusedBy, unmetOf } from '../explore-models.ts'
 import type { Leader } from './leader.ts'
@@ -68,7 +68,7 @@ function jobsOf(job: SearchJob, resume: Resumed | undefined): [SearchJob, Search
 }
 
 async function localSearch(sources: readonly Source[]): Promise<Search> {
-  const work = await searchTask.prepare(sources, { ranks: single, memoryShares: [roomForSearch()] })
+  const work = await searchTask.prepare(sources, { ranks: single, memoryShares: [defaultMemoryLimit()] })
   return job => {
     process.once('SIGINT', endAll)
     return work(job, () => false).finally(() => process.off('SIGINT', endAll))

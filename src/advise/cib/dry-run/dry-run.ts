@@ -13,9 +13,9 @@ import { idOf, unameOf, withSection } from '../../../policy/edits/tree.ts'
 import { grouped } from '../../../policy/lookup.ts'
 import { type PlacementChange, placementChanges } from '../../../report/placement-changes.ts'
 import { ignoredFindings, ignoredText } from '../ignored.ts'
-import { type Places, placesOf } from '../overview.ts'
+import { type Placements, placementsByResource } from '../overview.ts'
+import { scopeOf } from '../search/cluster-search.ts'
 import { counterexampleOf } from '../search/counterexamples.ts'
-import { scopeOf } from '../search/prospect.ts'
 import { newTally, Reactor } from '../search/reactor.ts'
 import { reconfigured, type Scope } from '../search/scope.ts'
 import { Subject } from '../subject.ts'
@@ -42,7 +42,7 @@ export interface DryRun extends Exposure {
   /** Why enabled resources would not run, and other effects that the operator probably does not intend. */
   readonly warnings: readonly string[]
   /** The placement after the change. */
-  readonly resources: Places
+  readonly resources: Placements
 }
 
 /**
@@ -58,8 +58,8 @@ export function dryRun(live: Element, proposal: Proposal, now: number, over: () 
   )
   const { scene, subject } = after
   const deeds = scene.done.items
-  const present = placesOf(planOf(before.subject.input.cib).survey, before.subject)
-  const resources = placesOf(scene.survey, subject)
+  const present = placementsByResource(planOf(before.subject.input.cib).survey, before.subject)
+  const resources = placementsByResource(scene.survey, subject)
   const known = warningsOf(before)
   const kept = unstoppedOrphans(present, after)
   return {
@@ -131,8 +131,8 @@ function startOf({ start, site }: Scope, { fence, confirmFenced, cleanup }: Prop
 }
 
 function changesOf(
-  before: Places,
-  after: Places,
+  before: Placements,
+  after: Placements,
   deeds: readonly Deed[],
   subject: Subject,
 ): readonly PlacementChange[] {
@@ -161,7 +161,7 @@ function changesOf(
 }
 
 /** Removed resources are not stopped in maintenance mode, or with `stop-orphan-resources=false`. */
-function unstoppedOrphans(present: Places, { scene }: Settled): readonly string[] {
+function unstoppedOrphans(present: Placements, { scene }: Settled): readonly string[] {
   const stopped = new Set(
     scene.done.items.flatMap(one => (one.kind === 'Runs' && one.job.task === 'stop' ? one.job.name : [])),
   )

@@ -1,11 +1,11 @@
 import { type Event, faultsAt } from '../../../../gen/survival/faults.ts'
 import type { Scene } from '../../../../gen/survival/promises.ts'
 import { setOf } from '../../../core/value.ts'
+import { eventText } from '../event-text.ts'
 import { partsOf } from '../search/parts.ts'
 import { newTally, Reactor } from '../search/reactor.ts'
 import type { Scope } from '../search/scope.ts'
 import type { Subject } from '../subject.ts'
-import { eventText } from '../words.ts'
 
 /** A cluster that has finished reacting. */
 export interface Settled {

@@ -4,7 +4,7 @@ import { oppositesIn } from '../../../../gen/policy/unowned.ts'
 import { merged, nobody, room } from '../../../../gen/policy/values.ts'
 import { setOf } from '../../../core/value.ts'
 import { withSection } from '../../../policy/edits/tree.ts'
-import { edgesOf, reachable, undirected } from '../linked.ts'
+import { edgesOf, reachable, undirected } from '../graph.ts'
 import { reconfigured, type Scope } from './scope.ts'
 
 /**

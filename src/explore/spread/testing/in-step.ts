@@ -1,11 +1,11 @@
 import { range } from '../../packed/macros.ts'
-import { lengthOf, RankLost, type Ranks, type Together } from '../ranks.ts'
+import { type Collective, lengthOf, RankLost, type Ranks } from '../ranks.ts'
 
 /** Runs `size` ranks in turn in one thread, and returns their results. A rank that ends is lost to those that wait for it. */
-export function inStep<T>(size: number, work: (ranks: Ranks) => Generator<unknown, T>): T[] {
+export function runRanksInTurn<T>(size: number, work: (ranks: Ranks) => Generator<unknown, T>): T[] {
   const results = new Map<number, T>()
   let open = { kind: '', given: new Map<number, unknown>() }
-  function* meet<V>(rank: number, kind: string, value: V): Together<V[]> {
+  function* meet<V>(rank: number, kind: string, value: V): Collective<V[]> {
     const { given } = open
     open.kind ||= kind
     if (open.kind !== kind) throw new Error(`rank ${rank} calls ${kind}, others ${open.kind}`)

@@ -1,6 +1,6 @@
 import { readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
-import { remembered } from '../../../policy/lookup.ts'
+import { memoised } from '../../../policy/lookup.ts'
 import type { ToolsOf } from '../../../policy/support/agents.ts'
 import { findIn } from './places.ts'
 
@@ -11,8 +11,8 @@ const largest = 1024 * 1024
 
 /** Searches the text of installed agents, without running them. Calls in the libraries of an agent are not found. */
 export function installedTools(root = '/usr/lib/ocf'): ToolsOf {
-  const ofProvider = remembered((provider: string) =>
-    remembered((type: string) => {
+  const ofProvider = memoised((provider: string) =>
+    memoised((type: string) => {
       const found = findIn([path.join(root, 'resource.d')], provider, type)
       return 'file' in found ? [...new Set(codeOf(found.file).match(tools))] : []
     }),

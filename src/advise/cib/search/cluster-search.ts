@@ -45,7 +45,7 @@ const earlyReportEffort = 2_000
 const maxUnreducedEffort = 50_000
 
 /** Runs all searches of a cluster. `onPhase` receives the name of each phase, and `early` the node losses before a long search. */
-export async function prospectOf(
+export async function searchCluster(
   document: Document,
   input: PolicyInput,
   bounds: Bounds,

@@ -2,7 +2,7 @@ import type { Event } from '../../../gen/survival/faults.ts'
 import type { Bar, Obstacle } from '../../../gen/survival/lacks.ts'
 import { scoreText } from '../../policy/scores.ts'
 import { some } from './finding.ts'
-import { edgesOf } from './linked.ts'
+import { edgesOf } from './graph.ts'
 import { isBan, type Subject } from './subject.ts'
 
 export function eventText(event: Event, subject: Subject): string {

@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url'
 import { afterAll, describe, expect, it } from 'vitest'
 import { built, muster } from '../testing/muster.ts'
 import { thorough } from '../testing/random.ts'
-import { sideBySide } from './side-by-side.ts'
+import { mapInProcesses } from './process-pool.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-side-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -13,7 +13,7 @@ afterAll(() => rmSync(folder, { recursive: true }))
 /** Writes a worker module whose job function has this body. */
 function workerOf(body: string): URL {
   const file = path.join(folder, `worker-${Buffer.from(body).toString('hex').slice(0, 40)}.mjs`)
-  const from = JSON.stringify(pathToFileURL(built('src/search/side-by-side.js')).href)
+  const from = JSON.stringify(pathToFileURL(built('src/search/process-pool.js')).href)
   writeFileSync(file, `import { serve } from ${from}\nserve(async job => { ${body} })\n`)
   return pathToFileURL(file)
 }
@@ -21,7 +21,7 @@ function workerOf(body: string): URL {
 async function results(jobs: readonly number[], worker: URL, ended = () => false, processes = 3): Promise<unknown[]> {
   const found: unknown[] = []
   const here = () => Promise.reject(new Error('not here'))
-  for await (const one of sideBySide(jobs, { work: here, worker, processes, ended })) found.push(one)
+  for await (const one of mapInProcesses(jobs, { work: here, worker, processes, ended })) found.push(one)
   return found
 }
 

@@ -11,14 +11,14 @@ interface Order<J> {
 type Answer<R> = { readonly index: number; readonly done: R } | { readonly index: number; readonly failed: string }
 
 /** The maximum size of a pool, however many processors there are. */
-export const mostProcesses = 8
+export const maxProcesses = 8
 
 /**
  * Yields the results of the jobs in order, each as soon as it and all earlier ones are done. With several processes, the jobs run in
  * parallel in `worker`, a module that calls `serve`; otherwise `work` runs them in this process, with the same results. There is at
  * most one process per processor, and no job starts once `ended` holds. An error in a job is rethrown.
  */
-export async function* sideBySide<J, R>(
+export async function* mapInProcesses<J, R>(
   jobs: readonly J[],
   {
     work,
@@ -33,7 +33,7 @@ export async function* sideBySide<J, R>(
   },
 ): AsyncGenerator<R> {
   const file = fileURLToPath(worker)
-  const poolSize = Math.min(processes, jobs.length, availableParallelism(), mostProcesses)
+  const poolSize = Math.min(processes, jobs.length, availableParallelism(), maxProcesses)
   // The compiled worker does not exist when the program runs from its sources.
   if (poolSize < 2 || !existsSync(file)) {
     for (const job of jobs) {

@@ -53,7 +53,7 @@ export function contributionReason(work: Work_, id: number, share: Contribution)
   // The scheduler gives this reason whenever the next role was set to Stopped, whatever the cause.
   if (because === 'target-role' && resourceAt(work, id).target !== stopped)
     return {
-      text: `it is kept stopped after a failure${work.hosts.items.map((_, at) => failureWords(work, id, at)).find(Boolean) ?? ''}`,
+      text: `it is kept stopped after a failure${work.hosts.items.map((_, at) => failureText(work, id, at)).find(Boolean) ?? ''}`,
     }
   if (because === 'stickiness') return { text: `it runs on ${node} already, with a stickiness of ${scoreText(score)}` }
   if (because === 'node health') return { text: `the health of ${node} contributes ${scoreText(score)}` }
@@ -62,7 +62,7 @@ export function contributionReason(work: Work_, id: number, share: Contribution)
     return {
       text: `it needs ticket ${because}, which is ${work.cib.tickets.has(because) ? 'in standby' : 'not granted'}`,
     }
-  return { text: because + (failurePhrases.test(because) ? failureWords(work, id, host) : '') }
+  return { text: because + (failurePhrases.test(because) ? failureText(work, id, host) : '') }
 }
 
 const failurePhrases = /failed there|cannot work|configured wrongly|probe could not/
@@ -97,7 +97,7 @@ function colocationReason(work: Work_, { name, dependent, primary, primaryRole, 
 }
 
 /** The last failure on a node and the fail count, in brackets. The result is empty if there is neither. */
-export function failureWords(work: Work_, id: number, host: number): string {
+export function failureText(work: Work_, id: number, host: number): string {
   const last = recorded(work, id, host).items.findLast(one => one.latest)
   const { count } = failuresOn(work, id, host)
   const ending =

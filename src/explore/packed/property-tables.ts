@@ -8,7 +8,7 @@ import { PairMap } from './pair-map.ts'
 import type { FieldGroup, PropertyTable } from './property-text.ts'
 
 /** A property that the search checks in each state. A value other than `wanted` is reported. */
-export interface Asked {
+export interface CheckedProperty {
   readonly judge: Judge
   readonly wanted: boolean
   /** The property is a state constraint: a state that violates it is not expanded. */
@@ -31,7 +31,7 @@ export type OnMismatch = (property: number, index: number) => void
 /** Caches the values of properties in the kernels' heap. Properties that read the same variables share a table. */
 export class PropertyTables {
   readonly tables: readonly PropertyTable[]
-  readonly #properties: readonly Asked[]
+  readonly #properties: readonly CheckedProperty[]
   readonly #parts: Parts
   readonly #codec: Codec
   readonly #heap: Heap
@@ -45,7 +45,7 @@ export class PropertyTables {
   /** The properties to report for the current state. */
   #pending: number[] = []
 
-  constructor(properties: readonly Asked[], parts: Parts, codec: Codec, heap: Heap, onMismatch: OnMismatch) {
+  constructor(properties: readonly CheckedProperty[], parts: Parts, codec: Codec, heap: Heap, onMismatch: OnMismatch) {
     this.#properties = properties
     this.#parts = parts
     this.#codec = codec
@@ -104,7 +104,7 @@ export class PropertyTables {
   }
 
   ruling(q: number, index: number): Ruling {
-    return (this.#properties[q] as Asked).judge.ruling(this.#stateAt(index))
+    return (this.#properties[q] as CheckedProperty).judge.ruling(this.#stateAt(index))
   }
 
   #stateAt(index: number): Int32Array {
@@ -116,7 +116,7 @@ export class PropertyTables {
   /** Returns the first property of a table. All of its properties have the same projections. */
   #representative(group: number): Judge {
     const [first] = this.#groups[group] as readonly [number, ...number[]]
-    return (this.#properties[first] as Asked).judge
+    return (this.#properties[first] as CheckedProperty).judge
   }
 
   /** Returns the tuple positions of the parts that a property reads. */
@@ -187,7 +187,7 @@ export class PropertyTables {
     const open = this.#heap.words[this.tables[group]?.open as number] as number
     let values = 1
     for (const [position, q] of (this.#groups[group] as readonly number[]).entries()) {
-      const { judge, wanted } = this.#properties[q] as Asked
+      const { judge, wanted } = this.#properties[q] as CheckedProperty
       if ((open & bitOf(position)) !== 0 && ask(judge) !== wanted) values |= bitOf(position)
     }
     return values
@@ -230,7 +230,7 @@ function bitOf(position: number): number {
 }
 
 /** Groups the numbers of the properties that read the same variables. */
-function groupByReads(properties: readonly Asked[]): number[][] {
+function groupByReads(properties: readonly CheckedProperty[]): number[][] {
   const groups = new Map<string, number[][]>()
   for (const [q, { judge }] of properties.entries()) {
     const { fields, up, network, monitors } = judge.property.reads
