@@ -1,4 +1,4 @@
-import type { View } from '../model/closed.ts'
+import type { ClosedProperty, View } from '../model/closed.ts'
 import { type Conclusion, type Finding, Limited, type Limits, type Progress } from '../results/report.ts'
 import { withoutViolation } from '../results/vacuity.ts'
 import { changesOf, textOf } from '../results/words.ts'
@@ -10,6 +10,7 @@ import type { DataAbstraction } from './data-abstraction.ts'
 import type { IdChoices } from './id-order.ts'
 import type { Orbit } from './orbit.ts'
 import { PropertyCache } from './property-cache.ts'
+import { livelock, maxRingStates, tooManyStates } from './ring-search.ts'
 import { StateStore } from './state-store.ts'
 import type { Symmetry } from './symmetry.ts'
 
@@ -79,6 +80,8 @@ export class OrbitSearch {
   readonly #effort: Effort
   /** The search has ended, and `#charge` no longer checks the limits. */
   #limitsOff = false
+  /** Some ring had too many states, so its outcomes are missing from the search. */
+  #skippedRing = false
 
   constructor(
     space: Space,
@@ -149,7 +152,7 @@ export class OrbitSearch {
       this.#abstraction.recheck(hasGrown => store.templates.stepsUnchanged(hasGrown))
       if (store.count > to) this.depth++
     }
-    return this.#conclude()
+    return this.#skippedRing ? this.#incomplete(`${maxRingStates} states in one ring`) : this.#conclude()
   }
 
   /** Stores and checks a successor, or records the failure of the action that should have led to it. */
@@ -161,6 +164,10 @@ export class OrbitSearch {
     kind = -1,
   ): void {
     this.generated++
+    if (stopped?.breach === tooManyStates.breach) {
+      this.#skippedRing = true
+      return
+    }
     if (stopped) {
       const property = stopped.unhandled ? 'unhandled' : 'breach'
       const text = stopped.breach ?? 'no machine of the stack handles this input'
@@ -245,7 +252,9 @@ export class OrbitSearch {
         this.#mode === 'shortest'
           ? replaySimplified(parts, actions, firstOfRole, violates)
           : replay(parts, actions, firstOfRole)
-      if (!violates(trace)) throw new Error(`the counterexample to ${property} does not replay`)
+      // A livelock has no finite order of deliveries, so only the path to its ring is replayed.
+      if (text !== livelock.breach && !violates(trace))
+        throw new Error(`the counterexample to ${property} does not replay`)
       const steps = trace.steps.map((step, i) => {
         const before = trace.steps[i - 1]?.next ?? trace.first
         const description = `${textOf(parts, before, step)}${step.why === undefined ? '' : ` (${step.why})`}`
@@ -262,15 +271,18 @@ export class OrbitSearch {
   }
 
   /**
-   * Checks that a concrete trace violates the property: its last state falsifies the invariant, or its last step is a
-   * breach. An unhandled input is accepted without a check.
+   * Checks that a concrete trace violates the property: its last state falsifies the invariant or causes a runtime error
+   * in another property or bound, or it ends in a breach. An unhandled input is accepted without a check.
    */
-  #violates(property: string, { parts, first, steps }: ConcreteTrace): boolean {
-    const invariant = this.#space.model.properties.find(one => one.name === property && one.temporal === 'always')
+  #violates(property: string, { parts, first, initialBreach, steps }: ConcreteTrace): boolean {
+    const { properties, antecedents, bounds } = this.#space.model
     const last = steps.at(-1)
-    return invariant
-      ? rulingOf(() => invariant.evaluate(viewOf(parts, last?.next ?? first))) !== true
-      : last?.breach !== undefined || property === 'unhandled'
+    const rulingIn = (one: ClosedProperty) => rulingOf(() => one.evaluate(viewOf(parts, last?.next ?? first)))
+    const invariant = properties.find(one => one.name === property && one.temporal === 'always')
+    if (invariant) return rulingIn(invariant) !== true
+    const others = [...properties, ...antecedents, ...bounds].filter(one => one.name === property)
+    if (others.some(one => typeof rulingIn(one) === 'string')) return true
+    return (last?.breach ?? initialBreach) !== undefined || property === 'unhandled'
   }
 
   #incomplete(limit: string): Conclusion {

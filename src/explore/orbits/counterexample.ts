@@ -22,6 +22,8 @@ export interface ConcreteTrace {
   /** Every completed ring delivered all messages of its members. */
   readonly allDelivered?: boolean
   readonly first: Int32Array
+  /** A breach at the start of the nodes or in their first ring. `first` is then no valid state. */
+  readonly initialBreach?: string
   /**
    * The field `action` of a step is not an index of an enabled action here. A step with a breach has no valid next
    * state.
@@ -197,7 +199,7 @@ export function replay(
 ): ConcreteTrace {
   const replayer = new Replayer(parts, firstOfRole)
   const [initial, ...rest] = actions
-  replayer.begin(initial?.events ?? [])
+  const initialBreach = replayer.begin(initial?.events ?? [])
   const first = replayer.state.slice()
   const steps = rest.map((action, index) => {
     const { arg, why, breach } = replayer.play(action)
@@ -211,7 +213,16 @@ export function replay(
       ...(breach !== undefined && { breach }),
     }
   })
-  return { parts, first, steps, actions, firstOfRole, allDelivered: replayer.allDelivered }
+  const { allDelivered } = replayer
+  return {
+    parts,
+    first,
+    steps,
+    actions,
+    firstOfRole,
+    allDelivered,
+    ...(initialBreach !== undefined && { initialBreach }),
+  }
 }
 
 /**

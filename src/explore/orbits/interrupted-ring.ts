@@ -2,7 +2,7 @@ import { full, type Mode, over, own } from '../state/views/modes.ts'
 import { halt } from '../state/views/order-text.ts'
 import { packed } from '../tables/packing.ts'
 import { canonical, keyOf, type RingGroup, type RingState } from './ring-state.ts'
-import type { RingSteps } from './ring-steps.ts'
+import type { RingFailure, RingSteps } from './ring-steps.ts'
 import { type ChargeWork, costs } from './work.ts'
 
 /**
@@ -56,7 +56,8 @@ export function interruptedOutcomes(
     }
     for (const next of successorsOf(state, componentOf, steps)) {
       if ('breach' in next) {
-        if (!outcomes.has(next.breach)) outcomes.set(next.breach, { breach: next.breach, state })
+        if (!outcomes.has(next.breach))
+          outcomes.set(next.breach, { breach: next.breach, state: { ...state, order: next.order } })
         continue
       }
       const successor = { ...canonical(next), modes: next.modes }
@@ -73,9 +74,9 @@ function* successorsOf(
   state: InterruptedState,
   componentOf: (group: RingGroup) => number,
   steps: RingSteps,
-): Generator<InterruptedState | { readonly breach: string }> {
+): Generator<InterruptedState | RingFailure> {
   const { groups, modes } = state
-  const withModes = (next: RingState | string) => (typeof next === 'string' ? { breach: next } : { ...next, modes })
+  const withModes = (next: RingState | RingFailure) => ('breach' in next ? next : { ...next, modes })
   const modeOf = (group: RingGroup) => modes[componentOf(group)]
   // Turns come first, because the first order found for an outcome is the one that a counterexample shows.
   for (const [i, group] of groups.entries())

@@ -59,10 +59,12 @@ export class Replayer {
     this.#storeSurroundings()
   }
 
-  begin(events: readonly RingEvent[]): void {
-    if (this.#parts.model.world.faults.restarts > 0) return
+  /** Executes the start of all nodes and their first ring, unless they start down. Returns a breach if one occurs. */
+  begin(events: readonly RingEvent[]): string | undefined {
+    if (this.#parts.model.world.faults.restarts > 0) return undefined
     for (const node of this.#parts.locals.keys()) this.#take(node, this.#parts.start[node] as number)
     for (const event of events) this.#playSimplest(event)
+    return this.#breach
   }
 
   /** Executes an action. Returns its `arg` as `Taken` defines it, and in `why` the descriptions of its ring events. */

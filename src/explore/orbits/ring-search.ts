@@ -4,7 +4,7 @@ import { equalNumbers } from '../tables/packing.ts'
 import type { Bisimulation } from './bisimulation.ts'
 import { DeliveryOrders, type Sequence } from './delivery-orders.ts'
 import { allSenders, canonical, keyOf, type RingGroup, type RingState, sendersBeforeTurn } from './ring-state.ts'
-import type { RingSteps, RingSuccessor } from './ring-steps.ts'
+import type { RingFailure, RingSteps, RingSuccessor } from './ring-steps.ts'
 import type { Templates } from './templates.ts'
 import { TurnReduction } from './turn-reduction.ts'
 import { type ChargeWork, costs } from './work.ts'
@@ -159,8 +159,8 @@ export class RingSearch {
         continue
       }
       for (const next of this.#successors(state)) {
-        if (typeof next === 'string') {
-          addOutcome({ ...state, breach: next })
+        if ('breach' in next) {
+          addOutcome({ ...state, ...next })
           continue
         }
         if (resolveEarly && next.replied) return undefined
@@ -171,7 +171,7 @@ export class RingSearch {
         queue.push(successor)
       }
     }
-    return [...outcomes.values()]
+    return outcomes.size > 0 ? [...outcomes.values()] : [{ ...livelock, monitors: initial.monitors }]
   }
 
   #outcomeKey({ groups, relation, monitors, order }: RingOutcome): string {
@@ -180,10 +180,10 @@ export class RingSearch {
   }
 
   /**
-   * Yields the successors of a ring state, or the message of a breach in place of one. A turn is a step of its own only
+   * Yields the successors of a ring state, or a failure in place of one. A turn is a step of its own only
    * if it is dependent (`TurnReduction`). Otherwise it is fused with the delivery of its first message.
    */
-  *#successors(state: RingState): Generator<RingSuccessor | string> {
+  *#successors(state: RingState): Generator<RingSuccessor | RingFailure> {
     // Turns come first, because the first order found for an outcome is the one that a counterexample shows.
     for (const [i, { awaitsTurn }] of state.groups.entries())
       if (awaitsTurn && this.#turns.isDependent(state, i)) yield this.#steps.takeTurn(state, i).next
@@ -191,7 +191,7 @@ export class RingSearch {
       if (queue.length > 0) yield this.#steps.deliver(state, i)
       else if (awaitsTurn) {
         const { next, sender } = this.#steps.takeTurn(state, i)
-        yield typeof next === 'string' || (next.groups[sender] as RingGroup).queue.length === 0
+        yield 'breach' in next || (next.groups[sender] as RingGroup).queue.length === 0
           ? next
           : this.#steps.deliver(next, sender)
       }
@@ -206,6 +206,15 @@ function outcomeOf(state: RingState): RingOutcome {
   return { groups, relation, monitors, order: [...state.order, ...order] }
 }
 
+/** The outcome of a ring in which every order of deliveries ends in a cycle. */
+export const livelock = {
+  groups: [],
+  relation: [],
+  order: [],
+  breach: 'livelock: the members of a view never stop replying to each other',
+}
+
+/** The outcome of a ring that exceeds `maxRingStates`. It ends a path like a breach, but is no violation. */
 export const tooManyStates = {
   groups: [],
   relation: [],

@@ -1,4 +1,4 @@
-import { turn } from '../state/views/order-text.ts'
+import { type RingOrder, turn } from '../state/views/order-text.ts'
 import { isolateFirst, type RingGroup, type RingState } from './ring-state.ts'
 import type { LocalStep } from './template.ts'
 import type { Templates } from './templates.ts'
@@ -6,6 +6,12 @@ import type { Templates } from './templates.ts'
 /** The state after one step in a ring. `replied` is set if a member multicast in response to a delivery. */
 export interface RingSuccessor extends RingState {
   readonly replied: boolean
+}
+
+/** A step in a ring that fails. `order` ends with that step, so that a replay reaches the breach. */
+export interface RingFailure {
+  readonly breach: string
+  readonly order: RingOrder
 }
 
 /** The two transitions within a ring: a member takes its turn, or a message is delivered. */
@@ -17,15 +23,15 @@ export class RingSteps {
   }
 
   /**
-   * The first node of a group takes its turn. It is split off into a group of its own, whose index is `sender`. `next`
-   * is the message of a breach if the step fails.
+   * The first node of a group takes its turn. It is split off into a group of its own, whose index is `sender`.
    */
-  takeTurn(state: RingState, index: number): { readonly next: RingSuccessor | string; readonly sender: number } {
+  takeTurn(state: RingState, index: number): { readonly next: RingSuccessor | RingFailure; readonly sender: number } {
     const { groups, relation, sender } = isolateFirst(state, index)
     const group = groups[sender] as RingGroup
     const step = this.#templates.turn(group.template) as LocalStep
     const { next, unnamed, sent, outcome } = step
-    if (outcome.breach !== undefined) return { next: outcome.breach, sender }
+    const order = [...state.order, turn(group.nodes[0] as number)]
+    if (outcome.breach !== undefined) return { next: { breach: outcome.breach, order }, sender }
     const shifted = (b: number) => (b < 0 ? b : (unnamed[b] as number))
     const successor = {
       groups: groups.with(sender, {
@@ -37,25 +43,23 @@ export class RingSteps {
       }),
       relation: relation.with(sender, (relation[sender] as readonly number[]).map(shifted)),
       monitors: this.#templates.monitorsAfter(state.monitors, step),
-      order: [...state.order, turn(group.nodes[0] as number)],
+      order,
       replied: false,
     }
     return { next: successor, sender }
   }
 
-  /**
-   * Delivers the oldest queued message of the first node of a group to all groups that satisfy `receives`. Returns the
-   * message of a breach if a receiver fails.
-   */
+  /** Delivers the oldest queued message of the first node of a group to all groups that satisfy `receives`. */
   deliver(
     state: RingState,
     index: number,
     receives: (group: RingGroup) => boolean = isUnresolved,
-  ): RingSuccessor | string {
+  ): RingSuccessor | RingFailure {
     let replied = false
     const { groups, relation, sender } = isolateFirst(state, index)
     const { queue, nodes } = groups[sender] as RingGroup
     const payload = queue[0] as number
+    const order = [...state.order, nodes[0] as number]
     let monitors = state.monitors
     const nextGroups: RingGroup[] = []
     const nextRelation: number[][] = []
@@ -69,7 +73,7 @@ export class RingSteps {
       }
       const step = this.#templates.deliver(group.template, bucket, payload)
       const { next, unnamed, named, outcome, sent } = step
-      if (outcome.breach !== undefined) return outcome.breach
+      if (outcome.breach !== undefined) return { breach: outcome.breach, order }
       monitors = this.#templates.monitorsAfter(monitors, step)
       replied ||= sent.length > 0
       const remaining = i === sender ? group.queue.slice(1) : group.queue
@@ -87,7 +91,7 @@ export class RingSteps {
       groups: nextGroups,
       relation: nextRelation,
       monitors,
-      order: [...state.order, nodes[0] as number],
+      order,
       replied,
     }
   }

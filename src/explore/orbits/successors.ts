@@ -65,7 +65,10 @@ export class Successors {
     let draft: Draft = { counters, monitors: 0, events: [], budgets }
     for (const [g, { template }] of groups.entries()) {
       const step = this.#templates.take(template, this.#startInput(template))
-      if (step.outcome.breach !== undefined) draft = { ...draft, breach: step.outcome.breach }
+      if (step.outcome.breach !== undefined) {
+        this.#emit(visit, action, { ...draft, breach: step.outcome.breach })
+        return
+      }
       draft = {
         ...draft,
         counters: afterStep(draft.counters, g, step),
