@@ -14,6 +14,6 @@ const command = new Command('conformance')
   .action(async (names: string[], options) => {
     const write = (text: string) => void process.stdout.write(text)
     if (options.keep) return write(`${await keepSpecs(options.keep)}\n`)
-    process.exitCode = await run(names, { ...options, write })
+    process.exitCode = await run(names, { ...options, write, maySkip: process.env.MUSTER_MAY_SKIP?.split(',') })
   })
 await command.parseAsync()

@@ -100,6 +100,13 @@ describe('the conformance suites', () => {
     expect([exit, text()]).toEqual([0, `skipped vqsim: ${path.join(empty, 'vqsim')} is not there\n`])
   })
 
+  it('fail without recorded runs where only other suites may be skipped', async () => {
+    const options = { corpus: path.join(corpus, 'corosync') }
+    const { exit, text } = await suite(['vqsim'], { ...options, maySkip: ['tla'] })
+    expect([exit, text()]).toEqual([1, expect.stringContaining('must not be skipped')])
+    expect((await suite(['vqsim'], { ...options, maySkip: ['vqsim'] })).exit).toBe(0)
+  })
+
   it('refuse suites and folders that are not there', async () => {
     expect(await suite(['nonsense'], {})).toMatchObject({ exit: 4 })
     expect(await suite([], { corpus: path.join(corpus, 'nowhere') })).toMatchObject({ exit: 4 })

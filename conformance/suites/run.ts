@@ -123,6 +123,8 @@ export interface Options {
   readonly corpus?: string
   /** Only suites that run daemons, or only the others. */
   readonly daemons?: boolean
+  /** If given, any other suite fails where it would be skipped. */
+  readonly maySkip?: readonly string[] | undefined
   readonly json?: boolean
   readonly record?: boolean
   readonly write: (text: string) => void
@@ -151,13 +153,19 @@ export async function run(names: readonly string[], options: Options): Promise<n
       (names.length === 0 || names.includes(name)) &&
       (options.daemons === undefined || options.daemons === daemons.includes(name)),
   )
-  const results = await resultsOf(chosen, { corpus })
+  const results = (await resultsOf(chosen, { corpus })).map(one => failingIfRequired(one, options.maySkip))
   options.write(
     options.json ? `${JSON.stringify({ version: 1, suites: results }, null, 2)}\n` : results.map(report).join(''),
   )
   const failed = results.some(one => one.failures.length > 0)
-  // The recorded runs are not part of the project: a suite that does not find them says so, and that is no failure.
   return failed ? 1 : 0
+}
+
+/** For a user, a suite without its peer or its recordings says so, and that is no failure. In CI no check passes by being absent. */
+function failingIfRequired(result: SuiteResult, maySkip: readonly string[] | undefined): SuiteResult {
+  const { skipped, ...rest } = result
+  if (skipped === undefined || maySkip === undefined || maySkip.includes(result.suite)) return result
+  return { ...rest, played: 1, failures: [{ name: 'it must not be skipped here', lines: [skipped] }] }
 }
 
 /** In the order of their names here. Those that compute do so beside those that mostly wait, where there is a processor for each. */
