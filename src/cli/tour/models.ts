@@ -3,13 +3,27 @@ import { clearProgress, exploreModel } from '../../search/explore-models.ts'
 import { linkMachines, modelsOf } from '../../specs/load.ts'
 import type { Part } from './part.ts'
 
-/** Models that take longer are left to `muster check`: the whole tour is to end within a minute and a half. */
-const largest = 1_000
+/** Small models of each of the five machines, some with a known counterexample. `muster check` has all the others. */
+const tourModels: readonly string[] = [
+  'Evs2Late',
+  'Majority3',
+  'PairSplit',
+  'PairFresh',
+  'ClusterCrash',
+  'ClusterUnfenced',
+  'WatchdogSplit',
+  'TicketLostUpdate',
+  'SitesCut',
+  'ConvergesAfterMissedGrant',
+  'SatellitesAdopted',
+  'SatellitesLastResort',
+]
 
-/** Explores the shipped models. Those that do what they say are counted, and any other is named. */
+/** Explores those models. Those that do what they say are counted, and any other is named. */
 export async function explored(program: TProgram, say: (line: string) => void): Promise<Part> {
   const machineOf = await linkMachines(program)
-  const models = [...modelsOf(program).values()].filter(tourModel)
+  const all = modelsOf(program)
+  const models = tourModels.map(name => all.get(name) as TModel)
   const wrong: string[] = []
   let [states, surprises] = [0, 0]
   for (const model of models) {
@@ -24,9 +38,4 @@ export async function explored(program: TProgram, say: (line: string) => void): 
   }
   const told = `${models.length} models, ${states.toLocaleString('en-GB')} states: ${models.length - surprises} hold, ${surprises} produce their expected counterexample`
   return { what: 'check', good: wrong.length === 0, told: wrong.length === 0 ? told : wrong.join('\n') }
-}
-
-/** Rings that are given up make a model of few states a long one. */
-function tourModel({ expect, world }: TModel): boolean {
-  return expect.verdict !== undefined && (expect.distinct ?? 0) <= largest && world.faults.abandoned === 0
 }

@@ -4,6 +4,7 @@ import path from 'node:path'
 import { conform } from '../../../conformance/checker/traces/conform.ts'
 import { lawsOf } from '../../../conformance/checker/traces/laws.ts'
 import type { TProgram } from '../../lang/typed.ts'
+import { compileBriefly } from '../../policy/compile-briefly.ts'
 import { ink } from '../../search/explore-models.ts'
 import { loadSpecs, shippedFolder } from '../../specs/load.ts'
 import { printProblems } from '../../specs/problems.ts'
@@ -14,16 +15,19 @@ import type { Stage } from './stage.ts'
 import { play } from './story.ts'
 
 /**
- * What `npm start` does, for somebody who has never seen it: explores the shipped models, runs clusters of real processes
+ * What `npm start` does, for somebody who has never seen it: explores some shipped models, runs clusters of real processes
  * through faults, rechecks what they recorded, and says what came of it. 0 when all of it went as it should, 2 after
  * a timeout, else 1.
  */
 export async function run(options: { readonly json?: boolean }): Promise<number> {
   const say = (line: string) => void process.stderr.write(`${line}\n`)
+  compileBriefly()
   const specs = await loadSpecs(shippedFolder())
   printProblems(specs)
   if (!specs.program) return 4
-  say('1/3  Checking the shipped models: every interleaving within their bounds.')
+  say(
+    '1/3  Checking models of membership, quorum, resources, tickets and satellites: every interleaving within their bounds.',
+  )
   const parts = [await explored(specs.program, say)]
   say(`     ${parts[0]?.told}`)
   say('\n2/3  Running two sites on this machine: three nodes with resources and satellites, and a single node.')
