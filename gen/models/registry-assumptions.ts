@@ -55,7 +55,7 @@ export const DeliverShape: RecordShape = {
 
 const Ack$ = maker<Ack>('kind', 'request', 'leader', 'term', 'round', 'blank', 'offer')
 const Partition$ = maker<Partition>('members', 'configured', 'quorate', 'fencing', 'needsQuorum', 'maintenance')
-const PartitionIs$ = maker<PartitionIs>('kind', 'partition')
+const PartitionIs$ = maker<PartitionIs>('kind', 'partition', 'leftActive')
 const Multicast$ = maker<Multicast>('kind', 'payload')
 
 export interface ForgerConfig {}
@@ -123,7 +123,7 @@ export const Forger: Machine<ForgerConfig, ForgerState, { hears: Replay, emits: 
   kind: 'machine',
   name: 'Forger',
   module: 'models/registry-assumptions',
-  hash: '7915531861771316a15490243b00642ee4882e635c14035a04412ee6c2826b22',
+  hash: '8059414df667da6678616855f96d5a33726eb16d66a587984bf924c854f5758c',
   config: settingsOfForger.fields,
   phases: [],
   state: rulesOfForger.state,
@@ -193,6 +193,7 @@ function onRegular(x: SiteNodeWork, { members: now }: Regular): void {
       needsQuorum: true,
       maintenance: false,
     }),
+    leftActive: false,
   }))
   if (x.asked(1, false)) {
     x.emit(Multicast$({ kind: 'Multicast', payload: 0 }))
@@ -241,7 +242,7 @@ export const SiteNode: Machine<SiteNodeConfig, SiteNodeState, {
   kind: 'machine',
   name: 'SiteNode',
   module: 'models/registry-assumptions',
-  hash: '3e19e90513302cd69b177917ba985a624f7d91f410f9547b7b00a57b0ace2ac6',
+  hash: '018b66056006dc78732e0a63fdc37caa1fb6501efdb3cef1eae7b2224ac305fa',
   config: settingsOfSiteNode.fields,
   phases: [],
   state: rulesOfSiteNode.state,

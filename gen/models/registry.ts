@@ -131,6 +131,15 @@ export const leftBehind: Partition | null = Partition$({
   maintenance: true,
 })
 
+export const lowerHalf: Partition | null = Partition$({
+  members: setOf<NodeId>([1]),
+  configured: setOf<NodeId>([1, 2]),
+  quorate: true,
+  fencing: false,
+  needsQuorum: true,
+  maintenance: false,
+})
+
 export interface OwnershipConfig {}
 
 export interface OwnershipState {
@@ -273,7 +282,7 @@ export const Ownership: Machine<OwnershipConfig, OwnershipState> = {
   kind: 'monitor',
   name: 'Ownership',
   module: 'models/registry',
-  hash: '3bce684b73a56cab072b70f20441a2098ebe321e81913b87306a7a5b0c9b350b',
+  hash: 'ce46acc089b4a0f532c53b1d64620485a2b7de5c10b5133f72eef848f1672414',
   config: settingsOfOwnership.fields,
   phases: [],
   state: rulesOfOwnership.state,
@@ -382,7 +391,7 @@ export const Handler: Machine<HandlerConfig, HandlerState, {
   kind: 'machine',
   name: 'Handler',
   module: 'models/registry',
-  hash: 'b1b37f8361ffd0e19c3da82e200447349be4a091574d63aaa001a251f8cc0519',
+  hash: '47793c9151213e85f25596ddac8a15300eccd6dd8d373cebad97f35ed433c9fb',
   config: settingsOfHandler.fields,
   phases: [],
   state: rulesOfHandler.state,
@@ -505,7 +514,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'models/registry',
-  hash: 'c1c02b4b82da9e72244e9bd79e049455db091dabd712d2f7ba2785b9a0279818',
+  hash: '3416c9cb26865785ab1c73a7e2a3909c5df92bff151f88e9a3f77d178f1f595b',
   config: settingsOfSuccessor.fields,
   phases: [],
   state: rulesOfSuccessor.state,
@@ -608,7 +617,7 @@ export const Stopwatch: Machine<StopwatchConfig, StopwatchState, {
   kind: 'machine',
   name: 'Stopwatch',
   module: 'models/registry',
-  hash: '1988508c1eed958de20f9a6f4015c5bba14b88609859fcb213a872b2673e565e',
+  hash: '558d4748bb4682509bbe55ae1a51abfe9c8b7925acad7a1aad836dbfb3bb03ef',
   config: settingsOfStopwatch.fields,
   phases: [],
   state: rulesOfStopwatch.state,

@@ -31,7 +31,7 @@ const timeout$ = maker<Named>('kind')
 const CibSurvey$ = maker<CibSurvey>('kind')
 const Partition$ = maker<Partition>('members', 'configured', 'quorate', 'fencing', 'needsQuorum', 'maintenance')
 const ClusterSurvey$ = maker<ClusterSurvey>('partition', 'grant')
-const ClusterSurveyed$ = maker<ClusterSurveyed>('kind', 'survey')
+const ClusterSurveyed$ = maker<ClusterSurveyed>('kind', 'survey', 'shutdown')
 
 export interface SurveyorConfig {
   readonly cluster: NodeId
@@ -92,12 +92,13 @@ function onCibSurveyed(x: SurveyorWork, { up: answers }: CibSurveyed, cluster: N
   x.emit(ClusterSurveyed$({
     kind: 'ClusterSurveyed',
     survey: answers ? ClusterSurvey$({ partition, grant: null }) : null,
+    shutdown: null,
   }))
 }
 
 /** spec/models/site-outages.mu:29 */
 function onTimeout(x: SurveyorWork): void {
-  x.emit(ClusterSurveyed$({ kind: 'ClusterSurveyed', survey: null }))
+  x.emit(ClusterSurveyed$({ kind: 'ClusterSurveyed', survey: null, shutdown: null }))
 }
 
 const settingsOfSurveyor: Settings<SurveyorConfig> = {
@@ -126,7 +127,7 @@ export const Surveyor: Machine<SurveyorConfig, SurveyorState, {
   kind: 'machine',
   name: 'Surveyor',
   module: 'models/site-outages',
-  hash: '64ffa9745fb83ec6181f50b0b476b7ea8d97fd19881abe9f20d7a3631575bb7c',
+  hash: '3094b37a94cb02aa35239901626069fb5f0be0261f844fda45d950c2aedc24c8',
   config: settingsOfSurveyor.fields,
   phases: [],
   state: rulesOfSurveyor.state,
@@ -208,7 +209,7 @@ export const Crashes: Machine<CrashesConfig, CrashesState> = {
   kind: 'monitor',
   name: 'Crashes',
   module: 'models/site-outages',
-  hash: 'fd639a993e3c91d942d6723329aa7c1a61bf58b69b51ee19090989bac63db7df',
+  hash: '1c843333d5300152b5e9dc320ca7ee417e423fdb5a7ac5b8de86619703089110',
   config: settingsOfCrashes.fields,
   phases: [],
   state: rulesOfCrashes.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'models/ticket-convergence',
-  hash: '88c661cc21cad2e4b6b56255536c5a87f8b8894e792cf58adf25515cf202e574',
+  hash: '3d92d0ae4f758c116de4cd512dd41fbb992309e33c146c548bdd614699973dfd',
   config: settings.fields,
   phases: [],
   state: rules.state,

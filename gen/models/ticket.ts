@@ -83,7 +83,7 @@ export const Operator: Machine<OperatorConfig, OperatorState, { hears: never, em
   kind: 'machine',
   name: 'Operator',
   module: 'models/ticket',
-  hash: '58a6c810f46679aacb715420cff16fa7c2c6021fdff0ed10c40ad3b35c8300bc',
+  hash: 'a656f44af577fedc095c25d52581cf1a4b517a68e1e02fe57566d5d9d9f683ed',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -79,17 +79,22 @@ export type SurveyCluster = Rec & { readonly kind: 'SurveyCluster' }
 
 /**
  * The answer. It also comes regularly while the site bids, its member floats or its cluster is `unavailable`. `None` if the node
- * does not answer. (spec/ticket/candidacy.mu:28)
+ * does not answer.
+ * `leftActive`: it has shut down, and left resources of the ticket active. (spec/ticket/candidacy.mu:29)
  */
-export type PartitionIs = Rec & { readonly kind: 'PartitionIs'; readonly partition: Partition | null }
+export type PartitionIs = Rec & {
+  readonly kind: 'PartitionIs'
+  readonly partition: Partition | null
+  readonly leftActive: boolean
+}
 
-/** `run` tells the result from that of an earlier run. (spec/ticket/candidacy.mu:30) */
+/** `run` tells the result from that of an earlier run. (spec/ticket/candidacy.mu:31) */
 export type RunHandler = Rec & { readonly kind: 'RunHandler'; readonly run: number }
 
-/** spec/ticket/candidacy.mu:31 */
+/** spec/ticket/candidacy.mu:32 */
 export type KillHandler = Rec & { readonly kind: 'KillHandler' }
 
-/** spec/ticket/candidacy.mu:32 */
+/** spec/ticket/candidacy.mu:33 */
 export type HandlerEnded = Rec & { readonly kind: 'HandlerEnded'; readonly run: number; readonly passed: boolean }
 
 export const PrerequisiteShape: RecordShape = {
@@ -151,7 +156,10 @@ export const PartitionIsShape: RecordShape = {
   kind: 'record',
   name: 'PartitionIs',
   tag: true,
-  fields: [{ name: 'partition', shape: { kind: 'option', of: PartitionShape } }],
+  fields: [
+    { name: 'partition', shape: { kind: 'option', of: PartitionShape } },
+    { name: 'leftActive', shape: { kind: 'bool' } },
+  ],
 }
 
 export const RunHandlerShape: RecordShape = {
@@ -189,20 +197,20 @@ const Offer$ = maker<Offer>('value', 'failback', 'nodes')
 /**
  * Whether this partition may act for its site. With fencing the cluster starts its member once only. Without, it takes more than half
  * of the nodes, or half with the lowest id: no two partitions have that, whatever their quorum options.
- * (spec/ticket/candidacy.mu:36)
+ * (spec/ticket/candidacy.mu:37)
  */
 export function isPrincipal(p: Partition): boolean {
   const share = 2 * size(intersect(p.members, p.configured)) - size(p.configured)
   return p.fencing ||
-    p.quorate && (share > 0 || share === 0 && p.members.items.some(n => n === min(p.configured, '38:94')))
+    p.quorate && (share > 0 || share === 0 && p.members.items.some(n => n === min(p.configured, '39:94')))
 }
 
-/** spec/ticket/candidacy.mu:41 */
+/** spec/ticket/candidacy.mu:42 */
 export function canRun(p: Partition): boolean {
   return p.quorate || !p.needsQuorum
 }
 
-/** A missing attribute equals no value. (spec/ticket/candidacy.mu:44) */
+/** A missing attribute equals no value. (spec/ticket/candidacy.mu:45) */
 export function unmet(
   prerequisites: List<Prerequisite>,
   attributes: SortedMap<string, string>,
@@ -324,14 +332,14 @@ function react(name: string): Reaction<CandidacyWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/candidacy.mu:142 */
+/** spec/ticket/candidacy.mu:143 */
 function onStart(x: CandidacyWork): void {
   const { config } = x
   if (!x.asked(16, !config.floating)) return x.refuse(16) // what it has stored may be outdated
   changed(x)
 }
 
-/** spec/ticket/candidacy.mu:146 */
+/** spec/ticket/candidacy.mu:147 */
 function onRestore(x: CandidacyWork, { bid: stored, attributes: all }: Restore): void {
   const { state } = x
   state.bid = x.wrote(17, stored)
@@ -339,14 +347,14 @@ function onRestore(x: CandidacyWork, { bid: stored, attributes: all }: Restore):
   changed(x)
 }
 
-/** spec/ticket/candidacy.mu:151 */
+/** spec/ticket/candidacy.mu:152 */
 function onSetBid(x: CandidacyWork, { bid: next }: SetBid): void {
   const { state } = x
   state.bid = x.wrote(19, next)
   changed(x)
 }
 
-/** spec/ticket/candidacy.mu:155 */
+/** spec/ticket/candidacy.mu:156 */
 function onSetAttribute(x: CandidacyWork, { name: name2, value }: SetAttribute): void {
   const { state } = x
   state.attributes = x.wrote(
@@ -358,20 +366,23 @@ function onSetAttribute(x: CandidacyWork, { name: name2, value }: SetAttribute):
   publish(x)
 }
 
-/** spec/ticket/candidacy.mu:167 */
-function onPartitionIs(x: CandidacyWork, { partition: now }: PartitionIs): void {
+/** spec/ticket/candidacy.mu:168 */
+function onPartitionIs(x: CandidacyWork, { partition: now, leftActive }: PartitionIs): void {
   const { state } = x
+  if (x.asked(21, leftActive)) {
+    state.unrivalled = x.wrote(22, true)
+  }
   if (now !== null) {
     observe(x, now, !canRun(now))
   } else {
     observe(x, now, true)
   }
-  if (!x.asked(21, state.surveying)) return x.refuse(21) // no election waits
-  state.surveying = x.wrote(22, false)
+  if (!x.asked(23, state.surveying)) return x.refuse(23) // no election waits
+  state.surveying = x.wrote(24, false)
   consult(x, false)
 }
 
-/** spec/ticket/candidacy.mu:176 */
+/** spec/ticket/candidacy.mu:179 */
 function onReport(x: CandidacyWork): void {
   const { state } = x
   observe(x, null, state.unavailable)
@@ -379,15 +390,15 @@ function onReport(x: CandidacyWork): void {
 
 /**
  * A site without a cluster must not win an election, whether it bids or not: the service would run nowhere.
- * (spec/ticket/candidacy.mu:197)
+ * (spec/ticket/candidacy.mu:200)
  */
 function onConsult(x: CandidacyWork, { byOperator }: Consult): void {
   const { config, state } = x
   state.surveying = x.wrote(
-    23,
+    25,
     config.watches && !byOperator && !config.floating && (state.bid === null || state.partition === null),
   )
-  if (x.asked(24, state.surveying)) {
+  if (x.asked(26, state.surveying)) {
     x.emit(SurveyCluster$({ kind: 'SurveyCluster' }))
   } else {
     consult(x, byOperator)
@@ -396,39 +407,39 @@ function onConsult(x: CandidacyWork, { byOperator }: Consult): void {
 
 /**
  * The renewal does not wait for it: an owner whose handler fails or hangs releases the ticket cleanly.
- * (spec/ticket/candidacy.mu:216)
+ * (spec/ticket/candidacy.mu:219)
  */
 function onRenewing(x: CandidacyWork): void {
   runHandler(x)
 }
 
-/** A site that could not take the ticket must not ask for a fail-back. (spec/ticket/candidacy.mu:218) */
+/** A site that could not take the ticket must not ask for a fail-back. (spec/ticket/candidacy.mu:221) */
 function onProbe(x: CandidacyWork): void {
-  if (x.asked(25, bidValue(x) > 0)) {
+  if (x.asked(27, bidValue(x) > 0)) {
     runHandler(x)
   }
 }
 
-/** spec/ticket/candidacy.mu:228 */
+/** spec/ticket/candidacy.mu:231 */
 function onHandlerEnded(x: CandidacyWork, { run: which, passed: now }: HandlerEnded): void {
   const { state } = x
-  if (!x.asked(26, which === state.run && has(state.armed, deadline))) return x.refuse(26) // it was killed
+  if (!x.asked(28, which === state.run && has(state.armed, deadline))) return x.refuse(28) // it was killed
   x.cancel(deadline)
   conclude(x, now)
 }
 
-/** spec/ticket/candidacy.mu:233 */
+/** spec/ticket/candidacy.mu:236 */
 function onDeadline(x: CandidacyWork): void {
   x.emit(KillHandler$({ kind: 'KillHandler' }))
   conclude(x, false)
 }
 
-/** spec/ticket/candidacy.mu:245 */
+/** spec/ticket/candidacy.mu:248 */
 function onRecent(x: CandidacyWork): void {
   x.ignore('it only measures the time')
 }
 
-/** spec/ticket/candidacy.mu:130 */
+/** spec/ticket/candidacy.mu:131 */
 function publish(x: CandidacyWork): void {
   const { state } = x
   x.emit(Standing$({
@@ -443,7 +454,7 @@ function publish(x: CandidacyWork): void {
   }))
 }
 
-/** spec/ticket/candidacy.mu:162 */
+/** spec/ticket/candidacy.mu:163 */
 function changed(x: CandidacyWork): void {
   publish(x)
   if (x.asked(0, bidValue(x) > 0)) {
@@ -451,7 +462,7 @@ function changed(x: CandidacyWork): void {
   }
 }
 
-/** spec/ticket/candidacy.mu:177 */
+/** spec/ticket/candidacy.mu:180 */
 function observe(x: CandidacyWork, now: Partition | null, down: boolean): void {
   const { config, state } = x
   const before2 = state.principal
@@ -470,7 +481,7 @@ function observe(x: CandidacyWork, now: Partition | null, down: boolean): void {
   publish(x)
 }
 
-/** spec/ticket/candidacy.mu:201 */
+/** spec/ticket/candidacy.mu:204 */
 function consult(x: CandidacyWork, byOperator: boolean): void {
   const { config, state } = x
   if (x.asked(8, obstacle(x, byOperator) !== null || !config.handler)) {
@@ -483,7 +494,7 @@ function consult(x: CandidacyWork, byOperator: boolean): void {
   }
 }
 
-/** spec/ticket/candidacy.mu:211 */
+/** spec/ticket/candidacy.mu:214 */
 function answer(x: CandidacyWork): void {
   const { state } = x
   x.emit(Consulted$({
@@ -493,16 +504,16 @@ function answer(x: CandidacyWork): void {
   }))
 }
 
-/** spec/ticket/candidacy.mu:222 */
+/** spec/ticket/candidacy.mu:225 */
 function runHandler(x: CandidacyWork): void {
   const { config, state } = x
   if (!x.asked(11, config.handler && !has(state.armed, deadline))) return // there is none, or it is running
-  state.run = x.wrote(12, mod(int(state.run + 1, '224:13'), config.runs, '224:12'))
+  state.run = x.wrote(12, mod(int(state.run + 1, '227:13'), config.runs, '227:12'))
   x.arm(deadline, config.renewalFreq)
   x.emit(RunHandler$({ kind: 'RunHandler', run: state.run }))
 }
 
-/** spec/ticket/candidacy.mu:237 */
+/** spec/ticket/candidacy.mu:240 */
 function conclude(x: CandidacyWork, now: boolean): void {
   const { config, state } = x
   state.passed = x.wrote(13, now)
@@ -515,23 +526,23 @@ function conclude(x: CandidacyWork, now: boolean): void {
   state.waiting = x.wrote(15, false)
 }
 
-/** spec/ticket/candidacy.mu:97 */
+/** spec/ticket/candidacy.mu:98 */
 function bidValue({ state }: CandidacyReading): number {
   return (state.bid ?? Bid$({ value: 0, failback: false })).value
 }
 
-/** spec/ticket/candidacy.mu:98 */
+/** spec/ticket/candidacy.mu:99 */
 function isWithdrawn(x: CandidacyReading): boolean {
   const { state } = x
   return state.bid !== null && bidValue(x) === 0
 }
 
-/** Whether the site is surveyed all the time, and not only before elections. (spec/ticket/candidacy.mu:100) */
+/** Whether the site is surveyed all the time, and not only before elections. (spec/ticket/candidacy.mu:101) */
 function isWatched({ config, state }: CandidacyReading): boolean {
   return state.bid !== null || config.floating
 }
 
-/** spec/ticket/candidacy.mu:101 */
+/** spec/ticket/candidacy.mu:102 */
 function isAvailable(x: CandidacyReading): boolean {
   const { config, state } = x
   const p = state.partition
@@ -539,7 +550,7 @@ function isAvailable(x: CandidacyReading): boolean {
   return !config.watches || !isWatched(x) && !state.unavailable
 }
 
-/** What stands in the way, apart from the handler. (spec/ticket/candidacy.mu:107) */
+/** What stands in the way, apart from the handler. (spec/ticket/candidacy.mu:108) */
 function obstacle(x: CandidacyReading, byOperator: boolean): Obstacle | null {
   const { config, state } = x
   const name2 = unmet(config.prerequisites, state.attributes, byOperator)
@@ -559,10 +570,10 @@ function obstacle(x: CandidacyReading, byOperator: boolean): Obstacle | null {
   if (name2 === null) {
     return null
   }
-  return unmatched('107:46')
+  return unmatched('108:46')
 }
 
-/** spec/ticket/candidacy.mu:115 */
+/** spec/ticket/candidacy.mu:116 */
 function offer(x: CandidacyReading): Offer | null {
   const { config, state } = x
   const b = state.bid
@@ -601,33 +612,35 @@ const settings: Settings<CandidacyConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 164, column: 8, text: 'bidValue() > 0' },
-  /* 1 */ { kind: 'assign', file, line: 182, column: 9, text: 'fencing := p.fencing', field: 'fencing' },
-  /* 2 */ { kind: 'assign', file, line: 183, column: 9, text: 'unrivalled := p.maintenance or size(p.configured) == 1', field: 'unrivalled' },
-  /* 3 */ { kind: 'assign', file, line: 184, column: 9, text: 'principal := not config.floating or isPrincipal(p) or principal and unrivalled', field: 'principal' },
-  /* 4 */ { kind: 'assign', file, line: 186, column: 15, text: 'principal := not config.floating or fencing or principal and unrivalled', field: 'principal' },
-  /* 5 */ { kind: 'when', file, line: 188, column: 10, text: 'now != partition or principal != before or down != unavailable', reason: 'nothing has changed' },
-  /* 6 */ { kind: 'assign', file, line: 189, column: 5, text: 'partition := now', field: 'partition' },
-  /* 7 */ { kind: 'assign', file, line: 190, column: 5, text: 'unavailable := down', field: 'unavailable' },
-  /* 8 */ { kind: 'if', file, line: 202, column: 8, text: 'obstacle(byOperator) is Some(_) or not config.handler' },
-  /* 9 */ { kind: 'if', file, line: 204, column: 15, text: 'armed(recent) and not byOperator' },
-  /* 10 */ { kind: 'assign', file, line: 207, column: 7, text: 'waiting := true', field: 'waiting' },
-  /* 11 */ { kind: 'when', file, line: 223, column: 10, text: 'config.handler and not armed(deadline)', reason: 'there is none, or it is running' },
-  /* 12 */ { kind: 'assign', file, line: 224, column: 5, text: 'run := (run + 1) mod config.runs', field: 'run' },
-  /* 13 */ { kind: 'assign', file, line: 238, column: 5, text: 'passed := Some(now)', field: 'passed' },
-  /* 14 */ { kind: 'if', file, line: 242, column: 8, text: 'waiting' },
-  /* 15 */ { kind: 'assign', file, line: 243, column: 5, text: 'waiting := false', field: 'waiting' },
-  /* 16 */ { kind: 'when', file, line: 143, column: 10, text: 'not config.floating', reason: 'what it has stored may be outdated' },
-  /* 17 */ { kind: 'assign', file, line: 147, column: 5, text: 'bid := stored', field: 'bid' },
-  /* 18 */ { kind: 'assign', file, line: 148, column: 5, text: 'attributes := all', field: 'attributes' },
-  /* 19 */ { kind: 'assign', file, line: 152, column: 5, text: 'bid := next', field: 'bid' },
-  /* 20 */ { kind: 'assign', file, line: 156, column: 5, text: 'attributes := match value { Some(text) => attributes + { name: text } None => attributes - { name } }', field: 'attributes' },
-  /* 21 */ { kind: 'when', file, line: 172, column: 10, text: 'surveying', reason: 'no election waits' },
-  /* 22 */ { kind: 'assign', file, line: 173, column: 5, text: 'surveying := false', field: 'surveying' },
-  /* 23 */ { kind: 'assign', file, line: 198, column: 5, text: 'surveying := config.watches and not byOperator and not config.floating and (bid == None or partition == None)', field: 'surveying' },
-  /* 24 */ { kind: 'if', file, line: 199, column: 8, text: 'surveying' },
-  /* 25 */ { kind: 'if', file, line: 219, column: 8, text: 'bidValue() > 0' },
-  /* 26 */ { kind: 'when', file, line: 229, column: 10, text: 'which == run and armed(deadline)', reason: 'it was killed' },
+  /* 0 */ { kind: 'if', file, line: 165, column: 8, text: 'bidValue() > 0' },
+  /* 1 */ { kind: 'assign', file, line: 185, column: 9, text: 'fencing := p.fencing', field: 'fencing' },
+  /* 2 */ { kind: 'assign', file, line: 186, column: 9, text: 'unrivalled := p.maintenance or size(p.configured) == 1', field: 'unrivalled' },
+  /* 3 */ { kind: 'assign', file, line: 187, column: 9, text: 'principal := not config.floating or isPrincipal(p) or principal and unrivalled', field: 'principal' },
+  /* 4 */ { kind: 'assign', file, line: 189, column: 15, text: 'principal := not config.floating or fencing or principal and unrivalled', field: 'principal' },
+  /* 5 */ { kind: 'when', file, line: 191, column: 10, text: 'now != partition or principal != before or down != unavailable', reason: 'nothing has changed' },
+  /* 6 */ { kind: 'assign', file, line: 192, column: 5, text: 'partition := now', field: 'partition' },
+  /* 7 */ { kind: 'assign', file, line: 193, column: 5, text: 'unavailable := down', field: 'unavailable' },
+  /* 8 */ { kind: 'if', file, line: 205, column: 8, text: 'obstacle(byOperator) is Some(_) or not config.handler' },
+  /* 9 */ { kind: 'if', file, line: 207, column: 15, text: 'armed(recent) and not byOperator' },
+  /* 10 */ { kind: 'assign', file, line: 210, column: 7, text: 'waiting := true', field: 'waiting' },
+  /* 11 */ { kind: 'when', file, line: 226, column: 10, text: 'config.handler and not armed(deadline)', reason: 'there is none, or it is running' },
+  /* 12 */ { kind: 'assign', file, line: 227, column: 5, text: 'run := (run + 1) mod config.runs', field: 'run' },
+  /* 13 */ { kind: 'assign', file, line: 241, column: 5, text: 'passed := Some(now)', field: 'passed' },
+  /* 14 */ { kind: 'if', file, line: 245, column: 8, text: 'waiting' },
+  /* 15 */ { kind: 'assign', file, line: 246, column: 5, text: 'waiting := false', field: 'waiting' },
+  /* 16 */ { kind: 'when', file, line: 144, column: 10, text: 'not config.floating', reason: 'what it has stored may be outdated' },
+  /* 17 */ { kind: 'assign', file, line: 148, column: 5, text: 'bid := stored', field: 'bid' },
+  /* 18 */ { kind: 'assign', file, line: 149, column: 5, text: 'attributes := all', field: 'attributes' },
+  /* 19 */ { kind: 'assign', file, line: 153, column: 5, text: 'bid := next', field: 'bid' },
+  /* 20 */ { kind: 'assign', file, line: 157, column: 5, text: 'attributes := match value { Some(text) => attributes + { name: text } None => attributes - { name } }', field: 'attributes' },
+  /* 21 */ { kind: 'if', file, line: 170, column: 8, text: 'leftActive' },
+  /* 22 */ { kind: 'assign', file, line: 170, column: 21, text: 'unrivalled := true', field: 'unrivalled' },
+  /* 23 */ { kind: 'when', file, line: 175, column: 10, text: 'surveying', reason: 'no election waits' },
+  /* 24 */ { kind: 'assign', file, line: 176, column: 5, text: 'surveying := false', field: 'surveying' },
+  /* 25 */ { kind: 'assign', file, line: 201, column: 5, text: 'surveying := config.watches and not byOperator and not config.floating and (bid == None or partition == None)', field: 'surveying' },
+  /* 26 */ { kind: 'if', file, line: 202, column: 8, text: 'surveying' },
+  /* 27 */ { kind: 'if', file, line: 222, column: 8, text: 'bidValue() > 0' },
+  /* 28 */ { kind: 'when', file, line: 232, column: 10, text: 'which == run and armed(deadline)', reason: 'it was killed' },
 ]
 
 const rules: Rules<CandidacyConfig, CandidacyState> = {
@@ -649,7 +662,7 @@ const rules: Rules<CandidacyConfig, CandidacyState> = {
   draft: (before, write) => produce<CandidacyState, Open<CandidacyState>>(before, write),
 }
 
-/** spec/ticket/candidacy.mu:53 */
+/** spec/ticket/candidacy.mu:54 */
 export const Candidacy: Machine<CandidacyConfig, CandidacyState, {
   hears: Restore | SetBid | SetAttribute | PartitionIs | Consult | Renewing | HandlerEnded,
   emits: Standing | Consulted | RunHandler | SurveyCluster | KillHandler,
@@ -658,7 +671,7 @@ export const Candidacy: Machine<CandidacyConfig, CandidacyState, {
   kind: 'machine',
   name: 'Candidacy',
   module: 'ticket/candidacy',
-  hash: '2b0ee7f9bc4e8d62c6f31f6f4224a1a95b2b4410d37543292c50b70ed1787cad',
+  hash: '0958fb5eb4cdfc3d5b7a34e4536f5867baa072d1c543a66bedcb73ff6a44b636',
   config: settings.fields,
   phases: [],
   state: rules.state,

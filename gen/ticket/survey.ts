@@ -35,6 +35,7 @@ import {
   RestoreShape,
   canRun,
 } from '../ticket/candidacy.ts'
+import { type Shutdown, ShutdownShape, absenceBy } from '../ticket/cib-writer.ts'
 
 /**
  * Turns what the cluster of a site says about itself into signals for the other machines of a member: the partition of its node, a
@@ -45,17 +46,17 @@ const file = 'spec/ticket/survey.mu'
 
 /**
  * A grant in the cluster. A Muster node times its lease itself, and does not say how much is left.
- * (spec/ticket/survey.mu:9)
+ * (spec/ticket/survey.mu:10)
  */
 export type ClusterGrant = Rec & { readonly remaining: number | null }
 
-/** spec/ticket/survey.mu:10 */
+/** spec/ticket/survey.mu:11 */
 export type ClusterSurvey = Rec & { readonly partition: Partition; readonly grant: ClusterGrant | null }
 
 /**
  * What a floating member keeps in a cluster property. `revoked` is the term that a revoke ended, and `lastOwned` the latest term with
  * an owner. `granted` is for manual tickets, whose grant must survive a restart of the cluster.
- * (spec/ticket/survey.mu:14)
+ * (spec/ticket/survey.mu:15)
  */
 export type StoredSettings = Rec & {
   readonly bid: Bid | null
@@ -67,10 +68,17 @@ export type StoredSettings = Rec & {
   readonly granted: boolean
 }
 
-/** From the host; `None` if the cluster does not answer. (spec/ticket/survey.mu:25) */
-export type ClusterSurveyed = Rec & { readonly kind: 'ClusterSurveyed'; readonly survey: ClusterSurvey | null }
+/**
+ * From the host; `None` if the cluster does not answer. `shutdown` is then the record that its node has left, if any.
+ * (spec/ticket/survey.mu:26)
+ */
+export type ClusterSurveyed = Rec & {
+  readonly kind: 'ClusterSurveyed'
+  readonly survey: ClusterSurvey | null
+  readonly shutdown: Shutdown | null
+}
 
-/** From the host, once, at the start of a floating member. (spec/ticket/survey.mu:27) */
+/** From the host, once, at the start of a floating member. (spec/ticket/survey.mu:28) */
 export type TakeOver = Rec & {
   readonly kind: 'TakeOver'
   readonly survey: ClusterSurvey
@@ -113,7 +121,10 @@ export const ClusterSurveyedShape: RecordShape = {
   kind: 'record',
   name: 'ClusterSurveyed',
   tag: true,
-  fields: [{ name: 'survey', shape: { kind: 'option', of: ClusterSurveyShape } }],
+  fields: [
+    { name: 'survey', shape: { kind: 'option', of: ClusterSurveyShape } },
+    { name: 'shutdown', shape: { kind: 'option', of: ShutdownShape } },
+  ],
 }
 
 export const TakeOverShape: RecordShape = {
@@ -123,7 +134,7 @@ export const TakeOverShape: RecordShape = {
   fields: [{ name: 'survey', shape: ClusterSurveyShape }, { name: 'settings', shape: StoredSettingsShape }],
 }
 
-const PartitionIs$ = maker<PartitionIs>('kind', 'partition')
+const PartitionIs$ = maker<PartitionIs>('kind', 'partition', 'leftActive')
 const GrantFound$ = maker<GrantFound>('kind', 'term', 'validFor')
 const Restore$ = maker<Restore>('kind', 'bid', 'attributes')
 const Resume$ = maker<Resume>('kind', 'term', 'revoked', 'revoking', 'validFor', 'inUse')
@@ -174,13 +185,17 @@ function react(name: string): Reaction<SiteSurveyWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/survey.mu:42 */
-function onClusterSurveyed(x: SiteSurveyWork, { survey }: ClusterSurveyed): void {
+/** spec/ticket/survey.mu:43 */
+function onClusterSurveyed(x: SiteSurveyWork, { survey, shutdown }: ClusterSurveyed): void {
   const { state } = x
   if (survey === null) {
-    x.emit(PartitionIs$({ kind: 'PartitionIs', partition: null }))
+    x.emit(PartitionIs$({
+      kind: 'PartitionIs',
+      partition: null,
+      leftActive: absenceBy(shutdown, true) === 'LeftActive',
+    }))
   } else {
-    x.emit(PartitionIs$({ kind: 'PartitionIs', partition: survey.partition }))
+    x.emit(PartitionIs$({ kind: 'PartitionIs', partition: survey.partition, leftActive: false }))
     // only a quorate partition knows all grants
     if (!x.asked(0, state.searching && canRun(survey.partition))) return x.refuse(0)
     state.searching = x.wrote(1, false)
@@ -192,7 +207,7 @@ function onClusterSurveyed(x: SiteSurveyWork, { survey }: ClusterSurveyed): void
 
 /**
  * A survey in progress could otherwise bring back a grant that is revoked meanwhile.
- * (spec/ticket/survey.mu:54)
+ * (spec/ticket/survey.mu:55)
  */
 function onWriteTicket(x: SiteSurveyWork, { granted }: WriteTicket): void {
   const { state } = x
@@ -201,7 +216,7 @@ function onWriteTicket(x: SiteSurveyWork, { granted }: WriteTicket): void {
   }
 }
 
-/** spec/ticket/survey.mu:58 */
+/** spec/ticket/survey.mu:59 */
 function onTakeOver(x: SiteSurveyWork, { survey, settings: settings2 }: TakeOver): void {
   const { config } = x
   const validFor: number = given(
@@ -211,7 +226,7 @@ function onTakeOver(x: SiteSurveyWork, { survey, settings: settings2 }: TakeOver
         ? config.manual ? unknownLease : it.remaining ?? unknownLease
         : config.manual && settings2.granted ? unknownLease : 0,
   )
-  x.emit(PartitionIs$({ kind: 'PartitionIs', partition: survey.partition }))
+  x.emit(PartitionIs$({ kind: 'PartitionIs', partition: survey.partition, leftActive: false }))
   x.emit(Restore$({ kind: 'Restore', bid: settings2.bid, attributes: settings2.attributes }))
   x.emit(Resume$({
     kind: 'Resume',
@@ -236,11 +251,11 @@ const settings: Settings<SiteSurveyConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 47, column: 14, text: 'searching and canRun(it.partition)', reason: 'only a quorate partition knows all grants' },
-  /* 1 */ { kind: 'assign', file, line: 48, column: 9, text: 'searching := false', field: 'searching' },
-  /* 2 */ { kind: 'if', file, line: 49, column: 12, text: 'it.grant != None' },
-  /* 3 */ { kind: 'if', file, line: 55, column: 8, text: 'granted' },
-  /* 4 */ { kind: 'assign', file, line: 55, column: 18, text: 'searching := false', field: 'searching' },
+  /* 0 */ { kind: 'when', file, line: 48, column: 14, text: 'searching and canRun(it.partition)', reason: 'only a quorate partition knows all grants' },
+  /* 1 */ { kind: 'assign', file, line: 49, column: 9, text: 'searching := false', field: 'searching' },
+  /* 2 */ { kind: 'if', file, line: 50, column: 12, text: 'it.grant != None' },
+  /* 3 */ { kind: 'if', file, line: 56, column: 8, text: 'granted' },
+  /* 4 */ { kind: 'assign', file, line: 56, column: 18, text: 'searching := false', field: 'searching' },
 ]
 
 const rules: Rules<SiteSurveyConfig, SiteSurveyState> = {
@@ -252,7 +267,7 @@ const rules: Rules<SiteSurveyConfig, SiteSurveyState> = {
   draft: (before, write) => produce<SiteSurveyState, Open<SiteSurveyState>>(before, write),
 }
 
-/** spec/ticket/survey.mu:32 */
+/** spec/ticket/survey.mu:33 */
 export const SiteSurvey: Machine<SiteSurveyConfig, SiteSurveyState, {
   hears: ClusterSurveyed | WriteTicket | TakeOver,
   emits: PartitionIs | GrantFound | Restore | Resume,
@@ -261,7 +276,7 @@ export const SiteSurvey: Machine<SiteSurveyConfig, SiteSurveyState, {
   kind: 'machine',
   name: 'SiteSurvey',
   module: 'ticket/survey',
-  hash: 'bad3e898a66005ebaf0dea25ceead1e6b2b0d46b577d0500adfb2e3f2affeaee',
+  hash: '3d853f613332ddf9ed9cace988f973f4adf3d0a25a5093c83eef994f429dad07',
   config: settings.fields,
   phases: [],
   state: rules.state,

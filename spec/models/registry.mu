@@ -473,6 +473,21 @@ model RegistryFloatsAlone of RegistryFloatsInMaintenance {
   expect holds, distinct 3_438
 }
 
+const lowerHalf: Partition? = Some(Partition(members: { 1 }, configured: { 1, 2 }, quorate: true, fencing: false))
+/// The node of the member is gone before any survey has seen maintenance mode.
+model RegistryFloatsUnwarned of RegistryFloatsInMaintenance {
+  nodes first { Candidacy { reportLife: 30s } }
+  world {
+    schedule {
+      run PartitionIs(partition: lowerHalf) at 1
+      run Maintain(on: true) at 4
+      run PartitionIs(partition: None, leftActive: true) at 1
+    }
+  }
+  within surveyed: forall m in first: m.Candidacy.partition != None or m.Candidacy.unavailable
+  expect holds, distinct 32_432
+}
+
 /// The owner is heard, and hears nothing. booth never fails over then.
 model RegistryDeafOwner of TicketRegistry {
   world {

@@ -4,7 +4,7 @@ use ticket: Ticket
 use ticket/candidacy: Candidacy
 use models/registry: RegistryElects, RegistryWithdraws, RegistryWithdrawsEarly, RegistryWithdrawsRestarts,
   RegistryStays, RegistryRevokesCut, RegistryMoves, RegistryReleases, RegistryGrantWaits, RegistrySplits,
-  RegistryFloatsInMaintenance, RegistryFloatsAlone
+  RegistryFloatsInMaintenance, RegistryFloatsAlone, RegistryFloatsUnwarned
 use models/registry-assumptions: SiteSplits
 
 /// Whoever asks first wins.
@@ -82,5 +82,11 @@ mutant QuorumSuffices of Candidacy on SiteSplits {
 /// A floating member without fencing falls silent when its node is shut down, although the service keeps running.
 mutant SilentInMaintenance of Candidacy on RegistryFloatsInMaintenance, RegistryFloatsAlone {
   change `p.maintenance or size(p.configured) == 1` to `false`
+  caught by once
+}
+
+/// It goes by the last survey alone, which may be from before maintenance mode.
+mutant IgnoresShutdownRecord of Candidacy on RegistryFloatsUnwarned {
+  change `if leftActive { unrivalled := true }` to ``
   caught by once
 }

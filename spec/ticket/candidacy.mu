@@ -25,7 +25,8 @@ signal Restore(bid: Bid?, attributes: map<text, text>)
 signal SurveyCluster
 /// The answer. It also comes regularly while the site bids, its member floats or its cluster is `unavailable`. `None` if the node
 /// does not answer.
-signal PartitionIs(partition: Partition?)
+/// `leftActive`: it has shut down, and left resources of the ticket active.
+signal PartitionIs(partition: Partition?, leftActive: bool = false)
 /// `run` tells the result from that of an earlier run.
 signal RunHandler(run: int)
 signal KillHandler
@@ -164,7 +165,9 @@ machine Candidacy {
     if bidValue() > 0 { runHandler() }
   }
 
-  on PartitionIs(partition: now) {
+  on PartitionIs(partition: now, leftActive) {
+    // A floating member outlives its node only if it is unmanaged. Maintenance mode may have begun since the last survey.
+    if leftActive { unrivalled := true }
     match now {
       Some(p) => observe(now, not canRun(p))
       None => observe(now, true)

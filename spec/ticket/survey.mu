@@ -4,6 +4,7 @@
 use ticket: GrantFound, Resume, WriteTicket
 use ticket/bids: Bid
 use ticket/candidacy: Partition, PartitionIs, Restore, canRun
+use ticket/cib-writer: Shutdown, absenceBy
 
 /// A grant in the cluster. A Muster node times its lease itself, and does not say how much is left.
 type ClusterGrant = { remaining: duration? }
@@ -21,8 +22,8 @@ type StoredSettings = {
   granted: bool
 }
 
-/// From the host; `None` if the cluster does not answer.
-signal ClusterSurveyed(survey: ClusterSurvey?)
+/// From the host; `None` if the cluster does not answer. `shutdown` is then the record that its node has left, if any.
+signal ClusterSurveyed(survey: ClusterSurvey?, shutdown: Shutdown? = None)
 /// From the host, once, at the start of a floating member.
 signal TakeOver(survey: ClusterSurvey, settings: StoredSettings)
 
@@ -39,9 +40,9 @@ machine SiteSurvey {
     searching: bool = config.searches
   }
 
-  on ClusterSurveyed(survey) {
+  on ClusterSurveyed(survey, shutdown) {
     match survey {
-      None => emit PartitionIs(partition: None)
+      None => emit PartitionIs(partition: None, leftActive: absenceBy(shutdown, true) == LeftActive)
       Some(it) => {
         emit PartitionIs(partition: Some(it.partition))
         when searching and canRun(it.partition) else "only a quorate partition knows all grants"

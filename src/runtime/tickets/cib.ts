@@ -1,5 +1,5 @@
 import type { Partition } from '../../../gen/ticket/candidacy.ts'
-import type { WriteOutcome } from '../../../gen/ticket/cib-writer.ts'
+import type { Shutdown, WriteOutcome } from '../../../gen/ticket/cib-writer.ts'
 
 /** What a site writes to its CIB about one ticket. */
 export interface Grant {
@@ -32,6 +32,8 @@ export interface Cib {
   readonly attributes?: (ticket: string) => Promise<readonly (readonly [string, string])[]>
   readonly setAttribute?: (ticket: string, name: string, value: string | undefined) => Promise<void>
   readonly survey?: () => Promise<Survey>
+  /** What the node recorded about this ticket when it shut down, unless it has started since. */
+  readonly shutdown?: (ticket: string) => Shutdown | null
   /** Sets a cluster property. */
   readonly store?: (name: string, value: string) => Promise<unknown>
 }

@@ -33,6 +33,7 @@ export function nodeCib(
       const nodes = { members: setOf(members), configured: setOf(configured) }
       return { ...rest, partition: rec({ ...nodes, quorate, fencing, needsQuorum, maintenance }) }
     },
+    shutdown: ticket => readShutdown(folder, ticket, system),
     store: (name, value) => {
       const request = { do: 'cib-attribute', section: 'crm_config', set: propertySet, name, value }
       return ask(control, request, timeoutMs)

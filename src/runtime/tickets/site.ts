@@ -32,8 +32,10 @@ export async function watchSite(daemon: Assembly, cib: () => Cib, floating: bool
   let failure: string | undefined
 
   function tell(found: Survey | undefined): void {
-    for (const [ticket, host] of hosts)
-      host.hear(rec({ kind: 'ClusterSurveyed', survey: found ? surveyFor(ticket, found) : null }))
+    for (const [ticket, host] of hosts) {
+      const shutdown = found ? null : (cib().shutdown?.(ticket) ?? null)
+      host.hear(rec({ kind: 'ClusterSurveyed', survey: found ? surveyFor(ticket, found) : null, shutdown }))
+    }
   }
 
   async function look(): Promise<string | undefined> {
