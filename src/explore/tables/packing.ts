@@ -1,4 +1,4 @@
-/** A text for numbers from -1 up: equal for equal ones alone. */
+/** Encodes integers of at least -1 as a string, for use as a map key. The encoding is injective. */
 export function packed(numbers: readonly number[]): string {
   const codes: number[] = []
   for (const one of numbers) {
@@ -6,7 +6,7 @@ export function packed(numbers: readonly number[]): string {
     if (up < 0xfffe) codes.push(up)
     else codes.push(0xffff, up >>> 16, up & 0xffff)
   }
-  // Arguments lie on the stack.
+  // Spreading a long array into arguments would overflow the stack.
   if (codes.length < 1000) return String.fromCharCode(...codes)
   return codes.map(one => String.fromCharCode(one)).join('')
 }
@@ -24,7 +24,7 @@ export function unpacked(text: string): number[] {
   return numbers
 }
 
-/** Two numbers into one that looks like any. */
+/** Hashes two integers into one. */
 export function mix(a: number, b: number): number {
   let h = Math.imul(a ^ 0x9e3779b9, 0x85ebca6b) ^ Math.imul(b + 0x7f4a7c15, 0xc2b2ae35)
   h = Math.imul(h ^ (h >>> 15), 0x2c1b3c6d)
@@ -35,7 +35,7 @@ export function equalNumbers(a: readonly number[], b: readonly number[]): boolea
   return a.length === b.length && a.every((one, i) => one === b[i])
 }
 
-/** Blocks numbered in the order of first sight. */
+/** Renumbers the blocks of a partition in order of first occurrence, which is its canonical form. */
 export function renumbered(blocks: readonly number[]): number[] {
   const names = new Map<number, number>()
   return blocks.map(block => {

@@ -24,7 +24,7 @@ export class PairTable {
     }
   }
 
-  /** Sets the value, which is not negative, of a pair that has none yet. */
+  /** Inserts a pair that is not in the table yet. The value must not be negative. */
   set(a: number, b: number, value: number): void {
     if (this.#count * 2 >= this.#capacity) this.#grow()
     this.#place(a, b, value + 1)
@@ -56,7 +56,7 @@ export class PairTable {
   }
 }
 
-/** The value of a pair in a table, made when it is asked for first. */
+/** Returns the cached value of a pair, and computes it on a miss. */
 export function remembered(table: PairTable, a: number, b: number, make: () => number): number {
   const known = table.get(a, b)
   if (known >= 0) return known
@@ -65,11 +65,11 @@ export function remembered(table: PairTable, a: number, b: number, make: () => n
   return made
 }
 
-/** Small integers for sequences of small integers, followed one by one from 0, the empty sequence. */
+/** Interns sequences of small integers, one element at a time. Id 0 is the empty sequence. */
 export class Trie {
   readonly #next = new PairTable()
 
-  /** The id of the sequence `id` with one more at its end; equal sequences, equal ids. */
+  /** The id of the sequence `id` with `part` appended. */
   follow(id: number, part: number): number {
     const known = this.#next.get(id, part)
     if (known >= 0) return known
@@ -83,7 +83,7 @@ export class Trie {
   }
 }
 
-/** Small integers for values: equal keys, equal ids; ids count from 0 in the order of first sight. */
+/** Interns values by key (hash consing). Ids count from 0 in order of insertion. */
 export class Interner<T, K extends string | number = string> {
   readonly #ids = new Map<K, number>()
   readonly #values: T[] = []

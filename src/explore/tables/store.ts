@@ -1,18 +1,18 @@
-/** How many states one chunk holds; the last chunk is allocated whole. */
+/** States are stored in chunks of a fixed size, each allocated whole. */
 const chunkBits = 18
 const chunkSize = 1 << chunkBits
 
-/** The index is in so many parts by hash: one grows at a time, and none comes near the end of an array. */
+/** The index is sharded by hash, so that only one shard grows at a time and none nears the maximum length of an array. */
 const shardBits = 4
 
-/** A part of the index: a hash and a number of a state, counted from 1, in each slot. */
+/** A hash table with linear probing. A slot holds a state's hash and its index plus 1. */
 interface Shard {
   slots: Int32Array
   mask: number
   held: number
 }
 
-/** States by number: tuples of `width` integers, appended; an index by hash, sharded; each state's parent. */
+/** The visited set: state vectors of `width` integers in order of insertion, each with its parent, and a hash index. */
 export class Store {
   readonly width: number
   #count = 0
@@ -34,13 +34,12 @@ export class Store {
     return this.#count
   }
 
-  /** What it holds, in bytes. */
   get bytes(): number {
     const slots = this.#shards.reduce((sum, one) => sum + one.slots.length, 0)
     return (slots + this.#chunks.length * chunkSize * (this.width + 1)) * 4
   }
 
-  /** The index of a state, which is appended when it was not there. Hash is of the whole tuple. */
+  /** Returns the index of a state, and appends the state if it is new. `hash` must equal `hashOf(state)`. */
   add(state: Int32Array, hash: number, parent: number): number {
     const shard = this.#shards[hash >>> (32 - shardBits)] as Shard
     const { slots, mask } = shard
@@ -104,7 +103,7 @@ function grow(shard: Shard): void {
   shard.mask = mask
 }
 
-/** One field's share of a state's hash; the hash of a state is the exclusive or of all shares. */
+/** The hash of one field. A state's hash is the exclusive or over its fields, so it can be updated incrementally. */
 export function share(field: number, value: number): number {
   let h = Math.imul(value + 0x9e3779b9, 0x85ebca6b) ^ Math.imul(field + 1, 0xc2b2ae35)
   h = Math.imul(h ^ (h >>> 15), 0x2c1b3c6d)
@@ -112,7 +111,6 @@ export function share(field: number, value: number): number {
   return h ^ (h >>> 15)
 }
 
-/** The hash of a state. */
 export function hashOf(state: Int32Array): number {
   let hash = 0
   for (let i = 0; i < state.length; i++) hash ^= share(i, state[i] as number)

@@ -1,4 +1,4 @@
-/** Small integers for vectors of integers of one length: equal vectors, equal ids; ids count from 0 in the order of first sight. */
+/** Interns integer vectors of a fixed length. Ids count from 0 in order of insertion. */
 export class Vectors {
   readonly #width: number
   #count = 0
