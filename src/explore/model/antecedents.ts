@@ -11,7 +11,7 @@ export interface Antecedent {
 
 type Found = { readonly condition: TExpr; readonly part: TExpr; readonly optional: boolean }
 
-/** A of `A implies B`, P of `P ~> Q`, and each of A and B of `no x: A and B`; within quantifiers, for some choice. */
+/** Extracts A of `A implies B`, P of `P ~> Q`, and both A and B of `no x: A and B`. Enclosing quantifiers become `exists`. */
 export function antecedentsOf(property: TProperty): (Antecedent & { readonly condition: TExpr })[] {
   const { temporal, name, condition, source, span } = property
   const found =

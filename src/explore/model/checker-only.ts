@@ -7,7 +7,7 @@ export function whyNotRun({ initial, nodes }: Pick<ClosedModel, 'initial' | 'nod
   return [...(initial ? ['`initially` works only in the model checker: use settings or `on start`'] : []), ...awaits]
 }
 
-/** Why its properties cannot be checked in simulated time. */
+/** Why the properties of a model cannot be checked in simulated time. */
 export function whyNotJudged(model: ClosedModel): string[] {
   return [
     ...(readsMail(model) ? ['`inFlight` works only in the model checker'] : []),

@@ -12,10 +12,10 @@ import type { ClosedAct, ClosedModel, ClosedProperty, FieldRead, Reads, View } f
 import { instancesOf } from './instances.ts'
 import { obligationsOf } from './obligations.ts'
 
-/** All combinations are the successors of one root, and so are held at once. */
+/** The limit on initial states. They are all successors of one root, so one expansion stores them all. */
 const mostCombinations = 10_000_000
 
-/** Closes a model: configures its machines, computes what its operator may choose, prepares its properties. */
+/** Closes a model: configures its machines, enumerates the operator's inputs and prepares the properties for evaluation. */
 export function close(model: TModel, program: TProgram, machineOf: (name: string) => AnyMachine): ClosedModel {
   const ids = idsOf(model)
   const refused: string[] = []
@@ -76,7 +76,7 @@ export function close(model: TModel, program: TProgram, machineOf: (name: string
         line: one.condition.span.line,
       },
       reads: { ...reads, network: reads.network || opening },
-      // While a ring is open nothing is judged: no property fails, and none is seen.
+      // Properties are not evaluated while a ring is open: invariants count as true, and `sometimes` as false.
       evaluate: view =>
         opening && !view.settled
           ? one.temporal !== 'sometimes'
@@ -127,7 +127,7 @@ export function close(model: TModel, program: TProgram, machineOf: (name: string
   }
 }
 
-/** The invariant that a state is a valid end state, or has something to do. */
+/** The invariant that a state is a valid end state or has an enabled action other than a fault. */
 function deadlockFree({ instances: _, ...valid }: ClosedProperty): ClosedProperty {
   return {
     ...valid,
@@ -157,7 +157,7 @@ function signalOf(shape: RecordShape, values: readonly unknown[]): Input & { kin
   return { kind: 'signal', signal: rec({ kind: shape.name, ...fields }) as Named }
 }
 
-/** In ticks; what is no whole number of them is rounded outwards. */
+/** Converts the message delay to ticks, rounding the minimum down and the maximum up. */
 function delayOf({ clocks, running, delay }: TWorld, value: (expr: TExpr) => number): ClosedModel['delay'] {
   const tick = clocks?.tick ?? (running ? 1 : undefined)
   if (tick === undefined || !delay) return undefined
@@ -183,7 +183,7 @@ function closedAct(act: TScheduled, nodes: number, value: (expr: TExpr) => Value
   }
 }
 
-/** What may be left undefined. */
+/** Allows `undefined` for every field. */
 type Loose<T> = { [K in keyof T]: T[K] | undefined }
 
 function idsOf(model: TModel): Map<string, readonly NodeId[]> {
@@ -193,7 +193,7 @@ function idsOf(model: TModel): Map<string, readonly NodeId[]> {
   return new Map([...groups, ['nodes', groups.flatMap(([, ids]) => ids)]])
 }
 
-/** In a configuration groups are sets of ids, and nothing of a state can be asked. */
+/** The environment for constant expressions: groups are sets of ids, and reading state is an error. */
 function configuring(program: TProgram, ids: ReadonlyMap<string, readonly NodeId[]>): Environment {
   const none = (): never => {
     throw new Error('a configuration reads state')
@@ -213,7 +213,7 @@ function configuring(program: TProgram, ids: ReadonlyMap<string, readonly NodeId
 
 const environments = new WeakMap<View, Environment>()
 
-/** States as the interpreter wants them; a view that shows one state after the other keeps its environment. */
+/** Adapts a view to the interpreter. The result is cached, since one view is reused for many states. */
 export function environment(program: TProgram, ids: ReadonlyMap<string, readonly NodeId[]>, view: View): Environment {
   const known = environments.get(view)
   if (known) return known
@@ -235,13 +235,13 @@ function product(lists: readonly (readonly Value[])[]): Value[][] {
   return lists.reduce<Value[][]>((all, list) => all.flatMap(head => list.map(item => [...head, item])), [[]])
 }
 
-/** What an expression reads of a state, functions that it calls included. */
+/** The parts of a state that an expression reads, directly or through the functions that it calls. */
 export function readsOf(expr: TExpr, monitor?: string): Reads {
   const fields = new Map<string, FieldRead>()
   const read = new Set<StateRead>(monitor === undefined ? [] : ['monitor'])
   const seen = new Set<TFn>()
   const note = (machine: string, name: string) => fields.set(`${machine}.${name}`, { machine, name })
-  /** `machine`: the one whose function this is a part of. Elsewhere a field is a monitor's. */
+  /** `machine` owns the function that is being visited. Without it, a field belongs to a monitor. */
   const visit = (one: TExpr, machine: string | undefined): void => {
     const own = ownPart(one)
     if (own) {
@@ -268,7 +268,7 @@ export function readsOf(expr: TExpr, monitor?: string): Reads {
   }
 }
 
-/** `n.field[n.id].part`: of what a node keeps by node, a part of what it has of itself. */
+/** Recognises `n.field[n.id].part`: one part of a node's own entry in a map by node. */
 function ownPart(expr: TExpr): (FieldRead & { readonly own: string }) | undefined {
   if (expr.kind !== 'get' || expr.base.kind !== 'index') return undefined
   const { base, key } = expr.base

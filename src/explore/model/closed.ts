@@ -5,10 +5,10 @@ import type { Temporal } from '../../lang/tree.ts'
 import type { TFair, TProgram, TWorld } from '../../lang/typed.ts'
 import type { Antecedent } from './antecedents.ts'
 
-/** A closed system, ready to be explored: what a model's text comes to once its machines are linked. */
+/** A closed system, ready to be explored: the linked and configured machines, their environment (`world`) and the properties. */
 export interface ClosedModel {
   readonly name: string
-  /** Where the model is written. */
+  /** The program that contains the model. */
   readonly program: TProgram
   /** In the order of their ids. */
   readonly nodes: readonly Node[]
@@ -17,7 +17,7 @@ export interface ClosedModel {
     readonly context: { readonly self: NodeId; readonly config: unknown }
   }[]
   readonly world: TWorld
-  /** The operator's inputs, each with where it may come and which budget it draws on (an index into `world.operators`). */
+  /** The operator's inputs, each with the nodes that can receive it and its budget (an index into `world.operators`). */
   readonly operators: readonly {
     readonly operator: number
     readonly at: readonly number[]
@@ -27,18 +27,18 @@ export interface ClosedModel {
   readonly initial?: Initial
   /** Some handler has an `await`. */
   readonly awaits?: boolean
-  /** What happens in this order, each at any time. */
+  /** Scripted actions, which happen in this order but at any time. */
   readonly schedule: readonly ClosedAct[]
-  /** How many ticks (milliseconds, when clocks are running) a message is under way, at least and at most; without it, any time. */
+  /** The bounds on message delay, in ticks (milliseconds when clocks are running). Without them, any delay is possible. */
   readonly delay?: { readonly least: number; readonly most: number }
   readonly properties: readonly ClosedProperty[]
   readonly bounds: readonly ClosedProperty[]
-  /** Where the search begins, if not at the start of all nodes. */
+  /** The condition that selects the initial state, if that is not the state in which all nodes have just started. */
   readonly begins?: ClosedProperty
-  /** `sometimes`, each a part of a property: where one is never seen the property said nothing. */
+  /** `sometimes` properties for vacuity detection: if one never holds, the property that it comes from was not tested. */
   readonly antecedents: readonly ClosedProperty[]
   readonly fair: readonly TFair[]
-  /** Configurations that a machine's `require` refused, in its words; then nothing can be explored. */
+  /** The messages of `require` clauses that refused a configuration. A model with any cannot be explored. */
   readonly refused: readonly string[]
 }
 
@@ -48,7 +48,7 @@ export interface Initial {
   readonly conditions: readonly ClosedProperty[]
 }
 
-/** An act of the schedule; nodes are indices. A split is who is in which block, by node. */
+/** An action of the schedule. Nodes are indices, and `blocks` gives each node's block of the partition. */
 export type ClosedAct =
   | { readonly kind: 'heal' }
   | { readonly kind: 'split'; readonly blocks: readonly number[] }
@@ -62,33 +62,33 @@ export interface ClosedProperty {
   readonly text: string
   readonly file: string
   readonly line: number
-  /** What it reads, so that its value can be remembered: fields by machine, and the rest. */
+  /** The parts of a state that the property reads. Its value is cached on these. */
   readonly reads: Reads
   readonly evaluate: (view: View) => boolean
-  /** The same, taken apart by the nodes that its quantifier chooses. */
+  /** The condition split into one instance for each choice of its quantified nodes. */
   readonly instances?: Instances
   /** Set on the antecedents of a model. */
   readonly antecedent?: Antecedent
-  /** Of a `leadsTo`, what it leads to. */
+  /** The right-hand side of a `leadsTo`. */
   readonly goal?: ClosedProperty
-  /** Of `refines`: this model's side of the mapping. */
+  /** For `refines`: this model's side of the refinement mapping. */
   readonly mapping?: { readonly texts: readonly string[]; readonly values: (view: View) => List<Value> }
-  /** Of `refines`: the abstract model, whose only property has the other side. */
+  /** For `refines`: the abstract model, whose only property holds the other side of the mapping. */
   readonly abstract?: ClosedModel
-  /** Of a property with `for`: the choices whose goal is due in a state. Then `evaluate` speaks of some choice. */
+  /** For a property with `for`: the instances whose goal is due in a state. `evaluate` is then true if some instance is. */
   readonly each?: (view: View) => readonly Obligation[]
 }
 
-/** What is promised of one node or value. */
+/** The instance of a liveness property for one node or value. */
 export interface Obligation {
-  /** The same for the same choice in every state. */
+  /** Identifies the instance across states. */
   readonly key: string
-  /** For people: `c = 2`. */
+  /** The text for reports, such as `c = 2`. */
   readonly instance: string
   readonly met: (view: View) => boolean
 }
 
-/** A field of a machine; `own`: of what it has there of the node itself, this part alone. */
+/** A field of a machine. With `own`, only that part of the node's own entry in the field is read. */
 export interface FieldRead {
   readonly machine: string
   readonly name: string
@@ -99,7 +99,7 @@ export interface Reads {
   readonly fields: readonly FieldRead[]
   readonly up: boolean
   readonly network: boolean
-  /** Of the network, which nodes are connected, and not only whether all are. */
+  /** The property reads which pairs of nodes are connected, not only whether all are. */
   readonly links: boolean
   readonly monitors: boolean
   /** The messages in flight. */
@@ -111,23 +111,23 @@ export interface Reads {
 /** A global state as properties see it. Nodes are named by id. */
 export interface View {
   readonly field: (node: NodeId, machine: string, name: string) => unknown
-  /** What a machine of a node is configured with, as a record. */
+  /** The configuration of a node's machine, as a record. */
   readonly config: (node: NodeId, machine: string) => unknown
   readonly up: (node: NodeId) => boolean
   readonly paused: (node: NodeId) => boolean
   readonly healed: boolean
-  /** No ring is open: every member heard all that was said. */
+  /** No ring is open: every multicast has been delivered to every member. */
   readonly settled: boolean
   readonly connected: (a: NodeId, b: NodeId) => boolean
   readonly monitorField: (monitor: string, name: string) => unknown
-  /** Only the states of a `Space` tell these: the messages of one kind in flight, and that only faults are enabled. */
+  /** Only views of a `Space` provide these: the messages of one kind in flight, and whether only faults are enabled. */
   readonly inFlight?: (message: string) => Value
   readonly stuck?: () => boolean
 }
 
 /**
- * A condition that begins with a quantifier over one node or two, taken apart: the same condition for each choice of them,
- * in the order in which the quantifier asks. Its value is that of `forall`, or of `exists`, or the opposite.
+ * A condition that begins with a quantifier over one or two nodes, split into one instance for each choice of nodes, in evaluation
+ * order. The instances are combined by `forall` if `all` is set and by `exists` otherwise; `negated` inverts the result.
  */
 export interface Instances {
   readonly all: boolean

@@ -18,7 +18,7 @@ export function show(value: unknown): string {
   return kind === undefined ? `(${inner})` : inner === '' ? kind : `${kind}(${inner})`
 }
 
-/** What differs between two values of one type, field by field: `known[3].votes: 1 → 2`, `members: + 3`. */
+/** Lists the differences between two values of one type, field by field: `known[3].votes: 1 → 2`, `members: + 3`. */
 export function difference(before: unknown, after: unknown, name = ''): string[] {
   if (same(before, after) || key(before ?? null) === key(after ?? null)) return []
   if (before instanceof SortedSet && after instanceof SortedSet) {

@@ -16,7 +16,7 @@ const properties = `
   always alive: no a, b in alive: a.phase == Waiting and b.phase == Waiting and a.id < b.id`
 
 describe('a property that begins with a quantifier over nodes', () => {
-  test('has the value in every state that it has when it is asked as a whole', () => {
+  test('has the same value in every state as when it is evaluated whole', () => {
     const space = new Space(closedOf(ballots(3, world, properties)), () => {})
     space.begin()
     const nothing = { stopped: () => {}, failed: () => {}, judged: () => {} }
@@ -35,7 +35,7 @@ describe('a property that begins with a quantifier over nodes', () => {
     }
   })
 
-  test('breaches as it does when it is asked as a whole', () => {
+  test('raises the same runtime errors as when it is evaluated whole', () => {
     const text = ballots(2, world, 'always broken: forall a, b in nodes: 1 div (a.round + b.round) <= 1')
     const space = new Space(closedOf(text), () => {})
     space.begin()

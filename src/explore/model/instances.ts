@@ -4,10 +4,10 @@ import { type Environment, evaluate } from '../../lang/interpret/evaluate.ts'
 import type { TExpr } from '../../lang/typed.ts'
 import type { ClosedModel, Instance, Instances, View } from './closed.ts'
 
-/** More would not be worth the memory. */
+/** The limit on instances of one condition. More would not be worth the memory. */
 const most = 4096
 
-/** `undefined` where the condition does not begin so, or where who is meant depends on the state. */
+/** Splits a condition into instances. Returns `undefined` unless it begins with a quantifier over fixed groups of nodes. */
 export function instancesOf(
   condition: TExpr,
   ids: ReadonlyMap<string, readonly NodeId[]>,
@@ -35,29 +35,29 @@ export function instancesOf(
   return { all: quantifier === 'forall', negated: quantifier === 'no', each }
 }
 
-/** A view that says which nodes were looked at since `look`, and whether anything else was. */
+/** A view that records which nodes have been read since `resetReads`, and whether any other part of the state has. */
 export interface Watched extends View {
   readonly look: () => void
-  /** Bits by index. */
+  /** A bit mask by node index. */
   readonly nodes: number
   readonly elsewhere: boolean
 }
 
-/** More different things than these are not told apart by a table. */
+/** With this many distinct projections of one node, the cache is bypassed. */
 const mostSeen = 64
 const unknown = 0
 
-/** The value of a condition in every state, remembered for each choice of nodes on what it can tell of them. */
+/** Evaluates a quantified condition, and caches each instance on the projections of its nodes' local states. */
 export class InstanceValues {
   readonly #instances: Instances
   readonly #projection: (node: number, local: number) => number
   /** By instance, the first node and the second, which may be the same. */
   readonly #nodes: Uint8Array
-  /** By node, what is seen of it now. */
+  /** By node, the id of its projection in the current state. */
   readonly #seen: Int32Array
-  /** By instance and what is seen of its nodes: 1 false, 2 true. */
+  /** By instance and the projections of its nodes: 0 unknown, 1 false, 2 true. */
   #known = new Uint8Array(0)
-  /** How many different things the table tells apart, a power of two. */
+  /** The number of bits that the table has for the id of a projection. */
   #bits = 1
 
   constructor(instances: Instances, model: ClosedModel, projection: (node: number, local: number) => number) {
@@ -67,7 +67,7 @@ export class InstanceValues {
     this.#seen = new Int32Array(model.nodes.length)
   }
 
-  /** Only nodes that are numbered by bits can be watched. */
+  /** Reads are tracked in a bit mask, so models with more than 31 nodes are not supported. */
   static of(model: ClosedModel, instances: Instances | undefined, projection: (node: number, local: number) => number) {
     return instances && model.nodes.length <= 31 ? new InstanceValues(instances, model, projection) : undefined
   }
@@ -92,7 +92,7 @@ export class InstanceValues {
     return all !== negated
   }
 
-  /** What is seen of all nodes; the largest number of it. */
+  /** Projects the local states of all nodes, and returns the largest id. */
   #look(state: Int32Array): number {
     let most = 0
     for (let node = 0; node < this.#seen.length; node++) {

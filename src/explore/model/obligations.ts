@@ -6,7 +6,7 @@ import { show } from './difference.ts'
 
 type Choice = Readonly<Record<string, Value>>
 
-/** Of a property with `for`: the choices in a state whose goal is due. While a ring is open nothing is judged. */
+/** Lists the instances of a property with `for` whose goal is due in a state. None is due while a ring is open. */
 export function obligationsOf(
   { each = [], condition, goal, file }: TProperty,
   environment: (view: View) => Environment,

@@ -9,16 +9,16 @@ import type { Telling } from '../../lang/telling.ts'
 import type { THandler, TMachine, TModel } from '../../lang/typed.ts'
 import type { ClosedModel } from './closed.ts'
 
-/** What of a world of views may tell nodes of one class from each other. */
+/** The constructs in a model with views that may break the symmetry between the nodes of a class. */
 export interface Told {
   readonly found: readonly Telling[]
-  /** Where machines put down the first of several nodes by id, for a field that influences something. */
+  /** The statements that store the first of several nodes by id in a field within the cone of influence. */
   readonly chosen: readonly Chosen[]
-  /** The fields that influence nothing. */
+  /** The fields outside the cone of influence. */
   readonly idle: (machine: AnyMachine) => ReadonlySet<string>
 }
 
-/** Looks at all that a model with views says and does of nodes that have the same place in it: `classes`, nodes by index. */
+/** Analyses the machines, monitors and properties of a model with views for asymmetries within `classes` of node indices. */
 export function toldApart(model: TModel, closed: ClosedModel, classes: readonly (readonly number[])[]): Told {
   const place = { file: model.file, span: model.span }
   const { views } = model.world
@@ -81,7 +81,7 @@ function configKey(name: string, config: Record<string, Value>): string {
   return value !== null && typeof value === 'object' ? value.canonical : String(value)
 }
 
-/** Whether the world ever gives a stack the input of a handler. */
+/** Returns a test of whether a handler's input can ever reach the stack. */
 function coming({ world }: TModel, machines: readonly TMachine[]): (handler: THandler) => boolean {
   const signals = new Set([
     ...[world.views?.installed.name, world.views?.turns?.name, world.views?.deliver.name],
@@ -98,8 +98,8 @@ function readOf(closed: ClosedModel, machine: string): string[] {
 }
 
 /**
- * A monitor that only ever raises flags: each field is set to one and the same value, whatever was heard before. Then it does
- * not matter in which order, nor how often, it hears what nodes say.
+ * Whether a monitor only raises flags: each field is only ever assigned one literal, whatever the monitor's state. The order and the
+ * number of the signals that it receives then make no difference.
  */
 function isFlags(monitor: TMachine): boolean {
   const set = new Map<string, string>()
