@@ -1,6 +1,6 @@
 import type { TWorld } from '../../lang/typed.ts'
 
-/** The budgets, by the place they have in `Surroundings.left`; those of the operators follow. */
+/** The fault budgets, in their order in `Surroundings.left`. The budgets of the operator's inputs follow. */
 export const budgets = [
   'lossy',
   'duplicating',
@@ -18,10 +18,10 @@ export const budgets = [
 export type Budget = (typeof budgets)[number]
 export const places = Object.fromEntries(budgets.map((name, i) => [name, i])) as Record<Budget, number>
 
-/** What draws on `faults` besides its own budget; so do an operator's inputs. */
+/** These faults draw on the joint budget `faults` as well as on their own. So do the operator's inputs. */
 const shared = new Set([places.partitions, places.crashes, places.reboots, places.cuts, places.pauses])
 
-/** What is left after one more of a budget; -1 is without end. `undefined` when nothing of it is left. */
+/** The budgets after one unit of `budget` is spent, or `undefined` if it is exhausted. An amount of -1 is unlimited. */
 export function spent(left: readonly number[], budget: number): readonly number[] | undefined {
   const all = shared.has(budget) || budget >= places.operators ? [budget, places.faults] : [budget]
   if (all.some(one => left[one] === 0)) return undefined
@@ -36,7 +36,7 @@ export function hasOnlyJointLimit(world: TWorld): boolean {
   )
 }
 
-/** What a world may do at first. */
+/** The budgets in the initial state. */
 export function allowed(world: TWorld): number[] {
   const { faults, lossy, duplicating, timersEarly } = world
   const amount: Record<Budget, number> = {
@@ -50,7 +50,7 @@ export function allowed(world: TWorld): number[] {
   return amounts.map(one => (one === Number.POSITIVE_INFINITY ? -1 : one))
 }
 
-/** Whether nothing is left that changes the members of a ring of all nodes. */
+/** Whether no remaining fault or operator input can change the membership of a ring of all nodes. */
 export function staysSo(world: TWorld, left: readonly number[]): boolean {
   const operators = world.operators.map((_, i) => places.operators + i)
   return [places.partitions, places.crashes, places.reboots, ...operators].every(one => spent(left, one) === undefined)

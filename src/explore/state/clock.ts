@@ -4,18 +4,18 @@ import { key } from '../../core/value.ts'
 import type { TWorld } from '../../lang/typed.ts'
 
 /**
- * The discrete clock of a node. In each tick of the world it goes on by a tick, give or take at most `drift` parts in
- * `per`, in steps of 1/per; without drift by just a tick. What is left of a timer is counted in these parts, `units`, as two
- * numbers: at least, at most. The rate is free anew in each tick, so that within any time a clock is off by at most
- * drift/per of it, and a node without timers has no clock in its state.
+ * The discrete clock of a node. Time is counted in units of 1/`per` tick. In each tick of the world the clock advances by `per` units,
+ * give or take at most `drift`. The remaining time of a timer is two numbers of units: a lower and an upper bound. The rate is chosen
+ * again in each tick, so the error over any interval is at most drift/per of it, and a node without timers needs no clock in its
+ * state.
  */
 export class Clock {
   /** Milliseconds. */
   readonly tick: number
-  /** By how many units the clock may go on in a tick: first as it should. */
+  /** The numbers of units by which the clock may advance in a tick, the exact one first. */
   readonly advances: readonly number[]
   readonly #per: number
-  /** What is nearer than this may come before the next tick is over. */
+  /** A timer with fewer units left than this may expire before the next tick ends. */
   readonly #reach: number
 
   constructor({ tick, drift, per }: NonNullable<TWorld['clocks']>) {
@@ -27,8 +27,8 @@ export class Clock {
   }
 
   /**
-   * Which timers may fire, by their place: those whose time has come, and with drift those whose time may come within the
-   * next tick (events lie between ticks, so a time is rounded either way). Timers of one node keep the order of its clock.
+   * For each armed timer, whether it may fire: it has expired or, with drift, may expire within the next tick (events lie between
+   * ticks, so a time is rounded either way). The timers of one node fire in the order of its clock.
    */
   fires(left: readonly number[]): boolean[] {
     let soonest = Number.POSITIVE_INFINITY
@@ -36,17 +36,17 @@ export class Clock {
     return left.flatMap((least, i) => (i % 2 === 0 ? [least < this.#reach && least <= soonest] : []))
   }
 
-  /** Whether some timer must fire before time goes on. */
+  /** Whether some timer must fire before time advances. */
   due(left: readonly number[]): boolean {
     return left.some((most, i) => i % 2 === 1 && most === 0)
   }
 
-  /** What is left after a tick in which the clock went on by this much. A time that has come waits. */
+  /** The remaining times after the clock has advanced by this much. An expired timer stays at 0. */
   after(left: readonly number[], advance: number): number[] {
     return left.map(one => Math.max(0, one - advance))
   }
 
-  /** What is left after a step, in the order of `armed`; `fired` is the timer that it took. */
+  /** The remaining times after a step, in the order of `armed`. `fired` is the timer that caused the step. */
   step(before: NodeState, left: readonly number[], fired: string | undefined, step: NodeStep): number[] {
     const now = new Map(armed(before).map((one, i) => [nameOf(one), left.slice(2 * i, 2 * i + 2)]))
     if (fired !== undefined) now.delete(fired)
@@ -59,7 +59,7 @@ export class Clock {
     return armed(step.state).flatMap(one => now.get(nameOf(one)) ?? [0, 0])
   }
 
-  /** The milliseconds that are left of a timer, rounded down; 0 of one that does not run. */
+  /** The remaining milliseconds of a timer, rounded down, or 0 if it is not armed. */
   left(state: NodeState, left: readonly number[], machine: number, timer: Named): number {
     const name = nameOf({ machine, timer })
     const at = armed(state).findIndex(one => nameOf(one) === name)
@@ -71,7 +71,7 @@ export class Clock {
     return (units * this.tick) / this.#per
   }
 
-  /** By how many milliseconds a clock is off after a tick in which it went on by this much. */
+  /** The milliseconds that the clock gains in a tick in which it advances by this much. */
   gain(advance: number): number {
     return this.span(advance - this.#per)
   }
@@ -81,7 +81,7 @@ export class Clock {
   }
 }
 
-/** Timers belong to one machine of the stack. */
+/** A key for a timer. It includes the machine of the stack to which the timer belongs. */
 export function nameOf({ machine, timer }: { readonly machine: number; readonly timer: Named }): string {
   return `${machine} ${key(timer)}`
 }

@@ -2,32 +2,32 @@ import { Interner, PairTable, remembered } from '../tables/pairs.ts'
 
 export type Transport = 'datagram' | 'soup' | 'stream'
 
-/** What inboxes have to know of inputs: who sent one, and an order of them all. */
+/** The sender of each input, and a total order of inputs. */
 export interface Inputs {
   readonly sender: (input: number) => number
   readonly order: (a: number, b: number) => number
 }
 
-/** How many ticks a message is under way, at least and at most. */
+/** The minimum and maximum message delay, in ticks. */
 export interface Delay {
   readonly least: number
   readonly most: number
 }
 
-/** What became of a sender's connection: `ended` with the sender, or `cut`, also after the sender's end. */
+/** How a connection broke: its sender went down (`ended`), or the link was cut, possibly after the sender went down. */
 export type Breakage = 'ended' | 'cut' | 'cut after its end'
 const breakages: readonly Breakage[] = ['ended', 'cut', 'cut after its end']
 
 interface Inbox {
-  /** Letters in the canonical order; of a stream by sender, and each sender's in the order sent. */
+  /** The letters in canonical order. In a stream they are ordered by sender, and then in the order sent. */
   readonly contents: readonly number[]
-  /** Those that may be taken out next, each once. */
+  /** The distinct letters that can be removed next. */
   readonly choices: readonly number[]
 }
 
 /**
- * What is under way to one node, by small ids; 0 is nothing. `datagram` a multiset, `soup` a set, `stream` in order. What
- * lies in it are letters: inputs, and with a delay the ticks that are left of each.
+ * Interns the messages in flight to one node; id 0 is the empty inbox. An inbox is a multiset for `datagram`, a set for `soup`, and a
+ * FIFO queue per sender for `stream`. Its elements are letters: integers that encode an input id and its remaining delay.
  */
 export class Inboxes {
   readonly #transport: Transport
@@ -57,7 +57,7 @@ export class Inboxes {
     return tables.reduce((sum, one) => sum + one.bytes, 2 * this.#known.bytes)
   }
 
-  /** The distinct letters that may be taken out next, in an order that does not depend on the search so far. */
+  /** The distinct letters that can be removed next, in an order that does not depend on the search so far. */
   choices(inbox: number): readonly number[] {
     return this.#known.at(inbox).choices
   }
@@ -66,17 +66,17 @@ export class Inboxes {
     return this.#known.at(inbox).contents
   }
 
-  /** The input that a letter is. */
+  /** The input id of a letter. */
   input(letter: number): number {
     return Math.floor(letter / (this.#delay.most + 1))
   }
 
-  /** It has been under way for long enough. */
+  /** Whether the minimum delay of a letter has passed. */
   arrived(letter: number): boolean {
     return letter % (this.#delay.most + 1) <= this.#delay.most - this.#delay.least
   }
 
-  /** How many ticks a letter may still be under way, and the letter that may be for so long. */
+  /** The number of ticks for which a letter may still be in flight. */
   rest(letter: number): number {
     return letter % (this.#delay.most + 1)
   }
@@ -84,12 +84,12 @@ export class Inboxes {
     return input * (this.#delay.most + 1) + rest
   }
 
-  /** The id of these letters in the order that they have in an inbox; of a stream those of one sender stay in theirs. */
+  /** The id of the inbox with these letters in canonical order. In a stream, each sender's letters keep their order. */
   arranged(letters: readonly number[]): number {
     return this.#id(letters.reduce<number[]>((all, one) => this.#with(all, one), []))
   }
 
-  /** All that were met, by id. */
+  /** The contents of all interned inboxes, by id. */
   get all(): (readonly number[])[] {
     return [...Array(this.#known.size).keys()].map(id => this.contents(id))
   }
@@ -115,8 +115,8 @@ export class Inboxes {
   }
 
   /**
-   * A connection broke. When it was cut, what its sender had under way is lost. A notice comes behind all that is left, as an
-   * input (-1: nobody hears it), but never two in a row, and none again from a sender that had ended before.
+   * Breaks the connection from a sender. A cut loses the sender's messages in flight. The input `notice` (-1 if the node handles none)
+   * is queued behind the remaining ones, but never twice in a row, and not for a sender that had already gone down.
    */
   break(inbox: number, sender: number, notice: number, how: Breakage): number {
     return remembered(this.#broken, inbox, breakages.length * sender + breakages.indexOf(how), () => {
@@ -133,8 +133,8 @@ export class Inboxes {
   }
 
   /**
-   * One tick on; `lost` are the senders whose letters do not arrive just now. What is due from them is lost. -1: something
-   * is due and has to arrive first, unless the node is paused. `shape` stands for the circumstances.
+   * Advances an inbox by one tick. An overdue letter is dropped if `lost` is true of it, and waits if the node is paused. Otherwise it
+   * must be delivered before time passes, and the result is -1. `shape` identifies the connectivity, as a cache key.
    */
   age(inbox: number, shape: number, paused: boolean, lost: (input: number) => boolean): number {
     if (!this.#bounded) return inbox
@@ -156,7 +156,7 @@ export class Inboxes {
     return this.#inputs.sender(this.input(letter))
   }
 
-  /** A letter goes behind those that do not come after it; in a stream only its sender counts. */
+  /** Inserts a letter at its canonical position, behind equal ones. In a stream only the senders are compared. */
   #with(now: readonly number[], letter: number): number[] {
     const after = (other: number) =>
       this.#transport === 'stream'

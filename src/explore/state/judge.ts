@@ -6,10 +6,9 @@ import { Interner, Trie } from '../tables/pairs.ts'
 import type { Locals } from './locals.ts'
 import type { Parts } from './parts.ts'
 
-/** What a property comes to in a state; a breach of the property's own is told in words. */
+/** The value of a property in a state, or the message of the runtime error that evaluating it raised. */
 export type Ruling = boolean | string
 
-/** What evaluating a property comes to. */
 export function rulingOf(evaluate: () => boolean): Ruling {
   try {
     return evaluate()
@@ -19,13 +18,13 @@ export function rulingOf(evaluate: () => boolean): Ruling {
   }
 }
 
-/** The value of one property in every state, remembered on just what it reads. */
+/** Evaluates one property. Values are cached on the projection of the state onto the parts that the property reads. */
 export class Judge {
   readonly property: ClosedProperty
   readonly #parts: Parts
   readonly #seen: readonly Interner<true>[]
   readonly #projected: Int32Array[]
-  /** By node, where in its stack each field that is read lies; -1 where it has none such. */
+  /** By node and field that is read: the index of the field's machine in the stack, or -1 if the node lacks it. */
   readonly #places: readonly (readonly number[])[]
   readonly #sequences = new Trie()
   readonly #rulings: Ruling[] = []
@@ -44,7 +43,7 @@ export class Judge {
     )
   }
 
-  /** Whether the property could have another value in one state than in the other. */
+  /** Whether the two states differ in a part that the property reads. */
   differs(a: Int32Array, b: Int32Array): boolean {
     const { n, surroundingsAt, monitorAt, world } = this.#parts
     const { reads } = this.property
@@ -59,7 +58,7 @@ export class Judge {
     return reads.network && x !== y && world.shapes[x] !== world.shapes[y]
   }
 
-  /** What the property can tell of a state; equal ones share an id. */
+  /** The id of a state's projection onto the parts that the property reads. */
   sight(state: Int32Array): number {
     const { n, surroundingsAt, monitorAt, world } = this.#parts
     let id = 0
@@ -75,7 +74,7 @@ export class Judge {
   }
 
   ruling(state: Int32Array): Ruling {
-    // No invariant fails in the root, and nothing is seen there.
+    // The root is not a state of the model: invariants count as true there, and `sometimes` as false.
     if (this.#parts.isRoot(state)) return this.property.temporal !== 'sometimes'
     if (this.property.reads.stuck) return this.evaluate(state)
     const id = this.sight(state)
@@ -86,7 +85,7 @@ export class Judge {
     return made
   }
 
-  /** The same, for one who remembers it elsewhere. */
+  /** Evaluates the property without the cache of `ruling`, for callers that have their own. */
   evaluate(state: Int32Array): Ruling {
     this.#view.state = state
     return rulingOf(() =>
@@ -94,14 +93,14 @@ export class Judge {
     )
   }
 
-  /** What the property can tell of a local state; equal ones share an id. */
+  /** The id of a local state's projection onto the fields that the property reads. */
   projection(node: number, local: number): number {
     const table = this.#projected[node] as Int32Array
     const known = local < table.length ? (table[local] as number) : 0
     return known > 0 ? known - 1 : this.#project(node, local)
   }
 
-  /** How many different things it saw of a node so far. */
+  /** The number of distinct projections of a node so far. */
   sights(node: number): number {
     return this.#seen[node]?.size ?? 0
   }
@@ -126,7 +125,7 @@ export class Judge {
   }
 }
 
-/** What a machine's states look like to a property. */
+/** Transforms the machine states of a node before a property reads them. */
 export type Shown = (node: NodeId, state: readonly MachineState[]) => readonly MachineState[]
 
 /** One state as properties and functions of the model's text see it. */
@@ -136,11 +135,11 @@ export function viewOf(parts: Parts, state: Int32Array, shown?: Shown): View {
   return view
 }
 
-/** The state that is looked at, as properties see it: one view for all states, since properties are asked often. */
+/** A view of `state`. One object is reused for all states, since properties are evaluated often. */
 class StateView implements Watched {
   readonly #parts: Parts
   readonly #shown: Shown
-  /** By node, where each machine is in the stack. */
+  /** By node, the index of each machine in the stack. */
   readonly #places: readonly ReadonlyMap<string, number>[]
   state: Int32Array = new Int32Array(0)
   nodes = 0

@@ -5,60 +5,60 @@ import { Interner, PairTable, Trie } from '../tables/pairs.ts'
 import { type Clock, nameOf as timerName } from './clock.ts'
 import { StateIds } from './state-ids.ts'
 
-/** One node as it may be: up with a state, or down with what it had on disk. */
+/** The local state of one node. A node that is down has only its durable fields; the others have their initial values. */
 export interface Local {
   readonly up: boolean
-  /** It has said that it goes (a world's `gone after`), and does before anything else happens; to properties it is down. */
+  /** The node has emitted the signal of `gone after`, and goes down before any other action. Properties see it as down. */
   readonly leaves: boolean
   readonly state: NodeState
-  /** The timers that may fire, as input ids: without timed clocks all that run. */
+  /** The input ids of the timers that may fire. Without `clocks`, these are all armed timers. */
   readonly timers: readonly number[]
-  /** Timed clocks: what is left of each timer that runs (`Clock`). */
+  /** With `clocks`: the remaining time of each armed timer (see `Clock`). */
   readonly left: readonly number[]
-  /** Timed clocks: some timer must fire before time goes on. */
+  /** With `clocks`: some timer must fire before time advances. */
   readonly due: boolean
 }
 
-/** What a local state is known by. */
+/** The fields that identify a local state. The others are derived. */
 export type Lasting = Pick<Local, 'up' | 'leaves' | 'state' | 'left'>
 
-/** An input as a node takes it; timers belong to one machine of the stack. */
+/** An input of a node. For a timer, `machine` is the index of its machine in the stack. */
 export interface LocalInput {
   readonly input: Input
   readonly machine?: number
-  /** Of a notice that a connection broke: who was at the other end. */
+  /** For the notice of a broken connection: the peer. */
   readonly from?: NodeId
 }
 
-/** Where one tick may lead, and by how much the node's clock went on. */
+/** A local state after one tick, and the units by which the node's clock advanced. */
 export interface Passed {
   readonly next: number
   readonly advance: number
 }
 
-/** What taking an input comes to; made once for each pair of local state and input. */
+/** The result of a local step. It is computed once for each pair of local state and input. */
 export interface Outcome {
   readonly next: number
-  /** Where it goes if the node crashes within the step: what was to be durable is, and nothing was sent. -1: as before. */
+  /** The local state after a crash between saving the step and sending its messages, or -1 if the step saves nothing. */
   readonly torn: number
-  /** Messages: the destination's index and the input they are to it, two numbers each. */
+  /** The messages sent, as two numbers each: the destination's index and the message's input id there. */
   readonly posts: readonly number[]
   /** Signals that leave the stack. */
   readonly signals: readonly Named[]
-  /** Every signal, also those that another machine of the stack hears: what monitors judge. */
+  /** All emitted signals, including those that another machine of the stack consumes. Monitors receive these. */
   readonly emitted: readonly Named[]
   /** Nothing happened: every machine refused or ignored the input, and no state changed. */
   readonly idle: boolean
   readonly breach?: string
-  /** A message or signal that no machine of the stack takes. */
+  /** No machine of the stack handles the message or signal. */
   readonly unhandled?: boolean
-  /** Why the machine that took it first refused or ignored it. */
+  /** The reason of the first machine that refused or ignored the input. */
   readonly why?: string
   /** An `await` refused the message, so it stays in flight. */
   readonly waits?: boolean
 }
 
-/** An outcome that is not a machine's. */
+/** An outcome without effects, from which outcomes that no reducer computed are built. */
 export const nothing: Outcome = { next: 0, torn: -1, posts: [], signals: [], emitted: [], idle: false }
 
 const none: readonly number[] = []
@@ -71,7 +71,7 @@ type Post = (to: NodeId, envelope: Envelope) => { readonly node: number; readonl
 
 type Watching = (machine: number, site: number, held?: boolean, value?: unknown) => void
 
-/** Every state that one node was seen in, by small ids, and the memory of all its steps. */
+/** Interns the local states and inputs of one node, and caches its steps. */
 export class Locals {
   readonly node: Node
   readonly states = new Interner<Local, number>()
@@ -79,14 +79,14 @@ export class Locals {
   readonly outcomes: Outcome[] = []
   readonly #memo = new PairTable()
   readonly #ids: StateIds
-  /** By local state, what `StateIds` calls it. */
+  /** By local state, its id in `StateIds`. */
   readonly #stateIds: number[] = []
   readonly #names = new Trie()
   readonly #watch: Watching
-  /** Inputs are only tried, to see whether they are enabled: they do not count as `acted`. */
+  /** Set while inputs are only tested for enabledness. They then do not count as `acted`. */
   probing = false
   readonly #post: Post
-  /** By machine, the names of the inputs that it took. */
+  /** By machine, the names of the inputs that it has received. */
   readonly #taken: readonly Set<string>[]
   readonly #acted = new Set<number>()
   readonly #crashed: number[] = []
@@ -108,7 +108,7 @@ export class Locals {
     this.#post = post
   }
 
-  /** The node before `start`; with `kept`, after a crash. */
+  /** The local state before `start`: initially or, with `kept`, after a crash in that state. */
   down(kept?: NodeState): number {
     return this.#id({ up: false, leaves: false, state: initialState(this.node, kept), left: [] })
   }
@@ -131,12 +131,12 @@ export class Locals {
     return this.inputs.id(`m${from} ${key(message)}`, () => ({ input: { kind: 'message', message, from } }))
   }
 
-  /** What tells this node that its connection to another broke. */
+  /** The input that notifies this node that its connection to a peer broke. */
   notice(kind: string, from: NodeId): number {
     return this.input({ from, input: { kind: 'signal', signal: rec({ kind, peer: from }) as Named } })
   }
 
-  /** Messages by sender, then by what they say: an order that does not depend on the way a search took. */
+  /** Compares messages by sender, then by content. This order does not depend on the order of the search. */
   order(a: number, b: number): number {
     const [x, y] = [this.inputs.at(a).input, this.inputs.at(b).input]
     if (a === b || x.kind !== 'message' || y.kind !== 'message') return 0
@@ -149,16 +149,16 @@ export class Locals {
     return one.input.kind === 'message' ? one.input.from : (one.from ?? 0)
   }
 
-  /** The id of a state as another search met it. */
+  /** Interns a local state that was computed elsewhere. */
   adopt(local: Lasting): number {
     return this.#id(local)
   }
 
-  /** Whether a node goes down after what it emitted. */
+  /** Whether these signals include the one after which the node goes down. */
   goesAfter(signals: readonly Named[]): boolean {
     return this.#gone !== undefined && signals.some(one => one.kind === this.#gone)
   }
-  /** Which inputs were taken and acted on, as `took` and `acted` tell. */
+  /** `taken` and `acts` export the data behind `took` and `acted` for a checkpoint, and `remember` restores it. */
   get taken(): string[] {
     return this.#taken.flatMap((names, machine) => [...names].map(name => `${machine} ${name}`))
   }
@@ -173,12 +173,12 @@ export class Locals {
     for (const one of acted) this.#acted.add(one)
   }
 
-  /** What an input comes to in a local state. */
+  /** The outcome of an input in a local state. */
   take(local: number, input: number): Outcome {
     return this.outcomes[this.index(local, input)] as Outcome
   }
 
-  /** The same by its index in `outcomes`. */
+  /** The index of that outcome in `outcomes`. */
   index(local: number, input: number): number {
     let index = this.#memo.get(local, input)
     if (index < 0) {
@@ -189,7 +189,7 @@ export class Locals {
     return index
   }
 
-  /** A step of the machines, which is not remembered. Throws what they breach. */
+  /** Runs the reducers without the cache. Throws `Breach` on a runtime error in the spec. */
   step({ state, left }: Pick<Local, 'state' | 'left'>, { input, machine }: LocalInput): NodeStep {
     const clock = this.#clock
     const step = nodeStep(this.node, state, input, {
@@ -204,7 +204,7 @@ export class Locals {
     return step
   }
 
-  /** Where a crash leads from a local state. */
+  /** The local state after a crash. */
   crashed(local: number): number {
     const known = this.#crashed[local]
     if (known !== undefined) return known
@@ -213,7 +213,7 @@ export class Locals {
     return made
   }
 
-  /** Where one tick may lead from a local state, each place once: nowhere else without timers. */
+  /** The distinct local states after one tick. Without armed timers, the state is unchanged. */
   passed(local: number): readonly Passed[] {
     const known = this.#passed[local]
     if (known) return known
@@ -227,12 +227,12 @@ export class Locals {
     return made
   }
 
-  /** Whether some machine of this place in the stack ever took an input of this name. */
+  /** Whether the machine at this index of the stack has ever received an input of this name. */
   took(machine: number, name: string): boolean {
     return this.#taken[machine]?.has(name) === true
   }
 
-  /** Whether an input ever came to anything. */
+  /** Whether an input has ever had an outcome that is not idle. */
   acted(input: number): boolean {
     return this.#acted.has(input)
   }
@@ -294,7 +294,7 @@ export class Locals {
     return guard?.awaits ? { why, waits: true } : { why }
   }
 
-  /** Whether a step leaves something else on disk. */
+  /** Whether a step changes a durable field. */
   #saves(before: NodeState, after: NodeState): boolean {
     return this.#durable.some((names, machine) => {
       const [a, b] = [before[machine] as unknown as Fields, after[machine] as unknown as Fields]
@@ -302,7 +302,7 @@ export class Locals {
     })
   }
 
-  /** `from`: a local state that this one was made of, if there is one. */
+  /** `from` is the predecessor, if there is one. It speeds up interning. */
   #id({ up, leaves, state, left }: Lasting, from?: number): number {
     const like =
       from === undefined ? undefined : { state: this.states.at(from).state, id: this.#stateIds[from] as number }
@@ -327,7 +327,7 @@ export class Locals {
   }
 }
 
-/** What leaves the stack, in order. */
+/** The signals that leave the stack, in order. */
 function signalsOf({ effects }: NodeStep): readonly Named[] {
   const signals: Named[] = []
   for (let i = 0; i < effects.length; i++) {
@@ -337,7 +337,7 @@ function signalsOf({ effects }: NodeStep): readonly Named[] {
   return trimmed(signals, nothing.signals)
 }
 
-/** What any machine of the stack said, in order. */
+/** The signals that any machine of the stack emitted, in order. */
 function emittedBy({ parts }: NodeStep): readonly Named[] {
   const signals: Named[] = []
   for (let i = 0; i < parts.length; i++) {
@@ -350,7 +350,7 @@ function emittedBy({ parts }: NodeStep): readonly Named[] {
   return trimmed(signals, nothing.signals)
 }
 
-/** A list that was pushed to has room for seventeen items, and outcomes are kept until the search ends. */
+/** Copies an array to its exact size: `push` reserves seventeen slots, and outcomes live until the search ends. */
 function trimmed<T>(items: readonly T[], empty: readonly T[]): readonly T[] {
   return items.length === 0 ? empty : items.slice()
 }

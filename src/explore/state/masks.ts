@@ -1,15 +1,15 @@
 import type { AnyMachine, MachineState } from '../../core/machine.ts'
 import type { Locals } from './locals.ts'
 
-/** Fields that influence nothing, as they are at first. */
+/** The initial values of a machine's fields outside the cone of influence. */
 type Idle = Readonly<Record<string, unknown>> | undefined
 
-/** What of the machines counts, by role, or by node, and machine of its stack. */
+/** Cone-of-influence reduction: knows which fields can affect a property, by role (or node) and machine of its stack. */
 export class Masks {
   readonly #names: readonly (readonly ReadonlySet<string>[])[]
   readonly #idle: readonly (readonly Idle[])[]
 
-  /** `roles`: of each its first node; or all nodes. */
+  /** `roles` holds the first node of each role, or all nodes. */
   constructor(roles: readonly Locals[], idle: (machine: AnyMachine) => ReadonlySet<string>) {
     this.#names = roles.map(({ node }) => node.stack.machines.map(idle))
     this.#idle = roles.map(({ node }, r) =>
@@ -26,7 +26,7 @@ export class Masks {
     return !this.#names[role]?.[machine]?.has(field)
   }
 
-  /** What influences nothing is as it was at first. */
+  /** Resets the fields outside the cone of influence to their initial values. */
   masked(role: number, machine: number, state: MachineState): MachineState {
     const idle = this.#idle[role]?.[machine]
     return idle ? Object.freeze({ ...state, ...idle }) : state

@@ -5,22 +5,22 @@ import { Interner, PairTable } from '../tables/pairs.ts'
 import type { Sites } from './sites.ts'
 import { StateIds } from './state-ids.ts'
 
-/** An assertion that did not hold, or a breach of a monitor's own. */
+/** A failed assertion, or a runtime error in a monitor. */
 export interface Failure {
   readonly property: string
   readonly text: string
 }
 
-/** The monitors of a model together: their states by small ids, and what each signal does to them, remembered. */
+/** The product of a model's monitors. It interns their joint states and caches their steps. */
 export class Monitors {
   readonly #model: ClosedModel
-  /** By what `#ids` calls them. */
+  /** By their id in `#ids`. */
   readonly #states: (readonly MachineState[])[] = []
   readonly #ids: StateIds
   readonly #heard = new Interner<{ readonly node: number; readonly signals: readonly Named[] }>()
   readonly #names = new WeakMap<readonly Named[], Map<number, number>>()
   readonly #memo = new PairTable()
-  /** By monitor, the signals that it hears. */
+  /** By monitor, the names of the signals that it handles. */
   readonly #kinds: readonly ReadonlySet<string>[]
   readonly #sites: Sites
   readonly #failures = new Map<number, readonly Failure[]>()
@@ -39,7 +39,7 @@ export class Monitors {
     return this.#model.monitors.length > 0
   }
 
-  /** Whether a signal says anything to any of them. */
+  /** Whether any monitor handles a signal. */
   #hears({ kind }: Named): boolean {
     return this.#kinds.some(kinds => kinds.has(kind))
   }
@@ -56,12 +56,12 @@ export class Monitors {
     return this.#states[id] as readonly MachineState[]
   }
 
-  /** The id of these states together. */
+  /** Interns a joint state that was computed elsewhere. */
   adopt(states: readonly MachineState[]): number {
     return this.#id(states)
   }
 
-  /** What failed on the way to the present successor; asks once. */
+  /** Returns and clears the failures of the steps since the last call. */
   take(): readonly Failure[] {
     if (this.#failed.length === 0) return this.#failed
     const failed = this.#failed
@@ -69,17 +69,17 @@ export class Monitors {
     return failed
   }
 
-  /** What failed on the way to a state that is taken up again. */
+  /** Puts back failures that `take` returned. */
   recall(failed: readonly Failure[]): void {
     this.#failed = [...failed]
   }
 
-  /** Where signals that leave a node, by its id, bring the monitors. */
+  /** The joint state after the monitors receive these signals from the node with this id. */
   hear(id: number, node: number, signals: readonly Named[]): number {
     return this.after(id, this.heardId(node, signals))
   }
 
-  /** Where an id of `heardId` brings them. */
+  /** The joint state after an event from `heardId`. Failures are collected for `take`. */
   after(id: number, what: number): number {
     let next = this.#memo.get(id, what)
     if (next < 0) {
@@ -91,13 +91,13 @@ export class Monitors {
     return next
   }
 
-  /** The same, with the assertions that fail on the way. */
+  /** Combines `after` and `take`. */
   hearing(id: number, what: number): { readonly next: number; readonly failed: readonly Failure[] } {
     const next = this.after(id, what)
     return { next, failed: this.take() }
   }
 
-  /** The id of what a node, by its id, lets monitors hear. */
+  /** Interns an event: a node's id with those of its signals that some monitor handles. */
   heardId(node: number, signals: readonly Named[]): number {
     const nodes = this.#names.get(signals) ?? new Map<number, number>()
     this.#names.set(signals, nodes)
@@ -111,7 +111,7 @@ export class Monitors {
     return id
   }
 
-  /** The same, for one who remembers it elsewhere; -1 where no monitor hears any of the signals. */
+  /** Like `heardId`, for callers that cache the result. Returns -1 if no monitor handles any of the signals. */
   noticed(node: number, signals: readonly Named[]): number {
     if (signals.length === 0) return -1
     const heard = signals.filter(one => this.#hears(one))

@@ -30,7 +30,7 @@ describe('tables', () => {
     )
   })
 
-  test('a trie tells sequences apart, prefixes too', () => {
+  test('a trie distinguishes sequences, including prefixes', () => {
     fc.assert(
       fc.property(fc.array(fc.array(small, { maxLength: 5 })), sequences => {
         const trie = new Trie()
@@ -42,13 +42,13 @@ describe('tables', () => {
     )
   })
 
-  test('an interner counts from 0 in the order of first sight', () => {
+  test('an interner counts from 0 in order of insertion', () => {
     const interner = new Interner<string>()
     expect(['a', 'b', 'a', 'c'].map(one => interner.id(one, () => one.toUpperCase()))).toEqual([0, 1, 0, 2])
     expect([interner.size, interner.at(2)]).toEqual([3, 'C'])
   })
 
-  test('a store knows a state by all of its fields, whatever the hashes', () => {
+  test('a store compares all fields of a state, even if hashes collide', () => {
     const states = fc.array(fc.tuple(small, small, small), { maxLength: 400 })
     fc.assert(
       fc.property(states, fc.boolean(), (list, collide) => {
@@ -72,7 +72,7 @@ describe('tables', () => {
   })
 })
 
-describe('what is under way to a node', () => {
+describe('an inbox', () => {
   /** Input 10 * sender + what it says, in the reverse of the order of ids. */
   const inputs = { sender: (input: number) => Math.floor(input / 10), order: (a: number, b: number) => b - a }
   const filled = (transport: Transport, list: readonly number[]) => {
@@ -81,7 +81,7 @@ describe('what is under way to a node', () => {
     return { inboxes, id, contents: inboxes.contents(id), choices: inboxes.choices(id) }
   }
 
-  test('is a multiset of datagrams in their own order, not that of arrival', () => {
+  test('is a multiset of datagrams in canonical order, not in order of arrival', () => {
     const { contents, choices } = filled('datagram', [11, 23, 11, 12])
     expect([contents, choices]).toEqual([
       [23, 12, 11, 11],
@@ -110,7 +110,7 @@ describe('what is under way to a node', () => {
     )
   })
 
-  test('is what it was when a message is put in and taken out again', () => {
+  test('is unchanged after a message is added and removed', () => {
     fc.assert(
       fc.property(fc.array(fc.nat(39), { maxLength: 6 }), fc.nat(39), (list, input) => {
         const { inboxes, id } = filled('datagram', list)
@@ -136,7 +136,7 @@ describe('the surroundings', () => {
     }
   })
 
-  test('split one block of a network that is split, or everybody anew, each arrangement once and never the present one', () => {
+  test('split one block or all nodes, into each partition once and never the current one', () => {
     const { world: made, start } = world(4)
     const halves = made.id({ ...made.at(start), blocks: [0, 0, 1, 1] })
     const found = made.splits(halves).map(blocks => blocks.join(''))
@@ -147,7 +147,7 @@ describe('the surroundings', () => {
     expect(found).toHaveLength(7 - 1 + 2)
   })
 
-  test('spend a budget until nothing is left of it, and one without end never', () => {
+  test('exhaust a finite budget, but never an unlimited one', () => {
     const { world: made, start } = world(2, [1, -1])
     const spent = made.spend(start, 0)
     expect(made.at(spent).left).toEqual([0, -1])
@@ -166,7 +166,7 @@ describe('the surroundings', () => {
 })
 
 describe('differences', () => {
-  test('are shown as far down as they go', () => {
+  test('are shown at the innermost field that changed', () => {
     const before = {
       phase: 'Idle',
       known: mapOf([[1, rec({ votes: 1, up: true })]]),

@@ -1,3 +1,11 @@
+/*
+ * The state vector of the reference model checker. As in SPIN's collapse compression, each part of a global state is interned, and the
+ * state is a vector of the ids: one local state per node (`locals`), one inbox per node if the world has links (`inbox`), the monitors
+ * (`monitors`), and the network with the fault budgets (`surroundings`). Operations on parts are cached by id.
+ *
+ * A node is an index from 0; its id is the index plus 1. A breach is a runtime error in the spec.
+ */
+
 import type { NodeId } from '../../core/machine.ts'
 import type { ClosedModel } from '../model/closed.ts'
 import { Clock } from './clock.ts'
@@ -12,10 +20,7 @@ import { ViewRounds } from './views/view-rounds.ts'
 
 export { type Budget, budgets, places } from './budgets.ts'
 
-/**
- * What global states are made of, each part by small ids, and where its id lies in the tuple: the local state of each
- * node, what is under way to each node (worlds with links only), the monitors together, the surroundings.
- */
+/** The interning tables for the parts of a state, and the offset of each part in the state vector. */
 export class Parts {
   readonly model: ClosedModel
   readonly n: number
@@ -24,26 +29,26 @@ export class Parts {
   readonly inboxes: readonly Inboxes[]
   readonly world: World
   readonly monitors: Monitors
-  /** The abstract membership, where the world is one. */
+  /** Set in a world of `views`, which abstracts the membership protocol. */
   readonly rounds: ViewRounds | undefined
-  /** Where views come in any order, or may be given up. */
+  /** Set if multicasts may be delivered in any order, or membership changes may be interrupted. */
   readonly orders: RingOrders | undefined
   readonly inboxAt: number
   readonly monitorAt: number
   readonly surroundingsAt: number
   readonly width: number
-  /** By node, the ids of `start` and of each of the operator's inputs. */
+  /** By node, the input id of `start`. */
   readonly start: readonly number[]
   /** Timed clocks only. */
   readonly clock: Clock | undefined
-  /** By act of the schedule, the input that it is to its node; -1 where it is none. */
+  /** By action of the schedule, its input id at its node, or -1 if it is not an input. */
   readonly scheduled: readonly number[]
   readonly operated: readonly (readonly number[])[]
-  /** Messages that a node sent to another in a world that carries none, by name. */
+  /** The names of messages that were sent in a world without links. */
   readonly unheard = new Set<string>()
-  /** Called now and then while one state is expanded; may throw, to end a search in the middle of it. */
+  /** Called periodically while a state is expanded. It may throw to end the search. */
   pulse: () => void = () => {}
-  /** Whether only faults are enabled in a state; the `Space` of these parts answers. */
+  /** Whether only faults are enabled in a state. The `Space` that owns these parts sets it. */
   stuck: (state: Int32Array) => boolean = () => false
 
   constructor(model: ClosedModel, sites: Sites) {
@@ -79,12 +84,12 @@ export class Parts {
     this.operated = this.locals.map(local => model.operators.map(one => local.input({ input: one.input })))
   }
 
-  /** With `initially` the initial states are the successors of a root, which is no state of the model. */
+  /** With `initially`, the initial states are the successors of a root, which is not a state of the model. */
   isRoot(state: Int32Array): boolean {
     return this.model.initial !== undefined && this.world.at(state[this.surroundingsAt] as number).done < 0
   }
 
-  /** How many different values each part was seen with, the most first: what grew when a search does not end. */
+  /** The number of distinct values of each part, largest first. It shows which part grows when a search does not end. */
   sizes(): { what: string; size: number }[] {
     const id = (i: number) => this.model.nodes[i]?.self
     return [
@@ -95,20 +100,20 @@ export class Parts {
     ].sort((a, b) => b.size - a.size)
   }
 
-  /** Whether a node ever did anything about one of the operator's inputs. */
+  /** Whether an input of the operator has ever had an effect on a node. */
   ran(node: number, operator: number): boolean {
     const local = this.locals[node]
     const input = this.operated[node]?.[operator]
     return local !== undefined && input !== undefined && local.acted(input)
   }
 
-  /** What they hold, in bytes; an estimate, since most of it is objects. */
+  /** An estimate, since most of the memory is in objects. */
   get bytes(): number {
     const all = [...this.locals, ...this.inboxes]
     return all.reduce((sum, one) => sum + one.bytes, this.monitors.bytes)
   }
 
-  /** The input that a message is to its destination; `undefined` when the model has no such node. */
+  /** Interns a message at its destination. Returns `undefined` if the model has no such node. */
   #post(to: NodeId, message: Parameters<Locals['message']>[0]): { node: number; input: number } | undefined {
     const node = this.model.nodes.findIndex(one => one.self === to)
     const local = this.locals[node]

@@ -7,7 +7,7 @@ type State = MachineState & { readonly a: unknown; readonly b: unknown }
 
 const stateOf = (a: unknown, b: unknown): State => ({ a, b, armed: setOf([]) })
 
-test('equal states have one id, whatever they were made of and in whichever order their fields come', () => {
+test('equal states have one id, whatever their predecessor and the order of their fields', () => {
   const first = [stateOf(null, 0)]
   const ids = new StateIds(first)
   const from = { state: first, id: ids.id('up', first) }

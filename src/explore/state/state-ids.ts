@@ -9,14 +9,14 @@ const lives = ['down', 'up', 'leaving'] as const
 type Life = (typeof lives)[number]
 
 /**
- * Small integers for the states of nodes of one stack: equal states, equal ids. Field by field, since a step leaves most of them as
- * they were, the very values: one key of the whole state would be written anew for each step. A field that is given a value that it
- * had before gets the earlier object, so that all states together hold each value and its key once, and compare it by identity.
+ * Interns the states of a stack of machines, field by field: a step leaves most fields identical, so a key of the whole state would be
+ * wasteful. A field whose value was seen before is replaced with the earlier object, so that each value and its key are stored once
+ * and can be compared by identity.
  */
 export class StateIds {
   /** The values of all fields, by their ids. */
   readonly #values: unknown[] = []
-  /** By place in the vector, ids by keys. Not one for all places: values of different types may have one key. */
+  /** By position in the vector, the ids by key. Each position has its own map, as values of different types may share a key. */
   readonly #objects: readonly Map<string, number>[]
   readonly #scalars = new Map<unknown, number>()
   #letters = 0
@@ -25,7 +25,7 @@ export class StateIds {
   readonly #vectors: Vectors
   readonly #vector: Int32Array
 
-  /** `first`: any state of such a node. */
+  /** `first` is any state of the stack. It supplies the field names. */
   constructor(first: NodeState) {
     this.#names = first.map(one => Object.keys(one))
     const width = 1 + this.#names.reduce((sum, one) => sum + one.length, 0)
@@ -34,7 +34,7 @@ export class StateIds {
     this.#vector = new Int32Array(width)
   }
 
-  /** The id of a state of a node that is up or not. It is found sooner `from` a state of a known id that it was made of. */
+  /** The id of a state with its node's status. With the predecessor `from`, only the changed fields are interned. */
   id(life: Life, state: NodeState, from?: { readonly state: NodeState; readonly id: number }): number {
     const vector = this.#vector
     if (from) this.#vectors.read(from.id, vector)
@@ -50,7 +50,7 @@ export class StateIds {
     return this.#vectors.id(vector)
   }
 
-  /** An estimate of what they and the states themselves hold: a value is taken to be as large as twice its key. */
+  /** An estimate that includes the states themselves: a value is taken to be as large as twice its key. */
   get bytes(): number {
     return 3 * this.#letters + 64 * this.#values.length + 3 * this.#vectors.bytes
   }

@@ -3,40 +3,40 @@ import { renumbered } from '../tables/packing.ts'
 import { Interner, PairTable, remembered } from '../tables/pairs.ts'
 import { spent } from './budgets.ts'
 
-/** Everything of the world that is neither a node nor a message: who reaches whom, and what faults are left. */
+/** The part of a state outside the nodes and messages: the connectivity, the fault budgets and the progress of the schedule. */
 export interface Surroundings {
-  /** The block of each node, numbered in the order of first sight; all 0 when nothing is split. */
+  /** Each node's block of the network partition, numbered in order of first occurrence. All are 0 without a partition. */
   readonly blocks: readonly number[]
   /** One-way cuts as `from * nodes + to`, ascending. */
   readonly cuts: readonly number[]
-  /** What is left of each budget; -1 without end. */
+  /** The remaining amount of each budget, or -1 if it is unlimited. */
   readonly left: readonly number[]
-  /** The nodes that do nothing for now, ascending. */
+  /** The paused nodes, ascending. */
   readonly paused: readonly number[]
-  /** How many acts of the schedule have happened; -1 in the root (`Parts.isRoot`). */
+  /** The number of scheduled actions that have happened, or -1 in the root (`Parts.isRoot`). */
   readonly done: number
-  /** Views: the rings that were installed and whose members have not heard all, by their lowest members. */
+  /** The open rings of a world of views, ordered by their lowest members. */
   readonly open: readonly OpenRing[]
 }
 
-/** A view that members have installed, who have not heard all yet. Nodes by index, ascending; by member: */
+/** A view whose multicasts are not all delivered yet. `members` are ascending node indices; the other arrays are by member. */
 export interface OpenRing {
   readonly members: readonly number[]
-  /** Whether it has installed the view. Where one has not, the ring can only be given up. */
+  /** Whether the member has installed the view. Unless all have, the ring can only be interrupted. */
   readonly there: readonly boolean[]
-  /** What it is still to say to all, oldest first. */
+  /** The member's undelivered multicasts, oldest first. */
   readonly pending: readonly (readonly Value[])[]
-  /** Whether its turn to speak is still to come. */
+  /** Whether the member is still waiting for its turn to send. */
   readonly mute: readonly boolean[]
 }
 
-/** Every arrangement of the world that was met, by small ids. Nodes are indices here. */
+/** Interns `Surroundings` and caches the operations on them. Nodes are indices here. */
 export class World {
   readonly #nodes: number
   readonly #known = new Interner<Surroundings>()
   readonly #reach: Uint8Array[] = []
   readonly #shape = new Interner<true>()
-  /** By arrangement: an id of its blocks, cuts and paused nodes alone, and whether some ring is open. */
+  /** By surroundings, the id of their shape: the blocks, the cuts, the paused nodes and whether some ring is open. */
   readonly shapes: number[] = []
   readonly #spent = new PairTable()
   readonly #divided = new PairTable()
@@ -46,10 +46,10 @@ export class World {
   readonly #mutual: boolean
   readonly #paused = new PairTable()
   readonly #acted = new PairTable()
-  /** The most acts of the schedule that happened anywhere. */
+  /** The largest `done` of any surroundings so far. */
   furthest = 0
 
-  /** `mutual`: links are connections, and one that is cut in one direction carries nothing in the other. */
+  /** With `mutual`, links are connections: a cut in one direction blocks both. */
   constructor(nodes: number, mutual = false) {
     this.#nodes = nodes
     this.#mutual = mutual
@@ -94,12 +94,12 @@ export class World {
     return this.at(id).blocks.some(block => block !== 0)
   }
 
-  /** Everybody reaches everybody. */
+  /** Whether every node reaches every other. */
   isHealed(id: number): boolean {
     return this.at(id).cuts.length === 0 && !this.isSplit(id)
   }
 
-  /** The arrangement with one less of a budget; -1 when nothing is left of it. */
+  /** The surroundings after one unit of a budget is spent, or -1 if it is exhausted. */
   spend(id: number, budget: number): number {
     const after = remembered(this.#spent, id, budget, () => {
       const one = this.at(id)
@@ -109,19 +109,19 @@ export class World {
     return after - 1
   }
 
-  /** The arrangement after the split of this index in `splits`. */
+  /** The surroundings after the split with this index in `splits`. */
   split(id: number, index: number): number {
     return remembered(this.#divided, id, index, () =>
       this.id({ ...this.at(id), blocks: this.splits(id)[index] as readonly number[] }),
     )
   }
 
-  /** No split any more; one-way cuts stay. */
+  /** Removes the partition. One-way cuts stay. */
   heal(id: number): number {
     return remembered(this.#healed, id, 0, () => this.id({ ...this.at(id), blocks: Array(this.#nodes).fill(0) }))
   }
 
-  /** A link, `from * nodes + to`, that is not cut is now. */
+  /** Cuts an intact link, given as `from * nodes + to`. */
   cut(id: number, link: number): number {
     return remembered(this.#toggled, id, link, () => {
       const one = this.at(id)
@@ -136,7 +136,7 @@ export class World {
     })
   }
 
-  /** With these rings open. */
+  /** Replaces the open rings. */
   opened(id: number, open: readonly OpenRing[]): number {
     const one = this.at(id)
     return open.length === 0 && one.open.length === 0 ? id : this.id({ ...one, open })
@@ -146,7 +146,7 @@ export class World {
     return this.at(id).paused.includes(node)
   }
 
-  /** With this node paused, or going on again. */
+  /** Pauses or resumes a node. */
   pause(id: number, node: number, paused: boolean): number {
     if (this.isPaused(id, node) === paused) return id
     return remembered(this.#paused, id, node, () => {
@@ -156,7 +156,7 @@ export class World {
     })
   }
 
-  /** The next act of the schedule is done, and it did this to the network. */
+  /** Advances the schedule by one action, whose effect on the network is `change`. */
   act(id: number, change: (one: Surroundings) => Partial<Pick<Surroundings, 'blocks' | 'cuts' | 'paused'>>): number {
     return remembered(this.#acted, id, 0, () => {
       const one = this.at(id)
@@ -164,7 +164,7 @@ export class World {
     })
   }
 
-  /** All ways to split anew: everybody into two blocks, or one of the present blocks into two. Each as blocks by node. */
+  /** The possible next partitions, as blocks by node: all nodes split into two blocks, or one current block splits in two. */
   splits(id: number): readonly (readonly number[])[] {
     const shape = this.shapes[id] as number
     const known = this.#splits[shape]

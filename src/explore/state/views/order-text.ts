@@ -1,10 +1,10 @@
 /**
- * What happened in a ring, in its one order: a member, by its index, when something that it said is heard by all; its turn to
- * speak; and, where the ring is given up, that those who go on with a member take less from there on (see `Mode`).
+ * The events of a ring in their total order. An event is the delivery of a member's next multicast (the member's index), a member's
+ * turn to send (`turn`) or, in an interrupted ring, the move of a member's group to the next `Mode` (`halt`).
  */
 export type RingOrder = readonly number[]
 
-/** How a member's turn stands in an order. */
+/** Encodes a member's turn as an event. The function is its own inverse. */
 export function turn(member: number): number {
   return ~member
 }
@@ -15,17 +15,17 @@ export function isTurn(one: number): boolean {
 
 const halts = 2 ** 16
 
-/** How a member stands in an order whose group takes less from there on. */
+/** Encodes the move of a member's group to the next `Mode`. */
 export function halt(member: number): number {
   return member + halts
 }
 
-/** Whose group takes less; -1 where that is not what happened. */
+/** Decodes `halt`. Returns -1 for any other event. */
 export function halted(one: number): number {
   return one >= halts ? one - halts : -1
 }
 
-/** The same of members with other names. */
+/** Renames the members in an order. */
 export function renamedOrder(order: RingOrder, to: (member: number) => number): RingOrder {
   return order.map(one => {
     if (isTurn(one)) return turn(to(turn(one)))
@@ -33,19 +33,19 @@ export function renamedOrder(order: RingOrder, to: (member: number) => number): 
   })
 }
 
-/** Who was heard. */
+/** The senders of the delivered multicasts, in order. */
 export function heardIn(order: RingOrder): RingOrder {
   return order.filter(one => !isTurn(one) && halted(one) < 0)
 }
 
-/** The order of the ids: all speak, then all are heard. */
+/** The default order of the same turns and deliveries: all turns by id, then all deliveries by id. */
 export function plain(order: RingOrder): RingOrder {
   const turns = order.filter(isTurn).map(turn)
   const ascending = (all: RingOrder) => [...all].sort((a, b) => a - b)
   return [...ascending(turns).map(turn), ...ascending(heardIn(order))]
 }
 
-/** What is to be told of an order: who is not heard in the order of ids, and who spoke when others had been heard. */
+/** Describes how an order differs from the default: deliveries out of id order, and turns taken after a delivery. */
 export function orderText(order: RingOrder, id: (member: number) => number): string | undefined {
   const heard = heardIn(order)
   const ids = (all: RingOrder) => all.map(id).join(', ')
@@ -58,7 +58,7 @@ export function orderText(order: RingOrder, id: (member: number) => number): str
   return told.length > 0 ? told.join('; ') : undefined
 }
 
-/** What is to be told of a ring that waits to be heard out, or to be given up. */
+/** Describes an open ring. */
 export function openText(
   members: readonly number[],
   absent: readonly number[],
@@ -68,7 +68,7 @@ export function openText(
   return `the ring {${members.map(id).join(', ')}} is not complete yet${without}`
 }
 
-/** And of one that is given up. */
+/** Describes an interrupted ring. */
 export function brokenText(members: readonly number[], order: RingOrder, id: (member: number) => number): string {
   const heard = heardIn(order).map(id).join(', ')
   return `the ring {${members.map(id).join(', ')}} is interrupted ${heard ? `after the messages of ${heard}` : 'before any message'}`

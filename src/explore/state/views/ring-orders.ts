@@ -8,19 +8,19 @@ import { full, type Mode, over, own } from './modes.ts'
 import { type RingOrder, turn } from './order-text.ts'
 import type { ViewInputs } from './view-inputs.ts'
 
-/** A ring between its installation and the last delivery: by member (nodes by index, ascending). */
+/** A ring between its installation and its last delivery. `members` are ascending node indices; the other arrays are by member. */
 export interface Ring {
   readonly members: readonly number[]
   readonly locals: readonly number[]
-  /** What each said and none of its group has got yet, oldest first. */
+  /** The member's multicasts that no member of its group has received yet, oldest first. */
   readonly pending: readonly (readonly Value[])[]
-  /** Whose turn to speak is still to come. */
+  /** Whether the member is still waiting for its turn to send. */
   readonly mute: readonly boolean[]
 }
 
-/** What a ring may come to. */
+/** One possible result of a ring. */
 export interface End extends Omit<Ring, 'mute'> {
-  /** What monitors hear, in order. */
+  /** The signals for the monitors, in order. */
   readonly left: readonly Heard[]
   readonly order: RingOrder
   readonly breach?: string
@@ -31,7 +31,7 @@ export interface Heard {
   readonly signals: readonly Named[]
 }
 
-/** A ring on its way; payloads and signals by small ids, so that equal ones have equal names. */
+/** An intermediate state of a ring. Payloads and signals are interned, so that equal states have equal keys. */
 interface Course {
   readonly locals: readonly number[]
   readonly queues: readonly (readonly number[])[]
@@ -41,12 +41,12 @@ interface Course {
   readonly order: RingOrder
 }
 
-/** More than this in one ring: members that answer each other without end, or too many to look at every order. */
+/** The limit on states of one ring. Beyond it, the members reply to each other for ever or have too many interleavings. */
 const mostCourses = 20 * roundLimit
 
 /**
- * Every order in which what the members of a ring say can be delivered: one order for all of them, in which each
- * member's own payloads keep theirs. Ends that do not differ are told once, with the first order that leads there.
+ * Explores every delivery order of a ring's multicasts. An order is total, shared by all members and FIFO per sender. Equal results
+ * are returned once, with the first order that produces them.
  */
 export class RingOrders {
   readonly #inputs: ViewInputs
@@ -56,7 +56,7 @@ export class RingOrders {
   readonly #heard = new Interner<Heard>()
   readonly #known = new Map<string, readonly End[]>()
 
-  /** `listening`: some monitor hears what leaves the nodes. `pulse` is called now and then, and may throw. */
+  /** `listening`: the model has monitors. `pulse` is called periodically, and may throw. */
   constructor(inputs: ViewInputs, locals: readonly Locals[], listening: boolean, pulse: () => void) {
     this.#pulse = pulse
     this.#inputs = inputs
@@ -64,7 +64,7 @@ export class RingOrders {
     this.#listening = listening
   }
 
-  /** One member installs a view: its next local state, what it says to all, whether its turn is to come, and what monitors hear. */
+  /** Installs a view at one member. Returns its next state, its multicasts, whether it awaits a turn, and its emitted signals. */
   install(node: number, local: number, members: readonly number[]) {
     const { said, ...made } = this.#take(node, local, this.#inputs.installed(node, members))
     return { ...made, said: said.map(one => this.#inputs.at(one)), mute: this.#inputs.turn(node) >= 0 }
@@ -75,15 +75,15 @@ export class RingOrders {
     return this.#said(signals).map(one => this.#inputs.at(one))
   }
 
-  /** Everything is delivered to everybody. */
+  /** The possible results of delivering every multicast to every member. */
   settled(ring: Ring): readonly End[] {
     return this.#ends(ring, [ring.members.map((_, i) => i)], false)
   }
 
   /**
-   * The ring is given up: its members go on in groups (places in `members`); who is in none went down. Members of one
-   * group got the same, groups different parts of one order: each up to some place, and from there only what their own
-   * members said. What nobody of a member's own group got stays pending: it is said in the next ring. Who had no turn says nothing.
+   * The possible results of interrupting a ring. Its members continue in `groups` (indices into `members`); a member in no group went
+   * down. Each group delivers a prefix of one common order, and then only messages of its own members. A multicast that its sender's
+   * group did not deliver stays pending for the next ring. A member that had no turn sends nothing for it.
    */
   abandoned(ring: Ring, groups: readonly (readonly number[])[]): readonly End[] {
     return this.#ends(ring, groups, true)
@@ -132,16 +132,16 @@ export class RingOrders {
     return [...ends.values()]
   }
 
-  /** What can happen next, or a breach. */
+  /** The successors of a ring state. A string is a runtime error. */
   #steps(ring: Ring, groups: readonly (readonly number[])[], stops: boolean, course: Course): (Course | string)[] {
     const found: (Course | string)[] = []
     const modeOf = (i: number) => course.modes[groups.findIndex(one => one.includes(i))]
-    // Turns come first: of the ways to one end the plainest is told.
+    // Turns come first, so that the simplest order is the one reported for a result.
     for (const [i, mute] of course.mute.entries())
       if (mute && modeOf(i) === full) found.push(this.#speak(ring, i, course))
     for (let sender = 0; sender < ring.members.length; sender++) {
       const queue = course.queues[sender] as readonly number[]
-      // What a group did not get of its own members was never sent.
+      // A multicast that the sender's own group does not deliver counts as never sent.
       if (queue.length > 0 && modeOf(sender) !== over) found.push(this.#deliver(ring, groups, sender, course))
     }
     if (stops)
@@ -212,7 +212,7 @@ export class RingOrders {
   }
 }
 
-/** Orders that come to the same are one. */
+/** The key of a ring state. It omits `order`, so that orders with the same effect are merged. */
 function nameOf({ locals, queues, mute, modes, left }: Course): string {
   const numbers = [...locals]
   for (const queue of queues) numbers.push(queue.length, ...queue)

@@ -18,8 +18,8 @@ interface Letter {
 }
 
 /**
- * What an abstract membership gives to nodes, by small ids: a round delivers the same few views and payloads over and over, and
- * to make each anew costs more than the steps they lead to. Nodes are indices here.
+ * Interns the inputs that the abstract membership gives to nodes. Rounds deliver the same few views and payloads repeatedly, and
+ * building each signal again would cost more than the cached step that it causes. Nodes are indices here.
  */
 export class ViewInputs {
   readonly #views: ViewShapes
@@ -29,7 +29,7 @@ export class ViewInputs {
   readonly #installs = new PairTable()
   readonly #letterIds = new PairTable()
   readonly #letters: Letter[] = []
-  /** By letter and node, the input that it is; -1 until it is asked for. */
+  /** By letter (a payload with its sender) and node, the input id, or -1 until it is needed. */
   readonly #deliveries: number[] = []
   readonly #turns: readonly number[]
 
@@ -42,7 +42,7 @@ export class ViewInputs {
     })
   }
 
-  /** The input that its turn is to a node; -1 where members have no turns. */
+  /** The input id of a node's turn, or -1 if the node has no turns. */
   turn(node: number): number {
     return this.#turns[node] as number
   }
@@ -54,7 +54,7 @@ export class ViewInputs {
     return id
   }
 
-  /** The input that this view is to one of its members. */
+  /** The input id that installs this view at one of its members. */
   installed(node: number, members: readonly number[], view = this.view(members)): number {
     return remembered(this.#installs, view, node, () => {
       const ids = members.map(one => this.#id(one))
@@ -62,7 +62,7 @@ export class ViewInputs {
     })
   }
 
-  /** The payload of a signal that is a multicast, by its id; -1 of any other. */
+  /** The payload id of a multicast signal, or -1 for any other signal. */
   said(signal: Named): number {
     const { name } = this.#views.multicast
     return signal.kind === name ? this.payload((signal as Named & { payload: Value }).payload) : -1
@@ -76,7 +76,7 @@ export class ViewInputs {
     return this.#payloads.at(payload)
   }
 
-  /** The input that a payload from one node is to another, or to itself. */
+  /** The input id that delivers a payload to a node, which may be the sender. */
   delivered(node: number, payload: number, from: number): number {
     return this.opened(node, this.letter(payload, from))
   }
@@ -89,7 +89,7 @@ export class ViewInputs {
     })
   }
 
-  /** The input that a letter is to a node. */
+  /** The input id that delivers a letter to a node. */
   opened(node: number, letter: number): number {
     const at = letter * this.#locals.length + node
     const known = this.#deliveries[at] as number
@@ -109,12 +109,12 @@ export class ViewInputs {
   }
 }
 
-/** What a node hears when it is its turn to speak in a new ring, if it has turns. */
+/** The signal that gives a node its turn to send in a new ring, if the node handles one. */
 export function turnOf({ turns }: Pick<ViewShapes, 'turns'>, { stack }: Node): Named | undefined {
   return turns && hears(stack, turns.name) ? (rec({ kind: turns.name }) as Named) : undefined
 }
 
-/** `Regular(ring, members)`: the ring's id says no more than who its lowest member is. */
+/** Builds `Regular(ring, members)`. The ring id is abstracted to the lowest member. */
 export function installed(shape: RecordShape, members: readonly NodeId[]): Named {
   const ring = rec({ rep: members[0] ?? 0, seq: 0 })
   return rec({ kind: shape.name, ring, members: new SortedSet([...members]) }) as Named

@@ -4,22 +4,22 @@ import type { Locals, Outcome } from '../locals.ts'
 import type { Monitors } from '../monitors.ts'
 import type { ViewInputs } from './view-inputs.ts'
 
-/** What one round did to a component. */
+/** The result of one round in a connected component. */
 export interface RoundOutcome {
   /** The local states of its members, in the order in which they were given. */
   readonly next: readonly number[]
-  /** What left the nodes' stacks apart from multicasts, in order, as ids of what monitors hear. */
+  /** The events for the monitors, in order, as ids from `Monitors.noticed`. */
   readonly heard: readonly number[]
   readonly breach: string | undefined
 }
 
-/** The numbers that a round needs of each outcome: the next local state, what monitors hear, what is multicast. */
+/** The layout of an outcome's digest: the next local state, the event for the monitors, and the offset of its multicasts. */
 const [nextAt, heardAt, saidAt, perOutcome] = [0, 1, 2, 3]
 const nothingHeard: readonly number[] = []
 
 /**
- * The rounds of an abstract membership (`round` and `speak` of core/views.ts) over remembered steps, themselves remembered. A round
- * is mostly known steps, so it reads small integers only, and no outcome or signal. Nodes are indices here.
+ * Runs and caches the rounds of the abstract membership (`round` and `speak` of core/views.ts), which deliver multicasts in the order
+ * of emission. Most steps of a round are cached, so it reads integer digests in place of outcomes. Nodes are indices here.
  */
 export class ViewRounds {
   readonly #inputs: ViewInputs
@@ -32,7 +32,7 @@ export class ViewRounds {
   readonly #sequences = new Trie()
   readonly #known = new Map<number, RoundOutcome>()
 
-  // The round under way: the members' states, the letters in the order of emission, and how it went.
+  // The current round: the members' states, the letters in the order of emission, the monitors' events and any runtime error.
   #next: number[] = []
   readonly #queue: number[] = []
   #queued = 0
@@ -65,9 +65,9 @@ export class ViewRounds {
     return this.#finish(id, members)
   }
 
-  /** Delivers to a component what one member said in a step, by the index of its outcome; `state` has the states before. */
+  /** Delivers the multicasts of one member's step, given as an outcome index, to a component. `state` precedes the step. */
   speak(node: number, outcome: number, members: readonly number[], state: Int32Array): RoundOutcome {
-    // No member of `#id` is negative.
+    // `#id` appends no negative element, so this key differs from those of `install`.
     const id = this.#id(this.#sequences.follow(this.#sequences.follow(0, -1 - node), outcome), members, state)
     const known = this.#known.get(id)
     if (known) return known
@@ -95,7 +95,7 @@ export class ViewRounds {
     this.#breach = undefined
   }
 
-  /** Delivers each letter to all members, until nobody says any more. */
+  /** Delivers each letter to all members until no multicast is left. */
   #finish(id: number, members: readonly number[]): RoundOutcome {
     for (let at = 0; at < this.#queued; at++) {
       if (at > roundLimit) {
@@ -118,7 +118,7 @@ export class ViewRounds {
     this.#next[place] = this.#follow(node, index)
   }
 
-  /** Adds to the round what a step said and breached; the local state after it. */
+  /** Adds a step's multicasts, signals and runtime error to the round, and returns the next local state. */
   #follow(node: number, index: number): number {
     const at = index * perOutcome
     let digests = this.#digests[node] as Int32Array
@@ -138,7 +138,7 @@ export class ViewRounds {
     return outcome.next
   }
 
-  /** A breach stays unknown, so that `#follow` reads the outcome itself. */
+  /** Computes the digest of an outcome. A runtime error is left as unknown, so that `#follow` reads the outcome itself. */
   #digest(node: number, index: number): Int32Array {
     const at = index * perOutcome
     let digests = this.#digests[node] as Int32Array
