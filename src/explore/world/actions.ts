@@ -27,12 +27,12 @@ export const actionKinds = [
 export type ActionKind = (typeof actionKinds)[number]
 export const kindOf = Object.fromEntries(actionKinds.map((kind, i) => [kind, i])) as Record<ActionKind, number>
 
-/** What the world does wrong. */
+/** The kinds of action that are faults. */
 export const faultKinds: ReadonlySet<number> = new Set(
   (['deliverAndKeep', 'lose', 'crash', 'crashWithin', 'reboot', 'split', 'cut', 'pause'] as const).map(
     one => kindOf[one],
   ),
 )
 
-/** Told of each enabled action: its kind, its node (an index), what it takes (an input id, an operator, …), its outcome. */
+/** Called for each enabled action with its kind, its node (an index), its argument (an input id, an operator, …) and its outcome. */
 export type Visit = (kind: number, node: number, arg: number, outcome: Outcome | undefined) => void

@@ -2,7 +2,7 @@ import type { ClosedModel } from '../model/closed.ts'
 import type { Locals } from '../state/locals.ts'
 import { Space } from './space.ts'
 
-/** Where a model with `begins` begins, in full; of each sender the mail is in the order sent. In words, why it does not. */
+/** The decoded initial state of a model with `begins`, or the reason why it has none. Each sender's mail is in the order sent. */
 export function beginningOf(model: ClosedModel) {
   const space = new Space(model, () => {})
   const wrong = space.begin()

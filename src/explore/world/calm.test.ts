@@ -30,8 +30,8 @@ const begun = `${rumour}
 const run = (text: string, expand: 'webassembly' | 'javascript' | 'reference' = 'webassembly') =>
   explore(closedOf(text), noLimits, () => {}, [], { ...usual, expand })
 
-describe('a model that begins somewhere', () => {
-  test('begins in a state that the whole search reaches, too, with what is under way there', () => {
+describe('a model with `begins`', () => {
+  test('begins in a state that the full search also reaches, with its messages in flight', () => {
     const space = new Space(closedOf(begun), () => {})
     expect(space.begin()).toBeUndefined()
     const { locals, inboxes, inboxAt } = space.parts

@@ -13,13 +13,13 @@ interface Space {
   expand(state: Int32Array, visit: Visit): void
 }
 
-/** A calm way that is longer than this leads nowhere. */
+/** The limit on the steps that lead to `begins`. */
 const longest = 10_000
 
 /**
- * From the first state to where the model's `begins` first holds, with no choice and no fault on the way: always the message that
- * has been under way for longest, and where none can arrive, one armed timer after the other. In words, why there is no such
- * state.
+ * Runs a deterministic, fault-free schedule from the start of all nodes to the first state in which `begins` holds. Each step delivers
+ * the oldest deliverable message or, if there is none, fires the armed timers in rotation. Returns that state, or the reason why it
+ * was not reached.
  */
 export function calmly(space: Space): Int32Array | string {
   const { begins } = space.model
@@ -37,12 +37,12 @@ export function calmly(space: Space): Int32Array | string {
     if (next.taken?.breach !== undefined) return next.taken.breach
     state = next.next
   }
-  // So many steps would tell nobody anything.
+  // So long a trace would not help, so only the steps up to the first failed assertion are kept.
   space.early.length = space.early.findIndex(one => one.failed.length > 0) + 1
   return `${begins.name}: not reached within ${longest} steps`
 }
 
-/** `since`: the step in which each message that is under way could first arrive. */
+/** `since` holds the step in which each message in flight first became deliverable. */
 function successor(space: Space, state: Int32Array, step: number, since: Map<string, number>): EarlyStep | undefined {
   let chosen: EarlyStep | undefined
   let oldest: string | undefined

@@ -5,7 +5,7 @@ import { Trie } from '../tables/pairs.ts'
 import { Rings } from './rings.ts'
 import type { Successor } from './successor.ts'
 
-/** Installs views in a successor: which components a change of connectivity concerns, and what their rounds come to. */
+/** Installs views in the successor: finds the connected components that a change affects, and runs their rounds. */
 export class Components {
   readonly #parts: Parts
   readonly #successor: Successor
@@ -19,7 +19,7 @@ export class Components {
     this.#rings = parts.orders && new Rings(parts, successor, parts.orders)
   }
 
-  /** These components install their views, with one that was another before it `rebooted`; `then` is told of each way in which that may go, with the successor made. */
+  /** Installs the views of these components, and calls `then` with each possible successor. `rebooted` is a node or -1. */
   form(components: readonly (readonly number[])[], then: (outcome: Outcome | undefined) => void, rebooted = -1): void {
     if (this.#rings) {
       this.#rings.install(components, rebooted, then)
@@ -30,7 +30,7 @@ export class Components {
     then(breach === undefined ? undefined : { ...nothing, breach })
   }
 
-  /** One member's step, by the index of its outcome, and what follows from what it said, in each way it may go. */
+  /** Applies a member's step (an outcome index), delivers its multicasts, and calls `then` with each possible successor. */
   say(node: number, index: number, then: (outcome: Outcome | undefined) => void): void {
     const outcome = (this.#parts.locals[node] as Locals).outcomes[index] as Outcome
     if (this.#rings) {
@@ -41,7 +41,7 @@ export class Components {
     then(breach === undefined ? outcome : { ...nothing, breach })
   }
 
-  /** The open rings of a state that all members installed, each heard out. */
+  /** Completes, one at a time, each open ring whose view all members have installed. */
   complete(open: readonly OpenRing[], then: (index: number, outcome: Outcome | undefined) => void): void {
     for (const [i, ring] of open.entries()) {
       if (ring.there.includes(false)) continue
@@ -58,7 +58,7 @@ export class Components {
     return found
   }
 
-  /** Every component that is another one now than under `before`, by its lowest member. */
+  /** The components that did not exist under the surroundings `before`, ordered by their lowest members. */
   changedSince(before: number): readonly (readonly number[])[] {
     const { world } = this.#parts
     const after = this.#successor.surroundings
@@ -84,13 +84,13 @@ export class Components {
     return names.map(name => up.filter(i => blocks[i] === name))
   }
 
-  /** Runs a round in a component; the breach, if there was one. */
+  /** Runs a round in a component, and returns its runtime error, if any. */
   install(members: readonly number[]): string | undefined {
     if (members.length === 0) return undefined
     return this.#take(members, this.#parts.rounds?.install(members, this.#successor.next))
   }
 
-  /** One member's step, by the index of its outcome, and what follows from what it said. */
+  /** Applies a member's step (an outcome index) and delivers its multicasts in the order of emission. */
   speak(node: number, outcome: number): string | undefined {
     const members = this.around(node)
     return this.#take(members, this.#parts.rounds?.speak(node, outcome, members, this.#successor.next))

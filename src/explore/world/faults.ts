@@ -7,7 +7,7 @@ import type { Successor } from './successor.ts'
 
 type Tell = (kind: number, node: number, arg: number, outcome?: Outcome) => void
 
-/** What the world does to nodes and to the network. */
+/** Generates the actions for faults of nodes and of the network, and for their repair. */
 export class Faults {
   readonly #parts: Parts
   readonly #successor: Successor
@@ -25,8 +25,8 @@ export class Faults {
   }
 
   /**
-   * A crash in the middle of a step: what it had saved stays, what it was to send is lost. Only where something was
-   * saved; otherwise it is the same as a crash before the step. Worlds of views have crashes between steps only.
+   * A crash in the middle of a step: its durable changes stay, and its messages are lost. A step that saves nothing is skipped, since
+   * the result equals a crash before the step. Worlds of views have crashes between steps only.
    */
   crashWithin(state: Int32Array, node: number, input: number, outcome: Outcome): void {
     if (outcome.torn < 0 || this.#parts.rounds || this.kills) return
@@ -51,7 +51,7 @@ export class Faults {
     }
   }
 
-  /** Who has said that it goes does so before anything else happens: false where nobody has. */
+  /** Takes down each node that has announced its shutdown, and returns whether there was one. No other action is then enabled. */
   expandLeavers(state: Int32Array): boolean {
     const { n, locals, surroundingsAt } = this.#parts
     let some = false
@@ -77,7 +77,7 @@ export class Faults {
     if (cuts > 0) this.#expandCuts(now)
   }
 
-  /** A node stops for a while and takes nothing; going on again is free. */
+  /** Pauses or resumes a node. Resuming draws on no budget. */
   expandPauses(state: Int32Array): void {
     const { n, world, surroundingsAt, locals, model } = this.#parts
     const now = state[surroundingsAt] as number
@@ -96,7 +96,7 @@ export class Faults {
     return this.#parts.world.spend(state[this.#parts.surroundingsAt] as number, place)
   }
 
-  /** A crash between steps. `told` and `arg` say what is told of it, where it is no fault of its own. */
+  /** A crash between steps. It is reported as the action `reportedKind` with `arg`. */
   crash(state: Int32Array, node: number, surroundings: number, told: number = kindOf.crash, arg = 0): void {
     this.#successor.reset()
     this.#successor.surroundings = surroundings
@@ -104,7 +104,7 @@ export class Faults {
     this.#installAround(told, node, arg)
   }
 
-  /** From down, or right after a crash. What is under way to a node survives when it reboots within one step. */
+  /** Restarts a node that is down, or reboots one that is up. Datagrams in flight to a node survive its reboot. */
   start(state: Int32Array, node: number, surroundings: number, kind: number, told: number = kind, arg = 0): void {
     const local = this.#parts.locals[node] as Locals
     const now = state[node] as number
@@ -122,7 +122,7 @@ export class Faults {
     if (kind === kindOf.restart) this.kills?.within(node, this.#parts.start[node] as number, outcome, surroundings)
   }
 
-  /** A node came or went: in a world of views, those around it get a new view in the same step. */
+  /** Reports that a node went up or down. In a world of views, its component installs a new view in the same step. */
   #installAround(kind: number, node: number, arg: number, reboots = false): void {
     if (this.#parts.rounds)
       this.#components.form(
@@ -133,7 +133,7 @@ export class Faults {
     else this.#tell(kind, node, arg)
   }
 
-  /** The network, or who is paused, changes from one arrangement to another. */
+  /** Changes the connectivity or the paused nodes from the surroundings `before` to `after`. */
   connect(kind: number, arg: number, before: number, after: number): void {
     this.#successor.reset()
     this.#successor.surroundings = after
@@ -143,7 +143,7 @@ export class Faults {
     else this.#tell(kind, 0, arg)
   }
 
-  /** One link, one direction; mending is free. A link is `from * nodes + to`. */
+  /** Cuts or mends one direction of one link, `from * nodes + to`. Mending draws on no budget. */
   #expandCuts(now: number): void {
     const { n, world } = this.#parts
     const spent = world.spend(now, places.cuts)

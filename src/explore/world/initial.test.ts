@@ -46,7 +46,7 @@ stack S = Counter
 model M { nodes 2 of S world { operator Down at any node ${initially} } ${rest} }`
 const any = 'initially Set(from in 0 .. 2)'
 
-test('initial states are counted as TLC counts them, and the state before them is not judged', () => {
+test('initial states are counted as TLC counts them, and the root is not checked', () => {
   expect(checked(counters(any, 'always set: forall c in nodes: c.up and c.n < 9'))).toEqual({
     ...{ verdict: 'holds', distinct: 9, generated: 9 + 12, depth: 1, found: [] },
   })
@@ -142,7 +142,7 @@ test('a guard consumes the message, whatever its reason says', () => {
   expect(closedOf(guarded).awaits).toBeUndefined()
 })
 
-test('what has no meaning is refused', () => {
+test('meaningless models are refused', () => {
   expect(() => closedOf(counters(any).replace('on Down', 'on Down await true'))).toThrow('only a message can wait')
   expect(() => closedOf(counters(any, 'begins b: true'))).toThrow('cannot be combined with `initially`')
   expect(() => closedOf(counters(any, 'always a: size(inFlight(Down)) == 0'))).toThrow('the name of one message')

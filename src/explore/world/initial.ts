@@ -5,7 +5,7 @@ import { type Locals, nothing, type Outcome } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
 import type { Successor } from './successor.ts'
 
-/** The signals that a combination, by its number, gives to nodes. The last choice varies fastest. */
+/** Decodes the number of a combination into the signals that it gives to nodes. The last choice varies fastest. */
 export function chosenBy({ choices }: Initial, combination: number): { node: number; input: Input }[] {
   let rest = combination
   return choices
@@ -32,7 +32,7 @@ export class InitialStates {
     this.#conditions = initial.conditions.map(one => new Judge(one, parts))
   }
 
-  /** `tell` gets each combination that counts, with its state in the successor, or with what went wrong. */
+  /** Calls `visit` for each combination that satisfies the conditions, with its state in the successor, or with its error. */
   expand(tell: (combination: number, wrong: Outcome | undefined) => void): void {
     const count = this.#initial.choices.reduce((all, one) => all * one.inputs.length, 1)
     for (let combination = 0; combination < count; combination++) {

@@ -9,7 +9,7 @@ import type { Successor } from './successor.ts'
 
 type Tell = (kind: number, node: number, arg: number, outcome?: Outcome) => void
 
-/** The local state and the budgets with which a process ends, and the signals that its application gave last. */
+/** The local state and the budgets with which a process ends, and the last signals that its application gave it. */
 interface Ending {
   readonly local: number
   readonly surroundings: number

@@ -4,7 +4,7 @@ import type { Parts } from '../state/parts.ts'
 import { kindOf } from './actions.ts'
 import type { Successor } from './successor.ts'
 
-/** The passing of time: one tick of the world, with each node's clock going on by what it may. */
+/** Generates the actions that advance time by one tick, in which each node's clock may drift. */
 export class Passing {
   readonly #parts: Parts
   readonly #successor: Successor
@@ -67,7 +67,7 @@ export class Passing {
   }
 }
 
-/** Where one tick may lead a node; `undefined` while a timer of it has to fire. The clock of a paused node goes on. */
+/** A node's possible states after a tick, or `undefined` while one of its timers must fire. A paused node's clock keeps running. */
 function ticksOf(parts: Parts, state: Int32Array, node: number): readonly Passed[] | undefined {
   const local = parts.locals[node] as Locals
   const now = state[node] as number
@@ -75,7 +75,7 @@ function ticksOf(parts: Parts, state: Int32Array, node: number): readonly Passed
   return local.passed(now)
 }
 
-/** By node, how its clock went on in this way of a tick from this state; 0 of a node without timers. */
+/** By node, the units by which its clock advanced in this combination of a tick, or 0 for a node without timers. */
 export function advancesOf(parts: Parts, state: Int32Array, way: number): number[] {
   let rest = way
   return parts.locals.map((_, node) => {

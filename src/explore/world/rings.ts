@@ -7,10 +7,10 @@ import type { End, Heard, Ring, RingOrders } from '../state/views/ring-orders.ts
 import { Trie } from '../tables/pairs.ts'
 import type { Successor } from './successor.ts'
 
-/** One of the things that a change of membership may come to. */
+/** One possible result of a membership change, as a difference from the successor. */
 interface Way {
   readonly locals: ReadonlyMap<number, number>
-  /** By node, what it is still to say. */
+  /** By node, its undelivered multicasts. */
   readonly pending: ReadonlyMap<number, OpenRing['pending'][number]>
   readonly left: readonly Heard[]
   readonly open: readonly OpenRing[]
@@ -22,8 +22,8 @@ interface Way {
 type Then = (outcome: Outcome | undefined) => void
 
 /**
- * Views in every order, and rings that are given up: what rings come to, each way a successor. Nothing is judged while
- * a ring is open.
+ * Generates the successors of membership changes in worlds where multicasts are delivered in any order or rings may be interrupted.
+ * Properties are not evaluated while a ring is open.
  */
 export class Rings {
   readonly #parts: Parts
@@ -39,8 +39,8 @@ export class Rings {
   }
 
   /**
-   * These components (ascending) install their views, each at once or as a ring that may still be given up. Who `rebooted`
-   * has nothing to do with a ring from before; -1 for nobody.
+   * Installs the views of these components (ascending), each completely or as an open ring that may still be interrupted. The node
+   * `rebooted` (-1 for none) takes no part in its previous ring.
    */
   install(components: readonly (readonly number[])[], rebooted: number, then: Then): void {
     const now = this.#start()
@@ -53,7 +53,7 @@ export class Rings {
     for (const way of ways) this.#tell(way, then)
   }
 
-  /** An open ring is given up no more: what its members say is delivered to all of them. */
+  /** Completes an open ring: its pending multicasts are delivered to all members. */
   complete(index: number, then: Then): void {
     const now = this.#start()
     const ring = now.open[index] as OpenRing
@@ -61,7 +61,7 @@ export class Rings {
     for (const one of this.#settle(way, this.#ringOf(way, ring))) this.#tell(one, then)
   }
 
-  /** One member's step outside of any change of membership, and what follows from what it said. */
+  /** Applies a member's step. Its multicasts are delivered at once, or queued if its ring is open. */
   speak(node: number, { next, signals, emitted }: Outcome, members: readonly number[], then: Then): void {
     const now = this.#start()
     const payloads = this.#orders.said(signals)
@@ -86,7 +86,7 @@ export class Rings {
     return { locals: new Map(), pending: new Map(), left: [], open, surroundings, why: [] }
   }
 
-  /** Who of the ring is in the same new component goes on together. */
+  /** Interrupts an open ring. Members that are in the same new component continue as one group. */
   #abandon(way: Way, ring: OpenRing, components: readonly (readonly number[])[], rebooted: number): readonly Way[] {
     const goesOn = (one: number) => this.#successor.isUp(one) && one !== rebooted
     const there = ring.members.filter((_, i) => ring.there[i])
@@ -110,7 +110,7 @@ export class Rings {
       const why = brokenText(there, end.order, one => this.#id(one))
       return { ...after(way, end), pending, why: [...way.why, why] }
     })
-    // What is left to say to somebody who went down is not there any more.
+    // The pending multicasts of a member that went down are dropped, which can make branches equal.
     return ring.members.every(goesOn) ? ways : unique(ways)
   }
 
@@ -121,13 +121,13 @@ export class Rings {
     return spent < 0 ? heard : [...heard, ...this.#unheard({ ...way, surroundings: spent }, members)]
   }
 
-  /** The members install their view and hear each other. */
+  /** The members install their view and deliver all multicasts. */
   #heardOut(way: Way, members: readonly number[]): Way[] {
     const formed = this.#installed(way, members, members)
     return this.#settle(formed.way, formed.ring)
   }
 
-  /** The same for members that have nothing left to say, remembered by what they are: as if nothing else happened. */
+  /** `#completed` for members without pending multicasts, cached on their local states. The caller joins the result to its branch. */
   #freshly(way: Way, members: readonly number[]): readonly Way[] {
     let id = 0
     for (const node of members) {
@@ -143,7 +143,7 @@ export class Rings {
     return made
   }
 
-  /** Nobody has heard anything yet, and some may not even have installed the view when it is given up. */
+  /** Leaves the ring open: no multicast is delivered yet, and any non-empty subset of the members has installed the view. */
   #unheard(way: Way, members: readonly number[]): Way[] {
     return subsets(members)
       .filter(one => one.length < members.length)
@@ -157,7 +157,7 @@ export class Rings {
       })
   }
 
-  /** The ring of those who installed the view, with the members who did not. */
+  /** Extends the ring of the members that installed the view with those that did not. */
   #openRing({ way, ring }: { way: Way; ring: Ring }, there: readonly number[], members: readonly number[]): OpenRing {
     const place = (one: number) => there.indexOf(one)
     return {
@@ -168,7 +168,7 @@ export class Rings {
     }
   }
 
-  /** These install the view of `members`; the ring is what they say then, after what they still had to say. */
+  /** Installs the view of `members` at the nodes `there`. Their new multicasts queue behind those still pending. */
   #installed(way: Way, there: readonly number[], members: readonly number[]): { way: Way; ring: Ring } {
     const locals = new Map(way.locals)
     const pending = new Map(way.pending)
@@ -208,7 +208,7 @@ export class Rings {
     }
   }
 
-  /** Each way is undone before the next. */
+  /** Writes a branch into the successor, calls `then`, and undoes the changes. */
   #tell({ locals, left, open, surroundings, why, breach }: Way, then: Then): void {
     const { monitorAt, world } = this.#parts
     const successor = this.#successor
@@ -239,7 +239,7 @@ function after(way: Way, { members, locals, left, breach }: End): Way {
   return { ...way, locals: all, left: [...way.left, ...left], ...(breach !== undefined && { breach }) }
 }
 
-/** A way, and then what some members came to by themselves. */
+/** Extends a branch with a result that was computed for some members in isolation. */
 function joined(way: Way, { locals, left, why, breach }: Way): Way {
   return {
     ...way,
@@ -260,12 +260,12 @@ function subsets(items: readonly number[]): number[][] {
   return found
 }
 
-/** What each of the ways may come to; of one way, these differ. */
+/** Extends each branch, and removes duplicates. The extensions of a single branch are already distinct. */
 function each(ways: readonly Way[], next: (way: Way) => readonly Way[]): readonly Way[] {
   return ways.length === 1 ? next(ways[0] as Way) : unique(ways.flatMap(next))
 }
 
-/** Ways that come to the same are one. */
+/** Removes branches that differ only in their description. */
 function unique(ways: readonly Way[]): readonly Way[] {
   if (ways.length < 2) return ways
   const found = new Map<string, Way>()

@@ -5,7 +5,7 @@ import type { Surroundings } from '../state/surroundings.ts'
 import { kindOf } from './actions.ts'
 import type { Faults } from './faults.ts'
 
-/** The acts of a schedule, in their order; each waits until it is possible. They draw on no budget. */
+/** Generates the actions of the schedule in order. Each waits until it is enabled, and draws on no budget. */
 export class Schedule {
   readonly #parts: Parts
   readonly #faults: Faults
@@ -21,7 +21,7 @@ export class Schedule {
     this.#run = run
   }
 
-  /** The next act, if it can happen in this state. */
+  /** Visits the next action if it is enabled in this state. */
   expand(state: Int32Array): void {
     const { model, world, surroundingsAt, scheduled } = this.#parts
     const now = state[surroundingsAt] as number
@@ -67,7 +67,7 @@ function possible({ world, locals, surroundingsAt, n }: Parts, state: Int32Array
   }
 }
 
-/** What an act does to the network and to who is paused. `heal` undoes cuts as well, as in a scenario. */
+/** The effect of an action on the network and the paused nodes. `heal` mends cuts as well, as in a scenario. */
 function change(act: ClosedAct, one: Surroundings): Partial<Pick<Surroundings, 'blocks' | 'cuts' | 'paused'>> {
   const n = one.blocks.length
   switch (act.kind) {

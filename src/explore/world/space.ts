@@ -1,3 +1,9 @@
+/*
+ * The next-state relation of the reference model checker. `Space` generates deliveries, timers and operator inputs itself. It
+ * delegates faults to `faults` and `kills`, scripted actions to `schedule`, time to `ticks`, and membership changes to `components`
+ * and `rings`. All of them build the next state in one shared `Successor`.
+ */
+
 import type { ClosedModel } from '../model/closed.ts'
 import { allowed } from '../state/budgets.ts'
 import type { Inboxes } from '../state/inbox.ts'
@@ -17,13 +23,13 @@ import type { EarlyStep } from './taken.ts'
 export { type ActionKind, actionKinds, type Visit } from './actions.ts'
 
 /**
- * The state space of a closed model. A global state is a tuple of small integers (`Parts`). `expand` visits the enabled
- * actions of a state, each with its successor in `next` (and its hash) for the time of the visit.
+ * The state space of a closed model. A global state is a vector of small integers (`Parts`). `expand` visits the enabled actions of a
+ * state; during each visit, `next` and `hash` hold the successor.
  */
 export class Space {
   readonly model: ClosedModel
   readonly parts: Parts
-  /** How often each kind of action was enabled: a fault that the world allows and that never was is worth telling. */
+  /** How often each kind of action was enabled. A fault that the world allows but that was never enabled is reported. */
   readonly fired = new Float64Array(actionKinds.length)
   /** The steps that `begin` took. */
   readonly early: EarlyStep[] = []
@@ -39,10 +45,10 @@ export class Space {
   #from: Int32Array
   #visit: Visit = () => {}
   #told = 0
-  /** Where the model begins, if not at the start of all nodes. */
+  /** The cached initial state of a model with `begins`. */
   #beginning: Int32Array | undefined
 
-  /** Looks for enabled actions; a property may ask for that while this space is in the middle of a state. */
+  /** A second space for deadlock checks, which a property may request while this one is expanding a state. */
   #probe: Space | undefined
 
   /** `shared`: the parts of another space of the same model. */
@@ -77,9 +83,9 @@ export class Space {
   }
 
   /**
-   * Leaves the first state in `next`: every node started, ascending, and their messages under way; in a world of views
-   * with restarts all are down, and with `initially` it is the root (`Parts.isRoot`). Where the model says where it begins, it is that state. A breach on the way there is returned;
-   * the monitors have the assertions that failed on it, until a state is expanded.
+   * Puts the initial state in `next`: all nodes have started, in ascending order, and their messages are in flight. In a world of
+   * views with restarts all nodes are down instead. With `initially` it is the root (`Parts.isRoot`), and with `begins` the state that
+   * satisfies it. Returns any runtime error. Failed assertions are available from `monitors.take` until a state is expanded.
    */
   begin(): string | undefined {
     this.parts.monitors.take()
@@ -161,7 +167,7 @@ export class Space {
   #isStuck(state: Int32Array): boolean {
     const { monitors, pulse, locals } = this.parts
     const failed = [...monitors.take()]
-    // A limit must not end the search between storing a state and judging it.
+    // A limit must not end the search between storing a state and checking it.
     this.parts.pulse = () => {}
     // The state may lie outside the bounds, where no step is taken.
     for (const one of locals) one.probing = true
@@ -176,7 +182,7 @@ export class Space {
     return stuck
   }
 
-  /** Rings whose members have not heard all may be given up, or they hear it now. */
+  /** Visits the actions that complete an open ring. */
   #expandOpen(): void {
     const { open } = this.parts.world.at(this.#from[this.parts.surroundingsAt] as number)
     this.#components.complete(open, (i, outcome) => {
@@ -239,7 +245,7 @@ export class Space {
     this.#tell(kindOf.lose, node, input)
   }
 
-  /** A message reaches its node now; what a node is told of its own connections always does. */
+  /** Whether an input can reach its node now. The notice of a broken connection does not need the link. */
   #arrives(node: number, input: number): boolean {
     const { locals, world, surroundingsAt } = this.parts
     const local = locals[node] as Locals
@@ -252,7 +258,7 @@ export class Space {
     return (this.parts.locals[node] as Locals).states.at(this.#from[node] as number).up
   }
 
-  /** A paused node takes nothing: what is sent to it waits, and its timers fire late. */
+  /** A paused node takes no steps: its messages wait, and its timers fire late. */
   #isPaused(node: number): boolean {
     return this.#pausing && this.parts.world.isPaused(this.#from[this.parts.surroundingsAt] as number, node)
   }
@@ -271,7 +277,7 @@ export class Space {
     }
   }
 
-  /** Something could be delivered right now, or under `kills` be lost at a node that is down. */
+  /** Whether some message could be delivered now or, under `kills`, be lost at a node that is down. */
   #busy(): boolean {
     const { inboxes, inboxAt } = this.parts
     return inboxes.some((one, node) =>
@@ -303,7 +309,7 @@ export class Space {
     }
   }
 
-  /** An input that is no message: not enabled where it changes nothing, unless it is due all the same. */
+  /** Visits a step for an input other than a message. An idle step is not enabled, unless it is `due`. */
   #take(kind: number, node: number, arg: number, input: number, surroundings: number, due = false): void {
     const local = this.parts.locals[node] as Locals
     const index = local.index(this.#from[node] as number, input)
@@ -316,7 +322,7 @@ export class Space {
     this.#faults.crashWithin(this.#from, node, input, outcome)
   }
 
-  /** One step of a node, with all that it causes at once. */
+  /** Applies one step of a node. In a world of views, the same action delivers its multicasts. */
   #act(kind: number, node: number, arg: number, index: number): void {
     const outcome = (this.parts.locals[node] as Locals).outcomes[index] as Outcome
     if (outcome.breach === undefined && !outcome.unhandled && this.parts.rounds) {

@@ -12,13 +12,13 @@ interface Successor {
 }
 
 /**
- * Connections of streams, one between each two nodes. One breaks when its ends do not reach each other any more, in either
- * direction, and when a node goes down; then the ends that are up are told by the notice, if the world has one.
+ * The connections of the `stream` transport, one per pair of nodes. A connection breaks when either direction is cut or a node goes
+ * down. The ends that are up then receive the world's `notice` signal, if it has one.
  */
 export class Streams {
   readonly #parts: Parts
   readonly #successor: Successor
-  /** By node: the notice about each other node, as an input id; -1 where nobody hears it. */
+  /** By node and peer, the input id of the notice, or -1 if the node does not handle it. */
   readonly #notices: readonly (readonly number[])[]
 
   constructor(parts: Parts, successor: Successor) {
@@ -32,7 +32,7 @@ export class Streams {
     )
   }
 
-  /** The network changed from `before` to what the successor has. What was under way on a connection that broke is lost. */
+  /** Breaks the connections that were intact under `before` but are not in the successor. Their messages in flight are lost. */
   disconnect(before: number): void {
     const { n, world } = this.#parts
     const after = this.#successor.surroundings
@@ -43,7 +43,7 @@ export class Streams {
     }
   }
 
-  /** A node went down: what it had sent still comes, and then its end. */
+  /** Closes the connections of a node that went down. Its peers still receive its messages, and then the notice. */
   hangUp(node: number): void {
     const { n, world } = this.#parts
     for (let to = 0; to < n; to++)

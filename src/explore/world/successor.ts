@@ -7,8 +7,8 @@ import { share } from '../tables/store.ts'
 import { Streams } from './streams.ts'
 
 /**
- * One global state under construction, from another: `reset`, a few changes, and `next` and `hash` are the successor.
- * The hash follows each change; putting back what the last action touched costs only what it touched.
+ * A successor under construction. After `reset` and a few changes, `next` and `hash` describe it. The hash is updated incrementally,
+ * and `reset` restores only the fields that the last action changed.
  */
 export class Successor {
   readonly next: Int32Array
@@ -16,7 +16,7 @@ export class Successor {
   readonly #parts: Parts
   #from: Int32Array
   #fromHash = 0
-  /** The fields that differ from `from`, each at least once; -1 when they are no longer counted. */
+  /** The number of changed fields logged in `#touched`, or -1 after the log has overflowed. */
   #touches = 0
   readonly #touched: Int32Array
   readonly #streams: Streams | undefined
@@ -40,7 +40,7 @@ export class Successor {
     this.#touches = 0
   }
 
-  /** Back to the state loaded. */
+  /** Restores the state that was loaded. */
   reset(): void {
     if (this.#touches < 0) this.next.set(this.#from)
     for (let i = 0; i < this.#touches; i++) {
@@ -72,7 +72,7 @@ export class Successor {
     return (this.#parts.locals[node] as Locals).states.at(this.next[node] as number).up
   }
 
-  /** What a step comes to: the local state, what is sent, what monitors hear. */
+  /** Applies a local step: sets the local state, sends the messages, and passes the signals to the monitors. */
   apply(node: number, outcome: Outcome): void {
     this.set(node, outcome.next)
     const { posts, emitted } = outcome
@@ -81,7 +81,7 @@ export class Successor {
     if (emitted.length > 0) this.hear(node, emitted)
   }
 
-  /** A message is under way, unless it is sent to where nothing arrives: behind a cut, or without `kills` to a node that is down. */
+  /** Puts a message in flight, unless the link is cut or, without `kills`, the destination is down. */
   #post(from: number, to: number, input: number): void {
     const parts = this.#parts
     if (!parts.world.reaches(this.surroundings, from, to) || !(this.isUp(to) || parts.model.world.kills)) return
@@ -89,19 +89,19 @@ export class Successor {
     this.set(at, (parts.inboxes[to] as Inboxes).add(this.next[at] as number, input))
   }
 
-  /** Signals leave a node: for the monitors. */
+  /** Passes a node's signals to the monitors. */
   hear(node: number, signals: readonly Named[]): void {
     const { monitors, locals } = this.#parts
     if (monitors.some) this.heard(monitors.heardId((locals[node] as Locals).node.self, signals))
   }
 
-  /** The same by the id of what monitors hear. */
+  /** Passes an interned event (`Monitors.heardId`) to the monitors. */
   heard(what: number): void {
     const { monitors, monitorAt } = this.#parts
     this.set(monitorAt, monitors.after(this.next[monitorAt] as number, what))
   }
 
-  /** A node stops, and is not paused any more; without `kills`, or on a connection, what is under way to it is lost. */
+  /** Takes a node down, which ends its pause. Without `kills`, or with streams, the messages in flight to it are lost. */
   down(node: number, local: number): void {
     this.set(node, local)
     this.surroundings = this.#parts.world.pause(this.surroundings, node, false)
@@ -111,7 +111,7 @@ export class Successor {
     this.hear(node, crashed)
   }
 
-  /** A node stops and is about to start again in the same step: what is under way to it survives, but for connections. */
+  /** Stops a node that starts again in the same step. The messages in flight to it survive, except with streams. */
   rebooting(node: number): void {
     this.surroundings = this.#parts.world.pause(this.surroundings, node, false)
     if (this.#streams) this.set(this.#parts.inboxAt + node, 0)
@@ -119,11 +119,11 @@ export class Successor {
     this.hear(node, crashed)
   }
 
-  /** The network is now another than `before`: connections may have broken. */
+  /** Breaks the connections that the change of the network since `before` has cut. */
   reconnected(before: number): void {
     this.#streams?.disconnect(before)
   }
 }
 
-/** How the world tells monitors of a crash. */
+/** The signal that notifies the monitors of a crash. */
 export const crashed: readonly Named[] = [rec({ kind: 'crash' }) as Named]

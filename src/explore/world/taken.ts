@@ -1,6 +1,6 @@
 import type { Failure } from '../state/monitors.ts'
 
-/** An action as it was met while a state was expanded, with its successor. */
+/** An action that was taken in a state, with its successor. */
 export interface Taken {
   readonly action: number
   readonly kind: number
@@ -11,7 +11,7 @@ export interface Taken {
   readonly breach?: string
 }
 
-/** A step before the first state of a search: the start of all nodes, or with `taken` one on the way to `begins`. */
+/** A step before the initial state of a search: the start of all nodes or, with `taken`, a step towards `begins`. */
 export interface EarlyStep {
   readonly from: Int32Array
   readonly next: Int32Array
