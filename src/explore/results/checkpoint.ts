@@ -5,12 +5,12 @@ import type { Space } from '../world/space.ts'
 import type { Coverage, SiteCounts } from './coverage.ts'
 import { restore, type Saved, save } from './saved-values.ts'
 
-/** Everything that a breadth-first search has to know to go on as if it had never stopped. */
+/** The data that a breadth-first search needs to resume as if it had never stopped. */
 export interface Checkpoint {
   readonly muster: 'checkpoint'
   readonly version: 1
   readonly model: string
-  /** Of the model and its machines: another text, another search. */
+  /** Identifies the model and its machines (`hashOf`). */
   readonly hash: string
   readonly parts: Saved
   readonly coverage: Saved
@@ -18,7 +18,7 @@ export interface Checkpoint {
   readonly search: SearchState
 }
 
-/** Where a search is: in which level, at which state of it, and what it found. */
+/** The position of a search (its level and the next state to expand), and its findings. */
 export interface SearchState {
   readonly depth: number
   readonly bounded: number
@@ -30,7 +30,7 @@ export interface SearchState {
   readonly found: readonly object[]
 }
 
-/** A text that is another one for another model: its nodes' machines and configurations, its world and its properties. */
+/** A fingerprint of a model: its nodes' machines and configurations, its world and its properties. */
 export function hashOf(model: ClosedModel): string {
   const { nodes, monitors, world, operators, properties, bounds, begins } = model
   const { transport, lossy, duplicating, faults, timersEarly } = world
@@ -70,7 +70,7 @@ export function machinesIn({ hash }: Checkpoint): { readonly name: string; reado
   return all.map(([name = '', hash = '']) => ({ name, hash }))
 }
 
-/** What the ids of a space stand for, in their order. */
+/** Serialises the interned values of a space in the order of their ids. */
 export function saveParts({ parts, fired }: Space): Saved {
   const { locals, inboxes, world, monitors } = parts
   const all = <T>(from: { readonly size: number; readonly at: (id: number) => T }) =>
@@ -81,7 +81,7 @@ export function saveParts({ parts, fired }: Space): Saved {
   ])
 }
 
-/** Gives a fresh space the same ids. Throws when they do not come out the same: then the file is of another model. */
+/** Interns the saved values in a fresh space. Throws if an id differs, which means that the file is from another model. */
 export function restoreParts(space: Space, saved: Saved): void {
   const [fired, worlds, monitors, inboxes, locals] = restore(saved) as [
     number[],

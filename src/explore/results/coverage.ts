@@ -6,15 +6,15 @@ import { type ActionKind, actionKinds, kindOf } from '../world/actions.ts'
 import type { Space } from '../world/space.ts'
 import { actText } from './words.ts'
 
-/** How often the steps of a machine asked each of its conditions, and made each of its assignments. */
+/** How often the steps of a machine evaluated each condition and executed each assignment. */
 export interface SiteCounts {
-  /** By site: how often it was true, false, or (an assignment) made. Each step is run once, so these are not frequencies. */
+  /** By site: how often it was true, false or (an assignment) executed. Steps are cached, so these are not frequencies. */
   readonly held: readonly number[]
   readonly failed: readonly number[]
   readonly made: readonly number[]
 }
 
-/** What the steps of the machines went through. */
+/** Collects the condition and assignment coverage of a model's machines. */
 export class Coverage {
   readonly #machines: ReadonlyMap<string, AnyMachine>
   readonly #counts = new Map<string, { held: number[]; failed: number[]; made: number[] }>()
@@ -31,7 +31,7 @@ export class Coverage {
   get counts(): Record<string, SiteCounts> {
     return Object.fromEntries(this.#counts)
   }
-  /** What another search saw was seen. */
+  /** Adds the counts of another search. */
   adopt(counts: Readonly<Record<string, SiteCounts>>): void {
     for (const [name, { held, failed, made }] of Object.entries(counts)) {
       const own = this.#counts.get(name)
@@ -51,7 +51,7 @@ export class Coverage {
     of[site] = (of[site] ?? 0) + 1
   }
 
-  /** The conditions that did not go both ways. An assertion that never failed is as it should be. */
+  /** The conditions that were not both true and false. Assertions are excluded, since they should never be false. */
   oneSided(): OneSided[] {
     return [...this.#machines.values()].flatMap(machine =>
       machine.sites.flatMap((site, i) => {
@@ -64,7 +64,7 @@ export class Coverage {
   }
 }
 
-/** Inputs that no node ever took although its machine has something to say about them. */
+/** The inputs that a machine declares but never received on any node. */
 export function neverTaken({ locals }: Parts): { readonly machine: string; readonly input: string }[] {
   const untaken = new Map<string, Set<string>>()
   const took = (name: string) => (input: string) =>
@@ -76,7 +76,7 @@ export function neverTaken({ locals }: Parts): { readonly machine: string; reado
   return [...untaken].flatMap(([machine, inputs]) => [...inputs].map(input => ({ machine, input })))
 }
 
-/** What the world's clauses are called, and the action that each allows. */
+/** For each fault: its budget, its clause in `world` and the action that it enables. */
 const faults: readonly (readonly [Budget, string, ActionKind])[] = [
   ['lossy', 'lossy', 'lose'],
   ['duplicating', 'duplicating', 'deliverAndKeep'],
@@ -88,17 +88,17 @@ const faults: readonly (readonly [Budget, string, ActionKind])[] = [
   ['pauses', 'pauses', 'pause'],
 ]
 
-/** The act that every schedule got stuck at. */
+/** Reports the first action of the schedule that no run reached. */
 function scheduleLeft({ model, world }: Parts): string[] {
   const act = model.schedule[world.furthest]
   return act ? [`action ${world.furthest + 1} of the schedule, ${actText(model, act)}, never happened`] : []
 }
 
-/** What the model's world allows and never came, and what it carries to nobody: the search proved less than it seems to. */
+/** Reports faults and inputs that the world allows but that never occurred, and undeliverable messages. Both indicate vacuity. */
 export function neverFired({ parts, fired, model }: Space): string[] {
   const { world, operators } = model
   const left = parts.world.at(0).left
-  // Unlimited duplication is no action of its own: a message that is delivered stays.
+  // Unlimited duplication has no action of its own: a delivered message stays in flight.
   const allowed = faults.filter(
     ([budget]) => left[places[budget]] !== 0 && (budget !== 'duplicating' || left[places[budget]] !== -1),
   )

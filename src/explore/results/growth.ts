@@ -5,28 +5,28 @@ import type { Inboxes } from '../state/inbox.ts'
 import type { Locals } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
 
-/** A variable, a field of a message, or the messages under way, that a search saw larger again and again. */
+/** A variable, message field or count of messages in flight that kept reaching new maxima during a search. */
 export interface Growth {
   readonly what: string
-  /** Whether a number in it grows, or how many items it has. */
+  /** Whether a number in it grows, or its number of items. */
   readonly measure: 'value' | 'size'
   readonly reached: number
 }
 
-/** The states of a model's only node, in the order of first sight, where an engine keeps them and the parts do not. */
+/** The local states of a model's only node in order of discovery, for an engine that stores them outside `Parts`. */
 export interface LocalStates {
   readonly size: number
   readonly at: (id: number) => { readonly state: readonly MachineState[] }
 }
 
-/** Of each part this many values are looked at, and as many of the latest: a search asks while it runs. */
+/** Each part is sampled at this many evenly spaced values and as many of the latest, which is cheap enough during a search. */
 const samples = 256
-/** What rose less often than this tells nothing. */
+/** A quantity with fewer new maxima than this is not reported. */
 const fewestRises = 3
 
 /**
- * The likely reasons why a search does not end: what broke its own record most often, and has no bound by its type.
- * Parts number their values in the order in which the search met them, so nothing has to be counted on the way.
+ * The likely reasons why a search does not end: the quantities of unbounded type that reached a new maximum most often. Parts number
+ * their values in order of discovery, so the search itself counts nothing.
  */
 export function growing({ locals, inboxes, monitors, model }: Parts, elsewhere?: LocalStates): Growth[] {
   const watchers = model.monitors.map(one => one.machine)
@@ -108,7 +108,7 @@ function* ofFields(owner: string, fields: readonly Field[], record: unknown): Ge
   }
 }
 
-/** Sets and maps need no measure of their own: they grow without end only if what is in them does. */
+/** Whether a scalar type is unbounded. A set or map can only grow without bound if its elements or keys do. */
 function isEndless(shape: Shape): boolean {
   return shape.kind === 'int' ? shape.max === undefined : shape.kind === 'duration' || shape.kind === 'float32'
 }

@@ -43,7 +43,7 @@ describe.each([
     })
   })
 
-  test('that fails on the way to `begins` comes with that way', () => {
+  test('that fails before `begins` is reported with the steps that lead there', () => {
     expect(found(counting(2, begins))?.leadIn?.map(step => step.text)).toEqual([
       'all nodes start',
       'node 1: next',
@@ -51,7 +51,7 @@ describe.each([
     ])
   })
 
-  test('that would fail on a step that the way does not take is no finding', () => {
+  test('that would fail only on a step off the path to `begins` is not a finding', () => {
     expect(found(counting(11, begins))).toBeUndefined()
   })
 

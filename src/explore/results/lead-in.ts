@@ -4,7 +4,7 @@ import { stepReport } from './path.ts'
 import type { Finding } from './report.ts'
 import { changesOf } from './words.ts'
 
-/** A finding without a path gets the steps that came before the first state, up to the one that failed. */
+/** Gives a finding with an empty path the steps that led to the initial state, up to the one that failed. */
 export function withLeadIn(space: { parts: Parts; early: readonly EarlyStep[] }, finding: Finding): Finding {
   const { parts, early } = space
   if (finding.length > 0 || early.length === 0) return finding

@@ -5,7 +5,7 @@ import { difference } from '../model/difference.ts'
 import { viewOf } from '../state/judge.ts'
 import type { Parts } from '../state/parts.ts'
 
-/** What the expressions of a mapping come to in a state. */
+/** The values of a refinement mapping in a state, or the runtime error that evaluating it raised. */
 export type Mapped = { readonly values: List<Value> } | { readonly breach: string }
 
 /** Undefined where properties are not evaluated. */
@@ -20,7 +20,7 @@ export function mappedIn({ mapping }: ClosedProperty, parts: Parts, state: Int32
   }
 }
 
-/** What a step changes for the abstract models, in their own expressions. A stuttering step has none. */
+/** Describes the changes of a step in the expressions of the abstract models. A stuttering step has none. */
 export function mappedChanges(parts: Parts, before: Int32Array, after: Int32Array): string[] {
   return parts.model.properties.flatMap(property => {
     const { abstract } = property

@@ -46,7 +46,7 @@ describe('a counterexample', () => {
     for (const { path, steps } of findings) expect(replay(spaceOf(text), path)).toEqual({ steps })
   })
 
-  test("is told in an operator's words, with what each step changed", () => {
+  test('describes each step and its changes', () => {
     const { findings } = explore(closedOf(lossy), noLimits, () => {}, ['nobody'])
     const nobody = findings.find(one => one.property === 'nobody')
     expect(nobody?.steps.map(one => one.text)).toEqual([
@@ -67,7 +67,7 @@ describe('a counterexample', () => {
 })
 
 describe('a replay', () => {
-  test('says where a path cannot go on, and how many choices there are', () => {
+  test('reports where a path cannot continue, and how many actions are enabled there', () => {
     const { steps, stuck } = replay(spaceOf(split), [0, 99])
     expect(steps).toHaveLength(1)
     expect(stuck?.at).toBe(1)

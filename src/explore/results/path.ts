@@ -8,27 +8,27 @@ import { changesOf, textOf } from './words.ts'
 export interface StepReport {
   /** The action's index among those of its state. */
   readonly action: number
-  /** What happened, in an operator's words. */
+  /** A description of the action. */
   readonly text: string
-  /** What changed by it: `node 2 quorate: false → true`. */
+  /** The changes that it made, such as `node 2 quorate: false → true`. */
   readonly changes: readonly string[]
 }
 
-/** States that were visited, by index, each with that of the one it was reached from first; -1 of the first. */
+/** The visited states by index, each with the state from which it was first reached (-1 for the initial state). */
 export interface Visited {
   readonly parent: (index: number) => number
   readonly tuple: (index: number) => Int32Array
-  /** Whether a stored state stands for another, too; without it, for itself alone. */
+  /** Whether a stored state represents another under a reduction. By default it represents only itself. */
   readonly stands?: (stored: Int32Array, state: Int32Array) => boolean
 }
 
-/** An action that leads to no stored state, by what comes of it, or by its index. */
+/** The last action of a counterexample that does not end in a stored state, identified by its index or by how it fails. */
 export type Last =
   | { readonly action: number }
   | { readonly stopped: 'breach' | 'unhandled'; readonly text: string | undefined }
   | { readonly failed: string }
 
-/** The way from the first state to a visited one (and on by one more action), found again by expanding along it. */
+/** Reconstructs the path from the initial state to a visited state, and optionally one more action, by expanding along it. */
 export function pathTo(
   space: Space,
   visited: Visited,
@@ -55,7 +55,7 @@ export function pathTo(
   return { path: steps.map(step => step.action), steps }
 }
 
-/** `renamed`: the same with other names of nodes; then a text may name others. */
+/** With `renamed`, nodes may have been permuted, so runtime errors are compared by source location and not by text. */
 function is(last: Last, one: Met, renamed: boolean): boolean {
   if ('action' in last) return last.action === one.action
   if ('failed' in last) return one.failed.includes(last.failed)
@@ -64,7 +64,7 @@ function is(last: Last, one: Met, renamed: boolean): boolean {
   return one.outcome?.breach !== undefined && placeOf(one.outcome.breach) === placeOf(last.text)
 }
 
-/** Replays a path of action indices from the first state; says where it cannot go on. */
+/** Replays a path of action indices from the initial state. `stuck` gives the position of an action that does not exist. */
 export function replay(
   space: Space,
   path: readonly number[],
@@ -76,14 +76,13 @@ export function replay(
     const { taken, choices } = find(space, state, ({ action }) => action === wanted)
     if (!taken) return { steps, stuck: { at, choices } }
     steps.push(stepReport(space.parts, state, taken))
-    // What breaches has no state after it: nothing to go on from.
+    // A step with a runtime error has no successor.
     if (taken.breach !== undefined && at + 1 < path.length) return { steps, stuck: { at: at + 1, choices: 0 } }
     state = taken.next
   }
   return { steps }
 }
 
-/** An enabled action while a state is expanded. */
 interface Met {
   readonly action: number
   readonly next: Int32Array
@@ -91,7 +90,7 @@ interface Met {
   readonly failed: readonly string[]
 }
 
-/** The first action that is wanted, among all of a state. */
+/** Returns the first action of a state that satisfies `wanted`, and the number of enabled actions. */
 function find(
   space: Space,
   state: Int32Array,
@@ -113,7 +112,7 @@ function find(
   return { taken, choices }
 }
 
-/** `file:line:column` of a breach. */
+/** The `file:line:column` of a runtime error. */
 function placeOf(text: string | undefined): string | undefined {
   return text?.split(': ', 1)[0]
 }

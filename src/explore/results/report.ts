@@ -6,11 +6,11 @@ import type { StepReport } from './path.ts'
 export interface Limits {
   readonly states: number
   readonly depth: number
-  /** Of what the search holds, as far as it can be counted. */
+  /** The limit on the search's estimate of its memory. */
   readonly bytes: number
-  /** How much a search without names may do: a count that is the same on any machine, some 50,000 of them a second of CPU. */
+  /** The limit on the work of the `orbits` search, in machine-independent units: some 50,000 per second of CPU. */
   readonly work?: number
-  /** Asked now and then; the name of a limit ends the search. Lets a caller bring a clock or an interrupt. */
+  /** Polled during the search, which ends if it returns the name of a limit. Callers use it for timeouts and interrupts. */
   readonly enough: () => false | string
 }
 export const noLimits: Limits = {
@@ -26,20 +26,20 @@ export class Limited extends Error {}
 export type Verdict = 'holds' | 'vacuous' | 'violated' | 'incomplete'
 
 export interface Finding {
-  /** The property's name; `breach` and `unhandled` for what no property has to say. */
+  /** The property's name, or `breach` for a runtime error, or `unhandled` for an input that no machine handles. */
   readonly property: string
   readonly text: string
   readonly length: number
   /** Action indices: `--path 0/3/1` replays them. */
   readonly path: readonly number[]
   readonly steps: readonly StepReport[]
-  /** Of a run without end: from which step on it goes round for ever. */
+  /** For a lasso: the index of the step at which its cycle begins. */
   readonly loop?: number
-  /** Of a property with `for`: the node or value that it fails for, as `c = 2`. */
+  /** For a property with `for`: the instance that fails, such as `c = 2`. */
   readonly instance?: string
-  /** Of `refines`: the abstract model's expressions around the step that it cannot take. An initial state has no `before`. */
+  /** For `refines`: the abstract model's expressions around the step that it cannot take. An initial state has no `before`. */
   readonly mapped?: readonly { readonly expression: string; readonly before?: string; readonly after: string }[]
-  /** Where it has no steps: those before the search, the start of the nodes and the way to `begins`. */
+  /** For a finding without steps: the steps before the search, which start the nodes and lead to `begins`. */
   readonly leadIn?: readonly StepReport[]
 }
 
@@ -47,34 +47,34 @@ export interface Report {
   readonly model: string
   readonly verdict: Verdict
   readonly distinct: number
-  /** Successors of enabled actions, those seen before included, and the first state. */
+  /** The initial state and the successors of all enabled actions, including duplicates. */
   readonly generated: number
-  /** As TLC counts: the states on the longest of the shortest ways, the first one included. */
+  /** As in TLC: the number of states on the longest of the shortest paths, including the initial state. */
   readonly depth: number
   readonly bytes: number
   readonly findings: readonly Finding[]
-  /** `sometimes` properties and antecedents that never held, faults that never came, and liveness that was not tested. */
+  /** `sometimes` properties and antecedents that never held, faults that never occurred, and liveness that was not tested. */
   readonly vacuous: readonly string[]
   /** Conjuncts of `no x: A and B` that held in no state. They do not change the verdict. */
   readonly neverTrue?: readonly string[]
-  /** Conditions that were only ever true, only ever false, or never asked. */
+  /** Conditions that were only ever true, only ever false, or never evaluated. */
   readonly oneSided: readonly OneSided[]
-  /** Messages, signals and timers that a machine handles or ignores and that never came to it. */
+  /** Messages, signals and timers that a machine handles or ignores but never received. */
   readonly neverTaken: readonly { readonly machine: string; readonly input: string }[]
-  /** Of an incomplete search: the limit that was met, and what grew. */
+  /** For an incomplete search: the limit that was reached. */
   readonly limit?: string
-  /** And names of `sometimes` properties that no state has shown until then. */
+  /** For an incomplete search: the `sometimes` properties that had not held yet. */
   readonly unseen?: readonly string[]
   readonly grew?: readonly { readonly what: string; readonly size: number }[]
   readonly growing?: readonly Growth[]
-  /** States beyond a bound, which were not gone on from. */
+  /** The number of states outside a bound (a state constraint in TLC), which were not expanded. */
   readonly bounded: number
   readonly reducerRuns: number
-  /** Of a search without names: what it did, as `Limits.work` counts. */
+  /** For the `orbits` search: its work, in the units of `Limits.work`. */
   readonly work?: number
-  /** Of a reduced search: of how many states only some actions were gone on with. */
+  /** With partial-order reduction: the number of states in which only an ample set was expanded. */
   readonly reduced?: number
-  /** By machine, what its steps went through. */
+  /** By machine. */
   readonly coverage: Readonly<Record<string, SiteCounts>>
 }
 
@@ -82,15 +82,15 @@ export interface Report {
 export type Conclusion = Pick<Report, 'verdict' | 'findings' | 'vacuous'> &
   Partial<Pick<Report, 'neverTrue' | 'limit' | 'unseen' | 'grew' | 'growing'>>
 
-/** A search as it can be put away, to be gone on with later. */
+/** A search that is saved to be resumed later. */
 export interface Put {
   readonly checkpoint: Checkpoint
-  /** The words of all states. */
+  /** The packed words of all visited states. */
   readonly log: Int32Array
 }
 
 export interface Progress {
-  /** Of a breadth-first search: all that is needed to go on from here in another process. */
+  /** For a breadth-first search: returns the data that another process needs to resume from here. */
   readonly save?: () => Put
   readonly growing?: () => readonly Growth[]
   readonly depth: number

@@ -1,7 +1,7 @@
 import type { ClosedModel } from '../model/closed.ts'
 import type { Finding, Report } from './report.ts'
 
-/** The first action of a path chooses the initial state, where there are several; it is no step. */
+/** With `initially`, the first action of a path chooses the initial state and does not count as a step. */
 export function withoutChoice({ initial }: ClosedModel, finding: Finding): Finding {
   return initial ? { ...finding, length: finding.path.length - 1 } : finding
 }

@@ -1,6 +1,6 @@
 import { List, mapOf, Rec, rec, SortedMap, SortedSet, setOf } from '../../core/value.ts'
 
-/** A value as JSON that says itself what it is; `plain` objects are states of machines. */
+/** A value as JSON, tagged with its type. `plain` marks an ordinary object, such as the state of a machine. */
 export type Saved =
   | boolean
   | number

@@ -10,7 +10,7 @@ import { chosenBy } from '../world/initial.ts'
 import { advancesOf } from '../world/passing.ts'
 import type { Taken } from '../world/taken.ts'
 
-/** An action in an operator's words. */
+/** Describes an action for a counterexample. */
 export function textOf(parts: Parts, before: Int32Array, { kind, node, arg, next }: Taken): string {
   const { nodes, operators } = parts.model
   const { kills } = parts.model.world
@@ -73,7 +73,7 @@ export function textOf(parts: Parts, before: Int32Array, { kind, node, arg, next
   }
 }
 
-/** An act of a schedule. */
+/** Describes an action of the schedule. */
 export function actText({ nodes }: ClosedModel, act: ClosedAct): string {
   const id = (node: number) => nodes[node]?.self
   switch (act.kind) {
@@ -111,12 +111,12 @@ function tickText(parts: Parts, before: Int32Array, way: number): string {
   return [`${time(clock.tick)} passes`, ...off].join('; ')
 }
 
-/** As the language writes durations; a part of a millisecond is told in decimals. */
+/** Formats a duration as the language does, or in decimals if it is not a whole number of milliseconds. */
 function time(ms: number): string {
   return Number.isInteger(ms) ? writeDuration(ms) : `${Number(ms.toPrecision(3))}ms`
 }
 
-/** What changed between two states: node by node, field by field. Of a node that went down, only what is on disk. */
+/** Lists the changes between two states by node and field. For a node that went down, only durable fields can appear. */
 export function changesOf(parts: Parts, before: Int32Array, after: Int32Array): string[] {
   const found: string[] = []
   for (const [i, locals] of parts.locals.entries()) {
