@@ -3,10 +3,10 @@ import type { CheckedProperty } from '../packed/property-tables.ts'
 import { Judge } from '../state/judge.ts'
 import type { Parts } from '../state/parts.ts'
 
-/** A property, and what it is to the search. */
+/** A property with its role in the search. */
 export type Role = CheckedProperty & { readonly role: 'always' | 'sometimes' | 'antecedent' | 'bound' }
 
-/** What a breadth-first search asks of each state, in the order in which it asks. */
+/** The properties that a breadth-first search evaluates in each state, in order. */
 export function askedOf(parts: Parts): Role[] {
   const { properties, bounds, antecedents } = parts.model
   const judge = (one: ClosedProperty) => new Judge(one, parts)

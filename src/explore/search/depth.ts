@@ -15,9 +15,9 @@ import { Watcher, type Wrong } from '../walk/wrong.ts'
 import { Space } from '../world/space.ts'
 
 /**
- * Visits every state within the bounds, the last found first: it gets deep at once, and ends with the first that is wrong.
- * Exact; the way to what it finds is not a shortest one, but shrunk until no step of it can be left out. `depth` is that of
- * the longest way that was gone. What is promised of runs (`leadsTo`, …) is judged once no state is wrong.
+ * An exhaustive depth-first search within the bounds, which stops at the first violation. Its counterexample need not be a shortest
+ * one, but is shrunk until no step can be removed. `depth` is the length of the longest path that was followed. Refinement and
+ * liveness are checked once all states are safe.
  */
 export function* depthFirst(model: ClosedModel, limits: Limits): Generator<Progress, Report> {
   const coverage = new Coverage(model)
@@ -44,7 +44,7 @@ class DepthSearch {
   readonly #space: Space
   readonly #limits: Limits
   readonly #watcher: Watcher
-  /** States that are still to be expanded, the next one last, each with its depth. */
+  /** The stack of states that are still to be expanded, each with its depth. */
   readonly #waiting: { readonly index: number; readonly depth: number }[] = []
 
   constructor(space: Space, limits: Limits) {
@@ -148,7 +148,7 @@ class DepthSearch {
     return { property: wrong.property, text: wrong.text, length: small.length, path: small, steps }
   }
 
-  /** What the actions of a path are, whatever else is enabled beside them. */
+  /** Converts the action indices of a path to action keys. */
   #deeds(path: readonly number[]): string[] {
     this.#space.begin()
     let state: Int32Array = this.#space.next.slice()

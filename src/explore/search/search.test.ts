@@ -29,13 +29,13 @@ describe('a search', () => {
     ])
   })
 
-  test('tells a breach of a property as a finding with its place', () => {
+  test('reports a runtime error in a property with its source location', () => {
     const { findings } = explore(closedOf(ballots(2, small, 'always chosen: forall n in nodes: min(n.heard) == n.id')))
     expect(findings[0]).toMatchObject({ property: 'chosen', length: 0 })
     expect(findings[0]?.text).toMatch(/test\.mu:\d+:\d+: /)
   })
 
-  test('tells a breach of a machine with the way to it', () => {
+  test('reports a runtime error in a machine with a counterexample', () => {
     const text = `${census}
       model Deep { nodes 1 of Voters world { views Regular, Multicast, Deliver reboots <= 1 } }`.replace(
       'views := if views < 9 then views + 1 else 9',
@@ -46,7 +46,7 @@ describe('a search', () => {
     expect(findings[0]).toMatchObject({ property: 'breach', length: 1 })
   })
 
-  test('tells a breach in what a timer makes the members of a view say', () => {
+  test('reports a runtime error in the delivery of a multicast that a timer caused', () => {
     const text = `${census}
       model Loud { nodes 2 of Voters world { views Regular, Multicast, Deliver } }`.replace(
       'emit Multicast(payload: 0)',
@@ -55,7 +55,7 @@ describe('a search', () => {
     expect(explore(closedOf(text)).findings[0]).toMatchObject({ property: 'breach', length: 1 })
   })
 
-  test('tells of members that answer each other without end', () => {
+  test('reports members that reply to each other for ever', () => {
     const text = `${census}
       model Echo { nodes 2 of Voters world { views Regular, Multicast, Deliver } }`.replace(
       'heard[peer] := payload',
@@ -66,7 +66,7 @@ describe('a search', () => {
     expect(finding?.text).toContain('livelock')
   })
 
-  test('tells of a message that nobody on its destination takes', () => {
+  test('reports a message that no machine at its destination handles', () => {
     const text = `${ballot}
       machine Deaf { on start { ignore "nothing to do" } }
       stack Silent = Deaf
@@ -80,7 +80,7 @@ describe('a search', () => {
     expect(finding?.steps.at(-1)?.text).toContain('Ask(round: 1) from 1')
   })
 
-  test('tells of an assertion of a monitor, at the action that made it fail', () => {
+  test('reports a failed assertion of a monitor at the action that caused it', () => {
     const report = explore(closedOf(ballots(3, [...small, 'reboots <= 1', 'crashes <= 0'], 'monitors Winners')))
     expect(report.verdict).toBe('holds')
     const forgetful = ballots(3, [...small, 'reboots <= 1'], 'monitors Winners').replace('durable', 'state')
@@ -94,7 +94,7 @@ describe('a search', () => {
 describe('limits', () => {
   const model = closedOf(ballots(3, ['links datagram, lossy', 'operator Go at any node', 'reboots <= 2'], oneWins))
 
-  test('stop a search, which then says which limit it met and what grew', () => {
+  test('stop a search, which then reports the limit and the parts that grew', () => {
     const report = explore(model, { ...noLimits, states: 50 })
     expect(report).toMatchObject({ verdict: 'incomplete', limit: '50 states' })
     expect(report.distinct).toBeLessThan(50 + 500)
@@ -111,14 +111,14 @@ describe('limits', () => {
     })
   })
 
-  test('do not hide what was found before', () => {
+  test('do not hide earlier findings', () => {
     const never = closedOf(
       ballots(3, ['links datagram', 'operator Go at any node'], 'always idle: forall n in nodes: n.phase == Idle'),
     )
     expect(explore(never, { ...noLimits, depth: 2 }, () => {}, ['idle', 'other']).verdict).toBe('violated')
   })
 
-  test('a bound keeps states beyond it judged and counted, but not gone on from', () => {
+  test('states outside a bound are checked and counted, but not expanded', () => {
     const clauses = ['links datagram', 'operator Go at any node <= 1']
     const whole = explore(closedOf(ballots(2, clauses)))
     const bound = explore(closedOf(ballots(2, clauses, 'within idle: forall n in nodes: n.phase == Idle')))
@@ -129,20 +129,20 @@ describe('limits', () => {
 })
 
 describe('vacuity', () => {
-  test('is a `sometimes` that no state showed', () => {
+  test('is a `sometimes` that holds in no state', () => {
     const clauses = ['links datagram', 'operator Go at any node <= 1']
     const report = explore(closedOf(ballots(2, clauses, 'sometimes two: forall n in nodes: n.phase == Done')))
     expect(report).toMatchObject({ verdict: 'vacuous', vacuous: ['sometimes two'] })
   })
 
-  test('is a fault or an operator that the world allows and that never came', () => {
+  test('is a fault or an operator input that the world allows but that never occurs', () => {
     const lossy = explore(closedOf(ballots(1, ['links datagram, lossy <= 1', 'operator Go at any node <= 1'])))
     expect(lossy).toMatchObject({ verdict: 'vacuous', vacuous: ['lossy never happened'] })
     const text = ballots(1, ['links datagram', 'operator Go at any node']).replace('last: int = 1', 'last: int = 0')
     expect(explore(closedOf(text)).vacuous).toEqual(['operator Go never happened'])
   })
 
-  test('lists conditions that went one way only, and inputs that never came', () => {
+  test('lists conditions that had only one value, and inputs that were never received', () => {
     const report = explore(closedOf(ballots(1, ['links datagram', 'operator Go at any node'])))
     expect(report.neverTaken.map(one => one.input)).toEqual(['Ask', 'Yes'])
     expect(report.oneSided.some(one => one.machine === 'Peer' && one.seen === 'never')).toBe(true)

@@ -1,3 +1,9 @@
+/*
+ * The breadth-first search. It stores and expands states through an engine (`PackedEngine`, `FieldEngine`, or `TupleEngine` for
+ * reductions) and checks safety level by level, then refinement and liveness. `spread` distributes it over MPI ranks. `depth` and
+ * `simulate` are the depth-first search and the random walks.
+ */
+
 import { FieldEngine } from '../fields/engine.ts'
 import { graphOf } from '../fields/graph.ts'
 import { suitsFields } from '../fields/suits.ts'
@@ -38,22 +44,22 @@ import type { Outcome } from '../state/locals.ts'
 import { Space } from '../world/space.ts'
 import { askedOf, type Role } from './asked.ts'
 
-/** How a breadth-first search is run; nothing of it but `reduce` changes what is found. */
+/** The options of a breadth-first search. Only `reduce` changes its results. */
 export interface SearchOptions extends EngineOptions {
-  /** Goes on from here instead of from the first state. */
+  /** A checkpoint from which the search resumes. */
   readonly resume?: Put
-  /** What may be left out. Verdict and violated properties stay; counts are those of the states that are kept. */
+  /** The reductions to apply. They preserve the verdict and the violated properties; counts refer to the stored states. */
   readonly reduce?: Reduction
-  /** A model that suits it is searched field by field (`FieldEngine`); then the search cannot be put away. */
+  /** Uses `FieldEngine` if the model suits it. Such a search has no checkpoints. */
   readonly byField?: boolean
-  /** How many branches of decision trees that engine may remember in a small search. */
+  /** The number of decision-tree branches that `FieldEngine` may cache in a small search. */
   readonly branches?: number
 }
 export const usual: SearchOptions = { expand: 'webassembly', expected: 0, warm: 100, byField: true }
 
 /**
- * Visits every state within the bounds, breadth first, so that what it finds is found by a shortest way. It ends with the
- * level in which all `wanted` properties were violated; without any wanted, with that of the first violation.
+ * Visits every state within the bounds breadth first, so that counterexamples are shortest. It ends with the level by which all
+ * `wanted` properties are violated or, if none is wanted, with the level of the first violation.
  */
 export function explore(
   model: ClosedModel,
@@ -70,7 +76,7 @@ export function explore(
   }
 }
 
-/** The same, step by step: it yields now and then, and goes on when it is asked again. */
+/** `explore` as a generator that periodically yields its progress. */
 export function* exploring(
   model: ClosedModel,
   limits: Limits,
@@ -83,12 +89,12 @@ export function* exploring(
 interface Found {
   readonly property: string
   readonly text: string
-  /** The state it is in; with `last`, the state before and what the action is that leads there. */
+  /** The violating state or, with `last`, the source state of the violating action. */
   readonly index: number
   readonly last?: Last
 }
 
-/** A breadth-first search, level by level. `SpreadSearch` begins and advances otherwise. */
+/** A breadth-first search, level by level. `SpreadSearch` overrides `begin` and `advance`. */
 export class Search {
   protected engine: PackedEngine | TupleEngine | FieldEngine | SpreadEngine
   protected depth = 1
@@ -98,16 +104,16 @@ export class Search {
   protected readonly limits: Limits
   readonly #wanted: readonly string[]
   protected readonly asked: readonly Role[]
-  /** `sometimes` properties that no state showed yet. */
+  /** The indices of the `sometimes` properties and antecedents that have not held yet. */
   readonly #unseen: Set<number>
   protected readonly found = new Map<string, Found>()
 
-  /** How often the limits were looked at, and what the parts held lately. */
+  /** How often the limits have been checked, and the latest estimate of the parts' memory. */
   #looked = 0
   #partsBytes = 0
   protected readonly told: SearchListener
   #coverage: Coverage
-  /** Where the level begins, the state of it that is expanded next, and where it ends. */
+  /** The first state of the level, the next state to expand, and the end of the level. */
   #from = 0
   protected parent = 0
   protected to = 1
@@ -137,7 +143,7 @@ export class Search {
       : new PackedEngine(space, this.asked, { ...options, warm }, this.told)
   }
 
-  /** The memory it holds, as far as it can be counted. */
+  /** An estimate of the memory in use. */
   get bytes(): number {
     return this.engine.bytes + this.space.parts.bytes
   }
@@ -177,7 +183,7 @@ export class Search {
     return refined(this.space, safe, this.#wanted, bytes => this.limit(bytes), progress)
   }
 
-  /** What is promised of runs is looked at once every state is known and none is wrong. */
+  /** Checks liveness, once the safety search is complete and has found no violation. */
   *#live(safe: Conclusion): Generator<Progress, Conclusion> {
     const over = safe.verdict === 'violated' || safe.verdict === 'incomplete'
     if (over || !this.space.model.properties.some(isLive)) return safe
@@ -193,7 +199,7 @@ export class Search {
     }
   }
 
-  /** Stores the first state, or those of a checkpoint; false when there is a breach on the way to the first. */
+  /** Stores the initial state, or the states of a checkpoint. Returns false after a runtime error before the initial state. */
   protected *begin(): Generator<Progress, boolean> {
     const { resume } = this.#options
     const engine = this.engine as PackedEngine | TupleEngine
@@ -234,7 +240,7 @@ export class Search {
     return this.#conclude()
   }
 
-  /** Goes on in the level; throws `Limited` instead when a limit is met. */
+  /** Expands the next states of the level, or throws if a limit is reached. */
   protected *advance(): Generator<Progress, void> {
     const limit = this.limit()
     if (limit !== undefined) throw new Limited(limit)
@@ -242,7 +248,7 @@ export class Search {
     yield this.progress(this.parent)
   }
 
-  /** Some states more; where the kernels' memory has no room for what they lead to, another engine goes on with them. */
+  /** Expands a batch of states. If the kernels' memory is full, a `TupleEngine` takes over and repeats the batch. */
   protected expand(): void {
     const [engine, bounded] = [this.engine as PackedEngine | TupleEngine | FieldEngine, this.bounded]
     const { count, generated } = engine
@@ -251,7 +257,7 @@ export class Search {
       engine.judge(count, engine.count)
     } catch (error) {
       if (error instanceof Limited) {
-        // These states are expanded again by whoever goes on from here; what they led to is judged now.
+        // A resumed search expands these states again, but the successors that are already stored must be checked now.
         engine.judge(count, engine.count)
         engine.generated = generated
       }
@@ -276,7 +282,7 @@ export class Search {
     return {
       ...{ depth, distinct: count, generated, frontier },
       growing: () => this.#growing(),
-      // Few of these are looked at, and to count memory takes longer than the rest.
+      // This is a getter because it is rarely read and slow to compute.
       get bytes() {
         return bytes()
       },
@@ -290,7 +296,7 @@ export class Search {
   }
 
   protected checkpoint(engine: Omit<EngineState, 'log'>): Checkpoint {
-    // At the end of a level the next one is where it goes on.
+    // At the end of a level, the search resumes with the next level.
     const over = this.parent === this.to
     const [from, to] = over ? [this.to, engine.count] : [this.#from, this.to]
     const depth = over && to > from ? this.depth + 1 : this.depth
@@ -305,7 +311,7 @@ export class Search {
     }
   }
 
-  /** All but the states. */
+  /** Restores everything but the visited states. */
   protected restore({ search, parts, coverage }: Checkpoint): void {
     this.space.begin()
     restoreParts(this.space, parts)
@@ -326,7 +332,7 @@ export class Search {
     this.#note({ property, text, index, last: { stopped: property, text: breach } })
   }
 
-  /** A property that has not the value it should have. Nothing is asked again that is settled. */
+  /** Handles a violated invariant or bound, or a witness of `sometimes`. Only bounds are evaluated again afterwards. */
   #judged(q: number, index: number): void {
     const { judge, role } = this.asked[q] as Role
     const { name, text } = judge.property
@@ -339,7 +345,7 @@ export class Search {
     } else if (this.engine.end(index)) this.bounded++
   }
 
-  /** The first of each property: breadth first, hence a shortest. */
+  /** Records the first violation of each property, which is a shortest one in breadth-first order. */
   #note(found: Found): void {
     if (!this.found.has(found.property)) this.found.set(found.property, found)
   }
@@ -347,7 +353,7 @@ export class Search {
   protected limit(besides = 0): string | undefined {
     const { states, bytes, enough } = this.limits
     if (this.engine.count >= states) return `${states} states`
-    // What the parts hold grows slowly, and takes longer to count than some rounds take.
+    // The parts' memory grows slowly, and estimating it takes longer than some rounds do.
     if (this.#looked++ % 16 === 0) this.#partsBytes = this.space.parts.bytes
     if (this.engine.bytes + this.#partsBytes + besides >= bytes) return `${Math.round(bytes / 2 ** 20)} MB`
     return enough() || undefined
@@ -359,7 +365,7 @@ export class Search {
 
   #findings(): Finding[] {
     if (this.#byField) {
-      // From now on the space only repeats steps that are counted: it tells the coverage that is left behind here.
+      // From here on the space only repeats steps that are already counted, so it keeps reporting to the old, discarded coverage.
       const all = new Coverage(this.space.model)
       for (const counts of [this.#coverage.counts, this.#byField.takeCoverage()]) all.adopt(counts)
       this.#coverage = all

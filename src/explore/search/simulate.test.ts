@@ -32,7 +32,7 @@ const worlds = fc.constantFrom(
   'links stream crashes <= 1 restarts',
 )
 
-describe('walks at random', () => {
+describe('random walks', () => {
   test('are the same for the same seed, and others for another', () => {
     const model = () => closedOf(ballots('links datagram', nobody))
     const walk = (seed: number) => ended(simulating(model(), { seed, runs: 200, depth: 60 }, noLimits))
@@ -40,7 +40,7 @@ describe('walks at random', () => {
     expect([1, 2, 3, 4].map(seed => walk(seed).steps)).not.toEqual(Array(4).fill(walk(1).steps))
   })
 
-  test('find what a search finds, and shrink it to as short a way where it is short', () => {
+  test('find the violation that a search finds, and shrink a short one to the same length', () => {
     fc.assert(
       fc.property(worlds, fc.integer({ min: 0, max: 1000 }), (world, seed) => {
         const model = closedOf(ballots(world, nobody))
@@ -54,7 +54,7 @@ describe('walks at random', () => {
     )
   })
 
-  test('find nothing where nothing is wrong, and say what they did not see', () => {
+  test('find nothing in a correct model, and list the properties without a witness', () => {
     const model = closedOf(
       ballots('links datagram', 'sometimes never: forall n in nodes: n.phase == Done and n.round == 7'),
     )
@@ -63,7 +63,7 @@ describe('walks at random', () => {
     expect(one.found).toBeUndefined()
   })
 
-  test('end when they are told to', () => {
+  test('stop at a limit', () => {
     const model = closedOf(ballots('links datagram', ''))
     const one = ended(simulating(model, { seed: 1, runs: 1e9, depth: 50 }, { ...noLimits, enough: () => 'Ctrl-C' }))
     expect(one).toMatchObject({ limit: 'Ctrl-C', runs: 0 })
@@ -71,7 +71,7 @@ describe('walks at random', () => {
 })
 
 describe('a shrunk run', () => {
-  test('goes wrong in the same way, can be replayed, and needs each of its steps', () => {
+  test('violates the same property, can be replayed, and needs each of its steps', () => {
     let shrunk = 0
     fc.assert(
       fc.property(worlds, fc.array(fc.nat({ max: 1000 }), { minLength: 10, maxLength: 60 }), (world, choices) => {
@@ -112,8 +112,8 @@ function wander(space: Space, watcher: Watcher, choices: readonly number[]): Run
   return undefined
 }
 
-describe('a search that goes deep first', () => {
-  test('visits the states that a search in breadth visits', () => {
+describe('a depth-first search', () => {
+  test('visits the same states as a breadth-first search', () => {
     fc.assert(
       fc.property(worlds, world => {
         const model = closedOf(
@@ -126,7 +126,7 @@ describe('a search that goes deep first', () => {
     )
   })
 
-  test('finds what is wrong, and a way to it of which no step can be left out', () => {
+  test('finds a counterexample from which no step can be removed', () => {
     const model = closedOf(`${census}
       model Views {
         nodes 3 of Voters

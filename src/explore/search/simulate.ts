@@ -13,27 +13,27 @@ import { explore, usual } from './search.ts'
 
 export interface Walks {
   readonly seed: number
-  /** How many walks, and how many steps each at most. */
+  /** The number of walks, and the maximum number of steps in each. */
   readonly runs: number
   readonly depth: number
-  /** The number of the first walk, where others take those before it; `runs` counts those too. */
+  /** The number of the first walk, if other workers run the earlier ones. `runs` includes those. */
   readonly first?: number
 }
 
-/** What walks at random came to. They prove nothing: what was not found may be there. */
+/** The result of random walks. They can find violations but cannot prove their absence. */
 export interface Simulation {
   readonly model: string
   readonly seed: number
   readonly runs: number
   readonly steps: number
-  /** The walk that went wrong, counted from 0, and how long it was before it was shrunk. */
+  /** The failing walk, counted from 0, and its length before shrinking. */
   readonly found?: {
     readonly run: number
     readonly length: number
     readonly finding: Finding
     readonly shortest: boolean
   }
-  /** `sometimes` properties that no state showed. */
+  /** The `sometimes` properties that held in no state. */
   readonly unseen: readonly string[]
   readonly oneSided: readonly OneSided[]
   readonly limit?: string
@@ -45,7 +45,7 @@ export interface Walked {
   readonly bytes: number
 }
 
-/** Faults are rarer than what the protocol does by itself, or no walk would get anywhere. */
+/** The weights of actions in the random choice. Faults have weight 1, or no walk would make progress. */
 const weights: Readonly<Partial<Record<ActionKind, number>>> = {
   deliver: 16,
   timer: 4,
@@ -56,15 +56,15 @@ const weights: Readonly<Partial<Record<ActionKind, number>>> = {
   tick: 4,
 }
 const weight = actionKinds.map(kind => weights[kind] ?? 1)
-/** In the calm at the beginning of a walk there are no faults. */
+/** The weights in the fault-free prefix of a walk. */
 const calmWeight = weight.map((one, kind) => (faultKinds.has(kind) ? 0 : one))
-/** What a space may hold before it is thrown away and made anew: walks meet new states for ever. */
+/** A space that holds more than this is replaced with a fresh one, since walks keep interning new states. */
 const roomForSpace = 256 * 2 ** 20
-/** A run that is no longer than this is tried to be found by a search, which finds a shortest. */
+/** For a counterexample up to this length, a breadth-first search tries to find a shortest one. */
 const searchable = 14
 const statesToSearch = 100_000
 
-/** Walks at random, the same way for the same seed, until a property fails; what it finds is shrunk. */
+/** Runs random walks, deterministic for a seed, until a property fails, and then shrinks the counterexample. */
 export function* simulating(model: ClosedModel, walks: Walks, limits: Limits): Generator<Walked, Simulation> {
   const coverage = new Coverage(model)
   const chances = random(walks.seed)
@@ -100,7 +100,7 @@ export function* simulating(model: ClosedModel, walks: Walks, limits: Limits): G
   return { ...told, runs: walks.runs, steps, unseen: watcher.unseen, oneSided: coverage.oneSided() }
 }
 
-/** One walk; a step that goes wrong is its last. */
+/** Runs one walk, which ends at the first violation. */
 function walk(
   space: Space,
   watcher: Watcher,
@@ -113,7 +113,7 @@ function walk(
   let state = space.next.slice()
   if (first) return { deeds, path, wrong: first }
   let next = state.slice()
-  // Faults are few: some walks let the protocol get somewhere before they begin.
+  // Fault budgets are small, so half of the walks begin with a fault-free prefix to reach later phases of the protocol.
   const calm = chance.chance(0.5) ? chance.between(0, depth >> 1) : 0
   while (deeds.length < depth && watcher.within(state)) {
     let total = 0
@@ -136,7 +136,7 @@ function walk(
   return { deeds, path }
 }
 
-/** The steps of a shrunk run; where it is short, a search tries to find a shorter one. */
+/** Turns a shrunk run into a finding. If the run is short, a breadth-first search tries to find a shorter one. */
 function shortened(
   model: ClosedModel,
   space: Space,
@@ -154,7 +154,7 @@ function shortened(
     const report = explore(model, limits, () => {}, [wrong.property], usual)
     const found = report.findings.find(one => one.property === wrong.property)
     if (found) return { finding: found, shortest: true }
-    // Nothing shorter within so many steps: then this one is.
+    // The search reached this depth without a violation, so the run is a shortest one.
     if (report.limit?.startsWith('depth')) return { finding: findingOf(space, run), shortest: true }
   }
   const again = play(space, watcher, run.deeds, wrong) ?? run

@@ -79,7 +79,7 @@ model Words {
   }
 }`
 
-describe('ranks come to the report of a single process', () => {
+describe('ranks produce the report of a single process', () => {
   test('of random models', () => {
     fc.assert(
       fc.property(drawn, ({ links, fault, more, last, states, size, shards, expand }) => {

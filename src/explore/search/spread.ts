@@ -12,14 +12,14 @@ export interface SpreadOptions extends SpreadEngineOptions {
   readonly warm: number
   /** A checkpoint from before a kernel took over; or a later one, with the parts that this rank is to read. */
   readonly resume?: Put | (CheckpointHead & { readonly parts: readonly Part[] })
-  /** Where the search is put away: when that is due at some rank, and when it ends incomplete. */
+  /** Saves a checkpoint when one is due at some rank, and when the search ends incomplete. */
   readonly keeper?: {
     readonly due: () => boolean
     readonly keep: (saved: Put | (CheckpointHead & { readonly part: Part })) => Collective<void>
   }
 }
 
-/** What the ranks hold and have sent, in bytes. */
+/** The memory that the ranks hold and the data that they have sent, in bytes. */
 export interface Usage {
   readonly bytes: number
   /** The most that one rank has held so far. */
@@ -28,12 +28,12 @@ export interface Usage {
 }
 
 /**
- * One rank's part in a breadth-first search. All ranks come to the report of a single process, but for its `bytes`. A limit
- * that one rank meets ends all; that of memory is of each rank.
+ * One rank of a distributed breadth-first search. Every rank produces the report of a single process, except for `bytes`. A limit that
+ * one rank reaches ends all ranks. The memory limit applies to each rank.
  */
 export class SpreadSearch extends Search {
   usage: Usage = { bytes: 0, fullest: 0, sent: 0 }
-  /** Some rank has ceased to answer: nothing more can be done together. */
+  /** Some rank has stopped answering, so no further collective operation is possible. */
   lost = false
   readonly #options: SpreadOptions
   readonly #sentBefore: number
@@ -81,7 +81,7 @@ export class SpreadSearch extends Search {
     yield* this.#trace(engine)
   }
 
-  /** At once, not at the end: then a counterexample outlives a rank that holds some of its states. */
+  /** Fetches the paths to violations at once, so that a counterexample survives the loss of a rank that holds some of its states. */
   *#trace(engine: SpreadEngine): Collective<void> {
     for (const { index } of this.found.values()) yield* engine.trace(index)
   }
@@ -105,7 +105,7 @@ export class SpreadSearch extends Search {
     yield* this.#trace(engine)
   }
 
-  /** The limit of the lowest rank that has met one. Without any, puts the search away if some rank wants that. */
+  /** Returns the limit of the lowest rank that has reached one. If none has, saves a checkpoint if any rank requests it. */
   *#agree(limit: string | undefined, keep: boolean): Collective<string | undefined> {
     const { ranks, keeper } = this.#options
     const all = yield* gatherNamed(ranks, {

@@ -12,7 +12,7 @@ const runs = usually(5)
 const engines = (['reference', 'javascript', 'webassembly'] as const).map(expand => ({ expand, expected: 0, warm: 0 }))
 const few = fc.integer({ min: 0, max: 1 })
 
-describe('against the naive twin', () => {
+describe('compared with the naive model checker', () => {
   // A stream neither loses nor doubles; it breaks.
   const links = fc.oneof(
     fc.record({
@@ -60,7 +60,7 @@ describe('against the naive twin', () => {
     )
   })
 
-  test('any timed world has, too', () => {
+  test('any timed world has the same results', () => {
     const world = fc.record({
       links,
       faults,
@@ -84,7 +84,7 @@ describe('against the naive twin', () => {
     )
   })
 
-  test('any world whose connections tell when they break has, too', () => {
+  test('any world with notices of broken connections has the same results', () => {
     const told = `signal Lost(peer: Node)\n${ballot}`.replace(
       '  on again in Waiting',
       `on Lost(peer) in Waiting { heard := heard - { peer } }
@@ -107,7 +107,7 @@ describe('against the naive twin', () => {
     )
   })
 
-  test('any timed world of views has, too', () => {
+  test('any timed world of views has the same results', () => {
     const views = fc.record({ faults, drift: fc.constantFrom('', ', drift 1 in 2'), boots: fc.boolean() })
     fc.assert(
       fc.property(views, one => {
