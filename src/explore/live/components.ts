@@ -1,8 +1,8 @@
 import type { Graph } from './graph.ts'
 
 /**
- * The strongly connected components of some states of a graph that have at least one edge within (Tarjan, without
- * recursion), each as its states, ascending. `start` are the states to begin with; only what they reach is looked at.
+ * The non-trivial strongly connected components of the subgraph `within` that are reachable from `start`, by Tarjan's algorithm
+ * without recursion. Each lists its states in ascending order.
  */
 export function components(graph: Graph, within: (state: number) => boolean, start: readonly number[]): number[][] {
   const search = new Tarjan(graph, within)

@@ -70,7 +70,7 @@ describe('a property for each node or value', () => {
     expect(report(workers('leadsTo p for n in nodes: 7 in n.jobs ~> false')).verdict).toBe('vacuous')
   })
 
-  test('reports a breach of its condition', () => {
+  test('reports a runtime error in its condition', () => {
     const { findings } = report(workers('leadsTo p for n in nodes: 1 div (2 - size(n.jobs)) >= 0 ~> true'))
     expect(findings).toMatchObject([{ length: 2, text: expect.stringContaining('div 0') }])
   })

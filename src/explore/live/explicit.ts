@@ -6,15 +6,15 @@ import { type ActionKind, actionKinds } from '../world/actions.ts'
 import type { Space } from '../world/space.ts'
 import type { Graph } from './graph.ts'
 
-/** The whole state space as a graph, with each edge's place among the actions of its state. */
+/** The whole state graph. `action` is an edge's index among the actions of its source state. */
 export interface Explicit extends Graph {
   readonly action: (edge: number) => number
   readonly state: (index: number) => Int32Array
 }
 
 /**
- * The actions that fairness to a kind speaks of; a delivery that the network will repeat is a delivery too. Who is fair to
- * timers lets time go on, and who is fair to operators keeps to the schedule.
+ * The fairness class of each kind of action. A delivery that the network will repeat counts as a delivery. Fairness to timers includes
+ * the passing of time, and fairness to operators includes the schedule.
  */
 const kinds: Readonly<Partial<Record<ActionKind, FairKind>>> = {
   ...{ deliver: 'deliver', deliverAndKeep: 'deliver', timer: 'timers', operator: 'operators', restart: 'restarts' },
@@ -22,7 +22,7 @@ const kinds: Readonly<Partial<Record<ActionKind, FairKind>>> = {
   ...{ heal: 'heal', mend: 'heal', resume: 'heal', scheduled: 'operators', tick: 'timers' },
 }
 
-/** Numbers that grow as they are appended to. */
+/** A growable array of 32-bit integers. */
 class Numbers {
   #values = new Int32Array(1 << 12)
   size = 0
@@ -40,7 +40,7 @@ class Numbers {
   }
 }
 
-/** Expands every state that can be reached within the bounds; yields how many there are, now and then. */
+/** Builds the graph of the states that are reachable within the bounds. Periodically yields the number of states. */
 export function* explicit(space: Space, bounds: readonly Judge[]): Generator<number, Explicit> {
   const { parts } = space
   const store = new Store(parts.width)
@@ -53,7 +53,7 @@ export function* explicit(space: Space, bounds: readonly Judge[]): Generator<num
     const group = kinds[actionKinds[kind] as ActionKind]
     const strong = group && strengths.get(group)
     if (strong === undefined) return -1
-    // However the clocks go, time goes on.
+    // All ticks are one fair action, whatever the drift of the clocks.
     return names.id(actionKinds[kind] === 'tick' ? 'tick' : `${group} ${node} ${arg}`, () => ({ strong }))
   }
   const open: boolean[] = []

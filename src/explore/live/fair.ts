@@ -1,7 +1,7 @@
 import { components } from './components.ts'
 import type { Graph } from './graph.ts'
 
-/** Which fair actions can be taken somewhere in a set of states, in how many of them, and which are taken within the set. */
+/** For a set of states: in how many of them each fair action is enabled, and which fair actions label an edge within the set. */
 interface Tally {
   readonly enabled: ReadonlyMap<number, number>
   readonly taken: ReadonlySet<number>
@@ -25,9 +25,9 @@ export function tallyOf(graph: Graph, states: readonly number[]): Tally {
 }
 
 /**
- * A strongly connected set of states in which a fair run may stay for ever, going through all of it; `undefined` where
- * there is none. An action that is put off everywhere (weak) is put off in every part of the set as well, so the set is
- * given up; one that is put off here and there (strong) is avoided by leaving out the states where it is possible.
+ * Finds a strongly connected subset of a component that a fair run can traverse for ever, if there is one. If an action is enabled in
+ * all states of a set but never taken within it, no subset is fair either. If a strongly fair action is enabled in some states but
+ * never taken, those states are removed and the components of the rest are examined.
  */
 export function fairPart(graph: Graph, component: readonly number[]): readonly number[] | undefined {
   const work: (readonly number[])[] = [component]
@@ -40,7 +40,7 @@ export function fairPart(graph: Graph, component: readonly number[]): readonly n
     if (avoided.size === 0) return states
     const left = states.filter(state => !canTake(graph, state, avoided))
     const within = new Set(left)
-    // The first component found is looked at first, so that the result does not depend on more than the graph.
+    // Components are examined in the order found, so that the result depends only on the graph.
     work.push(...components(graph, state => within.has(state), left).reverse())
   }
   return undefined

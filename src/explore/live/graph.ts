@@ -1,19 +1,19 @@
-/** A finite graph of states: state 0 is the first. What liveness is decided on, whatever the states stand for. */
+/** A finite state graph with fairness labels, on which liveness is decided. State 0 is the initial state. */
 export interface Graph {
   readonly size: number
   /** The edges of state `s` are those from `first(s)` up to `first(s + 1)`. */
   readonly first: (state: number) => number
   readonly target: (edge: number) => number
-  /** The fair action that an edge is a step of, or -1. Several edges of one state may be steps of one. */
+  /** The fair action to which an edge belongs, or -1. Several edges of one state may have the same label. */
   readonly label: (edge: number) => number
-  /** Fair actions are numbered from 0; `strong` ones may not be put off again and again either. */
+  /** The number of fair actions, which are numbered from 0. Each is weakly fair unless it is `strong`. */
   readonly labels: number
   readonly strong: (label: number) => boolean
-  /** Nobody knows how it goes on from here: a state beyond a bound. A run that gets there is not judged. */
+  /** Whether a state is outside a bound, so that its successors are unknown. A run that reaches it is not checked. */
   readonly open: (state: number) => boolean
 }
 
-/** A run: the edges from state 0 on; then, from `loop` on, round and round. Without `loop` it ends in a state without edges. */
+/** A path of edges from state 0. With `loop` it is a lasso whose cycle begins at that index; otherwise it ends in a deadlock. */
 export interface Run {
   readonly edges: readonly number[]
   readonly loop?: number

@@ -1,7 +1,7 @@
 import { tallyOf } from './fair.ts'
 import type { Graph, Run } from './graph.ts'
 
-/** The edges of a shortest way from some states to a wanted edge's end, or to a wanted state; `undefined` where none is. */
+/** The edges of a shortest path from any of some states to a wanted state or through a wanted edge, if there is one. */
 export function wayTo(
   graph: Graph,
   from: readonly number[],
@@ -36,15 +36,15 @@ export function wayTo(
   return undefined
 }
 
-/** Where a way from a state ends. */
+/** The last state of a path. */
 export function endOf(graph: Graph, start: number, edges: readonly number[]): number {
   const last = edges.at(-1)
   return last === undefined ? start : graph.target(last)
 }
 
 /**
- * A run that reaches a fair set of states by `stem` and goes round in it for ever, fair to every action: as short as going
- * to the nearest remedy for each action that is put off makes it.
+ * Builds a lasso whose `stem` leads into a fair set of states. It begins with a shortest cycle, and adds a shortest detour for each
+ * fairness constraint that the cycle violates.
  */
 export function lasso(graph: Graph, stem: readonly number[], states: readonly number[]): Run {
   const within = new Set(states)
@@ -53,7 +53,7 @@ export function lasso(graph: Graph, stem: readonly number[], states: readonly nu
   const round = wayTo(graph, [start], stays, { edge: edge => graph.target(edge) === start }) as number[]
   let edges = round
   for (let remedy = nextRemedy(graph, start, edges); remedy; remedy = nextRemedy(graph, start, edges)) {
-    // Out from where the round began, to the remedy, and back; what the round had already is kept.
+    // The detour leads from the start of the cycle to the target and back, and is appended to the cycle.
     const out = wayTo(graph, [start], stays, remedy) as number[]
     const end = endOf(graph, start, out)
     const back = end === start ? [] : (wayTo(graph, [end], stays, { state: state => state === start }) as number[])
@@ -64,7 +64,7 @@ export function lasso(graph: Graph, stem: readonly number[], states: readonly nu
 
 type Remedy = Parameters<typeof wayTo>[3]
 
-/** What a round has to go to next so that it is fair; `undefined` when it is. */
+/** The edge or state that a cycle must visit to satisfy its first violated fairness constraint, or `undefined` if it is fair. */
 function nextRemedy(graph: Graph, start: number, edges: readonly number[]): Remedy | undefined {
   const states = [...new Set([start, ...edges.map(graph.target)])]
   const { enabled } = tallyOf(graph, states)

@@ -12,10 +12,10 @@ const ballots = (more: string, world = '') => `${ballot}
   }`
 const report = (text: string) => explore(closedOf(text))
 
-describe('what is promised of runs', () => {
+describe('a liveness property', () => {
   const done = 'eventually done: exists n in nodes: n.phase == Done'
 
-  test('is broken by a run that ends where nothing can happen any more', () => {
+  test('is violated by a run that ends in a deadlock', () => {
     const { verdict, findings } = report(ballots(done))
     expect(verdict).toBe('violated')
     expect(findings[0]).toMatchObject({ property: 'done' })
@@ -23,7 +23,7 @@ describe('what is promised of runs', () => {
     expect(findings[0]?.text).toContain('deadlock')
   })
 
-  test('is broken by a run that goes round for ever, whose path can be replayed', () => {
+  test('is violated by a lasso, whose path can be replayed', () => {
     const text = ballots(
       `leadsTo answered: (exists n in nodes: n.phase == Waiting) ~> exists n in nodes: n.phase == Done`,
       ', lossy',
@@ -33,7 +33,7 @@ describe('what is promised of runs', () => {
     expect(finding?.steps.length).toBe(finding?.path.length)
   })
 
-  test('holds under fairness and not without, where the world may put things off', () => {
+  test('holds under fairness, but not if actions may be postponed for ever', () => {
     const asked = (fair: string) => `${ballot}
       model Asked {
         nodes leader: 1 of Voting { peers: { 1, 2, 3 } }
@@ -49,14 +49,14 @@ describe('what is promised of runs', () => {
     expect(report(asked('fair strong timers')).verdict).toBe('violated')
   })
 
-  test('is judged after a search depth first, too', () => {
+  test('is also checked after a depth-first search', () => {
     const search = depthFirst(closedOf(ballots(done)), noLimits)
     let step = search.next()
     while (!step.done) step = search.next()
     expect(step.value).toMatchObject({ verdict: 'violated', findings: [{ property: 'done' }] })
   })
 
-  test('is not asked about where a state is wrong already', () => {
+  test('is not checked if an invariant is violated', () => {
     const { findings } = report(ballots(`${done}\nalways never: no n in nodes: n.phase == Waiting`))
     expect(findings.map(one => one.property)).toEqual(['never'])
   })

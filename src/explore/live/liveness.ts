@@ -1,3 +1,9 @@
+/*
+ * Liveness checking, after the safety search. `explicit` builds the state graph, and `formulas` turns a property into predicates on its
+ * states. `violation` looks for a deadlock or a fair strongly connected component (`components`, `fair`) that avoids the goal, and
+ * `lasso` builds the counterexample.
+ */
+
 import type { ClosedProperty } from '../model/closed.ts'
 import { replay } from '../results/path.ts'
 import type { Conclusion, Finding } from '../results/report.ts'
@@ -8,17 +14,14 @@ import type { Run } from './graph.ts'
 import { promisesOf } from './promises.ts'
 import { isTested, stemTo, violation } from './violation.ts'
 
-/** Whether a property speaks of runs and not of states. */
 export function isLive({ temporal }: ClosedProperty): boolean {
   return temporal === 'leadsTo' || temporal === 'eventually' || temporal === 'always eventually'
 }
 
 /**
- * Judges `leadsTo`, `eventually` and `always eventually` on all runs of a model that is safe: those that are fair as the
- * model says, and that go on as long as anything is enabled. A run that leaves the model's bounds is not judged, and a
- * property that only such runs could violate is vacuous. `safe` is the conclusion of the search for safety. What it
- * finds is a run that goes round for ever (`loop`), or ends where nothing can happen any more. `known` makes the
- * graph, where an engine can do that sooner.
+ * Checks `leadsTo`, `eventually` and `always eventually` on all fair, maximal runs. A run that leaves the model's bounds is not
+ * checked, and a property that only such runs could violate is vacuous. A counterexample is a lasso (`loop`) or ends in a deadlock.
+ * `safe` is the conclusion of the safety search. `known` builds the graph, for an engine that can do so faster.
  */
 export function* liveness(
   space: Space,
@@ -54,7 +57,7 @@ function isSwitchedOff({ text }: ClosedProperty): boolean {
 
 type Broken = Run & Pick<Finding, 'text' | 'instance'>
 
-/** Of several instances that are broken, the one with the shortest run. */
+/** Finds a counterexample to a property. If several instances are violated, the shortest is returned. */
 function* broken(
   property: ClosedProperty,
   promises: ReturnType<typeof promisesOf>,

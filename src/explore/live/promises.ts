@@ -4,13 +4,13 @@ import type { Parts } from '../state/parts.ts'
 import type { Explicit } from './explicit.ts'
 import type { Promised } from './violation.ts'
 
-/** The first state in which it cannot be told what is due. */
+/** The first state in which evaluating the instances of a property raises a runtime error. */
 export interface Breached {
   readonly state: number
   readonly breach: string
 }
 
-/** What a property promises of a graph: one thing, or with `for` one for each choice that is ever due. */
+/** Translates a property into formulas on a graph: one formula or, with `for`, one for each instance that is ever due. */
 export function promisesOf(
   property: ClosedProperty,
   graph: Explicit,
@@ -44,12 +44,12 @@ export function promisesOf(
   }))
 }
 
-/** The sight of a root: nothing holds there, and nothing is due. */
+/** The projection id of the root, where no predicate holds and no goal is due. */
 const root = -1
 
-/** The states of a graph by what a property reads of them: it is evaluated once for all that look alike. */
+/** Groups the states of a graph by their projection onto the parts that a property reads, to evaluate it once per group. */
 class Sights {
-  /** By sight, the first state that has it. */
+  /** By projection, the first state that has it. */
   readonly firsts = new Map<number, number>()
   readonly #ids: Int32Array
   readonly #graph: Explicit
@@ -71,7 +71,7 @@ class Sights {
     return this.#ids[state] as number
   }
 
-  /** What breaches has not come about. */
+  /** Turns a condition into a cached predicate on states. A runtime error counts as false. */
   asked(holds: Obligation['met']): (state: number) => boolean {
     const known: boolean[] = []
     return state => {

@@ -3,7 +3,7 @@ import { fairPart } from './fair.ts'
 import type { Graph, Run } from './graph.ts'
 import { lasso, wayTo } from './lasso.ts'
 
-/** What is promised of all fair runs that go on as long as anything can happen. By state. */
+/** A liveness property of all fair, maximal runs, given as predicates on state indices. */
 export type Promised =
   | { readonly kind: 'eventually'; readonly goal: (state: number) => boolean }
   | { readonly kind: 'always eventually'; readonly goal: (state: number) => boolean }
@@ -14,9 +14,8 @@ export type Promised =
     }
 
 /**
- * A run that breaks the promise, with a shortest way to where it goes wrong; `undefined` where every fair run keeps it. Such
- * a run stays for ever among states without the goal, or ends in one: a state in which nothing can happen any more. `nearest`
- * tries the loops closest to the first state first, which gives shorter runs.
+ * Finds a fair run that violates the property, if there is one. Such a run stays for ever among states without the goal, or deadlocks
+ * in one. `nearest` tries the components closest to the initial state first, which gives shorter runs.
  */
 export function violation(graph: Graph, promise: Promised, nearest = false): Run | undefined {
   const without = (state: number) => !promise.goal(state)
@@ -41,8 +40,8 @@ export function violation(graph: Graph, promise: Promised, nearest = false): Run
 }
 
 /**
- * Whether the instances of a property, none of them violated, were put to the test: some fair run stays within the bounds
- * and makes a goal due, or every goal that becomes due is reached before a bound is.
+ * Whether the instances of a property, none of them violated, were tested: some fair run stays within the bounds and makes a goal due,
+ * or every goal that becomes due is reached before a bound is.
  */
 export function isTested(graph: Graph, promises: readonly Promised[]): boolean {
   const isDecided = (one: Promised) =>
@@ -55,7 +54,7 @@ export function isTested(graph: Graph, promises: readonly Promised[]): boolean {
   return violation(graph, { kind: 'leadsTo', condition, goal: () => false }) !== undefined
 }
 
-/** The states from which on the goal must not stay away for ever. */
+/** The states in which the goal is due but does not hold. */
 function startsOf(graph: Graph, promise: Promised): number[] {
   if (promise.kind === 'eventually') return promise.goal(0) ? [] : [0]
   const found: number[] = []
@@ -74,7 +73,7 @@ export function stemTo(graph: Graph, state: number): number[] | undefined {
   return wayTo(graph, [0], () => true, { state: one => one === state })
 }
 
-/** The state that an edge leaves: edges are numbered by state. */
+/** The source state of an edge, by binary search: edges are numbered in the order of their sources. */
 export function sourceOf(graph: Graph, edge: number): number {
   let [low, high] = [0, graph.size - 1]
   while (low < high) {
