@@ -5,10 +5,10 @@ import { actionKinds, kindOf } from '../world/actions.ts'
 import { advancesOf } from '../world/passing.ts'
 import type { Space } from '../world/space.ts'
 
-/** What an action is, whatever else is enabled beside it: by this it is found again when other steps are left out. */
+/** Identifies an action independently of its index, so that it can be found again after other steps are removed. */
 export type Deed = string
 
-/** An enabled action of a state, with what comes of it; valid while the state is expanded. */
+/** An enabled action with its result. It is valid only while the state is being expanded. */
 export interface Met {
   readonly action: number
   readonly kind: number
@@ -40,7 +40,7 @@ export function visit(space: Space, state: Int32Array, see: (one: Met) => void):
   })
 }
 
-/** A split is what it makes of the network, a tick how the clocks went; everything else is what it takes. */
+/** A split is identified by the resulting partition, a tick by the clocks' advances, and any other action by its node and argument. */
 function deedOf(space: Space, state: Int32Array, kind: number, node: number, arg: number): Deed {
   if (kind === kindOf.split)
     return `split ${space.parts.world.at(space.next[space.parts.surroundingsAt] as number).blocks.join()}`

@@ -3,7 +3,7 @@ import type { Space } from '../world/space.ts'
 import { type Deed, type Met, visit } from './deeds.ts'
 import type { Watcher, Wrong } from './wrong.ts'
 
-/** A run that goes wrong at its end. */
+/** A run that ends in a violation. */
 export interface Run {
   readonly deeds: readonly Deed[]
   readonly path: readonly number[]
@@ -12,10 +12,9 @@ export interface Run {
 }
 
 /**
- * Leaves out of a run all that is not needed for the same property to fail: parts of it, by delta debugging (Zeller and
- * Hildebrandt, "Simplifying and isolating failure-inducing input"), until no single step can be left out. What is left is
- * run again by the reducers each time; a step that is no longer possible is passed over. `tick` is called between tries,
- * and ends the work when it says so.
+ * Shrinks a counterexample by delta debugging (Zeller and Hildebrandt, "Simplifying and isolating failure-inducing input") until no
+ * single step can be removed. Each candidate is replayed, skipping steps that are no longer enabled, and must violate the same
+ * property. `tick` is called between attempts, and stops the shrinking by returning false.
  */
 export function shrink(space: Space, watcher: Watcher, run: Run, tick: () => boolean = () => true): Run {
   let best = run
@@ -31,7 +30,7 @@ export function shrink(space: Space, watcher: Watcher, run: Run, tick: () => boo
   return best
 }
 
-/** The run without some part of this size, where that still goes wrong. From the end, where steps depend on the fewest. */
+/** Removes a chunk of this size such that the run still fails. It tries the last chunk first, as the fewest steps depend on it. */
 function without(space: Space, watcher: Watcher, run: Run, size: number, tick: () => boolean): Run | undefined {
   for (let end = run.deeds.length; end > 0 && tick(); end -= size) {
     const found = play(space, watcher, run.deeds.toSpliced(Math.max(0, end - size), Math.min(size, end)), run.wrong)
@@ -40,7 +39,7 @@ function without(space: Space, watcher: Watcher, run: Run, size: number, tick: (
   return undefined
 }
 
-/** Does these deeds as far as they are possible; the run up to where the same property fails, if it does. */
+/** Replays those of the actions that are enabled. Returns the run up to a violation of the wanted property, if there is one. */
 export function play(space: Space, watcher: Watcher, deeds: readonly Deed[], wanted: Wrong): Run | undefined {
   if (space.begin() !== undefined) return undefined
   let state: Int32Array = space.next.slice()

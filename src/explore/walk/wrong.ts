@@ -3,20 +3,20 @@ import { Judge } from '../state/judge.ts'
 import type { Space } from '../world/space.ts'
 import type { Met } from './deeds.ts'
 
-/** What is wrong with a step or a state: the property, and what it says. */
+/** The property that a step or state violates, and a description. */
 export interface Wrong {
   readonly property: string
   readonly text: string
 }
 
-/** Tells what is wrong in single steps and states of a model: what a search would have found there. */
+/** Checks single steps and states against the safety properties of a model, and records witnesses of `sometimes`. */
 export class Watcher {
   readonly #always: readonly Judge[]
   readonly #bounds: readonly Judge[]
   readonly #sometimes: readonly Judge[]
   readonly #witnessed = new Set<string>()
 
-  /** `antecedents` are watched like `sometimes` properties. */
+  /** `antecedents` are tracked like `sometimes` properties. */
   constructor(space: Space, antecedents: readonly ClosedProperty[] = []) {
     const { properties, bounds } = space.model
     const judges = (temporal: string) =>
@@ -26,14 +26,14 @@ export class Watcher {
     this.#bounds = bounds.map(one => new Judge(one, space.parts))
   }
 
-  /** Brings the space to its first state; what is wrong with it, or on the way there. */
+  /** Puts the space in its initial state, and checks that state and the steps that lead to it. */
   begin(space: Space): Wrong | undefined {
     const breach = space.begin()
     if (breach !== undefined) return { property: 'breach', text: breach }
     return space.parts.monitors.take()[0] ?? this.state(space.next)
   }
 
-  /** Of a step, before its successor is looked at. */
+  /** Checks a step, but not its successor. */
   step({ outcome, failed }: Pick<Met, 'outcome' | 'failed'>): Wrong | undefined {
     if (outcome?.unhandled) return { property: 'unhandled', text: 'no machine of the stack handles this input' }
     if (outcome?.breach !== undefined) return { property: 'breach', text: outcome.breach }
@@ -56,19 +56,19 @@ export class Watcher {
     return undefined
   }
 
-  /** Whether a run may go on from here. */
+  /** Whether a state is within the model's bounds. */
   within(state: Int32Array): boolean {
     return this.#bounds.every(one => one.ruling(state) === true)
   }
 
-  /** `sometimes` properties that no state showed. */
+  /** The `sometimes` properties that have not held in any state. */
   get unseen(): string[] {
     return this.neverHeld.map(one => one.name)
   }
   get neverHeld(): ClosedProperty[] {
     return this.#sometimes.map(one => one.property).filter(({ name }) => !this.#witnessed.has(name))
   }
-  /** What was seen in another space counts too. */
+  /** Adds the witnesses that another checker has found. */
   adopt(other: Watcher): void {
     for (const name of other.#witnessed) this.#witnessed.add(name)
   }
