@@ -7,7 +7,7 @@ import type { Locals, Outcome } from '../state/locals.ts'
 import { type Parts, places } from '../state/parts.ts'
 import { kindOf } from '../world/actions.ts'
 
-/** An enabled action of the state that is looked at, with its successor. */
+/** An enabled action of the current state, with its successor. */
 export interface Enabled {
   readonly kind: number
   readonly node: number
@@ -17,19 +17,18 @@ export interface Enabled {
 }
 
 /**
- * Partial-order reduction by ample sets (Clarke, Grumberg, Peled: Model Checking, chapter 10): in some states the actions
- * of one node are enough, and those of the others can wait. So it is where no other node may ever again send this one
- * anything that it takes (which the text says, phase by phase), where the world has no faults left and nothing that nodes
- * share, and where no action of the node changes what a property reads or a monitor hears. The search adds the proviso that
- * one of the successors is not expanded yet, so that nothing waits for ever.
+ * Partial-order reduction by ample sets (Clarke, Grumberg, Peled: Model Checking, chapter 10). The actions of one node are ample if
+ * they are independent and invisible: no other node can ever again send it a message that it handles (by static analysis of each
+ * phase), no fault or shared budget remains, and none of them changes what a property reads or emits a signal to a monitor. The search
+ * adds the cycle proviso: some successor must not have been expanded yet.
  */
 export class Ample {
   readonly #parts: Parts
   readonly #judges: readonly Judge[]
   readonly #model: TModel
-  /** The world is one where any of this can be. */
+  /** Whether the clauses of the world allow the reduction at all. */
   readonly #possible: boolean
-  /** By node and local state: the nodes, as bits, that it may still send something to. */
+  /** By node and local state, a bit mask of the nodes to which it may still send. */
   readonly #mayReach: (number | undefined)[][]
   readonly #calm: (boolean | undefined)[] = []
 
@@ -42,7 +41,7 @@ export class Ample {
     this.#mayReach = parts.locals.map(() => [])
   }
 
-  /** The nodes whose actions alone might be enough in this state, those with the fewest first. */
+  /** The nodes whose actions satisfy all conditions but the cycle proviso, those with the fewest actions first. */
   candidates(state: Int32Array, enabled: readonly Enabled[]): number[] {
     if (!this.#possible || !this.#isCalm(state)) return []
     const { n } = this.#parts
@@ -61,7 +60,7 @@ export class Ample {
     return one.node === node && ofNode.has(one.kind)
   }
 
-  /** Everybody is up and reaches everybody, and no fault is left. */
+  /** Whether all nodes are up and connected, and no fault remains. */
   #isCalm(state: Int32Array): boolean {
     const { locals, surroundingsAt } = this.#parts
     for (const [i, local] of locals.entries()) if (!local.states.at(state[i] as number).up) return false
@@ -80,7 +79,7 @@ export class Ample {
     return spent && free && world.isHealed(s) && paused.length === 0
   }
 
-  /** Whether another node may ever send something to this one that it takes. */
+  /** Whether another node may ever send this one a message that it handles. */
   #isReached(state: Int32Array, node: number): boolean {
     const { locals } = this.#parts
     for (const [i, local] of locals.entries()) {
@@ -115,7 +114,7 @@ export class Ample {
     return bits
   }
 
-  /** Whether what the operator may do to this node draws on a budget that others draw on, too. */
+  /** Whether an operator input for this node draws on a budget that other nodes share. */
   #shares(state: Int32Array, node: number): boolean {
     const { model, world, surroundingsAt } = this.#parts
     const { left } = world.at(state[surroundingsAt] as number)

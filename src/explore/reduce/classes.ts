@@ -4,7 +4,7 @@ import type { TModel } from '../../lang/typed.ts'
 import type { ClosedModel } from '../model/closed.ts'
 import { type Rename, renamed, renamedRec } from './renaming.ts'
 
-/** Two nodes may be exchanged when that leaves every configuration and every clause of the world as it was. */
+/** Groups the nodes that can be swapped without changing any configuration or clause of the world. Singletons are omitted. */
 export function classesOf(model: TModel, closed: ClosedModel): number[][] {
   if (closed.schedule.some(act => act.kind !== 'heal')) return []
   const n = closed.nodes.length
@@ -28,7 +28,7 @@ function swaps(closed: ClosedModel, before: string, a: number, b: number): boole
   return facts(closed, id => place(id - 1) + 1, place) === before
 }
 
-/** All that is said of nodes by name, as it would be said with other names. */
+/** A canonical text of the configurations and operator inputs after the nodes are renamed. */
 function facts(closed: ClosedModel, to: Rename, place: (i: number) => number): string {
   const nodes = closed.nodes.map((node, i) => {
     const configs = node.stack.machines.map((machine, m) => configText(machine, node.contexts[m]?.config, to))

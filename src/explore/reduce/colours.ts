@@ -10,14 +10,14 @@ import { type Sketch, sketched, sketchedRec, sketchedState } from './renaming.ts
 import type { Spoken } from './spoken.ts'
 
 /**
- * Gives each node a colour, from what it is and how the others speak of it, that does not depend on names: nodes that an
- * exchange puts in each other's place have the same.
+ * Colour refinement: hashes each node's state and the references to it into a colour that does not depend on node ids. Nodes that a
+ * permutation maps to each other get the same colour.
  */
 export class Colours {
   readonly #parts: Parts
   readonly #classOf: readonly number[]
   readonly #texts = new Interner<true>()
-  /** By node: colours of its local states and of what is under way to it, and how they speak of another node. */
+  /** By node, the cached colours of its local states and of its inboxes, each relative to one other node. */
   readonly #speaks: readonly PairTable[]
   readonly #carries: readonly PairTable[]
   readonly #remarks = new PairTable()
@@ -26,7 +26,7 @@ export class Colours {
   readonly #colours: Int32Array
   readonly #mixed: Int32Array
 
-  /** `classOf`: of each node the class in which it may be exchanged, or -1. */
+  /** `classOf` gives each node's symmetry class, or -1. */
   constructor(parts: Parts, classOf: readonly number[], spoken: Spoken) {
     this.#parts = parts
     this.#classOf = classOf
@@ -46,7 +46,7 @@ export class Colours {
         mix(this.#speak(i, state[i] as number, n), this.#carry(i, state, n)),
         mix(this.#remark(state, i), (this.#classOf[i] as number) + 1),
       )
-    // Twice: what one is to those of each colour, then what they are by then.
+    // Two rounds of refinement: each mixes in a node's relation to every other node with that node's current colour.
     for (let round = 0; round < 2; round++) {
       for (let i = 0; i < n; i++) {
         let sum = colours[i] as number
@@ -63,7 +63,7 @@ export class Colours {
     return colours
   }
 
-  /** What a node's local state says of itself, of the others together, and of node `of` (or of none, when that is `n`). */
+  /** The colour of a local state in which only the node itself and node `of` (none if that is `n`) are distinguished. */
   #speak(i: number, local: number, of: number): number {
     return remembered(this.#speaks[i] as PairTable, local, of, () => {
       const locals = this.#parts.locals[i] as Locals
@@ -75,7 +75,7 @@ export class Colours {
     })
   }
 
-  /** How node `i` speaks of node `j`, and what is under way to it that does. */
+  /** The colour of the references to node `j` in the local state and the inbox of node `i`. */
   #speakTo(i: number, j: number, state: Int32Array): number {
     return mix(this.#speak(i, state[i] as number, j), this.#carry(i, state, j))
   }
@@ -108,7 +108,7 @@ export class Colours {
     })
   }
 
-  /** What the surroundings and the monitors say of a node: by itself, whatever the others are. */
+  /** The colour of the references to a node in the surroundings and the monitors. */
   #remark(state: Int32Array, i: number): number {
     const { world, surroundingsAt, monitorAt, monitors, model, n } = this.#parts
     const s = state[surroundingsAt] as number
@@ -129,7 +129,7 @@ export class Colours {
     return mix(around, said)
   }
 
-  /** What an open ring says of a node, and who is still to say what there. */
+  /** A text of an open ring in which only node `i` is distinguished. */
   #placeIn({ members, there, pending, mute }: OpenRing, i: number): string {
     const as = this.#sketch(-1, i)
     const texts = members.map((one, k) => {
@@ -145,7 +145,7 @@ export class Colours {
     return (world.reaches(s, i, j) ? 1 : 0) + (world.reaches(s, j, i) ? 2 : 0)
   }
 
-  /** Nodes that are never exchanged keep their names; of the others only two are told apart. */
+  /** Writes `self` and `of` as fixed labels, other symmetric nodes as their class, and the remaining nodes as their id. */
   #sketch(self: number, of: number): Sketch {
     return id => {
       const i = id - 1

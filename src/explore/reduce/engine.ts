@@ -8,17 +8,17 @@ import type { Space } from '../world/space.ts'
 import { Ample, type Enabled } from './ample.ts'
 import { Symmetry } from './symmetry.ts'
 
-/** What is left out of a search because something else stands for it. */
+/** The reductions that a search applies. */
 export interface Reduction {
-  /** Nodes that may be exchanged (`exchangeable`): of states that differ by that alone one is kept. */
+  /** The symmetry classes (`exchangeable`). States that differ only by a permutation within them share a representative. */
   readonly classes: readonly (readonly number[])[]
-  /** What influences nothing, and is not kept where nodes are exchanged. */
+  /** The fields outside the cone of influence, which symmetry reduction resets. */
   readonly idle?: (machine: AnyMachine) => ReadonlySet<string>
-  /** The model, for the order of actions that do not concern each other: one order is enough. */
+  /** The model's syntax tree. Its presence enables partial-order reduction. */
   readonly order?: TModel
 }
 
-/** An engine as far as another goes on from where it is. */
+/** The data that `TupleEngine` needs to take over from another engine. */
 export interface Begun {
   readonly tuple: (index: number) => Int32Array
   readonly parent: (index: number) => number
@@ -27,13 +27,13 @@ export interface Begun {
 }
 
 /**
- * States as tuples, in as much memory as there is; `Space` finds successors, nothing is generated. For reduced searches,
- * where each state stands for others, and for those that outgrow the one memory of the kernels.
+ * An engine that stores unpacked state vectors and expands them with `Space`, without generated code. It runs reduced searches, and
+ * searches that outgrow the single linear memory of the kernels.
  */
 export class TupleEngine {
-  /** Enabled actions of the states that were expanded, the first state, and what was not gone on with. */
+  /** The initial state plus the enabled actions of all expanded states, including those outside an ample set. */
   generated = 1
-  /** States of which not every action was gone on with. */
+  /** The number of states in which only an ample set was expanded. */
   reduced = 0
   readonly #space: Space
   readonly #asked: readonly CheckedProperty[]
@@ -62,7 +62,7 @@ export class TupleEngine {
     this.#ample = order && new Ample(parts, order, judges)
   }
 
-  /** Goes on from the first so many states of another engine. */
+  /** Takes over the first `count` states of another engine. */
   adopt(from: Begun, count: number, generated: number): void {
     for (let index = 0; index < count; index++) {
       const state = from.tuple(index)
@@ -84,7 +84,7 @@ export class TupleEngine {
     this.#add(this.#space.next, -1)
   }
 
-  /** Finds and stores what some of the states `from` to `to` lead to; says with which it has not begun. */
+  /** Expands a batch of the states from `from` to `to`, and returns the first that it has not expanded. */
   expand(from: number, to: number): number {
     const end = Math.min(to, from + 256)
     for (let parent = from; parent < end; parent++)
@@ -125,7 +125,7 @@ export class TupleEngine {
     return this.#store.read(index, new Int32Array(this.#store.width))
   }
 
-  /** Whether a state is one of those that this stored one stands for. */
+  /** Whether `stored` represents `state`. */
   stands(stored: Int32Array, state: Int32Array): boolean {
     return this.#symmetry?.stands(stored, state) ?? stored.every((value, i) => value === state[i])
   }
@@ -140,7 +140,7 @@ export class TupleEngine {
     })
   }
 
-  /** Only the actions of one node, where they are enough and lead to something that is not expanded yet. */
+  /** Expands only an ample set, if one satisfies the cycle proviso, and otherwise all actions. */
   #some(parent: number, ample: Ample): void {
     const state = this.#store.read(parent, this.#state)
     const enabled: Enabled[] = []

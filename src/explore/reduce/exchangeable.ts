@@ -8,13 +8,13 @@ import type { ClosedModel } from '../model/closed.ts'
 import { sharedConfig, toldApart } from '../model/told-apart.ts'
 import { classesOf } from './classes.ts'
 
-/** Which nodes of a model may be exchanged for each other without anything else becoming possible. */
+/** The symmetry between the nodes of a model. */
 export interface Exchangeable {
-  /** Nodes by index; each class has two at least. Any permutation within the classes is a symmetry of the model. */
+  /** Classes of at least two node indices. Any permutation within the classes is a symmetry of the model. */
   readonly classes: readonly (readonly number[])[]
-  /** Why there are none although nodes have the same place in the model: what may tell them apart. */
+  /** The constructs that may break the symmetry, if there are no classes although some nodes are configured alike. */
   readonly telling: readonly Telling[]
-  /** What influences nothing, of worlds with views: there it may depend on names. */
+  /** In a world of views, the fields outside the cone of influence. These may depend on node ids. */
   readonly idle?: (machine: AnyMachine) => ReadonlySet<string>
 }
 

@@ -99,7 +99,7 @@ describe('a reduced search', () => {
     expect(distinct('TwoPhase5')).toMatchObject({ full: 8832, symmetric: 314 })
   })
 
-  test('says the same in any world of alike nodes', () => {
+  test('has the same verdict in any world of symmetric nodes', () => {
     const small = fc.integer({ min: 0, max: 1 })
     const world = fc.record({
       links: fc.constantFrom('datagram', 'datagram, lossy <= 1', 'soup', 'soup, duplicating', 'stream'),
@@ -140,7 +140,7 @@ describe('a reduced search', () => {
     expect(saved).toBe(compared)
   })
 
-  test('says the same in any world of views, rings that are given up included', () => {
+  test('has the same verdict in any world of views, including interrupted rings', () => {
     const views = fc.record({ voters: votersChoices, abandoned: fc.integer({ min: 0, max: 1 }) })
     let compared = 0
     let saved = 0
@@ -166,7 +166,7 @@ describe('a reduced search', () => {
     expect(saved).toBeGreaterThan(compared / 2)
   })
 
-  test('leaves out orders that do not matter, and nothing else', () => {
+  test('omits only interleavings of independent actions', () => {
     const node = fc.record({
       to: fc.subarray([1, 2, 3, 4]),
       items: fc.integer({ min: 0, max: 2 }),
@@ -194,7 +194,7 @@ describe('a reduced search', () => {
     expect(saved).toBeGreaterThan(compared / 4)
   })
 
-  test('finds a run of the model itself, and no longer one where that is promised', () => {
+  test('finds a run of the unreduced model, and a shortest one where that is guaranteed', () => {
     const [model, closed] = modelOf(
       ballots(
         3,
@@ -274,12 +274,12 @@ model Pipeline {
 `
 }
 
-describe('what tells nodes apart', () => {
+describe('the symmetry analysis', () => {
   const told = (from: string, to: string, more = oneWins) => {
     const [model, closed] = modelOf(ballots(2, ['links stream', 'operator Go at any node'], more).replace(from, to))
     return exchangeable(model, closed).telling.map(one => one.what)
   }
-  test('is nothing in a ballot', () => expect(told('', '')).toEqual([]))
+  test('finds no asymmetry in a ballot', () => expect(told('', '')).toEqual([]))
   test.each([
     ['an order', 'asked > round or', 'asked > round or peer < self or', 'orders nodes'],
     ['the least', 'size(heard) * 2 >', 'min(heard) == self and size(heard) * 2 >', 'orders nodes'],
@@ -305,8 +305,8 @@ describe('what tells nodes apart', () => {
       undefined,
     ],
   ] as const)('%s', (_, from, to, what) => expect(told(from, to)).toEqual(what === undefined ? [] : [what]))
-  test('a property that names one', () => expect(told('', '', 'always one: 1.phase != Done')).toEqual(['names a node']))
-  test('a configuration of its own', () => {
+  test('finds a property that names a node', () => expect(told('', '', 'always one: 1.phase != Done')).toEqual(['names a node']))
+  test('finds a node with its own configuration', () => {
     const text = `${ballot} model Two { nodes a: 1 of Voting { peers: nodes } nodes b: 1 of Voting { peers: nodes, last: 2 } world { links stream } }`
     expect(exchangeable(...modelOf(text))).toEqual({ classes: [], telling: [] })
   })

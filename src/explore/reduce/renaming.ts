@@ -2,7 +2,7 @@ import type { AnyMachine, MachineState, Named, NodeId } from '../../core/machine
 import type { Field, Shape } from '../../core/shape.ts'
 import { key, List, mapOf, type Rec, rec, type SortedMap, type SortedSet, setOf, type Value } from '../../core/value.ts'
 
-/** Gives nodes other names. */
+/** A permutation of node ids. */
 export type Rename = (node: NodeId) => NodeId
 
 /** A value with its nodes renamed. */
@@ -54,8 +54,8 @@ export function renamedTimer(machine: AnyMachine, timer: Named, to: Rename): Nam
 export type Sketch = (node: NodeId) => string
 
 /**
- * A text of a value with nodes written as asked, and what has no order among them sorted by text: equal for two values of
- * which one is the other with nodes renamed that are written alike.
+ * A text of a value in which nodes are written by `as`, and sets and maps are sorted by text. Two values have the same text if they
+ * differ only by a permutation of nodes that `as` writes alike.
  */
 export function sketched(shape: Shape, value: Value, as: Sketch): string {
   switch (shape.kind) {

@@ -2,9 +2,9 @@ import type { Named } from '../../core/machine.ts'
 import type { Field, Shape } from '../../core/shape.ts'
 import type { ClosedModel } from '../model/closed.ts'
 
-/** Shapes of what the nodes of a model say to each other. */
+/** The shapes of the messages, signals and multicast payloads of a model. */
 export class Spoken {
-  /** Of what members of a ring say; where there are no views, nobody says anything. */
+  /** The shape of a multicast's payload. Without views it is a placeholder that is never used. */
   readonly payload: Shape
   readonly #fields: ReadonlyMap<string, readonly Field[]>
 
@@ -16,7 +16,6 @@ export class Spoken {
     this.payload = world.views?.multicast.fields.find(one => one.name === 'payload')?.shape ?? { kind: 'bool' }
   }
 
-  /** Of a message or signal. */
   fieldsOf(one: Named): readonly Field[] {
     return this.#fields.get(one.kind) ?? []
   }

@@ -13,16 +13,13 @@ import { Colours } from './colours.ts'
 import { renamed, renamedRec, renamedState, renamedTimer } from './renaming.ts'
 import { Spoken } from './spoken.ts'
 
-/** So many arrangements of nodes that look the same are tried for the least; of more, the first is taken. */
+/** Up to this many orders of equally coloured nodes are tried to find the least state. With more, the first is taken. */
 const mostArrangements = 6
 
 /**
- * Puts one state in the place of all those that it becomes by exchanging nodes. States that differ by such an exchange alone
- * nearly always come out the same; where nodes that look alike are too many to try all, some stay apart: then less is
- * saved, and nothing is lost.
- *
- * Each node gets a colour, from what it is and how the others speak of it, that does not depend on names; the nodes of a
- * class are sorted by it, those of one colour tried in every order.
+ * Symmetry reduction: maps a state to a representative of its orbit. The nodes of each class are sorted by colour (`Colours`), and
+ * ties are broken by trying every order and taking the least state vector. With too many ties an orbit may have several
+ * representatives, which reduces less but is still sound.
  */
 export class Symmetry {
   readonly #parts: Parts
@@ -64,7 +61,7 @@ export class Symmetry {
     this.#colours = new Colours(parts, this.#classOf, this.#spoken)
   }
 
-  /** The state that stands for this one; it is overwritten by the next call. */
+  /** The representative of a state. The next call overwrites the result. */
   canonical(met: Int32Array): Int32Array {
     const state = this.#mask(met)
     const runs = this.#runs(state)
@@ -84,7 +81,7 @@ export class Symmetry {
     return best as Int32Array
   }
 
-  /** Whether a state that stands for others stands for this one, however many nodes look the same. */
+  /** Whether the representative `one` is in the orbit of a state. This tries all orders, however many there are. */
   stands(one: Int32Array, met: Int32Array): boolean {
     const state = this.#mask(met)
     const runs = this.#runs(state)
@@ -95,7 +92,7 @@ export class Symmetry {
     return false
   }
 
-  /** Without what influences nothing. */
+  /** Resets the fields outside the cone of influence. */
   #mask(state: Int32Array): Int32Array {
     if (!this.#masks) return state
     this.#masked.set(state)
@@ -114,7 +111,7 @@ export class Symmetry {
 
   // ---------------------------------------------------------------- arrangements
 
-  /** By class its nodes in the order of their colours, those of one together. */
+  /** By class, its nodes sorted by colour and grouped into runs of equal colour. */
   #runs(state: Int32Array): number[][][] {
     const colours = this.#colours.of(state)
     const of = (node: number) => colours[node] as number
@@ -139,7 +136,7 @@ export class Symmetry {
 
   // ---------------------------------------------------------------- renaming
 
-  /** The state with node `i` in the place of node `way[i]`. */
+  /** The state in which each node `i` is renamed to `perm[i]`. */
   #apply(state: Int32Array, way: readonly number[]): Int32Array {
     if (way.every((to, i) => to === i)) return state
     const { n, inboxAt, inboxes, monitorAt, surroundingsAt, world, monitors, model } = this.#parts
@@ -251,7 +248,7 @@ function factorial(n: number): number {
   return n < 2 ? 1 : n * factorial(n - 1)
 }
 
-/** Every order of the nodes that look alike. */
+/** Every order of the nodes that keeps each run in its position. */
 function* arrangements(runs: readonly (readonly (readonly number[])[])[]): Generator<readonly number[][]> {
   const [first, ...others] = runs
   if (!first) {
