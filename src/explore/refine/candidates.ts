@@ -3,14 +3,14 @@ import { nowhere, type Observed, unobserved } from './observed.ts'
 
 /** The abstract states that fit all mapped values so far, closed under stuttering steps. */
 export interface Candidates {
-  /** The id of the values that they show. */
+  /** The id of their mapped values. */
   readonly value: number
   readonly states: Int32Array
   /** A bound of the abstract model that cut off a candidate, now or earlier: more states may fit than are listed. */
   readonly cut: string | undefined
 }
 
-/** The abstract model made deterministic by the subset construction, as far as it is asked. */
+/** The abstract model, made deterministic by a lazy subset construction. */
 export class CandidateSets {
   readonly #abstract: Observed
   readonly #sets = new Interner<Candidates>()
@@ -36,7 +36,7 @@ export class CandidateSets {
     return value === unobserved || value === this.at(set).value ? set : this.#after.get(set, value)
   }
 
-  /** Computes it, and yields now and then: hidden state may have no end. */
+  /** Computes the set that follows. It yields periodically, since the hidden states may be infinitely many. */
   *follow(set: number, value: number): Generator<void, number> {
     const abstract = this.#abstract
     const found = new Set<number>()

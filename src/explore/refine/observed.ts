@@ -6,12 +6,12 @@ import type { Interner } from '../tables/pairs.ts'
 import { Store } from '../tables/store.ts'
 import type { Space } from '../world/space.ts'
 
-/** Stands for the mapped values before the choice of an initial state and within a membership change, where properties are not evaluated. */
+/** The value id of a state in which properties are not evaluated: the root, or a state within a membership change. */
 export const unobserved = -1
 /** Stands for the target of an action that ends in a runtime error. */
 export const nowhere = -1
 
-/** One side of a refinement: its states, expanded when first asked for, and what the mapping shows of each. */
+/** One side of a refinement check: its states, expanded on demand, and the mapped values of each. */
 export class Observed {
   readonly #space: Space
   readonly #property: ClosedProperty
@@ -27,7 +27,7 @@ export class Observed {
   #edges = 0
   /** State 0, which with `initially` only leads to the initial states; none after a runtime error. */
   readonly initial: readonly number[]
-  /** A runtime error on the way to the initial states. */
+  /** A runtime error before the initial states. */
   readonly breach: string | undefined
 
   constructor(space: Space, property: ClosedProperty, values: Interner<Mapped>) {
@@ -58,7 +58,7 @@ export class Observed {
     return this.#bounds.find(one => one.ruling(state) !== true)?.property.name
   }
 
-  /** By action, the state that it leads to, or `nowhere`. Undefined beyond a bound. */
+  /** The successor of each action, or `nowhere`. Returns `undefined` for a state outside a bound. */
   successors(index: number): readonly number[] | undefined {
     const known = this.#successors[index]
     if (known || this.beyond(index) !== undefined) return known

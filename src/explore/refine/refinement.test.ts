@@ -92,7 +92,7 @@ describe('refinement', () => {
     expect(verdicts.size).toBe(2)
   }, 120_000)
 
-  test('keeps every abstract state that fits until a later step tells them apart', () => {
+  test('keeps every matching abstract state until a later step distinguishes them', () => {
     const decidesLate = { edges: edges('01 12 13'), labels: [0, 1, 2, 3] }
     const text = walking(decidesLate, { edges: edges('01 02 13 24'), labels: [0, 1, 1, 2, 3] })
     expect(checked(closedOf(text.replaceAll('0 .. 3', '0 .. 4'))).verdict).toBe('holds')
@@ -136,7 +136,7 @@ describe('refinement', () => {
     expect(checked(bounded('within low: 1.place < 2')).verdict).toBe('holds')
   })
 
-  test('stops at a limit when the hidden state has no end', () => {
+  test('stops at a limit when the hidden states are infinitely many', () => {
     const text = walking(line, line)
       .replace('place: int = 0', 'place: int = 0  noise: int = 0')
       .replace('on Go(next) {', 'on Go(next) { if size(config.labels) > 4 { noise := noise + 1 }')

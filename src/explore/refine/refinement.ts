@@ -12,8 +12,8 @@ import { nowhere, Observed } from './observed.ts'
 const roomForAlternatives = 200
 
 /**
- * Adds the verdicts of a model's `refines` to what a search concluded of its states. After a violation only those that are
- * `wanted` are checked. `limit` is asked now and then, with the bytes that this pass holds.
+ * Checks a model's `refines` properties and adds the results to the conclusion of the safety search. After a violation, only those
+ * that are `wanted` are checked. `limit` is polled with the bytes that this pass holds.
  */
 export function* refined<Progress>(
   space: Space,
@@ -47,7 +47,10 @@ function concluded(safe: Conclusion, findings: readonly Finding[], limit: string
   return limit === undefined ? safe : { verdict: 'incomplete', findings, vacuous: [], limit }
 }
 
-/** Searches pairs of a concrete state and the abstract states that fit the way there, breadth first, until none fits. */
+/**
+ * Checks trace inclusion up to stuttering: a breadth-first search over pairs of a concrete state and the set of abstract states that
+ * match the path to it. An empty set is a violation.
+ */
 class Refinement {
   readonly #space: Space
   readonly #property: ClosedProperty
@@ -59,7 +62,7 @@ class Refinement {
   readonly #seen = new PairTable()
   /** Four numbers for each pair: its state, its set, the pair before it, and the action from there. */
   readonly #pairs: number[] = []
-  /** The bound of the abstract model beyond which a step may have had its match. */
+  /** Set to a bound of the abstract model if a step may have had its match beyond it. */
   undecided: string | undefined
 
   constructor(space: Space, property: ClosedProperty, model: ClosedModel) {
@@ -103,7 +106,7 @@ class Refinement {
     return this.#pairs[4 * pair + place] as number
   }
 
-  /** What is wrong with a step between two sets, if anything is for certain. */
+  /** Describes the violation in a step between two sets, if it is certain that there is one. */
   #wrong(from: number, to: number): Pick<Finding, 'text' | 'mapped'> | undefined {
     const { value, states } = this.#sets.at(to)
     const after = this.#values.at(value)
