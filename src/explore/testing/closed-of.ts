@@ -4,12 +4,12 @@ import type { TMachine, TModel } from '../../lang/typed.ts'
 import { close } from '../model/close.ts'
 import type { ClosedModel } from '../model/closed.ts'
 
-/** The last model of a text, or the one of this name, closed over the interpreter's machines. */
+/** Closes the last model of a text, or the one with this name, over interpreted machines. */
 export function closedOf(text: string, name?: string): ClosedModel {
   return modelOf(text, name).closed
 }
 
-/** The same with the model as it is written. */
+/** Like `closedOf`, but also returns the model's syntax tree. */
 export function modelOf(text: string, name?: string): { readonly model: TModel; readonly closed: ClosedModel } {
   const { program, diagnostics } = check([{ module: 'test', file: 'test.mu', text }])
   const wrong = diagnostics.filter(one => one.severity === 'error').map(one => `${one.span.line}: ${one.message}`)
@@ -25,7 +25,7 @@ export function modelOf(text: string, name?: string): { readonly model: TModel; 
   }
 }
 
-/** A ballot among peers: messages both ways, a timer, durable fields, guards, an operator's input. */
+/** An election that exercises requests and replies, a timer, durable fields, guards and an operator input. */
 export const ballot = `
 message Ask(round: int)
 message Yes(round: int)
@@ -102,7 +102,7 @@ export function ballots(nodes: number, world: readonly string[], more = ''): str
 }
 export const oneWins = `always oneWins: no a, b in alive: a != b and a.phase == Done and b.phase == Done and a.round == b.round`
 
-/** Members of a view that count each other and answer a timer: what an abstract membership is for. */
+/** A machine for worlds of views: members count each other, and multicast again when a timer fires. */
 export const census = `
 type Ring = { rep: Node, seq: int }
 signal Regular(ring: Ring, members: set<Node>)

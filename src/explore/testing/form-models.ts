@@ -90,7 +90,7 @@ function filled(template: string, r: Random): string {
   return template.replace(/<(\w+)>/g, (_, sort: Sort) => `(${filled(r.pick(leaves[sort]), r)})`)
 }
 
-/** A value of another type is compared with what tells its nodes apart best. */
+/** By type, a condition on an expression `#` that is sensitive to which nodes it contains. */
 const probes: Readonly<Record<Sort, string>> = {
   ...{ bool: '#', int: '(#) > 0', float: '(#) > 0.5', node: '(#) == ME', maybe: '(#) == Some(ME)' },
   ...{ set: 'ME in (#)', list: 'first(#) == Some(ME)', ints: '(first(#) ?? 0) > 1', map: '(get(#, ME) ?? 0) > 1' },

@@ -3,17 +3,17 @@ import { armed, initialState, type NodeState, type NodeStep, nodeStep } from '..
 import { key } from '../../core/value.ts'
 import type { ClosedModel } from '../model/closed.ts'
 
-/** What the naive twin's states are made of: plain lists, and functions that go through them. */
+/** The states of the naive model checker (`naive.ts`) as plain lists, and the operations on them. */
 
 export interface Letter {
   readonly from: number
   readonly to: number
-  /** Absent: the notice that the connection broke. */
+  /** Absent in the notice of a broken connection. */
   readonly message?: Named
-  /** The ticks since it was sent, no more than it may be under way. */
+  /** The ticks since it was sent, at most the maximum delay. */
   readonly age: number
 }
-/** A timer that runs, with the parts of a tick that are left of it. */
+/** An armed timer, with the bounds on its remaining time in units. */
 interface Running {
   readonly machine: number
   readonly timer: Named
@@ -40,7 +40,7 @@ export function fresh(model: ClosedModel, i: number, kept?: NodeState): Mind {
   return { state: initialState(model.nodes[i] as never, kept), running: [] }
 }
 
-/** One step of one node, and what its timers are after it. A breach is thrown. */
+/** Runs one step of a node and updates its timers. Throws `Breach` on a runtime error. */
 export function think(
   model: ClosedModel,
   i: number,
@@ -69,7 +69,7 @@ export function think(
   return { mind: { state: step.state, running }, step }
 }
 
-/** In how many parts a tick is counted. */
+/** The number of units in a tick. */
 function parts({ world: { clocks } }: ClosedModel): number {
   return clocks && clocks.drift > 0 ? clocks.per : 1
 }
@@ -116,13 +116,13 @@ export function post(model: ClosedModel, state: Global, letter: Letter): Global 
   return same && model.world.transport === 'soup' ? state : { ...state, letters: [...state.letters, letter] }
 }
 
-/** Of several equal letters one; of a stream the oldest of each pair of nodes. */
+/** The letters that can be removed next: one of each set of equal letters or, for streams, the oldest on each link. */
 export function heads(model: ClosedModel, state: Global): Letter[] {
   const of = (letter: Letter) => (model.world.transport === 'stream' ? `${letter.from} ${letter.to}` : name(letter))
   return state.letters.filter((letter, i) => state.letters.findIndex(one => of(one) === of(letter)) === i)
 }
 
-/** Whether the way is free just now; a notice has none to go. */
+/** Whether a letter can reach its node now. A notice does not need the link. */
 export function arrives(model: ClosedModel, state: Global, letter: Letter): boolean {
   return letter.message === undefined || reaches(model, state, letter.from, letter.to)
 }
@@ -134,7 +134,7 @@ export function reaches(model: ClosedModel, state: Global, from: number, to: num
   return state.blocks[from] === state.blocks[to] && open(from * n + to) && back
 }
 
-/** A node goes down: its own letters are gone, and where there are connections their other ends are told. */
+/** Takes a node down. The letters to it are lost and, with streams, its peers are notified. */
 export function down(model: ClosedModel, state: Global, i: number, kept: NodeState): Global {
   const alone = { ...state, letters: state.letters.filter(letter => letter.to !== i) }
   const gone = put(alone, i, { up: false, mind: fresh(model, i, kept) })
@@ -149,7 +149,7 @@ export function hungUp(model: ClosedModel, state: Global, i: number): Global {
   )
 }
 
-/** The network became another: connections that it no longer carries are broken. */
+/** Breaks the connections that a change of the network has cut. */
 export function severed(model: ClosedModel, before: Global, after: Global): Global {
   if (model.world.transport !== 'stream') return after
   let now = after

@@ -32,11 +32,11 @@ export interface Naive {
   readonly distinct: number
   readonly generated: number
   readonly depth: number
-  /** By `always` property: at how many steps it is violated first. */
+  /** By `always` property, the length of its shortest counterexample. */
   readonly violated: Readonly<Record<string, number>>
 }
 
-/** The slow twin of the explorer: whole states as text, no memory of steps, no monitors. Undefined beyond `most` states. */
+/** A naive model checker as a test oracle: states as text, no step cache, no monitors. Returns `undefined` beyond `most` states. */
 export function naive(model: ClosedModel, most: number): Naive | undefined {
   const first = begin(model)
   const seen = new Set([text(model, first)])
@@ -143,7 +143,7 @@ function inputOf(model: ClosedModel, { message, from }: Letter): Input {
   return { kind: 'signal', signal: rec({ kind: model.world.notice?.name ?? '', peer: from + 1 }) as Named }
 }
 
-/** The next act of the schedule, if it can happen. */
+/** The next action of the schedule, if it is enabled. */
 function* scheduled(model: ClosedModel, before: Global): Generator<Taken> {
   const act = model.schedule[before.done] as ClosedAct | undefined
   const state = { ...before, done: before.done + 1 }
@@ -204,7 +204,7 @@ function* nodeFaults(model: ClosedModel, state: Global): Generator<Taken> {
     if (crash) yield around(model, down(model, crash, i, node.mind.state), i)
     const reboot = node.up && spend(state, 'reboots')
     if (reboot) {
-      // What is under way to it waits, except on connections.
+      // The messages in flight to the node survive, except with streams.
       const waiting = model.world.transport === 'stream' ? [] : reboot.letters.filter(one => one.to === i)
       const others = reboot.letters.filter(one => one.to !== i)
       const gone = { ...reboot, letters: [...others, ...waiting], paused: reboot.paused.filter(one => one !== i) }
@@ -259,7 +259,7 @@ function* networkFaults(model: ClosedModel, state: Global): Generator<Taken> {
   }
 }
 
-/** What a step leads to; in a world of views also all that its multicasts lead to. */
+/** The successor of a step. In a world of views it includes the delivery of the step's multicasts. */
 function stepped(model: ClosedModel, state: Global, i: number, input: Input, machine?: number): Taken {
   try {
     const { mind, step } = think(model, i, state.nodes[i]?.mind as Mind, input, machine)
@@ -287,7 +287,7 @@ function isIdle(model: ClosedModel, state: Global, i: number, input: Input, mach
   }
 }
 
-/** A crash within the step, where that leaves something else on disk than a crash before it. */
+/** A crash in the middle of a step, if the step changes a durable field. */
 function* torn(model: ClosedModel, state: Global, i: number, input: Input, machine?: number): Generator<Taken> {
   const crash = !model.world.views && spend(state, 'crashes')
   if (!crash) return

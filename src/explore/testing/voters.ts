@@ -7,18 +7,18 @@ export interface Voters {
   readonly forgets: boolean
   readonly first: boolean
   readonly votes: 'size' | 'sum' | 'most'
-  /** `reveals`: what its node heard before itself, which nobody sees until then; `tells`: of who is heard first, and all reveal it. */
+  /** `reveals`: the timer exposes how many senders preceded the node. `tells`: the first sender multicasts, and all expose it. */
   readonly timer: 'none' | 'counts' | 'speaks' | 'reveals' | 'tells'
   readonly answers: boolean
   readonly durable: boolean
   readonly special: boolean
-  /** What others said last: not kept, compared with what they say now, looked at by a handler, numbers too, or by a property. */
+  /** The peers' last payloads: not stored, compared with the new one, read by a handler (flags or numbers), or by a property. */
   readonly notes: 'none' | 'compared' | 'asked' | 'counted' | 'shown'
-  /** Which of those who said something is put down, by the order of ids: while all are heard, or when all were. */
+  /** Which sender is stored, by id order. With `early` that happens from the second delivery on, otherwise after the last. */
   readonly chooses: 'none' | 'min' | 'max'
   readonly early: boolean
   readonly turns: boolean
-  /** With turns: says something when a ring forms as well. */
+  /** With turns: the member also multicasts when a ring is installed. */
   readonly greets: boolean
 }
 
@@ -41,7 +41,7 @@ const say = 'emit Multicast(payload: Word(n: sum, about: self, moods: moods()))'
 
 const hides = ({ timer }: Voters) => timer === 'reveals' || timer === 'tells'
 
-/** A small machine over views that remembers who said what in what order. */
+/** A small machine over views whose state depends on the senders and the order of deliveries. */
 export const votersText = (c: Voters) => `
 type Ring = { rep: Node, seq: int }
 type Mood = Calm | Cross
