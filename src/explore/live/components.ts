@@ -14,9 +14,9 @@ class Tarjan {
   readonly found: number[][] = []
   readonly #graph: Graph
   readonly #within: (state: number) => boolean
-  readonly #number = new Map<number, number>()
-  readonly #low = new Map<number, number>()
-  readonly #open = new Set<number>()
+  readonly #index = new Map<number, number>()
+  readonly #lowLink = new Map<number, number>()
+  readonly #onStack = new Set<number>()
   readonly #stack: number[] = []
 
   constructor(graph: Graph, within: (state: number) => boolean) {
@@ -25,42 +25,42 @@ class Tarjan {
   }
 
   visit(root: number): void {
-    if (this.#number.has(root)) return
+    if (this.#index.has(root)) return
     const calls: { state: number; edge: number }[] = [this.#enter(root)]
     for (let call = calls.at(-1); call; call = calls.at(-1)) {
       const { state } = call
       if (call.edge < this.#graph.first(state + 1)) {
         const to = this.#graph.target(call.edge++)
         if (!this.#within(to)) continue
-        if (!this.#number.has(to)) calls.push(this.#enter(to))
-        else if (this.#open.has(to)) this.#lower(state, this.#number.get(to) as number)
+        if (!this.#index.has(to)) calls.push(this.#enter(to))
+        else if (this.#onStack.has(to)) this.#lower(state, this.#index.get(to) as number)
         continue
       }
       calls.pop()
       const below = calls.at(-1)
-      if (below) this.#lower(below.state, this.#low.get(state) as number)
-      if (this.#low.get(state) === this.#number.get(state)) this.#close(state)
+      if (below) this.#lower(below.state, this.#lowLink.get(state) as number)
+      if (this.#lowLink.get(state) === this.#index.get(state)) this.#close(state)
     }
   }
 
   #enter(state: number): { state: number; edge: number } {
-    const number = this.#number.size
-    this.#number.set(state, number)
-    this.#low.set(state, number)
-    this.#open.add(state)
+    const number = this.#index.size
+    this.#index.set(state, number)
+    this.#lowLink.set(state, number)
+    this.#onStack.add(state)
     this.#stack.push(state)
     return { state, edge: this.#graph.first(state) }
   }
 
   #lower(state: number, to: number): void {
-    if (to < (this.#low.get(state) as number)) this.#low.set(state, to)
+    if (to < (this.#lowLink.get(state) as number)) this.#lowLink.set(state, to)
   }
 
   #close(root: number): void {
     const states: number[] = []
     for (let state = -1; state !== root; ) {
       state = this.#stack.pop() as number
-      this.#open.delete(state)
+      this.#onStack.delete(state)
       states.push(state)
     }
     const [only] = states

@@ -23,7 +23,7 @@ const kinds: Readonly<Partial<Record<ActionKind, FairKind>>> = {
 }
 
 /** A growable array of 32-bit integers. */
-class Numbers {
+class IntList {
   #values = new Int32Array(1 << 12)
   size = 0
 
@@ -44,7 +44,7 @@ class Numbers {
 export function* explicit(space: Space, bounds: readonly Judge[]): Generator<number, Explicit> {
   const { parts } = space
   const store = new Store(parts.width)
-  const [firsts, targets, labels, actions] = [new Numbers(), new Numbers(), new Numbers(), new Numbers()]
+  const [firsts, targets, labels, actions] = [new IntList(), new IntList(), new IntList(), new IntList()]
   const names = new Interner<{ readonly strong: boolean }>()
   const strengths = new Map<string, boolean>()
   for (const { strength, what } of space.model.fair)

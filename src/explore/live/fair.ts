@@ -34,9 +34,9 @@ export function fairPart(graph: Graph, component: readonly number[]): readonly n
   for (let states = work.pop(); states; states = work.pop()) {
     const { enabled, taken } = tallyOf(graph, states)
     const size = states.length
-    const putOff = [...enabled].filter(([label]) => !taken.has(label))
-    if (putOff.some(([, count]) => count === size)) continue
-    const avoided = new Set(putOff.filter(([label]) => graph.strong(label)).map(([label]) => label))
+    const starved = [...enabled].filter(([label]) => !taken.has(label))
+    if (starved.some(([, count]) => count === size)) continue
+    const avoided = new Set(starved.filter(([label]) => graph.strong(label)).map(([label]) => label))
     if (avoided.size === 0) return states
     const left = states.filter(state => !canTake(graph, state, avoided))
     const within = new Set(left)

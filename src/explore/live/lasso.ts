@@ -2,7 +2,7 @@ import { tallyOf } from './fair.ts'
 import type { Graph, Run } from './graph.ts'
 
 /** The edges of a shortest path from any of some states to a wanted state or through a wanted edge, if there is one. */
-export function wayTo(
+export function shortestPath(
   graph: Graph,
   from: readonly number[],
   within: (state: number) => boolean,
@@ -50,22 +50,22 @@ export function lasso(graph: Graph, stem: readonly number[], states: readonly nu
   const within = new Set(states)
   const stays = (state: number) => within.has(state)
   const start = endOf(graph, 0, stem)
-  const round = wayTo(graph, [start], stays, { edge: edge => graph.target(edge) === start }) as number[]
-  let edges = round
-  for (let remedy = nextRemedy(graph, start, edges); remedy; remedy = nextRemedy(graph, start, edges)) {
+  const cycle = shortestPath(graph, [start], stays, { edge: edge => graph.target(edge) === start }) as number[]
+  let edges = cycle
+  for (let detour = nextDetour(graph, start, edges); detour; detour = nextDetour(graph, start, edges)) {
     // The detour leads from the start of the cycle to the target and back, and is appended to the cycle.
-    const out = wayTo(graph, [start], stays, remedy) as number[]
+    const out = shortestPath(graph, [start], stays, detour) as number[]
     const end = endOf(graph, start, out)
-    const back = end === start ? [] : (wayTo(graph, [end], stays, { state: state => state === start }) as number[])
+    const back = end === start ? [] : (shortestPath(graph, [end], stays, { state: state => state === start }) as number[])
     edges = [...edges, ...out, ...back]
   }
   return { edges: [...stem, ...edges], loop: stem.length }
 }
 
-type Remedy = Parameters<typeof wayTo>[3]
+type Detour = Parameters<typeof shortestPath>[3]
 
 /** The edge or state that a cycle must visit to satisfy its first violated fairness constraint, or `undefined` if it is fair. */
-function nextRemedy(graph: Graph, start: number, edges: readonly number[]): Remedy | undefined {
+function nextDetour(graph: Graph, start: number, edges: readonly number[]): Detour | undefined {
   const states = [...new Set([start, ...edges.map(graph.target)])]
   const { enabled } = tallyOf(graph, states)
   const taken = new Set(edges.map(graph.label))

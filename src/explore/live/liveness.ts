@@ -11,7 +11,7 @@ import { Judge } from '../state/judge.ts'
 import type { Space } from '../world/space.ts'
 import { type Explicit, explicit } from './explicit.ts'
 import type { Run } from './graph.ts'
-import { promisesOf } from './promises.ts'
+import { formulasOf } from './promises.ts'
 import { isTested, stemTo, violation } from './violation.ts'
 
 export function isLive({ temporal }: ClosedProperty): boolean {
@@ -37,13 +37,13 @@ export function* liveness(
   const findings: Finding[] = []
   const vacuous = [...safe.vacuous]
   for (const property of properties) {
-    const promises = promisesOf(property, graph, space.parts)
-    const found = yield* broken(property, promises, graph)
+    const formulas = formulasOf(property, graph, space.parts)
+    const found = yield* counterexample(property, formulas, graph)
     if (found) {
       const { edges, ...rest } = found
       const path = edges.map(graph.action)
       findings.push({ property: property.name, ...rest, length: path.length, path, steps: replay(space, path).steps })
-    } else if (bounds.length > 0 && !isSwitchedOff(property) && Array.isArray(promises) && !isTested(graph, promises))
+    } else if (bounds.length > 0 && !isSwitchedOff(property) && Array.isArray(formulas) && !isTested(graph, formulas))
       vacuous.push(`a fair behaviour within the bounds that tests ${property.temporal} ${property.name}`)
   }
   if (findings.length > 0) return { ...safe, verdict: 'violated', findings }
@@ -55,20 +55,20 @@ function isSwitchedOff({ text }: ClosedProperty): boolean {
   return text === 'true'
 }
 
-type Broken = Run & Pick<Finding, 'text' | 'instance'>
+type Counterexample = Run & Pick<Finding, 'text' | 'instance'>
 
 /** Finds a counterexample to a property. If several instances are violated, the shortest is returned. */
-function* broken(
+function* counterexample(
   property: ClosedProperty,
-  promises: ReturnType<typeof promisesOf>,
+  formulas: ReturnType<typeof formulasOf>,
   graph: Explicit,
-): Generator<number, Broken | undefined> {
-  if ('breach' in promises) return { text: promises.breach, edges: stemTo(graph, promises.state) ?? [] }
-  let best: Broken | undefined
-  for (const { instance, ...promise } of promises) {
+): Generator<number, Counterexample | undefined> {
+  if ('breach' in formulas) return { text: formulas.breach, edges: stemTo(graph, formulas.state) ?? [] }
+  let best: Counterexample | undefined
+  for (const { instance, ...formula } of formulas) {
     if (instance) yield graph.size
     // Without `for` the order stays: models state the lengths that it gives in `expect`.
-    const run = violation(graph, promise, instance !== undefined)
+    const run = violation(graph, formula, instance !== undefined)
     if (!run || (best && best.edges.length <= run.edges.length)) continue
     const end = run.loop === undefined ? ': deadlock, no action is enabled and the goal is not reached' : ''
     const text = `${property.text}${instance ? `, with ${instance}` : ''}${end}`

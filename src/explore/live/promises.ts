@@ -2,7 +2,7 @@ import type { ClosedProperty, Obligation } from '../model/closed.ts'
 import { Judge, rulingOf, viewOf } from '../state/judge.ts'
 import type { Parts } from '../state/parts.ts'
 import type { Explicit } from './explicit.ts'
-import type { Promised } from './violation.ts'
+import type { Formula } from './violation.ts'
 
 /** The first state in which evaluating the instances of a property raises a runtime error. */
 export interface Breached {
@@ -11,25 +11,25 @@ export interface Breached {
 }
 
 /** Translates a property into formulas on a graph: one formula or, with `for`, one for each instance that is ever due. */
-export function promisesOf(
+export function formulasOf(
   property: ClosedProperty,
   graph: Explicit,
   parts: Parts,
-): (Promised & { readonly instance?: string })[] | Breached {
-  const kind = property.temporal as Promised['kind']
-  const before = new Sights(property, graph, parts)
-  const after = property.goal ? new Sights(property.goal, graph, parts) : before
+): (Formula & { readonly instance?: string })[] | Breached {
+  const kind = property.temporal as Formula['kind']
+  const before = new Projections(property, graph, parts)
+  const after = property.goal ? new Projections(property.goal, graph, parts) : before
   const { each } = property
   if (!each)
     return [
-      { kind, condition: before.asked(property.evaluate), goal: after.asked((property.goal ?? property).evaluate) },
+      { kind, condition: before.predicate(property.evaluate), goal: after.predicate((property.goal ?? property).evaluate) },
     ]
   const found = new Map<string, Obligation & { readonly due: Set<number> }>()
-  for (const [sight, state] of before.firsts) {
+  for (const [projection, state] of before.firsts) {
     const breach = rulingOf(() => {
       for (const one of each(viewOf(parts, graph.state(state)))) {
         const known = found.get(one.key) ?? { ...one, due: new Set<number>() }
-        known.due.add(sight)
+        known.due.add(projection)
         found.set(one.key, known)
       }
       return true
@@ -40,7 +40,7 @@ export function promisesOf(
     kind,
     instance,
     condition: (state: number) => due.has(before.of(state)),
-    goal: after.asked(met),
+    goal: after.predicate(met),
   }))
 }
 
@@ -48,7 +48,7 @@ export function promisesOf(
 const root = -1
 
 /** Groups the states of a graph by their projection onto the parts that a property reads, to evaluate it once per group. */
-class Sights {
+class Projections {
   /** By projection, the first state that has it. */
   readonly firsts = new Map<number, number>()
   readonly #ids: Int32Array
@@ -63,8 +63,8 @@ class Sights {
       const state = graph.state(index)
       return parts.isRoot(state) ? root : judge.sight(state)
     })
-    for (const [state, sight] of this.#ids.entries())
-      if (sight !== root && !this.firsts.has(sight)) this.firsts.set(sight, state)
+    for (const [state, projection] of this.#ids.entries())
+      if (projection !== root && !this.firsts.has(projection)) this.firsts.set(projection, state)
   }
 
   of(state: number): number {
@@ -72,13 +72,13 @@ class Sights {
   }
 
   /** Turns a condition into a cached predicate on states. A runtime error counts as false. */
-  asked(holds: Obligation['met']): (state: number) => boolean {
+  predicate(holds: Obligation['met']): (state: number) => boolean {
     const known: boolean[] = []
     return state => {
-      const sight = this.of(state)
-      if (sight === root) return false
-      known[sight] ??= rulingOf(() => holds(viewOf(this.#parts, this.#graph.state(state)))) === true
-      return known[sight]
+      const projection = this.of(state)
+      if (projection === root) return false
+      known[projection] ??= rulingOf(() => holds(viewOf(this.#parts, this.#graph.state(state)))) === true
+      return known[projection]
     }
   }
 }

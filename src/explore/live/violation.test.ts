@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Graph, Run } from './graph.ts'
-import { type Promised, sourceOf, violation } from './violation.ts'
+import { type Formula, sourceOf, violation } from './violation.ts'
 
 interface Drawn {
   readonly size: number
@@ -54,7 +54,7 @@ const edgesOf = (graph: Graph, state: number) =>
   [...Array(graph.first(state + 1) - graph.first(state)).keys()].map(i => graph.first(state) + i)
 
 /** By going through every set of states: one that is connected, fair, without the goal, and reached as it must be. */
-function broken(graph: Graph, promise: Promised): boolean {
+function broken(graph: Graph, formula: Formula): boolean {
   const all = [...Array(graph.size).keys()]
   const reach = (from: readonly number[], within: (state: number) => boolean): Set<number> => {
     const seen = new Set(from.filter(within))
@@ -62,11 +62,11 @@ function broken(graph: Graph, promise: Promised): boolean {
       for (const edge of edgesOf(graph, state)) if (within(graph.target(edge))) seen.add(graph.target(edge))
     return seen
   }
-  const without = (state: number) => !promise.goal(state)
+  const without = (state: number) => !formula.goal(state)
   const starts =
-    promise.kind === 'eventually'
+    formula.kind === 'eventually'
       ? [0].filter(without)
-      : all.filter(one => without(one) && (promise.kind === 'always eventually' || promise.condition(one)))
+      : all.filter(one => without(one) && (formula.kind === 'always eventually' || formula.condition(one)))
   const bad = reach(starts, without)
   if ([...bad].some(state => !graph.open(state) && edgesOf(graph, state).length === 0)) return true
   for (let bits = 1; bits < 2 ** graph.size; bits++) {
@@ -86,7 +86,7 @@ function broken(graph: Graph, promise: Promised): boolean {
 }
 
 /** That a run is one of the graph, fair, and breaks the promise. */
-function verify(graph: Graph, run: Run, promise: Promised): void {
+function verify(graph: Graph, run: Run, formula: Formula): void {
   const states = [0]
   for (const edge of run.edges) {
     expect(sourceOf(graph, edge)).toBe(states.at(-1))
@@ -108,11 +108,11 @@ function verify(graph: Graph, run: Run, promise: Promised): void {
       else expect(can.length).toBeLessThan(there.length)
     }
   }
-  const from = (at: number) => states.slice(at).every(state => !promise.goal(state))
+  const from = (at: number) => states.slice(at).every(state => !formula.goal(state))
   const tail = run.loop ?? run.edges.length
-  if (promise.kind === 'eventually') expect(from(0)).toBe(true)
-  else if (promise.kind === 'always eventually') expect(from(tail)).toBe(true)
-  else expect(states.some((state, at) => promise.condition(state) && from(at))).toBe(true)
+  if (formula.kind === 'eventually') expect(from(0)).toBe(true)
+  else if (formula.kind === 'always eventually') expect(from(tail)).toBe(true)
+  else expect(states.some((state, at) => formula.condition(state) && from(at))).toBe(true)
 }
 
 test.each(['eventually', 'always eventually', 'leadsTo'] as const)(
@@ -123,13 +123,13 @@ test.each(['eventually', 'always eventually', 'leadsTo'] as const)(
       fc.property(drawn, one => {
         const { graph, p, q } = graphOf(one)
         const goal = (state: number) => q[state] as boolean
-        const promise: Promised =
+        const formula: Formula =
           kind === 'leadsTo' ? { kind, condition: state => p[state] as boolean, goal } : { kind, goal }
-        const run = violation(graph, promise)
-        expect(run !== undefined).toBe(broken(graph, promise))
+        const run = violation(graph, formula)
+        expect(run !== undefined).toBe(broken(graph, formula))
         if (!run) return
         violated++
-        verify(graph, run, promise)
+        verify(graph, run, formula)
       }),
       { numRuns: 3000 },
     )

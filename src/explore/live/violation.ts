@@ -1,10 +1,10 @@
 import { components } from './components.ts'
 import { fairPart } from './fair.ts'
 import type { Graph, Run } from './graph.ts'
-import { lasso, wayTo } from './lasso.ts'
+import { lasso, shortestPath } from './lasso.ts'
 
 /** A liveness property of all fair, maximal runs, given as predicates on state indices. */
-export type Promised =
+export type Formula =
   | { readonly kind: 'eventually'; readonly goal: (state: number) => boolean }
   | { readonly kind: 'always eventually'; readonly goal: (state: number) => boolean }
   | {
@@ -17,11 +17,11 @@ export type Promised =
  * Finds a fair run that violates the property, if there is one. Such a run stays for ever among states without the goal, or deadlocks
  * in one. `nearest` tries the components closest to the initial state first, which gives shorter runs.
  */
-export function violation(graph: Graph, promise: Promised, nearest = false): Run | undefined {
-  const without = (state: number) => !promise.goal(state)
-  const starts = startsOf(graph, promise)
+export function violation(graph: Graph, formula: Formula, nearest = false): Run | undefined {
+  const without = (state: number) => !formula.goal(state)
+  const starts = startsOf(graph, formula)
   if (starts.length === 0) return undefined
-  const ends = wayTo(graph, starts, without, { state: state => isEnd(graph, state) })
+  const ends = shortestPath(graph, starts, without, { state: state => isEnd(graph, state) })
   if (ends) {
     const start = ends[0] === undefined ? (starts.find(one => isEnd(graph, one)) as number) : sourceOf(graph, ends[0])
     return { edges: [...(stemTo(graph, start) as number[]), ...ends] }
@@ -32,9 +32,9 @@ export function violation(graph: Graph, promise: Promised, nearest = false): Run
     const part = fairPart(graph, component)
     if (!part) continue
     const states = new Set(part)
-    const way = wayTo(graph, starts, without, { state: state => states.has(state) }) as number[]
-    const start = way[0] === undefined ? (starts.find(one => states.has(one)) as number) : sourceOf(graph, way[0])
-    return lasso(graph, [...(stemTo(graph, start) as number[]), ...way], part)
+    const path = shortestPath(graph, starts, without, { state: state => states.has(state) }) as number[]
+    const start = path[0] === undefined ? (starts.find(one => states.has(one)) as number) : sourceOf(graph, path[0])
+    return lasso(graph, [...(stemTo(graph, start) as number[]), ...path], part)
   }
   return undefined
 }
@@ -43,24 +43,24 @@ export function violation(graph: Graph, promise: Promised, nearest = false): Run
  * Whether the instances of a property, none of them violated, were tested: some fair run stays within the bounds and makes a goal due,
  * or every goal that becomes due is reached before a bound is.
  */
-export function isTested(graph: Graph, promises: readonly Promised[]): boolean {
-  const isDecided = (one: Promised) =>
+export function isTested(graph: Graph, formulas: readonly Formula[]): boolean {
+  const isDecided = (one: Formula) =>
     one.kind !== 'always eventually' &&
-    !wayTo(graph, startsOf(graph, one), state => !one.goal(state), { state: graph.open })
-  if (promises.every(isDecided)) return true
+    !shortestPath(graph, startsOf(graph, one), state => !one.goal(state), { state: graph.open })
+  if (formulas.every(isDecided)) return true
   const condition = (state: number) =>
-    promises.some(one => (one.kind === 'leadsTo' ? one.condition(state) : state === 0))
+    formulas.some(one => (one.kind === 'leadsTo' ? one.condition(state) : state === 0))
   // Every fair run through such a state is a counterexample to an unreachable goal.
   return violation(graph, { kind: 'leadsTo', condition, goal: () => false }) !== undefined
 }
 
 /** The states in which the goal is due but does not hold. */
-function startsOf(graph: Graph, promise: Promised): number[] {
-  if (promise.kind === 'eventually') return promise.goal(0) ? [] : [0]
+function startsOf(graph: Graph, formula: Formula): number[] {
+  if (formula.kind === 'eventually') return formula.goal(0) ? [] : [0]
   const found: number[] = []
   for (let state = 0; state < graph.size; state++) {
-    const due = promise.kind === 'always eventually' || promise.condition(state)
-    if (due && !promise.goal(state)) found.push(state)
+    const due = formula.kind === 'always eventually' || formula.condition(state)
+    if (due && !formula.goal(state)) found.push(state)
   }
   return found
 }
@@ -70,7 +70,7 @@ function isEnd(graph: Graph, state: number): boolean {
 }
 
 export function stemTo(graph: Graph, state: number): number[] | undefined {
-  return wayTo(graph, [0], () => true, { state: one => one === state })
+  return shortestPath(graph, [0], () => true, { state: one => one === state })
 }
 
 /** The source state of an edge, by binary search: edges are numbered in the order of their sources. */

@@ -22,11 +22,11 @@ export function show(value: unknown): string {
 export function difference(before: unknown, after: unknown, name = ''): string[] {
   if (same(before, after) || key(before ?? null) === key(after ?? null)) return []
   if (before instanceof SortedSet && after instanceof SortedSet) {
-    const gone = before.items.filter(item => !after.has(item))
-    const come = after.items.filter(item => !before.has(item))
-    const kept = before.size - gone.length
+    const removed = before.items.filter(item => !after.has(item))
+    const added = after.items.filter(item => !before.has(item))
+    const kept = before.size - removed.length
     if (kept > 0)
-      return [`${name}: ${[...gone.map(item => `− ${show(item)}`), ...come.map(item => `+ ${show(item)}`)].join(' ')}`]
+      return [`${name}: ${[...removed.map(item => `− ${show(item)}`), ...added.map(item => `+ ${show(item)}`)].join(' ')}`]
   }
   if (before instanceof SortedMap && after instanceof SortedMap) {
     const keys = [...before.keys, ...after.keys.filter(one => !before.has(one))]

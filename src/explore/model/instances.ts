@@ -36,15 +36,15 @@ export function instancesOf(
 }
 
 /** A view that records which nodes have been read since `resetReads`, and whether any other part of the state has. */
-export interface Watched extends View {
-  readonly look: () => void
+export interface TrackingView extends View {
+  readonly resetReads: () => void
   /** A bit mask by node index. */
   readonly nodes: number
-  readonly elsewhere: boolean
+  readonly readsOther: boolean
 }
 
 /** With this many distinct projections of one node, the cache is bypassed. */
-const mostSeen = 64
+const mostProjections = 64
 const unknown = 0
 
 /** Evaluates a quantified condition, and caches each instance on the projections of its nodes' local states. */
@@ -54,7 +54,7 @@ export class InstanceValues {
   /** By instance, the first node and the second, which may be the same. */
   readonly #nodes: Uint8Array
   /** By node, the id of its projection in the current state. */
-  readonly #seen: Int32Array
+  readonly #projections: Int32Array
   /** By instance and the projections of its nodes: 0 unknown, 1 false, 2 true. */
   #known = new Uint8Array(0)
   /** The number of bits that the table has for the id of a projection. */
@@ -64,7 +64,7 @@ export class InstanceValues {
     this.#instances = instances
     this.#projection = projection
     this.#nodes = Uint8Array.from(instances.each.flatMap(({ nodes: [a, b] }) => [(a ?? 1) - 1, (b ?? a ?? 1) - 1]))
-    this.#seen = new Int32Array(model.nodes.length)
+    this.#projections = new Int32Array(model.nodes.length)
   }
 
   /** Reads are tracked in a bit mask, so models with more than 31 nodes are not supported. */
@@ -72,18 +72,18 @@ export class InstanceValues {
     return instances && model.nodes.length <= 31 ? new InstanceValues(instances, model, projection) : undefined
   }
 
-  value(state: Int32Array, view: Watched): boolean {
+  value(state: Int32Array, view: TrackingView): boolean {
     const { all, negated, each } = this.#instances
-    const most = this.#look(state)
-    if (most >= mostSeen) {
+    const most = this.#project(state)
+    if (most >= mostProjections) {
       for (const one of each) if (one.evaluate(view) !== all) return !all !== negated
       return all !== negated
     }
     const bits = this.#tableFor(most)
-    const [nodes, seen, known] = [this.#nodes, this.#seen, this.#known]
+    const [nodes, projections, known] = [this.#nodes, this.#projections, this.#known]
     for (let i = 0; i < each.length; i++) {
-      const x = seen[nodes[2 * i] as number] as number
-      const y = seen[nodes[2 * i + 1] as number] as number
+      const x = projections[nodes[2 * i] as number] as number
+      const y = projections[nodes[2 * i + 1] as number] as number
       const at = (((i << bits) + x) << bits) + y
       const held = known[at] as number
       const value = held === unknown ? this.#evaluate(i, at, view) : held === 2
@@ -93,11 +93,11 @@ export class InstanceValues {
   }
 
   /** Projects the local states of all nodes, and returns the largest id. */
-  #look(state: Int32Array): number {
+  #project(state: Int32Array): number {
     let most = 0
-    for (let node = 0; node < this.#seen.length; node++) {
+    for (let node = 0; node < this.#projections.length; node++) {
       const one = this.#projection(node, state[node] as number)
-      this.#seen[node] = one
+      this.#projections[node] = one
       if (one > most) most = one
     }
     return most
@@ -111,11 +111,11 @@ export class InstanceValues {
     return this.#bits
   }
 
-  #evaluate(i: number, at: number, view: Watched): boolean {
-    view.look()
+  #evaluate(i: number, at: number, view: TrackingView): boolean {
+    view.resetReads()
     const value = (this.#instances.each[i] as Instance).evaluate(view)
     const own = (1 << (this.#nodes[2 * i] as number)) | (1 << (this.#nodes[2 * i + 1] as number))
-    if (!view.elsewhere && (view.nodes & ~own) === 0) this.#known[at] = value ? 2 : 1
+    if (!view.readsOther && (view.nodes & ~own) === 0) this.#known[at] = value ? 2 : 1
     return value
   }
 }

@@ -19,7 +19,7 @@ export function obligationsOf(
   return view => {
     let choices: Choice[] = view.settled ? [{}] : []
     for (const range of each)
-      choices = choices.flatMap(choice => widened(choice, range, value(range.source, view, choice)))
+      choices = choices.flatMap(choice => extended(choice, range, value(range.source, view, choice)))
     return choices
       .filter(choice => !goal || holds(condition, view, choice))
       .map(choice => ({
@@ -30,7 +30,7 @@ export function obligationsOf(
   }
 }
 
-function widened(choice: Choice, { slots }: TRange, source: Value): Choice[] {
+function extended(choice: Choice, { slots }: TRange, source: Value): Choice[] {
   const rows = source instanceof SortedMap ? [...source] : Array.from(source as Iterable<Value>, item => [item])
   return rows.map(row => ({ ...choice, ...Object.fromEntries(slots.map(({ slot }, i) => [slot, row[i] as Value])) }))
 }

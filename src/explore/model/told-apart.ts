@@ -10,7 +10,7 @@ import type { THandler, TMachine, TModel } from '../../lang/typed.ts'
 import type { ClosedModel } from './closed.ts'
 
 /** The constructs in a model with views that may break the symmetry between the nodes of a class. */
-export interface Told {
+export interface Asymmetries {
   readonly found: readonly Telling[]
   /** The statements that store the first of several nodes by id in a field within the cone of influence. */
   readonly chosen: readonly Chosen[]
@@ -19,36 +19,36 @@ export interface Told {
 }
 
 /** Analyses the machines, monitors and properties of a model with views for asymmetries within `classes` of node indices. */
-export function toldApart(model: TModel, closed: ClosedModel, classes: readonly (readonly number[])[]): Told {
+export function toldApart(model: TModel, closed: ClosedModel, classes: readonly (readonly number[])[]): Asymmetries {
   const place = { file: model.file, span: model.span }
   const { views } = model.world
   const moved = new Set(classes.flat().map(i => i + 1))
   const alike = new Alike(id => !moved.has(id as number), false)
   const idle = new Map<string, Set<string>>()
-  const looked = new Set<string>()
+  const analysed = new Set<string>()
   for (const [i, node] of closed.nodes.entries()) {
     const stack = model.groups.find(one => i + 1 >= one.first && i + 1 < one.first + one.count)?.stack
-    const come = coming(model, stack?.machines ?? [])
+    const canOccur = reachableInputs(model, stack?.machines ?? [])
     const given = [
       ...closed.nodes.flatMap(one => one.contexts.map(({ config }) => rec(config as object))),
       ...closed.operators.map(one => one.input.signal),
     ]
-    const made = new Made(stack?.machines ?? [], come, given)
-    const hear = (signal: string) =>
+    const made = new Made(stack?.machines ?? [], canOccur, given)
+    const isHandled = (signal: string) =>
       signal === views?.multicast.name ||
       [...(stack?.machines ?? []), ...model.monitors].some(one => one.handlers.some(by => by.shape?.name === signal))
     for (const [m, machine] of (stack?.machines ?? []).entries()) {
       const config = node.contexts[m]?.config as Record<string, Value>
       const name = `${machine.name} ${machine.config.map(field => configKey(field.name, config)).join()}`
-      if (looked.has(name)) continue
-      looked.add(name)
-      const influence = new Influence(machine, config, come, hear, made, readOf(closed, machine.name), closed.program)
+      if (analysed.has(name)) continue
+      analysed.add(name)
+      const influence = new Influence(machine, config, canOccur, isHandled, made, readOf(closed, machine.name), closed.program)
       if (views && influence.asks(views.installed.name, 'ring'))
         alike.found.push({ ...place, what: `reads the ring's representative (${machine.name})` })
       const before = idle.get(machine.name)
       const none = new Set([...influence.idle].filter(field => before?.has(field) ?? true))
       idle.set(machine.name, none)
-      alike.machine(machine, sharedConfig(closed, classes, i, m), come, none, closed.program)
+      alike.machine(machine, sharedConfig(closed, classes, i, m), canOccur, none, closed.program)
     }
   }
   for (const monitor of model.monitors) {
@@ -82,7 +82,7 @@ function configKey(name: string, config: Record<string, Value>): string {
 }
 
 /** Returns a test of whether a handler's input can ever reach the stack. */
-function coming({ world }: TModel, machines: readonly TMachine[]): (handler: THandler) => boolean {
+function reachableInputs({ world }: TModel, machines: readonly TMachine[]): (handler: THandler) => boolean {
   const signals = new Set([
     ...[world.views?.installed.name, world.views?.turns?.name, world.views?.deliver.name],
     ...world.operators.map(one => one.signal.name),

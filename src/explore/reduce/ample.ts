@@ -30,7 +30,7 @@ export class Ample {
   readonly #possible: boolean
   /** By node and local state, a bit mask of the nodes to which it may still send. */
   readonly #mayReach: (number | undefined)[][]
-  readonly #calm: (boolean | undefined)[] = []
+  readonly #faultFree: (boolean | undefined)[] = []
 
   constructor(parts: Parts, model: TModel, judges: readonly Judge[]) {
     this.#parts = parts
@@ -43,7 +43,7 @@ export class Ample {
 
   /** The nodes whose actions satisfy all conditions but the cycle proviso, those with the fewest actions first. */
   candidates(state: Int32Array, enabled: readonly Enabled[]): number[] {
-    if (!this.#possible || !this.#isCalm(state)) return []
+    if (!this.#possible || !this.#isFaultFree(state)) return []
     const { n } = this.#parts
     const found: { node: number; count: number }[] = []
     for (let node = 0; node < n; node++) {
@@ -61,15 +61,15 @@ export class Ample {
   }
 
   /** Whether all nodes are up and connected, and no fault remains. */
-  #isCalm(state: Int32Array): boolean {
+  #isFaultFree(state: Int32Array): boolean {
     const { locals, surroundingsAt } = this.#parts
     for (const [i, local] of locals.entries()) if (!local.states.at(state[i] as number).up) return false
     const s = state[surroundingsAt] as number
-    this.#calm[s] ??= this.#isCalmIn(s)
-    return this.#calm[s] as boolean
+    this.#faultFree[s] ??= this.#isFaultFreeIn(s)
+    return this.#faultFree[s] as boolean
   }
 
-  #isCalmIn(s: number): boolean {
+  #isFaultFreeIn(s: number): boolean {
     const { world } = this.#parts
     const { left, paused } = world.at(s)
     const spent = (['partitions', 'crashes', 'reboots', 'cuts', 'pauses'] as const).every(

@@ -9,7 +9,7 @@ export function classesOf(model: TModel, closed: ClosedModel): number[][] {
   if (closed.schedule.some(act => act.kind !== 'heal')) return []
   const n = closed.nodes.length
   const group = (i: number) => model.groups.findIndex(one => i + 1 >= one.first && i + 1 < one.first + one.count)
-  const before = facts(
+  const before = signature(
     closed,
     id => id,
     i => i,
@@ -24,22 +24,22 @@ export function classesOf(model: TModel, closed: ClosedModel): number[][] {
 }
 
 function swaps(closed: ClosedModel, before: string, a: number, b: number): boolean {
-  const place = (i: number) => (i === a ? b : i === b ? a : i)
-  return facts(closed, id => place(id - 1) + 1, place) === before
+  const index = (i: number) => (i === a ? b : i === b ? a : i)
+  return signature(closed, id => index(id - 1) + 1, index) === before
 }
 
 /** A canonical text of the configurations and operator inputs after the nodes are renamed. */
-function facts(closed: ClosedModel, to: Rename, place: (i: number) => number): string {
+function signature(closed: ClosedModel, to: Rename, index: (i: number) => number): string {
   const nodes = closed.nodes.map((node, i) => {
     const configs = node.stack.machines.map((machine, m) => configText(machine, node.contexts[m]?.config, to))
-    return `${place(i)} ${node.stack.name} ${configs.join()}`
+    return `${index(i)} ${node.stack.name} ${configs.join()}`
   })
   const operators = closed.operators.flatMap(({ operator, at, input }) => {
     const shape = closed.nodes
       .flatMap(node => node.stack.machines.flatMap(machine => machine.hears))
       .find(one => one.name === input.signal.kind)
     const signal = key(renamedRec(shape?.fields ?? [], input.signal as Named, to))
-    return at.map(i => `${operator} ${place(i)} ${signal}`)
+    return at.map(i => `${operator} ${index(i)} ${signal}`)
   })
   return [...nodes.sort(), ...operators.sort()].join('\n')
 }

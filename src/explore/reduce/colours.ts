@@ -7,7 +7,7 @@ import type { OpenRing } from '../state/surroundings.ts'
 import { mix } from '../tables/packing.ts'
 import { Interner, PairTable, remembered } from '../tables/pairs.ts'
 import { type Sketch, sketched, sketchedRec, sketchedState } from './renaming.ts'
-import type { Spoken } from './spoken.ts'
+import type { MessageShapes } from './spoken.ts'
 
 /**
  * Colour refinement: hashes each node's state and the references to it into a colour that does not depend on node ids. Nodes that a
@@ -18,21 +18,21 @@ export class Colours {
   readonly #classOf: readonly number[]
   readonly #texts = new Interner<true>()
   /** By node, the cached colours of its local states and of its inboxes, each relative to one other node. */
-  readonly #speaks: readonly PairTable[]
-  readonly #carries: readonly PairTable[]
-  readonly #remarks = new PairTable()
-  readonly #said = new PairTable()
-  readonly #spoken: Spoken
+  readonly #localColours: readonly PairTable[]
+  readonly #inboxColours: readonly PairTable[]
+  readonly #worldColours = new PairTable()
+  readonly #monitorColours = new PairTable()
+  readonly #shapes: MessageShapes
   readonly #colours: Int32Array
   readonly #mixed: Int32Array
 
   /** `classOf` gives each node's symmetry class, or -1. */
-  constructor(parts: Parts, classOf: readonly number[], spoken: Spoken) {
+  constructor(parts: Parts, classOf: readonly number[], shapes: MessageShapes) {
     this.#parts = parts
     this.#classOf = classOf
-    this.#spoken = spoken
-    this.#speaks = parts.locals.map(() => new PairTable())
-    this.#carries = parts.locals.map(() => new PairTable())
+    this.#shapes = shapes
+    this.#localColours = parts.locals.map(() => new PairTable())
+    this.#inboxColours = parts.locals.map(() => new PairTable())
     this.#colours = new Int32Array(parts.n)
     this.#mixed = new Int32Array(parts.n)
   }
@@ -43,8 +43,8 @@ export class Colours {
     const [colours, mixed] = [this.#colours, this.#mixed]
     for (let i = 0; i < n; i++)
       colours[i] = mix(
-        mix(this.#speak(i, state[i] as number, n), this.#carry(i, state, n)),
-        mix(this.#remark(state, i), (this.#classOf[i] as number) + 1),
+        mix(this.#localColour(i, state[i] as number, n), this.#inboxColour(i, state, n)),
+        mix(this.#contextColour(state, i), (this.#classOf[i] as number) + 1),
       )
     // Two rounds of refinement: each mixes in a node's relation to every other node with that node's current colour.
     for (let round = 0; round < 2; round++) {
@@ -53,8 +53,8 @@ export class Colours {
         if ((this.#classOf[i] as number) >= 0)
           for (let j = 0; j < n; j++) {
             if (i === j) continue
-            const talk = mix(this.#speakTo(j, i, state), this.#speakTo(i, j, state))
-            sum = (sum + mix(mix(talk, this.#link(state, i, j)), colours[j] as number)) | 0
+            const mutual = mix(this.#references(j, i, state), this.#references(i, j, state))
+            sum = (sum + mix(mix(mutual, this.#link(state, i, j)), colours[j] as number)) | 0
           }
         mixed[i] = sum
       }
@@ -64,8 +64,8 @@ export class Colours {
   }
 
   /** The colour of a local state in which only the node itself and node `of` (none if that is `n`) are distinguished. */
-  #speak(i: number, local: number, of: number): number {
-    return remembered(this.#speaks[i] as PairTable, local, of, () => {
+  #localColour(i: number, local: number, of: number): number {
+    return remembered(this.#localColours[i] as PairTable, local, of, () => {
       const locals = this.#parts.locals[i] as Locals
       const one = locals.states.at(local)
       const as = this.#sketch(i, of)
@@ -76,8 +76,8 @@ export class Colours {
   }
 
   /** The colour of the references to node `j` in the local state and the inbox of node `i`. */
-  #speakTo(i: number, j: number, state: Int32Array): number {
-    return mix(this.#speak(i, state[i] as number, j), this.#carry(i, state, j))
+  #references(i: number, j: number, state: Int32Array): number {
+    return mix(this.#localColour(i, state[i] as number, j), this.#inboxColour(i, state, j))
   }
 
   #clocks({ state, left }: Local, machines: readonly AnyMachine[], as: Sketch): string {
@@ -89,52 +89,52 @@ export class Colours {
     return timers.sort().join()
   }
 
-  #carry(i: number, state: Int32Array, of: number): number {
+  #inboxColour(i: number, state: Int32Array, of: number): number {
     const { inboxes, inboxAt, locals } = this.#parts
     const inbox = inboxes[i]
     if (!inbox) return 0
     const id = state[inboxAt + i] as number
-    return remembered(this.#carries[i] as PairTable, id, of, () => {
+    return remembered(this.#inboxColours[i] as PairTable, id, of, () => {
       const local = locals[i] as Locals
       const as = this.#sketch(i, of)
       const texts = inbox.contents(id).map(letter => {
         const input = inbox.input(letter)
         const one = local.inputs.at(input).input
-        const said =
-          one.kind === 'message' ? sketchedRec(this.#spoken.fieldsOf(one.message), one.message, as) : one.kind
-        return `${as(local.sender(input))} ${said} ${inbox.rest(letter)}`
+        const content =
+          one.kind === 'message' ? sketchedRec(this.#shapes.fieldsOf(one.message), one.message, as) : one.kind
+        return `${as(local.sender(input))} ${content} ${inbox.rest(letter)}`
       })
       return this.#id(texts.sort().join())
     })
   }
 
   /** The colour of the references to a node in the surroundings and the monitors. */
-  #remark(state: Int32Array, i: number): number {
+  #contextColour(state: Int32Array, i: number): number {
     const { world, surroundingsAt, monitorAt, monitors, model, n } = this.#parts
     const s = state[surroundingsAt] as number
-    const around = remembered(this.#remarks, s, i, () => {
+    const around = remembered(this.#worldColours, s, i, () => {
       const { blocks, cuts, paused, open } = world.at(s)
       const size = blocks.filter(one => one === blocks[i]).length
       const out = cuts.filter(link => Math.floor(link / n) === i).length
-      const rings = open.map(ring => this.#placeIn(ring, i)).sort()
+      const rings = open.map(ring => this.#ringText(ring, i)).sort()
       return this.#id(`w${size} ${out} ${cuts.filter(link => link % n === i).length} ${paused.includes(i)} ${rings}`)
     })
     if (model.monitors.length === 0) return around
     const m = state[monitorAt] as number
-    const said = remembered(this.#said, m, i, () => {
+    const content = remembered(this.#monitorColours, m, i, () => {
       const as = this.#sketch(-1, i)
       const states = monitors.at(m)
       return this.#id(model.monitors.map((one, k) => sketchedState(one.machine, states[k] as never, as)).join('|'))
     })
-    return mix(around, said)
+    return mix(around, content)
   }
 
   /** A text of an open ring in which only node `i` is distinguished. */
-  #placeIn({ members, there, pending, mute }: OpenRing, i: number): string {
+  #ringText({ members, there, pending, mute }: OpenRing, i: number): string {
     const as = this.#sketch(-1, i)
     const texts = members.map((one, k) => {
-      const said = (pending[k] as readonly Value[]).map(value => sketched(this.#spoken.payload, value, as))
-      return `${as(one + 1)} ${there[k]} ${mute[k]} ${said}`
+      const content = (pending[k] as readonly Value[]).map(value => sketched(this.#shapes.payload, value, as))
+      return `${as(one + 1)} ${there[k]} ${mute[k]} ${content}`
     })
     return texts.sort().join(';')
   }

@@ -19,7 +19,7 @@ export interface Reduction {
 }
 
 /** The data that `TupleEngine` needs to take over from another engine. */
-export interface Begun {
+export interface Handover {
   readonly tuple: (index: number) => Int32Array
   readonly parent: (index: number) => number
   readonly ended: (index: number) => boolean
@@ -36,8 +36,8 @@ export class TupleEngine {
   /** The number of states in which only an ample set was expanded. */
   reduced = 0
   readonly #space: Space
-  readonly #asked: readonly CheckedProperty[]
-  readonly #told: SearchListener
+  readonly #checked: readonly CheckedProperty[]
+  readonly #listener: SearchListener
   readonly #store: Store
   readonly #symmetry: Symmetry | undefined
   readonly #ample: Ample | undefined
@@ -47,23 +47,23 @@ export class TupleEngine {
 
   constructor(
     space: Space,
-    asked: readonly CheckedProperty[],
+    checked: readonly CheckedProperty[],
     { classes, order, idle }: Reduction,
-    told: SearchListener,
+    listener: SearchListener,
   ) {
     this.#space = space
-    this.#asked = asked
-    this.#told = told
+    this.#checked = checked
+    this.#listener = listener
     const { parts } = space
     this.#store = new Store(parts.width)
     this.#state = new Int32Array(parts.width)
     this.#symmetry = classes.length > 0 ? new Symmetry(parts, classes, idle) : undefined
-    const judges = asked.map(one => one.judge)
+    const judges = checked.map(one => one.judge)
     this.#ample = order && new Ample(parts, order, judges)
   }
 
   /** Takes over the first `count` states of another engine. */
-  adopt(from: Begun, count: number, generated: number): void {
+  adopt(from: Handover, count: number, generated: number): void {
     for (let index = 0; index < count; index++) {
       const state = from.tuple(index)
       this.#store.add(state, hashOf(state), from.parent(index))
@@ -89,8 +89,8 @@ export class TupleEngine {
     const end = Math.min(to, from + 256)
     for (let parent = from; parent < end; parent++)
       if (!this.#ended.has(parent)) {
-        if (this.#ample) this.#some(parent, this.#ample)
-        else this.#all(parent)
+        if (this.#ample) this.#expandAmple(parent, this.#ample)
+        else this.#expandAll(parent)
       }
     return end
   }
@@ -98,13 +98,13 @@ export class TupleEngine {
   judge(from: number, to: number): void {
     for (let index = from; index < to; index++) {
       const state = this.#store.read(index, this.#state)
-      for (const [q, { judge, wanted }] of this.#asked.entries())
-        if (!this.#closed.has(q) && judge.ruling(state) !== wanted) this.#told.judged(q, index)
+      for (const [q, { judge, wanted }] of this.#checked.entries())
+        if (!this.#closed.has(q) && judge.ruling(state) !== wanted) this.#listener.judged(q, index)
     }
   }
 
   ruling(q: number, index: number): Ruling {
-    return (this.#asked[q] as CheckedProperty).judge.ruling(this.#store.read(index, this.#state))
+    return (this.#checked[q] as CheckedProperty).judge.ruling(this.#store.read(index, this.#state))
   }
 
   close(q: number): void {
@@ -130,23 +130,23 @@ export class TupleEngine {
     return this.#symmetry?.stands(stored, state) ?? stored.every((value, i) => value === state[i])
   }
 
-  #all(parent: number): void {
+  #expandAll(parent: number): void {
     const state = this.#store.read(parent, this.#state)
     this.#space.expand(state, (_kind, _node, _arg, outcome) => {
       this.generated++
-      for (const one of this.#space.parts.monitors.take()) this.#told.failed(parent, one.property, one.text)
-      if (outcome?.breach !== undefined || outcome?.unhandled) this.#told.stopped(parent, outcome)
+      for (const one of this.#space.parts.monitors.take()) this.#listener.failed(parent, one.property, one.text)
+      if (outcome?.breach !== undefined || outcome?.unhandled) this.#listener.stopped(parent, outcome)
       else this.#add(this.#space.next, parent)
     })
   }
 
   /** Expands only an ample set, if one satisfies the cycle proviso, and otherwise all actions. */
-  #some(parent: number, ample: Ample): void {
+  #expandAmple(parent: number, ample: Ample): void {
     const state = this.#store.read(parent, this.#state)
     const enabled: Enabled[] = []
     this.#space.expand(state, (kind, node, _arg, outcome) => {
       const failures = this.#space.parts.monitors.take()
-      for (const one of failures) this.#told.failed(parent, one.property, one.text)
+      for (const one of failures) this.#listener.failed(parent, one.property, one.text)
       enabled.push({ kind, node, outcome, failed: failures.length > 0, next: this.#space.next.slice() })
     })
     this.generated += enabled.length
@@ -165,7 +165,7 @@ export class TupleEngine {
     }
     for (const one of enabled) {
       if (taken.has(one)) continue
-      if (one.outcome?.breach !== undefined || one.outcome?.unhandled) this.#told.stopped(parent, one.outcome)
+      if (one.outcome?.breach !== undefined || one.outcome?.unhandled) this.#listener.stopped(parent, one.outcome)
       else this.#add(one.next, parent)
     }
   }

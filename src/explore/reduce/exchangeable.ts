@@ -26,7 +26,7 @@ export function exchangeable(model: TModel, closed: ClosedModel): Exchangeable {
   if (readsMail(closed)) return none('reads the messages in flight, which are listed in the order of ids')
   if (model.world.transport === 'views' && model.deadlock) return none('checks for deadlock in a world of views')
   if (model.world.transport === 'views') return inViews(model, closed, classes)
-  const found = told(model, closed, classes)
+  const found = asymmetries(model, closed, classes)
   return found.length > 0 ? { classes: [], telling: unique(found) } : { classes, telling: [] }
 }
 
@@ -41,17 +41,17 @@ function inViews(model: TModel, closed: ClosedModel, classes: Exchangeable['clas
   return telling.length > 0 ? { classes: [], telling: unique(telling) } : { classes, telling: [], idle }
 }
 
-function told(model: TModel, closed: ClosedModel, classes: Exchangeable['classes']): readonly Telling[] {
+function asymmetries(model: TModel, closed: ClosedModel, classes: Exchangeable['classes']): readonly Telling[] {
   const moved = new Set(classes.flat().map(i => closed.nodes[i]?.self))
   const alike = new Alike(id => !moved.has(id as NodeId), model.world.transport === 'stream')
-  const looked = new Set<string>()
+  const analysed = new Set<string>()
   for (const i of closed.nodes.keys()) {
     const group = model.groups.find(one => i + 1 >= one.first && i + 1 < one.first + one.count)
     for (const [m, machine] of (group?.stack.machines ?? []).entries()) {
       const config = sharedConfig(closed, classes, i, m)
       const name = `${machine.name} ${Object.entries(config).map(([field, value]) => `${field} ${key(value)}`)}`
-      if (!looked.has(name)) alike.machine(machine, config)
-      looked.add(name)
+      if (!analysed.has(name)) alike.machine(machine, config)
+      analysed.add(name)
     }
   }
   for (const monitor of model.monitors) alike.machine(monitor, {})

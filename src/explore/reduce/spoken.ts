@@ -3,7 +3,7 @@ import type { Field, Shape } from '../../core/shape.ts'
 import type { ClosedModel } from '../model/closed.ts'
 
 /** The shapes of the messages, signals and multicast payloads of a model. */
-export class Spoken {
+export class MessageShapes {
   /** The shape of a multicast's payload. Without views it is a placeholder that is never used. */
   readonly payload: Shape
   readonly #fields: ReadonlyMap<string, readonly Field[]>

@@ -11,7 +11,7 @@ import { renumbered } from '../tables/packing.ts'
 import { Interner, PairTable, remembered } from '../tables/pairs.ts'
 import { Colours } from './colours.ts'
 import { renamed, renamedRec, renamedState, renamedTimer } from './renaming.ts'
-import { Spoken } from './spoken.ts'
+import { MessageShapes } from './spoken.ts'
 
 /** Up to this many orders of equally coloured nodes are tried to find the least state. With more, the first is taken. */
 const mostArrangements = 6
@@ -25,14 +25,14 @@ export class Symmetry {
   readonly #parts: Parts
   readonly #classes: readonly (readonly number[])[]
   readonly #classOf: readonly number[]
-  readonly #ways = new Interner<readonly number[]>()
+  readonly #perms = new Interner<readonly number[]>()
   readonly #local: readonly PairTable[]
-  readonly #bare: readonly PairTable[]
+  readonly #maskedLocals: readonly PairTable[]
   readonly #inbox: readonly PairTable[]
   readonly #inputs: readonly PairTable[]
   readonly #worlds = new PairTable()
   readonly #monitors = new PairTable()
-  readonly #spoken: Spoken
+  readonly #shapes: MessageShapes
   readonly #colours: Colours
   readonly #masks: Masks | undefined
   readonly #masked: Int32Array
@@ -52,18 +52,18 @@ export class Symmetry {
     this.#classOf = [...Array(n).keys()].map(i => classes.findIndex(one => one.includes(i)))
     const tables = () => parts.locals.map(() => new PairTable())
     this.#local = tables()
-    this.#bare = tables()
+    this.#maskedLocals = tables()
     this.#inbox = tables()
     this.#inputs = tables()
     this.#made = new Int32Array(width)
     this.#best = new Int32Array(width)
-    this.#spoken = new Spoken(parts.model)
-    this.#colours = new Colours(parts, this.#classOf, this.#spoken)
+    this.#shapes = new MessageShapes(parts.model)
+    this.#colours = new Colours(parts, this.#classOf, this.#shapes)
   }
 
   /** The representative of a state. The next call overwrites the result. */
-  canonical(met: Int32Array): Int32Array {
-    const state = this.#mask(met)
+  canonical(original: Int32Array): Int32Array {
+    const state = this.#mask(original)
     const runs = this.#runs(state)
     const count = runs.flat().reduce((product, run) => product * factorial(run.length), 1)
     if (count === 1 || count > mostArrangements)
@@ -82,8 +82,8 @@ export class Symmetry {
   }
 
   /** Whether the representative `one` is in the orbit of a state. This tries all orders, however many there are. */
-  stands(one: Int32Array, met: Int32Array): boolean {
-    const state = this.#mask(met)
+  stands(one: Int32Array, original: Int32Array): boolean {
+    const state = this.#mask(original)
     const runs = this.#runs(state)
     for (const arrangement of arrangements(runs)) {
       const made = this.#arranged(state, arrangement)
@@ -96,16 +96,16 @@ export class Symmetry {
   #mask(state: Int32Array): Int32Array {
     if (!this.#masks) return state
     this.#masked.set(state)
-    for (const [i, table] of this.#bare.entries())
+    for (const [i, table] of this.#maskedLocals.entries())
       this.#masked[i] = remembered(table, state[i] as number, 0, () => {
         const locals = this.#parts.locals[i] as Locals
         const one = locals.states.at(state[i] as number)
-        return locals.adopt({ ...one, state: this.#counting(i, one.state) })
+        return locals.adopt({ ...one, state: this.#maskLocal(i, one.state) })
       })
     return this.#masked
   }
 
-  #counting(i: number, state: NodeState): NodeState {
+  #maskLocal(i: number, state: NodeState): NodeState {
     return this.#masks ? state.map((one, m) => (this.#masks as Masks).masked(i, m, one as never)) : state
   }
 
@@ -128,24 +128,24 @@ export class Symmetry {
 
   /** The state with the nodes of each class in this order. */
   #arranged(state: Int32Array, arrangement: readonly (readonly number[])[]): Int32Array {
-    const way = [...this.#classOf.keys()]
+    const perm = [...this.#classOf.keys()]
     for (const [c, order] of arrangement.entries())
-      for (const [k, node] of order.entries()) way[node] = (this.#classes[c] as readonly number[])[k] as number
-    return this.#apply(state, way)
+      for (const [k, node] of order.entries()) perm[node] = (this.#classes[c] as readonly number[])[k] as number
+    return this.#apply(state, perm)
   }
 
   // ---------------------------------------------------------------- renaming
 
   /** The state in which each node `i` is renamed to `perm[i]`. */
-  #apply(state: Int32Array, way: readonly number[]): Int32Array {
-    if (way.every((to, i) => to === i)) return state
+  #apply(state: Int32Array, perm: readonly number[]): Int32Array {
+    if (perm.every((to, i) => to === i)) return state
     const { n, inboxAt, inboxes, monitorAt, surroundingsAt, world, monitors, model } = this.#parts
-    const w = this.#ways.id(way.join(), () => way)
+    const w = this.#perms.id(perm.join(), () => perm)
     const made = this.#made
     for (let i = 0; i < n; i++) {
-      const to = way[i] as number
-      made[to] = this.#localOf(i, state[i] as number, w, way)
-      if (inboxes.length > 0) made[inboxAt + to] = this.#inboxOf(i, state[inboxAt + i] as number, w, way)
+      const to = perm[i] as number
+      made[to] = this.#localOf(i, state[i] as number, w, perm)
+      if (inboxes.length > 0) made[inboxAt + to] = this.#inboxOf(i, state[inboxAt + i] as number, w, perm)
     }
     const m = state[monitorAt] as number
     made[monitorAt] =
@@ -154,47 +154,47 @@ export class Symmetry {
         : remembered(this.#monitors, m, w, () => {
             const states = monitors.at(m)
             return monitors.adopt(
-              model.monitors.map((one, k) => renamedState(one.machine, states[k] as never, id => renameBy(way, id))),
+              model.monitors.map((one, k) => renamedState(one.machine, states[k] as never, id => renameBy(perm, id))),
             )
           })
     const s = state[surroundingsAt] as number
     made[surroundingsAt] = remembered(this.#worlds, s, w, () => {
       const { blocks, cuts, paused, open, ...rest } = world.at(s)
-      const moved = blocks.map((_, to) => blocks[way.indexOf(to)] as number)
-      const link = (one: number) => (way[Math.floor(one / n)] as number) * n + (way[one % n] as number)
+      const moved = blocks.map((_, to) => blocks[perm.indexOf(to)] as number)
+      const link = (one: number) => (perm[Math.floor(one / n)] as number) * n + (perm[one % n] as number)
       return world.id({
         ...rest,
         blocks: renumbered(moved),
         cuts: cuts.map(link).sort((a, b) => a - b),
-        paused: paused.map(one => way[one] as number).sort((a, b) => a - b),
-        open: open.map(ring => this.#ringOf(ring, way)).sort(({ members: [a = 0] }, { members: [b = 0] }) => a - b),
+        paused: paused.map(one => perm[one] as number).sort((a, b) => a - b),
+        open: open.map(ring => this.#ringOf(ring, perm)).sort(({ members: [a = 0] }, { members: [b = 0] }) => a - b),
       })
     })
     return made
   }
 
-  #ringOf({ members, there, pending, mute }: OpenRing, way: readonly number[]): OpenRing {
-    const to = (id: number) => renameBy(way, id)
+  #ringOf({ members, there, pending, mute }: OpenRing, perm: readonly number[]): OpenRing {
+    const to = (id: number) => renameBy(perm, id)
     const order = [...members.keys()].sort(
-      (a, b) => (way[members[a] as number] as number) - (way[members[b] as number] as number),
+      (a, b) => (perm[members[a] as number] as number) - (perm[members[b] as number] as number),
     )
     return {
-      members: order.map(k => way[members[k] as number] as number),
+      members: order.map(k => perm[members[k] as number] as number),
       there: order.map(k => there[k] as boolean),
-      pending: order.map(k => (pending[k] as readonly Value[]).map(value => renamed(this.#spoken.payload, value, to))),
+      pending: order.map(k => (pending[k] as readonly Value[]).map(value => renamed(this.#shapes.payload, value, to))),
       mute: order.map(k => mute[k] as boolean),
     }
   }
 
-  #localOf(i: number, local: number, w: number, way: readonly number[]): number {
+  #localOf(i: number, local: number, w: number, perm: readonly number[]): number {
     return remembered(this.#local[i] as PairTable, local, w, () => {
       const from = this.#parts.locals[i] as Locals
       const one = from.states.at(local)
       const { state, left } = one
       const { machines } = from.node.stack
-      const to = (id: number) => renameBy(way, id)
+      const to = (id: number) => renameBy(perm, id)
       const named = machines.map((machine, m) => renamedState(machine, state[m] as never, to))
-      const moved = this.#counting(way[i] as number, named)
+      const moved = this.#maskLocal(perm[i] as number, named)
       const known = new Map(
         armed(state).map(({ machine, timer }, k) => [
           nameOf({ machine, timer: renamedTimer(machines[machine] as AnyMachine, timer, to) }),
@@ -202,29 +202,29 @@ export class Symmetry {
         ]),
       )
       const lasting = left.length === 0 ? [] : armed(moved).flatMap(one => known.get(nameOf(one)) ?? [])
-      return (this.#parts.locals[way[i] as number] as Locals).adopt({ ...one, state: moved, left: lasting })
+      return (this.#parts.locals[perm[i] as number] as Locals).adopt({ ...one, state: moved, left: lasting })
     })
   }
 
-  #inboxOf(i: number, id: number, w: number, way: readonly number[]): number {
+  #inboxOf(i: number, id: number, w: number, perm: readonly number[]): number {
     return remembered(this.#inbox[i] as PairTable, id, w, () => {
       const { inboxes } = this.#parts
-      const [from, to] = [inboxes[i] as Inboxes, inboxes[way[i] as number] as Inboxes]
+      const [from, to] = [inboxes[i] as Inboxes, inboxes[perm[i] as number] as Inboxes]
       const letters = from
         .contents(id)
-        .map(letter => to.letter(this.#inputOf(i, from.input(letter), w, way), from.rest(letter)))
+        .map(letter => to.letter(this.#inputOf(i, from.input(letter), w, perm), from.rest(letter)))
       return to.arranged(letters)
     })
   }
 
-  #inputOf(i: number, input: number, w: number, way: readonly number[]): number {
+  #inputOf(i: number, input: number, w: number, perm: readonly number[]): number {
     return remembered(this.#inputs[i] as PairTable, input, w, () => {
       const { locals } = this.#parts
       const one = (locals[i] as Locals).inputs.at(input)
-      const other = locals[way[i] as number] as Locals
-      const to = (id: number) => renameBy(way, id)
+      const other = locals[perm[i] as number] as Locals
+      const to = (id: number) => renameBy(perm, id)
       if (one.input.kind === 'message') {
-        const message = renamedRec(this.#spoken.fieldsOf(one.input.message), one.input.message, to)
+        const message = renamedRec(this.#shapes.fieldsOf(one.input.message), one.input.message, to)
         return other.message({ message, from: to(one.input.from) })
       }
       if (one.input.kind === 'signal' && one.from !== undefined)
@@ -234,8 +234,8 @@ export class Symmetry {
   }
 }
 
-function renameBy(way: readonly number[], id: number): number {
-  const to = way[id - 1]
+function renameBy(perm: readonly number[], id: number): number {
+  const to = perm[id - 1]
   return to === undefined ? id : to + 1
 }
 

@@ -21,7 +21,7 @@ export class Observed {
   readonly #bounds: readonly Judge[]
   /** Shared by both sides, so that equal values have one id. */
   readonly #values: Interner<Mapped>
-  readonly #valueBySight = new Map<number, number>()
+  readonly #valueByProjection = new Map<number, number>()
   readonly #valueByState: number[] = []
   readonly #successors: (readonly number[] | undefined)[] = []
   #edges = 0
@@ -83,14 +83,14 @@ export class Observed {
 
   #valueOf(state: Int32Array): number {
     if (this.#space.parts.isRoot(state)) return unobserved
-    const sight = this.#judge.sight(state)
-    const known = this.#valueBySight.get(sight)
+    const projection = this.#judge.sight(state)
+    const known = this.#valueByProjection.get(projection)
     if (known !== undefined) return known
     const mapped = mappedIn(this.#property, this.#space.parts, state)
     const id = mapped
       ? this.#values.id('breach' in mapped ? mapped.breach : key(mapped.values), () => mapped)
       : unobserved
-    this.#valueBySight.set(sight, id)
+    this.#valueByProjection.set(projection, id)
     return id
   }
 }

@@ -9,7 +9,7 @@ import { CandidateSets } from './candidates.ts'
 import { nowhere, Observed } from './observed.ts'
 
 /** A counterexample lists the abstract model's alternatives if they take no more characters than this. */
-const roomForAlternatives = 200
+const longestAlternatives = 200
 
 /**
  * Checks a model's `refines` properties and adds the results to the conclusion of the safety search. After a violation, only those
@@ -91,8 +91,8 @@ class Refinement {
         const value = this.#concrete.value(target)
         let next = this.#sets.known(set, value)
         if (next < 0) next = yield* this.#sets.follow(set, value)
-        const wrong = next === set ? undefined : this.#wrong(set, next)
-        if (wrong) return this.#finding(this.#pathTo(pair, action), wrong)
+        const violation = next === set ? undefined : this.#violation(set, next)
+        if (violation) return this.#finding(this.#pathTo(pair, action), violation)
         const undecided = next !== set && this.#sets.at(next).states.length === 0
         if (undecided || this.#seen.get(target, next) >= 0) continue
         this.#seen.set(target, next, 0)
@@ -107,7 +107,7 @@ class Refinement {
   }
 
   /** Describes the violation in a step between two sets, if it is certain that there is one. */
-  #wrong(from: number, to: number): Pick<Finding, 'text' | 'mapped'> | undefined {
+  #violation(from: number, to: number): Pick<Finding, 'text' | 'mapped'> | undefined {
     const { value, states } = this.#sets.at(to)
     const after = this.#values.at(value)
     if ('breach' in after) return { text: after.breach }
@@ -129,8 +129,8 @@ class Refinement {
     }))
     const text = (id: number) => this.#shown(id).join(', ')
     const listed = allowed.map(text).join('; ') || 'no change here'
-    const wrong = first ? `does not begin with ${text(value)}` : `has no step from ${text(before)} to ${text(value)}`
-    return { text: `${name} ${wrong}${listed.length > roomForAlternatives ? '' : `. It allows ${listed}`}`, mapped }
+    const violation = first ? `does not begin with ${text(value)}` : `has no step from ${text(before)} to ${text(value)}`
+    return { text: `${name} ${violation}${listed.length > longestAlternatives ? '' : `. It allows ${listed}`}`, mapped }
   }
 
   #shown(value: number): string[] {
@@ -145,10 +145,10 @@ class Refinement {
     return path.reverse().slice(1)
   }
 
-  #finding(path: readonly number[], wrong: Pick<Finding, 'text' | 'mapped'>): Finding {
+  #finding(path: readonly number[], violation: Pick<Finding, 'text' | 'mapped'>): Finding {
     return {
       property: this.#property.name,
-      ...wrong,
+      ...violation,
       length: path.length,
       path,
       steps: replay(this.#space, path).steps,

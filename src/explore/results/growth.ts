@@ -29,13 +29,13 @@ const fewestRises = 3
  * their values in order of discovery, so the search itself counts nothing.
  */
 export function growing({ locals, inboxes, monitors, model }: Parts, elsewhere?: LocalStates): Growth[] {
-  const watchers = model.monitors.map(one => one.machine)
+  const monitorMachines = model.monitors.map(one => one.machine)
   const all = [
     ...locals.flatMap(({ states: own, node }) => {
       const states = elsewhere ?? own
       return risesAmong(states.size, id => ofMachines(node.stack.machines, states.at(id).state))
     }),
-    ...risesAmong(monitors.size, id => ofMachines(watchers, monitors.at(id))),
+    ...risesAmong(monitors.size, id => ofMachines(monitorMachines, monitors.at(id))),
     ...inboxes.flatMap((inbox, to) => risesAmong(inbox.size, id => ofInbox(inbox, locals[to] as Locals, id))),
     ...locals.flatMap(local => risesAmong(local.inputs.size, id => ofMessage(local, id))),
   ].sort((a, b) => b.rises - a.rises)
@@ -97,7 +97,7 @@ function* ofFields(owner: string, fields: readonly Field[], record: unknown): Ge
       const [shape, value] = next
       // A reduction may have left a field without a value.
       if (value === undefined || value === null) continue
-      if (isEndless(shape) && Math.abs(value as number) > Math.abs(number)) number = value as number
+      if (isUnbounded(shape) && Math.abs(value as number) > Math.abs(number)) number = value as number
       const inner = partsOf(shape, value)
       if (shape.kind === 'list' || shape.kind === 'enum') size += inner.length
       for (const part of inner) waiting.push(part)
@@ -109,7 +109,7 @@ function* ofFields(owner: string, fields: readonly Field[], record: unknown): Ge
 }
 
 /** Whether a scalar type is unbounded. A set or map can only grow without bound if its elements or keys do. */
-function isEndless(shape: Shape): boolean {
+function isUnbounded(shape: Shape): boolean {
   return shape.kind === 'int' ? shape.max === undefined : shape.kind === 'duration' || shape.kind === 'float32'
 }
 

@@ -23,7 +23,7 @@ export interface Visited {
 }
 
 /** The last action of a counterexample that does not end in a stored state, identified by its index or by how it fails. */
-export type Last =
+export type LastAction =
   | { readonly action: number }
   | { readonly stopped: 'breach' | 'unhandled'; readonly text: string | undefined }
   | { readonly failed: string }
@@ -33,7 +33,7 @@ export function pathTo(
   space: Space,
   visited: Visited,
   index: number,
-  last?: Last,
+  last?: LastAction,
 ): { path: number[]; steps: StepReport[] } {
   const states: Int32Array[] = []
   for (let at = index; at >= 0; at = visited.parent(at)) states.push(visited.tuple(at))
@@ -56,12 +56,12 @@ export function pathTo(
 }
 
 /** With `renamed`, nodes may have been permuted, so runtime errors are compared by source location and not by text. */
-function is(last: Last, one: Met, renamed: boolean): boolean {
+function is(last: LastAction, one: EnabledAction, renamed: boolean): boolean {
   if ('action' in last) return last.action === one.action
   if ('failed' in last) return one.failed.includes(last.failed)
   if (last.stopped === 'unhandled') return one.outcome?.unhandled === true
   if (!renamed) return one.outcome?.breach === last.text
-  return one.outcome?.breach !== undefined && placeOf(one.outcome.breach) === placeOf(last.text)
+  return one.outcome?.breach !== undefined && locationOf(one.outcome.breach) === locationOf(last.text)
 }
 
 /** Replays a path of action indices from the initial state. `stuck` gives the position of an action that does not exist. */
@@ -83,7 +83,7 @@ export function replay(
   return { steps }
 }
 
-interface Met {
+interface EnabledAction {
   readonly action: number
   readonly next: Int32Array
   readonly outcome: Outcome | undefined
@@ -94,7 +94,7 @@ interface Met {
 function find(
   space: Space,
   state: Int32Array,
-  wanted: (one: Met) => boolean,
+  wanted: (one: EnabledAction) => boolean,
 ): { taken: Taken | undefined; choices: number } {
   let choices = 0
   let taken: Taken | undefined
@@ -113,7 +113,7 @@ function find(
 }
 
 /** The `file:line:column` of a runtime error. */
-function placeOf(text: string | undefined): string | undefined {
+function locationOf(text: string | undefined): string | undefined {
   return text?.split(': ', 1)[0]
 }
 

@@ -99,9 +99,9 @@ export function actText({ nodes }: ClosedModel, act: ClosedAct): string {
 }
 
 /** `1s passes; the clock of node 2 gains 100ms`. */
-function tickText(parts: Parts, before: Int32Array, way: number): string {
+function tickText(parts: Parts, before: Int32Array, combination: number): string {
   const clock = parts.clock as Clock
-  const off = advancesOf(parts, before, way).flatMap((advance, node) => {
+  const off = advancesOf(parts, before, combination).flatMap((advance, node) => {
     const gain = advance === 0 ? 0 : clock.gain(advance)
     if (gain === 0) return []
     return [

@@ -7,7 +7,7 @@ import type { Parts } from '../state/parts.ts'
 export type Role = CheckedProperty & { readonly role: 'always' | 'sometimes' | 'antecedent' | 'bound' }
 
 /** The properties that a breadth-first search evaluates in each state, in order. */
-export function askedOf(parts: Parts): Role[] {
+export function checkedProperties(parts: Parts): Role[] {
   const { properties, bounds, antecedents } = parts.model
   const judge = (one: ClosedProperty) => new Judge(one, parts)
   const of = (temporal: string) => properties.filter(one => one.temporal === temporal)

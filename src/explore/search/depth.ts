@@ -4,14 +4,14 @@ import { refined } from '../refine/refinement.ts'
 import { Coverage, neverTaken } from '../results/coverage.ts'
 import { growing } from '../results/growth.ts'
 import { withLeadIn } from '../results/lead-in.ts'
-import { type Last, pathTo, replay } from '../results/path.ts'
+import { type LastAction, pathTo, replay } from '../results/path.ts'
 import type { Conclusion, Finding, Limits, Progress, Report } from '../results/report.ts'
 import { withoutRoot } from '../results/rootless.ts'
 import { withoutViolation } from '../results/vacuity.ts'
 import { Store } from '../tables/store.ts'
 import { visit } from '../walk/deeds.ts'
 import { play, shrink } from '../walk/shrink.ts'
-import { Watcher, type Wrong } from '../walk/wrong.ts'
+import { SafetyChecker, type Violation } from '../walk/wrong.ts'
 import { Space } from '../world/space.ts'
 
 /**
@@ -43,43 +43,43 @@ class DepthSearch {
   bounded = 0
   readonly #space: Space
   readonly #limits: Limits
-  readonly #watcher: Watcher
+  readonly #checker: SafetyChecker
   /** The stack of states that are still to be expanded, each with its depth. */
-  readonly #waiting: { readonly index: number; readonly depth: number }[] = []
+  readonly #stack: { readonly index: number; readonly depth: number }[] = []
 
   constructor(space: Space, limits: Limits) {
     this.#space = space
     this.#limits = limits
-    this.#watcher = new Watcher(space, space.model.antecedents)
+    this.#checker = new SafetyChecker(space, space.model.antecedents)
     this.store = new Store(space.parts.width)
   }
 
   get bytes(): number {
-    return this.store.bytes + this.#space.parts.bytes + this.#waiting.length * 32
+    return this.store.bytes + this.#space.parts.bytes + this.#stack.length * 32
   }
 
   *run(): Generator<Progress, Conclusion> {
-    const first = this.#watcher.begin(this.#space)
+    const first = this.#checker.begin(this.#space)
     this.store.add(this.#space.next, this.#space.hash, -1)
     if (first) return this.#violated(0, first)
-    this.#waiting.push({ index: 0, depth: this.#space.model.initial ? 0 : 1 })
+    this.#stack.push({ index: 0, depth: this.#space.model.initial ? 0 : 1 })
     const state = new Int32Array(this.store.width)
-    for (let one = this.#waiting.pop(), n = 0; one; one = this.#waiting.pop(), n++) {
+    for (let one = this.#stack.pop(), n = 0; one; one = this.#stack.pop(), n++) {
       if (n % 64 === 0) {
         const limit = this.#limit()
         if (limit !== undefined) return this.#incomplete(limit)
         yield this.#progress()
       }
       this.store.read(one.index, state)
-      if (!this.#watcher.within(state)) {
+      if (!this.#checker.within(state)) {
         this.bounded++
         continue
       }
       if (one.depth >= this.#limits.depth) return this.#incomplete(`depth ${this.#limits.depth}`)
-      const wrong = this.#expand(one.index, one.depth, state)
-      if (wrong) return wrong
+      const violation = this.#expand(one.index, one.depth, state)
+      if (violation) return violation
     }
-    const safe = withoutViolation(this.#space, this.#watcher.neverHeld)
+    const safe = withoutViolation(this.#space, this.#checker.neverHeld)
     const progress = () => this.#progress()
     const outcome = yield* refined(this.#space, safe, [], bytes => this.#limit(bytes), progress)
     return outcome === safe ? yield* this.#live(safe) : outcome
@@ -102,7 +102,7 @@ class DepthSearch {
       depth,
       distinct: this.store.count,
       generated,
-      frontier: this.#waiting.length,
+      frontier: this.#stack.length,
       bytes,
       growing: () => growing(this.#space.parts),
     }
@@ -110,58 +110,58 @@ class DepthSearch {
 
   #expand(index: number, depth: number, state: Int32Array): Conclusion | undefined {
     const found: number[] = []
-    let bad: { readonly index: number; readonly wrong: Wrong; readonly last?: Last } | undefined
-    visit(this.#space, state, met => {
+    let bad: { readonly index: number; readonly violation: Violation; readonly last?: LastAction } | undefined
+    visit(this.#space, state, enabled => {
       this.generated++
       if (bad) return
-      const wrong = this.#watcher.step(met)
-      if (wrong) {
-        bad = { index, wrong, last: { action: met.action } }
+      const violation = this.#checker.step(enabled)
+      if (violation) {
+        bad = { index, violation, last: { action: enabled.action } }
         return
       }
       const before = this.store.count
-      const at = this.store.add(met.next, this.#space.hash, index)
+      const at = this.store.add(enabled.next, this.#space.hash, index)
       if (at < before) return
-      const there = this.#watcher.state(met.next)
-      if (there) bad = { index: at, wrong: there }
+      const there = this.#checker.state(enabled.next)
+      if (there) bad = { index: at, violation: there }
       found.push(at)
     })
-    if (bad) return this.#violated(bad.index, bad.wrong, bad.last)
+    if (bad) return this.#violated(bad.index, bad.violation, bad.last)
     if (found.length > 0) this.depth = Math.max(this.depth, depth + 1)
-    for (const at of found.reverse()) this.#waiting.push({ index: at, depth: depth + 1 })
+    for (const at of found.reverse()) this.#stack.push({ index: at, depth: depth + 1 })
     return undefined
   }
 
-  #violated(index: number, wrong: Wrong, last?: Last): Conclusion {
-    return { verdict: 'violated', findings: [withLeadIn(this.#space, this.#finding(index, wrong, last))], vacuous: [] }
+  #violated(index: number, violation: Violation, last?: LastAction): Conclusion {
+    return { verdict: 'violated', findings: [withLeadIn(this.#space, this.#finding(index, violation, last))], vacuous: [] }
   }
 
-  #finding(index: number, wrong: Wrong, last?: Last): Finding {
+  #finding(index: number, violation: Violation, last?: LastAction): Finding {
     const visited = {
       parent: (at: number) => this.store.parent(at),
       tuple: (at: number) => this.store.read(at, new Int32Array(this.store.width)),
     }
     const { path } = pathTo(this.#space, visited, index, last)
-    const run = play(this.#space, this.#watcher, this.#deeds(path), wrong)
-    const small = run ? shrink(this.#space, this.#watcher, run, () => this.#limits.enough() === false).path : path
+    const run = play(this.#space, this.#checker, this.#keys(path), violation)
+    const small = run ? shrink(this.#space, this.#checker, run, () => this.#limits.enough() === false).path : path
     const { steps } = replay(this.#space, small)
-    return { property: wrong.property, text: wrong.text, length: small.length, path: small, steps }
+    return { property: violation.property, text: violation.text, length: small.length, path: small, steps }
   }
 
   /** Converts the action indices of a path to action keys. */
-  #deeds(path: readonly number[]): string[] {
+  #keys(path: readonly number[]): string[] {
     this.#space.begin()
     let state: Int32Array = this.#space.next.slice()
     return path.map(action => {
-      let deed = ''
+      let key = ''
       let next = state
       visit(this.#space, state, one => {
         if (one.action !== action) return
-        deed = one.deed()
+        key = one.key()
         next = one.next.slice()
       })
       state = next
-      return deed
+      return key
     })
   }
 
@@ -173,7 +173,7 @@ class DepthSearch {
   }
 
   #incomplete(limit: string): Conclusion {
-    const { unseen } = this.#watcher
+    const { unseen } = this.#checker
     return {
       verdict: 'incomplete',
       findings: [],

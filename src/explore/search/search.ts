@@ -26,7 +26,7 @@ import {
 import { Coverage, neverTaken } from '../results/coverage.ts'
 import { type Growth, growing } from '../results/growth.ts'
 import { withLeadIn } from '../results/lead-in.ts'
-import { type Last, pathTo } from '../results/path.ts'
+import { type LastAction, pathTo } from '../results/path.ts'
 import {
   type Conclusion,
   type Finding,
@@ -42,7 +42,7 @@ import { withoutViolation } from '../results/vacuity.ts'
 import type { SpreadEngine } from '../spread/engine.ts'
 import type { Outcome } from '../state/locals.ts'
 import { Space } from '../world/space.ts'
-import { askedOf, type Role } from './asked.ts'
+import { checkedProperties, type Role } from './asked.ts'
 
 /** The options of a breadth-first search. Only `reduce` changes its results. */
 export interface SearchOptions extends EngineOptions {
@@ -91,7 +91,7 @@ interface Found {
   readonly text: string
   /** The violating state or, with `last`, the source state of the violating action. */
   readonly index: number
-  readonly last?: Last
+  readonly last?: LastAction
 }
 
 /** A breadth-first search, level by level. `SpreadSearch` overrides `begin` and `advance`. */
@@ -103,15 +103,15 @@ export class Search {
   protected readonly space: Space
   protected readonly limits: Limits
   readonly #wanted: readonly string[]
-  protected readonly asked: readonly Role[]
+  protected readonly checked: readonly Role[]
   /** The indices of the `sometimes` properties and antecedents that have not held yet. */
   readonly #unseen: Set<number>
   protected readonly found = new Map<string, Found>()
 
   /** How often the limits have been checked, and the latest estimate of the parts' memory. */
-  #looked = 0
+  #limitChecks = 0
   #partsBytes = 0
-  protected readonly told: SearchListener
+  protected readonly listener: SearchListener
   #coverage: Coverage
   /** The first state of the level, the next state to expand, and the end of the level. */
   #from = 0
@@ -126,11 +126,11 @@ export class Search {
     this.limits = limits
     this.#wanted = wanted
     if (model.initial) this.depth = 0
-    this.asked = askedOf(space.parts)
+    this.checked = checkedProperties(space.parts)
     this.#unseen = new Set(
-      this.asked.flatMap((one, q) => (one.role === 'sometimes' || one.role === 'antecedent' ? [q] : [])),
+      this.checked.flatMap((one, q) => (one.role === 'sometimes' || one.role === 'antecedent' ? [q] : [])),
     )
-    this.told = {
+    this.listener = {
       stopped: (parent: number, outcome: Outcome) => this.#stopped(parent, outcome),
       failed: (index: number, property: string, text: string) =>
         this.#note({ property, text, index, last: { failed: property } }),
@@ -139,8 +139,8 @@ export class Search {
     // Only the reference engine expands a root.
     const warm = Math.max(options.warm, model.initial ? 2 : 0)
     this.engine = options.reduce
-      ? new TupleEngine(space, this.asked, options.reduce, this.told)
-      : new PackedEngine(space, this.asked, { ...options, warm }, this.told)
+      ? new TupleEngine(space, this.checked, options.reduce, this.listener)
+      : new PackedEngine(space, this.checked, { ...options, warm }, this.listener)
   }
 
   /** An estimate of the memory in use. */
@@ -214,7 +214,7 @@ export class Search {
     if (breach !== undefined) this.#note({ property: 'breach', text: breach, index: 0 })
     for (const failure of this.space.parts.monitors.take()) this.#note({ ...failure, index: 0 })
     const byField = breach === undefined && this.#suitsFields
-    const first = byField ? new FieldEngine(this.space, this.asked, this.told, this.#options.branches) : engine
+    const first = byField ? new FieldEngine(this.space, this.checked, this.listener, this.#options.branches) : engine
     this.engine = first
     first.begin()
     if (breach === undefined && !this.space.model.initial) first.judge(0, 1)
@@ -262,7 +262,7 @@ export class Search {
         engine.generated = generated
       }
       if (!(error instanceof HeapFull) || !(engine instanceof PackedEngine)) throw error
-      const wider = new TupleEngine(this.space, this.asked, { classes: [] }, this.told)
+      const wider = new TupleEngine(this.space, this.checked, { classes: [] }, this.listener)
       wider.adopt(engine, count, generated)
       this.engine = wider
       this.bounded = bounded
@@ -286,11 +286,11 @@ export class Search {
       get bytes() {
         return bytes()
       },
-      ...(engine instanceof PackedEngine && { save: () => this.put(engine) }),
+      ...(engine instanceof PackedEngine && { save: () => this.snapshot(engine) }),
     }
   }
 
-  protected put(packed: PackedEngine): Put {
+  protected snapshot(packed: PackedEngine): Put {
     const { log, ...engine } = packed.save()
     return { checkpoint: this.checkpoint(engine), log }
   }
@@ -334,7 +334,7 @@ export class Search {
 
   /** Handles a violated invariant or bound, or a witness of `sometimes`. Only bounds are evaluated again afterwards. */
   #judged(q: number, index: number): void {
-    const { judge, role } = this.asked[q] as Role
+    const { judge, role } = this.checked[q] as Role
     const { name, text } = judge.property
     const ruling = this.engine.ruling(q, index)
     if (typeof ruling === 'string') this.#note({ property: name, text: ruling, index })
@@ -354,7 +354,7 @@ export class Search {
     const { states, bytes, enough } = this.limits
     if (this.engine.count >= states) return `${states} states`
     // The parts' memory grows slowly, and estimating it takes longer than some rounds do.
-    if (this.#looked++ % 16 === 0) this.#partsBytes = this.space.parts.bytes
+    if (this.#limitChecks++ % 16 === 0) this.#partsBytes = this.space.parts.bytes
     if (this.engine.bytes + this.#partsBytes + besides >= bytes) return `${Math.round(bytes / 2 ** 20)} MB`
     return enough() || undefined
   }
@@ -380,8 +380,8 @@ export class Search {
   #incomplete(limit: string): Conclusion {
     const findings = this.#findings()
     const grew = (this.#byField ?? this.space.parts).sizes().slice(0, 3)
-    const asked = [...this.#unseen].map(q => this.asked[q] as Role)
-    const unseen = asked.filter(one => one.role === 'sometimes').map(one => one.judge.property.name)
+    const checked = [...this.#unseen].map(q => this.checked[q] as Role)
+    const unseen = checked.filter(one => one.role === 'sometimes').map(one => one.judge.property.name)
     const verdict = findings.length > 0 ? 'violated' : 'incomplete'
     return { verdict, findings, vacuous: [], limit, unseen, grew, growing: this.#growing() }
   }
@@ -391,7 +391,7 @@ export class Search {
     if (findings.length > 0) return { verdict: 'violated', findings, vacuous: [] }
     return withoutViolation(
       this.space,
-      [...this.#unseen].map(q => (this.asked[q] as Role).judge.property),
+      [...this.#unseen].map(q => (this.checked[q] as Role).judge.property),
     )
   }
 }

@@ -4,7 +4,7 @@ import { replay } from '../results/path.ts'
 import { noLimits } from '../results/report.ts'
 import { ballot, census, closedOf } from '../testing/closed-of.ts'
 import { play, type Run, shrink } from '../walk/shrink.ts'
-import { Watcher } from '../walk/wrong.ts'
+import { SafetyChecker } from '../walk/wrong.ts'
 import { actionKinds } from '../world/actions.ts'
 import { Space } from '../world/space.ts'
 import { depthFirst } from './depth.ts'
@@ -76,15 +76,15 @@ describe('a shrunk run', () => {
     fc.assert(
       fc.property(worlds, fc.array(fc.nat({ max: 1000 }), { minLength: 10, maxLength: 60 }), (world, choices) => {
         const space = new Space(closedOf(ballots(world, nobody)), () => {})
-        const watcher = new Watcher(space)
-        const run = wander(space, watcher, choices)
+        const checker = new SafetyChecker(space)
+        const run = wander(space, checker, choices)
         if (!run) return
         shrunk++
-        const small = shrink(space, watcher, run)
-        expect(small.wrong.property).toBe(run.wrong.property)
+        const small = shrink(space, checker, run)
+        expect(small.violation.property).toBe(run.violation.property)
         expect(replay(space, small.path).stuck).toBeUndefined()
-        for (let i = 0; i < small.deeds.length; i++)
-          expect(play(space, watcher, small.deeds.toSpliced(i, 1), run.wrong)).toBeUndefined()
+        for (let i = 0; i < small.keys.length; i++)
+          expect(play(space, checker, small.keys.toSpliced(i, 1), run.violation)).toBeUndefined()
       }),
       { numRuns: 60 },
     )
@@ -93,21 +93,21 @@ describe('a shrunk run', () => {
 })
 
 /** A run that takes the choices it is given, if it goes wrong. */
-function wander(space: Space, watcher: Watcher, choices: readonly number[]): Run | undefined {
-  const deeds: string[] = []
+function wander(space: Space, checker: SafetyChecker, choices: readonly number[]): Run | undefined {
+  const keys: string[] = []
   space.begin()
   let state: Int32Array = space.next.slice()
   for (const choice of choices) {
-    const found: { deed: string; next: Int32Array }[] = []
+    const found: { key: string; next: Int32Array }[] = []
     space.expand(state, (kind, node, arg) => {
-      found.push({ deed: `${actionKinds[kind]} ${node} ${arg}`, next: space.next.slice() })
+      found.push({ key: `${actionKinds[kind]} ${node} ${arg}`, next: space.next.slice() })
     })
     const taken = found[choice % Math.max(1, found.length)]
     if (!taken) return undefined
-    deeds.push(taken.deed)
+    keys.push(taken.key)
     state = taken.next
-    const wrong = watcher.state(state)
-    if (wrong) return play(space, watcher, deeds, wrong)
+    const violation = checker.state(state)
+    if (violation) return play(space, checker, keys, violation)
   }
   return undefined
 }

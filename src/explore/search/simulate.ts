@@ -4,9 +4,9 @@ import { Coverage, type OneSided } from '../results/coverage.ts'
 import { replay } from '../results/path.ts'
 import type { Finding, Limits } from '../results/report.ts'
 import { withoutChoice } from '../results/rootless.ts'
-import { type Deed, visit } from '../walk/deeds.ts'
+import { type ActionKey, visit } from '../walk/deeds.ts'
 import { play, type Run, shrink } from '../walk/shrink.ts'
-import { Watcher, type Wrong } from '../walk/wrong.ts'
+import { SafetyChecker, type Violation } from '../walk/wrong.ts'
 import { type ActionKind, actionKinds, faultKinds } from '../world/actions.ts'
 import { Space } from '../world/space.ts'
 import { explore, usual } from './search.ts'
@@ -57,9 +57,9 @@ const weights: Readonly<Partial<Record<ActionKind, number>>> = {
 }
 const weight = actionKinds.map(kind => weights[kind] ?? 1)
 /** The weights in the fault-free prefix of a walk. */
-const calmWeight = weight.map((one, kind) => (faultKinds.has(kind) ? 0 : one))
+const faultFreeWeight = weight.map((one, kind) => (faultKinds.has(kind) ? 0 : one))
 /** A space that holds more than this is replaced with a fresh one, since walks keep interning new states. */
-const roomForSpace = 256 * 2 ** 20
+const mostSpaceBytes = 256 * 2 ** 20
 /** For a counterexample up to this length, a breadth-first search tries to find a shortest one. */
 const searchable = 14
 const statesToSearch = 100_000
@@ -69,81 +69,81 @@ export function* simulating(model: ClosedModel, walks: Walks, limits: Limits): G
   const coverage = new Coverage(model)
   const chances = random(walks.seed)
   let space = new Space(model, coverage.sites)
-  let watcher = new Watcher(space)
-  const told = { model: model.name, seed: walks.seed }
+  let checker = new SafetyChecker(space)
+  const header = { model: model.name, seed: walks.seed }
   let steps = 0
   for (let run = walks.first ?? 0; run < walks.runs; run++) {
     const { bytes } = space.parts
-    if (bytes > roomForSpace) {
+    if (bytes > mostSpaceBytes) {
       space = new Space(model, coverage.sites)
-      const fresh = new Watcher(space)
-      fresh.adopt(watcher)
-      watcher = fresh
+      const fresh = new SafetyChecker(space)
+      fresh.adopt(checker)
+      checker = fresh
     }
     yield { runs: run, steps, bytes }
     const limit = limits.enough() || (bytes >= limits.bytes ? 'memory' : undefined)
-    const rest = { unseen: watcher.unseen, oneSided: coverage.oneSided() }
-    if (limit) return { ...told, runs: run, steps, ...rest, limit }
-    const walked = walk(space, watcher, chances.fork(run), walks.depth)
-    steps += walked.deeds.length
-    if (!walked.wrong) continue
-    const wrong = walked.wrong
+    const rest = { unseen: checker.unseen, oneSided: coverage.oneSided() }
+    if (limit) return { ...header, runs: run, steps, ...rest, limit }
+    const walked = walk(space, checker, chances.fork(run), walks.depth)
+    steps += walked.keys.length
+    if (!walked.violation) continue
+    const violation = walked.violation
     const small = shrink(
       space,
-      watcher,
-      { deeds: walked.deeds, path: walked.path, steps: [], wrong },
+      checker,
+      { keys: walked.keys, path: walked.path, steps: [], violation },
       () => !limits.enough(),
     )
-    const found = { run, length: walked.deeds.length, ...shortened(model, space, watcher, small) }
-    return { ...told, runs: run + 1, steps, found, ...rest }
+    const found = { run, length: walked.keys.length, ...shortened(model, space, checker, small) }
+    return { ...header, runs: run + 1, steps, found, ...rest }
   }
-  return { ...told, runs: walks.runs, steps, unseen: watcher.unseen, oneSided: coverage.oneSided() }
+  return { ...header, runs: walks.runs, steps, unseen: checker.unseen, oneSided: coverage.oneSided() }
 }
 
 /** Runs one walk, which ends at the first violation. */
 function walk(
   space: Space,
-  watcher: Watcher,
+  checker: SafetyChecker,
   chance: Random,
   depth: number,
-): { deeds: Deed[]; path: number[]; wrong?: Wrong } {
-  const deeds: Deed[] = []
+): { keys: ActionKey[]; path: number[]; violation?: Violation } {
+  const keys: ActionKey[] = []
   const path: number[] = []
-  const first = watcher.begin(space)
+  const first = checker.begin(space)
   let state = space.next.slice()
-  if (first) return { deeds, path, wrong: first }
+  if (first) return { keys, path, violation: first }
   let next = state.slice()
   // Fault budgets are small, so half of the walks begin with a fault-free prefix to reach later phases of the protocol.
-  const calm = chance.chance(0.5) ? chance.between(0, depth >> 1) : 0
-  while (deeds.length < depth && watcher.within(state)) {
+  const faultFree = chance.chance(0.5) ? chance.between(0, depth >> 1) : 0
+  while (keys.length < depth && checker.within(state)) {
     let total = 0
-    let chosen: { action: number; deed: Deed; wrong: Wrong | undefined } | undefined
+    let chosen: { action: number; key: ActionKey; violation: Violation | undefined } | undefined
     visit(space, state, one => {
-      const share = (deeds.length < calm ? calmWeight : weight)[one.kind] ?? 1
+      const share = (keys.length < faultFree ? faultFreeWeight : weight)[one.kind] ?? 1
       if (share === 0) return
       total += share
       if (chance.between(1, total) > share) return
-      chosen = { action: one.action, deed: one.deed(), wrong: watcher.step(one) }
+      chosen = { action: one.action, key: one.key(), violation: checker.step(one) }
       next.set(one.next)
     })
     if (!chosen) break
-    deeds.push(chosen.deed)
+    keys.push(chosen.key)
     path.push(chosen.action)
-    const wrong = chosen.wrong ?? watcher.state(next)
-    if (wrong) return { deeds, path, wrong }
+    const violation = chosen.violation ?? checker.state(next)
+    if (violation) return { keys, path, violation }
     ;[state, next] = [next, state]
   }
-  return { deeds, path }
+  return { keys, path }
 }
 
 /** Turns a shrunk run into a finding. If the run is short, a breadth-first search tries to find a shorter one. */
 function shortened(
   model: ClosedModel,
   space: Space,
-  watcher: Watcher,
+  checker: SafetyChecker,
   run: Run,
 ): { finding: Finding; shortest: boolean } {
-  const { wrong } = run
+  const { violation } = run
   if (run.path.length <= searchable) {
     const limits = {
       states: statesToSearch,
@@ -151,17 +151,17 @@ function shortened(
       bytes: Number.POSITIVE_INFINITY,
       enough: () => false as const,
     }
-    const report = explore(model, limits, () => {}, [wrong.property], usual)
-    const found = report.findings.find(one => one.property === wrong.property)
+    const report = explore(model, limits, () => {}, [violation.property], usual)
+    const found = report.findings.find(one => one.property === violation.property)
     if (found) return { finding: found, shortest: true }
     // The search reached this depth without a violation, so the run is a shortest one.
     if (report.limit?.startsWith('depth')) return { finding: findingOf(space, run), shortest: true }
   }
-  const again = play(space, watcher, run.deeds, wrong) ?? run
+  const again = play(space, checker, run.keys, violation) ?? run
   return { finding: findingOf(space, again), shortest: false }
 }
 
-function findingOf(space: Space, { wrong, path }: Run): Finding {
+function findingOf(space: Space, { violation, path }: Run): Finding {
   const { steps } = replay(space, path)
-  return withoutChoice(space.model, { property: wrong.property, text: wrong.text, length: path.length, path, steps })
+  return withoutChoice(space.model, { property: violation.property, text: violation.text, length: path.length, path, steps })
 }

@@ -99,7 +99,7 @@ export class SpreadSearch extends Search {
     pages: CheckpointHead['pages'],
     parts: readonly Part[],
   ): Collective<void> {
-    const engine = new SpreadEngine(this.space, this.asked, this.#options, this.told, saved, pages)
+    const engine = new SpreadEngine(this.space, this.checked, this.#options, this.listener, saved, pages)
     this.engine = engine
     yield* engine.adopt(parts)
     yield* this.#trace(engine)
@@ -115,7 +115,7 @@ export class SpreadSearch extends Search {
     this.usage = { bytes: sum(all.bytes), fullest: Math.max(this.usage.fullest, ...all.bytes), sent: sum(all.sent) }
     if (sum(all.limited) > 0) return (yield* gatherItems(ranks, limit === undefined ? [] : [limit]))[0]
     if (!keeper || sum(all.keep) === 0) return undefined
-    if (this.engine instanceof PackedEngine) yield* keeper.keep(this.put(this.engine))
+    if (this.engine instanceof PackedEngine) yield* keeper.keep(this.snapshot(this.engine))
     if (this.engine instanceof SpreadEngine) {
       const { engine, pages, part } = this.engine.save()
       yield* keeper.keep({ checkpoint: this.checkpoint(engine), pages, part })

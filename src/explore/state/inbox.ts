@@ -120,13 +120,13 @@ export class Inboxes {
    */
   break(inbox: number, sender: number, notice: number, how: Breakage): number {
     return remembered(this.#broken, inbox, breakages.length * sender + breakages.indexOf(how), () => {
-      const told = (letter: number) => notice >= 0 && this.input(letter) === notice
+      const isNotice = (letter: number) => notice >= 0 && this.input(letter) === notice
       const now = this.contents(inbox)
-      const first = now.findIndex(told)
+      const first = now.findIndex(isNotice)
       const left = how === 'ended' ? now : now.filter((one, i) => i === first || this.#sender(one) !== sender)
       const last = left.findLast(one => this.#sender(one) === sender)
       const next = this.#id(left)
-      return notice < 0 || how === 'cut after its end' || (last !== undefined && told(last))
+      return notice < 0 || how === 'cut after its end' || (last !== undefined && isNotice(last))
         ? next
         : this.add(next, notice)
     })

@@ -1,7 +1,7 @@
 import { Breach, type MachineState, type NodeId } from '../../core/machine.ts'
 import { key, List, rec, type Value } from '../../core/value.ts'
 import type { ClosedModel, ClosedProperty, View } from '../model/closed.ts'
-import { InstanceValues, type Watched } from '../model/instances.ts'
+import { InstanceValues, type TrackingView } from '../model/instances.ts'
 import { Interner, Trie } from '../tables/pairs.ts'
 import type { Locals } from './locals.ts'
 import type { Parts } from './parts.ts'
@@ -22,12 +22,12 @@ export function rulingOf(evaluate: () => boolean): Ruling {
 export class Judge {
   readonly property: ClosedProperty
   readonly #parts: Parts
-  readonly #seen: readonly Interner<true>[]
+  readonly #projectionIds: readonly Interner<true>[]
   readonly #projected: Int32Array[]
   /** By node and field that is read: the index of the field's machine in the stack, or -1 if the node lacks it. */
-  readonly #places: readonly (readonly number[])[]
+  readonly #machineIndices: readonly (readonly number[])[]
   readonly #sequences = new Trie()
-  readonly #rulings: Ruling[] = []
+  readonly #values: Ruling[] = []
   readonly #view: StateView
   readonly #instances: InstanceValues | undefined
 
@@ -36,9 +36,9 @@ export class Judge {
     this.#parts = parts
     this.#view = new StateView(parts)
     this.#instances = InstanceValues.of(parts.model, property.instances, (node, local) => this.projection(node, local))
-    this.#seen = parts.locals.map(() => new Interner<true>())
+    this.#projectionIds = parts.locals.map(() => new Interner<true>())
     this.#projected = parts.locals.map(() => new Int32Array(64))
-    this.#places = parts.locals.map(({ node }) =>
+    this.#machineIndices = parts.locals.map(({ node }) =>
       property.reads.fields.map(field => node.stack.machines.findIndex(one => one.name === field.machine)),
     )
   }
@@ -78,10 +78,10 @@ export class Judge {
     if (this.#parts.isRoot(state)) return this.property.temporal !== 'sometimes'
     if (this.property.reads.stuck) return this.evaluate(state)
     const id = this.sight(state)
-    const known = this.#rulings[id]
+    const known = this.#values[id]
     if (known !== undefined) return known
     const made = this.evaluate(state)
-    this.#rulings[id] = made
+    this.#values[id] = made
     return made
   }
 
@@ -102,7 +102,7 @@ export class Judge {
 
   /** The number of distinct projections of a node so far. */
   sights(node: number): number {
-    return this.#seen[node]?.size ?? 0
+    return this.#projectionIds[node]?.size ?? 0
   }
 
   #project(node: number, local: number): number {
@@ -113,13 +113,13 @@ export class Judge {
     const locals = this.#parts.locals[node] as Locals
     const one = locals.states.at(local)
     const { fields, up } = this.property.reads
-    const places = this.#places[node] as readonly number[]
+    const indices = this.#machineIndices[node] as readonly number[]
     let name = up ? `${one.up && !one.leaves}` : ''
     for (let i = 0; i < fields.length; i++) {
-      const machine = one.state[places[i] as number] as unknown as Record<string, unknown> | undefined
+      const machine = one.state[indices[i] as number] as unknown as Record<string, unknown> | undefined
       name += `,${key(machine?.[fields[i]?.name as string] ?? null)}`
     }
-    const id = (this.#seen[node] as Interner<true>).id(name, () => true)
+    const id = (this.#projectionIds[node] as Interner<true>).id(name, () => true)
     wide[local] = id + 1
     return id
   }
@@ -136,42 +136,42 @@ export function viewOf(parts: Parts, state: Int32Array, shown?: Shown): View {
 }
 
 /** A view of `state`. One object is reused for all states, since properties are evaluated often. */
-class StateView implements Watched {
+class StateView implements TrackingView {
   readonly #parts: Parts
   readonly #shown: Shown
   /** By node, the index of each machine in the stack. */
-  readonly #places: readonly ReadonlyMap<string, number>[]
+  readonly #machineIndices: readonly ReadonlyMap<string, number>[]
   state: Int32Array = new Int32Array(0)
   nodes = 0
-  elsewhere = false
+  readsOther = false
 
   constructor(parts: Parts, shown: Shown = (_, state) => state) {
     this.#parts = parts
     this.#shown = shown
-    this.#places = parts.locals.map(one => new Map(one.node.stack.machines.map((machine, m) => [machine.name, m])))
+    this.#machineIndices = parts.locals.map(one => new Map(one.node.stack.machines.map((machine, m) => [machine.name, m])))
   }
 
   readonly field = (node: NodeId, machine: string, name: string): unknown => {
     const state = this.#shown(node, this.#local(node).state)
-    const at = this.#places[node - 1]?.get(machine) ?? -1
+    const at = this.#machineIndices[node - 1]?.get(machine) ?? -1
     return (state[at] as unknown as Record<string, unknown> | undefined)?.[name]
   }
   readonly config = (node: NodeId, machine: string): unknown => {
-    const at = this.#places[node - 1]?.get(machine) ?? -1
+    const at = this.#machineIndices[node - 1]?.get(machine) ?? -1
     return rec(this.#parts.model.nodes[node - 1]?.contexts[at]?.config as Record<string, Value>)
   }
   readonly up = (node: NodeId): boolean => {
     const { up, leaves } = this.#local(node)
     return up && !leaves
   }
-  readonly look = (): void => {
+  readonly resetReads = (): void => {
     this.nodes = 0
-    this.elsewhere = false
+    this.readsOther = false
   }
   readonly paused = (node: NodeId): boolean => this.#parts.world.isPaused(this.#surroundings, node - 1)
   readonly connected = (a: NodeId, b: NodeId): boolean => {
     const { world } = this.#parts
-    this.elsewhere = true
+    this.readsOther = true
     return world.reaches(this.#surroundings, a - 1, b - 1) && world.reaches(this.#surroundings, b - 1, a - 1)
   }
   get healed(): boolean {
@@ -182,12 +182,12 @@ class StateView implements Watched {
   }
   readonly monitorField = (monitor: string, name: string): unknown => {
     const { monitors, monitorAt, model } = this.#parts
-    this.elsewhere = true
+    this.readsOther = true
     return monitorField(model, monitors.at(this.state[monitorAt] as number), monitor, name)
   }
   readonly inFlight = (kind: string): Value => {
     const { inboxes, inboxAt, locals } = this.#parts
-    this.elsewhere = true
+    this.readsOther = true
     const found: Value[] = []
     for (const [to, inbox] of inboxes.entries()) {
       const { inputs, node } = locals[to] as Locals
@@ -202,7 +202,7 @@ class StateView implements Watched {
   readonly stuck = (): boolean => this.#parts.stuck(this.state)
 
   get #surroundings(): number {
-    this.elsewhere = true
+    this.readsOther = true
     return this.state[this.#parts.surroundingsAt] as number
   }
   #local(node: NodeId): ReturnType<Locals['states']['at']> {

@@ -20,7 +20,7 @@ export interface Local {
 }
 
 /** The fields that identify a local state. The others are derived. */
-export type Lasting = Pick<Local, 'up' | 'leaves' | 'state' | 'left'>
+export type LocalKey = Pick<Local, 'up' | 'leaves' | 'state' | 'left'>
 
 /** An input of a node. For a timer, `machine` is the index of its machine in the stack. */
 export interface LocalInput {
@@ -31,7 +31,7 @@ export interface LocalInput {
 }
 
 /** A local state after one tick, and the units by which the node's clock advanced. */
-export interface Passed {
+export interface TickResult {
   readonly next: number
   readonly advance: number
 }
@@ -69,7 +69,7 @@ export interface Envelope {
 }
 type Post = (to: NodeId, envelope: Envelope) => { readonly node: number; readonly input: number } | undefined
 
-type Watching = (machine: number, site: number, held?: boolean, value?: unknown) => void
+type SiteCallback = (machine: number, site: number, held?: boolean, value?: unknown) => void
 
 /** Interns the local states and inputs of one node, and caches its steps. */
 export class Locals {
@@ -77,12 +77,12 @@ export class Locals {
   readonly states = new Interner<Local, number>()
   readonly inputs = new Interner<LocalInput>()
   readonly outcomes: Outcome[] = []
-  readonly #memo = new PairTable()
+  readonly #stepCache = new PairTable()
   readonly #ids: StateIds
   /** By local state, its id in `StateIds`. */
   readonly #stateIds: number[] = []
   readonly #names = new Trie()
-  readonly #watch: Watching
+  readonly #watch: SiteCallback
   /** Set while inputs are only tested for enabledness. They then do not count as `acted`. */
   probing = false
   readonly #post: Post
@@ -90,14 +90,14 @@ export class Locals {
   readonly #taken: readonly Set<string>[]
   readonly #acted = new Set<number>()
   readonly #crashed: number[] = []
-  readonly #passed: (readonly Passed[])[] = []
+  readonly #passed: (readonly TickResult[])[] = []
   readonly #clock: Clock | undefined
   readonly #gone: string | undefined
   /** By machine, the fields that are kept on disk. */
   readonly #durable: readonly (readonly string[])[]
 
   /** `gone`: the signal after which a node goes down. */
-  constructor(node: Node, watch: Watching, post: Post, clock?: Clock, gone?: string) {
+  constructor(node: Node, watch: SiteCallback, post: Post, clock?: Clock, gone?: string) {
     this.node = node
     this.#durable = node.stack.machines.map(one => one.state.filter(field => field.durable).map(field => field.name))
     this.#ids = new StateIds(initialState(node))
@@ -150,7 +150,7 @@ export class Locals {
   }
 
   /** Interns a local state that was computed elsewhere. */
-  adopt(local: Lasting): number {
+  adopt(local: LocalKey): number {
     return this.#id(local)
   }
 
@@ -180,10 +180,10 @@ export class Locals {
 
   /** The index of that outcome in `outcomes`. */
   index(local: number, input: number): number {
-    let index = this.#memo.get(local, input)
+    let index = this.#stepCache.get(local, input)
     if (index < 0) {
       index = this.outcomes.push(this.#run(this.states.at(local), this.inputs.at(input), local)) - 1
-      this.#memo.set(local, input, index)
+      this.#stepCache.set(local, input, index)
     }
     if (!this.probing && !(this.outcomes[index] as Outcome).idle) this.#acted.add(input)
     return index
@@ -214,7 +214,7 @@ export class Locals {
   }
 
   /** The distinct local states after one tick. Without armed timers, the state is unchanged. */
-  passed(local: number): readonly Passed[] {
+  passed(local: number): readonly TickResult[] {
     const known = this.#passed[local]
     if (known) return known
     const one = this.states.at(local)
@@ -239,7 +239,7 @@ export class Locals {
 
   get bytes(): number {
     const names = this.#ids.bytes + this.#names.bytes
-    return this.states.bytes + names + this.inputs.bytes + this.#memo.bytes + this.outcomes.length * 160
+    return this.states.bytes + names + this.inputs.bytes + this.#stepCache.bytes + this.outcomes.length * 160
   }
 
   #run(local: Local, taken: LocalInput, from: number): Outcome {
@@ -303,7 +303,7 @@ export class Locals {
   }
 
   /** `from` is the predecessor, if there is one. It speeds up interning. */
-  #id({ up, leaves, state, left }: Lasting, from?: number): number {
+  #id({ up, leaves, state, left }: LocalKey, from?: number): number {
     const like =
       from === undefined ? undefined : { state: this.states.at(from).state, id: this.#stateIds[from] as number }
     const id = this.#ids.id(leaves ? 'leaving' : up ? 'up' : 'down', state, like)

@@ -17,9 +17,9 @@ export class Monitors {
   /** By their id in `#ids`. */
   readonly #states: (readonly MachineState[])[] = []
   readonly #ids: StateIds
-  readonly #heard = new Interner<{ readonly node: number; readonly signals: readonly Named[] }>()
+  readonly #events = new Interner<{ readonly node: number; readonly signals: readonly Named[] }>()
   readonly #names = new WeakMap<readonly Named[], Map<number, number>>()
-  readonly #memo = new PairTable()
+  readonly #stepCache = new PairTable()
   /** By monitor, the names of the signals that it handles. */
   readonly #kinds: readonly ReadonlySet<string>[]
   readonly #sites: Sites
@@ -40,7 +40,7 @@ export class Monitors {
   }
 
   /** Whether any monitor handles a signal. */
-  #hears({ kind }: Named): boolean {
+  #handles({ kind }: Named): boolean {
     return this.#kinds.some(kinds => kinds.has(kind))
   }
 
@@ -49,7 +49,7 @@ export class Monitors {
   }
 
   get bytes(): number {
-    return this.#states.length * 64 + this.#ids.bytes + this.#heard.bytes + this.#memo.bytes
+    return this.#states.length * 64 + this.#ids.bytes + this.#events.bytes + this.#stepCache.bytes
   }
 
   at(id: number): readonly MachineState[] {
@@ -80,20 +80,20 @@ export class Monitors {
   }
 
   /** The joint state after an event from `heardId`. Failures are collected for `take`. */
-  after(id: number, what: number): number {
-    let next = this.#memo.get(id, what)
+  after(id: number, event: number): number {
+    let next = this.#stepCache.get(id, event)
     if (next < 0) {
-      next = this.#run(id, what)
-      this.#memo.set(id, what, next)
+      next = this.#run(id, event)
+      this.#stepCache.set(id, event, next)
     }
-    const failed = this.#failures.size > 0 ? this.#failures.get(pair(id, what)) : undefined
+    const failed = this.#failures.size > 0 ? this.#failures.get(pair(id, event)) : undefined
     if (failed) this.#failed.push(...failed)
     return next
   }
 
   /** Combines `after` and `take`. */
-  hearing(id: number, what: number): { readonly next: number; readonly failed: readonly Failure[] } {
-    const next = this.after(id, what)
+  hearing(id: number, event: number): { readonly next: number; readonly failed: readonly Failure[] } {
+    const next = this.after(id, event)
     return { next, failed: this.take() }
   }
 
@@ -103,9 +103,9 @@ export class Monitors {
     this.#names.set(signals, nodes)
     const known = nodes.get(node)
     if (known !== undefined) return known
-    const id = this.#heardId(
+    const id = this.#eventId(
       node,
-      signals.filter(one => this.#hears(one)),
+      signals.filter(one => this.#handles(one)),
     )
     nodes.set(node, id)
     return id
@@ -114,16 +114,16 @@ export class Monitors {
   /** Like `heardId`, for callers that cache the result. Returns -1 if no monitor handles any of the signals. */
   noticed(node: number, signals: readonly Named[]): number {
     if (signals.length === 0) return -1
-    const heard = signals.filter(one => this.#hears(one))
-    return heard.length === 0 ? -1 : this.#heardId(node, heard)
+    const heard = signals.filter(one => this.#handles(one))
+    return heard.length === 0 ? -1 : this.#eventId(node, heard)
   }
 
-  #heardId(node: number, signals: readonly Named[]): number {
-    return this.#heard.id(`${node} ${signals.map(key).join()}`, () => ({ node, signals }))
+  #eventId(node: number, signals: readonly Named[]): number {
+    return this.#events.id(`${node} ${signals.map(key).join()}`, () => ({ node, signals }))
   }
 
-  #run(id: number, what: number): number {
-    const { node, signals } = this.#heard.at(what)
+  #run(id: number, event: number): number {
+    const { node, signals } = this.#events.at(event)
     const before = this.at(id)
     const states = [...before]
     const failed: Failure[] = []
@@ -145,7 +145,7 @@ export class Monitors {
           failed.push({ property: 'breach', text: error.message })
         }
       }
-    if (failed.length > 0) this.#failures.set(pair(id, what), failed)
+    if (failed.length > 0) this.#failures.set(pair(id, event), failed)
     return this.#id(states, { state: before, id })
   }
 

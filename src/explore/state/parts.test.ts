@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { List, mapOf, rec, setOf } from '../../core/value.ts'
 import { difference, show } from '../model/difference.ts'
 import { Interner, PairTable, Trie } from '../tables/pairs.ts'
-import { Store, share } from '../tables/store.ts'
+import { fieldHash, Store } from '../tables/store.ts'
 import { Inboxes, type Transport } from './inbox.ts'
 import { World } from './surroundings.ts'
 
@@ -56,7 +56,7 @@ describe('tables', () => {
         const twin = new Map<string, number>()
         for (const one of list) {
           const state = Int32Array.from(one)
-          const hash = collide ? one[0] % 2 : one.reduce((sum, value, i) => sum ^ share(i, value), 0)
+          const hash = collide ? one[0] % 2 : one.reduce((sum, value, i) => sum ^ fieldHash(i, value), 0)
           const before = twin.get(one.join())
           expect(store.add(state, hash, twin.size - 1)).toBe(before ?? twin.size)
           if (before === undefined) twin.set(one.join(), twin.size)

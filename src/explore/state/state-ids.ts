@@ -5,8 +5,8 @@ import { Vectors } from '../tables/vectors.ts'
 
 type Fields = Record<string, unknown>
 
-const lives = ['down', 'up', 'leaving'] as const
-type Life = (typeof lives)[number]
+const statuses = ['down', 'up', 'leaving'] as const
+type Status = (typeof statuses)[number]
 
 /**
  * Interns the states of a stack of machines, field by field: a step leaves most fields identical, so a key of the whole state would be
@@ -19,7 +19,7 @@ export class StateIds {
   /** By position in the vector, the ids by key. Each position has its own map, as values of different types may share a key. */
   readonly #objects: readonly Map<string, number>[]
   readonly #scalars = new Map<unknown, number>()
-  #letters = 0
+  #keyChars = 0
   /** By machine of the stack, the names of its fields. */
   readonly #names: readonly (readonly string[])[]
   readonly #vectors: Vectors
@@ -35,10 +35,10 @@ export class StateIds {
   }
 
   /** The id of a state with its node's status. With the predecessor `from`, only the changed fields are interned. */
-  id(life: Life, state: NodeState, from?: { readonly state: NodeState; readonly id: number }): number {
+  id(status: Status, state: NodeState, from?: { readonly state: NodeState; readonly id: number }): number {
     const vector = this.#vector
     if (from) this.#vectors.read(from.id, vector)
-    vector[0] = lives.indexOf(life)
+    vector[0] = statuses.indexOf(status)
     let at = 1
     for (let i = 0; i < state.length; i++) {
       const names = this.#names[i] as readonly string[]
@@ -52,7 +52,7 @@ export class StateIds {
 
   /** An estimate that includes the states themselves: a value is taken to be as large as twice its key. */
   get bytes(): number {
-    return 3 * this.#letters + 64 * this.#values.length + 3 * this.#vectors.bytes
+    return 3 * this.#keyChars + 64 * this.#values.length + 3 * this.#vectors.bytes
   }
 
   /** Writes the fields that differ from the vector's. V8 reads a field by a name from `for … in` without looking it up. */
@@ -67,15 +67,15 @@ export class StateIds {
     for (; k < names.length; k++) vector[at + k] = this.#value(at + k, state, names[k] as string)
   }
 
-  #value(place: number, state: Fields, name: string): number {
+  #value(position: number, state: Fields, name: string): number {
     const value = state[name]
     if (typeof value !== 'object' || value === null)
       return this.#scalars.get(value) ?? this.#add(this.#scalars, value, value)
-    const ids = this.#objects[place] as Map<string, number>
+    const ids = this.#objects[position] as Map<string, number>
     const text = key(value)
     const known = ids.get(text)
     if (known === undefined) {
-      this.#letters += text.length
+      this.#keyChars += text.length
       return this.#add(ids, text, value)
     }
     if (!Object.isFrozen(state)) state[name] = this.#values[known]

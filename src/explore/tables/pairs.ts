@@ -18,16 +18,16 @@ export class PairTable {
     const slots = this.#slots
     for (let at = this.#home(a, b); ; at = (at + 1) & this.#mask) {
       const slot = 3 * at
-      const held = slots[slot + 2] as number
-      if (held === 0) return -1
-      if (slots[slot] === a && slots[slot + 1] === b) return held - 1
+      const stored = slots[slot + 2] as number
+      if (stored === 0) return -1
+      if (slots[slot] === a && slots[slot + 1] === b) return stored - 1
     }
   }
 
   /** Inserts a pair that is not in the table yet. The value must not be negative. */
   set(a: number, b: number, value: number): void {
     if (this.#count * 2 >= this.#capacity) this.#grow()
-    this.#place(a, b, value + 1)
+    this.#insert(a, b, value + 1)
     this.#count++
   }
 
@@ -37,13 +37,13 @@ export class PairTable {
     return (h ^ (h >>> 7)) & this.#mask
   }
 
-  #place(a: number, b: number, held: number): void {
+  #insert(a: number, b: number, stored: number): void {
     const slots = this.#slots
     let at = this.#home(a, b)
     while (slots[3 * at + 2] !== 0) at = (at + 1) & this.#mask
     slots[3 * at] = a
     slots[3 * at + 1] = b
-    slots[3 * at + 2] = held
+    slots[3 * at + 2] = stored
   }
 
   #grow(): void {
@@ -52,7 +52,7 @@ export class PairTable {
     this.#mask = this.#capacity - 1
     this.#slots = new Int32Array(3 * this.#capacity)
     for (let slot = 0; slot < old.length; slot += 3)
-      if (old[slot + 2] !== 0) this.#place(old[slot] as number, old[slot + 1] as number, old[slot + 2] as number)
+      if (old[slot + 2] !== 0) this.#insert(old[slot] as number, old[slot + 1] as number, old[slot + 2] as number)
   }
 }
 
@@ -87,7 +87,7 @@ export class Trie {
 export class Interner<T, K extends string | number = string> {
   readonly #ids = new Map<K, number>()
   readonly #values: T[] = []
-  #letters = 0
+  #keyChars = 0
 
   get size(): number {
     return this.#values.length
@@ -95,7 +95,7 @@ export class Interner<T, K extends string | number = string> {
 
   /** An estimate: a value is taken to be as large as twice its key. */
   get bytes(): number {
-    return this.#letters * 3 + this.#values.length * 64
+    return this.#keyChars * 3 + this.#values.length * 64
   }
 
   id(key: K, make: () => T): number {
@@ -105,7 +105,7 @@ export class Interner<T, K extends string | number = string> {
     const id = this.#values.length
     this.#ids.set(key, id)
     this.#values.push(value)
-    if (typeof key === 'string') this.#letters += key.length
+    if (typeof key === 'string') this.#keyChars += key.length
     return id
   }
 

@@ -44,7 +44,7 @@ export class Store {
     const shard = this.#shards[hash >>> (32 - shardBits)] as Shard
     const { slots, mask } = shard
     const width = this.width
-    for (let at = spread(hash) & mask; ; at = (at + 1) & mask) {
+    for (let at = scramble(hash) & mask; ; at = (at + 1) & mask) {
       const held = slots[2 * at + 1] as number
       if (held === 0) {
         slots[2 * at] = hash
@@ -94,7 +94,7 @@ function grow(shard: Shard): void {
   const mask = old.length - 1
   for (let from = 0; from < old.length; from += 2) {
     if (old[from + 1] === 0) continue
-    let at = spread(old[from] as number) & mask
+    let at = scramble(old[from] as number) & mask
     while (slots[2 * at + 1] !== 0) at = (at + 1) & mask
     slots[2 * at] = old[from] as number
     slots[2 * at + 1] = old[from + 1] as number
@@ -104,7 +104,7 @@ function grow(shard: Shard): void {
 }
 
 /** The hash of one field. A state's hash is the exclusive or over its fields, so it can be updated incrementally. */
-export function share(field: number, value: number): number {
+export function fieldHash(field: number, value: number): number {
   let h = Math.imul(value + 0x9e3779b9, 0x85ebca6b) ^ Math.imul(field + 1, 0xc2b2ae35)
   h = Math.imul(h ^ (h >>> 15), 0x2c1b3c6d)
   h = Math.imul(h ^ (h >>> 12), 0x297a2d39)
@@ -113,10 +113,10 @@ export function share(field: number, value: number): number {
 
 export function hashOf(state: Int32Array): number {
   let hash = 0
-  for (let i = 0; i < state.length; i++) hash ^= share(i, state[i] as number)
+  for (let i = 0; i < state.length; i++) hash ^= fieldHash(i, state[i] as number)
   return hash
 }
 
-function spread(hash: number): number {
+function scramble(hash: number): number {
   return (hash ^ (hash >>> 17)) >>> 0
 }

@@ -20,13 +20,13 @@ interface Running {
   readonly least: number
   readonly most: number
 }
-export interface Mind {
+export interface Local {
   readonly state: NodeState
   /** Timed clocks only. */
   readonly running: readonly Running[]
 }
 export interface Global {
-  readonly nodes: readonly { readonly up: boolean; readonly mind: Mind }[]
+  readonly nodes: readonly { readonly up: boolean; readonly local: Local }[]
   readonly letters: readonly Letter[]
   readonly blocks: readonly number[]
   readonly cuts: readonly number[]
@@ -36,37 +36,37 @@ export interface Global {
 }
 export type Input = Parameters<typeof nodeStep>[2]
 
-export function fresh(model: ClosedModel, i: number, kept?: NodeState): Mind {
+export function fresh(model: ClosedModel, i: number, kept?: NodeState): Local {
   return { state: initialState(model.nodes[i] as never, kept), running: [] }
 }
 
 /** Runs one step of a node and updates its timers. Throws `Breach` on a runtime error. */
-export function think(
+export function localStep(
   model: ClosedModel,
   i: number,
-  mind: Mind,
+  local: Local,
   input: Input,
   machine?: number,
-): { mind: Mind; step: NodeStep } {
+): { local: Local; step: NodeStep } {
   const { clocks } = model.world
   const same = (a: { machine: number; timer: Named }) => (b: { machine: number; timer: Named }) =>
     a.machine === b.machine && key(a.timer) === key(b.timer)
-  const step = nodeStep(model.nodes[i] as never, mind.state, input, {
+  const step = nodeStep(model.nodes[i] as never, local.state, input, {
     ...(machine !== undefined && { machine }),
     ...(clocks && {
       left: (by, timer) =>
-        Math.floor(((mind.running.find(same({ machine: by, timer }))?.least ?? 0) * clocks.tick) / parts(model)),
+        Math.floor(((local.running.find(same({ machine: by, timer }))?.least ?? 0) * clocks.tick) / parts(model)),
     }),
   })
-  if (!clocks) return { mind: { state: step.state, running: [] }, step }
+  if (!clocks) return { local: { state: step.state, running: [] }, step }
   const running = armed(step.state).map((one): Running => {
     const arms = step.effects.filter(by => by.effect.kind === 'arm')
     const last = arms.findLast(by => same(one)({ machine: by.machine, timer: (by.effect as { timer: Named }).timer }))
-    if (last?.effect.kind !== 'arm') return mind.running.find(same(one)) as Running
+    if (last?.effect.kind !== 'arm') return local.running.find(same(one)) as Running
     const [least, most] = [last.effect.least, last.effect.most].map(ms => (ms * parts(model)) / clocks.tick)
     return { ...one, least: Math.floor(least as number), most: Math.ceil(most as number) }
   })
-  return { mind: { state: step.state, running }, step }
+  return { local: { state: step.state, running }, step }
 }
 
 /** The number of units in a tick. */
@@ -75,11 +75,11 @@ function parts({ world: { clocks } }: ClosedModel): number {
 }
 
 /** The timers that may fire: without clocks all, else those that may come due before the next tick, in their order. */
-export function ripe(model: ClosedModel, mind: Mind): readonly { machine: number; timer: Named }[] {
+export function firable(model: ClosedModel, local: Local): readonly { machine: number; timer: Named }[] {
   const { clocks } = model.world
-  if (!clocks) return armed(mind.state)
+  if (!clocks) return armed(local.state)
   const horizon = clocks.drift > 0 ? parts(model) + clocks.drift - 1 : 0
-  return mind.running.filter(one => one.least <= horizon && !mind.running.some(other => other.most < one.least))
+  return local.running.filter(one => one.least <= horizon && !local.running.some(other => other.most < one.least))
 }
 
 /** Every state that one tick leads to; none while something is due. */
@@ -87,7 +87,7 @@ export function* ticks(model: ClosedModel, state: Global): Generator<Global> {
   const { clocks } = model.world
   if (!clocks) return
   const awake = (i: number) => !state.paused.includes(i)
-  if (state.nodes.some((node, i) => awake(i) && node.mind.running.some(one => one.most === 0))) return
+  if (state.nodes.some((node, i) => awake(i) && node.local.running.some(one => one.most === 0))) return
   const due = (letter: Letter) => letter.age === model.delay?.most
   if (state.letters.some(letter => due(letter) && awake(letter.to) && arrives(model, state, letter))) return
   const letters = state.letters
@@ -95,14 +95,14 @@ export function* ticks(model: ClosedModel, state: Global): Generator<Global> {
     .map(letter => (model.delay && !due(letter) ? { ...letter, age: letter.age + 1 } : letter))
   const once = letters.filter((one, i) => letters.findIndex(other => name(other) === name(one)) === i)
   let all: Global[] = [{ ...state, letters: model.world.transport === 'soup' ? once : letters }]
-  for (const [i, { up, mind }] of state.nodes.entries()) {
-    const found = new Map<string, Mind>()
+  for (const [i, { up, local }] of state.nodes.entries()) {
+    const found = new Map<string, Local>()
     for (let by = parts(model) - clocks.drift; by <= parts(model) + clocks.drift; by++) {
       const less = (n: number) => Math.max(0, n - by)
-      const running = mind.running.map(one => ({ ...one, least: less(one.least), most: less(one.most) }))
-      found.set(JSON.stringify(running.map(one => [one.least, one.most])), { ...mind, running })
+      const running = local.running.map(one => ({ ...one, least: less(one.least), most: less(one.most) }))
+      found.set(JSON.stringify(running.map(one => [one.least, one.most])), { ...local, running })
     }
-    all = all.flatMap(one => [...found.values()].map(later => put(one, i, { up, mind: later })))
+    all = all.flatMap(one => [...found.values()].map(later => put(one, i, { up, local: later })))
   }
   const before = text(model, state)
   yield* all.filter(one => text(model, one) !== before)
@@ -137,7 +137,7 @@ export function reaches(model: ClosedModel, state: Global, from: number, to: num
 /** Takes a node down. The letters to it are lost and, with streams, its peers are notified. */
 export function down(model: ClosedModel, state: Global, i: number, kept: NodeState): Global {
   const alone = { ...state, letters: state.letters.filter(letter => letter.to !== i) }
-  const gone = put(alone, i, { up: false, mind: fresh(model, i, kept) })
+  const gone = put(alone, i, { up: false, local: fresh(model, i, kept) })
   return hungUp(model, { ...gone, paused: gone.paused.filter(one => one !== i) }, i)
 }
 
@@ -192,7 +192,7 @@ export function text(model: ClosedModel, state: Global): string {
           .map(({ one }) => name(one))
       : state.letters.map(name).sort()
   const nodes = state.nodes.map(
-    ({ up, mind }) => `${up} ${mind.state.map(key)} ${mind.running.map(one => `${one.least} ${one.most}`)}`,
+    ({ up, local }) => `${up} ${local.state.map(key)} ${local.running.map(one => `${one.least} ${one.most}`)}`,
   )
   const left = Object.values(state.left).map(String)
   return JSON.stringify([nodes, ordered, state.blocks, state.cuts, left, state.paused, state.done])

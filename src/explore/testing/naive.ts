@@ -13,16 +13,16 @@ import {
   hungUp,
   type Input,
   type Letter,
-  type Mind,
+  type Local,
   minus,
   post,
   put,
   reaches,
-  ripe,
+  firable,
   severed,
   spend,
   text,
-  think,
+  localStep,
   ticks,
 } from './naive-world.ts'
 
@@ -41,11 +41,11 @@ export function naive(model: ClosedModel, most: number): Naive | undefined {
   const first = begin(model)
   const seen = new Set([text(model, first)])
   const violated: Record<string, number> = {}
-  const judge = (state: Global, steps: number) => {
+  const check = (state: Global, steps: number) => {
     for (const one of model.properties)
       if (one.temporal === 'always' && !one.evaluate(viewOf(model, state))) violated[one.name] ??= steps
   }
-  judge(first, 0)
+  check(first, 0)
   let generated = 1
   let depth = 0
   for (let level = [first]; level.length > 0; depth++) {
@@ -62,7 +62,7 @@ export function naive(model: ClosedModel, most: number): Naive | undefined {
         if (seen.has(name)) continue
         if (seen.size >= most) return undefined
         seen.add(name)
-        judge(successor, depth + 1)
+        check(successor, depth + 1)
         next.push(successor)
       }
     level = next
@@ -75,7 +75,7 @@ function begin(model: ClosedModel): Global {
   const left = { lossy: world.lossy, duplicating: world.duplicating, early: world.timersEarly, ...world.faults }
   const operators = world.operators.map((one, i) => [`operator ${i}`, one.most])
   const state: Global = {
-    nodes: model.nodes.map((_, i) => ({ up: false, mind: fresh(model, i) })),
+    nodes: model.nodes.map((_, i) => ({ up: false, local: fresh(model, i) })),
     letters: [],
     blocks: model.nodes.map(() => 0),
     cuts: [],
@@ -111,7 +111,7 @@ function* actions(model: ClosedModel, state: Global): Generator<Taken> {
   }
   const free = world.timersEarly === Number.POSITIVE_INFINITY || deliverable.length === 0
   for (const [i, node] of state.nodes.entries())
-    for (const { machine, timer } of node.up && !state.paused.includes(i) ? ripe(model, node.mind) : []) {
+    for (const { machine, timer } of node.up && !state.paused.includes(i) ? firable(model, node.local) : []) {
       const early = free ? state : spend(state, 'early')
       if (early) yield* asked(model, early, i, { kind: 'timer', timer }, machine, state)
     }
@@ -163,12 +163,12 @@ function* scheduled(model: ClosedModel, before: Global): Generator<Taken> {
     }
     case 'crash': {
       const node = state.nodes[act.node]
-      if (node?.up) yield around(model, down(model, state, act.node, node.mind.state), act.node)
+      if (node?.up) yield around(model, down(model, state, act.node, node.local.state), act.node)
       return
     }
     case 'restart': {
       const node = state.nodes[act.node]
-      if (node && !node.up) yield started(model, put(state, act.node, { up: true, mind: node.mind }), act.node)
+      if (node && !node.up) yield started(model, put(state, act.node, { up: true, local: node.local }), act.node)
       return
     }
     case 'pause':
@@ -201,18 +201,18 @@ function* asked(
 function* nodeFaults(model: ClosedModel, state: Global): Generator<Taken> {
   for (const [i, node] of state.nodes.entries()) {
     const crash = node.up && spend(state, 'crashes')
-    if (crash) yield around(model, down(model, crash, i, node.mind.state), i)
+    if (crash) yield around(model, down(model, crash, i, node.local.state), i)
     const reboot = node.up && spend(state, 'reboots')
     if (reboot) {
       // The messages in flight to the node survive, except with streams.
       const waiting = model.world.transport === 'stream' ? [] : reboot.letters.filter(one => one.to === i)
       const others = reboot.letters.filter(one => one.to !== i)
       const gone = { ...reboot, letters: [...others, ...waiting], paused: reboot.paused.filter(one => one !== i) }
-      const again = put(hungUp(model, gone, i), i, { up: true, mind: fresh(model, i, node.mind.state) })
+      const again = put(hungUp(model, gone, i), i, { up: true, local: fresh(model, i, node.local.state) })
       yield started(model, again, i)
     }
     const restart = !node.up && spend(state, 'restarts')
-    if (restart) yield started(model, put(restart, i, { up: true, mind: node.mind }), i)
+    if (restart) yield started(model, put(restart, i, { up: true, local: node.local }), i)
   }
 }
 
@@ -262,17 +262,17 @@ function* networkFaults(model: ClosedModel, state: Global): Generator<Taken> {
 /** The successor of a step. In a world of views it includes the delivery of the step's multicasts. */
 function stepped(model: ClosedModel, state: Global, i: number, input: Input, machine?: number): Taken {
   try {
-    const { mind, step } = think(model, i, state.nodes[i]?.mind as Mind, input, machine)
-    let after = put(state, i, { up: true, mind })
+    const { local, step } = localStep(model, i, state.nodes[i]?.local as Local, input, machine)
+    let after = put(state, i, { up: true, local })
     for (const { effect } of step.effects)
       if (effect.kind === 'send')
         for (const to of effect.to) after = post(model, after, { from: i, to: to - 1, message: effect.message, age: 0 })
     if (!model.world.views || input.kind === 'start') return after
     const signals = step.effects.flatMap(({ effect }) => (effect.kind === 'emit' ? [effect.signal] : []))
     const members = component(after, i)
-    const minds = new Map(members.map(one => [one, after.nodes[one]?.mind as Mind]))
-    if (!speak(i, { state: mind, signals }, members, minds, rules(model))) return 'breach'
-    return merged(after, minds)
+    const locals = new Map(members.map(one => [one, after.nodes[one]?.local as Local]))
+    if (!speak(i, { state: local, signals }, members, locals, rules(model))) return 'breach'
+    return merged(after, locals)
   } catch (error) {
     if (error instanceof Breach) return 'breach'
     throw error
@@ -281,7 +281,7 @@ function stepped(model: ClosedModel, state: Global, i: number, input: Input, mac
 
 function isIdle(model: ClosedModel, state: Global, i: number, input: Input, machine?: number): boolean {
   try {
-    return think(model, i, state.nodes[i]?.mind as Mind, input, machine).step.idle
+    return localStep(model, i, state.nodes[i]?.local as Local, input, machine).step.idle
   } catch {
     return false
   }
@@ -291,10 +291,10 @@ function isIdle(model: ClosedModel, state: Global, i: number, input: Input, mach
 function* torn(model: ClosedModel, state: Global, i: number, input: Input, machine?: number): Generator<Taken> {
   const crash = !model.world.views && spend(state, 'crashes')
   if (!crash) return
-  const before = state.nodes[i]?.mind as Mind
+  const before = state.nodes[i]?.local as Local
   let after: NodeState
   try {
-    after = think(model, i, before, input, machine).mind.state
+    after = localStep(model, i, before, input, machine).local.state
   } catch {
     return
   }
@@ -327,9 +327,9 @@ function install(model: ClosedModel, state: Global, components: readonly (readon
   let now = state
   try {
     for (const members of components) {
-      const minds = new Map(members.map(i => [i, now.nodes[i]?.mind as Mind]))
-      if (!round(members, minds, rules(model))) return 'breach'
-      now = merged(now, minds)
+      const locals = new Map(members.map(i => [i, now.nodes[i]?.local as Local]))
+      if (!round(members, locals, rules(model))) return 'breach'
+      now = merged(now, locals)
     }
   } catch (error) {
     if (error instanceof Breach) return 'breach'
@@ -338,13 +338,13 @@ function install(model: ClosedModel, state: Global, components: readonly (readon
   return now
 }
 
-function rules(model: ClosedModel): RoundRules<Mind> {
+function rules(model: ClosedModel): RoundRules<Local> {
   const { views } = model.world
   if (!views) throw new Error('no world of views')
-  const take = (i: number, before: Mind, signal: Named) => {
-    const { mind, step } = think(model, i, before, { kind: 'signal', signal })
+  const take = (i: number, before: Local, signal: Named) => {
+    const { local, step } = localStep(model, i, before, { kind: 'signal', signal })
     return {
-      state: mind,
+      state: local,
       signals: step.effects.flatMap(({ effect }) => (effect.kind === 'emit' ? [effect.signal] : [])),
     }
   }
@@ -373,8 +373,8 @@ function component(state: Global, i: number): number[] {
   return state.nodes.flatMap((node, j) => (node.up && state.blocks[j] === state.blocks[i] ? [j] : []))
 }
 
-function merged(state: Global, minds: ReadonlyMap<number, Mind>): Global {
-  return { ...state, nodes: state.nodes.map((node, i) => ({ ...node, mind: minds.get(i) ?? node.mind })) }
+function merged(state: Global, locals: ReadonlyMap<number, Local>): Global {
+  return { ...state, nodes: state.nodes.map((node, i) => ({ ...node, local: locals.get(i) ?? node.local })) }
 }
 
 // ---------------------------------------------------------------- states
@@ -384,7 +384,7 @@ function viewOf(model: ClosedModel, state: Global): View {
     model.nodes[id - 1]?.stack.machines.findIndex(one => one.name === wanted) ?? 0
   return {
     field: (id, of, field) => {
-      const own = state.nodes[id - 1]?.mind.state[machine(id, of)] as unknown as Record<string, unknown> | undefined
+      const own = state.nodes[id - 1]?.local.state[machine(id, of)] as unknown as Record<string, unknown> | undefined
       return own?.[field]
     },
     config: (id, of) => rec((model.nodes[id - 1]?.contexts[machine(id, of)]?.config ?? {}) as Record<string, Value>),

@@ -6,13 +6,13 @@ import { advancesOf } from '../world/passing.ts'
 import type { Space } from '../world/space.ts'
 
 /** Identifies an action independently of its index, so that it can be found again after other steps are removed. */
-export type Deed = string
+export type ActionKey = string
 
 /** An enabled action with its result. It is valid only while the state is being expanded. */
-export interface Met {
+export interface EnabledAction {
   readonly action: number
   readonly kind: number
-  readonly deed: () => Deed
+  readonly key: () => ActionKey
   readonly next: Int32Array
   readonly outcome: Outcome | undefined
   readonly failed: readonly string[]
@@ -20,14 +20,14 @@ export interface Met {
 }
 
 /** Visits the enabled actions of a state. */
-export function visit(space: Space, state: Int32Array, see: (one: Met) => void): void {
+export function visit(space: Space, state: Int32Array, see: (one: EnabledAction) => void): void {
   let action = 0
   space.expand(state, (kind, node, arg, outcome) => {
     const at = action++
     const failed = space.parts.monitors.take().map(one => one.property)
     see({
       ...{ action: at, kind, next: space.next, outcome, failed },
-      deed: () => deedOf(space, state, kind, node, arg) + (kind === kindOf.crashWithin ? (outcome?.why ?? '') : ''),
+      key: () => keyOf(space, state, kind, node, arg) + (kind === kindOf.crashWithin ? (outcome?.why ?? '') : ''),
       step: () => {
         const taken = { action: at, kind, node, arg, next: space.next }
         const why = outcome?.why === undefined ? '' : ` (${outcome.why})`
@@ -41,7 +41,7 @@ export function visit(space: Space, state: Int32Array, see: (one: Met) => void):
 }
 
 /** A split is identified by the resulting partition, a tick by the clocks' advances, and any other action by its node and argument. */
-function deedOf(space: Space, state: Int32Array, kind: number, node: number, arg: number): Deed {
+function keyOf(space: Space, state: Int32Array, kind: number, node: number, arg: number): ActionKey {
   if (kind === kindOf.split)
     return `split ${space.parts.world.at(space.next[space.parts.surroundingsAt] as number).blocks.join()}`
   if (kind === kindOf.tick) return `tick ${advancesOf(space.parts, state, arg).join()}`

@@ -1,16 +1,16 @@
 import type { ClosedProperty } from '../model/closed.ts'
 import { Judge } from '../state/judge.ts'
 import type { Space } from '../world/space.ts'
-import type { Met } from './deeds.ts'
+import type { EnabledAction } from './deeds.ts'
 
 /** The property that a step or state violates, and a description. */
-export interface Wrong {
+export interface Violation {
   readonly property: string
   readonly text: string
 }
 
 /** Checks single steps and states against the safety properties of a model, and records witnesses of `sometimes`. */
-export class Watcher {
+export class SafetyChecker {
   readonly #always: readonly Judge[]
   readonly #bounds: readonly Judge[]
   readonly #sometimes: readonly Judge[]
@@ -27,21 +27,21 @@ export class Watcher {
   }
 
   /** Puts the space in its initial state, and checks that state and the steps that lead to it. */
-  begin(space: Space): Wrong | undefined {
+  begin(space: Space): Violation | undefined {
     const breach = space.begin()
     if (breach !== undefined) return { property: 'breach', text: breach }
     return space.parts.monitors.take()[0] ?? this.state(space.next)
   }
 
   /** Checks a step, but not its successor. */
-  step({ outcome, failed }: Pick<Met, 'outcome' | 'failed'>): Wrong | undefined {
+  step({ outcome, failed }: Pick<EnabledAction, 'outcome' | 'failed'>): Violation | undefined {
     if (outcome?.unhandled) return { property: 'unhandled', text: 'no machine of the stack handles this input' }
     if (outcome?.breach !== undefined) return { property: 'breach', text: outcome.breach }
     const [first] = failed
     return first === undefined ? undefined : { property: first, text: `the monitor's assertion ${first}` }
   }
 
-  state(state: Int32Array): Wrong | undefined {
+  state(state: Int32Array): Violation | undefined {
     for (const judge of this.#sometimes) {
       const { name } = judge.property
       const ruling = !this.#witnessed.has(name) && judge.ruling(state)
@@ -69,7 +69,7 @@ export class Watcher {
     return this.#sometimes.map(one => one.property).filter(({ name }) => !this.#witnessed.has(name))
   }
   /** Adds the witnesses that another checker has found. */
-  adopt(other: Watcher): void {
+  adopt(other: SafetyChecker): void {
     for (const name of other.#witnessed) this.#witnessed.add(name)
   }
 }

@@ -5,8 +5,8 @@ import { Space } from './space.ts'
 /** The decoded initial state of a model with `begins`, or the reason why it has none. Each sender's mail is in the order sent. */
 export function beginningOf(model: ClosedModel) {
   const space = new Space(model, () => {})
-  const wrong = space.begin()
-  if (wrong !== undefined) return wrong
+  const failure = space.begin()
+  if (failure !== undefined) return failure
   const { next, parts } = space
   const { locals, inboxes, inboxAt, monitorAt, monitors } = parts
   return {

@@ -21,7 +21,7 @@ const longest = 10_000
  * the oldest deliverable message or, if there is none, fires the armed timers in rotation. Returns that state, or the reason why it
  * was not reached.
  */
-export function calmly(space: Space): Int32Array | string {
+export function runFaultFree(space: Space): Int32Array | string {
   const { begins } = space.model
   let state: Int32Array = space.next.slice()
   if (!begins) return state

@@ -31,10 +31,10 @@ export class Components {
   }
 
   /** Applies a member's step (an outcome index), delivers its multicasts, and calls `then` with each possible successor. */
-  say(node: number, index: number, then: (outcome: Outcome | undefined) => void): void {
+  applyStep(node: number, index: number, then: (outcome: Outcome | undefined) => void): void {
     const outcome = (this.#parts.locals[node] as Locals).outcomes[index] as Outcome
     if (this.#rings) {
-      this.#rings.speak(node, outcome, this.around(node), ways => then(ways ? { ...outcome, ...ways } : outcome))
+      this.#rings.speak(node, outcome, this.around(node), result => then(result ? { ...outcome, ...result } : outcome))
       return
     }
     const breach = this.speak(node, index)

@@ -5,23 +5,23 @@ import type { Components } from './components.ts'
 import { Kills } from './kills.ts'
 import type { Successor } from './successor.ts'
 
-type Tell = (kind: number, node: number, arg: number, outcome?: Outcome) => void
+type ReportAction = (kind: number, node: number, arg: number, outcome?: Outcome) => void
 
 /** Generates the actions for faults of nodes and of the network, and for their repair. */
 export class Faults {
   readonly #parts: Parts
   readonly #successor: Successor
   readonly #components: Components
-  readonly #tell: Tell
+  readonly #report: ReportAction
   /** Set in a world with `kills`. */
   readonly kills: Kills | undefined
 
-  constructor(parts: Parts, successor: Successor, components: Components, tell: Tell) {
+  constructor(parts: Parts, successor: Successor, components: Components, report: ReportAction) {
     this.#parts = parts
     this.#successor = successor
     this.#components = components
-    this.#tell = tell
-    this.kills = parts.model.world.kills && new Kills(parts, successor, tell)
+    this.#report = report
+    this.kills = parts.model.world.kills && new Kills(parts, successor, report)
   }
 
   /**
@@ -35,7 +35,7 @@ export class Faults {
     this.#successor.reset()
     this.#successor.surroundings = spent
     this.#successor.down(node, outcome.torn)
-    this.#tell(kindOf.crashWithin, node, input)
+    this.#report(kindOf.crashWithin, node, input)
   }
 
   expandNodes(state: Int32Array): void {
@@ -88,7 +88,7 @@ export class Faults {
       if (!paused && (!up || spent < 0)) continue
       this.#successor.reset()
       this.#successor.surroundings = world.pause(paused ? now : spent, node, !paused)
-      this.#tell(paused ? kindOf.resume : kindOf.pause, node, 0)
+      this.#report(paused ? kindOf.resume : kindOf.pause, node, 0)
     }
   }
 
@@ -97,15 +97,15 @@ export class Faults {
   }
 
   /** A crash between steps. It is reported as the action `reportedKind` with `arg`. */
-  crash(state: Int32Array, node: number, surroundings: number, told: number = kindOf.crash, arg = 0): void {
+  crash(state: Int32Array, node: number, surroundings: number, reportedKind: number = kindOf.crash, arg = 0): void {
     this.#successor.reset()
     this.#successor.surroundings = surroundings
     this.#successor.down(node, (this.#parts.locals[node] as Locals).crashed(state[node] as number))
-    this.#installAround(told, node, arg)
+    this.#installAround(reportedKind, node, arg)
   }
 
   /** Restarts a node that is down, or reboots one that is up. Datagrams in flight to a node survive its reboot. */
-  start(state: Int32Array, node: number, surroundings: number, kind: number, told: number = kind, arg = 0): void {
+  start(state: Int32Array, node: number, surroundings: number, kind: number, reportedKind: number = kind, arg = 0): void {
     const local = this.#parts.locals[node] as Locals
     const now = state[node] as number
     const outcome = local.take(kind === kindOf.reboot ? local.crashed(now) : now, this.#parts.start[node] as number)
@@ -113,12 +113,12 @@ export class Faults {
     this.#successor.surroundings = surroundings
     if (kind === kindOf.reboot) this.#successor.rebooting(node)
     if (outcome.breach !== undefined) {
-      this.#tell(told, node, arg, outcome)
+      this.#report(reportedKind, node, arg, outcome)
       return
     }
     this.#successor.set(node, outcome.next)
     this.#successor.apply(node, outcome)
-    this.#installAround(told, node, arg, kind === kindOf.reboot)
+    this.#installAround(reportedKind, node, arg, kind === kindOf.reboot)
     if (kind === kindOf.restart) this.kills?.within(node, this.#parts.start[node] as number, outcome, surroundings)
   }
 
@@ -127,10 +127,10 @@ export class Faults {
     if (this.#parts.rounds)
       this.#components.form(
         [this.#components.around(node)],
-        outcome => this.#tell(kind, node, arg, outcome),
+        outcome => this.#report(kind, node, arg, outcome),
         reboots ? node : -1,
       )
-    else this.#tell(kind, node, arg)
+    else this.#report(kind, node, arg)
   }
 
   /** Changes the connectivity or the paused nodes from the surroundings `before` to `after`. */
@@ -139,8 +139,8 @@ export class Faults {
     this.#successor.surroundings = after
     this.#successor.reconnected(before)
     if (this.#parts.rounds)
-      this.#components.form(this.#components.changedSince(before), outcome => this.#tell(kind, 0, arg, outcome))
-    else this.#tell(kind, 0, arg)
+      this.#components.form(this.#components.changedSince(before), outcome => this.#report(kind, 0, arg, outcome))
+    else this.#report(kind, 0, arg)
   }
 
   /** Cuts or mends one direction of one link, `from * nodes + to`. Mending draws on no budget. */
@@ -156,7 +156,7 @@ export class Faults {
       this.#successor.reset()
       this.#successor.surroundings = is ? world.mend(now, link) : world.cut(spent, link)
       this.#successor.reconnected(now)
-      this.#tell(is ? kindOf.mend : kindOf.cut, 0, link)
+      this.#report(is ? kindOf.mend : kindOf.cut, 0, link)
     }
   }
 }

@@ -33,13 +33,13 @@ export class InitialStates {
   }
 
   /** Calls `visit` for each combination that satisfies the conditions, with its state in the successor, or with its error. */
-  expand(tell: (combination: number, wrong: Outcome | undefined) => void): void {
+  expand(visit: (combination: number, failure: Outcome | undefined) => void): void {
     const count = this.#initial.choices.reduce((all, one) => all * one.inputs.length, 1)
     for (let combination = 0; combination < count; combination++) {
-      const wrong = this.#make(combination)
-      const rulings = wrong ? [] : this.#conditions.map(one => one.ruling(this.#successor.next))
+      const failure = this.#make(combination)
+      const rulings = failure ? [] : this.#conditions.map(one => one.ruling(this.#successor.next))
       const unmet = rulings.find(one => one !== true)
-      if (unmet !== false) tell(combination, unmet === undefined ? wrong : { ...nothing, breach: unmet })
+      if (unmet !== false) visit(combination, unmet === undefined ? failure : { ...nothing, breach: unmet })
       else {
         this.#parts.monitors.take()
         if (combination % 256 === 0) this.#parts.pulse()

@@ -7,7 +7,7 @@ import { type Parts, places } from '../state/parts.ts'
 import { kindOf } from './actions.ts'
 import type { Successor } from './successor.ts'
 
-type Tell = (kind: number, node: number, arg: number, outcome?: Outcome) => void
+type ReportAction = (kind: number, node: number, arg: number, outcome?: Outcome) => void
 
 /** The local state and the budgets with which a process ends, and the last signals that its application gave it. */
 interface Ending {
@@ -23,12 +23,12 @@ interface Ending {
 export class Kills {
   readonly #parts: Parts
   readonly #successor: Successor
-  readonly #tell: Tell
+  readonly #report: ReportAction
 
-  constructor(parts: Parts, successor: Successor, tell: Tell) {
+  constructor(parts: Parts, successor: Successor, report: ReportAction) {
     this.#parts = parts
     this.#successor = successor
-    this.#tell = tell
+    this.#report = report
   }
 
   /**
@@ -48,7 +48,7 @@ export class Kills {
         if (inbox >= 0) this.#successor.set(inboxAt + node, inbox)
         if (received > 0) this.#successor.hear(node, emitted.slice(0, received))
         this.#successor.down(node, (locals[node] as Locals).crashed(local))
-        this.#tell(kindOf.crashWithin, node, input, { ...nothing, why: lossText(emitted.slice(received), given) })
+        this.#report(kindOf.crashWithin, node, input, { ...nothing, why: lossText(emitted.slice(received), given) })
       }
   }
 
@@ -94,7 +94,7 @@ export class Kills {
   #drop(node: number, inbox: Inboxes, letters: readonly number[], index: number): void {
     this.#successor.reset()
     this.#successor.set(this.#parts.inboxAt + node, inbox.adopt(letters.toSpliced(index, 1)))
-    this.#tell(kindOf.drop, node, inbox.input(letters[index] as number))
+    this.#report(kindOf.drop, node, inbox.input(letters[index] as number))
   }
 }
 

@@ -1,21 +1,21 @@
 import type { Inboxes } from '../state/inbox.ts'
-import type { Locals, Passed } from '../state/locals.ts'
+import type { Locals, TickResult } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
 import { kindOf } from './actions.ts'
 import type { Successor } from './successor.ts'
 
 /** Generates the actions that advance time by one tick, in which each node's clock may drift. */
-export class Passing {
+export class Ticks {
   readonly #parts: Parts
   readonly #successor: Successor
-  readonly #tell: (kind: number, node: number, arg: number) => void
-  readonly #choices: (readonly Passed[])[] = []
+  readonly #report: (kind: number, node: number, arg: number) => void
+  readonly #choices: (readonly TickResult[])[] = []
   readonly #inboxes: Int32Array
 
-  constructor(parts: Parts, successor: Successor, tell: (kind: number, node: number, arg: number) => void) {
+  constructor(parts: Parts, successor: Successor, report: (kind: number, node: number, arg: number) => void) {
     this.#parts = parts
     this.#successor = successor
-    this.#tell = tell
+    this.#report = report
     this.#inboxes = new Int32Array(parts.inboxes.length)
   }
 
@@ -41,19 +41,19 @@ export class Passing {
     }
     if (!changes) return
     const count = this.#choices.reduce((product, one) => product * one.length, 1)
-    for (let way = 0; way < count; way++) this.#pass(way)
+    for (let combination = 0; combination < count; combination++) this.#pass(combination)
   }
 
-  #pass(way: number): void {
+  #pass(combination: number): void {
     this.#successor.reset()
-    for (let node = 0, rest = way; node < this.#choices.length; node++) {
-      const choices = this.#choices[node] as readonly Passed[]
-      this.#successor.set(node, (choices[rest % choices.length] as Passed).next)
+    for (let node = 0, rest = combination; node < this.#choices.length; node++) {
+      const choices = this.#choices[node] as readonly TickResult[]
+      this.#successor.set(node, (choices[rest % choices.length] as TickResult).next)
       rest = Math.floor(rest / choices.length)
     }
     for (let node = 0; node < this.#inboxes.length; node++)
       this.#successor.set(this.#parts.inboxAt + node, this.#inboxes[node] as number)
-    this.#tell(kindOf.tick, 0, way)
+    this.#report(kindOf.tick, 0, combination)
   }
 
   #age(state: Int32Array, node: number): number {
@@ -68,7 +68,7 @@ export class Passing {
 }
 
 /** A node's possible states after a tick, or `undefined` while one of its timers must fire. A paused node's clock keeps running. */
-function ticksOf(parts: Parts, state: Int32Array, node: number): readonly Passed[] | undefined {
+function ticksOf(parts: Parts, state: Int32Array, node: number): readonly TickResult[] | undefined {
   const local = parts.locals[node] as Locals
   const now = state[node] as number
   if (local.states.at(now).due && !parts.world.isPaused(state[parts.surroundingsAt] as number, node)) return undefined
@@ -76,8 +76,8 @@ function ticksOf(parts: Parts, state: Int32Array, node: number): readonly Passed
 }
 
 /** By node, the units by which its clock advanced in this combination of a tick, or 0 for a node without timers. */
-export function advancesOf(parts: Parts, state: Int32Array, way: number): number[] {
-  let rest = way
+export function advancesOf(parts: Parts, state: Int32Array, combination: number): number[] {
+  let rest = combination
   return parts.locals.map((_, node) => {
     const choices = ticksOf(parts, state, node) ?? []
     const one = choices[rest % choices.length]

@@ -3,16 +3,16 @@ import { nothing, type Outcome } from '../state/locals.ts'
 import { type Parts, places } from '../state/parts.ts'
 import type { OpenRing } from '../state/surroundings.ts'
 import { brokenText, openText, orderText } from '../state/views/order-text.ts'
-import type { End, Heard, Ring, RingOrders } from '../state/views/ring-orders.ts'
+import type { RingResult, Emission, Ring, RingOrders } from '../state/views/ring-orders.ts'
 import { Trie } from '../tables/pairs.ts'
 import type { Successor } from './successor.ts'
 
 /** One possible result of a membership change, as a difference from the successor. */
-interface Way {
+interface Branch {
   readonly locals: ReadonlyMap<number, number>
   /** By node, its undelivered multicasts. */
   readonly pending: ReadonlyMap<number, OpenRing['pending'][number]>
-  readonly left: readonly Heard[]
+  readonly left: readonly Emission[]
   readonly open: readonly OpenRing[]
   readonly surroundings: number
   readonly why: readonly string[]
@@ -30,7 +30,7 @@ export class Rings {
   readonly #successor: Successor
   readonly #orders: RingOrders
   readonly #sequences = new Trie()
-  readonly #formed = new Map<number, readonly Way[]>()
+  readonly #formed = new Map<number, readonly Branch[]>()
 
   constructor(parts: Parts, successor: Successor, orders: RingOrders) {
     this.#parts = parts
@@ -47,18 +47,18 @@ export class Rings {
     const moved = new Set(components.flat())
     const touched = now.open.filter(ring => ring.members.some(one => moved.has(one) || !this.#successor.isUp(one)))
     const left = { ...now, open: now.open.filter(ring => !touched.includes(ring)) }
-    let ways: readonly Way[] = [left]
-    for (const ring of touched) ways = each(ways, way => this.#abandon(way, ring, components, rebooted))
-    for (const members of components) if (members.length > 0) ways = each(ways, way => this.#form(way, members))
-    for (const way of ways) this.#tell(way, then)
+    let branches: readonly Branch[] = [left]
+    for (const ring of touched) branches = extendAll(branches, branch => this.#interrupt(branch, ring, components, rebooted))
+    for (const members of components) if (members.length > 0) branches = extendAll(branches, branch => this.#form(branch, members))
+    for (const branch of branches) this.#report(branch, then)
   }
 
   /** Completes an open ring: its pending multicasts are delivered to all members. */
   complete(index: number, then: Then): void {
     const now = this.#start()
     const ring = now.open[index] as OpenRing
-    const way = { ...now, open: now.open.toSpliced(index, 1) }
-    for (const one of this.#settle(way, this.#ringOf(way, ring))) this.#tell(one, then)
+    const branch = { ...now, open: now.open.toSpliced(index, 1) }
+    for (const one of this.#settle(branch, this.#ringOf(branch, ring))) this.#report(one, then)
   }
 
   /** Applies a member's step. Its multicasts are delivered at once, or queued if its ring is open. */
@@ -66,115 +66,115 @@ export class Rings {
     const now = this.#start()
     const payloads = this.#orders.said(signals)
     const left = emitted.length > 0 ? [{ node, signals: emitted }] : []
-    const way: Way = { ...now, left, locals: new Map([[node, next]]) }
+    const branch: Branch = { ...now, left, locals: new Map([[node, next]]) }
     const at = now.open.findIndex(ring => ring.members.includes(node))
     const ring = now.open[at]
     if (ring) {
       const place = ring.members.indexOf(node)
       const pending = ring.pending.with(place, [...(ring.pending[place] ?? []), ...payloads])
-      this.#tell({ ...way, open: now.open.with(at, { ...ring, pending }) }, then)
+      this.#report({ ...branch, open: now.open.with(at, { ...ring, pending }) }, then)
       return
     }
     const pending = members.map(one => (one === node ? payloads : []))
     const mute = members.map(() => false)
-    for (const one of this.#settle(way, this.#ringOf(way, { members, pending, mute }))) this.#tell(one, then)
+    for (const one of this.#settle(branch, this.#ringOf(branch, { members, pending, mute }))) this.#report(one, then)
   }
 
-  #start(): Way {
+  #start(): Branch {
     const { surroundings } = this.#successor
     const { open } = this.#parts.world.at(surroundings)
     return { locals: new Map(), pending: new Map(), left: [], open, surroundings, why: [] }
   }
 
   /** Interrupts an open ring. Members that are in the same new component continue as one group. */
-  #abandon(way: Way, ring: OpenRing, components: readonly (readonly number[])[], rebooted: number): readonly Way[] {
-    const goesOn = (one: number) => this.#successor.isUp(one) && one !== rebooted
+  #interrupt(branch: Branch, ring: OpenRing, components: readonly (readonly number[])[], rebooted: number): readonly Branch[] {
+    const survives = (one: number) => this.#successor.isUp(one) && one !== rebooted
     const there = ring.members.filter((_, i) => ring.there[i])
     const groups = components.map(members =>
-      there.flatMap((one, i) => (members.includes(one) && goesOn(one) ? [i] : [])),
+      there.flatMap((one, i) => (members.includes(one) && survives(one) ? [i] : [])),
     )
     const ends = this.#orders.abandoned(
-      this.#ringOf(way, {
+      this.#ringOf(branch, {
         members: there,
         pending: ring.pending.filter((_, i) => ring.there[i]),
         mute: ring.mute.filter((_, i) => ring.there[i]),
       }),
       groups.filter(one => one.length > 0),
     )
-    const before = new Map(way.pending)
+    const before = new Map(branch.pending)
     for (const [i, one] of ring.members.entries())
-      if (!ring.there[i] && goesOn(one)) before.set(one, ring.pending[i] ?? [])
-    const ways = ends.map(end => {
+      if (!ring.there[i] && survives(one)) before.set(one, ring.pending[i] ?? [])
+    const branches = ends.map(end => {
       const pending = new Map(before)
-      for (const [i, one] of end.members.entries()) if (goesOn(one)) pending.set(one, end.pending[i] ?? [])
+      for (const [i, one] of end.members.entries()) if (survives(one)) pending.set(one, end.pending[i] ?? [])
       const why = brokenText(there, end.order, one => this.#id(one))
-      return { ...after(way, end), pending, why: [...way.why, why] }
+      return { ...after(branch, end), pending, why: [...branch.why, why] }
     })
     // The pending multicasts of a member that went down are dropped, which can make branches equal.
-    return ring.members.every(goesOn) ? ways : unique(ways)
+    return ring.members.every(survives) ? branches : unique(branches)
   }
 
-  #form(way: Way, members: readonly number[]): Way[] {
-    const spent = this.#parts.world.spend(way.surroundings, places.abandoned)
-    const fresh = members.every(one => (way.pending.get(one) ?? []).length === 0)
-    const heard = fresh ? this.#freshly(way, members).map(made => joined(way, made)) : this.#heardOut(way, members)
-    return spent < 0 ? heard : [...heard, ...this.#unheard({ ...way, surroundings: spent }, members)]
+  #form(branch: Branch, members: readonly number[]): Branch[] {
+    const spent = this.#parts.world.spend(branch.surroundings, places.abandoned)
+    const fresh = members.every(one => (branch.pending.get(one) ?? []).length === 0)
+    const heard = fresh ? this.#cachedCompleted(branch, members).map(made => joined(branch, made)) : this.#completed(branch, members)
+    return spent < 0 ? heard : [...heard, ...this.#leftOpen({ ...branch, surroundings: spent }, members)]
   }
 
   /** The members install their view and deliver all multicasts. */
-  #heardOut(way: Way, members: readonly number[]): Way[] {
-    const formed = this.#installed(way, members, members)
-    return this.#settle(formed.way, formed.ring)
+  #completed(branch: Branch, members: readonly number[]): Branch[] {
+    const formed = this.#installed(branch, members, members)
+    return this.#settle(formed.branch, formed.ring)
   }
 
   /** `#completed` for members without pending multicasts, cached on their local states. The caller joins the result to its branch. */
-  #freshly(way: Way, members: readonly number[]): readonly Way[] {
+  #cachedCompleted(branch: Branch, members: readonly number[]): readonly Branch[] {
     let id = 0
     for (const node of members) {
-      const local = way.locals.get(node) ?? (this.#successor.next[node] as number)
+      const local = branch.locals.get(node) ?? (this.#successor.next[node] as number)
       id = this.#sequences.follow(this.#sequences.follow(id, node), local)
     }
     const known = this.#formed.get(id)
     if (known) return known
-    const { breach: _, ...rest } = way
+    const { breach: _, ...rest } = branch
     const alone = { ...rest, left: [], open: [], why: [], pending: new Map() }
-    const made = this.#heardOut({ ...alone, locals: kept(way.locals, members) }, members)
+    const made = this.#completed({ ...alone, locals: kept(branch.locals, members) }, members)
     this.#formed.set(id, made)
     return made
   }
 
   /** Leaves the ring open: no multicast is delivered yet, and any non-empty subset of the members has installed the view. */
-  #unheard(way: Way, members: readonly number[]): Way[] {
+  #leftOpen(branch: Branch, members: readonly number[]): Branch[] {
     return subsets(members)
       .filter(one => one.length < members.length)
       .map(missing => {
         const there = members.filter(one => !missing.includes(one))
-        const formed = this.#installed(way, there, members)
-        const open = [...way.open, this.#openRing(formed, there, members)]
+        const formed = this.#installed(branch, there, members)
+        const open = [...branch.open, this.#openRing(formed, there, members)]
         const why = openText(members, missing, one => this.#id(one))
         open.sort((a, b) => (a.members[0] ?? 0) - (b.members[0] ?? 0))
-        return { ...formed.way, open, why: [...way.why, why] }
+        return { ...formed.branch, open, why: [...branch.why, why] }
       })
   }
 
   /** Extends the ring of the members that installed the view with those that did not. */
-  #openRing({ way, ring }: { way: Way; ring: Ring }, there: readonly number[], members: readonly number[]): OpenRing {
+  #openRing({ branch, ring }: { branch: Branch; ring: Ring }, there: readonly number[], members: readonly number[]): OpenRing {
     const place = (one: number) => there.indexOf(one)
     return {
       members,
       there: members.map(one => there.includes(one)),
-      pending: members.map(one => (there.includes(one) ? ring.pending[place(one)] : way.pending.get(one)) ?? []),
+      pending: members.map(one => (there.includes(one) ? ring.pending[place(one)] : branch.pending.get(one)) ?? []),
       mute: members.map(one => ring.mute[place(one)] ?? false),
     }
   }
 
   /** Installs the view of `members` at the nodes `there`. Their new multicasts queue behind those still pending. */
-  #installed(way: Way, there: readonly number[], members: readonly number[]): { way: Way; ring: Ring } {
-    const locals = new Map(way.locals)
-    const pending = new Map(way.pending)
-    const left = [...way.left]
+  #installed(branch: Branch, there: readonly number[], members: readonly number[]): { branch: Branch; ring: Ring } {
+    const locals = new Map(branch.locals)
+    const pending = new Map(branch.pending)
+    const left = [...branch.left]
     const mute = new Map<number, boolean>()
-    let breach = way.breach
+    let breach = branch.breach
     for (const node of there) {
       const made = this.#orders.install(node, locals.get(node) ?? (this.#successor.next[node] as number), members)
       locals.set(node, made.next)
@@ -183,33 +183,33 @@ export class Rings {
       if (made.heard) left.push(made.heard)
       breach ??= made.breach
     }
-    const made = { ...way, locals, left, ...(breach !== undefined && { breach }) }
+    const made = { ...branch, locals, left, ...(breach !== undefined && { breach }) }
     const ring = this.#ringOf(made, {
       members: there,
       pending: there.map(one => pending.get(one) ?? []),
       mute: there.map(one => mute.get(one) ?? false),
     })
     for (const node of there) pending.delete(node)
-    return { way: { ...made, pending }, ring }
+    return { branch: { ...made, pending }, ring }
   }
 
-  #settle(way: Way, ring: Ring): Way[] {
-    if (way.breach !== undefined) return [way]
+  #settle(branch: Branch, ring: Ring): Branch[] {
+    if (branch.breach !== undefined) return [branch]
     return this.#orders.settled(ring).map(end => {
       const why = orderText(end.order, one => this.#id(one))
-      return { ...after(way, end), why: why === undefined ? way.why : [...way.why, why] }
+      return { ...after(branch, end), why: why === undefined ? branch.why : [...branch.why, why] }
     })
   }
 
-  #ringOf(way: Way, { members, pending, mute }: Pick<OpenRing, 'members' | 'pending' | 'mute'>): Ring {
+  #ringOf(branch: Branch, { members, pending, mute }: Pick<OpenRing, 'members' | 'pending' | 'mute'>): Ring {
     return {
       ...{ members, pending, mute },
-      locals: members.map(one => way.locals.get(one) ?? (this.#successor.next[one] as number)),
+      locals: members.map(one => branch.locals.get(one) ?? (this.#successor.next[one] as number)),
     }
   }
 
   /** Writes a branch into the successor, calls `then`, and undoes the changes. */
-  #tell({ locals, left, open, surroundings, why, breach }: Way, then: Then): void {
+  #report({ locals, left, open, surroundings, why, breach }: Branch, then: Then): void {
     const { monitorAt, world } = this.#parts
     const successor = this.#successor
     const [monitors, before] = [successor.next[monitorAt] as number, successor.surroundings]
@@ -233,20 +233,20 @@ export class Rings {
   }
 }
 
-function after(way: Way, { members, locals, left, breach }: End): Way {
-  const all = new Map(way.locals)
+function after(branch: Branch, { members, locals, left, breach }: RingResult): Branch {
+  const all = new Map(branch.locals)
   for (const [i, node] of members.entries()) all.set(node, locals[i] as number)
-  return { ...way, locals: all, left: [...way.left, ...left], ...(breach !== undefined && { breach }) }
+  return { ...branch, locals: all, left: [...branch.left, ...left], ...(breach !== undefined && { breach }) }
 }
 
 /** Extends a branch with a result that was computed for some members in isolation. */
-function joined(way: Way, { locals, left, why, breach }: Way): Way {
+function joined(branch: Branch, { locals, left, why, breach }: Branch): Branch {
   return {
-    ...way,
-    locals: way.locals.size === 0 ? locals : new Map([...way.locals, ...locals]),
-    left: [...way.left, ...left],
-    why: [...way.why, ...why],
-    ...(breach !== undefined && { breach: way.breach ?? breach }),
+    ...branch,
+    locals: branch.locals.size === 0 ? locals : new Map([...branch.locals, ...locals]),
+    left: [...branch.left, ...left],
+    why: [...branch.why, ...why],
+    ...(breach !== undefined && { breach: branch.breach ?? breach }),
   }
 }
 
@@ -261,21 +261,21 @@ function subsets(items: readonly number[]): number[][] {
 }
 
 /** Extends each branch, and removes duplicates. The extensions of a single branch are already distinct. */
-function each(ways: readonly Way[], next: (way: Way) => readonly Way[]): readonly Way[] {
-  return ways.length === 1 ? next(ways[0] as Way) : unique(ways.flatMap(next))
+function extendAll(branches: readonly Branch[], next: (branch: Branch) => readonly Branch[]): readonly Branch[] {
+  return branches.length === 1 ? next(branches[0] as Branch) : unique(branches.flatMap(next))
 }
 
 /** Removes branches that differ only in their description. */
-function unique(ways: readonly Way[]): readonly Way[] {
-  if (ways.length < 2) return ways
-  const found = new Map<string, Way>()
-  for (const way of ways) {
-    const { locals, pending, left, open, surroundings, breach } = way
+function unique(branches: readonly Branch[]): readonly Branch[] {
+  if (branches.length < 2) return branches
+  const found = new Map<string, Branch>()
+  for (const branch of branches) {
+    const { locals, pending, left, open, surroundings, breach } = branch
     const said = [...pending].map(([node, all]) => `${node} ${all.map(key)}`)
     const heard = left.map(({ node, signals }) => `${node} ${signals.map(key)}`)
     const rings = open.map(one => `${one.members} ${one.there} ${one.mute} ${one.pending.map(all => all.map(key))}`)
     const name = [[...locals].join(), said.join(), heard.join(), rings.join(';'), surroundings, breach].join('|')
-    if (!found.has(name)) found.set(name, way)
+    if (!found.has(name)) found.set(name, branch)
   }
   return [...found.values()]
 }

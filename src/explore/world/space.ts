@@ -11,11 +11,11 @@ import type { Locals, Outcome } from '../state/locals.ts'
 import { Parts, places } from '../state/parts.ts'
 import type { Sites } from '../state/sites.ts'
 import { actionKinds, faultKinds, kindOf, type Visit } from './actions.ts'
-import { calmly } from './calm.ts'
+import { runFaultFree } from './calm.ts'
 import { Components } from './components.ts'
 import { Faults } from './faults.ts'
 import { InitialStates } from './initial.ts'
-import { Passing } from './passing.ts'
+import { Ticks } from './passing.ts'
 import { Schedule } from './schedule.ts'
 import { Successor } from './successor.ts'
 import type { EarlyStep } from './taken.ts'
@@ -37,14 +37,14 @@ export class Space {
   readonly #components: Components
   readonly #faults: Faults
   readonly #schedule: Schedule
-  readonly #passing: Passing | undefined
+  readonly #ticks: Ticks | undefined
   readonly #initial: InitialStates | undefined
-  readonly #never: boolean
-  readonly #early: boolean
+  readonly #keepsMessages: boolean
+  readonly #limitsEarlyTimers: boolean
   readonly #pausing: boolean
   #from: Int32Array
   #visit: Visit = () => {}
-  #told = 0
+  #reported = 0
   /** The cached initial state of a model with `begins`. */
   #beginning: Int32Array | undefined
 
@@ -63,14 +63,14 @@ export class Space {
     this.#successor = new Successor(this.parts)
     this.#initial = model.initial && new InitialStates(this.parts, this.#successor, model.initial)
     this.#components = new Components(this.parts, this.#successor)
-    const tell = (kind: number, node: number, arg: number, outcome?: Outcome) => this.#tell(kind, node, arg, outcome)
-    this.#faults = new Faults(this.parts, this.#successor, this.#components, tell)
-    this.#passing = this.parts.clock && new Passing(this.parts, this.#successor, tell)
+    const report = (kind: number, node: number, arg: number, outcome?: Outcome) => this.#report(kind, node, arg, outcome)
+    this.#faults = new Faults(this.parts, this.#successor, this.#components, report)
+    this.#ticks = this.parts.clock && new Ticks(this.parts, this.#successor, report)
     this.#schedule = new Schedule(this.parts, this.#faults, (kind, node, arg, input, surroundings) =>
       this.#take(kind, node, arg, input, surroundings, true),
     )
-    this.#never = model.world.duplicating === Number.POSITIVE_INFINITY
-    this.#early = model.world.timersEarly !== Number.POSITIVE_INFINITY
+    this.#keepsMessages = model.world.duplicating === Number.POSITIVE_INFINITY
+    this.#limitsEarlyTimers = model.world.timersEarly !== Number.POSITIVE_INFINITY
     this.#pausing = model.world.faults.pauses > 0 || model.schedule.some(act => act.kind === 'pause')
     this.#from = this.#successor.next
   }
@@ -103,7 +103,7 @@ export class Space {
     const breach = this.#start()
     if (breach !== undefined || !this.model.begins) return breach
     const seen = this.fired.slice()
-    const found = calmly(this)
+    const found = runFaultFree(this)
     this.fired.set(seen)
     if (typeof found === 'string') return found
     this.#beginning = found
@@ -147,7 +147,7 @@ export class Space {
     this.parts.monitors.take()
     this.#successor.load(state)
     if (this.parts.isRoot(state)) {
-      this.#initial?.expand((combination, wrong) => this.#tell(kindOf.initial, 0, combination, wrong))
+      this.#initial?.expand((combination, failure) => this.#report(kindOf.initial, 0, combination, failure))
       return
     }
     if (this.model.world.gone && this.#faults.expandLeavers(state)) return
@@ -159,7 +159,7 @@ export class Space {
     this.#faults.expandNetwork(state)
     if (this.model.world.faults.pauses > 0) this.#faults.expandPauses(state)
     if (this.model.schedule.length > 0) this.#schedule.expand(state)
-    this.#passing?.expand(state)
+    this.#ticks?.expand(state)
     if (this.parts.orders) this.#expandOpen()
   }
 
@@ -186,7 +186,7 @@ export class Space {
   #expandOpen(): void {
     const { open } = this.parts.world.at(this.#from[this.parts.surroundingsAt] as number)
     this.#components.complete(open, (i, outcome) => {
-      this.#tell(kindOf.complete, open[i]?.members[0] ?? 0, i, outcome)
+      this.#report(kindOf.complete, open[i]?.members[0] ?? 0, i, outcome)
     })
   }
 
@@ -214,7 +214,7 @@ export class Space {
     const outcome = local.outcomes[index] as Outcome
     if (outcome.waits) return
     const at = inboxAt + node
-    const without = this.#never ? -1 : (inboxes[node] as Inboxes).remove(this.#from[at] as number, letter)
+    const without = this.#keepsMessages ? -1 : (inboxes[node] as Inboxes).remove(this.#from[at] as number, letter)
     if (without >= 0 || !outcome.idle) {
       this.#successor.reset()
       if (without >= 0) this.#successor.set(at, without)
@@ -242,7 +242,7 @@ export class Space {
     this.#successor.reset()
     this.#successor.set(at, (inboxes[node] as Inboxes).remove(this.#from[at] as number, letter))
     this.#successor.surroundings = spent
-    this.#tell(kindOf.lose, node, input)
+    this.#report(kindOf.lose, node, input)
   }
 
   /** Whether an input can reach its node now. The notice of a broken connection does not need the link. */
@@ -266,7 +266,7 @@ export class Space {
   #expandTimers(): void {
     const { locals, world, surroundingsAt } = this.parts
     const surroundings = this.#from[surroundingsAt] as number
-    const spent = this.#early && this.#busy() ? world.spend(surroundings, places.early) : surroundings
+    const spent = this.#limitsEarlyTimers && this.#busy() ? world.spend(surroundings, places.early) : surroundings
     if (spent < 0) return
     for (let node = 0; node < locals.length; node++) {
       if (this.#isPaused(node)) continue
@@ -326,15 +326,15 @@ export class Space {
   #act(kind: number, node: number, arg: number, index: number): void {
     const outcome = (this.parts.locals[node] as Locals).outcomes[index] as Outcome
     if (outcome.breach === undefined && !outcome.unhandled && this.parts.rounds) {
-      this.#components.say(node, index, way => this.#tell(kind, node, arg, way))
+      this.#components.applyStep(node, index, result => this.#report(kind, node, arg, result))
       return
     }
     if (outcome.breach === undefined && !outcome.unhandled) this.#successor.apply(node, outcome)
-    this.#tell(kind, node, arg, outcome)
+    this.#report(kind, node, arg, outcome)
   }
 
-  #tell(kind: number, node: number, arg: number, outcome?: Outcome): void {
-    if (++this.#told % 256 === 0) this.parts.pulse()
+  #report(kind: number, node: number, arg: number, outcome?: Outcome): void {
+    if (++this.#reported % 256 === 0) this.parts.pulse()
     this.fired[kind] = (this.fired[kind] as number) + 1
     this.#visit(kind, node, arg, outcome)
   }

@@ -3,7 +3,7 @@ import { rec } from '../../core/value.ts'
 import type { Inboxes } from '../state/inbox.ts'
 import type { Locals, Outcome } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
-import { share } from '../tables/store.ts'
+import { fieldHash } from '../tables/store.ts'
 import { Streams } from './streams.ts'
 
 /**
@@ -34,7 +34,7 @@ export class Successor {
     this.#from = state
     this.next.set(state)
     let hash = 0
-    for (let i = 0; i < state.length; i++) hash ^= share(i, state[i] as number)
+    for (let i = 0; i < state.length; i++) hash ^= fieldHash(i, state[i] as number)
     this.#fromHash = hash
     this.hash = hash
     this.#touches = 0
@@ -54,7 +54,7 @@ export class Successor {
   set(field: number, value: number): void {
     const old = this.next[field] as number
     if (old === value) return
-    this.hash ^= share(field, old) ^ share(field, value)
+    this.hash ^= fieldHash(field, old) ^ fieldHash(field, value)
     this.next[field] = value
     if (this.#touches < 0) return
     if (this.#touches === this.#touched.length) this.#touches = -1
@@ -96,9 +96,9 @@ export class Successor {
   }
 
   /** Passes an interned event (`Monitors.heardId`) to the monitors. */
-  heard(what: number): void {
+  heard(event: number): void {
     const { monitors, monitorAt } = this.#parts
-    this.set(monitorAt, monitors.after(this.next[monitorAt] as number, what))
+    this.set(monitorAt, monitors.after(this.next[monitorAt] as number, event))
   }
 
   /** Takes a node down, which ends its pause. Without `kills`, or with streams, the messages in flight to it are lost. */

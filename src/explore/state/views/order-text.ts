@@ -54,8 +54,8 @@ export function orderText(order: RingOrder, id: (member: number) => number): str
     const before = isTurn(one) ? heardIn(order.slice(0, i)) : []
     return before.length > 0 ? [`${id(turn(one))} sends after receiving from ${ids(before)}`] : []
   })
-  const told = [...(inOrder && late.length === 0 ? [] : [`messages in the order ${ids(heard)}`]), ...late]
-  return told.length > 0 ? told.join('; ') : undefined
+  const phrases = [...(inOrder && late.length === 0 ? [] : [`messages in the order ${ids(heard)}`]), ...late]
+  return phrases.length > 0 ? phrases.join('; ') : undefined
 }
 
 /** Describes an open ring. */

@@ -19,20 +19,20 @@ export interface Ring {
 }
 
 /** One possible result of a ring. */
-export interface End extends Omit<Ring, 'mute'> {
+export interface RingResult extends Omit<Ring, 'mute'> {
   /** The signals for the monitors, in order. */
-  readonly left: readonly Heard[]
+  readonly left: readonly Emission[]
   readonly order: RingOrder
   readonly breach?: string
 }
 
-export interface Heard {
+export interface Emission {
   readonly node: number
   readonly signals: readonly Named[]
 }
 
 /** An intermediate state of a ring. Payloads and signals are interned, so that equal states have equal keys. */
-interface Course {
+interface RingState {
   readonly locals: readonly number[]
   readonly queues: readonly (readonly number[])[]
   readonly mute: readonly boolean[]
@@ -42,7 +42,7 @@ interface Course {
 }
 
 /** The limit on states of one ring. Beyond it, the members reply to each other for ever or have too many interleavings. */
-const mostCourses = 20 * roundLimit
+const mostRingStates = 20 * roundLimit
 
 /**
  * Explores every delivery order of a ring's multicasts. An order is total, shared by all members and FIFO per sender. Equal results
@@ -53,8 +53,8 @@ export class RingOrders {
   readonly #locals: readonly Locals[]
   readonly #listening: boolean
   readonly #pulse: () => void
-  readonly #heard = new Interner<Heard>()
-  readonly #known = new Map<string, readonly End[]>()
+  readonly #emissions = new Interner<Emission>()
+  readonly #known = new Map<string, readonly RingResult[]>()
 
   /** `listening`: the model has monitors. `pulse` is called periodically, and may throw. */
   constructor(inputs: ViewInputs, locals: readonly Locals[], listening: boolean, pulse: () => void) {
@@ -72,11 +72,11 @@ export class RingOrders {
 
   /** The payloads among the signals that left a stack. */
   said(signals: readonly Named[]): Value[] {
-    return this.#said(signals).map(one => this.#inputs.at(one))
+    return this.#multicasts(signals).map(one => this.#inputs.at(one))
   }
 
   /** The possible results of delivering every multicast to every member. */
-  settled(ring: Ring): readonly End[] {
+  settled(ring: Ring): readonly RingResult[] {
     return this.#ends(ring, [ring.members.map((_, i) => i)], false)
   }
 
@@ -85,98 +85,98 @@ export class RingOrders {
    * down. Each group delivers a prefix of one common order, and then only messages of its own members. A multicast that its sender's
    * group did not deliver stays pending for the next ring. A member that had no turn sends nothing for it.
    */
-  abandoned(ring: Ring, groups: readonly (readonly number[])[]): readonly End[] {
+  abandoned(ring: Ring, groups: readonly (readonly number[])[]): readonly RingResult[] {
     return this.#ends(ring, groups, true)
   }
 
-  #ends(ring: Ring, groups: readonly (readonly number[])[], stops: boolean): readonly End[] {
+  #ends(ring: Ring, groups: readonly (readonly number[])[], interrupted: boolean): readonly RingResult[] {
     const queues = ring.pending.map(all => all.map(one => this.#inputs.payload(one)))
     const { locals, mute } = ring
-    const start: Course = { locals, queues, mute, modes: groups.map(() => full), left: [], order: [] }
-    const name = `${stops} ${ring.members} ${JSON.stringify(groups)} ${nameOf(start)}`
+    const start: RingState = { locals, queues, mute, modes: groups.map(() => full), left: [], order: [] }
+    const name = `${interrupted} ${ring.members} ${JSON.stringify(groups)} ${keyOf(start)}`
     const known = this.#known.get(name)
     if (known) return known
-    const made = this.#explore(ring, groups, stops, start)
+    const made = this.#explore(ring, groups, interrupted, start)
     this.#known.set(name, made)
     return made
   }
 
-  #explore(ring: Ring, groups: readonly (readonly number[])[], stops: boolean, start: Course): readonly End[] {
-    const seen = new Set([nameOf(start)])
+  #explore(ring: Ring, groups: readonly (readonly number[])[], interrupted: boolean, start: RingState): readonly RingResult[] {
+    const seen = new Set([keyOf(start)])
     const queue = [start]
-    const ends = new Map<string, End>()
-    const end = (course: Course, breach?: string) => {
-      const name = `${nameOf({ ...course, mute: [], modes: [] })} ${breach}`
-      if (!ends.has(name)) ends.set(name, this.#endOf(ring, course, breach))
+    const ends = new Map<string, RingResult>()
+    const end = (state: RingState, breach?: string) => {
+      const name = `${keyOf({ ...state, mute: [], modes: [] })} ${breach}`
+      if (!ends.has(name)) ends.set(name, this.#endOf(ring, state, breach))
     }
     for (let at = 0; at < queue.length; at++) {
-      const course = queue[at] as Course
+      const state = queue[at] as RingState
       if (at % 64 === 63) this.#pulse()
-      if (at > mostCourses) return [this.#endOf(ring, course, 'a ring has too many interleavings to explore')]
-      const done = stops
-        ? course.modes.every(mode => mode === over)
-        : course.queues.every(one => one.length === 0) && !course.mute.includes(true)
+      if (at > mostRingStates) return [this.#endOf(ring, state, 'a ring has too many interleavings to explore')]
+      const done = interrupted
+        ? state.modes.every(mode => mode === over)
+        : state.queues.every(one => one.length === 0) && !state.mute.includes(true)
       if (done) {
-        end(course)
+        end(state)
         continue
       }
-      for (const next of this.#steps(ring, groups, stops, course)) {
+      for (const next of this.#steps(ring, groups, interrupted, state)) {
         if (typeof next === 'string') {
-          end(course, next)
+          end(state, next)
           continue
         }
         const count = seen.size
-        if (seen.add(nameOf(next)).size > count) queue.push(next)
+        if (seen.add(keyOf(next)).size > count) queue.push(next)
       }
     }
     return [...ends.values()]
   }
 
   /** The successors of a ring state. A string is a runtime error. */
-  #steps(ring: Ring, groups: readonly (readonly number[])[], stops: boolean, course: Course): (Course | string)[] {
-    const found: (Course | string)[] = []
-    const modeOf = (i: number) => course.modes[groups.findIndex(one => one.includes(i))]
+  #steps(ring: Ring, groups: readonly (readonly number[])[], interrupted: boolean, state: RingState): (RingState | string)[] {
+    const found: (RingState | string)[] = []
+    const modeOf = (i: number) => state.modes[groups.findIndex(one => one.includes(i))]
     // Turns come first, so that the simplest order is the one reported for a result.
-    for (const [i, mute] of course.mute.entries())
-      if (mute && modeOf(i) === full) found.push(this.#speak(ring, i, course))
+    for (const [i, mute] of state.mute.entries())
+      if (mute && modeOf(i) === full) found.push(this.#takeTurn(ring, i, state))
     for (let sender = 0; sender < ring.members.length; sender++) {
-      const queue = course.queues[sender] as readonly number[]
+      const queue = state.queues[sender] as readonly number[]
       // A multicast that the sender's own group does not deliver counts as never sent.
-      if (queue.length > 0 && modeOf(sender) !== over) found.push(this.#deliver(ring, groups, sender, course))
+      if (queue.length > 0 && modeOf(sender) !== over) found.push(this.#deliver(ring, groups, sender, state))
     }
-    if (stops)
-      for (const [g, mode] of course.modes.entries())
-        if (mode !== over) found.push({ ...course, modes: course.modes.with(g, (mode + 1) as Mode) })
+    if (interrupted)
+      for (const [g, mode] of state.modes.entries())
+        if (mode !== over) found.push({ ...state, modes: state.modes.with(g, (mode + 1) as Mode) })
     return found
   }
 
-  #speak(ring: Ring, i: number, course: Course): Course | string {
+  #takeTurn(ring: Ring, i: number, state: RingState): RingState | string {
     const node = ring.members[i] as number
-    const { next, said, heard, breach } = this.#take(node, course.locals[i] as number, this.#inputs.turn(node))
+    const { next, said, heard, breach } = this.#take(node, state.locals[i] as number, this.#inputs.turn(node))
     if (breach !== undefined) return breach
     return {
-      ...course,
-      locals: course.locals.with(i, next),
-      queues: course.queues.with(i, [...(course.queues[i] as number[]), ...said]),
-      mute: course.mute.with(i, false),
-      left: this.#listened(node, course.left, heard),
-      order: [...course.order, turn(node)],
+      ...state,
+      locals: state.locals.with(i, next),
+      queues: state.queues.with(i, [...(state.queues[i] as number[]), ...said]),
+      mute: state.mute.with(i, false),
+      left: this.#recorded(node, state.left, heard),
+      order: [...state.order, turn(node)],
     }
   }
 
-  #listened(node: number, left: readonly number[], heard: Heard | undefined): readonly number[] {
+  #recorded(node: number, left: readonly number[], heard: Emission | undefined): readonly number[] {
     if (!heard || !this.#listening) return left
-    return [...left, this.#heard.id(`${node} ${heard.signals.map(key).join()}`, () => heard)]
+    return [...left, this.#emissions.id(`${node} ${heard.signals.map(key).join()}`, () => heard)]
   }
 
-  #deliver(ring: Ring, groups: readonly (readonly number[])[], sender: number, course: Course): Course | string {
-    const [payload = 0, ...rest] = course.queues[sender] as readonly number[]
+  #deliver(ring: Ring, groups: readonly (readonly number[])[], sender: number, state: RingState): RingState | string {
+    const [payload = 0, ...rest] = state.queues[sender] as readonly number[]
     const from = ring.members[sender] as number
-    const [locals, queues] = [[...course.locals], [...course.queues]]
-    let { left } = course
+    const [locals, queues] = [[...state.locals], [...state.queues]]
+    let { left } = state
     queues[sender] = rest
     const takers = groups.flatMap((group, g) =>
-      course.modes[g] === full || (course.modes[g] === own && group.includes(sender)) ? group : [],
+      state.modes[g] === full || (state.modes[g] === own && group.includes(sender)) ? group : [],
     )
     for (const i of [...takers].sort((a, b) => a - b)) {
       const node = ring.members[i] as number
@@ -188,24 +188,24 @@ export class RingOrders {
       if (breach !== undefined) return breach
       locals[i] = next
       queues[i] = [...(queues[i] as number[]), ...said]
-      left = this.#listened(node, left, heard)
+      left = this.#recorded(node, left, heard)
     }
-    return { ...course, locals, queues, left, order: [...course.order, from] }
+    return { ...state, locals, queues, left, order: [...state.order, from] }
   }
 
   #take(node: number, local: number, input: number) {
     const { next, signals, emitted, breach } = (this.#locals[node] as Locals).take(local, input)
-    const heard: Heard | undefined = emitted.length > 0 ? { node, signals: emitted } : undefined
-    return { next, said: this.#said(signals), heard, breach }
+    const heard: Emission | undefined = emitted.length > 0 ? { node, signals: emitted } : undefined
+    return { next, said: this.#multicasts(signals), heard, breach }
   }
 
-  #said(signals: readonly Named[]): number[] {
+  #multicasts(signals: readonly Named[]): number[] {
     return signals.map(one => this.#inputs.said(one)).filter(one => one >= 0)
   }
 
-  #endOf({ members }: Ring, { locals, queues, left, order }: Course, breach?: string): End {
+  #endOf({ members }: Ring, { locals, queues, left, order }: RingState, breach?: string): RingResult {
     return {
-      ...{ members, locals, order, left: left.map(id => this.#heard.at(id)) },
+      ...{ members, locals, order, left: left.map(id => this.#emissions.at(id)) },
       pending: queues.map(queue => queue.map(id => this.#inputs.at(id))),
       ...(breach !== undefined && { breach }),
     }
@@ -213,7 +213,7 @@ export class RingOrders {
 }
 
 /** The key of a ring state. It omits `order`, so that orders with the same effect are merged. */
-function nameOf({ locals, queues, mute, modes, left }: Course): string {
+function keyOf({ locals, queues, mute, modes, left }: RingState): string {
   const numbers = [...locals]
   for (const queue of queues) numbers.push(queue.length, ...queue)
   for (const one of mute) numbers.push(one ? 1 : 0)

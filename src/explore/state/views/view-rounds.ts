@@ -14,8 +14,8 @@ export interface RoundOutcome {
 }
 
 /** The layout of an outcome's digest: the next local state, the event for the monitors, and the offset of its multicasts. */
-const [nextAt, heardAt, saidAt, perOutcome] = [0, 1, 2, 3]
-const nothingHeard: readonly number[] = []
+const [nextAt, eventAt, multicastsAt, perOutcome] = [0, 1, 2, 3]
+const noEvents: readonly number[] = []
 
 /**
  * Runs and caches the rounds of the abstract membership (`round` and `speak` of core/views.ts), which deliver multicasts in the order
@@ -28,7 +28,7 @@ export class ViewRounds {
   /** By node and index of an outcome, `perOutcome` numbers; the next state counts from 1, so that 0 is unknown. */
   readonly #digests: Int32Array[]
   /** Lists of letters, each ended by -1. The first is empty. */
-  readonly #said: number[] = [-1]
+  readonly #multicasts: number[] = [-1]
   readonly #sequences = new Trie()
   readonly #known = new Map<number, RoundOutcome>()
 
@@ -36,7 +36,7 @@ export class ViewRounds {
   #next: number[] = []
   readonly #queue: number[] = []
   #queued = 0
-  #heard: number[] | undefined
+  #events: number[] | undefined
   #breach: string | undefined
 
   constructor(inputs: ViewInputs, locals: readonly Locals[], monitors: Monitors) {
@@ -91,7 +91,7 @@ export class ViewRounds {
   #begin(members: readonly number[], state: Int32Array): void {
     this.#next = members.map(node => state[node] as number)
     this.#queued = 0
-    this.#heard = undefined
+    this.#events = undefined
     this.#breach = undefined
   }
 
@@ -108,7 +108,7 @@ export class ViewRounds {
         this.#take(i, node, this.#inputs.opened(node, letter))
       }
     }
-    const made = { next: this.#next, heard: this.#heard?.slice() ?? nothingHeard, breach: this.#breach }
+    const made = { next: this.#next, heard: this.#events?.slice() ?? noEvents, breach: this.#breach }
     this.#known.set(id, made)
     return made
   }
@@ -123,13 +123,13 @@ export class ViewRounds {
     const at = index * perOutcome
     let digests = this.#digests[node] as Int32Array
     if (at >= digests.length || digests[at + nextAt] === 0) digests = this.#digest(node, index)
-    const heard = digests[at + heardAt] as number
+    const heard = digests[at + eventAt] as number
     if (heard >= 0) {
-      this.#heard ??= []
-      this.#heard.push(heard)
+      this.#events ??= []
+      this.#events.push(heard)
     }
-    const said = this.#said
-    for (let i = digests[at + saidAt] as number; (said[i] as number) >= 0; i++)
+    const said = this.#multicasts
+    for (let i = digests[at + multicastsAt] as number; (said[i] as number) >= 0; i++)
       this.#queue[this.#queued++] = said[i] as number
     const next = digests[at + nextAt] as number
     if (next > 0) return next - 1
@@ -149,15 +149,15 @@ export class ViewRounds {
     }
     const { node: of, outcomes } = this.#locals[node] as Locals
     const { next, signals, emitted, breach } = outcomes[index] as Outcome
-    const said = this.#said
+    const said = this.#multicasts
     const first = said.length
     for (const signal of signals) {
       const payload = this.#inputs.said(signal)
       if (payload >= 0) said.push(this.#inputs.letter(payload, node))
     }
-    digests[at + saidAt] = said.length > first ? first : 0
+    digests[at + multicastsAt] = said.length > first ? first : 0
     if (said.length > first) said.push(-1)
-    digests[at + heardAt] = this.#monitors.noticed(of.self, emitted)
+    digests[at + eventAt] = this.#monitors.noticed(of.self, emitted)
     digests[at + nextAt] = breach === undefined ? next + 1 : 0
     return digests
   }
