@@ -11,7 +11,7 @@ import { Judge } from '../state/judge.ts'
 import type { Space } from '../world/space.ts'
 import { type Explicit, explicit } from './explicit.ts'
 import type { Run } from './graph.ts'
-import { formulasOf } from './promises.ts'
+import { formulasOf } from './formulas.ts'
 import { isTested, stemTo, violation } from './violation.ts'
 
 export function isLive({ temporal }: ClosedProperty): boolean {

@@ -7,7 +7,7 @@ import type { OpenRing } from '../state/surroundings.ts'
 import { mix } from '../tables/packing.ts'
 import { Interner, PairTable, remembered } from '../tables/pairs.ts'
 import { type Sketch, sketched, sketchedRec, sketchedState } from './renaming.ts'
-import type { MessageShapes } from './spoken.ts'
+import type { MessageShapes } from './message-shapes.ts'
 
 /**
  * Colour refinement: hashes each node's state and the references to it into a colour that does not depend on node ids. Nodes that a

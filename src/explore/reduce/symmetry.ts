@@ -11,7 +11,7 @@ import { renumbered } from '../tables/packing.ts'
 import { Interner, PairTable, remembered } from '../tables/pairs.ts'
 import { Colours } from './colours.ts'
 import { renamed, renamedRec, renamedState, renamedTimer } from './renaming.ts'
-import { MessageShapes } from './spoken.ts'
+import { MessageShapes } from './message-shapes.ts'
 
 /** Up to this many orders of equally coloured nodes are tried to find the least state. With more, the first is taken. */
 const mostArrangements = 6

@@ -7,7 +7,7 @@ import type { Locals } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
 import { actionKinds } from '../world/actions.ts'
 import { chosenBy } from '../world/initial.ts'
-import { advancesOf } from '../world/passing.ts'
+import { advancesOf } from '../world/ticks.ts'
 import type { Taken } from '../world/taken.ts'
 
 /** Describes an action for a counterexample. */

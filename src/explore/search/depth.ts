@@ -9,9 +9,9 @@ import type { Conclusion, Finding, Limits, Progress, Report } from '../results/r
 import { withoutRoot } from '../results/rootless.ts'
 import { withoutViolation } from '../results/vacuity.ts'
 import { Store } from '../tables/store.ts'
-import { visit } from '../walk/deeds.ts'
+import { visit } from '../walk/enabled-actions.ts'
 import { play, shrink } from '../walk/shrink.ts'
-import { SafetyChecker, type Violation } from '../walk/wrong.ts'
+import { SafetyChecker, type Violation } from '../walk/safety-checker.ts'
 import { Space } from '../world/space.ts'
 
 /**

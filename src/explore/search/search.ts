@@ -42,7 +42,7 @@ import { withoutViolation } from '../results/vacuity.ts'
 import type { SpreadEngine } from '../spread/engine.ts'
 import type { Outcome } from '../state/locals.ts'
 import { Space } from '../world/space.ts'
-import { checkedProperties, type Role } from './asked.ts'
+import { checkedProperties, type Role } from './checked-properties.ts'
 
 /** The options of a breadth-first search. Only `reduce` changes its results. */
 export interface SearchOptions extends EngineOptions {

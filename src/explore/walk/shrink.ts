@@ -1,7 +1,7 @@
 import type { StepReport } from '../results/path.ts'
 import type { Space } from '../world/space.ts'
-import { type ActionKey, type EnabledAction, visit } from './deeds.ts'
-import type { SafetyChecker, Violation } from './wrong.ts'
+import { type ActionKey, type EnabledAction, visit } from './enabled-actions.ts'
+import type { SafetyChecker, Violation } from './safety-checker.ts'
 
 /** A run that ends in a violation. */
 export interface Run {

@@ -2,7 +2,7 @@ import type { StepReport } from '../results/path.ts'
 import { changesOf, textOf } from '../results/words.ts'
 import type { Outcome } from '../state/locals.ts'
 import { actionKinds, kindOf } from '../world/actions.ts'
-import { advancesOf } from '../world/passing.ts'
+import { advancesOf } from '../world/ticks.ts'
 import type { Space } from '../world/space.ts'
 
 /** Identifies an action independently of its index, so that it can be found again after other steps are removed. */

@@ -1,7 +1,7 @@
 import type { ClosedProperty } from '../model/closed.ts'
 import { Judge } from '../state/judge.ts'
 import type { Space } from '../world/space.ts'
-import type { EnabledAction } from './deeds.ts'
+import type { EnabledAction } from './enabled-actions.ts'
 
 /** The property that a step or state violates, and a description. */
 export interface Violation {
