@@ -26,7 +26,7 @@ const drawn: fc.Arbitrary<Drawn> = fc.integer({ min: 1, max: 5 }).chain(size => 
   })
 })
 
-/** The graph of the states that the first one reaches, numbered anew; open states have no edges. */
+/** The reachable part of a graph, renumbered. Open states have no edges. */
 function graphOf(one: Drawn): { graph: Graph; p: boolean[]; q: boolean[] } {
   const edges = one.edges.filter(edge => !one.open[edge.from])
   const order = [0]
@@ -53,7 +53,7 @@ function graphOf(one: Drawn): { graph: Graph; p: boolean[]; q: boolean[] } {
 const edgesOf = (graph: Graph, state: number) =>
   [...Array(graph.first(state + 1) - graph.first(state)).keys()].map(i => graph.first(state) + i)
 
-/** By going through every set of states: one that is connected, fair, without the goal, and reached as it must be. */
+/** Brute force: looks for a set of states that is strongly connected, fair, without the goal, and reachable while the goal is due. */
 function broken(graph: Graph, formula: Formula): boolean {
   const all = [...Array(graph.size).keys()]
   const reach = (from: readonly number[], within: (state: number) => boolean): Set<number> => {
@@ -85,7 +85,7 @@ function broken(graph: Graph, formula: Formula): boolean {
   return false
 }
 
-/** That a run is one of the graph, fair, and breaks the promise. */
+/** Asserts that a run belongs to the graph, is fair, and violates the formula. */
 function verify(graph: Graph, run: Run, formula: Formula): void {
   const states = [0]
   for (const edge of run.edges) {
@@ -116,7 +116,7 @@ function verify(graph: Graph, run: Run, formula: Formula): void {
 }
 
 test.each(['eventually', 'always eventually', 'leadsTo'] as const)(
-  '`%s` is decided as by going through all sets of states, and what breaks it is a fair run',
+  '`%s` is decided as by brute force over all sets of states, and its counterexample is a fair run',
   kind => {
     let violated = 0
     fc.assert(

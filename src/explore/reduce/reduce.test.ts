@@ -18,7 +18,7 @@ const { program: shipped } = await loadSpecs()
 if (!shipped) throw new Error('the specs have errors')
 const machineOf = await linkMachines(shipped)
 
-/** With their names its states are up to ten steps deep, without them eight. */
+/** Its search is ten steps deep without symmetry reduction, and eight with it. */
 const nearerImage: Voters = {
   ...{ nodes: 2, world: 'partitions <= 2', forgets: false, first: true, votes: 'most', timer: 'speaks', answers: true },
   ...{ durable: false, special: false, notes: 'asked', chooses: 'none', early: false, turns: false, greets: false },
@@ -52,7 +52,7 @@ function compare(
   const symmetric = classes.length === 0 ? full : outcomeOf(closed, states, { classes, ...also })
   expect(symmetric.report.verdict).toBe(full.report.verdict)
   expect(symmetric.violated).toEqual(full.violated)
-  // Nodes that are up at first have heard each other in one order: of two states that are each other's image one may be nearer.
+  // The first view is delivered in one fixed order, so two symmetric states may lie at different depths.
   const oneOrder = model.world.views?.anyOrder && model.world.faults.restarts === 0
   if (oneOrder) expect(symmetric.report.depth).toBeLessThanOrEqual(full.report.depth)
   else expect(symmetric.report.depth).toBe(full.report.depth)
@@ -80,7 +80,7 @@ describe('a reduced search', () => {
     ({ expect, world }) =>
       (expect.distinct ?? 0) <= few && !world.running && (thorough || !world.views || (expect.distinct ?? few) <= 100),
   )
-  // The courses of rings in which members have turns, and that are given up, are very many.
+  // Interrupted rings in which members have turns have very many interleavings.
   const fewer = ({ views, faults }: TModel['world']) => (views?.turns && faults.abandoned > 0 ? 1_000 : few)
   test.each((thorough ? searched : searched.filter((_, i) => i % 6 === 0)).map(one => [one.name, one] as const))(
     'of %s says the same',
@@ -146,14 +146,14 @@ describe('a reduced search', () => {
     let saved = 0
     fc.assert(
       fc.property(views, ({ voters, abandoned }) => {
-        // In rings that may be given up turns to speak, and answers, have very many orders.
+        // In rings that may be interrupted, turns and replies have very many orders.
         const many = abandoned > 0 && (voters.turns || voters.answers)
         const nodes = Math.min(many ? 2 : 3, voters.nodes)
         const one = { ...voters, nodes, chooses: 'none', special: voters.special && nodes > 2 } as const
         const world = abandoned > 0 ? `${one.world} abandoned <= ${abandoned}` : one.world
         const [model, closed] = modelOf(votersText({ ...one, world }))
         expect(exchangeable(model, closed).classes).toEqual([one.special ? [1, 2] : [...Array(nodes).keys()]])
-        // A ring that is given up with many words still to say has more courses than anybody waits for.
+        // An interrupted ring with many pending multicasts has too many interleavings for a test.
         const counts = compare(model, closed, usually(1_000), usually(300))
         if (!counts) return
         compared++
@@ -162,7 +162,7 @@ describe('a reduced search', () => {
       { numRuns: usually(5), examples: [[{ voters: nearerImage, abandoned: 0 }]] },
     )
     expect(compared).toBeGreaterThan(usually(1))
-    // Where the first step already breaks a promise, there may be nothing to exchange.
+    // If the first step already violates a property, there may be nothing to exchange.
     expect(saved).toBeGreaterThan(compared / 2)
   })
 
@@ -212,7 +212,7 @@ describe('a reduced search', () => {
   })
 })
 
-/** Stages that take what they are sent, count it, and send it on; a sink that a property speaks of. */
+/** A pipeline of stages that count and forward messages, and a sink that a property reads. */
 function pipeline(one: {
   nodes: readonly { to: readonly number[]; items: number; again: boolean }[]
   links: string

@@ -92,7 +92,7 @@ describe('a shrunk run', () => {
   })
 })
 
-/** A run that takes the choices it is given, if it goes wrong. */
+/** The run that follows these choices, if it ends in a violation. */
 function wander(space: Space, checker: SafetyChecker, choices: readonly number[]): Run | undefined {
   const keys: string[] = []
   space.begin()

@@ -12,7 +12,7 @@ import { explore, usual } from './search.ts'
 import { type SpreadOptions, SpreadSearch } from './spread.ts'
 
 const options = { expand: 'webassembly', expected: 0, warm: 2, shards: 1 } as const
-/** Never violated: the search goes on after what it finds. */
+/** A wanted property that is never violated, so that the search continues after other findings. */
 const wanted = ['nothing']
 const plain = ({ bytes: _, ...rest }: Report) => rest
 const counted = ({ distinct, generated, depth, bounded, findings }: Report) => ({

@@ -6,9 +6,9 @@ import { ballot, ballots, census, closedOf, oneWins } from '../testing/closed-of
 import { naive } from '../testing/naive.ts'
 import { explore } from './search.ts'
 
-/** Of random worlds a test; those that have more states than the twin likes are left out. */
+/** The number of random worlds per test. Those with too many states for the naive checker are skipped. */
 const runs = usually(5)
-/** Each way to find successors, from the first state on. */
+/** Each method of generating successors, used from the initial state on. */
 const engines = (['reference', 'javascript', 'webassembly'] as const).map(expand => ({ expand, expected: 0, warm: 0 }))
 const few = fc.integer({ min: 0, max: 1 })
 

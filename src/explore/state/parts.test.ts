@@ -73,7 +73,7 @@ describe('tables', () => {
 })
 
 describe('an inbox', () => {
-  /** Input 10 * sender + what it says, in the reverse of the order of ids. */
+  /** An input id is 10 * sender + content. The canonical order is the reverse of the order of ids. */
   const inputs = { sender: (input: number) => Math.floor(input / 10), order: (a: number, b: number) => b - a }
   const filled = (transport: Transport, list: readonly number[]) => {
     const inboxes = new Inboxes(transport, inputs)

@@ -5,7 +5,7 @@ import { explore, usual } from '../search/search.ts'
 import { closedOf } from '../testing/closed-of.ts'
 import { Space } from './space.ts'
 
-/** Who is told tells the others, once; a timer makes the first of them begin. */
+/** A node that receives the message forwards it to the others once. A timer makes the first node begin. */
 const rumour = `
   message Told
   machine Gossip {
