@@ -17,9 +17,17 @@ export interface Explicit extends Graph {
  * the passing of time, and fairness to operators includes the schedule.
  */
 const kinds: Readonly<Partial<Record<ActionKind, FairKind>>> = {
-  ...{ deliver: 'deliver', deliverAndKeep: 'deliver', timer: 'timers', operator: 'operators', restart: 'restarts' },
-  ...{ drop: 'deliver' },
-  ...{ heal: 'heal', mend: 'heal', resume: 'heal', scheduled: 'operators', tick: 'timers' },
+  deliver: 'deliver',
+  deliverAndKeep: 'deliver',
+  timer: 'timers',
+  operator: 'operators',
+  restart: 'restarts',
+  drop: 'deliver',
+  heal: 'heal',
+  mend: 'heal',
+  resume: 'heal',
+  scheduled: 'operators',
+  tick: 'timers',
 }
 
 /** A growable array of 32-bit integers. */
@@ -78,7 +86,8 @@ export function* explicit(space: Space, bounds: readonly Judge[]): Generator<num
   }
   firsts.push(targets.size)
   return {
-    ...{ size: store.count, labels: names.size },
+    size: store.count,
+    labels: names.size,
     first: one => firsts.at(one),
     target: edge => targets.at(edge),
     label: edge => labels.at(edge),

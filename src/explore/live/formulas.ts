@@ -5,7 +5,7 @@ import type { Explicit } from './explicit.ts'
 import type { Formula } from './violation.ts'
 
 /** The first state in which evaluating the instances of a property raises a runtime error. */
-export interface Breached {
+interface Breached {
   readonly state: number
   readonly breach: string
 }

@@ -58,7 +58,8 @@ describe('liveness', () => {
 describe('an invariant', () => {
   test('holds with a note that quotes a conjunct which is never true', () => {
     expect(reportOf('always same: no n in nodes: n.x == 2 and n.x != n.y')).toMatchObject({
-      ...{ verdict: 'holds', vacuous: [] },
+      verdict: 'holds',
+      vacuous: [],
       neverTrue: ['a condition of always same (test.mu:8): n.x != n.y'],
     })
   })

@@ -68,13 +68,11 @@ export function close(model: TModel, program: TProgram, machineOf: (name: string
       ? undefined
       : instancesOf(one.condition, ids, view => environment(program, ids, view), one.file ?? model.file)
     return {
-      ...{
-        name: one.name,
-        temporal: one.temporal ?? 'always',
-        text: one.text ?? '',
-        file: one.file ?? model.file,
-        line: one.condition.span.line,
-      },
+      name: one.name,
+      temporal: one.temporal ?? 'always',
+      text: one.text ?? '',
+      file: one.file ?? model.file,
+      line: one.condition.span.line,
       reads: { ...reads, network: reads.network || opening },
       // Properties are not evaluated while a ring is open: invariants count as true, and `sometimes` as false.
       evaluate: view =>
@@ -91,7 +89,13 @@ export function close(model: TModel, program: TProgram, machineOf: (name: string
     return closed
   }
   return {
-    ...{ name: model.name, program, nodes, monitors, world: model.world, operators, refused },
+    name: model.name,
+    program,
+    nodes,
+    monitors,
+    world: model.world,
+    operators,
+    refused,
     schedule: model.world.schedule.map(act => closedAct(act, nodes.length, expr => value(expr))),
     ...(delay && { delay }),
     ...(initially && {
@@ -218,7 +222,11 @@ export function environment(program: TProgram, ids: ReadonlyMap<string, readonly
   const known = environments.get(view)
   if (known) return known
   const made: Environment = {
-    ...{ program, connected: view.connected, viewUp: view.up, viewPaused: view.paused, inFlight: view.inFlight },
+    program,
+    connected: view.connected,
+    viewUp: view.up,
+    viewPaused: view.paused,
+    inFlight: view.inFlight,
     get healed() {
       return view.healed
     },
@@ -263,8 +271,12 @@ export function readsOf(expr: TExpr, monitor?: string): Reads {
   }
   visit(expr, undefined)
   return {
-    ...{ fields: [...fields.values()], up: read.has('up'), network: read.has('network') || read.has('links') },
-    ...{ links: read.has('links'), monitors: read.has('monitor'), mail: read.has('mail') },
+    fields: [...fields.values()],
+    up: read.has('up'),
+    network: read.has('network') || read.has('links'),
+    links: read.has('links'),
+    monitors: read.has('monitor'),
+    mail: read.has('mail'),
   }
 }
 

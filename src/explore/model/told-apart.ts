@@ -10,7 +10,7 @@ import type { THandler, TMachine, TModel } from '../../lang/typed.ts'
 import type { ClosedModel } from './closed.ts'
 
 /** The constructs in a model with views that may break the symmetry between the nodes of a class. */
-export interface Asymmetries {
+interface Asymmetries {
   readonly found: readonly Telling[]
   /** The statements that store the first of several nodes by id in a field within the cone of influence. */
   readonly chosen: readonly Chosen[]

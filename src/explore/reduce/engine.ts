@@ -19,7 +19,7 @@ export interface Reduction {
 }
 
 /** The data that `TupleEngine` needs to take over from another engine. */
-export interface Handover {
+interface Handover {
   readonly tuple: (index: number) => Int32Array
   readonly parent: (index: number) => number
   readonly ended: (index: number) => boolean

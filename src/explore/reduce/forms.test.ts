@@ -24,7 +24,8 @@ function search(closed: ClosedModel, options: Partial<SearchOptions> = {}): Repo
 
 /** A runtime error and the value `false` are both a violation of an invariant. */
 const outcomeOf = ({ verdict, findings, vacuous }: Report) => ({
-  ...{ verdict, vacuous },
+  verdict,
+  vacuous,
   violated: Object.fromEntries(findings.map(one => [one.property, one.length])),
 })
 

@@ -20,8 +20,20 @@ const machineOf = await linkMachines(shipped)
 
 /** Its search is ten steps deep without symmetry reduction, and eight with it. */
 const nearerImage: Voters = {
-  ...{ nodes: 2, world: 'partitions <= 2', forgets: false, first: true, votes: 'most', timer: 'speaks', answers: true },
-  ...{ durable: false, special: false, notes: 'asked', chooses: 'none', early: false, turns: false, greets: false },
+  nodes: 2,
+  world: 'partitions <= 2',
+  forgets: false,
+  first: true,
+  votes: 'most',
+  timer: 'speaks',
+  answers: true,
+  durable: false,
+  special: false,
+  notes: 'asked',
+  chooses: 'none',
+  early: false,
+  turns: false,
+  greets: false,
 }
 
 /** So many states at most, so that the full search is quick. */

@@ -2,7 +2,7 @@ import { Interner, PairTable } from '../tables/pairs.ts'
 import { nowhere, type Observed, unobserved } from './observed.ts'
 
 /** The abstract states that fit all mapped values so far, closed under stuttering steps. */
-export interface Candidates {
+interface Candidates {
   /** The id of their mapped values. */
   readonly value: number
   readonly states: Int32Array

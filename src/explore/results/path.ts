@@ -15,7 +15,7 @@ export interface StepReport {
 }
 
 /** The visited states by index, each with the state from which it was first reached (-1 for the initial state). */
-export interface Visited {
+interface Visited {
   readonly parent: (index: number) => number
   readonly tuple: (index: number) => Int32Array
   /** Whether a stored state represents another under a reduction. By default it represents only itself. */
@@ -104,7 +104,11 @@ function find(
     if (taken || !wanted({ action, next: space.next, outcome, failed })) return
     const { why, breach } = outcome ?? {}
     taken = {
-      ...{ action, kind, node, arg, next: space.next.slice() },
+      action,
+      kind,
+      node,
+      arg,
+      next: space.next.slice(),
       ...(why !== undefined && { why }),
       ...(breach !== undefined && { breach }),
     }

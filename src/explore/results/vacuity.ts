@@ -8,7 +8,9 @@ export function withoutViolation(space: Space, unseen: readonly ClosedProperty[]
   const neverTrue = unseen.filter(one => one.antecedent?.optional).map(unseenText)
   const vacuous = [...unseen.filter(one => !one.antecedent?.optional).map(unseenText), ...neverFired(space)]
   return {
-    ...{ verdict: vacuous.length > 0 ? 'vacuous' : 'holds', findings: [], vacuous },
+    verdict: vacuous.length > 0 ? 'vacuous' : 'holds',
+    findings: [],
+    vacuous,
     ...(neverTrue.length > 0 && { neverTrue }),
   }
 }

@@ -136,7 +136,7 @@ export function changesOf(parts: Parts, before: Int32Array, after: Int32Array): 
 }
 
 /** `tokenLost` reads "token lost". */
-export function spaced(name: string): string {
+function spaced(name: string): string {
   return name.replace(/([a-z0-9])([A-Z])/g, '$1 $2').toLowerCase()
 }
 

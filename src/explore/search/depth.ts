@@ -25,7 +25,10 @@ export function* depthFirst(model: ClosedModel, limits: Limits): Generator<Progr
   const search = new DepthSearch(space, limits)
   const outcome = yield* search.run()
   return withoutRoot(model, {
-    ...{ model: model.name, distinct: search.store.count, generated: search.generated, depth: search.depth },
+    model: model.name,
+    distinct: search.store.count,
+    generated: search.generated,
+    depth: search.depth,
     ...outcome,
     bytes: search.bytes,
     oneSided: coverage.oneSided(),

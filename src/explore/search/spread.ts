@@ -109,8 +109,10 @@ export class SpreadSearch extends Search {
   *#agree(limit: string | undefined, keep: boolean): Collective<string | undefined> {
     const { ranks, keeper } = this.#options
     const all = yield* gatherNamed(ranks, {
-      ...{ limited: Number(limit !== undefined), keep: Number(keep) },
-      ...{ bytes: this.bytes, sent: ranks.sent() - this.#sentBefore },
+      limited: Number(limit !== undefined),
+      keep: Number(keep),
+      bytes: this.bytes,
+      sent: ranks.sent() - this.#sentBefore,
     })
     this.usage = { bytes: sum(all.bytes), fullest: Math.max(this.usage.fullest, ...all.bytes), sent: sum(all.sent) }
     if (sum(all.limited) > 0) return (yield* gatherItems(ranks, limit === undefined ? [] : [limit]))[0]

@@ -41,7 +41,10 @@ export function allowed(world: TWorld): number[] {
   const { faults, lossy, duplicating, timersEarly } = world
   const amount: Record<Budget, number> = {
     ...faults,
-    ...{ lossy, duplicating, early: timersEarly, operators: 0 },
+    lossy,
+    duplicating,
+    early: timersEarly,
+    operators: 0,
   }
   const amounts = [
     ...budgets.slice(0, places.operators).map(name => amount[name]),

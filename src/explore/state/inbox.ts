@@ -3,13 +3,13 @@ import { Interner, PairTable, remembered } from '../tables/pairs.ts'
 export type Transport = 'datagram' | 'soup' | 'stream'
 
 /** The sender of each input, and a total order of inputs. */
-export interface Inputs {
+interface Inputs {
   readonly sender: (input: number) => number
   readonly order: (a: number, b: number) => number
 }
 
 /** The minimum and maximum message delay, in ticks. */
-export interface Delay {
+interface Delay {
   readonly least: number
   readonly most: number
 }

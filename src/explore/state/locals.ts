@@ -20,7 +20,7 @@ export interface Local {
 }
 
 /** The fields that identify a local state. The others are derived. */
-export type LocalKey = Pick<Local, 'up' | 'leaves' | 'state' | 'left'>
+type LocalKey = Pick<Local, 'up' | 'leaves' | 'state' | 'left'>
 
 /** An input of a node. For a timer, `machine` is the index of its machine in the stack. */
 export interface LocalInput {
@@ -63,7 +63,7 @@ export const nothing: Outcome = { next: 0, torn: -1, posts: [], signals: [], emi
 
 const none: readonly number[] = []
 
-export interface Envelope {
+interface Envelope {
   readonly message: Named
   readonly from: NodeId
 }

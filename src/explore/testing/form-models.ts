@@ -74,7 +74,7 @@ const ofModels = [
 /** Conditions that only machines can state. */
 const ofMachines = ['left(rest) > 0s', 'armed(rest) and phase == Idle and peer in config.peers']
 
-export interface Form {
+interface Form {
   readonly template: string
   readonly sort: Sort
   readonly only?: 'models' | 'machines'
@@ -92,9 +92,17 @@ function filled(template: string, r: Random): string {
 
 /** By type, a condition on an expression `#` that is sensitive to which nodes it contains. */
 const probes: Readonly<Record<Sort, string>> = {
-  ...{ bool: '#', int: '(#) > 0', float: '(#) > 0.5', node: '(#) == ME', maybe: '(#) == Some(ME)' },
-  ...{ set: 'ME in (#)', list: 'first(#) == Some(ME)', ints: '(first(#) ?? 0) > 1', map: '(get(#, ME) ?? 0) > 1' },
-  ...{ mark: '(#).who == ME', vote: '(#) == For(ME)' },
+  bool: '#',
+  int: '(#) > 0',
+  float: '(#) > 0.5',
+  node: '(#) == ME',
+  maybe: '(#) == Some(ME)',
+  set: 'ME in (#)',
+  list: 'first(#) == Some(ME)',
+  ints: '(first(#) ?? 0) > 1',
+  map: '(get(#, ME) ?? 0) > 1',
+  mark: '(#).who == ME',
+  vote: '(#) == For(ME)',
 }
 
 export function formModel({ template, sort, only }: Form, r: Random): string {

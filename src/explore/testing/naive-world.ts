@@ -178,7 +178,7 @@ export function put(state: Global, i: number, node: Global['nodes'][number]): Gl
   return { ...state, nodes: state.nodes.with(i, node) }
 }
 
-export function name({ to, from, age, message }: Letter): string {
+function name({ to, from, age, message }: Letter): string {
   return `${to} ${from} ${age} ${message ? key(message) : 'broken'}`
 }
 

@@ -26,7 +26,11 @@ export function visit(space: Space, state: Int32Array, see: (one: EnabledAction)
     const at = action++
     const failed = space.parts.monitors.take().map(one => one.property)
     see({
-      ...{ action: at, kind, next: space.next, outcome, failed },
+      action: at,
+      kind,
+      next: space.next,
+      outcome,
+      failed,
       key: () => keyOf(space, state, kind, node, arg) + (kind === kindOf.crashWithin ? (outcome?.why ?? '') : ''),
       step: () => {
         const taken = { action: at, kind, node, arg, next: space.next }

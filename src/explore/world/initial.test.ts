@@ -16,7 +16,10 @@ function ended<T>(search: Generator<unknown, T>): T {
 }
 
 const gist = ({ verdict, distinct, generated, depth, findings }: Report) => ({
-  ...{ verdict, distinct, generated, depth },
+  verdict,
+  distinct,
+  generated,
+  depth,
   found: findings.map(one => `${one.property} ${one.length}`),
 })
 
@@ -48,7 +51,11 @@ const any = 'initially Set(from in 0 .. 2)'
 
 test('initial states are counted as TLC counts them, and the root is not checked', () => {
   expect(checked(counters(any, 'always set: forall c in nodes: c.up and c.n < 9'))).toEqual({
-    ...{ verdict: 'holds', distinct: 9, generated: 9 + 12, depth: 1, found: [] },
+    verdict: 'holds',
+    distinct: 9,
+    generated: 9 + 12,
+    depth: 1,
+    found: [],
   })
   expect(checked(counters(`${any} where 1.n + 2.n == 4`))).toMatchObject({ distinct: 9, generated: 13, depth: 5 })
   expect(checked(counters('initially Set(from in { 1 }) at 1 initially Set(from in { 2 }) at 2')).distinct).toBe(6)
@@ -117,7 +124,8 @@ test.each(['datagram', 'soup', 'stream'])('messages in flight and await, with li
   const all = 'always all: size(inFlight(Turn)) + sum(n.next for n in nodes) == 6'
   const ahead = 'always ahead: forall n in nodes, m in inFlight(Turn): m.receiver != n.id or m.message.number >= n.next'
   expect(checked(turns(ordered, links, `${all} ${ahead} no deadlock unless size(inFlight(Turn)) == 0`))).toMatchObject({
-    ...{ verdict: 'holds', distinct: 16 },
+    verdict: 'holds',
+    distinct: 16,
   })
   expect(checked(turns('', links, ahead)).found).toEqual(links === 'stream' ? [] : ['ahead 1'])
   expect(checked(turns('', links, 'always some: size(inFlight(Turn)) > 0')).found).toEqual(['some 6'])

@@ -203,7 +203,9 @@ export class Rings {
 
   #ringOf(branch: Branch, { members, pending, mute }: Pick<OpenRing, 'members' | 'pending' | 'mute'>): Ring {
     return {
-      ...{ members, pending, mute },
+      members,
+      pending,
+      mute,
       locals: members.map(one => branch.locals.get(one) ?? (this.#successor.next[one] as number)),
     }
   }

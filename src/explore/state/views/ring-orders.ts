@@ -205,7 +205,10 @@ export class RingOrders {
 
   #endOf({ members }: Ring, { locals, queues, left, order }: RingState, breach?: string): RingResult {
     return {
-      ...{ members, locals, order, left: left.map(id => this.#emissions.at(id)) },
+      members,
+      locals,
+      order,
+      left: left.map(id => this.#emissions.at(id)),
       pending: queues.map(queue => queue.map(id => this.#inputs.at(id))),
       ...(breach !== undefined && { breach }),
     }
