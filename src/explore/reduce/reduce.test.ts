@@ -317,7 +317,8 @@ describe('the symmetry analysis', () => {
       undefined,
     ],
   ] as const)('%s', (_, from, to, what) => expect(told(from, to)).toEqual(what === undefined ? [] : [what]))
-  test('finds a property that names a node', () => expect(told('', '', 'always one: 1.phase != Done')).toEqual(['names a node']))
+  test('finds a node in a property', () =>
+    expect(told('', '', 'always one: 1.phase != Done')).toEqual(['names a node']))
   test('finds a node with its own configuration', () => {
     const text = `${ballot} model Two { nodes a: 1 of Voting { peers: nodes } nodes b: 1 of Voting { peers: nodes, last: 2 } world { links stream } }`
     expect(exchangeable(...modelOf(text))).toEqual({ classes: [], telling: [] })

@@ -104,7 +104,7 @@ export class Faults {
     this.#installAround(reportedKind, node, arg)
   }
 
-  /** Restarts a node that is down, or reboots one that is up. Datagrams in flight to a node survive its reboot. */
+  /** Restarts a node that is down, or reboots one that is up. Messages in flight to it survive a reboot, except with streams. */
   start(state: Int32Array, node: number, surroundings: number, kind: number, reportedKind: number = kind, arg = 0): void {
     const local = this.#parts.locals[node] as Locals
     const now = state[node] as number
