@@ -1,6 +1,6 @@
 import { show } from '../explore/model/difference.ts'
 import type { Finding } from '../explore/results/report.ts'
-import { changesOf, textOf } from '../explore/results/words.ts'
+import { changesOf, textOf } from '../explore/results/step-text.ts'
 import type { Locals } from '../explore/state/locals.ts'
 import { actionKinds } from '../explore/world/actions.ts'
 import type { Space } from '../explore/world/space.ts'

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
-import { noLimits, type Put, type Report } from '../explore/results/report.ts'
-import { exploring, usual } from '../explore/search/search.ts'
+import { noLimits, type Report, type SavedSearch } from '../explore/results/report.ts'
+import { defaultSearchOptions, exploring } from '../explore/search/search.ts'
 import { ballot, census, closedOf } from '../explore/testing/closed-of.ts'
 import { thorough } from '../testing/random.ts'
 import { readCheckpoint, writeCheckpoint } from './checkpoint-file.ts'
@@ -38,8 +38,8 @@ const texts = [
 
 /** Saves a search after some rounds, resumes it from the file, and returns its report. */
 function interrupted(text: string, rounds: number): Report {
-  const options = { ...usual, warm: 60 }
-  let put: Put | undefined
+  const options = { ...defaultSearchOptions, warm: 60 }
+  let put: SavedSearch | undefined
   let left = rounds
   const search = exploring(closedOf(text), noLimits, [], options)
   for (;;) {
@@ -49,8 +49,8 @@ function interrupted(text: string, rounds: number): Report {
     put = value.save?.()
     break
   }
-  writeCheckpoint(file, put as Put)
-  const again = exploring(closedOf(text), noLimits, [], { ...options, resume: readCheckpoint(file) as Put })
+  writeCheckpoint(file, put as SavedSearch)
+  const again = exploring(closedOf(text), noLimits, [], { ...options, resume: readCheckpoint(file) as SavedSearch })
   for (;;) {
     const { done, value } = again.next()
     if (done) return value

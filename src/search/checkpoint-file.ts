@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { closeSync, fstatSync, fsyncSync, openSync, readFileSync, readSync, renameSync, writeSync } from 'node:fs'
 import type { Checkpoint } from '../explore/results/checkpoint.ts'
-import type { Put } from '../explore/results/report.ts'
+import type { SavedSearch } from '../explore/results/report.ts'
 import type { CheckpointHead } from '../explore/spread/saved.ts'
 
 /** The start of the first line, which continues with the SHA-256 of the rest of the file. */
@@ -14,10 +14,10 @@ export interface PartedCheckpoint extends CheckpointHead {
   readonly parts: readonly string[]
 }
 
-export type Resumed = Put | (PartedCheckpoint & { readonly file: string })
+export type Resumed = SavedSearch | (PartedCheckpoint & { readonly file: string })
 
 /** Writes the line with the digest, a line of JSON, and then the words of all states. */
-export function writeCheckpoint(file: string, { checkpoint, log }: Put): void {
+export function writeCheckpoint(file: string, { checkpoint, log }: SavedSearch): void {
   write(file, magic.whole, checkpoint, bytesOf(log))
 }
 

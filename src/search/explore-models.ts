@@ -6,9 +6,9 @@ import type { ClosedModel } from '../explore/model/closed.ts'
 import type { Reduction } from '../explore/reduce/engine.ts'
 import { type Exchangeable, exchangeable } from '../explore/reduce/exchangeable.ts'
 import { type Checkpoint, hashOf } from '../explore/results/checkpoint.ts'
-import { type Limits, noLimits, type Progress, type Put, type Report } from '../explore/results/report.ts'
+import { type Limits, noLimits, type Progress, type Report, type SavedSearch } from '../explore/results/report.ts'
 import { depthFirst } from '../explore/search/depth.ts'
-import { exploring, type SearchOptions, usual } from '../explore/search/search.ts'
+import { defaultSearchOptions, exploring, type SearchOptions } from '../explore/search/search.ts'
 import type { TModel, TProgram } from '../lang/typed.ts'
 import { count, type Ink, plain } from '../report/check-text.ts'
 import { writeCheckpoint } from './checkpoint-file.ts'
@@ -31,7 +31,7 @@ export interface CheckLimits {
   readonly watch?: Watch
   /** The file to which the search is saved every few minutes and when a limit ends it. */
   readonly checkpoint?: string
-  readonly resumed?: Put
+  readonly resumed?: SavedSearch
   readonly workers?: number
   readonly search?: 'breadth' | 'depth'
   readonly engine?: SearchOptions['expand']
@@ -64,7 +64,7 @@ export async function exploreModel(
   const closed = close(model, program, machineOf)
   const refused = refusedBy(model, closed, limits.resumed?.checkpoint)
   if (refused.length > 0) return refusal(closed, refused)
-  const expand = limits.engine ?? usual.expand
+  const expand = limits.engine ?? defaultSearchOptions.expand
   compileLate(expand)
   const before = process.cpuUsage()
   const expected = model.expect.distinct ?? 0
@@ -74,7 +74,7 @@ export async function exploreModel(
   const { reduce, notes } = reductionOf(model, closed, limits)
   const orbits = limits.orbits && !model.deadlock ? await orbitsOf(model, closed) : undefined
   const options = {
-    ...usual,
+    ...defaultSearchOptions,
     ...(reduce && { reduce }),
     expand,
     expected,

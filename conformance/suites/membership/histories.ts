@@ -2,7 +2,7 @@ import type { AnyMachine, NodeId } from '../../../src/core/machine.ts'
 import { random } from '../../../src/core/random.ts'
 import type { List, SortedMap } from '../../../src/core/value.ts'
 import { close } from '../../../src/explore/model/close.ts'
-import { Judge } from '../../../src/explore/state/judge.ts'
+import { PropertyEvaluator } from '../../../src/explore/state/property-evaluator.ts'
 import { hashOf, Store } from '../../../src/explore/tables/store.ts'
 import { actionKinds, Space } from '../../../src/explore/world/space.ts'
 import type { TModel, TProgram } from '../../../src/lang/typed.ts'
@@ -91,7 +91,7 @@ export function allHistories(
   const space = new Space(close(model, program, machineOf), () => {})
   const { parts } = space
   const store = new Store(parts.width)
-  const bounds = space.model.bounds.map(one => new Judge(one, parts))
+  const bounds = space.model.bounds.map(one => new PropertyEvaluator(one, parts))
   space.begin()
   store.add(space.next, hashOf(space.next), -1)
   const state = new Int32Array(parts.width)

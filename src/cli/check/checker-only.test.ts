@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { tlaOf } from '../../emit/tla/of-model.ts'
-import { whyNotJudged, whyNotRun } from '../../explore/model/checker-only.ts'
+import { whyNotChecked, whyNotRun } from '../../explore/model/checker-only.ts'
 import { close } from '../../explore/model/close.ts'
 import { check } from '../../lang/check.ts'
 import type { TModel, TProgram } from '../../lang/typed.ts'
@@ -27,7 +27,7 @@ async function outside({ head = '', world = '', part = '', act = 'settle' }) {
   const tla = tlaOf(model, program, machineOf)
   const [played] = playScenarios(program.modules.get('a')?.scenarios ?? [], program, machineOf)
   return {
-    simulated: [...whyNotRun(closed), ...whyNotJudged(closed)].join(),
+    simulated: [...whyNotRun(closed), ...whyNotChecked(closed)].join(),
     exported: ('refused' in tla ? tla.refused : tla.leftOut).join(),
     played: played?.ok === false ? played.failure.why : '',
   }

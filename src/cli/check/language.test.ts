@@ -3,7 +3,7 @@ import path from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { close } from '../../explore/model/close.ts'
 import { noLimits } from '../../explore/results/report.ts'
-import { explore, usual } from '../../explore/search/search.ts'
+import { defaultSearchOptions, explore } from '../../explore/search/search.ts'
 import { check } from '../../lang/check.ts'
 import { builtins } from '../../lang/elaborate/builtins.ts'
 import { format } from '../../lang/format.ts'
@@ -27,7 +27,7 @@ const pieces = [...page.matchAll(/```\w*\n([\s\S]*?)```|`([^`]+)`/g)].map(found 
 
 async function searched(program: TProgram, name: string, wanted: readonly string[]) {
   const closed = close(modelsOf(program).get(name) as TModel, program, await linkMachines(program))
-  return explore(closed, noLimits, () => {}, wanted, { ...usual, expand: 'reference' })
+  return explore(closed, noLimits, () => {}, wanted, { ...defaultSearchOptions, expand: 'reference' })
 }
 
 describe('src/docs/reference/language.md', () => {

@@ -1,7 +1,7 @@
 import { random } from '../../core/random.ts'
 import { close } from '../../explore/model/close.ts'
 import { noLimits, type Report } from '../../explore/results/report.ts'
-import { explore, usual } from '../../explore/search/search.ts'
+import { defaultSearchOptions, explore } from '../../explore/search/search.ts'
 import { check } from '../../lang/check.ts'
 import { isLibrary } from '../../lang/library.ts'
 import { applied, type Mutant, mutantsOf, operators } from '../../lang/mutants.ts'
@@ -145,7 +145,7 @@ async function reportsOf(program: TProgram, models: readonly TModel[], states: n
   return models.map(model => {
     const closed = close(model, program, machineOf)
     if (closed.refused.length > 0) return closed.refused.join('; ')
-    return explore(closed, { ...noLimits, states }, () => {}, [], usual)
+    return explore(closed, { ...noLimits, states }, () => {}, [], defaultSearchOptions)
   })
 }
 

@@ -1,8 +1,8 @@
-import { whyNotJudged, whyNotRun } from '../../explore/model/checker-only.ts'
+import { whyNotChecked, whyNotRun } from '../../explore/model/checker-only.ts'
 import { close } from '../../explore/model/close.ts'
 import type { ClosedModel } from '../../explore/model/closed.ts'
 import { noLimits } from '../../explore/results/report.ts'
-import { explore, usual } from '../../explore/search/search.ts'
+import { defaultSearchOptions, explore } from '../../explore/search/search.ts'
 import { simulating } from '../../explore/search/simulate.ts'
 import { interpretMachine } from '../../lang/interpret/machine.ts'
 import { mutated } from '../../lang/mutate.ts'
@@ -34,12 +34,12 @@ export function violatedBy(
     const closed = close(model, program, machineOf)
     if (!model.world.running) {
       const limits = { ...noLimits, states: mostStates }
-      const { findings, limit } = explore(closed, limits, () => undefined, mutant.caught, usual)
+      const { findings, limit } = explore(closed, limits, () => undefined, mutant.caught, defaultSearchOptions)
       if (findings.length > 0 || limit === undefined)
         return { model: name, properties: findings.map(one => one.property) }
       return { model: name, properties: walkedInto(closed) }
     }
-    if ([...whyNotRun(closed), ...whyNotJudged(closed)].length > 0) return { model: name, properties: [] }
+    if ([...whyNotRun(closed), ...whyNotChecked(closed)].length > 0) return { model: name, properties: [] }
     let found: string | undefined
     for (const one of drilling(closed, 1, mostDrills, () => false)) found = one.found?.property
     return { model: name, properties: found === undefined ? [] : [found] }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { close } from '../../explore/model/close.ts'
 import { noLimits } from '../../explore/results/report.ts'
-import { explore, usual } from '../../explore/search/search.ts'
+import { defaultSearchOptions, explore } from '../../explore/search/search.ts'
 import { check } from '../../lang/check.ts'
 import { interpretMachine } from '../../lang/interpret/machine.ts'
 import { mutated } from '../../lang/mutate.ts'
@@ -52,7 +52,7 @@ describe('a token timeout that repeated tokens reset', () => {
 
   test.runIf(thorough)('is none where there is no time: the same states, although tokens come twice', () => {
     const distinct = (of: TProgram | undefined) =>
-      explore(closedOf('Evs2Duplicating', of), noLimits, () => undefined, undefined, usual).distinct
+      explore(closedOf('Evs2Duplicating', of), noLimits, () => undefined, undefined, defaultSearchOptions).distinct
     expect(distinct(faulty)).toBe(distinct(program))
   })
 })

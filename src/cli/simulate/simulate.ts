@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto'
-import { whyNotJudged, whyNotRun } from '../../explore/model/checker-only.ts'
+import { whyNotChecked, whyNotRun } from '../../explore/model/checker-only.ts'
 import { close } from '../../explore/model/close.ts'
 import type { ClosedModel } from '../../explore/model/closed.ts'
 import { type Limits, noLimits } from '../../explore/results/report.ts'
@@ -57,7 +57,10 @@ async function simulate(names: readonly string[], options: SimulateOptions, lead
     const model = all.get(name)
     const closed = model && close(model, specs.program, machineOf)
     if (!model || !closed) continue
-    const refused = [...closed.refused, ...(model.world.running ? [...whyNotRun(closed), ...whyNotJudged(closed)] : [])]
+    const refused = [
+      ...closed.refused,
+      ...(model.world.running ? [...whyNotRun(closed), ...whyNotChecked(closed)] : []),
+    ]
     if (refused.length > 0) return refuse(`${name}: ${refused.join('; ')}`)
     for (const one of closed.properties.filter(property => property.abstract))
       process.stderr.write(

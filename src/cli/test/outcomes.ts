@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { report } from '../../../conformance/checker/traces/report.ts'
-import { whyNotJudged, whyNotRun } from '../../explore/model/checker-only.ts'
+import { whyNotChecked, whyNotRun } from '../../explore/model/checker-only.ts'
 import { close } from '../../explore/model/close.ts'
 import { isLibrary } from '../../lang/library.ts'
 import { mutated } from '../../lang/mutate.ts'
@@ -73,7 +73,7 @@ async function explored(model: TModel, program: TProgram): Promise<Outcome> {
 
 async function drilled(model: TModel, program: TProgram): Promise<Outcome> {
   const closed = close(model, program, await linkMachines(program))
-  const refused = [...closed.refused, ...whyNotRun(closed), ...whyNotJudged(closed)]
+  const refused = [...closed.refused, ...whyNotRun(closed), ...whyNotChecked(closed)]
   if (refused.length > 0) return outcome(false, `model ${model.name}`, ...refused)
   const all = [...drilling(closed, 1, drills, () => false)].at(-1) as Drills
   const expected = model.expect.violated.map(one => one.property)

@@ -1,4 +1,4 @@
-import { PairTable, remembered } from '../tables/pairs.ts'
+import { getOrCompute, PairTable } from '../tables/pairs.ts'
 import type { Lookup } from './column.ts'
 import type { Tracer } from './tracer.ts'
 
@@ -112,7 +112,7 @@ export class DecisionTree<R> {
   #child(at: number, answer: number): number {
     if (answer >= maxFanOut) {
       this.#sparse ??= new PairTable()
-      return remembered(this.#sparse, at, answer, () => this.#newNode())
+      return getOrCompute(this.#sparse, at, answer, () => this.#newNode())
     }
     const oldFanOut = this.#words[at + fanOut] as number
     if (answer >= oldFanOut) {

@@ -6,7 +6,7 @@ import { usually } from '../../testing/random.ts'
 import { close } from '../model/close.ts'
 import type { ClosedModel } from '../model/closed.ts'
 import { type Limits, noLimits, type Report } from '../results/report.ts'
-import { explore, usual } from '../search/search.ts'
+import { defaultSearchOptions, explore } from '../search/search.ts'
 import { ballots, closedOf } from '../testing/closed-of.ts'
 import { PackedVectors } from './store.ts'
 import { suitsFields } from './suits.ts'
@@ -115,8 +115,8 @@ const models = fc
 function both(model: ClosedModel, limits: Limits, branches?: number): [Report, Report] {
   const wanted = model.properties.map(one => one.name)
   return [
-    explore(model, limits, () => {}, wanted, { ...usual, ...(branches !== undefined && { branches }) }),
-    explore(model, limits, () => {}, wanted, { ...usual, expand: 'reference' }),
+    explore(model, limits, () => {}, wanted, { ...defaultSearchOptions, ...(branches !== undefined && { branches }) }),
+    explore(model, limits, () => {}, wanted, { ...defaultSearchOptions, expand: 'reference' }),
   ]
 }
 

@@ -10,8 +10,8 @@ import type { CheckedProperty } from '../packed/property-tables.ts'
 import { round, type SearchListener } from '../packed/rounds.ts'
 import type { SiteCounts } from '../results/coverage.ts'
 import type { LocalStates } from '../results/growth.ts'
-import { type Ruling, rulingOf, viewOf } from '../state/judge.ts'
-import { type Locals, nothing } from '../state/locals.ts'
+import { emptyOutcome, type Locals } from '../state/locals.ts'
+import { type PropertyValue, propertyValueOf, viewOf } from '../state/property-evaluator.ts'
 import type { Space } from '../world/space.ts'
 import { DecisionTree } from './decision-tree.ts'
 import type { Write } from './field.ts'
@@ -31,7 +31,7 @@ export class FieldEngine {
   readonly #listener: SearchListener
   readonly #tracer: Tracer
   readonly #steps: Steps
-  readonly #rulings: readonly DecisionTree<Ruling>[]
+  readonly #rulings: readonly DecisionTree<PropertyValue>[]
   readonly #closed: boolean[]
   readonly #store: PackedVectors
   readonly #nodeLimit: number
@@ -67,7 +67,7 @@ export class FieldEngine {
       { stuck: () => true },
     )
     this.#rulings = properties.map(
-      ({ judge }) => new DecisionTree(tracer, () => rulingOf(() => judge.property.evaluate(view))),
+      ({ judge }) => new DecisionTree(tracer, () => propertyValueOf(() => judge.property.evaluate(view))),
     )
     this.#closed = properties.map(() => false)
     this.#store = new PackedVectors(tracer.columns.length + 1)
@@ -124,7 +124,7 @@ export class FieldEngine {
     }
   }
 
-  ruling(q: number, index: number): Ruling {
+  ruling(q: number, index: number): PropertyValue {
     return this.#evaluate(q, this.#store.read(index, this.#vector))
   }
 
@@ -166,9 +166,9 @@ export class FieldEngine {
     return this.#template.with(0, this.#locals.adopt({ up: true, leaves: false, state: this.#state(index), left: [] }))
   }
 
-  #evaluate(q: number, vector: Int32Array): Ruling {
+  #evaluate(q: number, vector: Int32Array): PropertyValue {
     const enabled = this.#properties[q]?.judge.property.reads.stuck && this.#steps.enables(vector)
-    return enabled || (this.#rulings[q] as DecisionTree<Ruling>).of(vector)
+    return enabled || (this.#rulings[q] as DecisionTree<PropertyValue>).of(vector)
   }
 
   #state(index: number): NodeState {
@@ -200,7 +200,7 @@ export class FieldEngine {
       if (effect.idle) continue
       this.generated++
       const { breach, writes } = effect
-      if (breach !== undefined) this.#listener.stopped(parent, { ...nothing, breach })
+      if (breach !== undefined) this.#listener.stopped(parent, { ...emptyOutcome, breach })
       else this.#apply(parent, vector, writes)
     }
   }

@@ -1,13 +1,13 @@
 import type { ClosedModel } from '../model/closed.ts'
-import { allowed, places } from '../state/budgets.ts'
+import { budgetIndex, initialBudgets } from '../state/budgets.ts'
 
 /**
  * Whether a model is a single node on which only an operator without a budget acts, as in a TLA+-style spec. Every global state is
  * then a different local state, so a cache of whole steps never hits.
  */
 export function suitsFields({ nodes, monitors, world, schedule, begins }: ClosedModel): boolean {
-  const budgets = allowed(world)
-  const faults = [places.crashes, places.restarts, places.reboots, places.pauses]
+  const budgets = initialBudgets(world)
+  const faults = [budgetIndex.crashes, budgetIndex.restarts, budgetIndex.reboots, budgetIndex.pauses]
   const machines = nodes[0]?.stack.machines ?? []
   return (
     nodes.length === 1 &&
@@ -17,6 +17,6 @@ export function suitsFields({ nodes, monitors, world, schedule, begins }: Closed
     world.transport !== 'views' &&
     [world.clocks, world.gone, begins].every(one => one === undefined) &&
     faults.every(one => budgets[one] === 0) &&
-    [budgets[places.faults], ...budgets.slice(places.operators)].every(left => left === -1)
+    [budgets[budgetIndex.faults], ...budgets.slice(budgetIndex.operators)].every(left => left === -1)
   )
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { exchangeable } from '../reduce/exchangeable.ts'
 import { noLimits } from '../results/report.ts'
-import { explore, usual } from '../search/search.ts'
+import { defaultSearchOptions, explore } from '../search/search.ts'
 import { closedOf, modelOf } from '../testing/closed-of.ts'
 
 /** Each node works off its jobs, but for the one that it is stuck on. */
@@ -77,7 +77,10 @@ describe('a property for each node or value', () => {
 
   test.each([0, 2])('has the same findings under symmetry (stuck on %d)', stuck => {
     const { model, closed } = modelOf(workers('leadsTo p for n in nodes: n.jobs != {} ~> n.jobs == {}', stuck))
-    const reduced = explore(closed, noLimits, () => {}, [], { ...usual, reduce: exchangeable(model, closed) })
+    const reduced = explore(closed, noLimits, () => {}, [], {
+      ...defaultSearchOptions,
+      reduce: exchangeable(model, closed),
+    })
     const full = explore(closed)
     expect(reduced.distinct).toBeLessThan(full.distinct)
     expect([reduced.verdict, reduced.findings]).toEqual([full.verdict, full.findings])

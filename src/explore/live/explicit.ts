@@ -1,5 +1,5 @@
 import type { FairKind } from '../../lang/typed.ts'
-import type { Judge } from '../state/judge.ts'
+import type { PropertyEvaluator } from '../state/property-evaluator.ts'
 import { Interner } from '../tables/pairs.ts'
 import { Store } from '../tables/store.ts'
 import { type ActionKind, actionKinds } from '../world/actions.ts'
@@ -49,7 +49,7 @@ class IntList {
 }
 
 /** Builds the graph of the states that are reachable within the bounds. Periodically yields the number of states. */
-export function* explicit(space: Space, bounds: readonly Judge[]): Generator<number, Explicit> {
+export function* explicit(space: Space, bounds: readonly PropertyEvaluator[]): Generator<number, Explicit> {
   const { parts } = space
   const store = new Store(parts.width)
   const [firsts, targets, labels, actions] = [new IntList(), new IntList(), new IntList(), new IntList()]

@@ -1,6 +1,6 @@
 import type { ClosedProperty, Obligation } from '../model/closed.ts'
-import { Judge, rulingOf, viewOf } from '../state/judge.ts'
 import type { Parts } from '../state/parts.ts'
+import { PropertyEvaluator, propertyValueOf, viewOf } from '../state/property-evaluator.ts'
 import type { Explicit } from './explicit.ts'
 import type { Formula } from './violation.ts'
 
@@ -22,11 +22,15 @@ export function formulasOf(
   const { each } = property
   if (!each)
     return [
-      { kind, condition: before.predicate(property.evaluate), goal: after.predicate((property.goal ?? property).evaluate) },
+      {
+        kind,
+        condition: before.predicate(property.evaluate),
+        goal: after.predicate((property.goal ?? property).evaluate),
+      },
     ]
   const found = new Map<string, Obligation & { readonly due: Set<number> }>()
   for (const [projection, state] of before.firsts) {
-    const breach = rulingOf(() => {
+    const breach = propertyValueOf(() => {
       for (const one of each(viewOf(parts, graph.state(state)))) {
         const known = found.get(one.key) ?? { ...one, due: new Set<number>() }
         known.due.add(projection)
@@ -56,7 +60,7 @@ class Projections {
   readonly #parts: Parts
 
   constructor(property: ClosedProperty, graph: Explicit, parts: Parts) {
-    const judge = new Judge(property, parts)
+    const judge = new PropertyEvaluator(property, parts)
     this.#graph = graph
     this.#parts = parts
     this.#ids = Int32Array.from({ length: graph.size }, (_, index) => {
@@ -77,7 +81,7 @@ class Projections {
     return state => {
       const projection = this.of(state)
       if (projection === root) return false
-      known[projection] ??= rulingOf(() => holds(viewOf(this.#parts, this.#graph.state(state)))) === true
+      known[projection] ??= propertyValueOf(() => holds(viewOf(this.#parts, this.#graph.state(state)))) === true
       return known[projection]
     }
   }

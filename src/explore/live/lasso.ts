@@ -56,7 +56,8 @@ export function lasso(graph: Graph, stem: readonly number[], states: readonly nu
     // The detour leads from the start of the cycle to the target and back, and is appended to the cycle.
     const out = shortestPath(graph, [start], stays, detour) as number[]
     const end = endOf(graph, start, out)
-    const back = end === start ? [] : (shortestPath(graph, [end], stays, { state: state => state === start }) as number[])
+    const back =
+      end === start ? [] : (shortestPath(graph, [end], stays, { state: state => state === start }) as number[])
     edges = [...edges, ...out, ...back]
   }
   return { edges: [...stem, ...edges], loop: stem.length }

@@ -7,11 +7,11 @@
 import type { ClosedProperty } from '../model/closed.ts'
 import { replay } from '../results/path.ts'
 import type { Conclusion, Finding } from '../results/report.ts'
-import { Judge } from '../state/judge.ts'
+import { PropertyEvaluator } from '../state/property-evaluator.ts'
 import type { Space } from '../world/space.ts'
 import { type Explicit, explicit } from './explicit.ts'
-import type { Run } from './graph.ts'
 import { formulasOf } from './formulas.ts'
+import type { Run } from './graph.ts'
 import { isTested, stemTo, violation } from './violation.ts'
 
 export function isLive({ temporal }: ClosedProperty): boolean {
@@ -30,7 +30,7 @@ export function* liveness(
 ): Generator<number, Conclusion> {
   const properties = space.model.properties.filter(isLive)
   if (properties.length === 0) return safe
-  const bounds = space.model.bounds.map(one => new Judge(one, space.parts))
+  const bounds = space.model.bounds.map(one => new PropertyEvaluator(one, space.parts))
   const graph = yield* known ?? explicit(space, bounds)
   // Without an initial state there is no run.
   if (space.model.initial && graph.size === 1) return safe

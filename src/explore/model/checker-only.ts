@@ -8,14 +8,14 @@ export function whyNotRun({ initial, nodes }: Pick<ClosedModel, 'initial' | 'nod
 }
 
 /** Why the properties of a model cannot be checked in simulated time. */
-export function whyNotJudged(model: ClosedModel): string[] {
+export function whyNotChecked(model: ClosedModel): string[] {
   return [
-    ...(readsMail(model) ? ['`inFlight` works only in the model checker'] : []),
+    ...(readsInFlight(model) ? ['`inFlight` works only in the model checker'] : []),
     ...(checksDeadlock(model) ? ['`no deadlock` works only in the model checker'] : []),
   ]
 }
 
-export function readsMail({ properties, bounds, begins }: ClosedModel): boolean {
+export function readsInFlight({ properties, bounds, begins }: ClosedModel): boolean {
   return [...properties, ...bounds, begins].some(one => one?.reads.mail || one?.goal?.reads.mail)
 }
 

@@ -26,7 +26,9 @@ export function difference(before: unknown, after: unknown, name = ''): string[]
     const added = after.items.filter(item => !before.has(item))
     const kept = before.size - removed.length
     if (kept > 0)
-      return [`${name}: ${[...removed.map(item => `− ${show(item)}`), ...added.map(item => `+ ${show(item)}`)].join(' ')}`]
+      return [
+        `${name}: ${[...removed.map(item => `− ${show(item)}`), ...added.map(item => `+ ${show(item)}`)].join(' ')}`,
+      ]
   }
   if (before instanceof SortedMap && after instanceof SortedMap) {
     const keys = [...before.keys, ...after.keys.filter(one => !before.has(one))]

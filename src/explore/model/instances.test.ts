@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { PackedEngine } from '../packed/engine.ts'
-import { Judge } from '../state/judge.ts'
+import { PropertyEvaluator } from '../state/property-evaluator.ts'
 import { ballots, closedOf } from '../testing/closed-of.ts'
 import { Space } from '../world/space.ts'
 import type { ClosedProperty } from './closed.ts'
@@ -28,7 +28,7 @@ describe('a property that begins with a quantifier over nodes', () => {
     for (const one of space.model.properties) {
       const whole: ClosedProperty = { ...one }
       delete (whole as { instances?: unknown }).instances
-      const [judge, plain] = [new Judge(one, space.parts), new Judge(whole, space.parts)]
+      const [judge, plain] = [new PropertyEvaluator(one, space.parts), new PropertyEvaluator(whole, space.parts)]
       const values = [...Array(engine.count).keys()].map(i => engine.tuple(i))
       expect(values.map(state => judge.ruling(state))).toEqual(values.map(state => plain.ruling(state)))
       expect(new Set(values.map(state => plain.ruling(state))).size, one.name).toBeGreaterThan(1)
@@ -42,8 +42,8 @@ describe('a property that begins with a quantifier over nodes', () => {
     const [property] = space.model.properties as [ClosedProperty]
     const { instances: _, ...whole } = property
     const state = space.next.slice()
-    const told = new Judge(whole, space.parts).ruling(state)
+    const told = new PropertyEvaluator(whole, space.parts).ruling(state)
     expect(typeof told).toBe('string')
-    expect(new Judge(property, space.parts).ruling(state)).toBe(told)
+    expect(new PropertyEvaluator(property, space.parts).ruling(state)).toBe(told)
   })
 })

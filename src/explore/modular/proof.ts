@@ -27,8 +27,8 @@ import { PropertyCache } from '../orbits/property-cache.ts'
 import type { Symmetry } from '../orbits/symmetry.ts'
 import { Templates } from '../orbits/templates.ts'
 import { Coverage } from '../results/coverage.ts'
-import { Limited, type Limits } from '../results/report.ts'
-import { allowed } from '../state/budgets.ts'
+import { LimitReached, type Limits } from '../results/report.ts'
+import { initialBudgets } from '../state/budgets.ts'
 import { Space } from '../world/space.ts'
 import { Combinations } from './combinations.ts'
 import { ThreadModularStates, Unproved } from './thread-modular-states.ts'
@@ -55,7 +55,7 @@ export function* proveInvariants(
       return yield* attempt(model, closed, symmetry, limits, abstraction, effort)
     } catch (error) {
       if (error instanceof AbstractionRefined) continue
-      if (error instanceof Unproved || error instanceof NotSymmetric || error instanceof Limited) return []
+      if (error instanceof Unproved || error instanceof NotSymmetric || error instanceof LimitReached) return []
       throw error
     }
 }
@@ -72,7 +72,7 @@ function* attempt(
   if (!views) throw new Unproved('it has no views')
   const charge = (cost: number) => {
     effort.spent += cost
-    if (effort.spent > work) throw new Limited(`${work} units of work`)
+    if (effort.spent > work) throw new LimitReached(`${work} units of work`)
   }
   const choices = new IdChoices(new Set(closed.nodes.flatMap(node => node.stack.machines)), symmetry.idOrderUse)
   const { parts } = new Space(closed, choices.intercept(new Coverage(closed).sites))
@@ -87,7 +87,12 @@ function* attempt(
   }
   recheck()
 
-  const combinations = new Combinations(templates, localStates.completed, localStates.down, allowed(closed.world))
+  const combinations = new Combinations(
+    templates,
+    localStates.completed,
+    localStates.down,
+    initialBudgets(closed.world),
+  )
   const concrete = new ConcreteStates(parts, templates, abstraction)
   const monitors = localStates.monitors()
   const proved: string[] = []
@@ -112,7 +117,7 @@ function* attempt(
 function* yieldAndCheckLimit(enough: Limits['enough']): Generator<void> {
   yield
   const limit = enough()
-  if (limit) throw new Limited(limit)
+  if (limit) throw new LimitReached(limit)
 }
 
 /**

@@ -1,8 +1,8 @@
 import type { ClosedProperty, View } from '../model/closed.ts'
-import { type Conclusion, type Finding, Limited, type Limits, type Progress } from '../results/report.ts'
+import { type Conclusion, type Finding, LimitReached, type Limits, type Progress } from '../results/report.ts'
+import { changesOf, textOf } from '../results/step-text.ts'
 import { withoutViolation } from '../results/vacuity.ts'
-import { changesOf, textOf } from '../results/words.ts'
-import { rulingOf, viewOf } from '../state/judge.ts'
+import { propertyValueOf, viewOf } from '../state/property-evaluator.ts'
 import type { Space } from '../world/space.ts'
 import { ConcreteStates } from './concrete-states.ts'
 import { actionsTo, type ConcreteTrace, replay, replaySimplified } from './counterexample.ts'
@@ -119,7 +119,7 @@ export class OrbitSearch {
     try {
       return yield* this.#levels()
     } catch (error) {
-      if (!(error instanceof Limited)) throw error
+      if (!(error instanceof LimitReached)) throw error
       // The steps of this level were not rechecked against new abstract values, so its violations are discarded.
       if (this.#abstraction.needsRecheck) this.#violations = this.#violationsBeforeLevel
       return this.#incomplete(error.message)
@@ -216,20 +216,20 @@ export class OrbitSearch {
   }
 
   /**
-   * Charges work, and throws `Limited` at a limit. Memory and the caller's limit are checked only once in 16 units; the
+   * Charges work, and throws `LimitReached` at a limit. Memory and the caller's limit are checked only once in 16 units; the
    * result says whether this call checked them.
    */
   #charge(cost: number): boolean {
     if (this.#limitsOff) return false
     const { states, bytes, work = Number.POSITIVE_INFINITY, enough } = this.#limits
-    if (this.store.count >= states) throw new Limited(`${states} states`)
-    if (this.#effort.spent >= work) throw new Limited(`${work} units of work`)
+    if (this.store.count >= states) throw new LimitReached(`${states} states`)
+    if (this.#effort.spent >= work) throw new LimitReached(`${work} units of work`)
     const before = this.#effort.spent
     this.#effort.spent += cost
     if (Math.floor(before / 16) === Math.floor(this.#effort.spent / 16)) return false
-    if (this.store.bytes >= bytes) throw new Limited(`${Math.round(bytes / 2 ** 20)} MB`)
+    if (this.store.bytes >= bytes) throw new LimitReached(`${Math.round(bytes / 2 ** 20)} MB`)
     const limit = enough()
-    if (limit) throw new Limited(limit)
+    if (limit) throw new LimitReached(limit)
     return true
   }
 
@@ -277,7 +277,7 @@ export class OrbitSearch {
   #violates(property: string, { parts, first, initialBreach, steps }: ConcreteTrace): boolean {
     const { properties, antecedents, bounds } = this.#space.model
     const last = steps.at(-1)
-    const rulingIn = (one: ClosedProperty) => rulingOf(() => one.evaluate(viewOf(parts, last?.next ?? first)))
+    const rulingIn = (one: ClosedProperty) => propertyValueOf(() => one.evaluate(viewOf(parts, last?.next ?? first)))
     const invariant = properties.find(one => one.name === property && one.temporal === 'always')
     if (invariant) return rulingIn(invariant) !== true
     const others = [...properties, ...antecedents, ...bounds].filter(one => one.name === property)

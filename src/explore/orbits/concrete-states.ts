@@ -1,9 +1,9 @@
 import type { MachineState, NodeId } from '../../core/machine.ts'
 import type { View } from '../model/closed.ts'
 import { renamedState } from '../reduce/renaming.ts'
-import { type Shown, viewOf } from '../state/judge.ts'
 import type { Locals } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
+import { type StateTransform, viewOf } from '../state/property-evaluator.ts'
 import { packed, renumbered } from '../tables/packing.ts'
 import type { DataAbstraction } from './data-abstraction.ts'
 import type { Orbit } from './orbit.ts'
@@ -18,7 +18,7 @@ export class ConcreteStates {
   readonly #parts: Parts
   readonly #templates: Templates
   /** Replaces placeholders by abstract sets, which refine the abstraction if a property depends on their value. */
-  readonly #forProperties: Shown
+  readonly #forProperties: StateTransform
   readonly #locals = new Map<string, number>()
   readonly #proxied = new WeakMap<readonly MachineState[], readonly MachineState[]>()
 

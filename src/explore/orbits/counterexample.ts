@@ -1,5 +1,5 @@
 import { Parts } from '../state/parts.ts'
-import { plain } from '../state/views/order-text.ts'
+import { defaultOrder } from '../state/views/order-text.ts'
 import { renumbered } from '../tables/packing.ts'
 import { actionKinds } from '../world/actions.ts'
 import type { Taken } from '../world/taken.ts'
@@ -245,7 +245,7 @@ export function replaySimplified(
       const action = current[d] as ConcreteAction
       const candidate = current.with(d, {
         ...action,
-        events: action.events.with(r, { ...event, order: plain(event.order) }),
+        events: action.events.with(r, { ...event, order: defaultOrder(event.order) }),
       })
       const trace = replay(parts, candidate, firstOfRole)
       if (!trace.allDelivered || !violates(trace)) continue

@@ -1,5 +1,5 @@
 import type { ClosedModel } from '../model/closed.ts'
-import { places, spent, staysSo } from '../state/budgets.ts'
+import { afterSpending, budgetIndex, isMembershipFinal } from '../state/budgets.ts'
 import type { CounterState, Group } from './counter-state.ts'
 import {
   applyOutcome,
@@ -38,7 +38,7 @@ export class MembershipChanges {
   isFinal({ counters: { groups }, budgets }: Pick<Draft, 'counters' | 'budgets'>): boolean {
     const block = groups[0]?.block
     if (!groups.every(group => group.block === block && this.#templates.at(group.template).up)) return false
-    return staysSo(this.#model.world, budgets)
+    return isMembershipFinal(this.#model.world, budgets)
   }
 
   /** Returns the indices of the groups that are up in a block. */
@@ -74,7 +74,7 @@ export class MembershipChanges {
    * budget allows it, the rings that stay open so that a later action can interrupt them.
    */
   form(draft: Draft, block: number): readonly Draft[] {
-    const budgets = spent(draft.budgets, places.abandoned)
+    const budgets = afterSpending(draft.budgets, budgetIndex.abandoned)
     const completed = this.formCompletely(draft, block)
     if (!budgets) return completed
     const leftOpen = this.#leaveOpen({ ...draft, budgets }, block)

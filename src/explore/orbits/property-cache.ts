@@ -1,5 +1,5 @@
 import type { ClosedProperty, View } from '../model/closed.ts'
-import { type Ruling, rulingOf } from '../state/judge.ts'
+import { type PropertyValue, propertyValueOf } from '../state/property-evaluator.ts'
 import { packed } from '../tables/packing.ts'
 import { Interner } from '../tables/pairs.ts'
 import { canonicalOrder, encode, mergeGroups, permuted } from './counter-state.ts'
@@ -23,7 +23,7 @@ export class PropertyCache {
   readonly #templates: Templates
   readonly #texts = new Interner<true>()
   readonly #observed: ObservedTemplate[] = []
-  readonly #cache = new Map<string, Ruling>()
+  readonly #cache = new Map<string, PropertyValue>()
 
   constructor(property: ClosedProperty, templates: Templates) {
     this.property = property
@@ -33,7 +33,7 @@ export class PropertyCache {
   /**
    * Returns the value of the property in a state. `view` builds the concrete state, and is called only on a cache miss.
    */
-  evaluate(state: Orbit, view: () => View): Ruling {
+  evaluate(state: Orbit, view: () => View): PropertyValue {
     const { reads } = this.property
     const { groups, relation } = state.counters
     const observed = groups.map(group => this.observe(group.template))
@@ -51,7 +51,7 @@ export class PropertyCache {
     const key = packed([reads.monitors ? state.monitors : 0, ...encode(counters)])
     const cached = this.#cache.get(key)
     if (cached !== undefined) return cached
-    const result = rulingOf(() => this.property.evaluate(view()))
+    const result = propertyValueOf(() => this.property.evaluate(view()))
     this.#cache.set(key, result)
     return result
   }

@@ -1,20 +1,20 @@
 import type { Named } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
 import type { Value } from '../../core/value.ts'
-import { allowed } from '../state/budgets.ts'
+import { initialBudgets } from '../state/budgets.ts'
 import type { Locals, Outcome } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
 import type { OpenRing } from '../state/surroundings.ts'
 import { full, type Mode, over, own } from '../state/views/modes.ts'
 import {
-  brokenText,
+  defaultOrder,
   halted,
-  heardIn,
+  interruptedText,
   isTurn,
   openText,
   orderText,
-  plain,
   type RingOrder,
+  sendersIn,
   turn,
 } from '../state/views/order-text.ts'
 import { delivered, installed, turnOf, type ViewShapes } from '../state/views/view-inputs.ts'
@@ -132,7 +132,7 @@ export class Replayer {
     this.#deliverInOrder(event)
     if (this.#breach !== undefined) return event.order
     const [wanted, wantedQueues] = [this.state, this.#queues]
-    for (const order of [plain(event.order), [...event.order.filter(isTurn), ...heardIn(event.order)]]) {
+    for (const order of [defaultOrder(event.order), [...event.order.filter(isTurn), ...sendersIn(event.order)]]) {
       reset()
       const isFeasible = this.#deliverInOrder({ ...event, order })
       if (isFeasible && this.#breach === undefined && wanted.every((one, i) => one === this.state[i])) return order
@@ -192,7 +192,7 @@ export class Replayer {
     }
     for (const member of members) if (componentOf(member) < 0) this.#queues[member] = []
     this.#open = this.#open.filter(ring => !ring.members.some(member => members.includes(member)))
-    return brokenText(members, order, node => this.#id(node))
+    return interruptedText(members, order, node => this.#id(node))
   }
 
   #install(views: ViewShapes, members: readonly number[], there: readonly number[]): void {
@@ -255,7 +255,7 @@ export class Replayer {
     this.state[surroundingsAt] = world.id({
       blocks: this.#blocks,
       cuts: [],
-      left: allowed(model.world),
+      left: initialBudgets(model.world),
       paused: [],
       done: 0,
       open,

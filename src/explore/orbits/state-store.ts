@@ -1,4 +1,4 @@
-import { allowed } from '../state/budgets.ts'
+import { initialBudgets } from '../state/budgets.ts'
 import type { Parts } from '../state/parts.ts'
 import { packed, unpacked } from '../tables/packing.ts'
 import { Bisimulation } from './bisimulation.ts'
@@ -68,7 +68,7 @@ export class StateStore {
   }
 
   begin(visit: Visit): void {
-    this.successors.begin(allowed(this.#parts.model.world), visit)
+    this.successors.begin(initialBudgets(this.#parts.model.world), visit)
   }
 
   /**

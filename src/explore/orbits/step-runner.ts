@@ -1,7 +1,7 @@
 import { type AnyMachine, Breach, type MachineState, type Named, type NodeId } from '../../core/machine.ts'
 import { key } from '../../core/value.ts'
 import { type Rename, renamedRec, renamedState } from '../reduce/renaming.ts'
-import { type LocalInput, type Locals, nothing, type Outcome } from '../state/locals.ts'
+import { emptyOutcome, type LocalInput, type Locals, type Outcome } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
 import type { AbstractedField, AbstractSlot } from './abstract-set.ts'
 import { forAllValues } from './case-split.ts'
@@ -190,12 +190,12 @@ export class StepRunner {
               state: renaming === identity ? restored : this.#renamed(own, restored, back),
               left: [],
             })
-            return this.#renamedSignals(own, { ...nothing, next: adopted, signals, emitted }, back)
+            return this.#renamedSignals(own, { ...emptyOutcome, next: adopted, signals, emitted }, back)
           }
         } catch (error) {
           if (!(error instanceof Breach)) throw error
           const breach = error.message
-          return () => ({ ...nothing, next: local, breach })
+          return () => ({ ...emptyOutcome, next: local, breach })
         }
       },
       outcomeKey,

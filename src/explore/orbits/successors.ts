@@ -1,5 +1,5 @@
 import type { ClosedModel } from '../model/closed.ts'
-import { places, spent } from '../state/budgets.ts'
+import { afterSpending, budgetIndex } from '../state/budgets.ts'
 import type { Parts } from '../state/parts.ts'
 import { kindOf } from '../world/actions.ts'
 import { crashed } from '../world/successor.ts'
@@ -124,7 +124,7 @@ export class Successors {
     if (!up) return
     const first = this.#templates.firstNode(role)
     for (const [i, { operator, at }] of this.#model.operators.entries()) {
-      const budgets = spent(state.budgets, places.operators + operator)
+      const budgets = afterSpending(state.budgets, budgetIndex.operators + operator)
       if (!budgets || !at.includes(first)) continue
       const input = (this.#parts.operated[first] as readonly number[])[i] as number
       this.#step(state, g, input, { kind: kindOf.operator, node: 0, arg: i }, budgets, visit)
@@ -188,9 +188,9 @@ export class Successors {
   /** Visits the crash and the reboot of a node that is up, or the start of one that is down in each possible block. */
   #faults(state: Orbit, g: number, { template }: Group, visit: Visit): void {
     const { up } = this.#templates.at(template)
-    const crash = up ? spent(state.budgets, places.crashes) : undefined
-    const reboot = up ? spent(state.budgets, places.reboots) : undefined
-    const restart = up ? undefined : spent(state.budgets, places.restarts)
+    const crash = up ? afterSpending(state.budgets, budgetIndex.crashes) : undefined
+    const reboot = up ? afterSpending(state.budgets, budgetIndex.reboots) : undefined
+    const restart = up ? undefined : afterSpending(state.budgets, budgetIndex.restarts)
     if (crash) this.#goDown(state, g, kindOf.crash, crash, visit)
     if (reboot) this.#goDown(state, g, kindOf.reboot, reboot, visit)
     if (!restart) return
@@ -256,7 +256,7 @@ export class Successors {
     const { n } = this.#parts
     if (n === 1 || this.#model.world.faults.partitions === 0) return
     const { groups } = state.counters
-    const budgets = spent(state.budgets, places.partitions)
+    const budgets = afterSpending(state.budgets, budgetIndex.partitions)
     if (budgets) {
       const divisible = groups.map(group => ({
         block: group.block,

@@ -3,8 +3,8 @@ import { type Chosen, goesOn } from '../../lang/ordering.ts'
 import type { Telling } from '../../lang/telling.ts'
 import type { TMachine, TModel } from '../../lang/typed.ts'
 import { isLive } from '../live/liveness.ts'
+import { findAsymmetries } from '../model/asymmetries.ts'
 import type { ClosedModel } from '../model/closed.ts'
-import { toldApart } from '../model/told-apart.ts'
 import { classesOf } from '../reduce/classes.ts'
 import type { IdOrderUse } from './id-order.ts'
 
@@ -29,7 +29,7 @@ export function symmetryOf(
   const classes = classesOf(model, closed)
   if (classes.length === 0) return refuse('has no two interchangeable nodes')
 
-  const analysis = toldApart(model, closed, classes)
+  const analysis = findAsymmetries(model, closed, classes)
   const machines = [...new Set(model.groups.flatMap(group => group.stack.machines))]
   const { idOrderUse, obstacles } = idOrderUseOf(machines, analysis.chosen, classes, closed.nodes.length)
   if (analysis.found.length + obstacles.length > 0) return { obstacles: [...analysis.found, ...obstacles] }

@@ -1,6 +1,6 @@
 import type { MachineState, NodeId } from '../../core/machine.ts'
 import type { Rename } from '../reduce/renaming.ts'
-import { type LocalInput, type Locals, nothing, type Outcome } from '../state/locals.ts'
+import { emptyOutcome, type LocalInput, type Locals, type Outcome } from '../state/locals.ts'
 import { Masks } from '../state/masks.ts'
 import type { Parts } from '../state/parts.ts'
 import { delivered, installed, turnOf, type ViewShapes } from '../state/views/view-inputs.ts'
@@ -125,7 +125,7 @@ export class Templates {
     return this.#cachedSingle(id, 1, 0, () => {
       const { role, local } = this.at(id)
       const next = this.locals(role).crashed(local)
-      return [this.#toStep(id, { ...nothing, next }, namesNoNode)]
+      return [this.#toStep(id, { ...emptyOutcome, next }, namesNoNode)]
     })
   }
 

@@ -18,8 +18,8 @@
  */
 
 import type { ClosedModel } from '../model/closed.ts'
-import type { Ruling } from '../state/judge.ts'
 import type { Parts } from '../state/parts.ts'
+import type { PropertyValue } from '../state/property-evaluator.ts'
 import type { Space } from '../world/space.ts'
 import { backingFor } from './backing.ts'
 import { Buffers } from './buffers.ts'
@@ -180,7 +180,7 @@ export class PackedEngine {
   }
 
   /** Evaluates property number `q` in a state. */
-  ruling(q: number, index: number): Ruling {
+  ruling(q: number, index: number): PropertyValue {
     return this.#checker.ruling(q, index)
   }
 

@@ -1,4 +1,4 @@
-import { places } from '../state/parts.ts'
+import { budgetIndex } from '../state/parts.ts'
 import type { Features } from './features.ts'
 import { privateOffset, slot } from './heap.ts'
 import type { Layout } from './layout.ts'
@@ -126,9 +126,9 @@ fn expand(parent, end) {
   #messages(): string {
     const { memo, destinations } = this.#regions
     const { nodes } = this.#features
-    const lost = this.#step.spend(places.lossy, this.#features.lossy)
+    const lost = this.#step.spend(budgetIndex.lossy, this.#features.lossy)
     const stride = rowOf(this.#layout, this.#features).words
-    const duplicate = this.#step.spend(places.duplicating, this.#features.duplicates)
+    const duplicate = this.#step.spend(budgetIndex.duplicating, this.#features.duplicates)
     const rowsText = range(nodes)
       .map(i => `H[rows + ${i}] = H[${memo[i]}] + l${i} * ${stride};`)
       .join(' ')
@@ -184,7 +184,7 @@ fn expand(parent, end) {
     const { choices } = this.#regions
     const { nodes, splits } = this.#features
     const inboxAt = (j: number) => fieldText(this.#layout, this.#regions.inboxAt + j, 'w')
-    const lost = this.#step.spend(places.lossy, this.#features.lossy)
+    const lost = this.#step.spend(budgetIndex.lossy, this.#features.lossy)
     const loops = range(nodes).map(j => {
       const without = this.#step.field(this.#step.words(), this.#regions.inboxAt + j, `i${j}`, 'less')
       const inboxes = (own: string) => range(nodes).map(k => (k === j ? own : `i${k}`))
@@ -244,7 +244,7 @@ fn expand(parent, end) {
     const accepts = this.#step.accepts(node)
     const effect = (words: readonly string[], surroundings: string, of?: readonly string[]): string =>
       this.#step.apply({ words, entry: 'at', surroundings, accepts, asleep: sleep, ...(of && { inboxes: of }) })
-    const duplicate = this.#step.spend(places.duplicating, this.#features.duplicates)
+    const duplicate = this.#step.spend(budgetIndex.duplicating, this.#features.duplicates)
     const dup = duplicate
       ? duplicate(
           'sd',
@@ -261,7 +261,7 @@ fn expand(parent, end) {
 
   /** Generates the successor for a crash during a step, which has its own entry. */
   #torn(node: string, inboxes: readonly string[] | undefined): string {
-    const spend = this.#step.spend(places.crashes, this.#features.crashes)
+    const spend = this.#step.spend(budgetIndex.crashes, this.#features.crashes)
     if (!spend) return ''
     const effect: Effect = {
       words: this.#step.words(),
@@ -329,7 +329,7 @@ fn expand(parent, end) {
       ...(inboxes && { inboxes }),
     }
     const spend = (code: string, into: string) => `
-      ${early ? `if (${code} == ${places.early + 1} && ${this.#idle()}) { ${code} = 0; }` : ''}
+      ${early ? `if (${code} == ${budgetIndex.early + 1} && ${this.#idle()}) { ${code} = 0; }` : ''}
       if (${code} > 0) {
         ${into} = H[spend + s * ${this.#regions.budgets} + ${code} - 1];
         if (${into} == 0) { missing(${missing.spend}, s, ${code} - 1, 0); ${into} = 1; }

@@ -1,4 +1,4 @@
-import { checksDeadlock, readsMail } from '../model/checker-only.ts'
+import { checksDeadlock, readsInFlight } from '../model/checker-only.ts'
 import type { ClosedModel } from '../model/closed.ts'
 import { hasOnlyJointLimit } from '../state/budgets.ts'
 
@@ -53,7 +53,7 @@ export function featuresOf(model: ClosedModel): Features {
 export function hasKernel(model: ClosedModel): boolean {
   const { world, schedule } = model
   // Properties cannot read message bits, and kernels do not expand a state while they check it.
-  if (checksDeadlock(model) || (world.transport === 'soup' && readsMail(model))) return false
+  if (checksDeadlock(model) || (world.transport === 'soup' && readsInFlight(model))) return false
   // Kernels do not count faults that have no budget of their own.
   if (hasOnlyJointLimit(world)) return false
   const { pauses, crashes, reboots, restarts, partitions, cuts } = world.faults

@@ -1,5 +1,5 @@
-import type { Ruling } from '../state/judge.ts'
 import type { Parts } from '../state/parts.ts'
+import type { PropertyValue } from '../state/property-evaluator.ts'
 import type { Codec } from './codec.ts'
 import type { Heap } from './heap.ts'
 import { type Engine, linkKernel } from './kernels.ts'
@@ -48,8 +48,8 @@ export class PropertyChecker {
     }
   }
 
-  ruling(q: number, index: number): Ruling {
-    return this.#current?.cache.ruling(q, index) as Ruling
+  ruling(q: number, index: number): PropertyValue {
+    return this.#current?.cache.ruling(q, index) as PropertyValue
   }
 
   close(q: number): void {

@@ -1,5 +1,5 @@
-import type { Judge, Ruling } from '../state/judge.ts'
 import type { Parts } from '../state/parts.ts'
+import type { PropertyEvaluator, PropertyValue } from '../state/property-evaluator.ts'
 import type { Codec } from './codec.ts'
 import { type Heap, slot } from './heap.ts'
 import { bitsFor, type Layout, Overflow, type PackedField } from './layout.ts'
@@ -9,7 +9,7 @@ import type { FieldGroup, PropertyTable } from './property-text.ts'
 
 /** A property that the search checks in each state. A value other than `wanted` is reported. */
 export interface CheckedProperty {
-  readonly judge: Judge
+  readonly judge: PropertyEvaluator
   readonly wanted: boolean
   /** The property is a state constraint: a state that violates it is not expanded. */
   readonly bound: boolean
@@ -103,7 +103,7 @@ export class PropertyTables {
     }
   }
 
-  ruling(q: number, index: number): Ruling {
+  ruling(q: number, index: number): PropertyValue {
     return (this.#properties[q] as CheckedProperty).judge.ruling(this.#stateAt(index))
   }
 
@@ -114,13 +114,13 @@ export class PropertyTables {
   }
 
   /** Returns the first property of a table. All of its properties have the same projections. */
-  #representative(group: number): Judge {
+  #representative(group: number): PropertyEvaluator {
     const [first] = this.#groups[group] as readonly [number, ...number[]]
     return (this.#properties[first] as CheckedProperty).judge
   }
 
   /** Returns the tuple positions of the parts that a property reads. */
-  #reads(judge: Judge): number[] {
+  #reads(judge: PropertyEvaluator): number[] {
     const { n, monitorAt, surroundingsAt, locals } = this.#parts
     const { fields, up, monitors, network } = judge.property.reads
     const nodes = locals.flatMap((one, i) =>
@@ -129,14 +129,14 @@ export class PropertyTables {
     return [...nodes.filter(i => i < n), ...(monitors ? [monitorAt] : []), ...(network ? [surroundingsAt] : [])]
   }
 
-  #project(judge: Judge, at: number, value: number): number {
+  #project(judge: PropertyEvaluator, at: number, value: number): number {
     const { n, monitorAt, world } = this.#parts
     if (at < n) return judge.projection(at, value)
     return at === monitorAt ? value : (world.shapes[value] as number)
   }
 
   /** Counts the distinct projections of a part so far. */
-  #countProjections(judge: Judge, at: number): number {
+  #countProjections(judge: PropertyEvaluator, at: number): number {
     const { n, monitorAt, world, monitors, locals, rounds } = this.#parts
     if (at === monitorAt) return monitors.size
     if (at >= n) return Math.max(0, ...world.shapes) + 1
@@ -183,7 +183,7 @@ export class PropertyTables {
   }
 
   /** Returns a bit for each open property of a table that does not have its wanted value. Bit 0 is always set. */
-  #values(group: number, ask: (judge: Judge) => Ruling): number {
+  #values(group: number, ask: (judge: PropertyEvaluator) => PropertyValue): number {
     const open = this.#heap.words[this.tables[group]?.open as number] as number
     let values = 1
     for (const [position, q] of (this.#groups[group] as readonly number[]).entries()) {
@@ -221,7 +221,7 @@ export class PropertyTables {
 }
 
 /** Whether a property reads something that is not part of the key: messages in flight, or deadlock. */
-function readsMore({ property: { reads } }: Judge): boolean {
+function readsMore({ property: { reads } }: PropertyEvaluator): boolean {
   return reads.mail === true || reads.stuck === true
 }
 

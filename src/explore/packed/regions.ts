@@ -1,4 +1,4 @@
-import { type Parts, places } from '../state/parts.ts'
+import { budgetIndex, type Parts } from '../state/parts.ts'
 import type { Heap } from './heap.ts'
 
 /** The slots of the heap regions that the `expand` kernel reads, and the other constants on which its text depends. */
@@ -91,7 +91,7 @@ export function regionsOf(parts: Parts, heap: Heap, denseBits: readonly number[]
     added: perNode('added'),
     budgets: left.length,
     unlimited: left.map(amount => amount < 0),
-    hasBudgets: left.some(amount => amount > 0) || left[places.early] === 0,
+    hasBudgets: left.some(amount => amount > 0) || left[budgetIndex.early] === 0,
     denseBits,
   }
 }

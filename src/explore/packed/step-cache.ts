@@ -1,6 +1,6 @@
 import type { Inboxes } from '../state/inbox.ts'
 import type { Locals, Outcome } from '../state/locals.ts'
-import { type Parts, places } from '../state/parts.ts'
+import { budgetIndex, type Parts } from '../state/parts.ts'
 import { type ActionKind, kindOf } from '../world/actions.ts'
 import type { Space } from '../world/space.ts'
 import { crashed } from '../world/successor.ts'
@@ -192,7 +192,7 @@ export class StepCache {
     if (hashed?.has(local, code)) return
     const fill = () => {
       const outcome = locals.take(local, net ? (this.#codec.messages[code] as { input: number }).input : code)
-      if (this.#regions.unlimited[places.lossy]) this.#countFired('lose')
+      if (this.#regions.unlimited[budgetIndex.lossy]) this.#countFired('lose')
       if (outcome.waits) return noEntry.waits
       if (outcome.idle && net) this.#markNoOp(node, local, code)
       if (!this.#features.consumes && outcome.idle) return noEntry.noOp
@@ -213,21 +213,21 @@ export class StepCache {
   #spontaneous(node: number, local: number): number {
     const { up, timers } = (this.#parts.locals[node] as Locals).states.at(local)
     const items: number[] = []
-    const crash = this.#budgetCode(places.crashes)
+    const crash = this.#budgetCode(budgetIndex.crashes)
     const add = (input: number, needs: number | undefined) => {
       if (needs === undefined) return
       items.push(0, needs, 0, 2 * input)
       if (crash !== undefined) items.push(needs, crash, 0, 2 * input + 1)
     }
-    const early = this.#budgetCode(places.early) ?? (this.#features.early ? places.early + 1 : undefined)
+    const early = this.#budgetCode(budgetIndex.early) ?? (this.#features.early ? budgetIndex.early + 1 : undefined)
     for (const timer of up ? timers : []) add(timer, early)
     for (const [i, { operator, at }] of this.#parts.model.operators.entries())
       if (up && at.includes(node))
         add(
           (this.#parts.operated[node] as readonly number[])[i] as number,
-          this.#budgetCode(places.operators + operator),
+          this.#budgetCode(budgetIndex.operators + operator),
         )
-    const [reboot, restart] = [this.#budgetCode(places.reboots), this.#budgetCode(places.restarts)]
+    const [reboot, restart] = [this.#budgetCode(budgetIndex.reboots), this.#budgetCode(budgetIndex.restarts)]
     if (up && crash !== undefined) items.push(0, crash, 0, lifecycle.crash)
     if (up && reboot !== undefined) items.push(0, reboot, 0, lifecycle.reboot)
     if (!up && restart !== undefined) items.push(0, restart, 0, lifecycle.restart)
@@ -315,8 +315,8 @@ export class StepCache {
 
   #spend(s: number, budget: number): number {
     const next = this.#surroundings(this.#parts.world.spend(s, budget))
-    if (next >= 0 && budget === places.lossy) this.#countFired('lose')
-    if (next >= 0 && budget === places.duplicating) this.#countFired('deliverAndKeep')
+    if (next >= 0 && budget === budgetIndex.lossy) this.#countFired('lose')
+    if (next >= 0 && budget === budgetIndex.duplicating) this.#countFired('deliverAndKeep')
     return next + 2
   }
 

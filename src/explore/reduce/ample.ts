@@ -2,9 +2,9 @@ import type { NodeId } from '../../core/machine.ts'
 import type { Value } from '../../core/value.ts'
 import { maySend, type Sending } from '../../lang/may-send.ts'
 import type { TModel, TWorld } from '../../lang/typed.ts'
-import type { Judge } from '../state/judge.ts'
 import type { Locals, Outcome } from '../state/locals.ts'
-import { type Parts, places } from '../state/parts.ts'
+import { budgetIndex, type Parts } from '../state/parts.ts'
+import type { PropertyEvaluator } from '../state/property-evaluator.ts'
 import { kindOf } from '../world/actions.ts'
 
 /** An enabled action of the current state, with its successor. */
@@ -24,7 +24,7 @@ export interface Enabled {
  */
 export class Ample {
   readonly #parts: Parts
-  readonly #judges: readonly Judge[]
+  readonly #judges: readonly PropertyEvaluator[]
   readonly #model: TModel
   /** Whether the clauses of the world allow the reduction at all. */
   readonly #possible: boolean
@@ -32,7 +32,7 @@ export class Ample {
   readonly #mayReach: (number | undefined)[][]
   readonly #faultFree: (boolean | undefined)[] = []
 
-  constructor(parts: Parts, model: TModel, judges: readonly Judge[]) {
+  constructor(parts: Parts, model: TModel, judges: readonly PropertyEvaluator[]) {
     this.#parts = parts
     this.#model = model
     this.#judges = judges
@@ -73,9 +73,9 @@ export class Ample {
     const { world } = this.#parts
     const { left, paused } = world.at(s)
     const spent = (['partitions', 'crashes', 'reboots', 'cuts', 'pauses'] as const).every(
-      name => left[places[name]] === 0,
+      name => left[budgetIndex[name]] === 0,
     )
-    const free = (['lossy', 'duplicating'] as const).every(name => (left[places[name]] as number) <= 0)
+    const free = (['lossy', 'duplicating'] as const).every(name => (left[budgetIndex[name]] as number) <= 0)
     return spent && free && world.isHealed(s) && paused.length === 0
   }
 
@@ -119,9 +119,9 @@ export class Ample {
     const { model, world, surroundingsAt } = this.#parts
     const { left } = world.at(state[surroundingsAt] as number)
     return model.operators.some(({ operator, at }) => {
-      const own = left[places.operators + operator] as number
+      const own = left[budgetIndex.operators + operator] as number
       if (!at.includes(node) || own === 0) return false
-      if ((left[places.faults] as number) > 0) return true
+      if ((left[budgetIndex.faults] as number) > 0) return true
       if (own < 0) return false
       return model.operators.some(other => other.operator === operator && other.at.some(one => one !== node))
     })

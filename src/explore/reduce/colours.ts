@@ -5,9 +5,9 @@ import type { Local, Locals } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
 import type { OpenRing } from '../state/surroundings.ts'
 import { mix } from '../tables/packing.ts'
-import { Interner, PairTable, remembered } from '../tables/pairs.ts'
-import { type Sketch, sketched, sketchedRec, sketchedState } from './renaming.ts'
+import { getOrCompute, Interner, PairTable } from '../tables/pairs.ts'
 import type { MessageShapes } from './message-shapes.ts'
+import { type Sketch, sketched, sketchedRec, sketchedState } from './renaming.ts'
 
 /**
  * Colour refinement: hashes each node's state and the references to it into a colour that does not depend on node ids. Nodes that a
@@ -65,7 +65,7 @@ export class Colours {
 
   /** The colour of a local state in which only the node itself and node `of` (none if that is `n`) are distinguished. */
   #localColour(i: number, local: number, of: number): number {
-    return remembered(this.#localColours[i] as PairTable, local, of, () => {
+    return getOrCompute(this.#localColours[i] as PairTable, local, of, () => {
       const locals = this.#parts.locals[i] as Locals
       const one = locals.states.at(local)
       const as = this.#sketch(i, of)
@@ -94,7 +94,7 @@ export class Colours {
     const inbox = inboxes[i]
     if (!inbox) return 0
     const id = state[inboxAt + i] as number
-    return remembered(this.#inboxColours[i] as PairTable, id, of, () => {
+    return getOrCompute(this.#inboxColours[i] as PairTable, id, of, () => {
       const local = locals[i] as Locals
       const as = this.#sketch(i, of)
       const texts = inbox.contents(id).map(letter => {
@@ -112,7 +112,7 @@ export class Colours {
   #contextColour(state: Int32Array, i: number): number {
     const { world, surroundingsAt, monitorAt, monitors, model, n } = this.#parts
     const s = state[surroundingsAt] as number
-    const around = remembered(this.#worldColours, s, i, () => {
+    const around = getOrCompute(this.#worldColours, s, i, () => {
       const { blocks, cuts, paused, open } = world.at(s)
       const size = blocks.filter(one => one === blocks[i]).length
       const out = cuts.filter(link => Math.floor(link / n) === i).length
@@ -121,7 +121,7 @@ export class Colours {
     })
     if (model.monitors.length === 0) return around
     const m = state[monitorAt] as number
-    const content = remembered(this.#monitorColours, m, i, () => {
+    const content = getOrCompute(this.#monitorColours, m, i, () => {
       const as = this.#sketch(-1, i)
       const states = monitors.at(m)
       return this.#id(model.monitors.map((one, k) => sketchedState(one.machine, states[k] as never, as)).join('|'))

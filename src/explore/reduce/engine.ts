@@ -2,7 +2,7 @@ import type { AnyMachine } from '../../core/machine.ts'
 import type { TModel } from '../../lang/typed.ts'
 import type { CheckedProperty } from '../packed/property-tables.ts'
 import type { SearchListener } from '../packed/rounds.ts'
-import type { Ruling } from '../state/judge.ts'
+import type { PropertyValue } from '../state/property-evaluator.ts'
 import { hashOf, Store } from '../tables/store.ts'
 import type { Space } from '../world/space.ts'
 import { Ample, type Enabled } from './ample.ts'
@@ -103,7 +103,7 @@ export class TupleEngine {
     }
   }
 
-  ruling(q: number, index: number): Ruling {
+  ruling(q: number, index: number): PropertyValue {
     return (this.#checked[q] as CheckedProperty).judge.ruling(this.#store.read(index, this.#state))
   }
 

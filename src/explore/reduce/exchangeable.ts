@@ -3,9 +3,9 @@ import { key } from '../../core/value.ts'
 import { Alike } from '../../lang/alike.ts'
 import type { Telling } from '../../lang/telling.ts'
 import type { TModel } from '../../lang/typed.ts'
-import { readsMail } from '../model/checker-only.ts'
+import { findAsymmetries, sharedConfig } from '../model/asymmetries.ts'
+import { readsInFlight } from '../model/checker-only.ts'
 import type { ClosedModel } from '../model/closed.ts'
-import { sharedConfig, toldApart } from '../model/told-apart.ts'
 import { classesOf } from './classes.ts'
 
 /** The symmetry between the nodes of a model. */
@@ -23,7 +23,7 @@ export function exchangeable(model: TModel, closed: ClosedModel): Exchangeable {
   const classes = classesOf(model, closed)
   if (classes.length === 0) return { classes, telling: [] }
   const none = (what: string) => ({ classes: [], telling: [{ file: model.file, span: model.span, what }] })
-  if (readsMail(closed)) return none('reads the messages in flight, which are listed in the order of ids')
+  if (readsInFlight(closed)) return none('reads the messages in flight, which are listed in the order of ids')
   if (model.world.transport === 'views' && model.deadlock) return none('checks for deadlock in a world of views')
   if (model.world.transport === 'views') return inViews(model, closed, classes)
   const found = asymmetries(model, closed, classes)
@@ -36,7 +36,7 @@ function inViews(model: TModel, closed: ClosedModel, classes: Exchangeable['clas
     const what = 'has views, whose members send in the order of their ids'
     return { classes: [], telling: [{ file: model.file, span: model.span, what }] }
   }
-  const { found, chosen, idle } = toldApart(model, closed, classes)
+  const { found, chosen, idle } = findAsymmetries(model, closed, classes)
   const telling = [...found, ...chosen.map(one => ({ ...one, what: 'chooses nodes by their ids' }))]
   return telling.length > 0 ? { classes: [], telling: unique(telling) } : { classes, telling: [], idle }
 }

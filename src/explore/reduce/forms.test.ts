@@ -8,8 +8,8 @@ import { seed, thorough } from '../../testing/random.ts'
 import { explicit } from '../live/explicit.ts'
 import type { ClosedModel } from '../model/closed.ts'
 import { noLimits, type Report } from '../results/report.ts'
-import { explore, type SearchOptions, usual } from '../search/search.ts'
-import { Judge, rulingOf, viewOf } from '../state/judge.ts'
+import { defaultSearchOptions, explore, type SearchOptions } from '../search/search.ts'
+import { PropertyEvaluator, propertyValueOf, viewOf } from '../state/property-evaluator.ts'
 import { modelOf } from '../testing/closed-of.ts'
 import { formModel, forms } from '../testing/form-models.ts'
 import { Space } from '../world/space.ts'
@@ -19,7 +19,7 @@ import { Symmetry } from './symmetry.ts'
 const drawn = forms.map((form, i) => ({ ...form, ...modelOf(formModel(form, random(seed).fork(i))) }))
 
 function search(closed: ClosedModel, options: Partial<SearchOptions> = {}): Report {
-  return explore(closed, noLimits, () => {}, [], { ...usual, expand: 'reference', ...options })
+  return explore(closed, noLimits, () => {}, [], { ...defaultSearchOptions, expand: 'reference', ...options })
 }
 
 /** A runtime error and the value `false` are both a violation of an invariant. */
@@ -40,8 +40,8 @@ function statesOf(space: Space): Int32Array[] {
 /** A value that is cached by what a condition reads equals the one that is computed from the whole state. */
 function expectCachedAlike(space: Space, states: readonly Int32Array[]): void {
   for (const property of [...space.model.properties, ...space.model.bounds]) {
-    const judge = new Judge(property, space.parts)
-    const computed = states.map(state => rulingOf(() => property.evaluate(viewOf(space.parts, state))))
+    const judge = new PropertyEvaluator(property, space.parts)
+    const computed = states.map(state => propertyValueOf(() => property.evaluate(viewOf(space.parts, state))))
     expect(states.map(state => judge.ruling(state))).toEqual(computed)
   }
 }
@@ -49,7 +49,7 @@ function expectCachedAlike(space: Space, states: readonly Int32Array[]): void {
 /** The representative of each state's orbit is reachable, and gives every condition the same value. */
 function expectEquivariant(space: Space, states: readonly Int32Array[], classes: readonly (readonly number[])[]): void {
   const symmetry = new Symmetry(space.parts, classes, undefined)
-  const judges = [...space.model.properties, ...space.model.bounds].map(one => new Judge(one, space.parts))
+  const judges = [...space.model.properties, ...space.model.bounds].map(one => new PropertyEvaluator(one, space.parts))
   const valuesIn = (state: Int32Array) => judges.map(one => one.ruling(state) === true).join()
   const images = states.map(state => symmetry.canonical(state).slice())
   expect(images.map(valuesIn)).toEqual(states.map(valuesIn))

@@ -8,7 +8,7 @@ import { thorough, usually } from '../../testing/random.ts'
 import { close } from '../model/close.ts'
 import type { ClosedModel } from '../model/closed.ts'
 import { noLimits } from '../results/report.ts'
-import { explore, usual } from '../search/search.ts'
+import { defaultSearchOptions, explore } from '../search/search.ts'
 import { ballot, ballots, oneWins } from '../testing/closed-of.ts'
 import { type Voters, votersChoices, votersText } from '../testing/voters.ts'
 import type { Reduction } from './engine.ts'
@@ -41,7 +41,9 @@ const few = thorough ? 40_000 : 2_000
 
 function outcomeOf(closed: ClosedModel, states: number, reduce?: Reduction, effort = Number.POSITIVE_INFINITY) {
   const wanted = closed.properties.map(one => one.name)
-  const options = reduce ? { ...usual, reduce } : { ...usual, expand: 'reference' as const }
+  const options = reduce
+    ? { ...defaultSearchOptions, reduce }
+    : { ...defaultSearchOptions, expand: 'reference' as const }
   let asked = 0
   const enough = () => ++asked > effort && 'effort'
   const report = explore(closed, { ...noLimits, states, enough }, () => {}, wanted, options)

@@ -8,10 +8,10 @@ import { Masks } from '../state/masks.ts'
 import type { Parts } from '../state/parts.ts'
 import type { OpenRing } from '../state/surroundings.ts'
 import { renumbered } from '../tables/packing.ts'
-import { Interner, PairTable, remembered } from '../tables/pairs.ts'
+import { getOrCompute, Interner, PairTable } from '../tables/pairs.ts'
 import { Colours } from './colours.ts'
-import { renamed, renamedRec, renamedState, renamedTimer } from './renaming.ts'
 import { MessageShapes } from './message-shapes.ts'
+import { renamed, renamedRec, renamedState, renamedTimer } from './renaming.ts'
 
 /** Up to this many orders of equally coloured nodes are tried to find the least state. With more, the first is taken. */
 const mostArrangements = 6
@@ -97,7 +97,7 @@ export class Symmetry {
     if (!this.#masks) return state
     this.#masked.set(state)
     for (const [i, table] of this.#maskedLocals.entries())
-      this.#masked[i] = remembered(table, state[i] as number, 0, () => {
+      this.#masked[i] = getOrCompute(table, state[i] as number, 0, () => {
         const locals = this.#parts.locals[i] as Locals
         const one = locals.states.at(state[i] as number)
         return locals.adopt({ ...one, state: this.#maskLocal(i, one.state) })
@@ -151,14 +151,14 @@ export class Symmetry {
     made[monitorAt] =
       model.monitors.length === 0
         ? m
-        : remembered(this.#monitors, m, w, () => {
+        : getOrCompute(this.#monitors, m, w, () => {
             const states = monitors.at(m)
             return monitors.adopt(
               model.monitors.map((one, k) => renamedState(one.machine, states[k] as never, id => renameBy(perm, id))),
             )
           })
     const s = state[surroundingsAt] as number
-    made[surroundingsAt] = remembered(this.#worlds, s, w, () => {
+    made[surroundingsAt] = getOrCompute(this.#worlds, s, w, () => {
       const { blocks, cuts, paused, open, ...rest } = world.at(s)
       const moved = blocks.map((_, to) => blocks[perm.indexOf(to)] as number)
       const link = (one: number) => (perm[Math.floor(one / n)] as number) * n + (perm[one % n] as number)
@@ -187,7 +187,7 @@ export class Symmetry {
   }
 
   #localOf(i: number, local: number, w: number, perm: readonly number[]): number {
-    return remembered(this.#local[i] as PairTable, local, w, () => {
+    return getOrCompute(this.#local[i] as PairTable, local, w, () => {
       const from = this.#parts.locals[i] as Locals
       const one = from.states.at(local)
       const { state, left } = one
@@ -207,7 +207,7 @@ export class Symmetry {
   }
 
   #inboxOf(i: number, id: number, w: number, perm: readonly number[]): number {
-    return remembered(this.#inbox[i] as PairTable, id, w, () => {
+    return getOrCompute(this.#inbox[i] as PairTable, id, w, () => {
       const { inboxes } = this.#parts
       const [from, to] = [inboxes[i] as Inboxes, inboxes[perm[i] as number] as Inboxes]
       const letters = from
@@ -218,7 +218,7 @@ export class Symmetry {
   }
 
   #inputOf(i: number, input: number, w: number, perm: readonly number[]): number {
-    return remembered(this.#inputs[i] as PairTable, input, w, () => {
+    return getOrCompute(this.#inputs[i] as PairTable, input, w, () => {
       const { locals } = this.#parts
       const one = (locals[i] as Locals).inputs.at(input)
       const other = locals[perm[i] as number] as Locals

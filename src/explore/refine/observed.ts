@@ -1,7 +1,7 @@
 import { key } from '../../core/value.ts'
 import type { ClosedProperty } from '../model/closed.ts'
 import { type Mapped, mappedIn } from '../results/mapped.ts'
-import { Judge } from '../state/judge.ts'
+import { PropertyEvaluator } from '../state/property-evaluator.ts'
 import type { Interner } from '../tables/pairs.ts'
 import { Store } from '../tables/store.ts'
 import type { Space } from '../world/space.ts'
@@ -17,8 +17,8 @@ export class Observed {
   readonly #property: ClosedProperty
   readonly #store: Store
   readonly #state: Int32Array
-  readonly #judge: Judge
-  readonly #bounds: readonly Judge[]
+  readonly #judge: PropertyEvaluator
+  readonly #bounds: readonly PropertyEvaluator[]
   /** Shared by both sides, so that equal values have one id. */
   readonly #values: Interner<Mapped>
   readonly #valueByProjection = new Map<number, number>()
@@ -37,8 +37,8 @@ export class Observed {
     this.#values = values
     this.#store = new Store(parts.width)
     this.#state = new Int32Array(parts.width)
-    this.#judge = new Judge(property, parts)
-    this.#bounds = model.bounds.map(one => new Judge(one, parts))
+    this.#judge = new PropertyEvaluator(property, parts)
+    this.#bounds = model.bounds.map(one => new PropertyEvaluator(one, parts))
     this.breach = space.begin()
     this.initial = this.breach === undefined ? [this.#add()] : []
   }

@@ -6,7 +6,7 @@ import type { ClosedModel } from '../model/closed.ts'
 import { replay } from '../results/path.ts'
 import { noLimits, type Report } from '../results/report.ts'
 import { depthFirst } from '../search/depth.ts'
-import { explore, usual } from '../search/search.ts'
+import { defaultSearchOptions, explore } from '../search/search.ts'
 import { closedOf } from '../testing/closed-of.ts'
 import { Space } from '../world/space.ts'
 
@@ -64,7 +64,7 @@ function shortestViolation(concrete: Drawn, abstract: Drawn): number | undefined
   return undefined
 }
 
-const reference = { ...usual, expand: 'reference' } as const
+const reference = { ...defaultSearchOptions, expand: 'reference' } as const
 const checked = (model: ClosedModel, wanted: string[] = []) => explore(model, noLimits, () => {}, wanted, reference)
 
 function deepest(model: ClosedModel): Report {

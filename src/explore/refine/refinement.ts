@@ -129,7 +129,9 @@ class Refinement {
     }))
     const text = (id: number) => this.#shown(id).join(', ')
     const listed = allowed.map(text).join('; ') || 'no change here'
-    const violation = first ? `does not begin with ${text(value)}` : `has no step from ${text(before)} to ${text(value)}`
+    const violation = first
+      ? `does not begin with ${text(value)}`
+      : `has no step from ${text(before)} to ${text(value)}`
     return { text: `${name} ${violation}${listed.length > longestAlternatives ? '' : `. It allows ${listed}`}`, mapped }
   }
 

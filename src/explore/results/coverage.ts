@@ -1,10 +1,10 @@
 import type { AnyMachine } from '../../core/machine.ts'
 import type { ClosedModel } from '../model/closed.ts'
-import { type Budget, type Parts, places } from '../state/parts.ts'
+import { type Budget, budgetIndex, type Parts } from '../state/parts.ts'
 import type { Sites } from '../state/sites.ts'
 import { type ActionKind, actionKinds, kindOf } from '../world/actions.ts'
 import type { Space } from '../world/space.ts'
-import { actText } from './words.ts'
+import { actText } from './step-text.ts'
 
 /** How often the steps of a machine evaluated each condition and executed each assignment. */
 export interface SiteCounts {
@@ -100,7 +100,7 @@ export function neverFired({ parts, fired, model }: Space): string[] {
   const left = parts.world.at(0).left
   // Unlimited duplication has no action of its own: a delivered message stays in flight.
   const allowed = faults.filter(
-    ([budget]) => left[places[budget]] !== 0 && (budget !== 'duplicating' || left[places[budget]] !== -1),
+    ([budget]) => left[budgetIndex[budget]] !== 0 && (budget !== 'duplicating' || left[budgetIndex[budget]] !== -1),
   )
   const unfired = allowed.filter(([, , kind]) => fired[actionKinds.indexOf(kind)] === 0)
   const ran = (operator: number) =>

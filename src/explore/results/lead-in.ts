@@ -2,7 +2,7 @@ import type { Parts } from '../state/parts.ts'
 import type { EarlyStep } from '../world/taken.ts'
 import { stepReport } from './path.ts'
 import type { Finding } from './report.ts'
-import { changesOf } from './words.ts'
+import { changesOf } from './step-text.ts'
 
 /** Gives a finding with an empty path the steps that led to the initial state, up to the one that failed. */
 export function withLeadIn(space: { parts: Parts; early: readonly EarlyStep[] }, finding: Finding): Finding {

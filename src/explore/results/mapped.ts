@@ -2,8 +2,8 @@ import { Breach } from '../../core/machine.ts'
 import type { List, Value } from '../../core/value.ts'
 import type { ClosedProperty } from '../model/closed.ts'
 import { difference } from '../model/difference.ts'
-import { viewOf } from '../state/judge.ts'
 import type { Parts } from '../state/parts.ts'
+import { viewOf } from '../state/property-evaluator.ts'
 
 /** The values of a refinement mapping in a state, or the runtime error that evaluating it raised. */
 export type Mapped = { readonly values: List<Value> } | { readonly breach: string }

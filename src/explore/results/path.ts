@@ -3,7 +3,7 @@ import type { Parts } from '../state/parts.ts'
 import type { Space } from '../world/space.ts'
 import type { Taken } from '../world/taken.ts'
 import { mappedChanges } from './mapped.ts'
-import { changesOf, textOf } from './words.ts'
+import { changesOf, textOf } from './step-text.ts'
 
 export interface StepReport {
   /** The action's index among those of its state. */

@@ -21,7 +21,7 @@ export const noLimits: Limits = {
 }
 
 /** Thrown in the middle of a state's expansion when a limit is met. */
-export class Limited extends Error {}
+export class LimitReached extends Error {}
 
 export type Verdict = 'holds' | 'vacuous' | 'violated' | 'incomplete'
 
@@ -83,7 +83,7 @@ export type Conclusion = Pick<Report, 'verdict' | 'findings' | 'vacuous'> &
   Partial<Pick<Report, 'neverTrue' | 'limit' | 'unseen' | 'grew' | 'growing'>>
 
 /** A search that is saved to be resumed later. */
-export interface Put {
+export interface SavedSearch {
   readonly checkpoint: Checkpoint
   /** The packed words of all visited states. */
   readonly log: Int32Array
@@ -91,7 +91,7 @@ export interface Put {
 
 export interface Progress {
   /** For a breadth-first search: returns the data that another process needs to resume from here. */
-  readonly save?: () => Put
+  readonly save?: () => SavedSearch
   readonly growing?: () => readonly Growth[]
   readonly depth: number
   readonly distinct: number

@@ -1,7 +1,7 @@
 import type { ClosedProperty } from '../model/closed.ts'
 import type { CheckedProperty } from '../packed/property-tables.ts'
-import { Judge } from '../state/judge.ts'
 import type { Parts } from '../state/parts.ts'
+import { PropertyEvaluator } from '../state/property-evaluator.ts'
 
 /** A property with its role in the search. */
 export type Role = CheckedProperty & { readonly role: 'always' | 'sometimes' | 'antecedent' | 'bound' }
@@ -9,7 +9,7 @@ export type Role = CheckedProperty & { readonly role: 'always' | 'sometimes' | '
 /** The properties that a breadth-first search evaluates in each state, in order. */
 export function checkedProperties(parts: Parts): Role[] {
   const { properties, bounds, antecedents } = parts.model
-  const judge = (one: ClosedProperty) => new Judge(one, parts)
+  const judge = (one: ClosedProperty) => new PropertyEvaluator(one, parts)
   const of = (temporal: string) => properties.filter(one => one.temporal === temporal)
   return [
     ...of('always').map(one => ({ judge: judge(one), wanted: true, bound: false, role: 'always' as const })),

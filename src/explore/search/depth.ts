@@ -10,8 +10,8 @@ import { withoutRoot } from '../results/rootless.ts'
 import { withoutViolation } from '../results/vacuity.ts'
 import { Store } from '../tables/store.ts'
 import { visit } from '../walk/enabled-actions.ts'
-import { play, shrink } from '../walk/shrink.ts'
 import { SafetyChecker, type Violation } from '../walk/safety-checker.ts'
+import { play, shrink } from '../walk/shrink.ts'
 import { Space } from '../world/space.ts'
 
 /**
@@ -136,7 +136,11 @@ class DepthSearch {
   }
 
   #violated(index: number, violation: Violation, last?: LastAction): Conclusion {
-    return { verdict: 'violated', findings: [withLeadIn(this.#space, this.#finding(index, violation, last))], vacuous: [] }
+    return {
+      verdict: 'violated',
+      findings: [withLeadIn(this.#space, this.#finding(index, violation, last))],
+      vacuous: [],
+    }
   }
 
   #finding(index: number, violation: Violation, last?: LastAction): Finding {

@@ -30,12 +30,12 @@ import { type LastAction, pathTo } from '../results/path.ts'
 import {
   type Conclusion,
   type Finding,
-  Limited,
+  LimitReached,
   type Limits,
   noLimits,
   type Progress,
-  type Put,
   type Report,
+  type SavedSearch,
 } from '../results/report.ts'
 import { withoutRoot } from '../results/rootless.ts'
 import { withoutViolation } from '../results/vacuity.ts'
@@ -47,7 +47,7 @@ import { checkedProperties, type Role } from './checked-properties.ts'
 /** The options of a breadth-first search. Only `reduce` changes its results. */
 export interface SearchOptions extends EngineOptions {
   /** A checkpoint from which the search resumes. */
-  readonly resume?: Put
+  readonly resume?: SavedSearch
   /** The reductions to apply. They preserve the verdict and the violated properties; counts refer to the stored states. */
   readonly reduce?: Reduction
   /** Uses `FieldEngine` if the model suits it. Such a search has no checkpoints. */
@@ -55,7 +55,7 @@ export interface SearchOptions extends EngineOptions {
   /** The number of decision-tree branches that `FieldEngine` may cache in a small search. */
   readonly branches?: number
 }
-export const usual: SearchOptions = { expand: 'webassembly', expected: 0, warm: 100, byField: true }
+export const defaultSearchOptions: SearchOptions = { expand: 'webassembly', expected: 0, warm: 100, byField: true }
 
 /**
  * Visits every state within the bounds breadth first, so that counterexamples are shortest. It ends with the level by which all
@@ -66,7 +66,7 @@ export function explore(
   limits: Limits = noLimits,
   progress: (now: Progress) => void = () => {},
   wanted: readonly string[] = [],
-  options: SearchOptions = usual,
+  options: SearchOptions = defaultSearchOptions,
 ): Report {
   const search = exploring(model, limits, wanted, options)
   for (;;) {
@@ -167,12 +167,12 @@ export class Search {
   *#safe(): Generator<Progress, Conclusion> {
     this.space.parts.pulse = () => {
       const limit = this.limits.enough()
-      if (limit) throw new Limited(limit)
+      if (limit) throw new LimitReached(limit)
     }
     try {
       return (yield* this.begin()) ? yield* this.#levels() : this.#conclude()
     } catch (error) {
-      if (error instanceof Limited) return this.#incomplete(error.message)
+      if (error instanceof LimitReached) return this.#incomplete(error.message)
       if (!(error instanceof HeapFull)) throw error
       return this.#incomplete('memory')
     }
@@ -243,7 +243,7 @@ export class Search {
   /** Expands the next states of the level, or throws if a limit is reached. */
   protected *advance(): Generator<Progress, void> {
     const limit = this.limit()
-    if (limit !== undefined) throw new Limited(limit)
+    if (limit !== undefined) throw new LimitReached(limit)
     this.expand()
     yield this.progress(this.parent)
   }
@@ -256,7 +256,7 @@ export class Search {
       this.parent = engine.expand(this.parent, this.to)
       engine.judge(count, engine.count)
     } catch (error) {
-      if (error instanceof Limited) {
+      if (error instanceof LimitReached) {
         // A resumed search expands these states again, but the successors that are already stored must be checked now.
         engine.judge(count, engine.count)
         engine.generated = generated
@@ -290,7 +290,7 @@ export class Search {
     }
   }
 
-  protected snapshot(packed: PackedEngine): Put {
+  protected snapshot(packed: PackedEngine): SavedSearch {
     const { log, ...engine } = packed.save()
     return { checkpoint: this.checkpoint(engine), log }
   }

@@ -5,11 +5,11 @@ import { replay } from '../results/path.ts'
 import type { Finding, Limits } from '../results/report.ts'
 import { withoutChoice } from '../results/rootless.ts'
 import { type ActionKey, visit } from '../walk/enabled-actions.ts'
-import { play, type Run, shrink } from '../walk/shrink.ts'
 import { SafetyChecker, type Violation } from '../walk/safety-checker.ts'
+import { play, type Run, shrink } from '../walk/shrink.ts'
 import { type ActionKind, actionKinds, faultKinds } from '../world/actions.ts'
 import { Space } from '../world/space.ts'
-import { explore, usual } from './search.ts'
+import { defaultSearchOptions, explore } from './search.ts'
 
 export interface Walks {
   readonly seed: number
@@ -151,7 +151,7 @@ function shortened(
       bytes: Number.POSITIVE_INFINITY,
       enough: () => false as const,
     }
-    const report = explore(model, limits, () => {}, [violation.property], usual)
+    const report = explore(model, limits, () => {}, [violation.property], defaultSearchOptions)
     const found = report.findings.find(one => one.property === violation.property)
     if (found) return { finding: found, shortest: true }
     // The search reached this depth without a violation, so the run is a shortest one.
@@ -163,5 +163,11 @@ function shortened(
 
 function findingOf(space: Space, { violation, path }: Run): Finding {
   const { steps } = replay(space, path)
-  return withoutChoice(space.model, { property: violation.property, text: violation.text, length: path.length, path, steps })
+  return withoutChoice(space.model, {
+    property: violation.property,
+    text: violation.text,
+    length: path.length,
+    path,
+    steps,
+  })
 }

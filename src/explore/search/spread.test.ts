@@ -4,11 +4,11 @@ import { linkMachines, loadModels, modelsOf } from '../../specs/load.ts'
 import { thorough, usually } from '../../testing/random.ts'
 import { close } from '../model/close.ts'
 import type { ClosedModel } from '../model/closed.ts'
-import { type Limits, noLimits, type Put, type Report } from '../results/report.ts'
+import { type Limits, noLimits, type Report, type SavedSearch } from '../results/report.ts'
 import { type CheckpointHead, pagedLog } from '../spread/saved.ts'
 import { runRanksInTurn } from '../spread/testing/in-step.ts'
 import { ballots, closedOf, oneWins } from '../testing/closed-of.ts'
-import { explore, usual } from './search.ts'
+import { defaultSearchOptions, explore } from './search.ts'
 import { type SpreadOptions, SpreadSearch } from './spread.ts'
 
 const options = { expand: 'webassembly', expected: 0, warm: 2, shards: 1 } as const
@@ -166,7 +166,7 @@ describe('a search', () => {
   })
 
   test('of a single process is resumed by ranks', () => {
-    let put: Put | undefined
+    let put: SavedSearch | undefined
     explore(
       election,
       { ...noLimits, depth: 7 },
@@ -174,11 +174,14 @@ describe('a search', () => {
         put = now.save?.()
       },
       wanted,
-      usual,
+      defaultSearchOptions,
     )
-    const { checkpoint, log } = put as Put
+    const { checkpoint, log } = put as SavedSearch
     const { pages, part } = pagedLog(log, checkpoint.engine.layout, checkpoint.search.parent)
-    const expected = explore(election, noLimits, () => {}, wanted, { ...usual, resume: put as Put })
+    const expected = explore(election, noLimits, () => {}, wanted, {
+      ...defaultSearchOptions,
+      resume: put as SavedSearch,
+    })
     expect(plain(resumed(2, { checkpoint, pages }, [part]))).toEqual(plain(expected))
   })
 

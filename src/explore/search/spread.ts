@@ -1,7 +1,7 @@
 import type { ClosedModel } from '../model/closed.ts'
 import { PackedEngine } from '../packed/engine.ts'
 import { HeapFull } from '../packed/heap.ts'
-import { Limited, type Limits, type Progress, type Put, type Report } from '../results/report.ts'
+import { LimitReached, type Limits, type Progress, type Report, type SavedSearch } from '../results/report.ts'
 import { SpreadEngine, type SpreadEngineOptions } from '../spread/engine.ts'
 import { type Collective, gatherItems, gatherNamed, RankLost, sum } from '../spread/ranks.ts'
 import { type CheckpointHead, type Part, pagedLog } from '../spread/saved.ts'
@@ -11,11 +11,11 @@ export interface SpreadOptions extends SpreadEngineOptions {
   /** See `EngineOptions`. Until a kernel takes over, every rank has all states. */
   readonly warm: number
   /** A checkpoint from before a kernel took over; or a later one, with the parts that this rank is to read. */
-  readonly resume?: Put | (CheckpointHead & { readonly parts: readonly Part[] })
+  readonly resume?: SavedSearch | (CheckpointHead & { readonly parts: readonly Part[] })
   /** Saves a checkpoint when one is due at some rank, and when the search ends incomplete. */
   readonly keeper?: {
     readonly due: () => boolean
-    readonly keep: (saved: Put | (CheckpointHead & { readonly part: Part })) => Collective<void>
+    readonly keep: (saved: SavedSearch | (CheckpointHead & { readonly part: Part })) => Collective<void>
   }
 }
 
@@ -67,7 +67,7 @@ export class SpreadSearch extends Search {
 
   protected override *advance(): Generator<Progress, void> {
     const limit = yield* this.#waiting(this.#agree(this.limit(), this.#options.keeper?.due() === true))
-    if (limit !== undefined) throw new Limited(limit)
+    if (limit !== undefined) throw new LimitReached(limit)
     if (this.engine instanceof PackedEngine) yield* this.#waiting(this.#takeOver(this.engine))
     if (this.engine instanceof SpreadEngine) yield* this.#waiting(this.#batch(this.engine))
     else this.expand()
@@ -140,7 +140,7 @@ export class SpreadSearch extends Search {
       this.lost = true
       for (const [property, { index }] of this.found)
         if (this.engine instanceof SpreadEngine && !this.engine.isTraced(index)) this.found.delete(property)
-      throw new Limited(error.message)
+      throw new LimitReached(error.message)
     }
   }
 }

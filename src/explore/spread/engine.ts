@@ -19,7 +19,7 @@ import { PropertyChecker } from '../packed/property-checker.ts'
 import type { CheckedProperty } from '../packed/property-tables.ts'
 import { recoder } from '../packed/recode.ts'
 import type { SearchListener } from '../packed/rounds.ts'
-import type { Ruling } from '../state/judge.ts'
+import type { PropertyValue } from '../state/property-evaluator.ts'
 import type { Space } from '../world/space.ts'
 import { type Batch, Batches } from './batches.ts'
 import { Expander } from './expander.ts'
@@ -41,7 +41,7 @@ export interface SpreadEngineOptions {
 interface Mismatch {
   readonly q: number
   readonly index: number
-  readonly ruling: Ruling
+  readonly ruling: PropertyValue
 }
 
 /** Each rank's counts from expanding its range. `missing` and `noted` are lengths of notes in words. */
@@ -66,7 +66,7 @@ export class SpreadEngine {
   #fullest = 0
   /** Among this rank's new states of a batch: the first mismatch per property, and the number that violate a constraint. */
   #batchResult = { judged: new Map<number, Mismatch>(), bounded: 0 }
-  #reportedRuling: Ruling = false
+  #reportedRuling: PropertyValue = false
   readonly #traced = new Map<number, { readonly codec: Codec; readonly state: Int32Array; readonly parent: number }>()
 
   constructor(
@@ -163,7 +163,7 @@ export class SpreadEngine {
   }
 
   /** Returns the value of the property in the state that is being reported. */
-  ruling(): Ruling {
+  ruling(): PropertyValue {
     return this.#reportedRuling
   }
   close(q: number): void {

@@ -1,4 +1,4 @@
-import { Interner, PairTable, remembered } from '../tables/pairs.ts'
+import { getOrCompute, Interner, PairTable } from '../tables/pairs.ts'
 
 export type Transport = 'datagram' | 'soup' | 'stream'
 
@@ -99,7 +99,7 @@ export class Inboxes {
   }
 
   add(inbox: number, input: number): number {
-    return remembered(this.#added, inbox, input, () => {
+    return getOrCompute(this.#added, inbox, input, () => {
       const letter = this.letter(input, this.#delay.most)
       const now = this.contents(inbox)
       return this.#transport === 'soup' && now.includes(letter) ? inbox : this.#id(this.#with(now, letter))
@@ -108,7 +108,7 @@ export class Inboxes {
 
   /** The inbox without one letter, which is one of its choices. */
   remove(inbox: number, letter: number): number {
-    return remembered(this.#removed, inbox, letter, () => {
+    return getOrCompute(this.#removed, inbox, letter, () => {
       const now = this.contents(inbox)
       return this.#id(now.toSpliced(now.indexOf(letter), 1))
     })
@@ -119,7 +119,7 @@ export class Inboxes {
    * is queued behind the remaining ones, but never twice in a row, and not for a sender that had already gone down.
    */
   break(inbox: number, sender: number, notice: number, how: Breakage): number {
-    return remembered(this.#broken, inbox, breakages.length * sender + breakages.indexOf(how), () => {
+    return getOrCompute(this.#broken, inbox, breakages.length * sender + breakages.indexOf(how), () => {
       const isNotice = (letter: number) => notice >= 0 && this.input(letter) === notice
       const now = this.contents(inbox)
       const first = now.findIndex(isNotice)
@@ -138,7 +138,7 @@ export class Inboxes {
    */
   age(inbox: number, shape: number, paused: boolean, lost: (input: number) => boolean): number {
     if (!this.#bounded) return inbox
-    const aged = remembered(this.#aged, inbox, 2 * shape + Number(paused), () => {
+    const aged = getOrCompute(this.#aged, inbox, 2 * shape + Number(paused), () => {
       const next: number[] = []
       for (const letter of this.contents(inbox)) {
         const due = letter % (this.#delay.most + 1) === 0

@@ -59,7 +59,7 @@ export interface Outcome {
 }
 
 /** An outcome without effects, from which outcomes that no reducer computed are built. */
-export const nothing: Outcome = { next: 0, torn: -1, posts: [], signals: [], emitted: [], idle: false }
+export const emptyOutcome: Outcome = { next: 0, torn: -1, posts: [], signals: [], emitted: [], idle: false }
 
 const none: readonly number[] = []
 
@@ -245,14 +245,15 @@ export class Locals {
   #run(local: Local, taken: LocalInput, from: number): Outcome {
     const { input, machine } = taken
     const first = machine === undefined ? takers(this.node.stack, input) : [machine]
-    if (input.kind !== 'start' && first.length === 0) return { ...nothing, next: from, idle: true, unhandled: true }
+    if (input.kind !== 'start' && first.length === 0)
+      return { ...emptyOutcome, next: from, idle: true, unhandled: true }
     const clock = this.#clock
     let step: NodeStep
     try {
       step = this.step(local, taken)
     } catch (error) {
       if (!(error instanceof Breach)) throw error
-      return { ...nothing, next: from, breach: error.message }
+      return { ...emptyOutcome, next: from, breach: error.message }
     }
     const torn = input.kind !== 'start' && this.#saves(local.state, step.state)
     const refusal = this.#refusal(step)
@@ -334,7 +335,7 @@ function signalsOf({ effects }: NodeStep): readonly Named[] {
     const { effect } = effects[i] as NodeStep['effects'][number]
     if (effect.kind === 'emit') signals.push(effect.signal)
   }
-  return trimmed(signals, nothing.signals)
+  return trimmed(signals, emptyOutcome.signals)
 }
 
 /** The signals that any machine of the stack emitted, in order. */
@@ -347,7 +348,7 @@ function emittedBy({ parts }: NodeStep): readonly Named[] {
       if (effect.kind === 'emit') signals.push(effect.signal)
     }
   }
-  return trimmed(signals, nothing.signals)
+  return trimmed(signals, emptyOutcome.signals)
 }
 
 /** Copies an array to its exact size: `push` reserves seventeen slots, and outcomes live until the search ends. */

@@ -18,7 +18,7 @@ import { RingOrders } from './views/ring-orders.ts'
 import { ViewInputs } from './views/view-inputs.ts'
 import { ViewRounds } from './views/view-rounds.ts'
 
-export { type Budget, budgets, places } from './budgets.ts'
+export { type Budget, budgetIndex, budgets } from './budgets.ts'
 
 /** The interning tables for the parts of a state, and the offset of each part in the state vector. */
 export class Parts {

@@ -1,7 +1,7 @@
 import { key, type Value } from '../../core/value.ts'
 import { renumbered } from '../tables/packing.ts'
-import { Interner, PairTable, remembered } from '../tables/pairs.ts'
-import { spent } from './budgets.ts'
+import { getOrCompute, Interner, PairTable } from '../tables/pairs.ts'
+import { afterSpending } from './budgets.ts'
 
 /** The part of a state outside the nodes and messages: the connectivity, the fault budgets and the progress of the schedule. */
 export interface Surroundings {
@@ -38,7 +38,7 @@ export class World {
   readonly #shape = new Interner<true>()
   /** By surroundings, the id of their shape: the blocks, the cuts, the paused nodes and whether some ring is open. */
   readonly shapes: number[] = []
-  readonly #spent = new PairTable()
+  readonly #afterSpending = new PairTable()
   readonly #divided = new PairTable()
   readonly #healed = new PairTable()
   readonly #toggled = new PairTable()
@@ -101,9 +101,9 @@ export class World {
 
   /** The surroundings after one unit of a budget is spent, or -1 if it is exhausted. */
   spend(id: number, budget: number): number {
-    const after = remembered(this.#spent, id, budget, () => {
+    const after = getOrCompute(this.#afterSpending, id, budget, () => {
       const one = this.at(id)
-      const left = spent(one.left, budget)
+      const left = afterSpending(one.left, budget)
       return left ? this.id({ ...one, left }) + 1 : 0
     })
     return after - 1
@@ -111,26 +111,26 @@ export class World {
 
   /** The surroundings after the split with this index in `splits`. */
   split(id: number, index: number): number {
-    return remembered(this.#divided, id, index, () =>
+    return getOrCompute(this.#divided, id, index, () =>
       this.id({ ...this.at(id), blocks: this.splits(id)[index] as readonly number[] }),
     )
   }
 
   /** Removes the partition. One-way cuts stay. */
   heal(id: number): number {
-    return remembered(this.#healed, id, 0, () => this.id({ ...this.at(id), blocks: Array(this.#nodes).fill(0) }))
+    return getOrCompute(this.#healed, id, 0, () => this.id({ ...this.at(id), blocks: Array(this.#nodes).fill(0) }))
   }
 
   /** Cuts an intact link, given as `from * nodes + to`. */
   cut(id: number, link: number): number {
-    return remembered(this.#toggled, id, link, () => {
+    return getOrCompute(this.#toggled, id, link, () => {
       const one = this.at(id)
       return this.id({ ...one, cuts: [...one.cuts, link].sort((a, b) => a - b) })
     })
   }
 
   mend(id: number, link: number): number {
-    return remembered(this.#toggled, id, link, () => {
+    return getOrCompute(this.#toggled, id, link, () => {
       const one = this.at(id)
       return this.id({ ...one, cuts: one.cuts.filter(cut => cut !== link) })
     })
@@ -149,7 +149,7 @@ export class World {
   /** Pauses or resumes a node. */
   pause(id: number, node: number, paused: boolean): number {
     if (this.isPaused(id, node) === paused) return id
-    return remembered(this.#paused, id, node, () => {
+    return getOrCompute(this.#paused, id, node, () => {
       const one = this.at(id)
       const all = paused ? [...one.paused, node].sort((a, b) => a - b) : one.paused.filter(other => other !== node)
       return this.id({ ...one, paused: all })
@@ -158,7 +158,7 @@ export class World {
 
   /** Advances the schedule by one action, whose effect on the network is `change`. */
   act(id: number, change: (one: Surroundings) => Partial<Pick<Surroundings, 'blocks' | 'cuts' | 'paused'>>): number {
-    return remembered(this.#acted, id, 0, () => {
+    return getOrCompute(this.#acted, id, 0, () => {
       const one = this.at(id)
       return this.id({ ...one, ...change(one), done: one.done + 1 })
     })

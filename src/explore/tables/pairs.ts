@@ -57,7 +57,7 @@ export class PairTable {
 }
 
 /** Returns the cached value of a pair, and computes it on a miss. */
-export function remembered(table: PairTable, a: number, b: number, make: () => number): number {
+export function getOrCompute(table: PairTable, a: number, b: number, make: () => number): number {
   const known = table.get(a, b)
   if (known >= 0) return known
   const made = make()

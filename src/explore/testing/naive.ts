@@ -7,6 +7,7 @@ import { delivered, installed, turnOf } from '../state/views/view-inputs.ts'
 import {
   arrives,
   down,
+  firable,
   fresh,
   type Global,
   heads,
@@ -14,15 +15,14 @@ import {
   type Input,
   type Letter,
   type Local,
+  localStep,
   minus,
   post,
   put,
   reaches,
-  firable,
   severed,
   spend,
   text,
-  localStep,
   ticks,
 } from './naive-world.ts'
 

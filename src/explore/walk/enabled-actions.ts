@@ -1,9 +1,9 @@
 import type { StepReport } from '../results/path.ts'
-import { changesOf, textOf } from '../results/words.ts'
+import { changesOf, textOf } from '../results/step-text.ts'
 import type { Outcome } from '../state/locals.ts'
 import { actionKinds, kindOf } from '../world/actions.ts'
-import { advancesOf } from '../world/ticks.ts'
 import type { Space } from '../world/space.ts'
+import { advancesOf } from '../world/ticks.ts'
 
 /** Identifies an action independently of its index, so that it can be found again after other steps are removed. */
 export type ActionKey = string

@@ -1,5 +1,5 @@
 import type { ClosedProperty } from '../model/closed.ts'
-import { Judge } from '../state/judge.ts'
+import { PropertyEvaluator } from '../state/property-evaluator.ts'
 import type { Space } from '../world/space.ts'
 import type { EnabledAction } from './enabled-actions.ts'
 
@@ -11,19 +11,19 @@ export interface Violation {
 
 /** Checks single steps and states against the safety properties of a model, and records witnesses of `sometimes`. */
 export class SafetyChecker {
-  readonly #always: readonly Judge[]
-  readonly #bounds: readonly Judge[]
-  readonly #sometimes: readonly Judge[]
+  readonly #always: readonly PropertyEvaluator[]
+  readonly #bounds: readonly PropertyEvaluator[]
+  readonly #sometimes: readonly PropertyEvaluator[]
   readonly #witnessed = new Set<string>()
 
   /** `antecedents` are tracked like `sometimes` properties. */
   constructor(space: Space, antecedents: readonly ClosedProperty[] = []) {
     const { properties, bounds } = space.model
     const judges = (temporal: string) =>
-      properties.filter(one => one.temporal === temporal).map(one => new Judge(one, space.parts))
+      properties.filter(one => one.temporal === temporal).map(one => new PropertyEvaluator(one, space.parts))
     this.#always = judges('always')
-    this.#sometimes = [...judges('sometimes'), ...antecedents.map(one => new Judge(one, space.parts))]
-    this.#bounds = bounds.map(one => new Judge(one, space.parts))
+    this.#sometimes = [...judges('sometimes'), ...antecedents.map(one => new PropertyEvaluator(one, space.parts))]
+    this.#bounds = bounds.map(one => new PropertyEvaluator(one, space.parts))
   }
 
   /** Puts the space in its initial state, and checks that state and the steps that lead to it. */

@@ -40,14 +40,21 @@ function without(space: Space, checker: SafetyChecker, run: Run, size: number, t
 }
 
 /** Replays those of the actions that are enabled. Returns the run up to a violation of the wanted property, if there is one. */
-export function play(space: Space, checker: SafetyChecker, keys: readonly ActionKey[], wanted: Violation): Run | undefined {
+export function play(
+  space: Space,
+  checker: SafetyChecker,
+  keys: readonly ActionKey[],
+  wanted: Violation,
+): Run | undefined {
   if (space.begin() !== undefined) return undefined
   let state: Int32Array = space.next.slice()
   const done: ActionKey[] = []
   const path: number[] = []
   for (const key of keys) {
     if (!checker.within(state)) return undefined
-    let taken: { readonly action: number; readonly violation: Violation | undefined; readonly next: Int32Array } | undefined
+    let taken:
+      | { readonly action: number; readonly violation: Violation | undefined; readonly next: Int32Array }
+      | undefined
     visit(space, state, (one: EnabledAction) => {
       if (taken || one.key() !== key) return
       taken = { action: one.action, violation: checker.step(one), next: one.next.slice() }

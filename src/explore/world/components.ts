@@ -1,4 +1,4 @@
-import { type Locals, nothing, type Outcome } from '../state/locals.ts'
+import { emptyOutcome, type Locals, type Outcome } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
 import type { OpenRing } from '../state/surroundings.ts'
 import { Trie } from '../tables/pairs.ts'
@@ -27,7 +27,7 @@ export class Components {
     }
     let breach: string | undefined
     for (const members of components) breach ??= this.install(members)
-    then(breach === undefined ? undefined : { ...nothing, breach })
+    then(breach === undefined ? undefined : { ...emptyOutcome, breach })
   }
 
   /** Applies a member's step (an outcome index), delivers its multicasts, and calls `then` with each possible successor. */
@@ -38,7 +38,7 @@ export class Components {
       return
     }
     const breach = this.speak(node, index)
-    then(breach === undefined ? outcome : { ...nothing, breach })
+    then(breach === undefined ? outcome : { ...emptyOutcome, breach })
   }
 
   /** Completes, one at a time, each open ring whose view all members have installed. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { replay } from '../results/path.ts'
 import { noLimits } from '../results/report.ts'
-import { explore, usual } from '../search/search.ts'
+import { defaultSearchOptions, explore } from '../search/search.ts'
 import { closedOf } from '../testing/closed-of.ts'
 import { Space } from './space.ts'
 
@@ -28,7 +28,7 @@ const begun = `${rumour}
     always quiet: forall n in nodes: n.times < 2
   }`
 const run = (text: string, expand: 'webassembly' | 'javascript' | 'reference' = 'webassembly') =>
-  explore(closedOf(text), noLimits, () => {}, [], { ...usual, expand })
+  explore(closedOf(text), noLimits, () => {}, [], { ...defaultSearchOptions, expand })
 
 describe('a model with `begins`', () => {
   test('begins in a state that the full search also reaches, with its messages in flight', () => {

@@ -1,6 +1,6 @@
 import type { ClosedModel } from '../model/closed.ts'
-import { Judge } from '../state/judge.ts'
 import type { Parts } from '../state/parts.ts'
+import { PropertyEvaluator } from '../state/property-evaluator.ts'
 import { kindOf, type Visit } from './actions.ts'
 import type { EarlyStep } from './taken.ts'
 
@@ -25,7 +25,7 @@ export function runFaultFree(space: Space): Int32Array | string {
   const { begins } = space.model
   let state: Int32Array = space.next.slice()
   if (!begins) return state
-  const judge = new Judge(begins, space.parts)
+  const judge = new PropertyEvaluator(begins, space.parts)
   const since = new Map<string, number>()
   for (let step = 0; step < longest; step++) {
     const ruling = judge.ruling(state)

@@ -1,5 +1,5 @@
 import type { Locals, Outcome } from '../state/locals.ts'
-import { type Parts, places } from '../state/parts.ts'
+import { budgetIndex, type Parts } from '../state/parts.ts'
 import { kindOf } from './actions.ts'
 import type { Components } from './components.ts'
 import { Kills } from './kills.ts'
@@ -30,7 +30,7 @@ export class Faults {
    */
   crashWithin(state: Int32Array, node: number, input: number, outcome: Outcome): void {
     if (outcome.torn < 0 || this.#parts.rounds || this.kills) return
-    const spent = this.#spend(state, places.crashes)
+    const spent = this.#spend(state, budgetIndex.crashes)
     if (spent < 0) return
     this.#successor.reset()
     this.#successor.surroundings = spent
@@ -39,9 +39,9 @@ export class Faults {
   }
 
   expandNodes(state: Int32Array): void {
-    const crash = this.#spend(state, places.crashes)
-    const reboot = this.#spend(state, places.reboots)
-    const restart = this.#spend(state, places.restarts)
+    const crash = this.#spend(state, budgetIndex.crashes)
+    const reboot = this.#spend(state, budgetIndex.reboots)
+    const restart = this.#spend(state, budgetIndex.restarts)
     if (crash < 0 && reboot < 0 && restart < 0) return
     for (let node = 0; node < this.#parts.n; node++) {
       const up = (this.#parts.locals[node] as Locals).states.at(state[node] as number).up
@@ -68,7 +68,7 @@ export class Faults {
     if (n === 1) return
     const now = state[surroundingsAt] as number
     const { partitions, cuts } = model.world.faults
-    const split = partitions === 0 ? -1 : world.spend(now, places.partitions)
+    const split = partitions === 0 ? -1 : world.spend(now, budgetIndex.partitions)
     if (split >= 0) {
       const count = world.splits(now).length
       for (let i = 0; i < count; i++) this.connect(kindOf.split, i, now, world.split(split, i))
@@ -81,7 +81,7 @@ export class Faults {
   expandPauses(state: Int32Array): void {
     const { n, world, surroundingsAt, locals, model } = this.#parts
     const now = state[surroundingsAt] as number
-    const spent = model.world.faults.pauses === 0 ? -1 : world.spend(now, places.pauses)
+    const spent = model.world.faults.pauses === 0 ? -1 : world.spend(now, budgetIndex.pauses)
     for (let node = 0; node < n; node++) {
       const paused = world.isPaused(now, node)
       const up = (locals[node] as Locals).states.at(state[node] as number).up
@@ -105,7 +105,14 @@ export class Faults {
   }
 
   /** Restarts a node that is down, or reboots one that is up. Messages in flight to it survive a reboot, except with streams. */
-  start(state: Int32Array, node: number, surroundings: number, kind: number, reportedKind: number = kind, arg = 0): void {
+  start(
+    state: Int32Array,
+    node: number,
+    surroundings: number,
+    kind: number,
+    reportedKind: number = kind,
+    arg = 0,
+  ): void {
     const local = this.#parts.locals[node] as Locals
     const now = state[node] as number
     const outcome = local.take(kind === kindOf.reboot ? local.crashed(now) : now, this.#parts.start[node] as number)
@@ -146,7 +153,7 @@ export class Faults {
   /** Cuts or mends one direction of one link, `from * nodes + to`. Mending draws on no budget. */
   #expandCuts(now: number): void {
     const { n, world } = this.#parts
-    const spent = world.spend(now, places.cuts)
+    const spent = world.spend(now, budgetIndex.cuts)
     const { cuts } = world.at(now)
     if (spent < 0 && cuts.length === 0) return
     for (let link = 0; link < n * n; link++) {

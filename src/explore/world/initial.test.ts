@@ -3,7 +3,7 @@ import { exchangeable } from '../reduce/exchangeable.ts'
 import { replay } from '../results/path.ts'
 import { noLimits, type Report } from '../results/report.ts'
 import { depthFirst } from '../search/depth.ts'
-import { explore, usual } from '../search/search.ts'
+import { defaultSearchOptions, explore } from '../search/search.ts'
 import { simulating } from '../search/simulate.ts'
 import { closedOf, modelOf } from '../testing/closed-of.ts'
 import { Space } from './space.ts'
@@ -26,7 +26,7 @@ const gist = ({ verdict, distinct, generated, depth, findings }: Report) => ({
 /** The result of the reference engine, which kernels, reductions and the depth-first search must agree with. */
 function checked(text: string) {
   const { model, closed } = modelOf(text)
-  const by = (options: object) => gist(explore(closed, noLimits, () => {}, [], { ...usual, ...options }))
+  const by = (options: object) => gist(explore(closed, noLimits, () => {}, [], { ...defaultSearchOptions, ...options }))
   const reference = by({ expand: 'reference' })
   expect(by({ expand: 'javascript', warm: 0 })).toEqual(reference)
   expect(by({ reduce: { classes: [] } })).toEqual(reference)
@@ -104,7 +104,7 @@ test.each(['webassembly', 'reference'] as const)('looking for a deadlock makes n
         within low: 1.n < ${bound}
         no deadlock unless true
       }`)
-    return explore(model, noLimits, undefined, [], { ...usual, expand }).verdict
+    return explore(model, noLimits, undefined, [], { ...defaultSearchOptions, expand }).verdict
   }
   for (const budget of ['', '<= 2']) expect([verdict(2, budget), verdict(3, budget)]).toEqual(['vacuous', 'holds'])
 })

@@ -1,8 +1,8 @@
 import type { Input } from '../../core/machine.ts'
 import type { Initial } from '../model/closed.ts'
-import { Judge } from '../state/judge.ts'
-import { type Locals, nothing, type Outcome } from '../state/locals.ts'
+import { emptyOutcome, type Locals, type Outcome } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
+import { PropertyEvaluator } from '../state/property-evaluator.ts'
 import type { Successor } from './successor.ts'
 
 /** Decodes the number of a combination into the signals that it gives to nodes. The last choice varies fastest. */
@@ -23,13 +23,13 @@ export class InitialStates {
   readonly #parts: Parts
   readonly #successor: Successor
   readonly #initial: Initial
-  readonly #conditions: readonly Judge[]
+  readonly #conditions: readonly PropertyEvaluator[]
 
   constructor(parts: Parts, successor: Successor, initial: Initial) {
     this.#parts = parts
     this.#successor = successor
     this.#initial = initial
-    this.#conditions = initial.conditions.map(one => new Judge(one, parts))
+    this.#conditions = initial.conditions.map(one => new PropertyEvaluator(one, parts))
   }
 
   /** Calls `visit` for each combination that satisfies the conditions, with its state in the successor, or with its error. */
@@ -39,7 +39,7 @@ export class InitialStates {
       const failure = this.#make(combination)
       const rulings = failure ? [] : this.#conditions.map(one => one.ruling(this.#successor.next))
       const unmet = rulings.find(one => one !== true)
-      if (unmet !== false) visit(combination, unmet === undefined ? failure : { ...nothing, breach: unmet })
+      if (unmet !== false) visit(combination, unmet === undefined ? failure : { ...emptyOutcome, breach: unmet })
       else {
         this.#parts.monitors.take()
         if (combination % 256 === 0) this.#parts.pulse()

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { exchangeable } from '../reduce/exchangeable.ts'
 import { noLimits } from '../results/report.ts'
-import { explore, usual } from '../search/search.ts'
+import { defaultSearchOptions, explore } from '../search/search.ts'
 import { ballots, closedOf, modelOf, oneWins } from '../testing/closed-of.ts'
 
 /** Node 1 sends 1, 2 and 3 when it is told to. Node 2 stores what it receives, and emits each number twice. */
@@ -69,9 +69,9 @@ test.each(['datagram', 'soup', 'stream'])('the reductions keep the verdict under
     const { model, closed } = modelOf(ballots(2, world, `monitors Winners ${oneWins}`).replace('durable', kept))
     const reduce = { classes: exchangeable(model, closed).classes, order: model }
     expect(reduce.classes).toEqual([[0, 1]])
-    expect([explore(closed).verdict, explore(closed, noLimits, () => {}, [], { ...usual, reduce }).verdict]).toEqual([
-      verdict,
-      verdict,
-    ])
+    expect([
+      explore(closed).verdict,
+      explore(closed, noLimits, () => {}, [], { ...defaultSearchOptions, reduce }).verdict,
+    ]).toEqual([verdict, verdict])
   }
 })

@@ -2,8 +2,8 @@ import type { Named } from '../../core/machine.ts'
 import { signalsAfterKill } from '../../lang/typed.ts'
 import { show } from '../model/difference.ts'
 import type { Inboxes } from '../state/inbox.ts'
-import { type Locals, nothing, type Outcome } from '../state/locals.ts'
-import { type Parts, places } from '../state/parts.ts'
+import { emptyOutcome, type Locals, type Outcome } from '../state/locals.ts'
+import { budgetIndex, type Parts } from '../state/parts.ts'
 import { kindOf } from './actions.ts'
 import type { Successor } from './successor.ts'
 
@@ -38,7 +38,7 @@ export class Kills {
   within(node: number, input: number, outcome: Outcome, surroundings: number, inbox = -1): void {
     const { world, locals, monitors, inboxAt } = this.#parts
     const { emitted } = outcome
-    const spent = emitted.length === 0 ? -1 : world.spend(surroundings, places.crashes)
+    const spent = emitted.length === 0 ? -1 : world.spend(surroundings, budgetIndex.crashes)
     if (spent < 0) return
     const endings = this.#endings(node, { local: outcome.next, surroundings: spent, given: [] })
     for (let received = 0; received < (monitors.some ? emitted.length : 1); received++)
@@ -48,7 +48,10 @@ export class Kills {
         if (inbox >= 0) this.#successor.set(inboxAt + node, inbox)
         if (received > 0) this.#successor.hear(node, emitted.slice(0, received))
         this.#successor.down(node, (locals[node] as Locals).crashed(local))
-        this.#report(kindOf.crashWithin, node, input, { ...nothing, why: lossText(emitted.slice(received), given) })
+        this.#report(kindOf.crashWithin, node, input, {
+          ...emptyOutcome,
+          why: lossText(emitted.slice(received), given),
+        })
       }
   }
 
@@ -59,7 +62,7 @@ export class Kills {
     for (const { local, surroundings, given } of endings)
       for (const [i, { operator, at, input }] of model.operators.entries()) {
         if (given.length === signalsAfterKill || !at.includes(node)) continue
-        const spent = world.spend(surroundings, places.operators + operator)
+        const spent = world.spend(surroundings, budgetIndex.operators + operator)
         const outcome = spent < 0 ? undefined : (locals[node] as Locals).take(local, operated[node]?.[i] as number)
         if (!outcome || outcome.idle || outcome.breach !== undefined) continue
         endings.push({ local: outcome.next, surroundings: spent, given: [...given, input.signal] })

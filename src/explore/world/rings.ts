@@ -1,9 +1,9 @@
 import { key } from '../../core/value.ts'
-import { nothing, type Outcome } from '../state/locals.ts'
-import { type Parts, places } from '../state/parts.ts'
+import { emptyOutcome, type Outcome } from '../state/locals.ts'
+import { budgetIndex, type Parts } from '../state/parts.ts'
 import type { OpenRing } from '../state/surroundings.ts'
-import { brokenText, openText, orderText } from '../state/views/order-text.ts'
-import type { RingResult, Emission, Ring, RingOrders } from '../state/views/ring-orders.ts'
+import { interruptedText, openText, orderText } from '../state/views/order-text.ts'
+import type { Emission, Ring, RingOrders, RingResult } from '../state/views/ring-orders.ts'
 import { Trie } from '../tables/pairs.ts'
 import type { Successor } from './successor.ts'
 
@@ -48,8 +48,10 @@ export class Rings {
     const touched = now.open.filter(ring => ring.members.some(one => moved.has(one) || !this.#successor.isUp(one)))
     const left = { ...now, open: now.open.filter(ring => !touched.includes(ring)) }
     let branches: readonly Branch[] = [left]
-    for (const ring of touched) branches = extendAll(branches, branch => this.#interrupt(branch, ring, components, rebooted))
-    for (const members of components) if (members.length > 0) branches = extendAll(branches, branch => this.#form(branch, members))
+    for (const ring of touched)
+      branches = extendAll(branches, branch => this.#interrupt(branch, ring, components, rebooted))
+    for (const members of components)
+      if (members.length > 0) branches = extendAll(branches, branch => this.#form(branch, members))
     for (const branch of branches) this.#report(branch, then)
   }
 
@@ -87,7 +89,12 @@ export class Rings {
   }
 
   /** Interrupts an open ring. Members that are in the same new component continue as one group. */
-  #interrupt(branch: Branch, ring: OpenRing, components: readonly (readonly number[])[], rebooted: number): readonly Branch[] {
+  #interrupt(
+    branch: Branch,
+    ring: OpenRing,
+    components: readonly (readonly number[])[],
+    rebooted: number,
+  ): readonly Branch[] {
     const survives = (one: number) => this.#successor.isUp(one) && one !== rebooted
     const there = ring.members.filter((_, i) => ring.there[i])
     const groups = components.map(members =>
@@ -107,7 +114,7 @@ export class Rings {
     const branches = ends.map(end => {
       const pending = new Map(before)
       for (const [i, one] of end.members.entries()) if (survives(one)) pending.set(one, end.pending[i] ?? [])
-      const why = brokenText(there, end.order, one => this.#id(one))
+      const why = interruptedText(there, end.order, one => this.#id(one))
       return { ...after(branch, end), pending, why: [...branch.why, why] }
     })
     // The pending multicasts of a member that went down are dropped, which can make branches equal.
@@ -115,9 +122,11 @@ export class Rings {
   }
 
   #form(branch: Branch, members: readonly number[]): Branch[] {
-    const spent = this.#parts.world.spend(branch.surroundings, places.abandoned)
+    const spent = this.#parts.world.spend(branch.surroundings, budgetIndex.abandoned)
     const fresh = members.every(one => (branch.pending.get(one) ?? []).length === 0)
-    const heard = fresh ? this.#cachedCompleted(branch, members).map(made => joined(branch, made)) : this.#completed(branch, members)
+    const heard = fresh
+      ? this.#cachedCompleted(branch, members).map(made => joined(branch, made))
+      : this.#completed(branch, members)
     return spent < 0 ? heard : [...heard, ...this.#leftOpen({ ...branch, surroundings: spent }, members)]
   }
 
@@ -158,7 +167,11 @@ export class Rings {
   }
 
   /** Extends the ring of the members that installed the view with those that did not. */
-  #openRing({ branch, ring }: { branch: Branch; ring: Ring }, there: readonly number[], members: readonly number[]): OpenRing {
+  #openRing(
+    { branch, ring }: { branch: Branch; ring: Ring },
+    there: readonly number[],
+    members: readonly number[],
+  ): OpenRing {
     const place = (one: number) => there.indexOf(one)
     return {
       members,
@@ -223,7 +236,7 @@ export class Rings {
     then(
       breach === undefined && text === ''
         ? undefined
-        : { ...nothing, ...(text !== '' && { why: text }), ...(breach !== undefined && { breach }) },
+        : { ...emptyOutcome, ...(text !== '' && { why: text }), ...(breach !== undefined && { breach }) },
     )
     for (const [node, local] of was) successor.set(node, local)
     successor.set(monitorAt, monitors)

@@ -5,20 +5,20 @@
  */
 
 import type { ClosedModel } from '../model/closed.ts'
-import { allowed } from '../state/budgets.ts'
+import { initialBudgets } from '../state/budgets.ts'
 import type { Inboxes } from '../state/inbox.ts'
 import type { Locals, Outcome } from '../state/locals.ts'
-import { Parts, places } from '../state/parts.ts'
+import { budgetIndex, Parts } from '../state/parts.ts'
 import type { Sites } from '../state/sites.ts'
 import { actionKinds, faultKinds, kindOf, type Visit } from './actions.ts'
-import { runFaultFree } from './fault-free.ts'
 import { Components } from './components.ts'
+import { runFaultFree } from './fault-free.ts'
 import { Faults } from './faults.ts'
 import { InitialStates } from './initial.ts'
-import { Ticks } from './ticks.ts'
 import { Schedule } from './schedule.ts'
 import { Successor } from './successor.ts'
 import type { EarlyStep } from './taken.ts'
+import { Ticks } from './ticks.ts'
 
 export { type ActionKind, actionKinds, type Visit } from './actions.ts'
 
@@ -63,7 +63,8 @@ export class Space {
     this.#successor = new Successor(this.parts)
     this.#initial = model.initial && new InitialStates(this.parts, this.#successor, model.initial)
     this.#components = new Components(this.parts, this.#successor)
-    const report = (kind: number, node: number, arg: number, outcome?: Outcome) => this.#report(kind, node, arg, outcome)
+    const report = (kind: number, node: number, arg: number, outcome?: Outcome) =>
+      this.#report(kind, node, arg, outcome)
     this.#faults = new Faults(this.parts, this.#successor, this.#components, report)
     this.#ticks = this.parts.clock && new Ticks(this.parts, this.#successor, report)
     this.#schedule = new Schedule(this.parts, this.#faults, (kind, node, arg, input, surroundings) =>
@@ -118,7 +119,7 @@ export class Space {
     state[surroundingsAt] = world.id({
       blocks: locals.map(() => 0),
       cuts: [],
-      left: allowed(this.model.world),
+      left: initialBudgets(this.model.world),
       paused: [],
       done: this.#initial ? -1 : 0,
       open: [],
@@ -222,7 +223,7 @@ export class Space {
       this.#faults.kills?.within(node, input, outcome, this.#from[surroundingsAt] as number, without)
     }
     if (without >= 0 && !outcome.idle) {
-      const spent = world.spend(this.#from[surroundingsAt] as number, places.duplicating)
+      const spent = world.spend(this.#from[surroundingsAt] as number, budgetIndex.duplicating)
       if (spent >= 0) {
         this.#successor.reset()
         this.#successor.surroundings = spent
@@ -236,7 +237,7 @@ export class Space {
   #expandLoss(node: number, letter: number, input: number): void {
     if (this.model.world.lossy === 0) return
     const { inboxAt, inboxes, world, surroundingsAt } = this.parts
-    const spent = world.spend(this.#from[surroundingsAt] as number, places.lossy)
+    const spent = world.spend(this.#from[surroundingsAt] as number, budgetIndex.lossy)
     if (spent < 0) return
     const at = inboxAt + node
     this.#successor.reset()
@@ -266,7 +267,7 @@ export class Space {
   #expandTimers(): void {
     const { locals, world, surroundingsAt } = this.parts
     const surroundings = this.#from[surroundingsAt] as number
-    const spent = this.#limitsEarlyTimers && this.#busy() ? world.spend(surroundings, places.early) : surroundings
+    const spent = this.#limitsEarlyTimers && this.#busy() ? world.spend(surroundings, budgetIndex.early) : surroundings
     if (spent < 0) return
     for (let node = 0; node < locals.length; node++) {
       if (this.#isPaused(node)) continue
@@ -299,7 +300,7 @@ export class Space {
     const { locals, operated, world, surroundingsAt } = this.parts
     for (let i = 0; i < operators.length; i++) {
       const { operator, at } = operators[i] as ClosedModel['operators'][number]
-      const spent = world.spend(this.#from[surroundingsAt] as number, places.operators + operator)
+      const spent = world.spend(this.#from[surroundingsAt] as number, budgetIndex.operators + operator)
       if (spent < 0) continue
       for (let k = 0; k < at.length; k++) {
         const node = at[k] as number

@@ -1,6 +1,6 @@
 import { close } from '../../explore/model/close.ts'
 import type { Progress, Report } from '../../explore/results/report.ts'
-import { usual } from '../../explore/search/search.ts'
+import { defaultSearchOptions } from '../../explore/search/search.ts'
 import { type SpreadOptions, SpreadSearch, type Usage } from '../../explore/search/spread.ts'
 import { type Collective, gatherItems, gatherNamed, RankLost, type Ranks, sum } from '../../explore/spread/ranks.ts'
 import { maxOwners } from '../../explore/spread/route-text.ts'
@@ -61,7 +61,7 @@ function optionsOf(model: TModel, limits: SearchJob['limits'], { ranks, memorySh
   const shards = Math.ceil(Math.min(memory, 2 * Math.max(...memoryShares)) / shardBytes)
   return {
     ranks,
-    warm: usual.warm,
+    warm: defaultSearchOptions.warm,
     expected: model.expect.distinct ?? 0,
     shards: Math.max(1, Math.min(shards, Math.floor(maxOwners / ranks.size))),
     expand: limits.engine === 'javascript' ? 'javascript' : 'webassembly',

@@ -34,24 +34,24 @@ export function renamedOrder(order: RingOrder, to: (member: number) => number): 
 }
 
 /** The senders of the delivered multicasts, in order. */
-export function heardIn(order: RingOrder): RingOrder {
+export function sendersIn(order: RingOrder): RingOrder {
   return order.filter(one => !isTurn(one) && halted(one) < 0)
 }
 
 /** The default order of the same turns and deliveries: all turns by id, then all deliveries by id. */
-export function plain(order: RingOrder): RingOrder {
+export function defaultOrder(order: RingOrder): RingOrder {
   const turns = order.filter(isTurn).map(turn)
   const ascending = (all: RingOrder) => [...all].sort((a, b) => a - b)
-  return [...ascending(turns).map(turn), ...ascending(heardIn(order))]
+  return [...ascending(turns).map(turn), ...ascending(sendersIn(order))]
 }
 
 /** Describes how an order differs from the default: deliveries out of id order, and turns taken after a delivery. */
 export function orderText(order: RingOrder, id: (member: number) => number): string | undefined {
-  const heard = heardIn(order)
+  const heard = sendersIn(order)
   const ids = (all: RingOrder) => all.map(id).join(', ')
   const inOrder = heard.every((one, i) => i === 0 || one >= (heard[i - 1] as number))
   const late = order.flatMap((one, i) => {
-    const before = isTurn(one) ? heardIn(order.slice(0, i)) : []
+    const before = isTurn(one) ? sendersIn(order.slice(0, i)) : []
     return before.length > 0 ? [`${id(turn(one))} sends after receiving from ${ids(before)}`] : []
   })
   const phrases = [...(inOrder && late.length === 0 ? [] : [`messages in the order ${ids(heard)}`]), ...late]
@@ -69,7 +69,7 @@ export function openText(
 }
 
 /** Describes an interrupted ring. */
-export function brokenText(members: readonly number[], order: RingOrder, id: (member: number) => number): string {
-  const heard = heardIn(order).map(id).join(', ')
+export function interruptedText(members: readonly number[], order: RingOrder, id: (member: number) => number): string {
+  const heard = sendersIn(order).map(id).join(', ')
   return `the ring {${members.map(id).join(', ')}} is interrupted ${heard ? `after the messages of ${heard}` : 'before any message'}`
 }

@@ -101,7 +101,12 @@ export class RingOrders {
     return made
   }
 
-  #explore(ring: Ring, groups: readonly (readonly number[])[], interrupted: boolean, start: RingState): readonly RingResult[] {
+  #explore(
+    ring: Ring,
+    groups: readonly (readonly number[])[],
+    interrupted: boolean,
+    start: RingState,
+  ): readonly RingResult[] {
     const seen = new Set([keyOf(start)])
     const queue = [start]
     const ends = new Map<string, RingResult>()
@@ -133,7 +138,12 @@ export class RingOrders {
   }
 
   /** The successors of a ring state. A string is a runtime error. */
-  #steps(ring: Ring, groups: readonly (readonly number[])[], interrupted: boolean, state: RingState): (RingState | string)[] {
+  #steps(
+    ring: Ring,
+    groups: readonly (readonly number[])[],
+    interrupted: boolean,
+    state: RingState,
+  ): (RingState | string)[] {
     const found: (RingState | string)[] = []
     const modeOf = (i: number) => state.modes[groups.findIndex(one => one.includes(i))]
     // Turns come first, so that the simplest order is the one reported for a result.

@@ -2,7 +2,7 @@ import type { Named, NodeId } from '../../../core/machine.ts'
 import type { RecordShape } from '../../../core/shape.ts'
 import { hears, type Node } from '../../../core/stack.ts'
 import { key, rec, SortedSet, type Value } from '../../../core/value.ts'
-import { Interner, PairTable, remembered, Trie } from '../../tables/pairs.ts'
+import { getOrCompute, Interner, PairTable, Trie } from '../../tables/pairs.ts'
 import type { Locals } from '../locals.ts'
 
 export interface ViewShapes {
@@ -56,7 +56,7 @@ export class ViewInputs {
 
   /** The input id that installs this view at one of its members. */
   installed(node: number, members: readonly number[], view = this.view(members)): number {
-    return remembered(this.#installs, view, node, () => {
+    return getOrCompute(this.#installs, view, node, () => {
       const ids = members.map(one => this.#id(one))
       return this.#input(node, installed(this.#views.installed, ids))
     })
@@ -83,7 +83,7 @@ export class ViewInputs {
 
   /** The id of a payload with its sender. */
   letter(payload: number, from: number): number {
-    return remembered(this.#letterIds, payload, from, () => {
+    return getOrCompute(this.#letterIds, payload, from, () => {
       for (let i = 0; i < this.#locals.length; i++) this.#deliveries.push(-1)
       return this.#letters.push({ payload, from }) - 1
     })

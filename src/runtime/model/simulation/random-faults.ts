@@ -4,7 +4,7 @@ import { type Random, random } from '../../../core/random.ts'
 import type { RecordShape } from '../../../core/shape.ts'
 import { hears } from '../../../core/stack.ts'
 import type { ClosedAct, ClosedModel } from '../../../explore/model/closed.ts'
-import { allowed, places, spent } from '../../../explore/state/budgets.ts'
+import { afterSpending, budgetIndex, initialBudgets } from '../../../explore/state/budgets.ts'
 import type { Sim } from '../../simulated/sim.ts'
 import type { Deed, Drift, Mishap, Sending } from './fault.ts'
 import type { FaultSource, Wait } from './source.ts'
@@ -60,10 +60,10 @@ export class RandomFaults implements FaultSource {
     this.#groups = [this.#ids]
     this.#latency = latencyOf(model)
     this.#end = Math.floor((pace.duration * 2) / 3)
-    this.#left = allowed(model.world)
+    this.#left = initialBudgets(model.world)
     const rate = () => r.pick([0, 0.005, 0.05, 0.15, 0.4])
     this.#rates = { lose: rate(), duplicate: rate(), delay: 2 * rate() }
-    this.#appetites = this.#left.map((_, i) => r.pick(i < places.operators ? [0, 0.05, 0.3, 1] : [0.1, 1, 1]))
+    this.#appetites = this.#left.map((_, i) => r.pick(i < budgetIndex.operators ? [0, 0.05, 0.3, 1] : [0.1, 1, 1]))
     this.#temper = { hasty: r.pick([0.1, 0.5, 0.9]), slow: r.pick([0, 0.2, 0.6]), mending: r.pick([0.03, 0.15, 0.5]) }
     const clauses = pace.operator ? model.world.operators : []
     this.#inputs = clauses.map((_, i) => model.operators.filter(one => one.operator === i))
@@ -85,7 +85,7 @@ export class RandomFaults implements FaultSource {
       const choices: Choice[] = offers.filter(({ budget }) => this.#r.chance(this.#appetites[budget] ?? 0))
       choices.push(...this.#recoveries(sim).filter(() => this.#r.chance(this.#temper.mending)))
       if (this.#schedule[0] && this.#r.chance(0.2)) choices.push({ deed: this.#schedule[0] })
-      const open = choices.filter(({ budget }) => budget === undefined || spent(this.#left, budget))
+      const open = choices.filter(({ budget }) => budget === undefined || afterSpending(this.#left, budget))
       if (open.length === 0) continue
       const choice = this.#r.pick(open)
       yield* this.#take(choice)
@@ -102,12 +102,12 @@ export class RandomFaults implements FaultSource {
     const { usual, most } = this.#latency
     const happens = (kind: Mishap['kind']) => this.#r.chance(this.#rates[kind])
     const ms = () => Math.min(most, usual + this.#span())
-    if (happens('lose') && sending.at >= this.#nextLoss && this.#spend(places.lossy)) {
+    if (happens('lose') && sending.at >= this.#nextLoss && this.#spend(budgetIndex.lossy)) {
       // With running clocks a budget of losses means so many, spread over the run.
       if (world.running) this.#nextLoss = sending.at + this.#end / world.lossy
       return { ...sending, kind: 'lose' }
     }
-    if (happens('duplicate') && this.#spend(places.duplicating)) return { ...sending, kind: 'duplicate', ms: ms() }
+    if (happens('duplicate') && this.#spend(budgetIndex.duplicating)) return { ...sending, kind: 'duplicate', ms: ms() }
     return happens('delay') && most > usual ? { ...sending, kind: 'delay', ms: ms() } : undefined
   }
 
@@ -120,9 +120,9 @@ export class RandomFaults implements FaultSource {
   }
 
   #exhausted(sim: Sim): boolean {
-    const open = (budget: number) => this.#appetites[budget] !== 0 && spent(this.#left, budget) !== undefined
+    const open = (budget: number) => this.#appetites[budget] !== 0 && afterSpending(this.#left, budget) !== undefined
     if (this.#schedule.length > 0 || faultBudgets.some(open)) return false
-    return !this.#inputs.some((_, i) => open(places.operators + i)) && this.#recoveries(sim).length === 0
+    return !this.#inputs.some((_, i) => open(budgetIndex.operators + i)) && this.#recoveries(sim).length === 0
   }
 
   /** Many deeds come right after a step: that is where a protocol is in the middle of something. */
@@ -142,7 +142,7 @@ export class RandomFaults implements FaultSource {
   }
 
   #spend(budget: number): boolean {
-    const left = spent(this.#left, budget)
+    const left = afterSpending(this.#left, budget)
     if (left) this.#left = left
     return left !== undefined
   }
@@ -164,21 +164,21 @@ export class RandomFaults implements FaultSource {
     const [node, to] = [r.pick(this.#ids), r.pick(this.#ids)]
     if (sim.up(node) && !sim.paused(node)) {
       const other = running?.leaving ? 'leave' : views || running ? 'crash' : 'crashWithin'
-      yield { deed: { kind: r.chance(0.6) ? 'crash' : other, node }, budget: places.crashes }
-      yield { deed: { kind: 'reboot', node }, budget: places.reboots }
+      yield { deed: { kind: r.chance(0.6) ? 'crash' : other, node }, budget: budgetIndex.crashes }
+      yield { deed: { kind: 'reboot', node }, budget: budgetIndex.reboots }
       // Here only a reboot keeps the datagrams in flight to a node.
-      if (kills && faults.restarts === Infinity) yield { deed: { kind: 'reboot', node }, budget: places.crashes }
-      yield { deed: { kind: 'pause', node }, budget: places.pauses }
+      if (kills && faults.restarts === Infinity) yield { deed: { kind: 'reboot', node }, budget: budgetIndex.crashes }
+      yield { deed: { kind: 'pause', node }, budget: budgetIndex.pauses }
     }
     if (node === to || !sim.reach.reaches(node, to)) return
-    yield { deed: { kind: 'cut', from: node, to }, budget: places.cuts }
+    yield { deed: { kind: 'cut', from: node, to }, budget: budgetIndex.cuts }
     // A part is split once more, or the whole anew.
     const groups = r.pick([this.#groups, [this.#ids]]).flatMap(group => {
       if (!group.includes(node)) return [group]
       const side = group.filter(id => id === node || (id !== to && r.chance(0.5)))
       return [side, group.filter(id => !side.includes(id))]
     })
-    yield { deed: { kind: 'split', groups }, budget: places.partitions }
+    yield { deed: { kind: 'split', groups }, budget: budgetIndex.partitions }
   }
 
   *#signals(sim: Sim): Iterable<Required<Choice>> {
@@ -191,13 +191,13 @@ export class RandomFaults implements FaultSource {
           at.includes(self - 1) && sim.up(self) && !sim.paused(self) && hears(stack, input.signal.kind),
       )
       if (able.length > 0)
-        yield { deed: this.#signal(this.#r.pick(able).self, input.signal), budget: places.operators + i }
+        yield { deed: this.#signal(this.#r.pick(able).self, input.signal), budget: budgetIndex.operators + i }
     }
   }
 
   #recoveries(sim: Sim): Choice[] {
     const ofNodes = this.#ids.flatMap((node): Choice[] => {
-      if (!sim.up(node)) return [{ deed: { kind: 'restart', node }, budget: places.restarts }]
+      if (!sim.up(node)) return [{ deed: { kind: 'restart', node }, budget: budgetIndex.restarts }]
       return sim.paused(node) ? [{ deed: { kind: 'resume', node } }] : []
     })
     return [...[...this.#repairs].map(deed => ({ deed })), ...ofNodes]
@@ -229,5 +229,11 @@ export class RandomFaults implements FaultSource {
   }
 }
 
-const faultBudgets = [places.crashes, places.reboots, places.pauses, places.cuts, places.partitions]
+const faultBudgets = [
+  budgetIndex.crashes,
+  budgetIndex.reboots,
+  budgetIndex.pauses,
+  budgetIndex.cuts,
+  budgetIndex.partitions,
+]
 const heal: Deed = { kind: 'heal' }

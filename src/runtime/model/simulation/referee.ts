@@ -1,7 +1,7 @@
 import { Breach, type Named, type NodeId } from '../../../core/machine.ts'
 import type { Node, NodeState, NodeStep } from '../../../core/stack.ts'
 import type { ClosedModel, ClosedProperty, Obligation, View } from '../../../explore/model/closed.ts'
-import { rulingOf } from '../../../explore/state/judge.ts'
+import { propertyValueOf } from '../../../explore/state/property-evaluator.ts'
 import { fieldOf, simView } from '../../simulated/drill-properties.ts'
 import type { Sim } from '../../simulated/sim.ts'
 import { type Watching, watchers } from '../../simulated/sim-monitors.ts'
@@ -84,7 +84,7 @@ export class Referee {
       if (!this.begun && begins?.evaluate(this.#view) === false) return
       for (const one of this.#stale) this.#ask(one)
       if (this.#stale.size > 0) this.#stale.clear()
-      this.#beyond ??= bounds.find(one => rulingOf(() => one.evaluate(this.#view)) === false)
+      this.#beyond ??= bounds.find(one => propertyValueOf(() => one.evaluate(this.#view)) === false)
       this.begun = true
       if (begins) this.seen.add(begins)
     })
@@ -109,7 +109,7 @@ export class Referee {
     const open = this.owed.get(one) ?? new Map<string, Obligation>()
     // What is to come `eventually` is due once, in the first state.
     if (one.temporal !== 'eventually' || !this.begun) for (const due of dueIn(this.#view, one)) open.set(due.key, due)
-    for (const { key, met } of open.values()) if (rulingOf(() => met(this.#view)) === true) open.delete(key)
+    for (const { key, met } of open.values()) if (propertyValueOf(() => met(this.#view)) === true) open.delete(key)
     if (open.size > 0) this.owed.set(one, open)
     else this.owed.delete(one)
   }

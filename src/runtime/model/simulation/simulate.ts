@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto'
 import { existsSync, truncateSync } from 'node:fs'
-import { whyNotJudged } from '../../../explore/model/checker-only.ts'
+import { whyNotChecked } from '../../../explore/model/checker-only.ts'
 import { openTrace, type TraceFile } from '../../host/trace-file.ts'
 import { shrink } from '../../simulated/shrink.ts'
 import type { App } from '../app.ts'
@@ -41,7 +41,7 @@ export async function simulate<Of extends Model>(
   options: SimulateOptions<NoInfer<Of>> = {},
 ): Promise<Simulation> {
   const model = activate(of)
-  const unjudged = whyNotJudged(model.closed)
+  const unjudged = whyNotChecked(model.closed)
   if (unjudged.length > 0) throw new SetupError(`${model.name}: ${unjudged.join('; ')}`)
   const { replay } = options
   const app = options.app as App | undefined

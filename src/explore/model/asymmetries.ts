@@ -19,7 +19,11 @@ interface Asymmetries {
 }
 
 /** Analyses the machines, monitors and properties of a model with views for asymmetries within `classes` of node indices. */
-export function toldApart(model: TModel, closed: ClosedModel, classes: readonly (readonly number[])[]): Asymmetries {
+export function findAsymmetries(
+  model: TModel,
+  closed: ClosedModel,
+  classes: readonly (readonly number[])[],
+): Asymmetries {
   const place = { file: model.file, span: model.span }
   const { views } = model.world
   const moved = new Set(classes.flat().map(i => i + 1))
@@ -42,7 +46,15 @@ export function toldApart(model: TModel, closed: ClosedModel, classes: readonly 
       const name = `${machine.name} ${machine.config.map(field => configKey(field.name, config)).join()}`
       if (analysed.has(name)) continue
       analysed.add(name)
-      const influence = new Influence(machine, config, canOccur, isHandled, made, readOf(closed, machine.name), closed.program)
+      const influence = new Influence(
+        machine,
+        config,
+        canOccur,
+        isHandled,
+        made,
+        readOf(closed, machine.name),
+        closed.program,
+      )
       if (views && influence.asks(views.installed.name, 'ring'))
         alike.found.push({ ...place, what: `reads the ring's representative (${machine.name})` })
       const before = idle.get(machine.name)

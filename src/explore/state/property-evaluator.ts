@@ -7,9 +7,9 @@ import type { Locals } from './locals.ts'
 import type { Parts } from './parts.ts'
 
 /** The value of a property in a state, or the message of the runtime error that evaluating it raised. */
-export type Ruling = boolean | string
+export type PropertyValue = boolean | string
 
-export function rulingOf(evaluate: () => boolean): Ruling {
+export function propertyValueOf(evaluate: () => boolean): PropertyValue {
   try {
     return evaluate()
   } catch (error) {
@@ -19,7 +19,7 @@ export function rulingOf(evaluate: () => boolean): Ruling {
 }
 
 /** Evaluates one property. Values are cached on the projection of the state onto the parts that the property reads. */
-export class Judge {
+export class PropertyEvaluator {
   readonly property: ClosedProperty
   readonly #parts: Parts
   readonly #projectionIds: readonly Interner<true>[]
@@ -27,7 +27,7 @@ export class Judge {
   /** By node and field that is read: the index of the field's machine in the stack, or -1 if the node lacks it. */
   readonly #machineIndices: readonly (readonly number[])[]
   readonly #sequences = new Trie()
-  readonly #values: Ruling[] = []
+  readonly #values: PropertyValue[] = []
   readonly #view: StateView
   readonly #instances: InstanceValues | undefined
 
@@ -73,7 +73,7 @@ export class Judge {
     return id
   }
 
-  ruling(state: Int32Array): Ruling {
+  ruling(state: Int32Array): PropertyValue {
     // The root is not a state of the model: invariants count as true there, and `sometimes` as false.
     if (this.#parts.isRoot(state)) return this.property.temporal !== 'sometimes'
     if (this.property.reads.stuck) return this.evaluate(state)
@@ -86,9 +86,9 @@ export class Judge {
   }
 
   /** Evaluates the property without the cache of `ruling`, for callers that have their own. */
-  evaluate(state: Int32Array): Ruling {
+  evaluate(state: Int32Array): PropertyValue {
     this.#view.state = state
-    return rulingOf(() =>
+    return propertyValueOf(() =>
       this.#instances ? this.#instances.value(state, this.#view) : this.property.evaluate(this.#view),
     )
   }
@@ -126,10 +126,10 @@ export class Judge {
 }
 
 /** Transforms the machine states of a node before a property reads them. */
-export type Shown = (node: NodeId, state: readonly MachineState[]) => readonly MachineState[]
+export type StateTransform = (node: NodeId, state: readonly MachineState[]) => readonly MachineState[]
 
 /** One state as properties and functions of the model's text see it. */
-export function viewOf(parts: Parts, state: Int32Array, shown?: Shown): View {
+export function viewOf(parts: Parts, state: Int32Array, shown?: StateTransform): View {
   const view = new StateView(parts, shown)
   view.state = state
   return view
@@ -138,17 +138,19 @@ export function viewOf(parts: Parts, state: Int32Array, shown?: Shown): View {
 /** A view of `state`. One object is reused for all states, since properties are evaluated often. */
 class StateView implements TrackingView {
   readonly #parts: Parts
-  readonly #shown: Shown
+  readonly #shown: StateTransform
   /** By node, the index of each machine in the stack. */
   readonly #machineIndices: readonly ReadonlyMap<string, number>[]
   state: Int32Array = new Int32Array(0)
   nodes = 0
   readsOther = false
 
-  constructor(parts: Parts, shown: Shown = (_, state) => state) {
+  constructor(parts: Parts, shown: StateTransform = (_, state) => state) {
     this.#parts = parts
     this.#shown = shown
-    this.#machineIndices = parts.locals.map(one => new Map(one.node.stack.machines.map((machine, m) => [machine.name, m])))
+    this.#machineIndices = parts.locals.map(
+      one => new Map(one.node.stack.machines.map((machine, m) => [machine.name, m])),
+    )
   }
 
   readonly field = (node: NodeId, machine: string, name: string): unknown => {

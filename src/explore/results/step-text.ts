@@ -7,8 +7,8 @@ import type { Locals } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
 import { actionKinds } from '../world/actions.ts'
 import { chosenBy } from '../world/initial.ts'
-import { advancesOf } from '../world/ticks.ts'
 import type { Taken } from '../world/taken.ts'
+import { advancesOf } from '../world/ticks.ts'
 
 /** Describes an action for a counterexample. */
 export function textOf(parts: Parts, before: Int32Array, { kind, node, arg, next }: Taken): string {
