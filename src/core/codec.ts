@@ -33,7 +33,7 @@ export function jsonCodec<M extends AnyMachine>(
   const encoder = new TextEncoder()
   const decoder = new TextDecoder('utf-8', { fatal: true })
   return {
-    encode: message => encoder.encode(shallow(textOf(shapeOf(shapes, message), message))),
+    encode: message => encoder.encode(checkDepth(textOf(shapeOf(shapes, message), message))),
     decode: bytes => {
       if (bytes.length > largestMessage) throw new RangeError(`a message has at most ${largestMessage} bytes`)
       return parseNamed(shapes, decoder.decode(bytes)) as Spoken<M, 'messages'>
@@ -53,8 +53,8 @@ export function messagesOf(machines: readonly AnyMachine[]): Shapes {
   const all = machines.flatMap(machine => [...machine.receives, ...machine.sends])
   const shapes = byName(all)
   const fields = (shape?: RecordShape) => shape?.fields.map(field => `${field.name}: ${field.shape.kind}`).join()
-  const twin = all.find(shape => fields(shape) !== fields(shapes.get(shape.name)))
-  if (twin) throw new TypeError(`two different messages are called ${twin.name}: rename one`)
+  const conflict = all.find(shape => fields(shape) !== fields(shapes.get(shape.name)))
+  if (conflict) throw new TypeError(`two different messages are called ${conflict.name}: rename one`)
   return shapes
 }
 
@@ -78,14 +78,14 @@ export function parseNamed(shapes: Shapes, text: string): Named {
 }
 
 export function parseShallow(text: string): unknown {
-  return JSON.parse(shallow(text))
+  return JSON.parse(checkDepth(text))
 }
 
 /** `decode` takes twice as many levels, and counts an option as one: what is written here can always be read. */
-const deepest = 50
+const maxDepth = 50
 
 /** Refuses JSON that nests too deep for those who walk it by recursion. */
-function shallow(text: string): string {
+function checkDepth(text: string): string {
   let depth = 0
   let quoted = false
   for (let i = 0; i < text.length; i++) {
@@ -94,8 +94,8 @@ function shallow(text: string): string {
     else if (char === '"') quoted = !quoted
     else if (quoted) continue
     else if (char === ']' || char === '}') depth--
-    else if ((char === '[' || char === '{') && ++depth > deepest)
-      throw new RangeError(`values are nested more than ${deepest} levels deep`)
+    else if ((char === '[' || char === '{') && ++depth > maxDepth)
+      throw new RangeError(`values are nested more than ${maxDepth} levels deep`)
   }
   return text
 }

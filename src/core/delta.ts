@@ -39,9 +39,9 @@ export function deltaOf(shape: Shape, before: Value, after: Value): Json {
 /** `undefined` if this is no delta of that value. The result shares with `before` what has not changed. */
 export function withDelta(shape: Shape, before: Value, delta: unknown): Value | undefined {
   try {
-    return applied(shape, before, delta)
+    return applyDelta(shape, before, delta)
   } catch (error) {
-    if (error instanceof Misfit) return undefined
+    if (error instanceof DeltaMismatch) return undefined
     throw error
   }
 }
@@ -51,8 +51,8 @@ export function jsonWithDelta(before: Json, delta: unknown): Json {
   if (typeof delta === 'number') return Number(before) + delta
   expect(typeof delta === 'object' && delta !== null)
   if ('=' in delta) return asPair(delta['='] as Json)
-  if (typeof before === 'string') return appliedToText(before, delta)
-  if (Array.isArray(delta)) return appliedToItems<Json>(before as readonly Json[], delta, jsonWithDelta)
+  if (typeof before === 'string') return applyTextDelta(before, delta)
+  if (Array.isArray(delta)) return applyListDelta<Json>(before as readonly Json[], delta, jsonWithDelta)
   const made = { ...(before as Record<string, Json>) }
   for (const [name, inner] of Object.entries(delta)) made[name] = jsonWithDelta(made[name] as Json, inner)
   return asPair(made)
@@ -70,12 +70,12 @@ export function textDelta(before: string, after: string): Json {
   while (head < shorter - tail && before.charCodeAt(head) === after.charCodeAt(head)) head++
   while (head > 0 && !'.\n'.includes(before.charAt(head - 1))) head--
   const piecesOf = (text: string) => text.slice(head, text.length - tail).matchAll(/[^.\n]*[.\n]|[^.\n]+/g)
-  const places = new Map([...piecesOf(before)].map(({ 0: piece, index }) => [piece, head + index]))
+  const offsets = new Map([...piecesOf(before)].map(({ 0: piece, index }) => [piece, head + index]))
   const runs: (string | [number, number])[] = [[0, head]]
   for (const { 0: piece } of piecesOf(after)) {
-    const [at, last] = [places.get(piece), runs.at(-1)]
+    const [at, last] = [offsets.get(piece), runs.at(-1)]
     // Each place is copied once, which bounds what a delta can make.
-    places.delete(piece)
+    offsets.delete(piece)
     if (Array.isArray(last) && last[0] + last[1] === at) last[1] += piece.length
     else runs.push(at === undefined ? piece : [at, piece.length])
   }
@@ -85,17 +85,17 @@ export function textDelta(before: string, after: string): Json {
 function listDelta(shape: Shape, before: readonly Value[], after: readonly Value[]): Json {
   const runs: Json[] = []
   const used = new Uint8Array(before.length)
-  let places: ReadonlyMap<string, number> | undefined
+  let offsets: ReadonlyMap<string, number> | undefined
   let run: [number, number] | undefined
   let next = 0
-  function placeOf(item: Value): number | undefined {
+  function sourceIndex(item: Value): number | undefined {
     const expected = before[next]
     if (expected === item || (expected !== undefined && identityOf(expected) === identityOf(item))) return next
-    places ??= new Map(before.map((one, at) => [identityOf(one), at] as const).reverse())
-    return places.get(identityOf(item))
+    offsets ??= new Map(before.map((one, at) => [identityOf(one), at] as const).reverse())
+    return offsets.get(identityOf(item))
   }
   for (const item of after) {
-    const at = placeOf(item)
+    const at = sourceIndex(item)
     if (at === undefined || used[at]) {
       runs.push({ '=': encode(shape, item) })
       continue
@@ -142,10 +142,10 @@ function itemsOf(value: Value): readonly Value[] {
   return value instanceof List ? value.items : [...(value as Pairs)].map(([k, v]) => rec({ 0: k, 1: v }))
 }
 
-class Misfit extends Error {}
+class DeltaMismatch extends Error {}
 
 function expect(condition: unknown): asserts condition {
-  if (!condition) throw new Misfit()
+  if (!condition) throw new DeltaMismatch()
 }
 
 function decoded(shape: Shape, json: unknown): Value {
@@ -154,21 +154,21 @@ function decoded(shape: Shape, json: unknown): Value {
   return read.value
 }
 
-function applied(shape: Shape, before: Value, delta: unknown): Value {
+function applyDelta(shape: Shape, before: Value, delta: unknown): Value {
   if (typeof delta === 'object' && delta !== null && '=' in delta) return decoded(shape, delta['='])
   expect(before !== null)
   switch (shape.kind) {
     case 'option':
-      return applied(shape.of, before, delta)
+      return applyDelta(shape.of, before, delta)
     case 'int':
       expect(typeof delta === 'number')
       return decoded(shape, Number(before) + delta)
     case 'text':
-      return appliedToText(before as string, delta)
+      return applyTextDelta(before as string, delta)
     case 'list':
-      return new List(appliedToItems(itemsOf(before), delta, (item, inner) => applied(shape.of, item, inner)))
+      return new List(applyListDelta(itemsOf(before), delta, (item, inner) => applyDelta(shape.of, item, inner)))
     case 'map': {
-      const pairs = appliedToItems(itemsOf(before), delta, (item, inner) => applied(itemShape(shape), item, inner))
+      const pairs = applyListDelta(itemsOf(before), delta, (item, inner) => applyDelta(itemShape(shape), item, inner))
       return mapOf(pairs.map(pair => Object.values(pair as object) as [Value, Value]))
     }
     default: {
@@ -178,7 +178,7 @@ function applied(shape: Shape, before: Value, delta: unknown): Value {
       for (const [name, inner] of Object.entries(delta)) {
         const field = fields.find(one => one.name === name)
         expect(field)
-        made[name] = applied(field.shape, made[name] as Value, inner)
+        made[name] = applyDelta(field.shape, made[name] as Value, inner)
       }
       return rec(made)
     }
@@ -186,7 +186,7 @@ function applied(shape: Shape, before: Value, delta: unknown): Value {
 }
 
 /** Checks ranges of something so long. Together they are no longer than it is. */
-function ranges(length: number): (start: number, count: number) => void {
+function rangeChecker(length: number): (start: number, count: number) => void {
   let left = length
   return (start, count) => {
     expect(Number.isInteger(start) && Number.isInteger(count) && start >= 0 && count >= 0)
@@ -195,9 +195,9 @@ function ranges(length: number): (start: number, count: number) => void {
   }
 }
 
-function appliedToText(before: string, delta: unknown): string {
+function applyTextDelta(before: string, delta: unknown): string {
   expect(Array.isArray(delta))
-  const check = ranges(before.length)
+  const check = rangeChecker(before.length)
   const pieces = delta.map((run: unknown) => {
     if (typeof run === 'string') return run
     expect(Array.isArray(run))
@@ -207,9 +207,9 @@ function appliedToText(before: string, delta: unknown): string {
   return pieces.join('')
 }
 
-function appliedToItems<T>(before: readonly T[], delta: unknown, apply: (item: T | null, delta: unknown) => T): T[] {
+function applyListDelta<T>(before: readonly T[], delta: unknown, apply: (item: T | null, delta: unknown) => T): T[] {
   expect(Array.isArray(delta))
-  const check = ranges(before.length)
+  const check = rangeChecker(before.length)
   let next = 0
   return delta.flatMap((run: unknown) => {
     if (!Array.isArray(run)) return [apply(null, run)]

@@ -15,7 +15,7 @@ export interface Misfit {
 }
 
 /** Values nested deeper than this are refused: shapes may be recursive, the stack is not. */
-const deepest = 100
+const maxDepth = 100
 
 /**
  * A value as JSON, by its shape: sets and lists are arrays, maps are arrays of pairs, records are objects with their
@@ -31,7 +31,7 @@ export function decode(shape: Shape, json: unknown): { readonly value: Value } |
   try {
     return { value: coderOf(shape).decode(json, 0) }
   } catch (error) {
-    if (error instanceof Unfit) return { misfit: error.misfit() }
+    if (error instanceof DecodeError) return { misfit: error.misfit() }
     throw error
   }
 }
@@ -48,7 +48,7 @@ interface Coder {
 }
 
 /** Thrown and caught inside this file; the path grows on the way out. */
-class Unfit extends Error {
+class DecodeError extends Error {
   readonly #path: (string | number)[] = []
   readonly #expected: string
   readonly #found: string
@@ -95,12 +95,12 @@ function compile(shape: Shape): Coder {
     case 'int': {
       const { min = Number.MIN_SAFE_INTEGER, max = Number.MAX_SAFE_INTEGER } = shape
       const bounded = shape.min !== undefined || shape.max !== undefined
-      return plain(bounded ? `an integer from ${min} to ${max}` : 'an integer', whole(min, max), String)
+      return plain(bounded ? `an integer from ${min} to ${max}` : 'an integer', isIntegerIn(min, max), String)
     }
     case 'duration':
-      return plain('whole milliseconds', whole(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER), String)
+      return plain('whole milliseconds', isIntegerIn(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER), String)
     case 'node':
-      return plain('a node id from 1 to 4294967295', whole(1, 0xffff_ffff), String)
+      return plain('a node id from 1 to 4294967295', isIntegerIn(1, 0xffff_ffff), String)
     case 'float32':
       return float()
     case 'option':
@@ -123,14 +123,14 @@ function plain(expected: string, fits: (json: unknown) => boolean, text: (value:
     encode: value => value as Json,
     text,
     decode: json => {
-      if (!fits(json)) throw new Unfit(expected, json)
+      if (!fits(json)) throw new DecodeError(expected, json)
       // JSON.parse makes -0 of "-0"; the language has one zero.
       return json === 0 ? 0 : (json as Value)
     },
   }
 }
 
-function whole(min: number, max: number): (json: unknown) => boolean {
+function isIntegerIn(min: number, max: number): (json: unknown) => boolean {
   return json => Number.isSafeInteger(json) && (json as number) >= min && (json as number) <= max
 }
 
@@ -142,7 +142,7 @@ function float(): Coder {
     text: value => (Number.isFinite(value) ? String(value) : `"${value}"`),
     decode: json => {
       if (typeof json === 'string' && special.includes(json)) return Number(json)
-      if (typeof json !== 'number' || Math.fround(json) !== json) throw new Unfit('a 32-bit float', json)
+      if (typeof json !== 'number' || Math.fround(json) !== json) throw new DecodeError('a 32-bit float', json)
       return json
     },
   }
@@ -157,8 +157,8 @@ function option(of: Shape): Coder {
 }
 
 function items(of: Shape, json: unknown, depth: number, expected: string): Value[] {
-  if (!Array.isArray(json)) throw new Unfit(expected, json)
-  if (depth > deepest) throw new Unfit(`at most ${deepest} levels`, '…')
+  if (!Array.isArray(json)) throw new DecodeError(expected, json)
+  if (depth > maxDepth) throw new DecodeError(`at most ${maxDepth} levels`, '…')
   const inner = coderOf(of)
   const made: Value[] = []
   for (let i = 0; i < json.length; i++) made.push(at(i, () => inner.decode(json[i], depth + 1)))
@@ -169,7 +169,7 @@ function at<T>(step: string | number, decodePart: () => T): T {
   try {
     return decodePart()
   } catch (error) {
-    if (error instanceof Unfit) throw error.within(step)
+    if (error instanceof DecodeError) throw error.within(step)
     throw error
   }
 }
@@ -188,7 +188,7 @@ function set(of: Shape): Coder {
     text: value => textOfItems(of, (value as SortedSet<Value>).items),
     decode: (json, depth) => {
       const made = items(of, json, depth, 'a set, as a list')
-      ascending(made, json as unknown[])
+      checkAscending(made, json as unknown[])
       return new SortedSet(made)
     },
   }
@@ -202,9 +202,9 @@ function textOfItems(of: Shape, items: readonly Value[]): string {
 }
 
 /** Sets and maps have one text only: in canonical order, nothing twice. */
-function ascending(made: readonly Value[], json: readonly unknown[]): void {
+function checkAscending(made: readonly Value[], json: readonly unknown[]): void {
   for (let i = 1; i < made.length; i++)
-    if (compare(made[i - 1], made[i]) >= 0) throw new Unfit('items in ascending order, each once', json[i]).within(i)
+    if (compare(made[i - 1], made[i]) >= 0) throw new DecodeError('items in ascending order, each once', json[i]).within(i)
 }
 
 function map(key: Shape, of: Shape): Coder {
@@ -218,16 +218,16 @@ function map(key: Shape, of: Shape): Coder {
       return `[${keys.map((k, i) => `[${coderOf(key).text(k)},${coderOf(of).text(values[i] as Value)}]`).join(',')}]`
     },
     decode: (json, depth) => {
-      if (!Array.isArray(json)) throw new Unfit('a map, as a list of pairs', json)
-      if (depth > deepest) throw new Unfit(`at most ${deepest} levels`, '…')
+      if (!Array.isArray(json)) throw new DecodeError('a map, as a list of pairs', json)
+      if (depth > maxDepth) throw new DecodeError(`at most ${maxDepth} levels`, '…')
       const keys: Value[] = []
       const values: Value[] = []
       for (const [i, pair] of (json as unknown[]).entries()) {
-        if (!Array.isArray(pair) || pair.length !== 2) throw new Unfit('a pair of key and value', pair).within(i)
+        if (!Array.isArray(pair) || pair.length !== 2) throw new DecodeError('a pair of key and value', pair).within(i)
         keys.push(at(i, () => at(0, () => coderOf(key).decode(pair[0], depth + 1))))
         values.push(at(i, () => at(1, () => coderOf(of).decode(pair[1], depth + 1))))
       }
-      ascending(keys, json)
+      checkAscending(keys, json)
       return new SortedMap(keys, values)
     },
   }
@@ -238,7 +238,7 @@ function record(shape: RecordShape): Coder {
 }
 
 /** The fields of a record, or of a case, message, signal or timer with its `kind`. */
-function fieldsCoder(fields: readonly Field[], kind: string | undefined, what: string): Coder {
+function fieldsCoder(fields: readonly Field[], kind: string | undefined, typeName: string): Coder {
   const count = fields.length + (kind === undefined ? 0 : 1)
   // Shapes may be recursive: what they come to is looked up at the first use.
   const heads = fields.map(({ name }, i) => `${i === 0 && kind === undefined ? '{' : ','}${JSON.stringify(name)}:`)
@@ -260,26 +260,26 @@ function fieldsCoder(fields: readonly Field[], kind: string | undefined, what: s
       return text === '' ? '{}' : `${text}}`
     },
     decode: (json, depth) => {
-      const from = object(json, what)
-      if (depth > deepest) throw new Unfit(`at most ${deepest} levels`, '…')
-      if (kind !== undefined && from.kind !== kind) throw new Unfit(`"${kind}"`, from.kind).within('kind')
+      const from = object(json, typeName)
+      if (depth > maxDepth) throw new DecodeError(`at most ${maxDepth} levels`, '…')
+      if (kind !== undefined && from.kind !== kind) throw new DecodeError(`"${kind}"`, from.kind).within('kind')
       const made: Record<string, Value> = kind === undefined ? {} : { kind }
       for (const { name, shape } of fields) {
-        if (!Object.hasOwn(from, name)) throw new Unfit(`${what} with the field ${name}`, json)
+        if (!Object.hasOwn(from, name)) throw new DecodeError(`${typeName} with the field ${name}`, json)
         made[name] = at(name, () => coderOf(shape).decode(from[name], depth + 1))
       }
       const names = Object.keys(from)
       if (names.length !== count) {
         const extra = names.find(name => !Object.hasOwn(made, name)) as string
-        throw new Unfit(`no field ${JSON.stringify(extra)} in ${what}`, from[extra]).within(extra)
+        throw new DecodeError(`no field ${JSON.stringify(extra)} in ${typeName}`, from[extra]).within(extra)
       }
       return make(made)
     },
   }
 }
 
-function object(json: unknown, what: string): Record<string, unknown> {
-  if (typeof json !== 'object' || json === null || Array.isArray(json)) throw new Unfit(`${what}, as an object`, json)
+function object(json: unknown, typeName: string): Record<string, unknown> {
+  if (typeof json !== 'object' || json === null || Array.isArray(json)) throw new DecodeError(`${typeName}, as an object`, json)
   return json as Record<string, unknown>
 }
 
@@ -297,7 +297,7 @@ function cases(shape: EnumShape): Coder {
     decode: (json, depth) => {
       const from = object(json, shape.name)
       const coder = typeof from.kind === 'string' ? byName.get(from.kind) : undefined
-      if (!coder) throw new Unfit(`one of ${[...byName.keys()].join(', ')}`, from.kind).within('kind')
+      if (!coder) throw new DecodeError(`one of ${[...byName.keys()].join(', ')}`, from.kind).within('kind')
       return coder.decode(json, depth)
     },
   }

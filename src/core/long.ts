@@ -33,29 +33,29 @@ export function itemsOf<T>({ shared, from, upTo, tail }: Long<T>): T[] {
 
 export function appended<T>(list: Long<T>, item: T): Long<T> {
   const { tail } = list
-  if (tail.length < short) return behind(list, copyPlus(tail, item))
+  if (tail.length < short) return withTail(list, copyPlus(tail, item))
   // The last one stays behind: whoever replaces it leaves the array as it is.
-  return behind(grown(list, tail.slice(0, -1)), [tail.at(-1) as T, item])
+  return withTail(extendShared(list, tail.slice(0, -1)), [tail.at(-1) as T, item])
 }
 
 /** With this tail. Written out: engines take long to copy what they have to look through. */
-function behind<T>({ shared, from, upTo }: Long<T>, tail: readonly T[]): Long<T> {
+function withTail<T>({ shared, from, upTo }: Long<T>, tail: readonly T[]): Long<T> {
   return { shared, from, upTo, tail }
 }
 
 /** With these behind its array: behind what others see, when nobody sees more than this one and most of it is still seen. */
-function grown<T>({ shared, from, upTo }: Long<T>, items: readonly T[]): Long<T> {
-  const ours = shared.length === upTo && from <= upTo - from + short
-  const array = ours ? shared : shared.slice(from, upTo)
+function extendShared<T>({ shared, from, upTo }: Long<T>, items: readonly T[]): Long<T> {
+  const canExtend = shared.length === upTo && from <= upTo - from + short
+  const array = canExtend ? shared : shared.slice(from, upTo)
   for (const item of items) array.push(item)
-  return { shared: array, from: ours ? from : 0, upTo: array.length, tail: [] }
+  return { shared: array, from: canExtend ? from : 0, upTo: array.length, tail: [] }
 }
 
 /** The first `n`, of at least as many. */
 export function taken<T>(list: Long<T>, n: number): Long<T> {
   const { from, upTo, tail } = list
   const before = upTo - from
-  if (n >= before) return behind(list, tail.slice(0, n - before))
+  if (n >= before) return withTail(list, tail.slice(0, n - before))
   return { shared: list.shared, from, upTo: from + n, tail: [] }
 }
 

@@ -17,7 +17,7 @@ type Branch = readonly unknown[]
 export const worthParts = 128
 const bits = 5
 const width = 1 << bits
-const last = width - 1
+const mask = width - 1
 
 export function partsOf<T>(items: readonly T[]): Parts<T> {
   let parts: Parts<T> = { tree: [], shift: bits, stored: 0, tail: items.slice(0, width) }
@@ -33,8 +33,8 @@ export function partItem<T>(parts: Parts<T>, index: number): T | undefined {
   if (index >= parts.stored) return parts.tail[index - parts.stored]
   if (index < 0) return undefined
   let branch = parts.tree
-  for (let shift = parts.shift; shift > 0; shift -= bits) branch = branch[(index >>> shift) & last] as Branch
-  return branch[index & last] as T
+  for (let shift = parts.shift; shift > 0; shift -= bits) branch = branch[(index >>> shift) & mask] as Branch
+  return branch[index & mask] as T
 }
 
 export function allItems<T>(parts: Parts<T>): T[] {
@@ -46,7 +46,7 @@ export function allItems<T>(parts: Parts<T>): T[] {
 /** With another item at a place that it has. */
 export function rewritten<T>({ tree, shift, stored, tail }: Parts<T>, index: number, item: T): Parts<T> {
   return index < stored
-    ? { tree: grafted(tree, shift, 0, index, item), shift, stored, tail }
+    ? { tree: copyPath(tree, shift, 0, index, item), shift, stored, tail }
     : { tree, shift, stored, tail: copyWith(tail, index - stored, item) }
 }
 
@@ -60,19 +60,19 @@ function withTail<T>({ tree, shift, stored, tail }: Parts<T>, next: readonly T[]
   const full = stored >>> shift === width
   const higher = full ? shift + bits : shift
   return {
-    tree: grafted(full ? [tree] : tree, higher, bits, stored, tail),
+    tree: copyPath(full ? [tree] : tree, higher, bits, stored, tail),
     shift: higher,
     stored: stored + width,
     tail: next,
   }
 }
 
-function grafted(branch: Branch, shift: number, downTo: number, index: number, graft: unknown): Branch {
-  const at = (index >>> shift) & last
+function copyPath(branch: Branch, shift: number, downTo: number, index: number, replacement: unknown): Branch {
+  const at = (index >>> shift) & mask
   return copyWith(
     branch,
     at,
-    shift === downTo ? graft : grafted((branch[at] ?? []) as Branch, shift - bits, downTo, index, graft),
+    shift === downTo ? replacement : copyPath((branch[at] ?? []) as Branch, shift - bits, downTo, index, replacement),
   )
 }
 

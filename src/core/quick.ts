@@ -3,9 +3,9 @@ import { knownOf, notRunning, type Reaction, type Rules } from './reduce.ts'
 import { bodyOf, incoming, type Open, placeOf, Work } from './work.ts'
 
 /** Fields that are tied to other phases go back to what they were at first; whether any was not there. */
-type Settle<S> = (state: Open<S>, first: S) => boolean
+type ResetTied<S> = (state: Open<S>, first: S) => boolean
 
-const nothing: readonly Effect[] = []
+const noEffects: readonly Effect[] = []
 
 /**
  * What `takeStep` does, on plain copies in the place of drafts: states are one level deep, so that a copy protects as well as a
@@ -14,9 +14,9 @@ const nothing: readonly Effect[] = []
 export function quickStep<C, S extends MachineState>(
   rules: Rules<C, S>,
   copy: (state: S) => Open<S>,
-  settle?: Settle<S>,
+  resetTied?: ResetTied<S>,
 ): NonNullable<Machine<C, S>['quick']> {
-  const known = knownOf(rules)
+  const cache = knownOf(rules)
   /** The state of the last step: what is tied is settled in it. */
   let last: S | undefined
   /** And of the last input: packets bring the same one many times. */
@@ -31,16 +31,16 @@ export function quickStep<C, S extends MachineState>(
     if (body.kind !== name || before.phase !== phase || !reaction) {
       name = body.kind
       phase = before.phase
-      reaction = known.reaction(name, phase)
+      reaction = cache.reaction(name, phase)
     }
     // Nobody looks, and nothing is to be settled: what is ignored is passed over.
-    if (reaction.passes?.over(body) && !watch && !timer && (!settle || before === last))
-      return { state: before, effects: nothing, refused: reaction.passes.refused }
+    if (reaction.passes?.over(body) && !watch && !timer && (!resetTied || before === last))
+      return { state: before, effects: noEffects, refused: reaction.passes.refused }
     const x = new Work<C, S>(context, copy(before), watch, left)
     if (timer) x.disarm(timer)
     reaction(x, incoming(input))
-    const settled = settle && (x.touched || before !== last) && settle(x.state, known.first(context))
-    const state = settled || x.touched ? (x.state as S) : before
+    const wasReset = resetTied && (x.touched || before !== last) && resetTied(x.state, cache.first(context))
+    const state = wasReset || x.touched ? (x.state as S) : before
     last = state
     return x.refused ? { state, effects: x.effects, refused: x.refused } : { state, effects: x.effects }
   }

@@ -43,10 +43,10 @@ export function ignoring<W extends Ignoring>(reason: string): Reaction<W> {
 }
 
 /** A handler that looks at a field first, and ignores all but these cases of it. */
-export function onlyFor<W>(field: string, cases: readonly string[], reason: string, does: Reaction<W>): Reaction<W> {
+export function onlyFor<W>(field: string, cases: readonly string[], reason: string, handler: Reaction<W>): Reaction<W> {
   const all = new Set(cases)
   const over = (body: Named) => !all.has((body as unknown as Record<string, Named>)[field]?.kind as string)
-  return Object.assign((x: W, input: Incoming) => does(x, input), { passes: { over, refused: { reason } } })
+  return Object.assign((x: W, input: Incoming) => handler(x, input), { passes: { over, refused: { reason } } })
 }
 
 type Fields = Record<string, unknown>
@@ -135,7 +135,7 @@ export function takeStep<C, S extends MachineState>(
     if (timer) x.disarm(timer)
     reaction(x, given)
   })
-  const state = settle(known, context, after)
+  const state = resetTied(known, context, after)
   const { effects, refused } = done as unknown as Work<C, S>
   return refused ? { state, effects, refused } : { state, effects }
 }
@@ -146,25 +146,25 @@ export function notRunning<S>(state: S, timer: Named): Step<S> {
 }
 
 /** Reads the finished state, not the draft: there is seldom anything to do, and a draft is slow to read. */
-function settle<C, S extends MachineState>(known: Known<C, S>, context: Context<C>, state: S): S {
+function resetTied<C, S extends MachineState>(known: RuleCache<C, S>, context: Context<C>, state: S): S {
   const { phase } = state
-  let settled: Fields | undefined
+  let reset: Fields | undefined
   for (const name of phase === undefined ? [] : known.tied(phase)) {
     const first = (known.first(context) as Fields)[name]
     if (same((state as Fields)[name], first)) continue
-    settled ??= { ...(state as Fields) }
-    settled[name] = first
+    reset ??= { ...(state as Fields) }
+    reset[name] = first
   }
-  if (!settled) return state
-  return (Object.isFrozen(state) ? Object.freeze(settled) : settled) as unknown as S
+  if (!reset) return state
+  return (Object.isFrozen(state) ? Object.freeze(reset) : reset) as unknown as S
 }
 
 /** What is the same in every step of a machine, or of a machine in one phase or context: it is worked out once. */
-class Known<C, S extends MachineState> {
+class RuleCache<C, S extends MachineState> {
   readonly #rules: Rules<C, S>
   readonly #reactions = new Map<string, Map<string | undefined, Reaction<Work<C, S>>>>()
   readonly #tied = new Map<string, readonly string[]>()
-  readonly #firsts = new WeakMap<Context<C>, S>()
+  readonly #initialStates = new WeakMap<Context<C>, S>()
 
   constructor(rules: Rules<C, S>) {
     this.#rules = rules
@@ -199,10 +199,10 @@ class Known<C, S extends MachineState> {
 
   /** The fields at first. */
   first(context: Context<C>): S {
-    let first = this.#firsts.get(context)
+    let first = this.#initialStates.get(context)
     if (!first) {
       first = Object.freeze(this.#rules.fresh(context))
-      this.#firsts.set(context, first)
+      this.#initialStates.set(context, first)
     }
     return first
   }
@@ -211,10 +211,10 @@ class Known<C, S extends MachineState> {
 const known = new WeakMap<object, unknown>()
 
 /** What is known of a machine, by its rules. */
-export function knownOf<C, S extends MachineState>(rules: Rules<C, S>): Known<C, S> {
-  let one = known.get(rules) as Known<C, S> | undefined
+export function knownOf<C, S extends MachineState>(rules: Rules<C, S>): RuleCache<C, S> {
+  let one = known.get(rules) as RuleCache<C, S> | undefined
   if (!one) {
-    one = new Known(rules)
+    one = new RuleCache(rules)
     known.set(rules, one)
   }
   return one

@@ -48,11 +48,11 @@ export interface NodeStep {
  * A longer chain of signals, each said in answer to the one before, is a breach: two machines that answer each other for ever.
  * Their number has no limit: the packet that fills a gap may deliver many thousands of messages.
  */
-const longestChain = 10_000
+const maxSignalDepth = 10_000
 
 /** Which machines of a stack take an input, lowest first. */
 export function takers(stack: Stack, input: Input): readonly number[] {
-  return takersBy(routesOf(stack), input)
+  return handlersOf(routesOf(stack), input)
 }
 
 /** Whether any machine of a stack takes signals of this name. */
@@ -69,16 +69,16 @@ export function whyAwaits({ machines }: Stack): string | undefined {
   )
 }
 
-function takersBy({ all, messages, signals, timers }: Routes, input: Input): readonly number[] {
+function handlersOf({ all, messages, signals, timers }: Routes, input: Input): readonly number[] {
   switch (input.kind) {
     case 'start':
       return all
     case 'message':
-      return messages.get(input.message.kind) ?? nobody
+      return messages.get(input.message.kind) ?? noMachines
     case 'signal':
-      return signals.get(input.signal.kind) ?? nobody
+      return signals.get(input.signal.kind) ?? noMachines
     case 'timer':
-      return timers.get(input.timer.kind) ?? nobody
+      return timers.get(input.timer.kind) ?? noMachines
   }
 }
 
@@ -89,7 +89,7 @@ interface Routes {
   readonly timers: ReadonlyMap<string, readonly number[]>
 }
 
-const nobody: readonly number[] = []
+const noMachines: readonly number[] = []
 // A stack asks for every signal of every step: it is looked up by name.
 const routes = new WeakMap<Stack, Routes>()
 
@@ -139,19 +139,19 @@ export function nodeStep(
       | undefined
   } = {},
 ): NodeStep {
-  const told = options.left || input.kind === 'start' ? undefined : input.left
-  return new Running(node, state, told ? { ...options, left: among(told) } : options).take(input, options.machine)
+  const recorded = options.left || input.kind === 'start' ? undefined : input.left
+  return new NodeStepRunner(node, state, recorded ? { ...options, left: recordedTimeLeft(recorded) } : options).take(input, options.machine)
 }
 
 type Options = Parameters<typeof nodeStep>[3]
 
 /** What a recorded run says was left of its timers. */
-function among(told: readonly Remaining[]): (machine: number, timer: Named) => number {
-  return (machine, timer) => told.find(one => one.machine === machine && same(one.timer, timer))?.ms ?? 0
+function recordedTimeLeft(recorded: readonly Remaining[]): (machine: number, timer: Named) => number {
+  return (machine, timer) => recorded.find(one => one.machine === machine && same(one.timer, timer))?.ms ?? 0
 }
 
 /** Machines, and what each of them is to take. */
-interface Waiting {
+interface PendingInput {
   readonly machines: readonly number[]
   readonly input: Input
   /** How many signals led to it. */
@@ -159,7 +159,7 @@ interface Waiting {
 }
 
 /** A node step under way. */
-class Running {
+class NodeStepRunner {
   readonly #node: Node
   readonly #before: NodeState
   readonly #options: NonNullable<Options>
@@ -168,7 +168,7 @@ class Running {
   readonly #effects: { machine: number; effect: Effect }[] = []
   readonly #parts: Part[] = []
   /** The next one last. */
-  readonly #waiting: Waiting[] = []
+  readonly #pending: PendingInput[] = []
   /** Some part was not refused, or had effects all the same. */
   #acted = false
 
@@ -181,25 +181,25 @@ class Running {
   }
 
   take(input: Input, machine: number | undefined): NodeStep {
-    const waiting = this.#waiting
+    const pending = this.#pending
     const checkpoint = this.#options.before
-    waiting.push({ machines: machine === undefined ? takersBy(this.#routes, input) : [machine], input, depth: 0 })
-    for (let item = waiting.pop(); item; item = waiting.pop()) {
-      const from = waiting.length
+    pending.push({ machines: machine === undefined ? handlersOf(this.#routes, input) : [machine], input, depth: 0 })
+    for (let item = pending.pop(); item; item = pending.pop()) {
+      const from = pending.length
       if (checkpoint && item.input.kind === 'signal' && item.input.signal.kind === checkpoint.signal)
         checkpoint.look({ state: this.#states, effects: this.#effects })
-      for (const one of item.machines) this.#part(one, item)
+      for (const one of item.machines) this.#stepMachine(one, item)
       // Said in this order, and the first is next.
-      if (waiting.length - from > 1) turn(waiting, from)
+      if (pending.length - from > 1) reverseFrom(pending, from)
     }
     const [states, before] = [this.#states, this.#before]
     const idle = !this.#acted && allSame(states, before)
     return { state: states, effects: this.#effects, parts: this.#parts, idle }
   }
 
-  #part(machine: number, { input, depth }: Waiting): void {
+  #stepMachine(machine: number, { input, depth }: PendingInput): void {
     const { stack, contexts } = this.#node
-    if (depth > longestChain) throw new Breach(stack.name, `more than ${longestChain} signals in one step`)
+    if (depth > maxSignalDepth) throw new Breach(stack.name, `more than ${maxSignalDepth} signals in one step`)
     const one = stack.machines[machine] as AnyMachine
     const { watch, left } = this.#options
     const { state, effects, refused } = (one.quick ?? one.step)(
@@ -207,18 +207,18 @@ class Running {
       this.#states[machine],
       input,
       watch && ((site, held, value) => watch(machine, site, held, value)),
-      left && (timer => leftOf(this.#effects, machine, timer) ?? left(machine, timer)),
+      left && (timer => armedDuration(this.#effects, machine, timer) ?? left(machine, timer)),
     )
     this.#states[machine] = state
     this.#parts.push(refused ? { machine, input, effects, refused } : { machine, input, effects })
     if (!refused || effects.length > 0) this.#acted = true
-    for (let i = 0; i < effects.length; i++) this.#effect(machine, effects[i] as Effect, depth + 1)
+    for (let i = 0; i < effects.length; i++) this.#routeEffect(machine, effects[i] as Effect, depth + 1)
   }
 
-  #effect(machine: number, effect: Effect, depth: number): void {
+  #routeEffect(machine: number, effect: Effect, depth: number): void {
     const machines = effect.kind === 'emit' ? this.#routes.signals.get(effect.signal.kind) : undefined
     if (machines === undefined) this.#effects.push({ machine, effect })
-    else this.#waiting.push({ machines, input: { kind: 'signal', signal: (effect as Emit).signal }, depth })
+    else this.#pending.push({ machines, input: { kind: 'signal', signal: (effect as Emit).signal }, depth })
   }
 }
 
@@ -230,16 +230,16 @@ function allSame(states: readonly MachineState[], before: NodeState): boolean {
 type Emit = Extract<Effect, { kind: 'emit' }>
 
 /** Turns the items from this place on round. */
-function turn(items: Waiting[], from: number): void {
+function reverseFrom(items: PendingInput[], from: number): void {
   for (let i = from, j = items.length - 1; i < j; i++, j--) {
-    const one = items[i] as Waiting
-    items[i] = items[j] as Waiting
+    const one = items[i] as PendingInput
+    items[i] = items[j] as PendingInput
     items[j] = one
   }
 }
 
 /** Of a timer that an earlier part of the same node step armed: nothing of it has passed. */
-function leftOf(effects: NodeStep['effects'], machine: number, timer: Named): number | undefined {
+function armedDuration(effects: NodeStep['effects'], machine: number, timer: Named): number | undefined {
   const armedBy = effects.findLast(
     one => one.machine === machine && one.effect.kind === 'arm' && key(one.effect.timer) === key(timer),
   )

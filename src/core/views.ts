@@ -73,9 +73,9 @@ function drain<S>(
   rules: RoundRules<S>,
   queue: { from: NodeId; payload: unknown }[],
 ): true | undefined {
-  for (let said = 0; said < queue.length; said++) {
-    if (said > roundLimit) return undefined
-    const { from, payload } = queue[said] as { from: NodeId; payload: unknown }
+  for (let delivered = 0; delivered < queue.length; delivered++) {
+    if (delivered > roundLimit) return undefined
+    const { from, payload } = queue[delivered] as { from: NodeId; payload: unknown }
     for (const node of members)
       collect(node, rules.deliver(node, states.get(node) as S, payload, from), states, rules, queue)
   }

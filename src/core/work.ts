@@ -10,7 +10,7 @@ import {
 } from './machine.ts'
 import { compare, rec, SortedSet, search } from './value.ts'
 
-const nothing: readonly Effect[] = []
+const noEffects: readonly Effect[] = []
 
 /** A state while a step writes it. */
 export type Open<S> = { -readonly [K in keyof S]: S[K] }
@@ -35,7 +35,7 @@ export class Work<C, S extends MachineState> implements Reading<C, Open<S>> {
   readonly config: C
   readonly state: Open<S>
   /** In the order in which they were caused. */
-  effects: readonly Effect[] = nothing
+  effects: readonly Effect[] = noEffects
   refused: { readonly site?: number; readonly reason?: string } | undefined
   /** Something was written, if only what was there before. */
   touched = false
@@ -83,40 +83,40 @@ export class Work<C, S extends MachineState> implements Reading<C, Open<S>> {
   /** To one node or to several; to nobody is no effect. */
   send(message: Named, to: NodeId | SortedSet<NodeId>): void {
     const nodes = typeof to === 'number' ? new SortedSet([to]) : to
-    if (nodes.size > 0) this.#cause({ kind: 'send', message, to: nodes })
+    if (nodes.size > 0) this.#addEffect({ kind: 'send', message, to: nodes })
   }
 
   emit(signal: Named): void {
-    this.#cause({ kind: 'emit', signal })
+    this.#addEffect({ kind: 'emit', signal })
   }
 
   /** Starts a timer, anew if it runs. It fires after `least` to `most` milliseconds. */
   arm(timer: Named, least: number, most = least): void {
-    this.#cause({ kind: 'arm', timer, least, most })
+    this.#addEffect({ kind: 'arm', timer, least, most })
     const running = this.state.armed
     const at = placeOf(running, timer)
-    if (at < 0) this.#run(new SortedSet(running.items.toSpliced(-1 - at, 0, timer)))
+    if (at < 0) this.#setArmed(new SortedSet(running.items.toSpliced(-1 - at, 0, timer)))
   }
 
   /** Stops a timer; no effect if it does not run. */
   cancel(timer: Named): void {
     if (placeOf(this.state.armed, timer) < 0) return
-    this.#cause({ kind: 'cancel', timer })
+    this.#addEffect({ kind: 'cancel', timer })
     this.disarm(timer)
   }
 
   /** It runs no more, of itself or not. */
   disarm(timer: Named): void {
-    this.#run(disarmed(this.state.armed, timer))
+    this.#setArmed(disarmed(this.state.armed, timer))
   }
 
-  #cause(effect: Effect): void {
+  #addEffect(effect: Effect): void {
     // Most steps have one effect: a list that is pushed to would have room for seventeen.
-    if (this.effects === nothing) this.effects = [effect]
+    if (this.effects === noEffects) this.effects = [effect]
     else (this.effects as Effect[]).push(effect)
   }
 
-  #run(timers: SortedSet<Named>): void {
+  #setArmed(timers: SortedSet<Named>): void {
     this.touched = true
     this.state.armed = timers
   }
@@ -135,7 +135,7 @@ export class Work<C, S extends MachineState> implements Reading<C, Open<S>> {
 
   /** A monitor's assertion, asked at its site. */
   assert(site: number, property: string, held: boolean): void {
-    if (!this.asked(site, held)) this.#cause({ kind: 'failed', property, site })
+    if (!this.asked(site, held)) this.#addEffect({ kind: 'failed', property, site })
   }
 }
 
@@ -160,7 +160,7 @@ export function incoming(input: Input): Incoming {
 export function bodyOf(input: Input): Named {
   switch (input.kind) {
     case 'start':
-      return started
+      return startBody
     case 'message':
       return input.message
     case 'signal':
@@ -169,7 +169,7 @@ export function bodyOf(input: Input): Named {
       return input.timer
   }
 }
-const started: Named = rec({ kind: 'start' })
+const startBody: Named = rec({ kind: 'start' })
 
 /** The timers that still run when this one has fired or was cancelled. */
 export function disarmed(running: SortedSet<Named>, timer: Named): SortedSet<Named> {
