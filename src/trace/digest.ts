@@ -8,64 +8,64 @@ import { withoutKeys } from './keys.ts'
  * tells states apart by accident, not by malice: it is no cryptographic hash.
  */
 export function digestOf(state: NodeState): string {
-  return digestBy(state, machine => {
-    let part = parts.get(machine)
-    if (!part) {
-      part = partOf(machine, undefined)
-      parts.set(machine, part)
+  return combine(state, machine => {
+    let hashed = hashes.get(machine)
+    if (!hashed) {
+      hashed = hashState(machine, undefined)
+      hashes.set(machine, hashed)
     }
-    return part
+    return hashed
   })
 }
 
 /** `digestOf` for the states of one node, one after the other: only what is another than in the state before is looked at. */
 export function digester(): (state: NodeState) => string {
-  const latest: Latest[] = []
+  const previous: PreviousState[] = []
   return state =>
-    digestBy(state, (machine, i) => {
-      const known = latest[i] ?? { machine: undefined, part: { a: 0, b: 0 }, values: [], parts: [] }
-      latest[i] = known
+    combine(state, (machine, i) => {
+      const known = previous[i] ?? { machine: undefined, hashed: { a: 0, b: 0 }, values: [], hashes: [] }
+      previous[i] = known
       if (known.machine !== machine) {
-        known.part = partOf(machine, known)
+        known.hashed = hashState(machine, known)
         known.machine = machine
       }
-      return known.part
+      return known.hashed
     })
 }
 
-function digestBy(state: NodeState, part: (machine: MachineState, i: number) => Part): string {
+function combine(state: NodeState, hashed: (machine: MachineState, i: number) => Hash): string {
   let a = 0x9e3779b9 | 0
   let b = 0x85ebca6b | 0
   for (let i = 0; i < state.length; i++) {
-    const one = part(state[i] as MachineState, i)
+    const one = hashed(state[i] as MachineState, i)
     a = mix(a ^ one.a, 0x2c1b3c6d)
     b = mix(b ^ one.b, 0x297a2d39)
   }
   return hex(a) + hex(b)
 }
 
-interface Part {
+interface Hash {
   readonly a: number
   readonly b: number
 }
 
 /** A machine's state that was looked at last: what each field came to. */
-interface Latest {
+interface PreviousState {
   machine: MachineState | undefined
-  part: Part
+  hashed: Hash
   readonly values: unknown[]
-  readonly parts: Part[]
+  readonly hashes: Hash[]
 }
 
 // A step leaves most of a node as it was: machines' states and collections never change, so what they come to is kept.
-const parts = new WeakMap<object, Part>()
+const hashes = new WeakMap<object, Hash>()
 
-function partOf(state: MachineState, latest: Latest | undefined): Part {
+function hashState(state: MachineState, previous: PreviousState | undefined): Hash {
   let a = 0x3c6ef372 | 0
   let b = 0x1b873593 | 0
   const values = Object.values(state)
   for (let i = 0; i < values.length; i++) {
-    const field = latest ? fieldAfter(latest, i, values[i]) : fieldOf(values[i])
+    const field = previous ? hashField(previous, i, values[i]) : hashValue(values[i])
     a = mix(a ^ field.a, 0x7feb352d)
     b = mix(b ^ field.b, 0x846ca68b)
   }
@@ -73,48 +73,48 @@ function partOf(state: MachineState, latest: Latest | undefined): Part {
 }
 
 /** What the latest state had is known by its place, without a table that has to be kept free of what is gone. */
-function fieldAfter({ values, parts }: Latest, i: number, value: unknown): Part {
-  if (i >= parts.length || values[i] !== value) {
+function hashField({ values, hashes }: PreviousState, i: number, value: unknown): Hash {
+  if (i >= hashes.length || values[i] !== value) {
     values[i] = value
-    parts[i] = typeof value === 'object' && value !== null ? partsOf(value) : hash(key(value))
+    hashes[i] = typeof value === 'object' && value !== null ? hashObject(value) : hashText(key(value))
   }
-  return parts[i] as Part
+  return hashes[i] as Hash
 }
 
-function fieldOf(value: unknown): Part {
-  if (typeof value !== 'object' || value === null) return hash(key(value))
-  let part = parts.get(value)
-  if (!part) {
-    part = partsOf(value)
-    parts.set(value, part)
+function hashValue(value: unknown): Hash {
+  if (typeof value !== 'object' || value === null) return hashText(key(value))
+  let hashed = hashes.get(value)
+  if (!hashed) {
+    hashed = hashObject(value)
+    hashes.set(value, hashed)
   }
-  return part
+  return hashed
 }
 
 /** A collection is put together from its items: one message more among a hundred is not to cost a hundred. */
-function partsOf(value: object): Part {
-  if (value instanceof List) return together(0x5bf03635, value.items)
-  if (value instanceof SortedSet) return together(0x2545f491, value.items)
-  if (value instanceof SortedMap) return together(0x27220a95, value.keys, value.values)
-  return hash(key(value))
+function hashObject(value: object): Hash {
+  if (value instanceof List) return hashItems(0x5bf03635, value.items)
+  if (value instanceof SortedSet) return hashItems(0x2545f491, value.items)
+  if (value instanceof SortedMap) return hashItems(0x27220a95, value.keys, value.values)
+  return hashText(key(value))
 }
 
-function together(kind: number, ...all: readonly (readonly unknown[])[]): Part {
+function hashItems(kind: number, ...all: readonly (readonly unknown[])[]): Hash {
   let a = kind | 0
   let b = ~kind
   for (const items of all) {
     a = mix(a ^ items.length, 0x7feb352d)
     for (const item of items) {
-      const part = fieldOf(item)
-      a = mix(a ^ part.a, 0x2c1b3c6d)
-      b = mix(b ^ part.b, 0x297a2d39)
+      const hashed = hashValue(item)
+      a = mix(a ^ hashed.a, 0x2c1b3c6d)
+      b = mix(b ^ hashed.b, 0x297a2d39)
     }
   }
   return { a, b }
 }
 
 /** Two FNV-like mixes of one text with different multipliers. Keys do not count, since a replay does not have them. */
-function hash(given: string): Part {
+function hashText(given: string): Hash {
   const text = withoutKeys(given)
   let a = 0x811c9dc5 | 0
   let b = 0x1000193 ^ text.length

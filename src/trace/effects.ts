@@ -11,12 +11,12 @@ export function effectsText(stack: Stack, effects: NodeStep['effects'], note?: N
   let text = '['
   for (let i = 0; i < effects.length; i++) {
     const { machine, effect } = effects[i] as NodeStep['effects'][number]
-    text += (i > 0 ? ',' : '') + effectText(partsOf(stack.machines[machine] as AnyMachine), effect, note)
+    text += (i > 0 ? ',' : '') + effectText(machineShapes(stack.machines[machine] as AnyMachine), effect, note)
   }
   return `${text}]`
 }
 
-function effectText({ name, sends, emits, timers }: Parts, effect: Effect, note: Noted | undefined): string {
+function effectText({ name, sends, emits, timers }: MachineShapes, effect: Effect, note: Noted | undefined): string {
   switch (effect.kind) {
     case 'send': {
       const shape = shapeOf(sends, effect.message.kind)
@@ -38,22 +38,22 @@ function effectText({ name, sends, emits, timers }: Parts, effect: Effect, note:
 }
 
 /** Of a machine, its name as JSON, and what it can say by name. */
-interface Parts {
+interface MachineShapes {
   readonly name: string
   readonly sends: ReadonlyMap<string, RecordShape>
   readonly emits: ReadonlyMap<string, RecordShape>
   readonly timers: ReadonlyMap<string, RecordShape>
 }
 
-const parts = new WeakMap<AnyMachine, Parts>()
+const shapesByMachine = new WeakMap<AnyMachine, MachineShapes>()
 
-function partsOf(machine: AnyMachine): Parts {
-  let made = parts.get(machine)
+function machineShapes(machine: AnyMachine): MachineShapes {
+  let made = shapesByMachine.get(machine)
   if (!made) {
     const byName = (shapes: readonly RecordShape[]) => new Map(shapes.map(shape => [shape.name, shape]))
     const { name, sends, emits, timers } = machine
     made = { name: JSON.stringify(name), sends: byName(sends), emits: byName(emits), timers: byName(timers) }
-    parts.set(machine, made)
+    shapesByMachine.set(machine, made)
   }
   return made
 }

@@ -15,7 +15,7 @@ import { keyPrefix, keySize } from './keys.ts'
  * text is a small change of the ciphertext. Earlier releases wrote one ciphertext, without nonce or full stop.
  */
 const prefix = 'muster-encrypted:'
-const whole = new RegExp(`^${prefix}([\\w.-]+):${keyPrefix}([\\w-]{22})$`)
+const encryptedPattern = new RegExp(`^${prefix}([\\w.-]+):${keyPrefix}([\\w-]{22})$`)
 /** In characters of base64. */
 const nonceLength = 16
 const authTagLength = 16
@@ -26,20 +26,20 @@ export const longestText: number = 16 * 1024 * 1024
 
 /** A text that is encrypted already stays as it is. */
 export function encrypted(text: string, random: (size: number) => Uint8Array = randomBytes): string {
-  return text.startsWith(prefix) ? text : encryptedWith(Buffer.from(random(keySize)), text, [])
+  return text.startsWith(prefix) ? text : encryptChunks(Buffer.from(random(keySize)), text, [])
 }
 
 /** The next version of a text: under the same key, with the chunks that have not changed. Plain if `before` is. */
 export function encryptedLike(before: string, text: string): string {
-  const [, body, key] = whole.exec(before) ?? []
-  return body && key ? encryptedWith(Buffer.from(key, 'base64url'), text, chunksIn(body)) : text
+  const [, body, key] = encryptedPattern.exec(before) ?? []
+  return body && key ? encryptChunks(Buffer.from(key, 'base64url'), text, chunksIn(body)) : text
 }
 
 /** Plain text stays as it is. Empty if the text is damaged, or comes from a trace and has no key. */
 export function decrypted(text: string): string {
   if (!text.startsWith(prefix)) return text
-  const [, body = '', key = ''] = whole.exec(text) ?? []
-  return opened(key, body.endsWith('.') ? chunksIn(body) : ['A'.repeat(nonceLength) + body])
+  const [, body = '', key = ''] = encryptedPattern.exec(text) ?? []
+  return decryptChunks(key, body.endsWith('.') ? chunksIn(body) : ['A'.repeat(nonceLength) + body])
 }
 
 /** For `--trace-secrets`: adds the member `clear` to each line that is the first to hold an encrypted text, or a change of one. */
@@ -53,7 +53,7 @@ export function revealing(): (line: string) => string {
     for (const [run, before] of line.matchAll(/(?<=(muster-encrypted:)|\\")[\w.-]{40,}/g)) {
       const chunks = before && !run.includes('.') ? ['A'.repeat(nonceLength) + run] : chunksIn(run)
       const unseen = chunks.filter(one => !seen.has(one.slice(-nonceLength)))
-      const plain = [...keys].map(key => opened(key, unseen)).join('')
+      const plain = [...keys].map(key => decryptChunks(key, unseen)).join('')
       if (plain === '') continue
       clear.push(plain)
       for (const one of unseen) seen.add(one.slice(-nonceLength))
@@ -64,7 +64,7 @@ export function revealing(): (line: string) => string {
 
 const chunksIn = (body: string): string[] => body.split('.').slice(0, -1)
 
-function encryptedWith(key: Buffer, text: string, known: readonly string[]): string {
+function encryptChunks(key: Buffer, text: string, known: readonly string[]): string {
   const byNonce = new Map(known.map(one => [one.slice(0, nonceLength), one]))
   const chunks = [...piecesOf(text)].map(piece => {
     const nonce = createHmac('sha256', key).update(piece).digest('base64url').slice(0, nonceLength)
@@ -90,7 +90,7 @@ function* piecesOf(text: string): Iterable<string> {
   yield text.slice(start)
 }
 
-function opened(key: string, chunks: readonly string[]): string {
+function decryptChunks(key: string, chunks: readonly string[]): string {
   let maxOutputLength = longestText + 1
   try {
     const pieces = chunks.map(chunk => {
@@ -98,8 +98,8 @@ function opened(key: string, chunks: readonly string[]): string {
       const nonce = Buffer.from(chunk.slice(0, nonceLength), 'base64url')
       const cipher = createDecipheriv('aes-128-gcm', Buffer.from(key, 'base64url'), nonce, { authTagLength })
       cipher.setAuthTag(bytes.subarray(-authTagLength))
-      const packed = Buffer.concat([cipher.update(bytes.subarray(0, -authTagLength)), cipher.final()])
-      const piece = inflateRawSync(packed, { maxOutputLength, chunkSize: 4000 })
+      const compressed = Buffer.concat([cipher.update(bytes.subarray(0, -authTagLength)), cipher.final()])
+      const piece = inflateRawSync(compressed, { maxOutputLength, chunkSize: 4000 })
       maxOutputLength -= piece.length
       return piece.toString()
     })

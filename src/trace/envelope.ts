@@ -55,8 +55,8 @@ function object(members: Readonly<Record<string, Check>>): Check {
         if (optional) continue
         return { path: [], why: `the member ${name} is missing` }
       }
-      const wrong = check(json[name])
-      if (wrong) return within(name, wrong)
+      const problem = check(json[name])
+      if (problem) return within(name, problem)
     }
     for (const name in json) if (!names.has(name)) return { path: [name], why: `unknown member ${show(name)}` }
     return undefined
@@ -68,8 +68,8 @@ function every(check: Check): Check {
   return json => {
     if (!isObject(json)) return expected('an object', json)
     for (const name in json) {
-      const wrong = check(json[name])
-      if (wrong) return within(name, wrong)
+      const problem = check(json[name])
+      if (problem) return within(name, problem)
     }
     return undefined
   }
@@ -79,8 +79,8 @@ function listOf(check: Check): Check {
   return json => {
     if (!Array.isArray(json)) return expected('a list', json)
     for (let i = 0; i < json.length; i++) {
-      const wrong = check(json[i])
-      if (wrong) return within(i, wrong)
+      const problem = check(json[i])
+      if (problem) return within(i, problem)
     }
     return undefined
   }

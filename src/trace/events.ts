@@ -18,7 +18,7 @@ export interface OutsideInput {
   readonly machine?: number
 }
 
-const memberships: Shape = { kind: 'set', of: { kind: 'node' } }
+const nodeSetShape: Shape = { kind: 'set', of: { kind: 'node' } }
 
 /** The input of a node step, as a trace says it. The machine is given for timers. */
 export function encodeInput(stack: Stack, { input, machine }: OutsideInput): TraceInput {
@@ -28,20 +28,20 @@ export function encodeInput(stack: Stack, { input, machine }: OutsideInput): Tra
     case 'message':
       return {
         ...{ kind: 'message', from: input.from },
-        message: encode(received(stack, input.message.kind), input.message),
+        message: encode(messageShape(stack, input.message.kind), input.message),
         ...encodeLeft(stack, input),
       }
     case 'signal':
       return {
         kind: 'signal',
-        signal: encode(heard(stack, input.signal.kind), input.signal),
+        signal: encode(signalShape(stack, input.signal.kind), input.signal),
         ...encodeLeft(stack, input),
       }
     case 'timer': {
       const owner = stack.machines[machine ?? -1] as AnyMachine
       return {
         ...{ kind: 'timer', machine: owner.name },
-        timer: encode(timerOf(owner, input.timer.kind), input.timer),
+        timer: encode(timerShape(owner, input.timer.kind), input.timer),
         ...encodeLeft(stack, input),
       }
     }
@@ -53,7 +53,7 @@ export function decodeInput(stack: Stack, input: TraceInput): OutsideInput | Uns
   switch (input.kind) {
     case 'message': {
       const shape = find(stack, machine => machine.receives, kindOf(input.message))
-      if (!shape) return missing(['input', 'message', 'kind'], `${stack.name} receives no`, input.message)
+      if (!shape) return unknownKind(['input', 'message', 'kind'], `${stack.name} receives no`, input.message)
       const message = decode(shape, input.message)
       if ('misfit' in message) return misfit(['input', 'message'], message.misfit)
       const left = decodeLeft(stack, input)
@@ -61,7 +61,7 @@ export function decodeInput(stack: Stack, input: TraceInput): OutsideInput | Uns
     }
     case 'signal': {
       const shape = find(stack, machine => machine.hears, kindOf(input.signal))
-      if (!shape) return missing(['input', 'signal', 'kind'], `${stack.name} handles no`, input.signal)
+      if (!shape) return unknownKind(['input', 'signal', 'kind'], `${stack.name} handles no`, input.signal)
       const signal = decode(shape, input.signal)
       if ('misfit' in signal) return misfit(['input', 'signal'], signal.misfit)
       return { input: { kind: 'signal', signal: signal.value as Named, ...decodeLeft(stack, input) } }
@@ -71,7 +71,7 @@ export function decodeInput(stack: Stack, input: TraceInput): OutsideInput | Uns
       const owner = stack.machines[machine]
       if (!owner) return { path: ['input', 'machine'], why: `${stack.name} has no machine ${show(input.machine)}` }
       const shape = owner.timers.find(one => one.name === kindOf(input.timer))
-      if (!shape) return missing(['input', 'timer', 'kind'], `${owner.name} has no timer`, input.timer)
+      if (!shape) return unknownKind(['input', 'timer', 'kind'], `${owner.name} has no timer`, input.timer)
       const timer = decode(shape, input.timer)
       if ('misfit' in timer) return misfit(['input', 'timer'], timer.misfit)
       return { machine, input: { kind: 'timer', timer: timer.value as Named, ...decodeLeft(stack, input) } }
@@ -93,17 +93,17 @@ function encodeEffect(owner: AnyMachine, effect: Effect): TraceEffect {
   const machine = owner.name
   switch (effect.kind) {
     case 'send': {
-      const message = encode(named(owner.sends, effect.message.kind), effect.message)
-      return { kind: 'send', machine, message, to: encode(memberships, effect.to) as readonly number[] }
+      const message = encode(shapeNamed(owner.sends, effect.message.kind), effect.message)
+      return { kind: 'send', machine, message, to: encode(nodeSetShape, effect.to) as readonly number[] }
     }
     case 'emit':
-      return { kind: 'emit', machine, signal: encode(named(owner.emits, effect.signal.kind), effect.signal) }
+      return { kind: 'emit', machine, signal: encode(shapeNamed(owner.emits, effect.signal.kind), effect.signal) }
     case 'arm': {
-      const timer = encode(timerOf(owner, effect.timer.kind), effect.timer)
+      const timer = encode(timerShape(owner, effect.timer.kind), effect.timer)
       return { kind: 'arm', machine, timer, least: effect.least, most: effect.most }
     }
     case 'cancel':
-      return { kind: 'cancel', machine, timer: encode(timerOf(owner, effect.timer.kind), effect.timer) }
+      return { kind: 'cancel', machine, timer: encode(timerShape(owner, effect.timer.kind), effect.timer) }
     case 'failed':
       return { kind: 'failed', machine, property: effect.property, site: effect.site }
   }
@@ -237,7 +237,7 @@ export function changedTo(before: Json | undefined, change: Json): Json {
 /** One field of a machine's state; `phase` and `armed` too. */
 export function encodeField(machine: AnyMachine, name: string, value: unknown): Json {
   if (name === 'phase') return value as string
-  if (name === 'armed') return [...(value as Iterable<Named>)].map(timer => encode(timerOf(machine, timer.kind), timer))
+  if (name === 'armed') return [...(value as Iterable<Named>)].map(timer => encode(timerShape(machine, timer.kind), timer))
   const field = machine.state.find(one => one.name === name)
   if (!field) throw new TypeError(`${machine.name} has no field ${name}`)
   return encode(field.shape, value)
@@ -257,32 +257,32 @@ function find(
   return undefined
 }
 
-function received(stack: Stack, kind: string): RecordShape {
-  return must(
+function messageShape(stack: Stack, kind: string): RecordShape {
+  return requireShape(
     find(stack, machine => machine.receives, kind),
     kind,
   )
 }
 
-function heard(stack: Stack, kind: string): RecordShape {
-  return must(
+function signalShape(stack: Stack, kind: string): RecordShape {
+  return requireShape(
     find(stack, machine => machine.hears, kind),
     kind,
   )
 }
 
-function named(shapes: readonly RecordShape[], kind: string): RecordShape {
-  return must(
+function shapeNamed(shapes: readonly RecordShape[], kind: string): RecordShape {
+  return requireShape(
     shapes.find(one => one.name === kind),
     kind,
   )
 }
 
-function timerOf(machine: AnyMachine, kind: string): RecordShape {
-  return named(machine.timers, kind)
+function timerShape(machine: AnyMachine, kind: string): RecordShape {
+  return shapeNamed(machine.timers, kind)
 }
 
-function must(shape: RecordShape | undefined, kind: string): RecordShape {
+function requireShape(shape: RecordShape | undefined, kind: string): RecordShape {
   if (!shape) throw new TypeError(`no shape for ${kind}`)
   return shape
 }
@@ -293,7 +293,7 @@ function kindOf(json: Json): unknown {
     : undefined
 }
 
-function missing(path: JsonPath, why: string, json: Json): Unsuitable {
+function unknownKind(path: JsonPath, why: string, json: Json): Unsuitable {
   return { path, why: `${why} ${show(kindOf(json))}` }
 }
 

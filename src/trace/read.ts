@@ -50,13 +50,13 @@ class RawLine implements LinePlace {
  * the values in it fit the machines is for `decodeInput` to say.
  */
 export function* readTrace(file: string): Generator<Line> {
-  const opened = new Set<number>()
+  const nodesWithHeader = new Set<number>()
   let torn: { at: LinePlace; diagnostic: Diagnostic } | undefined
-  let any = false
+  let sawLine = false
   for (const raw of rawLines(file)) {
     if ('severity' in raw) return yield { kind: 'problem', diagnostic: raw }
     const line = lineOf(raw)
-    any = true
+    sawLine = true
     if (torn) {
       if (line.kind !== 'header') return yield { kind: 'problem', diagnostic: torn.diagnostic }
       yield { kind: 'torn', at: torn.at }
@@ -66,8 +66,8 @@ export function* readTrace(file: string): Generator<Line> {
       torn = { at: raw, diagnostic: line.diagnostic }
       continue
     }
-    if (line.kind === 'header') opened.add(line.header.node)
-    if (line.kind === 'event' && !opened.has(line.event.node)) {
+    if (line.kind === 'header') nodesWithHeader.add(line.header.node)
+    if (line.kind === 'event' && !nodesWithHeader.has(line.event.node)) {
       const why = `node ${line.event.node} has no header above its first event`
       return yield { kind: 'problem', diagnostic: problemAt(raw, 'TR004', ['node'], why) }
     }
@@ -75,8 +75,8 @@ export function* readTrace(file: string): Generator<Line> {
     if (line.kind === 'problem') return
   }
   // Torn or not: a file without even one header is no trace.
-  if (torn) yield opened.size > 0 ? { kind: 'torn', at: torn.at } : { kind: 'problem', diagnostic: torn.diagnostic }
-  if (!any) yield { kind: 'problem', diagnostic: unreadable(file, 'the file is empty') }
+  if (torn) yield nodesWithHeader.size > 0 ? { kind: 'torn', at: torn.at } : { kind: 'problem', diagnostic: torn.diagnostic }
+  if (!sawLine) yield { kind: 'problem', diagnostic: unreadable(file, 'the file is empty') }
 }
 
 /** Most lines are events just as the recorder writes them: no more is made of these than somebody asks for. */
@@ -141,44 +141,44 @@ export function* rawLines(file: string): Generator<RawLine | Diagnostic> {
 }
 
 function* linesOf(file: string, descriptor: number): Generator<RawLine | Diagnostic> {
-  let kept = Buffer.alloc(0)
+  let partialLine = Buffer.alloc(0)
   let line = 0
   for (;;) {
     // In a long line by as much as there is of it, so that its beginning is not copied time and again.
-    const room = Math.max(blockSize, kept.length)
-    const block = Buffer.allocUnsafe(room)
+    const capacity = Math.max(blockSize, partialLine.length)
+    const block = Buffer.allocUnsafe(capacity)
     let size: number
     try {
-      size = readSync(descriptor, block, 0, room, null)
+      size = readSync(descriptor, block, 0, capacity, null)
     } catch (error) {
       yield unreadable(file, (error as Error).message)
       return
     }
-    const bytes = kept.length === 0 ? block.subarray(0, size) : Buffer.concat([kept, block.subarray(0, size)])
+    const bytes = partialLine.length === 0 ? block.subarray(0, size) : Buffer.concat([partialLine, block.subarray(0, size)])
     const end = size === 0 ? bytes.length : bytes.lastIndexOf(10) + 1
-    kept = bytes.subarray(end)
-    if (kept.length > longestLine) {
+    partialLine = bytes.subarray(end)
+    if (partialLine.length > longestLine) {
       const why = `the line has more than ${longestLine} bytes`
       yield diagnostic({ file, line: line + 1, text: '' }, 'TR002', 0, why)
       return
     }
-    const whole = bytes.subarray(0, end)
-    const clean = isUtf8(whole)
-    for (let start = line === 0 ? afterMark(whole) : 0; start < end; ) {
-      const newline = whole.indexOf(10, start)
+    const completeLines = bytes.subarray(0, end)
+    const validUtf8 = isUtf8(completeLines)
+    for (let start = line === 0 ? bomLength(completeLines) : 0; start < end; ) {
+      const newline = completeLines.indexOf(10, start)
       const to = newline < 0 ? end : newline
-      const raw = new RawLine(file, ++line, whole, start, to, !clean && !isUtf8(whole.subarray(start, to)))
+      const raw = new RawLine(file, ++line, completeLines, start, to, !validUtf8 && !isUtf8(completeLines.subarray(start, to)))
       start = raw.end + 1
       const length = raw.end - raw.start
       if (length > longestLine && raw.text.length > longestLine)
         yield diagnostic({ file, line, text: '' }, 'TR002', 0, 'the line is too long')
-      else if (length > 1 || (length === 1 && whole[raw.start] !== 13)) yield raw
+      else if (length > 1 || (length === 1 && completeLines[raw.start] !== 13)) yield raw
     }
     if (size === 0) return
   }
 }
 
 /** Behind a byte order mark, if the file begins with one. */
-function afterMark(bytes: Buffer): number {
+function bomLength(bytes: Buffer): number {
   return bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf ? 3 : 0
 }

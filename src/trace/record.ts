@@ -28,7 +28,7 @@ export interface Recorder {
 }
 
 /** After a larger one a life goes on without changes: with a large CIB, each result of an agent would repeat all of it. */
-const largestChange = 256 * 2 ** 10
+const maxChangeLength = 256 * 2 ** 10
 
 /**
  * Writes the trace of one life of a node. Times are milliseconds; the same steps make the same bytes.
@@ -48,7 +48,7 @@ export function recorder(node: Node, before: NodeState, options: RecordOptions):
     const begin = `{"node":${node.self},"index":${index++},"time":${latest},"input":${JSON.stringify(input)}`
     const effects = step ? effectsText(node.stack, step.effects) : '[]'
     const changed = changes && step ? `,"changed":${JSON.stringify(changedFields(node.stack, state, step.state))}` : ''
-    if (changed.length > largestChange) changes = false
+    if (changed.length > maxChangeLength) changes = false
     if (step) state = step.state
     return `${begin},"effects":${effects},"digest":"${digest(state)}"${changed}}`
   }

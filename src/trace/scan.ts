@@ -25,43 +25,43 @@ export interface Parts {
  * `JSON.parse` and `misformed`. Bytes are trusted to be UTF-8.
  */
 export function scanEvent(bytes: Uint8Array, start: number, end: number): Parts | undefined {
-  let at = word(bytes, start, words.node)
+  let at = literal(bytes, start, literals.node)
   at = nodeId(bytes, at)
-  const node = count
-  at = whole(bytes, word(bytes, at, words.index))
-  const index = count
-  at = milliseconds(bytes, word(bytes, at, words.time))
-  const time = count
-  const inputStart = word(bytes, at, words.input)
+  const node = lastNumber
+  at = unsigned(bytes, literal(bytes, at, literals.index))
+  const index = lastNumber
+  at = milliseconds(bytes, literal(bytes, at, literals.time))
+  const time = lastNumber
+  const inputStart = literal(bytes, at, literals.input)
   let kind: Parts['kind'] = 'message'
   let from = 0
-  at = word(bytes, inputStart, words.message)
+  at = literal(bytes, inputStart, literals.message)
   if (at >= 0) {
     at = nodeId(bytes, at)
-    from = count
-    at = word(bytes, at, words.messageOf)
+    from = lastNumber
+    at = literal(bytes, at, literals.messageOf)
   } else {
     kind = 'signal'
-    at = word(bytes, inputStart, words.signal)
+    at = literal(bytes, inputStart, literals.signal)
     if (at < 0) {
       kind = 'timer'
-      at = word(bytes, text(bytes, word(bytes, inputStart, words.timer)), words.timerOf)
+      at = literal(bytes, text(bytes, literal(bytes, inputStart, literals.timer)), literals.timerOf)
     }
   }
   const valueStart = at
   const valueEnd = value(bytes, at, 0)
-  const inputEnd = word(bytes, valueEnd, words.close)
-  const effectsStart = word(bytes, inputEnd, words.effects)
+  const inputEnd = literal(bytes, valueEnd, literals.close)
+  const effectsStart = literal(bytes, inputEnd, literals.effects)
   const effectsEnd = list(bytes, effectsStart, effect)
-  const digestStart = word(bytes, effectsEnd, words.digest)
-  at = word(bytes, digest(bytes, digestStart), words.quote)
+  const digestStart = literal(bytes, effectsEnd, literals.digest)
+  at = literal(bytes, digest(bytes, digestStart), literals.quote)
   let changedStart = 0
   if (at >= 0 && bytes[at] === comma) {
-    changedStart = word(bytes, at, words.changed)
-    at = bytes[changedStart] === openBrace ? value(bytes, changedStart, 0) : none
+    changedStart = literal(bytes, at, literals.changed)
+    at = bytes[changedStart] === openBrace ? value(bytes, changedStart, 0) : noMatch
   }
   const changedEnd = at
-  if (word(bytes, at, words.close) !== end) return undefined
+  if (literal(bytes, at, literals.close) !== end) return undefined
   return {
     node,
     index,
@@ -81,36 +81,36 @@ export function scanEvent(bytes: Uint8Array, start: number, end: number): Parts 
 }
 
 /** What all of these give, and pass on, when something else is there. */
-const none = -1
+const noMatch = -1
 /** What the last number came to. */
-let count = 0
+let lastNumber = 0
 
 /** Values nested deeper are left to `JSON.parse` and `decode`, which counts an option as a level, and refuses at 100. */
-const deepest = 40
+const maxDepth = 40
 /** More digits may be more than a number holds exactly. */
-const mostDigits = 15
+const maxDigits = 15
 
 const [quote, comma, openBrace, closeBrace, openBracket, closeBracket] = [34, 44, 123, 125, 91, 93]
 const [colon, backslash, minus, plus, dot, zero, nine] = [58, 92, 45, 43, 46, 48, 57]
 
-const word8 = (text: string): Uint8Array => new TextEncoder().encode(text)
-const words = {
-  ...{ node: word8('{"node":'), index: word8(',"index":'), time: word8(',"time":'), input: word8(',"input":') },
-  ...{ message: word8('{"kind":"message","from":'), messageOf: word8(',"message":') },
-  signal: word8('{"kind":"signal","signal":'),
-  ...{ timer: word8('{"kind":"timer","machine":'), timerOf: word8(',"timer":') },
-  ...{ effects: word8(',"effects":'), digest: word8(',"digest":"'), changed: word8(',"changed":') },
-  ...{ quote: word8('"'), close: word8('}') },
-  ...{ send: word8('{"kind":"send","machine":'), to: word8(',"to":') },
-  ...{ emit: word8('{"kind":"emit","machine":'), emitted: word8(',"signal":') },
-  ...{ arm: word8('{"kind":"arm","machine":'), least: word8(',"least":'), most: word8(',"most":') },
-  cancel: word8('{"kind":"cancel","machine":'),
-  ...{ true: word8('true'), false: word8('false'), null: word8('null') },
+const utf8 = (text: string): Uint8Array => new TextEncoder().encode(text)
+const literals = {
+  ...{ node: utf8('{"node":'), index: utf8(',"index":'), time: utf8(',"time":'), input: utf8(',"input":') },
+  ...{ message: utf8('{"kind":"message","from":'), messageOf: utf8(',"message":') },
+  signal: utf8('{"kind":"signal","signal":'),
+  ...{ timer: utf8('{"kind":"timer","machine":'), timerOf: utf8(',"timer":') },
+  ...{ effects: utf8(',"effects":'), digest: utf8(',"digest":"'), changed: utf8(',"changed":') },
+  ...{ quote: utf8('"'), close: utf8('}') },
+  ...{ send: utf8('{"kind":"send","machine":'), to: utf8(',"to":') },
+  ...{ emit: utf8('{"kind":"emit","machine":'), emitted: utf8(',"signal":') },
+  ...{ arm: utf8('{"kind":"arm","machine":'), least: utf8(',"least":'), most: utf8(',"most":') },
+  cancel: utf8('{"kind":"cancel","machine":'),
+  ...{ true: utf8('true'), false: utf8('false'), null: utf8('null') },
 }
 
-function word(bytes: Uint8Array, at: number, expected: Uint8Array): number {
-  if (at < 0) return none
-  for (let i = 0; i < expected.length; i++) if (bytes[at + i] !== expected[i]) return none
+function literal(bytes: Uint8Array, at: number, expected: Uint8Array): number {
+  if (at < 0) return noMatch
+  for (let i = 0; i < expected.length; i++) if (bytes[at + i] !== expected[i]) return noMatch
   return at + expected.length
 }
 
@@ -119,73 +119,73 @@ function isDigit(byte: number | undefined): boolean {
 }
 
 /** A number from 0 without a sign. */
-function whole(bytes: Uint8Array, start: number): number {
-  if (start < 0) return none
+function unsigned(bytes: Uint8Array, start: number): number {
+  if (start < 0) return noMatch
   let at = start
-  count = 0
-  while (isDigit(bytes[at])) count = count * 10 + (bytes[at++] as number) - zero
+  lastNumber = 0
+  while (isDigit(bytes[at])) lastNumber = lastNumber * 10 + (bytes[at++] as number) - zero
   const digits = at - start
-  return digits === 0 || digits > mostDigits || (digits > 1 && bytes[start] === zero) ? none : at
+  return digits === 0 || digits > maxDigits || (digits > 1 && bytes[start] === zero) ? noMatch : at
 }
 
 function nodeId(bytes: Uint8Array, start: number): number {
-  const at = whole(bytes, start)
-  return count >= 1 && count <= 0xffff_ffff ? at : none
+  const at = unsigned(bytes, start)
+  return lastNumber >= 1 && lastNumber <= 0xffff_ffff ? at : noMatch
 }
 
 /** To three decimals at most: the quotient of two whole numbers that are exact is what the decimals say, rounded alike. */
 function milliseconds(bytes: Uint8Array, start: number): number {
-  let at = whole(bytes, start)
+  let at = unsigned(bytes, start)
   if (at < 0 || bytes[at] !== dot) return at
-  let [digits, scale] = [count, 1]
+  let [digits, scale] = [lastNumber, 1]
   for (at++; isDigit(bytes[at]); at++) {
     digits = digits * 10 + (bytes[at] as number) - zero
     scale *= 10
   }
-  count = digits / scale
-  return scale === 1 || scale > 1000 || digits > Number.MAX_SAFE_INTEGER ? none : at
+  lastNumber = digits / scale
+  return scale === 1 || scale > 1000 || digits > Number.MAX_SAFE_INTEGER ? noMatch : at
 }
 
 function digest(bytes: Uint8Array, start: number): number {
-  if (start < 0) return none
+  if (start < 0) return noMatch
   for (let at = start; at < start + 16; at++) {
     const byte = bytes[at] as number
-    if (!isDigit(byte) && !(byte >= 97 && byte <= 102)) return none
+    if (!isDigit(byte) && !(byte >= 97 && byte <= 102)) return noMatch
   }
   return start + 16
 }
 
 function effect(bytes: Uint8Array, start: number): number {
-  let at = word(bytes, start, words.send)
+  let at = literal(bytes, start, literals.send)
   if (at >= 0) {
-    at = value(bytes, word(bytes, text(bytes, at), words.messageOf), 0)
-    return word(bytes, list(bytes, word(bytes, at, words.to), nodeId), words.close)
+    at = value(bytes, literal(bytes, text(bytes, at), literals.messageOf), 0)
+    return literal(bytes, list(bytes, literal(bytes, at, literals.to), nodeId), literals.close)
   }
-  at = word(bytes, start, words.arm)
+  at = literal(bytes, start, literals.arm)
   if (at >= 0) {
-    at = value(bytes, word(bytes, text(bytes, at), words.timerOf), 0)
-    at = whole(bytes, word(bytes, at, words.least))
-    return word(bytes, whole(bytes, word(bytes, at, words.most)), words.close)
+    at = value(bytes, literal(bytes, text(bytes, at), literals.timerOf), 0)
+    at = unsigned(bytes, literal(bytes, at, literals.least))
+    return literal(bytes, unsigned(bytes, literal(bytes, at, literals.most)), literals.close)
   }
-  at = word(bytes, start, words.emit)
-  if (at >= 0) return word(bytes, value(bytes, word(bytes, text(bytes, at), words.emitted), 0), words.close)
-  at = word(bytes, start, words.cancel)
-  return word(bytes, value(bytes, word(bytes, text(bytes, at), words.timerOf), 0), words.close)
+  at = literal(bytes, start, literals.emit)
+  if (at >= 0) return literal(bytes, value(bytes, literal(bytes, text(bytes, at), literals.emitted), 0), literals.close)
+  at = literal(bytes, start, literals.cancel)
+  return literal(bytes, value(bytes, literal(bytes, text(bytes, at), literals.timerOf), 0), literals.close)
 }
 
 function list(bytes: Uint8Array, start: number, item: (bytes: Uint8Array, at: number) => number): number {
-  if (start < 0 || bytes[start] !== openBracket) return none
+  if (start < 0 || bytes[start] !== openBracket) return noMatch
   if (bytes[start + 1] === closeBracket) return start + 2
   let at = start
   do at = item(bytes, at + 1)
   while (at >= 0 && bytes[at] === comma)
-  return at >= 0 && bytes[at] === closeBracket ? at + 1 : none
+  return at >= 0 && bytes[at] === closeBracket ? at + 1 : noMatch
 }
 
 // ------------------------------------------------------------------ any JSON
 
 function value(bytes: Uint8Array, start: number, depth: number): number {
-  if (start < 0 || depth > deepest) return none
+  if (start < 0 || depth > maxDepth) return noMatch
   switch (bytes[start]) {
     case quote:
       return text(bytes, start)
@@ -196,14 +196,14 @@ function value(bytes: Uint8Array, start: number, depth: number): number {
       let at = start
       do at = value(bytes, at + 1, depth + 1)
       while (at >= 0 && bytes[at] === comma)
-      return at >= 0 && bytes[at] === closeBracket ? at + 1 : none
+      return at >= 0 && bytes[at] === closeBracket ? at + 1 : noMatch
     }
     case 116:
-      return word(bytes, start, words.true)
+      return literal(bytes, start, literals.true)
     case 102:
-      return word(bytes, start, words.false)
+      return literal(bytes, start, literals.false)
     case 110:
-      return word(bytes, start, words.null)
+      return literal(bytes, start, literals.null)
     default:
       return number(bytes, start)
   }
@@ -214,51 +214,51 @@ function object(bytes: Uint8Array, start: number, depth: number): number {
   let at = start
   do {
     at = text(bytes, at + 1)
-    if (at < 0 || bytes[at] !== colon) return none
+    if (at < 0 || bytes[at] !== colon) return noMatch
     at = value(bytes, at + 1, depth + 1)
   } while (at >= 0 && bytes[at] === comma)
-  return at >= 0 && bytes[at] === closeBrace ? at + 1 : none
+  return at >= 0 && bytes[at] === closeBrace ? at + 1 : noMatch
 }
 
 function number(bytes: Uint8Array, start: number): number {
   let at = bytes[start] === minus ? start + 1 : start
   const first = at
   while (isDigit(bytes[at])) at++
-  if (at === first || (at > first + 1 && bytes[first] === zero)) return none
+  if (at === first || (at > first + 1 && bytes[first] === zero)) return noMatch
   if (bytes[at] === dot) {
     const fraction = ++at
     while (isDigit(bytes[at])) at++
-    if (at === fraction) return none
+    if (at === fraction) return noMatch
   }
   if (bytes[at] !== 101 && bytes[at] !== 69) return at
   at++
   if (bytes[at] === minus || bytes[at] === plus) at++
   const exponent = at
   while (isDigit(bytes[at])) at++
-  return at === exponent ? none : at
+  return at === exponent ? noMatch : at
 }
 
 function text(bytes: Uint8Array, start: number): number {
-  if (start < 0 || bytes[start] !== quote) return none
+  if (start < 0 || bytes[start] !== quote) return noMatch
   let at = start + 1
   for (;;) {
     const byte = bytes[at] as number
     if (byte === quote) return at + 1
     if (byte !== backslash) {
       // Also where the bytes end.
-      if (!(byte >= 32)) return none
+      if (!(byte >= 32)) return noMatch
       at++
     } else if (bytes[at + 1] === 117) {
-      for (let i = 2; i < 6; i++) if (hexadecimal[bytes[at + i] as number] !== 1) return none
+      for (let i = 2; i < 6; i++) if (hexadecimal[bytes[at + i] as number] !== 1) return noMatch
       at += 6
     } else {
-      if (!short.has(bytes[at + 1] as number)) return none
+      if (!simpleEscapes.has(bytes[at + 1] as number)) return noMatch
       at += 2
     }
   }
 }
 
 /** What comes after a backslash: `"`, `\`, `/`, `b`, `f`, `n`, `r`, `t`. */
-const short: ReadonlySet<number> = new Set([quote, backslash, 47, 98, 102, 110, 114, 116])
+const simpleEscapes: ReadonlySet<number> = new Set([quote, backslash, 47, 98, 102, 110, 114, 116])
 const hexadecimal = new Uint8Array(256)
-for (const byte of word8('0123456789abcdefABCDEF')) hexadecimal[byte] = 1
+for (const byte of utf8('0123456789abcdefABCDEF')) hexadecimal[byte] = 1

@@ -1,16 +1,16 @@
 import type { Event } from './format.ts'
 
 /** Fields with the XML of a CIB, or with bytes of messages that may carry a part of it. */
-const carriers: ReadonlySet<string> = new Set(['source', 'body', 'pieces', 'parts'])
+const cibFields: ReadonlySet<string> = new Set(['source', 'body', 'pieces', 'parts'])
 
 /** For reports: sizes in the place of these texts. They are ciphertext, or, in a trace of an earlier release, hold passwords. */
 export function withoutCib({ node, index, time, digest, input, effects, changed }: Event): Event {
-  return sized({ node, index, time, digest, input, effects, changed }, false) as Event
+  return redact({ node, index, time, digest, input, effects, changed }, false) as Event
 }
 
-function sized(value: unknown, carries: boolean): unknown {
-  if (typeof value === 'string') return carries ? `${value.length} bytes` : value
+function redact(value: unknown, inCibField: boolean): unknown {
+  if (typeof value === 'string') return inCibField ? `${value.length} bytes` : value
   if (typeof value !== 'object' || value === null) return value
-  if (Array.isArray(value)) return value.map(one => sized(one, carries))
-  return Object.fromEntries(Object.entries(value).map(([name, one]) => [name, sized(one, carriers.has(name))]))
+  if (Array.isArray(value)) return value.map(one => redact(one, inCibField))
+  return Object.fromEntries(Object.entries(value).map(([name, one]) => [name, redact(one, cibFields.has(name))]))
 }
