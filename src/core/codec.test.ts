@@ -26,7 +26,7 @@ describe('the codec of a spec', () => {
     fc.assert(fc.property(messages, message => key(codec.decode(codec.encode(message))) === key(message)))
   })
 
-  test('makes a well-typed message of damaged bytes, or refuses them', () => {
+  test('decodes damaged bytes to a well-typed message, or rejects them', () => {
     const damage = fc.oneof(
       fc.uint8Array({ maxLength: 3 }),
       fc.json({ maxDepth: 1 }).map(text => Buffer.from(text)),
@@ -91,7 +91,7 @@ describe('a plain value', () => {
     expect(JSON.stringify(encode(put, made))).toBe('{"kind":"Put","level":1,"by":[["a",[1,2]]]}')
   })
 
-  test('fits its type, or is refused with a place', () => {
+  test('fits its type, or is rejected with a path', () => {
     fc.assert(
       fc.property(fc.anything({ maxDepth: 3 }), by => {
         try {

@@ -3,17 +3,17 @@ import type { AnyMachine, Named } from './machine.ts'
 import type { Plain } from './plain.ts'
 import type { RecordShape } from './shape.ts'
 
-/** One message to bytes, and back. Framing and who sent it are the transport's business. */
+/** Encodes and decodes one message. The transport handles framing and identifies the sender. */
 export interface Codec<M extends Named = Named> {
   encode(message: M): Uint8Array
-  /** Throws when the bytes are no message. */
+  /** Throws if the bytes are not a valid message. */
   decode(bytes: Uint8Array): M | Plain<M>
 }
 
-/** In bytes. */
+/** The maximum size of an encoded message, in bytes. */
 export const largestMessage = 2 ** 20
 
-/** What the generated types say of machines' signals and messages; of other machines, any name with any fields. */
+/** The union of a generated machine's signals or messages. For other machines it allows any name with any fields. */
 export type Spoken<M, Part extends 'hears' | 'emits' | 'messages'> = M extends unknown
   ? 'vocabulary' extends keyof M
     ? NonNullable<M['vocabulary']> extends Record<Part, infer Union extends Named>
@@ -25,7 +25,7 @@ export type Spoken<M, Part extends 'hears' | 'emits' | 'messages'> = M extends u
   : never
 type Untyped = Named & { readonly [field: string]: unknown }
 
-/** The messages of these machines as JSON in UTF-8, in the form that traces have them. */
+/** Encodes the messages of these machines as UTF-8 JSON, in the same form as traces. */
 export function jsonCodec<M extends AnyMachine>(
   machines: readonly M[],
 ): { encode(message: Spoken<M, 'messages'>): Uint8Array; decode(bytes: Uint8Array): Spoken<M, 'messages'> } {
@@ -48,7 +48,7 @@ export function byName(shapes: readonly RecordShape[]): Shapes {
   return new Map(shapes.map(shape => [shape.name, shape]))
 }
 
-/** A name is all that tells messages apart, so two of one name are refused. */
+/** Indexes the machines' messages by name. Throws if two different messages share a name, since only the name identifies them. */
 export function messagesOf(machines: readonly AnyMachine[]): Shapes {
   const all = machines.flatMap(machine => [...machine.receives, ...machine.sends])
   const shapes = byName(all)
@@ -58,7 +58,7 @@ export function messagesOf(machines: readonly AnyMachine[]): Shapes {
   return shapes
 }
 
-/** The shape that the `kind` of something from outside names. */
+/** Looks up the shape named by the `kind` of an untrusted value. Throws if there is none. */
 export function shapeOf(shapes: Shapes, given: unknown): RecordShape {
   const kind = (given as Partial<Named> | null | undefined)?.kind
   const shape = kind === undefined ? undefined : shapes.get(kind)
@@ -67,7 +67,7 @@ export function shapeOf(shapes: Shapes, given: unknown): RecordShape {
   throw new TypeError(`kind: expected ${expected}, found ${show(kind)}`)
 }
 
-/** Throws, with the place and the cause, unless the text is the JSON of one of these. */
+/** Parses the JSON of a message or signal. Throws with the path and the cause if it matches none of the shapes. */
 export function parseNamed(shapes: Shapes, text: string): Named {
   const json = parseShallow(text)
   const shape = shapeOf(shapes, json)
@@ -81,10 +81,10 @@ export function parseShallow(text: string): unknown {
   return JSON.parse(checkDepth(text))
 }
 
-/** `decode` takes twice as many levels, and counts an option as one: what is written here can always be read. */
+/** `decode` allows twice as many levels but counts an option as a level, so every encoded message can be decoded. */
 const maxDepth = 50
 
-/** Refuses JSON that nests too deep for those who walk it by recursion. */
+/** Throws if the JSON is nested too deeply for recursive traversal. Otherwise returns the text. */
 function checkDepth(text: string): string {
   let depth = 0
   let quoted = false

@@ -1,7 +1,7 @@
 import type { NodeId } from './machine.ts'
 import type { Node, Stack } from './stack.ts'
 
-/** A stack on one node, with the settings of each machine under its name. Throws what the spec refuses. */
+/** Configures a stack for one node. `settings` is keyed by machine name. Throws if the spec rejects the settings. */
 export function configureNode(
   stack: Stack,
   self: NodeId,

@@ -42,7 +42,7 @@ const pairs = fc.oneof(
 const sent = (json: unknown): unknown => JSON.parse(JSON.stringify(json))
 
 describe('a delta', () => {
-  test('makes one value of the other, and one JSON of the other', () => {
+  test('turns the old value into the new one, also as JSON', () => {
     fc.assert(
       fc.property(pairs, ({ shape, before, after }) => {
         const delta = sent(deltaOf(shape, before, after))
@@ -53,7 +53,7 @@ describe('a delta', () => {
     )
   })
 
-  test('makes one text of the other, also where it cuts a character in two', () => {
+  test('turns the old text into the new one, even if it cuts a character in two', () => {
     const texts = fc.string({ unit: fc.constantFrom('a', 'b.', '\n', '\u{1f600}', '\u{1f601}', 'cc'), maxLength: 40 })
     fc.assert(
       fc.property(texts, texts, (before, after) => withDelta(text, before, sent(textDelta(before, after))) === after),
@@ -61,7 +61,7 @@ describe('a delta', () => {
     )
   })
 
-  test('of a new first item is small, although all places shift', () => {
+  test('of a new first item is small, although all indices shift', () => {
     const item = (i: number) => rec({ name: `r${i}`, parent: null })
     const all = Array.from({ length: 5000 }, (_, i) => item(i))
     const delta = deltaOf(names, new List(all), new List([item(-1), ...all]))
@@ -86,7 +86,7 @@ describe('a delta', () => {
     )
   })
 
-  test('cannot make much of little', () => {
+  test('cannot expand a small input into a large value', () => {
     expect(
       withDelta(text, 'abc', [
         [0, 3],

@@ -15,7 +15,7 @@ import { key, List, mapOf, rec, type SortedMap, same, type Value } from './value
 type Fields = Readonly<Record<string, Value>>
 type Pairs = SortedMap<Value, Value>
 
-/** Parts that the two share are not looked into. */
+/** Computes the delta from `before` to `after`. Fields and items that both share are not traversed. */
 export function deltaOf(shape: Shape, before: Value, after: Value): Json {
   if (before !== null && after !== null) {
     if (shape.kind === 'option') return deltaOf(shape.of, before, after)
@@ -36,7 +36,7 @@ export function deltaOf(shape: Shape, before: Value, after: Value): Json {
   return { '=': encode(shape, after) }
 }
 
-/** `undefined` if this is no delta of that value. The result shares with `before` what has not changed. */
+/** Applies a delta, or returns `undefined` if it does not fit. The result shares unchanged parts with `before`. */
 export function withDelta(shape: Shape, before: Value, delta: unknown): Value | undefined {
   try {
     return applyDelta(shape, before, delta)
@@ -46,7 +46,7 @@ export function withDelta(shape: Shape, before: Value, delta: unknown): Value | 
   }
 }
 
-/** The same for the JSON of a value, so that a release with other shapes can still read it. Throws if the delta does not fit. */
+/** Applies a delta to the JSON of a value, so that a release with other shapes can read it. Throws if the delta does not fit. */
 export function jsonWithDelta(before: Json, delta: unknown): Json {
   if (typeof delta === 'number') return Number(before) + delta
   expect(typeof delta === 'object' && delta !== null)
@@ -61,7 +61,7 @@ export function jsonWithDelta(before: Json, delta: unknown): Json {
 const asPair = (json: Json): Json =>
   typeof json === 'object' && json !== null && 0 in json ? Object.values(json) : json
 
-/** Compares by pieces that end with a line or a full stop. What both texts end with is never quoted. */
+/** Compares two texts in pieces that end with a newline or a full stop. Their common suffix is always copied by range. */
 export function textDelta(before: string, after: string): Json {
   const shorter = Math.min(before.length, after.length)
   let [head, tail] = [0, 0]
@@ -74,7 +74,7 @@ export function textDelta(before: string, after: string): Json {
   const runs: (string | [number, number])[] = [[0, head]]
   for (const { 0: piece } of piecesOf(after)) {
     const [at, last] = [offsets.get(piece), runs.at(-1)]
-    // Each place is copied once, which bounds what a delta can make.
+    // Each piece of `before` is copied at most once, which bounds the size of the result.
     offsets.delete(piece)
     if (Array.isArray(last) && last[0] + last[1] === at) last[1] += piece.length
     else runs.push(at === undefined ? piece : [at, piece.length])
@@ -112,7 +112,7 @@ function listDelta(shape: Shape, before: readonly Value[], after: readonly Value
   return runs
 }
 
-/** A guess at what an item is a version of: its first field, such as a name. A wrong guess only makes the delta larger. */
+/** Guesses an item's identity from its first field, such as a name. A wrong guess only makes the delta larger. */
 function identityOf(value: Value): string {
   if (typeof value !== 'object' || value === null) return key(value)
   if (!(Symbol.iterator in value))
@@ -185,7 +185,7 @@ function applyDelta(shape: Shape, before: Value, delta: unknown): Value {
   }
 }
 
-/** Checks ranges of something so long. Together they are no longer than it is. */
+/** Returns a check that each range lies within `length`, and that the ranges together do not exceed it. */
 function rangeChecker(length: number): (start: number, count: number) => void {
   let left = length
   return (start, count) => {

@@ -1,4 +1,4 @@
-/** A place in a text: offsets count UTF-16 units from 0; line and column count from 1. `end` is exclusive. */
+/** A range in a text. Offsets count UTF-16 units from 0, lines and columns count from 1, and `end` is exclusive. */
 export interface Span {
   readonly start: number
   readonly end: number
@@ -6,10 +6,10 @@ export interface Span {
   readonly column: number
 }
 
-/** A user's mistake, or a warning: collected, sorted by position, printed with a caret; never thrown. */
+/** An error or warning about the user's input. Diagnostics are collected and printed in order of position, never thrown. */
 export interface Diagnostic {
   readonly severity: 'error' | 'warning'
-  /** `MU…` for specs, `CF…` for corosync.conf; `muster explain CODE` tells more. */
+  /** `MU…` for specs, `CF…` for corosync.conf. `muster explain CODE` describes it. */
   readonly code: string
   readonly message: string
   readonly file: string

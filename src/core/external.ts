@@ -1,12 +1,12 @@
 import { Breach } from './machine.ts'
 
 /**
- * The functions that specs declare `extern`: of bytes that machines carry and do not look at. Whoever runs machines that call
- * them provides them, before the first step, and they are pure; in a model that reaches one the call is a breach.
+ * The implementations of the functions that specs declare `extern`, which work on data that is opaque to the machines. They must be
+ * pure and registered before the first step. Calling one that is not registered is a runtime error in the spec.
  */
 const provided = new Map<string, (...args: never[]) => unknown>()
 
-/** By `module.name`. A function that is provided twice is the later one. */
+/** Registers extern functions by `module.name`. A later registration replaces an earlier one. */
 export function provide(functions: Readonly<Record<string, (...args: never[]) => unknown>>): void {
   for (const [name, run] of Object.entries(functions)) provided.set(name, run)
 }
@@ -15,12 +15,12 @@ export function isProvided(name: string): boolean {
   return providerOf(name) !== undefined
 }
 
-/** Under a project's specs the modules of the library have a prefix. */
+/** In a user's project, the library's modules have the prefix `muster/`. */
 function providerOf(name: string) {
   return provided.get(name) ?? provided.get(name.replace(/^muster\//, ''))
 }
 
-/** What an extern function gives for these arguments. */
+/** Calls an extern function. */
 export function external<T>(name: string, ...args: readonly unknown[]): T {
   const run = providerOf(name)
   if (!run) throw new Breach(name, 'this extern function is not implemented here')

@@ -1,7 +1,7 @@
 import { type EnumShape, type Field, isPlain, type Shape } from './shape.ts'
 import { List, Rec, SortedMap, SortedSet } from './value.ts'
 
-/** Whether a value of this shape can leave a range that the shape states, anywhere inside. */
+/** Whether the shape contains a bounded integer at any depth. */
 export function hasRange(shape: Shape, seen: ReadonlySet<Shape> = new Set()): boolean {
   if (seen.has(shape)) return false
   const inner = new Set([...seen, shape])
@@ -24,7 +24,7 @@ export function hasRange(shape: Shape, seen: ReadonlySet<Shape> = new Set()): bo
   }
 }
 
-/** Why a value is not of this shape, in words; `undefined` when it is. Never throws. */
+/** Describes why a value does not match the shape, or returns `undefined` if it matches. Never throws. */
 export function misfit(shape: Shape, value: unknown): string | undefined {
   switch (shape.kind) {
     case 'bool':

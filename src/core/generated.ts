@@ -1,4 +1,4 @@
-// `muster-ha/generated`: what the files of `muster gen` import. Programs use `muster-ha/core`.
+// `muster-ha/generated`: the imports of the files that `muster gen` writes. Programs use `muster-ha/core`.
 
 export { produce } from 'immer'
 export { match } from 'ts-pattern'

@@ -1,20 +1,19 @@
 import { type EnumShape, type Field, isPlain, type RecordShape, type Shape } from './shape.ts'
 import { compare, List, maker, type Rec, SortedMap, SortedSet, type Value } from './value.ts'
 
-/** What `JSON.parse` makes. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json }
 
-/** A place inside one JSON value: names of members and places in arrays, from the outside in. */
+/** A path into a JSON value: member names and array indices, outermost first. */
 export type JsonPath = readonly (string | number)[]
 
-/** Why a JSON value is none of a shape: `found` is no `expected`, at `path`. */
+/** A mismatch between a JSON value and a shape. */
 export interface Misfit {
   readonly path: JsonPath
   readonly expected: string
   readonly found: string
 }
 
-/** Values nested deeper than this are refused: shapes may be recursive, the stack is not. */
+/** Deeper values are rejected, because a recursive shape would otherwise let input overflow the call stack. */
 const maxDepth = 100
 
 /**
@@ -26,7 +25,7 @@ export function encode(shape: Shape, value: unknown): Json {
   return coderOf(shape).encode(value as Value)
 }
 
-/** The value that a JSON value from outside stands for, or the first place where it does not fit the shape. */
+/** Decodes untrusted JSON into a value of the shape, or returns the first mismatch. */
 export function decode(shape: Shape, json: unknown): { readonly value: Value } | { readonly misfit: Misfit } {
   try {
     return { value: coderOf(shape).decode(json, 0) }
@@ -36,7 +35,7 @@ export function decode(shape: Shape, json: unknown): { readonly value: Value } |
   }
 }
 
-/** The JSON text of a value, by its shape: `JSON.stringify` of what `encode` makes, without making it. */
+/** Equals `JSON.stringify(encode(shape, value))`, but builds no intermediate JSON value. */
 export function textOf(shape: Shape, value: unknown): string {
   return coderOf(shape).text(value as Value)
 }
@@ -47,7 +46,7 @@ interface Coder {
   readonly decode: (json: unknown, depth: number) => Value
 }
 
-/** Thrown and caught inside this file; the path grows on the way out. */
+/** Never leaves this file. Each enclosing decoder prepends its step to the path. */
 class DecodeError extends Error {
   readonly #path: (string | number)[] = []
   readonly #expected: string
@@ -66,14 +65,14 @@ class DecodeError extends Error {
   }
 }
 
-/** A JSON value on one short line, for messages. */
+/** Abbreviates a JSON value to one short line, for error messages. */
 export function show(json: unknown): string {
   const text = json === undefined ? 'nothing' : JSON.stringify(json)
   return text.length > 60 ? `${text.slice(0, 57)}…` : text
 }
 
-// A shape is compiled once: closures decode some five times faster than a walk over the shape. The table is filled
-// before the parts are compiled, and parts are looked up at the first use, since shapes may be recursive.
+// Each shape is compiled once, because closures decode about five times faster than a traversal of the shape. Shapes may be
+// recursive, so the coders of nested shapes are looked up on use.
 const coders = new WeakMap<Shape, Coder>()
 
 function coderOf(shape: Shape): Coder {
@@ -124,7 +123,7 @@ function plain(expected: string, fits: (json: unknown) => boolean, text: (value:
     text,
     decode: json => {
       if (!fits(json)) throw new DecodeError(expected, json)
-      // JSON.parse makes -0 of "-0"; the language has one zero.
+      // JSON.parse returns -0 for "-0", but the language has only one zero.
       return json === 0 ? 0 : (json as Value)
     },
   }
@@ -134,7 +133,7 @@ function isIntegerIn(min: number, max: number): (json: unknown) => boolean {
   return json => Number.isSafeInteger(json) && (json as number) >= min && (json as number) <= max
 }
 
-/** JSON has no infinities, the policy engine's float arithmetic may have. */
+/** JSON has no infinities or NaN, which the scheduler's float arithmetic may produce, so they are encoded as strings. */
 function float(): Coder {
   const special = ['Infinity', '-Infinity', 'NaN']
   return {
@@ -201,7 +200,7 @@ function textOfItems(of: Shape, items: readonly Value[]): string {
   return `${text}]`
 }
 
-/** Sets and maps have one text only: in canonical order, nothing twice. */
+/** Sets and maps have exactly one encoding: in canonical order, without duplicates. */
 function checkAscending(made: readonly Value[], json: readonly unknown[]): void {
   for (let i = 1; i < made.length; i++)
     if (compare(made[i - 1], made[i]) >= 0) throw new DecodeError('items in ascending order, each once', json[i]).within(i)
@@ -240,7 +239,7 @@ function record(shape: RecordShape): Coder {
 /** The fields of a record, or of a case, message, signal or timer with its `kind`. */
 function fieldsCoder(fields: readonly Field[], kind: string | undefined, typeName: string): Coder {
   const count = fields.length + (kind === undefined ? 0 : 1)
-  // Shapes may be recursive: what they come to is looked up at the first use.
+  // Shapes may be recursive, so the coders of the fields are looked up on first use.
   const heads = fields.map(({ name }, i) => `${i === 0 && kind === undefined ? '{' : ','}${JSON.stringify(name)}:`)
   let coders: readonly Coder[] | undefined
   const make = maker<Rec>(...(kind === undefined ? [] : ['kind']), ...fields.map(field => field.name))

@@ -4,7 +4,7 @@ import { appended, dropped, itemsOf, longOf, sizeOf } from './long.ts'
 import { append, drop, last, take } from './ops.ts'
 import { key, List, same } from './value.ts'
 
-/** What is made next, of which of the lists that there are, counted from the newest. */
+/** The next operation, and the list that it applies to, counted from the newest. */
 const step = fc.record({
   of: fc.oneof({ weight: 5, arbitrary: fc.constant(0) }, { weight: 1, arbitrary: fc.nat(20) }),
   does: fc.oneof(
@@ -16,7 +16,7 @@ const step = fc.record({
 })
 
 describe('a list', () => {
-  test('is what an array would be, however long, and stays so whatever is made of it', () => {
+  test('behaves like an array at any length, and is unchanged by derived lists', () => {
     let longest = 0
     const run = (steps: readonly (typeof step extends fc.Arbitrary<infer T> ? T : never)[]) => {
       const lists: { list: List<number>; items: readonly number[] }[] = [{ list: List.of(), items: [] }]
@@ -50,7 +50,7 @@ describe('a list', () => {
     fc.assert(fc.property(fc.array(step, { maxLength: 40 }), run), { numRuns: 1_000 })
     expect(longest).toBeGreaterThan(300)
   })
-  test('of which the first items go as others come keeps few of those that went', () => {
+  test('that is used as a queue retains few of the dropped items', () => {
     let list = longOf<number>([])
     let most = 0
     for (let i = 0; i < 10_000; i++) {

@@ -1,8 +1,8 @@
 import { copyPlus } from './parts.ts'
 
 /**
- * A long list of which others are made by appending, and by taking from its ends: a part of an array that several of them share,
- * and the items behind it. None is ever changed; the array only grows, behind all that anybody sees of it.
+ * A persistent list for queue-like use (append, take, drop): the slice `from`..`upTo` of a shared array, followed by `tail`. The
+ * shared array only grows at its end, beyond every existing slice, so no list ever changes.
  */
 export interface Long<T> {
   readonly shared: T[]
@@ -11,7 +11,7 @@ export interface Long<T> {
   readonly tail: readonly T[]
 }
 
-/** Lists are long from here on. So many items are copied at most when one is appended, most of the time. */
+/** The size from which a list uses this representation. It also bounds the tail, which most appends copy. */
 export const short = 32
 
 export function longOf<T>(items: readonly T[]): Long<T> {
@@ -34,16 +34,16 @@ export function itemsOf<T>({ shared, from, upTo, tail }: Long<T>): T[] {
 export function appended<T>(list: Long<T>, item: T): Long<T> {
   const { tail } = list
   if (tail.length < short) return withTail(list, copyPlus(tail, item))
-  // The last one stays behind: whoever replaces it leaves the array as it is.
+  // The last item stays in the tail, so that replacing it leaves the shared array unchanged.
   return withTail(extendShared(list, tail.slice(0, -1)), [tail.at(-1) as T, item])
 }
 
-/** With this tail. Written out: engines take long to copy what they have to look through. */
+/** Lists the fields explicitly, because an object spread is slower. */
 function withTail<T>({ shared, from, upTo }: Long<T>, tail: readonly T[]): Long<T> {
   return { shared, from, upTo, tail }
 }
 
-/** With these behind its array: behind what others see, when nobody sees more than this one and most of it is still seen. */
+/** Appends to the shared array if this slice ends where the array ends and covers most of it. Otherwise copies the slice first. */
 function extendShared<T>({ shared, from, upTo }: Long<T>, items: readonly T[]): Long<T> {
   const canExtend = shared.length === upTo && from <= upTo - from + short
   const array = canExtend ? shared : shared.slice(from, upTo)
@@ -51,7 +51,7 @@ function extendShared<T>({ shared, from, upTo }: Long<T>, items: readonly T[]): 
   return { shared: array, from: canExtend ? from : 0, upTo: array.length, tail: [] }
 }
 
-/** The first `n`, of at least as many. */
+/** Returns the first `n` items. The list must have at least `n`. */
 export function taken<T>(list: Long<T>, n: number): Long<T> {
   const { from, upTo, tail } = list
   const before = upTo - from
@@ -59,7 +59,7 @@ export function taken<T>(list: Long<T>, n: number): Long<T> {
   return { shared: list.shared, from, upTo: from + n, tail: [] }
 }
 
-/** All but the first `n`, of at least as many. */
+/** Returns all but the first `n` items. The list must have at least `n`. */
 export function dropped<T>(list: Long<T>, n: number): Long<T> {
   const { from, upTo, tail } = list
   const before = upTo - from

@@ -7,26 +7,26 @@ export type NodeId = number
 /** A message, a signal or a timer: a record that carries its name. */
 export type Named = Rec & { readonly kind: string }
 
-/** What enters one step of a machine. `at` is set for monitors only: the node whose signal it is. */
+/** The input of one step of a machine. `at` is set only for monitors, and names the node that emitted the signal. */
 export type Input =
   | { readonly kind: 'start' }
   | ({ readonly kind: 'message'; readonly message: Named; readonly from: NodeId } & Timed)
   | ({ readonly kind: 'signal'; readonly signal: Named; readonly at?: NodeId } & Timed)
   | ({ readonly kind: 'timer'; readonly timer: Named } & Timed)
 
-/** In a recorded run the clock's part of an input is there too: what was left of the timers that the step asked about. */
+/** In a recorded run, an input also carries the remaining time of each timer that the step queried. */
 export interface Timed {
   readonly left?: readonly Remaining[]
 }
 
-/** The milliseconds that were left of a timer of this machine of the stack. */
+/** The remaining milliseconds of a timer. `machine` is an index into the stack. */
 export interface Remaining {
   readonly machine: number
   readonly timer: Named
   readonly ms: number
 }
 
-/** What leaves one step, in the order in which the machine caused it. Durations are milliseconds. */
+/** An output of a step. Durations are milliseconds. */
 export type Effect =
   | { readonly kind: 'send'; readonly message: Named; readonly to: SortedSet<NodeId> }
   | { readonly kind: 'emit'; readonly signal: Named }
@@ -35,7 +35,7 @@ export type Effect =
   /** A monitor's assertion that did not hold. */
   | { readonly kind: 'failed'; readonly property: string; readonly site: number }
 
-/** A place in a spec that a step asked (`when`, `if`, `match … where`) or wrote (`assign`). */
+/** A location in a spec at which a step evaluates a condition (`when`, `if`, `match … where`) or assigns a field (`assign`). */
 export interface Site {
   readonly kind: 'when' | 'if' | 'where' | 'while' | 'assert' | 'assign'
   readonly file: string
@@ -45,7 +45,7 @@ export interface Site {
   readonly text: string
   /** `when … else "reason"`. */
   readonly reason?: string
-  /** The guard that a handler's `await` becomes: a message that it refuses stays in flight. */
+  /** Marks the guard that a handler's `await` compiles to. A message that it refuses stays in flight. */
   readonly awaits?: true
   /** `assign` only: the state field whose value changes. */
   readonly field?: string
@@ -54,38 +54,38 @@ export interface Site {
 /** Called at each site in the order of execution: `true`/`false` for a condition, `undefined` and the value for an assignment. */
 export type Watch = (site: number, held?: boolean, value?: unknown) => void
 
-/** The milliseconds that are left of a timer which ran before the step, as the host's clock has it. */
+/** Returns the remaining milliseconds of a timer that was armed before the step, by the host's clock. */
 export type Left = (timer: Named) => number
 
 export interface Step<S> {
   readonly state: S
   readonly effects: readonly Effect[]
-  /** Set when the handler's own body was left by a guard (`site`), or the input is ignored here (`reason`). */
+  /** Set if a guard in the handler's own body failed (`site`), or the machine ignores the input (`reason`). */
   readonly refused?: { readonly site?: number; readonly reason?: string }
 }
 
-/** What a machine knows of where it runs. */
+/** The node id and configuration with which a machine runs. */
 export interface Context<C> {
   readonly self: NodeId
   readonly config: C
 }
 
 export interface StateField extends Field {
-  /** Written to disk before any effect of the step leaves. */
+  /** The field is written to disk before any effect of the step is performed. */
   readonly durable: boolean
-  /** The phases outside which the field has its initial value; absent when it is not tied. */
+  /** The phases to which the field is tied. In other phases it has its initial value. */
   readonly phases?: readonly string[]
 }
 
 export interface ConfigField extends Field {
-  /** Without a default the field has to be given. */
+  /** Whether the field has a default. */
   readonly optional: boolean
 }
 
 /**
- * One generated (or interpreted) reducer. A state is a plain frozen object: `phase` first when the machine has phases, then
- * the fields in declared order, then `armed`, the set of timers that run. All functions are pure. A breach (absent key,
- * range, limit, division by zero) is thrown as `Breach`; nothing else is ever thrown.
+ * A generated or interpreted reducer. A state is a plain frozen object: `phase` if the machine has phases, then the fields in
+ * declared order, then `armed`, the set of armed timers. All functions are pure. They throw only `Breach`, for a runtime error in the
+ * spec (absent key, range, limit, division by zero).
  */
 export interface Machine<C = unknown, S extends MachineState = MachineState, V extends Vocabulary = Vocabulary> {
   readonly kind: 'machine' | 'monitor'
@@ -94,30 +94,30 @@ export interface Machine<C = unknown, S extends MachineState = MachineState, V e
   readonly name: string
   /** The module, as a path below spec/ without its ending: `votequorum`, `models/reference/raft`. */
   readonly module: string
-  /** Of the text of the machine and of all it uses: equal hashes, equal behaviour. */
+  /** A hash of the machine's text and of everything it uses. Equal hashes imply equal behaviour. */
   readonly hash: string
   readonly config: readonly ConfigField[]
   readonly phases: readonly string[]
   readonly state: readonly StateField[]
   readonly timers: readonly RecordShape[]
-  /** What it has handlers for, and what it can send and emit. */
+  /** The messages (`receives`) and signals (`hears`) that the machine handles, and those that it can send and emit. */
   readonly receives: readonly RecordShape[]
   readonly hears: readonly RecordShape[]
   readonly sends: readonly RecordShape[]
   readonly emits: readonly RecordShape[]
   readonly sites: readonly Site[]
-  /** Fills in defaults and applies `require`; a refusal says why, in the spec's words. */
+  /** Fills in defaults and checks each `require`. A refusal lists the reasons that the spec gives. */
   readonly configure: (self: NodeId, given: Readonly<Record<string, unknown>>) => { config: C } | { refused: string[] }
-  /** The state before `start`; with `kept`, what a crash left of an earlier life: its durable fields. */
+  /** Returns the state before `start`. After a restart, the durable fields are taken from `kept`. */
   readonly initial: (context: Context<C>, kept?: S) => S
   readonly step: (context: Context<C>, state: S, input: Input, watch?: Watch, left?: Left) => Step<S>
-  /** The same function on a plain copy of the state instead of a draft, and so some three times faster: what whole nodes step by. */
+  /** Like `step`, but about three times faster, because it works on a plain copy instead of a draft. `nodeStep` prefers it. */
   readonly quick?: (context: Context<C>, state: S, input: Input, watch?: Watch, left?: Left) => Step<S>
-  /** The `Rules` that `step` is made of, for who runs it on another kind of draft. */
+  /** The `Rules` behind `step`, for callers that run them on another kind of draft. */
   readonly rules?: object
 }
 
-/** The unions of the signals that a machine hears and emits, and of the messages that it sends or receives. */
+/** The unions of the signals that a machine handles and emits, and of the messages that it sends or receives. */
 export interface Vocabulary {
   readonly hears: Named
   readonly emits: Named
@@ -132,7 +132,7 @@ export interface MachineState {
 // biome-ignore lint/suspicious/noExplicitAny: a list of machines of different configurations and states
 export type AnyMachine = Machine<any, any>
 
-/** A spec's own run-time error. Reported as a violation by the explorer; a live node halts. */
+/** A runtime error in a spec. The model checker reports it as a violation, and a live node halts. */
 export class Breach extends Error {
   readonly where: string
   /** `where` is `file:line:column`; `what` says which operation failed and on what. */

@@ -10,11 +10,11 @@ const set = fc.array(item).map(setOf)
 const list = fc.array(item).map(items => new List(items))
 const map = fc.array(fc.tuple(item, item)).map(mapOf)
 
-/** JavaScript's own sets and maps as the dumb twin. */
+/** JavaScript's own sets and maps are the reference. */
 const js = (s: SortedSet<number>) => new Set(s.items)
 
 describe('sets', () => {
-  test('union, difference, intersection and their questions agree with JavaScript sets', () => {
+  test('union, difference, intersection and their predicates agree with JavaScript sets', () => {
     fc.assert(
       fc.property(set, set, (a, b) => {
         const [x, y] = [js(a), js(b)]
@@ -52,7 +52,7 @@ describe('maps', () => {
 })
 
 describe('lists', () => {
-  test('take and drop make a whole, and take no part in negative numbers', () => {
+  test('take and drop partition a list, and treat a negative count as 0', () => {
     fc.assert(
       fc.property(list, fc.integer({ min: -3, max: 30 }), (l, n) => {
         expect(key(ops.concat(ops.take(l, n), ops.drop(l, n)))).toBe(key(l))
@@ -100,7 +100,7 @@ describe('numbers', () => {
     )
   })
 
-  test('the greatest of what is picked is that of the list', () => {
+  test('maxOf equals the maximum of the mapped list', () => {
     const { max, maxOf } = partialOps('x.mu')
     const numbers = fc.array(fc.integer(), { maxLength: 6 })
     fc.assert(
@@ -114,7 +114,7 @@ describe('numbers', () => {
     )
   })
 
-  test('arithmetic is exact or a breach', () => {
+  test('arithmetic is exact or throws', () => {
     fc.assert(
       fc.property(safe, safe, (a, b) => {
         for (const [made, exact] of [
@@ -140,13 +140,13 @@ describe('numbers', () => {
     expect(min(setOf<number | null>([3, null]), '1:1')).toBeNull()
   })
 
-  test('time is not negative, and not less than the least', () => {
+  test('a delay is neither negative nor below its minimum', () => {
     expect(delay(5, '1:1')).toBe(5)
     expect(() => delay(-5, '1:2')).toThrow('x.mu:1:2: -5 ms is less than 0 ms')
     expect(() => delay(5, '1:2', 6)).toThrow(Breach)
   })
 
-  test('nested calls are counted down again, also after a breach', () => {
+  test('nested calls are counted down again, also after a runtime error', () => {
     const deep = (n: number): number => nested(() => (n === 0 ? 0 : 1 + deep(n - 1)), '1:1')
     for (let i = 0; i < 3; i++) expect(() => deep(1_000)).toThrow('calls nested deeper than 1000')
     expect(deep(999)).toBe(999)

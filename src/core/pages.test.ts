@@ -5,7 +5,7 @@ import { mapOf, same, setOf } from './value.ts'
 
 const first = Array.from({ length: 400 }, (_, i) => [1000 + 10 * i, 0] as const)
 
-test('a large map that is written and deleted from is what a Map would be, and so are those before it', () => {
+test('a large map behaves like a Map under writes and deletes, and old versions are unchanged', () => {
   // Runs of neighbouring keys split pages, and empty them.
   const run = fc.record({ from: fc.nat(6000), count: fc.nat(200), by: fc.constantFrom(1, -1, 10), gone: fc.boolean() })
   fc.assert(

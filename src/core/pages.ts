@@ -1,13 +1,13 @@
 import { copyWith } from './parts.ts'
 
 /**
- * A large map that is written to key by key: pages of neighbouring keys, shared with the maps that it was made of. A write copies
- * one page and the list of pages.
+ * A persistent representation of a large sorted map: pages of adjacent keys, shared between versions of the map. A write copies one
+ * page and the list of pages.
  */
 export interface Pages<K, V> {
   /** No page is empty. */
   readonly pages: readonly Page<K, V>[]
-  /** For each page, a key that is above those of the page before, and not above its own. The first page takes all lower keys too. */
+  /** A lower bound for each page, greater than every key of the previous page. The first page also takes keys below its bound. */
   readonly bounds: readonly K[]
   readonly size: number
 }
@@ -17,7 +17,7 @@ interface Page<K, V> {
   readonly values: readonly V[]
 }
 
-/** Where a key is in an ascending array, or `-1 - place` where it would be inserted. */
+/** Returns the index of a key in an ascending array, or `-1 - insertionIndex` if it is absent. */
 type Search = <K>(ascending: readonly K[], key: K) => number
 
 /** Smaller maps are copied as a whole, which is quicker. */
@@ -62,7 +62,7 @@ export function pagesWith<K, V>(all: Pages<K, V>, key: K, value: V, search: Sear
   }
 }
 
-/** Of a key that it has, and that is not its only one. */
+/** Removes a key. The map must contain that key and at least one other. */
 export function pagesWithout<K, V>(all: Pages<K, V>, key: K, search: Search): Pages<K, V> {
   const { pages, bounds, size } = all
   const index = pageOf(all, key, search)

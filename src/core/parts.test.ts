@@ -6,7 +6,7 @@ import { List } from './value.ts'
 /** Enough to be kept in parts. */
 const many = Array.from({ length: 2000 }, (_, i) => i)
 
-test('a long list that is written and appended to is what an array would be, and so are those before it', () => {
+test('a long list behaves like an array under writes and appends, and old versions are unchanged', () => {
   const step = fc.record({ at: fc.nat(1999), item: fc.nat(), append: fc.boolean() })
   fc.assert(
     fc.property(fc.array(step, { maxLength: 300 }), steps => {

@@ -1,12 +1,12 @@
 /**
- * A long list that is written to item by item: a tree of small parts, shared with the lists that it was made of, and the last items
- * apart. A write copies one part on each level; an item more copies the tail, most of the time.
+ * A persistent vector for long lists that are updated by index: a 32-way trie, shared between versions, and a tail with the last
+ * items. An update copies one node on each level. Most appends copy only the tail.
  */
 export interface Parts<T> {
   readonly tree: Branch
   /** By how many bits an index is shifted to choose among the branches at the root. */
   readonly shift: number
-  /** How many items the tree has: whole parts only. */
+  /** The number of items in the tree, whose leaves are always full. */
   readonly stored: number
   readonly tail: readonly T[]
 }
@@ -43,7 +43,7 @@ export function allItems<T>(parts: Parts<T>): T[] {
   return items
 }
 
-/** With another item at a place that it has. */
+/** Replaces the item at an existing index. */
 export function rewritten<T>({ tree, shift, stored, tail }: Parts<T>, index: number, item: T): Parts<T> {
   return index < stored
     ? { tree: copyPath(tree, shift, 0, index, item), shift, stored, tail }
@@ -55,7 +55,7 @@ export function lengthened<T>(parts: Parts<T>, item: T): Parts<T> {
   return tail.length < width ? { tree, shift, stored, tail: copyPlus(tail, item) } : withTail(parts, [item])
 }
 
-/** The full tail goes into the tree, which gets another level when it has no room. */
+/** Moves the full tail into the tree, which gains a level if it is full, and makes `next` the tail. */
 function withTail<T>({ tree, shift, stored, tail }: Parts<T>, next: readonly T[]): Parts<T> {
   const full = stored >>> shift === width
   const higher = full ? shift + bits : shift
@@ -83,7 +83,7 @@ export function copyWith<T>(items: readonly T[], index: number, item: T): T[] {
   return copy
 }
 
-/** Of the exact length: spreading and pushing leave room for seventeen items more. */
+/** Allocates the exact length, whereas spreading and pushing reserve seventeen spare slots. */
 export function copyPlus<T>(items: readonly T[], item: T): T[] {
   return items.toSpliced(items.length, 0, item)
 }

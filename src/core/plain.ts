@@ -12,7 +12,7 @@ export type Plain<T> =
         ? { readonly [K in keyof T as K extends keyof Rec ? never : K]: Plain<T[K]> }
         : T
 
-/** The value of this shape that was meant. Throws a `TypeError` that names the place, beginning with `at`. */
+/** Converts a plain value to a value of the shape. Throws a `TypeError` with the path of the mismatch, prefixed by `at`. */
 export function fromPlain(shape: Shape, given: unknown, at: string): Value {
   if (given === undefined) throw new TypeError(`${at}: missing`)
   switch (shape.kind) {

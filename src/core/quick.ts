@@ -2,14 +2,14 @@ import type { Effect, Machine, MachineState, Named, Step } from './machine.ts'
 import { knownOf, notRunning, type Reaction, type Rules } from './reduce.ts'
 import { bodyOf, incoming, type Open, placeOf, Work } from './work.ts'
 
-/** Fields that are tied to other phases go back to what they were at first; whether any was not there. */
+/** Resets the fields that are tied to other phases to their initial values. Returns whether any of them changed. */
 type ResetTied<S> = (state: Open<S>, first: S) => boolean
 
 const noEffects: readonly Effect[] = []
 
 /**
- * What `takeStep` does, on plain copies in the place of drafts: states are one level deep, so that a copy protects as well as a
- * proxy does. What comes of it is not frozen. Whatever a step needs to look up is looked up once for each phase.
+ * A faster `takeStep` that uses shallow copies instead of drafts. States are one level deep, so a copy protects the old state as well
+ * as a proxy does. The resulting state is not frozen.
  */
 export function quickStep<C, S extends MachineState>(
   rules: Rules<C, S>,
@@ -17,9 +17,9 @@ export function quickStep<C, S extends MachineState>(
   resetTied?: ResetTied<S>,
 ): NonNullable<Machine<C, S>['quick']> {
   const cache = knownOf(rules)
-  /** The state of the last step: what is tied is settled in it. */
+  /** The result of the previous step, whose tied fields are already reset. */
   let last: S | undefined
-  /** And of the last input: packets bring the same one many times. */
+  /** The name, phase and reaction of the previous input are cached, because packets deliver runs of the same kind of input. */
   let name: string | undefined
   let phase: string | undefined
   let reaction: Reaction<Work<C, S>> | undefined
@@ -33,7 +33,7 @@ export function quickStep<C, S extends MachineState>(
       phase = before.phase
       reaction = cache.reaction(name, phase)
     }
-    // Nobody looks, and nothing is to be settled: what is ignored is passed over.
+    // Fast path: an ignored input needs no copy, unless a watcher is set, a timer fired or tied fields may need a reset.
     if (reaction.passes?.over(body) && !watch && !timer && (!resetTied || before === last))
       return { state: before, effects: noEffects, refused: reaction.passes.refused }
     const x = new Work<C, S>(context, copy(before), watch, left)

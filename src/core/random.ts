@@ -1,4 +1,4 @@
-/** A seeded stream of numbers: the same seed, the same stream, on every machine. Not for secrets. */
+/** A seeded pseudo-random generator that gives the same stream on every platform. It is not cryptographically secure. */
 export interface Random {
   /** A whole number from 0 to 2^32 - 1. */
   readonly next: () => number
@@ -6,9 +6,9 @@ export interface Random {
   readonly between: (least: number, most: number) => number
   /** True with this probability. */
   readonly chance: (probability: number) => boolean
-  /** One of these; there has to be one. */
+  /** Picks an item of a non-empty array. */
   readonly pick: <T>(items: readonly T[]) => T
-  /** A stream of its own: what is drawn from it moves nothing here, whatever is drawn. */
+  /** Derives an independent stream. Drawing from it does not advance this one. */
   readonly fork: (label: number) => Random
 }
 

@@ -15,21 +15,21 @@ import {
 import { same } from './value.ts'
 import { type Given, type Incoming, incoming, type Open, placeOf, Work } from './work.ts'
 
-/** What differs between two machines, generated or interpreted; `takeStep` is what they have in common. */
+/** The parts of a reducer that are specific to one generated or interpreted machine. `takeStep` is the common part. */
 export interface Rules<C, S extends MachineState> {
   readonly state: readonly StateField[]
-  /** The fields at first, for one context. */
+  /** Computes the initial state. */
   readonly fresh: (context: Context<C>) => S
-  /** What an input of this name does in this phase: runs its handler, or is ignored. Asked once for each name and phase. */
+  /** Selects the reaction to an input in a phase. The result is cached for each name and phase. */
   readonly react: (name: string, phase: NonNullable<S['phase']>) => Reaction<Work<C, S>>
-  /** A changed copy of a state, or the state itself when nothing was written. */
+  /** Applies `write` to a copy of the state. Returns the state itself if nothing changed. */
   readonly draft: (before: S, write: (open: Open<S>) => void) => S
 }
 
-/** What a machine does with an input. */
+/** Runs a machine's handler for an input, or ignores the input. */
 export interface Reaction<W> {
   (x: W, input: Incoming): void
-  /** That it does nothing with some inputs but to ignore them: which, and why. Known from the text, for those who are in a hurry. */
+  /** The inputs that are statically known to be ignored, and the reason. `quickStep` skips the handler for them. */
   readonly passes?: { readonly over: (body: Named) => boolean; readonly refused: { readonly reason: string } }
 }
 
@@ -37,12 +37,12 @@ interface Ignoring {
   ignore: (reason: string) => void
 }
 
-/** An input that is ignored, whatever it says. */
+/** Returns a reaction that ignores every input. */
 export function ignoring<W extends Ignoring>(reason: string): Reaction<W> {
   return Object.assign((x: W) => x.ignore(reason), { passes: { over: () => true, refused: { reason } } })
 }
 
-/** A handler that looks at a field first, and ignores all but these cases of it. */
+/** Marks a handler that ignores its input unless `field` holds one of these cases. */
 export function onlyFor<W>(field: string, cases: readonly string[], reason: string, handler: Reaction<W>): Reaction<W> {
   const all = new Set(cases)
   const over = (body: Named) => !all.has((body as unknown as Record<string, Named>)[field]?.kind as string)
@@ -51,15 +51,15 @@ export function onlyFor<W>(field: string, cases: readonly string[], reason: stri
 
 type Fields = Record<string, unknown>
 
-/** What a machine does about the configuration that it is given. */
+/** The configuration fields of a machine, with their defaults and requirements. */
 export interface Settings<C> {
   readonly fields: readonly ConfigField[]
-  /** The defaults of optional fields; `x.config` has the fields before. */
+  /** The defaults of optional fields. `x.config` holds the fields that are declared earlier. */
   readonly defaults: Readonly<Record<string, (x: Given<C>) => unknown>>
   readonly requires: readonly { readonly holds: (x: Given<C>) => boolean; readonly reason: string }[]
 }
 
-/** Checks what was given, fills in the defaults in order, and applies what the spec requires. */
+/** Validates the given settings, fills in the defaults in order, and checks the spec's requirements. */
 export function configure<C>(
   settings: Settings<C>,
   self: NodeId,
@@ -77,7 +77,7 @@ export function configure<C>(
         refused.push(`${field.name} is required`)
         continue
       }
-      // A default may rest on what is missing above: ask for it only while nothing is.
+      // A default may depend on an earlier field, so it is evaluated only while there are no errors.
       if (value === undefined && refused.length > 0) continue
       config[field.name] = value === undefined ? defaults[field.name]?.(x) : value
       const why = misfit(field.shape, config[field.name])
@@ -92,8 +92,8 @@ export function configure<C>(
 }
 
 /**
- * A draft that is a plain copy: states are one level deep, so that a copy protects as well as a proxy does. What comes of it is not
- * frozen: to copy what is frozen takes ten times as long.
+ * Implements `Rules.draft` by a shallow copy, which suffices because states are one level deep. The result is not frozen, because
+ * copying a frozen object takes ten times as long.
  */
 export function copied<S extends object>(before: S, write: (open: Open<S>) => void): S {
   const open = { ...before } as Open<S>
@@ -102,7 +102,7 @@ export function copied<S extends object>(before: S, write: (open: Open<S>) => vo
   return before
 }
 
-/** The state before `start`: fields at first, except what was kept on disk. */
+/** Returns the state before `start`: the initial values, with the durable fields taken from `kept`. */
 export function firstState<C, S extends MachineState>(rules: Rules<C, S>, context: Context<C>, kept: S | undefined): S {
   const first = knownOf(rules).first(context)
   if (kept === undefined) return first
@@ -112,8 +112,8 @@ export function firstState<C, S extends MachineState>(rules: Rules<C, S>, contex
 }
 
 /**
- * One step: a timer that fires is disarmed before its handler (one that does not run is dropped), the handler runs, and
- * fields that are tied to other phases go back to what they were at first.
+ * Takes one step of a machine. A timer that fires is disarmed first, or dropped if it is not armed. Then the handler runs, and the
+ * fields that are tied to other phases are reset to their initial values.
  */
 export function takeStep<C, S extends MachineState>(
   rules: Rules<C, S>,
@@ -140,12 +140,12 @@ export function takeStep<C, S extends MachineState>(
   return refused ? { state, effects, refused } : { state, effects }
 }
 
-/** A timer went off that does not run: nothing happens. */
+/** The step for a timer that fires although it is not armed: the input is refused. */
 export function notRunning<S>(state: S, timer: Named): Step<S> {
   return { state, effects: [], refused: { reason: `${timer.kind} is not armed` } }
 }
 
-/** Reads the finished state, not the draft: there is seldom anything to do, and a draft is slow to read. */
+/** Resets the fields that are tied to other phases. Reads the finished state, because a draft is slow to read. */
 function resetTied<C, S extends MachineState>(known: RuleCache<C, S>, context: Context<C>, state: S): S {
   const { phase } = state
   let reset: Fields | undefined
@@ -159,7 +159,7 @@ function resetTied<C, S extends MachineState>(known: RuleCache<C, S>, context: C
   return (Object.isFrozen(state) ? Object.freeze(reset) : reset) as unknown as S
 }
 
-/** What is the same in every step of a machine, or of a machine in one phase or context: it is worked out once. */
+/** Caches a machine's reactions, tied fields and initial states, which are the same in every step. */
 class RuleCache<C, S extends MachineState> {
   readonly #rules: Rules<C, S>
   readonly #reactions = new Map<string, Map<string | undefined, Reaction<Work<C, S>>>>()
@@ -178,7 +178,7 @@ class RuleCache<C, S extends MachineState> {
     }
     let one = all.get(phase)
     if (!one) {
-      // A machine without phases does not look at it.
+      // A machine without phases ignores the argument.
       one = this.#rules.react(name, phase as NonNullable<S['phase']>)
       all.set(phase, one)
     }
@@ -197,7 +197,7 @@ class RuleCache<C, S extends MachineState> {
     return names
   }
 
-  /** The fields at first. */
+  /** The initial state. */
   first(context: Context<C>): S {
     let first = this.#initialStates.get(context)
     if (!first) {
@@ -210,7 +210,7 @@ class RuleCache<C, S extends MachineState> {
 
 const known = new WeakMap<object, unknown>()
 
-/** What is known of a machine, by its rules. */
+/** Returns the cache for a machine's rules. */
 export function knownOf<C, S extends MachineState>(rules: Rules<C, S>): RuleCache<C, S> {
   let one = known.get(rules) as RuleCache<C, S> | undefined
   if (!one) {

@@ -1,8 +1,8 @@
 /**
- * What values a place may hold. The checker's types, the run-time check of ranges, the JSON of traces, and the random
- * values of the property tests are all this one thing.
+ * The runtime description of a type. The type checker, range checks, the JSON of traces and the generators of property tests all use
+ * it.
  *
- * Records and cases refer to each other by reference and may be recursive: never print or walk a shape blindly.
+ * Shapes of records and cases may be cyclic, so code that prints or traverses a shape must guard against that.
  */
 export type Shape =
   | { readonly kind: 'bool' | 'text' | 'duration' | 'float32' | 'node' }

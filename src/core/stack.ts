@@ -11,13 +11,13 @@ import {
 } from './machine.ts'
 import { key, same } from './value.ts'
 
-/** The machines of one node, lowest first, each with its configuration. */
+/** The machines of one node, lowest first. */
 export interface Stack {
   readonly name: string
   readonly machines: readonly AnyMachine[]
 }
 
-/** A stack on one node: configured. */
+/** A stack that is configured for one node. */
 export interface Node {
   readonly stack: Stack
   readonly self: NodeId
@@ -27,7 +27,7 @@ export interface Node {
 /** The state of each machine of the stack, in the stack's order. */
 export type NodeState = readonly MachineState[]
 
-/** One machine's part in a node step: the trace and coverage are made of these. */
+/** The step of one machine within a node step. Traces and coverage are built from these. */
 export interface Part {
   readonly machine: number
   readonly input: Input
@@ -37,30 +37,30 @@ export interface Part {
 
 export interface NodeStep {
   readonly state: NodeState
-  /** What leaves the node, in the order it was produced: sends, signals nobody in the stack hears, arms and cancels. */
+  /** The effects that leave the node, in order: sends, signals that no machine of the stack handles, arms and cancels. */
   readonly effects: readonly { readonly machine: number; readonly effect: Effect }[]
   readonly parts: readonly Part[]
-  /** No part did anything: every machine concerned refused or ignored its input. */
+  /** Every machine involved refused or ignored its input, without an effect or a change of state. */
   readonly idle: boolean
 }
 
 /**
- * A longer chain of signals, each said in answer to the one before, is a breach: two machines that answer each other for ever.
- * Their number has no limit: the packet that fills a gap may deliver many thousands of messages.
+ * A longer causal chain of signals is a runtime error: machines are answering each other for ever. The total number of signals has no
+ * limit, because the packet that fills a gap may deliver many thousands of messages.
  */
 const maxSignalDepth = 10_000
 
-/** Which machines of a stack take an input, lowest first. */
+/** Returns the indices of the machines that handle an input, lowest first. */
 export function takers(stack: Stack, input: Input): readonly number[] {
   return handlersOf(routesOf(stack), input)
 }
 
-/** Whether any machine of a stack takes signals of this name. */
+/** Whether any machine of the stack handles signals of this name. */
 export function hears(stack: Stack, signal: string): boolean {
   return routesOf(stack).signals.has(signal)
 }
 
-/** Why a stack runs only in the model checker: a real network keeps no message until its receiver wants it. */
+/** Explains why a stack that uses `await` runs only in the model checker: a real network does not hold messages back. */
 export function whyAwaits({ machines }: Stack): string | undefined {
   const site = machines.flatMap(one => one.sites).find(one => one.awaits)
   return (
@@ -90,7 +90,7 @@ interface Routes {
 }
 
 const noMachines: readonly number[] = []
-// A stack asks for every signal of every step: it is looked up by name.
+// Cached, because every signal of every step needs a look-up.
 const routes = new WeakMap<Stack, Routes>()
 
 function routesOf(stack: Stack): Routes {
@@ -113,16 +113,16 @@ function routesOf(stack: Stack): Routes {
   return made
 }
 
-/** The state before `start` of a fresh node, or, with `kept`, of one that comes back with what it had on disk. */
+/** Returns a node's state before `start`. After a restart, `kept` supplies the durable fields. */
 export function initialState(node: Node, kept?: NodeState): NodeState {
   return node.stack.machines.map((machine, i) => machine.initial(node.contexts[i] as Context<unknown>, kept?.[i]))
 }
 
 /**
- * One outside input, run to the end: the machines that take it, lowest first, then what they emitted, one signal after the
- * other, each with all that comes of it before the next, as if its takers were called. So whoever hears of the end of one
- * thing and of the beginning of another hears of them in that order, over however many machines. A timer goes to `machine`,
- * since machines may use the same name for theirs.
+ * Processes one external input to completion. The machines that handle it step first, lowest first. The signals that they emit are
+ * then processed depth first, like nested calls: each signal with all its consequences before the next. This preserves the order of
+ * two signals however many machines relay them. A timer needs `options.machine`, because timer names are unique only within a
+ * machine.
  */
 export function nodeStep(
   node: Node,
@@ -131,9 +131,9 @@ export function nodeStep(
   options: {
     readonly machine?: number | undefined
     readonly watch?: ((machine: number, site: number, held?: boolean, value?: unknown) => void) | undefined
-    /** The milliseconds that are left of a timer which ran before the step, for machines that ask (`left(t)`). */
+    /** Returns the remaining milliseconds of a timer that was armed before the step, for `left(t)` in a spec. */
     readonly left?: ((machine: number, timer: Named) => number) | undefined
-    /** Sees the step so far before a signal of this kind is taken. */
+    /** `look` is called with the step so far, before each signal of this kind is handled. */
     readonly before?:
       | { readonly signal: string; readonly look: (step: Pick<NodeStep, 'state' | 'effects'>) => void }
       | undefined
@@ -145,20 +145,20 @@ export function nodeStep(
 
 type Options = Parameters<typeof nodeStep>[3]
 
-/** What a recorded run says was left of its timers. */
+/** Looks up remaining times in those that a trace recorded. */
 function recordedTimeLeft(recorded: readonly Remaining[]): (machine: number, timer: Named) => number {
   return (machine, timer) => recorded.find(one => one.machine === machine && same(one.timer, timer))?.ms ?? 0
 }
 
-/** Machines, and what each of them is to take. */
+/** An input, and the machines that have yet to handle it. */
 interface PendingInput {
   readonly machines: readonly number[]
   readonly input: Input
-  /** How many signals led to it. */
+  /** The length of the chain of signals that caused it. */
   readonly depth: number
 }
 
-/** A node step under way. */
+/** The mutable state of a node step in progress. */
 class NodeStepRunner {
   readonly #node: Node
   readonly #before: NodeState
@@ -167,9 +167,9 @@ class NodeStepRunner {
   readonly #states: MachineState[]
   readonly #effects: { machine: number; effect: Effect }[] = []
   readonly #parts: Part[] = []
-  /** The next one last. */
+  /** A stack: the last item is handled next. */
   readonly #pending: PendingInput[] = []
-  /** Some part was not refused, or had effects all the same. */
+  /** Whether any machine accepted its input or had an effect. */
   #acted = false
 
   constructor(node: Node, state: NodeState, options: NonNullable<Options>) {
@@ -189,7 +189,7 @@ class NodeStepRunner {
       if (checkpoint && item.input.kind === 'signal' && item.input.signal.kind === checkpoint.signal)
         checkpoint.look({ state: this.#states, effects: this.#effects })
       for (const one of item.machines) this.#stepMachine(one, item)
-      // Said in this order, and the first is next.
+      // The signal that was emitted first must be popped first.
       if (pending.length - from > 1) reverseFrom(pending, from)
     }
     const [states, before] = [this.#states, this.#before]
@@ -229,7 +229,6 @@ function allSame(states: readonly MachineState[], before: NodeState): boolean {
 
 type Emit = Extract<Effect, { kind: 'emit' }>
 
-/** Turns the items from this place on round. */
 function reverseFrom(items: PendingInput[], from: number): void {
   for (let i = from, j = items.length - 1; i < j; i++, j--) {
     const one = items[i] as PendingInput
@@ -238,7 +237,7 @@ function reverseFrom(items: PendingInput[], from: number): void {
   }
 }
 
-/** Of a timer that an earlier part of the same node step armed: nothing of it has passed. */
+/** Returns the full duration of a timer that was armed earlier in this node step, since no time passes within a step. */
 function armedDuration(effects: NodeStep['effects'], machine: number, timer: Named): number | undefined {
   const armedBy = effects.findLast(
     one => one.machine === machine && one.effect.kind === 'arm' && key(one.effect.timer) === key(timer),
@@ -246,7 +245,7 @@ function armedDuration(effects: NodeStep['effects'], machine: number, timer: Nam
   return armedBy?.effect.kind === 'arm' ? armedBy.effect.least : undefined
 }
 
-/** The timers of a node that run, each with the machine whose it is. */
+/** Lists the armed timers of a node, each with the index of its machine. */
 export function armed(state: NodeState): { machine: number; timer: Named }[] {
   return state.flatMap((one, machine) => [...one.armed].map(timer => ({ machine, timer })))
 }

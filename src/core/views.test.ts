@@ -6,7 +6,7 @@ import { type RoundRules, round, speak } from './views.ts'
 const says = (payload: string) => rec({ kind: 'Says', payload }) as Named
 const other = rec({ kind: 'Other' }) as Named
 
-/** Members that log what happens to them; `answer` says what a delivery makes one say. */
+/** Members that log what happens to them; `answer` gives the multicasts that a delivery causes. */
 function logging(answer: (node: number, payload: string, from: number) => readonly Named[] = () => []) {
   const log: string[] = []
   const rules: RoundRules<number> = {
@@ -42,7 +42,7 @@ describe('a round of an abstract membership', () => {
     ])
   })
 
-  test('delivers answers behind what was said before', () => {
+  test('delivers answers after earlier multicasts', () => {
     const { log, rules } = logging((node, payload, from) =>
       node === 3 && payload === 'hello from 1' ? [says(`dear ${from}`)] : [],
     )
@@ -57,12 +57,12 @@ describe('a round of an abstract membership', () => {
     expect(log.slice(-4)).toEqual(['1 hears hello from 3', '3 hears hello from 3', '1 hears dear 1', '3 hears dear 1'])
   })
 
-  test('does not go on without end', () => {
+  test('stops at the limit of multicasts', () => {
     const { rules } = logging(() => [says('again')])
     expect(round([1], new Map([[1, 0]]), rules)).toBeUndefined()
   })
 
-  test('is not needed for what one member says by itself', () => {
+  test('is not needed for a multicast outside a membership change', () => {
     const { log, rules } = logging()
     const states = new Map([
       [1, 0],

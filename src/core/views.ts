@@ -1,6 +1,6 @@
 import type { Named, NodeId } from './machine.ts'
 
-/** What one node's part in a round amounts to, whoever computes it. */
+/** The result of one node's step within a round. */
 export interface RoundStep<S> {
   readonly state: S
   /** Signals that left the node's stack, in order. */
@@ -8,25 +8,25 @@ export interface RoundStep<S> {
 }
 
 export interface RoundRules<S> {
-  /** The view is installed at a node of this component (all ascending). */
+  /** Installs the view at one member. `members` is in ascending order. */
   readonly install: (node: NodeId, state: S, members: readonly NodeId[]) => RoundStep<S>
-  /** A member has its turn to speak in a new ring; without one it says what it brings as it installs the view. */
+  /** Gives a member its turn to multicast in a new ring. Without turns, a member multicasts when it installs the view. */
   readonly turn?: (node: NodeId, state: S) => RoundStep<S> | undefined
-  /** A member's payload arrives. */
+  /** Delivers a multicast payload to a member. */
   readonly deliver: (node: NodeId, state: S, payload: unknown, from: NodeId) => RoundStep<S>
   /** The payload of a signal that is a multicast, else `undefined`. */
   readonly multicast: (signal: Named) => unknown
-  /** Any other signal leaves the node. */
+  /** Receives each signal that leaves the node and is not a multicast. */
   readonly left: (node: NodeId, signal: Named) => void
 }
 
-/** More multicasts than this in one round: members that answer each other for ever. */
+/** The maximum number of multicasts in a round. More mean that members answer each other for ever. */
 export const roundLimit = 10_000
 
 /**
- * One settled round of an abstract membership, for one component: each member, ascending, installs the view; each has its
- * turn, where there are turns; then what they multicast is delivered in the order of emission, each payload to all members
- * ascending, until nobody says any more. Returns `undefined` when `roundLimit` is exceeded.
+ * Runs one round of the abstract membership in one network component. Each member installs the view, in ascending order, and then
+ * takes its turn, if there are turns. Their multicasts are delivered in order of emission, each to all members in ascending order,
+ * until none is left. Returns `undefined` if `roundLimit` is exceeded.
  */
 export function round<S>(members: readonly NodeId[], states: Map<NodeId, S>, rules: RoundRules<S>): true | undefined {
   const queue: { from: NodeId; payload: unknown }[] = []
@@ -39,7 +39,7 @@ export function round<S>(members: readonly NodeId[], states: Map<NodeId, S>, rul
   return drain(members, states, rules, queue)
 }
 
-/** What one node says outside of any change of membership (a timer fired) is delivered in the same way. */
+/** Delivers, as `round` does, the multicasts of a step outside a membership change, such as a timeout. */
 export function speak<S>(
   node: NodeId,
   step: RoundStep<S>,

@@ -12,23 +12,23 @@ import { compare, rec, SortedSet, search } from './value.ts'
 
 const noEffects: readonly Effect[] = []
 
-/** A state while a step writes it. */
+/** A mutable state during a step. */
 export type Open<S> = { -readonly [K in keyof S]: S[K] }
 
-/** What a function of a machine may read, where no step is under way: in defaults and initial values. */
+/** The data that a machine's functions may read outside a step, in defaults and initial values. */
 export interface Given<C> {
   readonly self: NodeId
   readonly config: C
 }
 
-/** What a function of a machine may read during a step. */
+/** The data that a machine's functions may read during a step. */
 export interface Reading<C, S> extends Given<C> {
   readonly state: S
 }
 
 /**
- * One step under way: what its handler and routines read and write. Conditions and assignments pass through `asked` and
- * `wrote`, so that coverage and refusals come from the code that runs; effects are kept in the order they were caused.
+ * The context of a machine's step in progress, which its handler and routines read and write. Conditions pass through `asked` and
+ * assignments through `wrote`, so that coverage and refusals are derived from the code that actually runs.
  */
 export class Work<C, S extends MachineState> implements Reading<C, Open<S>> {
   readonly self: NodeId
@@ -37,7 +37,7 @@ export class Work<C, S extends MachineState> implements Reading<C, Open<S>> {
   /** In the order in which they were caused. */
   effects: readonly Effect[] = noEffects
   refused: { readonly site?: number; readonly reason?: string } | undefined
-  /** Something was written, if only what was there before. */
+  /** Whether any field was assigned, even to its previous value. */
   touched = false
   readonly #watch: Watch | undefined
   readonly #left: Left | undefined
@@ -50,13 +50,13 @@ export class Work<C, S extends MachineState> implements Reading<C, Open<S>> {
     this.#left = left
   }
 
-  /** The condition at a site: tells who watches, and passes it on. */
+  /** Reports the outcome of the condition at a site to the watcher, and returns it. */
   asked(site: number, held: boolean): boolean {
     this.#watch?.(site, held)
     return held
   }
 
-  /** The value that the assignment at a site is about to write. Its type is that of the field, never a narrower one. */
+  /** Reports the value of the assignment at a site, and returns it. `T` is the field's type, never a narrower one. */
   wrote<T>(site: number, value: NoInfer<T>): T {
     this.#watch?.(site, undefined, value)
     this.touched = true
@@ -70,17 +70,16 @@ export class Work<C, S extends MachineState> implements Reading<C, Open<S>> {
     this.state.phase = phase
   }
 
-  /** The handler's own body is left by the guard at this site. */
+  /** Records that the guard at this site, in the handler's own body, failed. */
   refuse(site: number): void {
     this.refused = { site }
   }
 
-  /** The input is ignored, for this reason. */
   ignore(reason: string): void {
     this.refused = { reason }
   }
 
-  /** To one node or to several; to nobody is no effect. */
+  /** Sending to an empty set has no effect. */
   send(message: Named, to: NodeId | SortedSet<NodeId>): void {
     const nodes = typeof to === 'number' ? new SortedSet([to]) : to
     if (nodes.size > 0) this.#addEffect({ kind: 'send', message, to: nodes })
@@ -90,7 +89,7 @@ export class Work<C, S extends MachineState> implements Reading<C, Open<S>> {
     this.#addEffect({ kind: 'emit', signal })
   }
 
-  /** Starts a timer, anew if it runs. It fires after `least` to `most` milliseconds. */
+  /** Starts or restarts a timer. It fires after `least` to `most` milliseconds. */
   arm(timer: Named, least: number, most = least): void {
     this.#addEffect({ kind: 'arm', timer, least, most })
     const running = this.state.armed
@@ -105,13 +104,13 @@ export class Work<C, S extends MachineState> implements Reading<C, Open<S>> {
     this.disarm(timer)
   }
 
-  /** It runs no more, of itself or not. */
+  /** Removes a timer that fired or was cancelled from the armed set. */
   disarm(timer: Named): void {
     this.#setArmed(disarmed(this.state.armed, timer))
   }
 
   #addEffect(effect: Effect): void {
-    // Most steps have one effect: a list that is pushed to would have room for seventeen.
+    // Most steps have one effect, and pushing to an empty array would allocate seventeen slots.
     if (this.effects === noEffects) this.effects = [effect]
     else (this.effects as Effect[]).push(effect)
   }
@@ -122,8 +121,8 @@ export class Work<C, S extends MachineState> implements Reading<C, Open<S>> {
   }
 
   /**
-   * The milliseconds until a timer fires; 0 when it does not run. Of one that this step armed, its whole duration. A
-   * breach, at `where`, when the host does not say what is left of timers.
+   * Returns the milliseconds until a timer fires: 0 if it is not armed, and its full duration if this step armed it. Throws a
+   * `Breach` at `where` if the host does not provide remaining times.
    */
   left(where: string, timer: Named): number {
     if (placeOf(this.state.armed, timer) < 0) return 0
@@ -133,19 +132,19 @@ export class Work<C, S extends MachineState> implements Reading<C, Open<S>> {
     return this.#left(timer)
   }
 
-  /** A monitor's assertion, asked at its site. */
+  /** Checks a monitor's assertion. */
   assert(site: number, property: string, held: boolean): void {
     if (!this.asked(site, held)) this.#addEffect({ kind: 'failed', property, site })
   }
 }
 
-/** An input taken apart: its name, what it carries, and where it comes from. */
+/** An input in the uniform form that handlers take. */
 export interface Incoming {
   readonly name: string
   readonly body: Named
-  /** Of a message. */
+  /** The sender of a message, otherwise 0. */
   readonly from: NodeId
-  /** Of a signal that a monitor hears. */
+  /** The node that emitted a signal, for a monitor, otherwise 0. */
   readonly at: NodeId
 }
 
@@ -156,7 +155,7 @@ export function incoming(input: Input): Incoming {
   return { name: body.kind, body, from, at }
 }
 
-/** What an input carries; its kind is the input's name. */
+/** Returns the message, signal or timer of an input. Its `kind` is the input's name. */
 export function bodyOf(input: Input): Named {
   switch (input.kind) {
     case 'start':
@@ -171,15 +170,15 @@ export function bodyOf(input: Input): Named {
 }
 const startBody: Named = rec({ kind: 'start' })
 
-/** The timers that still run when this one has fired or was cancelled. */
+/** Returns the armed set without this timer. */
 export function disarmed(running: SortedSet<Named>, timer: Named): SortedSet<Named> {
   const at = placeOf(running, timer)
   return at < 0 ? running : new SortedSet(running.items.toSpliced(at, 1))
 }
 
 /**
- * Where a timer is among those that run, or `-1 - place` where it would be. A few timers run at a time and most have no
- * parameters: going through them by name is faster than a search by the order of records.
+ * Returns the index of a timer in the armed set, or `-1 - insertionIndex` if it is absent. Usually few timers are armed and most have
+ * no parameters, so a linear scan by name is faster than a binary search over records.
  */
 export function placeOf(running: SortedSet<Named>, timer: Named): number {
   const { items } = running
