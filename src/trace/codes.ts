@@ -1,5 +1,5 @@
 import { formatVersion } from './format.ts'
-/** What `muster explain` says about the errors of trace files. */
+/** The texts of `muster explain` for errors in trace files. */
 export const traceCodes: Readonly<Record<string, { readonly title: string; readonly explanation: string }>> = {
   TR001: {
     title: 'A line is not JSON',

@@ -17,7 +17,7 @@ test('one field changes and the others stay, unless the machine refuses', () => 
   expect(withPeers(3)).toMatchObject({ why: expect.stringContaining('not in the nodelist') })
 })
 
-test('whatever a trace says gives a node, or a place and a reason', () => {
+test('any recorded change gives a node, or a path and a reason', () => {
   const config = fc.dictionary(
     fc.constantFrom('peers', 'token', 'window', 'other'),
     fc.oneof(fc.jsonValue(), fc.maxSafeInteger()),

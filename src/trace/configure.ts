@@ -5,7 +5,7 @@ import type { Unsuitable } from './events.ts'
 import type { TraceInput } from './format.ts'
 import { decode, encode, show } from './values.ts'
 
-/** Some fields of the configuration of one machine change while its node runs. */
+/** A change to the configuration of one machine on a running node. */
 export type Configure = Extract<TraceInput, { kind: 'configure' }>
 
 export function encodeConfigure({ stack }: Node, machine: string, fields: Readonly<Record<string, Value>>): Configure {
@@ -17,7 +17,7 @@ export function encodeConfigure({ stack }: Node, machine: string, fields: Readon
   }
 }
 
-/** The node after that, unless its machine refuses. */
+/** Returns the node with the change applied, or the reason why the change is invalid. */
 export function reconfigured(node: Node, input: Configure): Node | Unsuitable {
   const at = node.stack.machines.findIndex(one => one.name === input.machine)
   const machine = node.stack.machines[at]

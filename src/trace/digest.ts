@@ -4,8 +4,8 @@ import { key, List, SortedMap, SortedSet } from '../core/value.ts'
 import { withoutKeys } from './keys.ts'
 
 /**
- * The digest of a node state: 64 bits as 16 hexadecimal digits, from the canonical keys of the machines' states. It
- * tells states apart by accident, not by malice: it is no cryptographic hash.
+ * Returns a 64-bit digest of a node state as 16 hexadecimal digits, computed from the canonical keys of its values. It detects
+ * accidental differences and is not a cryptographic hash.
  */
 export function digestOf(state: NodeState): string {
   return combine(state, machine => {
@@ -18,7 +18,7 @@ export function digestOf(state: NodeState): string {
   })
 }
 
-/** `digestOf` for the states of one node, one after the other: only what is another than in the state before is looked at. */
+/** Returns an incremental `digestOf` for the successive states of one node, which rehashes only the fields that changed. */
 export function digester(): (state: NodeState) => string {
   const previous: PreviousState[] = []
   return state =>
@@ -49,7 +49,7 @@ interface Hash {
   readonly b: number
 }
 
-/** A machine's state that was looked at last: what each field came to. */
+/** The most recently hashed state of a machine, with the value and hash of each field. */
 interface PreviousState {
   machine: MachineState | undefined
   hashed: Hash
@@ -57,7 +57,7 @@ interface PreviousState {
   readonly hashes: Hash[]
 }
 
-// A step leaves most of a node as it was: machines' states and collections never change, so what they come to is kept.
+// States and collections are immutable, and a step replaces few of them, so their hashes are cached.
 const hashes = new WeakMap<object, Hash>()
 
 function hashState(state: MachineState, previous: PreviousState | undefined): Hash {
@@ -72,7 +72,7 @@ function hashState(state: MachineState, previous: PreviousState | undefined): Ha
   return { a, b }
 }
 
-/** What the latest state had is known by its place, without a table that has to be kept free of what is gone. */
+/** Reuses the hash of an unchanged field. Looking it up by index avoids the cost of a weak map. */
 function hashField({ values, hashes }: PreviousState, i: number, value: unknown): Hash {
   if (i >= hashes.length || values[i] !== value) {
     values[i] = value
@@ -91,7 +91,7 @@ function hashValue(value: unknown): Hash {
   return hashed
 }
 
-/** A collection is put together from its items: one message more among a hundred is not to cost a hundred. */
+/** Hashes a collection from the cached hashes of its items, so that adding one item does not rehash the others. */
 function hashObject(value: object): Hash {
   if (value instanceof List) return hashItems(0x5bf03635, value.items)
   if (value instanceof SortedSet) return hashItems(0x2545f491, value.items)
@@ -113,7 +113,7 @@ function hashItems(kind: number, ...all: readonly (readonly unknown[])[]): Hash 
   return { a, b }
 }
 
-/** Two FNV-like mixes of one text with different multipliers. Keys do not count, since a replay does not have them. */
+/** Computes two FNV-like hashes with different multipliers. Encryption keys are blanked, because a replay does not have them. */
 function hashText(given: string): Hash {
   const text = withoutKeys(given)
   let a = 0x811c9dc5 | 0

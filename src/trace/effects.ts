@@ -3,10 +3,10 @@ import type { RecordShape } from '../core/shape.ts'
 import type { NodeStep, Stack } from '../core/stack.ts'
 import { textOf } from './values.ts'
 
-/** Told of each message on its way into a text, with the shape that its text follows. */
+/** Called for each sent message, with its shape and its JSON text. */
 export type Noted = (shape: RecordShape, message: Named, text: string) => void
 
-/** The JSON text of what left a node, as it stands in a trace: that of `encodeEffects`. */
+/** Equals `JSON.stringify(encodeEffects(stack, effects))`, but builds no intermediate JSON value. */
 export function effectsText(stack: Stack, effects: NodeStep['effects'], note?: Noted): string {
   let text = '['
   for (let i = 0; i < effects.length; i++) {
@@ -37,7 +37,7 @@ function effectText({ name, sends, emits, timers }: MachineShapes, effect: Effec
   }
 }
 
-/** Of a machine, its name as JSON, and what it can say by name. */
+/** A machine's name as JSON text, and the shapes of its outputs by name. */
 interface MachineShapes {
   readonly name: string
   readonly sends: ReadonlyMap<string, RecordShape>

@@ -3,16 +3,16 @@ import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import { keyPrefix, keySize } from './keys.ts'
 
 /*
- * Text that machines carry without reading it, and that a trace must not reveal: the XML of a CIB.
+ * Encrypts text that machines carry without reading it and that a trace must not reveal: the XML of a CIB.
  *
  *     muster-encrypted:CHUNK.CHUNK.:muster-key:KEY
  *
- * Masking the text itself would not do: Totempg cuts it into fragments, which a replay has to reproduce byte for byte. So it
- * travels with a key of its own, and traces blank the key (`keys.ts`). This protects traces only. Peers and the state file have
- * the key. It comes last, so that blanking changes neither equality nor order of two texts.
+ * The text cannot simply be masked, because Totempg cuts it into fragments that a replay must reproduce byte for byte. So it travels
+ * with its own key, and traces blank the key (`keys.ts`). This protects only traces: peers and the state file have the key. The key
+ * comes last, so that blanking changes neither the equality nor the order of two texts.
  *
- * A chunk is some lines: nonce, ciphertext and tag. Its bounds and its nonce depend on its content alone, so a small change of the
- * text is a small change of the ciphertext. Earlier releases wrote one ciphertext, without nonce or full stop.
+ * A chunk encrypts several lines, and consists of nonce, ciphertext and tag. Its boundaries and nonce depend only on its content, so
+ * a small change to the text changes little of the ciphertext. Earlier releases wrote one ciphertext, without nonce or full stop.
  */
 const prefix = 'muster-encrypted:'
 const encryptedPattern = new RegExp(`^${prefix}([\\w.-]+):${keyPrefix}([\\w-]{22})$`)
@@ -24,18 +24,18 @@ const idsPerChunk = 32
 /** In bytes. */
 export const longestText: number = 16 * 1024 * 1024
 
-/** A text that is encrypted already stays as it is. */
+/** Encrypts a text with a new key, unless it is already encrypted. */
 export function encrypted(text: string, random: (size: number) => Uint8Array = randomBytes): string {
   return text.startsWith(prefix) ? text : encryptChunks(Buffer.from(random(keySize)), text, [])
 }
 
-/** The next version of a text: under the same key, with the chunks that have not changed. Plain if `before` is. */
+/** Encrypts `text` with the key of `before`, and reuses unchanged chunks. If `before` is not encrypted, returns `text`. */
 export function encryptedLike(before: string, text: string): string {
   const [, body, key] = encryptedPattern.exec(before) ?? []
   return body && key ? encryptChunks(Buffer.from(key, 'base64url'), text, chunksIn(body)) : text
 }
 
-/** Plain text stays as it is. Empty if the text is damaged, or comes from a trace and has no key. */
+/** Returns plain text unchanged. Returns an empty string if the text is damaged or its key was blanked. */
 export function decrypted(text: string): string {
   if (!text.startsWith(prefix)) return text
   const [, body = '', key = ''] = encryptedPattern.exec(text) ?? []
@@ -77,7 +77,7 @@ function encryptChunks(key: Buffer, text: string, known: readonly string[]): str
   return `${prefix}${chunks.join('.')}.:${keyPrefix}${key.toString('base64url')}`
 }
 
-/** Cuts behind the lines of some ids. Values have no part in that, since the sizes of chunks are visible. */
+/** Content-defined chunking: cuts after lines selected by a hash of their `id`. Values are not hashed, as chunk sizes are visible. */
 function* piecesOf(text: string): Iterable<string> {
   let start = 0
   for (const { 0: rest, 1: id = '', index } of text.matchAll(/ id="([^"\n]*)[^\n]*\n?/g)) {

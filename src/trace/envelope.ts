@@ -1,16 +1,16 @@
 import { formatVersion } from './format.ts'
 import { type JsonPath, show } from './values.ts'
 
-/** The first thing wrong with the outer form of a line: members and their types, not the values of the spec. */
+/** The first structural error in a line. Only members and their JSON types are checked, not the spec's values. */
 export interface Misformed {
   readonly path: JsonPath
   readonly why: string
 }
 
-/** Says nothing when it fits; the path begins at the value that was checked. Nothing is made on the way to "it fits". */
+/** Returns `undefined` for valid JSON, without allocating. The path of an error is relative to the checked value. */
 type Check = (json: unknown) => Misformed | undefined
 
-/** What `trace.schema.json` says, by hand: several times faster than a schema validator, and with one answer. */
+/** Checks a line against the rules of `trace.schema.json`. It is several times faster than a schema validator, and reports one error. */
 export function misformed(what: 'header' | 'event', json: unknown): Misformed | undefined {
   return what === 'header' ? header(json) : event(json)
 }
@@ -63,7 +63,7 @@ function object(members: Readonly<Record<string, Check>>): Check {
   }
 }
 
-/** An object of any members. */
+/** An object with arbitrary names, each of whose values passes `check`. */
 function every(check: Check): Check {
   return json => {
     if (!isObject(json)) return expected('an object', json)

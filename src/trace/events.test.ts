@@ -30,8 +30,8 @@ const sorted = (value: Json | undefined) =>
     Array.isArray(value) ? [...value].sort((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1)) : value,
   )
 
-describe('what changed between two states', () => {
-  it('gives the later one again, put into the earlier', () => {
+describe('the change between two states', () => {
+  it('gives the later state when applied to the earlier', () => {
     fc.assert(
       fc.property(state, state, (before, after) => {
         const [was, is] = [json(before), json(after)]
@@ -59,7 +59,7 @@ describe('what changed between two states', () => {
 })
 
 describe('the digest of a state', () => {
-  it('is that of its value, whatever it was made of, and another for another value', () => {
+  it('depends only on its value, and differs for different values', () => {
     fc.assert(
       fc.property(state, state, (a, b) => {
         const copy = { ...a, map: mapOf([...a.map]), list: new List([...a.list.items]) }
@@ -69,7 +69,7 @@ describe('the digest of a state', () => {
       }),
     )
   })
-  it('is the same by what is another than before, whatever came before', () => {
+  it('is the same when computed incrementally, after any history', () => {
     fc.assert(
       fc.property(fc.array(fc.tuple(state, state, fc.boolean())), pairs => {
         const digest = digester()

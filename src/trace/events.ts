@@ -12,7 +12,7 @@ export interface Unsuitable {
   readonly why: string
 }
 
-/** An outside input as `nodeStep` wants it: timers belong to one machine of the stack. */
+/** An external input in the form that `nodeStep` takes. `machine` is the index of the machine that owns a timer. */
 export interface OutsideInput {
   readonly input: Input
   readonly machine?: number
@@ -20,7 +20,7 @@ export interface OutsideInput {
 
 const nodeSetShape: Shape = { kind: 'set', of: { kind: 'node' } }
 
-/** The input of a node step, as a trace says it. The machine is given for timers. */
+/** Encodes the input of a node step for a trace. */
 export function encodeInput(stack: Stack, { input, machine }: OutsideInput): TraceInput {
   switch (input.kind) {
     case 'start':
@@ -48,7 +48,7 @@ export function encodeInput(stack: Stack, { input, machine }: OutsideInput): Tra
   }
 }
 
-/** The input that an event of this stack holds. `start` and `stop` are none: they are the caller's. */
+/** Decodes the input of an event. The caller must handle `configure` and `stop`, which are not inputs of a machine. */
 export function decodeInput(stack: Stack, input: TraceInput): OutsideInput | Unsuitable {
   switch (input.kind) {
     case 'message': {
@@ -84,7 +84,6 @@ export function decodeInput(stack: Stack, input: TraceInput): OutsideInput | Uns
   }
 }
 
-/** What left the node, as a trace says it. */
 export function encodeEffects(stack: Stack, effects: NodeStep['effects']): TraceEffect[] {
   return effects.map(({ machine, effect }) => encodeEffect(stack.machines[machine] as AnyMachine, effect))
 }
@@ -117,7 +116,7 @@ export function encodeConfig(node: Node): Record<string, Record<string, Json>> {
   })
 }
 
-/** The durable state of every machine of a node: what a restart comes back with. */
+/** Encodes the durable fields of every machine of a node, which survive a restart. */
 export function encodeKept(stack: Stack, kept: NodeState): Record<string, Record<string, Json>> {
   return byMachine(stack, (machine, i) => {
     const state = kept[i] as unknown as Record<string, unknown>
@@ -134,7 +133,7 @@ function byMachine(
 
 const isDurable = (field: StateField) => field.durable
 
-/** The kept states to start a life from; fields that are not durable are not there. */
+/** Decodes the stored state with which an incarnation starts. The result has only the durable fields. */
 export function decodeKept(
   stack: Stack,
   kept: Readonly<Record<string, Readonly<Record<string, Json>>>>,
@@ -157,8 +156,8 @@ export function decodeKept(
 }
 
 /**
- * The fields of a stack's state that differ between two states, as `Machine.field`, in the stack's order. Of a map or a list that has
- * something of before, what changed (`MapChange`, `ListChange`): a store of a hundred messages changes by one.
+ * Returns the fields that differ between two states, keyed by `Machine.field`, in stack order. A map or list that retains part of its
+ * old content is encoded as a `MapChange` or `ListChange`, because large stores usually change by one item.
  */
 export function changedFields(stack: Stack, before: NodeState, after: NodeState): Record<string, Json> {
   const changed: Record<string, Json> = {}
@@ -175,20 +174,20 @@ export function changedFields(stack: Stack, before: NodeState, after: NodeState)
   return changed
 }
 
-/** What changed in a map: `set`, a list of pairs, and `gone`, a list of keys. */
+/** A change to a map: `set` lists the new or changed pairs, and `gone` the removed keys. */
 export interface MapChange {
   readonly set: readonly Json[]
   readonly gone: readonly Json[]
 }
 
-/** What changed in a list: so many items are gone from its beginning, so many after them are there still, then come others. */
+/** A change to a list: the first `dropped` items are removed, the next `kept` remain, and `added` replaces the rest. */
 export interface ListChange {
   readonly dropped: number
   readonly kept: number
   readonly added: readonly Json[]
 }
 
-/** Absent when the whole is no longer. */
+/** Returns `undefined` if the field should be recorded in full. */
 function changeOf(machine: AnyMachine, name: string, old: unknown, now: unknown): Json | undefined {
   const shape = machine.state.find(one => one.name === name)?.shape
   if (shape?.kind === 'map' && old instanceof SortedMap && now instanceof SortedMap) return mapChange(shape, old, now)
@@ -218,7 +217,7 @@ function listChange(item: Shape, { items: old }: List<Value>, { items: now }: Li
   return { dropped, kept, added: now.slice(kept).map(one => encode(item, one)) }
 }
 
-/** What a field is after a change that a trace tells: all of it, or what it was `before` with a `MapChange` or `ListChange`. */
+/** Returns a field's value after a recorded change, which is the new value itself, a `MapChange` or a `ListChange`. */
 export function changedTo(before: Json | undefined, change: Json): Json {
   if (typeof change !== 'object' || change === null || Array.isArray(change)) return change
   const old = Array.isArray(before) ? (before as readonly Json[]) : []
@@ -234,7 +233,7 @@ export function changedTo(before: Json | undefined, change: Json): Json {
   return [...old.slice(dropped, dropped + kept), ...added]
 }
 
-/** One field of a machine's state; `phase` and `armed` too. */
+/** Encodes one field of a machine's state, which may also be `phase` or `armed`. */
 export function encodeField(machine: AnyMachine, name: string, value: unknown): Json {
   if (name === 'phase') return value as string
   if (name === 'armed') return [...(value as Iterable<Named>)].map(timer => encode(timerShape(machine, timer.kind), timer))

@@ -2,21 +2,21 @@ import type { NodeId } from '../core/machine.ts'
 import type { Json } from './values.ts'
 
 /**
- * The trace format, version 2: JSON Lines. A header opens one life of a node; after it comes one event a line, each an
- * outside input of one node step with all that the step did. Several nodes, and several lives of one, may share a
- * file: an event belongs to the last header above it with its node. `trace.schema.json` says the same to a machine.
+ * The trace format, version 2, in JSON Lines. `record.ts` writes it, `read.ts` reads it, and `trace.schema.json` is its schema.
  *
- * A life that does not end with `stop` ended in a crash. Its last line may be torn: a line that is no JSON is taken as
- * torn when the file ends there or a header follows, and is an error anywhere else.
+ * A header opens one incarnation of a node. Each following event is one node step: its external input and its results. Several nodes
+ * and incarnations may share a file. An event belongs to the most recent header of its node.
  *
- * With `--trace-secrets` any line may have a member `clear`, for people: the plain form of its encrypted texts (`encrypted.ts`).
+ * An incarnation that does not end with `stop` crashed, and its last line may be torn (partly written). A line that is not JSON
+ * counts as torn if the file ends there or a header follows. Anywhere else it is an error.
+ *
+ * With `--trace-secrets`, any line may have a member `clear` with the plaintext of its encrypted texts (`encrypted.ts`).
  */
 export const formatVersion = 2
 
 /**
- * No line is longer than this many bytes; a longer one is refused before it is parsed. A node writes none that is: clients
- * hand in 1.5 MB at once, and have 4 MiB under way; a control character takes six bytes here, and an event may tell a
- * message twice.
+ * The maximum length of a line in bytes. A longer line is rejected before it is parsed. Nodes stay below it: clients submit 1.5 MB at
+ * once and have 4 MiB in flight, a control character takes six bytes in JSON, and an event may contain a message twice.
  */
 export const longestLine = 64 * 1024 * 1024
 
@@ -24,16 +24,16 @@ export interface Header {
   readonly muster: 'trace'
   readonly version: typeof formatVersion
   readonly node: NodeId
-  /** How often the node was started before: 0 in its first life. */
+  /** The number of earlier starts of the node. */
   readonly incarnation: number
   readonly stack: string
-  /** Lowest first, as in the stack. `hash` tells which text of the machine ran. */
+  /** The machines in stack order, lowest first. `hash` identifies the version of the machine's text. */
   readonly machines: readonly { readonly name: string; readonly module: string; readonly hash: string }[]
   /** By machine, its complete configuration, encoded by shape. */
   readonly config: { readonly [machine: string]: { readonly [field: string]: Json } }
-  /** The model whose properties the run should be judged by, when the run knows one. */
+  /** The model whose properties the run should be checked against, if known. */
   readonly model?: string
-  /** Of a file that a rotation began in the middle of a life. */
+  /** Present if the file was started by a rotation in the middle of an incarnation. */
   readonly resumes?: Resumption
 }
 
@@ -43,37 +43,37 @@ export interface Resumption {
   readonly state: { readonly [machine: string]: { readonly [field: string]: Json } }
 }
 
-/** One outside input of a node and what came of it. */
+/** One node step: an external input and its results. */
 export interface Event {
   readonly node: NodeId
-  /** 0, 1, 2 … within one life. */
+  /** Counts from 0 within an incarnation. */
   readonly index: number
-  /** Milliseconds, to three decimals; comparable between the nodes of one run, and never falling on one node. */
+  /** Milliseconds, to three decimals. Times are comparable between the nodes of a run, and never decrease on one node. */
   readonly time: number
   readonly input: TraceInput
-  /** What left the node, in order. */
+  /** The effects that left the node, in order. */
   readonly effects: readonly TraceEffect[]
-  /** Of the whole node state after the step: `digestOf`. Equal states have equal digests. */
+  /** The `digestOf` the node's state after the step. */
   readonly digest: string
   /**
-   * Fields whose value is another than before the step, as `Machine.field`; of a map perhaps a `MapChange`, of a list a `ListChange`.
-   * Optional: it makes rejections precise.
+   * The fields that the step changed, keyed by `Machine.field`: each is the new value, a `MapChange` or a `ListChange`. It is
+   * optional, and lets the checker report a mismatch precisely.
    */
   readonly changed?: { readonly [field: string]: Json } | undefined
 }
 
 export type TraceInput =
-  /** The first event of a life. `kept` is, by machine, the durable state that the node came back with. */
+  /** The first event of an incarnation. `kept` is the durable state that the node restored, by machine. */
   | { readonly kind: 'start'; readonly kept?: { readonly [machine: string]: { readonly [field: string]: Json } } }
   | ({ readonly kind: 'message'; readonly from: NodeId; readonly message: Json } & TraceTimed)
   | ({ readonly kind: 'signal'; readonly signal: Json } & TraceTimed)
   | ({ readonly kind: 'timer'; readonly machine: string; readonly timer: Json } & TraceTimed)
-  /** From here on these fields of a machine's configuration have these values; no machine takes a step. */
+  /** Changes fields of a machine's configuration. No machine takes a step. */
   | { readonly kind: 'configure'; readonly machine: string; readonly config: { readonly [field: string]: Json } }
-  /** The last event of a life that ended in good order; no machine sees it. */
+  /** The last event of an incarnation that shut down cleanly. No machine takes a step. */
   | { readonly kind: 'stop' }
 
-/** What was left of the timers that the step asked about, if it asked. */
+/** The remaining time of each timer that the step queried. */
 export interface TraceTimed {
   readonly left?: readonly { readonly machine: string; readonly timer: Json; readonly ms: number }[]
 }

@@ -1,11 +1,11 @@
 import type { JsonPath } from './values.ts'
 
-/** Nesting at which a scan stops: what lies deeper has the place of what it lies in. */
+/** A scan stops at this nesting depth, and reports the offset of an enclosing value. */
 const maxDepth = 500
 
 /**
- * The offset at which the member or item at `path` begins in a JSON text; of the innermost part that is there when the
- * whole path is not. `JSON.parse` gives no places, so this runs when there is an error to show, and only then.
+ * Returns the offset of the member or item at `path` in a JSON text, or that of its innermost existing ancestor. `JSON.parse` gives
+ * no offsets, so the text is scanned again when an error has to be reported.
  */
 export function placeOf(text: string, path: JsonPath): number {
   const scan = new Scanner(text)
@@ -18,7 +18,7 @@ export function placeOf(text: string, path: JsonPath): number {
   return offset
 }
 
-/** The offset of the first character that cannot stand there in a JSON text; its length when the end is missing. */
+/** Returns the offset of the first syntax error in a JSON text, or the text's length if it ends too early. */
 export function firstError(text: string): number {
   const scan = new Scanner(text)
   try {
@@ -42,7 +42,7 @@ const number = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y
 const keyword = /true|false|null/y
 const escaped = /\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})/y
 
-/** Every method takes the offset where something begins and gives the one after it. */
+/** Unless noted otherwise, a method takes the offset at which a construct begins and returns the offset after it. */
 class Scanner {
   readonly #text: string
   constructor(text: string) {
@@ -69,7 +69,7 @@ class Scanner {
     }
   }
 
-  /** Where the value of a member begins. */
+  /** Returns the offset of a member's value. `item` does the same for an array. */
   member(offset: number, name: string): number | undefined {
     let found: number | undefined
     this.#find(() =>
@@ -90,7 +90,7 @@ class Scanner {
     return found
   }
 
-  /** A text that is too deep, or no object or list after all, ends the search and no more. */
+  /** Runs a search, and ends it silently if the text is too deep or is not the expected object or array. */
   #find(search: () => void): void {
     try {
       search()
@@ -136,7 +136,7 @@ class Scanner {
     }
   }
 
-  /** The last character of an escape. */
+  /** Returns the offset of the last character of an escape sequence. */
   #escape(offset: number): number {
     const end = this.#match(escaped, offset)
     if (end === undefined) throw new ScanError(Math.min(offset + 1, this.#text.length))

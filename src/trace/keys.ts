@@ -5,7 +5,7 @@ export const keySize = 16
 const blank = keyPrefix + '-'.repeat(22)
 const keys = new RegExp(`${keyPrefix}[\\w-]{22}`, 'g')
 
-/** Traces and their digests have this in the place of a text. It has the same length, so messages fragment alike in a replay. */
+/** Blanks the keys in a text, for traces and digests. The length is unchanged, so a replay fragments messages identically. */
 export function withoutKeys(text: string): string {
   return text.includes(keyPrefix) ? text.replace(keys, blank) : text
 }

@@ -17,8 +17,8 @@ const node = {
   contexts: [{ self: 1, config: 'config' in config ? config.config : {} }],
 }
 
-describe('a machine that asks what is left of a timer', () => {
-  test('hears it on a node, and its trace can be replayed', () => {
+describe('a machine that queries the remaining time of a timer', () => {
+  test('gets it on a node, and its trace can be replayed', () => {
     const clock = simClock()
     const lines: string[] = []
     const sent: unknown[] = []

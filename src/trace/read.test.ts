@@ -38,7 +38,7 @@ describe('reading a trace', () => {
     expect(lines([header(), ...many, ''].join('\n'))).toEqual(['header', ...many.map((_, i) => `event ${i}`)])
   })
 
-  it('takes a torn last line as a crash, at the end and before the next life', () => {
+  it('takes a torn last line as a crash, at the end and before the next incarnation', () => {
     const torn = event(1).slice(0, 40)
     expect(lines(`${header()}\n${event(0)}\n${torn}`)).toEqual(['header', 'event 0', 'torn'])
     expect(lines(`${header()}\n${torn}\n${header(1, 1)}\n${event(0)}\n`)).toEqual([
@@ -73,7 +73,7 @@ describe('reading a trace', () => {
     expect(lines(content).at(-1)).toBe(problem)
   })
 
-  it('refuses a file that is not there, a folder, what is no UTF-8, and a line without end', () => {
+  it('refuses a missing file, a folder, invalid UTF-8, and an endless line', () => {
     expect([...readTrace(path.join(folder, 'nowhere'))]).toMatchObject([{ diagnostic: { code: 'TR006' } }])
     expect([...readTrace(folder)]).toMatchObject([{ diagnostic: { code: 'TR006' } }])
     expect(lines(Buffer.from([0x7b, 0xff, 0x7d, 10]))).toEqual(['1:1 TR002 the line is not UTF-8'])
@@ -141,7 +141,7 @@ describe('the schema of a line', () => {
   }
 })
 
-describe('places in JSON texts', () => {
+describe('offsets in JSON texts', () => {
   it('are found for every member of any JSON value', () => {
     fc.assert(
       fc.property(fc.jsonValue(), fc.nat(3), (json, indent) => {
@@ -156,7 +156,7 @@ describe('places in JSON texts', () => {
     )
   })
 
-  it('point at the first character that cannot stand there', () => {
+  it('point at the first syntax error', () => {
     expect(firstError('{"a":[1,2,]}')).toBe(10)
     expect(firstError('{"a" 1}')).toBe(5)
     expect(firstError('{"a":"b\nc"}')).toBe(7)

@@ -7,13 +7,13 @@ import { firstError, placeOf } from './json-place.ts'
 import type { JsonPath } from './values.ts'
 import { WrittenEvent } from './written.ts'
 
-/** One line of a trace. `text` is the line itself, so that a later error can be shown in its place. */
+/** One parsed line of a trace. `at` includes the line's text, so that a later error can be shown in context. */
 export type Line =
   | { readonly kind: 'header'; readonly header: Header; readonly at: LinePlace }
   | { readonly kind: 'event'; readonly event: Event; readonly at: LinePlace }
-  /** The last line of a life that a crash cut off. */
+  /** The last line of an incarnation, truncated by a crash. */
   | { readonly kind: 'torn'; readonly at: LinePlace }
-  /** The file is no trace from here on; nothing follows. */
+  /** The file is invalid from here on. No further line follows. */
   | { readonly kind: 'problem'; readonly diagnostic: Diagnostic }
 
 export interface LinePlace {
@@ -23,14 +23,14 @@ export interface LinePlace {
   readonly text: string
 }
 
-/** A line of a block of the file that is not yet a text. */
+/** A line as a byte range in a block of the file. Its text is decoded on demand. */
 class RawLine implements LinePlace {
   readonly file: string
   readonly line: number
   readonly bytes: Buffer
   readonly start: number
   readonly end: number
-  /** It is no UTF-8. A line that was torn within a character is not. */
+  /** The line is not valid UTF-8, for example because it was torn within a character. */
   readonly garbled: boolean
   constructor(file: string, line: number, bytes: Buffer, start: number, end: number, garbled: boolean) {
     this.file = file
@@ -46,8 +46,8 @@ class RawLine implements LinePlace {
 }
 
 /**
- * The lines of a trace file, read as they are asked for. What comes out has the form of a header or an event; whether
- * the values in it fit the machines is for `decodeInput` to say.
+ * Reads the lines of a trace file lazily, and checks the structure of each header and event. `decodeInput` checks later whether their
+ * values fit the machines.
  */
 export function* readTrace(file: string): Generator<Line> {
   const nodesWithHeader = new Set<number>()
@@ -74,20 +74,19 @@ export function* readTrace(file: string): Generator<Line> {
     yield line
     if (line.kind === 'problem') return
   }
-  // Torn or not: a file without even one header is no trace.
+  // A file without any header is not a trace, even if its only line looks torn.
   if (torn) yield nodesWithHeader.size > 0 ? { kind: 'torn', at: torn.at } : { kind: 'problem', diagnostic: torn.diagnostic }
   if (!sawLine) yield { kind: 'problem', diagnostic: unreadable(file, 'the file is empty') }
 }
 
-/** Most lines are events just as the recorder writes them: no more is made of these than somebody asks for. */
+/** Most lines are events in the recorder's exact format. These are only scanned, and their members are parsed on demand. */
 function lineOf(raw: RawLine): Line {
   if (raw.garbled) return { kind: 'problem', diagnostic: diagnostic(raw, 'TR002', 0, 'the line is not UTF-8') }
   const event = WrittenEvent.of(raw.bytes, raw.start, raw.end)
-  // Headers stay, and their blocks are not to.
+  // Headers are long-lived, so they must not hold a reference to their block.
   return event ? { kind: 'event', event, at: raw } : parseLine({ file: raw.file, line: raw.line, text: raw.text })
 }
 
-/** One line of text as what it says. */
 export function parseLine(at: LinePlace): Line {
   let json: unknown
   try {
@@ -124,7 +123,7 @@ function unreadable(file: string, message: string): Diagnostic {
 
 const blockSize = 1 << 18
 
-/** Non-empty lines, or one diagnostic and nothing more. */
+/** Yields the non-empty lines of a file, and a diagnostic if it cannot be read or a line is too long. */
 export function* rawLines(file: string): Generator<RawLine | Diagnostic> {
   let descriptor: number
   try {
@@ -144,7 +143,7 @@ function* linesOf(file: string, descriptor: number): Generator<RawLine | Diagnos
   let partialLine = Buffer.alloc(0)
   let line = 0
   for (;;) {
-    // In a long line by as much as there is of it, so that its beginning is not copied time and again.
+    // The read size grows with a long line, so that its beginning is not copied once per block.
     const capacity = Math.max(blockSize, partialLine.length)
     const block = Buffer.allocUnsafe(capacity)
     let size: number
@@ -178,7 +177,6 @@ function* linesOf(file: string, descriptor: number): Generator<RawLine | Diagnos
   }
 }
 
-/** Behind a byte order mark, if the file begins with one. */
 function bomLength(bytes: Buffer): number {
   return bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf ? 3 : 0
 }

@@ -6,16 +6,15 @@ import { changedFields, encodeConfig, encodeInput, encodeKept, type OutsideInput
 import { formatVersion, type Header, type Resumption, type TraceInput } from './format.ts'
 import { encodeSnapshot } from './snapshot.ts'
 
-/** Where a life of a node begins, and how much to write down. */
 export interface RecordOptions {
   /** How often the node was started before. */
   readonly incarnation: number
-  /** Also the fields that changed: rejections can then name the assignment; costs about half the size again. */
+  /** Also record the changed fields, so that a mismatch can name the assignment. This adds about half to the size. */
   readonly changes: boolean
   readonly model?: string
 }
 
-/** One life of a node on paper. Each call makes one line, without its newline; the caller writes them in order. */
+/** Records one incarnation of a node. Each call returns one line without its newline, and the caller writes them in order. */
 export interface Recorder {
   readonly header: () => string
   /** The header of a file that continues from here, for the node as it is configured now. */
@@ -27,13 +26,10 @@ export interface Recorder {
   readonly stop: (time: number) => string
 }
 
-/** After a larger one a life goes on without changes: with a large CIB, each result of an agent would repeat all of it. */
+/** After a larger change, changes are no longer recorded. With a large CIB, each result of an agent would repeat all of it. */
 const maxChangeLength = 256 * 2 ** 10
 
-/**
- * Writes the trace of one life of a node. Times are milliseconds; the same steps make the same bytes.
- * `before` is the state that `start` was run on.
- */
+/** `before` is the state on which `start` was run. Times are milliseconds. The same steps always produce the same bytes. */
 export function recorder(node: Node, before: NodeState, options: RecordOptions): Recorder {
   const digest = digester()
   let state = before
@@ -43,7 +39,7 @@ export function recorder(node: Node, before: NodeState, options: RecordOptions):
 
   /** An `Event` as JSON. */
   function line(time: number, input: TraceInput, step: NodeStep | undefined): string {
-    // A clock that is set back must not make a trace that nobody may read.
+    // Times must not decrease, even if the clock is set back.
     latest = Math.max(latest, Math.round(time * 1000) / 1000)
     const begin = `{"node":${node.self},"index":${index++},"time":${latest},"input":${JSON.stringify(input)}`
     const effects = step ? effectsText(node.stack, step.effects) : '[]'

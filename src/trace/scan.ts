@@ -1,28 +1,28 @@
-/** What an event begins with, and where its other parts are in the bytes of its line: from the first up to the one after the last. */
+/** The leading members of an event, and the byte ranges of the others in its line. Ends are exclusive. */
 export interface Parts {
   readonly node: number
   readonly index: number
   readonly time: number
   readonly kind: 'message' | 'signal' | 'timer'
-  /** The node whose message it is; 0 of other inputs. */
+  /** The sender of a message, or 0 for other inputs. */
   readonly from: number
   readonly inputStart: number
-  /** Of a message, signal or timer, what it holds. */
+  /** The range of the message, signal or timer within the input. */
   readonly valueStart: number
   readonly valueEnd: number
   readonly inputEnd: number
   readonly effectsStart: number
   readonly effectsEnd: number
   readonly digestStart: number
-  /** 0 when nothing is said of what changed. */
+  /** 0 if the event has no member `changed`. */
   readonly changedStart: number
   readonly changedEnd: number
 }
 
 /**
- * The parts of an event, if its line is written as the recorder writes it: members in their order, nothing between them. It is then
- * JSON, and has the form of an event, without a value being made of it. Nothing is said of any other line: that is for
- * `JSON.parse` and `misformed`. Bytes are trusted to be UTF-8.
+ * Scans an event in the recorder's exact format, with members in order and no whitespace. If it succeeds, the line is valid JSON with
+ * the structure of an event. Any other line gives `undefined`, and is left to `JSON.parse` and `misformed`. The bytes must be valid
+ * UTF-8.
  */
 export function scanEvent(bytes: Uint8Array, start: number, end: number): Parts | undefined {
   let at = literal(bytes, start, literals.node)
@@ -80,14 +80,14 @@ export function scanEvent(bytes: Uint8Array, start: number, end: number): Parts 
   }
 }
 
-/** What all of these give, and pass on, when something else is there. */
+/** Each scanner below returns the offset after its match, or `noMatch`. Given `noMatch` as its start, it returns `noMatch`. */
 const noMatch = -1
-/** What the last number came to. */
+/** The value of the number that `unsigned` or `milliseconds` scanned last. */
 let lastNumber = 0
 
 /** Values nested deeper are left to `JSON.parse` and `decode`, which counts an option as a level, and refuses at 100. */
 const maxDepth = 40
-/** More digits may be more than a number holds exactly. */
+/** A number with more digits may not be exactly representable. */
 const maxDigits = 15
 
 const [quote, comma, openBrace, closeBrace, openBracket, closeBracket] = [34, 44, 123, 125, 91, 93]
@@ -118,7 +118,6 @@ function isDigit(byte: number | undefined): boolean {
   return byte !== undefined && byte >= zero && byte <= nine
 }
 
-/** A number from 0 without a sign. */
 function unsigned(bytes: Uint8Array, start: number): number {
   if (start < 0) return noMatch
   let at = start
@@ -133,7 +132,7 @@ function nodeId(bytes: Uint8Array, start: number): number {
   return lastNumber >= 1 && lastNumber <= 0xffff_ffff ? at : noMatch
 }
 
-/** To three decimals at most: the quotient of two whole numbers that are exact is what the decimals say, rounded alike. */
+/** Accepts up to three decimals. The quotient of two exact integers is rounded just as `JSON.parse` rounds the decimal. */
 function milliseconds(bytes: Uint8Array, start: number): number {
   let at = unsigned(bytes, start)
   if (at < 0 || bytes[at] !== dot) return at
@@ -245,7 +244,7 @@ function text(bytes: Uint8Array, start: number): number {
     const byte = bytes[at] as number
     if (byte === quote) return at + 1
     if (byte !== backslash) {
-      // Also where the bytes end.
+      // This also catches the end of the buffer, where `byte` is undefined.
       if (!(byte >= 32)) return noMatch
       at++
     } else if (bytes[at + 1] === 117) {
@@ -258,7 +257,7 @@ function text(bytes: Uint8Array, start: number): number {
   }
 }
 
-/** What comes after a backslash: `"`, `\`, `/`, `b`, `f`, `n`, `r`, `t`. */
+/** The characters that may follow a backslash, apart from `u`: `"`, `\`, `/`, `b`, `f`, `n`, `r`, `t`. */
 const simpleEscapes: ReadonlySet<number> = new Set([quote, backslash, 47, 98, 102, 110, 114, 116])
 const hexadecimal = new Uint8Array(256)
 for (const byte of utf8('0123456789abcdefABCDEF')) hexadecimal[byte] = 1

@@ -12,7 +12,7 @@ export function encodeSnapshot({ machines }: Stack, state: NodeState): Resumptio
   return Object.fromEntries(machines.map((machine, i) => [machine.name, fieldsOf(machine, state[i])]))
 }
 
-/** The path of an error leads down from the header. */
+/** The path of an error is relative to the header. */
 export function decodeSnapshot({ machines }: Stack, snapshot: Resumption['state']): NodeState | Unsuitable {
   const states: MachineState[] = []
   for (const machine of machines) {

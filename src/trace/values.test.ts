@@ -105,7 +105,7 @@ describe('values in traces', () => {
     )
   })
 
-  it('have the recorded version of what they are encoded as, without it', () => {
+  it('have a text that equals their stringified encoding', () => {
     fc.assert(
       fc.property(shaped, ({ shape, value }) => {
         expect(textOf(shape, value)).toBe(JSON.stringify(encode(shape, value)))

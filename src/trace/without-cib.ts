@@ -3,7 +3,7 @@ import type { Event } from './format.ts'
 /** Fields with the XML of a CIB, or with bytes of messages that may carry a part of it. */
 const cibFields: ReadonlySet<string> = new Set(['source', 'body', 'pieces', 'parts'])
 
-/** For reports: sizes in the place of these texts. They are ciphertext, or, in a trace of an earlier release, hold passwords. */
+/** Replaces CIB texts by their sizes, for reports. They are ciphertext or, in traces of earlier releases, contain passwords. */
 export function withoutCib({ node, index, time, digest, input, effects, changed }: Event): Event {
   return redact({ node, index, time, digest, input, effects, changed }, false) as Event
 }

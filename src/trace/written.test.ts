@@ -58,7 +58,7 @@ describe('an event in the bytes of its line', () => {
     )
   })
 
-  it('is left to others when it is no JSON or no event, and never another than they make of it', () => {
+  it('is accepted only if the full parser gives the same event', () => {
     const letters = [
       '"',
       '\\',

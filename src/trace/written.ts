@@ -3,8 +3,8 @@ import { type Parts, scanEvent } from './scan.ts'
 import type { Json } from './values.ts'
 
 /**
- * An event in the bytes of its line, of which no more is made than is asked for. Whoever expects the very text that the recorder
- * writes compares that; the members are as `JSON.parse` makes them.
+ * An event that is parsed lazily from the bytes of its line. A caller can compare the raw text with the text that the recorder would
+ * write. The parsed members equal those that `JSON.parse` would give.
  */
 export class WrittenEvent implements Event {
   readonly node: number
@@ -14,7 +14,7 @@ export class WrittenEvent implements Event {
   readonly #parts: Parts
   #input: TraceInput | undefined
 
-  /** Absent when the line is not written as the recorder writes it. */
+  /** Returns `undefined` if the line is not in the recorder's exact format. */
   static of(bytes: Buffer, start: number, end: number): WrittenEvent | undefined {
     const parts = scanEvent(bytes, start, end)
     return parts && new WrittenEvent(bytes, parts)
@@ -31,7 +31,7 @@ export class WrittenEvent implements Event {
   get kind(): Parts['kind'] {
     return this.#parts.kind
   }
-  /** The node whose message it is; 0 of other inputs. */
+  /** The sender of a message, or 0 for other inputs. */
   get from(): number {
     return this.#parts.from
   }
@@ -39,7 +39,7 @@ export class WrittenEvent implements Event {
     this.#input ??= JSON.parse(this.#text(this.#parts.inputStart, this.#parts.inputEnd)) as TraceInput
     return this.#input
   }
-  /** Of the message, signal or timer that comes in. */
+  /** The JSON text of the input's message, signal or timer. */
   get valueText(): string {
     return this.#text(this.#parts.valueStart, this.#parts.valueEnd)
   }
@@ -62,12 +62,12 @@ export class WrittenEvent implements Event {
   }
 }
 
-/** What kind of input an event has, without making more of its line than that. */
+/** Returns the kind of an event's input without parsing the input. */
 export function kindOf(event: Event): TraceInput['kind'] {
   return event instanceof WrittenEvent ? event.kind : event.input.kind
 }
 
-/** The node whose message it is; 0 of other inputs. */
+/** Returns the sender of an event's message, or 0 for other inputs. */
 export function senderOf(event: Event): number {
   if (event instanceof WrittenEvent) return event.from
   return event.input.kind === 'message' ? event.input.from : 0
