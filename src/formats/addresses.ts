@@ -12,8 +12,8 @@ export function canonicalAddress(address: string): string {
  */
 export function addressOf(text: string): { readonly ip: string } | { readonly name: string } | undefined {
   if (isIP(text) !== 0) return { ip: text }
-  const old = fourNumbers(text)
-  if (old !== undefined) return { ip: old }
+  const legacy = parseInetAton(text)
+  if (legacy !== undefined) return { ip: legacy }
   const looksNumeric = /^[0-9.]+$/.test(text) || text.includes(':')
   const labels = text.replace(/\.$/, '').split('.')
   const isName = text.length < 254 && labels.every(one => /^[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9_])?$/i.test(one))
@@ -21,7 +21,7 @@ export function addressOf(text: string): { readonly ip: string } | { readonly na
 }
 
 /** One to four numbers, the last of which fills what is left of 32 bits; 0 in front means octal. */
-function fourNumbers(text: string): string | undefined {
+function parseInetAton(text: string): string | undefined {
   const parts = text.split('.')
   if (parts.length > 4 || !parts.every(part => /^(0x[0-9a-f]{1,8}|0[0-7]{0,11}|[1-9][0-9]{0,9})$/i.test(part)))
     return undefined

@@ -1,4 +1,4 @@
-import { BadCapture, type Frame, mostPacket, readLinkTypes } from './frame.ts'
+import { BadCapture, type Frame, maxPacketSize, supportedLinkTypes } from './frame.ts'
 import { pcapngFrames } from './pcapng.ts'
 
 /** The packets of a pcap or pcapng file, one at a time; throws `BadCapture` where the file ceases to make sense. */
@@ -20,13 +20,13 @@ function* pcapFrames(bytes: Uint8Array, view: DataView, little: boolean, unit: n
   const major = view.getUint16(4, little)
   if (major !== 2) throw new BadCapture(`pcap version ${major}, not 2`, 4)
   const linkType = view.getUint16(little ? 20 : 22, little)
-  if (!readLinkTypes.has(linkType)) throw new BadCapture(`unsupported link type ${linkType}`, 20)
+  if (!supportedLinkTypes.has(linkType)) throw new BadCapture(`unsupported link type ${linkType}`, 20)
   let at = 24
   for (let index = 0; at < bytes.byteLength; index++) {
     if (at + 16 > bytes.byteLength) throw new BadCapture('truncated in a packet header', at, true)
     const time = view.getUint32(at, little) * 1e6 + Math.floor(view.getUint32(at + 4, little) / unit)
     const size = view.getUint32(at + 8, little)
-    if (size > bytes.byteLength - at - 16) throw new BadCapture('truncated in a packet', at, size <= mostPacket)
+    if (size > bytes.byteLength - at - 16) throw new BadCapture('truncated in a packet', at, size <= maxPacketSize)
     yield { time, linkType, bytes: bytes.subarray(at + 16, at + 16 + size), index }
     at += 16 + size
   }

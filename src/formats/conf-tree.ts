@@ -17,7 +17,7 @@ export interface ConfSection {
   readonly sections: readonly ConfSection[]
 }
 
-interface Open {
+interface OpenSection {
   readonly name: string
   readonly nameSpan: Span
   readonly keys: ConfKey[]
@@ -28,21 +28,21 @@ interface Open {
 export const longestFile = 1024 * 1024
 /** In bytes, without the line end. */
 const longestLine = 510
-const deepest = 8
+const maxDepth = 8
 
 /**
  * The lines of a corosync.conf as sections within sections, in corosync's own grammar: `name {`, `key: value`, `}`, and
  * `#` at the beginning of a line. The root section has no name. Goes on after each mistake.
  */
 export function parseConf(text: string, report: Report): ConfSection {
-  const root: Open = { name: '', nameSpan: { start: 0, end: 0, line: 1, column: 1 }, keys: [], sections: [] }
+  const root: OpenSection = { name: '', nameSpan: { start: 0, end: 0, line: 1, column: 1 }, keys: [], sections: [] }
   if (text.length > longestFile) {
     report.error('CF005', root.nameSpan, `the file is longer than ${longestFile} characters`)
     return root
   }
-  const open: Open[] = [root]
+  const open: OpenSection[] = [root]
   // How many sections deeper than `deepest` we are: their braces still have to match.
-  let beyond = 0
+  let excessDepth = 0
   let start = text.startsWith('\ufeff') ? 1 : 0
   if (start === 1) {
     const message = 'the file begins with a byte order mark, which corosync reads as part of its first line'
@@ -53,15 +53,15 @@ export function parseConf(text: string, report: Report): ConfSection {
     const end = found < 0 ? text.length : found
     if (!report.full()) {
       const read = readLine(text, { start, end, line, column: 1 }, report)
-      if (read.kind === 'open' && (beyond > 0 || open.length > deepest)) {
-        if (beyond++ === 0) report.error('CF005', read.span, `sections are nested deeper than ${deepest}`)
-      } else if (read.kind === 'close' && beyond > 0) beyond--
+      if (read.kind === 'open' && (excessDepth > 0 || open.length > maxDepth)) {
+        if (excessDepth++ === 0) report.error('CF005', read.span, `sections are nested deeper than ${maxDepth}`)
+      } else if (read.kind === 'close' && excessDepth > 0) excessDepth--
       else apply(read, open, report)
     }
     start = end + 1
   }
   if (open.length > 1) {
-    const innermost = open[open.length - 1] as Open
+    const innermost = open[open.length - 1] as OpenSection
     const inside = misplaced(root)
     const hint = inside
       ? `a } seems to be missing before line ${inside.nameSpan.line}, where ${inside.name} begins`
@@ -88,8 +88,8 @@ type Line =
   | { readonly kind: 'close'; readonly span: Span }
   | { readonly kind: 'key'; readonly key: ConfKey }
 
-function apply(line: Line, open: Open[], report: Report): void {
-  const here = open[open.length - 1] as Open
+function apply(line: Line, open: OpenSection[], report: Report): void {
+  const here = open[open.length - 1] as OpenSection
   switch (line.kind) {
     case 'nothing':
       return
@@ -97,7 +97,7 @@ function apply(line: Line, open: Open[], report: Report): void {
       here.keys.push(line.key)
       return
     case 'open': {
-      const section: Open = { name: line.name, nameSpan: line.span, keys: [], sections: [] }
+      const section: OpenSection = { name: line.name, nameSpan: line.span, keys: [], sections: [] }
       here.sections.push(section)
       open.push(section)
       return
@@ -119,10 +119,10 @@ function readLine(text: string, whole: Span, report: Report): Line {
   const content = at(whole.start, whole.end - (text[whole.end - 1] === '\r' ? 1 : 0))
   if (content.start >= content.end || text[content.start] === '#') return nothing
   const of = (span: Span): string => text.slice(span.start, span.end)
-  const strange = of(content).indexOf('\0')
-  if (strange >= 0) {
-    const place = content.start + strange
-    report.error('CF006', at(place, place + 1), 'U+0000 is not allowed in a configuration')
+  const nulIndex = of(content).indexOf('\0')
+  if (nulIndex >= 0) {
+    const offset = content.start + nulIndex
+    report.error('CF006', at(offset, offset + 1), 'U+0000 is not allowed in a configuration')
     return nothing
   }
   const brace = of(content).indexOf('{')

@@ -23,7 +23,7 @@ export const headSize = 5
 /** So much is written at once, but for a frame that is larger. */
 const blockSize = 64 * 2 ** 10
 
-const nothing = Buffer.alloc(0)
+const emptyBuffer = Buffer.alloc(0)
 
 /** A frame that is there as a whole: its content is `bytes` between `from` and `to`, until more is pushed into its inbox. */
 export interface Frame {
@@ -49,13 +49,13 @@ export interface DeliveryParts {
  * the pieces are.
  */
 export class Inbox {
-  #held: Buffer = nothing
+  #buffer: Buffer = emptyBuffer
   #from = 0
   #to = 0
   /** No newline lies before it. */
   #searched = 0
   /** Whether the memory is our own, to be written into. */
-  #ours = false
+  #owned = false
 
   get size(): number {
     return this.#to - this.#from
@@ -63,39 +63,39 @@ export class Inbox {
 
   /** The first `size` bytes of it. */
   push(chunk: Buffer, size = chunk.length): void {
-    if (this.size === 0) this.#hold(chunk, 0, size, false)
+    if (this.size === 0) this.#setBuffer(chunk, 0, size, false)
     else this.#append(chunk, size)
   }
 
   /** Has what was pushed written into again by whoever pushed it. */
   release(): void {
     if (this.size === 0) this.clear()
-    else if (!this.#ours) this.moveTo(Buffer.allocUnsafeSlow(2 * this.size))
+    else if (!this.#owned) this.moveTo(Buffer.allocUnsafeSlow(2 * this.size))
   }
 
   clear(): void {
-    this.#hold(nothing, 0, 0, false)
+    this.#setBuffer(emptyBuffer, 0, 0, false)
   }
 
   /** Its first bytes as text, which stay in it. */
   peek(most: number): string {
-    return this.#held.toString('utf8', this.#from, Math.min(this.#to, this.#from + most))
+    return this.#buffer.toString('utf8', this.#from, Math.min(this.#to, this.#from + most))
   }
 
   /** The next line, without its newline; `undefined` as long as none is there, or none of at most `longest` bytes. */
   line(longest: number): string | undefined {
-    const found = this.#held.subarray(this.#searched, this.#to).indexOf(0x0a)
+    const found = this.#buffer.subarray(this.#searched, this.#to).indexOf(0x0a)
     const end = found < 0 ? this.#to : this.#searched + found
     this.#searched = end
     if (found < 0 || end - this.#from > longest) return undefined
-    const line = this.#held.toString('utf8', this.#from, end)
+    const line = this.#buffer.toString('utf8', this.#from, end)
     this.#from = this.#searched = end + 1
     return line
   }
 
   /** How long the next frame says to be; 0 as long as it does not say it. */
   get announced(): number {
-    return this.size < 4 ? 0 : this.#held.readUInt32LE(this.#from)
+    return this.size < 4 ? 0 : this.#buffer.readUInt32LE(this.#from)
   }
 
   /** The next frame, once it is all there. */
@@ -104,41 +104,41 @@ export class Inbox {
     if (this.size < 4 + length || this.size < 4) return undefined
     const at = this.#from + 4
     this.#from = this.#searched = at + length
-    const kind = length === 0 ? -1 : (this.#held[at] as number)
-    return { kind, bytes: this.#held, from: Math.min(at + 1, this.#from), to: this.#from }
+    const kind = length === 0 ? -1 : (this.#buffer[at] as number)
+    return { kind, bytes: this.#buffer, from: Math.min(at + 1, this.#from), to: this.#from }
   }
 
-  #hold(held: Buffer, from: number, to: number, ours: boolean): void {
+  #setBuffer(buffer: Buffer, from: number, to: number, owned: boolean): void {
     // The bytes of what has been searched move along.
-    this.#searched = ours ? this.#searched - this.#from + from : from
-    this.#held = held
+    this.#searched = owned ? this.#searched - this.#from + from : from
+    this.#buffer = buffer
     this.#from = from
     this.#to = to
-    this.#ours = ours
+    this.#owned = owned
   }
 
   #append(chunk: Buffer, more: number): void {
     const whole = this.size + more
-    if (!this.#ours || this.#to + more > this.#held.length) {
+    if (!this.#owned || this.#to + more > this.#buffer.length) {
       // To move less than half of it is paid for by what came since, and by what fits in then.
-      const again = this.#ours && 2 * this.size <= this.#held.length && whole <= this.#held.length
-      this.moveTo(again ? this.#held : Buffer.allocUnsafeSlow(2 * whole))
+      const reuse = this.#owned && 2 * this.size <= this.#buffer.length && whole <= this.#buffer.length
+      this.moveTo(reuse ? this.#buffer : Buffer.allocUnsafeSlow(2 * whole))
     }
-    chunk.copy(this.#held, this.#to, 0, more)
+    chunk.copy(this.#buffer, this.#to, 0, more)
     this.#to += more
   }
 
   /** Keeps its content in this memory from now on. */
   moveTo(to: Buffer): void {
-    this.#held.copy(to, 0, this.#from, this.#to)
-    this.#hold(to, 0, this.size, true)
+    this.#buffer.copy(to, 0, this.#from, this.#to)
+    this.#setBuffer(to, 0, this.size, true)
   }
 }
 
 /** Frames that leave together: written in place, one after another, and handed over as one piece by `flush`. */
 export class FrameWriter {
   readonly #write: (frames: Buffer) => boolean
-  #block: Buffer = nothing
+  #block: Buffer = emptyBuffer
   #from = 0
   #at = 0
 
@@ -175,7 +175,7 @@ export class FrameWriter {
     if (this.waiting === 0) return
     // Memory that was just written into is near; a new block is not.
     const done = this.#write(this.#block.subarray(this.#from, this.#at))
-    if (this.#block.length > blockSize) this.#block = nothing
+    if (this.#block.length > blockSize) this.#block = emptyBuffer
     if (done) this.#at = 0
     this.#from = this.#at
   }

@@ -4,14 +4,14 @@ import { type KnetConf, readKnet } from './knet-options.ts'
 import { checkLinks, linksOf } from './links.ts'
 import { type LoggingConf, readLogging } from './logging-options.ts'
 import { nearest } from './nearest.ts'
-import { areTooMany, listNodes, type NodeConf, readNodes } from './nodelist-options.ts'
+import { exceedsNodeLimit, listNodes, type NodeConf, readNodes } from './nodelist-options.ts'
 import { type Context, options, type Spans } from './options.ts'
 import { type QuorumConf, readQuorum } from './quorum-options.ts'
 import { type Report, report as reportOn } from './report.ts'
 import { readSatellites, type SatellitesConf } from './satellite-options.ts'
 import type { Reader } from './totem-crypto.ts'
 import { readTotem, type TotemConf } from './totem-options.ts'
-import { checkOnly, checkRoot } from './unknown-names.ts'
+import { rejectUnknownKeys, checkRoot } from './unknown-names.ts'
 import { nodelistWords, resourcesWords, rootWords, systemWords, uidgidWords, watchedWords } from './vocabulary.ts'
 
 export type { NodeConf } from './nodelist-options.ts'
@@ -48,7 +48,7 @@ export function readCorosyncConf(
   file: string,
   reader: Reader = 'corosync',
 ): { readonly conf: CorosyncConf | undefined; readonly diagnostics: readonly Diagnostic[] } {
-  const report = reportOn(file, reader === 'Muster' ? withoutCorosync : [])
+  const report = reportOn(file, reader === 'Muster' ? corosyncOnlyCodes : [])
   const root = parseConf(text, report)
   // Of a file that is no configuration at all, that is all that needs saying.
   const conf = report.all().some(one => one.severity === 'error') ? undefined : interpret(root, file, reader, report)
@@ -57,13 +57,13 @@ export function readCorosyncConf(
 }
 
 /** Why corosync alone would not start: something is missing that it wants, or two things do not go together for it. */
-const withoutCorosync = ['CF023', 'CF024']
+const corosyncOnlyCodes = ['CF023', 'CF024']
 
 function interpret(root: ConfSection, file: string, reader: Reader, report: Report): CorosyncConf | undefined {
   const spans: Spans = new Map()
   const context = { report, spans }
   const named = (name: string): ConfSection[] => root.sections.filter(section => section.name === name)
-  if (areTooMany(named('nodelist'), report)) return undefined
+  if (exceedsNodeLimit(named('nodelist'), report)) return undefined
   checkRoot(root, report)
   const dynamic = options('nodelist', named('nodelist'), nodelistWords, context).flag('dynamic')
   const listed = listNodes(named('nodelist'), root.nameSpan, context)
@@ -80,11 +80,11 @@ function interpret(root: ConfSection, file: string, reader: Reader, report: Repo
   checkLinks({ transport, interfaces, nodes: listed, clusterName }, report)
   const satellites = readSatellites(named('satellites'), { listed, nodes }, context)
   const quorum = readQuorum(named('quorum'), context)
-  const meant = named('quorum')[0] ?? root.sections.find(isMisspeltQuorum)
-  if (meant) spans.set('quorum', meant.nameSpan)
+  const quorumSection = named('quorum')[0] ?? root.sections.find(isMisspeltQuorum)
+  if (quorumSection) spans.set('quorum', quorumSection.nameSpan)
   // What nodes of Muster do not look at does not keep them from starting.
-  const aside = reader === 'Muster' ? { report: { ...report, error: report.warn }, spans } : context
-  readOthers(named, aside)
+  const lenient = reader === 'Muster' ? { report: { ...report, error: report.warn }, spans } : context
+  checkUnusedSections(named, lenient)
   return {
     file,
     totem: conf,
@@ -93,7 +93,7 @@ function interpret(root: ConfSection, file: string, reader: Reader, report: Repo
     ...(dynamic && { dynamic }),
     ...(satellites && { satellites }),
     quorum,
-    logging: readLogging(named('logging'), aside),
+    logging: readLogging(named('logging'), lenient),
     spans,
   }
 }
@@ -103,9 +103,9 @@ function isMisspeltQuorum({ name }: ConfSection): boolean {
 }
 
 /** Sections that say nothing to Muster: corosync reads them, and may refuse what they say. */
-function readOthers(named: (name: string) => ConfSection[], context: Context): void {
+function checkUnusedSections(named: (name: string) => ConfSection[], context: Context): void {
   options('system', named('system'), systemWords, context)
-  checkOnly('uidgid', named('uidgid'), uidgidWords, context.report)
+  rejectUnknownKeys('uidgid', named('uidgid'), uidgidWords, context.report)
   const resources = named('resources')
   options('resources', resources, resourcesWords, context)
   for (const name of resourcesWords.sections) {

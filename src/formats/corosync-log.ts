@@ -25,7 +25,7 @@ const file = /(?:^|\s)(?:([^\s[\]]+)\s+)?corosync$/
 const repeated = /message repeated \d+ times: \[\s*$/
 const clock = /^\d\d:\d\d:\d\d/
 /** `fileline` and `function_name` put this before the message. */
-const place = /^(?:[\w-]+\.[ch]:(?:\w+:)?\d+|[a-z]+(?:_[a-z0-9]+)+|main(?= Corosync)) /
+const sourceLocation = /^(?:[\w-]+\.[ch]:(?:\w+:)?\d+|[a-z]+(?:_[a-z0-9]+)+|main(?= Corosync)) /
 
 /** In a flood of lines, many in a row begin alike. */
 let last = { before: '', origin: originOf('') }
@@ -45,7 +45,7 @@ export function logLine(line: string): LogLine | undefined {
     const { origin } = last
     if (!origin) return undefined
     const from = found.index + found[0].length
-    const at = from + (place.exec(line.slice(from, from + 120))?.[0].length ?? 0)
+    const at = from + (sourceLocation.exec(line.slice(from, from + 120))?.[0].length ?? 0)
     const [said, column, { host, caught }] = [line.slice(at), at + 1, origin]
     return host === undefined ? { subsystem, said, column, caught } : { subsystem, said, column, host, caught }
   }

@@ -25,7 +25,7 @@ export class BadCapture extends Error {
 }
 
 /** In bytes. What claims to be larger than any packet is damaged, and not cut off by the end of the file. */
-export const mostPacket = 2 ** 20
+export const maxPacketSize = 2 ** 20
 
 /** LINKTYPE_ numbers; raw IP has had several. */
 export const linkTypes = {
@@ -36,4 +36,4 @@ export const linkTypes = {
   sll: [113],
   sll2: [276],
 } as const
-export const readLinkTypes: ReadonlySet<number> = new Set<number>(Object.values(linkTypes).flat())
+export const supportedLinkTypes: ReadonlySet<number> = new Set<number>(Object.values(linkTypes).flat())

@@ -1,7 +1,7 @@
 import type { Span } from '../core/diagnostic.ts'
 import type { ConfSection } from './conf-tree.ts'
 import { type Context, type Options, options } from './options.ts'
-import { checkOnly } from './unknown-names.ts'
+import { rejectUnknownKeys } from './unknown-names.ts'
 import { wholeNumber } from './value-kinds.ts'
 import { interfaceWords, memberWords } from './vocabulary.ts'
 
@@ -33,7 +33,7 @@ export function readInterfaces(sections: readonly ConfSection[], context: Contex
   }
   return [...links].map(([link, all]) => {
     const members = all.flatMap(one => one.sections.filter(({ name }) => name === 'member'))
-    checkOnly('member', members, memberWords, context.report)
+    rejectUnknownKeys('member', members, memberWords, context.report)
     const [first] = members
     if (first) context.report.warn('CF020', first.nameSpan, 'member has no effect with a nodelist')
     return {

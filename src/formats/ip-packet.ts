@@ -14,7 +14,7 @@ export type NoUdp = 'not UDP' | 'cut off' | 'malformed'
 
 const udp = 17
 /** Headers of IPv6 that may stand before the datagram: hop-by-hop options, routing, options for the destination. */
-const passedOver: readonly number[] = [0, 43, 60]
+const extensionHeaders: readonly number[] = [0, 43, 60]
 const fragment = 44
 
 /** Version 4 or 6, as its first four bits say. */
@@ -53,34 +53,34 @@ function readIpv6(bytes: Uint8Array): IpPacket | NoUdp {
   let next = bytes[6] as number
   let at = 40
   let part = { id: 0, offset: 0, more: false }
-  while (next === fragment || passedOver.includes(next)) {
+  while (next === fragment || extensionHeaders.includes(next)) {
     if (at + 8 > total) return 'malformed'
     if (at + 8 > bytes.byteLength) return 'cut off'
     if (next === fragment) {
       const flags = view.getUint16(at + 2)
       part = { id: view.getUint32(at + 4), offset: flags & 0xfff8, more: (flags & 1) !== 0 }
     }
-    const behind = at + (next === fragment ? 8 : 8 + (bytes[at + 1] as number) * 8)
+    const headerEnd = at + (next === fragment ? 8 : 8 + (bytes[at + 1] as number) * 8)
     next = bytes[at] as number
-    at = behind
+    at = headerEnd
     // Behind the head of a later fragment its bytes follow, and no other head.
     if (part.offset > 0) break
   }
   if (next !== udp) return 'not UDP'
   if (at > total) return 'malformed'
   if (total > bytes.byteLength) return 'cut off'
-  const address = (start: number) => sayIpv6(Array.from({ length: 8 }, (_, i) => view.getUint16(start + 2 * i)))
+  const address = (start: number) => formatIpv6(Array.from({ length: 8 }, (_, i) => view.getUint16(start + 2 * i)))
   return { from: address(8), to: address(24), ...part, body: bytes.subarray(at, total) }
 }
 
 /** As RFC 5952 has it: the longest row of zeros is left out. */
-function sayIpv6(groups: readonly number[]): string {
+function formatIpv6(groups: readonly number[]): string {
   let [from, to] = [0, 0]
   for (let i = 0; i < groups.length; i++) {
     let end = i
     while (groups[end] === 0) end++
     if (end - i > to - from) [from, to] = [i, end]
   }
-  const say = (some: readonly number[]) => some.map(one => one.toString(16)).join(':')
-  return to - from < 2 ? say(groups) : `${say(groups.slice(0, from))}::${say(groups.slice(to))}`
+  const format = (some: readonly number[]) => some.map(one => one.toString(16)).join(':')
+  return to - from < 2 ? format(groups) : `${format(groups.slice(0, from))}::${format(groups.slice(to))}`
 }

@@ -4,7 +4,7 @@ import { type Frame, linkTypes } from './frame.ts'
 export type Direction = 'in' | 'broadcast' | 'multicast' | 'other' | 'out'
 
 /** What a link carried: an IP packet, as far as its header's type tells. */
-export interface Carried {
+export interface LinkPayload {
   readonly direction?: Direction
   /** As the machine that caught it numbered its interfaces; of a pcapng file without that, as the file does. */
   readonly interface?: number
@@ -21,33 +21,33 @@ const vlanTags: readonly number[] = [0x8100, 0x88a8, 0x9100]
 const directions: readonly Direction[] = ['in', 'broadcast', 'multicast', 'other', 'out']
 
 /** The IP packet in a frame; undefined when it holds something else, is cut off before it, or the link is not known. */
-export function carriedBy(frame: Frame): Carried | undefined {
+export function ipPayloadOf(frame: Frame): LinkPayload | undefined {
   const { bytes, linkType } = frame
   const u16 = (at: number) => ((bytes[at] ?? 0) << 8) | (bytes[at + 1] ?? 0)
   const is = (known: readonly number[]) => known.includes(linkType)
   const origin = frame.interface === undefined ? {} : { interface: frame.interface }
   if (is(linkTypes.raw)) return { ...origin, bytes }
-  if (is(linkTypes.ethernet)) return behind(bytes, u16(12), 14, origin)
+  if (is(linkTypes.ethernet)) return skipVlanTags(bytes, u16(12), 14, origin)
   if (is(linkTypes.null) || is(linkTypes.loop)) {
     // In the byte order of the machine that caught it, or big endian.
     const isIp =
       (u16(0) === 0 && families.includes(u16(2))) || (linkType === 0 && u16(2) === 0 && families.includes(u16(0) >> 8))
     return isIp && bytes.byteLength > 4 ? { ...origin, bytes: bytes.subarray(4) } : undefined
   }
-  if (is(linkTypes.sll)) return behind(bytes, u16(14), 16, { ...origin, ...toward(u16(0)) })
+  if (is(linkTypes.sll)) return skipVlanTags(bytes, u16(14), 16, { ...origin, ...directionOf(u16(0)) })
   if (is(linkTypes.sll2)) {
-    const card = u16(4) * 65_536 + u16(6)
-    return behind(bytes, u16(0), 20, { interface: card, ...toward(bytes[10] ?? -1) })
+    const ifIndex = u16(4) * 65_536 + u16(6)
+    return skipVlanTags(bytes, u16(0), 20, { interface: ifIndex, ...directionOf(bytes[10] ?? -1) })
   }
   return undefined
 }
 
-function toward(code: number): { direction?: Direction } {
+function directionOf(code: number): { direction?: Direction } {
   const direction = directions[code]
   return direction === undefined ? {} : { direction }
 }
 
-function behind(bytes: Uint8Array, type: number, at: number, origin: Omit<Carried, 'bytes'>): Carried | undefined {
+function skipVlanTags(bytes: Uint8Array, type: number, at: number, origin: Omit<LinkPayload, 'bytes'>): LinkPayload | undefined {
   let protocol = type
   let start = at
   while (vlanTags.includes(protocol) && start + 4 <= bytes.byteLength) {

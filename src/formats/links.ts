@@ -6,40 +6,40 @@ import type { Report } from './report.ts'
 import type { Transport } from './totem-options.ts'
 
 /** What has to fit together: the links that nodes have addresses on, the `interface` sections, and the transport. */
-export interface Wiring {
+export interface LinkSetup {
   readonly transport: Transport
   readonly interfaces: readonly Interface[]
   readonly nodes: readonly ListedNode[]
   readonly clusterName: string | undefined
 }
 
-const mostLinks = 8
+const maxLinks = 8
 
 /** Reports what corosync refuses to start with. */
-export function checkLinks(wiring: Wiring, report: Report): void {
-  const { interfaces, transport, nodes } = wiring
+export function checkLinks(setup: LinkSetup, report: Report): void {
+  const { interfaces, transport, nodes } = setup
   const links = [...new Set(nodes.flatMap(node => linksOf(node)))].sort((a, b) => a - b)
-  const ninth = nodes.map(({ options }) => options.span(`ring${mostLinks}_addr`)).find(span => span !== undefined)
-  if (ninth) report.error('CF024', ninth, `links have the numbers 0 to ${mostLinks - 1}`, 'remove the line')
-  if (links.length > 1) checkSeveral(wiring, links, report)
+  const ninth = nodes.map(({ options }) => options.span(`ring${maxLinks}_addr`)).find(span => span !== undefined)
+  if (ninth) report.error('CF024', ninth, `links have the numbers 0 to ${maxLinks - 1}`, 'remove the line')
+  if (links.length > 1) checkMultipleLinks(setup, links, report)
   for (const link of links) checkFamilies(nodes, link, report)
   // A nodelist that is missing is said once.
-  if (links.length > 0) for (const one of interfaces) checkInterface(one, wiring, links, report)
-  if (transport === 'udp') checkMulticast(wiring, report)
+  if (links.length > 0) for (const one of interfaces) checkInterface(one, setup, links, report)
+  if (transport === 'udp') checkMulticast(setup, report)
 }
 
 /** The links that a node has an address on. */
 export function linksOf({ options }: ListedNode): number[] {
-  return Array.from({ length: mostLinks }, (_, i) => i).filter(link => options.given(`ring${link}_addr`))
+  return Array.from({ length: maxLinks }, (_, i) => i).filter(link => options.given(`ring${link}_addr`))
 }
 
-function checkSeveral({ transport, nodes }: Wiring, links: readonly number[], report: Report): void {
+function checkMultipleLinks({ transport, nodes }: LinkSetup, links: readonly number[], report: Report): void {
   if (transport !== 'knet') {
     const [, second] = links
-    const place = nodes.map(({ options }) => options.span(`ring${second}_addr`)).find(span => span !== undefined)
+    const at = nodes.map(({ options }) => options.span(`ring${second}_addr`)).find(span => span !== undefined)
     const message = `${transport} has one link; corosync does not start with a ring${second}_addr`
     const hint = `write transport: knet, or remove the ring${second}_addr lines`
-    if (place) report.error('CF024', place, message, hint)
+    if (at) report.error('CF024', at, message, hint)
     return
   }
   for (const node of nodes) {
@@ -70,7 +70,7 @@ function checkFamilies(nodes: readonly ListedNode[], link: number, report: Repor
 
 function checkInterface(
   { link, options, span }: Interface,
-  { transport }: Wiring,
+  { transport }: LinkSetup,
   links: readonly number[],
   report: Report,
 ): void {
@@ -81,7 +81,7 @@ function checkInterface(
   if (!links.includes(link)) {
     // A section without effect is not there; udp sees it by its address alone.
     if (!(transport === 'udp' ? ['bindnetaddr'] : effective).some(options.given)) return
-    const message = link < mostLinks ? `no node has a ring${link}_addr` : `links have the numbers 0 to ${mostLinks - 1}`
+    const message = link < maxLinks ? `no node has a ring${link}_addr` : `links have the numbers 0 to ${maxLinks - 1}`
     report.error(
       'CF024',
       options.span('linknumber') ?? span,
@@ -96,18 +96,18 @@ function checkInterface(
     report.error('CF024', ttl, `ttl is for multicast, and cannot be used with ${transport}`, 'remove the line')
   if (priority && transport !== 'knet' && (options.count('knet_link_priority') ?? 1) !== 1)
     report.error('CF024', priority, `knet_link_priority cannot be used with ${transport}`, 'remove the line')
-  const place = options.span('mcastaddr')
-  if (place && !addressOf(options.text('mcastaddr') ?? ''))
-    report.error('CF014', place, 'mcastaddr is neither an IP address nor a host name')
+  const at = options.span('mcastaddr')
+  if (at && !addressOf(options.text('mcastaddr') ?? ''))
+    report.error('CF014', at, 'mcastaddr is neither an IP address nor a host name')
 }
 
 /** Over udp the nodes meet at an address that is for all of them. */
-function checkMulticast({ interfaces, nodes, clusterName }: Wiring, report: Report): void {
+function checkMulticast({ interfaces, nodes, clusterName }: LinkSetup, report: Report): void {
   if (interfaces.some(({ options }) => options.text('broadcast') === 'yes')) return
   const options = interfaces.find(({ link }) => link === 0)?.options
-  const [place, text] = [options?.span('mcastaddr'), options?.text('mcastaddr')]
+  const [at, text] = [options?.span('mcastaddr'), options?.text('mcastaddr')]
   const [first] = nodes
-  if (!place || text === undefined) {
+  if (!at || text === undefined) {
     const hint = 'add cluster_name: … to totem'
     if (clusterName === undefined && first)
       report.error('CF023', first.span, 'udp derives its multicast address from cluster_name, which is not set', hint)
@@ -118,7 +118,7 @@ function checkMulticast({ interfaces, nodes, clusterName }: Wiring, report: Repo
   const family = isIP(address.ip)
   const hint = `write mcastaddr: ${family === 4 ? '239.192.0.1' : 'ff15::1'}`
   if (family === 4 && !(Number.parseInt(address.ip, 10) >> 4 === 14))
-    report.error('CF014', place, `${text} is not a multicast address (224.0.0.0 to 239.255.255.255)`, hint)
+    report.error('CF014', at, `${text} is not a multicast address (224.0.0.0 to 239.255.255.255)`, hint)
   else if (own && 'ip' in own && isIP(own.ip) !== family)
-    report.error('CF024', place, `${text} is IPv${family}, and the addresses of the nodes are not`)
+    report.error('CF024', at, `${text} is IPv${family}, and the addresses of the nodes are not`)
 }

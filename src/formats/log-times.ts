@@ -24,15 +24,15 @@ let last: { readonly time?: string; readonly milliseconds?: number | undefined }
 
 function parsed(time: string): number | undefined {
   const [, year, month, day, ...clock] = iso.exec(time) ?? []
-  if (year !== undefined) return at(Number(year), Number(month) - 1, Number(day), clock)
+  if (year !== undefined) return utcMillis(Number(year), Number(month) - 1, Number(day), clock)
   const [, ...alone] = clockOnly.exec(time) ?? []
-  if (alone.length > 0) return at(2024, 0, 1, alone)
+  if (alone.length > 0) return utcMillis(2024, 0, 1, alone)
   const [, name = '', date, ...rest] = syslog.exec(time) ?? []
   const known = monthOf(name)
-  return known === undefined ? undefined : at(2024, known, Number(date), rest)
+  return known === undefined ? undefined : utcMillis(2024, known, Number(date), rest)
 }
 
-function at(year: number, month: number, day: number, clock: readonly (string | undefined)[]): number {
+function utcMillis(year: number, month: number, day: number, clock: readonly (string | undefined)[]): number {
   const [hour, minute, second, fraction = '0'] = clock
   return Date.UTC(year, month, day, Number(hour), Number(minute), Number(second), Number(fraction.padEnd(3, '0')))
 }

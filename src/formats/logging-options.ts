@@ -1,6 +1,6 @@
 import type { ConfSection } from './conf-tree.ts'
 import { type Context, type Options, options } from './options.ts'
-import { strangeIn } from './unknown-names.ts'
+import { invalidCharIn } from './unknown-names.ts'
 import { shown } from './value-kinds.ts'
 import { daemonWords, loggingWords, subsystemWords, type Vocabulary } from './vocabulary.ts'
 
@@ -36,12 +36,12 @@ function readInner(
     const o = options(`logging.${name}.${i}`, [one], words, context)
     for (const key of ['subsys', 'name']) {
       const [value, span] = [o.text(key), o.span(key)]
-      const strange = strangeIn(value ?? '')
-      if (span && value !== undefined && strange !== undefined)
+      const invalid = invalidCharIn(value ?? '')
+      if (span && value !== undefined && invalid !== undefined)
         context.report.error(
           'CF006',
           span,
-          `corosync does not allow ${shown(strange)} in a name, as in ${shown(value)}`,
+          `corosync does not allow ${shown(invalid)} in a name, as in ${shown(value)}`,
         )
     }
     if (!o.given(wants)) context.report.error('CF023', one.nameSpan, `${name} requires ${wants}`, `add ${wants}: …`)

@@ -6,7 +6,7 @@ import type { ConfSection } from './conf-tree.ts'
 import { type Context, type Options, options } from './options.ts'
 import type { Report } from './report.ts'
 import type { TotemConf } from './totem-options.ts'
-import { aside, shown, withoutDress } from './value-kinds.ts'
+import { commentHint, shown, bareValue } from './value-kinds.ts'
 import { nodeWords } from './vocabulary.ts'
 
 /** One `node` section. */
@@ -32,7 +32,7 @@ export interface ListedNode {
 export const mostNodes = 384
 
 /** knet counts hosts in 16 bits. */
-const knetIds = 65_536
+const knetIdLimit = 65_536
 
 type Rules = Pick<TotemConf, 'transport' | 'clearNodeHighBit'> & {
   readonly families: readonly (4 | 6)[]
@@ -64,7 +64,7 @@ export function listNodes(sections: readonly ConfSection[], root: Span, context:
 }
 
 /** Says so where there are more nodes than corosync has room for: then nothing needs saying of each of them. */
-export function areTooMany(sections: readonly ConfSection[], report: Report): boolean {
+export function exceedsNodeLimit(sections: readonly ConfSection[], report: Report): boolean {
   const listed = merged(sections)
   const extra = listed[mostNodes]
   if (!extra) return false
@@ -95,24 +95,24 @@ export function readNodes(listed: readonly ListedNode[], rules: Rules, { report 
   const nodes: NodeConf[] = []
   const ids = new Map<NodeId, string>()
   const addresses = new Map<string, string>()
-  const free = unusedIds(listed)
+  const nextFreeId = unusedIds(listed)
   for (const node of listed) {
     const { options: o, span } = node
     const address = readAddress(node, rules, report)
-    const made = readId(node, address, rules, report, free)
-    const id = made === 'stand-in' ? free() : made
+    const made = readId(node, address, rules, report, nextFreeId)
+    const id = made === 'stand-in' ? nextFreeId() : made
     const name = o.text('name')
-    const shortly = name || address || `the node at line ${span.line}`
-    const place = o.span('nodeid') ?? o.span('ring0_addr') ?? span
+    const label = name || address || `the node at line ${span.line}`
+    const at = o.span('nodeid') ?? o.span('ring0_addr') ?? span
     if (id !== undefined && ids.has(id))
-      report.error('CF015', place, `nodeid ${id} is already used by ${ids.get(id)}`, `write nodeid: ${free()}`)
+      report.error('CF015', at, `nodeid ${id} is already used by ${ids.get(id)}`, `write nodeid: ${nextFreeId()}`)
     const canonical = address && canonicalAddress(address)
     if (canonical !== undefined && addresses.has(canonical)) {
       const message = `${address} is already used by ${addresses.get(canonical)}; one of the two can never join`
-      report.warn('CF016', o.span('ring0_addr') ?? place, message, 'give each node its own address')
+      report.warn('CF016', o.span('ring0_addr') ?? at, message, 'give each node its own address')
     }
-    if (id !== undefined) ids.set(id, ids.get(id) ?? shortly)
-    if (canonical !== undefined) addresses.set(canonical, addresses.get(canonical) ?? shortly)
+    if (id !== undefined) ids.set(id, ids.get(id) ?? label)
+    if (canonical !== undefined) addresses.set(canonical, addresses.get(canonical) ?? label)
     if (id === undefined || address === undefined) continue
     const votes = o.number('quorum_votes') ?? 1
     nodes.push({ id, ...(made === 'stand-in' && { standIn: true }), ...(name ? { name } : {}), address, votes })
@@ -141,23 +141,23 @@ function readAddress(
   if (!o.given(needed)) report.error('CF013', span, `the node has no ${needed}`, `add ${needed}: … with its address`)
   let first: string | undefined
   for (const name of Object.keys(nodeWords.keys).filter(key => key.startsWith('ring'))) {
-    const [text, place] = [o.text(name), o.span(name)]
-    if (text === undefined || place === undefined) continue
+    const [text, at] = [o.text(name), o.span(name)]
+    if (text === undefined || at === undefined) continue
     const found = addressOf(text)
     const address = found && ('ip' in found ? found.ip : found.name)
     const family = isIP(address ?? '')
     if (address === undefined) {
-      const bare = withoutDress(text).replace(/\/[0-9]+$/, '')
-      const hint = bare !== text && addressOf(bare) ? `write ${name}: ${bare}${aside(text)}` : undefined
-      report.error('CF014', place, `${shown(text)} is neither an IP address nor a host name`, hint)
+      const bare = bareValue(text).replace(/\/[0-9]+$/, '')
+      const hint = bare !== text && addressOf(bare) ? `write ${name}: ${bare}${commentHint(text)}` : undefined
+      report.error('CF014', at, `${shown(text)} is neither an IP address nor a host name`, hint)
     } else if (family !== 0 && !families.some(one => one === family))
       report.error(
         'CF024',
-        place,
+        at,
         `${text} is IPv${family}, and ip_version requires IPv${families[0]}`,
         `write ip_version: ipv${family}`,
       )
-    else if (address !== text) report.warn('CF014', place, `corosync reads ${text} as ${address}`)
+    else if (address !== text) report.warn('CF014', at, `corosync reads ${text} as ${address}`)
     if (name === needed) first = address
   }
   return first
@@ -169,36 +169,36 @@ function readId(
   address: string | undefined,
   { transport, clearNodeHighBit }: Rules,
   report: Report,
-  free: () => NodeId,
+  nextFreeId: () => NodeId,
 ): NodeId | 'stand-in' | undefined {
   const given = o.span('nodeid')
   const id = o.number('nodeid')
   if (given && id !== 0) {
-    if (transport !== 'knet' || id === undefined || id < knetIds) return id
+    if (transport !== 'knet' || id === undefined || id < knetIdLimit) return id
     report.error(
       'CF010',
       given,
-      `knet requires a nodeid from 1 to ${knetIds - 1}, not ${id}`,
-      `write nodeid: ${free()}`,
+      `knet requires a nodeid from 1 to ${knetIdLimit - 1}, not ${id}`,
+      `write nodeid: ${nextFreeId()}`,
     )
     return undefined
   }
   if (transport === 'knet') {
     const message = given ? 'knet does not accept nodeid 0' : 'the node has no nodeid, which knet requires'
-    report.error(given ? 'CF010' : 'CF017', given ?? span, message, `write nodeid: ${free()}`)
+    report.error(given ? 'CF010' : 'CF017', given ?? span, message, `write nodeid: ${nextFreeId()}`)
     return undefined
   }
   if (given) report.warn('CF020', given, 'nodeid: 0 means unset: the id is derived from the address')
   if (address === undefined) return undefined
-  const place = o.span('ring0_addr') ?? span
+  const at = o.span('ring0_addr') ?? span
   if (isIP(address) === 0) {
     const message = `corosync derives the nodeid from the address that ${address} resolves to; this check substitutes another id`
-    report.warn('CF017', place, message, 'set nodeid explicitly')
+    report.warn('CF017', at, message, 'set nodeid explicitly')
     return 'stand-in'
   }
   const number = isIPv4(address) ? address.split('.').reduce((sum, byte) => sum * 256 + Number(byte), 0) : 0
   const made = clearNodeHighBit ? number % 0x8000_0000 : number
   if (made > 0) return made
-  report.error('CF017', place, `cannot derive a nodeid from ${address}; set one`, `write nodeid: ${free()}`)
+  report.error('CF017', at, `cannot derive a nodeid from ${address}; set one`, `write nodeid: ${nextFreeId()}`)
   return undefined
 }

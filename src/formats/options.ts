@@ -2,7 +2,7 @@ import type { Span } from '../core/diagnostic.ts'
 import type { ConfKey, ConfSection } from './conf-tree.ts'
 import type { Report } from './report.ts'
 import { unknownKey, unknownSection } from './unknown-names.ts'
-import { judged, wholeNumber } from './value-kinds.ts'
+import { checkValue, wholeNumber } from './value-kinds.ts'
 import type { Vocabulary } from './vocabulary.ts'
 
 /** Where each value that is in the file stands, by its path: `totem.token`, `nodelist.node.0.nodeid`. */
@@ -48,7 +48,7 @@ export function options(
   const refused = new Set<string>()
   for (const key of all) {
     const kind = Object.hasOwn(vocabulary.keys, key.name) ? vocabulary.keys[key.name] : undefined
-    const remark = kind && judged(key.name, kind, key.value, keys.get(key.name) === key)
+    const remark = kind && checkValue(key.name, kind, key.value, keys.get(key.name) === key)
     if (!remark) continue
     if (remark.severity === 'error') refused.add(key.name)
     report[remark.severity === 'error' ? 'error' : 'warn'](remark.code, key.valueSpan, remark.message, remark.hint)

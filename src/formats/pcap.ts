@@ -1,7 +1,7 @@
 import { constants, gunzipSync } from 'node:zlib'
 import { framesOf } from './capture-frames.ts'
 import { BadCapture } from './frame.ts'
-import { carriedBy, type Direction } from './link-layer.ts'
+import { ipPayloadOf, type Direction } from './link-layer.ts'
 import { type Endpoint, reassembler } from './udp.ts'
 
 export type { Direction } from './link-layer.ts'
@@ -54,7 +54,7 @@ export const emptyTally = (): CaptureTally => ({
 })
 
 /** What gzip may unpack to, in bytes: a file that is larger is refused. */
-const mostUnpacked = 2 ** 30
+const maxUnpackedSize = 2 ** 30
 
 /**
  * The UDP datagrams of a capture, as they come in the file: pcap or pcapng, in either byte order, gzipped or not, of the
@@ -96,7 +96,7 @@ function unpacked(file: Uint8Array, whole = true): { readonly bytes: Uint8Array;
   const finishFlush = whole ? constants.Z_FINISH : constants.Z_SYNC_FLUSH
   try {
     const packed = file[0] === 0x1f && file[1] === 0x8b
-    const bytes = packed ? gunzipSync(file, { maxOutputLength: mostUnpacked, finishFlush }) : file
+    const bytes = packed ? gunzipSync(file, { maxOutputLength: maxUnpackedSize, finishFlush }) : file
     // Never as a Buffer: of that, a slice would be no copy.
     return { bytes: new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength), whole }
   } catch (error) {
@@ -109,7 +109,7 @@ function* datagramsOf(bytes: Uint8Array, tally: CaptureTally): Generator<Datagra
   const fragments = reassembler()
   for (const frame of framesOf(bytes)) {
     tally.packets++
-    const carried = carriedBy(frame)
+    const carried = ipPayloadOf(frame)
     const found = carried === undefined ? 'not UDP' : fragments.take(carried, frame.time)
     tally.unfinished = fragments.unfinished()
     if (typeof found !== 'string') {

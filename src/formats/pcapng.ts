@@ -1,4 +1,4 @@
-import { BadCapture, type Frame, mostPacket } from './frame.ts'
+import { BadCapture, type Frame, maxPacketSize } from './frame.ts'
 
 /** Block types of the pcapng draft. */
 const blocks = { section: 0x0a0d0d0a, interface: 1, packet: 2, simple: 3, enhanced: 6 } as const
@@ -12,7 +12,7 @@ interface Interface {
 }
 
 /** More of them in one section are not believed. */
-const mostInterfaces = 65_536
+const maxInterfaces = 65_536
 
 /** The packets of all sections; each section may have its own byte order. Blocks of other types are passed over. */
 export function* pcapngFrames(bytes: Uint8Array, view: DataView): Generator<Frame> {
@@ -28,12 +28,12 @@ export function* pcapngFrames(bytes: Uint8Array, view: DataView): Generator<Fram
     }
     const size = view.getUint32(at + 4, little)
     if (size < 12 || size % 4 !== 0) throw new BadCapture(`a block of ${size} bytes`, at + 4)
-    if (size > bytes.byteLength - at) throw new BadCapture('truncated in a block', at, size <= mostPacket)
+    if (size > bytes.byteLength - at) throw new BadCapture('truncated in a block', at, size <= maxPacketSize)
     if (view.getUint32(at + size - 4, little) !== size)
       throw new BadCapture('a block with inconsistent lengths', at + size - 4)
     const block: Block = { bytes, view, little, type, body: at + 8, end: at + size - 4 }
     if (type === blocks.interface) {
-      if (interfaces.length === mostInterfaces) throw new BadCapture('too many interfaces', at)
+      if (interfaces.length === maxInterfaces) throw new BadCapture('too many interfaces', at)
       interfaces.push(readInterface(block))
     } else if (type === blocks.enhanced || type === blocks.packet || type === blocks.simple)
       yield { ...readFrame(block, interfaces), index: index++ }
@@ -60,12 +60,12 @@ function sectionOrder(bytes: Uint8Array, view: DataView, at: number): boolean {
   return little
 }
 
-function need(block: Block, size: number): void {
+function requireSize(block: Block, size: number): void {
   if (block.end - block.body < size) throw new BadCapture('a block too short for its type', block.body)
 }
 
 function readInterface(block: Block): Interface {
-  need(block, 8)
+  requireSize(block, 8)
   const { view, little, body, end } = block
   let resolution = 6
   let offset = 0
@@ -94,14 +94,14 @@ function readFrame(block: Block, interfaces: readonly Interface[]): Omit<Frame, 
   const { bytes, view, little, type, body, end } = block
   const u32 = (at: number) => view.getUint32(body + at, little)
   const head = type === blocks.simple ? 4 : 20
-  need(block, head)
+  requireSize(block, head)
   const id = type === blocks.simple ? 0 : type === blocks.packet ? view.getUint16(body, little) : u32(0)
-  const on = interfaces[id]
-  if (on === undefined) throw new BadCapture(`a packet of undeclared interface ${id}`, body)
+  const source = interfaces[id]
+  if (source === undefined) throw new BadCapture(`a packet of undeclared interface ${id}`, body)
   const start = body + head
-  const limit = on.snapLength === 0 ? u32(0) : Math.min(u32(0), on.snapLength)
+  const limit = source.snapLength === 0 ? u32(0) : Math.min(u32(0), source.snapLength)
   const size = type === blocks.simple ? limit : u32(12)
   if (size > end - start) throw new BadCapture('a packet longer than its block', body)
-  const time = type === blocks.simple ? 0 : on.micros(u32(4), u32(8))
-  return { time, linkType: on.linkType, bytes: bytes.subarray(start, start + size), interface: id }
+  const time = type === blocks.simple ? 0 : source.micros(u32(4), u32(8))
+  return { time, linkType: source.linkType, bytes: bytes.subarray(start, start + size), interface: id }
 }

@@ -10,7 +10,7 @@ export interface Report {
   readonly all: () => readonly Diagnostic[]
 }
 
-const most = 100
+const maxFindings = 100
 
 /** Errors of the codes in `lenient` are warnings. */
 export function report(file: string, lenient: readonly string[] = []): Report {
@@ -18,12 +18,12 @@ export function report(file: string, lenient: readonly string[] = []): Report {
   const add =
     (severity: Diagnostic['severity']) =>
     (code: string, span: Span, message: string, hint?: string): void => {
-      if (found.length > most) return
-      if (found.length === most)
+      if (found.length > maxFindings) return
+      if (found.length === maxFindings)
         found.push({
           severity: 'error',
           code: 'CF005',
-          message: `more than ${most} findings; no more are shown`,
+          message: `more than ${maxFindings} findings; no more are shown`,
           file,
           span,
         })
@@ -33,7 +33,7 @@ export function report(file: string, lenient: readonly string[] = []): Report {
   return {
     error: (code, ...more) => (lenient.includes(code) ? warn : error)(code, ...more),
     warn,
-    full: () => found.length > most,
+    full: () => found.length > maxFindings,
     all: () => [...found].sort((a, b) => a.span.start - b.span.start),
   }
 }

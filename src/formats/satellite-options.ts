@@ -64,7 +64,7 @@ export function readSatellites(
     const own = options(`satellites.satellite.${i}`, [section], satelliteWords, context)
     return readSatellite(section.nameSpan, own, common.number('port') ?? defaultPort, known, report) ?? []
   })
-  checkRoom(
+  checkCapacity(
     ring.nodes.map(({ id }) => capacities.get(id) ?? Infinity),
     nodes.length,
     first.nameSpan,
@@ -143,7 +143,7 @@ function readParents(text: string, span: Span, { ring, capacities }: Known, repo
   return parents
 }
 
-function checkRoom(capacities: readonly number[], count: number, span: Span, report: Report): void {
+function checkCapacity(capacities: readonly number[], count: number, span: Span, report: Report): void {
   const sum = (some: readonly number[]) => some.reduce((all, one) => all + one, 0)
   const [all, survivors] = [sum(capacities), sum(capacities.toSorted((a, b) => a - b).slice(0, -1))]
   const hint = 'raise satellites.capacity, or satellite_capacity of a node'

@@ -24,9 +24,9 @@ export function lineSplitter(): {
   let number = 0
 
   function add(more: string): void {
-    const room = longestLine - rest.length
-    rest += more.length > room ? more.slice(0, room) : more
-    cut ||= more.length > room
+    const available = longestLine - rest.length
+    rest += more.length > available ? more.slice(0, available) : more
+    cut ||= more.length > available
   }
   function finish(open: boolean): TextLine {
     const text = rest.endsWith('\r') ? rest.slice(0, -1) : rest

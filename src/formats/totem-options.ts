@@ -48,8 +48,8 @@ export function readTotem(
 ): Totem {
   const o = options('totem', sections, totemWords, context)
   const { report } = context
-  const place = sections[0]?.nameSpan ?? root
-  checkVersion(o, place, context)
+  const sectionSpan = sections[0]?.nameSpan ?? root
+  checkVersion(o, sectionSpan, context)
   const transport = (o.text('transport') ?? 'knet') as Transport
   const crypto = readCrypto(o, transport, reader, report)
   const nodeid = o.span('nodeid')
@@ -78,10 +78,10 @@ export function readTotem(
   return { conf, options: o, interfaces, families: familiesOf(o.text('ip_version'), transport) }
 }
 
-function checkVersion(o: Options, place: Span, { report }: Context): void {
+function checkVersion(o: Options, sectionSpan: Span, { report }: Context): void {
   const span = o.span('version')
   const hint = 'write version: 2'
-  if (!span) report.error('CF023', place, 'totem has no version; corosync does not start', hint)
+  if (!span) report.error('CF023', sectionSpan, 'totem has no version; corosync does not start', hint)
   else if (o.number('version') !== undefined && o.number('version') !== 2)
     report.error('CF010', span, `version must be 2, not ${o.number('version')}`, hint)
 }

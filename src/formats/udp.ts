@@ -1,5 +1,5 @@
 import { type IpPacket, type NoUdp, readIp } from './ip-packet.ts'
-import type { Carried } from './link-layer.ts'
+import type { LinkPayload } from './link-layer.ts'
 
 /** An address with its port. */
 export interface Endpoint {
@@ -15,12 +15,12 @@ export interface Udp {
 }
 
 /** Why a packet gives no datagram: `waiting` is for the rest of its fragments. */
-export type Nothing = 'waiting' | NoUdp
+export type NoDatagram = 'waiting' | NoUdp
 
 /** Finds datagrams in IP packets; remembers fragments from one call to the next. */
 export interface Reassembler {
   /** `time` in microseconds; it only goes to tell that fragments are too old for each other. */
-  readonly take: (packet: Carried, time: number) => Udp | Nothing
+  readonly take: (packet: LinkPayload, time: number) => Udp | NoDatagram
   /** How many datagrams were given up for want of fragments, or are still waiting for them. */
   readonly unfinished: () => number
 }
@@ -35,21 +35,21 @@ interface Fragments {
 }
 
 /** As long as Linux waits (ip(7), "ipfrag_time"), in microseconds. */
-const patience = 30e6
+const fragmentTimeout = 30e6
 /** Beyond so many datagrams in pieces the oldest is given up. Pieces are views of the file, and cost little. */
-const mostWaiting = 1024
+const maxPending = 1024
 const udpHead = 8
 
 /** Checksums are not looked at: a machine that leaves them to its network card catches its own packets without. */
 export function reassembler(): Reassembler {
   const waiting = new Map<string, Fragments>()
   let lost = 0
-  const giveUp = (key: string) => {
+  const discard = (key: string) => {
     waiting.delete(key)
     lost++
   }
 
-  function take(packet: Carried, time: number): Udp | Nothing {
+  function take(packet: LinkPayload, time: number): Udp | NoDatagram {
     const ip = readIp(packet.bytes)
     if (typeof ip === 'string') return ip
     if (ip.offset === 0 && !ip.more) return readUdp(ip.from, ip.to, ip.body)
@@ -58,14 +58,14 @@ export function reassembler(): Reassembler {
     return body instanceof Uint8Array ? readUdp(ip.from, ip.to, body) : body
   }
 
-  function join(key: string, { offset, more, body }: IpPacket, time: number): Uint8Array | Nothing {
+  function join(key: string, { offset, more, body }: IpPacket, time: number): Uint8Array | NoDatagram {
     if ((more && body.byteLength % 8 !== 0) || body.byteLength === 0 || offset + body.byteLength > 65_535)
       return 'malformed'
     const before = waiting.get(key)
-    const again = before?.parts.get(offset)
-    if (again && Buffer.from(again).equals(body)) return 'waiting'
+    const existing = before?.parts.get(offset)
+    if (existing && Buffer.from(existing).equals(body)) return 'waiting'
     // Something else at the same place is another datagram with the same number.
-    if (before && (again || Math.abs(time - before.since) > patience)) giveUp(key)
+    if (before && (existing || Math.abs(time - before.since) > fragmentTimeout)) discard(key)
     const all = waiting.get(key) ?? { since: time, parts: new Map(), size: 0, whole: Number.POSITIVE_INFINITY }
     waiting.set(key, all)
     all.parts.set(offset, body)
@@ -74,10 +74,10 @@ export function reassembler(): Reassembler {
     if (all.size >= all.whole) {
       const made = joined(all)
       if (made) waiting.delete(key)
-      else giveUp(key)
+      else discard(key)
       return made ?? 'malformed'
     }
-    if (waiting.size > mostWaiting) giveUp(waiting.keys().next().value as string)
+    if (waiting.size > maxPending) discard(waiting.keys().next().value as string)
     return 'waiting'
   }
   return { take, unfinished: () => lost + waiting.size }
@@ -96,7 +96,7 @@ function joined({ parts, whole, size }: Fragments): Uint8Array | undefined {
   return made
 }
 
-function readUdp(from: string, to: string, body: Uint8Array): Udp | Nothing {
+function readUdp(from: string, to: string, body: Uint8Array): Udp | NoDatagram {
   if (body.byteLength < udpHead) return 'malformed'
   const view = new DataView(body.buffer, body.byteOffset, body.byteLength)
   const size = view.getUint16(4)

@@ -39,13 +39,13 @@ const [shortestPath, longestPath] = [3, 254]
 function checkNames(section: ConfSection, path: string, report: Report): void {
   for (const { name, nameSpan } of section.keys) {
     const whole = path === '' ? name : `${path}.${name}`
-    const strange = strangeIn(whole)
-    if (strange !== undefined) {
-      const hint = /\s/u.test(strange) ? 'a name must not contain whitespace, including no-break spaces' : undefined
+    const invalid = invalidCharIn(whole)
+    if (invalid !== undefined) {
+      const hint = /\s/u.test(invalid) ? 'a name must not contain whitespace, including no-break spaces' : undefined
       report.error(
         'CF006',
         nameSpan,
-        `corosync does not allow ${shown(strange)} in a name, as in ${shown(whole)}`,
+        `corosync does not allow ${shown(invalid)} in a name, as in ${shown(whole)}`,
         hint,
       )
     } else if (whole.length < shortestPath)
@@ -57,12 +57,12 @@ function checkNames(section: ConfSection, path: string, report: Report): void {
 }
 
 /** The first character that corosync takes in no name. */
-export function strangeIn(name: string): string | undefined {
+export function invalidCharIn(name: string): string | undefined {
   return /[^A-Za-z0-9._/:-]/u.exec(name)?.[0]
 }
 
 /** In some sections a key that is not known keeps corosync from starting. */
-export function checkOnly(
+export function rejectUnknownKeys(
   path: string,
   sections: readonly ConfSection[],
   vocabulary: Vocabulary,

@@ -34,87 +34,87 @@ export interface Remark {
 }
 
 /** What there is to say of a value that corosync reads; `last` says that no later line gives the key again. */
-export function judged(name: string, kind: Kind, value: string, last: boolean): Remark | undefined {
+export function checkValue(name: string, kind: Kind, value: string, last: boolean): Remark | undefined {
   switch (kind.takes) {
     case 'text':
-      return last ? judgedText(name, value) : undefined
+      return last ? checkText(name, value) : undefined
     case 'own text':
       return undefined
     case 'number':
-      return judgedNumber(name, kind, value, last)
+      return checkNumber(name, kind, value, last)
     case 'long number':
-      return isWithin(value, -longest, longest) ? undefined : noNumber(name, value, `up to ${longest}`)
+      return isWithin(value, -maxU64, maxU64) ? undefined : rangeError(name, value, `up to ${maxU64}`)
     case 'flag': {
-      if (!isWithin(value, 0, 255)) return noNumber(name, value, 'from 0 to 255', flagMeant(name, value))
+      if (!isWithin(value, 0, 255)) return rangeError(name, value, 'from 0 to 255', flagHint(name, value))
       const number = wholeNumber(value) ?? 0
       if (!last || number < 2) return undefined
-      return odd(`${name} is a boolean; ${number} is treated as 1`, 'write 0 or 1')
+      return valueWarning(`${name} is a boolean; ${number} is treated as 1`, 'write 0 or 1')
     }
     case 'word': {
       if (!last && kind.last) return undefined
       if (kind.of.includes(kind.anyCase ? value.toLowerCase() : value)) return undefined
       const message = `${name} must be ${kind.of.join(', ')}, not ${shown(value)}`
-      return { severity: 'error', code: 'CF011', message, hint: wordMeant(name, value, kind.of) ?? leaveOut }
+      return { severity: 'error', code: 'CF011', message, hint: wordHint(name, value, kind.of) ?? removeHint }
     }
     case 'loose word': {
       if (!last || kind.of.includes(value)) return undefined
       const message = `${name} must be ${kind.of.join(' or ')}; corosync treats ${shown(value)} as ${kind.otherwise}`
-      return odd(message, wordMeant(name, value, kind.of))
+      return valueWarning(message, wordHint(name, value, kind.of))
     }
   }
 }
 
-const leaveOut = 'remove the line to use the default'
-const longest = 2n ** 64n - 1n
+const removeHint = 'remove the line to use the default'
+const maxU64 = 2n ** 64n - 1n
 
-function judgedNumber(
+function checkNumber(
   name: string,
   { least, most, unit, zeroIsNone, hint }: Kind & { readonly takes: 'number' },
   value: string,
   last: boolean,
 ): Remark | undefined {
   if (!isWithin(value, least, most))
-    return noNumber(name, value, `from ${least} to ${most}`, numberMeant(name, value, most, unit) ?? hint)
+    return rangeError(name, value, `from ${least} to ${most}`, numberHint(name, value, most, unit) ?? hint)
   if (!last || !zeroIsNone || wholeNumber(value) !== 0) return undefined
   return { severity: 'warning', code: 'CF020', message: `${name}: 0 means unset: the default applies` }
 }
 
 /** There are neither quotes nor comments behind a value: both become part of it. */
-function judgedText(name: string, value: string): Remark | undefined {
-  const bare = withoutDress(value)
+function checkText(name: string, value: string): Remark | undefined {
+  const bare = bareValue(value)
   if (bare === value || bare === '') return undefined
   const message = `all of ${shown(value)} is the value of ${name}: corosync supports neither quotes nor trailing comments`
   return { severity: 'warning', code: 'CF025', message, hint: `write ${name}: ${bare}` }
 }
 
-function noNumber(name: string, value: string, range: string, meant?: string): Remark {
+function rangeError(name: string, value: string, range: string, meant?: string): Remark {
   const what = wholeNumber(value) === undefined ? 'an integer' : 'a number'
   const message = `${name} must be ${what} ${range}, not ${shown(value)}`
-  return { severity: 'error', code: 'CF010', message, hint: meant ?? leaveOut }
+  return { severity: 'error', code: 'CF010', message, hint: meant ?? removeHint }
 }
 
-function odd(message: string, meant: string | undefined): Remark {
+function valueWarning(message: string, meant: string | undefined): Remark {
   return { severity: 'warning', code: 'CF011', message, ...(meant !== undefined && { hint: meant }) }
 }
 
 /** `3s`, `1000 ms`, `"5"` and `1 # one` say what was meant. */
-function numberMeant(name: string, value: string, most: number, unit: 'ms' | undefined): string | undefined {
-  const [, digits, seconds] = /^([0-9]{1,15})(?:\.0*)?\s*(?:ms|(s|sec|seconds?))?$/.exec(withoutDress(value)) ?? []
+function numberHint(name: string, value: string, most: number, unit: 'ms' | undefined): string | undefined {
+  const [, digits, seconds] = /^([0-9]{1,15})(?:\.0*)?\s*(?:ms|(s|sec|seconds?))?$/.exec(bareValue(value)) ?? []
   if (digits === undefined || (seconds !== undefined && unit !== 'ms')) return undefined
   const number = Number(digits) * (seconds === undefined ? 1 : 1000)
-  return number > most ? undefined : `write ${name}: ${number}${aside(value)}`
+  return number > most ? undefined : `write ${name}: ${number}${commentHint(value)}`
 }
 
-function flagMeant(name: string, value: string): string | undefined {
-  const bare = withoutDress(value).toLowerCase()
-  if (isOn(bare)) return `write ${name}: 1${aside(value)}`
-  return isOff(bare) ? `write ${name}: 0${aside(value)}` : undefined
+function flagHint(name: string, value: string): string | undefined {
+  const bare = bareValue(value).toLowerCase()
+  if (isOn(bare)) return `write ${name}: 1${commentHint(value)}`
+  return isOff(bare) ? `write ${name}: 0${commentHint(value)}` : undefined
 }
 
-function wordMeant(name: string, value: string, words: readonly string[]): string | undefined {
-  const bare = withoutDress(value).toLowerCase()
+function wordHint(name: string, value: string, words: readonly string[]): string | undefined {
+  const bare = bareValue(value).toLowerCase()
   const same = words.find(word => word === bare)
-  if (same !== undefined) return `write ${name}: ${same}${aside(value)}`
+  if (same !== undefined) return `write ${name}: ${same}${commentHint(value)}`
   const alike = words.find(word => (isOn(bare) && isOn(word)) || (isOff(bare) && isOff(word)))
   const like = alike ?? nearest(bare, words)
   return like && `did you mean ${like}?`
@@ -129,7 +129,7 @@ function isOff(word: string): boolean {
 }
 
 /** The value without quotes around it, and without a comment or a semicolon behind it. */
-export function withoutDress(value: string): string {
+export function bareValue(value: string): string {
   return value
     .replace(/\s+(#|\/\/).*$/, '')
     .replace(/[;,]$/, '')
@@ -137,22 +137,22 @@ export function withoutDress(value: string): string {
     .trim()
 }
 
-export function aside(value: string): string {
+export function commentHint(value: string): string {
   return /\s(#|\/\/)/.test(value) ? '; comments must be on lines of their own' : ''
 }
 
 /** As C's strtoll reads it. */
 function isWithin(text: string, least: number | bigint, most: number | bigint): boolean {
-  const [, digits] = whole.exec(text) ?? []
+  const [, digits] = integerPattern.exec(text) ?? []
   return digits !== undefined && BigInt(digits) >= least && BigInt(digits) <= most
 }
 
 /** White space may stand in front; of it a line only keeps what is neither blank nor tab at its ends. */
-const whole = /^[ \t\v\f\r]*\+?(-?[0-9]+)$/
+const integerPattern = /^[ \t\v\f\r]*\+?(-?[0-9]+)$/
 
 /** Decimal digits, perhaps with a sign and zeros in front, within ±2^53; anything else is no number. */
 export function wholeNumber(text: string): number | undefined {
-  const [, digits] = whole.exec(text) ?? []
+  const [, digits] = integerPattern.exec(text) ?? []
   const value = Number(digits)
   return digits !== undefined && Number.isSafeInteger(value) ? value + 0 : undefined
 }

@@ -10,9 +10,9 @@ export function readAddress(text: string): string | undefined {
   const numbers = parts.map(part => (/^0[0-7]+$/.test(part) ? Number.parseInt(part, 8) : Number(part)))
   // The last part fills the bytes that are left.
   const last = numbers.pop() as number
-  const room = 4 - numbers.length
-  if (numbers.some(one => one > 255) || last >= 256 ** room) return undefined
-  const rest = Array.from({ length: room }, (_, i) => Math.floor(last / 256 ** (room - 1 - i)) % 256)
+  const bytesLeft = 4 - numbers.length
+  if (numbers.some(one => one > 255) || last >= 256 ** bytesLeft) return undefined
+  const rest = Array.from({ length: bytesLeft }, (_, i) => Math.floor(last / 256 ** (bytesLeft - 1 - i)) % 256)
   return [...numbers, ...rest].join('.')
 }
 

@@ -1,8 +1,8 @@
 import type { Diagnostic, Span } from '../../core/diagnostic.ts'
 import { memberId, readAddress } from './address.ts'
 import { boothLines } from './lines.ts'
-import { fresh, readTicketKey, type TicketConf, ticketKeys, timing } from './tickets.ts'
-import { readLoosely } from './values.ts'
+import { defaultTicket, readTicketKey, type TicketConf, ticketKeys, timingProblem } from './tickets.ts'
+import { readLeadingInt } from './values.ts'
 
 export interface Member {
   readonly role: 'site' | 'arbitrator'
@@ -41,11 +41,11 @@ export interface BoothSystem {
 }
 
 export const largestFile = 1024 * 1024
-const longestTicket = 63
+const maxTicketName = 63
 /** Of a configuration, and of a ticket on the command line of `booth`. */
 export const longestName = 62
-const mostMembers = 16
-const mostFindings = 100
+const maxMembers = 16
+const maxFindings = 100
 const ignored = new Set(['name', 'debug', 'site-user', 'site-group', 'arbitrator-user', 'arbitrator-group'])
 
 /** Reads a booth.conf as boothd 1.0 does. What boothd refuses is an error, at its own place; then there is no `conf`. */
@@ -56,34 +56,34 @@ export function readBoothConf(
 ): { readonly conf: BoothConf | undefined; readonly diagnostics: readonly Diagnostic[] } {
   const diagnostics: Diagnostic[] = []
   const refuse = (span: Span, message: string, hint?: string, code = 'BC001') => {
-    if (diagnostics.length < mostFindings)
+    if (diagnostics.length < maxFindings)
       diagnostics.push({ severity: 'error', code, message, file, span, ...(hint !== undefined && { hint }) })
   }
   const members: Member[] = []
   const tickets: TicketConf[] = []
   const spans = new Map<string, Span>()
-  const defaults = fresh('__defaults__', { start: 0, end: 0, line: 1, column: 1 })
+  const defaults = defaultTicket('__defaults__', { start: 0, end: 0, line: 1, column: 1 })
   const given: { port: number; name?: string; authfile?: string; maxtimeskew: number } = {
     port: 9929,
     maxtimeskew: 600,
   }
   let current: TicketConf | undefined
 
-  const settle = (last: boolean) => {
+  const checkTiming = (last: boolean) => {
     if (!current || (current === defaults && !last)) return
-    const wrong = timing(current)
+    const wrong = timingProblem(current)
     if (wrong) refuse(wrong.at, wrong.message, wrong.hint, 'BC002')
   }
   const addMember = (role: Member['role'], address: string, at: Span) => {
     const ip = readAddress(address) ?? system.lookup?.(address)
-    if (members.length === mostMembers) refuse(at, `boothd supports at most ${mostMembers} members`)
+    if (members.length === maxMembers) refuse(at, `boothd supports at most ${maxMembers} members`)
     else if (ip === undefined && (system.lookup || !/^(?=.*[a-z])[\w.-]+$/i.test(address)))
       refuse(at, `${address} is not an address`, /#/.test(address) ? 'put the comment on its own line' : undefined)
     else if (ip !== undefined && members.some(one => one.ip === ip)) refuse(at, `duplicate member address ${address}`)
     members.push({ role, address, ip, id: ip === undefined ? undefined : memberId(ip), port: given.port, at })
   }
   const addTicket = (name: string, at: Span) => {
-    settle(false)
+    checkTiming(false)
     if (name === '__defaults__') {
       current = defaults
       return
@@ -91,10 +91,10 @@ export function readBoothConf(
     const other = name.replace(/[^A-Za-z0-9/-]+/g, '-')
     if (other !== name)
       refuse(at, `ticket name ${name} contains a character that boothd rejects`, `letters, digits, - and /: ${other}`)
-    else if (name.length > longestTicket) refuse(at, `boothd accepts ticket names of at most ${longestTicket} bytes`)
+    else if (name.length > maxTicketName) refuse(at, `boothd accepts ticket names of at most ${maxTicketName} bytes`)
     else if (tickets.some(one => one.name === name)) refuse(at, `duplicate ticket ${name}`)
     const { expire, timeout, retries, manual } = defaults
-    current = Object.assign(fresh(name, at), { expire, timeout, retries, manual })
+    current = Object.assign(defaultTicket(name, at), { expire, timeout, retries, manual })
     tickets.push(current)
   }
 
@@ -108,17 +108,17 @@ export function readBoothConf(
     if (!ticketKeys.has(key)) spans.set(key, valueAt)
     if (key === 'site' || key === 'arbitrator') addMember(key, value, valueAt)
     else if (key === 'ticket') addTicket(value, valueAt)
-    else if (key === 'port') given.port = readLoosely(value)
+    else if (key === 'port') given.port = readLeadingInt(value)
     else if (key === 'name' && Buffer.byteLength(value) > longestName)
       refuse(valueAt, `boothd accepts a \`name\` of at most ${longestName} bytes`)
     else if (key === 'name') given.name = value
     else if (key === 'authfile') given.authfile = value
-    else if (key === 'maxtimeskew') given.maxtimeskew = readLoosely(value)
+    else if (key === 'maxtimeskew') given.maxtimeskew = readLeadingInt(value)
     else if (key === 'transport') {
       if (before) refuse(at, 'boothd accepts `transport` only once')
       if (!/^udp$/i.test(value)) refuse(valueAt, `boothd cannot run over ${value}`, 'transport = UDP')
     } else if (!ignored.has(key)) {
-      if (!ticketKeys.has(key)) refuse(at, `unknown key ${key}`, known(key))
+      if (!ticketKeys.has(key)) refuse(at, `unknown key ${key}`, lowerCaseHint(key))
       else if (!current) refuse(at, `${key} belongs to a ticket, and there is none above it`, 'move it below `ticket`')
       else {
         const wrong = readTicketKey(current, key, value, valueAt)
@@ -126,7 +126,7 @@ export function readBoothConf(
       }
     }
   }
-  settle(true)
+  checkTiming(true)
   if (given.authfile !== undefined) {
     const size = system.keySize?.(given.authfile)
     const at = spans.get('authfile') as Span
@@ -138,7 +138,7 @@ export function readBoothConf(
   return { conf: { file, members, tickets, ...given, fractions, spans, defaults }, diagnostics }
 }
 
-function known(key: string): string | undefined {
+function lowerCaseHint(key: string): string | undefined {
   const lower = key.toLowerCase()
   const all = [
     ...ticketKeys,

@@ -6,9 +6,9 @@ export type BoothLine =
   | { readonly wrong: string; readonly hint: string; readonly at: Span }
 
 /** boothd reads so many bytes at once; what is left of a line is a line of its own to it, also of a comment. */
-const longest = 1023
+const maxLineBytes = 1023
 /** Of keys and values, in bytes. */
-const mostBytes = 64
+const maxValueBytes = 64
 
 /** The lines of a booth.conf that say something, as boothd takes them apart. */
 export function boothLines(text: string): BoothLine[] {
@@ -30,10 +30,10 @@ export function boothLines(text: string): BoothLine[] {
 }
 
 function pieces(line: string): string[] {
-  if (Buffer.byteLength(line) < longest) return [line]
+  if (Buffer.byteLength(line) < maxLineBytes) return [line]
   const bytes = Buffer.from(line)
-  const count = Math.ceil(bytes.length / longest)
-  return Array.from({ length: count }, (_, i) => bytes.toString('utf8', i * longest, (i + 1) * longest))
+  const count = Math.ceil(bytes.length / maxLineBytes)
+  return Array.from({ length: count }, (_, i) => bytes.toString('utf8', i * maxLineBytes, (i + 1) * maxLineBytes))
 }
 
 function readLine(line: string, span: (from: number, until: number) => Span): BoothLine | undefined {
@@ -58,8 +58,8 @@ function readLine(line: string, span: (from: number, until: number) => Span): Bo
   const at = equals + 1 + (/^\s*/.exec(line.slice(equals + 1))?.[0].length ?? 0)
   const read = valueAt(line, at)
   if ('wrong' in read) return wrong(read.wrong, read.hint, at)
-  if (Buffer.byteLength(key) > mostBytes || Buffer.byteLength(read.value) > mostBytes)
-    return wrong(`boothd accepts values of at most ${mostBytes} bytes`, 'use a shorter path or a wrapper script', at)
+  if (Buffer.byteLength(key) > maxValueBytes || Buffer.byteLength(read.value) > maxValueBytes)
+    return wrong(`boothd accepts values of at most ${maxValueBytes} bytes`, 'use a shorter path or a wrapper script', at)
   return { key, value: read.value, at: span(from, from + key.length), valueAt: span(at, at + read.length) }
 }
 

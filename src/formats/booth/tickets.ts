@@ -1,6 +1,6 @@
 import { renewalOf as renewal, triesFit } from '../../../gen/ticket.ts'
 import type { Span } from '../../core/diagnostic.ts'
-import { areWeights, readCount, readTime, wordsOf, wrongPrerequisite } from './values.ts'
+import { areWeights, readCount, readTime, wordsOf, prerequisiteError } from './values.ts'
 
 /** Times are milliseconds. */
 export interface TicketConf {
@@ -26,7 +26,7 @@ export const ticketKeys: ReadonlySet<string> = new Set([
   ...['before-acquire-handler', 'attr-prereq', 'mode', 'weights'],
 ])
 
-export function fresh(name: string, at: Span): TicketConf {
+export function defaultTicket(name: string, at: Span): TicketConf {
   return {
     ...{ name, at, expire: 600_000, timeout: 5_000, retries: 10, renewalFreq: 0, acquireAfter: 0 },
     ...{ manual: false, fractions: false, handler: [], prerequisites: [], written: new Map() },
@@ -43,12 +43,12 @@ export function sayTime(ms: number): string {
   return ms % 1000 === 0 ? String(ms / 1000) : `${ms}ms`
 }
 
-interface Wrong {
+interface Problem {
   readonly message: string
   readonly hint?: string
 }
 
-const mostArguments = 14
+const maxArguments = 14
 
 const times = {
   expire: 'expire',
@@ -57,13 +57,13 @@ const times = {
   'acquire-after': 'acquireAfter',
 } as const
 
-export function readTicketKey(ticket: TicketConf, key: string, value: string, at: Span): Wrong | undefined {
+export function readTicketKey(ticket: TicketConf, key: string, value: string, at: Span): Problem | undefined {
   ticket.written.set(key, { at, value })
   if (key in times) {
     const time = readTime(value)
     const least = key === 'acquire-after' ? 0 : 1
     if (!time || time.ms < least)
-      return { message: `${value} is not a valid time for boothd`, hint: asTime(value, time?.meant) }
+      return { message: `${value} is not a valid time for boothd`, hint: timeHint(value, time?.meant) }
     ticket[times[key as keyof typeof times]] = time.ms
     if (time.meant % 1000 !== 0) ticket.fractions = true
     return undefined
@@ -77,22 +77,22 @@ export function readTicketKey(ticket: TicketConf, key: string, value: string, at
   else if (key === 'weights' && !areWeights(value))
     return { message: 'weights must be numbers', hint: 'remove the line: boothd never uses them' }
   else if (key === 'attr-prereq') {
-    const wrong = wrongPrerequisite(value)
+    const wrong = prerequisiteError(value)
     if (wrong !== undefined) return { message: wrong, hint: 'as in `auto NAME eq VALUE`' }
     const [when, name = '', operation, wanted = ''] = wordsOf(value)
     ticket.prerequisites.push({ automatic: when === 'auto', name, equal: operation === 'eq', value: wanted })
   } else if (key === 'before-acquire-handler') {
     ticket.handler = wordsOf(value)
     if (ticket.handler.length === 0) return { message: 'expected a program or a folder', hint: 'remove the line' }
-    if (ticket.handler.length > 1 + mostArguments)
-      return { message: `boothd passes at most ${mostArguments} arguments to a handler`, hint: 'use a wrapper script' }
+    if (ticket.handler.length > 1 + maxArguments)
+      return { message: `boothd passes at most ${maxArguments} arguments to a handler`, hint: 'use a wrapper script' }
   }
   return undefined
 }
 
 const units: Readonly<Record<string, number>> = { s: 1, sec: 1, m: 60, min: 60, h: 3600, d: 86400 }
 
-function asTime(value: string, meant: number | undefined): string {
+function timeHint(value: string, meant: number | undefined): string {
   if (meant !== undefined && meant > 2 ** 31) return 'the maximum is 2147483 s, about 24 days'
   const [, number, unit = ''] = /^(\d+)\s*([a-z]+)$/i.exec(value) ?? []
   const factor = units[unit.toLowerCase()]
@@ -105,15 +105,15 @@ function asTime(value: string, meant: number | undefined): string {
  * All tries to reach a member have to end before the next renewal. boothd says so only where the ticket ends; here the place is
  * that of the time that is too short or too long, and the hint works.
  */
-export function timing(ticket: TicketConf): (Wrong & { readonly at: Span; readonly hint: string }) | undefined {
+export function timingProblem(ticket: TicketConf): (Problem & { readonly at: Span; readonly hint: string }) | undefined {
   const { name, timeout, retries, written } = ticket
-  const every = renewalOf(ticket)
+  const interval = renewalOf(ticket)
   const tries = timeout * (retries + 1)
-  if (triesFit(timeout, retries, every)) return undefined
+  if (triesFit(timeout, retries, interval)) return undefined
   const key = ['renewal-freq', 'expire', 'timeout', 'retries'].find(one => written.has(one))
   const at = key === undefined ? ticket.at : (written.get(key)?.at ?? ticket.at)
   const spelt = ticket.renewalFreq > 0 ? '`renewal-freq`' : 'half of `expire`'
-  const shorter = Math.ceil(every / (retries + 1)) - 1
+  const shorter = Math.ceil(interval / (retries + 1)) - 1
   const whole = shorter >= 1000 ? Math.floor(shorter / 1000) * 1000 : shorter
   const longer = Math.floor(tries / 1000 + 1)
   const other = ticket.renewalFreq > 0 ? `renewal-freq = ${longer}` : `expire = ${2 * longer}`
@@ -121,7 +121,7 @@ export function timing(ticket: TicketConf): (Wrong & { readonly at: Span; readon
     at,
     message:
       `boothd does not start: ${name} tries ${retries + 1} times for ${sayTime(timeout)} s each, which is not less than ` +
-      `${spelt}, ${sayTime(every)} s`.replaceAll('ms s', ' ms'),
+      `${spelt}, ${sayTime(interval)} s`.replaceAll('ms s', ' ms'),
     hint: whole > 0 ? `timeout = ${sayTime(whole)}, or ${other}` : other,
   }
 }

@@ -15,7 +15,7 @@ export function readCount(text: string): number | undefined {
 }
 
 /** The number that a text begins with, or 0. */
-export function readLoosely(text: string): number {
+export function readLeadingInt(text: string): number {
   return Number.parseInt(text, 10) || 0
 }
 
@@ -30,7 +30,7 @@ export function wordsOf(text: string): string[] {
 }
 
 /** `auto|manual NAME eq|ne VALUE`: the word that is wrong, if one is. */
-export function wrongPrerequisite(text: string): string | undefined {
+export function prerequisiteError(text: string): string | undefined {
   const [when, name, operation, value] = wordsOf(text)
   if (when !== 'auto' && when !== 'manual') return `${when ?? 'nothing'} is neither auto nor manual`
   if (name === undefined) return 'expected an attribute'

@@ -30,13 +30,13 @@ export const HASH_LENGTH = { none: 0, md5: 16, sha1: 20, sha256: 32, sha384: 48,
 const keyBits = { aes128: 128, aes192: 192, aes256: 256 } as const
 
 type Layer = Pick<Sealer, 'sealAll' | 'open'>
-const clear: Layer = { sealAll: frames => frames, open: bytes => bytes }
+const identity: Layer = { sealAll: frames => frames, open: bytes => bytes }
 
 /** `key` is the content of the authkey file. The caller has checked its length, and that a cipher has a hash. */
 export function sealer({ cipher, hash }: Crypto, key: Uint8Array): Sealer {
   if (hash === 'none' && cipher !== 'none') throw new TypeError('a cipher needs a hash')
-  const inner = cipher === 'none' ? clear : encryption(keyBits[cipher], key)
-  const outer = hash === 'none' ? clear : signature(hash, key)
+  const inner = cipher === 'none' ? identity : encryption(keyBits[cipher], key)
+  const outer = hash === 'none' ? identity : signature(hash, key)
   const sealAll: Sealer['sealAll'] = frames => outer.sealAll(inner.sealAll(frames))
   return {
     cipher,

@@ -13,17 +13,17 @@ interface Unfinished {
   size: number
 }
 
-const mostUnfinished = 32
-const mostFragments = 255
+const maxUnfinished = 32
+const maxFragments = 255
 /** Sequence numbers wrap: fragments this far from the newest number must go before their own number returns. */
-const reach = 4096
+const seqWindow = 4096
 
 /** The frames of one message; their payloads are views of its payload. */
 export function split(message: Omit<Data, 'fragments' | 'fragment'>, mtu: number): Data[] {
   const { node, seq, compression, broadcast, channel } = message
   const fragments = Math.ceil(message.payload.length / mtu)
-  if (fragments > mostFragments)
-    throw new RangeError(`${message.payload.length} bytes need more than ${mostFragments} fragments of ${mtu}`)
+  if (fragments > maxFragments)
+    throw new RangeError(`${message.payload.length} bytes need more than ${maxFragments} fragments of ${mtu}`)
   const frames: Data[] = []
   for (let i = 0; i < fragments; i++) {
     const payload = message.payload.subarray(i * mtu, (i + 1) * mtu)
@@ -37,7 +37,7 @@ export function reassembly(): Reassembly {
   const waiting = new Map<number, Unfinished>()
 
   function add({ seq, fragments, fragment, payload }: Data): Uint8Array | undefined {
-    if (waiting.size > 0) forgetFarFrom(seq)
+    if (waiting.size > 0) evictFarFrom(seq)
     if (fragments === 1) return payload
     const known = waiting.get(seq)
     const message = known?.parts.length === fragments ? known : begin(seq, fragments)
@@ -53,12 +53,12 @@ export function reassembly(): Reassembly {
   function begin(seq: number, fragments: number): Unfinished {
     const message = { parts: new Array(fragments), missing: fragments, size: 0 }
     waiting.set(seq, message)
-    if (waiting.size > mostUnfinished) waiting.delete(waiting.keys().next().value as number)
+    if (waiting.size > maxUnfinished) waiting.delete(waiting.keys().next().value as number)
     return message
   }
 
-  function forgetFarFrom(seq: number): void {
-    for (const other of waiting.keys()) if (((seq - other + reach) & 0xffff) > 2 * reach) waiting.delete(other)
+  function evictFarFrom(seq: number): void {
+    for (const other of waiting.keys()) if (((seq - other + seqWindow) & 0xffff) > 2 * seqWindow) waiting.delete(other)
   }
   return { add, clear: () => waiting.clear() }
 }

@@ -133,7 +133,7 @@ function decodeProbe(kind: Probe['kind'], bytes: Uint8Array): Probe | Malformed 
 }
 
 /** The caller writes every byte behind the six of the common header. */
-function headed({ kind, node }: Frame, length: number): Buffer {
+function withHeader({ kind, node }: Frame, length: number): Buffer {
   const bytes = Buffer.allocUnsafe(length)
   bytes[0] = VERSION
   bytes[1] = types[kind]
@@ -144,7 +144,7 @@ function headed({ kind, node }: Frame, length: number): Buffer {
 }
 
 function encodeData(frame: Data): Buffer {
-  const bytes = headed(frame, DATA_HEADER + frame.payload.length)
+  const bytes = withHeader(frame, DATA_HEADER + frame.payload.length)
   bytes.writeUInt16BE(frame.seq, 6)
   bytes[8] = frame.compression
   bytes[9] = 0
@@ -157,7 +157,7 @@ function encodeData(frame: Data): Buffer {
 }
 
 function encodePing(frame: Ping): Buffer {
-  const bytes = headed(frame, PING_LENGTH).fill(0, 6)
+  const bytes = withHeader(frame, PING_LENGTH).fill(0, 6)
   bytes[6] = frame.link
   bytes.set(frame.time, 7)
   bytes.writeUInt16BE(frame.seq, 23)
@@ -166,7 +166,7 @@ function encodePing(frame: Ping): Buffer {
 }
 
 function encodeProbe(frame: Probe, length: number): Buffer {
-  const bytes = headed(frame, Math.max(length, PROBE_HEADER)).fill(0, 6)
+  const bytes = withHeader(frame, Math.max(length, PROBE_HEADER)).fill(0, 6)
   bytes[6] = frame.link
   bytes.writeUInt16LE(frame.size, 7)
   return bytes

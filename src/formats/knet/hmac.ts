@@ -11,8 +11,8 @@ export function hmac(
   const block = name === 'sha384' || name === 'sha512' ? 128 : 64
   const hashed = hash(name, key, 'buffer')
   const secret = key.length > block ? hashed : key
-  const padded = (pad: number, room: number) => {
-    const bytes = Buffer.alloc(block + room)
+  const padded = (pad: number, extra: number) => {
+    const bytes = Buffer.alloc(block + extra)
     for (let i = 0; i < block; i++) bytes[i] = (secret[i] ?? 0) ^ pad
     return bytes
   }

@@ -18,8 +18,8 @@ export function wireSize(crypto: Crypto, frame: number, ip: IpVersion): number {
 
 /** The longest frame that fits into an IP packet of `mtu` bytes. */
 export function largestFrame({ cipher, hash }: Crypto, mtu: number, ip: IpVersion): number {
-  const room = mtu - headers[ip] - HASH_LENGTH[hash]
-  return cipher === 'none' ? room : room - (room % BLOCK) - BLOCK - 1
+  const available = mtu - headers[ip] - HASH_LENGTH[hash]
+  return cipher === 'none' ? available : available - (available % BLOCK) - BLOCK - 1
 }
 
 /** The payload of a full fragment. libknet leaves room for its longest header, which is that of a ping. */

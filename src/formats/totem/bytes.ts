@@ -26,9 +26,9 @@ export interface RingId {
   readonly seq: number
 }
 
-const mostU32 = 0xffff_ffff
+const maxU32 = 0xffff_ffff
 /** The upper half of the largest safe integer. */
-const mostHigh = 0x1f_ffff
+const maxHighWord = 0x1f_ffff
 
 /** Runs a reader; what it throws as `Malformed` becomes a value, anything else is a fault of the program. */
 export function reading<T>(read: () => T): T | Refused {
@@ -74,8 +74,8 @@ export class PackedReader {
     return at
   }
   /** The byte at a place that is known to be there. */
-  #at(place: number): number {
-    return this.#bytes[place] as number
+  #at(index: number): number {
+    return this.#bytes[index] as number
   }
   u8(): number {
     return this.#at(this.#take(1))
@@ -101,7 +101,7 @@ export class PackedReader {
     const first = this.u32()
     const second = this.u32()
     const high = this.#little ? second : first
-    if (high > mostHigh) throw new Malformed('ring sequence out of range', at)
+    if (high > maxHighWord) throw new Malformed('ring sequence out of range', at)
     return high * 2 ** 32 + (this.#little ? first : second)
   }
   ring(): RingId {
@@ -165,7 +165,7 @@ export class PackedWriter {
     return this.#put(within(value, 0, 0xffff), 2)
   }
   u32(value: number): this {
-    return this.#put(within(value, 0, mostU32), 4)
+    return this.#put(within(value, 0, maxU32), 4)
   }
   i32(value: number): this {
     return this.#put(within(value, -(2 ** 31), 2 ** 31 - 1), 4)

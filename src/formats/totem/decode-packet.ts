@@ -25,7 +25,7 @@ export function decodePacket(bytes: Uint8Array): { readonly packet: Packet } | R
   return reading(() => ({ packet: readPacket(bytes) }))
 }
 
-interface Start {
+interface ParsedHeader {
   readonly type: number
   readonly encapsulated: number
   readonly header: Header
@@ -35,7 +35,7 @@ interface Start {
 
 function readPacket(bytes: Uint8Array): Packet {
   if (bytes.byteLength > largestDatagram) throw new Malformed('too long', largestDatagram)
-  const start = readStart(bytes, 0)
+  const start = readHeader(bytes, 0)
   if (start.type === types.Mcast)
     return start.encapsulated === encapsulation.old ? readEncapsulated(bytes, start) : readMcast(start, 0)
   if (start.encapsulated !== encapsulation.none) throw new Malformed('wrong encapsulation', 4)
@@ -44,7 +44,7 @@ function readPacket(bytes: Uint8Array): Packet {
   return packet
 }
 
-function readStart(bytes: Uint8Array, from: number): Start {
+function readHeader(bytes: Uint8Array, from: number): ParsedHeader {
   if (bytes.byteLength < from + sizes.header) throw new Malformed('too short', bytes.byteLength)
   const first = (bytes[from] as number) | ((bytes[from + 1] as number) << 8)
   const order = first === magic ? 'little' : 'big'
@@ -56,7 +56,7 @@ function readStart(bytes: Uint8Array, from: number): Start {
   return { type, encapsulated, header: { nodeid: reader.u32(), targetNodeid: reader.u32() }, order, reader }
 }
 
-function readOther({ type, header, reader }: Start): Packet {
+function readOther({ type, header, reader }: ParsedHeader): Packet {
   switch (type) {
     case types.OrfToken:
       return readOrfToken(header, reader)
@@ -93,7 +93,7 @@ function readOrfToken(header: Header, reader: PackedReader): OrfToken {
 }
 
 // Field by field, and not by what the two have in common: there are ten thousand a second, and engines spread slowly.
-function readMcast({ encapsulated, header, order, reader }: Start, from: number): Mcast {
+function readMcast({ encapsulated, header, order, reader }: ParsedHeader, from: number): Mcast {
   if (encapsulated !== encapsulation.plain) throw new Malformed('wrong encapsulation', from + 4)
   return {
     kind: 'Mcast',
@@ -110,7 +110,7 @@ function readMcast({ encapsulated, header, order, reader }: Start, from: number)
 }
 
 /** The old message has a header of its own, in the order of whoever made it, and is never itself a wrapper. */
-function readEncapsulated(bytes: Uint8Array, { header, reader }: Start): Packet {
+function readEncapsulated(bytes: Uint8Array, { header, reader }: ParsedHeader): Packet {
   const systemFrom = reader.u32()
   const seq = reader.u32()
   const thisSeqno = reader.i32()
@@ -118,7 +118,7 @@ function readEncapsulated(bytes: Uint8Array, { header, reader }: Start): Packet 
   const nodeId = reader.u32()
   const guarantee = reader.i32()
   const from = reader.offset
-  const old = readStart(bytes, from)
+  const old = readHeader(bytes, from)
   if (old.type !== types.Mcast) throw new Malformed('not a multicast within', from + 3)
   const within = readMcast(old, from)
   return { kind: 'EncapsulatedMcast', header, systemFrom, seq, thisSeqno, ring, nodeId, guarantee, old: within }

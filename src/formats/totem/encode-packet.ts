@@ -23,12 +23,12 @@ import {
  * into a datagram.
  */
 export function encodePacket(packet: Packet): Uint8Array {
-  const bytes = written(packet)
+  const bytes = writePacket(packet)
   if (bytes.byteLength > largestDatagram) throw new Unsendable(`more than ${largestDatagram} bytes`)
   return bytes
 }
 
-function written(packet: Packet): Uint8Array {
+function writePacket(packet: Packet): Uint8Array {
   switch (packet.kind) {
     case 'OrfToken':
       return writeOrfToken(packet)
@@ -37,12 +37,12 @@ function written(packet: Packet): Uint8Array {
     case 'EncapsulatedMcast': {
       const old = writeMcast(packet.old)
       const size = sizes.Mcast + old.byteLength
-      return writeMcastFields(start(types.Mcast, encapsulation.old, packet.header, size), packet)
+      return writeMcastFields(writeHeader(types.Mcast, encapsulation.old, packet.header, size), packet)
         .raw(old)
         .done()
     }
     case 'MergeDetect':
-      return start(types.MergeDetect, encapsulation.none, packet.header, sizes.MergeDetect)
+      return writeHeader(types.MergeDetect, encapsulation.none, packet.header, sizes.MergeDetect)
         .u32(packet.systemFrom)
         .ring(packet.ring)
         .done()
@@ -51,11 +51,11 @@ function written(packet: Packet): Uint8Array {
     case 'CommitToken':
       return writeCommitToken(packet)
     case 'HoldCancel':
-      return start(types.HoldCancel, encapsulation.none, packet.header, sizes.HoldCancel).ring(packet.ring).done()
+      return writeHeader(types.HoldCancel, encapsulation.none, packet.header, sizes.HoldCancel).ring(packet.ring).done()
   }
 }
 
-function start(type: number, encapsulated: number, header: Header, size: number, order: ByteOrder = 'little') {
+function writeHeader(type: number, encapsulated: number, header: Header, size: number, order: ByteOrder = 'little') {
   const writer = new PackedWriter(size, order).u16(magic).u8(version).u8(type).u8(encapsulated)
   return writer.u32(header.nodeid).u32(header.targetNodeid)
 }
@@ -63,7 +63,7 @@ function start(type: number, encapsulated: number, header: Header, size: number,
 function writeOrfToken(token: OrfToken): Uint8Array {
   const count = within(token.rtrList.length, 0, mostRetransmits)
   const size = sizes.OrfToken + sizes.retransmit * count
-  const writer = start(types.OrfToken, encapsulation.none, token.header, size)
+  const writer = writeHeader(types.OrfToken, encapsulation.none, token.header, size)
   writer.u32(token.seq).u32(token.tokenSeq).u32(token.aru).u32(token.aruAddr).ring(token.ring)
   writer.u32(token.backlog).u32(token.fcc).i32(token.retransFlg).u32(count)
   for (const { ring, seq } of token.rtrList) writer.ring(ring).u32(seq)
@@ -77,14 +77,14 @@ function writeMcastFields(writer: PackedWriter, mcast: Mcast | EncapsulatedMcast
 
 function writeMcast(mcast: Mcast): Uint8Array {
   const size = sizes.Mcast + mcast.payload.byteLength
-  const writer = start(types.Mcast, encapsulation.plain, mcast.header, size, mcast.order)
+  const writer = writeHeader(types.Mcast, encapsulation.plain, mcast.header, size, mcast.order)
   return writeMcastFields(writer, mcast).raw(mcast.payload).done()
 }
 
 function writeJoin(join: Join): Uint8Array {
   const procs = within(join.procList.length, 0, mostMembers)
   const faileds = within(join.failedList.length, 0, mostMembers)
-  const writer = start(types.Join, encapsulation.none, join.header, sizes.Join + 4 * (procs + faileds))
+  const writer = writeHeader(types.Join, encapsulation.none, join.header, sizes.Join + 4 * (procs + faileds))
   writer.u32(join.systemFrom).u32(procs).u32(faileds).sequence(join.ringSeq)
   for (const node of join.procList) writer.u32(node)
   for (const node of join.failedList) writer.u32(node)
@@ -95,7 +95,7 @@ function writeCommitToken(token: CommitToken): Uint8Array {
   const count = within(token.addr.length, 1, mostMembers)
   if (token.membList.length !== count) throw new Unsendable('not one entry for each member')
   const size = sizes.CommitToken + sizes.commitMember * count
-  const writer = start(types.CommitToken, encapsulation.none, token.header, size)
+  const writer = writeHeader(types.CommitToken, encapsulation.none, token.header, size)
   writer
     .u32(token.tokenSeq)
     .ring(token.ring)
