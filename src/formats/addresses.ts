@@ -1,14 +1,14 @@
 import { isIP } from 'node:net'
 
-/** Two ways to write one address are one address; IPv6 is brought to its shortest form. */
+/** Normalises an address, so that different spellings compare equal. IPv6 addresses get their shortest form. */
 export function canonicalAddress(address: string): string {
   if (isIP(address) !== 6) return address.toLowerCase()
   return new URL(`http://[${address.replace(/%.*$/, '')}]/`).hostname.slice(1, -1)
 }
 
 /**
- * What a text is to those who look addresses up: an IP address, in four numbers also where it has fewer or others (`127.1`,
- * `0x7f000001`); a name, which some machine may know; or nothing.
+ * Classifies a text as the resolver does: as an IP address, a host name, or neither. The legacy forms of inet_aton (`127.1`,
+ * `0x7f000001`) are converted to a dotted quad.
  */
 export function addressOf(text: string): { readonly ip: string } | { readonly name: string } | undefined {
   if (isIP(text) !== 0) return { ip: text }
@@ -20,7 +20,7 @@ export function addressOf(text: string): { readonly ip: string } | { readonly na
   return isName && !looksNumeric ? { name: text } : undefined
 }
 
-/** One to four numbers, the last of which fills what is left of 32 bits; 0 in front means octal. */
+/** Parses one to four numbers, of which the last fills the remaining bytes. A leading 0 means octal. */
 function parseInetAton(text: string): string | undefined {
   const parts = text.split('.')
   if (parts.length > 4 || !parts.every(part => /^(0x[0-9a-f]{1,8}|0[0-7]{0,11}|[1-9][0-9]{0,9})$/i.test(part)))

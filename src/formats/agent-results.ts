@@ -22,7 +22,7 @@ const unexpected: readonly (readonly [action: RegExp, result: RegExp, sentence: 
 export const isInfinite = (count = ''): boolean => count === 'INFINITY' || Number(count) >= 1_000_000
 export const meaningOfInfinity = ' Its fail count there is INFINITY, as after a single failed start or stop.'
 
-/** What a result of an agent, by name or number, says of the cause: a sentence that follows another, or nothing. */
+/** Explains an agent's result, given by name or number, in a sentence with a leading space. Returns '' if there is no explanation. */
 export function meaningOfResult(action = '', result = ''): string {
   const [, meaning] = meanings.find(([pattern]) => pattern.test(result)) ?? []
   if (meaning) return ` That means that ${meaning}.`

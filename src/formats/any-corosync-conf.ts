@@ -5,7 +5,7 @@ import { type CorosyncConf, readCorosyncConf } from './corosync-conf.ts'
 import { report } from './report.ts'
 
 export interface AnyCorosyncConf extends CorosyncConf {
-  /** Only corosync 2 takes the file; with what had to be assumed of it. */
+  /** Present if only corosync 2 accepts the file, with any assumption that was needed to read it. */
   readonly corosync2?: { readonly assumption?: string }
 }
 
@@ -14,7 +14,7 @@ interface Read {
   readonly diagnostics: readonly Diagnostic[]
 }
 
-/** Reads a file as corosync 3.1 does, or else as corosync 2 does. What corosync 3 refuses it for then comes as warnings. */
+/** Reads a file as corosync 3.1 does, or else as corosync 2 does. In that case corosync 3's errors become warnings. */
 export function readAnyCorosyncConf(text: string, file: string): Read {
   const current = readCorosyncConf(text, file)
   if (current.conf) return current
@@ -35,7 +35,7 @@ export function readAnyCorosyncConf(text: string, file: string): Read {
   }
 }
 
-/** A section's content as text, each line with its place in the file. */
+/** Prints a section's content as lines, each with its span in the original file. */
 function linesOf({ keys, sections }: ConfSection): readonly (readonly [string, Span])[] {
   return [
     ...keys.map(one => [`${one.name}:${one.value}`, one.valueSpan] as const),

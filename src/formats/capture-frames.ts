@@ -1,7 +1,7 @@
 import { BadCapture, type Frame, maxPacketSize, supportedLinkTypes } from './frame.ts'
 import { pcapngFrames } from './pcapng.ts'
 
-/** The packets of a pcap or pcapng file, one at a time; throws `BadCapture` where the file ceases to make sense. */
+/** Iterates over the packets of a pcap or pcapng file. Throws `BadCapture` at the first invalid or truncated part. */
 export function framesOf(bytes: Uint8Array): Iterable<Frame> {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
   if (bytes.byteLength < 4) throw new BadCapture('too short for a capture', bytes.byteLength)
@@ -14,7 +14,7 @@ export function framesOf(bytes: Uint8Array): Iterable<Frame> {
   throw new BadCapture('neither pcap nor pcapng', 0)
 }
 
-/** `unit`: how many of the stamps' fractions make a microsecond. */
+/** `unit` is the number of timestamp ticks in a microsecond. */
 function* pcapFrames(bytes: Uint8Array, view: DataView, little: boolean, unit: number): Generator<Frame> {
   if (bytes.byteLength < 24) throw new BadCapture('truncated in the file header', bytes.byteLength)
   const major = view.getUint16(4, little)

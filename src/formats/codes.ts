@@ -1,4 +1,4 @@
-/** What `muster explain` says about what is found in a corosync.conf. */
+/** The texts of `muster explain` for findings in a corosync.conf. */
 export const confCodes: Readonly<Record<string, { readonly title: string; readonly explanation: string }>> = {
   CF001: {
     title: 'Syntax error',

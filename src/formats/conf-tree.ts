@@ -6,7 +6,7 @@ export interface ConfKey {
   readonly name: string
   readonly value: string
   readonly nameSpan: Span
-  /** Of the value; of the place behind the colon when there is none. */
+  /** For an empty value, the position after the colon. */
   readonly valueSpan: Span
 }
 
@@ -24,15 +24,15 @@ interface OpenSection {
   readonly sections: ConfSection[]
 }
 
-/** No corosync.conf is longer; anything that is gets refused before it is looked at. */
+/** A longer file is rejected before it is parsed. */
 export const longestFile = 1024 * 1024
 /** In bytes, without the line end. */
 const longestLine = 510
 const maxDepth = 8
 
 /**
- * The lines of a corosync.conf as sections within sections, in corosync's own grammar: `name {`, `key: value`, `}`, and
- * `#` at the beginning of a line. The root section has no name. Goes on after each mistake.
+ * Parses a corosync.conf into nested sections, by corosync's grammar: `name {`, `key: value`, `}`, and `#` at the beginning of a
+ * line. The root section has no name. Parsing continues after an error.
  */
 export function parseConf(text: string, report: Report): ConfSection {
   const root: OpenSection = { name: '', nameSpan: { start: 0, end: 0, line: 1, column: 1 }, keys: [], sections: [] }
@@ -41,7 +41,7 @@ export function parseConf(text: string, report: Report): ConfSection {
     return root
   }
   const open: OpenSection[] = [root]
-  // How many sections deeper than `deepest` we are: their braces still have to match.
+  // The number of open sections beyond `maxDepth`. Their braces must still match.
   let excessDepth = 0
   let start = text.startsWith('\ufeff') ? 1 : 0
   if (start === 1) {
@@ -71,7 +71,7 @@ export function parseConf(text: string, report: Report): ConfSection {
   return root
 }
 
-/** The first section that stands inside another, and belongs beside it. */
+/** Finds the first nested section that belongs at an outer level, which suggests a missing brace. */
 function misplaced({ name, sections }: ConfSection): ConfSection | undefined {
   const outer = ['totem', 'nodelist', 'quorum', 'logging']
   for (const one of sections) {
@@ -108,7 +108,7 @@ function apply(line: Line, open: OpenSection[], report: Report): void {
   }
 }
 
-/** Like corosync, a brace counts before a colon does, wherever it stands. */
+/** As in corosync, an opening brace anywhere in the line takes precedence over a colon. */
 function readLine(text: string, whole: Span, report: Report): Line {
   const nothing: Line = { kind: 'nothing' }
   if (whole.end - whole.start > longestLine / 3 && bytesOf(text, whole) > longestLine) {

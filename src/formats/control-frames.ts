@@ -1,73 +1,72 @@
 /**
- * The control socket of a node in frames, for both sides: u32 little endian, which says how many bytes follow; a byte for the
- * kind; the content. A body is bytes as they are, where a line has base64.
+ * The binary framing of a node's control socket, in both directions. A frame is a little-endian u32 with the number of bytes that
+ * follow, one byte for the kind, and the content. Message bodies are raw bytes, whereas the line protocol uses base64.
  */
 
-/** What a frame holds. Deliveries come from the node, messages go to it. */
+/** The kind 1 means `send` towards the node, and `delivery` from it. */
 export const frameKind = {
-  /** What would be a line: a request, an answer or an event. */
+  /** A request, answer or event, as in the line protocol. */
   text: 0,
-  /** To the node: messages, each behind its length (u32), one after another. */
+  /** To the node: a sequence of messages, each prefixed by its length (u32). */
   send: 1,
   viewSend: 2,
   /** From the node: u32 node, u32 pid, u8 length of the group's name, the name, and the body to the end. */
   delivery: 1,
 } as const
 
-/** As many bytes as a line may have: who fits there fits here, and the largest message has a third of it to spare. */
+/** The same limit as for a line. Without base64, every message that fits in a line fits in a frame. */
 export const longestFrame = 1_500_000
 
 /** Length and kind. */
 export const headSize = 5
 
-/** So much is written at once, but for a frame that is larger. */
+/** The size of one write, unless a single frame is larger. */
 const blockSize = 64 * 2 ** 10
 
 const emptyBuffer = Buffer.alloc(0)
 
-/** A frame that is there as a whole: its content is `bytes` between `from` and `to`, until more is pushed into its inbox. */
+/** A complete frame. Its content is `bytes` from `from` to `to`, and is valid until the next `push` to its inbox. */
 export interface Frame {
-  /** -1 in a frame of no bytes. */
+  /** -1 for a frame of length 0. */
   readonly kind: number
   readonly bytes: Buffer
   readonly from: number
   readonly to: number
 }
 
-/** A message of a group for its members there; all of its text has one character for each byte. */
+/** A message to deliver to the local members of a group. All strings are latin1, one character per byte. */
 export interface DeliveryParts {
   readonly group: string
   readonly node: number
   readonly pid: number
-  /** The body, to be put together. */
+  /** The pieces of the body. */
   readonly parts: Iterable<string>
 }
 
 /**
- * Bytes that came and are not read yet, to be taken out by lines or by frames. Takes memory by what came, never by what a length
- * announces, and copies a byte only when something that is not whole lies before it: each a few times at most, however small
- * the pieces are.
+ * A receive buffer from which lines or frames are read. It allocates by the bytes received, never by an announced length. Bytes are
+ * copied only while an incomplete line or frame is pending, and each only a few times, however small the chunks are.
  */
 export class Inbox {
   #buffer: Buffer = emptyBuffer
   #from = 0
   #to = 0
-  /** No newline lies before it. */
+  /** The offset up to which the unread bytes contain no newline. */
   #searched = 0
-  /** Whether the memory is our own, to be written into. */
+  /** Whether the buffer belongs to this inbox, rather than to the caller of `push`. */
   #owned = false
 
   get size(): number {
     return this.#to - this.#from
   }
 
-  /** The first `size` bytes of it. */
+  /** Adds the first `size` bytes of the chunk. The inbox may refer to the chunk until `release`. */
   push(chunk: Buffer, size = chunk.length): void {
     if (this.size === 0) this.#setBuffer(chunk, 0, size, false)
     else this.#append(chunk, size)
   }
 
-  /** Has what was pushed written into again by whoever pushed it. */
+  /** Copies any unread bytes out of the pushed chunk, so that the caller can reuse it. */
   release(): void {
     if (this.size === 0) this.clear()
     else if (!this.#owned) this.moveTo(Buffer.allocUnsafeSlow(2 * this.size))
@@ -77,12 +76,12 @@ export class Inbox {
     this.#setBuffer(emptyBuffer, 0, 0, false)
   }
 
-  /** Its first bytes as text, which stay in it. */
+  /** Returns the first bytes as text, without consuming them. */
   peek(most: number): string {
     return this.#buffer.toString('utf8', this.#from, Math.min(this.#to, this.#from + most))
   }
 
-  /** The next line, without its newline; `undefined` as long as none is there, or none of at most `longest` bytes. */
+  /** Consumes the next line and returns it without its newline, or `undefined` if it is incomplete or exceeds `longest` bytes. */
   line(longest: number): string | undefined {
     const found = this.#buffer.subarray(this.#searched, this.#to).indexOf(0x0a)
     const end = found < 0 ? this.#to : this.#searched + found
@@ -93,12 +92,12 @@ export class Inbox {
     return line
   }
 
-  /** How long the next frame says to be; 0 as long as it does not say it. */
+  /** The length field of the next frame, or 0 until it has arrived. */
   get announced(): number {
     return this.size < 4 ? 0 : this.#buffer.readUInt32LE(this.#from)
   }
 
-  /** The next frame, once it is all there. */
+  /** Consumes the next frame if it is complete. */
   frame(): Frame | undefined {
     const length = this.announced
     if (this.size < 4 + length || this.size < 4) return undefined
@@ -109,7 +108,7 @@ export class Inbox {
   }
 
   #setBuffer(buffer: Buffer, from: number, to: number, owned: boolean): void {
-    // The bytes of what has been searched move along.
+    // When the content moves to an owned buffer, the search offset moves with it.
     this.#searched = owned ? this.#searched - this.#from + from : from
     this.#buffer = buffer
     this.#from = from
@@ -120,7 +119,7 @@ export class Inbox {
   #append(chunk: Buffer, more: number): void {
     const whole = this.size + more
     if (!this.#owned || this.#to + more > this.#buffer.length) {
-      // To move less than half of it is paid for by what came since, and by what fits in then.
+      // Compacts in place only if the buffer is at most half full, so that the cost of copying is amortised.
       const reuse = this.#owned && 2 * this.size <= this.#buffer.length && whole <= this.#buffer.length
       this.moveTo(reuse ? this.#buffer : Buffer.allocUnsafeSlow(2 * whole))
     }
@@ -128,21 +127,21 @@ export class Inbox {
     this.#to += more
   }
 
-  /** Keeps its content in this memory from now on. */
+  /** Moves the unread bytes to this buffer, which the inbox then owns. */
   moveTo(to: Buffer): void {
     this.#buffer.copy(to, 0, this.#from, this.#to)
     this.#setBuffer(to, 0, this.size, true)
   }
 }
 
-/** Frames that leave together: written in place, one after another, and handed over as one piece by `flush`. */
+/** Batches frames in one buffer, which `flush` passes to `write`. */
 export class FrameWriter {
   readonly #write: (frames: Buffer) => boolean
   #block: Buffer = emptyBuffer
   #from = 0
   #at = 0
 
-  /** `write` says whether it is done with all that it was handed so far; unless it is, that is not written into again. */
+  /** `write` returns true if it no longer needs any buffer that it was given. Only then is that memory reused. */
   constructor(write: (frames: Buffer) => boolean) {
     this.#write = write
   }
@@ -173,19 +172,19 @@ export class FrameWriter {
 
   flush(): void {
     if (this.waiting === 0) return
-    // Memory that was just written into is near; a new block is not.
+    // The block is reused where possible, because it is still in the CPU cache.
     const done = this.#write(this.#block.subarray(this.#from, this.#at))
     if (this.#block.length > blockSize) this.#block = emptyBuffer
     if (done) this.#at = 0
     this.#from = this.#at
   }
 
-  /** Makes room for all of the frame. */
+  /** Reserves space for the whole frame, and writes its header. */
   #head(kind: number, size: number): void {
     const whole = headSize + size
     if (this.#at + whole > this.#block.length) {
       this.flush()
-      // Not from the pool of small buffers, which what is left of the block would keep.
+      // Avoids Node's pool of small buffers, which the rest of the block would keep alive.
       this.#block = Buffer.allocUnsafeSlow(Math.max(blockSize, whole))
       this.#from = this.#at = 0
     }
@@ -193,7 +192,7 @@ export class FrameWriter {
   }
 }
 
-/** A frame of text by itself. */
+/** Encodes a single text frame. */
 export function textFrame(json: string): Buffer {
   const size = Buffer.byteLength(json)
   const frame = Buffer.allocUnsafe(headSize + size)
@@ -201,7 +200,7 @@ export function textFrame(json: string): Buffer {
   return frame
 }
 
-/** Length and kind of a frame with so much content; says where that goes. */
+/** Writes the header of a frame with `size` bytes of content, and returns the offset of the content. */
 export function writeHead(to: Buffer, at: number, kind: number, size: number): number {
   to.writeUInt32LE(1 + size, at)
   to[at + 4] = kind

@@ -3,19 +3,19 @@ import type { ConfKey, ConfSection } from './conf-tree.ts'
 import { mostNodes } from './nodelist-options.ts'
 import { wholeNumber } from './value-kinds.ts'
 
-/** A file of corosync 2, as the tree that means the same to corosync 3. */
+/** A corosync 2 configuration, translated to the equivalent tree for corosync 3. */
 export interface Translated {
   readonly root: ConfSection
-  /** What had to be made up. */
+  /** Describes any value that had to be assumed. */
   readonly assumption?: string
 }
 
 const onlyIn3 = /^(?:knet_|link_mode$|linknumber$|ring[2-7]_addr$)/
 const onlyIn2 = /^(?:rrp_|ringnumber$|bindnetaddr$|memberaddr$)/
-/** The second ring and encryption take no part in quorum. */
+/** The second ring and encryption do not affect quorum. */
 const dropped = /^(?:rrp_|crypto_|secauth$|ring1_addr$|ringnumber$|bindnetaddr$|nodeid$)/
 
-/** Nothing where the file shows no sign of corosync 2, or corosync 2 would refuse it. After exec/totemconfig.c of 2.4.6. */
+/** Returns `undefined` if the file shows no sign of corosync 2, or corosync 2 would reject it. Follows exec/totemconfig.c of 2.4.6. */
 export function fromCorosync2(root: ConfSection): Translated | undefined {
   const keys = keysIn(root)
   const value = (name: string) => keys.findLast(one => one.name === name)?.value
@@ -44,7 +44,7 @@ export function fromCorosync2(root: ConfSection): Translated | undefined {
   }
 }
 
-/** What corosync 2 checks of the keys that the translation drops or supplies. */
+/** Applies corosync 2's checks to the keys that the translation drops or supplies. */
 function isRefusedBy2(root: ConfSection): boolean {
   const totem = root.sections.find(one => one.name === 'totem')
   const inTotem = (name: string) => valueIn(totem, name)

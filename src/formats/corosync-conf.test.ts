@@ -63,7 +63,7 @@ describe('the timers', () => {
     ['transport: carrier_pigeon', 'CF011 4:14'],
     ['version: 3', 'CF010 4:12'],
     ['crypto_cipher: rot13', 'CF011 4:18'],
-  ])('refuse %s where it stands', (line, expected) => {
+  ])('refuse %s at its line and column', (line, expected) => {
     const found = readCorosyncConf(file({ totem: `  ${line}\n` }), 'c.conf')
     expect(found.conf).toBeUndefined()
     expect(
@@ -117,7 +117,7 @@ describe('the nodelist', () => {
       `${totem()}nodelist {\n${node(1)}  node {\n    ring0_addr: 10.0.0.2\n    nodeid: 1\n  }\n}\n`,
       'CF015 12:13',
     ],
-  ])('with %s is refused in place', (_, text, expected) => {
+  ])('with %s is refused at its line and column', (_, text, expected) => {
     expect(findings(text)).toContain(expected)
     expect(readCorosyncConf(text, 'c.conf').conf).toBeUndefined()
   })
@@ -163,7 +163,7 @@ describe('the quorum options', () => {
     expect(read(file({ quorum: '  wait_for_all: 0\n' })).quorum.waitForAll).toBe(false)
     expect(read(file()).quorum.waitForAll).toBeUndefined()
   })
-  test('keep where they stand', () => {
+  test('keep their spans', () => {
     const conf = read(file({ quorum: '  expected_votes: 5\n' }))
     expect(conf.quorum.expectedVotes).toBe(5)
     expect(conf.spans.get('quorum.expected_votes')).toMatchObject({ line: 17, column: 19 })
@@ -230,7 +230,7 @@ describe('the grammar', () => {
     ['a long line', `${'x'.repeat(2000)}\n`, ['CF005 1:1']],
     ['deep nesting', `${'a {\n'.repeat(20)}${'}\n'.repeat(20)}`, ['CF005 9:1']],
     ['a file of megabytes', ' '.repeat(longestFile + 1), ['CF005 1:1']],
-  ])('refuses %s at its place', (_, text, expected) => {
+  ])('refuses %s at its line and column', (_, text, expected) => {
     expect(findings(text)).toEqual(expected)
   })
   test('takes comments, blank lines, tabs, carriage returns and a value with colons', () => {
@@ -238,7 +238,7 @@ describe('the grammar', () => {
       '# a\r\n\r\ntotem {\r\nversion:2\r\n\ttransport:udpu \r\n\t# b: {\r\n}\r\nnodelist {\r\nnode {\r\n ring0_addr : fd00::7\r\nnodeid: 7\r\n}\r\n}\r\n'
     expect(read(text).nodes).toEqual([{ id: 7, address: 'fd00::7', votes: 1 }])
   })
-  test('says of too many nodes how many there may be, and nothing of each', () => {
+  test('reports only the limit when there are too many nodes', () => {
     const nodes = 'node {\nring0_addr: 10.0.0.1\nnodeid: 7\n}\n'.repeat(2000)
     const { conf, diagnostics } = readCorosyncConf(`totem {\nversion: 2\n}\nnodelist {\n${nodes}}\n`, 'c.conf')
     expect(conf).toBeUndefined()
@@ -317,7 +317,7 @@ describe('any text whatever', () => {
   })
 })
 
-/** Real files that lie outside the project; skipped, with a word, where they do not. */
+/** Real files from outside the repository. The tests are skipped if they are absent. */
 const corpus = process.env.MUSTER_CORPUS ?? '../shared/corpus'
 describe.skipIf(!existsSync(corpus))(`the real files below ${corpus} (skipped without them)`, () => {
   const logs = path.join(corpus, 'corosync/logs')

@@ -22,7 +22,7 @@ export type { TotemConf } from './totem-options.ts'
 export interface CorosyncConf {
   readonly file: string
   readonly totem: TotemConf
-  /** Where that is the transport. */
+  /** Present if the transport is knet. */
   readonly knet?: KnetConf
   /** In the order of the file; at least one. Ids are unique; addresses need not be. */
   readonly nodes: readonly NodeConf[]
@@ -32,16 +32,17 @@ export interface CorosyncConf {
   readonly quorum: QuorumConf
   readonly logging: LoggingConf
   /**
-   * Where the values that the file gives stand, by path: `totem.token`, `quorum.two_node`, `nodelist.node.0.nodeid`; and `quorum`, the
-   * name of that section, also where it is misspelt and therefore no such section.
+   * The span of each value in the file, by path: `totem.token`, `quorum.two_node`, `nodelist.node.0.nodeid`. The path `quorum` gives
+   * the name of that section, even if it is misspelt.
    */
   readonly spans: ReadonlyMap<string, Span>
 }
 
 /**
- * Reads a corosync.conf as corosync 3.1 does. Never throws; `conf` is absent when there is an error. All mistakes of a
- * file are found in one go, and what corosync passes over in silence is warned of. Read for Muster, it may have encryption that
- * corosync would refuse.
+ * Reads a corosync.conf as corosync 3.1 does. `conf-tree.ts` parses it, `vocabulary.ts` lists the valid keys, and the `*-options.ts`
+ * files interpret the sections. All errors are reported in one pass, and settings that corosync silently ignores give warnings. Never
+ * throws; with any error, `conf` is undefined. The reader 'Muster' accepts some settings, such as encryption over udpu, that corosync
+ * rejects.
  */
 export function readCorosyncConf(
   text: string,
@@ -50,13 +51,13 @@ export function readCorosyncConf(
 ): { readonly conf: CorosyncConf | undefined; readonly diagnostics: readonly Diagnostic[] } {
   const report = reportOn(file, reader === 'Muster' ? corosyncOnlyCodes : [])
   const root = parseConf(text, report)
-  // Of a file that is no configuration at all, that is all that needs saying.
+  // After a syntax error, further findings would only be noise.
   const conf = report.all().some(one => one.severity === 'error') ? undefined : interpret(root, file, reader, report)
   const diagnostics = report.all()
   return { conf: diagnostics.some(one => one.severity === 'error') ? undefined : conf, diagnostics }
 }
 
-/** Why corosync alone would not start: something is missing that it wants, or two things do not go together for it. */
+/** Errors that stop only corosync from starting: a missing required setting, and conflicting settings. */
 const corosyncOnlyCodes = ['CF023', 'CF024']
 
 function interpret(root: ConfSection, file: string, reader: Reader, report: Report): CorosyncConf | undefined {
@@ -82,7 +83,7 @@ function interpret(root: ConfSection, file: string, reader: Reader, report: Repo
   const quorum = readQuorum(named('quorum'), context)
   const quorumSection = named('quorum')[0] ?? root.sections.find(isMisspeltQuorum)
   if (quorumSection) spans.set('quorum', quorumSection.nameSpan)
-  // What nodes of Muster do not look at does not keep them from starting.
+  // Errors in sections that Muster nodes do not depend on are only warnings for them.
   const lenient = reader === 'Muster' ? { report: { ...report, error: report.warn }, spans } : context
   checkUnusedSections(named, lenient)
   return {
@@ -102,7 +103,7 @@ function isMisspeltQuorum({ name }: ConfSection): boolean {
   return !rootWords.sections.includes(name) && nearest(name.toLowerCase(), ['quorum']) !== undefined
 }
 
-/** Sections that say nothing to Muster: corosync reads them, and may refuse what they say. */
+/** Checks the sections that Muster does not use, because corosync may reject them. */
 function checkUnusedSections(named: (name: string) => ConfSection[], context: Context): void {
   options('system', named('system'), systemWords, context)
   rejectUnknownKeys('uidgid', named('uidgid'), uidgidWords, context.report)

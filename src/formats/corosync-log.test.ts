@@ -20,7 +20,7 @@ describe('a line of a log', () => {
     const expected = { subsystem: 'TOTEM', said: formed, column: prefix.length + 10, caught: false }
     expect(logLine(line)).toEqual(host === undefined ? expected : { ...expected, host })
   })
-  test('is none of corosync when another program says it, or nobody', () => {
+  test('is not attributed to corosync if another program or none wrote it', () => {
     expect(logLine(`Jan  2 03:04:05 alpha pacemakerd[7]:  [TOTEM ] ${formed}`)).toBeUndefined()
     const again = 'Jan  2 03:04:05 alpha corosync[7]: message repeated 2 times: ['
     expect(logLine(`${again}  [TOTEM ] ${formed}]`)).toBeUndefined()
@@ -60,7 +60,7 @@ describe('lines', () => {
       }),
     )
   })
-  test('say when they have no end, and when they are too long to keep', () => {
+  test('are flagged if they are unterminated or truncated', () => {
     const long = Buffer.from(`${'x'.repeat(longestLine + 5)}\r\nlast`)
     expect(split([long]).map(({ text, ...rest }) => [text.length, rest])).toEqual([
       [longestLine, { number: 1, cut: true, open: false }],

@@ -1,19 +1,19 @@
 import { logTime } from './log-times.ts'
 
-/** A line of a log of corosync, without what stands before the message. */
+/** A line of corosync's log, split into its prefix and its message (`said`). */
 export interface LogLine {
-  /** Who of corosync says it: `TOTEM`, `QUORUM`, `MAIN`, … */
+  /** `TOTEM`, `QUORUM`, `MAIN`, … */
   readonly subsystem: string
   readonly said: string
   /** Where `said` begins, from 1. */
   readonly column: number
-  /** The host, where the line names it: not on stderr. */
+  /** The host name, if the line has one. Lines on stderr do not. */
   readonly host?: string
-  /** What corosync wrote to stderr, as syslog or the journal has caught it. Usually the same line stands there by itself, too. */
+  /** The line is corosync's stderr, captured by syslog or the journal. The same message is usually also logged directly. */
   readonly caught: boolean
 }
 
-/** libqb pads the subsystem to six places (`%6g`); who copies a log may lose some of the blanks. */
+/** libqb pads the subsystem to six characters (`%6g`). A copied log may have lost some of the blanks. */
 const tag = /\[(\w{2,6}) {0,4}\] ?/g
 const subsystems = new Set(
   'APIDEF CFG CMAP CPG EVS IPC KNET MAIN MON pcmk PLOAD QB QUORUM SERV SYNC TOTEM VOTEQ WD YKD'.split(' '),
@@ -27,12 +27,12 @@ const clock = /^\d\d:\d\d:\d\d/
 /** `fileline` and `function_name` put this before the message. */
 const sourceLocation = /^(?:[\w-]+\.[ch]:(?:\w+:)?\d+|[a-z]+(?:_[a-z0-9]+)+|main(?= Corosync)) /
 
-/** In a flood of lines, many in a row begin alike. */
+/** Caches the last prefix, because consecutive lines often share it. */
 let last = { before: '', origin: originOf('') }
 
 /**
- * Reads a line as corosync writes it to its own file (with or without `timestamp`), to stderr, or through syslog or the
- * journal; `undefined` when it is none of corosync's.
+ * Parses a line that corosync wrote to its own file (with or without `timestamp`), to stderr, or through syslog or the journal.
+ * Returns `undefined` for any other line.
  */
 export function logLine(line: string): LogLine | undefined {
   tag.lastIndex = 0
@@ -52,9 +52,9 @@ export function logLine(line: string): LogLine | undefined {
   return undefined
 }
 
-/** Whose line it is, by what stands before the message; `undefined` when it is another program's. */
+/** Determines a line's origin from the text before the subsystem tag. Returns `undefined` if another program wrote it. */
 function originOf(before: string): { readonly host?: string; readonly caught: boolean } | undefined {
-  // rsyslog tells repeated lines by a line of its own, which says nothing new.
+  // rsyslog's "message repeated" lines add no information.
   if (repeated.test(before)) return undefined
   let rest = before.trimEnd()
   const level = severity.exec(rest)
@@ -64,7 +64,7 @@ function originOf(before: string): { readonly host?: string; readonly caught: bo
   const sent = program.exec(outer)
   if (sent) {
     const own = /(?:^|\/)corosync(?:\.service)?$/.test(sent[2] as string)
-    // With a time and a level of its own it is what corosync writes to stderr, whoever has caught it.
+    // A second time and severity mark corosync's stderr, whichever program captured it.
     if (!own && !inner) return undefined
     return { ...(own && hostOf(sent[1])), caught: level !== null }
   }

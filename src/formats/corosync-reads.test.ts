@@ -8,7 +8,7 @@ const file = (totem: string, nodes = node(1) + node(2), rest = '') =>
 const logging = (line: string) => file('transport: udpu', undefined, `logging {\n${line}\n}\n`)
 const links = (id: number) => node(id, `    ring1_addr: 10.0.1.${id}\n`)
 
-/** The first error, as `code: hint`; or the first that there is to say of a file that is accepted. */
+/** The first error, as `code: hint`; or the first warning if the file is accepted. */
 function said(text: string): string {
   const { conf, diagnostics } = readCorosyncConf(text, 'c.conf')
   const [first] = conf ? diagnostics : diagnostics.filter(one => one.severity === 'error')
@@ -78,7 +78,7 @@ describe('a file is read as corosync reads it', () => {
     const text = file('transport: udpu\ncrypto_cipher: aes256')
     expect(readCorosyncConf(text, 'c.conf', 'Muster').conf?.totem).toMatchObject({ encrypted: true, cipher: 'aes256' })
   })
-  test('what only corosync wants does not keep nodes of Muster from starting', () => {
+  test('requirements of corosync alone do not stop Muster nodes from starting', () => {
     const text = `${file('transport: udpu').replace('version: 2\n', '')}logging {\nsyslog_facility: nowhere\n}\n`
     expect(text).not.toContain('version')
     expect(readCorosyncConf(text, 'c.conf').conf).toBeUndefined()

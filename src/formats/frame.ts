@@ -1,21 +1,21 @@
-/** One packet as it was caught. */
+/** One captured packet. */
 export interface Frame {
-  /** Microseconds since 1970, rounded down; 0 where the file tells no time. */
+  /** Microseconds since 1970, rounded down, or 0 if the file has no timestamp. */
   readonly time: number
   /** LINKTYPE_ of tcpdump.org. */
   readonly linkType: number
-  /** From the link's header on; cut off when the capture was limited. A view of the file. */
+  /** A view of the file, starting at the link-layer header. The snapshot length may have truncated it. */
   readonly bytes: Uint8Array
-  /** The packet's place in the file, from 0. */
+  /** The packet's index in the file, from 0. */
   readonly index: number
-  /** Which interface of a pcapng file. */
+  /** The interface id, in a pcapng file. */
   readonly interface?: number
 }
 
-/** Thrown and caught within the reader: the file is wrong at this offset, not the program. */
+/** The capture file is invalid at this offset. `readCapture` catches this error. */
 export class BadCapture extends Error {
   readonly offset: number
-  /** Nothing is wrong but that the file ends here. */
+  /** The file is merely truncated here. */
   readonly cutOff: boolean
   constructor(message: string, offset: number, cutOff = false) {
     super(message)
@@ -24,7 +24,7 @@ export class BadCapture extends Error {
   }
 }
 
-/** In bytes. What claims to be larger than any packet is damaged, and not cut off by the end of the file. */
+/** In bytes. A packet that runs past the end of the file and claims a larger size counts as damaged, not truncated. */
 export const maxPacketSize = 2 ** 20
 
 /** LINKTYPE_ numbers; raw IP has had several. */

@@ -7,7 +7,7 @@ export const longestGroup = 128
 const escapeBase = 0xdc00
 const escapes = /([\udc80-\udcff])/u
 
-/** UTF-8, but for escaped bytes. Nothing for any other lone surrogate. */
+/** Encodes a name as UTF-8, apart from escaped bytes. Returns `undefined` if it has any other lone surrogate. */
 export function groupBytes(name: string): Buffer | undefined {
   const pieces = name.split(escapes)
   if (pieces.some((piece, i) => i % 2 === 0 && /\p{Surrogate}/u.test(piece))) return undefined

@@ -5,15 +5,15 @@ import { rejectUnknownKeys } from './unknown-names.ts'
 import { wholeNumber } from './value-kinds.ts'
 import { interfaceWords, memberWords } from './vocabulary.ts'
 
-/** What all `interface` sections of one link say together. */
+/** The merged `interface` sections of one link. */
 export interface Interface {
   readonly link: number
   readonly options: Options
-  /** Of the first of them. */
+  /** The span of the first section's name. */
   readonly span: Span
 }
 
-/** By `linknumber`, which is 0 where a section has none. corosync 2 went by `ringnumber`; corosync 3 passes over it. */
+/** Groups the sections by `linknumber`, which defaults to 0. corosync 2 used `ringnumber`, which corosync 3 ignores. */
 export function readInterfaces(sections: readonly ConfSection[], context: Context): Interface[] {
   const links = new Map<number, ConfSection[]>()
   for (const section of sections.flatMap(one => one.sections.filter(({ name }) => name === 'interface'))) {

@@ -1,23 +1,23 @@
-/** What an IP packet carries of a UDP datagram: all of it, or a fragment. */
+/** An IP packet that carries a UDP datagram or a fragment of one. */
 export interface IpPacket {
   readonly from: string
   readonly to: string
   readonly id: number
-  /** Of the fragment, in bytes. */
+  /** The fragment offset in bytes. `more` is the "more fragments" flag. */
   readonly offset: number
   readonly more: boolean
   readonly body: Uint8Array
 }
 
-/** Why it carries nothing. */
+/** The reason why a packet yields no UDP data. */
 export type NoUdp = 'not UDP' | 'cut off' | 'malformed'
 
 const udp = 17
-/** Headers of IPv6 that may stand before the datagram: hop-by-hop options, routing, options for the destination. */
+/** The IPv6 extension headers that are skipped: hop-by-hop options, routing and destination options. */
 const extensionHeaders: readonly number[] = [0, 43, 60]
 const fragment = 44
 
-/** Version 4 or 6, as its first four bits say. */
+/** Parses an IPv4 or IPv6 packet. */
 export function readIp(bytes: Uint8Array): IpPacket | NoUdp {
   const version = (bytes[0] ?? 0) >> 4
   if (version === 4) return readIpv4(bytes)
@@ -28,7 +28,7 @@ function readIpv4(bytes: Uint8Array): IpPacket | NoUdp {
   if (bytes.byteLength < 20) return 'cut off'
   const head = ((bytes[0] as number) & 15) * 4
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
-  // 0 is what a machine catches that leaves the cutting to its network card.
+  // With segmentation offload, the sender's capture has a total length of 0.
   const total = view.getUint16(2) || bytes.byteLength
   if (head < 20 || total < head) return 'malformed'
   if (bytes[9] !== udp) return 'not UDP'
@@ -48,7 +48,7 @@ function readIpv6(bytes: Uint8Array): IpPacket | NoUdp {
   if (bytes.byteLength < 40) return 'cut off'
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
   const size = view.getUint16(4)
-  // As in version 4.
+  // A length of 0 means segmentation offload, as in IPv4.
   const total = size === 0 ? bytes.byteLength : 40 + size
   let next = bytes[6] as number
   let at = 40
@@ -63,7 +63,7 @@ function readIpv6(bytes: Uint8Array): IpPacket | NoUdp {
     const headerEnd = at + (next === fragment ? 8 : 8 + (bytes[at + 1] as number) * 8)
     next = bytes[at] as number
     at = headerEnd
-    // Behind the head of a later fragment its bytes follow, and no other head.
+    // In every fragment but the first, data follows the fragment header directly.
     if (part.offset > 0) break
   }
   if (next !== udp) return 'not UDP'
@@ -73,7 +73,7 @@ function readIpv6(bytes: Uint8Array): IpPacket | NoUdp {
   return { from: address(8), to: address(24), ...part, body: bytes.subarray(at, total) }
 }
 
-/** As RFC 5952 has it: the longest row of zeros is left out. */
+/** Formats an address by RFC 5952: the longest run of zero groups is omitted. */
 function formatIpv6(groups: readonly number[]): string {
   let [from, to] = [0, 0]
   for (let i = 0; i < groups.length; i++) {

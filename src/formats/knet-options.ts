@@ -7,19 +7,19 @@ import type { ListedNode } from './nodelist-options.ts'
 import { cryptoNames } from './totem-crypto.ts'
 import type { Totem } from './totem-options.ts'
 
-/** What a corosync.conf says to knet, with corosync's defaults. Times are milliseconds. */
+/** The knet settings of a corosync.conf, with corosync's defaults. Times are milliseconds. */
 export interface KnetConf {
   readonly mode: 'passive' | 'active' | 'rr'
-  /** Those that every node has an address on, link 0 first. */
+  /** The links on which every node has an address, in ascending order. */
   readonly links: readonly LinkConf[]
   readonly crypto: Crypto
-  /** `totem.key`, where no `keyfile` goes before it. */
+  /** `totem.key`, unless `keyfile` is given, which takes precedence. */
   readonly key: string | undefined
   readonly compression: { readonly model: (typeof MODELS)[number]; readonly threshold: number }
   readonly pmtudInterval: number
   /** `knet_mtu`: the largest IP packet. */
   readonly mtu: number | undefined
-  /** The kind of address that `ip_version` prefers for host names, where the file has one. */
+  /** The address family that `ip_version` prefers for host names, if the file sets it. */
   readonly family: 4 | 6 | undefined
 }
 

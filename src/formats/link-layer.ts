@@ -1,14 +1,14 @@
 import { type Frame, linkTypes } from './frame.ts'
 
-/** Which way a packet went, of the machine that caught it; `other` was for another machine. */
+/** A packet's direction relative to the capturing host. `other` means that it was addressed to another host. */
 export type Direction = 'in' | 'broadcast' | 'multicast' | 'other' | 'out'
 
-/** What a link carried: an IP packet, as far as its header's type tells. */
+/** The payload of a link-layer frame whose protocol field indicates IP. */
 export interface LinkPayload {
   readonly direction?: Direction
-  /** As the machine that caught it numbered its interfaces; of a pcapng file without that, as the file does. */
+  /** The capturing host's interface index (SLL2), or else the interface id of a pcapng file. */
   readonly interface?: number
-  /** From the IP header on, with whatever pads the frame behind it. */
+  /** Starts at the IP header, and includes any trailing padding of the frame. */
   readonly bytes: Uint8Array
 }
 
@@ -20,7 +20,7 @@ const vlanTags: readonly number[] = [0x8100, 0x88a8, 0x9100]
 /** PACKET_HOST, PACKET_BROADCAST … PACKET_OUTGOING of Linux. */
 const directions: readonly Direction[] = ['in', 'broadcast', 'multicast', 'other', 'out']
 
-/** The IP packet in a frame; undefined when it holds something else, is cut off before it, or the link is not known. */
+/** Returns the IP packet in a frame, or `undefined` for another protocol, a truncated header or an unknown link type. */
 export function ipPayloadOf(frame: Frame): LinkPayload | undefined {
   const { bytes, linkType } = frame
   const u16 = (at: number) => ((bytes[at] ?? 0) << 8) | (bytes[at + 1] ?? 0)
@@ -29,7 +29,7 @@ export function ipPayloadOf(frame: Frame): LinkPayload | undefined {
   if (is(linkTypes.raw)) return { ...origin, bytes }
   if (is(linkTypes.ethernet)) return skipVlanTags(bytes, u16(12), 14, origin)
   if (is(linkTypes.null) || is(linkTypes.loop)) {
-    // In the byte order of the machine that caught it, or big endian.
+    // The address family is in the byte order of the capturing host, or big endian.
     const isIp =
       (u16(0) === 0 && families.includes(u16(2))) || (linkType === 0 && u16(2) === 0 && families.includes(u16(0) >> 8))
     return isIp && bytes.byteLength > 4 ? { ...origin, bytes: bytes.subarray(4) } : undefined

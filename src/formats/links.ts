@@ -5,7 +5,7 @@ import type { ListedNode } from './nodelist-options.ts'
 import type { Report } from './report.ts'
 import type { Transport } from './totem-options.ts'
 
-/** What has to fit together: the links that nodes have addresses on, the `interface` sections, and the transport. */
+/** The settings that must be consistent: the nodes' link addresses, the `interface` sections and the transport. */
 export interface LinkSetup {
   readonly transport: Transport
   readonly interfaces: readonly Interface[]
@@ -15,7 +15,7 @@ export interface LinkSetup {
 
 const maxLinks = 8
 
-/** Reports what corosync refuses to start with. */
+/** Reports link settings with which corosync refuses to start. */
 export function checkLinks(setup: LinkSetup, report: Report): void {
   const { interfaces, transport, nodes } = setup
   const links = [...new Set(nodes.flatMap(node => linksOf(node)))].sort((a, b) => a - b)
@@ -23,7 +23,7 @@ export function checkLinks(setup: LinkSetup, report: Report): void {
   if (ninth) report.error('CF024', ninth, `links have the numbers 0 to ${maxLinks - 1}`, 'remove the line')
   if (links.length > 1) checkMultipleLinks(setup, links, report)
   for (const link of links) checkFamilies(nodes, link, report)
-  // A nodelist that is missing is said once.
+  // A missing nodelist has already been reported.
   if (links.length > 0) for (const one of interfaces) checkInterface(one, setup, links, report)
   if (transport === 'udp') checkMulticast(setup, report)
 }
@@ -79,7 +79,7 @@ function checkInterface(
   )
   const [priority, ttl] = [options.span('knet_link_priority'), options.span('ttl')]
   if (!links.includes(link)) {
-    // A section without effect is not there; udp sees it by its address alone.
+    // corosync ignores a section without an effective key. With udp, only `bindnetaddr` counts.
     if (!(transport === 'udp' ? ['bindnetaddr'] : effective).some(options.given)) return
     const message = link < maxLinks ? `no node has a ring${link}_addr` : `links have the numbers 0 to ${maxLinks - 1}`
     report.error(
@@ -101,7 +101,7 @@ function checkInterface(
     report.error('CF014', at, 'mcastaddr is neither an IP address nor a host name')
 }
 
-/** Over udp the nodes meet at an address that is for all of them. */
+/** The transport udp needs a valid multicast address, or a cluster name to derive one from. */
 function checkMulticast({ interfaces, nodes, clusterName }: LinkSetup, report: Report): void {
   if (interfaces.some(({ options }) => options.text('broadcast') === 'yes')) return
   const options = interfaces.find(({ link }) => link === 0)?.options

@@ -1,4 +1,4 @@
-/** A time as logs write it: ISO, or as syslog does, whose month may be in any language. */
+/** The pattern of a log timestamp: ISO 8601, or syslog's format with the month in any language. */
 export const logTime = String.raw`(?:\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:?\d\d)?|[^\s\d\[\]():;,]{2,16} {1,2}\d{1,2},? \d\d:\d\d:\d\d(?:[.,]\d+)?)`
 
 const iso = /^(\d{4})-(\d\d)-(\d\d)[T ](\d\d):(\d\d):(\d\d)(?:[.,](\d{1,3})\d*)?(Z|[+-]\d\d:?\d\d)?$/
@@ -6,20 +6,20 @@ const syslog = /^(\S+) +(\d{1,2}),? (\d\d):(\d\d):(\d\d)(?:[.,](\d{1,3})\d*)?$/
 
 const clockOnly = /^(\d\d):(\d\d):(\d\d)$/
 
-/** Languages in which machines with clusters write their journals. */
+/** The languages whose month names are recognised. */
 const languages = ['en', 'de', 'fr', 'es', 'it', 'pt', 'nl', 'pl', 'cs', 'ru', 'uk', 'sv', 'da', 'nb', 'fi', 'hu', 'tr']
 let months: ReadonlyMap<string, number> | undefined
 
 /**
- * Milliseconds since 1970 of a time as a log has it, in the log's own time zone, so that only differences mean something.
- * What names no year is taken as of a leap year. `undefined` when the month is not known.
+ * Converts a log timestamp to milliseconds since 1970. The time zone is ignored, so only differences are meaningful. A timestamp
+ * without a year is placed in a leap year. Returns `undefined` if the month is unknown.
  */
 export function millisecondsOf(time: string): number | undefined {
   if (time !== last.time) last = { time, milliseconds: parsed(time) }
   return last.milliseconds
 }
 
-/** In a flood of lines, many in a row have the same time. */
+/** Caches the last result, because consecutive lines often have the same timestamp. */
 let last: { readonly time?: string; readonly milliseconds?: number | undefined } = {}
 
 function parsed(time: string): number | undefined {
@@ -50,7 +50,7 @@ function monthOf(name: string): number | undefined {
   return months.get(plainMonth(name))
 }
 
-/** glibc and ICU differ in dots, capitals, and how short they are. */
+/** Normalises a month name, since glibc and ICU differ in dots, case and length. */
 function plainMonth(name: string): string {
   return name.toLowerCase().replace(/\.$/, '').slice(0, 3)
 }
@@ -58,7 +58,7 @@ function plainMonth(name: string): string {
 const anyTime = new RegExp(logTime)
 const clockAlone = /^\s*(\d\d:\d\d:\d\d)\s/
 
-/** When a line was written, as it has it. */
+/** Returns the text of a line's timestamp. */
 export function timeIn(line: string): string | undefined {
   return anyTime.exec(line.slice(0, 100))?.[0] ?? clockAlone.exec(line)?.[1]
 }

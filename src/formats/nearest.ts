@@ -1,4 +1,4 @@
-/** The known name closest to a misspelt one: at most two letters inserted, left out, exchanged or swapped. */
+/** Returns the known name closest to a misspelt one, within two insertions, deletions, substitutions or transpositions. */
 export function nearest(word: string, known: Iterable<string>): string | undefined {
   let best: string | undefined
   let least = Math.min(3, Math.ceil(word.length / 2))
@@ -13,7 +13,7 @@ export function nearest(word: string, known: Iterable<string>): string | undefin
   return best
 }
 
-/** The restricted Damerau–Levenshtein distance; at least `enough` when it is not below that. */
+/** The restricted Damerau–Levenshtein distance. Returns `enough` early if the lengths alone differ by that much. */
 function distance(a: string, b: string, enough: number): number {
   if (Math.abs(a.length - b.length) >= enough) return enough
   let before: number[] = []

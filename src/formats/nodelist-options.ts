@@ -12,7 +12,7 @@ import { nodeWords } from './vocabulary.ts'
 /** One `node` section. */
 export interface NodeConf {
   readonly id: NodeId
-  /** The file gives no id, and corosync makes it of what the name of the host stands for: `id` is any that is free. */
+  /** The file gives no id, and corosync would derive one from the resolved host name. `id` is an arbitrary unused substitute. */
   readonly standIn?: true
   readonly name?: string
   /** `ring0_addr`, or that of the first link: an IP address or a host name. */
@@ -21,9 +21,9 @@ export interface NodeConf {
   readonly votes: number
 }
 
-/** A node as the file has it. */
+/** A node's section, before its values are interpreted. */
 export interface ListedNode {
-  /** Of the word `node`. */
+  /** The span of the section name `node`. */
   readonly span: Span
   readonly options: Options
 }
@@ -63,7 +63,7 @@ export function listNodes(sections: readonly ConfSection[], root: Span, context:
   }))
 }
 
-/** Says so where there are more nodes than corosync has room for: then nothing needs saying of each of them. */
+/** Reports an error and returns true if there are more nodes than corosync supports. */
 export function exceedsNodeLimit(sections: readonly ConfSection[], report: Report): boolean {
   const listed = merged(sections)
   const extra = listed[mostNodes]
@@ -78,7 +78,7 @@ interface Merged {
   readonly parts: Pick<ConfSection, 'keys' | 'sections'>[]
 }
 
-/** Nodes are counted anew in each nodelist: what a later one gives, it gives instead. */
+/** Merges nodes by index. Numbering restarts in each nodelist, so a later list overwrites the keys of an earlier one. */
 function merged(sections: readonly ConfSection[]): Merged[] {
   const nodes: Merged[] = []
   for (const list of sections)
@@ -120,7 +120,7 @@ export function readNodes(listed: readonly ListedNode[], rules: Rules, { report 
   return nodes
 }
 
-/** Gives the lowest id that no node has, another one each time. */
+/** Returns a generator of unused node ids, in ascending order. */
 function unusedIds(listed: readonly ListedNode[]): () => NodeId {
   const taken = new Set(listed.map(({ options: o }) => o.number('nodeid')))
   let id = 0
@@ -131,7 +131,7 @@ function unusedIds(listed: readonly ListedNode[]): () => NodeId {
   }
 }
 
-/** Of the first link; the addresses on others have to be some, too. */
+/** Validates the node's address on every link, and returns that of the first link. */
 function readAddress(
   { options: o, span }: ListedNode,
   { families, firstLink }: Rules,
@@ -163,7 +163,7 @@ function readAddress(
   return first
 }
 
-/** `nodeid`, or the IPv4 address as a number, the first byte highest. */
+/** Returns `nodeid`, or else the IPv4 address as a big-endian number. */
 function readId(
   { options: o, span }: ListedNode,
   address: string | undefined,

@@ -5,12 +5,12 @@ import { unknownKey, unknownSection } from './unknown-names.ts'
 import { checkValue, wholeNumber } from './value-kinds.ts'
 import type { Vocabulary } from './vocabulary.ts'
 
-/** Where each value that is in the file stands, by its path: `totem.token`, `nodelist.node.0.nodeid`. */
+/** The span of each value in the file, by path: `totem.token`, `nodelist.node.0.nodeid`. */
 export type Spans = Map<string, Span>
 
-/** The keys of one section by name. Each reader gives `undefined` for what is absent or refused; refused is reported. */
+/** The keys of one section by name. The value accessors return `undefined` for a key that is absent or was reported as invalid. */
 export interface Options {
-  /** Whether the key is in the file, right or wrong. */
+  /** Whether the key is in the file, valid or not. */
   readonly given: (name: string) => boolean
   readonly span: (name: string) => Span | undefined
   readonly text: (name: string) => string | undefined
@@ -25,7 +25,7 @@ export interface Context {
   readonly spans: Spans
 }
 
-/** Several sections of one name are one; what is wrong with a value, or not in the vocabulary, is reported. */
+/** Merges sections of one name, and reports invalid values and names that are not in the vocabulary. */
 export function options(
   path: string,
   sections: readonly Pick<ConfSection, 'keys' | 'sections'>[],

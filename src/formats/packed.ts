@@ -9,11 +9,11 @@ export function isBzip2(head: Uint8Array): boolean {
   return /^BZh[1-9]/.test(Buffer.from(head.subarray(0, 4)).toString('latin1'))
 }
 
-/** The most uniform CIBs shrink some two hundred times. */
+/** The maximum compression ratio. The most repetitive CIBs reach about 200. */
 export const mostRatio = 1_000
 const alwaysAllowed = 2 ** 20
 
-/** What gzip or bzip2 has packed, and other bytes as they are. Throws where they are damaged, or come to more than `limit`. */
+/** Decompresses gzip or bzip2 data, and returns other bytes unchanged. Throws if the data is corrupt or expands beyond the limit. */
 export function unpacked(bytes: Uint8Array, limit: number): Uint8Array {
   if (!isGzip(bytes) && !isBzip2(bytes)) return bytes
   const most = Math.min(limit, Math.max(alwaysAllowed, bytes.length * mostRatio))
@@ -26,7 +26,7 @@ export function unpacked(bytes: Uint8Array, limit: number): Uint8Array {
   }
 }
 
-/** Of seek-bzip, which has no types. */
+/** The API of seek-bzip, which ships no types. */
 interface Bunzip {
   readonly Stream: new () => object
   readonly decode: (input: object, output: { writeByte: (byte: number) => void }, multistream: boolean) => void
@@ -34,11 +34,11 @@ interface Bunzip {
 
 export function bunzip(bytes: Uint8Array, most: number): Uint8Array {
   const { decode, Stream } = createRequire(import.meta.url)('seek-bzip') as Bunzip
-  // The system gives memory only for what is written.
+  // The operating system commits only the pages that are written.
   const plain = Buffer.allocUnsafe(most)
   let read = 0
   let written = 0
-  // Left to itself the library reads zeros behind the end.
+  // By default the library reads zeros past the end of the input.
   const readByte = () => {
     if (read >= bytes.length) throw new Error('unexpected end of file')
     return bytes[read++]

@@ -67,7 +67,7 @@ describe('pcap', () => {
       payload,
     })
   })
-  test('passes over headers of IPv6 that stand before the datagram, and writes addresses as usual', () => {
+  test('skips IPv6 extension headers, and writes addresses as usual', () => {
     const behind = (...heads: number[]) => {
       const packet = make.ipv6(Uint8Array.from([...heads, ...make.udp(1000, 5405, payload)]), { protocol: 0 })
       packet.set([0x20, 1, 0xd, 0xb8, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 0], 8)
@@ -82,7 +82,7 @@ describe('pcap', () => {
     ])
     expect(found.tally).toMatchObject({ others: 1, malformed: 1 })
   })
-  test('passes over what is no UDP, and counts it', () => {
+  test('skips and counts packets that are not UDP', () => {
     const arp = Uint8Array.from([...Array(12).fill(2), 8, 6, ...Array(28).fill(0)])
     const tcp = make.ethernet(make.ipv4(payload, { protocol: 6 }))
     const cut = make.ethernet(ip).slice(0, 60)
@@ -151,7 +151,7 @@ describe('fragments', () => {
     const [other] = make.fragments(body, 1480, 70_000 - 65_536, make.ipv6) as [Uint8Array]
     expect(payloads([c, other, a, b])).toEqual([[[3, true]], 1, 0])
   })
-  test('of different datagrams, ways and interfaces are kept apart', () => {
+  test('of different datagrams, directions and interfaces are kept apart', () => {
     const other = make.fragments(body, 1480, 8)
     expect(payloads([...parts, ...other].sort(() => 0).reverse())).toEqual([
       [
@@ -168,13 +168,13 @@ describe('fragments', () => {
       ['out', 2],
     ])
   })
-  test('that never become whole, overlap, or lie too far are given up', () => {
+  test('that are incomplete, overlap or lie out of range are discarded', () => {
     const [a, b, c] = parts as [Uint8Array, Uint8Array, Uint8Array]
     expect(payloads([a, c])).toEqual([[], 1, 0])
     const over = make.ipv4(body.slice(1472, 2960), { offset: 1472, more: true })
     expect(payloads([a, over, c])).toEqual([[], 1, 1])
     expect(payloads([make.ipv4(payload, { offset: 65_528 })])).toEqual([[], 0, 1])
-    // The same place with something else: the number came round again.
+    // Different data at the same offset: the id was reused.
     expect(payloads([make.ipv4(new Uint8Array(1480), { more: true }), a, b, c])).toEqual([[[3, true]], 1, 0])
   })
   test('of more than a thousand datagrams at once are not all waited for', () => {

@@ -7,37 +7,37 @@ import { type Endpoint, reassembler } from './udp.ts'
 export type { Direction } from './link-layer.ts'
 export type { Endpoint } from './udp.ts'
 
-/** One UDP datagram, put together when it came in fragments. */
+/** One UDP datagram, reassembled if it was fragmented. */
 export interface Datagram {
-  /** Microseconds since 1970, rounded down: of its last fragment to come. 0 where the file tells no time. */
+  /** The capture time of its last fragment, in microseconds since 1970, rounded down. 0 if the file has no timestamp. */
   readonly time: number
   /** On Linux "any" captures only. */
   readonly direction?: Direction
-  /** Which interface: on Linux "any" captures version 2 the machine's number for it, on pcapng files the file's. */
+  /** The capturing host's interface index (SLL2), or else the interface id of a pcapng file. */
   readonly interface?: number
   readonly from: Endpoint
   readonly to: Endpoint
-  /** A view of the file where the datagram came whole: copy what is to be kept. */
+  /** For an unfragmented datagram this is a view of the file, so copy it to retain it. */
   readonly payload: Uint8Array
-  /** The packet's place in the file, from 0: of its last fragment to come. */
+  /** The index in the file, from 0, of the packet that completed it. */
   readonly index: number
 }
 
-/** Where a file ceases to make sense. Offsets are in bytes, behind gzip if there is any. */
+/** An error in a capture file. The offset is in bytes of the decompressed file. */
 export interface CaptureFault {
   readonly error: string
   readonly offset: number
-  /** The file only ends too early, as when the program that wrote it was killed: what came before is good. */
+  /** The file is merely truncated, as when the capturing program was killed. The preceding packets are valid. */
   readonly cutOff: boolean
 }
 
-/** What was met in a capture; it grows as the datagrams are taken. */
+/** Counters that are updated as a capture is read. */
 export interface CaptureTally {
   packets: number
   datagrams: number
-  /** Packets of other protocols, and of links that are not read. */
+  /** Packets of other protocols or unsupported link types. */
   others: number
-  /** Caught in part only. */
+  /** Packets that were captured only in part. */
   cutOff: number
   malformed: number
   /** Datagrams of which fragments are missing. */
@@ -53,13 +53,13 @@ export const emptyTally = (): CaptureTally => ({
   unfinished: 0,
 })
 
-/** What gzip may unpack to, in bytes: a file that is larger is refused. */
+/** A gzipped file that expands to more bytes is rejected. */
 const maxUnpackedSize = 2 ** 30
 
 /**
- * The UDP datagrams of a capture, as they come in the file: pcap or pcapng, in either byte order, gzipped or not, of the
- * link types Linux "any" (SLL, SLL2), Ethernet with or without VLAN tags, raw IP and BSD loopback, over IPv4 or IPv6. A fault comes last,
- * after all that could be read before it. Never throws. Holds the file, unpacked, and nothing else of that size.
+ * Yields the UDP datagrams of a pcap or pcapng file, gzipped or not, in either byte order. It supports IPv4 and IPv6 over Linux "any"
+ * (SLL, SLL2), Ethernet with or without VLAN tags, raw IP and BSD loopback. A fault is yielded last, after every readable datagram.
+ * Never throws. The decompressed file is the only large allocation.
  */
 export function* readCapture(file: Uint8Array, tally: CaptureTally = emptyTally()): Generator<Datagram | CaptureFault> {
   try {
@@ -91,13 +91,13 @@ function unpackedHead(head: Uint8Array): Uint8Array {
   }
 }
 
-/** `whole`: the end of a gzip is there. */
+/** `whole` is false if the gzip stream is truncated. */
 function unpacked(file: Uint8Array, whole = true): { readonly bytes: Uint8Array; readonly whole: boolean } {
   const finishFlush = whole ? constants.Z_FINISH : constants.Z_SYNC_FLUSH
   try {
     const packed = file[0] === 0x1f && file[1] === 0x8b
     const bytes = packed ? gunzipSync(file, { maxOutputLength: maxUnpackedSize, finishFlush }) : file
-    // Never as a Buffer: of that, a slice would be no copy.
+    // A plain Uint8Array, because `slice` on a Buffer does not copy.
     return { bytes: new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength), whole }
   } catch (error) {
     if (whole && (error as NodeJS.ErrnoException).code === 'Z_BUF_ERROR') return unpacked(file, false)

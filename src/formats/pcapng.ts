@@ -7,14 +7,14 @@ interface Interface {
   readonly linkType: number
   /** 0: no limit. */
   readonly snapLength: number
-  /** From the file's units to microseconds since 1970. */
+  /** Converts a timestamp from the file's units to microseconds since 1970. */
   readonly micros: (high: number, low: number) => number
 }
 
-/** More of them in one section are not believed. */
+/** A section with more interfaces is treated as corrupt. */
 const maxInterfaces = 65_536
 
-/** The packets of all sections; each section may have its own byte order. Blocks of other types are passed over. */
+/** Yields the packets of all sections, each of which has its own byte order. Blocks of other types are skipped. */
 export function* pcapngFrames(bytes: Uint8Array, view: DataView): Generator<Frame> {
   let little = true
   let interfaces: Interface[] = []
@@ -41,7 +41,7 @@ export function* pcapngFrames(bytes: Uint8Array, view: DataView): Generator<Fram
   }
 }
 
-/** `body` and `end` are offsets into the file: behind the length in front, and before the length at the end. */
+/** `body` and `end` are file offsets: after the leading length field, and before the trailing one. */
 interface Block {
   readonly bytes: Uint8Array
   readonly view: DataView

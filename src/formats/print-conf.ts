@@ -1,8 +1,8 @@
 import type { CorosyncConf } from './corosync-conf.ts'
 
 /**
- * A corosync.conf that reads as this one, with every value given that has an effect: for handing a changed configuration
- * on. Comments, and what Muster does not use, are not in it.
+ * Prints a configuration as a corosync.conf with its values explicit, for passing on a changed configuration. Comments and settings
+ * that Muster does not use are omitted.
  */
 export function printCorosyncConf(conf: CorosyncConf): string {
   const { totem, quorum, logging } = conf
@@ -89,7 +89,7 @@ export function printCorosyncConf(conf: CorosyncConf): string {
 
 type Item = readonly string[] | readonly [key: string, value: string | number | undefined]
 
-/** A key without a value is left out; the lines of an inner section go deeper. */
+/** Omits keys without a value, and indents nested sections. */
 function section(name: string, items: readonly Item[]): string[] {
   const lines = items.flatMap(item => {
     if (item.length === 2 && !String(item[0]).endsWith('{')) {

@@ -8,7 +8,7 @@ export interface ProgramLine {
 }
 
 const severity = '(?:emerg|alert|crit|error|err|warning|warn|notice|info|debug|trace)'
-/** What `grep`, a mail program or a terminal has put before the line. */
+/** A prefix that `grep`, a mail program or a terminal added to the line. */
 const quoted = String.raw`^(?:[>\s]{1,12}|\s{0,6}(?:\d{1,7}|[-*])\s+|\S{1,200}?[:-]|.{1,40}BadNews: )??`
 const time = String.raw`${quoted}(?:\w{3} (?=\d{4}-))?${logTime}(?: \d{4}| [A-Z]{3,4}(?= \S+ \S+:))? +`
 const daemons =
@@ -24,7 +24,7 @@ const forms: readonly RegExp[] = [
   String.raw`${time}(?<program>[a-z][\w-]+|[\w-]+\([\w.:@-]+\))(?:\[\d+\])?:\s+`,
   // A template of the site's own, with fields between separators and the host last before the program.
   String.raw`${quoted}${logTime}[ ,;|]{1,3}(?:[\w.<>[\]-]{1,40}[ ,;|]{1,3}){0,4}?(?<host>[\w.-]+)[ ,;|]{1,3}(?<program>${daemons})\[\d+\]:?(?: ?[,;|])?\s+`,
-  // People cut off the time, or all up to the program.
+  // A pasted line without its time, or without anything before the program.
   String.raw`^[>\s]{0,12}(?:\[\d+\] |\d+ )?(?:(?<host>[\w.-]+) +)??(?<program>${daemons}|[\w-]+\([\w.:@-]+\)(?=\[))(?: *\[\w+\](?::| +\([\w@.:-]+\)|(?= +${severity}:))|:(?=\s+(?:\[|${severity}:)))\s+(?:\[\d+\]: +)?`,
 ].map(form => new RegExp(form))
 /** sbd names its disk or servant before the severity, booth brackets it, and pmxcfs names a subsystem. */
@@ -38,7 +38,7 @@ const functionName = /^(?:[a-z]+_\w+|Log[A-Z]\w+|stage\d|main):\s+/
 /** Muster writes its own time and node id, which syslog and the journal keep behind their prefix. */
 const ofMuster = /^\d{4}-\d\d-\d\dT[\d:.]{12}Z (?<host>(?:node|satellite) \d+): /
 
-/** `undefined` when the line has none of the usual prefixes. */
+/** Returns `undefined` if the line has none of the known prefixes. */
 export function programLine(line: string): ProgramLine | undefined {
   const own = ofMuster.exec(line)
   if (own) return { program: 'muster', host: own[1] as string, said: line.slice(own[0].length, 1_000).trim() }
@@ -47,7 +47,7 @@ export function programLine(line: string): ProgramLine | undefined {
     if (!found?.groups) continue
     const { program = '', host } = found.groups
     const rest = restOf(line, found[0].length)
-    // An agent's severity is all that tells its errors.
+    // An agent's severity is kept, because nothing else identifies its errors.
     const said = program.endsWith(')') ? rest : rest.replace(level, '')
     return {
       program: program.slice(program.lastIndexOf('/') + 1),
@@ -73,7 +73,7 @@ function restOf(line: string, from: number): string {
 const ofCluster = new RegExp(`^(?:${daemons})$`)
 const ofDevice = /^(?:Client|Server|Algorithm|Connect|Can't|Unhandled error when|Initializing votequorum)/
 
-/** Whether a program of a cluster wrote the line. Any program may begin one with `error:`. */
+/** Whether a cluster daemon or agent wrote the line. A leading `error:` is not enough, since any program may write that. */
 export function isDaemonLine(line: string): boolean {
   const { program = '', said = '' } = programLine(line) ?? {}
   if (program === 'pacemaker') return /^[>\s*-]*(?:notice:|crit:|\w+:\s+\w+_\w+: )/.test(line)

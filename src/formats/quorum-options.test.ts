@@ -30,7 +30,7 @@ describe('the section quorum, as corosync takes it', () => {
     expect(conf?.quorum).toMatchObject({ autoTieBreaker: true, autoTieBreakerNode: [2] })
     expect(diagnostics.map(one => [one.severity, one.code])).toEqual([['warning', 'CF011']])
   })
-  it('has no tie-breaker where the node is none of the three that there are', () => {
+  it('has no tie-breaker if auto_tie_breaker_node is invalid', () => {
     for (const value of ['Lowest', 'node2', '0 2', ''])
       expect(quorumOf('auto_tie_breaker: 1', `auto_tie_breaker_node: ${value}`)).toMatchObject({
         autoTieBreaker: false,
@@ -46,7 +46,7 @@ describe('the section quorum, as corosync takes it', () => {
     expect(quorum?.lastManStandingWindow).toBe(4294967295)
     expect(quorumOf('last_man_standing_window: 4294967296')).toBeUndefined()
   })
-  it('remembers where a section stands that was meant as this one', () => {
+  it('records the span of a misspelt quorum section', () => {
     expect(read([], 'Quorum').conf?.spans.get('quorum')).toMatchObject({ line: 15, column: 1 })
     expect(read().conf?.spans.get('quorum')).toBeUndefined()
   })

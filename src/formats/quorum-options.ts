@@ -7,19 +7,19 @@ import { shown } from './value-kinds.ts'
 import { deviceWords, quorumWords } from './vocabulary.ts'
 
 /**
- * The section `quorum`, as given: what the options do to each other (two_node brings wait_for_all, a tie-breaker ends
- * two_node …) is votequorum's to decide, not the reader's.
+ * The section `quorum`, as given. Interactions between options (two_node implies wait_for_all, a tie-breaker disables two_node …) are
+ * left to the votequorum spec.
  */
 export interface QuorumConf {
-  /** Absent: nothing counts votes. */
+  /** Without a provider, no votes are counted. */
   readonly provider?: 'corosync_votequorum'
   readonly expectedVotes?: number
-  /** Of a node that no nodelist has; those of a nodelist have `quorum_votes`. */
+  /** The votes of a node that is not in a nodelist. Listed nodes use `quorum_votes`. */
   readonly votes: number
   readonly twoNode: boolean
-  /** Absent when the file does not say: two_node then turns it on. */
+  /** Absent if the file does not set it, in which case two_node turns it on. */
   readonly waitForAll?: boolean
-  /** Also off where `auto_tie_breaker_node` names nobody. */
+  /** Also false if `auto_tie_breaker_node` is invalid. */
   readonly autoTieBreaker: boolean
   readonly autoTieBreakerNode: 'lowest' | 'highest' | readonly NodeId[]
   readonly lastManStanding: boolean
@@ -32,9 +32,9 @@ export interface QuorumConf {
 
 export interface DeviceConf {
   readonly model: string
-  /** `net.algorithm`, as given: whom the device votes for. */
+  /** `net.algorithm`, as given. It decides which partition gets the device's votes. */
   readonly algorithm?: string
-  /** Absent: what follows from the votes of the nodes. */
+  /** If absent, the device's votes are derived from those of the nodes. */
   readonly votes?: number
   /** Milliseconds. */
   readonly timeout: number
@@ -67,7 +67,7 @@ export function readQuorum(sections: readonly ConfSection[], context: Context): 
   const window = o.span('last_man_standing_window')
   if (!lastManStanding && window)
     report.warn('CF020', window, 'last_man_standing_window has no effect without last_man_standing: 1')
-  // What corosync-cmapctl sets while a node runs; of a file it is kept as a text, which nothing reads.
+  // corosync-cmapctl sets this key at runtime. From a file it is stored as a string, which nothing reads.
   const cancels = o.span('cancel_wait_for_all')
   if (cancels && o.text('cancel_wait_for_all') !== '0')
     report.warn('CF020', cancels, 'cancel_wait_for_all has no effect in a file; it is set at runtime')
@@ -90,7 +90,7 @@ function readProvider(o: Options, report: Report): QuorumConf['provider'] {
   return undefined
 }
 
-/** 0 stands for what follows from the nodelist. */
+/** 0 means that the value is computed from the nodelist. */
 function readExpectedVotes(o: Options, report: Report): number | undefined {
   const votes = o.number('expected_votes')
   const span = o.span('expected_votes')
@@ -111,6 +111,6 @@ function readDevice(sections: readonly ConfSection[], context: Context): DeviceC
   }
   const nets = devices.flatMap(one => one.sections.filter(({ name }) => name === 'net'))
   const algorithm = nets.flatMap(one => one.keys.filter(({ name }) => name === 'algorithm')).at(-1)?.value
-  // A device section without a model is not there, as far as votequorum is concerned.
+  // votequorum ignores a device section without a model.
   return model ? { model, ...(algorithm !== undefined && { algorithm }), ...device } : undefined
 }

@@ -1,12 +1,12 @@
 import type { Diagnostic, Span } from '../core/diagnostic.ts'
 
-/** Collects what is wrong with one file. */
+/** Collects the diagnostics of one file. */
 export interface Report {
   readonly error: (code: string, span: Span, message: string, hint?: string) => void
   readonly warn: (code: string, span: Span, message: string, hint?: string) => void
-  /** So much is wrong that nothing more is taken: a file of a megabyte must not make a million findings. */
+  /** Whether the limit of findings is reached, after which further ones are dropped. */
   readonly full: () => boolean
-  /** By position, and without an order of their own where they begin together. */
+  /** Returns the diagnostics sorted by position. Ties stay in the order in which they were reported. */
   readonly all: () => readonly Diagnostic[]
 }
 

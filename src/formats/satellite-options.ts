@@ -11,20 +11,20 @@ import { satellitesWords, satelliteWords } from './vocabulary.ts'
 export interface SatelliteConf {
   readonly id: NodeId
   readonly name?: string
-  /** Where it listens: an IP address or a host name. */
+  /** The IP address or host name on which the satellite listens. */
   readonly address: string
   readonly port: number
   /** Its preferred parents, the best first. */
   readonly parents: readonly NodeId[]
-  /** In the file, from 1. */
+  /** The line of its section in the file, from 1. */
   readonly line: number
 }
 
-/** The section `satellites`, which is Muster's own. corosync passes over it. */
+/** The section `satellites`, which is Muster's own. corosync ignores it. */
 export interface SatellitesConf {
   readonly keyfile?: string
   readonly nodes: readonly SatelliteConf[]
-  /** The ring nodes that take a limited number of satellites. One with 0 is no parent. */
+  /** The maximum number of satellites of each ring node that has a limit. A node with 0 cannot be a parent. */
   readonly capacities: ReadonlyMap<NodeId, number>
 }
 
@@ -36,7 +36,7 @@ export interface RingNodes {
 export const mostSatellites = 10_000
 const defaultPort = 5420
 
-/** Without such a section there is none. An empty one lets satellites come by reload. */
+/** Returns `undefined` if there is no such section. An empty section allows satellites to be added by a reload. */
 export function readSatellites(
   sections: readonly ConfSection[],
   ring: RingNodes,
@@ -75,7 +75,7 @@ export function readSatellites(
 }
 
 function capacitiesOf({ listed, nodes }: RingNodes, common: number | undefined): Map<NodeId, number> {
-  // A node that could not be read is an error already, and the result is not used then.
+  // The indices differ only if a node could not be read. That is an error, so the result is then unused.
   const given = nodes.map(({ id }, i) => [id, listed[i]?.options.number('satellite_capacity') ?? common] as const)
   return new Map(given.filter((one): one is [NodeId, number] => one[1] !== undefined))
 }

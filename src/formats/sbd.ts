@@ -2,14 +2,14 @@ import { looksPosted } from './cib/recognise.ts'
 import { textIn } from './input/decoded.ts'
 import { headOf, isPipe } from './input/files.ts'
 
-/** A value with the place that gives it. */
+/** A value with the file and line that set it. */
 export interface Given<T> {
   readonly value: T
   readonly file: string
   readonly line: number
 }
 
-/** What `/etc/sysconfig/sbd` and the output of `sbd -d DEVICE dump` say. Times are seconds. */
+/** The contents of `/etc/sysconfig/sbd` or of the output of `sbd -d DEVICE dump`. Times are seconds. */
 export interface SbdFile {
   readonly file: string
   /** The `SBD_…` variables; none in a dump. */
@@ -24,7 +24,7 @@ export interface SbdHeader {
   readonly msgwait: Given<number>
 }
 
-/** The file that packages ship has several pages of comments. */
+/** The number of bytes to inspect. The packaged file has several pages of comments. */
 const inspected = 16_384
 
 /** Whether a file has sbd's settings or the header of its disk, and no other configuration. */
@@ -35,7 +35,7 @@ export function isSbd(file: string): boolean {
   return /^[ \t]*(?:(?:export )?SBD_[A-Z_]+=|Timeout \(msgwait\))/m.test(head)
 }
 
-/** Reads either kind of text, or both in one. Of two assignments the later counts. Never throws. */
+/** Reads a sysconfig file, a dump, or both in one text. The last assignment of a variable wins. Never throws. */
 export function readSbd(text: string, file: string): SbdFile {
   const settings = new Map<string, Given<string>>()
   const headers: SbdHeader[] = []

@@ -3,18 +3,18 @@ export interface TextLine {
   readonly text: string
   /** From 1. */
   readonly number: number
-  /** It goes on beyond `longestLine`; the rest is not kept. */
+  /** The line is longer than `longestLine`, and was truncated. */
   readonly cut: boolean
-  /** The text ends with it, and without a line end: there may have been more to come. */
+  /** This is the last line and has no line end, so it may be incomplete. */
   readonly open: boolean
-  /** It stands for so many empty lines in a row, and has the number of the first. */
+  /** The number of consecutive empty lines that this entry represents. `number` is that of the first. */
   readonly times?: number
 }
 
 /** In bytes. */
 export const longestLine = 16_384
 
-/** Splits what comes in pieces into lines; holds one piece and one line of up to `longestLine` bytes, no more. */
+/** Splits a stream of chunks into lines. Between chunks it holds only one partial line of up to `longestLine` bytes. */
 export function lineSplitter(): {
   readonly take: (piece: Uint8Array) => TextLine[]
   readonly end: () => TextLine[]

@@ -7,8 +7,8 @@ import { shown } from './value-kinds.ts'
 export type TieBreakerNode = 'lowest' | 'highest' | readonly NodeId[]
 
 /**
- * What `auto_tie_breaker` and `auto_tie_breaker_node` come to together. Where the latter is none of the three that there are,
- * corosync logs a warning, turns the tie-breaker off, and starts.
+ * Combines `auto_tie_breaker` and `auto_tie_breaker_node`. If the latter is not `lowest`, `highest` or a list of ids, corosync logs a
+ * warning, turns the tie-breaker off, and starts.
  */
 export function readTieBreaker(o: Options, report: Report): 'off' | TieBreakerNode {
   const isOn = o.flag('auto_tie_breaker') ?? false
@@ -33,7 +33,7 @@ export function readTieBreaker(o: Options, report: Report): 'off' | TieBreakerNo
   return ids
 }
 
-/** Numbers are read one behind another as C's strtol does, up to the first that is none, or 0; each is kept in 32 bits. */
+/** Reads numbers as repeated calls of strtol do, until one is 0 or missing. Each is truncated to 32 bits. */
 export function tieBreakerIds(text: string): { readonly ids: readonly NodeId[]; readonly rest: string } {
   const ids: NodeId[] = []
   let rest = text
@@ -41,7 +41,7 @@ export function tieBreakerIds(text: string): { readonly ids: readonly NodeId[]; 
     const [read, digits] = /^[ \t\v\f\r]*([+-]?[0-9]+)/.exec(rest) ?? []
     const number = digits === undefined ? 0n : within64(BigInt(digits))
     const id = Number(BigInt.asUintN(32, number))
-    // Whether there is a list at all is asked of the first in 32 bits.
+    // corosync decides whether there is a list from the first number, truncated to 32 bits.
     if (read === undefined || number === 0n || (ids.length === 0 && id === 0)) return { ids, rest: rest.trim() }
     // No node has the id 0.
     if (id !== 0) ids.push(id)

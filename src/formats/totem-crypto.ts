@@ -2,19 +2,19 @@ import type { Crypto } from './knet/crypto.ts'
 import type { Options } from './options.ts'
 import type { Report } from './report.ts'
 
-/** Whom a file is read for: corosync refuses some encryption that Muster's own nodes have. */
+/** The program for which a file is read. corosync rejects some encryption settings that Muster nodes support. */
 export type Reader = 'corosync' | 'Muster'
 
 export interface TotemCrypto {
   readonly encrypted: boolean
-  /** With encryption: the length of the key of its AES, and the file of the cluster's key. */
+  /** The AES variant and the cluster's key file. They matter only with encryption. */
   readonly cipher: 'aes128' | 'aes192' | 'aes256'
   readonly keyfile: string
-  /** The file says itself that nothing is encrypted; by default nothing is, either. */
+  /** The file turns encryption off explicitly, rather than by default. */
   readonly plain: boolean
 }
 
-/** knet's default is no encryption either, but `secauth` and `crypto_…` turn it on. */
+/** The cipher and hash default to none, or to aes256 and sha256 with `secauth: on`. */
 export function cryptoNames(o: Options): Crypto {
   const secured = o.text('secauth') === 'on'
   const cipher = o.text('crypto_cipher') ?? (secured ? 'aes256' : 'none')

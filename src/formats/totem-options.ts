@@ -11,7 +11,7 @@ export type Transport = 'udpu' | 'udp' | 'knet'
 /** The section `totem`, with corosync's defaults and derivations. All times are milliseconds. */
 export interface TotemConf extends TotemTimers, TotemCrypto {
   readonly clusterName: string
-  /** Tells which of two files is the newer. */
+  /** A higher version marks a newer file. */
   readonly configVersion?: number
   readonly transport: Transport
   /** UDP port of every node: the last `mcastport` of link 0, else 5405. */
@@ -24,12 +24,12 @@ export interface TotemConf extends TotemTimers, TotemCrypto {
   readonly windowSize: number
   readonly maxMessages: number
   readonly missCountConst: number
-  /** The largest packet of the network, in bytes; what corosync leaves of it for its own is not in here. */
+  /** The network's MTU in bytes, before corosync subtracts its own headers. */
   readonly netmtu: number
   readonly cancelTokenHoldOnRetransmit: boolean
   /** Datagrams from addresses outside the nodelist are dropped. */
   readonly blockUnlistedIps: boolean
-  /** Ids made of IPv4 addresses have their top bit cleared. */
+  /** Ids that are derived from IPv4 addresses have their top bit cleared. */
   readonly clearNodeHighBit: boolean
 }
 
@@ -37,7 +37,7 @@ export interface Totem {
   readonly conf: TotemConf
   readonly options: Options
   readonly interfaces: readonly Interface[]
-  /** Of the addresses that nodes may have, the preferred one first. */
+  /** The address families that nodes may use, the preferred one first. */
   readonly families: readonly (4 | 6)[]
 }
 

@@ -1,9 +1,9 @@
 import type { Options } from './options.ts'
 import type { Report } from './report.ts'
 
-/** The timers of `totem`, with what corosync derives where the file says nothing, or 0. Milliseconds. */
+/** The timers of `totem` in milliseconds, with corosync's defaults and derived values for those that are unset or 0. */
 export interface TotemTimers {
-  /** Loss of the token: `token`, and `token_coefficient` more for each node beyond the second. */
+  /** The token timeout: `token`, plus `token_coefficient` for each node beyond the second. */
   readonly token: number
   readonly tokenWarning: number
   readonly tokenRetransmit: number
@@ -16,12 +16,12 @@ export interface TotemTimers {
   readonly maxNetworkDelay: number
 }
 
-/** corosync rounds its timers to a kernel tick of 10 ms, and takes none below three of them, and `hold` not below what they leave it. */
+/** corosync assumes a kernel tick of 10 ms and requires at least three ticks. The minimum of `hold` is derived from that. */
 const tick = 10
 const shortest = 3 * tick
 const shortestHold = Math.trunc(shortest * 0.8 - tick)
 
-/** corosync.conf(5), "token" and below. What is derived is cut to whole milliseconds, as C does; sums have 32 bits. */
+/** Follows corosync.conf(5). As in C, derived values are truncated to whole milliseconds and sums wrap at 32 bits. */
 export function readTimers(o: Options, nodes: number, report: Report): TotemTimers {
   const more = nodes > 2 ? (nodes - 2) * (o.number('token_coefficient') ?? 650) : 0
   const token = ((o.count('token') ?? 3000) + more) % 2 ** 32
@@ -44,13 +44,13 @@ export function readTimers(o: Options, nodes: number, report: Report): TotemTime
   return timers
 }
 
-/** To an `int` of C; what does not fit becomes the lowest there is, which then counts without its sign. */
+/** Converts as C does to `int` and then to unsigned. A value that is too large becomes INT_MIN, that is, 2^31. */
 function toCInt(value: number): number {
   const whole = Math.trunc(value)
   return whole > 0x7fff_ffff ? 0x8000_0000 : whole < 0 ? 2 ** 32 + whole : whole
 }
 
-/** Where corosync refuses to start; a finding lies at the first of the keys concerned that is in the file. */
+/** Reports values with which corosync refuses to start, each at the first relevant key that the file sets. */
 function checkMinimums(o: Options, timers: TotemTimers, report: Report): void {
   const at = (names: readonly string[]) => names.map(o.span).find(span => span !== undefined)
   const derived = ['token', 'token_retransmits_before_loss_const', 'token_coefficient']
@@ -70,7 +70,7 @@ function checkMinimums(o: Options, timers: TotemTimers, report: Report): void {
     const own = o.given(name)
     const hint = own ? 'remove the line to use the default' : `${name} is derived from token: increase token`
     report.error(own ? 'CF010' : 'CF018', location, `${name} is ${value} ms; the minimum is ${lowest} ms`, hint)
-    // What is derived from it would be too short for the same reason.
+    // The timers derived from this one would only repeat the finding.
     if (name.startsWith('token')) return
   }
   const warning = o.span('token_warning')

@@ -3,7 +3,7 @@ import type { LinkPayload } from './link-layer.ts'
 
 /** An address with its port. */
 export interface Endpoint {
-  /** Of IPv4 four numbers with dots between, of IPv6 its shortest form. */
+  /** A dotted quad for IPv4, or the shortest form for IPv6. */
   readonly address: string
   readonly port: number
 }
@@ -14,33 +14,33 @@ export interface Udp {
   readonly payload: Uint8Array
 }
 
-/** Why a packet gives no datagram: `waiting` is for the rest of its fragments. */
+/** The reason why a packet yields no datagram. `waiting` means that fragments are still missing. */
 export type NoDatagram = 'waiting' | NoUdp
 
-/** Finds datagrams in IP packets; remembers fragments from one call to the next. */
+/** Extracts UDP datagrams from IP packets, and reassembles fragments across calls. */
 export interface Reassembler {
-  /** `time` in microseconds; it only goes to tell that fragments are too old for each other. */
+  /** `time` is in microseconds, and is used only to expire old fragments. */
   readonly take: (packet: LinkPayload, time: number) => Udp | NoDatagram
-  /** How many datagrams were given up for want of fragments, or are still waiting for them. */
+  /** The number of datagrams that were discarded as incomplete or still lack fragments. */
   readonly unfinished: () => number
 }
 
 interface Fragments {
   readonly since: number
   readonly parts: Map<number, Uint8Array>
-  /** Bytes of all parts. */
+  /** The total size of the fragments received. */
   size: number
-  /** Bytes of the whole, once its last fragment is known. */
+  /** The size of the datagram, or infinity until its last fragment arrives. */
   whole: number
 }
 
 /** As long as Linux waits (ip(7), "ipfrag_time"), in microseconds. */
 const fragmentTimeout = 30e6
-/** Beyond so many datagrams in pieces the oldest is given up. Pieces are views of the file, and cost little. */
+/** Beyond this many incomplete datagrams, the oldest is discarded. Fragments are views of the file, so they are cheap. */
 const maxPending = 1024
 const udpHead = 8
 
-/** Checksums are not looked at: a machine that leaves them to its network card catches its own packets without. */
+/** Checksums are not verified, because a host with checksum offload captures its own packets without them. */
 export function reassembler(): Reassembler {
   const waiting = new Map<string, Fragments>()
   let lost = 0
@@ -64,7 +64,7 @@ export function reassembler(): Reassembler {
     const before = waiting.get(key)
     const existing = before?.parts.get(offset)
     if (existing && Buffer.from(existing).equals(body)) return 'waiting'
-    // Something else at the same place is another datagram with the same number.
+    // Different data at the same offset belongs to another datagram that reuses the id.
     if (before && (existing || Math.abs(time - before.since) > fragmentTimeout)) discard(key)
     const all = waiting.get(key) ?? { since: time, parts: new Map(), size: 0, whole: Number.POSITIVE_INFINITY }
     waiting.set(key, all)
@@ -83,7 +83,7 @@ export function reassembler(): Reassembler {
   return { take, unfinished: () => lost + waiting.size }
 }
 
-/** Undefined when parts overlap. */
+/** Returns `undefined` if the fragments overlap or leave a gap. */
 function joined({ parts, whole, size }: Fragments): Uint8Array | undefined {
   if (size !== whole) return undefined
   const made = new Uint8Array(whole)

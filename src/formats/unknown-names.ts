@@ -21,7 +21,7 @@ export function unknownSection(path: string, section: ConfSection, vocabulary: V
   report.warn('CF007', section.nameSpan, message, home ?? (like && `did you mean ${like}?`))
 }
 
-/** A key outside every section is never looked at, and neither is a section that is not in the list. */
+/** Warns of top-level keys and unknown sections, which corosync ignores, and checks the names of all keys. */
 export function checkRoot(root: ConfSection, report: Report): void {
   for (const { name, nameSpan } of root.keys) {
     const home = homeOf(name)
@@ -35,7 +35,7 @@ export function checkRoot(root: ConfSection, report: Report): void {
 
 const [shortestPath, longestPath] = [3, 254]
 
-/** corosync keeps every key by its path, and takes only some letters there, whether it knows the key or not. */
+/** corosync stores every key, known or not, under its full path, whose characters and length are restricted. */
 function checkNames(section: ConfSection, path: string, report: Report): void {
   for (const { name, nameSpan } of section.keys) {
     const whole = path === '' ? name : `${path}.${name}`
@@ -56,12 +56,12 @@ function checkNames(section: ConfSection, path: string, report: Report): void {
   for (const inner of section.sections) checkNames(inner, path === '' ? inner.name : `${path}.${inner.name}`, report)
 }
 
-/** The first character that corosync takes in no name. */
+/** Returns the first character that corosync does not allow in a name. */
 export function invalidCharIn(name: string): string | undefined {
   return /[^A-Za-z0-9._/:-]/u.exec(name)?.[0]
 }
 
-/** In some sections a key that is not known keeps corosync from starting. */
+/** For the sections in which an unknown key stops corosync from starting. */
 export function rejectUnknownKeys(
   path: string,
   sections: readonly ConfSection[],

@@ -1,31 +1,31 @@
 import { nearest } from './nearest.ts'
 
-/** How corosync takes the value of a key. */
+/** The type of a key's value, as corosync parses it. */
 export type Kind =
   | { readonly takes: 'text' }
-  /** Whoever makes something of it judges it. */
+  /** Text that is validated by the code that interprets it. */
   | { readonly takes: 'own text' }
-  /** What is no whole number in this range is refused, also where a later line gives the key again. */
+  /** A value that is not an integer in this range is rejected, even if a later line overrides the key. */
   | {
       readonly takes: 'number'
       readonly least: number
       readonly most: number
       readonly unit?: 'ms'
-      /** 0 is as if the key were not there. */
+      /** 0 means unset. */
       readonly zeroIsNone?: boolean
-      /** What to do about another value, where the key has no default. */
+      /** The hint for an invalid value, for keys without a default. */
       readonly hint?: string
     }
-  /** 64 bits; with a minus sign they are counted from the top. */
+  /** A 64-bit number. Negative values wrap. */
   | { readonly takes: 'long number' }
   /** 0 is off, any other number up to 255 is on. */
   | { readonly takes: 'flag' }
-  /** Anything else is refused; with `last`, only where no later line gives the key again. */
+  /** Other values are rejected. With `last`, only the last occurrence of the key is checked. */
   | { readonly takes: 'word'; readonly of: readonly string[]; readonly last: boolean; readonly anyCase?: boolean }
-  /** Anything else is taken, and counts as `otherwise`. */
+  /** Other values are accepted, and treated as `otherwise`. */
   | { readonly takes: 'loose word'; readonly of: readonly string[]; readonly otherwise: string }
 
-/** What is wrong with a value, or odd about it. */
+/** An error or warning about a value. */
 export interface Remark {
   readonly severity: 'error' | 'warning'
   readonly code: string
@@ -33,7 +33,7 @@ export interface Remark {
   readonly hint?: string
 }
 
-/** What there is to say of a value that corosync reads; `last` says that no later line gives the key again. */
+/** Checks a value as corosync does. `last` is true if no later line overrides the key. */
 export function checkValue(name: string, kind: Kind, value: string, last: boolean): Remark | undefined {
   switch (kind.takes) {
     case 'text':
@@ -79,7 +79,7 @@ function checkNumber(
   return { severity: 'warning', code: 'CF020', message: `${name}: 0 means unset: the default applies` }
 }
 
-/** There are neither quotes nor comments behind a value: both become part of it. */
+/** corosync supports neither quotes nor trailing comments. Both become part of the value. */
 function checkText(name: string, value: string): Remark | undefined {
   const bare = bareValue(value)
   if (bare === value || bare === '') return undefined
@@ -97,7 +97,7 @@ function valueWarning(message: string, meant: string | undefined): Remark {
   return { severity: 'warning', code: 'CF011', message, ...(meant !== undefined && { hint: meant }) }
 }
 
-/** `3s`, `1000 ms`, `"5"` and `1 # one` say what was meant. */
+/** Suggests the intended number for values such as `3s`, `1000 ms`, `"5"` and `1 # one`. */
 function numberHint(name: string, value: string, most: number, unit: 'ms' | undefined): string | undefined {
   const [, digits, seconds] = /^([0-9]{1,15})(?:\.0*)?\s*(?:ms|(s|sec|seconds?))?$/.exec(bareValue(value)) ?? []
   if (digits === undefined || (seconds !== undefined && unit !== 'ms')) return undefined
@@ -128,7 +128,7 @@ function isOff(word: string): boolean {
   return ['no', 'off', 'false', '0', 'disabled'].includes(word)
 }
 
-/** The value without quotes around it, and without a comment or a semicolon behind it. */
+/** Strips surrounding quotes, and a trailing comment, semicolon or comma. */
 export function bareValue(value: string): string {
   return value
     .replace(/\s+(#|\/\/).*$/, '')
@@ -141,23 +141,23 @@ export function commentHint(value: string): string {
   return /\s(#|\/\/)/.test(value) ? '; comments must be on lines of their own' : ''
 }
 
-/** As C's strtoll reads it. */
+/** Parses the text as C's strtoll does, and checks the range. */
 function isWithin(text: string, least: number | bigint, most: number | bigint): boolean {
   const [, digits] = integerPattern.exec(text) ?? []
   return digits !== undefined && BigInt(digits) >= least && BigInt(digits) <= most
 }
 
-/** White space may stand in front; of it a line only keeps what is neither blank nor tab at its ends. */
+/** strtoll skips leading white space. The line parser has trimmed only blanks and tabs. */
 const integerPattern = /^[ \t\v\f\r]*\+?(-?[0-9]+)$/
 
-/** Decimal digits, perhaps with a sign and zeros in front, within ±2^53; anything else is no number. */
+/** Parses a decimal integer with an optional sign and leading zeros. Returns `undefined` for other text, and beyond ±2^53. */
 export function wholeNumber(text: string): number | undefined {
   const [, digits] = integerPattern.exec(text) ?? []
   const value = Number(digits)
   return digits !== undefined && Number.isSafeInteger(value) ? value + 0 : undefined
 }
 
-/** A value as messages show it: quoted, and short. */
+/** Quotes and abbreviates a value for a message. */
 export function shown(value: string): string {
   if (value === '') return 'nothing'
   return JSON.stringify(value.length > 40 ? `${value.slice(0, 39)}…` : value)

@@ -1,6 +1,6 @@
 import type { Kind } from './value-kinds.ts'
 
-/** What a section may hold, in the order of corosync.conf(5). */
+/** The keys and subsections that a section may contain, in the order of corosync.conf(5). */
 export interface Vocabulary {
   readonly keys: Readonly<Record<string, Kind>>
   readonly sections: readonly string[]
@@ -13,7 +13,7 @@ const long: Kind = { takes: 'long number' }
 const upTo = (most: number): Kind & { takes: 'number' } => ({ takes: 'number', least: 0, most })
 const [byte, short, number] = [upTo(0xff), upTo(0xffff), upTo(0xffff_ffff)]
 const time: Kind = { ...number, unit: 'ms' }
-/** These have a default that 0 stands for, too. */
+/** For these kinds, 0 selects the default. */
 const count: Kind = { ...number, zeroIsNone: true }
 const timer: Kind = { ...count, unit: 'ms' }
 
@@ -22,7 +22,7 @@ const lastOneOf = (...of: readonly string[]): Kind => ({ takes: 'word', of, last
 const yesElseNo: Kind = { takes: 'loose word', of: ['yes', 'no'], otherwise: 'no' }
 const yesOrNo = oneOf('yes', 'no')
 
-/** What corosync.conf(5) and votequorum(5) know, whether Muster makes use of it or not. */
+/** These vocabularies cover corosync.conf(5) and votequorum(5), including keys that Muster does not use. */
 export const rootWords: Vocabulary = {
   keys: {},
   sections: [
@@ -100,7 +100,7 @@ export const totemWords: Vocabulary = {
 export const interfaceWords: Vocabulary = {
   keys: {
     linknumber: byte,
-    /** corosync 2 had it; corosync 3 passes over it. */
+    /** A key of corosync 2, which corosync 3 ignores. */
     ringnumber: own,
     bindnetaddr: own,
     mcastaddr: own,
@@ -119,7 +119,7 @@ export const interfaceWords: Vocabulary = {
 
 export const memberWords: Vocabulary = { keys: { memberaddr: text }, sections: [] }
 
-/** `dynamic` is Muster's own; corosync passes over it. */
+/** `dynamic` is Muster's own; corosync ignores it. */
 export const nodelistWords: Vocabulary = { keys: { dynamic: flag }, sections: ['node'] }
 
 export const nodeWords: Vocabulary = {
@@ -132,7 +132,7 @@ export const nodeWords: Vocabulary = {
     ring5_addr: own,
     ring6_addr: own,
     ring7_addr: own,
-    /** One too many: links have the numbers 0 to 7. */
+    /** Listed only so that it can be reported as an error: links are numbered 0 to 7. */
     ring8_addr: own,
     nodeid: { ...number, hint: 'give each node a unique number, starting at 1' },
     name: text,
@@ -143,7 +143,7 @@ export const nodeWords: Vocabulary = {
 }
 
 const port: Kind = { ...short, least: 1 }
-/** Muster's own, like `satellite_capacity`; corosync passes over them. */
+/** Muster's own, like `satellite_capacity`; corosync ignores them. */
 export const satellitesWords: Vocabulary = { keys: { keyfile: text, port, capacity: number }, sections: ['satellite'] }
 export const satelliteWords: Vocabulary = {
   keys: { nodeid: { ...number, least: 1 }, name: text, addr: own, port, parents: own },
@@ -221,7 +221,7 @@ export const loggingWords: Vocabulary = {
   },
   sections: ['logger_subsys', 'logging_daemon'],
 }
-/** What is about the whole program does nothing here. */
+/** The global keys (`timestamp`, `fileline`, `function_name`) have no effect here. */
 export const subsystemWords: Vocabulary = {
   keys: { ...loggerKeys, subsys: text, timestamp: text, fileline: text, function_name: text },
   sections: [],
@@ -244,13 +244,13 @@ export const resourcesWords: Vocabulary = {
   keys: { watchdog_timeout: number, watchdog_device: text },
   sections: ['system', 'process'],
 }
-/** Of `resources.system` and `resources.process`, and of what is watched there. */
+/** The keys of `resources.system`, `resources.process` and their subsections. */
 export const watchedWords: Vocabulary = {
   keys: { poll_period: long, max: text, recovery: text },
   sections: ['load_15min', 'memory_used'],
 }
 
-/** Who may connect; whether there is such a user, the machine knows. */
+/** The users and groups that may connect. Their existence depends on the host, and is not checked. */
 export const uidgidWords: Vocabulary = { keys: { uid: text, gid: text }, sections: [] }
 
 const homes: readonly (readonly [string, Vocabulary])[] = [
@@ -263,12 +263,12 @@ const homes: readonly (readonly [string, Vocabulary])[] = [
   ['system', systemWords],
 ]
 
-/** The section that a key belongs to, when it is in the wrong one. */
+/** Returns the section that a misplaced key belongs in. */
 export function homeOf(key: string): string | undefined {
   return homes.find(([, words]) => Object.hasOwn(words.keys, key))?.[0]
 }
 
-/** Where a section belongs that is in the wrong place. */
+/** Returns a hint that says where a misplaced section belongs. */
 export function homeOfSection(name: string): string | undefined {
   if (rootWords.sections.includes(name)) return 'it belongs at the top level: is a } missing above?'
   const all: readonly (readonly [string, Vocabulary])[] = [

@@ -1,7 +1,7 @@
 import { isIPv4, isIPv6 } from 'node:net'
 import { crc32 } from 'node:zlib'
 
-/** An address as the system reads it: 127.0.0.012 is 127.0.0.10, and 10.1 is 10.0.0.1. A host name is none. */
+/** Parses an IP address as the resolver does: 127.0.0.012 is 127.0.0.10, and 10.1 is 10.0.0.1. Host names give `undefined`. */
 export function readAddress(text: string): string | undefined {
   if (isIPv4(text)) return text
   if (isIPv6(text) && !text.includes('%')) return new URL(`http://[${text}]/`).hostname.slice(1, -1)
@@ -16,7 +16,7 @@ export function readAddress(text: string): string | undefined {
   return [...numbers, ...rest].join('.')
 }
 
-/** By what booth calls a member on the wire: a checksum of its address, without the highest bit. */
+/** The id of a member on booth's wire: the CRC-32 of its address, with the highest bit cleared. */
 export function memberId(address: string): number {
   return crc32(bytesOf(address)) & 0x7fff_ffff
 }

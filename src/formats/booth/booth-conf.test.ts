@@ -32,7 +32,7 @@ describe('a booth.conf', () => {
     )
   })
 
-  test('gives every text an answer, with places inside the text', () => {
+  test('is read from any text, with spans inside the text', () => {
     const word = fc.constantFrom(
       'site',
       'ticket',
@@ -60,12 +60,12 @@ describe('a booth.conf', () => {
     )
   })
 
-  test('that does not do what it says is told so', () => {
+  test('that does not behave as written gets a warning', () => {
     const { conf } = read(`${members}port = 9930\nticket = "shop"\nmode = manuel\nweights = 1,2\nacquire-after = 60\n`)
     expect(conf && advise(conf).map(one => one.span.line)).toEqual([4, 6, 7])
   })
 
-  test('is told from a corosync.conf by its content', () => {
+  test('is distinguished from a corosync.conf by its content', () => {
     expect(looksLikeBooth(members)).toBe(true)
     expect(looksLikeBooth('# a = b\ntotem {\n  version: 2\n}\n')).toBe(false)
   })

@@ -6,12 +6,12 @@ import { readLeadingInt } from './values.ts'
 
 export interface Member {
   readonly role: 'site' | 'arbitrator'
-  /** As written; `ip` is what the system makes of it, absent of a host name that nobody looked up. */
+  /** The address as written. `ip` is its resolved form, or undefined for a host name that was not looked up. */
   readonly address: string
   readonly ip: string | undefined
-  /** booth's, from the address. */
+  /** booth's member id, derived from the address. */
   readonly id: number | undefined
-  /** Of the last `port` above it: later ones do not count. */
+  /** The last `port` above this member. Later ones do not apply. */
   readonly port: number
   readonly at: Span
 }
@@ -25,30 +25,30 @@ export interface BoothConf {
   readonly authfile?: string
   /** Seconds. */
   readonly maxtimeskew: number
-  /** Times go over the wire in milliseconds, since some time here has a fraction of a second. */
+  /** Some time in the file has a fraction of a second, so times are sent in milliseconds. */
   readonly fractions: boolean
   /** Where each global key was last given. */
   readonly spans: ReadonlyMap<string, Span>
-  /** What `__defaults__` says. */
+  /** The settings of the ticket `__defaults__`. */
   readonly defaults: TicketConf
 }
 
-/** What boothd asks the system while it reads. Without an answer the best is assumed. */
+/** The system queries that boothd makes while it reads the file. A missing query is assumed to succeed. */
 export interface BoothSystem {
   readonly lookup?: (host: string) => string | undefined
-  /** Bytes of a key, or 'missing'. */
+  /** Returns the size of a key file in bytes. */
   readonly keySize?: (path: string) => number | 'missing' | undefined
 }
 
 export const largestFile = 1024 * 1024
 const maxTicketName = 63
-/** Of a configuration, and of a ticket on the command line of `booth`. */
+/** The maximum length of a configuration's name, and of a ticket name on the command line of `booth`. */
 export const longestName = 62
 const maxMembers = 16
 const maxFindings = 100
 const ignored = new Set(['name', 'debug', 'site-user', 'site-group', 'arbitrator-user', 'arbitrator-group'])
 
-/** Reads a booth.conf as boothd 1.0 does. What boothd refuses is an error, at its own place; then there is no `conf`. */
+/** Reads a booth.conf as boothd 1.0 does. Each line that boothd rejects is an error, and with any error `conf` is undefined. */
 export function readBoothConf(
   text: string,
   file: string,
@@ -154,7 +154,7 @@ function lowerCaseHint(key: string): string | undefined {
   return lower !== key && all.includes(lower) ? `keys are written in lower case: ${lower}` : undefined
 }
 
-/** Whether a text is rather a booth.conf than a corosync.conf: it has assignments, and no sections. */
+/** Distinguishes a booth.conf from a corosync.conf: it has assignments and no sections. */
 export function looksLikeBooth(text: string): boolean {
   const lines = text.slice(0, largestFile).split('\n')
   return (

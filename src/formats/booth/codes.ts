@@ -1,4 +1,4 @@
-/** What `muster explain` says about what is found in a booth.conf. */
+/** The texts of `muster explain` for findings in a booth.conf. */
 export const boothCodes: Readonly<Record<string, { readonly title: string; readonly explanation: string }>> = {
   BC001: {
     title: 'boothd does not start with this line',

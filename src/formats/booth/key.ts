@@ -1,4 +1,4 @@
-/** The key in an `authfile`, as boothd reads it: the first 64 bytes, trimmed only if all are ASCII. Fewer than 8 are no key. */
+/** Reads the key in an `authfile` as boothd does: the first 64 bytes, trimmed only if all are ASCII. A key needs at least 8. */
 export function readBoothKey(file: Uint8Array): Uint8Array | undefined {
   let key = file.subarray(0, 64)
   if (key.every(byte => byte < 0x80)) key = key.subarray(key.findIndex(isText), key.findLastIndex(isText) + 1)

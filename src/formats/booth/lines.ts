@@ -1,16 +1,16 @@
 import type { Span } from '../../core/diagnostic.ts'
 
-/** `key = value` with the places of both, or what is wrong with a line. */
+/** A `key = value` line with the spans of both, or a syntax error. */
 export type BoothLine =
   | { readonly key: string; readonly value: string; readonly at: Span; readonly valueAt: Span }
   | { readonly wrong: string; readonly hint: string; readonly at: Span }
 
-/** boothd reads so many bytes at once; what is left of a line is a line of its own to it, also of a comment. */
+/** boothd reads this many bytes at once. It treats the rest of a longer line, even a comment, as a separate line. */
 const maxLineBytes = 1023
-/** Of keys and values, in bytes. */
+/** Applies to keys as well. */
 const maxValueBytes = 64
 
-/** The lines of a booth.conf that say something, as boothd takes them apart. */
+/** Parses the lines of a booth.conf as boothd does, and omits blank lines and comments. */
 export function boothLines(text: string): BoothLine[] {
   const lines: BoothLine[] = []
   let start = 0

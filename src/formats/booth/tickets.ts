@@ -17,7 +17,7 @@ export interface TicketConf {
   /** The program or folder of `before-acquire-handler`, and its arguments; empty without one. */
   handler: readonly string[]
   readonly prerequisites: { automatic: boolean; name: string; equal: boolean; value: string }[]
-  /** Where each key was given here, with what was written. */
+  /** The span and the raw value of each key that this ticket sets. */
   readonly written: Map<string, { readonly at: Span; readonly value: string }>
 }
 
@@ -33,12 +33,12 @@ export function defaultTicket(name: string, at: Span): TicketConf {
   }
 }
 
-/** How often an owner renews. */
+/** The interval at which the owner renews the ticket. */
 export function renewalOf({ renewalFreq, expire }: TicketConf): number {
   return renewal(renewalFreq, expire)
 }
 
-/** A time as boothd reads it. */
+/** Formats a time in booth.conf's syntax. */
 export function sayTime(ms: number): string {
   return ms % 1000 === 0 ? String(ms / 1000) : `${ms}ms`
 }
@@ -102,8 +102,8 @@ function timeHint(value: string, meant: number | undefined): string {
 }
 
 /**
- * All tries to reach a member have to end before the next renewal. boothd says so only where the ticket ends; here the place is
- * that of the time that is too short or too long, and the hint works.
+ * Checks that all retries end before the next renewal. boothd reports this at the end of the ticket. Here the problem is located at
+ * the offending setting, with a hint that proposes valid values.
  */
 export function timingProblem(ticket: TicketConf): (Problem & { readonly at: Span; readonly hint: string }) | undefined {
   const { name, timeout, retries, written } = ticket

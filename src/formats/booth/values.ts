@@ -1,4 +1,4 @@
-/** Milliseconds, in 32 bits as boothd keeps them: 49.7 days are nothing. A time is `30` or `500ms`. */
+/** Parses `30` or `500ms`. `ms` wraps at 32 bits as in boothd, so 49.7 days become 0. `meant` is the value before wrapping. */
 export function readTime(text: string): { readonly ms: number; readonly meant: number } | undefined {
   const [, number, unit] = /^\s*([-+]?\d+)(ms)?$/.exec(text) ?? []
   if (number === undefined) return undefined
@@ -6,7 +6,7 @@ export function readTime(text: string): { readonly ms: number; readonly meant: n
   return { ms: meant | 0, meant }
 }
 
-/** A whole number as in C, all of the text. */
+/** Parses the whole text as a C integer: decimal, octal or hexadecimal. */
 export function readCount(text: string): number | undefined {
   const [, sign, digits] = /^\s*([-+]?)(0x[0-9a-f]+|\d+)$/i.exec(text) ?? []
   if (digits === undefined) return undefined
@@ -14,7 +14,7 @@ export function readCount(text: string): number | undefined {
   return sign === '-' ? -number : number
 }
 
-/** The number that a text begins with, or 0. */
+/** Like C's atoi: returns 0 if the text does not begin with a number. */
 export function readLeadingInt(text: string): number {
   return Number.parseInt(text, 10) || 0
 }
@@ -24,12 +24,12 @@ export function areWeights(text: string): boolean {
   return /^\s*[-+]?\w*\d\w*([\s,;:+-]+\d+)*[\s,;:+-]*$/.test(text) && /^\s*[-+]?\d/.test(text)
 }
 
-/** boothd knows no quoting within a value. */
+/** Splits at blanks and tabs. boothd supports no quoting within a value. */
 export function wordsOf(text: string): string[] {
   return text.match(/[^ \t]+/g) ?? []
 }
 
-/** `auto|manual NAME eq|ne VALUE`: the word that is wrong, if one is. */
+/** Checks the form `auto|manual NAME eq|ne VALUE`, and describes the first error. */
 export function prerequisiteError(text: string): string | undefined {
   const [when, name, operation, value] = wordsOf(text)
   if (when !== 'auto' && when !== 'manual') return `${when ?? 'nothing'} is neither auto nor manual`

@@ -11,7 +11,7 @@ export type Model = (typeof MODELS)[number]
 
 export interface Compression {
   readonly model: Model
-  /** Only longer messages are compressed; 0 stands for 100. */
+  /** Only longer messages are compressed. 0 selects the default of 100 bytes. */
   readonly threshold: number
   readonly level?: number | undefined
 }
@@ -38,7 +38,7 @@ const decoders: Readonly<Record<Model, Decoder>> = {
   zstd: zstd.decompress,
 }
 
-/** `undefined` for an unknown model, for damage that the format shows, and for a result longer than any message. Never throws. */
+/** Returns `undefined` for an unknown model, detectable corruption, or a result longer than `MAX_MESSAGE`. Never throws. */
 export function decompress(compression: number, bytes: Uint8Array): Uint8Array | undefined {
   const model = MODELS[compression]
   try {
@@ -48,7 +48,7 @@ export function decompress(compression: number, bytes: Uint8Array): Uint8Array |
   }
 }
 
-/** Every model is sent as zlib: a frame names its own model, and a receiver takes any. What does not shrink stays as it is. */
+/** Uses zlib for every model, since a frame names its model and receivers accept any. A message that does not shrink is sent as is. */
 export function compress(
   { model, threshold, level = 1 }: Compression,
   message: Uint8Array,
@@ -60,7 +60,7 @@ export function compress(
   return { compression: 0, payload: message }
 }
 
-/** The library counts on behind the end of its output, at most 255 bytes for each one that it reads. */
+/** The library keeps counting past the end of the output buffer. One input byte expands to at most 255. */
 function unlz4(bytes: Uint8Array, most: number): Uint8Array {
   const plain = new Uint8Array(Math.min(most, bytes.length * 255))
   const length = (require('lz4js') as Lz4).decompressBlock(bytes, plain, 0, bytes.length, 0)

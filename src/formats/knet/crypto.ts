@@ -7,18 +7,21 @@ export const HASHES = ['none', 'md5', 'sha1', 'sha256', 'sha384', 'sha512'] as c
 export type Cipher = (typeof CIPHERS)[number]
 export type Hash = (typeof HASHES)[number]
 
-/** `crypto_cipher` and `crypto_hash` of corosync.conf. All of `crypto_model` give the same bytes. */
+/** `crypto_cipher` and `crypto_hash` of corosync.conf. Every `crypto_model` has the same wire format. */
 export interface Crypto {
   readonly cipher: Cipher
   readonly hash: Hash
 }
 
-/** A datagram is the IV, the padded frame in AES-CBC, and the HMAC of both; without a cipher, the frame and its HMAC. */
+/**
+ * Encrypts and authenticates (seals) frames, and verifies and decrypts (opens) datagrams. A datagram is the IV, the padded frame in
+ * AES-CBC, and the HMAC of both. Without a cipher, it is the frame and its HMAC.
+ */
 export interface Sealer extends Crypto {
   readonly seal: (frame: Uint8Array) => Uint8Array
-  /** The same for each, with one call of the cipher. */
+  /** Seals several frames with one call of the cipher. */
   readonly sealAll: (frames: readonly Uint8Array[]) => readonly Uint8Array[]
-  /** `undefined` unless signature and padding are right. Never throws. */
+  /** Returns `undefined` if the HMAC or the padding is invalid. Never throws. */
   readonly open: (datagram: Uint8Array) => Uint8Array | undefined
 }
 
@@ -51,8 +54,8 @@ export function sealer({ cipher, hash }: Crypto, key: Uint8Array): Sealer {
 }
 
 /**
- * The frame that the first fitting sealer finds. A signature does not tell ciphers apart, so the content has to be a frame, too.
- * Put a sealer without a hash last: it takes a signature for payload.
+ * Returns the frame from the first sealer that opens the datagram. An HMAC does not identify the cipher, so the plaintext must also
+ * decode as a frame. A sealer without a hash must come last, because it would take an HMAC for payload.
  */
 export function openFrame(sealers: readonly Sealer[], datagram: Uint8Array): Frame | undefined {
   for (const { open } of sealers) {
@@ -116,7 +119,7 @@ function encryption(bits: number, key: Uint8Array): Layer {
 
 const paddingOf = (frame: Uint8Array) => BLOCK - (frame.length % BLOCK)
 
-/** Without the first block and the padding of PKCS #7. The signature was checked before, so timing tells a forger nothing. */
+/** Strips the first block and the PKCS #7 padding. The HMAC is verified first, so timing gives no padding oracle. */
 function unpadded(plain: Buffer): Buffer | undefined {
   const padding = plain[plain.length - 1] as number
   if (padding < 1 || padding > BLOCK) return undefined

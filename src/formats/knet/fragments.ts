@@ -1,8 +1,8 @@
 import { type Data, MAX_MESSAGE } from './frame.ts'
 
-/** Puts together the messages of one sender. It keeps the payloads it is given, and at most 32 unfinished messages. */
+/** Reassembles the messages of one sender. It retains the payloads without copying them, for at most 32 incomplete messages. */
 export interface Reassembly {
-  /** The message, still compressed, if this frame completes it. Whether it is a duplicate is for the caller to say. */
+  /** Returns the message, still compressed, if this frame completes it. The caller must detect duplicates. */
   readonly add: (frame: Data) => Uint8Array | undefined
   readonly clear: () => void
 }
@@ -15,7 +15,7 @@ interface Unfinished {
 
 const maxUnfinished = 32
 const maxFragments = 255
-/** Sequence numbers wrap: fragments this far from the newest number must go before their own number returns. */
+/** Sequence numbers wrap, so fragments further than this from the current number are evicted before their number is reused. */
 const seqWindow = 4096
 
 /** The frames of one message; their payloads are views of its payload. */

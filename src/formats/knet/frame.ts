@@ -1,10 +1,10 @@
-/** One datagram of knet, version 1, as it is before encryption. `node` is its sender. */
+/** One knet datagram (version 1) in plaintext. `node` is its sender. */
 export type Frame = Data | Ping | Probe
 
 export interface Data {
   readonly kind: 'data'
   readonly node: number
-  /** Of the message: its fragments and its copies on other links have the same. */
+  /** The message's sequence number, shared by its fragments and by its copies on other links. */
   readonly seq: number
   /** An index into `MODELS`. */
   readonly compression: number
@@ -21,9 +21,9 @@ export interface Ping {
   readonly kind: 'ping' | 'pong'
   readonly node: number
   readonly link: number
-  /** 16 bytes that only the sender of the ping has to understand. */
+  /** 16 bytes that are opaque to the receiver of the ping. */
   readonly time: Uint8Array
-  /** Of the sender's last message; 0 before its first. */
+  /** The sequence number of the sender's last message, or 0 before the first. */
   readonly seq: number
   /** Sent by the timer, and not because `seq` has advanced far. */
   readonly timed: boolean
@@ -34,7 +34,7 @@ export interface Probe {
   readonly kind: 'probe' | 'probeReply'
   readonly node: number
   readonly link: number
-  /** Of the probe's IP packet. Read and written little endian, so a reply keeps the bytes of any sender. */
+  /** The size of the probe's IP packet. It is read and written little endian, so a reply echoes any sender's bytes unchanged. */
   readonly size: number
 }
 
@@ -132,7 +132,7 @@ function decodeProbe(kind: Probe['kind'], bytes: Uint8Array): Probe | Malformed 
   return { kind, node: u16(bytes, 2), link, size: u8(bytes, 7) | (u8(bytes, 8) << 8) }
 }
 
-/** The caller writes every byte behind the six of the common header. */
+/** Allocates an uninitialised frame and writes the six-byte common header. The caller must write every other byte. */
 function withHeader({ kind, node }: Frame, length: number): Buffer {
   const bytes = Buffer.allocUnsafe(length)
   bytes[0] = VERSION

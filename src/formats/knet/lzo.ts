@@ -1,7 +1,7 @@
 interface Match {
   readonly distance: number
   readonly length: number
-  /** So many literal bytes follow, 0 to 3. */
+  /** The number of literal bytes that follow, 0 to 3. */
   readonly literals: number
 }
 
@@ -11,8 +11,8 @@ interface Input {
 }
 
 /**
- * Decompresses a raw LZO1X stream; the libraries for it are under the GPL or run in browsers only. Throws for damage and for more than
- * `most` bytes.
+ * Decompresses a raw LZO1X stream. The existing libraries are under the GPL or run only in browsers. Throws if the stream is corrupt
+ * or expands to more than `most` bytes.
  */
 export function unlzo(packed: Uint8Array, most: number): Uint8Array {
   const input = { bytes: Buffer.from(packed.buffer, packed.byteOffset, packed.length), at: 0 }
@@ -46,7 +46,7 @@ function count(input: Input, code: number, mask: number): number {
   }
 }
 
-/** What a code below 16 means depends on the number of literals before it. */
+/** The meaning of a code below 16 depends on the number of literals before it. */
 function shortMatch(input: Input, code: number, before: number): Match {
   const literals = code & 3
   if (code >= 64) return { distance: (byte(input) << 3) + ((code >> 2) & 7) + 1, length: (code >> 5) + 1, literals }
@@ -54,7 +54,7 @@ function shortMatch(input: Input, code: number, before: number): Match {
   return before < 4 ? { distance, length: 2, literals } : { distance: distance + 2048, length: 3, literals }
 }
 
-/** `undefined` at the mark that ends the stream. */
+/** Returns `undefined` at the end-of-stream marker. */
 function longMatch(input: Input, code: number): Match | undefined {
   const length = 2 + count(input, code, code >= 32 ? 31 : 7)
   const word = byte(input) | (byte(input) << 8)

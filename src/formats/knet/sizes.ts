@@ -3,7 +3,7 @@ import { PING_LENGTH } from './frame.ts'
 
 export type IpVersion = 4 | 6
 
-/** Of IP and UDP. */
+/** The combined size of the IP and UDP headers. */
 const headers = { 4: 28, 6: 48 } as const
 
 /** The length of the datagram that carries a frame. */

@@ -9,8 +9,8 @@ const magic = 'fd377a585a00'
 const streamHeader = 12
 
 /**
- * The one block of an xz stream as libknet writes it. The library has no limit for its output or its dictionary, so it gets only the
- * block's LZMA2 chunks, after their sizes have been added up. Throws for damage and for more than `most` bytes.
+ * Decompresses the single block of an xz stream as libknet writes it. The library does not limit its output or dictionary, so it gets
+ * only the block's LZMA2 chunks, after their sizes are checked. Throws if the stream is corrupt or exceeds `most` bytes.
  */
 export function unxz(packed: Uint8Array, most: number): Uint8Array {
   const bytes = Buffer.from(packed.buffer, packed.byteOffset, packed.length)

@@ -1,4 +1,4 @@
-/** Builds captures for tests, layer by layer; numbers are big endian but for the file's own. */
+/** Builds captures for tests, layer by layer. Packet fields are big endian; the file's own fields have either order. */
 
 export const u16 = (value: number) => [(value >> 8) & 255, value & 255]
 export const u32 = (value: number) => [...u16(value >>> 16), ...u16(value & 0xffff)]
@@ -85,7 +85,7 @@ const numbers = (little: boolean) => ({
   n32: (value: number) => (little ? u32(value).reverse() : u32(value)),
 })
 
-/** Packet i was caught 1 s and i + 0.5 ms after 1970. */
+/** Packet i has the timestamp 1 s + (i + 0.5) ms. */
 export function pcap(
   link: number,
   packets: readonly Uint8Array[],
@@ -139,5 +139,5 @@ export const simple =
   little =>
     block(little, 3, numbers(little).n32(packet.length), packet)
 
-/** A block that no reader knows. */
+/** A block of an unknown type. */
 export const strange: PcapngBlock = little => block(little, 0x0bad, [1, 2, 3])

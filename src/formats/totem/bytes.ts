@@ -1,7 +1,7 @@
-/** A sender writes in its machine's order; the magic of the header tells which. */
+/** A sender writes in its native byte order, which the header's magic number reveals. */
 export type ByteOrder = 'little' | 'big'
 
-/** Thrown and caught within a codec: one datagram is wrong, not the program. */
+/** An invalid datagram. `reading` turns this error into a `Refused`. */
 export class Malformed extends Error {
   readonly offset: number
   constructor(reason: string, offset: number) {
@@ -13,13 +13,13 @@ export class Malformed extends Error {
 /** A message that does not fit into its datagram; the sender drops it as if the network had. */
 export class Unsendable extends Error {}
 
-/** Why bytes are no message: a few words of a fixed set, to count by, and the offset in bytes where that shows. */
+/** A decoding failure: a reason from a fixed set, suitable as a counter's label, and the byte offset of the error. */
 export interface Refused {
   readonly refused: string
   readonly at: number
 }
 
-/** A ring's identity: its representative's node id, and a sequence that grows over the life of the cluster. */
+/** A ring id: the representative's node id, and a sequence number that increases with each new ring. */
 export interface RingId {
   readonly rep: number
   /** 64 bits on the wire; a safe integer here. */
@@ -30,7 +30,7 @@ const maxU32 = 0xffff_ffff
 /** The upper half of the largest safe integer. */
 const maxHighWord = 0x1f_ffff
 
-/** Runs a reader; what it throws as `Malformed` becomes a value, anything else is a fault of the program. */
+/** Runs a decoder and returns a `Malformed` error as a value. Any other exception is a bug, and propagates. */
 export function reading<T>(read: () => T): T | Refused {
   try {
     return read()
@@ -40,20 +40,20 @@ export function reading<T>(read: () => T): T | Refused {
   }
 }
 
-/** The same bytes, and never as a Buffer: of that, a slice would be no copy. */
+/** Returns a plain Uint8Array view of the bytes, because `slice` on a Buffer does not copy. */
 export function plain(bytes: Uint8Array): Uint8Array {
   return new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength)
 }
 
-// Those of Buffer, for any bytes: a Buffer made for it costs more than the text.
+// Buffer's methods, for use on any Uint8Array. Wrapping the bytes in a Buffer would cost more than the conversion.
 export const { latin1Slice, latin1Write } = Buffer.prototype as unknown as {
   readonly latin1Slice: (this: Uint8Array, from: number, upTo: number) => string
   readonly latin1Write: (this: Uint8Array, text: string, at: number) => number
 }
 
 /**
- * Reads packed fields in order; reading past the end is `Malformed`. Bytes are put together by hand: there are datagrams by the
- * ten thousand, and views of them cost more than they say.
+ * Reads packed fields in order, and throws `Malformed` past the end. It combines bytes itself, because creating a DataView for each
+ * of tens of thousands of datagrams would cost more than reading them.
  */
 export class PackedReader {
   readonly #bytes: Uint8Array
@@ -73,7 +73,7 @@ export class PackedReader {
     this.offset = at + size
     return at
   }
-  /** The byte at a place that is known to be there. */
+  /** The caller has checked the bounds. */
   #at(index: number): number {
     return this.#bytes[index] as number
   }
@@ -114,14 +114,14 @@ export class PackedReader {
     if (value > most) throw new Malformed('count out of range', at)
     return value
   }
-  /** `count` things of `size` bytes each; nothing is allocated before the bytes are known to be there. */
+  /** Reads `count` items of `size` bytes each. The length is checked before anything is allocated. */
   list<T>(count: number, size: number, read: () => T): T[] {
     if (this.#size - this.offset < count * size) throw new Malformed('too short', this.#size)
     const all: T[] = []
     for (let i = 0; i < count; i++) all.push(read())
     return all
   }
-  /** Seen in place: they last as long as the bytes that are read. Never as a Buffer: of that, a slice would be no copy. */
+  /** Returns a view of the input, not a copy. It is a plain Uint8Array, because `slice` on a Buffer does not copy. */
   raw(size: number): Uint8Array {
     const at = this.#take(size)
     return new Uint8Array(this.#bytes.buffer, this.#bytes.byteOffset + at, size)
@@ -129,7 +129,7 @@ export class PackedReader {
   skip(size: number): void {
     this.#take(size)
   }
-  /** All that is left, in place. */
+  /** Returns a view of the remaining bytes. */
   rest(): Uint8Array {
     return this.raw(this.#size - this.offset)
   }
@@ -145,11 +145,11 @@ export class PackedWriter {
   #at = 0
 
   constructor(size: number, order: ByteOrder) {
-    // Of what is there before, nothing is left: `done` sees to it that all is written.
+    // Uninitialised memory cannot leak, because `done` checks that every byte was written.
     this.#bytes = Buffer.allocUnsafe(size)
     this.#little = order === 'little'
   }
-  /** So many bytes of a number, the lowest first or last. */
+  /** Writes the lowest `size` bytes of a number in the writer's byte order. */
   #put(value: number, size: number): this {
     const bytes = this.#bytes
     const at = this.#at
@@ -182,7 +182,7 @@ export class PackedWriter {
     this.#at += bytes.byteLength
     return this
   }
-  /** A byte for each character; `Unsendable` from U+0100 on. */
+  /** Writes latin1 text. Throws `Unsendable` for a character above U+00FF. */
   text(text: string): this {
     narrow(text)
     latin1Write.call(this.#bytes, text, this.#at)
@@ -195,13 +195,13 @@ export class PackedWriter {
   }
 }
 
-/** `Unsendable` for a text with a character that is more than a byte. */
+/** Throws `Unsendable` if the text has a character above U+00FF. */
 export function narrow(text: string): void {
   const wide = /[^\0-\xff]/.exec(text)
   if (wide) throw new Unsendable(`${JSON.stringify(wide[0])} is more than a byte`)
 }
 
-/** The value itself; `Unsendable` when it is no integer between `least` and `most`. */
+/** Returns the value, or throws `Unsendable` unless it is an integer from `least` to `most`. */
 export function within(value: number, least: number, most: number): number {
   if (!Number.isInteger(value) || value < least || value > most)
     throw new Unsendable(`${value} is not an integer from ${least} to ${most}`)

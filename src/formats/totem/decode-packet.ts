@@ -17,9 +17,8 @@ import {
 } from './packet.ts'
 
 /**
- * Reads one datagram of either byte order. Never throws. What it accepts from a little endian sender, `encodePacket` writes
- * back byte for byte; `at` of a refusal is an offset into `bytes`. The payload of a multicast is seen in place: it lasts as
- * long as `bytes`.
+ * Decodes one datagram of either byte order. Never throws. `encodePacket` reproduces an accepted little-endian datagram byte for
+ * byte. The `at` of a refusal is an offset into `bytes`. A multicast's payload is a view of `bytes`, not a copy.
  */
 export function decodePacket(bytes: Uint8Array): { readonly packet: Packet } | Refused {
   return reading(() => ({ packet: readPacket(bytes) }))
@@ -92,7 +91,7 @@ function readOrfToken(header: Header, reader: PackedReader): OrfToken {
   }
 }
 
-// Field by field, and not by what the two have in common: there are ten thousand a second, and engines spread slowly.
+// Repeats the fields of `readEncapsulated`, because an object spread is too slow for ten thousand packets a second.
 function readMcast({ encapsulated, header, order, reader }: ParsedHeader, from: number): Mcast {
   if (encapsulated !== encapsulation.plain) throw new Malformed('wrong encapsulation', from + 4)
   return {
@@ -109,7 +108,7 @@ function readMcast({ encapsulated, header, order, reader }: ParsedHeader, from: 
   }
 }
 
-/** The old message has a header of its own, in the order of whoever made it, and is never itself a wrapper. */
+/** The inner message has its own header, in its originator's byte order, and is never itself encapsulated. */
 function readEncapsulated(bytes: Uint8Array, { header, reader }: ParsedHeader): Packet {
   const systemFrom = reader.u32()
   const seq = reader.u32()

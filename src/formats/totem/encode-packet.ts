@@ -18,9 +18,8 @@ import {
 } from './packet.ts'
 
 /**
- * Writes one datagram, little endian; only a multicast is written in the order that it says, since that is its
- * payload's order too. Throws `Unsendable`, and nothing else, when a value does not fit into its field or the packet
- * into a datagram.
+ * Encodes one datagram, little endian. A multicast keeps its own `order`, since its payload is in that order too. Throws only
+ * `Unsendable`, if a value does not fit its field or the packet does not fit a datagram.
  */
 export function encodePacket(packet: Packet): Uint8Array {
   const bytes = writePacket(packet)

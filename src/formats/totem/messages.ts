@@ -1,9 +1,8 @@
 import type { RingId } from './bytes.ts'
 
 /**
- * The messages that the parts of corosync send to each other. Every one is a C struct: what lies between its fields and
- * is not all zero is in `slack`, so that the bytes come back as they were. Names and other texts have one character for
- * each byte; numbers are unsigned 32 bits where nothing else is said.
+ * The messages of corosync's services. Each is a C struct. Padding that is not all zero is preserved in `slack`, so that encoding
+ * reproduces the original bytes. Strings are latin1, and numbers are unsigned 32-bit integers unless noted.
  */
 interface Struct {
   readonly slack?: Uint8Array
@@ -12,12 +11,12 @@ interface Struct {
 /** A message whose id is not known here; its body is what follows the header of 16 bytes. */
 export interface Unknown extends Struct {
   readonly kind: 'Unknown'
-  /** Signed 32 bits; of services: the service times 2^16, plus its function. */
+  /** Signed 32 bits. For a service message it is the service id times 2^16, plus the function id. */
   readonly id: number
   readonly body: Uint8Array
 }
 
-/** sync.c: which services its sender has, said when a ring is new. */
+/** sync.c: lists the sender's services, at the start of a new ring. */
 export interface SyncServiceBuild extends Struct {
   readonly kind: 'SyncServiceBuild'
   readonly ring: RingId
@@ -25,7 +24,7 @@ export interface SyncServiceBuild extends Struct {
   readonly services: readonly number[]
 }
 
-/** sync.c: its sender is done with the service at hand. */
+/** sync.c: the sender has finished synchronising the current service. */
 export interface SyncBarrier extends Struct {
   readonly kind: 'SyncBarrier'
   readonly ring: RingId
@@ -42,7 +41,7 @@ export interface CmapItem {
   readonly value: Uint8Array
 }
 
-/** cmap.c: some keys of its sender. */
+/** cmap.c: some of the sender's keys, with their values. */
 export interface CmapMcast extends Struct {
   readonly kind: 'CmapMcast'
   /** 8 bits: 0 in sync, 1 for a new version of the configuration. */
@@ -51,10 +50,10 @@ export interface CmapMcast extends Struct {
   readonly items: readonly CmapItem[]
 }
 
-/** cpg.c: a process came into a group. */
+/** cpg.c: a process joined a group. */
 export interface CpgProcJoin extends Struct {
   readonly kind: 'CpgProcJoin'
-  /** At most 128 bytes, and often a NUL at the end that is counted with them. */
+  /** At most 128 bytes, which often include a trailing NUL. */
   readonly group: string
   readonly pid: number
   /** 1 join, 2 leave, 3 node down, 4 node up, 5 process down. */
@@ -74,10 +73,10 @@ export interface CpgMember {
   readonly group: string
 }
 
-/** cpg.c: all processes of its sender, said in sync. */
+/** cpg.c: all group memberships of the sender's processes, sent during sync. */
 export interface CpgJoinList extends Struct {
   readonly kind: 'CpgJoinList'
-  /** Signed 32 bits; from the header of an answer, which this message has. */
+  /** Signed 32 bits. This message has a response header, which includes this field. */
   readonly error: number
   readonly members: readonly CpgMember[]
 }
@@ -88,7 +87,7 @@ export interface CpgSource {
   readonly conn: bigint
 }
 
-/** cpg.c: what a client multicasts. */
+/** cpg.c: a client's multicast. */
 export interface CpgMcast extends Struct {
   readonly kind: 'CpgMcast'
   readonly group: string
@@ -97,7 +96,7 @@ export interface CpgMcast extends Struct {
   readonly data: Uint8Array
 }
 
-/** cpg.c: whom its sender lost, said in sync; receivers only log it. */
+/** cpg.c: the nodes that the sender lost, sent during sync. Receivers only log it. */
 export interface CpgDownlist extends Struct {
   readonly kind: 'CpgDownlist'
   readonly oldMembers: number
@@ -105,11 +104,11 @@ export interface CpgDownlist extends Struct {
   readonly leftNodes: readonly number[]
 }
 
-/** cpg.c: a part of what a client multicasts, when it is large. */
+/** cpg.c: a fragment of a client's large multicast. */
 export interface CpgPartialMcast extends Struct {
   readonly kind: 'CpgPartialMcast'
   readonly group: string
-  /** Bytes of the whole. */
+  /** The size of the whole message in bytes. */
   readonly msglen: number
   readonly pid: number
   /** 1 first, 2 continued, 3 last. */
@@ -132,27 +131,27 @@ export interface VotequorumReconfigure extends Struct {
   readonly kind: 'VotequorumReconfigure'
   readonly nodeid: number
   readonly value: number
-  /** 8 bits: 1 expected votes, 2 the node's votes, 3 nobody waits for all any more. */
+  /** 8 bits: 1 expected votes, 2 the node's votes, 3 cancel wait_for_all. */
   readonly param: number
 }
 
-/** votequorum.c: a quorum device comes or goes. */
+/** votequorum.c: a quorum device registers or unregisters. */
 export interface QdeviceRegister extends Struct {
   readonly kind: 'QdeviceRegister'
-  /** 0 it goes, 1 it comes. */
+  /** 0 unregister, 1 register. */
   readonly operation: number
   /** At most 255 bytes without a NUL. */
   readonly name: string
 }
 
-/** votequorum.c: a quorum device has another name. */
+/** votequorum.c: a quorum device was renamed. */
 export interface QdeviceRename extends Struct {
   readonly kind: 'QdeviceRename'
   readonly oldName: string
   readonly newName: string
 }
 
-/** votequorum.c of 2026: what a quorum device lets other nodes know of this one. */
+/** votequorum.c of 2026: data that a node's quorum device publishes to the other nodes. */
 export interface QdeviceExtraInfo extends Struct {
   readonly kind: 'QdeviceExtraInfo'
   readonly nodeid: number
@@ -176,7 +175,7 @@ export interface CfgReload extends Struct {
   readonly kind: 'CfgReload'
 }
 
-/** cfg.c: members seal with the new key or cipher (phase 1), and forget the old one (2). */
+/** cfg.c: members switch to the new key or cipher (phase 1), and discard the old one (phase 2). */
 export interface CfgReconfigureCrypto extends Struct {
   readonly kind: 'CfgReconfigureCrypto'
   readonly phase: number

@@ -45,7 +45,7 @@ describe('a packet', () => {
     expect(decoded(hex(old))).toEqual({ kind: 'EncapsulatedMcast', ...fields, old: inner })
     expect(shown(encodePacket(decoded(hex(old))))).toBe(old)
   })
-  test('comes back as it went, and so do its bytes', () => {
+  test('survives a round trip, and so do its bytes', () => {
     const run = (one: Packet) => {
       const bytes = encodePacket(one)
       expect(decoded(bytes)).toEqual(one)
@@ -110,10 +110,10 @@ describe('bytes', () => {
     ['an index of -1', commit('ffffffff', '01000000'), 'index out of range', 33],
     ['a ring sequence of 2^53', `${head('05')}010000000000000000002000`, 'ring sequence out of range', 17],
     ['64 KiB', mcast('02').padEnd(2 * 65_537, '0'), 'too long', 65_536],
-  ])('of %s are refused with the reason and the place', (_, text, refused, at) => {
+  ])('of %s are refused with the reason and the offset', (_, text, refused, at) => {
     expect(decodePacket(hex(text))).toEqual({ refused, at })
   })
-  test('of any kind never make it throw, and what it takes comes back', () => {
+  test('of any kind never throw, and accepted bytes round-trip', () => {
     const start = fc.constantFrom('70c003', 'c07003').chain(magic =>
       fc.tuple(fc.integer({ min: 0, max: 6 }), fc.uint8Array({ maxLength: 120 })).map(([type, more]) => {
         return Uint8Array.from([...hex(magic), type, ...more])

@@ -1,16 +1,18 @@
 import type { ByteOrder, RingId } from './bytes.ts'
 
 /**
- * The messages of totemsrp as corosync 3.1 puts them into datagrams over udpu without encryption. Fields have the
- * names and the order of upstream's structs (totemsrp.c); numbers are unsigned 32 bits where nothing else is said.
- * The wire alone is described: whether values make sense together is for the protocol to judge.
+ * The messages of totemsrp, as corosync 3.1 sends them over udpu without encryption. Fields have the names and order of the structs
+ * in totemsrp.c, and numbers are unsigned 32-bit integers unless noted. The codecs check only the layout; the protocol checks whether
+ * the values are consistent.
+ *
+ * The layers nest: a `Packet` carries a totempg `Payload` (`payload.ts`), whose messages belong to services (`service.ts`).
  */
 export type Packet = OrfToken | Mcast | EncapsulatedMcast | MergeDetect | Join | CommitToken | HoldCancel
 
 export interface Header {
-  /** Who sent this datagram; 0 in the join of a leaver. */
+  /** The sender of this datagram, or 0 in the join message of a leaving node. */
   readonly nodeid: number
-  /** Means nothing over udpu: whatever lay on the sender's stack. Write 0. */
+  /** Unused over udpu, where corosync leaves it uninitialised. Write 0. */
   readonly targetNodeid: number
 }
 
@@ -24,11 +26,11 @@ export interface OrfToken {
   readonly kind: 'OrfToken'
   readonly header: Header
   readonly seq: number
-  /** Counts hops, to tell a retransmitted token from a new one. */
+  /** Counts hops, to distinguish a retransmitted token from a new one. */
   readonly tokenSeq: number
   /** All received up to here; 2^32 - 1 on a ring's first token. */
   readonly aru: number
-  /** Who lowered `aru`; 0 for nobody. */
+  /** The node that lowered `aru`, or 0. */
   readonly aruAddr: number
   readonly ring: RingId
   readonly backlog: number
@@ -39,21 +41,21 @@ export interface OrfToken {
   readonly rtrList: readonly RetransmitItem[]
 }
 
-/** A multicast message with its place in the order. A retransmission has the same bytes, whoever sends it. */
+/** A multicast message with its sequence number. A retransmission has the same bytes, whichever node sends it. */
 export interface Mcast {
   readonly kind: 'Mcast'
   readonly header: Header
-  /** Who made the message. */
+  /** The node that originated the message. */
   readonly systemFrom: number
   readonly seq: number
-  /** Signed 32 bits; the maker's own count. */
+  /** Signed 32 bits; the originator's own counter. */
   readonly thisSeqno: number
   readonly ring: RingId
   /** Always 0 from corosync. */
   readonly nodeId: number
   /** Signed 32 bits; always 0 from corosync. */
   readonly guarantee: number
-  /** The maker's byte order, which is that of the payload too: only the magic tells it, so it is written back as it was. */
+  /** The originator's byte order. The payload has it too, and only the magic number records it, so encoding preserves it. */
   readonly order: ByteOrder
   /** See `decodePayload`. */
   readonly payload: Uint8Array
@@ -65,7 +67,7 @@ export interface EncapsulatedMcast extends Omit<Mcast, 'kind' | 'order' | 'paylo
   readonly old: Mcast
 }
 
-/** Says to other rings that this one is here. */
+/** Announces this ring to nodes outside it. */
 export interface MergeDetect {
   readonly kind: 'MergeDetect'
   readonly header: Header
@@ -73,7 +75,7 @@ export interface MergeDetect {
   readonly ring: RingId
 }
 
-/** A vote on who is in the next ring. A leave has 0 as `header.nodeid` and its sender in `failedList`. */
+/** A proposal for the next ring's membership. A leave message has 0 as `header.nodeid` and its sender in `failedList`. */
 export interface Join {
   readonly kind: 'Join'
   readonly header: Header
@@ -92,7 +94,7 @@ export interface CommitEntry {
   readonly receivedFlg: number
 }
 
-/** Goes twice round the ring to be; each member fills in its entry. */
+/** Travels twice round the proposed ring. Each member fills in its entry. */
 export interface CommitToken {
   readonly kind: 'CommitToken'
   readonly header: Header
@@ -103,11 +105,11 @@ export interface CommitToken {
   readonly membIndex: number
   /** From 1 to `mostMembers`. */
   readonly addr: readonly number[]
-  /** One for each of `addr`, those not yet filled in too. */
+  /** One entry for each member in `addr`, including those that are not yet filled in. */
   readonly membList: readonly CommitEntry[]
 }
 
-/** Wakes a ring whose token is held for want of work. */
+/** Releases the token that an idle ring is holding. */
 export interface HoldCancel {
   readonly kind: 'HoldCancel'
   readonly header: Header
@@ -119,7 +121,7 @@ export const version = 3
 export const types = { OrfToken: 0, Mcast: 1, MergeDetect: 2, Join: 3, CommitToken: 4, HoldCancel: 5 } as const
 /** The header's `encapsulated` byte: a multicast has 1 or 2, all others 0. */
 export const encapsulation = { none: 0, old: 1, plain: 2 } as const
-/** The sizes in bytes, of what has a list or a payload without them. */
+/** The sizes in bytes, excluding any list or payload. */
 export const sizes = {
   header: 13,
   OrfToken: 57,

@@ -26,7 +26,7 @@ describe('a payload', () => {
     expect(Buffer.from(encodePayload(made, 'little')).toString('hex')).toBe('0000000002010200' + '01000200' + 'aabbcc')
     expect(Buffer.from(encodePayload(made, 'big')).toString('hex')).toBe('0000000002010002' + '00010002' + 'aabbcc')
   })
-  test('comes back as it went', () => {
+  test('survives a round trip', () => {
     const run = (made: Payload, way: 'little' | 'big') => {
       expect(decodePayload(encodePayload(made, way), way)).toEqual({ payload: made })
     }
@@ -39,10 +39,10 @@ describe('a payload', () => {
     ['lengths that are not there', '000000000000ffff', 'too short', 8],
     ['a length beyond the end', '00000000000001000200aa', 'too short', 11],
     ['a length before the end', '00000000000001000100aabb', 'too long', 11],
-  ])('of %s is refused with the reason and the place', (_, text, refused, at) => {
+  ])('of %s is refused with the reason and the offset', (_, text, refused, at) => {
     expect(decodePayload(hex(text), 'little')).toEqual({ refused, at })
   })
-  test('of any bytes never makes it throw, and what it takes comes back', () => {
+  test('of any bytes never throws, and accepted bytes round-trip', () => {
     const any = order.chain(way =>
       fc
         .oneof(fc.uint8Array({ maxLength: 60 }), damaged(payload.map(one => encodePayload(one, way))))
@@ -65,13 +65,13 @@ describe('a message to groups', () => {
     const made = encodeGroupMessage({ groups: ['a', 'sync'], body: hex('ff') }, 'little')
     expect(Buffer.from(made).toString('hex')).toBe('0200' + '01000400' + '6173796e63' + 'ff')
   })
-  test('comes back as it went', () => {
+  test('survives a round trip', () => {
     const run = (made: GroupMessage, way: 'little' | 'big') => {
       expect(decodeGroupMessage(encodeGroupMessage(made, way), way)).toEqual({ message: made })
     }
     fc.assert(fc.property(message, order, run), { numRuns: 2000 })
   })
-  test('of any bytes never makes it throw, and what it takes comes back', () => {
+  test('of any bytes never throws, and accepted bytes round-trip', () => {
     const good = message.map(one => encodeGroupMessage(one, 'little'))
     const run = (bytes: Uint8Array) => {
       const found = decodeGroupMessage(bytes, 'little')

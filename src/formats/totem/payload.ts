@@ -12,13 +12,13 @@ import {
 } from './bytes.ts'
 
 /**
- * What totempg (totempg.c) puts into a multicast: messages one after another, of which the last may go on in the next
- * multicast of the same sender, and the first may be the rest of one before.
+ * The totempg (totempg.c) payload of a multicast: a sequence of messages. The last may continue in the sender's next multicast, and
+ * the first may be the continuation of an earlier one.
  */
 export interface Payload<Piece = Uint8Array> {
-  /** Not 0: the last piece goes on, in a multicast whose `continuation` has this number (1 to 255, wrapping). */
+  /** If not 0, the last piece continues in the multicast whose `continuation` has this number (1 to 255, wrapping). */
   readonly fragmented: number
-  /** Not 0: the first piece is the rest of a message. */
+  /** If not 0, the first piece continues a message. */
   readonly continuation: number
   /** Each below 2^16 bytes. */
   readonly pieces: readonly Piece[]
@@ -34,7 +34,7 @@ export function decodePayload(bytes: Uint8Array, order: ByteOrder): { readonly p
   })
 }
 
-/** `decodePayload`, with pieces of one character for each byte. They are parts of one text: small messages cost little. */
+/** Like `decodePayload`, with latin1 strings as pieces. They are slices of one string, which makes small messages cheap. */
 export function decodeText(bytes: Uint8Array, order: ByteOrder): { readonly payload: Payload<string> } | Refused {
   return reading(() => {
     const whole = latin1(bytes)
@@ -69,7 +69,7 @@ export function encodePayload(payload: Payload, order: ByteOrder): Uint8Array {
   return writer.done()
 }
 
-/** `encodePayload`, of pieces of one character for each byte; `Unsendable` from U+0100 on. */
+/** Like `encodePayload`, for latin1 strings. Throws `Unsendable` for a character above U+00FF. */
 export function encodeText(payload: Payload<string>, order: ByteOrder): Uint8Array {
   return payloadHead(payload, order).text(payload.pieces.join('')).done()
 }
@@ -84,9 +84,9 @@ function payloadHead(
   return writer
 }
 
-/** A whole message: for whom, and what. */
+/** A reassembled message, with the totempg groups that it is addressed to. */
 export interface GroupMessage {
-  /** The name of a group is any bytes; each is one character below U+0100. Services have "a", sync has "sync". */
+  /** Group names are latin1 strings. Services use "a", and sync uses "sync". */
   readonly groups: readonly string[]
   /** See `decodeService` and `decodeSync`. */
   readonly body: Uint8Array
@@ -95,7 +95,7 @@ export interface GroupMessage {
 /** MAX_GROUPS_PER_MSG of totempg.c. */
 const mostGroups = 32
 
-/** Reads a message put together from its pieces. Never throws. */
+/** Decodes a reassembled message. Never throws. */
 export function decodeGroupMessage(bytes: Uint8Array, order: ByteOrder): { readonly message: GroupMessage } | Refused {
   return reading(() => {
     const reader = new PackedReader(bytes, order, 0)

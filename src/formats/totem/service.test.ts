@@ -20,16 +20,16 @@ interface Codec<M> {
 }
 
 function holds<M>({ decode, encode, any }: Codec<M>): void {
-  test('comes back as it went', () => {
+  test('survives a round trip', () => {
     const run = (made: M) => {
       const bytes = encode(made)
       expect(decode(bytes, 'little')).toEqual({ message: made })
     }
     fc.assert(fc.property(any, run), { numRuns: usually(400) })
   })
-  test('of any bytes never makes it throw, and what it takes comes back, slack and all', () => {
+  test('of any bytes never throws, and accepted bytes round-trip with their padding', () => {
     const bytes = fc.oneof(fc.uint8Array({ maxLength: 60 }), damaged(any.map(encode)), any.map(encode))
-    // Damage seldom spares the size that the header states: it is put right in most.
+    // Corruption usually invalidates the size in the header, so most cases repair it.
     const sized = fc.tuple(bytes, fc.integer({ min: 0, max: 9 })).map(([body, luck]) => {
       if (luck > 0 && body.byteLength >= 16) new DataView(body.buffer).setInt32(8, body.byteLength, true)
       return body
@@ -73,7 +73,7 @@ describe('a message of a service', () => {
   ] as [string, ServiceMessage, number][])('%s has the size that corosync gives it', (_, message, size) => {
     expect(encodeService(message)).toHaveLength(size)
   })
-  test('keeps what a sender left between the fields', () => {
+  test('preserves the padding between the fields', () => {
     const dirty = `${reconfigure.slice(0, -14)}aabbccddee0011`
     const found = decodeService(hex(dirty), 'little')
     expect(found).toMatchObject({ message: { param: 1, slack: hex('0000000000000000aabbccddee0011') } })
@@ -113,7 +113,7 @@ describe('a message of a service', () => {
       'too short',
       329,
     ],
-  ])('of %s is refused with the reason and the place', (_, text, refused, at) => {
+  ])('of %s is refused with the reason and the offset', (_, text, refused, at) => {
     expect(decodeService(hex(text), 'little')).toEqual({ refused, at })
   })
   test.each([

@@ -26,7 +26,7 @@ type Kinded = { readonly kind: string; readonly slack?: Uint8Array }
 type FieldsOf<M extends Kinded> = { readonly [K in keyof Omit<M, 'kind' | 'slack'>]-?: Field<M[K]> }
 interface Layout<M extends Kinded> {
   readonly id: number
-  /** In bytes; the least there is when a field has no bound. */
+  /** The size in bytes, or the minimum size if a field has variable length. */
   readonly size: number
   readonly fields: FieldsOf<M>
 }
@@ -86,7 +86,7 @@ const services: Layouts<ServiceMessage> = {
   QdeviceExtraInfo: { id: votequorum(4), size: 24, fields: { nodeid: u32(16), data: tail(20, 24) } },
 }
 
-/** What the tables say, without their types: those hold where the tables are written. */
+/** A layout with its field types erased. They are checked where the tables are defined. */
 type AnyLayout = { readonly id: number; readonly size: number; readonly fields: Record<string, Field<unknown>> }
 
 function readStruct<M extends Kinded>(layouts: Layouts<M>, body: Uint8Array, order: ByteOrder): M | Unknown {
@@ -167,7 +167,7 @@ function source(at: number): Field<CpgSource> {
 }
 
 const memberSize = 144
-/** As many as there is room for: nothing counts them. */
+/** The list has no count, and extends to the end of the message. */
 function cpgMembers(from: number): Field<readonly CpgMember[]> {
   const at = (i: number) => from + memberSize * i
   return {

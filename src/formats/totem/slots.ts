@@ -2,14 +2,14 @@ import { type ByteOrder, Malformed, plain, type RingId, Unsendable, within } fro
 import { bytesOfLatin1, latin1 } from './payload.ts'
 
 /**
- * The bytes of one C struct. Fields lie where the compiler aligned them; what lies between is remembered as slack, since
- * senders do not always clear it.
+ * Reads and writes the fields of one C struct by offset. It tracks the bytes that were accessed, so that the padding between them
+ * (slack) can be preserved: senders do not always clear it.
  */
 export class Slots {
   readonly bytes: Uint8Array
   readonly #view: DataView
   readonly #little: boolean
-  /** What fields took: the beginnings and ends, by turns. */
+  /** The byte ranges of the accessed fields, as alternating start and end offsets. */
   readonly #taken: number[] = []
 
   constructor(bytes: Uint8Array, order: ByteOrder) {
@@ -37,7 +37,7 @@ export class Slots {
   u64(at: number): bigint {
     return this.#view.getBigUint64(this.#take(at, 8), this.#little)
   }
-  /** Seen in place. */
+  /** Returns a view, not a copy. */
   raw(at: number, size: number): Uint8Array {
     return this.bytes.subarray(this.#take(at, size), at + size)
   }
@@ -60,7 +60,7 @@ export class Slots {
   setRaw(at: number, value: Uint8Array): void {
     this.bytes.set(value, this.#take(at, value.byteLength))
   }
-  /** What no field took so far, when it is not all zero. */
+  /** Returns the bytes outside all fields accessed so far, unless they are all zero. */
   slack(): Uint8Array | undefined {
     const gaps = this.#gaps().map(([from, to]) => this.bytes.subarray(from, to))
     if (gaps.every(gap => gap.every(byte => byte === 0))) return undefined
@@ -74,7 +74,7 @@ export class Slots {
     }
     if (from !== slack.byteLength) throw new Unsendable(`slack of ${slack.byteLength} bytes, not of ${from}`)
   }
-  /** Between the fields, ascending. */
+  /** The ranges between the accessed fields, in ascending order. */
   #gaps(): (readonly [number, number])[] {
     const fields: [number, number][] = []
     for (let i = 0; i < this.#taken.length; i += 2)
@@ -94,7 +94,7 @@ export class Slots {
 export interface Field<T> {
   readonly get: (slots: Slots) => T
   readonly set: (slots: Slots, value: T) => void
-  /** The offset behind the field when it has this value. */
+  /** The offset after the field, when it has this value. */
   readonly end: (value: T) => number
 }
 

@@ -57,7 +57,7 @@ export const packet: fc.Arbitrary<Packet> = fc.oneof(
   fc.record({ kind: fc.constant('HoldCancel' as const), header, ring }),
 )
 
-/** These bytes, cut, doubled, extended or changed in a few places to telling values. */
+/** Corrupts bytes by a few truncations, duplications, insertions, deletions or boundary values. */
 export function damaged(bytes: fc.Arbitrary<Uint8Array>): fc.Arbitrary<Uint8Array> {
   const byte = fc.oneof(fc.constantFrom(0, 1, 2, 0x7f, 0x80, 0xff), fc.integer({ min: 0, max: 255 }))
   const hurt = fc.record({ how: fc.integer({ min: 0, max: 9 }), where: fc.nat(), size: fc.nat(16), byte })

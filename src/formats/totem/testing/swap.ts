@@ -1,9 +1,9 @@
-/** Field widths in bytes, from the layout and not from the codec: a deliberately simple second opinion. */
+/** Field widths in bytes, taken from the struct layouts so as to be independent of the codec. */
 const header = [2, 1, 1, 1, 4, 4]
 const ring = [4, 8]
 const mcast = [4, 4, 4, ...ring, 4, 4]
 
-/** A good little endian datagram as a machine of the other byte order would send it; payloads stay as they are. */
+/** Converts a valid little-endian datagram to big endian. Payloads are unchanged. */
 export function swapped(bytes: Uint8Array): Uint8Array {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
   const u32 = (at: number) => view.getUint32(at, true)
