@@ -4,7 +4,7 @@ import { mostNodes } from './nodelist-options.ts'
 import { wholeNumber } from './value-kinds.ts'
 
 /** A corosync 2 configuration, translated to the equivalent tree for corosync 3. */
-export interface Translated {
+interface Translated {
   readonly root: ConfSection
   /** Describes any value that had to be assumed. */
   readonly assumption?: string

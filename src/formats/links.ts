@@ -6,7 +6,7 @@ import type { Report } from './report.ts'
 import type { Transport } from './totem-options.ts'
 
 /** The settings that must be consistent: the nodes' link addresses, the `interface` sections and the transport. */
-export interface LinkSetup {
+interface LinkSetup {
   readonly transport: Transport
   readonly interfaces: readonly Interface[]
   readonly nodes: readonly ListedNode[]

@@ -28,7 +28,7 @@ export interface SatellitesConf {
   readonly capacities: ReadonlyMap<NodeId, number>
 }
 
-export interface RingNodes {
+interface RingNodes {
   readonly listed: readonly ListedNode[]
   readonly nodes: readonly NodeConf[]
 }

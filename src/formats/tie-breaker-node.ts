@@ -4,7 +4,7 @@ import type { Report } from './report.ts'
 import { shown } from './value-kinds.ts'
 
 /** `lowest`, `highest`, or the ids that corosync finds, the preferred one first. */
-export type TieBreakerNode = 'lowest' | 'highest' | readonly NodeId[]
+type TieBreakerNode = 'lowest' | 'highest' | readonly NodeId[]
 
 /**
  * Combines `auto_tie_breaker` and `auto_tie_breaker_node`. If the latter is not `lowest`, `highest` or a list of ids, corosync logs a

@@ -8,17 +8,17 @@ export interface Endpoint {
   readonly port: number
 }
 
-export interface Udp {
+interface Udp {
   readonly from: Endpoint
   readonly to: Endpoint
   readonly payload: Uint8Array
 }
 
 /** The reason why a packet yields no datagram. `waiting` means that fragments are still missing. */
-export type NoDatagram = 'waiting' | NoUdp
+type NoDatagram = 'waiting' | NoUdp
 
 /** Extracts UDP datagrams from IP packets, and reassembles fragments across calls. */
-export interface Reassembler {
+interface Reassembler {
   /** `time` is in microseconds, and is used only to expire old fragments. */
   readonly take: (packet: LinkPayload, time: number) => Udp | NoDatagram
   /** The number of datagrams that were discarded as incomplete or still lack fragments. */

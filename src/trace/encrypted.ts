@@ -22,7 +22,7 @@ const authTagLength = 16
 const idsPerChunk = 32
 
 /** In bytes. */
-export const longestText: number = 16 * 1024 * 1024
+const longestText: number = 16 * 1024 * 1024
 
 /** Encrypts a text with a new key, unless it is already encrypted. */
 export function encrypted(text: string, random: (size: number) => Uint8Array = randomBytes): string {

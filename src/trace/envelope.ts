@@ -2,7 +2,7 @@ import { formatVersion } from './format.ts'
 import { type JsonPath, show } from './values.ts'
 
 /** The first structural error in a line. Only members and their JSON types are checked, not the spec's values. */
-export interface Misformed {
+interface Misformed {
   readonly path: JsonPath
   readonly why: string
 }

@@ -27,7 +27,8 @@ export function encodeInput(stack: Stack, { input, machine }: OutsideInput): Tra
       return { kind: 'start' }
     case 'message':
       return {
-        ...{ kind: 'message', from: input.from },
+        kind: 'message',
+        from: input.from,
         message: encode(messageShape(stack, input.message.kind), input.message),
         ...encodeLeft(stack, input),
       }
@@ -40,7 +41,8 @@ export function encodeInput(stack: Stack, { input, machine }: OutsideInput): Tra
     case 'timer': {
       const owner = stack.machines[machine ?? -1] as AnyMachine
       return {
-        ...{ kind: 'timer', machine: owner.name },
+        kind: 'timer',
+        machine: owner.name,
         timer: encode(timerShape(owner, input.timer.kind), input.timer),
         ...encodeLeft(stack, input),
       }
@@ -175,13 +177,13 @@ export function changedFields(stack: Stack, before: NodeState, after: NodeState)
 }
 
 /** A change to a map: `set` lists the new or changed pairs, and `gone` the removed keys. */
-export interface MapChange {
+interface MapChange {
   readonly set: readonly Json[]
   readonly gone: readonly Json[]
 }
 
 /** A change to a list: the first `dropped` items are removed, the next `kept` remain, and `added` replaces the rest. */
-export interface ListChange {
+interface ListChange {
   readonly dropped: number
   readonly kept: number
   readonly added: readonly Json[]

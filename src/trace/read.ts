@@ -87,7 +87,7 @@ function lineOf(raw: RawLine): Line {
   return event ? { kind: 'event', event, at: raw } : parseLine({ file: raw.file, line: raw.line, text: raw.text })
 }
 
-export function parseLine(at: LinePlace): Line {
+function parseLine(at: LinePlace): Line {
   let json: unknown
   try {
     json = JSON.parse(at.text)

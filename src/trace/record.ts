@@ -6,7 +6,7 @@ import { changedFields, encodeConfig, encodeInput, encodeKept, type OutsideInput
 import { formatVersion, type Header, type Resumption, type TraceInput } from './format.ts'
 import { encodeSnapshot } from './snapshot.ts'
 
-export interface RecordOptions {
+interface RecordOptions {
   /** How often the node was started before. */
   readonly incarnation: number
   /** Also record the changed fields, so that a mismatch can name the assignment. This adds about half to the size. */

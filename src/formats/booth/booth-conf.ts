@@ -34,7 +34,7 @@ export interface BoothConf {
 }
 
 /** The system queries that boothd makes while it reads the file. A missing query is assumed to succeed. */
-export interface BoothSystem {
+interface BoothSystem {
   readonly lookup?: (host: string) => string | undefined
   /** Returns the size of a key file in bytes. */
   readonly keySize?: (path: string) => number | 'missing' | undefined

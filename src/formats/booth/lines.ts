@@ -1,7 +1,7 @@
 import type { Span } from '../../core/diagnostic.ts'
 
 /** A `key = value` line with the spans of both, or a syntax error. */
-export type BoothLine =
+type BoothLine =
   | { readonly key: string; readonly value: string; readonly at: Span; readonly valueAt: Span }
   | { readonly wrong: string; readonly hint: string; readonly at: Span }
 

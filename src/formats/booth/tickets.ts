@@ -28,8 +28,18 @@ export const ticketKeys: ReadonlySet<string> = new Set([
 
 export function defaultTicket(name: string, at: Span): TicketConf {
   return {
-    ...{ name, at, expire: 600_000, timeout: 5_000, retries: 10, renewalFreq: 0, acquireAfter: 0 },
-    ...{ manual: false, fractions: false, handler: [], prerequisites: [], written: new Map() },
+    name,
+    at,
+    expire: 600_000,
+    timeout: 5_000,
+    retries: 10,
+    renewalFreq: 0,
+    acquireAfter: 0,
+    manual: false,
+    fractions: false,
+    handler: [],
+    prerequisites: [],
+    written: new Map(),
   }
 }
 

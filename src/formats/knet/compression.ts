@@ -9,7 +9,7 @@ import { unxz } from './xz.ts'
 export const MODELS = ['none', 'zlib', 'lz4', 'lz4hc', 'lzo2', 'lzma', 'bzip2', 'zstd'] as const
 export type Model = (typeof MODELS)[number]
 
-export interface Compression {
+interface Compression {
   readonly model: Model
   /** Only longer messages are compressed. 0 selects the default of 100 bytes. */
   readonly threshold: number

@@ -44,8 +44,8 @@ export interface Malformed {
 }
 
 export const MAX_MESSAGE = 65_536
-export const MAX_LINKS = 8
-export const DATA_HEADER = 14
+const MAX_LINKS = 8
+const DATA_HEADER = 14
 export const PING_LENGTH = 26
 const PROBE_HEADER = 9
 const VERSION = 1

@@ -1,7 +1,7 @@
 import { BLOCK, type Crypto, HASH_LENGTH } from './crypto.ts'
 import { PING_LENGTH } from './frame.ts'
 
-export type IpVersion = 4 | 6
+type IpVersion = 4 | 6
 
 /** The combined size of the IP and UDP headers. */
 const headers = { 4: 28, 6: 48 } as const

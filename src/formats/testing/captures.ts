@@ -17,7 +17,7 @@ export function udp(from: number, to: number, payload: Uint8Array): Uint8Array {
   return bytesOf(u16(from), u16(to), u16(8 + payload.length), [0, 0], payload)
 }
 
-export interface Ip {
+interface Ip {
   readonly id?: number
   /** In bytes. */
   readonly offset?: number
@@ -75,7 +75,7 @@ export const loopback = (ip: Uint8Array, little: boolean) => {
   return bytesOf(little ? [family, 0, 0, 0] : [0, 0, 0, family], ip)
 }
 
-export interface Stamps {
+interface Stamps {
   readonly little: boolean
   readonly nano: boolean
 }
@@ -100,7 +100,7 @@ export function pcap(
   return bytesOf(...head, ...body)
 }
 
-export type PcapngBlock = (little: boolean) => Uint8Array
+type PcapngBlock = (little: boolean) => Uint8Array
 
 function block(little: boolean, type: number, ...body: (readonly number[] | Uint8Array)[]): Uint8Array {
   const { n32 } = numbers(little)
