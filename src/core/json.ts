@@ -30,7 +30,7 @@ export function decode(shape: Shape, json: unknown): { readonly value: Value } |
   try {
     return { value: coderOf(shape).decode(json, 0) }
   } catch (error) {
-    if (error instanceof DecodeError) return { misfit: error.misfit() }
+    if (error instanceof Mismatch) return { misfit: error.misfit() }
     throw error
   }
 }
@@ -47,7 +47,7 @@ interface Coder {
 }
 
 /** Never leaves this file. Each enclosing decoder prepends its step to the path. */
-class DecodeError extends Error {
+class Mismatch extends Error {
   readonly #path: (string | number)[] = []
   readonly #expected: string
   readonly #found: string
@@ -122,7 +122,7 @@ function plain(expected: string, fits: (json: unknown) => boolean, text: (value:
     encode: value => value as Json,
     text,
     decode: json => {
-      if (!fits(json)) throw new DecodeError(expected, json)
+      if (!fits(json)) throw new Mismatch(expected, json)
       // JSON.parse returns -0 for "-0", but the language has only one zero.
       return json === 0 ? 0 : (json as Value)
     },
@@ -141,7 +141,7 @@ function float(): Coder {
     text: value => (Number.isFinite(value) ? String(value) : `"${value}"`),
     decode: json => {
       if (typeof json === 'string' && special.includes(json)) return Number(json)
-      if (typeof json !== 'number' || Math.fround(json) !== json) throw new DecodeError('a 32-bit float', json)
+      if (typeof json !== 'number' || Math.fround(json) !== json) throw new Mismatch('a 32-bit float', json)
       return json
     },
   }
@@ -156,8 +156,8 @@ function option(of: Shape): Coder {
 }
 
 function items(of: Shape, json: unknown, depth: number, expected: string): Value[] {
-  if (!Array.isArray(json)) throw new DecodeError(expected, json)
-  if (depth > maxDepth) throw new DecodeError(`at most ${maxDepth} levels`, '…')
+  if (!Array.isArray(json)) throw new Mismatch(expected, json)
+  if (depth > maxDepth) throw new Mismatch(`at most ${maxDepth} levels`, '…')
   const inner = coderOf(of)
   const made: Value[] = []
   for (let i = 0; i < json.length; i++) made.push(at(i, () => inner.decode(json[i], depth + 1)))
@@ -168,7 +168,7 @@ function at<T>(step: string | number, decodePart: () => T): T {
   try {
     return decodePart()
   } catch (error) {
-    if (error instanceof DecodeError) throw error.within(step)
+    if (error instanceof Mismatch) throw error.within(step)
     throw error
   }
 }
@@ -203,7 +203,7 @@ function textOfItems(of: Shape, items: readonly Value[]): string {
 /** Sets and maps have exactly one encoding: in canonical order, without duplicates. */
 function checkAscending(made: readonly Value[], json: readonly unknown[]): void {
   for (let i = 1; i < made.length; i++)
-    if (compare(made[i - 1], made[i]) >= 0) throw new DecodeError('items in ascending order, each once', json[i]).within(i)
+    if (compare(made[i - 1], made[i]) >= 0) throw new Mismatch('items in ascending order, each once', json[i]).within(i)
 }
 
 function map(key: Shape, of: Shape): Coder {
@@ -217,12 +217,12 @@ function map(key: Shape, of: Shape): Coder {
       return `[${keys.map((k, i) => `[${coderOf(key).text(k)},${coderOf(of).text(values[i] as Value)}]`).join(',')}]`
     },
     decode: (json, depth) => {
-      if (!Array.isArray(json)) throw new DecodeError('a map, as a list of pairs', json)
-      if (depth > maxDepth) throw new DecodeError(`at most ${maxDepth} levels`, '…')
+      if (!Array.isArray(json)) throw new Mismatch('a map, as a list of pairs', json)
+      if (depth > maxDepth) throw new Mismatch(`at most ${maxDepth} levels`, '…')
       const keys: Value[] = []
       const values: Value[] = []
       for (const [i, pair] of (json as unknown[]).entries()) {
-        if (!Array.isArray(pair) || pair.length !== 2) throw new DecodeError('a pair of key and value', pair).within(i)
+        if (!Array.isArray(pair) || pair.length !== 2) throw new Mismatch('a pair of key and value', pair).within(i)
         keys.push(at(i, () => at(0, () => coderOf(key).decode(pair[0], depth + 1))))
         values.push(at(i, () => at(1, () => coderOf(of).decode(pair[1], depth + 1))))
       }
@@ -260,25 +260,26 @@ function fieldsCoder(fields: readonly Field[], kind: string | undefined, typeNam
     },
     decode: (json, depth) => {
       const from = object(json, typeName)
-      if (depth > maxDepth) throw new DecodeError(`at most ${maxDepth} levels`, '…')
-      if (kind !== undefined && from.kind !== kind) throw new DecodeError(`"${kind}"`, from.kind).within('kind')
+      if (depth > maxDepth) throw new Mismatch(`at most ${maxDepth} levels`, '…')
+      if (kind !== undefined && from.kind !== kind) throw new Mismatch(`"${kind}"`, from.kind).within('kind')
       const made: Record<string, Value> = kind === undefined ? {} : { kind }
       for (const { name, shape } of fields) {
-        if (!Object.hasOwn(from, name)) throw new DecodeError(`${typeName} with the field ${name}`, json)
+        if (!Object.hasOwn(from, name)) throw new Mismatch(`${typeName} with the field ${name}`, json)
         made[name] = at(name, () => coderOf(shape).decode(from[name], depth + 1))
       }
       const names = Object.keys(from)
       if (names.length !== count) {
         const extra = names.find(name => !Object.hasOwn(made, name)) as string
-        throw new DecodeError(`no field ${JSON.stringify(extra)} in ${typeName}`, from[extra]).within(extra)
+        throw new Mismatch(`no field ${JSON.stringify(extra)} in ${typeName}`, from[extra]).within(extra)
       }
       return make(made)
     },
   }
 }
 
-function object(json: unknown, typeName: string): Record<string, unknown> {
-  if (typeof json !== 'object' || json === null || Array.isArray(json)) throw new DecodeError(`${typeName}, as an object`, json)
+function object(json: unknown, name: string): Record<string, unknown> {
+  if (typeof json !== 'object' || json === null || Array.isArray(json))
+    throw new Mismatch(`${name}, as an object`, json)
   return json as Record<string, unknown>
 }
 
@@ -296,7 +297,7 @@ function cases(shape: EnumShape): Coder {
     decode: (json, depth) => {
       const from = object(json, shape.name)
       const coder = typeof from.kind === 'string' ? byName.get(from.kind) : undefined
-      if (!coder) throw new DecodeError(`one of ${[...byName.keys()].join(', ')}`, from.kind).within('kind')
+      if (!coder) throw new Mismatch(`one of ${[...byName.keys()].join(', ')}`, from.kind).within('kind')
       return coder.decode(json, depth)
     },
   }

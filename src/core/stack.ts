@@ -140,7 +140,8 @@ export function nodeStep(
   } = {},
 ): NodeStep {
   const recorded = options.left || input.kind === 'start' ? undefined : input.left
-  return new NodeStepRunner(node, state, recorded ? { ...options, left: recordedTimeLeft(recorded) } : options).take(input, options.machine)
+  const runner = new NodeStepRunner(node, state, recorded ? { ...options, left: recordedTimeLeft(recorded) } : options)
+  return runner.take(input, options.machine)
 }
 
 type Options = Parameters<typeof nodeStep>[3]

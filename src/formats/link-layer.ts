@@ -12,6 +12,8 @@ export interface LinkPayload {
   readonly bytes: Uint8Array
 }
 
+type Origin = Omit<LinkPayload, 'bytes'>
+
 /** EtherTypes of IPv4 and IPv6. */
 const ip: readonly number[] = [0x0800, 0x86dd]
 /** AF_INET and AF_INET6, which Linux and each BSD number in their own way. */
@@ -47,7 +49,7 @@ function directionOf(code: number): { direction?: Direction } {
   return direction === undefined ? {} : { direction }
 }
 
-function skipVlanTags(bytes: Uint8Array, type: number, at: number, origin: Omit<LinkPayload, 'bytes'>): LinkPayload | undefined {
+function skipVlanTags(bytes: Uint8Array, type: number, at: number, origin: Origin): LinkPayload | undefined {
   let protocol = type
   let start = at
   while (vlanTags.includes(protocol) && start + 4 <= bytes.byteLength) {

@@ -36,11 +36,11 @@ export function readCrypto(o: Options, transport: string, reader: Reader, report
       report.error('CF023', o.span('crypto_hash') ?? span, message, 'write crypto_hash: sha256')
     }
   }
-  const explicitlyOff = ['crypto_cipher', 'crypto_hash'].some(name => o.text(name) === 'none') || o.text('secauth') === 'off'
+  const isOff = ['crypto_cipher', 'crypto_hash'].some(name => o.text(name) === 'none') || o.text('secauth') === 'off'
   return {
     encrypted,
     cipher: cipher === 'aes128' || cipher === 'aes192' ? cipher : 'aes256',
     keyfile: o.text('keyfile') ?? '/etc/corosync/authkey',
-    plain: !encrypted && explicitlyOff,
+    plain: !encrypted && isOff,
   }
 }

@@ -40,7 +40,7 @@ export function readTimers(o: Options, nodes: number, report: Report): TotemTime
     maxNetworkDelay: o.count('max_network_delay') ?? 50,
   }
   checkMinimums(o, timers, report)
-  checkConsistency(o, timers, report)
+  checkRatios(o, timers, report)
   return timers
 }
 
@@ -80,7 +80,7 @@ function checkMinimums(o: Options, timers: TotemTimers, report: Report): void {
   }
 }
 
-function checkConsistency(o: Options, { token, tokenRetransmit, hold, join, consensus }: TotemTimers, report: Report): void {
+function checkRatios(o: Options, { token, tokenRetransmit, hold, join, consensus }: TotemTimers, report: Report): void {
   const at = (...names: string[]) => names.map(o.span).find(span => span !== undefined)
   const short = at('consensus', 'join', 'token')
   if (short && consensus < join) {

@@ -238,7 +238,8 @@ export function changedTo(before: Json | undefined, change: Json): Json {
 /** Encodes one field of a machine's state, which may also be `phase` or `armed`. */
 export function encodeField(machine: AnyMachine, name: string, value: unknown): Json {
   if (name === 'phase') return value as string
-  if (name === 'armed') return [...(value as Iterable<Named>)].map(timer => encode(timerShape(machine, timer.kind), timer))
+  if (name === 'armed')
+    return [...(value as Iterable<Named>)].map(timer => encode(timerShape(machine, timer.kind), timer))
   const field = machine.state.find(one => one.name === name)
   if (!field) throw new TypeError(`${machine.name} has no field ${name}`)
   return encode(field.shape, value)
@@ -259,24 +260,18 @@ function find(
 }
 
 function messageShape(stack: Stack, kind: string): RecordShape {
-  return requireShape(
-    find(stack, machine => machine.receives, kind),
-    kind,
-  )
+  const shape = find(stack, machine => machine.receives, kind)
+  return requireShape(shape, kind)
 }
 
 function signalShape(stack: Stack, kind: string): RecordShape {
-  return requireShape(
-    find(stack, machine => machine.hears, kind),
-    kind,
-  )
+  const shape = find(stack, machine => machine.hears, kind)
+  return requireShape(shape, kind)
 }
 
 function shapeNamed(shapes: readonly RecordShape[], kind: string): RecordShape {
-  return requireShape(
-    shapes.find(one => one.name === kind),
-    kind,
-  )
+  const shape = shapes.find(one => one.name === kind)
+  return requireShape(shape, kind)
 }
 
 function timerShape(machine: AnyMachine, kind: string): RecordShape {

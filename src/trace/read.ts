@@ -50,7 +50,7 @@ class RawLine implements LinePlace {
  * values fit the machines.
  */
 export function* readTrace(file: string): Generator<Line> {
-  const nodesWithHeader = new Set<number>()
+  const seenNodes = new Set<number>()
   let torn: { at: LinePlace; diagnostic: Diagnostic } | undefined
   let sawLine = false
   for (const raw of rawLines(file)) {
@@ -66,8 +66,8 @@ export function* readTrace(file: string): Generator<Line> {
       torn = { at: raw, diagnostic: line.diagnostic }
       continue
     }
-    if (line.kind === 'header') nodesWithHeader.add(line.header.node)
-    if (line.kind === 'event' && !nodesWithHeader.has(line.event.node)) {
+    if (line.kind === 'header') seenNodes.add(line.header.node)
+    if (line.kind === 'event' && !seenNodes.has(line.event.node)) {
       const why = `node ${line.event.node} has no header above its first event`
       return yield { kind: 'problem', diagnostic: problemAt(raw, 'TR004', ['node'], why) }
     }
@@ -75,7 +75,7 @@ export function* readTrace(file: string): Generator<Line> {
     if (line.kind === 'problem') return
   }
   // A file without any header is not a trace, even if its only line looks torn.
-  if (torn) yield nodesWithHeader.size > 0 ? { kind: 'torn', at: torn.at } : { kind: 'problem', diagnostic: torn.diagnostic }
+  if (torn) yield seenNodes.size > 0 ? { kind: 'torn', at: torn.at } : { kind: 'problem', diagnostic: torn.diagnostic }
   if (!sawLine) yield { kind: 'problem', diagnostic: unreadable(file, 'the file is empty') }
 }
 
@@ -140,11 +140,11 @@ export function* rawLines(file: string): Generator<RawLine | Diagnostic> {
 }
 
 function* linesOf(file: string, descriptor: number): Generator<RawLine | Diagnostic> {
-  let partialLine = Buffer.alloc(0)
+  let partial = Buffer.alloc(0)
   let line = 0
   for (;;) {
     // The read size grows with a long line, so that its beginning is not copied once per block.
-    const capacity = Math.max(blockSize, partialLine.length)
+    const capacity = Math.max(blockSize, partial.length)
     const block = Buffer.allocUnsafe(capacity)
     let size: number
     try {
@@ -153,25 +153,25 @@ function* linesOf(file: string, descriptor: number): Generator<RawLine | Diagnos
       yield unreadable(file, (error as Error).message)
       return
     }
-    const bytes = partialLine.length === 0 ? block.subarray(0, size) : Buffer.concat([partialLine, block.subarray(0, size)])
+    const bytes = partial.length === 0 ? block.subarray(0, size) : Buffer.concat([partial, block.subarray(0, size)])
     const end = size === 0 ? bytes.length : bytes.lastIndexOf(10) + 1
-    partialLine = bytes.subarray(end)
-    if (partialLine.length > longestLine) {
+    partial = bytes.subarray(end)
+    if (partial.length > longestLine) {
       const why = `the line has more than ${longestLine} bytes`
       yield diagnostic({ file, line: line + 1, text: '' }, 'TR002', 0, why)
       return
     }
-    const completeLines = bytes.subarray(0, end)
-    const validUtf8 = isUtf8(completeLines)
-    for (let start = line === 0 ? bomLength(completeLines) : 0; start < end; ) {
-      const newline = completeLines.indexOf(10, start)
+    const lines = bytes.subarray(0, end)
+    const valid = isUtf8(lines)
+    for (let start = line === 0 ? bomLength(lines) : 0; start < end; ) {
+      const newline = lines.indexOf(10, start)
       const to = newline < 0 ? end : newline
-      const raw = new RawLine(file, ++line, completeLines, start, to, !validUtf8 && !isUtf8(completeLines.subarray(start, to)))
+      const raw = new RawLine(file, ++line, lines, start, to, !valid && !isUtf8(lines.subarray(start, to)))
       start = raw.end + 1
       const length = raw.end - raw.start
       if (length > longestLine && raw.text.length > longestLine)
         yield diagnostic({ file, line, text: '' }, 'TR002', 0, 'the line is too long')
-      else if (length > 1 || (length === 1 && completeLines[raw.start] !== 13)) yield raw
+      else if (length > 1 || (length === 1 && lines[raw.start] !== 13)) yield raw
     }
     if (size === 0) return
   }

@@ -1,7 +1,7 @@
 import type { Diagnostic, Span } from '../../core/diagnostic.ts'
 import { memberId, readAddress } from './address.ts'
 import { boothLines } from './lines.ts'
-import { defaultTicket, readTicketKey, type TicketConf, ticketKeys, timingProblem } from './tickets.ts'
+import { defaultTicket, readTicketKey, type TicketConf, ticketKeys, timingError } from './tickets.ts'
 import { readLeadingInt } from './values.ts'
 
 export interface Member {
@@ -71,7 +71,7 @@ export function readBoothConf(
 
   const checkTiming = (last: boolean) => {
     if (!current || (current === defaults && !last)) return
-    const wrong = timingProblem(current)
+    const wrong = timingError(current)
     if (wrong) refuse(wrong.at, wrong.message, wrong.hint, 'BC002')
   }
   const addMember = (role: Member['role'], address: string, at: Span) => {

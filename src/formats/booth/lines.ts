@@ -8,7 +8,7 @@ type BoothLine =
 /** boothd reads this many bytes at once. It treats the rest of a longer line, even a comment, as a separate line. */
 const maxLineBytes = 1023
 /** Applies to keys as well. */
-const maxValueBytes = 64
+const maxBytes = 64
 
 /** Parses the lines of a booth.conf as boothd does, and omits blank lines and comments. */
 export function boothLines(text: string): BoothLine[] {
@@ -58,8 +58,8 @@ function readLine(line: string, span: (from: number, until: number) => Span): Bo
   const at = equals + 1 + (/^\s*/.exec(line.slice(equals + 1))?.[0].length ?? 0)
   const read = valueAt(line, at)
   if ('wrong' in read) return wrong(read.wrong, read.hint, at)
-  if (Buffer.byteLength(key) > maxValueBytes || Buffer.byteLength(read.value) > maxValueBytes)
-    return wrong(`boothd accepts values of at most ${maxValueBytes} bytes`, 'use a shorter path or a wrapper script', at)
+  if (Buffer.byteLength(key) > maxBytes || Buffer.byteLength(read.value) > maxBytes)
+    return wrong(`boothd accepts values of at most ${maxBytes} bytes`, 'use a shorter path or a wrapper script', at)
   return { key, value: read.value, at: span(from, from + key.length), valueAt: span(at, at + read.length) }
 }
 

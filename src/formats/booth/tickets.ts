@@ -115,7 +115,7 @@ function timeHint(value: string, meant: number | undefined): string {
  * Checks that all retries end before the next renewal. boothd reports this at the end of the ticket. Here the problem is located at
  * the offending setting, with a hint that proposes valid values.
  */
-export function timingProblem(ticket: TicketConf): (Problem & { readonly at: Span; readonly hint: string }) | undefined {
+export function timingError(ticket: TicketConf): (Problem & { readonly at: Span; readonly hint: string }) | undefined {
   const { name, timeout, retries, written } = ticket
   const interval = renewalOf(ticket)
   const tries = timeout * (retries + 1)

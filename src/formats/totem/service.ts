@@ -134,18 +134,18 @@ function writeStruct<M extends Kinded>(layouts: Layouts<M>, message: M | Unknown
   if (message.kind === 'Unknown') {
     const { id, body, slack } = message as Unknown
     if (byId(layouts).has(id)) throw new Unsendable(`${id} is the id of a known message`)
-    return buildStruct(id, headSize + body.byteLength, slack, slots => slots.setRaw(headSize, body))
+    return build(id, headSize + body.byteLength, slack, slots => slots.setRaw(headSize, body))
   }
   const { id, size, fields } = (layouts as Readonly<Record<string, AnyLayout>>)[message.kind] as AnyLayout
   const values = message as unknown as Readonly<Record<string, unknown>>
   const pairs = Object.entries(fields).map(([key, field]) => [field, values[key]] as const)
   const end = Math.max(size, ...pairs.map(([field, value]) => field.end(value)))
-  return buildStruct(id, end, message.slack, slots => {
+  return build(id, end, message.slack, slots => {
     for (const [field, value] of pairs) field.set(slots, value)
   })
 }
 
-function buildStruct(id: number, size: number, slack: Uint8Array | undefined, fill: (slots: Slots) => void): Uint8Array {
+function build(id: number, size: number, slack: Uint8Array | undefined, fill: (slots: Slots) => void): Uint8Array {
   const slots = new Slots(new Uint8Array(size), 'little')
   slots.setI32(0, id)
   slots.setI32(8, size)
