@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { readCorosyncConf } from './corosync-conf.ts'
-import { tieBreakerIds } from './tie-breaker-node.ts'
+import { tieBreakerIds } from './quorum-options.ts'
 
 /** A cluster of two nodes; `quorum` are the lines of that section, or nothing at all. */
 function read(quorum?: readonly string[], name = 'quorum') {

@@ -1,9 +1,8 @@
-import type { AnyMachine, Effect, Input, MachineState, Named, StateField } from '../core/machine.ts'
+import type { AnyMachine, Effect, Input, MachineState, Named, Remaining, StateField, Timed } from '../core/machine.ts'
 import type { RecordShape, Shape } from '../core/shape.ts'
 import type { Node, NodeState, NodeStep, Stack } from '../core/stack.ts'
 import { List, SortedMap, same, type Value } from '../core/value.ts'
-import type { Event, TraceEffect, TraceInput } from './format.ts'
-import { decodeLeft, encodeLeft } from './left.ts'
+import type { TraceEffect, TraceInput, TraceTimed } from './format.ts'
 import { decode, encode, type Json, type JsonPath, show } from './values.ts'
 
 /** Why an event does not fit the stack that should have produced it; `path` leads down from the event. */
@@ -297,4 +296,29 @@ function misfit(path: JsonPath, { path: inner, expected, found }: { path: JsonPa
   return { path: [...path, ...inner], why: `expected ${expected}, found ${found}` }
 }
 
-export type { Event }
+/** Encodes the remaining times of the timers that the step queried, if there are any. */
+function encodeLeft(stack: Stack, { left }: Timed): TraceTimed {
+  if (!left || left.length === 0) return {}
+  return {
+    left: left.map(({ machine, timer, ms }) => {
+      const owner = stack.machines[machine] as AnyMachine
+      const shape = owner.timers.find(one => one.name === timer.kind)
+      if (!shape) throw new TypeError(`${owner.name} has no timer ${timer.kind}`)
+      return { machine: owner.name, timer: encode(shape, timer), ms }
+    }),
+  }
+}
+
+/** Omits timers that the stack does not have, since no step can query them. */
+function decodeLeft(stack: Stack, { left }: TraceTimed): Timed {
+  if (!left) return {}
+  const known = left.flatMap(({ machine: name, timer, ms }): Remaining[] => {
+    const machine = stack.machines.findIndex(one => one.name === name)
+    for (const shape of stack.machines[machine]?.timers ?? []) {
+      const read = decode(shape, timer)
+      if ('value' in read) return [{ machine, timer: read.value as Named, ms }]
+    }
+    return []
+  })
+  return { left: known }
+}
