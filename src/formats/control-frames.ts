@@ -192,7 +192,6 @@ export class FrameWriter {
   }
 }
 
-/** Encodes a single text frame. */
 export function textFrame(json: string): Buffer {
   const size = Buffer.byteLength(json)
   const frame = Buffer.allocUnsafe(headSize + size)

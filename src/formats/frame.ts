@@ -1,4 +1,3 @@
-/** One captured packet. */
 export interface Frame {
   /** Microseconds since 1970, rounded down, or 0 if the file has no timestamp. */
   readonly time: number

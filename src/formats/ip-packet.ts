@@ -17,7 +17,6 @@ const udp = 17
 const extensionHeaders: readonly number[] = [0, 43, 60]
 const fragment = 44
 
-/** Parses an IPv4 or IPv6 packet. */
 export function readIp(bytes: Uint8Array): IpPacket | NoUdp {
   const version = (bytes[0] ?? 0) >> 4
   if (version === 4) return readIpv4(bytes)

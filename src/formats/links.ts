@@ -28,7 +28,6 @@ export function checkLinks(setup: LinkSetup, report: Report): void {
   if (transport === 'udp') checkMulticast(setup, report)
 }
 
-/** The links that a node has an address on. */
 export function linksOf({ options }: ListedNode): number[] {
   return Array.from({ length: maxLinks }, (_, i) => i).filter(link => options.given(`ring${link}_addr`))
 }

@@ -58,7 +58,6 @@ function plainMonth(name: string): string {
 const anyTime = new RegExp(logTime)
 const clockAlone = /^\s*(\d\d:\d\d:\d\d)\s/
 
-/** Returns the text of a line's timestamp. */
 export function timeIn(line: string): string | undefined {
   return anyTime.exec(line.slice(0, 100))?.[0] ?? clockAlone.exec(line)?.[1]
 }

@@ -1,6 +1,6 @@
 import { constants, gunzipSync } from 'node:zlib'
 import { BadCapture, type Frame, maxPacketSize, supportedLinkTypes } from './frame.ts'
-import { ipPayloadOf, type Direction } from './link-layer.ts'
+import { type Direction, ipPayloadOf } from './link-layer.ts'
 import { pcapngFrames } from './pcapng.ts'
 import { type Endpoint, reassembler } from './udp.ts'
 

@@ -2,7 +2,6 @@ import { looksPosted } from './cib/recognise.ts'
 import { textIn } from './input/decoded.ts'
 import { headOf, isPipe } from './input/files.ts'
 
-/** A value with the file and line that set it. */
 export interface Given<T> {
   readonly value: T
   readonly file: string

@@ -1,7 +1,6 @@
 import { type IpPacket, type NoUdp, readIp } from './ip-packet.ts'
 import type { LinkPayload } from './link-layer.ts'
 
-/** An address with its port. */
 export interface Endpoint {
   /** A dotted quad for IPv4, or the shortest form for IPv6. */
   readonly address: string

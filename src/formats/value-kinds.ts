@@ -25,7 +25,6 @@ export type Kind =
   /** Other values are accepted, and treated as `otherwise`. */
   | { readonly takes: 'loose word'; readonly of: readonly string[]; readonly otherwise: string }
 
-/** An error or warning about a value. */
 export interface Remark {
   readonly severity: 'error' | 'warning'
   readonly code: string
