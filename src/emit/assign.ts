@@ -1,6 +1,6 @@
 import { endOf } from '../lang/interpret/statements.ts'
 import type { TExpr, TPathStep, TStmt } from '../lang/typed.ts'
-import { calling, hugging, textOf, tight, within } from './code.ts'
+import { calling, hugging, textOf, prec, parenthesise } from './code.ts'
 import { emitExpr, member, place } from './expr.ts'
 import type { Body } from './file.ts'
 import { type Doc, record } from './layout.ts'
@@ -21,7 +21,7 @@ export function emitAssign(stmt: Assign, body: Body): Doc[] {
   if (stmt.value.kind === 'routineCall' && path.length > 0) {
     const name = body.free('result')
     before.push([`const ${name} = `, value.doc])
-    value = { doc: name, binds: tight.atom }
+    value = { doc: name, precedence: prec.atom }
   }
   const keys = path.map(step => (step.kind === 'key' ? keyOf(step.key, before, body) : undefined))
   if (!state) {
@@ -62,11 +62,11 @@ function rebuilt(
   const down: Doc = last
     ? ''
     : step.kind === 'field'
-      ? [within({ doc: base, binds: tight.call }, tight.call), `.${step.name}`]
+      ? [parenthesise({ doc: base, precedence: prec.call }, prec.call), `.${step.name}`]
       : calling(file.use(step.of === 'map' ? 'valueAt' : 'itemAt'), base, key, at).doc
   const inner = last ? value : rebuilt(down, path.slice(1), keys.slice(1), value, stmt, body)
   if (step.kind === 'field')
-    return hugging(file.use('alter'), base, record([member(step.name, { doc: inner, binds: tight.arrow })])).doc
+    return hugging(file.use('alter'), base, record([member(step.name, { doc: inner, precedence: prec.arrow })])).doc
   return step.of === 'map'
     ? calling(file.use('put'), base, key, inner).doc
     : calling(file.use('replaceAt'), base, key, inner, at).doc

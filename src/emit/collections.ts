@@ -1,7 +1,7 @@
 import { isPlain } from '../core/shape.ts'
 import { within as exprsWithin } from '../lang/interpret/walk.ts'
 import type { Slot, TExpr, TGenerator } from '../lang/typed.ts'
-import { atom, type Code, calling, tight, within } from './code.ts'
+import { atom, type Code, calling, prec, parenthesise } from './code.ts'
 import { emitExpr, place, typeArgs } from './expr.ts'
 import type { Body } from './file.ts'
 import { bracketed, type Doc, group, indent, softline } from './layout.ts'
@@ -69,7 +69,7 @@ export function itemsOf(
 ): { readonly items: Doc; readonly params: string } {
   const name = (slot: Slot) => body.local(slot)
   const code = emitExpr(source, body)
-  const base = within(code, tight.call)
+  const base = parenthesise(code, prec.call)
   const [first, second] = slots
   if (source.type.kind === 'map') {
     if (first && second && used.has(first.slot) && used.has(second.slot)) {
@@ -204,9 +204,9 @@ function emitQuantified(expr: TExpr & { kind: 'quantified' }, body: Body): Code 
       const later = expr.ranges.slice(i + 1).map(one => one.source)
       const used = slotsIn([expr.body, ...later])
       const { items, params } = itemsOf(range.source, range.slots, used, body)
-      return { doc: [items, method(name, lambda(params, rest))], binds: tight.call }
+      return { doc: [items, method(name, lambda(params, rest))], precedence: prec.call }
     },
     emitExpr(expr.body, body),
   )
-  return expr.quantifier === 'no' ? { doc: ['!', inner.doc], binds: tight.unary } : inner
+  return expr.quantifier === 'no' ? { doc: ['!', inner.doc], precedence: prec.unary } : inner
 }

@@ -1,7 +1,7 @@
 import { type EnumShape, isPlain, type RecordShape } from '../core/shape.ts'
 import { within as parts } from '../lang/interpret/walk.ts'
 import type { TExpr, TFn, Type } from '../lang/typed.ts'
-import { atom, type Code, calling, hugging, textOf, tight, within } from './code.ts'
+import { atom, type Code, calling, hugging, textOf, prec, parenthesise } from './code.ts'
 import { emitCollection } from './collections.ts'
 import type { Body } from './file.ts'
 import { type Doc, group, indent, line, record } from './layout.ts'
@@ -21,7 +21,7 @@ export function emitExpr(expr: TExpr, body: Body): Code {
   switch (expr.kind) {
     case 'literal':
       return typeof expr.value === 'number' && expr.value < 0
-        ? { doc: literal(expr.value), binds: tight.unary }
+        ? { doc: literal(expr.value), precedence: prec.unary }
         : atom(literal(expr.value))
     case 'none':
       return atom('null')
@@ -71,7 +71,7 @@ function emitCompound(expr: TExpr, body: Body): Code {
       return emitNot(expr.operand, body)
     case 'negate':
       return expr.operand.kind === 'literal' && expr.operand.value !== 0
-        ? { doc: ['-', sub(expr.operand).doc], binds: tight.unary }
+        ? { doc: ['-', sub(expr.operand).doc], precedence: prec.unary }
         : calling(file.use('negate'), sub(expr.operand).doc)
     case 'binary':
       return emitBinary(expr, body)
@@ -79,16 +79,16 @@ function emitCompound(expr: TExpr, body: Body): Code {
       return emitIs(expr, body, false)
     case 'if':
       return ternary(
-        within(sub(expr.condition), tight.orElse),
-        within(sub(expr.then), tight.ternary),
-        within(sub(expr.otherwise), tight.ternary),
+        parenthesise(sub(expr.condition), prec.orElse),
+        parenthesise(sub(expr.then), prec.ternary),
+        parenthesise(sub(expr.otherwise), prec.ternary),
       )
     case 'with': {
       const fields = expr.fields.map(field => member(field.name, sub(field.value)))
       return hugging(file.use('alter'), sub(expr.base).doc, record(fields))
     }
     case 'get':
-      return { doc: [within(sub(expr.base), tight.call), `.${expr.name}`], binds: tight.call }
+      return { doc: [parenthesise(sub(expr.base), prec.call), `.${expr.name}`], precedence: prec.call }
     case 'match':
       return emitMatch(expr, body)
     default:
@@ -99,7 +99,7 @@ function emitCompound(expr: TExpr, body: Body): Code {
 export function ternary(condition: Doc, then: Doc, otherwise: Doc): Code {
   return {
     doc: group([condition, indent([line, '? ', indent(then), line, ': ', indent(otherwise)])]),
-    binds: tight.ternary,
+    precedence: prec.ternary,
   }
 }
 
@@ -112,11 +112,11 @@ function emitNot(operand: TExpr, body: Body): Code {
   if (operand.kind === 'is') return emitIs(operand, body, true)
   const code = emitExpr(operand, body)
   // `!(a === b)` reads better as `a !== b`.
-  if (operand.kind === 'binary' && code.binds === tight.equal) {
+  if (operand.kind === 'binary' && code.precedence === prec.equal) {
     if (operand.op === 'eq' || operand.op === 'ne')
       return emitBinary({ ...operand, op: operand.op === 'eq' ? 'ne' : 'eq' }, body)
   }
-  return { doc: ['!', within(code, tight.unary)], binds: tight.unary }
+  return { doc: ['!', parenthesise(code, prec.unary)], precedence: prec.unary }
 }
 
 export function emitCall(fn: TFn, args: readonly TExpr[], body: Body): Code {
@@ -159,7 +159,7 @@ function emitIs(expr: TExpr & { kind: 'is' }, body: Body, negated: boolean): Cod
   const tests = testsOf(expr.pattern, text ?? 'it')
   const [only] = tests
   if (only === undefined) return atom(String(!negated))
-  const not = (code: Code): Code => (negated ? { doc: ['!', within(code, tight.unary)], binds: tight.unary } : code)
+  const not = (code: Code): Code => (negated ? { doc: ['!', parenthesise(code, prec.unary)], precedence: prec.unary } : code)
   if (tests.length > 1) {
     return not(
       text === undefined
@@ -168,8 +168,8 @@ function emitIs(expr: TExpr & { kind: 'is' }, body: Body, negated: boolean): Cod
     )
   }
   const test = negated ? opposite(only) : only
-  if (text !== undefined) return { doc: test, binds: tight.equal }
-  return { doc: [within(subject, tight.call), test.slice('it'.length)], binds: tight.equal }
+  if (text !== undefined) return { doc: test, precedence: prec.equal }
+  return { doc: [parenthesise(subject, prec.call), test.slice('it'.length)], precedence: prec.equal }
 }
 
 /** `a === b` for `a !== b`, and the other way round. */
@@ -178,7 +178,7 @@ function opposite(test: string): string {
 }
 
 function conjunction(tests: readonly string[]): Code {
-  return { doc: tests.join(' && '), binds: tests.length === 1 ? tight.equal : tight.and }
+  return { doc: tests.join(' && '), precedence: tests.length === 1 ? prec.equal : prec.and }
 }
 
 /** `match` inside an expression: a chain of conditions; what patterns bind is read where it is used. */
@@ -189,11 +189,11 @@ function emitMatch(expr: TExpr & { kind: 'match' }, body: Body): Code {
   const flat = isFlat(expr.arms)
   const last = expr.arms.length - 1
   const chain = expr.arms.reduceRight<Code | undefined>((rest, arm, i) => {
-    const binds = bindingsOf(arm.pattern, way)
-    for (const bind of binds) body.ways.set(bind.slot.slot, bind.way)
+    const bindings = bindingsOf(arm.pattern, way)
+    for (const bind of bindings) body.ways.set(bind.slot.slot, bind.way)
     const tests: Doc[] = testsOf(arm.pattern, way)
-    if (arm.where) tests.push(within(emitExpr(arm.where, body), tight.equal))
-    const value = binds
+    if (arm.where) tests.push(parenthesise(emitExpr(arm.where, body), prec.equal))
+    const value = bindings
       .filter(bind => bind.inner && inClosure(arm.value, bind.slot.slot))
       .reduceRight<() => Code>(
         (rest, bind) => () => named(bind, body, rest),
@@ -201,7 +201,7 @@ function emitMatch(expr: TExpr & { kind: 'match' }, body: Body): Code {
       )()
     if (tests.length === 0 || (flat && i === last)) return value
     const otherwise = rest ?? calling(file.use('unmatched'), place(expr))
-    return ternary(join2(tests), within(value, tight.ternary), within(otherwise, tight.ternary))
+    return ternary(join2(tests), parenthesise(value, prec.ternary), parenthesise(otherwise, prec.ternary))
   }, undefined)
   const value = chain ?? calling(file.use('unmatched'), place(expr))
   if (known !== undefined) return value

@@ -1,7 +1,7 @@
 import { isPlain } from '../core/shape.ts'
 import type { TExpr, TOp, Type } from '../lang/typed.ts'
 import { isExact } from './bounds.ts'
-import { type Code, calling, tight, within } from './code.ts'
+import { type Code, calling, prec, parenthesise } from './code.ts'
 import { arrayOf, type ListComprehension, pickedOf } from './collections.ts'
 import { emitExpr, place, typeArgs } from './expr.ts'
 import type { Body } from './file.ts'
@@ -32,19 +32,19 @@ function isNumber(type: Type): boolean {
 type Binary = TExpr & { kind: 'binary' }
 
 const symbols: Partial<Record<TOp, readonly [string, number]>> = {
-  and: ['&&', tight.and],
-  or: ['||', tight.or],
-  orElse: ['??', tight.orElse],
-  add: ['+', tight.sum],
-  sub: ['-', tight.sum],
-  mul: ['*', tight.product],
-  fadd: ['+', tight.sum],
-  fsub: ['-', tight.sum],
-  fmul: ['*', tight.product],
-  lt: ['<', tight.relational],
-  le: ['<=', tight.relational],
-  gt: ['>', tight.relational],
-  ge: ['>=', tight.relational],
+  and: ['&&', prec.and],
+  or: ['||', prec.or],
+  orElse: ['??', prec.orElse],
+  add: ['+', prec.sum],
+  sub: ['-', prec.sum],
+  mul: ['*', prec.product],
+  fadd: ['+', prec.sum],
+  fsub: ['-', prec.sum],
+  fmul: ['*', prec.product],
+  lt: ['<', prec.relational],
+  le: ['<=', prec.relational],
+  gt: ['>', prec.relational],
+  ge: ['>=', prec.relational],
 }
 
 /** Operators that are functions of both sides, left first. */
@@ -70,7 +70,7 @@ export function emitBinary(expr: Binary, body: Body): Code {
     case 'ne':
       return equality(expr, left, right, body)
     case 'implies':
-      return infix('||', tight.or, { doc: ['!', within(left, tight.unary)], binds: tight.unary }, right)
+      return infix('||', prec.or, { doc: ['!', parenthesise(left, prec.unary)], precedence: prec.unary }, right)
     case 'inSet':
     case 'notInSet':
       return isListed(expr.right) ? among(expr, expr.right, left, body) : having(expr.op === 'inSet', left, right, body)
@@ -80,7 +80,7 @@ export function emitBinary(expr: Binary, body: Body): Code {
     case 'inList':
       return calling(file.use('includes'), right.doc, left.doc)
     case 'notInList':
-      return { doc: ['!', calling(file.use('includes'), right.doc, left.doc).doc], binds: tight.unary }
+      return { doc: ['!', calling(file.use('includes'), right.doc, left.doc).doc], precedence: prec.unary }
     case 'div':
     case 'mod':
     case 'fdiv':
@@ -90,14 +90,14 @@ export function emitBinary(expr: Binary, body: Body): Code {
     case 'gt':
     case 'ge':
       if (isNumber(expr.left.type)) break
-      return infix(symbols[expr.op]?.[0] ?? '', tight.relational, calling(file.use('compare'), left.doc, right.doc), {
+      return infix(symbols[expr.op]?.[0] ?? '', prec.relational, calling(file.use('compare'), left.doc, right.doc), {
         doc: '0',
-        binds: tight.atom,
+        precedence: prec.atom,
       })
     default:
   }
-  const [symbol, binds] = symbols[expr.op] ?? ['?', 0]
-  const plain = infix(symbol, binds, left, right)
+  const [symbol, precedence] = symbols[expr.op] ?? ['?', 0]
+  const plain = infix(symbol, precedence, left, right)
   if (['fadd', 'fsub', 'fmul'].includes(expr.op)) return calling(file.use('float'), plain.doc, place(expr))
   return ['add', 'sub', 'mul'].includes(expr.op) && !isExact(expr)
     ? calling(file.use('int'), plain.doc, place(expr))
@@ -105,15 +105,15 @@ export function emitBinary(expr: Binary, body: Body): Code {
 }
 
 /** Both sides and a symbol; operators of one strength join to the left. JavaScript wants brackets between `??` and the others. */
-function infix(symbol: string, binds: number, left: Code, right: Code): Code {
-  const least = symbol === '??' ? tight.equal : binds
+function infix(symbol: string, precedence: number, left: Code, right: Code): Code {
+  const least = symbol === '??' ? prec.equal : precedence
   const flat = ['&&', '||', '??'].includes(symbol)
-  const last = within(right, least + (flat ? 0 : 1))
+  const last = parenthesise(right, least + (flat ? 0 : 1))
   const chained = left.chain?.symbol === symbol ? left.chain.parts : undefined
-  const parts = [...(chained ?? [left.binds === binds ? left.doc : within(left, least)]), last]
+  const parts = [...(chained ?? [left.precedence === precedence ? left.doc : parenthesise(left, least)]), last]
   const [first = '', ...others] = parts
   const doc = group([first, indent(others.map((part): Doc => [` ${symbol}`, line, part]))])
-  return { doc, binds, ...(flat && { chain: { symbol, parts } }) }
+  return { doc, precedence, ...(flat && { chain: { symbol, parts } }) }
 }
 
 type Listed = TExpr & { kind: 'set' }
@@ -127,12 +127,12 @@ function among(expr: Binary, set: Listed, left: Code, body: Body): Code {
   const items = set.items.map(item => emitExpr(item, body).doc)
   const of = set.type.kind === 'set' ? set.type.of : set.type
   const asked = calling([body.file.use('among'), typeArgs(body, of)], left.doc, ...items)
-  return expr.op === 'inSet' ? asked : { doc: ['!', asked.doc], binds: tight.unary }
+  return expr.op === 'inSet' ? asked : { doc: ['!', asked.doc], precedence: prec.unary }
 }
 
 function having(is: boolean, left: Code, right: Code, { file }: Body): Code {
   const asked = calling(file.use('has'), right.doc, left.doc)
-  return is ? asked : { doc: ['!', asked.doc], binds: tight.unary }
+  return is ? asked : { doc: ['!', asked.doc], precedence: prec.unary }
 }
 
 function equality(expr: Binary, left: Code, right: Code, body: Body): Code {
@@ -140,15 +140,15 @@ function equality(expr: Binary, left: Code, right: Code, body: Body): Code {
   const equal = expr.op === 'eq'
   const empty = isEmpty(expr.right) ? left : isEmpty(expr.left) ? right : undefined
   if (empty)
-    return infix(equal ? '===' : '!==', tight.equal, calling(file.use('size'), empty.doc), {
+    return infix(equal ? '===' : '!==', prec.equal, calling(file.use('size'), empty.doc), {
       doc: '0',
-      binds: tight.atom,
+      precedence: prec.atom,
     })
   if (expr.left.kind === 'none' || expr.right.kind === 'none' || isPrimitive(expr.left.type)) {
-    return infix(equal ? '===' : '!==', tight.equal, left, right)
+    return infix(equal ? '===' : '!==', prec.equal, left, right)
   }
   const same = calling(file.use('same'), left.doc, right.doc)
-  return equal ? same : { doc: ['!', same.doc], binds: tight.unary }
+  return equal ? same : { doc: ['!', same.doc], precedence: prec.unary }
 }
 
 function isEmpty(expr: TExpr): boolean {

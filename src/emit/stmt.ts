@@ -1,7 +1,7 @@
 import { expressionsIn } from '../lang/interpret/walk.ts'
 import type { TBlock, TExpr, TStmt, TValue } from '../lang/typed.ts'
 import { emitAssign } from './assign.ts'
-import { type Code, calling, hugging, tight, within } from './code.ts'
+import { type Code, calling, hugging, prec, parenthesise } from './code.ts'
 import { itemsOf, slotsIn } from './collections.ts'
 import { emitExpr, emitTimer, place } from './expr.ts'
 import type { Body } from './file.ts'
@@ -108,7 +108,7 @@ function emitLoop(stmt: TStmt & { kind: 'for' | 'while' }, body: Body, of: BodyO
 /** A guard, with its reason beside it, or above it where that would be too long. */
 function emitWhen(stmt: TStmt & { kind: 'when' }, body: Body, of: BodyOf): Doc[] {
   const leave = of === 'handler' && stmt.site !== undefined ? `return x.refuse(${stmt.site})` : 'return'
-  const guard: Doc = ['if (!', within(asked(stmt.condition, stmt.site, body), tight.unary), `) ${leave}`]
+  const guard: Doc = ['if (!', parenthesise(asked(stmt.condition, stmt.site, body), prec.unary), `) ${leave}`]
   if (stmt.reason === undefined) return [guard]
   const reason = `// ${oneLine(stmt.reason)}`
   return widthOf(guard) + reason.length < 115 ? [[guard, ` ${reason}`]] : [reason, guard]

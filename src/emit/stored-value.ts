@@ -1,7 +1,7 @@
 import { hasRange } from '../core/fits.ts'
 import type { Shape } from '../core/shape.ts'
 import type { TStmt, TValue, Type } from '../lang/typed.ts'
-import { type Code, calling, tight, within } from './code.ts'
+import { type Code, calling, prec, parenthesise } from './code.ts'
 import { emitExpr, place } from './expr.ts'
 import type { Body } from './file.ts'
 import type { Doc } from './layout.ts'
@@ -25,7 +25,7 @@ export function widened(value: TValue, code: Code, type: Type, body: Body): Doc 
     value.kind === 'if'
   const union = ['enum', 'option', 'bool'].includes(type.kind)
   return narrow && union
-    ? [within(code, tight.relational), body.file.typed(` as ${typeText(body.file, type)}`)]
+    ? [parenthesise(code, prec.relational), body.file.typed(` as ${typeText(body.file, type)}`)]
     : code.doc
 }
 

@@ -12,16 +12,16 @@ import {
   junction,
   letIn,
   not,
-  nothing,
+  emptyTuple,
   quoted,
   record,
   setOf,
-  tight,
+  prec,
   tuple,
 } from './code.ts'
 import { comprehension, itemsOf, quantified } from './collections.ts'
 import { constantName, functionCall } from './functions.ts'
-import { Unsayable } from './module.ts'
+import { Unsupported } from './module.ts'
 import { binary, builtin } from './operators.ts'
 import { match } from './patterns.ts'
 import type { Scope } from './scope.ts'
@@ -34,7 +34,7 @@ export function expr(of: TExpr, scope: Scope): Code {
     case 'literal':
       return valueCode(of.type, of.value, scope.module)
     case 'none':
-      return nothing
+      return emptyTuple
     case 'some':
       return tuple(sub(of.of))
     case 'local':
@@ -52,18 +52,18 @@ export function expr(of: TExpr, scope: Scope): Code {
     case 'call':
       return functionCall(of.fn, of.args.map(sub), scope)
     case 'extern':
-      scope.module.asksOutside = true
+      scope.module.callsExtern = true
       return atom(`Assert(FALSE, "extern fn ${of.name} has no body in TLA+")`)
     case 'builtin':
       return builtin(of, scope)
     case 'armed':
-      return infix(timerCode(of.timer, of.args, scope), '\\in', dot(stateOf(scope), 'armed'), tight.compare)
+      return infix(timerCode(of.timer, of.args, scope), '\\in', dot(stateOf(scope), 'armed'), prec.compare)
     case 'left':
-      throw new Unsayable(`the remaining time of a timer (${of.timer.name})`)
+      throw new Unsupported(`the remaining time of a timer (${of.timer.name})`)
     case 'not':
       return not(sub(of.operand))
     case 'negate':
-      return { doc: ['-', bracket(sub(of.operand))], binds: tight.negate }
+      return { doc: ['-', bracket(sub(of.operand))], precedence: prec.negate }
     case 'binary':
       return binary(of, scope)
     case 'if':
@@ -96,23 +96,23 @@ function compound(of: TExpr, scope: Scope): Code {
       return dot(sub(of.base), fieldOf(of.base.type, of.name, scope))
     case 'index':
       if (of.base.type.kind !== 'list') return at(sub(of.base), sub(of.key))
-      return at(sub(of.base), infix(sub(of.key), '+', atom('1'), tight.sum))
+      return at(sub(of.base), infix(sub(of.key), '+', atom('1'), prec.sum))
     case 'is': {
       const [head, value, inner] = subject(sub(of.subject), scope)
-      return head(all(match(of.pattern, value, inner).conditions))
+      return head(conjunction(match(of.pattern, value, inner).conditions))
     }
     case 'match':
-      return matched(of, scope)
+      return matchExpr(of, scope)
     case 'set':
       return setOf(...of.items.map(sub))
     case 'list':
       return tuple(...of.items.map(sub))
     case 'map': {
       const pairs = of.pairs.map(pair => tuple(sub(pair.key), sub(pair.value)))
-      if (pairs.length === 0) return nothing
+      if (pairs.length === 0) return emptyTuple
       if (pairs.length > 1) return call(module, 'MapOf', tuple(...pairs))
       const [pair] = of.pairs as [(typeof of.pairs)[number]]
-      return infix(sub(pair.key), ':>', sub(pair.value), tight.pair)
+      return infix(sub(pair.key), ':>', sub(pair.value), prec.pair)
     }
     case 'range':
       return call(module, 'Interval', sub(of.from), sub(of.to))
@@ -138,7 +138,7 @@ function view(of: TExpr, scope: Scope): Code {
     case 'viewCall': {
       const base = sub(of.base)
       const step = apply('Work', base, configOf(base, of.machine), dot(at(atom('node'), base), of.machine))
-      return functionCall(of.fn, [], scope.working(step))
+      return functionCall(of.fn, [], scope.withStep(step))
     }
     case 'viewConfig':
       return configOf(sub(of.base), of.machine)
@@ -147,7 +147,7 @@ function view(of: TExpr, scope: Scope): Code {
     case 'group':
       return of.type.kind === 'set' ? groupOf(of.group) : itemsOf(of, scope)
     case 'inFlight':
-      throw new Unsayable('messages in flight in a property (`inFlight`)')
+      throw new Unsupported('messages in flight in a property (`inFlight`)')
     case 'healed':
       return atom('Healed')
     case 'connected': {
@@ -157,7 +157,7 @@ function view(of: TExpr, scope: Scope): Code {
     case 'monitorField':
       return dot(dot(atom('monitor'), of.monitor), of.name)
     default:
-      throw new Unsayable(`${of.kind} here`)
+      throw new Unsupported(`${of.kind} here`)
   }
 }
 
@@ -170,14 +170,14 @@ export function groupOf(name: string): Code {
   return atom(name === 'nodes' ? 'Nodes' : name === 'alive' ? 'Alive' : `Group_${name}`)
 }
 
-function matched(of: TExpr & { kind: 'match' }, scope: Scope): Code {
+function matchExpr(of: TExpr & { kind: 'match' }, scope: Scope): Code {
   const [head, value, inner] = subject(expr(of.subject, scope), scope)
   const last = of.arms.length - 1
   const chain = of.arms.reduceRight<Code>((rest, arm, i) => {
     const { conditions, scope: bound } = match(arm.pattern, value, inner)
     const where = arm.where ? [expr(arm.where, bound)] : []
     if (where.length + conditions.length === 0 || (i === last && !arm.where)) return expr(arm.value, bound)
-    return ifElse(all([...conditions, ...where]), expr(arm.value, bound), rest)
+    return ifElse(conjunction([...conditions, ...where]), expr(arm.value, bound), rest)
   }, unmatched)
   return head(chain)
 }
@@ -187,18 +187,18 @@ export const unmatched: Code = apply('Assert', atom('FALSE'), atom('"no arm matc
 
 /** A subject that is asked about more than once gets a name, unless it is one, or a way to a field. */
 export function subject(value: Code, scope: Scope): [(body: Code) => Code, Code, Scope] {
-  if (value.binds >= tight.reach && isWay(value)) return [body => body, value, scope]
+  if (value.precedence >= prec.select && isAccessPath(value)) return [body => body, value, scope]
   const [name, inner] = scope.name('of')
   return [body => letIn(name, value.doc, body), atom(name), inner]
 }
 
-function isWay(value: Code): boolean {
-  const flat = (doc: unknown): string =>
-    typeof doc === 'string' ? doc : Array.isArray(doc) ? doc.map(flat).join('') : ' '
-  return /^[A-Za-z0-9_.[\]]+$/.test(flat(value.doc))
+function isAccessPath(value: Code): boolean {
+  const flatten = (doc: unknown): string =>
+    typeof doc === 'string' ? doc : Array.isArray(doc) ? doc.map(flatten).join('') : ' '
+  return /^[A-Za-z0-9_.[\]]+$/.test(flatten(value.doc))
 }
 
-export function all(conditions: readonly Code[]): Code {
+export function conjunction(conditions: readonly Code[]): Code {
   return conditions.length === 0 ? atom('TRUE') : junction('/\\', ...conditions)
 }
 
@@ -208,7 +208,7 @@ function stateOf(scope: Scope): Code {
 }
 
 function bracket(code: Code): Code['doc'] {
-  return code.binds < tight.reach ? ['(', code.doc, ')'] : code.doc
+  return code.precedence < prec.select ? ['(', code.doc, ')'] : code.doc
 }
 
 /** The name of a field of a record, message, signal or timer. */

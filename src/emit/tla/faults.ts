@@ -1,10 +1,10 @@
 import { steppedVariables } from './links.ts'
-import { type Action, action, type Features, type Setting, spending } from './setting.ts'
+import { type Action, action, type Features, type ModelInstance, spendBudget } from './instance.ts'
 
-const crashHeard = 'Said(n, <<[kind |-> "crash"]>>)'
+const crashSignal = 'Said(n, <<[kind |-> "crash"]>>)'
 
 /** Crashes between steps, restarts and reboots, as far as the world has them. */
-export function nodeFaults({ model }: Setting, features: Features): Action[] {
+export function nodeFaults({ model }: ModelInstance, features: Features): Action[] {
   const { crashes, restarts, reboots } = model.world.faults
   return [
     ...(crashes > 0 ? [crash(features)] : []),
@@ -14,8 +14,8 @@ export function nodeFaults({ model }: Setting, features: Features): Action[] {
 }
 
 function crash(features: Features): Action {
-  const spent = spending('crashes', features)
-  const left = `[Quiet EXCEPT !.node[n] = Kept(n, node[n]), !.heard = ${crashHeard}]`
+  const spent = spendBudget('crashes', features)
+  const left = `[Quiet EXCEPT !.node[n] = Kept(n, node[n]), !.heard = ${crashSignal}]`
   const stops = features.views
     ? ["up' = [up EXCEPT ![n] = FALSE]", installed(left, '(Alive \\ {n})')]
     : ['Down(n, node[n])']
@@ -30,7 +30,7 @@ function crash(features: Features): Action {
 }
 
 function restart(features: Features): Action {
-  const spent = spending('restarts', features)
+  const spent = spendBudget('restarts', features)
   return action(
     'A node restarts with its persistent state.',
     'Restart',
@@ -45,38 +45,38 @@ function restart(features: Features): Action {
 }
 
 function reboot(features: Features): Action {
-  const spent = spending('reboots', features)
+  const spent = spendBudget('reboots', features)
   return action(
     'A node crashes and restarts at once; messages in flight to it survive.',
     'Reboot',
     '\\E n \\in Nodes :',
-    ['Up(n)', ...spent.lines, started('Kept(n, node[n])', 'Alive', crashHeard, features)],
+    ['Up(n)', ...spent.lines, started('Kept(n, node[n])', 'Alive', crashSignal, features)],
     [...spent.primed, ...steppedVariables(features)],
     features,
   )
 }
 
 /** A new view around a node that came or went. */
-function installed(q: string, isUp: string): string {
-  return `Settled(Installed(${q}, Around(n, ${isUp})))`
+function installed(q: string, upNodes: string): string {
+  return `Settled(Installed(${q}, Around(n, ${upNodes})))`
 }
 
 /** The node starts from this state; monitors hear this before what it says. */
-function started(before: string, isUp: string, heard: string, features: Features): string {
-  if (features.views) return installed(`Restarted(n, Starting(n, ${before}), ${heard})`, isUp)
-  return `LET r == Starting(n, ${before}) IN ${linkStart(features, isUp, heard)}`
+function started(before: string, upNodes: string, signals: string, features: Features): string {
+  if (features.views) return installed(`Restarted(n, Starting(n, ${before}), ${signals})`, upNodes)
+  return `LET r == Starting(n, ${before}) IN ${linkStart(features, upNodes, signals)}`
 }
 
-function linkStart(features: Features, isUp: string, said: string): string {
+function linkStart(features: Features, upNodes: string, signals: string): string {
   return [
     "/\\ node' = [node EXCEPT ![n] = r.state]",
-    ...(features.links ? [`/\\ inbox' = Posted(inbox, ${features.kills ? 'Nodes' : isUp}, n, r.sent)`] : []),
-    ...(features.monitors ? [`/\\ Listen(${said} \\o Said(n, r.said))`] : []),
+    ...(features.links ? [`/\\ inbox' = Posted(inbox, ${features.kills ? 'Nodes' : upNodes}, n, r.sent)`] : []),
+    ...(features.monitors ? [`/\\ Listen(${signals} \\o Said(n, r.said))`] : []),
   ].join('\n         ')
 }
 
 /** What crashes and restarts are made of. */
-export function faultHelpers({ model }: Setting, features: Features): string[] {
+export function faultHelpers({ model }: ModelInstance, features: Features): string[] {
   const { crashes, restarts, reboots } = model.world.faults
   const found: string[] = []
   if (crashes > 0 && !features.views)

@@ -13,14 +13,14 @@ export function functionCall(fn: TFn, args: readonly Code[], scope: Scope): Code
 }
 
 function functionName(fn: TFn, module: Module): string {
-  const home = fn.owner ?? homeOf(fn.module)
+  const home = fn.owner ?? prefixOf(fn.module)
   return module.once(fn, `${home}_${fn.name}`, name => {
     let scope = Scope.of(module)
     const params: string[] = []
     if (fn.owner !== undefined) {
       const [w, inner] = scope.name('w')
       params.push(w)
-      scope = inner.working(atom(w))
+      scope = inner.withStep(atom(w))
     }
     for (const param of fn.params) {
       const [own, inner] = scope.bind(param)
@@ -35,7 +35,7 @@ function functionName(fn: TFn, module: Module): string {
 }
 
 /** A module as names begin with it, which have no hyphens: `models/view-filter` is `view_filter`. */
-function homeOf(module: string): string {
+function prefixOf(module: string): string {
   return (module.split('/').at(-1) ?? '').replaceAll('-', '_')
 }
 
@@ -43,7 +43,7 @@ function homeOf(module: string): string {
 export function constantName(home: string, constant: string, module: Module): string {
   const declared = module.program.modules.get(home)?.consts.find(one => one.name === constant)
   if (!declared) throw new TypeError(`no constant ${constant} in ${home}`)
-  return module.once(declared, `${homeOf(home)}_${constant}`, name => {
+  return module.once(declared, `${prefixOf(home)}_${constant}`, name => {
     module.define(name, [], expr(declared.value as TExpr, Scope.of(module)), declared.doc)
   })
 }

@@ -3,38 +3,38 @@ import type { RecordShape } from '../../core/shape.ts'
 import type { TMachine } from '../../lang/typed.ts'
 import type { Module } from './module.ts'
 import { monitorConfig } from './monitors.ts'
-import { flat } from './nodes.ts'
-import type { Beginning, Features, Setting } from './setting.ts'
+import { oneLine } from './nodes.ts'
+import type { Beginning, Features, ModelInstance } from './instance.ts'
 import { stateCode } from './states.ts'
 import { valueCode } from './values.ts'
 
 /** `Init` of a model that begins elsewhere: all that there is, as it is there. */
-function begun(setting: Setting, features: Features, module: Module, down: boolean): string {
-  const { nodes, monitors, model, beginning } = setting
-  const { states, mail, monitors: heard } = beginning as Beginning
+function initFromState(instance: ModelInstance, features: Features, module: Module, down: boolean): string {
+  const { nodes, monitors, model, beginning } = instance
+  const { states, mail, monitors: monitorStates } = beginning as Beginning
   const machineOf = (name: string) =>
     [...model.groups.flatMap(group => group.stack.machines), ...model.monitors].find(
       one => one.name === name,
     ) as TMachine
-  const state = (name: string, of: MachineState) => flat(stateCode(of, machineOf(name), module))
+  const state = (name: string, of: MachineState) => oneLine(stateCode(of, machineOf(name), module))
   const whole = nodes.map(({ self, stack }, i) => {
     const parts = stack.machines.map((one, m) => `${one.name} |-> ${state(one.name, states[i]?.[m] as MachineState)}`)
     return `${self} :> [${parts.join(',\n            ')}]`
   })
   const shapes = model.groups.flatMap(group => group.stack.machines).flatMap(one => one.sends)
-  const letters = mail.map(({ from, to, message }) => {
+  const messages = mail.map(({ from, to, message }) => {
     const shape = shapes.find(one => one.name === message.kind) as RecordShape
-    return `[from |-> ${from}, to |-> ${to}, message |-> ${flat(valueCode(shape, message, module))}]`
+    return `[from |-> ${from}, to |-> ${to}, message |-> ${oneLine(valueCode(shape, message, module))}]`
   })
-  const said = monitors.map(({ machine }, i) => `${machine.name} |-> ${state(machine.name, heard[i] as MachineState)}`)
+  const monitorFields = monitors.map(({ machine }, i) => `${machine.name} |-> ${state(machine.name, monitorStates[i] as MachineState)}`)
   return [
     ...(features.links ? [handedOver] : []),
     'Init ==',
     ...[
       ...worldLines(features, down),
       `node = (${whole.join(' @@\n          ')})`,
-      ...(features.links ? [`inbox = HandedOver(<<${letters.join(',\n    ')}>>)`] : []),
-      ...(features.monitors ? [`monitor = [${said.join(', ')}]`, 'failed = {}'] : []),
+      ...(features.links ? [`inbox = HandedOver(<<${messages.join(',\n    ')}>>)`] : []),
+      ...(features.monitors ? [`monitor = [${monitorFields.join(', ')}]`, 'failed = {}'] : []),
     ].map(one => `  /\\ ${one}`),
   ].join('\n')
 }
@@ -60,12 +60,12 @@ function worldLines(features: Features, down: boolean): string[] {
 }
 
 /** `Init`: every node started, ascending, and what it sent under way; where views begin with restarts, all are down. */
-export function init(setting: Setting, features: Features, module: Module): string {
-  const { model, nodes, monitors: listeners } = setting
+export function init(instance: ModelInstance, features: Features, module: Module): string {
+  const { model, nodes, monitors: monitorInstances } = instance
   const down = features.views && model.world.faults.restarts > 0
-  if (setting.beginning) return begun(setting, features, module, down)
+  if (instance.beginning) return initFromState(instance, features, module, down)
   const ids = `<<${nodes.map(one => one.self).join(', ')}>>`
-  const monitors = listeners.map(one => {
+  const monitors = monitorInstances.map(one => {
     const { name } = one.machine
     return `${name} |-> ${name}_First([self |-> 0, config |-> ${monitorConfig(one, module)}])`
   })
@@ -77,10 +77,10 @@ export function init(setting: Setting, features: Features, module: Module): stri
     : ''
   const states = down ? ['node = Firsts'] : whole ? ['node = q.node'] : ['node = [n \\in Nodes |-> started[n].state]']
   const mail = features.links ? [`inbox = PostedAll(started, ${ids})`] : []
-  const said = down ? '<<>>' : `SaidAll(started, ${ids})${whole ? ' \\o q.heard' : ''}`
-  const heard = features.monitors
+  const signals = down ? '<<>>' : `SaidAll(started, ${ids})${whole ? ' \\o q.heard' : ''}`
+  const monitorLines = features.monitors
     ? [
-        `LET m == Listened([state |-> [${monitors.join(', ')}], failed |-> {}], ${said}) IN monitor = m.state /\\ failed = m.failed`,
+        `LET m == Listened([state |-> [${monitors.join(', ')}], failed |-> {}], ${signals}) IN monitor = m.state /\\ failed = m.failed`,
       ]
     : []
   return [
@@ -88,7 +88,7 @@ export function init(setting: Setting, features: Features, module: Module): stri
     ...(features.monitors && !down ? [saidAll] : []),
     'Init ==',
     ...(down ? [] : [`  LET started == ${started}${whole ? `\n      q == ${q}` : ''} IN`]),
-    ...[...lines, ...states, ...mail, ...heard].map(one => `  /\\ ${one}`),
+    ...[...lines, ...states, ...mail, ...monitorLines].map(one => `  /\\ ${one}`),
   ].join('\n')
 }
 

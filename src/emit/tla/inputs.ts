@@ -1,19 +1,19 @@
 import { killActions } from './kills.ts'
 import { steppedVariables } from './links.ts'
-import { type Action, action, type Features, type Setting, spending } from './setting.ts'
+import { type Action, action, type Features, type ModelInstance, spendBudget } from './instance.ts'
 
 /** Timers that fire, what the operator does, and crashes in the middle of a step. */
-export function inputActions(setting: Setting, features: Features, operators: readonly string[]): (string | Action)[] {
-  const { world } = setting.model
+export function inputActions(instance: ModelInstance, features: Features, operators: readonly string[]): (string | Action)[] {
+  const { world } = instance.model
   const all = steppedVariables(features)
   const stepped = features.links ? 'Stepped(n, r, inbox)' : 'Stepped(n, r)'
   const found: (string | Action)[] = []
-  const timers = setting.nodes.some(node => node.stack.machines.some(one => one.timers.length > 0))
+  const timers = instance.nodes.some(node => node.stack.machines.some(one => one.timers.length > 0))
   if (timers) {
     const bounds =
       '\\E n \\in Alive : \\E machine \\in DOMAIN node[n] : \\E timer \\in node[n][machine].armed : LET r == Firing(n, machine, timer) IN'
     const early = world.timersEarly !== Number.POSITIVE_INFINITY && features.links !== undefined
-    const spent = spending('early', features)
+    const spent = spendBudget('early', features)
     const when = early ? ['~Busy'] : []
     found.push(
       action(
@@ -38,7 +38,7 @@ export function inputActions(setting: Setting, features: Features, operators: re
       )
   }
   for (const [i, clause] of world.operators.entries()) {
-    const spent = spending(`operator${i + 1}`, features)
+    const spent = spendBudget(`operator${i + 1}`, features)
     const name = `Operator${i + 1}`
     const bounds = `\\E choice \\in ${operators[i]} : \\E n \\in choice.at \\cap Alive : LET r == Asking(n, choice.signal) IN`
     if (clause.most > 0)
@@ -53,25 +53,25 @@ export function inputActions(setting: Setting, features: Features, operators: re
         ),
       )
   }
-  if (world.kills) found.push(...killActions(setting, features, timers, operators))
-  else if (world.faults.crashes > 0 && !features.views) found.push(...torn(setting, features, timers, operators))
+  if (world.kills) found.push(...killActions(instance, features, timers, operators))
+  else if (world.faults.crashes > 0 && !features.views) found.push(...crashWithinStep(instance, features, timers, operators))
   return found
 }
 
 /** A crash in the middle of a step: what it had saved stays, what it was to send is lost. */
-function torn(
-  setting: Setting,
+function crashWithinStep(
+  instance: ModelInstance,
   features: Features,
   timers: boolean,
   operators: readonly string[],
 ): (string | Action)[] {
-  const durable = setting.nodes.some(node => node.stack.machines.some(one => one.state.some(field => field.durable)))
+  const durable = instance.nodes.some(node => node.stack.machines.some(one => one.state.some(field => field.durable)))
   if (!durable) return []
-  const { world } = setting.model
-  const spent = spending('crashes', features)
+  const { world } = instance.model
+  const spent = spendBudget('crashes', features)
   const early = world.timersEarly !== Number.POSITIVE_INFINITY && features.links !== undefined
   const mayBeEarly = features.budgets.has('early') ? '(~Busy \\/ left.early > 0)' : '~Busy'
-  const ways = [
+  const disjuncts = [
     ...(features.links
       ? ['\\/ \\E letter \\in Choices(inbox[n]) : Reaches(letter.from, n) /\\ Torn(n, Receiving(n, letter))']
       : []),
@@ -94,7 +94,7 @@ Torn(n, r) == Kept(n, r.state) # Kept(n, node[n]) /\\ Down(n, r.state)`,
       'A node crashes in the middle of a step: its stored state survives, its unsent messages are lost.',
       'CrashWithin',
       '\\E n \\in Alive :',
-      [...spent.lines, ways.join('\n       ')],
+      [...spent.lines, disjuncts.join('\n       ')],
       [...primed, ...spent.primed],
       features,
     ),

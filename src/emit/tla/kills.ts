@@ -1,18 +1,18 @@
 import { signalsAfterKill } from '../../lang/typed.ts'
-import { steppedVariables, unheard } from './links.ts'
-import { type Action, action, type Features, type Setting } from './setting.ts'
+import { steppedVariables, noSignals } from './links.ts'
+import { type Action, action, type Features, type ModelInstance } from './instance.ts'
 
 /** The actions that `kills` adds to those of `crashes`. `operators` name the choices of each `operator` line. */
 export function killActions(
-  setting: Setting,
+  instance: ModelInstance,
   features: Features,
   timers: boolean,
   operators: readonly string[],
 ): (string | Action)[] {
   const endings = Array.from({ length: signalsAfterKill + 1 }, (_, count) =>
-    ending(setting, features, operators, count),
+    ending(instance, features, operators, count),
   )
-  return [budgets, ...endings, killed(features), killWithin(setting, features, timers, operators), ...drop(features)]
+  return [budgets, ...endings, killed(features), killWithin(instance, features, timers, operators), ...drop(features)]
 }
 
 const budgets = `\\* One action may draw on several budgets. \`rest\` lacks those without a limit.
@@ -21,26 +21,26 @@ Charged(rest, what) == IF what \\in DOMAIN rest THEN [rest EXCEPT ![what] = @ - 
 
 /** Alternatives for each `operator` line: `then` gets the budgets that remain. */
 function byOperator(
-  setting: Setting,
+  instance: ModelInstance,
   operators: readonly string[],
   rest: string,
   then: (rest: string) => string,
 ): string[] {
-  return setting.model.world.operators.flatMap(({ most }, i) => {
+  return instance.model.world.operators.flatMap(({ most }, i) => {
     const budget = `"operator${i + 1}"`
     const choice = `\\E choice \\in ${operators[i]} : n \\in choice.at /\\ ${then(`Charged(${rest}, ${budget})`)}`
     return most > 0 ? [`\\/ Allows(${rest}, ${budget}) /\\ ${choice}`] : []
   })
 }
 
-function ending(setting: Setting, features: Features, operators: readonly string[], count: number): string {
+function ending(instance: ModelInstance, features: Features, operators: readonly string[], count: number): string {
   const step = 'Stepping(n, state, Waiting(TakesSignal(n, choice.signal.kind), Signal(choice.signal)))'
   const more = (rest: string) => `LET r == ${step} IN ~r.idle /\\ Ending${count - 1}(n, r.state, ${rest})`
   return [
     `\\* A killed process ends in this state, or after up to ${count} more signals from its application.`,
     `Ending${count}(n, state, rest) ==`,
     `  \\/ node' = [node EXCEPT ![n] = Kept(n, state)]${features.budgets.size > 0 ? " /\\ left' = rest" : ''}`,
-    ...(count > 0 ? byOperator(setting, operators, 'rest', more) : []).map(line => `  ${line}`),
+    ...(count > 0 ? byOperator(instance, operators, 'rest', more) : []).map(line => `  ${line}`),
   ].join('\n')
 }
 
@@ -57,34 +57,34 @@ function killed(features: Features): string {
   ].join('\n')
 }
 
-function killWithin(setting: Setting, features: Features, timers: boolean, operators: readonly string[]): Action {
-  const { duplicating, timersEarly, faults } = setting.model.world
+function killWithin(instance: ModelInstance, features: Features, timers: boolean, operators: readonly string[]): Action {
+  const { duplicating, timersEarly, faults } = instance.model.world
   const left = features.budgets.size > 0 ? 'left' : '<<>>'
   const up = features.links ? "Up(n) /\\ inbox' = inbox" : 'Up(n)'
-  const spending = (what: string, step: string) =>
-    `Allows(${left}, "${what}") /\\ Killed(n, ${step}, Charged(${left}, "${what}"))`
+  const charged = (budgetName: string, step: string) =>
+    `Allows(${left}, "${budgetName}") /\\ Killed(n, ${step}, Charged(${left}, "${budgetName}"))`
   const letter = '\\E letter \\in Choices(inbox[n]) : Reaches(letter.from, n)'
   const taken = "inbox' = [inbox EXCEPT ![n] = TakeOut(@, letter)]"
   const timer = '\\E machine \\in DOMAIN node[n] : \\E timer \\in node[n][machine].armed :'
   const firing = 'Firing(n, machine, timer)'
   const early = timersEarly !== Number.POSITIVE_INFINITY && features.links !== undefined
-  const ways = [
+  const disjuncts = [
     features.links &&
       duplicating !== Number.POSITIVE_INFINITY &&
       `\\/ Up(n) /\\ ${letter} /\\ ${taken} /\\ Killed(n, Receiving(n, letter), ${left})`,
     features.links &&
       duplicating > 0 &&
-      `\\/ ${up} /\\ ${letter} /\\ ${spending('duplicating', 'Receiving(n, letter)')}`,
+      `\\/ ${up} /\\ ${letter} /\\ ${charged('duplicating', 'Receiving(n, letter)')}`,
     timers && `\\/ ${up} /\\ ${early ? '~Busy /\\ ' : ''}${timer} Killed(n, ${firing}, ${left})`,
-    timers && early && timersEarly > 0 && `\\/ ${up} /\\ Busy /\\ ${timer} ${spending('early', firing)}`,
-    ...byOperator(setting, operators, left, rest => `${up} /\\ Killed(n, Asking(n, choice.signal), ${rest})`),
-    faults.restarts > 0 && `\\/ ~${up} /\\ ${spending('restarts', 'Starting(n, node[n])')}`,
-  ].filter(way => typeof way === 'string')
+    timers && early && timersEarly > 0 && `\\/ ${up} /\\ Busy /\\ ${timer} ${charged('early', firing)}`,
+    ...byOperator(instance, operators, left, rest => `${up} /\\ Killed(n, Asking(n, choice.signal), ${rest})`),
+    faults.restarts > 0 && `\\/ ~${up} /\\ ${charged('restarts', 'Starting(n, node[n])')}`,
+  ].filter(disjunct => typeof disjunct === 'string')
   return action(
     'A node is killed in the middle of a step.',
     'KillWithin',
     '\\E n \\in Nodes :',
-    [ways.join('\n       ') || 'FALSE'],
+    [disjuncts.join('\n       ') || 'FALSE'],
     ['up', 'left', ...steppedVariables(features)],
     features,
   )
@@ -97,7 +97,7 @@ function drop(features: Features): Action[] {
       'A message is lost because its sender or its receiver is down.',
       'Drop',
       '\\E n \\in Nodes : \\E letter \\in Choices(inbox[n]) :',
-      ['~Up(n) \\/ ~Up(letter.from)', "inbox' = [inbox EXCEPT ![n] = TakeOut(@, letter)]", ...unheard(features)],
+      ['~Up(n) \\/ ~Up(letter.from)', "inbox' = [inbox EXCEPT ![n] = TakeOut(@, letter)]", ...noSignals(features)],
       ['inbox', 'failed'],
       features,
     ),

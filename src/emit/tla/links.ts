@@ -1,19 +1,19 @@
 import type { TWorld } from '../../lang/typed.ts'
-import { type Action, action, type Features, spending } from './setting.ts'
+import { type Action, action, type Features, spendBudget } from './instance.ts'
 
 /** What is under way over links, and what becomes of it: `[from, message]`s to each node. */
 export function linkOperators(world: TWorld, features: Features): (string | Action)[] {
   const { links } = features
   if (!links) return []
-  const asks = world.timersEarly === Number.POSITIVE_INFINITY ? [] : [busy]
-  const endless = world.duplicating === Number.POSITIVE_INFINITY
+  const busyOperator = world.timersEarly === Number.POSITIVE_INFINITY ? [] : [busy]
+  const unlimitedDuplication = world.duplicating === Number.POSITIVE_INFINITY
   return [
-    ...[boxes[links], posting, ...asks, stepped(features)],
-    ...[...deliveries(features, endless), ...losses(features, world.lossy)],
+    ...[inboxOperators[links], sendOperators, ...busyOperator, stepped(features)],
+    ...[...deliveries(features, unlimitedDuplication), ...losses(features, world.lossy)],
   ]
 }
 
-const boxes = {
+const inboxOperators = {
   soup: `\\* A set of messages to each node: duplicates collapse.
 NoMail == {}
 Add(box, letter) == box \\cup {letter}
@@ -35,7 +35,7 @@ Choices(box) ==
   {[from |-> sender, message |-> Head(box[sender])] : sender \\in {s \\in Nodes : box[s] # <<>>}}`,
 } as const
 
-const posting = `\\* Sent messages are in flight, unless the receiver is unreachable or down.
+const sendOperators = `\\* Sent messages are in flight, unless the receiver is unreachable or down.
 RECURSIVE Posted(_, _, _, _)
 Posted(boxes, isUp, n, sent) ==
   IF sent = <<>> THEN boxes
@@ -70,18 +70,18 @@ export function steppedVariables(features: Features): string[] {
   return ['node', ...(features.links ? ['inbox'] : []), ...(features.monitors ? ['monitor', 'failed'] : [])]
 }
 
-function deliveries(features: Features, endless: boolean): Action[] {
+function deliveries(features: Features, unlimitedDuplication: boolean): Action[] {
   const bounds = '\\E n \\in Nodes : \\E letter \\in Choices(inbox[n]) : LET r == Receiving(n, letter) IN'
   const arrives = `${features.kills ? 'Up(n) /\\ ' : ''}Reaches(letter.from, n)`
   const primed = steppedVariables(features)
-  const keep = spending('duplicating', features)
-  const rest = endless ? 'inbox' : '[inbox EXCEPT ![n] = TakeOut(@, letter)]'
+  const keep = spendBudget('duplicating', features)
+  const rest = unlimitedDuplication ? 'inbox' : '[inbox EXCEPT ![n] = TakeOut(@, letter)]'
   return [
     action(
-      endless ? 'A message is delivered and stays in flight.' : 'A message arrives.',
+      unlimitedDuplication ? 'A message is delivered and stays in flight.' : 'A message arrives.',
       'Deliver',
       bounds,
-      [arrives, ...(endless ? ['~r.idle'] : []), `Stepped(n, r, ${rest})`],
+      [arrives, ...(unlimitedDuplication ? ['~r.idle'] : []), `Stepped(n, r, ${rest})`],
       primed,
       features,
     ),
@@ -102,13 +102,13 @@ function deliveries(features: Features, endless: boolean): Action[] {
 
 function losses(features: Features, lossy: number): Action[] {
   if (lossy === 0) return []
-  const { lines, primed } = spending('lossy', features)
+  const { lines, primed } = spendBudget('lossy', features)
   return [
     action(
       'A message is lost.',
       'Lose',
       '\\E n \\in Nodes : \\E letter \\in Choices(inbox[n]) :',
-      [...lines, "inbox' = [inbox EXCEPT ![n] = TakeOut(@, letter)]", ...unheard(features)],
+      [...lines, "inbox' = [inbox EXCEPT ![n] = TakeOut(@, letter)]", ...noSignals(features)],
       ['inbox', ...primed, ...(features.monitors ? ['failed'] : [])],
       features,
     ),
@@ -116,6 +116,6 @@ function losses(features: Features, lossy: number): Action[] {
 }
 
 /** In an action in which monitors hear nothing. */
-export function unheard(features: Features): string[] {
+export function noSignals(features: Features): string[] {
   return features.monitors ? ["failed' = {}"] : []
 }

@@ -14,7 +14,7 @@ import {
   quoted,
   record,
   setOf,
-  tight,
+  prec,
 } from './code.ts'
 import { expr } from './expr.ts'
 import { comment, type Module } from './module.ts'
@@ -27,7 +27,7 @@ import { call, fits } from './values.ts'
  * `[is, body, from]`; of a monitor `from` is the node whose signal it hears.
  */
 export function machineOperators(machine: TMachine, module: Module): void {
-  module.settle(machine)
+  module.registerRoutines(machine)
   module.section(`${machine.kind === 'machine' ? 'The machine' : 'The monitor'} ${machine.name} (${machine.file})`)
   if (machine.doc.length > 0) module.write(machine.doc.map(comment).join('\n'))
   first(machine, module)
@@ -36,7 +36,7 @@ export function machineOperators(machine: TMachine, module: Module): void {
 
 function first(machine: TMachine, module: Module): void {
   const [x, inner] = Scope.of(module).name('x')
-  const scope = inner.working(atom(x))
+  const scope = inner.withStep(atom(x))
   const fields = machine.state.map(field => [field.name, initial(field, scope)] as const)
   const phase = machine.phases[0]
   const all: (readonly [string, Code])[] = [
@@ -51,33 +51,33 @@ function initial(field: TStateField, scope: Scope): Code {
   const value = expr(field.initial, scope)
   if (!hasRange(field.shape as Shape)) return value
   const [name] = scope.name('value')
-  const held = fits(field.shape, atom(name), scope.module)
+  const inRange = fits(field.shape, atom(name), scope.module)
   const outside = apply('Assert', atom('FALSE'), atom(quoted(`${field.name} is out of range`)))
-  return held === undefined ? value : letIn(name, value.doc, ifElse(atom(held), atom(name), outside))
+  return inRange === undefined ? value : letIn(name, value.doc, ifElse(atom(inRange), atom(name), outside))
 }
 
 function step(machine: TMachine, module: Module): void {
-  const handlers = machine.handlers.map(handler => ({ handler, made: handlerCall(handler, machine, module) }))
+  const handlers = machine.handlers.map(handler => ({ handler, handlerCode: handlerCall(handler, machine, module) }))
   const state = dot(atom('w'), 'state')
   const refused = call(module, 'Refuse', atom('w'))
-  const otherwise = ifElse(infix(dot(atom('input'), 'is'), '=', atom('"start"'), tight.compare), atom('w'), refused)
-  const taken = handlers.reduceRight<Code>((rest, { handler, made }) => {
+  const otherwise = ifElse(infix(dot(atom('input'), 'is'), '=', atom('"start"'), prec.compare), atom('w'), refused)
+  const dispatch = handlers.reduceRight<Code>((rest, { handler, handlerCode }) => {
     const phases = handler.phases.length === 0 || handler.phases.length === machine.phases.length ? [] : handler.phases
     const conditions = [
       is('is', handler.input === 'crash' ? 'signal' : handler.input),
       ...(handler.input === 'start' ? [] : [kind(handler.shape?.name ?? 'crash')]),
       ...(phases.length === 0
         ? []
-        : [infix(dot(state, 'phase'), '\\in', setOf(...phases.map(one => atom(quoted(one)))), tight.compare)]),
+        : [infix(dot(state, 'phase'), '\\in', setOf(...phases.map(one => atom(quoted(one)))), prec.compare)]),
     ]
-    return ifElse(junction('/\\', ...conditions), made, rest)
+    return ifElse(junction('/\\', ...conditions), handlerCode, rest)
   }, otherwise)
-  const disarmed = except(atom('before'), [['.state.armed', infix(atom('@'), '\\', atom('{input.body}'), tight.set)]])
+  const disarmed = except(atom('before'), [['.state.armed', infix(atom('@'), '\\', atom('{input.body}'), prec.set)]])
   const timers = machine.timers.length > 0
   const fired = ifElse(is('is', 'timer'), disarmed, atom('before'))
-  const tied = tiedFields(machine)
-  const settled = tied.length > 0 ? apply(`${machine.name}_Settled`, taken) : taken
-  if (tied.length > 0) settle(machine, tied, module)
+  const phaseLocal = phaseLocalFields(machine)
+  const settled = phaseLocal.length > 0 ? apply(`${machine.name}_Settled`, dispatch) : dispatch
+  if (phaseLocal.length > 0) defineReset(machine, phaseLocal, module)
   module.define(
     `${machine.name}_Step`,
     [timers ? 'before' : 'w', 'input'],
@@ -87,24 +87,24 @@ function step(machine: TMachine, module: Module): void {
 }
 
 function is(field: string, value: string): Code {
-  return infix(dot(atom('input'), field), '=', atom(quoted(value)), tight.compare)
+  return infix(dot(atom('input'), field), '=', atom(quoted(value)), prec.compare)
 }
 function kind(value: string): Code {
-  return infix(dot(dot(atom('input'), 'body'), 'kind'), '=', atom(quoted(value)), tight.compare)
+  return infix(dot(dot(atom('input'), 'body'), 'kind'), '=', atom(quoted(value)), prec.compare)
 }
 
-function tiedFields(machine: TMachine): TStateField[] {
+function phaseLocalFields(machine: TMachine): TStateField[] {
   return machine.state.filter(field => field.phases !== undefined && field.phases.length < machine.phases.length)
 }
 
 /** Fields that are tied to other phases go back to what they were at first. */
-function settle(machine: TMachine, tied: readonly TStateField[], module: Module): void {
-  const changes = tied.map(field => {
+function defineReset(machine: TMachine, phaseLocal: readonly TStateField[], module: Module): void {
+  const changes = phaseLocal.map(field => {
     const here = infix(
       atom('w.state.phase'),
       '\\in',
       setOf(...(field.phases ?? []).map(one => atom(quoted(one)))),
-      tight.compare,
+      prec.compare,
     )
     return [`.state.${field.name}`, ifElse(here, atom('@'), atom(`first.${field.name}`))] as const
   })
@@ -124,8 +124,8 @@ function handlerCall(handler: THandler, machine: TMachine, module: Module): Code
   const [w, start] = Scope.of(module).name('w')
   const params = [w]
   const args: Code[] = [atom('w')]
-  let scope = start.working(atom(w))
-  const take = (slot: THandler['from'], value: Code) => {
+  let scope = start.withStep(atom(w))
+  const addParam = (slot: THandler['from'], value: Code) => {
     if (!slot) return
     const [own, inner] = scope.bind(slot)
     params.push(own)
@@ -133,10 +133,10 @@ function handlerCall(handler: THandler, machine: TMachine, module: Module): Code
     scope = inner
   }
   const body = dot(atom('input'), 'body')
-  take(handler.from ?? handler.at, dot(atom('input'), 'from'))
-  take(handler.whole, body)
+  addParam(handler.from ?? handler.at, dot(atom('input'), 'from'))
+  addParam(handler.whole, body)
   for (const bind of handler.binds)
-    take(bind.slot, dot(body, handler.shape?.tag ? module.field(handler.shape.name, bind.field) : bind.field))
+    addParam(bind.slot, dot(body, handler.shape?.tag ? module.field(handler.shape.name, bind.field) : bind.field))
   const of: Body = { of: 'handler', end: inner => inner.step(), returned: (_, inner) => inner.step() }
   module.define(name, params, statements(handler.body, scope, { code: of.end, short: true }, of), handler.doc)
   return apply(name, ...args)

@@ -8,22 +8,22 @@ import type { Code } from './code.ts'
 import { prelude } from './prelude.ts'
 
 /** Something that has no counterpart in the module; caught where the module is made, and told as a value. */
-export class Unsayable extends Error {}
+export class Unsupported extends Error {}
 
 /** A TLA+ module under construction. A definition is written when it is first asked for, after those that it needs. */
 export class Module {
   readonly program: TProgram
-  readonly names = new Names(standard)
+  readonly names = new Names(reserved)
   /** Whether it asks a function that no spec has. */
-  asksOutside = false
+  callsExtern = false
   readonly #texts: string[] = []
   readonly #used = new Set<string>()
   readonly #known = new Map<object, string>()
   readonly #renamed: ReadonlySet<string>
-  readonly #homes = new Map<TRoutine, string>()
+  readonly #owners = new Map<TRoutine, string>()
 
   /** `named` are all records with a name, and cases with a payload, that values of this module may be. */
-  constructor(program: TProgram, named: readonly NamedFields[]) {
+  constructor(program: TProgram, named: readonly TaggedRecord[]) {
     this.program = program
     this.#renamed = ambiguous(named)
   }
@@ -56,11 +56,11 @@ export class Module {
   }
 
   /** A machine's routines carry its name. */
-  settle(machine: TMachine): void {
-    for (const routine of machine.routines) this.#homes.set(routine, machine.name)
+  registerRoutines(machine: TMachine): void {
+    for (const routine of machine.routines) this.#owners.set(routine, machine.name)
   }
-  homeOf(routine: TRoutine): string {
-    return this.#homes.get(routine) ?? ''
+  ownerOf(routine: TRoutine): string {
+    return this.#owners.get(routine) ?? ''
   }
 
   /** Text as it is. */
@@ -88,7 +88,7 @@ export function comment(text: string): string {
   return `\\* ${text}`.trimEnd()
 }
 
-export interface NamedFields {
+export interface TaggedRecord {
   readonly name: string
   readonly fields: readonly Field[]
 }
@@ -97,7 +97,7 @@ export interface NamedFields {
  * Names whose fields have to carry them. TLC compares records of equal fields value by value, and refuses to compare a
  * number with a text; so fields of one name in two such records have to be of one type.
  */
-function ambiguous(named: readonly NamedFields[]): Set<string> {
+function ambiguous(named: readonly TaggedRecord[]): Set<string> {
   const found = new Set<string>()
   for (const one of named)
     for (const other of named) {
@@ -110,10 +110,10 @@ function ambiguous(named: readonly NamedFields[]): Set<string> {
 }
 
 /** Every record with a name, and every case with a payload, within these shapes. */
-export function namedWithin(shapes: readonly Shape[]): NamedFields[] {
+export function taggedRecordsIn(shapes: readonly Shape[]): TaggedRecord[] {
   const seen = new Set<Shape>()
-  const found = new Map<string, NamedFields>()
-  const fields = (of: NamedFields) => {
+  const found = new Map<string, TaggedRecord>()
+  const fields = (of: TaggedRecord) => {
     for (const field of of.fields) visit(field.shape)
   }
   const visit = (shape: Shape): void => {
@@ -137,7 +137,7 @@ export function namedWithin(shapes: readonly Shape[]): NamedFields[] {
 }
 
 /** Names that the standard modules and this module's frame have taken. */
-const standard: readonly string[] = [
+const reserved: readonly string[] = [
   ...'ASSUME ASSUMPTION AXIOM CASE CHOOSE CONSTANT CONSTANTS DOMAIN ELSE ENABLED EXCEPT EXTENDS IF IN INSTANCE'.split(
     ' ',
   ),

@@ -1,5 +1,5 @@
-import { steppedVariables, unheard } from './links.ts'
-import { type Action, action, type Features, spending } from './setting.ts'
+import { steppedVariables, noSignals } from './links.ts'
+import { type Action, action, type Features, spendBudget } from './instance.ts'
 
 /** Who reaches whom. */
 export function reachOperators(features: Features): string {
@@ -21,9 +21,9 @@ export function networkFaults(features: Features): (string | Action)[] {
   const add = (doc: string, name: string, bounds: string, lines: readonly string[], primed: readonly string[]) =>
     void found.push(action(doc, name, bounds, lines, primed, features))
   if (features.parts) {
-    const spent = spending('partitions', features)
+    const spent = spendBudget('partitions', features)
     const all = steppedVariables(features)
-    const connect = (to: string) => (features.views ? [`Reconnected(${to})`] : [`parts' = ${to}`, ...unheard(features)])
+    const connect = (to: string) => (features.views ? [`Reconnected(${to})`] : [`parts' = ${to}`, ...noSignals(features)])
     const primed = ['parts', ...(features.views ? all : features.monitors ? ['failed'] : [])]
     found.push(splits(features))
     add(
@@ -36,10 +36,10 @@ export function networkFaults(features: Features): (string | Action)[] {
     add('All partitions heal; cut links stay cut.', 'Heal', '', ['parts # {Nodes}', ...connect('{Nodes}')], primed)
   }
   if (features.cuts) {
-    const spent = spending('cuts', features)
+    const spent = spendBudget('cuts', features)
     const link = '\\E a \\in Nodes : \\E b \\in Nodes \\ {a} :'
     const failed = features.monitors ? ['failed'] : []
-    const quiet = unheard(features)
+    const quiet = noSignals(features)
     add(
       'One link is cut in one direction.',
       'Cut',

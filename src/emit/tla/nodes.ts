@@ -4,13 +4,13 @@ import type { Value } from '../../core/value.ts'
 import { print } from '../layout.ts'
 import { atom, type Code, quoted, record, setOf, tuple } from './code.ts'
 import type { Module } from './module.ts'
-import type { Features, Setting } from './setting.ts'
+import type { Features, ModelInstance } from './instance.ts'
 import { valueCode } from './values.ts'
 
 /** The nodes: who they are, how they are configured, what one of them does with an input, and what a crash leaves. */
-export function nodeOperators(setting: Setting, features: Features, module: Module): void {
+export function nodeOperators(instance: ModelInstance, features: Features, module: Module): void {
   module.section('The nodes')
-  const { model, nodes } = setting
+  const { model, nodes } = instance
   const ids = setOf(...nodes.map(node => atom(String(node.self))))
   module.define('Nodes', [], ids)
   for (const group of model.groups) {
@@ -21,9 +21,9 @@ export function nodeOperators(setting: Setting, features: Features, module: Modu
   module.define('Config', [], tuple(...nodes.map(node => configOf(node, module))))
   module.write(first(nodes))
   module.write(stepOf(nodes))
-  module.write(takersOf(nodes))
+  module.write(dispatchTables(nodes))
   module.write(run)
-  if (features.downs || model.world.faults.reboots > 0) module.write(kept(nodes))
+  if (features.downs || model.world.faults.reboots > 0) module.write(persistentState(nodes))
   module.write(features.downs ? 'Up(n) == up[n]' : 'Up(n) == n \\in Nodes')
   module.write('Alive == {n \\in Nodes : Up(n)}')
 }
@@ -78,14 +78,14 @@ function stepOf(nodes: readonly Node[]): string {
 }
 
 /** Which machines of each stack take what, lowest first. */
-function takersOf(nodes: readonly Node[]): string {
+function dispatchTables(nodes: readonly Node[]): string {
   const all = [...byStack(nodes).values()]
   const table = (is: string, of: (machine: AnyMachine) => readonly { readonly name: string }[]) => {
     const rows = all.map(node => {
       const kinds = [...new Set(node.stack.machines.flatMap(one => of(one).map(shape => shape.name)))]
       const cases = kinds.map(name => {
-        const takers = node.stack.machines.filter(one => of(one).some(shape => shape.name === name))
-        return `kind = ${quoted(name)} -> <<${takers.map(one => quoted(one.name)).join(', ')}>>`
+        const handlers = node.stack.machines.filter(one => of(one).some(shape => shape.name === name))
+        return `kind = ${quoted(name)} -> <<${handlers.map(one => quoted(one.name)).join(', ')}>>`
       })
       return { node, text: cases.length === 0 ? '<<>>' : `CASE ${[...cases, 'OTHER -> <<>>'].join('\n     [] ')}` }
     })
@@ -141,7 +141,7 @@ Firing(n, machine, timer) ==
   Stepping(n, node[n], Waiting(<<machine>>, [is |-> "timer", body |-> timer, from |-> 0]))
 Asking(n, signal) == Stepping(n, node[n], Waiting(TakesSignal(n, signal.kind), Signal(signal)))`
 
-function kept(nodes: readonly Node[]): string {
+function persistentState(nodes: readonly Node[]): string {
   const make = (node: Node) =>
     fields(node, one => {
       const durable = one.state.filter(field => field.durable).map(field => field.name)
@@ -153,6 +153,6 @@ function kept(nodes: readonly Node[]): string {
 }
 
 /** As one line of text. */
-export function flat(code: Code): string {
+export function oneLine(code: Code): string {
   return print(code.doc, Number.POSITIVE_INFINITY).trimEnd()
 }

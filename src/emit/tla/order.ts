@@ -3,7 +3,7 @@ import { compare } from '../../core/value.ts'
 import { show } from '../../lang/elaborate/types.ts'
 import type { Type } from '../../lang/typed.ts'
 import { apply, atom, type Code, quoted } from './code.ts'
-import { type Module, Unsayable } from './module.ts'
+import { type Module, Unsupported } from './module.ts'
 
 /** Whether TLA+'s own `<` is the order of this type. */
 export function isNumber(type: Type): boolean {
@@ -54,18 +54,18 @@ function less(shape: Shape, a: string, b: string, module: Module): string {
       return fieldByField(shape.tag ? shape.name : '', shape.fields, a, b, module)
     case 'enum': {
       const names = shape.cases.map(one => one.name).sort(compare)
-      const place = (of: string) => `(CASE ${names.map((name, i) => `${of} = ${quoted(name)} -> ${i}`).join(' [] ')})`
-      if (isPlain(shape)) return `${place(a)} < ${place(b)}`
+      const rank = (of: string) => `(CASE ${names.map((name, i) => `${of} = ${quoted(name)} -> ${i}`).join(' [] ')})`
+      if (isPlain(shape)) return `${rank(a)} < ${rank(b)}`
       const own = shape.cases
         .filter(one => one.fields.length > 0)
         .map(one => `(${a}.kind = ${quoted(one.name)} /\\ ${fieldByField(one.name, one.fields, a, b, module)})`)
-      return `(IF ${a}.kind # ${b}.kind THEN ${place(`${a}.kind`)} < ${place(`${b}.kind`)} ELSE ${own.join(' \\/ ')})`
+      return `(IF ${a}.kind # ${b}.kind THEN ${rank(`${a}.kind`)} < ${rank(`${b}.kind`)} ELSE ${own.join(' \\/ ')})`
     }
     case 'list':
     case 'set':
       return itemByItem(shape, a, b, module)
     default:
-      throw new Unsayable(`an order of ${shape.kind} values`)
+      throw new Unsupported(`an order of ${shape.kind} values`)
   }
 }
 
@@ -76,8 +76,8 @@ function fieldByField(
   b: string,
   module: Module,
 ): string {
-  const ways = fields.map(field => ({ shape: field.shape, name: module.field(of, field.name) }))
-  const text = ways.reduceRight((rest, { shape, name }) => {
+  const accessors = fields.map(field => ({ shape: field.shape, name: module.field(of, field.name) }))
+  const text = accessors.reduceRight((rest, { shape, name }) => {
     const own = `${before(shape, module)}(${a}.${name}, ${b}.${name})`
     return rest === '' ? own : `${own} \\/ (${a}.${name} = ${b}.${name} /\\ (${rest}))`
   }, '')

@@ -1,8 +1,8 @@
 import { isPlain } from '../../core/shape.ts'
 import type { TPattern } from '../../lang/typed.ts'
-import { at, atom, type Code, dot, infix, nothing, quoted, tight } from './code.ts'
+import { at, atom, type Code, dot, infix, emptyTuple, quoted, prec } from './code.ts'
 import type { Scope } from './scope.ts'
-import { plain } from './values.ts'
+import { scalar } from './values.ts'
 
 /** When a value matches: all of these hold. What the pattern binds stands in the scope for its place in the value. */
 export interface Matched {
@@ -15,12 +15,12 @@ export function match(pattern: TPattern, value: Code, scope: Scope): Matched {
     case 'any':
       return { conditions: [], scope }
     case 'bind':
-      return { conditions: [], scope: scope.stand(pattern.slot.slot, value) }
+      return { conditions: [], scope: scope.substitute(pattern.slot.slot, value) }
     case 'value':
-      return { conditions: [equal(value, pattern.value === null ? nothing : plain(pattern.value))], scope }
+      return { conditions: [equal(value, pattern.value === null ? emptyTuple : scalar(pattern.value))], scope }
     case 'some': {
       const inner = match(pattern.of, at(value, atom('1')), scope)
-      return { conditions: [infix(value, '#', nothing, tight.compare), ...inner.conditions], scope: inner.scope }
+      return { conditions: [infix(value, '#', emptyTuple, prec.compare), ...inner.conditions], scope: inner.scope }
     }
     case 'case': {
       const name = atom(quoted(pattern.name))
@@ -28,8 +28,8 @@ export function match(pattern: TPattern, value: Code, scope: Scope): Matched {
       const declared = pattern.shape.cases.find(one => one.name === pattern.name)?.fields ?? []
       const first: Matched = { conditions: [equal(dot(value, 'kind'), name)], scope }
       return pattern.fields.reduce((matched, field, i) => {
-        const way = dot(value, scope.module.field(pattern.name, declared[i]?.name ?? ''))
-        const inner = match(field, way, matched.scope)
+        const path = dot(value, scope.module.field(pattern.name, declared[i]?.name ?? ''))
+        const inner = match(field, path, matched.scope)
         return { conditions: [...matched.conditions, ...inner.conditions], scope: inner.scope }
       }, first)
     }
@@ -37,5 +37,5 @@ export function match(pattern: TPattern, value: Code, scope: Scope): Matched {
 }
 
 function equal(a: Code, b: Code): Code {
-  return infix(a, '=', b, tight.compare)
+  return infix(a, '=', b, prec.compare)
 }

@@ -1,10 +1,10 @@
 import { statementsIn } from '../../lang/interpret/walk.ts'
 import type { TMachine, TProperty } from '../../lang/typed.ts'
-import { atom, dot, quoted, tight } from './code.ts'
+import { atom, dot, quoted, prec } from './code.ts'
 import { expr } from './expr.ts'
 import type { Module } from './module.ts'
 import { Scope } from './scope.ts'
-import type { Features, Setting } from './setting.ts'
+import type { Features, ModelInstance } from './instance.ts'
 
 /** What of the model's properties is in the module. */
 export interface Properties {
@@ -18,7 +18,7 @@ export interface Properties {
 
 /** The properties: `always` as invariants, `sometimes` as invariants that say it never happens. */
 export function properties(
-  { model }: Setting,
+  { model }: ModelInstance,
   features: Features,
   names: ReadonlyMap<TProperty, string>,
   module: Module,
@@ -36,7 +36,7 @@ export function properties(
     const name = names.get(one) as string
     module.define(name, [], expr(one.condition, scopeOf(one, module)), [...one.doc, one.text])
     if (one.temporal === 'always') always.set(one.name, name)
-    else never.set(one.name, opposite(name, module))
+    else never.set(one.name, defineNegation(name, module))
   }
   if (features.monitors) {
     const shown = features.variables.filter(one => one !== 'failed')
@@ -50,9 +50,9 @@ export function properties(
   return { always, never, leftOut }
 }
 
-function opposite(name: string, module: Module): string {
+function defineNegation(name: string, module: Module): string {
   const never = module.names.claim(`Never_${name}`)
-  module.define(never, [], { doc: `~${name}`, binds: tight.not })
+  module.define(never, [], { doc: `~${name}`, precedence: prec.not })
   return never
 }
 
@@ -65,5 +65,5 @@ function assertions(monitors: readonly TMachine[]): string[] {
 
 function scopeOf(property: TProperty, module: Module): Scope {
   const scope = Scope.of(module)
-  return property.monitor === undefined ? scope : scope.reading(dot(atom('monitor'), property.monitor))
+  return property.monitor === undefined ? scope : scope.withState(dot(atom('monitor'), property.monitor))
 }

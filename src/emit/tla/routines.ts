@@ -13,10 +13,10 @@ export function routineCall(of: RoutineCall, scope: Scope): Code {
 
 function routineName(routine: TRoutine, caller: Scope): string {
   const { module } = caller
-  return module.once(routine, `${module.homeOf(routine)}_${routine.name}`, name => {
+  return module.once(routine, `${module.ownerOf(routine)}_${routine.name}`, name => {
     const [w, first] = Scope.of(module).name('w')
     const params = [w]
-    let scope = first.working(atom(w))
+    let scope = first.withStep(atom(w))
     for (const param of routine.params) {
       const [own, inner] = scope.bind(param)
       params.push(own)

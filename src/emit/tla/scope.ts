@@ -44,21 +44,21 @@ export class Scope {
   /** A local value under a name of its own. */
   bind(slot: Slot): [string, Scope] {
     const [name, scope] = this.name(slot.name)
-    return [name, scope.stand(slot.slot, atom(name))]
+    return [name, scope.substitute(slot.slot, atom(name))]
   }
 
   /** A local value that this code stands for. */
-  stand(slot: string, code: Code): Scope {
+  substitute(slot: string, code: Code): Scope {
     return new Scope(this.module, this.work, this.state, new Map([...this.#slots, [slot, code]]), this.#taken)
   }
 
   /** From here on this is the step under way. */
-  working(work: Code): Scope {
+  withStep(work: Code): Scope {
     return new Scope(this.module, work, dot(work, 'state'), this.#slots, this.#taken)
   }
 
   /** The state of a monitor, without a step. */
-  reading(state: Code): Scope {
+  withState(state: Code): Scope {
     return new Scope(this.module, undefined, state, this.#slots, this.#taken)
   }
 

@@ -4,10 +4,10 @@ import type { Value } from '../../core/value.ts'
 import type { TMachine, TProgram } from '../../lang/typed.ts'
 import { apply, atom, type Code, quoted, record, setOf, tuple } from './code.ts'
 import { machineOperators } from './machine.ts'
-import { Module, namedWithin, Unsayable } from './module.ts'
-import { flat } from './nodes.ts'
+import { Module, taggedRecordsIn, Unsupported } from './module.ts'
+import { oneLine } from './nodes.ts'
 import { fieldsCode, stateCode } from './states.ts'
-import { plain, valueCode } from './values.ts'
+import { scalar, valueCode } from './values.ts'
 
 /** One step of a machine as a reducer took it. */
 export interface StepCase {
@@ -28,8 +28,8 @@ export function stepModule(
   cases: readonly StepCase[],
 ): { readonly text: string; readonly kept: number } | { readonly refused: string } {
   const shapes = [...machine.state, ...machine.config].map(field => field.shape)
-  const heard = [...machine.handlers, ...machine.ignores].flatMap(one => (one.shape ? [one.shape] : []))
-  const named = namedWithin([...shapes, ...heard, ...machine.sends, ...machine.emits])
+  const inputShapes = [...machine.handlers, ...machine.ignores].flatMap(one => (one.shape ? [one.shape] : []))
+  const named = taggedRecordsIn([...shapes, ...inputShapes, ...machine.sends, ...machine.emits])
   const module = new Module(program, named)
   try {
     module.use('Work')
@@ -41,11 +41,11 @@ export function stepModule(
       module.write(text)
       kept++
     }
-    if (module.asksOutside) return { refused: 'extern functions' }
+    if (module.callsExtern) return { refused: 'extern functions' }
     const head = `---- MODULE ${name} ----\nEXTENDS Integers, Sequences, FiniteSets, TLC`
     return { text: `${head}\n\n${module.text}\n\n====\n`, kept }
   } catch (error) {
-    if (!(error instanceof Unsayable)) throw error
+    if (!(error instanceof Unsupported)) throw error
     return { refused: error.message }
   }
 }
@@ -53,20 +53,20 @@ export function stepModule(
 function assumption({ context, before, input, step }: StepCase, machine: TMachine, module: Module): string | undefined {
   try {
     const config = fieldsCode(machine.config, context.config as Readonly<Record<string, Value>>, module)
-    const work = apply('Work', plain(context.self), config, stateCode(before, machine, module))
-    const taken = flat(apply(`${machine.name}_Step`, work, inputCode(input, machine, module)))
+    const work = apply('Work', scalar(context.self), config, stateCode(before, machine, module))
+    const taken = oneLine(apply(`${machine.name}_Step`, work, inputCode(input, machine, module)))
     const { effects, state, refused } = step
     const expected: [string, Code][] = [
       ['state', stateCode(state, machine, module)],
       ['sent', tuple(...effects.flatMap(one => sent(one, machine, module)))],
       ['said', tuple(...effects.flatMap(one => (one.kind === 'emit' ? [signal(one.signal, machine, module)] : [])))],
-      ['refused', plain(refused !== undefined)],
+      ['refused', scalar(refused !== undefined)],
       ['failed', setOf(...effects.flatMap(one => (one.kind === 'failed' ? [atom(quoted(one.property))] : [])))],
     ]
-    const parts = expected.map(([part, value]) => `w.${part} = ${flat(value)}`)
+    const parts = expected.map(([part, value]) => `w.${part} = ${oneLine(value)}`)
     return `ASSUME LET w == ${taken} IN ${parts.join(' /\\ ')}`
   } catch (error) {
-    if (!(error instanceof Unsayable)) throw error
+    if (!(error instanceof Unsupported)) throw error
     return undefined
   }
 }
@@ -81,7 +81,7 @@ function inputCode(input: Input, machine: TMachine, module: Module): Code {
     record([
       ['is', atom(quoted(is))],
       ['body', of],
-      ['from', plain(from)],
+      ['from', scalar(from)],
     ])
   switch (input.kind) {
     case 'start':
@@ -98,7 +98,7 @@ function inputCode(input: Input, machine: TMachine, module: Module): Code {
 function sent(effect: Effect, machine: TMachine, module: Module): Code[] {
   if (effect.kind !== 'send') return []
   const shape = machine.sends.find(one => one.name === effect.message.kind) as RecordShape
-  const to = setOf(...[...effect.to].map(plain))
+  const to = setOf(...[...effect.to].map(scalar))
   return [
     record([
       ['message', valueCode(shape, effect.message, module)],

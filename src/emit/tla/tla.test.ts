@@ -18,12 +18,12 @@ const emitted = new WeakMap<TModel, ReturnType<typeof emitTla>>()
 
 /** Of one model once, however many tests look at it. */
 function emit(model: TModel, program: TProgram): ReturnType<typeof emitTla> {
-  const made = emitted.get(model) ?? emitAnew(model, program)
+  const made = emitted.get(model) ?? emitUncached(model, program)
   emitted.set(model, made)
   return made
 }
 
-function emitAnew(model: TModel, program: TProgram): ReturnType<typeof emitTla> {
+function emitUncached(model: TModel, program: TProgram): ReturnType<typeof emitTla> {
   const machines = new Map([...program.modules.values()].flatMap(one => one.machines.map(of => [of.name, of] as const)))
   const closed = close(model, program, name => interpretMachine(machines.get(name) as never, program))
   const { nodes, monitors, operators } = closed
@@ -33,10 +33,10 @@ function emitAnew(model: TModel, program: TProgram): ReturnType<typeof emitTla> 
 }
 
 const modelsIn = (program: TProgram) => [...program.modules.values()].flatMap(one => one.models)
-const said = (model: TModel, program: TProgram) => unsayable(model).length === 0 && !('refused' in emit(model, program))
+const isSupported = (model: TModel, program: TProgram) => unsayable(model).length === 0 && !('refused' in emit(model, program))
 /** `.ci/run` tries all. */
-const sayable = (program: TProgram) =>
-  modelsIn(program).filter((one, i) => (thorough || i % 15 === 0) && said(one, program))
+const supportedModels = (program: TProgram) =>
+  modelsIn(program).filter((one, i) => (thorough || i % 15 === 0) && isSupported(one, program))
 
 /** The module of the last model of a text. */
 function moduleOf(text: string): TlaModule {
@@ -67,7 +67,7 @@ describe('a model as a TLA+ module', () => {
   const shipped = programOf(...readSpecs())
 
   test.runIf(thorough)('these are not said, and no others', () => {
-    const all = modelsIn(shipped).filter(one => !said(one, shipped))
+    const all = modelsIn(shipped).filter(one => !isSupported(one, shipped))
     // All of these run the controller's machines, or have clocks.
     const ofFaults =
       'cluster-faults cluster-edits cluster-words attributes migration fence-history watchdog unowned registry'
@@ -167,7 +167,7 @@ describe('a model as a TLA+ module', () => {
     ])
   })
 
-  test.each(sayable(shipped).map(one => [one.name, one] as const))('%s can be said', (_, model) => {
+  test.each(supportedModels(shipped).map(one => [one.name, one] as const))('%s can be said', (_, model) => {
     const made = emit(model, shipped)
     if ('refused' in made) throw new Error(made.refused.join())
     expect(made.text.startsWith('-')).toBe(true)
@@ -176,7 +176,7 @@ describe('a model as a TLA+ module', () => {
     )
   })
 
-  test.each(sayable(shipped).map(one => [one.name, one] as const))('%s defines names of TLA+', (_, model) => {
+  test.each(supportedModels(shipped).map(one => [one.name, one] as const))('%s defines names of TLA+', (_, model) => {
     const made = emit(model, shipped)
     if ('refused' in made) throw new Error(made.refused.join())
     const names = [...made.text.matchAll(/^([^\s\\][^(=\n]*?)(\(.*\))? ==/gm)].map(found => found[1] as string)
@@ -185,7 +185,7 @@ describe('a model as a TLA+ module', () => {
     expect(names.filter(name => !/^\w+(\[.*)?$/.test(name))).toEqual([])
   })
 
-  test.each(sayable(shipped).map(one => [one.name, one] as const))('no local of %s hides a definition', (_, model) => {
+  test.each(supportedModels(shipped).map(one => [one.name, one] as const))('no local of %s hides a definition', (_, model) => {
     const { text } = emit(model, shipped) as TlaModule
     const bare = text.replace(/\\\*.*/g, '').replace(/"[^"]*"/g, '""')
     const defined = new Set([...bare.matchAll(/^(\w+)(?:\([^)]*\))? ==/gm)].map(found => found[1]))

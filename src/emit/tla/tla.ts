@@ -1,10 +1,10 @@
 import { whyAwaits } from '../../core/stack.ts'
 import type { TModel } from '../../lang/typed.ts'
 import { machineOperators } from './machine.ts'
-import { comment, Module, type NamedFields, namedWithin, Unsayable } from './module.ts'
+import { comment, Module, type TaggedRecord, taggedRecordsIn, Unsupported } from './module.ts'
 import { nodeOperators } from './nodes.ts'
 import { type Properties, properties } from './properties.ts'
-import { type Features, featuresOf, type Setting } from './setting.ts'
+import { type Features, featuresOf, type ModelInstance } from './instance.ts'
 import { worldOperators } from './world.ts'
 
 /** A model as a TLA+ module, with what a configuration of TLC needs to know of it. */
@@ -16,14 +16,14 @@ export interface TlaModule extends Properties {
 }
 
 /** Translates a model; what TLA+ cannot say, or this translation does not, is refused by name. */
-export function emitTla(setting: Setting): TlaModule | { readonly refused: readonly string[] } {
-  const refused = unsayable(setting.model)
-  if (setting.nodes.some(one => whyAwaits(one.stack))) refused.push('messages that wait (`await`)')
+export function emitTla(instance: ModelInstance): TlaModule | { readonly refused: readonly string[] } {
+  const refused = unsayable(instance.model)
+  if (instance.nodes.some(one => whyAwaits(one.stack))) refused.push('messages that wait (`await`)')
   if (refused.length > 0) return { refused }
   try {
-    return translate(setting)
+    return translate(instance)
   } catch (error) {
-    if (!(error instanceof Unsayable)) throw error
+    if (!(error instanceof Unsupported)) throw error
     return { refused: [error.message] }
   }
 }
@@ -58,30 +58,30 @@ export function unsayable({ world }: Pick<TModel, 'world'>): string[] {
   return found
 }
 
-function translate(setting: Setting): TlaModule {
-  const { model, program } = setting
-  const features = featuresOf(setting)
+function translate(instance: ModelInstance): TlaModule {
+  const { model, program } = instance
+  const features = featuresOf(instance)
   const machines = [...new Set(model.groups.flatMap(group => group.stack.machines))]
-  const module = new Module(program, namesOf(setting))
+  const module = new Module(program, taggedRecordsOf(instance))
   // First of all, so that they have the names that the model gives them and no local has.
   const names = new Map(model.properties.map(one => [one, module.names.claim(one.name, `Property_${one.name}`)]))
   module.use('Ascending')
   module.use('LeastOf')
   module.use('Work')
   for (const machine of [...machines, ...model.monitors]) machineOperators(machine, module)
-  nodeOperators(setting, features, module)
-  worldOperators(setting, features, module)
-  const { always, never, leftOut } = properties(setting, features, names, module)
+  nodeOperators(instance, features, module)
+  worldOperators(instance, features, module)
+  const { always, never, leftOut } = properties(instance, features, names, module)
   const head = header(model, features, leftOut)
   const text = `${head}\n\n${module.text}\n\n${'='.repeat(96)}\n`
   return { name: model.name, text, always, never, monitored: features.monitors, leftOut }
 }
 
 /** Every record with a name that a value of this model may be, so that no two are mistaken for each other. */
-function namesOf({ model, nodes }: Setting): NamedFields[] {
+function taggedRecordsOf({ model, nodes }: ModelInstance): TaggedRecord[] {
   const machines = [...nodes.flatMap(node => node.stack.machines)]
   const own = [...model.groups.flatMap(group => group.stack.machines), ...model.monitors]
-  return namedWithin([
+  return taggedRecordsIn([
     ...machines.flatMap(one => [...one.receives, ...one.hears, ...one.sends, ...one.emits, ...one.timers]),
     ...own.flatMap(one => [...one.state, ...one.config].map(field => field.shape)),
     ...model.world.operators.map(one => one.signal),

@@ -2,8 +2,8 @@ import { hasRange } from '../../core/fits.ts'
 import { type EnumShape, isPlain, type Shape } from '../../core/shape.ts'
 import type { List, SortedMap, SortedSet, Value } from '../../core/value.ts'
 import type { Type } from '../../lang/typed.ts'
-import { apply, atom, type Code, infix, nothing, quoted, record, setOf, tight, tuple } from './code.ts'
-import { type Module, Unsayable } from './module.ts'
+import { apply, atom, type Code, infix, emptyTuple, quoted, record, setOf, prec, tuple } from './code.ts'
+import { type Module, Unsupported } from './module.ts'
 
 type Fields = Readonly<Record<string, Value>>
 
@@ -12,7 +12,7 @@ export function valueCode(type: Type, value: Value, module: Module): Code {
   const items = (of: Shape, all: Iterable<Value>) => [...all].map(one => valueCode(of, one, module))
   switch (type.kind) {
     case 'option':
-      return value === null ? nothing : tuple(valueCode(type.of, value, module))
+      return value === null ? emptyTuple : tuple(valueCode(type.of, value, module))
     case 'list':
       return tuple(...items(type.of, (value as List<Value>).items))
     case 'set':
@@ -20,16 +20,16 @@ export function valueCode(type: Type, value: Value, module: Module): Code {
     case 'map': {
       const map = value as SortedMap<Value, Value>
       const pairs = [...map].map(([k, v]) =>
-        infix(valueCode(type.key, k, module), ':>', valueCode(type.of, v, module), tight.pair),
+        infix(valueCode(type.key, k, module), ':>', valueCode(type.of, v, module), prec.pair),
       )
-      return pairs.length === 0 ? nothing : pairs.reduce((all, one) => infix(all, '@@', one, tight.merge))
+      return pairs.length === 0 ? emptyTuple : pairs.reduce((all, one) => infix(all, '@@', one, prec.merge))
     }
     case 'record':
       return named(type.tag ? type.name : undefined, type.fields, value as unknown as Fields, module)
     case 'enum':
       return isPlain(type) ? atom(quoted(String(value))) : caseCode(type, value as unknown as Fields, module)
     default:
-      return plain(value)
+      return scalar(value)
   }
 }
 
@@ -52,12 +52,12 @@ function named(
 }
 
 /** A number, a text, or true or false. */
-export function plain(value: Value): Code {
+export function scalar(value: Value): Code {
   if (typeof value === 'boolean') return atom(value ? 'TRUE' : 'FALSE')
   if (typeof value === 'string') return atom(quoted(value))
-  if (typeof value !== 'number' || !Number.isInteger(value)) throw new Unsayable('non-integer numbers (float32)')
-  if (Math.abs(value) >= 2 ** 31) throw new Unsayable(`${value}: TLC's numbers have 32 bits`)
-  return value < 0 ? { doc: `-${-value}`, binds: tight.negate } : atom(String(value))
+  if (typeof value !== 'number' || !Number.isInteger(value)) throw new Unsupported('non-integer numbers (float32)')
+  if (Math.abs(value) >= 2 ** 31) throw new Unsupported(`${value}: TLC's numbers have 32 bits`)
+  return value < 0 ? { doc: `-${-value}`, precedence: prec.negate } : atom(String(value))
 }
 
 /** Whether a value keeps the ranges that its type states, anywhere inside; `undefined` when it states none. */
@@ -73,7 +73,7 @@ export function fits(shape: Shape, value: Code, module: Module, depth = 0): stri
     return some.length > 0 ? some.join(' /\\ ') : undefined
   }
   if (!hasRange(shape)) return undefined
-  if (depth > 12) throw new Unsayable('ranges within a recursive type')
+  if (depth > 12) throw new Unsupported('ranges within a recursive type')
   const v = text(value)
   switch (shape.kind) {
     case 'int': {

@@ -1,9 +1,9 @@
 import { quoted } from './code.ts'
-import type { Features, Setting } from './setting.ts'
+import type { Features, ModelInstance } from './instance.ts'
 
 /** The abstract membership: installing a view, and delivering what its members say until nobody says any more. */
 export function viewOperators(
-  { model }: Setting,
+  { model }: ModelInstance,
   features: Features,
   field: (of: string, name: string) => string,
 ): string[] {
@@ -16,7 +16,7 @@ export function viewOperators(
     ['ring', '[rep |-> Head(Ascending(members)), seq |-> 0]'],
     ['members', 'members'],
   ])
-  const said = named(deliver, [
+  const delivery = named(deliver, [
     ['payload', 'one.payload'],
     ['from', 'one.from'],
   ])
@@ -40,7 +40,7 @@ RECURSIVE Drained(_, _)
 Drained(q, members) ==
   IF q.queue = <<>> THEN q
   ELSE LET one == Head(q.queue)
-           signal == ${said}
+           signal == ${delivery}
        IN Drained(ToldAll([q EXCEPT !.queue = Tail(@)], Ascending(members), signal), members)
 
 \\* A component installs its view.

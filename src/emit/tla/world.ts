@@ -5,43 +5,43 @@ import { init } from './init.ts'
 import { inputActions } from './inputs.ts'
 import { linkOperators } from './links.ts'
 import type { Module } from './module.ts'
-import { listening } from './monitors.ts'
+import { monitorOperators } from './monitors.ts'
 import { networkFaults, reachOperators } from './network.ts'
 import { Scope } from './scope.ts'
-import type { Features, Setting } from './setting.ts'
+import type { Features, ModelInstance } from './instance.ts'
 import { valueCode } from './values.ts'
 import { viewOperators } from './views.ts'
 
 /** The world: who reaches whom, what is under way, what may happen, where it begins and what comes next. */
-export function worldOperators(setting: Setting, features: Features, module: Module): void {
-  const { model } = setting
+export function worldOperators(instance: ModelInstance, features: Features, module: Module): void {
+  const { model } = instance
   const { world } = model
   module.section('The world')
   module.write(reachOperators(features))
   if (features.budgets.size > 0) module.write("Spend(what) == left[what] > 0 /\\ left' = [left EXCEPT ![what] = @ - 1]")
-  module.write(listening(setting, features, module))
-  const faults = faultHelpers(setting, features)
+  module.write(monitorOperators(instance, features, module))
+  const faults = faultHelpers(instance, features)
   const links = linkOperators(world, features)
-  const views = viewOperators(setting, features, (of, name) => module.field(of, name))
+  const views = viewOperators(instance, features, (of, name) => module.field(of, name))
   const plain = features.links || features.views ? [] : [stepped(features)]
-  const operators = operatorChoices(setting, module)
+  const operators = operatorChoices(instance, module)
   const all = [
     ...[...links, ...views, ...plain, ...faults],
-    ...inputActions(setting, features, operators),
-    ...nodeFaults(setting, features),
+    ...inputActions(instance, features, operators),
+    ...nodeFaults(instance, features),
     ...networkFaults(features),
   ]
   for (const one of all) module.write(typeof one === 'string' ? one : one.text)
   module.section('The model')
-  module.write(init(setting, features, module))
+  module.write(init(instance, features, module))
   const names = all.flatMap(one => (typeof one === 'string' ? [] : [one.name]))
   const bounds = model.bounds.map((one, i) => {
     const name = module.names.claim(`Within_${one.name || i}`)
     module.define(name, [], expr(one.condition, Scope.of(module)), [`State constraint: ${one.name}.`])
     return name
   })
-  const ways = names.length > 0 ? names.map(name => `     \\/ ${name}`) : ['     \\/ FALSE']
-  module.write(['Next ==', ...bounds.map(name => `  /\\ ${name}`), `  /\\ ${ways.join('\n').trimStart()}`].join('\n'))
+  const disjuncts = names.length > 0 ? names.map(name => `     \\/ ${name}`) : ['     \\/ FALSE']
+  module.write(['Next ==', ...bounds.map(name => `  /\\ ${name}`), `  /\\ ${disjuncts.join('\n').trimStart()}`].join('\n'))
 }
 
 /** A world without links and without views. */
@@ -55,7 +55,7 @@ function stepped(features: Features): string {
 }
 
 /** For each clause of the operator, the set of its choices: where, and which signal. */
-function operatorChoices({ model, nodes, operators }: Setting, module: Module): string[] {
+function operatorChoices({ model, nodes, operators }: ModelInstance, module: Module): string[] {
   return model.world.operators.map((clause, i) => {
     const choices = operators
       .filter(one => one.operator === i)

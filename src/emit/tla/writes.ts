@@ -2,7 +2,7 @@ import { partsOfStmt, statementsIn } from '../../lang/interpret/walk.ts'
 import type { TBlock, TStmt } from '../../lang/typed.ts'
 
 /** Whether a block may change the step under way: its state, its effects, or whether its input counts as refused. */
-export function writesWork(block: TBlock): boolean {
+export function changesStep(block: TBlock): boolean {
   return [...statementsIn(block)].some(stmt => {
     switch (stmt.kind) {
       case 'let':
@@ -31,11 +31,11 @@ export function assigned(block: TBlock): string[] {
 }
 
 /** Whether what follows a block may be reached by way of it: not when every way through it returns. */
-export function goesOn(block: TBlock): boolean {
+export function fallsThrough(block: TBlock): boolean {
   const last: TStmt | undefined = block.at(-1)
   if (!last) return true
   if (last.kind === 'return') return false
-  if (last.kind === 'if') return !last.otherwise || partsOfStmt(last).blocks.some(goesOn)
-  if (last.kind === 'match') return last.arms.some(arm => goesOn(arm.body))
+  if (last.kind === 'if') return !last.otherwise || partsOfStmt(last).blocks.some(fallsThrough)
+  if (last.kind === 'match') return last.arms.some(arm => fallsThrough(arm.body))
   return true
 }

@@ -3,7 +3,7 @@ import type { Node, NodeState } from '../../core/stack.ts'
 import type { TModel, TProgram } from '../../lang/typed.ts'
 
 /** What is translated: a checked model, with its nodes configured and its operator's choices worked out. */
-export interface Setting {
+export interface ModelInstance {
   readonly model: TModel
   readonly program: TProgram
   /** In the order of their ids. */
@@ -44,7 +44,7 @@ export interface Features {
   readonly variables: readonly string[]
 }
 
-export function featuresOf({ model, nodes }: Setting): Features {
+export function featuresOf({ model, nodes }: ModelInstance): Features {
   const { transport, lossy, duplicating, timersEarly, faults, operators } = model.world
   const several = nodes.length > 1
   const views = transport === 'views'
@@ -102,7 +102,7 @@ export function action(
 }
 
 /** Spends one of a budget: the line that does, and whether it primes `left`. Nothing where there is no end to it. */
-export function spending(name: string, features: Features): { readonly lines: string[]; readonly primed: string[] } {
+export function spendBudget(name: string, features: Features): { readonly lines: string[]; readonly primed: string[] } {
   if (!features.budgets.has(name)) return { lines: [], primed: [] }
   return { lines: [`Spend("${name}")`], primed: ['left'] }
 }
