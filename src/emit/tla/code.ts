@@ -3,9 +3,9 @@ import { type Doc, group, indent, join, line, softline } from '../layout.ts'
 
 export { atom, type Code, parenthesise } from '../code.ts'
 
-/** How tightly TLA+ operators bind here. Where TLA+ leaves two of them without an order, brackets stand. */
+/** The precedence levels of TLA+ operators. Operands are parenthesised where TLA+ defines no relative precedence. */
 export const prec = {
-  /** `LET`, `IF`, `CASE`, quantifiers, `CHOOSE`: they reach as far right as they can. */
+  /** `LET`, `IF`, `CASE`, quantifiers and `CHOOSE` extend as far to the right as possible. */
   open: 0,
   implies: 1,
   junction: 3,
@@ -23,7 +23,7 @@ export const prec = {
   atom: 18,
 } as const
 
-/** Items between brackets, on one line or one a line; TLA+ has no comma after the last. */
+/** A comma-separated list, on one line or with one item per line. TLA+ allows no trailing comma. */
 function delimited(open: string, items: readonly Doc[], close: string): Doc {
   if (items.length === 0) return `${open}${close}`
   return group([open, indent([softline, join([',', line], items)]), softline, close])
@@ -52,13 +52,13 @@ export function record(fields: readonly (readonly [string, Code])[]): Code {
   )
 }
 
-/** `[base EXCEPT !.a = x, !.b = y]`; each way begins with `.` or `[`. */
+/** `[base EXCEPT !.a = x, !.b = y]`. Each path begins with `.` or `[`. */
 export function except(base: Code, changes: readonly (readonly [string, Code])[]): Code {
   const items = changes.map(([path, value]): Doc => ['!', path, ' = ', value.doc])
   return atom(group(['[', base.doc, ' EXCEPT', indent([line, join([',', line], items)]), ']']))
 }
 
-/** `of[at]`. */
+/** `of[index]`. */
 export function at(of: Code, index: Code): Code {
   return { doc: [parenthesise(of, prec.select), '[', index.doc, ']'], precedence: prec.select }
 }
@@ -68,12 +68,12 @@ export function dot(of: Code, name: string): Code {
   return { doc: [parenthesise(of, prec.select), '.', name], precedence: prec.select }
 }
 
-/** `left op right`, with brackets around whatever binds no tighter. */
+/** `left op right`. An operand is parenthesised unless its precedence is higher than the operator's. */
 export function infix(left: Code, op: string, right: Code, precedence: number): Code {
   return { doc: group([parenthesise(left, precedence + 1), ' ', op, indent([line, parenthesise(right, precedence + 1)])]), precedence }
 }
 
-/** `a /\ b /\ c`: parts that are junctions of the same kind are taken apart, others stand in brackets. */
+/** `a /\ b /\ c`. Nested junctions of the same operator are flattened. */
 export function junction(op: '/\\' | '\\/', ...parts: readonly Code[]): Code {
   const operands = parts.flatMap(part => (part.chain?.symbol === op ? part.chain.parts : [parenthesise(part, prec.not)]))
   if (parts.length === 1) return parts[0] as Code
@@ -95,7 +95,7 @@ export function not(of: Code): Code {
   return { doc: ['~', parenthesise(of, prec.select)], precedence: prec.not }
 }
 
-/** `LET name == value IN body`; several in a row stand at one depth. */
+/** `LET name == value IN body`. The body is not indented, so consecutive definitions line up. */
 export function letIn(name: string, value: Doc, body: Code): Code {
   const head: Doc = ['LET ', name, ' ==', group(indent([line, value])), ' IN']
   return { doc: group([head, line, body.doc]), precedence: prec.open }
@@ -108,7 +108,7 @@ export function letRecursive(name: string, params: readonly string[], value: Cod
   return { doc: group([declared, indent([line, '  ', head]), line, body.doc]), precedence: prec.open }
 }
 
-/** Chains of `ELSE IF` stand at one depth. */
+/** `IF … THEN … ELSE …`. A chain of `ELSE IF` is not indented further. */
 export function ifElse(condition: Code, then: Code, otherwise: Code): Code {
   const rest: Doc =
     otherwise.chain?.symbol === 'IF' ? ['ELSE ', otherwise.doc] : group(['ELSE', indent([line, otherwise.doc])])
@@ -119,7 +119,7 @@ export function ifElse(condition: Code, then: Code, otherwise: Code): Code {
   }
 }
 
-/** What follows a guard stays at the guard's depth. */
+/** `IF ~condition THEN left ELSE rest`, without indenting `rest`. */
 export function guarded(condition: Code, left: Code, rest: Code): Code {
   return { doc: group(['IF ', not(condition).doc, ' THEN ', left.doc, ' ELSE', line, rest.doc]), precedence: prec.open }
 }
@@ -154,7 +154,7 @@ export function lambda(names: readonly string[], body: Code): Code {
   return { doc: group(['LAMBDA ', names.join(', '), ' :', indent([line, body.doc])]), precedence: prec.open }
 }
 
-/** A text as TLA+ writes it. */
+/** A TLA+ string literal. */
 export function quoted(text: string): string {
   const inner = text.replace(/["\\]/g, '\\$&').replaceAll('\n', '\\n').replaceAll('\t', '\\t').replaceAll('\r', '\\r')
   return `"${inner}"`

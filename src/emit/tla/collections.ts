@@ -22,7 +22,7 @@ import { call } from './values.ts'
 
 type Slots = TRange['slots']
 
-/** What is iterated over, as a set: the items of a set or list, the keys of a map. */
+/** The iteration domain as a set: the items of a set or list, or the keys of a map. */
 export function itemSet(source: TExpr, scope: Scope): Code {
   if (source.kind === 'group') return groupOf(source.group)
   const of = expr(source, scope)
@@ -30,7 +30,7 @@ export function itemSet(source: TExpr, scope: Scope): Code {
   return source.type.kind === 'list' ? call(scope.module, 'ItemsOf', of) : of
 }
 
-/** The same in order, as a list: the items of a set or list, the keys of a map. */
+/** The iteration domain as a sequence. Sets and the keys of maps are sorted in ascending order. */
 export function itemsOf(source: TExpr, scope: Scope): Code {
   const { type } = source
   if (source.kind === 'group') return apply(scope.module.use('Ascending'), groupOf(source.group))
@@ -39,7 +39,7 @@ export function itemsOf(source: TExpr, scope: Scope): Code {
   return ascending(of, itemSet(source, scope), scope.module)
 }
 
-/** Binds one item to its slots: of a map the key, and as the second slot its value. */
+/** Binds the variables of one iteration. For a map, the first slot is the key and the second stands for `map[key]`. */
 export function bindItem(slots: Slots, source: TExpr, scope: Scope): [string, Scope] {
   const [first, second] = slots
   if (!first) return scope.name('each')
@@ -60,7 +60,7 @@ export function quantified(of: TExpr & { kind: 'quantified' }, scope: Scope): Co
   return of.quantifier === 'no' ? not(formula) : formula
 }
 
-/** A set, a list or a map made of each item of another. */
+/** Translates a set, list or map comprehension. */
 export function comprehension(of: TExpr & { kind: 'setOf' | 'listOf' | 'mapOf' }, scope: Scope): Code {
   switch (of.kind) {
     case 'setOf': {
@@ -78,7 +78,7 @@ export function comprehension(of: TExpr & { kind: 'setOf' | 'listOf' | 'mapOf' }
     case 'mapOf': {
       const [name, inner] = bindItem(of.gen.slots, of.gen.source, scope)
       const [key, value] = [expr(of.key, inner), expr(of.value, inner)]
-      // Each item its own key: a function at once. Otherwise keys may coincide, and the last of them counts.
+      // If the key is the bound variable, this is a function constructor. Otherwise keys may repeat, and the last pair wins.
       if (key.doc === name) return mapping(name, filteredSet(of.gen, scope), value)
       const pairs = apply(scope.module.use('Each'), filteredList(of.gen, scope), lambda([name], tuple(key, value)))
       return call(scope.module, 'MapOf', pairs)
@@ -93,7 +93,7 @@ function filteredSet(gen: TGenerator, scope: Scope): Code {
   return setFilter(name, source, expr(gen.where, inner))
 }
 
-/** First all items are asked for `where`, then the rest is sorted. */
+/** Filters the items by `where`, then sorts them by the `by` keys. */
 function filteredList(gen: TGenerator, scope: Scope): Code {
   let list = itemsOf(gen.source, scope)
   if (gen.where) {
@@ -104,7 +104,7 @@ function filteredList(gen: TGenerator, scope: Scope): Code {
   return apply(scope.module.use('SortedBy'), list, keyComparator(gen, scope))
 }
 
-/** The order of two items by their keys, the most significant first. */
+/** A `LAMBDA` that compares two items lexicographically by their sort keys. */
 function keyComparator(gen: TGenerator, scope: Scope): Code {
   const [a, first] = bindItem(gen.slots, gen.source, scope)
   const [b, second] = bindItem(gen.slots, gen.source, scope.name(a)[1])

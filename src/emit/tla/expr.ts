@@ -27,7 +27,7 @@ import { match } from './patterns.ts'
 import type { Scope } from './scope.ts'
 import { call, valueCode } from './values.ts'
 
-/** An expression. What may breach is an error of TLC's where it is asked for: an absent key, a division by zero. */
+/** Translates an expression. A runtime error in the spec, such as a missing key, becomes an evaluation error in TLC. */
 export function expr(of: TExpr, scope: Scope): Code {
   const sub = (part: TExpr) => expr(part, scope)
   switch (of.kind) {
@@ -75,7 +75,7 @@ export function expr(of: TExpr, scope: Scope): Code {
   }
 }
 
-/** What is made of other values, or taken from them. */
+/** Translates constructors, selectors and pattern matches. */
 function compound(of: TExpr, scope: Scope): Code {
   const sub = (part: TExpr) => expr(part, scope)
   const { module } = scope
@@ -125,7 +125,7 @@ function compound(of: TExpr, scope: Scope): Code {
   }
 }
 
-/** What a model's properties ask of the world. A node is its id. */
+/** Translates the expressions with which properties read the global state. A view of a node is represented by its id. */
 function view(of: TExpr, scope: Scope): Code {
   const sub = (part: TExpr) => expr(part, scope)
   switch (of.kind) {
@@ -182,10 +182,10 @@ function matchExpr(of: TExpr & { kind: 'match' }, scope: Scope): Code {
   return head(chain)
 }
 
-/** What the checker has ruled out. */
+/** The fall-through case of a match, which the type checker has shown to be unreachable. */
 export const unmatched: Code = apply('Assert', atom('FALSE'), atom('"no arm matches"'))
 
-/** A subject that is asked about more than once gets a name, unless it is one, or a way to a field. */
+/** Binds the subject of a match with `LET`, unless it is an access path. Returns the wrapper, the subject and the new scope. */
 export function subject(value: Code, scope: Scope): [(body: Code) => Code, Code, Scope] {
   if (value.precedence >= prec.select && isAccessPath(value)) return [body => body, value, scope]
   const [name, inner] = scope.name('of')
@@ -216,7 +216,7 @@ export function fieldOf(type: Type, name: string, scope: Scope): string {
   return scope.module.field(type.kind === 'record' && type.tag ? type.name : '', name)
 }
 
-/** A record; with a name in `kind` if it carries one. */
+/** A record constructor. A tagged record has its tag in the field `kind`. */
 export function recordCode(
   kind: string | undefined,
   declared: readonly { readonly name: string }[],

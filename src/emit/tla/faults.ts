@@ -3,7 +3,7 @@ import { type Action, action, type Features, type ModelInstance, spendBudget } f
 
 const crashSignal = 'Said(n, <<[kind |-> "crash"]>>)'
 
-/** Crashes between steps, restarts and reboots, as far as the world has them. */
+/** The actions for crashes between steps, restarts and reboots, where the model allows these faults. */
 export function nodeFaults({ model }: ModelInstance, features: Features): Action[] {
   const { crashes, restarts, reboots } = model.world.faults
   return [
@@ -56,12 +56,12 @@ function reboot(features: Features): Action {
   )
 }
 
-/** A new view around a node that came or went. */
+/** Installs a new view in the partition of node `n`, which has just started or crashed. */
 function installed(q: string, upNodes: string): string {
   return `Settled(Installed(${q}, Around(n, ${upNodes})))`
 }
 
-/** The node starts from this state; monitors hear this before what it says. */
+/** Starts node `n` from the state `before`. Monitors receive `signals` before the signals that the start emits. */
 function started(before: string, upNodes: string, signals: string, features: Features): string {
   if (features.views) return installed(`Restarted(n, Starting(n, ${before}), ${signals})`, upNodes)
   return `LET r == Starting(n, ${before}) IN ${linkStart(features, upNodes, signals)}`
@@ -75,7 +75,7 @@ function linkStart(features: Features, upNodes: string, signals: string): string
   ].join('\n         ')
 }
 
-/** What crashes and restarts are made of. */
+/** The auxiliary operators of the crash and restart actions. */
 export function faultHelpers({ model }: ModelInstance, features: Features): string[] {
   const { crashes, restarts, reboots } = model.world.faults
   const found: string[] = []

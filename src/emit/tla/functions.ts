@@ -6,7 +6,7 @@ import type { Module } from './module.ts'
 import { Scope } from './scope.ts'
 import { functionBody } from './stmt.ts'
 
-/** A call of a function. One of a machine reads its state and configuration from the step under way. */
+/** Translates a call. A machine's function takes the step record as its first argument, for the state and configuration. */
 export function functionCall(fn: TFn, args: readonly Code[], scope: Scope): Code {
   const name = functionName(fn, scope.module)
   return apply(name, ...(fn.owner === undefined ? [] : [scope.step()]), ...args)
@@ -27,19 +27,19 @@ function functionName(fn: TFn, module: Module): string {
       params.push(own)
       scope = inner
     }
-    // Functions that call each other in a circle: the name is known before its definition.
+    // TLA+ requires a recursive operator to be declared before it is used.
     if (isRecursive(fn)) module.write(`RECURSIVE ${name}(${params.map(() => '_').join(', ')})`)
     const body = 'expr' in fn.body ? expr(fn.body.expr, scope) : functionBody(fn.body.block, scope)
     module.define(name, params, body, fn.doc)
   })
 }
 
-/** A module as names begin with it, which have no hyphens: `models/view-filter` is `view_filter`. */
+/** The prefix for the names of a spec module: `models/view-filter` gives `view_filter`. */
 function prefixOf(module: string): string {
   return (module.split('/').at(-1) ?? '').replaceAll('-', '_')
 }
 
-/** The name of a constant of a module. */
+/** Defines a constant of the spec module `home` on first use, and returns its TLA+ name. */
 export function constantName(home: string, constant: string, module: Module): string {
   const declared = module.program.modules.get(home)?.consts.find(one => one.name === constant)
   if (!declared) throw new TypeError(`no constant ${constant} in ${home}`)

@@ -8,7 +8,7 @@ import type { Beginning, Features, ModelInstance } from './instance.ts'
 import { stateCode } from './states.ts'
 import { valueCode } from './values.ts'
 
-/** `Init` of a model that begins elsewhere: all that there is, as it is there. */
+/** `Init` for a model with `begins`: the precomputed global state, written out as literals. */
 function initFromState(instance: ModelInstance, features: Features, module: Module, down: boolean): string {
   const { nodes, monitors, model, beginning } = instance
   const { states, mail, monitors: monitorStates } = beginning as Beginning
@@ -48,7 +48,7 @@ HandedOver(letters) ==
                  <<[to |-> {last.to}, message |-> last.message]>>)
 `
 
-/** Who is up and reaches whom, and what faults are left. */
+/** The conjuncts of `Init` for the variables `up`, `parts`, `cuts` and `left`. */
 function worldLines(features: Features, down: boolean): string[] {
   const budgets = [...features.budgets].map(([name, most]) => `${name} |-> ${most}`).join(', ')
   return [
@@ -59,7 +59,7 @@ function worldLines(features: Features, down: boolean): string[] {
   ]
 }
 
-/** `Init`: every node started, ascending, and what it sent under way; where views begin with restarts, all are down. */
+/** `Init`: all nodes have started, in id order, and their messages are in flight. With views and restarts, all nodes are down instead. */
 export function init(instance: ModelInstance, features: Features, module: Module): string {
   const { model, nodes, monitors: monitorInstances } = instance
   const down = features.views && model.world.faults.restarts > 0

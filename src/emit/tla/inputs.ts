@@ -2,7 +2,7 @@ import { killActions } from './kills.ts'
 import { steppedVariables } from './links.ts'
 import { type Action, action, type Features, type ModelInstance, spendBudget } from './instance.ts'
 
-/** Timers that fire, what the operator does, and crashes in the middle of a step. */
+/** The actions for timers, operator commands and crashes in the middle of a step. */
 export function inputActions(instance: ModelInstance, features: Features, operators: readonly string[]): (string | Action)[] {
   const { world } = instance.model
   const all = steppedVariables(features)
@@ -58,7 +58,7 @@ export function inputActions(instance: ModelInstance, features: Features, operat
   return found
 }
 
-/** A crash in the middle of a step: what it had saved stays, what it was to send is lost. */
+/** A crash in the middle of a step: the step's persistent state survives, and its messages are lost. */
 function crashWithinStep(
   instance: ModelInstance,
   features: Features,

@@ -2,32 +2,32 @@ import type { AnyMachine, Input, MachineState, Named, NodeId } from '../../core/
 import type { Node, NodeState } from '../../core/stack.ts'
 import type { TModel, TProgram } from '../../lang/typed.ts'
 
-/** What is translated: a checked model, with its nodes configured and its operator's choices worked out. */
+/** The input of the translation: a type-checked model with configured nodes and enumerated operator commands. */
 export interface ModelInstance {
   readonly model: TModel
   readonly program: TProgram
   /** In the order of their ids. */
   readonly nodes: readonly Node[]
   readonly monitors: readonly { readonly machine: AnyMachine; readonly context: { readonly config: unknown } }[]
-  /** Each choice of the operator: where it may come (indices of nodes), and its clause. */
+  /** Each command that the operator can give: the index of its clause, the indices of its target nodes, and its signal. */
   readonly operators: readonly {
     readonly operator: number
     readonly at: readonly number[]
     readonly input: Input & { kind: 'signal' }
   }[]
-  /** Where the model begins, when not at the start of all nodes. */
+  /** The initial state of a model with `begins`. */
   readonly beginning?: Beginning
 }
 
-/** Nothing of a budget is spent, and everybody reaches everybody. */
+/** A global state with full budgets and a fully connected network. */
 export interface Beginning {
   readonly states: readonly NodeState[]
-  /** What is under way; of each sender in the order sent. */
+  /** The messages in flight. Those of one sender are in the order of sending. */
   readonly mail: readonly { readonly from: NodeId; readonly to: NodeId; readonly message: Named }[]
   readonly monitors: readonly MachineState[]
 }
 
-/** What the module has to say of this model's world; what it has not is not there. */
+/** The features that the model's world uses. The module omits the variables and actions of the others. */
 export interface Features {
   readonly links: 'datagram' | 'soup' | 'stream' | undefined
   readonly views: boolean
@@ -38,7 +38,7 @@ export interface Features {
   readonly parts: boolean
   readonly cuts: boolean
   readonly monitors: boolean
-  /** What the world may do a number of times, by the name of its clause; what it may do without end is not here. */
+  /** The finite, non-zero budgets of faults and operator commands, by name. */
   readonly budgets: ReadonlyMap<string, number>
   /** The variables of the module, in order. */
   readonly variables: readonly string[]
@@ -85,7 +85,7 @@ export interface Action {
   readonly text: string
 }
 
-/** An action: its lines are joined by `/\`, and what it does not prime stays. */
+/** Builds an action from its conjuncts. Variables that are not in `primed` are `UNCHANGED`. */
 export function action(
   doc: string,
   name: string,
@@ -101,7 +101,7 @@ export function action(
   return { name, text: [...head, ...all.map(one => `${indent}/\\ ${one}`)].join('\n') }
 }
 
-/** Spends one of a budget: the line that does, and whether it primes `left`. Nothing where there is no end to it. */
+/** The conjunct that decrements a budget, and the variable that it primes. Both are empty if there is no such budget. */
 export function spendBudget(name: string, features: Features): { readonly lines: string[]; readonly primed: string[] } {
   if (!features.budgets.has(name)) return { lines: [], primed: [] }
   return { lines: [`Spend("${name}")`], primed: ['left'] }

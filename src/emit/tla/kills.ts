@@ -19,7 +19,7 @@ const budgets = `\\* One action may draw on several budgets. \`rest\` lacks thos
 Allows(rest, what) == what \\in DOMAIN rest => rest[what] > 0
 Charged(rest, what) == IF what \\in DOMAIN rest THEN [rest EXCEPT ![what] = @ - 1] ELSE rest`
 
-/** Alternatives for each `operator` line: `then` gets the budgets that remain. */
+/** One disjunct for each `operator` line. `then` receives the budgets that remain after the command. */
 function byOperator(
   instance: ModelInstance,
   operators: readonly string[],

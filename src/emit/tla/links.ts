@@ -1,7 +1,7 @@
 import type { TWorld } from '../../lang/typed.ts'
 import { type Action, action, type Features, spendBudget } from './instance.ts'
 
-/** What is under way over links, and what becomes of it: `[from, message]`s to each node. */
+/** The operators and actions of point-to-point links. `inbox[n]` holds the messages in flight to node `n`. */
 export function linkOperators(world: TWorld, features: Features): (string | Action)[] {
   const { links } = features
   if (!links) return []
@@ -54,7 +54,7 @@ Receiving(n, letter) ==
 const busy = `\\* Something could be delivered right now.
 Busy == \\E n \\in Nodes : \\E letter \\in Choices(inbox[n]) : Reaches(letter.from, n)`
 
-/** What a step does to the variables that steps may change. */
+/** Defines `Stepped`, which applies the result of a node's step to the variables. */
 function stepped(features: Features): string {
   return [
     '\\* A node has taken a step; `boxes` holds the messages in flight, less the one it received.',
@@ -65,7 +65,7 @@ function stepped(features: Features): string {
   ].join('\n')
 }
 
-/** What a step primes. */
+/** The variables that a node's step primes. */
 export function steppedVariables(features: Features): string[] {
   return ['node', ...(features.links ? ['inbox'] : []), ...(features.monitors ? ['monitor', 'failed'] : [])]
 }
@@ -115,7 +115,7 @@ function losses(features: Features, lossy: number): Action[] {
   ]
 }
 
-/** In an action in which monitors hear nothing. */
+/** The conjunct for an action in which monitors receive no signal, so that no assertion fails. */
 export function noSignals(features: Features): string[] {
   return features.monitors ? ["failed' = {}"] : []
 }

@@ -5,7 +5,7 @@ import { expr } from './expr.ts'
 import type { Scope } from './scope.ts'
 import { type Body, changesOf, statements, type Continuation } from './stmt.ts'
 
-/** A loop is an operator that calls itself with what its body has changed; what follows the loop is where it ends. */
+/** Translates a loop to a recursive operator of the variables that its body changes. The base case is the continuation. */
 export function loop(stmt: TStmt & { kind: 'for' | 'while' }, scope: Scope, then: Continuation, body: Body): Code {
   return stmt.kind === 'for' ? forLoop(stmt, scope, then, body) : whileLoop(stmt, scope, then, body)
 }
@@ -13,7 +13,7 @@ export function loop(stmt: TStmt & { kind: 'for' | 'while' }, scope: Scope, then
 function forLoop(stmt: TStmt & { kind: 'for' }, scope: Scope, then: Continuation, body: Body): Code {
   const changes = changesOf(stmt.body, scope)
   const [name, outer] = scope.name('each')
-  // A map is read once, before the loop: the body may change the field that it came from.
+  // A map is evaluated once, before the loop, because the body may assign the field that holds it.
   const [sourceName, wide] = outer.name('through')
   const [items, withItems] = wide.name('items')
   const { params, inner } = changes.asParams(withItems)

@@ -23,8 +23,8 @@ import { type Body, statements } from './stmt.ts'
 import { call, fits } from './values.ts'
 
 /**
- * The operators of a machine: `M_First(x)`, its state before it starts, and `M_Step(w, input)`, one step. An input is
- * `[is, body, from]`; of a monitor `from` is the node whose signal it hears.
+ * Defines `M_First(x)`, the state of machine `M` before it starts, and `M_Step(w, input)`, its transition function. An input is a
+ * record `[is, body, from]`. For a monitor, `from` is the node that emitted the signal.
  */
 export function machineOperators(machine: TMachine, module: Module): void {
   module.registerRoutines(machine)
@@ -97,7 +97,7 @@ function phaseLocalFields(machine: TMachine): TStateField[] {
   return machine.state.filter(field => field.phases !== undefined && field.phases.length < machine.phases.length)
 }
 
-/** Fields that are tied to other phases go back to what they were at first. */
+/** Defines `M_Settled`, which resets the fields that belong to other phases to their initial values. */
 function defineReset(machine: TMachine, phaseLocal: readonly TStateField[], module: Module): void {
   const changes = phaseLocal.map(field => {
     const here = infix(
@@ -112,7 +112,7 @@ function defineReset(machine: TMachine, phaseLocal: readonly TStateField[], modu
   module.define(`${machine.name}_Settled`, ['w'], body, ['State tied to other phases is reset to its initial value.'])
 }
 
-/** Defines the handler's operator; its call, in the step `w` with `input`. */
+/** Defines the operator of a handler, and returns its application to `w` and the fields of `input`. */
 function handlerCall(handler: THandler, machine: TMachine, module: Module): Code {
   const title = handler.shape?.name ?? handler.input
   const name = module.names.claim(

@@ -7,14 +7,14 @@ import { Names } from '../names.ts'
 import type { Code } from './code.ts'
 import { prelude } from './prelude.ts'
 
-/** Something that has no counterpart in the module; caught where the module is made, and told as a value. */
+/** Thrown for a construct that has no translation. The entry points catch it and return it as `refused`. */
 export class Unsupported extends Error {}
 
-/** A TLA+ module under construction. A definition is written when it is first asked for, after those that it needs. */
+/** A TLA+ module under construction. Each definition is written on first use, after the definitions that it depends on. */
 export class Module {
   readonly program: TProgram
   readonly names = new Names(reserved)
-  /** Whether it asks a function that no spec has. */
+  /** Whether the module calls an `extern fn`, which has no body in TLA+. */
   callsExtern = false
   readonly #texts: string[] = []
   readonly #used = new Set<string>()
@@ -22,13 +22,13 @@ export class Module {
   readonly #renamed: ReadonlySet<string>
   readonly #owners = new Map<TRoutine, string>()
 
-  /** `named` are all records with a name, and cases with a payload, that values of this module may be. */
+  /** `named` lists all tagged records and enum cases that can occur in the values of this module. */
   constructor(program: TProgram, named: readonly TaggedRecord[]) {
     this.program = program
     this.#renamed = ambiguous(named)
   }
 
-  /** An operator of the prelude, by its name there. */
+  /** Writes an operator of the prelude on first use, and returns its name. */
   use(name: string): string {
     if (!this.#used.has(name)) {
       this.#used.add(name)
@@ -39,7 +39,7 @@ export class Module {
     return name
   }
 
-  /** The name of what `of` is translated to; `make` defines it, the first time. */
+  /** Returns the TLA+ name of the declaration `of`. On first use, `make` writes its definition. */
   once(of: object, wanted: string, make: (name: string) => void): string {
     const known = this.#known.get(of)
     if (known !== undefined) return known
@@ -55,7 +55,7 @@ export class Module {
     this.#texts.push([...doc.map(comment), print(text, 100).trimEnd()].join('\n'))
   }
 
-  /** A machine's routines carry its name. */
+  /** Records the machine as the owner of its routines, whose names it prefixes. */
   registerRoutines(machine: TMachine): void {
     for (const routine of machine.routines) this.#owners.set(routine, machine.name)
   }
@@ -63,7 +63,7 @@ export class Module {
     return this.#owners.get(routine) ?? ''
   }
 
-  /** Text as it is. */
+  /** Appends text verbatim. */
   write(text: string): void {
     this.#texts.push(text)
   }
@@ -72,7 +72,7 @@ export class Module {
     this.#texts.push(`${'-'.repeat(96)}\n\\* ${title}`)
   }
 
-  /** How a field is called: with its record's name where another record's fields could be mistaken for this one's. */
+  /** The TLA+ name of a field of the record `of`. It is prefixed with the tag if the record is ambiguous. */
   field(of: string, name: string): string {
     const plain = name.replace(/^_+/, 'item')
     return this.#renamed.has(of) ? `${of}_${plain}` : plain
@@ -83,7 +83,7 @@ export class Module {
   }
 }
 
-/** A comment; a blank line stays one. */
+/** A TLA+ line comment. */
 export function comment(text: string): string {
   return `\\* ${text}`.trimEnd()
 }
@@ -94,8 +94,8 @@ export interface TaggedRecord {
 }
 
 /**
- * Names whose fields have to carry them. TLC compares records of equal fields value by value, and refuses to compare a
- * number with a text; so fields of one name in two such records have to be of one type.
+ * The tags of records that have the same field names as another record, but different field types. TLC compares such records field
+ * by field and fails on values of different types, so their field names must be made distinct.
  */
 function ambiguous(named: readonly TaggedRecord[]): Set<string> {
   const found = new Set<string>()
@@ -109,7 +109,7 @@ function ambiguous(named: readonly TaggedRecord[]): Set<string> {
   return found
 }
 
-/** Every record with a name, and every case with a payload, within these shapes. */
+/** Collects the tagged records and the cases of enums with payloads that occur in these shapes. */
 export function taggedRecordsIn(shapes: readonly Shape[]): TaggedRecord[] {
   const seen = new Set<Shape>()
   const found = new Map<string, TaggedRecord>()
@@ -136,7 +136,7 @@ export function taggedRecordsIn(shapes: readonly Shape[]): TaggedRecord[] {
   return [...found.values()]
 }
 
-/** Names that the standard modules and this module's frame have taken. */
+/** The keywords of TLA+, and the names that the standard modules and the fixed part of the translation use. */
 const reserved: readonly string[] = [
   ...'ASSUME ASSUMPTION AXIOM CASE CHOOSE CONSTANT CONSTANTS DOMAIN ELSE ENABLED EXCEPT EXTENDS IF IN INSTANCE'.split(
     ' ',
@@ -144,7 +144,7 @@ const reserved: readonly string[] = [
   ...'LAMBDA LET LOCAL MODULE OTHER RECURSIVE SUBSET THEN THEOREM UNCHANGED UNION VARIABLE VARIABLES WITH'.split(' '),
   ...'TRUE FALSE BOOLEAN STRING Nat Int Seq Len Append Head Tail SubSeq SelectSeq Cardinality IsFiniteSet'.split(' '),
   ...'Print PrintT Assert JavaTime TLCGet TLCSet Permutations SortSeq RandomElement Any ToString TLCEval'.split(' '),
-  // `heard` is a parameter of the frame's, which models call properties by.
+  // `heard` is a parameter of fixed operators, and models also use it as the name of a property.
   ...'Init Next Spec Nodes Config node up inbox parts cuts left monitor failed heard'.split(' '),
   ...Object.keys(prelude),
 ]

@@ -3,7 +3,7 @@ import type { Module } from './module.ts'
 import { oneLine, settings } from './nodes.ts'
 import type { Features, ModelInstance } from './instance.ts'
 
-/** What monitors do with what they hear. */
+/** The operators that pass emitted signals to the monitors. */
 export function monitorOperators({ model, monitors }: ModelInstance, features: Features, module: Module): string {
   const said = 'Said(n, signals) == [i \\in DOMAIN signals |-> [at |-> n, signal |-> signals[i]]]'
   if (!features.monitors) return said
@@ -34,7 +34,7 @@ Unheard == [state |-> monitor, failed |-> {}]
 Listen(heard) == LET m == Listened(Unheard, heard) IN monitor' = m.state /\\ failed' = m.failed`
 }
 
-/** A monitor's configuration: its defaults. */
+/** The configuration of a monitor, which consists of its defaults. */
 export function monitorConfig({ machine, context }: ModelInstance['monitors'][number], module: Module): string {
   return oneLine(settings(machine, context.config as Readonly<Record<string, Value>>, module))
 }

@@ -1,7 +1,7 @@
 import { steppedVariables, noSignals } from './links.ts'
 import { type Action, action, type Features, spendBudget } from './instance.ts'
 
-/** Who reaches whom. */
+/** Defines `Together`, `Reaches` and `Healed`, which describe the connectivity of the network. */
 export function reachOperators(features: Features): string {
   const { parts, cuts } = features
   const reaches = [...(parts ? ['Together(a, b)'] : []), ...(cuts ? ['<<a, b>> \\notin cuts'] : [])]
@@ -15,7 +15,7 @@ export function reachOperators(features: Features): string {
   ].join('\n')
 }
 
-/** Splits, cuts, and their ends. */
+/** The actions that partition the network, cut links, and undo both. */
 export function networkFaults(features: Features): (string | Action)[] {
   const found: (string | Action)[] = []
   const add = (doc: string, name: string, bounds: string, lines: readonly string[], primed: readonly string[]) =>

@@ -7,7 +7,7 @@ import type { Module } from './module.ts'
 import type { Features, ModelInstance } from './instance.ts'
 import { valueCode } from './values.ts'
 
-/** The nodes: who they are, how they are configured, what one of them does with an input, and what a crash leaves. */
+/** Defines the node ids, their configurations, the step of a node's stack, and the state that survives a crash. */
 export function nodeOperators(instance: ModelInstance, features: Features, module: Module): void {
   module.section('The nodes')
   const { model, nodes } = instance
@@ -42,12 +42,12 @@ export function settings(machine: AnyMachine, config: Readonly<Record<string, Va
   return record(machine.config.map(one => [one.name, valueCode(one.shape, config[one.name] as Value, module)]))
 }
 
-/** Nodes by what differs between stacks, in the order of the ids. */
+/** One representative node for each stack. */
 function byStack(nodes: readonly Node[]): Map<string, Node> {
   return new Map(nodes.map(node => [node.stack.name, node]))
 }
 
-/** One case for each stack; a plain value where there is only one. */
+/** A `CASE` on the node `n` with one arm for each stack, or a plain value if there is only one stack. */
 function perStack(nodes: readonly Node[], make: (node: Node) => string): string {
   const stacks = [...byStack(nodes).values()]
   if (stacks.length === 1) return `  ${make(stacks[0] as Node)}`
@@ -77,7 +77,7 @@ function stepOf(nodes: readonly Node[]): string {
   return `\\* One machine's part in a step of its node.\nPartOf(n, machine, state, input) ==\n${cases.join('\n')}`
 }
 
-/** Which machines of each stack take what, lowest first. */
+/** The tables of the machines that handle each kind of input, from the bottom of the stack upwards. */
 function dispatchTables(nodes: readonly Node[]): string {
   const all = [...byStack(nodes).values()]
   const table = (is: string, of: (machine: AnyMachine) => readonly { readonly name: string }[]) => {
@@ -152,7 +152,7 @@ function persistentState(nodes: readonly Node[]): string {
   return `\\* The persistent state of a node, which survives a crash.\nKept(n, state) ==\n${perStack(nodes, make)}`
 }
 
-/** As one line of text. */
+/** Prints code without line breaks. */
 export function oneLine(code: Code): string {
   return print(code.doc, Number.POSITIVE_INFINITY).trimEnd()
 }

@@ -4,7 +4,7 @@ import { beginningOf } from '../../explore/world/beginning.ts'
 import type { TModel, TProgram } from '../../lang/typed.ts'
 import { emitTla, type TlaModule } from './tla.ts'
 
-/** A model of a program as a TLA+ module; a refused configuration is a refusal too. */
+/** Instantiates a model and translates it to TLA+. An invalid configuration is also reported as `refused`. */
 export function tlaOf(
   model: TModel,
   program: TProgram,

@@ -5,18 +5,18 @@ import type { Type } from '../../lang/typed.ts'
 import { apply, atom, type Code, quoted } from './code.ts'
 import { type Module, Unsupported } from './module.ts'
 
-/** Whether TLA+'s own `<` is the order of this type. */
+/** Whether values of this type are ordered by the `<` of TLA+. */
 export function isNumber(type: Type): boolean {
   return type.kind === 'int' || type.kind === 'node' || type.kind === 'duration' || type.kind === 'view'
 }
 
-/** A set of this type as a list in the canonical order. */
+/** Sorts a set of this type into a sequence, in the canonical order. */
 export function ascending(of: Type, set: Code, module: Module): Code {
   if (isNumber(of)) return apply(module.use('Ascending'), set)
   return apply(module.use('Sorted'), set, atom(before(of, module)))
 }
 
-/** The least or the greatest of a set that is not empty. */
+/** The minimum or maximum of a non-empty set. */
 export function extreme(of: Type, set: Code, which: 'least' | 'greatest', module: Module): Code {
   if (isNumber(of)) return apply(module.use(which === 'least' ? 'LeastOf' : 'GreatestOf'), set)
   const sorted = ascending(of, set, module)
@@ -25,7 +25,7 @@ export function extreme(of: Type, set: Code, which: 'least' | 'greatest', module
 
 const orders = new WeakMap<Module, Map<string, string>>()
 
-/** An operator that says whether one value of this type comes before another. */
+/** Defines the strict canonical order of a type on first use, and returns the name of the operator. */
 export function before(type: Type, module: Module): string {
   if (type.kind === 'view') return before({ kind: 'node' }, module)
   const known = orders.get(module) ?? new Map<string, string>()
@@ -39,7 +39,7 @@ export function before(type: Type, module: Module): string {
   return name
 }
 
-/** `a` before `b`, as text; both are names or ways to a field. */
+/** The formula for `a < b` in the canonical order. Both operands are names or access paths. */
 function less(shape: Shape, a: string, b: string, module: Module): string {
   switch (shape.kind) {
     case 'int':
@@ -84,7 +84,7 @@ function fieldByField(
   return text === '' ? 'FALSE' : `(${text})`
 }
 
-/** Item by item, a prefix first. */
+/** The lexicographic order, in which a proper prefix comes first. */
 function itemByItem(shape: Shape & { kind: 'list' | 'set' | 'option' }, a: string, b: string, module: Module): string {
   const item = before(shape.of, module)
   const list = (of: string) => {

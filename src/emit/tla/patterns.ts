@@ -4,7 +4,7 @@ import { at, atom, type Code, dot, infix, emptyTuple, quoted, prec } from './cod
 import type { Scope } from './scope.ts'
 import { scalar } from './values.ts'
 
-/** When a value matches: all of these hold. What the pattern binds stands in the scope for its place in the value. */
+/** A value matches if all conditions hold. The scope maps each variable of the pattern to its access path in the value. */
 export interface Matched {
   readonly conditions: readonly Code[]
   readonly scope: Scope

@@ -1,6 +1,6 @@
 /**
- * What the module needs of values that TLA+'s standard modules do not have: each operator with those that it needs. An
- * option is `<<>>` or `<<value>>`, a list a sequence, a map a function, a record with a name has it in `kind`.
+ * Library operators that the standard modules of TLA+ lack, each with its dependencies. An option is `<<>>` or `<<value>>`, a list
+ * is a sequence, a map is a function, and a tagged record has its tag in `kind`.
  */
 export const prelude: Readonly<Record<string, { readonly text: string; readonly needs?: readonly string[] }>> = {
   // ---------------------------------------------------------------- lists, sets and maps

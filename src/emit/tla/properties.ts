@@ -6,17 +6,17 @@ import type { Module } from './module.ts'
 import { Scope } from './scope.ts'
 import type { Features, ModelInstance } from './instance.ts'
 
-/** What of the model's properties is in the module. */
+/** The TLA+ names of the model's properties. */
 export interface Properties {
-  /** The invariant that each `always` property, or assertion of a monitor, is. */
+  /** Maps each `always` property and each assertion of a monitor to its invariant. */
   readonly always: ReadonlyMap<string, string>
-  /** By `sometimes` property, the invariant that says it never happens. */
+  /** Maps each `sometimes` property to its negation, an invariant that TLC is expected to find violated. */
   readonly never: ReadonlyMap<string, string>
   /** Properties that are not in the module, each with the reason. */
   readonly leftOut: readonly string[]
 }
 
-/** The properties: `always` as invariants, `sometimes` as invariants that say it never happens. */
+/** Defines an invariant for each `always` property, and the negation of each `sometimes` property. */
 export function properties(
   { model }: ModelInstance,
   features: Features,
@@ -56,7 +56,7 @@ function defineNegation(name: string, module: Module): string {
   return never
 }
 
-/** The names of what monitors assert. */
+/** The names of the monitors' assertions. */
 function assertions(monitors: readonly TMachine[]): string[] {
   const blocks = monitors.flatMap(one => [...one.handlers, ...one.routines].map(part => part.body))
   const all = blocks.flatMap(block => [...statementsIn(block)])

@@ -5,7 +5,7 @@ import { Scope } from './scope.ts'
 import { type Body, statements } from './stmt.ts'
 import { call } from './values.ts'
 
-/** What a routine comes to: the step after it, or with what it returns, `[w, value]`. */
+/** Translates a routine call. It evaluates to the new step record, or to `[w, value]` if the routine returns a value. */
 export function routineCall(of: RoutineCall, scope: Scope): Code {
   const name = routineName(of.routine, scope)
   return apply(name, scope.step(), ...of.args.map(arg => expr(arg, scope)))

@@ -3,14 +3,14 @@ import { atom, type Code, dot } from './code.ts'
 import type { Module } from './module.ts'
 
 /**
- * The names in sight at one place of the module. TLA+ does not let a name hide another, so a new one is given another
- * ending where its own is taken. Never changed: binding gives another scope.
+ * An immutable environment that maps the spec's variables to TLA+ expressions. TLA+ forbids shadowing, so a name that is already in
+ * scope gets a numeric suffix.
  */
 export class Scope {
   readonly module: Module
-  /** The step under way, or what stands for it where only configuration may be read; absent in functions of a module. */
+  /** The current step record, or a record with only `self` and `config` for initial values. Absent in top-level functions. */
   readonly work: Code | undefined
-  /** Where `field` reads: a machine's state, or in a monitor's property the monitor's. */
+  /** The record from which state fields are read: the state of a machine, or of the monitor that owns the property. */
   readonly state: Code | undefined
   readonly #slots: ReadonlyMap<string, Code>
   readonly #taken: ReadonlySet<string>
@@ -33,7 +33,7 @@ export class Scope {
     return new Scope(module, undefined, undefined, new Map(), new Set())
   }
 
-  /** A free name, taken from now on. */
+  /** Returns a fresh name, and a scope in which it is taken. */
   name(wanted: string): [string, Scope] {
     const base = wanted.replaceAll('_', '') || 'it'
     let name = base
@@ -41,23 +41,23 @@ export class Scope {
     return [name, new Scope(this.module, this.work, this.state, this.#slots, new Set([...this.#taken, name]))]
   }
 
-  /** A local value under a name of its own. */
+  /** Binds a local variable to a fresh name. */
   bind(slot: Slot): [string, Scope] {
     const [name, scope] = this.name(slot.name)
     return [name, scope.substitute(slot.slot, atom(name))]
   }
 
-  /** A local value that this code stands for. */
+  /** Maps a local variable to an expression. */
   substitute(slot: string, code: Code): Scope {
     return new Scope(this.module, this.work, this.state, new Map([...this.#slots, [slot, code]]), this.#taken)
   }
 
-  /** From here on this is the step under way. */
+  /** Makes `work` the current step record. */
   withStep(work: Code): Scope {
     return new Scope(this.module, work, dot(work, 'state'), this.#slots, this.#taken)
   }
 
-  /** The state of a monitor, without a step. */
+  /** Reads state fields from `state`, outside any step. */
   withState(state: Code): Scope {
     return new Scope(this.module, undefined, state, this.#slots, this.#taken)
   }
@@ -71,7 +71,7 @@ export class Scope {
     return this.#slots.has(slot)
   }
 
-  /** The step under way under this name, and others that stand as they are. */
+  /** The current step record. */
   step(): Code {
     if (!this.work) throw new TypeError('no step is in progress here')
     return this.work

@@ -6,7 +6,7 @@ import { atom, type Code, quoted, record, setOf } from './code.ts'
 import type { Module } from './module.ts'
 import { valueCode } from './values.ts'
 
-/** A record of these fields, and of more. */
+/** A record of the declared fields, followed by those in `more`. */
 export function fieldsCode(
   declared: TMachine['config'],
   values: Readonly<Record<string, Value>>,
@@ -17,7 +17,7 @@ export function fieldsCode(
   return own.length + more.length === 0 ? atom('<<>>') : record([...own, ...more])
 }
 
-/** The state of a machine, its phase and its timers among the fields. */
+/** The state of a machine as a record, including its phase and its armed timers. */
 export function stateCode(state: MachineState, machine: TMachine, module: Module): Code {
   const phase = state.phase === undefined ? [] : [['phase', atom(quoted(state.phase))] as const]
   const armed = [...(state.armed as SortedSet<Named>)].map(timer => {

@@ -9,7 +9,7 @@ import { oneLine } from './nodes.ts'
 import { fieldsCode, stateCode } from './states.ts'
 import { scalar, valueCode } from './values.ts'
 
-/** One step of a machine as a reducer took it. */
+/** One step of a machine, with the result that its reducer computed. */
 export interface StepCase {
   readonly context: Context<unknown>
   readonly before: MachineState
@@ -18,8 +18,8 @@ export interface StepCase {
 }
 
 /**
- * A module that has the operators of one machine, and assumes of each of these steps that they come to the same; TLC
- * names the line of an assumption that is false. Cases with values that TLC does not have are left out.
+ * Builds a module for differential testing: the operators of one machine, and for each case an `ASSUME` that they give the reducer's
+ * result. TLC reports the line of a false assumption. Cases with values that TLC cannot represent are omitted.
  */
 export function stepModule(
   name: string,

@@ -12,23 +12,23 @@ import { call, fits, scalar } from './values.ts'
 import { assigned, fallsThrough, changesStep } from './writes.ts'
 
 /**
- * What comes after a statement, given what is in sight there. A statement is translated together with what follows it:
- * an assignment gives a new name to what follows, and a guard that fails does without it.
+ * The code that follows a statement, as a function of the scope there. Statements are translated in continuation-passing style: an
+ * assignment is a `LET` around its continuation, and a failed guard skips the continuation.
  */
 export interface Continuation {
   readonly code: (scope: Scope) => Code
-  /** Short enough to be written more than once. */
+  /** Whether the code is short enough to be duplicated. */
   readonly short: boolean
 }
 
-/** What a body comes to when it is left. */
+/** The result of a body: `end` if it exits without a value, `returned` if it returns one. */
 export interface Body {
   readonly of: 'handler' | 'routine' | 'fn'
   readonly end: (scope: Scope) => Code
   readonly returned: (value: Code, scope: Scope) => Code
 }
 
-/** A function's block: the value that it returns. */
+/** Translates the block of a function to its return value. */
 export function functionBody(block: TBlock, scope: Scope): Code {
   const body: Body = { of: 'fn', end: () => unmatched, returned: value => value }
   return statements(block, scope, { code: body.end, short: true }, body)
@@ -91,14 +91,14 @@ function refused(scope: Scope): Code {
   return call(scope.module, 'Refuse', scope.step())
 }
 
-/** Goes on with another step under way. */
+/** Continues with `work` as the current step record. */
 export function withStep(work: Code, scope: Scope, then: Continuation): Code {
   const [name, inner] = scope.name('w')
   if (then.short) return then.code(scope.withStep(work))
   return letIn(name, work.doc, then.code(inner.withStep(atom(name))))
 }
 
-/** A value, and what is in sight after it: a routine that returns one has changed the step. */
+/** Passes a value and the scope after its evaluation to `then`. A routine call also replaces the step record. */
 function withValue(value: TValue, scope: Scope, then: (value: Code, scope: Scope) => Code): Code {
   if (value.kind !== 'routineCall') return then(expr(value, scope), scope)
   const made = routineCall(value as RoutineCall, scope)
@@ -130,7 +130,7 @@ function effect(stmt: Effect, scope: Scope): Code {
   }
 }
 
-/** A value that stays in the state, or leaves the step, keeps the ranges of its type. */
+/** Asserts that a value that is stored or output lies within the ranges of its type. */
 function rangeChecked(type: Type, value: Code, stmt: TStmt, scope: Scope): Code {
   if (type.kind === 'view' || !hasRange(type)) return value
   const where = atom(quoted(`line ${stmt.span.line}`))
@@ -144,7 +144,7 @@ function rangeChecked(type: Type, value: Code, stmt: TStmt, scope: Scope): Code 
   return atom(['(', letIn(name, value.doc, ifElse(atom(inRange), atom(name), outside)).doc, ')'])
 }
 
-/** A routine on the right side runs first; then comes the way down to what is replaced, and the value. */
+/** Translates an assignment. A routine on the right-hand side runs first, so the target is read from the step that it returns. */
 function assignment(stmt: TStmt & { kind: 'assign' }, scope: Scope, then: Continuation): Code {
   return withValue(stmt.value, scope, (value, inner) => {
     const { target, path } = stmt
@@ -162,7 +162,7 @@ function nameOf(code: Code): string {
   return typeof code.doc === 'string' ? (/^[a-z]+/i.exec(code.doc)?.[0] ?? 'it') : 'it'
 }
 
-/** The whole value with what lies at the end of a path replaced. */
+/** A copy of `base` in which the component at `path` is `value`. */
 function replaceAtPath(value: Code, base: Code, path: readonly TPathStep[], scope: Scope): Code {
   const [step, ...rest] = path
   if (!step) return value
@@ -191,8 +191,8 @@ function matchStmt(stmt: TStmt & { kind: 'match' }, scope: Scope, then: Continua
 }
 
 /**
- * Ways that meet again: what follows them becomes an operator of what they may have changed, unless it is short or only
- * one of them gets there.
+ * Translates branches that share a continuation. It becomes a local operator (a join point) of the variables that the branches may
+ * change, unless it is short or at most one branch reaches it.
  */
 function withJoinPoint(branches: readonly TBlock[], scope: Scope, then: Continuation, make: (next: Continuation, scope: Scope) => Code): Code {
   if (then.short || branches.filter(fallsThrough).length <= 1) return make(then, scope)
@@ -204,11 +204,11 @@ function withJoinPoint(branches: readonly TBlock[], scope: Scope, then: Continua
   return letIn(head, then.code(inner).doc, make(next, outer))
 }
 
-/** What a block may change of what is in sight: the step under way, and locals from outside. */
+/** The variables that a block may change: the step record, and the locals of enclosing blocks. */
 export interface Changes {
-  /** New names for them, as parameters. */
+  /** Binds them to fresh parameter names. */
   readonly asParams: (scope: Scope) => { readonly params: readonly string[]; readonly inner: Scope }
-  /** What they are, as arguments. */
+  /** Returns their current values, as arguments. */
   readonly asArgs: (scope: Scope) => readonly Code[]
 }
 

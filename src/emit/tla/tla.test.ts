@@ -16,7 +16,7 @@ function programOf(...texts: readonly { module: string; file: string; text: stri
 
 const emitted = new WeakMap<TModel, ReturnType<typeof emitTla>>()
 
-/** Of one model once, however many tests look at it. */
+/** Each model is translated once for all tests. */
 function emit(model: TModel, program: TProgram): ReturnType<typeof emitTla> {
   const made = emitted.get(model) ?? emitUncached(model, program)
   emitted.set(model, made)
@@ -66,7 +66,7 @@ model One { nodes 1 of S  world { operator Go(n in 1 .. 3) at any node } }`
 describe('a model as a TLA+ module', () => {
   const shipped = programOf(...readSpecs())
 
-  test.runIf(thorough)('these are not said, and no others', () => {
+  test.runIf(thorough)('exactly these models are unsupported', () => {
     const all = modelsIn(shipped).filter(one => !isSupported(one, shipped))
     // All of these run the controller's machines, or have clocks.
     const ofFaults =
@@ -167,7 +167,7 @@ describe('a model as a TLA+ module', () => {
     ])
   })
 
-  test.each(supportedModels(shipped).map(one => [one.name, one] as const))('%s can be said', (_, model) => {
+  test.each(supportedModels(shipped).map(one => [one.name, one] as const))('%s can be translated', (_, model) => {
     const made = emit(model, shipped)
     if ('refused' in made) throw new Error(made.refused.join())
     expect(made.text.startsWith('-')).toBe(true)
@@ -176,7 +176,7 @@ describe('a model as a TLA+ module', () => {
     )
   })
 
-  test.each(supportedModels(shipped).map(one => [one.name, one] as const))('%s defines names of TLA+', (_, model) => {
+  test.each(supportedModels(shipped).map(one => [one.name, one] as const))('%s defines only valid TLA+ identifiers', (_, model) => {
     const made = emit(model, shipped)
     if ('refused' in made) throw new Error(made.refused.join())
     const names = [...made.text.matchAll(/^([^\s\\][^(=\n]*?)(\(.*\))? ==/gm)].map(found => found[1] as string)
@@ -185,7 +185,7 @@ describe('a model as a TLA+ module', () => {
     expect(names.filter(name => !/^\w+(\[.*)?$/.test(name))).toEqual([])
   })
 
-  test.each(supportedModels(shipped).map(one => [one.name, one] as const))('no local of %s hides a definition', (_, model) => {
+  test.each(supportedModels(shipped).map(one => [one.name, one] as const))('no local of %s shadows a definition', (_, model) => {
     const { text } = emit(model, shipped) as TlaModule
     const bare = text.replace(/\\\*.*/g, '').replace(/"[^"]*"/g, '""')
     const defined = new Set([...bare.matchAll(/^(\w+)(?:\([^)]*\))? ==/gm)].map(found => found[1]))
@@ -196,11 +196,11 @@ describe('a model as a TLA+ module', () => {
       ...[...bare.matchAll(/LAMBDA ([\w, ]+) :/g)].flatMap(found => (found[1] as string).split(', ')),
       ...[...bare.matchAll(/^\w+\(([\w, ]+)\) ==/gm)].flatMap(found => (found[1] as string).split(', ')),
     ]
-    // `{node[n] …`, `{S \in …` of the frame are not bound names; what is bound begins with a small letter.
+    // `{node[n] …`, `{S \in …` in the fixed operators are not binders; bound names begin in lower case.
     expect(bound.filter(name => /^[a-z]/.test(name) && defined.has(name))).toEqual([])
   })
 
-  test('an assignment names what follows anew, and a guard leaves the rest out', () => {
+  test('an assignment binds a fresh name, and a failed guard skips the continuation', () => {
     const module = moduleOf(
       machine(`  state { sum: int = 0 }
   on Go(n) {
@@ -226,7 +226,7 @@ describe('a model as a TLA+ module', () => {
     )
   })
 
-  test('ways that meet again share what follows, with what they changed', () => {
+  test('branches share their continuation as an operator of the changed variables', () => {
     const module = moduleOf(
       machine(`  state { sum: int = 0 }
   on Go(n) {
@@ -262,7 +262,7 @@ describe('a model as a TLA+ module', () => {
     )
   })
 
-  test('a loop is an operator that calls itself; a routine gives the step and its value', () => {
+  test('a loop is a recursive operator, and a routine returns the step and its value', () => {
     const module = moduleOf(
       machine(`  state { sum: int = 0  seen: set<int> = {} }
   on Go(n) {
@@ -300,7 +300,7 @@ describe('a model as a TLA+ module', () => {
     )
   })
 
-  test('operators stand in brackets where TLA+ has no order for them', () => {
+  test('operands are parenthesised where TLA+ defines no precedence', () => {
     const module = moduleOf(
       machine(`  state { a: bool = true  s: set<int> = { 1 }  x: int = 2 }
   on Go(n) {
@@ -320,7 +320,7 @@ describe('a model as a TLA+ module', () => {
     )
   })
 
-  test('fields that TLC could mistake for those of another record carry the name of theirs', () => {
+  test('fields that TLC could confuse with those of another record are prefixed with their tag', () => {
     const module = moduleOf(
       machine('  state { last: int = 0 }\n  on Go(n) { emit Gone(n: n) }')
         .replace('signal Gone(n: int)', 'signal Gone(n: int)\nsignal Named(n: text)')
@@ -339,7 +339,7 @@ describe('a model as a TLA+ module', () => {
     expect(emit(modelsIn(program)[0] as TModel, program)).toEqual({ refused: [expect.stringMatching(why)] })
   })
 
-  test('the configuration asks for invariants; for counting, what monitors just told is no part of a state', () => {
+  test('the configuration lists the invariants, and hides failed assertions when states are counted', () => {
     const program = shipped
     const made = emit(modelsIn(program).find(one => one.name === 'Evs2') as TModel, program) as TlaModule
     expect(tlcConfig(made, ['oneRing'], true).split('\n')).toEqual([

@@ -1,3 +1,9 @@
+/*
+ * Translates a model to a TLA+ module for TLC. Handlers and routines become pure operators on a step record `w` (`Work` in
+ * `prelude`), which holds a machine's state and the messages (`sent`) and signals (`said`) of the step so far: see `machine`,
+ * `stmt` and `expr`. `nodes` composes machines into stacks, `world` builds `Init` and `Next`, and `properties` the invariants.
+ */
+
 import { whyAwaits } from '../../core/stack.ts'
 import type { TModel } from '../../lang/typed.ts'
 import { machineOperators } from './machine.ts'
@@ -7,15 +13,15 @@ import { type Properties, properties } from './properties.ts'
 import { type Features, featuresOf, type ModelInstance } from './instance.ts'
 import { worldOperators } from './world.ts'
 
-/** A model as a TLA+ module, with what a configuration of TLC needs to know of it. */
+/** A translated model, with the names that a TLC configuration needs. */
 export interface TlaModule extends Properties {
   readonly name: string
   readonly text: string
-  /** Whether there are monitors: then `Shown` is the state without what they just told. */
+  /** Whether the model has monitors. If so, the module defines the view `Shown`, which is the state without `failed`. */
   readonly monitored: boolean
 }
 
-/** Translates a model; what TLA+ cannot say, or this translation does not, is refused by name. */
+/** Translates a model, or lists the constructs that prevent its translation. */
 export function emitTla(instance: ModelInstance): TlaModule | { readonly refused: readonly string[] } {
   const refused = unsayable(instance.model)
   if (instance.nodes.some(one => whyAwaits(one.stack))) refused.push('messages that wait (`await`)')
@@ -28,7 +34,7 @@ export function emitTla(instance: ModelInstance): TlaModule | { readonly refused
   }
 }
 
-/** A configuration of TLC that asks for these invariants. With `counting`, states differ by what Muster tells apart. */
+/** A TLC configuration that checks these invariants. With `counting`, TLC distinguishes the same states as Muster does. */
 export function tlcConfig(module: TlaModule, invariants: readonly string[], counting = false): string {
   return [
     'INIT Init',
@@ -40,7 +46,7 @@ export function tlcConfig(module: TlaModule, invariants: readonly string[], coun
   ].join('\n')
 }
 
-/** What of a model this translation does not say; models of which it is empty are said. */
+/** Lists the features of a model's world that the translation does not support. */
 export function unsayable({ world }: Pick<TModel, 'world'>): string[] {
   const found: string[] = []
   if (world.clocks) found.push('timed clocks')
@@ -63,7 +69,7 @@ function translate(instance: ModelInstance): TlaModule {
   const features = featuresOf(instance)
   const machines = [...new Set(model.groups.flatMap(group => group.stack.machines))]
   const module = new Module(program, taggedRecordsOf(instance))
-  // First of all, so that they have the names that the model gives them and no local has.
+  // Properties claim their names first, so that they keep them and no local variable takes one.
   const names = new Map(model.properties.map(one => [one, module.names.claim(one.name, `Property_${one.name}`)]))
   module.use('Ascending')
   module.use('LeastOf')
@@ -77,7 +83,7 @@ function translate(instance: ModelInstance): TlaModule {
   return { name: model.name, text, always, never, monitored: features.monitors, leftOut }
 }
 
-/** Every record with a name that a value of this model may be, so that no two are mistaken for each other. */
+/** All tagged records that can occur in the values of this model. */
 function taggedRecordsOf({ model, nodes }: ModelInstance): TaggedRecord[] {
   const machines = [...nodes.flatMap(node => node.stack.machines)]
   const own = [...model.groups.flatMap(group => group.stack.machines), ...model.monitors]

@@ -7,7 +7,7 @@ import { type Module, Unsupported } from './module.ts'
 
 type Fields = Readonly<Record<string, Value>>
 
-/** A value of this type, written out. */
+/** Translates a constant value of the given type. */
 export function valueCode(type: Type, value: Value, module: Module): Code {
   const items = (of: Shape, all: Iterable<Value>) => [...all].map(one => valueCode(of, one, module))
   switch (type.kind) {
@@ -51,7 +51,7 @@ function named(
   return record(kind === undefined ? own : [['kind', atom(quoted(kind))], ...own])
 }
 
-/** A number, a text, or true or false. */
+/** A TLA+ literal for an integer, a string or a Boolean. */
 export function scalar(value: Value): Code {
   if (typeof value === 'boolean') return atom(value ? 'TRUE' : 'FALSE')
   if (typeof value === 'string') return atom(quoted(value))
@@ -60,7 +60,7 @@ export function scalar(value: Value): Code {
   return value < 0 ? { doc: `-${-value}`, precedence: prec.negate } : atom(String(value))
 }
 
-/** Whether a value keeps the ranges that its type states, anywhere inside; `undefined` when it states none. */
+/** The predicate that a value satisfies all integer ranges in its type, or `undefined` if the type has none. */
 export function fits(shape: Shape, value: Code, module: Module, depth = 0): string | undefined {
   const text = (code: Code) => code.doc as string
   const x = `v${depth}`

@@ -1,7 +1,7 @@
 import { quoted } from './code.ts'
 import type { Features, ModelInstance } from './instance.ts'
 
-/** The abstract membership: installing a view, and delivering what its members say until nobody says any more. */
+/** The operators of abstract membership: installing a view, and delivering its members' multicasts until none is left. */
 export function viewOperators(
   { model }: ModelInstance,
   features: Features,

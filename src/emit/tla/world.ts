@@ -12,7 +12,7 @@ import type { Features, ModelInstance } from './instance.ts'
 import { valueCode } from './values.ts'
 import { viewOperators } from './views.ts'
 
-/** The world: who reaches whom, what is under way, what may happen, where it begins and what comes next. */
+/** Defines the environment (network, monitors, faults and operator commands), and then `Init` and `Next`. */
 export function worldOperators(instance: ModelInstance, features: Features, module: Module): void {
   const { model } = instance
   const { world } = model
@@ -44,7 +44,7 @@ export function worldOperators(instance: ModelInstance, features: Features, modu
   module.write(['Next ==', ...bounds.map(name => `  /\\ ${name}`), `  /\\ ${disjuncts.join('\n').trimStart()}`].join('\n'))
 }
 
-/** A world without links and without views. */
+/** Defines `Stepped` for a world without links or views. */
 function stepped(features: Features): string {
   return [
     '\\* A node has taken a step.',
@@ -54,7 +54,7 @@ function stepped(features: Features): string {
   ].join('\n')
 }
 
-/** For each clause of the operator, the set of its choices: where, and which signal. */
+/** Defines, for each `operator` clause, the set of its choices of target nodes and signal. Returns the names of the sets. */
 function operatorChoices({ model, nodes, operators }: ModelInstance, module: Module): string[] {
   return model.world.operators.map((clause, i) => {
     const choices = operators

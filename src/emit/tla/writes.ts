@@ -1,7 +1,7 @@
 import { partsOfStmt, statementsIn } from '../../lang/interpret/walk.ts'
 import type { TBlock, TStmt } from '../../lang/typed.ts'
 
-/** Whether a block may change the step under way: its state, its effects, or whether its input counts as refused. */
+/** Whether a block may change the step record: its state, its effects, or whether its input counts as refused. */
 export function changesStep(block: TBlock): boolean {
   return [...statementsIn(block)].some(stmt => {
     switch (stmt.kind) {
@@ -22,7 +22,7 @@ export function changesStep(block: TBlock): boolean {
   })
 }
 
-/** The locals that a block assigns, each once, in the order of the text. */
+/** The locals that a block assigns, without duplicates, in source order. */
 export function assigned(block: TBlock): string[] {
   const slots = [...statementsIn(block)].flatMap(stmt =>
     stmt.kind === 'assign' && 'slot' in stmt.target ? [stmt.target.slot] : [],
@@ -30,7 +30,7 @@ export function assigned(block: TBlock): string[] {
   return [...new Set(slots)]
 }
 
-/** Whether what follows a block may be reached by way of it: not when every way through it returns. */
+/** Whether control may reach the end of a block. It is false if every branch of the last statement returns. */
 export function fallsThrough(block: TBlock): boolean {
   const last: TStmt | undefined = block.at(-1)
   if (!last) return true
