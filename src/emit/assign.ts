@@ -1,10 +1,10 @@
 import { endOf } from '../lang/interpret/statements.ts'
 import type { TExpr, TPathStep, TStmt } from '../lang/typed.ts'
 import { calling, hugging, textOf, prec, parenthesise } from './code.ts'
-import { emitExpr, member, place } from './expr.ts'
+import { emitExpr, member, position } from './expr.ts'
 import type { Body } from './file.ts'
 import { type Doc, record } from './layout.ts'
-import { emitValue, ranged, widened } from './stored-value.ts'
+import { emitValue, rangeChecked, widened } from './stored-value.ts'
 
 type Assign = TStmt & { kind: 'assign' }
 
@@ -15,7 +15,7 @@ type Assign = TStmt & { kind: 'assign' }
 export function emitAssign(stmt: Assign, body: Body): Doc[] {
   const { target, path, site } = stmt
   const state = 'field' in target
-  const whereto = state ? `${body.part('state')}.${target.field}` : body.local(target.slot)
+  const targetText = state ? `${body.part('state')}.${target.field}` : body.local(target.slot)
   const before: Doc[] = []
   let value = emitValue(stmt.value, body)
   if (stmt.value.kind === 'routineCall' && path.length > 0) {
@@ -28,12 +28,12 @@ export function emitAssign(stmt: Assign, body: Body): Doc[] {
     const whole =
       path.length === 0
         ? widened(stmt.value, value, stmt.targetType, body)
-        : rebuilt(whereto, path, keys, value.doc, stmt, body)
-    return [...before, [`${whereto} = `, whole]]
+        : replaceAtPath(targetText, path, keys, value.doc, stmt, body)
+    return [...before, [`${targetText} = `, whole]]
   }
-  const checked = ranged(endOf(stmt), value.doc, stmt, body, stmt.value)
-  const result = rebuilt(whereto, path, keys, checked, stmt, body)
-  return [...before, [`${whereto} = `, site === undefined ? result : calling('x.wrote', String(site), result).doc]]
+  const checked = rangeChecked(endOf(stmt), value.doc, stmt, body, stmt.value)
+  const result = replaceAtPath(targetText, path, keys, checked, stmt, body)
+  return [...before, [`${targetText} = `, site === undefined ? result : calling('x.wrote', String(site), result).doc]]
 }
 
 /** A key is named twice on the way: anything but a name is worked out once, before. */
@@ -45,7 +45,7 @@ function keyOf(key: TExpr, before: Doc[], body: Body): Doc {
   return name
 }
 
-function rebuilt(
+function replaceAtPath(
   base: Doc,
   path: readonly TPathStep[],
   keys: readonly (Doc | undefined)[],
@@ -57,14 +57,14 @@ function rebuilt(
   if (!step) return value
   const { file } = body
   const key = keys[0] ?? ''
-  const at = place(stmt)
+  const at = position(stmt)
   const last = path.length === 1
-  const down: Doc = last
+  const child: Doc = last
     ? ''
     : step.kind === 'field'
       ? [parenthesise({ doc: base, precedence: prec.call }, prec.call), `.${step.name}`]
       : calling(file.use(step.of === 'map' ? 'valueAt' : 'itemAt'), base, key, at).doc
-  const inner = last ? value : rebuilt(down, path.slice(1), keys.slice(1), value, stmt, body)
+  const inner = last ? value : replaceAtPath(child, path.slice(1), keys.slice(1), value, stmt, body)
   if (step.kind === 'field')
     return hugging(file.use('alter'), base, record([member(step.name, { doc: inner, precedence: prec.arrow })])).doc
   return step.of === 'map'

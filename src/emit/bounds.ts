@@ -1,7 +1,7 @@
 import type { TExpr } from '../lang/typed.ts'
 
 /** More than any collection can have of items. */
-const most = 2 ** 32
+const maxCollectionSize = 2 ** 32
 
 /**
  * The most that the absolute value of an integer expression can be, where that is plain to see: such arithmetic is
@@ -17,7 +17,7 @@ export function boundOf(expr: TExpr): number {
     case 'config':
       return rangeOf(expr)
     case 'builtin':
-      if (expr.op === 'size') return most
+      if (expr.op === 'size') return maxCollectionSize
       if (expr.op === 'least' || expr.op === 'greatest') return Math.max(...expr.args.map(boundOf))
       return Number.POSITIVE_INFINITY
     case 'if':
@@ -30,7 +30,7 @@ export function boundOf(expr: TExpr): number {
       return expr.op === 'mod' ? Math.min(left, right) : Number.POSITIVE_INFINITY
     }
     default:
-      return expr.kind === 'self' ? most : Number.POSITIVE_INFINITY
+      return expr.kind === 'self' ? maxCollectionSize : Number.POSITIVE_INFINITY
   }
 }
 

@@ -2,7 +2,7 @@ import { isPlain } from '../core/shape.ts'
 import { within as exprsWithin } from '../lang/interpret/walk.ts'
 import type { Slot, TExpr, TGenerator } from '../lang/typed.ts'
 import { atom, type Code, calling, prec, parenthesise } from './code.ts'
-import { emitExpr, place, typeArgs } from './expr.ts'
+import { emitExpr, position, typeArgs } from './expr.ts'
 import type { Body } from './file.ts'
 import { bracketed, type Doc, group, indent, softline } from './layout.ts'
 import { emitView, nodesOf } from './views.ts'
@@ -15,7 +15,7 @@ export function emitCollection(expr: TExpr, body: Body): Code {
   switch (expr.kind) {
     case 'index': {
       const name = file.use(expr.base.type.kind === 'list' ? 'itemAt' : 'valueAt')
-      return calling(name, sub(expr.base), sub(expr.key), place(expr))
+      return calling(name, sub(expr.base), sub(expr.key), position(expr))
     }
     case 'set': {
       const of = type.kind === 'set' ? type.of : type
@@ -41,11 +41,11 @@ export function emitCollection(expr: TExpr, body: Body): Code {
       return calling([file.use('mapOf'), args], bracketed('[', pairs, ']'))
     }
     case 'range':
-      return calling(file.use('range'), sub(expr.from), sub(expr.to), place(expr))
+      return calling(file.use('range'), sub(expr.from), sub(expr.to), position(expr))
     case 'setOf':
       return emitSetOf(expr, body)
     case 'listOf':
-      return isWhole(expr.item, expr.gen) &&
+      return isIdentity(expr.item, expr.gen) &&
         !expr.gen.where &&
         expr.gen.by.length === 0 &&
         expr.gen.source.type.kind === 'list'
@@ -106,11 +106,11 @@ function method(name: string, argument: Doc): Doc {
 
 /** A comprehension as an array: first `where` of all, then sorted, then each made into an item. */
 export function arrayOf(expr: Comprehension, body: Body): Doc {
-  const { chain, params } = goneThrough(expr, body)
+  const { chain, params } = iterationOf(expr, body)
   if (expr.kind === 'mapOf') {
     const pair = bracketed(
       '[',
-      madeIn(expr).map(one => emitExpr(one, body).doc),
+      resultExprs(expr).map(one => emitExpr(one, body).doc),
       ']',
     )
     return [chain, method('map', lambda(params, atom([pair, body.file.typed(' as const')])))]
@@ -120,19 +120,19 @@ export function arrayOf(expr: Comprehension, body: Body): Doc {
 }
 
 /** The same with what makes each into an item apart. */
-export function pickedOf(expr: ListComprehension, body: Body): { readonly items: Doc; readonly pick: Doc } {
-  const { chain, params } = goneThrough(expr, body)
+export function splitProjection(expr: ListComprehension, body: Body): { readonly items: Doc; readonly pick: Doc } {
+  const { chain, params } = iterationOf(expr, body)
   return { items: chain, pick: lambda(params, emitExpr(expr.item, body)) }
 }
 
-function madeIn(expr: Comprehension): readonly TExpr[] {
+function resultExprs(expr: Comprehension): readonly TExpr[] {
   return expr.kind === 'mapOf' ? [expr.key, expr.value] : [expr.item]
 }
 
 /** What is made into items, in order, and the name of each. */
-function goneThrough(expr: Comprehension, body: Body): { readonly chain: Doc; readonly params: string } {
+function iterationOf(expr: Comprehension, body: Body): { readonly chain: Doc; readonly params: string } {
   const { gen } = expr
-  const used = slotsIn([...madeIn(expr), ...(gen.where ? [gen.where] : []), ...gen.by])
+  const used = slotsIn([...resultExprs(expr), ...(gen.where ? [gen.where] : []), ...gen.by])
   const { items, params } = itemsOf(gen.source, gen.slots, used, body)
   let chain: Doc = items
   if (gen.where) chain = [chain, method('filter', lambda(params, emitExpr(gen.where, body)))]
@@ -148,7 +148,7 @@ function goneThrough(expr: Comprehension, body: Body): { readonly chain: Doc; re
 }
 
 /** The item is what is gone through, unchanged. */
-function isWhole(item: TExpr, gen: TGenerator): boolean {
+function isIdentity(item: TExpr, gen: TGenerator): boolean {
   return gen.slots.length === 1 && item.kind === 'local' && item.slot === gen.slots[0]?.slot
 }
 
@@ -156,7 +156,7 @@ function emitSetOf(expr: Extract<TExpr, { readonly item: TExpr }>, body: Body): 
   const { file } = body
   const { gen } = expr
   const kind = gen.source.type.kind
-  if (isWhole(expr.item, gen) && gen.source.kind !== 'listOf' && (kind === 'set' || (kind === 'list' && !gen.where))) {
+  if (isIdentity(expr.item, gen) && gen.source.kind !== 'listOf' && (kind === 'set' || (kind === 'list' && !gen.where))) {
     const source = emitExpr(gen.source, body)
     if (!gen.where) return kind === 'set' ? source : calling(file.use('toSet'), source.doc)
     const used = slotsIn([gen.where])

@@ -17,7 +17,7 @@ export function edgesOf(machine: TMachine): Edge[] {
   for (const handler of machine.handlers) {
     // A machine starts once, in its first phase.
     const phases = handler.input === 'start' ? handler.phases.slice(0, 1) : handler.phases
-    for (const to of becomes(handler.body)) {
+    for (const to of targetPhases(handler.body)) {
       for (const from of phases) {
         const edge = found.get(`${from} ${to}`) ?? { from, to, inputs: [] }
         const input = nameOf(handler)
@@ -36,17 +36,17 @@ export function nameOf(handler: THandler): string {
 }
 
 /** The phases that a body may become, itself or through routines. */
-function becomes(block: TBlock): Set<string> {
+function targetPhases(block: TBlock): Set<string> {
   const phases = new Set<string>()
   const seen = new Set<TRoutine>()
-  const open: TBlock[] = [block]
-  for (let next = open.pop(); next !== undefined; next = open.pop()) {
+  const pending: TBlock[] = [block]
+  for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
     for (const stmt of statementsIn(next)) {
       if (stmt.kind === 'become') phases.add(stmt.phase)
       const call = stmt.kind === 'routine' ? stmt.call : 'value' in stmt ? stmt.value : undefined
       if (call?.kind !== 'routineCall' || seen.has(call.routine)) continue
       seen.add(call.routine)
-      open.push(call.routine.body)
+      pending.push(call.routine.body)
     }
   }
   return phases

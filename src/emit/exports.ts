@@ -1,7 +1,7 @@
 import type { TModule } from '../lang/typed.ts'
 import { type Context, importing } from './file.ts'
 import type { Doc } from './layout.ts'
-import { isPlain } from './plain.ts'
+import { isValueFunction } from './value-functions.ts'
 import { specifier } from './specifier.ts'
 
 /** For each `export use`, a statement that passes on all that was generated for its names. */
@@ -23,7 +23,7 @@ function generatedFor(name: string, home: TModule, context: Context): string[] {
     const parts = ['Config', ...(machine.phases.length > 0 ? ['Phase'] : []), 'State'].map(part => name + part)
     return [of.get(machine) as string, ...types(...parts.map(part => (names.has(part) ? `${part}_` : part)))]
   }
-  const fn = home.fns.find(one => one.name === name && isPlain(one))
+  const fn = home.fns.find(one => one.name === name && isValueFunction(one))
   const value = of.get(fn ?? `const ${name}`)
   return value === undefined ? [] : [value]
 }

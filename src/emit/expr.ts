@@ -11,7 +11,7 @@ import { bindingsOf, isFlat, literal, simpleSubject, testsOf } from './patterns.
 import { typeText } from './types.ts'
 
 /** `line:column`, for the operations that may breach. */
-export function place(node: { readonly span: { readonly line: number; readonly column: number } }): string {
+export function position(node: { readonly span: { readonly line: number; readonly column: number } }): string {
   return quoted(`${node.span.line}:${node.span.column}`)
 }
 
@@ -121,7 +121,7 @@ function emitNot(operand: TExpr, body: Body): Code {
 
 export function emitCall(fn: TFn, args: readonly TExpr[], body: Body): Code {
   const given = body.file.context.needs(fn) === 'nothing' ? [] : ['x']
-  if (given.length > 0) body.whole = true
+  if (given.length > 0) body.passesContext = true
   return calling(body.file.fnName(fn), ...given, ...args.map(arg => emitExpr(arg, body).doc))
 }
 
@@ -185,34 +185,34 @@ function conjunction(tests: readonly string[]): Code {
 function emitMatch(expr: TExpr & { kind: 'match' }, body: Body): Code {
   const { file } = body
   const known = simpleSubject(expr.subject, body)
-  const way = known ?? body.free('it')
+  const path = known ?? body.free('it')
   const flat = isFlat(expr.arms)
   const last = expr.arms.length - 1
   const chain = expr.arms.reduceRight<Code | undefined>((rest, arm, i) => {
-    const bindings = bindingsOf(arm.pattern, way)
-    for (const bind of bindings) body.ways.set(bind.slot.slot, bind.way)
-    const tests: Doc[] = testsOf(arm.pattern, way)
+    const bindings = bindingsOf(arm.pattern, path)
+    for (const bind of bindings) body.accessPaths.set(bind.slot.slot, bind.path)
+    const tests: Doc[] = testsOf(arm.pattern, path)
     if (arm.where) tests.push(parenthesise(emitExpr(arm.where, body), prec.equal))
     const value = bindings
       .filter(bind => bind.inner && inClosure(arm.value, bind.slot.slot))
       .reduceRight<() => Code>(
-        (rest, bind) => () => named(bind, body, rest),
+        (rest, bind) => () => bindToName(bind, body, rest),
         () => emitExpr(arm.value, body),
       )()
     if (tests.length === 0 || (flat && i === last)) return value
-    const otherwise = rest ?? calling(file.use('unmatched'), place(expr))
-    return ternary(join2(tests), parenthesise(value, prec.ternary), parenthesise(otherwise, prec.ternary))
+    const otherwise = rest ?? calling(file.use('unmatched'), position(expr))
+    return ternary(joinWithAnd(tests), parenthesise(value, prec.ternary), parenthesise(otherwise, prec.ternary))
   }, undefined)
-  const value = chain ?? calling(file.use('unmatched'), place(expr))
+  const value = chain ?? calling(file.use('unmatched'), position(expr))
   if (known !== undefined) return value
-  return calling(file.use('given'), emitExpr(expr.subject, body).doc, group([`${way} =>`, indent([line, value.doc])]))
+  return calling(file.use('given'), emitExpr(expr.subject, body).doc, group([`${path} =>`, indent([line, value.doc])]))
 }
 
 /** A value on the way gets a name of its own: what its tests made of its type then holds in closures, too. */
-function named(bind: ReturnType<typeof bindingsOf>[number], body: Body, rest: () => Code): Code {
+function bindToName(bind: ReturnType<typeof bindingsOf>[number], body: Body, rest: () => Code): Code {
   const name = body.free(bind.slot.name)
-  body.ways.set(bind.slot.slot, name)
-  return calling(body.file.use('given'), bind.way, group([`${name} =>`, indent([line, rest().doc])]))
+  body.accessPaths.set(bind.slot.slot, name)
+  return calling(body.file.use('given'), bind.path, group([`${name} =>`, indent([line, rest().doc])]))
 }
 
 const closures: ReadonlySet<TExpr['kind']> = new Set(['quantified', 'setOf', 'listOf', 'mapOf', 'match', 'is'])
@@ -222,6 +222,6 @@ function inClosure(expr: TExpr, slot: string): boolean {
   return [...parts(expr)].some(part => closures.has(part.kind) && uses(part))
 }
 
-function join2(tests: readonly Doc[]): Doc {
+function joinWithAnd(tests: readonly Doc[]): Doc {
   return tests.flatMap((test, i) => (i === 0 ? [test] : [' && ', test]))
 }

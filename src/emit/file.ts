@@ -2,7 +2,7 @@ import type { Shape } from '../core/shape.ts'
 import { callsIn, expressionsOf } from '../lang/interpret/walk.ts'
 import type { Slot, TExpr, TFn, TMachine, TModule, TProgram, TRoutine } from '../lang/typed.ts'
 import type { Doc } from './layout.ts'
-import { homes, Names, partials, reserved } from './names.ts'
+import { coreModules, Names, partials, reserved } from './names.ts'
 import { type Project, specifier } from './specifier.ts'
 
 /** What a function needs beside its arguments: nothing, the configuration, or the state of a step as well. */
@@ -105,15 +105,15 @@ export class File {
   }
 
   /** The top-level name of something declared in this file. */
-  own(what: TFn | TRoutine | Shape | string | object): string {
-    const name = this.#own.get(what)
+  own(key: TFn | TRoutine | Shape | string | object): string {
+    const name = this.#own.get(key)
     if (name === undefined) throw new TypeError('this has no name in the generated file')
     return name
   }
   /** Gives something a top-level name: the first of those wanted that is free. */
-  claim(what: unknown, ...wanted: readonly [string, ...string[]]): string {
+  claim(key: unknown, ...wanted: readonly [string, ...string[]]): string {
     const name = this.names.claim(...wanted)
-    this.#own.set(what, name)
+    this.#own.set(key, name)
     return name
   }
 
@@ -124,12 +124,12 @@ export class File {
       this.use('partialOps')
       return name
     }
-    const home = homes.get(name)
+    const home = coreModules.get(name)
     if (home === undefined) throw new TypeError(`no ${name} in src/core`)
     return this.#import(this.#values, `src/core/${home}`, name)
   }
   useType(name: string): string {
-    const home = homes.get(name)
+    const home = coreModules.get(name)
     if (home === undefined) throw new TypeError(`no type ${name} in src/core`)
     return this.#import(this.#types, `src/core/${home}`, name)
   }
@@ -141,31 +141,31 @@ export class File {
   typeName(shape: Shape): string | undefined {
     const found = this.context.declared.get(shape)
     if (!found) return undefined
-    return found.module === this.module.name ? this.own(shape) : this.#borrow(this.#types, found.module, shape)
+    return found.module === this.module.name ? this.own(shape) : this.#importDeclared(this.#types, found.module, shape)
   }
   /** The constant that describes a declared type. */
   shapeName(shape: Shape): string | undefined {
     const found = this.context.declared.get(shape)
     if (!found) return undefined
     if (found.module === this.module.name) return this.own(`shape ${found.name}`)
-    return this.#borrow(this.#values, found.module, `shape ${found.name}`)
+    return this.#importDeclared(this.#values, found.module, `shape ${found.name}`)
   }
   fnName(fn: TFn): string {
     const known = this.#own.get(fn)
-    return known ?? this.#borrow(this.#values, fn.module, fn)
+    return known ?? this.#importDeclared(this.#values, fn.module, fn)
   }
   constName(module: string, name: string): string {
-    const what = `const ${name}`
-    if (module === this.module.name) return this.own(what)
-    return this.#borrow(this.#values, module, what)
+    const key = `const ${name}`
+    if (module === this.module.name) return this.own(key)
+    return this.#importDeclared(this.#values, module, key)
   }
   machineName(machine: TMachine): string {
-    return this.#own.get(machine) ?? this.#borrow(this.#values, machine.module, machine)
+    return this.#own.get(machine) ?? this.#importDeclared(this.#values, machine.module, machine)
   }
 
   /** Imports what another module declares; under another name where this file has that one already. */
-  #borrow(into: Map<string, Set<string>>, module: string, what: unknown): string {
-    const name = this.context.exportsOf(module).of.get(what) as string
+  #importDeclared(into: Map<string, Set<string>>, module: string, key: unknown): string {
+    const name = this.context.exportsOf(module).of.get(key) as string
     if (!this.names.has(name) && (this.#origins.get(name) ?? module) === module) {
       this.#origins.set(name, module)
       return this.#import(into, `gen/${module}`, name)
@@ -232,11 +232,11 @@ export class Body {
   readonly machine: TMachine | undefined
   readonly uses = new Set<'state' | 'config' | 'self'>()
   /** `x` is passed on as it is. */
-  whole = false
+  passesContext = false
   /** Slots that are assigned later: what is bound to one is a snapshot. */
   readonly mutable = new Set<string>()
   /** In place of a slot that a pattern binds, the way to its value. */
-  readonly ways = new Map<string, string>()
+  readonly accessPaths = new Map<string, string>()
   readonly #locals = new Map<string, string>()
   readonly #own = new Set<string>()
   constructor(file: File, machine?: TMachine) {
@@ -246,7 +246,7 @@ export class Body {
   /** The JavaScript name of a slot, as near to the spec's as can be; it shadows nothing. */
   local(slot: string | Slot): string {
     const id = typeof slot === 'string' ? slot : slot.slot
-    const known = this.ways.get(id) ?? this.#locals.get(id)
+    const known = this.accessPaths.get(id) ?? this.#locals.get(id)
     if (known !== undefined) return known
     const name = this.free(typeof slot === 'string' ? slot : slot.name)
     this.#locals.set(id, name)

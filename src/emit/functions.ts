@@ -1,7 +1,7 @@
 import { isRecursive } from '../lang/interpret/walk.ts'
 import type { TFn, THandler, TMachine, TRoutine } from '../lang/typed.ts'
 import { calling } from './code.ts'
-import { place } from './expr.ts'
+import { position } from './expr.ts'
 import { Body, type File } from './file.ts'
 import { block, bracketed, type Doc, hard } from './layout.ts'
 import { capital } from './names.ts'
@@ -31,10 +31,10 @@ export function emitFn(fn: TFn, file: File, names: MachineNames | undefined, mac
   const own = fn.params.map((param): Doc => [body.local(param), file.typed(`: ${typeText(file, param.type)}`)])
   const inner = 'expr' in fn.body ? emitReturn(fn.body.expr, body) : emitBlock(fn.body.block, body, 'fn')
   const counted: Doc[] = isRecursive(fn)
-    ? [['return ', calling(file.use('nested'), ['() => ', block(inner)], place(fn)).doc]]
+    ? [['return ', calling(file.use('nested'), ['() => ', block(inner)], position(fn)).doc]]
     : inner
   const x: Doc = [
-    body.whole ? 'x' : body.parts(),
+    body.passesContext ? 'x' : body.parts(),
     file.typed(': ', (needs === 'given' ? names?.given : names?.reading) ?? ''),
   ]
   const params = needs === 'nothing' ? own : [x, ...own]
@@ -43,7 +43,7 @@ export function emitFn(fn: TFn, file: File, names: MachineNames | undefined, mac
     head,
     file.typed(`: ${typeText(file, fn.result)}`),
     ' ',
-    block([...(body.whole ? body.head() : []), ...counted]),
+    block([...(body.passesContext ? body.head() : []), ...counted]),
   ])
 }
 

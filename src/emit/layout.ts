@@ -75,12 +75,12 @@ export function print(doc: Doc, width = 120): string {
     if (typeof here === 'string') {
       out.push(here)
       column += here.length
-    } else if (isMany(here)) {
+    } else if (isConcat(here)) {
       for (let i = here.length - 1; i >= 0; i--) stack.push({ depth, flat, doc: here[i] as Doc })
     } else if (here.kind === 'indent') stack.push({ depth: depth + 1, flat, doc: here.of })
     else if (here.kind === 'group') {
-      const onOne = flat || isRoom(here.of, width - column, stack)
-      stack.push({ depth, flat: onOne, doc: here.of })
+      const fitsOnLine = flat || fits(here.of, width - column, stack)
+      stack.push({ depth, flat: fitsOnLine, doc: here.of })
     } else if (here.kind === 'broken') {
       if (!flat) out.push(here.text)
     } else if (here.kind === 'flat') {
@@ -97,21 +97,21 @@ export function print(doc: Doc, width = 120): string {
   return `${out.join('').replace(/[ ]+$/gm, '').trimEnd()}\n`
 }
 
-function isMany(doc: Doc): doc is readonly Doc[] {
+function isConcat(doc: Doc): doc is readonly Doc[] {
   return Array.isArray(doc)
 }
 
 /** Whether a document fits on what is left of the line, up to the first line end that may follow it. */
-function isRoom(doc: Doc, room: number, rest: readonly Item[]): boolean {
+function fits(doc: Doc, width: number, rest: readonly Item[]): boolean {
   const stack: { flat: boolean; doc: Doc }[] = [{ flat: true, doc }]
   let after = rest.length - 1
-  let left = room
+  let left = width
   while (left >= 0) {
     const item = stack.pop() ?? (after >= 0 ? rest[after--] : undefined)
     if (item === undefined) return true
     const { flat, doc: here } = item
     if (typeof here === 'string') left -= here.length
-    else if (isMany(here)) for (let i = here.length - 1; i >= 0; i--) stack.push({ flat, doc: here[i] as Doc })
+    else if (isConcat(here)) for (let i = here.length - 1; i >= 0; i--) stack.push({ flat, doc: here[i] as Doc })
     else if (here.kind === 'indent' || here.kind === 'group') stack.push({ flat, doc: here.of })
     else if (here.kind === 'broken') left -= flat ? 0 : here.text.length
     else if (here.kind === 'flat') left -= flat ? here.text.length : 0

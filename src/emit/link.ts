@@ -26,7 +26,7 @@ export interface LinkOptions {
   readonly world?: unknown
 }
 
-const linking = /^(import|export) \{([^}]*)\} from '([^']+)'$/gm
+const importPattern = /^(import|export) \{([^}]*)\} from '([^']+)'$/gm
 
 /** Runs generated JavaScript without writing a file: each module as a function of what it imports, when it is first asked for. */
 export function link({ textOf, libraries, world }: LinkOptions): (module: string) => Exports {
@@ -38,8 +38,8 @@ export function link({ textOf, libraries, world }: LinkOptions): (module: string
     if (text === undefined) throw new Error(`nothing was generated for ${name}`)
     const parts: Exports[] = []
     const names: string[] = []
-    const passedOn: Record<string, unknown> = {}
-    const imported = text.replace(linking, (_, keyword: string, list: string, from: string) => {
+    const reExported: Record<string, unknown> = {}
+    const imported = text.replace(importPattern, (_, keyword: string, list: string, from: string) => {
       const target = from.startsWith('.')
         ? path.posix.join('gen', path.posix.dirname(name), from).replace(/\.js$/, '')
         : from
@@ -47,7 +47,7 @@ export function link({ textOf, libraries, world }: LinkOptions): (module: string
       parts.push(exports)
       for (const one of list.split(',').flatMap(part => part.trim().replace(/ as .*/, '') || [])) {
         if (!(one in exports)) throw new Error(`${from} has no ${one}`)
-        if (keyword === 'export') passedOn[one] = exports[one]
+        if (keyword === 'export') reExported[one] = exports[one]
       }
       return keyword === 'export' ? '' : `const {${list.replaceAll(' as ', ': ')}} = $parts[${parts.length - 1}]`
     })
@@ -59,7 +59,7 @@ export function link({ textOf, libraries, world }: LinkOptions): (module: string
       parts: readonly Exports[],
       world: unknown,
     ) => Exports
-    const exports = { ...passedOn, ...make(parts, world) }
+    const exports = { ...reExported, ...make(parts, world) }
     loaded.set(name, exports)
     return exports
   }

@@ -8,15 +8,15 @@ import { documented, emitFn, emitHandler, emitRoutine, handlerName, type Machine
 import { block, bracketed, type Doc, group, hard, indent, join, line, lines, record } from './layout.ts'
 import { capital, property, quoted } from './names.ts'
 import { emitReact } from './reactions.ts'
-import { ranged } from './stored-value.ts'
+import { rangeChecked } from './stored-value.ts'
 import { comment, shapeDoc, typeText } from './types.ts'
 
 /** Gives a machine and its parts their names in the file. Machines of one file do not share any. */
 export function nameMachine(machine: TMachine, file: File, alone: boolean): MachineNames {
   const own = machine.name
-  const claim = (what: unknown, wanted: string) =>
-    alone ? file.claim(what, wanted, `${wanted}Of${own}`) : file.claim(what, `${wanted}Of${own}`)
-  const typeOf = (what: string) => file.claim(`${what} ${own}`, `${own}${what}`, `${own}${what}_`)
+  const claim = (key: unknown, wanted: string) =>
+    alone ? file.claim(key, wanted, `${wanted}Of${own}`) : file.claim(key, `${wanted}Of${own}`)
+  const typeOf = (key: string) => file.claim(`${key} ${own}`, `${own}${key}`, `${own}${key}_`)
   for (const fn of machine.fns) file.claim(fn, fn.name, `${fn.name}Of${own}`)
   for (const routine of machine.routines) file.claim(routine, routine.name, `${routine.name}Of${own}`)
   for (const handler of machine.handlers)
@@ -120,7 +120,7 @@ function emitFresh(machine: TMachine, file: File, names: MachineNames): Doc {
   const [phase] = machine.phases
   const fields: Doc[] = machine.state.map(field => {
     const value = emitExpr(field.initial, body).doc
-    const checked = ranged(field.shape, value, field, body, field.initial)
+    const checked = rangeChecked(field.shape, value, field, body, field.initial)
     return [`${property(field.name)}: `, checked]
   })
   const all = [
@@ -133,7 +133,7 @@ function emitFresh(machine: TMachine, file: File, names: MachineNames): Doc {
   const param = uses.length > 0 ? `{ ${uses.join(', ')} }` : ''
   return documented(comment(['The state before `start`.']), [
     `function ${file.own(`fresh ${machine.name}`)}(`,
-    callsX(machine)
+    passesContext(machine)
       ? ['x', file.typed(`: ${names.given}`)]
       : param === ''
         ? ''
@@ -141,11 +141,11 @@ function emitFresh(machine: TMachine, file: File, names: MachineNames): Doc {
     ')',
     file.typed(`: ${names.state}`),
     ' ',
-    block([...(callsX(machine) ? body.head() : []), made]),
+    block([...(passesContext(machine) ? body.head() : []), made]),
   ])
 
   /** A function that is called for an initial value takes `x` whole. */
-  function callsX(of: TMachine): boolean {
+  function passesContext(of: TMachine): boolean {
     return of.state.some(field =>
       [...exprs(field.initial)].some(one => one.kind === 'call' && file.context.needs(one.fn) !== 'nothing'),
     )
@@ -166,10 +166,10 @@ function emitCopy(machine: TMachine, file: File, names: MachineNames): Doc {
 
 /** What is done at the end of a step, when fields are tied to phases. */
 function emitSettle(machine: TMachine, file: File, names: MachineNames): Doc[] {
-  const tied = machine.state.filter(field => field.phases !== undefined)
-  if (tied.length === 0) return []
+  const phaseLocal = machine.state.filter(field => field.phases !== undefined)
+  if (phaseLocal.length === 0) return []
   const same = file.use('same')
-  const fields = tied.map(({ name, phases = [] }): Doc => {
+  const fields = phaseLocal.map(({ name, phases = [] }): Doc => {
     const elsewhere = phases.map(one => `phase !== ${quoted(one)} && `).join('')
     return [
       `if (${elsewhere}!${same}(state.${name}, first.${name})) `,
@@ -190,7 +190,7 @@ function emitSettle(machine: TMachine, file: File, names: MachineNames): Doc[] {
 // ------------------------------------------------------------------ data
 
 function emitSettings(machine: TMachine, file: File, names: MachineNames): Doc {
-  const asking = (expr: TMachine['requires'][number]['condition']): Doc => {
+  const thunk = (expr: TMachine['requires'][number]['condition']): Doc => {
     const body = new Body(file, machine)
     const value = emitExpr(expr, body)
     const parts = [...body.uses].sort()
@@ -208,10 +208,10 @@ function emitSettings(machine: TMachine, file: File, names: MachineNames): Doc {
     record([`name: ${quoted(field.name)}`, ['shape: ', shapeDoc(file, field.shape)], `optional: ${field.optional}`]),
   )
   const defaults = machine.config.flatMap(field =>
-    field.initial ? [[`${property(field.name)}: `, asking(field.initial)] as Doc] : [],
+    field.initial ? [[`${property(field.name)}: `, thunk(field.initial)] as Doc] : [],
   )
   const requires = machine.requires.map(one =>
-    record([['holds: ', asking(one.condition)], `reason: ${quoted(one.reason)}`]),
+    record([['holds: ', thunk(one.condition)], `reason: ${quoted(one.reason)}`]),
   )
   return [
     `const ${file.own(`settings ${machine.name}`)}`,
@@ -286,7 +286,7 @@ function emitValue(machine: TMachine, file: File, names: MachineNames): Doc {
   const copy = file.own(`copy ${machine.name}`)
   const settings = file.own(`settings ${machine.name}`)
   const sites = file.own(`sites ${machine.name}`)
-  const tied = machine.state.some(field => field.phases !== undefined)
+  const phaseLocal = machine.state.some(field => field.phases !== undefined)
   const given = `context, state, input, watch${asksLeft(machine) ? ', left' : ''}`
   const members: Doc[] = [
     ...[`kind: ${quoted(machine.kind)}`, `name: ${quoted(machine.name)}`, `module: ${quoted(machine.module)}`],
@@ -302,7 +302,7 @@ function emitValue(machine: TMachine, file: File, names: MachineNames): Doc {
     `configure: (self, given) => ${file.use('configure')}(${settings}, self, given)`,
     `initial: (context, kept) => ${file.use('firstState')}(${rules}, context, kept)`,
     `step: (${given}) => ${file.use('takeStep')}(${rules}, ${given})`,
-    `quick: ${file.use('quickStep')}(${rules}, ${copy}${tied ? `, ${file.own(`settle ${machine.name}`)}` : ''})`,
+    `quick: ${file.use('quickStep')}(${rules}, ${copy}${phaseLocal ? `, ${file.own(`settle ${machine.name}`)}` : ''})`,
   ]
   const parameters = [names.config, names.state, ...(machine.kind === 'machine' ? [vocabulary(machine, file)] : [])]
   const type = file.typed(`: ${file.useType('Machine')}<`, join(', ', parameters), '>')

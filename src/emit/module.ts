@@ -8,7 +8,7 @@ import { documented, emitFn } from './functions.ts'
 import { block, bracketed, type Doc, hard, lines, print, record } from './layout.ts'
 import { emitMachine, nameMachine } from './machine.ts'
 import { quoted } from './names.ts'
-import { isPlain, reaches } from './plain.ts'
+import { isValueFunction, reaches } from './value-functions.ts'
 import type { Project } from './specifier.ts'
 import { comment, shapeConstants, shapeDoc, typeDeclarations, typeText } from './types.ts'
 
@@ -23,7 +23,7 @@ export function generated(program: TProgram, project?: Project): TModule[] {
     one.types,
     one.consts,
     one.machines,
-    one.fns.filter(isPlain),
+    one.fns.filter(isValueFunction),
     project ? one.stacks : [],
     one.uses.filter(use => use.exported),
   ]
@@ -42,11 +42,11 @@ export function emitModule(
   const alone = module.machines.length === 1
   const named = module.machines.map(machine => ({ machine, names: nameMachine(machine, file, alone) }))
   const types: Doc[] = [...typeDeclarations(file, module), ...shapeConstants(file, module)]
-  const passedOn = reExports(module, file.context)
+  const reExported = reExports(module, file.context)
   const parts: Doc[] = [
-    ...(passedOn.length > 0 ? [lines(passedOn)] : []),
+    ...(reExported.length > 0 ? [lines(reExported)] : []),
     ...constants(file, module),
-    ...module.fns.filter(isPlain).map(fn => emitFn(fn, file, undefined, undefined)),
+    ...module.fns.filter(isValueFunction).map(fn => emitFn(fn, file, undefined, undefined)),
     ...named.flatMap(({ machine, names }) => emitMachine(machine, file, names)),
     ...stacks.map(stack => emitStack(stack, file)),
   ]

@@ -2,7 +2,7 @@ import * as ops from '../core/ops.ts'
 import { partialOps } from '../core/partial.ts'
 
 /** Where generated code imports its values from, below src/core. */
-export const homes: ReadonlyMap<string, string> = new Map([
+export const coreModules: ReadonlyMap<string, string> = new Map([
   ...Object.keys(ops).map(name => [name, 'ops'] as const),
   ...['compare', 'List', 'maker', 'mapOf', 'same', 'setOf', 'SortedMap', 'SortedSet'].map(
     name => [name, 'value'] as const,
@@ -22,7 +22,7 @@ export const homes: ReadonlyMap<string, string> = new Map([
 /** The operations that may breach, bound to the spec file at the head of each generated file. */
 export const partials: ReadonlySet<string> = new Set(Object.keys(partialOps('')))
 
-const words =
+const reservedWords =
   'break case catch class const continue debugger default delete do else enum export extends false finally for function if ' +
   'implements import in instanceof interface let new null package private protected public return static super switch this ' +
   'throw true try typeof var void while with yield await async arguments eval undefined NaN Infinity Math Object Number ' +
@@ -30,7 +30,7 @@ const words =
   'match P produce x state config self input name body from at done file phase'
 
 /** Names that a spec's own may not take in generated code. */
-export const reserved: ReadonlySet<string> = new Set([...words.split(' '), ...homes.keys(), ...partials])
+export const reserved: ReadonlySet<string> = new Set([...reservedWords.split(' '), ...coreModules.keys(), ...partials])
 
 /** A set of names in one scope; a name that is taken gets another ending. */
 export class Names {

@@ -2,8 +2,8 @@ import { isPlain } from '../core/shape.ts'
 import type { TExpr, TOp, Type } from '../lang/typed.ts'
 import { isExact } from './bounds.ts'
 import { type Code, calling, prec, parenthesise } from './code.ts'
-import { arrayOf, type ListComprehension, pickedOf } from './collections.ts'
-import { emitExpr, place, typeArgs } from './expr.ts'
+import { arrayOf, type ListComprehension, splitProjection } from './collections.ts'
+import { emitExpr, position, typeArgs } from './expr.ts'
 import type { Body } from './file.ts'
 import { bracketed, type Doc, group, indent, line } from './layout.ts'
 
@@ -73,10 +73,10 @@ export function emitBinary(expr: Binary, body: Body): Code {
       return infix('||', prec.or, { doc: ['!', parenthesise(left, prec.unary)], precedence: prec.unary }, right)
     case 'inSet':
     case 'notInSet':
-      return isListed(expr.right) ? among(expr, expr.right, left, body) : having(expr.op === 'inSet', left, right, body)
+      return isPrimitiveSetLiteral(expr.right) ? among(expr, expr.right, left, body) : membership(expr.op === 'inSet', left, right, body)
     case 'inMap':
     case 'notInMap':
-      return having(expr.op === 'inMap', left, right, body)
+      return membership(expr.op === 'inMap', left, right, body)
     case 'inList':
       return calling(file.use('includes'), right.doc, left.doc)
     case 'notInList':
@@ -84,7 +84,7 @@ export function emitBinary(expr: Binary, body: Body): Code {
     case 'div':
     case 'mod':
     case 'fdiv':
-      return calling(file.use(expr.op), left.doc, right.doc, place(expr))
+      return calling(file.use(expr.op), left.doc, right.doc, position(expr))
     case 'lt':
     case 'le':
     case 'gt':
@@ -98,9 +98,9 @@ export function emitBinary(expr: Binary, body: Body): Code {
   }
   const [symbol, precedence] = symbols[expr.op] ?? ['?', 0]
   const plain = infix(symbol, precedence, left, right)
-  if (['fadd', 'fsub', 'fmul'].includes(expr.op)) return calling(file.use('float'), plain.doc, place(expr))
+  if (['fadd', 'fsub', 'fmul'].includes(expr.op)) return calling(file.use('float'), plain.doc, position(expr))
   return ['add', 'sub', 'mul'].includes(expr.op) && !isExact(expr)
-    ? calling(file.use('int'), plain.doc, place(expr))
+    ? calling(file.use('int'), plain.doc, position(expr))
     : plain
 }
 
@@ -116,23 +116,23 @@ function infix(symbol: string, precedence: number, left: Code, right: Code): Cod
   return { doc, precedence, ...(flat && { chain: { symbol, parts } }) }
 }
 
-type Listed = TExpr & { kind: 'set' }
+type SetLiteral = TExpr & { kind: 'set' }
 
 /** `x in { A, B }` of values that JavaScript compares as the language does: no set is made for it. */
-function isListed(expr: TExpr): expr is Listed {
+function isPrimitiveSetLiteral(expr: TExpr): expr is SetLiteral {
   return expr.kind === 'set' && expr.items.length > 0 && expr.type.kind === 'set' && isPrimitive(expr.type.of)
 }
 
-function among(expr: Binary, set: Listed, left: Code, body: Body): Code {
+function among(expr: Binary, set: SetLiteral, left: Code, body: Body): Code {
   const items = set.items.map(item => emitExpr(item, body).doc)
   const of = set.type.kind === 'set' ? set.type.of : set.type
-  const asked = calling([body.file.use('among'), typeArgs(body, of)], left.doc, ...items)
-  return expr.op === 'inSet' ? asked : { doc: ['!', asked.doc], precedence: prec.unary }
+  const test = calling([body.file.use('among'), typeArgs(body, of)], left.doc, ...items)
+  return expr.op === 'inSet' ? test : { doc: ['!', test.doc], precedence: prec.unary }
 }
 
-function having(is: boolean, left: Code, right: Code, { file }: Body): Code {
-  const asked = calling(file.use('has'), right.doc, left.doc)
-  return is ? asked : { doc: ['!', asked.doc], precedence: prec.unary }
+function membership(is: boolean, left: Code, right: Code, { file }: Body): Code {
+  const test = calling(file.use('has'), right.doc, left.doc)
+  return is ? test : { doc: ['!', test.doc], precedence: prec.unary }
 }
 
 function equality(expr: Binary, left: Code, right: Code, body: Body): Code {
@@ -160,36 +160,36 @@ function isEmpty(expr: TExpr): boolean {
 
 /** Built-in functions that have the same name and arguments here, under another name, or need to know their place. */
 const renamed: Readonly<Record<string, string>> = { keys: 'keysOf', values: 'valuesOf' }
-const placed: ReadonlySet<string> = new Set(['min', 'max', 'sum'])
+const needPosition: ReadonlySet<string> = new Set(['min', 'max', 'sum'])
 
 export function emitBuiltin(expr: TExpr & { kind: 'builtin' }, body: Body): Code {
   const { file } = body
   const first = expr.args[0] as TExpr
   if (expr.op === 'sum' && first.kind === 'listOf') {
-    return calling(file.use('sum'), arrayOf(first, body), place(expr)) // a sum goes through an array as well
+    return calling(file.use('sum'), arrayOf(first, body), position(expr)) // a sum goes through an array as well
   }
-  const picked = expr.op === 'max' ? pickedIn(first) : undefined
-  if (picked) {
-    const { items, pick } = pickedOf(picked.of, body)
+  const projection = expr.op === 'max' ? projectionIn(first) : undefined
+  if (projection) {
+    const { items, pick } = splitProjection(projection.of, body)
     const more = bracketed(
       '[',
-      picked.more.map(one => emitExpr(one, body).doc),
+      projection.more.map(one => emitExpr(one, body).doc),
       ']',
     )
-    return calling(file.use('maxOf'), items, pick, more, place(expr))
+    return calling(file.use('maxOf'), items, pick, more, position(expr))
   }
   const args = expr.args.map(arg => emitExpr(arg, body).doc)
   if ((expr.op === 'least' || expr.op === 'greatest') && isNumber(first.type)) {
     return calling(expr.op === 'least' ? 'Math.min' : 'Math.max', ...args)
   }
   const name = file.use(renamed[expr.op] ?? expr.op)
-  return placed.has(expr.op) ? calling(name, ...args, place(expr)) : calling(name, ...args)
+  return needPosition.has(expr.op) ? calling(name, ...args, position(expr)) : calling(name, ...args)
 }
 
 /** `[a.f for … ] + [b, c]` of numbers: one field of each, and some more; lists need not be made of them. */
-function pickedIn(expr: TExpr): { readonly of: ListComprehension; readonly more: readonly TExpr[] } | undefined {
+function projectionIn(expr: TExpr): { readonly of: ListComprehension; readonly more: readonly TExpr[] } | undefined {
   if (expr.kind === 'binary' && expr.op === 'concat' && expr.right.kind === 'list') {
-    const left = pickedIn(expr.left)
+    const left = projectionIn(expr.left)
     return left && { ...left, more: [...left.more, ...expr.right.items] }
   }
   const isField = expr.kind === 'listOf' && expr.item.kind === 'get' && expr.item.base.kind === 'local'

@@ -26,19 +26,19 @@ export function emitPage(machine: TMachine): string {
     `<!-- ${banner(machine.file)} -->`,
     `# ${machine.name}`,
     ...(machine.doc.length > 0 ? [machine.doc.join('\n')] : []),
-    `A ${machine.kind} of ${place(machine.file, machine.span.line)}.`,
+    `A ${machine.kind} of ${sourceLink(machine.file, machine.span.line)}.`,
     ...diagram(machine),
     ...inputs(machine),
     ...configuration(machine),
     ...state(machine),
     ...timers(machine),
-    ...traffic(machine),
+    ...messagesAndSignals(machine),
   ]
   return `${parts.join('\n\n')}\n`
 }
 
 /** A link from gen/ to a line of a spec. */
-function place(file: string, line: number, text = `${file}:${line}`): string {
+function sourceLink(file: string, line: number, text = `${file}:${line}`): string {
   return `[${text}](../${file}#L${line})`
 }
 
@@ -66,11 +66,11 @@ function inputs(machine: TMachine): string[] {
   const all = [
     ...machine.handlers.map(one => ({
       ...{ input: one.input, name: nameOf(one), start: one.span.start, phases: one.phases },
-      cell: place(machine.file, one.span.line, `line ${one.span.line}`),
+      cell: sourceLink(machine.file, one.span.line, `line ${one.span.line}`),
     })),
     ...machine.ignores.map(one => ({
       ...{ input: one.input, name: one.shape.name, start: one.span.start, phases: one.phases },
-      cell: `ignored: ${one.reason ?? place(machine.file, one.span.line, `line ${one.span.line}`)}`,
+      cell: `ignored: ${one.reason ?? sourceLink(machine.file, one.span.line, `line ${one.span.line}`)}`,
     })),
   ].sort((a, b) => a.start - b.start)
   const names = [...new Set(all.map(one => one.name))]
@@ -86,7 +86,7 @@ function inputs(machine: TMachine): string[] {
 }
 
 /** The initial value of a field, or the default of a setting, as it is written. */
-function written(machine: TMachine, name: string, kinds: readonly string[]): string {
+function initialText(machine: TMachine, name: string, kinds: readonly string[]): string {
   for (const part of machine.decl.parts) {
     if (!kinds.includes(part.kind) || !('fields' in part)) continue
     const found = part.fields.find(field => field.name.text === name)
@@ -103,11 +103,11 @@ function configuration(machine: TMachine): string[] {
   const rows = machine.config.map(field => [
     code(field.name),
     code(show(field.shape)),
-    written(machine, field.name, ['config']) || 'must be given',
+    initialText(machine, field.name, ['config']) || 'must be given',
     meaning(field),
   ])
   const refused = machine.requires.map(
-    one => `- ${one.reason} (${place(machine.file, one.span.line, `line ${one.span.line}`)})`,
+    one => `- ${one.reason} (${sourceLink(machine.file, one.span.line, `line ${one.span.line}`)})`,
   )
   const refusals = refused.length > 0 ? ['A configuration is refused with:', refused.join('\n')] : []
   return [...section('Configuration', ['setting', 'type', 'default', 'meaning'], rows), ...refusals]
@@ -117,7 +117,7 @@ function state(machine: TMachine): string[] {
   const rows = machine.state.map(field => [
     code(field.name),
     code(show(field.shape)),
-    written(machine, field.name, ['state', 'durable']),
+    initialText(machine, field.name, ['state', 'durable']),
     field.durable ? 'on disk' : field.phases ? `in ${field.phases.join(', ')}` : 'in memory',
     meaning(field),
   ])
@@ -139,18 +139,18 @@ function signature(shape: RecordShape): string {
   return `${shape.name}(${shape.fields.map(field => `${field.name}: ${show(field.shape)}`).join(', ')})`
 }
 
-function traffic(machine: TMachine): string[] {
-  const heard = (input: 'message' | 'signal') => {
+function messagesAndSignals(machine: TMachine): string[] {
+  const inputShapes = (input: 'message' | 'signal') => {
     const shapes = [...machine.handlers, ...machine.ignores].flatMap(one =>
       one.input === input && one.shape ? [one.shape] : [],
     )
     return shapes.filter((shape, i) => shapes.indexOf(shape) === i)
   }
-  const rows = (way: string, shapes: readonly RecordShape[]) => shapes.map(shape => [way, code(signature(shape))])
+  const rows = (direction: string, shapes: readonly RecordShape[]) => shapes.map(shape => [direction, code(signature(shape))])
   const all = [
-    ...rows('receives', heard('message')),
+    ...rows('receives', inputShapes('message')),
     ...rows('sends', machine.sends),
-    ...rows('hears', heard('signal')),
+    ...rows('hears', inputShapes('signal')),
     ...rows('emits', machine.emits),
   ]
   return section('Messages and signals', ['', 'what'], all)

@@ -5,21 +5,21 @@ import type { Body } from './file.ts'
 import { quoted } from './names.ts'
 
 /** The tests that a value at `way` has to pass, from the outside in; none when the pattern takes anything. */
-export function testsOf(pattern: TPattern, way: string): string[] {
+export function testsOf(pattern: TPattern, path: string): string[] {
   switch (pattern.kind) {
     case 'any':
     case 'bind':
       return []
     case 'value':
-      return [`${way} === ${literal(pattern.value)}`]
+      return [`${path} === ${literal(pattern.value)}`]
     case 'some':
-      return [`${way} !== null`, ...testsOf(pattern.of, way)]
+      return [`${path} !== null`, ...testsOf(pattern.of, path)]
     case 'case': {
-      if (isPlain(pattern.shape)) return [`${way} === ${quoted(pattern.name)}`]
+      if (isPlain(pattern.shape)) return [`${path} === ${quoted(pattern.name)}`]
       const names = fieldNames(pattern)
       return [
-        `${way}.kind === ${quoted(pattern.name)}`,
-        ...pattern.fields.flatMap((field, i) => testsOf(field, `${way}.${names[i]}`)),
+        `${path}.kind === ${quoted(pattern.name)}`,
+        ...pattern.fields.flatMap((field, i) => testsOf(field, `${path}.${names[i]}`)),
       ]
     }
   }
@@ -31,18 +31,18 @@ export function testsOf(pattern: TPattern, way: string): string[] {
  */
 export function bindingsOf(
   pattern: TPattern,
-  way: string,
+  path: string,
   inner = false,
-): { slot: Slot; way: string; inner: boolean }[] {
+): { slot: Slot; path: string; inner: boolean }[] {
   switch (pattern.kind) {
     case 'bind':
-      return [{ slot: pattern.slot, way, inner }]
+      return [{ slot: pattern.slot, path, inner }]
     case 'some':
-      return bindingsOf(pattern.of, way, inner || way.includes('.'))
+      return bindingsOf(pattern.of, path, inner || path.includes('.'))
     case 'case': {
       const names = fieldNames(pattern)
-      const deep = inner || way.includes('.')
-      return pattern.fields.flatMap((field, i) => bindingsOf(field, `${way}.${names[i]}`, deep))
+      const deep = inner || path.includes('.')
+      return pattern.fields.flatMap((field, i) => bindingsOf(field, `${path}.${names[i]}`, deep))
     }
     default:
       return []

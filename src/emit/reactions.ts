@@ -10,59 +10,59 @@ import { comment } from './types.ts'
 /** One input as `react` tells it apart: a name, and in each phase a handler or a reason to ignore it. */
 interface Entry {
   readonly name: string
-  readonly arms: readonly { readonly phases: readonly string[]; readonly does: Doc }[]
+  readonly arms: readonly { readonly phases: readonly string[]; readonly reaction: Doc }[]
 }
 
 /** Which reaction belongs to an input, by its name and the phase. */
 export function emitReact(machine: TMachine, file: File, names: MachineNames): Doc {
   const match = file.useFrom('ts-pattern', 'match')
-  const reaction = file.context.types ? `${file.useType('Reaction')}<${names.work}>` : ''
-  const chosen = (by: string) => file.typed(`<${by}, ${reaction}>`)
+  const reactionType = file.context.types ? `${file.useType('Reaction')}<${names.work}>` : ''
+  const chosen = (by: string) => file.typed(`<${by}, ${reactionType}>`)
   const phase = machine.phases.length > 0
   const cases = entries(machine, file).map((entry): Doc => {
     const [only] = entry.arms
-    const does = entry.arms.length === 1 && only ? only.does : byPhase(entry, [match, chosen(names.phase), '(phase)'])
-    return [hard, `.with(${quoted(entry.name)}, () => `, does, ')']
+    const reaction = entry.arms.length === 1 && only ? only.reaction : byPhase(entry, [match, chosen(names.phase), '(phase)'])
+    return [hard, `.with(${quoted(entry.name)}, () => `, reaction, ')']
   })
   const known = cases.some(one => Array.isArray(one) && String(one[1]).startsWith(".with('start'"))
   const start: Doc[] = known ? [] : [[hard, `.with('start', () => () => {})`]]
   const chain: Doc = [
     ['return ', match, chosen('string'), '(name)'],
-    indent([...start, ...cases, hard, '.otherwise(() => ', passing(file, unhandled), ')']),
+    indent([...start, ...cases, hard, '.otherwise(() => ', ignoreReaction(file, unhandled), ')']),
   ]
   return documented(comment(['Which handler takes an input of this name, or why none does.']), [
     `function ${file.own(`react ${machine.name}`)}(name`,
     file.typed(': string'),
     ...(phase ? [', phase', file.typed(`: ${names.phase}`)] : []),
     ')',
-    file.typed(`: ${reaction}`),
+    file.typed(`: ${reactionType}`),
     ' ',
     block([chain]),
   ])
 }
 
 function byPhase(entry: Entry, match: Doc): Doc {
-  const arms = entry.arms.map((arm): Doc => [hard, `.with(${arm.phases.map(quoted).join(', ')}, () => `, arm.does, ')'])
+  const arms = entry.arms.map((arm): Doc => [hard, `.with(${arm.phases.map(quoted).join(', ')}, () => `, arm.reaction, ')'])
   return [match, indent([...arms, hard, '.exhaustive()'])]
 }
 
 /** An input of which only these parts are looked at: `(x, { body, from }) => …`. */
-function reacting(parts: readonly string[], does: string): string {
-  return parts.length > 0 ? `(x, { ${parts.join(', ')} }) => ${does}` : `x => ${does}`
+function reactionLambda(parts: readonly string[], reaction: string): string {
+  return parts.length > 0 ? `(x, { ${parts.join(', ')} }) => ${reaction}` : `x => ${reaction}`
 }
 
 /** Inputs in the order of the text. */
 function entries(machine: TMachine, file: File): Entry[] {
-  const all: { name: string; start: number; phases: readonly string[]; does: Doc }[] = [
+  const all: { name: string; start: number; phases: readonly string[]; reaction: Doc }[] = [
     ...machine.handlers.map((one: THandler) => ({
       name: one.input === 'crash' ? crash.name : (one.shape?.name ?? 'start'),
       start: one.span.start,
       phases: one.phases,
-      does: handing(one, file, machine),
+      reaction: handlerReaction(one, file, machine),
     })),
     ...machine.ignores.map((one: TIgnore) => ({
       ...{ name: one.shape.name, start: one.span.start, phases: one.phases },
-      does: passing(file, one.reason ?? unhandled),
+      reaction: ignoreReaction(file, one.reason ?? unhandled),
     })),
   ].sort((a, b) => a.start - b.start)
   const found = [...new Set(all.map(one => one.name))]
@@ -71,24 +71,24 @@ function entries(machine: TMachine, file: File): Entry[] {
     const covered = new Set(arms.flatMap(one => one.phases))
     const rest = machine.phases.filter(phase => !covered.has(phase))
     // A start handler may name phases; in any other nothing happens.
-    const none: Doc = name === 'start' ? '() => {}' : passing(file, unhandled)
-    return { name, arms: rest.length > 0 ? [...arms, { phases: rest, does: none }] : arms }
+    const none: Doc = name === 'start' ? '() => {}' : ignoreReaction(file, unhandled)
+    return { name, arms: rest.length > 0 ? [...arms, { phases: rest, reaction: none }] : arms }
   })
 }
 
 /** An input that is ignored. */
-function passing(file: File, reason: string): Doc {
+function ignoreReaction(file: File, reason: string): Doc {
   return calling(file.use('ignoring'), quoted(reason)).doc
 }
 
-function handing(handler: THandler, file: File, machine: TMachine): Doc {
+function handlerReaction(handler: THandler, file: File, machine: TMachine): Doc {
   const args = handlerArgs(handler, file, machine)
   const parts = args.slice(1).map(arg => arg.split(' ')[0] ?? '')
-  const does = reacting(parts, `${file.own(handler)}(${args.join(', ')})`)
+  const reaction = reactionLambda(parts, `${file.own(handler)}(${args.join(', ')})`)
   const choice = choiceOf(handler)
-  if (!choice) return does
+  if (!choice) return reaction
   const cases = bracketed('[', choice.cases.map(quoted), ']')
-  return calling(file.use('onlyFor'), quoted(choice.field), cases, quoted(choice.reason), does).doc
+  return calling(file.use('onlyFor'), quoted(choice.field), cases, quoted(choice.reason), reaction).doc
 }
 
 /** Of a handler that does nothing but look at one of its fields: the cases of it that it does not ignore. */

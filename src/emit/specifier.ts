@@ -16,15 +16,15 @@ interface Target {
 }
 
 /** How the file of a module imports `gen/MODULE`, `src/core/FILE` or a dependency of Muster. */
-export function specifier(what: string, importer: string, { program, types, project }: Target): string {
+export function specifier(target: string, importer: string, { program, types, project }: Target): string {
   const up = '../'.repeat(importer.split('/').length - 1)
   const ending = project?.ending ?? (types ? '.ts' : '.js')
-  if (what.startsWith('gen/')) {
-    const name = what.slice('gen/'.length)
+  if (target.startsWith('gen/')) {
+    const name = target.slice('gen/'.length)
     const module = program.modules.get(name)
     if (project && module && isLibrary(module)) return `muster-ha/library/${name.slice(libraryModules.length)}`
     return `${up || './'}${name}${ending}`
   }
   if (project) return 'muster-ha/generated'
-  return what.startsWith('src/') ? `${up}../${what}${ending}` : what
+  return target.startsWith('src/') ? `${up}../${target}${ending}` : target
 }

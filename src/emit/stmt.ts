@@ -3,30 +3,30 @@ import type { TBlock, TExpr, TStmt, TValue } from '../lang/typed.ts'
 import { emitAssign } from './assign.ts'
 import { type Code, calling, hugging, prec, parenthesise } from './code.ts'
 import { itemsOf, slotsIn } from './collections.ts'
-import { emitExpr, emitTimer, place } from './expr.ts'
+import { emitExpr, emitTimer, position } from './expr.ts'
 import type { Body } from './file.ts'
 import { block, type Doc, hard, lines, widthOf } from './layout.ts'
 import { quoted } from './names.ts'
 import { isPrimitive } from './operators.ts'
 import { bindingsOf, isFlat, simpleSubject, testsOf } from './patterns.ts'
-import { emitValue, ranged, widened } from './stored-value.ts'
+import { emitValue, rangeChecked, widened } from './stored-value.ts'
 import { typeText } from './types.ts'
 
 /** Whose body it is: a handler's guards refuse its input. */
-export type BodyOf = 'handler' | 'routine' | 'fn'
+export type BodyKind = 'handler' | 'routine' | 'fn'
 
 /** The statements of a body, each a document. */
-export function emitBlock(statements: TBlock, body: Body, of: BodyOf): Doc[] {
+export function emitBlock(statements: TBlock, body: Body, of: BodyKind): Doc[] {
   return statements.flatMap((stmt, i) => emitStmt(stmt, body, of, statements.slice(i + 1)))
 }
 
 /** A condition, through its site if it has one. */
-export function asked(condition: TExpr, site: number | undefined, body: Body): Code {
+export function emitCondition(condition: TExpr, site: number | undefined, body: Body): Code {
   const code = emitExpr(condition, body)
   return site === undefined ? code : calling('x.asked', String(site), code.doc)
 }
 
-function emitStmt(stmt: TStmt, body: Body, of: BodyOf, rest: TBlock): Doc[] {
+function emitStmt(stmt: TStmt, body: Body, of: BodyKind, rest: TBlock): Doc[] {
   switch (stmt.kind) {
     case 'let':
       return emitLet(stmt, body, rest)
@@ -35,7 +35,7 @@ function emitStmt(stmt: TStmt, body: Body, of: BodyOf, rest: TBlock): Doc[] {
     case 'if': {
       const head: Doc = [
         'if (',
-        asked(stmt.condition, stmt.site, body).doc,
+        emitCondition(stmt.condition, stmt.site, body).doc,
         ') ',
         block(emitBlock(stmt.then, body, of)),
       ]
@@ -86,7 +86,7 @@ function emitLet(stmt: TStmt & { kind: 'let' }, body: Body, rest: TBlock): Doc[]
   ]
 }
 
-function emitLoop(stmt: TStmt & { kind: 'for' | 'while' }, body: Body, of: BodyOf): Doc[] {
+function emitLoop(stmt: TStmt & { kind: 'for' | 'while' }, body: Body, of: BodyKind): Doc[] {
   const { file } = body
   if (stmt.kind === 'for') {
     const used = slotsIn([...expressionsIn(stmt.body)])
@@ -99,16 +99,16 @@ function emitLoop(stmt: TStmt & { kind: 'for' | 'while' }, body: Body, of: BodyO
   const limit = emitExpr(stmt.limit, body)
   const fixed = stmt.limit.kind === 'literal' || stmt.limit.kind === 'config' || stmt.limit.kind === 'const'
   const most: Doc = fixed ? limit.doc : body.free('limit')
-  const check = calling(file.use('round'), turn, most, place(stmt)).doc
-  const head: Doc = [`for (let ${turn} = 0; `, asked(stmt.condition, stmt.site, body).doc, `; ${turn}++) `]
+  const check = calling(file.use('round'), turn, most, position(stmt)).doc
+  const head: Doc = [`for (let ${turn} = 0; `, emitCondition(stmt.condition, stmt.site, body).doc, `; ${turn}++) `]
   const loop: Doc = [head, block([check, ...emitBlock(stmt.body, body, of)])]
   return fixed ? [loop] : [[`const ${String(most)} = `, limit.doc], loop]
 }
 
 /** A guard, with its reason beside it, or above it where that would be too long. */
-function emitWhen(stmt: TStmt & { kind: 'when' }, body: Body, of: BodyOf): Doc[] {
+function emitWhen(stmt: TStmt & { kind: 'when' }, body: Body, of: BodyKind): Doc[] {
   const leave = of === 'handler' && stmt.site !== undefined ? `return x.refuse(${stmt.site})` : 'return'
-  const guard: Doc = ['if (!', parenthesise(asked(stmt.condition, stmt.site, body), prec.unary), `) ${leave}`]
+  const guard: Doc = ['if (!', parenthesise(emitCondition(stmt.condition, stmt.site, body), prec.unary), `) ${leave}`]
   if (stmt.reason === undefined) return [guard]
   const reason = `// ${oneLine(stmt.reason)}`
   return widthOf(guard) + reason.length < 115 ? [[guard, ` ${reason}`]] : [reason, guard]
@@ -122,7 +122,7 @@ function oneLine(text: string): string {
 export function emitReturn(value: TValue, body: Body): Doc[] {
   if (value.kind === 'match') {
     const arms = value.arms.map(arm => ({ ...arm, emit: () => emitReturn(arm.value, body) }))
-    return emitArms(value.subject, arms, place(value), body, 'leaves')
+    return emitArms(value.subject, arms, position(value), body, 'leaves')
   }
   if (value.kind === 'if' && (value.then.kind === 'match' || value.otherwise.kind === 'match')) {
     const condition = emitExpr(value.condition, body)
@@ -140,24 +140,24 @@ interface Arm {
   readonly emit: () => Doc[]
 }
 
-function emitMatchStmt(stmt: TStmt & { kind: 'match' }, body: Body, of: BodyOf): Doc[] {
+function emitMatchStmt(stmt: TStmt & { kind: 'match' }, body: Body, of: BodyKind): Doc[] {
   const arms = stmt.arms.map(arm => ({ ...arm, emit: () => emitBlock(arm.body, body, of) }))
   const leaves = stmt.arms.every(arm => arm.body.at(-1)?.kind === 'return')
-  return emitArms(stmt.subject, arms, place(stmt), body, leaves ? 'leaves' : 'continues')
+  return emitArms(stmt.subject, arms, position(stmt), body, leaves ? 'leaves' : 'continues')
 }
 
 /** The arms of a match as a chain of `if`, or, when an arm may turn out not to want it, as a block that is left. */
 function emitArms(subject: TExpr, arms: readonly Arm[], at: string, body: Body, after: 'leaves' | 'continues'): Doc[] {
   const known = simpleSubject(subject, body)
-  const way = known ?? subjectName(subject, arms, body)
-  const before: Doc[] = known === undefined ? [[`const ${way} = `, emitExpr(subject, body).doc]] : []
-  if (arms.some(arm => arm.where)) return [...before, ...guarded(arms, way, at, body, after)]
+  const path = known ?? subjectName(subject, arms, body)
+  const before: Doc[] = known === undefined ? [[`const ${path} = `, emitExpr(subject, body).doc]] : []
+  if (arms.some(arm => arm.where)) return [...before, ...guardedArms(arms, path, at, body, after)]
   const flat = isFlat(arms)
   const chain: Doc[] = []
   for (const [i, arm] of arms.entries()) {
-    const tests = testsOf(arm.pattern, way)
+    const tests = testsOf(arm.pattern, path)
     const open = tests.length === 0 || (flat && i === arms.length - 1)
-    const statements = [...bound(arm, way, body), ...arm.emit()]
+    const statements = [...bindingStatements(arm, path, body), ...arm.emit()]
     chain.push(
       i === 0 ? '' : after === 'leaves' ? hard : ' else ',
       open && i === 0 ? block(statements) : armDoc(open, tests, statements, after, i),
@@ -185,36 +185,36 @@ function armDoc(
 
 /** The subject under the name that a pattern gives to the whole of it, or under its field's. */
 function subjectName(subject: TExpr, arms: readonly Arm[], body: Body): string {
-  const whole = arms.flatMap(arm => bindingsOf(arm.pattern, '')).find(bind => bind.way === '')
+  const whole = arms.flatMap(arm => bindingsOf(arm.pattern, '')).find(bind => bind.path === '')
   return whole ? body.local(whole.slot) : body.free(subject.kind === 'field' ? subject.name : 'it')
 }
 
 /** What a pattern binds: the whole subject under its own name, fields taken out together, the rest one by one. */
-function bound(arm: Arm, way: string, body: Body): Doc[] {
+function bindingStatements(arm: Arm, path: string, body: Body): Doc[] {
   const fields: string[] = []
   const others: Doc[] = []
-  for (const bind of bindingsOf(arm.pattern, way)) {
-    if (bind.way === way && !body.mutable.has(way)) {
-      body.ways.set(bind.slot.slot, way)
+  for (const bind of bindingsOf(arm.pattern, path)) {
+    if (bind.path === path && !body.mutable.has(path)) {
+      body.accessPaths.set(bind.slot.slot, path)
       continue
     }
     const name = body.local(bind.slot)
-    const field = bind.way.slice(way.length + 1)
-    if (field === '' || field.includes('.')) others.push(`const ${name} = ${bind.way}`)
+    const field = bind.path.slice(path.length + 1)
+    if (field === '' || field.includes('.')) others.push(`const ${name} = ${bind.path}`)
     else fields.push(field === name ? name : `${field}: ${name}`)
   }
-  return [...(fields.length > 0 ? [`const { ${fields.join(', ')} } = ${way}`] : []), ...others]
+  return [...(fields.length > 0 ? [`const { ${fields.join(', ')} } = ${path}`] : []), ...others]
 }
 
-function guarded(arms: readonly Arm[], way: string, at: string, body: Body, after: 'leaves' | 'continues'): Doc[] {
+function guardedArms(arms: readonly Arm[], path: string, at: string, body: Body, after: 'leaves' | 'continues'): Doc[] {
   const label = after === 'leaves' ? undefined : body.free('matched')
   const out: Doc[] = []
   let closed = false
   for (const arm of arms) {
-    const tests = testsOf(arm.pattern, way)
-    const binds = bound(arm, way, body)
+    const tests = testsOf(arm.pattern, path)
+    const binds = bindingStatements(arm, path, body)
     const done: Doc[] = [...arm.emit(), ...(label ? [`break ${label}`] : [])]
-    const inner: Doc[] = arm.where ? [['if (', asked(arm.where, arm.site, body).doc, ') ', block(done)]] : done
+    const inner: Doc[] = arm.where ? [['if (', emitCondition(arm.where, arm.site, body).doc, ') ', block(done)]] : done
     const statements = [...binds, ...inner]
     out.push(tests.length > 0 ? [`if (${tests.join(' && ')}) `, block(statements)] : block(statements))
     closed = tests.length === 0 && !arm.where
@@ -231,11 +231,11 @@ type Effectful = TStmt & { kind: 'emit' | 'send' | 'arm' | 'cancel' | 'become' |
 function emitEffect(stmt: Effectful, body: Body): Doc {
   switch (stmt.kind) {
     case 'emit':
-      return hugging('x.emit', ranged(stmt.signal.type, emitExpr(stmt.signal, body).doc, stmt, body)).doc
+      return hugging('x.emit', rangeChecked(stmt.signal.type, emitExpr(stmt.signal, body).doc, stmt, body)).doc
     case 'send':
       return calling(
         'x.send',
-        ranged(stmt.message.type, emitExpr(stmt.message, body).doc, stmt, body),
+        rangeChecked(stmt.message.type, emitExpr(stmt.message, body).doc, stmt, body),
         emitExpr(stmt.to, body).doc,
       ).doc
     case 'arm':
@@ -251,14 +251,14 @@ function emitEffect(stmt: Effectful, body: Body): Doc {
 
 function emitArm(stmt: TStmt & { kind: 'arm' }, body: Body): Doc {
   const { file } = body
-  const timer = ranged(stmt.timer, emitTimer(stmt.timer, stmt.args, body), stmt, body)
+  const timer = rangeChecked(stmt.timer, emitTimer(stmt.timer, stmt.args, body), stmt, body)
   // A literal or a setting is a duration already: it is not negative.
-  const sure = (expr: TExpr) => expr.kind === 'literal' || expr.kind === 'config'
+  const isNonNegative = (expr: TExpr) => expr.kind === 'literal' || expr.kind === 'config'
   const least = emitExpr(stmt.least, body).doc
-  const from: Doc = sure(stmt.least) ? least : calling(file.use('delay'), least, place(stmt)).doc
+  const from: Doc = isNonNegative(stmt.least) ? least : calling(file.use('delay'), least, position(stmt)).doc
   if (stmt.most === stmt.least) return calling('x.arm', timer, from).doc
   const most = emitExpr(stmt.most, body).doc
   const zero = stmt.least.kind === 'literal' && stmt.least.value === 0
-  const to: Doc = zero && sure(stmt.most) ? most : calling(file.use('delay'), most, place(stmt), least).doc
+  const to: Doc = zero && isNonNegative(stmt.most) ? most : calling(file.use('delay'), most, position(stmt), least).doc
   return calling('x.arm', timer, from, to).doc
 }

@@ -2,7 +2,7 @@ import { hasRange } from '../core/fits.ts'
 import type { Shape } from '../core/shape.ts'
 import type { TStmt, TValue, Type } from '../lang/typed.ts'
 import { type Code, calling, prec, parenthesise } from './code.ts'
-import { emitExpr, place } from './expr.ts'
+import { emitExpr, position } from './expr.ts'
 import type { Body } from './file.ts'
 import type { Doc } from './layout.ts'
 import { typeText } from './types.ts'
@@ -30,14 +30,14 @@ export function widened(value: TValue, code: Code, type: Type, body: Body): Doc 
 }
 
 /** A value that leaves the step or stays in the state keeps the ranges of its type. */
-export function ranged(type: Type, value: Doc, stmt: { readonly span: TStmt['span'] }, body: Body, expr?: TValue): Doc {
+export function rangeChecked(type: Type, value: Doc, stmt: { readonly span: TStmt['span'] }, body: Body, expr?: TValue): Doc {
   if (type.kind === 'view' || !hasRange(type)) return value
   const { file } = body
   if (type.kind === 'int' && type.min !== undefined && type.max !== undefined) {
     if (expr?.kind === 'literal' && Number(expr.value) >= type.min && Number(expr.value) <= type.max) return value
-    return calling(file.use('within'), value, String(type.min), String(type.max), place(stmt)).doc
+    return calling(file.use('within'), value, String(type.min), String(type.max), position(stmt)).doc
   }
-  return calling(file.use('inRange'), hoisted(type, body), value, place(stmt)).doc
+  return calling(file.use('inRange'), hoisted(type, body), value, position(stmt)).doc
 }
 
 function hoisted(shape: Shape, body: Body): Doc {

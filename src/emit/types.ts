@@ -48,12 +48,12 @@ function caseTypes(file: File, shape: EnumShape): string[] {
 }
 
 /** `/** … *​/` above a declaration. */
-export function comment(text: readonly string[], place?: string): Doc[] {
-  const all = [...text.map(one => one.trim().replaceAll('*/', '* /')), ...(place && text.length === 0 ? [place] : [])]
+export function comment(text: readonly string[], position?: string): Doc[] {
+  const all = [...text.map(one => one.trim().replaceAll('*/', '* /')), ...(position && text.length === 0 ? [position] : [])]
   const last = all.at(-1)
-  if (place && text.length > 0 && last !== undefined) {
-    if (last.length + place.length < 105) all[all.length - 1] = `${last} (${place})`
-    else all.push(`(${place})`)
+  if (position && text.length > 0 && last !== undefined) {
+    if (last.length + position.length < 105) all[all.length - 1] = `${last} (${position})`
+    else all.push(`(${position})`)
   }
   if (all.length === 0) return []
   if (all.length === 1 && (all[0]?.length ?? 0) < 110) return [`/** ${all[0]} */`]
@@ -86,11 +86,11 @@ function declaration(file: File, name: string, shape: Shape): Doc {
 function fieldsDoc(file: File, kind: string | undefined, fields: readonly Field[]): Doc {
   const all = fields.map(field => `readonly ${property(field.name)}: ${typeText(file, field.shape)}`)
   const members = kind === undefined ? all : [`readonly kind: ${quoted(kind)}`, ...all]
-  return group([`${file.useType('Rec')} & {`, indent([line, join([breakOr(';'), line], members)]), line, '}'])
+  return group([`${file.useType('Rec')} & {`, indent([line, join([ifFlat(';'), line], members)]), line, '}'])
 }
 
 /** A separator that stands only between things on one line. */
-function breakOr(text: string): Doc {
+function ifFlat(text: string): Doc {
   return { kind: 'flat', text }
 }
 
@@ -165,7 +165,7 @@ function shapeBody(file: File, shape: Shape, lazy: boolean): Doc {
       fields.map(field => record([`name: ${quoted(field.name)}`, ['shape: ', shapeDoc(file, field.shape)]])),
       ']',
     )
-  const late = (name: string, value: Doc): Doc =>
+  const lazyMember = (name: string, value: Doc): Doc =>
     lazy
       ? [
           `get ${name}()`,
@@ -191,10 +191,10 @@ function shapeBody(file: File, shape: Shape, lazy: boolean): Doc {
     case 'map':
       return record([kind, ['key: ', shapeDoc(file, shape.key)], ['of: ', shapeDoc(file, shape.of)]])
     case 'record':
-      return record([kind, `name: ${quoted(shape.name)}`, `tag: ${shape.tag}`, late('fields', fieldsOf(shape.fields))])
+      return record([kind, `name: ${quoted(shape.name)}`, `tag: ${shape.tag}`, lazyMember('fields', fieldsOf(shape.fields))])
     case 'enum': {
       const cases = shape.cases.map(one => record([`name: ${quoted(one.name)}`, ['fields: ', fieldsOf(one.fields)]]))
-      return record([kind, `name: ${quoted(shape.name)}`, late('cases', bracketed('[', cases, ']'))])
+      return record([kind, `name: ${quoted(shape.name)}`, lazyMember('cases', bracketed('[', cases, ']'))])
     }
     default:
       return record([kind])

@@ -2,15 +2,15 @@ import { expressionsOf } from '../lang/interpret/walk.ts'
 import type { TExpr, TFn } from '../lang/typed.ts'
 
 /** A function of values alone; those of views belong to models, which are interpreted or compiled by `emitConditions`. */
-export function isPlain(fn: TFn): boolean {
+export function isValueFunction(fn: TFn): boolean {
   return !reaches(fn, ['group', 'healed', 'inFlight'], one => one.params.some(param => param.type.kind === 'view'))
 }
 
 /** Whether a function, or one that it calls, has such an expression, or is such a function. */
-export function reaches(fn: TFn, kinds: readonly TExpr['kind'][], such: (one: TFn) => boolean = () => false): boolean {
+export function reaches(fn: TFn, kinds: readonly TExpr['kind'][], predicate: (one: TFn) => boolean = () => false): boolean {
   const seen = new Set<TFn>([fn])
   for (const one of seen) {
-    if (such(one)) return true
+    if (predicate(one)) return true
     for (const expr of expressionsOf(one)) {
       if (expr.kind === 'call') seen.add(expr.fn)
       if (kinds.includes(expr.kind)) return true
