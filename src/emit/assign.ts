@@ -9,8 +9,8 @@ import { emitValue, rangeChecked, widened } from './stored-value.ts'
 type Assign = TStmt & { kind: 'assign' }
 
 /**
- * `target := value`, and `target[key].field := value` as a new value of the whole target. A routine on the right runs
- * first; then the keys, the way down, the value.
+ * Emits `target := value`. An assignment to `target[key].field` builds a new value for the whole target. The order of evaluation is:
+ * a routine on the right-hand side, the keys, the lookups along the path, the value.
  */
 export function emitAssign(stmt: Assign, body: Body): Doc[] {
   const { target, path, site } = stmt
@@ -36,7 +36,7 @@ export function emitAssign(stmt: Assign, body: Body): Doc[] {
   return [...before, [`${targetText} = `, site === undefined ? result : calling('x.wrote', String(site), result).doc]]
 }
 
-/** A key is named twice on the way: anything but a name is worked out once, before. */
+/** A key may be used twice, for the lookup and for the update, so a compound key is evaluated once into a constant. */
 function keyOf(key: TExpr, before: Doc[], body: Body): Doc {
   const code = emitExpr(key, body)
   if (textOf(code) !== undefined) return code.doc

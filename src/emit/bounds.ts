@@ -1,12 +1,9 @@
 import type { TExpr } from '../lang/typed.ts'
 
-/** More than any collection can have of items. */
+/** An upper bound on the size of a collection and on a node id. */
 const maxCollectionSize = 2 ** 32
 
-/**
- * The most that the absolute value of an integer expression can be, where that is plain to see: such arithmetic is
- * exact without a check.
- */
+/** A static upper bound on the absolute value of an integer expression, or infinity if none is evident. */
 export function boundOf(expr: TExpr): number {
   switch (expr.kind) {
     case 'literal':
@@ -34,14 +31,14 @@ export function boundOf(expr: TExpr): number {
   }
 }
 
-/** State and configuration were checked against their types when they were written. */
+/** The declared range is a valid bound, because state and configuration are range-checked when they are written. */
 function rangeOf(expr: TExpr): number {
   const { type } = expr
   if (type.kind !== 'int' || type.min === undefined || type.max === undefined) return Number.POSITIVE_INFINITY
   return Math.max(Math.abs(type.min), Math.abs(type.max))
 }
 
-/** Whether the result needs no check. */
+/** Whether the result is always a safe integer, and so needs no overflow check. */
 export function isExact(expr: TExpr): boolean {
   return boundOf(expr) <= Number.MAX_SAFE_INTEGER
 }

@@ -1,14 +1,14 @@
 import { bracketed, type Doc } from './layout.ts'
 
-/** A piece of JavaScript with how tightly it binds, so that brackets stand where they must and nowhere else. */
+/** A code fragment with the precedence of its outermost operator, which decides where parentheses are needed. */
 export interface Code {
   readonly doc: Doc
   readonly precedence: number
-  /** The parts of a chain such as `a && b && c`, so that it breaks before all or none. */
+  /** The operands of a chain such as `a && b && c`, so that the line breaks at every operator or at none. */
   readonly chain?: { readonly symbol: string; readonly parts: readonly Doc[] }
 }
 
-/** How tightly JavaScript's operators bind. */
+/** The precedence levels of JavaScript operators. */
 export const prec = {
   arrow: 1,
   ternary: 2,
@@ -31,15 +31,15 @@ export function atom(doc: Doc): Code {
 export function calling(name: Doc, ...args: readonly Doc[]): Code {
   return { doc: [name, bracketed('(', args, ')')], precedence: prec.call }
 }
-/** `f(…, { a, b })`: the record's braces stand where the brackets do. */
+/** `f(…, { a, b })`. The argument list never breaks, so the braces of a record hug the parentheses. */
 export function hugging(name: Doc, ...args: readonly Doc[]): Code {
   return { doc: [name, '(', ...args.flatMap((arg, i) => (i === 0 ? [arg] : [', ', arg])), ')'], precedence: prec.call }
 }
-/** In brackets if it binds less tightly than asked for. */
+/** Adds parentheses if the code's precedence is lower than the required one. */
 export function parenthesise(code: Code, precedence: number): Doc {
   return code.precedence < precedence ? ['(', code.doc, ')'] : code.doc
 }
-/** Text that is short and free of side effects may be repeated; this tells, from the printed form, what it is. */
+/** The text of a fragment that is a single string, such as a name or a literal. Such code is safe to repeat. */
 export function textOf(code: Code): string | undefined {
   return typeof code.doc === 'string' ? code.doc : undefined
 }

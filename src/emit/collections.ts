@@ -24,7 +24,7 @@ export function emitCollection(expr: TExpr, body: Body): Code {
       const cases = expr.items.flatMap(item => (item.kind === 'case' ? [item.name] : []))
       if (of.kind !== 'enum' || !isPlain(of) || cases.length < expr.items.length) return made
       const name = [of.name, ...cases].join('$')
-      // A long one reads better as it is written.
+      // A long name would be harder to read than the literal, so the set is not hoisted.
       if (name.length > 48) return made
       file.sets.set(name, made.doc)
       return atom(name)
@@ -60,7 +60,7 @@ export function emitCollection(expr: TExpr, body: Body): Code {
   }
 }
 
-/** The items as a JavaScript array; of a map those parts that are used. */
+/** The items of an iteration as a JavaScript array, and the parameter that binds one. A map yields keys, values or pairs, as used. */
 export function itemsOf(
   source: TExpr,
   slots: readonly Slot[],
@@ -104,7 +104,7 @@ function method(name: string, argument: Doc): Doc {
   return group([`.${name}(`, indent([softline, argument]), softline, ')'])
 }
 
-/** A comprehension as an array: first `where` of all, then sorted, then each made into an item. */
+/** A comprehension as an array: the source is filtered by `where`, sorted by `by`, and then mapped. */
 export function arrayOf(expr: Comprehension, body: Body): Doc {
   const { chain, params } = iterationOf(expr, body)
   if (expr.kind === 'mapOf') {
@@ -119,7 +119,7 @@ export function arrayOf(expr: Comprehension, body: Body): Doc {
   return whole ? chain : [chain, method('map', lambda(params, emitExpr(expr.item, body)))]
 }
 
-/** The same with what makes each into an item apart. */
+/** Like `arrayOf`, but returns the mapping function separately instead of applying it. */
 export function splitProjection(expr: ListComprehension, body: Body): { readonly items: Doc; readonly pick: Doc } {
   const { chain, params } = iterationOf(expr, body)
   return { items: chain, pick: lambda(params, emitExpr(expr.item, body)) }
@@ -129,7 +129,7 @@ function resultExprs(expr: Comprehension): readonly TExpr[] {
   return expr.kind === 'mapOf' ? [expr.key, expr.value] : [expr.item]
 }
 
-/** What is made into items, in order, and the name of each. */
+/** The filtered and sorted source of a comprehension, and the parameter that binds one of its items. */
 function iterationOf(expr: Comprehension, body: Body): { readonly chain: Doc; readonly params: string } {
   const { gen } = expr
   const used = slotsIn([...resultExprs(expr), ...(gen.where ? [gen.where] : []), ...gen.by])
@@ -147,7 +147,7 @@ function iterationOf(expr: Comprehension, body: Body): { readonly chain: Doc; re
   return { chain, params }
 }
 
-/** The item is what is gone through, unchanged. */
+/** Whether the comprehension yields its loop variable unchanged. */
 function isIdentity(item: TExpr, gen: TGenerator): boolean {
   return gen.slots.length === 1 && item.kind === 'local' && item.slot === gen.slots[0]?.slot
 }
@@ -197,7 +197,7 @@ function emitMapOf(expr: TExpr & { kind: 'mapOf' }, body: Body): Code {
 
 function emitQuantified(expr: TExpr & { kind: 'quantified' }, body: Body): Code {
   const name = expr.quantifier === 'forall' ? 'every' : 'some'
-  // Names are given out from the outside in, though the code is put together from the inside out.
+  // Names are allocated from the outermost range inwards, although the code is built from the innermost outwards.
   for (const range of expr.ranges) for (const slot of range.slots) body.local(slot)
   const inner = expr.ranges.reduceRight<Code>(
     (rest, range, i) => {

@@ -7,7 +7,7 @@ import { check } from '../lang/check.ts'
 import { emitModule } from './module.ts'
 import { torture } from './testing/torture.ts'
 
-/** Names that generated code has a use for itself, and so gives other names, in this file and in those that use it. */
+/** Names that are reserved in generated code, and so are renamed in this file and in its importers. */
 const settings = `
 type Settings = { votes: int }
 type Rules = Few(most: int) | None2
@@ -53,7 +53,7 @@ machine Guest {
 
 const root = path.resolve(import.meta.dirname, '../..')
 
-test('what is generated from awkward text compiles under the strict options of this project', () => {
+test('code generated from an awkward spec compiles under the strict options of this project', () => {
   const { program, diagnostics } = check([
     { module: 'deep/torture', file: 'torture.mu', text: torture },
     { module: 'settings', file: 'settings.mu', text: settings },
@@ -77,7 +77,7 @@ test('what is generated from awkward text compiles under the strict options of t
     writeFileSync(path.join(folder, 'tsconfig.json'), JSON.stringify(options))
     const run = spawnSync(path.join(root, 'node_modules/.bin/tsc'), ['-p', folder], { encoding: 'utf8', cwd: folder })
     const errors = run.stdout.split('\n').filter(line => line.startsWith('gen/'))
-    // A mistake put there on purpose shows that the compiler did look.
+    // A deliberate error shows that the compiler checked the files.
     expect(errors).toEqual([expect.stringMatching(/^gen\/wrong\.ts\(1,7\): error TS2322/)])
   } finally {
     rmSync(folder, { recursive: true })

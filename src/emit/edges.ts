@@ -1,7 +1,7 @@
 import { statementsIn } from '../lang/interpret/walk.ts'
 import type { TBlock, THandler, TMachine, TRoutine } from '../lang/typed.ts'
 
-/** From one phase to another, and the inputs that may lead there, in the order of the text. */
+/** A transition between two phases, with the inputs that may cause it, in source order. */
 export interface Edge {
   readonly from: string
   readonly to: string
@@ -9,8 +9,8 @@ export interface Edge {
 }
 
 /**
- * The changes of phase that the text allows: from every phase that a handler covers to every phase that it, or a routine
- * that it calls, may become. Guards are not asked, so an edge may be one that never happens.
+ * The static phase graph. It has an edge from every phase of a handler to every phase that the handler, or a routine that it calls,
+ * may enter. Guards are ignored, so some edges may be infeasible.
  */
 export function edgesOf(machine: TMachine): Edge[] {
   const found = new Map<string, { from: string; to: string; inputs: string[] }>()
@@ -30,12 +30,12 @@ export function edgesOf(machine: TMachine): Edge[] {
   return [...found.values()].sort((a, b) => order(a.from) - order(b.from) || order(a.to) - order(b.to))
 }
 
-/** What an input is called in the text. */
+/** The name of a handler's input in the spec. */
 export function nameOf(handler: THandler): string {
   return handler.shape?.name ?? handler.input
 }
 
-/** The phases that a body may become, itself or through routines. */
+/** The targets of the `become` statements in a block and in the routines that it calls. */
 function targetPhases(block: TBlock): Set<string> {
   const phases = new Set<string>()
   const seen = new Set<TRoutine>()

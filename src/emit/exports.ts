@@ -4,7 +4,7 @@ import type { Doc } from './layout.ts'
 import { isValueFunction } from './value-functions.ts'
 import { specifier } from './specifier.ts'
 
-/** For each `export use`, a statement that passes on all that was generated for its names. */
+/** For each `export use`, a statement that re-exports the declarations generated for its names. */
 export function reExports(module: TModule, context: Context): Doc[] {
   return module.uses.flatMap(use => {
     const home = context.program.modules.get(use.module)

@@ -10,7 +10,7 @@ import { emitBinary, emitBuiltin } from './operators.ts'
 import { bindingsOf, isFlat, literal, simpleSubject, testsOf } from './patterns.ts'
 import { typeText } from './types.ts'
 
-/** `line:column`, for the operations that may breach. */
+/** The literal `'line:column'`, which is passed to operations that can raise a runtime error. */
 export function position(node: { readonly span: { readonly line: number; readonly column: number } }): string {
   return quoted(`${node.span.line}:${node.span.column}`)
 }
@@ -56,7 +56,7 @@ export function emitExpr(expr: TExpr, body: Body): Code {
   }
 }
 
-/** What is made of other expressions. */
+/** Emits constructors, operators, conditionals and matches. */
 function emitCompound(expr: TExpr, body: Body): Code {
   const { file } = body
   const sub = (part: TExpr) => emitExpr(part, body)
@@ -103,7 +103,7 @@ export function ternary(condition: Doc, then: Doc, otherwise: Doc): Code {
   }
 }
 
-/** `name: value`, or `name` alone where that is the same. */
+/** `name: value`, or the shorthand `name` if both are the same. */
 export function member(name: string, value: Code): Doc {
   return textOf(value) === name ? name : [`${property(name)}: `, value.doc]
 }
@@ -181,7 +181,7 @@ function conjunction(tests: readonly string[]): Code {
   return { doc: tests.join(' && '), precedence: tests.length === 1 ? prec.equal : prec.and }
 }
 
-/** `match` inside an expression: a chain of conditions; what patterns bind is read where it is used. */
+/** Emits a `match` expression as a chain of ternaries. Pattern variables are replaced by their access paths. */
 function emitMatch(expr: TExpr & { kind: 'match' }, body: Body): Code {
   const { file } = body
   const known = simpleSubject(expr.subject, body)
@@ -208,7 +208,7 @@ function emitMatch(expr: TExpr & { kind: 'match' }, body: Body): Code {
   return calling(file.use('given'), emitExpr(expr.subject, body).doc, group([`${path} =>`, indent([line, value.doc])]))
 }
 
-/** A value on the way gets a name of its own: what its tests made of its type then holds in closures, too. */
+/** Binds a pattern variable to a parameter, because TypeScript forgets the narrowing of an access path inside closures. */
 function bindToName(bind: ReturnType<typeof bindingsOf>[number], body: Body, rest: () => Code): Code {
   const name = body.free(bind.slot.name)
   body.accessPaths.set(bind.slot.slot, name)

@@ -5,13 +5,13 @@ import type { Doc } from './layout.ts'
 import { coreModules, Names, partials, reserved } from './names.ts'
 import { type Project, specifier } from './specifier.ts'
 
-/** What a function needs beside its arguments: nothing, the configuration, or the state of a step as well. */
+/** The context that a function reads: none, the configuration and `self` (`given`), or also the state (`reading`). */
 export type Needs = 'nothing' | 'given' | 'reading'
 
-/** What all generated files of one program share: where types live, and what functions need. */
+/** Information shared by the generated files of one program: where types are declared, and which context functions need. */
 export class Context {
   readonly program: TProgram
-  /** With type annotations: TypeScript; without: JavaScript. */
+  /** Whether to emit TypeScript rather than JavaScript. */
   readonly types: boolean
   readonly declared = new Map<Shape, { readonly module: string; readonly name: string }>()
   readonly #exports = new Map<string, Exports>()
@@ -27,7 +27,7 @@ export class Context {
     }
   }
 
-  /** What other files call what a module declares. */
+  /** The generated names of a module's declarations. */
   exportsOf(module: string): Exports {
     const known = this.#exports.get(module)
     if (known) return known
@@ -53,7 +53,7 @@ export class Context {
   }
 }
 
-/** The first names that a file gives, and which are taken then: those of a spec, but for the ones that generated code needs itself. */
+/** The names of a module's declarations. They are the spec's names, unless these are reserved or already taken. */
 interface Exports {
   readonly names: Names
   readonly of: ReadonlyMap<unknown, string>
@@ -83,41 +83,41 @@ export class File {
   /** The module of each name that is imported from another generated file. */
   readonly #origins = new Map<string, string>()
   readonly partials = new Set<string>()
-  /** Shapes that range checks need and that have no name, hoisted to the top of the file. */
+  /** Anonymous shapes that range checks need, hoisted to the top of the file. */
   readonly shapes: { readonly name: string; readonly shape: Shape }[] = []
 
-  /** What makes the records of this file, hoisted to its top; of a type's text and the names of the fields, by these. */
+  /** The record constructors that are hoisted to the top of the file, keyed by type, name and field names. */
   readonly makers = new Map<
     string,
     { readonly name: string; readonly type: string; readonly fields: readonly string[] }
   >()
 
-  /** Sets of named cases, made once at the top of the file; by their names. */
+  /** Constant sets of enum cases that are hoisted to the top of the file, by name. */
   readonly sets = new Map<string, Doc>()
 
   constructor(context: Context, module: TModule) {
     this.context = context
     this.module = module
-    // Its own: more names come, and none of them is for others.
+    // This is not the cached copy of the context, because the file goes on to add private names.
     const { names, of } = exportsOf(module)
     this.names = names
     this.#own = new Map(of)
   }
 
-  /** The top-level name of something declared in this file. */
+  /** The top-level name of a declaration in this file. */
   own(key: TFn | TRoutine | Shape | string | object): string {
     const name = this.#own.get(key)
     if (name === undefined) throw new TypeError('this has no name in the generated file')
     return name
   }
-  /** Gives something a top-level name: the first of those wanted that is free. */
+  /** Assigns the first free name in `wanted` to a top-level declaration. */
   claim(key: unknown, ...wanted: readonly [string, ...string[]]): string {
     const name = this.names.claim(...wanted)
     this.#own.set(key, name)
     return name
   }
 
-  /** The name of an operation of src/core, imported; of one that may breach, bound to the spec file. */
+  /** Imports an operation of src/core and returns its name. A partial operation is bound to the spec file instead. */
   use(name: string): string {
     if (partials.has(name)) {
       this.partials.add(name)
@@ -163,7 +163,7 @@ export class File {
     return this.#own.get(machine) ?? this.#importDeclared(this.#values, machine.module, machine)
   }
 
-  /** Imports what another module declares; under another name where this file has that one already. */
+  /** Imports a declaration of another module, under an alias if its name is taken in this file. */
   #importDeclared(into: Map<string, Set<string>>, module: string, key: unknown): string {
     const name = this.context.exportsOf(module).of.get(key) as string
     if (!this.names.has(name) && (this.#origins.get(name) ?? module) === module) {
@@ -181,7 +181,7 @@ export class File {
     return name
   }
 
-  /** The name of what makes records of this type with these fields. No name of a spec has a `$`. */
+  /** The name of the constructor for records of this type and these fields. Its `$` cannot occur in the names of a spec. */
   maker(type: string, called: string, fields: readonly string[]): string {
     const id = `${type} ${called} ${fields.join(' ')}`
     let maker = this.makers.get(id)
@@ -226,16 +226,16 @@ function byName(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0
 }
 
-/** One function of a generated file: its local names, and what of `x` it takes out at its head. */
+/** One generated function: its local names, and the parts of the step context `x` that it destructures. */
 export class Body {
   readonly file: File
   readonly machine: TMachine | undefined
   readonly uses = new Set<'state' | 'config' | 'self'>()
-  /** `x` is passed on as it is. */
+  /** Whether the function passes `x` itself to another function. */
   passesContext = false
   /** Slots that are assigned later: what is bound to one is a snapshot. */
   readonly mutable = new Set<string>()
-  /** In place of a slot that a pattern binds, the way to its value. */
+  /** The access path that replaces each pattern variable, by slot. */
   readonly accessPaths = new Map<string, string>()
   readonly #locals = new Map<string, string>()
   readonly #own = new Set<string>()
@@ -243,7 +243,7 @@ export class Body {
     this.file = file
     this.machine = machine
   }
-  /** The JavaScript name of a slot, as near to the spec's as can be; it shadows nothing. */
+  /** The JavaScript name of a slot: the spec's name, with a numeric suffix if it would shadow another. */
   local(slot: string | Slot): string {
     const id = typeof slot === 'string' ? slot : slot.slot
     const known = this.accessPaths.get(id) ?? this.#locals.get(id)
@@ -252,7 +252,7 @@ export class Body {
     this.#locals.set(id, name)
     return name
   }
-  /** A name that is free here: the wanted one, or it with a number. */
+  /** Allocates a fresh local name, adding a numeric suffix if necessary. */
   free(wanted: string): string {
     const taken = (name: string) => this.file.names.has(name) || this.#own.has(name)
     let name = wanted

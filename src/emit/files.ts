@@ -3,7 +3,7 @@ import { emitIndex, emitModule, generated } from './module.ts'
 import { emitPage, pageNames } from './page.ts'
 import type { Project } from './specifier.ts'
 
-/** Everything that belongs into gen/, by path below it. The same program gives the same bytes. */
+/** The contents of gen/, by relative path. The output is deterministic. */
 export function generatedFiles(program: TProgram, project?: Project): Map<string, string> {
   const files = new Map<string, string>()
   for (const module of generated(program, project))
@@ -13,7 +13,7 @@ export function generatedFiles(program: TProgram, project?: Project): Map<string
   return new Map([...files].sort(([a], [b]) => (a < b ? -1 : 1)))
 }
 
-/** Whether a text in gen/ is ours to replace or remove: it says so in its first line. */
+/** Whether a file in gen/ starts with the generator's banner, and so may be replaced or removed. */
 export function isGenerated(text: string): boolean {
   return /^(\/\/|<!--) Written by `npm run gen` /.test(text)
 }

@@ -8,9 +8,8 @@ import { capital } from './names.ts'
 import { emitBlock, emitReturn } from './stmt.ts'
 import { comment, typeText } from './types.ts'
 
-/** The names that a machine's parts have in the generated file. */
+/** The names of a machine's types in the generated file. */
 export interface MachineNames {
-  /** In front of the names of a file that has several machines. */
   readonly config: string
   readonly state: string
   readonly phase: string
@@ -24,7 +23,7 @@ export function documented(doc: readonly Doc[], declaration: Doc): Doc {
   return [...doc.flatMap(one => [one, hard]), declaration]
 }
 
-/** `fn` as a function of what it needs and its parameters. */
+/** Emits a `fn`. If it reads configuration or state, its first parameter is the step context. */
 export function emitFn(fn: TFn, file: File, names: MachineNames | undefined, machine: TMachine | undefined): Doc {
   const body = new Body(file, machine)
   const needs = file.context.needs(fn)
@@ -106,7 +105,7 @@ export function payloadType(handler: THandler, file: File, machine: TMachine): s
   return file.typeName(shape) ?? file.own(`timer type ${machine.name} ${shape.name}`)
 }
 
-/** What `react` gives to a handler. */
+/** The arguments that `react` passes to a handler. */
 export function handlerArgs(handler: THandler, file: File, machine: TMachine): string[] {
   const takes = handler.whole || handler.binds.length > 0
   const body = takes ? [file.context.types ? `body as ${payloadType(handler, file, machine)}` : 'body'] : []

@@ -15,14 +15,14 @@ import {
   widthOf,
 } from './layout.ts'
 
-test('what fits stays on one line, what does not breaks one item a line', () => {
+test('a list stays on one line if it fits, and otherwise has one item per line', () => {
   const short = call('f', ['a', 'b'])
   expect(print(short)).toBe('f(a, b)\n')
   const long = call('f', ['a'.repeat(70), record(['b: 1', 'c'.repeat(60)])])
   expect(print(long)).toBe(`f(\n  ${'a'.repeat(70)},\n  { b: 1, ${'c'.repeat(60)} },\n)\n`)
 })
 
-test('a group looks at what follows it on the same line', () => {
+test('a group counts the text that follows it on the same line', () => {
   const inner = group(['(', indent([softline, 'x'.repeat(10)]), softline, ')'])
   expect(print([inner, ';'.repeat(5)], 17)).toBe('(xxxxxxxxxx);;;;;\n')
   expect(print([inner, ';'.repeat(6)], 17)).toBe('(\n  xxxxxxxxxx\n);;;;;;\n')

@@ -1,19 +1,19 @@
 /**
- * A small pretty-printer, after Wadler: a group goes on one line if it fits there, otherwise all its own lines break.
- * Breaks of inner groups are decided on their own.
+ * A small pretty-printer, after Wadler. A group is printed on one line if it fits; otherwise all of its own `line`s break. Nested
+ * groups are decided independently.
  */
 export type Doc =
   | string
   | readonly Doc[]
   | { readonly kind: 'indent'; readonly of: Doc }
   | { readonly kind: 'group'; readonly of: Doc }
-  /** A line end if the group breaks, otherwise this text. */
+  /** A line break if the group breaks, and otherwise the text `flat`. */
   | { readonly kind: 'line'; readonly flat: string }
-  /** A line end in any case. */
+  /** An unconditional line break. */
   | { readonly kind: 'hard' }
-  /** This text only if the group breaks. */
+  /** Text that is printed only if the group breaks. */
   | { readonly kind: 'broken'; readonly text: string }
-  /** This text only if it does not. */
+  /** Text that is printed only if the group stays on one line. */
   | { readonly kind: 'flat'; readonly text: string }
 
 export const line: Doc = { kind: 'line', flat: ' ' }
@@ -30,12 +30,12 @@ export function group(of: Doc): Doc {
 export function join(separator: Doc, docs: readonly Doc[]): Doc {
   return docs.flatMap((doc, i) => (i === 0 ? [doc] : [separator, doc]))
 }
-/** One below the other. */
+/** Joins documents with unconditional line breaks. */
 export function lines(docs: readonly Doc[]): Doc {
   return join(hard, docs)
 }
 
-/** Items between brackets, on one line or one a line. */
+/** A comma-separated list, on one line or with one item per line. */
 export function bracketed(open: string, items: readonly Doc[], close: string, space: Doc = softline): Doc {
   if (items.length === 0) return `${open}${close}`
   return group([open, indent([space, join([',', line], items)]), trailingComma, space, close])
@@ -49,12 +49,12 @@ export function record(fields: readonly Doc[]): Doc {
   return bracketed('{', fields, '}', line)
 }
 
-/** `{`, statements one below the other, `}`. */
+/** A block in braces, with one statement per line. */
 export function block(statements: readonly Doc[]): Doc {
   return statements.length === 0 ? '{}' : ['{', indent([hard, lines(statements)]), hard, '}']
 }
 
-/** How wide a document is on one line. */
+/** The width of a document when it is printed on one line. */
 export function widthOf(doc: Doc): number {
   return print(group(doc), Number.POSITIVE_INFINITY).length - 1
 }
@@ -65,7 +65,7 @@ interface Item {
   readonly doc: Doc
 }
 
-/** The text, with no space at the end of any line. */
+/** Renders a document, without trailing spaces. */
 export function print(doc: Doc, width = 120): string {
   const out: string[] = []
   let column = 0
@@ -101,7 +101,7 @@ function isConcat(doc: Doc): doc is readonly Doc[] {
   return Array.isArray(doc)
 }
 
-/** Whether a document fits on what is left of the line, up to the first line end that may follow it. */
+/** Whether a document, and the text after it up to the next line break, fit in `width` columns. */
 function fits(doc: Doc, width: number, rest: readonly Item[]): boolean {
   const stack: { flat: boolean; doc: Doc }[] = [{ flat: true, doc }]
   let after = rest.length - 1

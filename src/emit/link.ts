@@ -8,7 +8,7 @@ import * as work from '../core/work.ts'
 
 export type Exports = Readonly<Record<string, unknown>>
 
-/** What generated JavaScript imports, beside other generated modules. */
+/** The runtime modules that generated JavaScript imports. */
 export const libraries: Readonly<Record<string, Exports>> = {
   'src/core/ops': { ...ops },
   'src/core/partial': { ...partial },
@@ -19,16 +19,16 @@ export const libraries: Readonly<Record<string, Exports>> = {
 }
 
 export interface LinkOptions {
-  /** Of a module: made when it is first asked for. */
+  /** Returns the generated JavaScript of a module. It is called when the module is first loaded. */
   readonly textOf: (module: string) => string | undefined
   readonly libraries: Readonly<Record<string, Exports>>
-  /** What views and groups are asked of. */
+  /** The object `$world`, through which compiled properties read the global state. */
   readonly world?: unknown
 }
 
 const importPattern = /^(import|export) \{([^}]*)\} from '([^']+)'$/gm
 
-/** Runs generated JavaScript without writing a file: each module as a function of what it imports, when it is first asked for. */
+/** Returns a loader that runs generated JavaScript in memory. Each module is evaluated on first use, as a function of its imports. */
 export function link({ textOf, libraries, world }: LinkOptions): (module: string) => Exports {
   const loaded = new Map<string, Exports>()
   const load = (name: string): Exports => {

@@ -11,7 +11,7 @@ import { emitReact } from './reactions.ts'
 import { rangeChecked } from './stored-value.ts'
 import { comment, shapeDoc, typeText } from './types.ts'
 
-/** Gives a machine and its parts their names in the file. Machines of one file do not share any. */
+/** Claims the top-level names of a machine's parts. `alone` means that it is the only machine in the file. */
 export function nameMachine(machine: TMachine, file: File, alone: boolean): MachineNames {
   const own = machine.name
   const claim = (key: unknown, wanted: string) =>
@@ -34,7 +34,7 @@ export function nameMachine(machine: TMachine, file: File, alone: boolean): Mach
   }
 }
 
-/** Everything that a machine comes to in its file, in the order in which one would read it. */
+/** All declarations of a machine, in reading order. */
 export function emitMachine(machine: TMachine, file: File, names: MachineNames): Doc[] {
   return [
     ...interfaces(machine, file, names),
@@ -114,7 +114,7 @@ function timerDoc(shape: RecordShape, doc: readonly Doc[], machine: TMachine, fi
   ])
 }
 
-/** The state before `start`. */
+/** Emits `fresh`, which builds the state before `start`. */
 function emitFresh(machine: TMachine, file: File, names: MachineNames): Doc {
   const body = new Body(file, machine)
   const [phase] = machine.phases
@@ -144,7 +144,7 @@ function emitFresh(machine: TMachine, file: File, names: MachineNames): Doc {
     block([...(passesContext(machine) ? body.head() : []), made]),
   ])
 
-  /** A function that is called for an initial value takes `x` whole. */
+  /** Whether an initial value calls a function that needs the step context `x`. */
   function passesContext(of: TMachine): boolean {
     return of.state.some(field =>
       [...exprs(field.initial)].some(one => one.kind === 'call' && file.context.needs(one.fn) !== 'nothing'),
@@ -152,7 +152,7 @@ function emitFresh(machine: TMachine, file: File, names: MachineNames): Doc {
   }
 }
 
-/** Field by field: V8 copies that some ten times as fast as a spread of so many fields, frozen or not. */
+/** Emits `copy`. It lists every field, which V8 runs about ten times as fast as a spread of a large state, frozen or not. */
 function emitCopy(machine: TMachine, file: File, names: MachineNames): Doc {
   const fields = [...(machine.phases.length > 0 ? ['phase'] : []), ...machine.state.map(field => field.name), 'armed']
   const members = fields.map((name): Doc => `${property(name)}: state.${name},`)
@@ -164,7 +164,7 @@ function emitCopy(machine: TMachine, file: File, names: MachineNames): Doc {
   ])
 }
 
-/** What is done at the end of a step, when fields are tied to phases. */
+/** Emits `settle`, which resets the fields that belong to other phases at the end of a step. */
 function emitSettle(machine: TMachine, file: File, names: MachineNames): Doc[] {
   const phaseLocal = machine.state.filter(field => field.phases !== undefined)
   if (phaseLocal.length === 0) return []

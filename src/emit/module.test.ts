@@ -20,13 +20,13 @@ function emitted(text: string, types = true): string {
 }
 
 describe('generated code', () => {
-  // What lies in gen/ is what comes out, every time: `muster gen --check` says so.
+  // The files in gen/ equal the generator's output, which `muster gen --check` verifies.
   const files = readdirSync(gen, { recursive: true, encoding: 'utf8' })
     .filter(file => /\.(ts|md)$/.test(file))
     .map(file => ({ file, text: readFileSync(path.join(gen, file), 'utf8') }))
     .filter(({ text }) => isGenerated(text))
 
-  test('has no space at a line end, and one line end at its end', () => {
+  test('has no trailing spaces and ends with one newline', () => {
     expect(files.length).toBeGreaterThan(20)
     for (const { file, text } of files) {
       expect(text, file).not.toMatch(/[ \t]$/m)
@@ -42,7 +42,7 @@ describe('generated code', () => {
     expect(long).toEqual([])
   })
 
-  test('passes on what `export use` names, as TypeScript and when it is linked', () => {
+  test('re-exports the names of `export use`, as TypeScript and when it is linked', () => {
     const { program } = check([
       { module: 'a', file: 'a.mu', text: 'type T = { n: int }\nfn two(): int = 2\nmachine M {}' },
       { module: 'b', file: 'b.mu', text: 'export use a: T, two, M' },
@@ -96,7 +96,7 @@ machine M { state { x: int = 0 } on start { let state = size(x, 2)  x := state }
     expect(text).toContain('state.x = x.wrote(0, state2)')
   })
 
-  test('checks arithmetic only where it may leave the exact numbers', () => {
+  test('checks arithmetic only where it may exceed the safe integers', () => {
     const text = emitted(
       'machine M { config { n: int  s: set<int>  r: 0..9 } state { a: int = 0 } on start { a := config.n + 1  a := size(config.s) * 2 + config.r } }',
     )
@@ -113,7 +113,7 @@ machine M { state { x: int = 0 } on start { let state = size(x, 2)  x := state }
     expect(text).toContain(`  return config.${flag(0)} &&\n    config.${flag(1)} &&\n`)
   })
 
-  test('a handler that looks at cases of one field names them', () => {
+  test('a handler that only matches on one field lists the cases that it handles', () => {
     const handled = (arms: string) =>
       emitted(
         `type P = A(n: int) | B | C signal S(p: P) machine M { state { a: int = 0 } on S(p) { match p { ${arms} } } }`,

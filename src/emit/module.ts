@@ -1,3 +1,9 @@
+/*
+ * Generates one TypeScript or JavaScript file for each module of a type-checked program. A machine becomes a pure reducer
+ * (`machine`), whose handlers and routines take the step context `x`, with the state, the configuration and the effects.
+ * `stmt` and `expr` build `layout` documents, while `file` allocates names and collects imports.
+ */
+
 import { within } from '../lang/interpret/walk.ts'
 import { isLibrary } from '../lang/library.ts'
 import type { TExpr, TModule, TProgram, TStack } from '../lang/typed.ts'
@@ -12,7 +18,7 @@ import { isValueFunction, reaches } from './value-functions.ts'
 import type { Project } from './specifier.ts'
 import { comment, shapeConstants, shapeDoc, typeDeclarations, typeText } from './types.ts'
 
-/** What a generated file begins with. */
+/** The first line of a generated file. */
 export function banner(from: string): string {
   return `Written by \`npm run gen\` from ${from}. Do not edit.`
 }
@@ -30,7 +36,7 @@ export function generated(program: TProgram, project?: Project): TModule[] {
   return [...program.modules.values()].filter(one => !isLibrary(one) && parts(one).some(part => part.length > 0))
 }
 
-/** The text of gen/<module>.ts: the same for the same program, to the byte. */
+/** The text of gen/<module>.ts. The output is deterministic. */
 export function emitModule(
   module: TModule,
   program: TProgram,
@@ -65,8 +71,9 @@ function emitStack(stack: TStack, file: File): Doc {
 }
 
 /**
- * The JavaScript of a module's constants and functions, those of views too, with conditions of its text beside them: `condition$0`
- * and so on. It asks the world as `$world`, which is for `link` to give. Functions that look at a configuration are left out.
+ * Compiles properties to JavaScript: a module's constants and functions, including those over views, and the given conditions as
+ * `condition$0`, `condition$1` and so on. The code reads the global state through `$world`, which `link` supplies. Functions that
+ * read a node's configuration or call its machine's functions are omitted.
  */
 export function emitConditions(module: TModule, program: TProgram, conditions: readonly TExpr[]): string {
   const file = new File(new Context(program, false), module)
@@ -82,7 +89,7 @@ export function emitConditions(module: TModule, program: TProgram, conditions: r
   return print(paragraphs(wholeFile(file, shapeConstants(file, module), parts)))
 }
 
-/** With what its parts use in front of them: known when they are made. */
+/** Prepends the imports and hoisted constants, which are known only after `parts` have been emitted. */
 function wholeFile(file: File, types: readonly Doc[], parts: readonly Doc[]): Doc[] {
   const { module } = file
   const hoisted = file.shapes.map(
@@ -112,7 +119,7 @@ function wholeFile(file: File, types: readonly Doc[], parts: readonly Doc[]): Do
   ]
 }
 
-/** The text of gen/index.ts: every machine there is, by name, loaded when it is asked for. */
+/** The text of gen/index.ts, which maps the name of each machine to a function that imports it. */
 export function emitIndex(program: TProgram): string {
   const modules = generated(program)
   const all = modules.flatMap(module => module.machines.map(({ name }) => ({ name, module: module.name })))
@@ -133,7 +140,7 @@ function paragraphs(docs: readonly Doc[]): Doc {
   return docs.flatMap((doc, i) => (i === 0 ? [doc] : [hard, hard, doc]))
 }
 
-/** Constants, each after those it speaks of. */
+/** The constants of a module, each after those that it refers to. */
 function constants(file: File, module: TModule): Doc[] {
   const order: (typeof module.consts)[number][] = []
   const visit = (one: (typeof module.consts)[number]): void => {

@@ -1,7 +1,7 @@
 import * as ops from '../core/ops.ts'
 import { partialOps } from '../core/partial.ts'
 
-/** Where generated code imports its values from, below src/core. */
+/** Maps each name that generated code can import to its module in src/core. */
 export const coreModules: ReadonlyMap<string, string> = new Map([
   ...Object.keys(ops).map(name => [name, 'ops'] as const),
   ...['compare', 'List', 'maker', 'mapOf', 'same', 'setOf', 'SortedMap', 'SortedSet'].map(
@@ -19,7 +19,7 @@ export const coreModules: ReadonlyMap<string, string> = new Map([
   ...['partialOps'].map(name => [name, 'partial'] as const),
 ])
 
-/** The operations that may breach, bound to the spec file at the head of each generated file. */
+/** The partial operations, which can raise a runtime error. Each generated file binds them to the name of its spec file. */
 export const partials: ReadonlySet<string> = new Set(Object.keys(partialOps('')))
 
 const reservedWords =
@@ -29,10 +29,10 @@ const reservedWords =
   'String Boolean Array Symbol Promise Error type any unknown never string number boolean object symbol bigint as is of ' +
   'match P produce x state config self input name body from at done file phase'
 
-/** Names that a spec's own may not take in generated code. */
+/** The names that generated code cannot use for the declarations of a spec. */
 export const reserved: ReadonlySet<string> = new Set([...reservedWords.split(' '), ...coreModules.keys(), ...partials])
 
-/** A set of names in one scope; a name that is taken gets another ending. */
+/** Allocates unique names in one scope. */
 export class Names {
   readonly #taken: Set<string>
   constructor(taken: Iterable<string>) {
@@ -41,7 +41,7 @@ export class Names {
   has(name: string): boolean {
     return this.#taken.has(name)
   }
-  /** The first of these that is free, or the last with as many underscores as it takes. */
+  /** Takes the first free name in `wanted`. If there is none, it appends underscores to the last until that is free. */
   claim(...wanted: readonly [string, ...string[]]): string {
     let name = wanted.find(one => !this.#taken.has(one)) ?? `${wanted.at(-1)}_`
     while (this.#taken.has(name)) name = `${name}_`
@@ -57,13 +57,13 @@ export function small(name: string): string {
   return name.charAt(0).toLowerCase() + name.slice(1)
 }
 
-/** A text as a TypeScript literal, in single quotes. */
+/** A TypeScript string literal in single quotes. */
 export function quoted(text: string): string {
   const inner = JSON.stringify(text).slice(1, -1).replaceAll('\\"', '"').replaceAll("'", "\\'")
   return `'${inner.replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029')}'`
 }
 
-/** The name of a property where it is declared. */
+/** A property key, quoted if it is not an identifier. */
 export function property(name: string): string {
   return /^[A-Za-z_$][\w$]*$/.test(name) ? name : quoted(name)
 }

@@ -24,7 +24,7 @@ export function isPrimitive(type: Type): boolean {
   }
 }
 
-/** Types that JavaScript orders as the language does: numbers. */
+/** The numeric types, which JavaScript's relational operators order correctly. */
 function isNumber(type: Type): boolean {
   return ['int', 'duration', 'float32', 'node', 'view'].includes(type.kind)
 }
@@ -47,7 +47,7 @@ const symbols: Partial<Record<TOp, readonly [string, number]>> = {
   ge: ['>=', prec.relational],
 }
 
-/** Operators that are functions of both sides, left first. */
+/** The operators that are emitted as a call `f(left, right)`. */
 const functions: Partial<Record<TOp, string>> = {
   subset: 'subset',
   meets: 'meets',
@@ -104,7 +104,7 @@ export function emitBinary(expr: Binary, body: Body): Code {
     : plain
 }
 
-/** Both sides and a symbol; operators of one strength join to the left. JavaScript wants brackets between `??` and the others. */
+/** A left-associative infix operation. JavaScript requires parentheses where `??` is mixed with `&&` or `||`. */
 function infix(symbol: string, precedence: number, left: Code, right: Code): Code {
   const least = symbol === '??' ? prec.equal : precedence
   const flat = ['&&', '||', '??'].includes(symbol)
@@ -118,7 +118,7 @@ function infix(symbol: string, precedence: number, left: Code, right: Code): Cod
 
 type SetLiteral = TExpr & { kind: 'set' }
 
-/** `x in { A, B }` of values that JavaScript compares as the language does: no set is made for it. */
+/** Whether this is a non-empty set literal of primitives. Membership in one is tested without building the set. */
 function isPrimitiveSetLiteral(expr: TExpr): expr is SetLiteral {
   return expr.kind === 'set' && expr.items.length > 0 && expr.type.kind === 'set' && isPrimitive(expr.type.of)
 }
@@ -158,7 +158,7 @@ function isEmpty(expr: TExpr): boolean {
   )
 }
 
-/** Built-in functions that have the same name and arguments here, under another name, or need to know their place. */
+/** Built-in functions that have another name in src/core, and those that also take their source position. */
 const renamed: Readonly<Record<string, string>> = { keys: 'keysOf', values: 'valuesOf' }
 const needPosition: ReadonlySet<string> = new Set(['min', 'max', 'sum'])
 
@@ -186,7 +186,7 @@ export function emitBuiltin(expr: TExpr & { kind: 'builtin' }, body: Body): Code
   return needPosition.has(expr.op) ? calling(name, ...args, position(expr)) : calling(name, ...args)
 }
 
-/** `[a.f for … ] + [b, c]` of numbers: one field of each, and some more; lists need not be made of them. */
+/** Recognises a numeric list of the form `[a.f for …] + [b, c]`, whose maximum can be computed without building the list. */
 function projectionIn(expr: TExpr): { readonly of: ListComprehension; readonly more: readonly TExpr[] } | undefined {
   if (expr.kind === 'binary' && expr.op === 'concat' && expr.right.kind === 'list') {
     const left = projectionIn(expr.left)

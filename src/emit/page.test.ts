@@ -37,7 +37,7 @@ describe('the page of a machine', () => {
     ])
   })
 
-  test('says what each phase does with each input, with a bar escaped', () => {
+  test('lists the reaction to each input in each phase, and escapes vertical bars', () => {
     const page = emitPage(machine)
     expect(page).toContain(
       '| `Hi` | message | [line 14](../spec/x.mu#L14) | ignored: open \\| broken | ignored: open \\| broken |',

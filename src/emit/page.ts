@@ -7,7 +7,7 @@ import type { TField, TMachine, TProgram } from '../lang/typed.ts'
 import { edgesOf, nameOf } from './edges.ts'
 import { banner } from './module.ts'
 
-/** Machines and the names of their pages below gen/, without `.md`; each name once. */
+/** Each machine with the unique name of its page in gen/, without `.md`. */
 export function pageNames(program: TProgram): { readonly machine: TMachine; readonly name: string }[] {
   const taken = new Set<string>()
   const all = [...program.modules.values()].flatMap(module => (isLibrary(module) ? [] : module.machines))
@@ -20,7 +20,7 @@ export function pageNames(program: TProgram): { readonly machine: TMachine; read
   })
 }
 
-/** The page of a machine, in Markdown: what it is, its phases, what it does with which input, and all its names. */
+/** The Markdown reference page of a machine: its phases, inputs, configuration, state, timers, messages and signals. */
 export function emitPage(machine: TMachine): string {
   const parts = [
     `<!-- ${banner(machine.file)} -->`,
@@ -85,7 +85,7 @@ function inputs(machine: TMachine): string[] {
   return section('Inputs', ['input', 'kind', ...phases.map(phase => phase || 'handled')], rows)
 }
 
-/** The initial value of a field, or the default of a setting, as it is written. */
+/** The source text of a field's initial value, or of a setting's default. */
 function initialText(machine: TMachine, name: string, kinds: readonly string[]): string {
   for (const part of machine.decl.parts) {
     if (!kinds.includes(part.kind) || !('fields' in part)) continue

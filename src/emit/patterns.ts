@@ -4,7 +4,7 @@ import type { Slot, TExpr, TPattern } from '../lang/typed.ts'
 import type { Body } from './file.ts'
 import { quoted } from './names.ts'
 
-/** The tests that a value at `way` has to pass, from the outside in; none when the pattern takes anything. */
+/** The tests that the value at `path` must pass to match, outermost first. An irrefutable pattern has none. */
 export function testsOf(pattern: TPattern, path: string): string[] {
   switch (pattern.kind) {
     case 'any':
@@ -26,8 +26,8 @@ export function testsOf(pattern: TPattern, path: string): string[] {
 }
 
 /**
- * What a pattern binds: each slot with the way to its value. `inner`: a test of a field along the way narrows it, which TypeScript
- * forgets inside closures.
+ * The variables of a pattern, each with its access path. `inner` is set if the path depends on the narrowing of a field, which
+ * TypeScript forgets inside closures.
  */
 export function bindingsOf(
   pattern: TPattern,
@@ -58,7 +58,7 @@ export function literal(value: Value): string {
   return typeof value === 'string' ? quoted(value) : String(value)
 }
 
-/** No pattern looks deeper than one level and no arm asks `where`: then the last arm takes what is left. */
+/** Whether no arm has a nested pattern or a `where`. The match is exhaustive, so the last arm then needs no test. */
 export function isFlat(arms: readonly { readonly pattern: TPattern; readonly where?: TExpr }[]): boolean {
   const open = (pattern: TPattern) => pattern.kind === 'any' || pattern.kind === 'bind'
   return arms.every(({ pattern, where }) => {
@@ -68,7 +68,7 @@ export function isFlat(arms: readonly { readonly pattern: TPattern; readonly whe
   })
 }
 
-/** A subject that may be named again and again: a local value, whose narrowing TypeScript keeps inside closures. */
+/** The subject's name if it is a local variable, which can be repeated and keeps its narrowing inside closures. */
 export function simpleSubject(subject: TExpr, body: Body): string | undefined {
   return subject.kind === 'local' ? body.local(subject.slot) : undefined
 }

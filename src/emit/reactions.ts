@@ -7,13 +7,13 @@ import { block, bracketed, type Doc, hard, indent } from './layout.ts'
 import { quoted } from './names.ts'
 import { comment } from './types.ts'
 
-/** One input as `react` tells it apart: a name, and in each phase a handler or a reason to ignore it. */
+/** One case of `react`: the name of an input, and for each phase a handler or the reason to ignore it. */
 interface Entry {
   readonly name: string
   readonly arms: readonly { readonly phases: readonly string[]; readonly reaction: Doc }[]
 }
 
-/** Which reaction belongs to an input, by its name and the phase. */
+/** Emits `react`, which selects the reaction to an input by its name and the current phase. */
 export function emitReact(machine: TMachine, file: File, names: MachineNames): Doc {
   const match = file.useFrom('ts-pattern', 'match')
   const reactionType = file.context.types ? `${file.useType('Reaction')}<${names.work}>` : ''
@@ -46,12 +46,12 @@ function byPhase(entry: Entry, match: Doc): Doc {
   return [match, indent([...arms, hard, '.exhaustive()'])]
 }
 
-/** An input of which only these parts are looked at: `(x, { body, from }) => …`. */
+/** A reaction that destructures these parts of its input: `(x, { body, from }) => …`. */
 function reactionLambda(parts: readonly string[], reaction: string): string {
   return parts.length > 0 ? `(x, { ${parts.join(', ')} }) => ${reaction}` : `x => ${reaction}`
 }
 
-/** Inputs in the order of the text. */
+/** The inputs of a machine, in source order. */
 function entries(machine: TMachine, file: File): Entry[] {
   const all: { name: string; start: number; phases: readonly string[]; reaction: Doc }[] = [
     ...machine.handlers.map((one: THandler) => ({
@@ -70,13 +70,13 @@ function entries(machine: TMachine, file: File): Entry[] {
     const arms = all.filter(one => one.name === name)
     const covered = new Set(arms.flatMap(one => one.phases))
     const rest = machine.phases.filter(phase => !covered.has(phase))
-    // A start handler may name phases; in any other nothing happens.
+    // A start handler may be restricted to some phases. In the others, starting has no effect.
     const none: Doc = name === 'start' ? '() => {}' : ignoreReaction(file, unhandled)
     return { name, arms: rest.length > 0 ? [...arms, { phases: rest, reaction: none }] : arms }
   })
 }
 
-/** An input that is ignored. */
+/** The reaction to an ignored input. */
 function ignoreReaction(file: File, reason: string): Doc {
   return calling(file.use('ignoring'), quoted(reason)).doc
 }
@@ -91,7 +91,7 @@ function handlerReaction(handler: THandler, file: File, machine: TMachine): Doc 
   return calling(file.use('onlyFor'), quoted(choice.field), cases, quoted(choice.reason), reaction).doc
 }
 
-/** Of a handler that does nothing but look at one of its fields: the cases of it that it does not ignore. */
+/** Recognises a handler that only matches on one field and ends with a wildcard arm that ignores the input. Returns the handled cases. */
 function choiceOf(handler: THandler): { field: string; cases: string[]; reason: string } | undefined {
   const [match, more] = handler.body
   if (match?.kind !== 'match' || more || match.subject.kind !== 'local') return undefined

@@ -1,11 +1,11 @@
 import { isLibrary, libraryModules } from '../lang/library.ts'
 import type { TProgram } from '../lang/typed.ts'
 
-/** Code for somebody else's folder: it imports its own files and entries of the package, nothing else. */
+/** Options for generating into a user's project, where code imports only its own files and the package's entry points. */
 export interface Project {
-  /** Of imports between generated files. */
+  /** The file extension in imports between generated files. */
   readonly ending: '.js' | '.ts'
-  /** The project's compiler refuses unused names, and generated code has some. */
+  /** Whether to emit `@ts-nocheck`, because the project's compiler rejects unused names and generated code has some. */
   readonly unchecked: boolean
 }
 
@@ -15,7 +15,7 @@ interface Target {
   readonly project: Project | undefined
 }
 
-/** How the file of a module imports `gen/MODULE`, `src/core/FILE` or a dependency of Muster. */
+/** The import specifier with which the module `importer` refers to `gen/MODULE`, `src/core/FILE` or a dependency of Muster. */
 export function specifier(target: string, importer: string, { program, types, project }: Target): string {
   const up = '../'.repeat(importer.split('/').length - 1)
   const ending = project?.ending ?? (types ? '.ts' : '.js')

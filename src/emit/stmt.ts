@@ -12,7 +12,7 @@ import { bindingsOf, isFlat, simpleSubject, testsOf } from './patterns.ts'
 import { emitValue, rangeChecked, widened } from './stored-value.ts'
 import { typeText } from './types.ts'
 
-/** Whose body it is: a handler's guards refuse its input. */
+/** The kind of the enclosing body. Only in a handler does a failed guard refuse the input. */
 export type BodyKind = 'handler' | 'routine' | 'fn'
 
 /** The statements of a body, each a document. */
@@ -20,7 +20,7 @@ export function emitBlock(statements: TBlock, body: Body, of: BodyKind): Doc[] {
   return statements.flatMap((stmt, i) => emitStmt(stmt, body, of, statements.slice(i + 1)))
 }
 
-/** A condition, through its site if it has one. */
+/** Emits a condition. If it has a coverage site, `x.asked` records its value. */
 export function emitCondition(condition: TExpr, site: number | undefined, body: Body): Code {
   const code = emitExpr(condition, body)
   return site === undefined ? code : calling('x.asked', String(site), code.doc)
@@ -72,7 +72,7 @@ function emitLet(stmt: TStmt & { kind: 'let' }, body: Body, rest: TBlock): Doc[]
   const { file } = body
   const value = emitValue(stmt.value, body)
   const name = body.local(stmt.slot)
-  // TypeScript would take the constants for its type, and refuse to compare it with others.
+  // Without an annotation, TypeScript would infer a literal type and reject comparisons with other values.
   const constant = isPrimitive(stmt.slot.type) && ['literal', 'case', 'if', 'match'].includes(stmt.value.kind)
   if (!stmt.mutable && !constant) return [[`const ${name} = `, value.doc]]
   const assigned = stmt.mutable && rest.length > 0
@@ -105,7 +105,7 @@ function emitLoop(stmt: TStmt & { kind: 'for' | 'while' }, body: Body, of: BodyK
   return fixed ? [loop] : [[`const ${String(most)} = `, limit.doc], loop]
 }
 
-/** A guard, with its reason beside it, or above it where that would be too long. */
+/** Emits a guard. Its reason is a trailing comment, or a comment above it if the line would be too long. */
 function emitWhen(stmt: TStmt & { kind: 'when' }, body: Body, of: BodyKind): Doc[] {
   const leave = of === 'handler' && stmt.site !== undefined ? `return x.refuse(${stmt.site})` : 'return'
   const guard: Doc = ['if (!', parenthesise(emitCondition(stmt.condition, stmt.site, body), prec.unary), `) ${leave}`]
@@ -118,7 +118,7 @@ function oneLine(text: string): string {
   return text.replace(/\s+/g, ' ')
 }
 
-/** `return value`; a match or a choice between matches as statements of its own. */
+/** Emits `return value`. A `match`, or an `if` with a `match` as a branch, is expanded into statements. */
 export function emitReturn(value: TValue, body: Body): Doc[] {
   if (value.kind === 'match') {
     const arms = value.arms.map(arm => ({ ...arm, emit: () => emitReturn(arm.value, body) }))
@@ -146,7 +146,7 @@ function emitMatchStmt(stmt: TStmt & { kind: 'match' }, body: Body, of: BodyKind
   return emitArms(stmt.subject, arms, position(stmt), body, leaves ? 'leaves' : 'continues')
 }
 
-/** The arms of a match as a chain of `if`, or, when an arm may turn out not to want it, as a block that is left. */
+/** Emits the arms of a match as an `if` chain. If any arm has a `where`, they are emitted by `guardedArms` instead. */
 function emitArms(subject: TExpr, arms: readonly Arm[], at: string, body: Body, after: 'leaves' | 'continues'): Doc[] {
   const known = simpleSubject(subject, body)
   const path = known ?? subjectName(subject, arms, body)
@@ -168,7 +168,7 @@ function emitArms(subject: TExpr, arms: readonly Arm[], at: string, body: Body, 
   return [...before, [chain, after === 'leaves' ? [hard, 'return ', unmatched] : [' else ', unmatched]]]
 }
 
-/** One arm of a chain. Where every arm leaves the body, the last one needs no `else`. */
+/** One arm of an `if` chain. If every arm returns, the last one needs no `else`. */
 function armDoc(
   open: boolean,
   tests: readonly string[],
@@ -183,13 +183,13 @@ function armDoc(
   return [condition, short ? only : block(statements)]
 }
 
-/** The subject under the name that a pattern gives to the whole of it, or under its field's. */
+/** Names the subject after the pattern variable that binds all of it, or else after the state field that it reads. */
 function subjectName(subject: TExpr, arms: readonly Arm[], body: Body): string {
   const whole = arms.flatMap(arm => bindingsOf(arm.pattern, '')).find(bind => bind.path === '')
   return whole ? body.local(whole.slot) : body.free(subject.kind === 'field' ? subject.name : 'it')
 }
 
-/** What a pattern binds: the whole subject under its own name, fields taken out together, the rest one by one. */
+/** Declares the variables of a pattern. The whole subject is aliased, direct fields are destructured, and others get a `const` each. */
 function bindingStatements(arm: Arm, path: string, body: Body): Doc[] {
   const fields: string[] = []
   const others: Doc[] = []
@@ -252,7 +252,7 @@ function emitEffect(stmt: Effectful, body: Body): Doc {
 function emitArm(stmt: TStmt & { kind: 'arm' }, body: Body): Doc {
   const { file } = body
   const timer = rangeChecked(stmt.timer, emitTimer(stmt.timer, stmt.args, body), stmt, body)
-  // A literal or a setting is a duration already: it is not negative.
+  // Literals and settings are durations, so they need no check for a negative delay.
   const isNonNegative = (expr: TExpr) => expr.kind === 'literal' || expr.kind === 'config'
   const least = emitExpr(stmt.least, body).doc
   const from: Doc = isNonNegative(stmt.least) ? least : calling(file.use('delay'), least, position(stmt)).doc

@@ -14,8 +14,8 @@ export function emitValue(value: TValue, body: Body): Code {
 }
 
 /**
- * A literal assigned to a place of a wider type is written with that type: otherwise TypeScript goes on believing that
- * nothing else can be there, also after a call that writes it.
+ * Casts a literal to the union type of the variable that it is assigned to. Otherwise TypeScript would narrow the variable to the
+ * literal, and keep the narrowing after a call that writes it.
  */
 export function widened(value: TValue, code: Code, type: Type, body: Body): Doc {
   const narrow =
@@ -29,7 +29,7 @@ export function widened(value: TValue, code: Code, type: Type, body: Body): Doc 
     : code.doc
 }
 
-/** A value that leaves the step or stays in the state keeps the ranges of its type. */
+/** Checks that a value that is stored or output lies within the ranges of its type. */
 export function rangeChecked(type: Type, value: Doc, stmt: { readonly span: TStmt['span'] }, body: Body, expr?: TValue): Doc {
   if (type.kind === 'view' || !hasRange(type)) return value
   const { file } = body

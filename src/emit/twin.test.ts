@@ -17,8 +17,8 @@ const { program: shipped } = await loadSpecs()
 const runs = usually(50)
 
 /**
- * One input of a walk: any, a timer that runs (by its place among them), or something the machine itself sent lately,
- * so that walks get somewhere. Or none: the walk goes on from a random state.
+ * One move of a random walk: an arbitrary input, an armed timer (by index), or a recent output of the machine itself,
+ * which lets walks make progress. A move may also be a jump to a random state.
  */
 type Pick =
   | { readonly input: Input }
@@ -41,7 +41,7 @@ function walks(machine: AnyMachine): fc.Arbitrary<readonly Pick[]> {
   const any = fc.oneof(...all)
   const echo = fc.record({ echo: fc.nat(3), from: fc.option(node, { nil: undefined }) })
   const last = fc.constant({ echo: 0, from: undefined })
-  // Wild walks see everything; calm ones start and go where the machine's own messages take it.
+  // Wild walks take any input; calm walks start the machine and follow its own messages.
   const wild = fc.oneof(
     { weight: 8, arbitrary: any },
     { weight: 2, arbitrary: echo },
@@ -55,7 +55,7 @@ function walks(machine: AnyMachine): fc.Arbitrary<readonly Pick[]> {
   )
 }
 
-/** Any state whose fields have the right shapes, whether the machine can get there or not. */
+/** An arbitrary well-typed state, which need not be reachable. */
 function states(machine: AnyMachine): fc.Arbitrary<MachineState> {
   const fields = machine.state.map(field => [field.name, arbitraryOf(field.shape)] as const)
   const timers =
@@ -75,7 +75,7 @@ function configs(machine: AnyMachine): fc.Arbitrary<Record<string, unknown>> {
     : fc.record(Object.fromEntries(fields), { requiredKeys: required })
 }
 
-/** What one step comes to, or the breach; in one comparable text. */
+/** The result of one step, or its runtime error, as text that can be compared. */
 function outcome(
   machine: AnyMachine,
   context: Context<unknown>,
@@ -128,7 +128,7 @@ function inputOf(
   return timer && { kind: 'timer', timer }
 }
 
-/** The two machines accept the same configurations, and walk the same way from the same state. */
+/** The two machines accept the same configurations, and take the same steps from the same state. */
 function compare(made: AnyMachine, read: AnyMachine): { accepted: number; steps: number } {
   const seen = { accepted: 0, steps: 0 }
   const walk = fc.tuple(fc.integer({ min: 1, max: 4 }), configs(read), walks(read))
@@ -171,7 +171,7 @@ function compare(made: AnyMachine, read: AnyMachine): { accepted: number; steps:
   return seen
 }
 
-/** What a machine says of itself; a type inside itself is named only. */
+/** The metadata of a machine. A recursive occurrence of a type is replaced by its name. */
 function data(value: unknown, above: readonly unknown[] = []): unknown {
   if (typeof value !== 'object' || value === null) return typeof value === 'function' ? 'function' : value
   const name = (value as { name?: unknown }).name
@@ -185,7 +185,7 @@ function data(value: unknown, above: readonly unknown[] = []): unknown {
   return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, data(one, within)]))
 }
 
-/** What looks at bytes, which are anything here; whoever ran before in this thread may have provided it. */
+/** Extern functions that parse bytes, which are arbitrary here. An earlier test in this thread may have provided them. */
 const externs = ['encoded', 'decoded', 'sizeOf', 'cut', 'joined']
 const nobody = (name: string) => () => {
   throw new Breach(name, 'this extern function is not implemented here')
@@ -209,14 +209,14 @@ function twins(program: TProgram): void {
   })
 }
 
-describe('a machine that was generated does what its tree says', () => {
+describe('a generated machine behaves like the interpreted one', () => {
   if (!shipped) throw new Error('the shipped specs do not check')
   twins(shipped)
 })
 
-describe('and so does a machine that uses everything the language has', () => {
+describe('a generated machine that uses every language feature behaves like the interpreted one', () => {
   const { program, diagnostics } = check([{ module: 'torture', file: 'torture.mu', text: torture }])
-  test('the text checks', () => {
+  test('the spec type-checks', () => {
     expect(diagnostics.filter(one => one.severity === 'error').map(one => `${one.span.line}: ${one.message}`)).toEqual(
       [],
     )

@@ -89,14 +89,14 @@ function fieldsDoc(file: File, kind: string | undefined, fields: readonly Field[
   return group([`${file.useType('Rec')} & {`, indent([line, join([ifFlat(';'), line], members)]), line, '}'])
 }
 
-/** A separator that stands only between things on one line. */
+/** A separator that is printed only if the group stays on one line. */
 function ifFlat(text: string): Doc {
   return { kind: 'flat', text }
 }
 
 // ------------------------------------------------------------------ shapes as data
 
-/** The constants that describe a module's types, each after those it speaks of; recursive ones ask when they are read. */
+/** The shape constants of a module's types, each after its dependencies. Recursive shapes use getters. */
 export function shapeConstants(file: File, module: TModule): Doc[] {
   const own = new Map(module.types.map(one => [one.shape, one]))
   const order: Shape[] = []
@@ -124,7 +124,7 @@ function partsOf(shape: Shape): readonly Shape[] {
   return [shape]
 }
 
-/** The declared types that a shape speaks of directly. */
+/** The declared types that a shape refers to directly. */
 function declaredIn(shape: Shape, own: ReadonlyMap<Shape, unknown>): Shape[] {
   if (own.has(shape)) return [shape]
   switch (shape.kind) {
@@ -152,7 +152,7 @@ function reaches(from: Shape, to: Shape, own: ReadonlyMap<Shape, unknown>): bool
   return false
 }
 
-/** A shape as an expression: the constant of a declared type, or written out. */
+/** A shape as an expression: the constant of a declared type, or else a literal. */
 export function shapeDoc(file: File, shape: Shape): Doc {
   return file.shapeName(shape) ?? shapeBody(file, shape, false)
 }

@@ -1,12 +1,15 @@
 import { expressionsOf } from '../lang/interpret/walk.ts'
 import type { TExpr, TFn } from '../lang/typed.ts'
 
-/** A function of values alone; those of views belong to models, which are interpreted or compiled by `emitConditions`. */
+/**
+ * Whether a function depends only on values. Functions over views belong to models: they are interpreted, or compiled by
+ * `emitConditions`.
+ */
 export function isValueFunction(fn: TFn): boolean {
   return !reaches(fn, ['group', 'healed', 'inFlight'], one => one.params.some(param => param.type.kind === 'view'))
 }
 
-/** Whether a function, or one that it calls, has such an expression, or is such a function. */
+/** Whether a function, or one that it calls transitively, satisfies `predicate` or contains an expression of one of these kinds. */
 export function reaches(fn: TFn, kinds: readonly TExpr['kind'][], predicate: (one: TFn) => boolean = () => false): boolean {
   const seen = new Set<TFn>([fn])
   for (const one of seen) {

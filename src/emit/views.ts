@@ -4,7 +4,7 @@ import { emitExpr } from './expr.ts'
 import type { Body } from './file.ts'
 import { quoted } from './names.ts'
 
-/** What properties ask of nodes and monitors: a view is the id of its node, and the world answers. No name of a spec has a `$`. */
+/** Emits the expressions with which properties read nodes and monitors through `$world`. A view is represented by its node's id. */
 export function emitView(expr: TExpr, body: Body): Code {
   const sub = (part: TExpr) => emitExpr(part, body)
   switch (expr.kind) {
@@ -16,7 +16,7 @@ export function emitView(expr: TExpr, body: Body): Code {
     case 'viewPaused':
       return calling(`$world.${expr.kind}`, sub(expr.base).doc)
     case 'viewField':
-      // Each place reads its field itself, as engines learn where a field is by the place that reads it.
+      // The field access is inlined, so that each site has its own inline cache in the JavaScript engine.
       return {
         doc: [calling('$world.viewState', sub(expr.base).doc, quoted(expr.machine)).doc, `.${expr.name}`],
         precedence: prec.call,

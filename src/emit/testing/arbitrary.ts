@@ -48,7 +48,7 @@ export function arbitraryOf(shape: Shape, depth = 0): fc.Arbitrary<unknown> {
   }
 }
 
-/** Whether a value of one shape may have one of the other within it. */
+/** Whether a value of one shape may contain a value of the other. */
 function reaches(from: Shape, to: Shape, seen: ReadonlySet<Shape> = new Set()): boolean {
   if (from === to) return true
   if (seen.has(from)) return false

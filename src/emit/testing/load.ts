@@ -5,7 +5,7 @@ import type { TProgram } from '../../lang/typed.ts'
 import { libraries, link } from '../link.ts'
 import { emitModule, generated } from '../module.ts'
 
-/** What the generator makes of a program, run without writing a file. Returns the machines by name. */
+/** Generates and loads a program in memory, and returns its machines by name. */
 export function loadGenerated(program: TProgram): Map<string, AnyMachine> {
   const modules = generated(program)
   const texts = new Map(modules.map(module => [module.name, emitModule(module, program, { types: false })]))
