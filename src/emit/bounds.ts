@@ -4,7 +4,7 @@ import type { TExpr } from '../lang/typed.ts'
 const maxCollectionSize = 2 ** 32
 
 /** A static upper bound on the absolute value of an integer expression, or infinity if none is evident. */
-export function boundOf(expr: TExpr): number {
+function boundOf(expr: TExpr): number {
   switch (expr.kind) {
     case 'literal':
       return typeof expr.value === 'number' ? Math.abs(expr.value) : Number.POSITIVE_INFINITY

@@ -2,7 +2,7 @@ import { statementsIn } from '../lang/interpret/walk.ts'
 import type { TBlock, THandler, TMachine, TRoutine } from '../lang/typed.ts'
 
 /** A transition between two phases, with the inputs that may cause it, in source order. */
-export interface Edge {
+interface Edge {
   readonly from: string
   readonly to: string
   readonly inputs: readonly string[]

@@ -4,7 +4,7 @@ import type { TExpr, TFn, Type } from '../lang/typed.ts'
 import { atom, type Code, calling, hugging, textOf, prec, parenthesise } from './code.ts'
 import { emitCollection } from './collections.ts'
 import type { Body } from './file.ts'
-import { type Doc, group, indent, line, record } from './layout.ts'
+import { type Doc, group, indent, join, line, record } from './layout.ts'
 import { property, quoted } from './names.ts'
 import { emitBinary, emitBuiltin } from './operators.ts'
 import { bindingsOf, isFlat, literal, simpleSubject, testsOf } from './patterns.ts'
@@ -96,7 +96,7 @@ function emitCompound(expr: TExpr, body: Body): Code {
   }
 }
 
-export function ternary(condition: Doc, then: Doc, otherwise: Doc): Code {
+function ternary(condition: Doc, then: Doc, otherwise: Doc): Code {
   return {
     doc: group([condition, indent([line, '? ', indent(then), line, ': ', indent(otherwise)])]),
     precedence: prec.ternary,
@@ -119,7 +119,7 @@ function emitNot(operand: TExpr, body: Body): Code {
   return { doc: ['!', parenthesise(code, prec.unary)], precedence: prec.unary }
 }
 
-export function emitCall(fn: TFn, args: readonly TExpr[], body: Body): Code {
+function emitCall(fn: TFn, args: readonly TExpr[], body: Body): Code {
   const given = body.file.context.needs(fn) === 'nothing' ? [] : ['x']
   if (given.length > 0) body.passesContext = true
   return calling(body.file.fnName(fn), ...given, ...args.map(arg => emitExpr(arg, body).doc))
@@ -201,7 +201,7 @@ function emitMatch(expr: TExpr & { kind: 'match' }, body: Body): Code {
       )()
     if (tests.length === 0 || (flat && i === last)) return value
     const otherwise = rest ?? calling(file.use('unmatched'), position(expr))
-    return ternary(joinWithAnd(tests), parenthesise(value, prec.ternary), parenthesise(otherwise, prec.ternary))
+    return ternary(join(' && ', tests), parenthesise(value, prec.ternary), parenthesise(otherwise, prec.ternary))
   }, undefined)
   const value = chain ?? calling(file.use('unmatched'), position(expr))
   if (known !== undefined) return value
@@ -220,8 +220,4 @@ const closures: ReadonlySet<TExpr['kind']> = new Set(['quantified', 'setOf', 'li
 function inClosure(expr: TExpr, slot: string): boolean {
   const uses = (part: TExpr) => [...parts(part)].some(one => one.kind === 'local' && one.slot === slot)
   return [...parts(expr)].some(part => closures.has(part.kind) && uses(part))
-}
-
-function joinWithAnd(tests: readonly Doc[]): Doc {
-  return tests.flatMap((test, i) => (i === 0 ? [test] : [' && ', test]))
 }

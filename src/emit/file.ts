@@ -6,7 +6,7 @@ import { coreModules, Names, partials, reserved } from './names.ts'
 import { type Project, specifier } from './specifier.ts'
 
 /** The context that a function reads: none, the configuration and `self` (`given`), or also the state (`reading`). */
-export type Needs = 'nothing' | 'given' | 'reading'
+type Needs = 'nothing' | 'given' | 'reading'
 
 /** Information shared by the generated files of one program: where types are declared, and which context functions need. */
 export class Context {

@@ -98,7 +98,7 @@ export function emitHandler(handler: THandler, file: File, names: MachineNames, 
 }
 
 /** The type of a message, signal or timer with parameters. */
-export function payloadType(handler: THandler, file: File, machine: TMachine): string {
+function payloadType(handler: THandler, file: File, machine: TMachine): string {
   const { shape } = handler
   if (!shape) return ''
   if (handler.input === 'timer' && shape.fields.length === 0) return file.useType('Named')

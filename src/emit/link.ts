@@ -18,7 +18,7 @@ export const libraries: Readonly<Record<string, Exports>> = {
   'src/core/work': { ...work },
 }
 
-export interface LinkOptions {
+interface LinkOptions {
   /** Returns the generated JavaScript of a module. It is called when the module is first loaded. */
   readonly textOf: (module: string) => string | undefined
   readonly libraries: Readonly<Record<string, Exports>>

@@ -29,8 +29,12 @@ export function nameMachine(machine: TMachine, file: File, alone: boolean): Mach
   }
   for (const part of ['fresh', 'copy', 'settle', 'react', 'rules', 'settings', 'sites']) claim(`${part} ${own}`, part)
   return {
-    ...{ config: typeOf('Config'), state: typeOf('State'), phase: typeOf('Phase') },
-    ...{ work: typeOf('Work'), reading: typeOf('Reading'), given: typeOf('Given') },
+    config: typeOf('Config'),
+    state: typeOf('State'),
+    phase: typeOf('Phase'),
+    work: typeOf('Work'),
+    reading: typeOf('Reading'),
+    given: typeOf('Given'),
   }
 }
 

@@ -53,9 +53,6 @@ export class Names {
 export function capital(name: string): string {
   return name.charAt(0).toUpperCase() + name.slice(1)
 }
-export function small(name: string): string {
-  return name.charAt(0).toLowerCase() + name.slice(1)
-}
 
 /** A TypeScript string literal in single quotes. */
 export function quoted(text: string): string {

@@ -65,11 +65,17 @@ function inputs(machine: TMachine): string[] {
   const phases = machine.phases.length > 0 ? machine.phases : ['']
   const all = [
     ...machine.handlers.map(one => ({
-      ...{ input: one.input, name: nameOf(one), start: one.span.start, phases: one.phases },
+      input: one.input,
+      name: nameOf(one),
+      start: one.span.start,
+      phases: one.phases,
       cell: sourceLink(machine.file, one.span.line, `line ${one.span.line}`),
     })),
     ...machine.ignores.map(one => ({
-      ...{ input: one.input, name: one.shape.name, start: one.span.start, phases: one.phases },
+      input: one.input,
+      name: one.shape.name,
+      start: one.span.start,
+      phases: one.phases,
       cell: `ignored: ${one.reason ?? sourceLink(machine.file, one.span.line, `line ${one.span.line}`)}`,
     })),
   ].sort((a, b) => a.start - b.start)

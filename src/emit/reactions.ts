@@ -61,7 +61,9 @@ function entries(machine: TMachine, file: File): Entry[] {
       reaction: handlerReaction(one, file, machine),
     })),
     ...machine.ignores.map((one: TIgnore) => ({
-      ...{ name: one.shape.name, start: one.span.start, phases: one.phases },
+      name: one.shape.name,
+      start: one.span.start,
+      phases: one.phases,
       reaction: ignoreReaction(file, one.reason ?? unhandled),
     })),
   ].sort((a, b) => a.start - b.start)

@@ -13,7 +13,7 @@ import { emitValue, rangeChecked, widened } from './stored-value.ts'
 import { typeText } from './types.ts'
 
 /** The kind of the enclosing body. Only in a handler does a failed guard refuse the input. */
-export type BodyKind = 'handler' | 'routine' | 'fn'
+type BodyKind = 'handler' | 'routine' | 'fn'
 
 /** The statements of a body, each a document. */
 export function emitBlock(statements: TBlock, body: Body, of: BodyKind): Doc[] {
@@ -21,7 +21,7 @@ export function emitBlock(statements: TBlock, body: Body, of: BodyKind): Doc[] {
 }
 
 /** Emits a condition. If it has a coverage site, `x.asked` records its value. */
-export function emitCondition(condition: TExpr, site: number | undefined, body: Body): Code {
+function emitCondition(condition: TExpr, site: number | undefined, body: Body): Code {
   const code = emitExpr(condition, body)
   return site === undefined ? code : calling('x.asked', String(site), code.doc)
 }

@@ -12,6 +12,7 @@ import {
   lambda,
   mapping,
   not,
+  parenthesise,
   prec,
   tuple,
 } from './code.ts'
@@ -26,7 +27,7 @@ type Slots = TRange['slots']
 export function itemSet(source: TExpr, scope: Scope): Code {
   if (source.kind === 'group') return groupOf(source.group)
   const of = expr(source, scope)
-  if (source.type.kind === 'map') return { doc: ['DOMAIN ', bracketed(of)], precedence: prec.set }
+  if (source.type.kind === 'map') return { doc: ['DOMAIN ', parenthesise(of, prec.select)], precedence: prec.set }
   return source.type.kind === 'list' ? call(scope.module, 'ItemsOf', of) : of
 }
 
@@ -115,8 +116,4 @@ function keyComparator(gen: TGenerator, scope: Scope): Code {
     return junction('\\/', own, junction('/\\', infix(x, '=', y, prec.compare), rest))
   }, undefined)
   return lambda([a, b], body ?? atom('FALSE'))
-}
-
-function bracketed(code: Code): Code['doc'] {
-  return code.precedence < prec.select ? ['(', code.doc, ')'] : code.doc
 }

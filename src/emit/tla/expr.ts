@@ -12,6 +12,7 @@ import {
   junction,
   letIn,
   not,
+  parenthesise,
   emptyTuple,
   quoted,
   record,
@@ -63,7 +64,7 @@ export function expr(of: TExpr, scope: Scope): Code {
     case 'not':
       return not(sub(of.operand))
     case 'negate':
-      return { doc: ['-', bracket(sub(of.operand))], precedence: prec.negate }
+      return { doc: ['-', parenthesise(sub(of.operand), prec.select)], precedence: prec.negate }
     case 'binary':
       return binary(of, scope)
     case 'if':
@@ -205,10 +206,6 @@ export function conjunction(conditions: readonly Code[]): Code {
 function stateOf(scope: Scope): Code {
   if (!scope.state) throw new TypeError('there is no state here')
   return scope.state
-}
-
-function bracket(code: Code): Code['doc'] {
-  return code.precedence < prec.select ? ['(', code.doc, ')'] : code.doc
 }
 
 /** The name of a field of a record, message, signal or timer. */

@@ -7,10 +7,8 @@ export function linkOperators(world: TWorld, features: Features): (string | Acti
   if (!links) return []
   const busyOperator = world.timersEarly === Number.POSITIVE_INFINITY ? [] : [busy]
   const unlimitedDuplication = world.duplicating === Number.POSITIVE_INFINITY
-  return [
-    ...[inboxOperators[links], sendOperators, ...busyOperator, stepped(features)],
-    ...[...deliveries(features, unlimitedDuplication), ...losses(features, world.lossy)],
-  ]
+  const actions = [...deliveries(features, unlimitedDuplication), ...losses(features, world.lossy)]
+  return [inboxOperators[links], sendOperators, ...busyOperator, stepped(features), ...actions]
 }
 
 const inboxOperators = {

@@ -5,7 +5,7 @@ import type { Scope } from './scope.ts'
 import { scalar } from './values.ts'
 
 /** A value matches if all conditions hold. The scope maps each variable of the pattern to its access path in the value. */
-export interface Matched {
+interface Matched {
   readonly conditions: readonly Code[]
   readonly scope: Scope
 }

@@ -92,7 +92,7 @@ function refused(scope: Scope): Code {
 }
 
 /** Continues with `work` as the current step record. */
-export function withStep(work: Code, scope: Scope, then: Continuation): Code {
+function withStep(work: Code, scope: Scope, then: Continuation): Code {
   const [name, inner] = scope.name('w')
   if (then.short) return then.code(scope.withStep(work))
   return letIn(name, work.doc, then.code(inner.withStep(atom(name))))
@@ -205,7 +205,7 @@ function withJoinPoint(branches: readonly TBlock[], scope: Scope, then: Continua
 }
 
 /** The variables that a block may change: the step record, and the locals of enclosing blocks. */
-export interface Changes {
+interface Changes {
   /** Binds them to fresh parameter names. */
   readonly asParams: (scope: Scope) => { readonly params: readonly string[]; readonly inner: Scope }
   /** Returns their current values, as arguments. */
