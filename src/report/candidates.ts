@@ -47,7 +47,7 @@ export interface Cause {
   readonly sizes: readonly number[]
 }
 
-interface Grown extends Cause {
+interface MutableCause extends Cause {
   readonly choices: (readonly string[])[]
   readonly sizes: number[]
 }
@@ -66,14 +66,14 @@ export function causesOf(rows: readonly Surprises[]): readonly Cause[] {
       a.nodes - b.nodes ||
       a.one.lines.length - b.one.lines.length,
   )
-  const causes: Grown[] = []
+  const causes: MutableCause[] = []
   for (const { nodes, options, one } of all) {
     const names = new Set(one.lines.map(nameOf))
     const same = causes.find(
-      ({ property, lines, options: few }) =>
+      ({ property, lines, options: causeOptions }) =>
         property === one.property &&
         lines.every(line => names.has(nameOf(line))) &&
-        (few.every(option => options.includes(option)) || lines.length === names.size),
+        (causeOptions.every(option => options.includes(option)) || lines.length === names.size),
     )
     if (!same) {
       const warned = isWarned(one.property, options)
@@ -97,7 +97,7 @@ function isWarned(property: string, options: readonly string[]): boolean {
   return (property === 'oneQuorate' && options.includes('two_node')) || options.includes('allow_downscale')
 }
 
-const words: Readonly<Record<string, string>> = {
+const propertyTitles: Readonly<Record<string, string>> = {
   oneQuorate: 'split brain',
   agreed: 'members of one partition disagree',
 }
@@ -110,13 +110,13 @@ export function causesText(rows: readonly Surprises[]): string {
     wrapped(`incomplete search: ${nodes} nodes with ${listed(options)}: ${why}`, 2),
   )
   if (causes.length === 0) return ['No counterexample.', ...left].map(line => `${line}\n`).join('')
-  const groups = causes.flatMap((cause, i) => ['', ...told(cause, i + 1)])
+  const groups = causes.flatMap((cause, i) => ['', ...causeLines(cause, i + 1)])
   return [...groups.slice(1), ...(left.length > 0 ? ['', ...left] : [])].map(line => `${line}\n`).join('')
 }
 
-function told({ property, lines, warned, nodes, options, shortest, choices, sizes }: Cause, number: number): string[] {
+function causeLines({ property, lines, warned, nodes, options, shortest, choices, sizes }: Cause, number: number): string[] {
   const { schedule, needs } = shortest
-  const what = `${number}. ${words[property] ?? property} (${property}): ${nodes} nodes with ${listed(options)}`
+  const what = `${number}. ${propertyTitles[property] ?? property} (${property}): ${nodes} nodes with ${listed(options)}`
   const others = choices.length - 1
   return [
     ...wrapped(`${what}, ${schedule.length} steps, ${needs}${warned ? '; votequorum(5) warns of it' : ''}`, 3),

@@ -60,9 +60,9 @@ export function coverageText(all: readonly MachineCoverage[]): string {
 export function missing({ machine, counts, untaken }: MachineCoverage): string[] {
   const sites = machine.sites.flatMap((site, i) => {
     if (covered(site.kind, i, counts)) return []
-    const asked = (counts.held[i] ?? 0) + (counts.failed[i] ?? 0) > 0
+    const evaluated = (counts.held[i] ?? 0) + (counts.failed[i] ?? 0) > 0
     const how =
-      site.kind === 'assign' ? 'never executed' : asked ? `always ${(counts.held[i] ?? 0) > 0}` : 'never evaluated'
+      site.kind === 'assign' ? 'never executed' : evaluated ? `always ${(counts.held[i] ?? 0) > 0}` : 'never evaluated'
     return [`${site.file}:${site.line}: ${how}: ${site.text}`]
   })
   return [...sites, ...untaken.map(input => `${machine.name}: never received ${input}`)]

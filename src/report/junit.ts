@@ -5,13 +5,13 @@ import type { Severity } from '../lang/tree.ts'
 import { plain, xml } from './escape.ts'
 
 /** Where a property can be violated in several places, each finding has its own grade and lines, and what tells it from the others. */
-export interface Located extends Finding {
+export interface LocatedFinding extends Finding {
   readonly own?: { readonly severity: Severity; readonly lines: readonly number[]; readonly identity: string }
 }
 
 /** One model as it was checked. */
 export interface Checked {
-  readonly report: Omit<Report, 'findings'> & { readonly findings: readonly Located[] }
+  readonly report: Omit<Report, 'findings'> & { readonly findings: readonly LocatedFinding[] }
   /** The search went on after each violation. */
   readonly exhaustive?: boolean
   readonly cpuSeconds: number
@@ -46,7 +46,7 @@ export function junit(all: readonly Checked[]): string {
 }
 
 /** Why a search did not look at everything that it was to look at. */
-export function whyOpen({ report, open }: Checked): string | undefined {
+export function whyIncomplete({ report, open }: Checked): string | undefined {
   if (open) return open.why
   return report.limit === undefined ? undefined : `stopped at the limit of ${report.limit}`
 }
@@ -99,7 +99,7 @@ function whyUndecided({ report, open, exhaustive }: Checked, name: string): stri
 function searchCase(checked: Checked): string {
   const { report, cpuSeconds } = checked
   const head = `    <testcase classname="${xml(report.model)}" name="search" time="${cpuSeconds.toFixed(3)}"`
-  const open = whyOpen(checked)
+  const open = whyIncomplete(checked)
   const why = open ?? (report.verdict === 'vacuous' ? `never reached: ${report.vacuous.join(', ')}` : undefined)
   const out = `<system-out>${xml(`${report.distinct} distinct, ${report.generated} generated, depth ${report.depth}`)}</system-out>`
   if (why === undefined) return `${head}>\n      ${out}\n    </testcase>\n`

@@ -96,17 +96,17 @@ function answerHtml(
   })
   const replayed = replay ? replayHtml(replay, folder) : ''
   const open = unknown.map(one => `<p class="unknown"><b>Not in these logs:</b> ${xml(one)}</p>`)
-  const said = `<span class="soft">${i === 0 ? 'Answer' : 'Also'}${time === '' ? '' : `, ${xml(time)}`}</span> <strong>${xml(text)}</strong>`
-  return `<details class="answer"${i === 0 ? ' open' : ''}><summary>${said}</summary><ol>${links.join('')}</ol>${replayed}${open.join('')}</details>`
+  const content = `<span class="soft">${i === 0 ? 'Answer' : 'Also'}${time === '' ? '' : `, ${xml(time)}`}</span> <strong>${xml(text)}</strong>`
+  return `<details class="answer"${i === 0 ? ' open' : ''}><summary>${content}</summary><ol>${links.join('')}</ol>${replayed}${open.join('')}</details>`
 }
 
 /** A list for each cause, which begins with its actions. A line would break within `->`. */
 function replayHtml({ heading, rows }: NonNullable<LaneAnswer['replay']>, folder: string): string {
-  const text = (said: string) =>
-    xml(said.replaceAll(` ${folder}`, ' ').replaceAll(`(${folder}`, '(').replaceAll(' -> ', ' → '))
+  const text = (content: string) =>
+    xml(content.replaceAll(` ${folder}`, ' ').replaceAll(`(${folder}`, '(').replaceAll(' -> ', ' → '))
   const items = rows.map(
-    ([label, said], i) =>
-      `${label === 'actions' && i > 0 ? '</dl><dl>' : ''}<dt>${xml(label)}</dt><dd>${text(said)}</dd>`,
+    ([label, content], i) =>
+      `${label === 'actions' && i > 0 ? '</dl><dl>' : ''}<dt>${xml(label)}</dt><dd>${text(content)}</dd>`,
   )
   return `<div class="replay"><h2>${text(heading)}</h2>${rows.length > 0 ? `<dl>${items.join('')}</dl>` : ''}</div>`
 }

@@ -9,14 +9,14 @@ export interface Outcome {
   /** The model, and what it noticed. */
   readonly by?: string
 }
-export interface Named {
+export interface NamedMutant {
   readonly name: string
   readonly caught: boolean
   readonly by: readonly string[]
 }
 
 /** A score by operator, then every mutant that nobody noticed, each with its line. */
-export function mutationText(results: readonly Outcome[], named: readonly Named[], ink: Ink = plain): string {
+export function mutationText(results: readonly Outcome[], named: readonly NamedMutant[], ink: Ink = plain): string {
   const fates: readonly Fate[] = ['killed', 'survived', 'looks equivalent', 'undecided']
   const count = (fate: Fate, operator?: string) =>
     results.filter(one => one.fate === fate && (operator === undefined || one.mutant.operator === operator)).length
@@ -52,7 +52,7 @@ function listed(fate: Fate, results: readonly Outcome[], ink: Ink): string[] {
 }
 
 /** The machine-readable result of `muster mutate`, version 1. */
-export function mutationJson(results: readonly Outcome[], named: readonly Named[]): object {
+export function mutationJson(results: readonly Outcome[], named: readonly NamedMutant[]): object {
   return {
     version: 1,
     mutants: results.map(({ mutant: { name, operator, file, span, from, to }, fate, by }) => ({

@@ -88,15 +88,15 @@ function stateText(one: ResourceStatus, nodes: readonly NodeStatus[]): string {
     those.length === 0
       ? []
       : [`${title} ${those.length === 1 ? those.map(marked) : `[ ${those.map(marked).join(' ')} ]`}`]
-  const well = on.filter(node => !failedOn.includes(node))
+  const healthy = on.filter(node => !failedOn.includes(node))
   const roles = [
     ...role(
       'Promoted',
-      well.filter(node => promoted.includes(node)),
+      healthy.filter(node => promoted.includes(node)),
     ),
     ...role(
       one.promotable ? 'Unpromoted' : 'Started',
-      well.filter(node => !promoted.includes(node)),
+      healthy.filter(node => !promoted.includes(node)),
     ),
     ...role('FAILED', failedOn),
   ]

@@ -2,7 +2,7 @@ import type { Diagnostic } from '../core/diagnostic.ts'
 import type { AnyMachine } from '../core/machine.ts'
 import { firstStep } from '../explore/results/rootless.ts'
 import { plain } from './escape.ts'
-import { type Checked, type Located, whyOpen } from './junit.ts'
+import { type Checked, type LocatedFinding, whyIncomplete } from './junit.ts'
 
 const schema = 'https://json.schemastore.org/sarif-2.1.0.json'
 
@@ -10,11 +10,11 @@ const schema = 'https://json.schemastore.org/sarif-2.1.0.json'
 export function sarif(all: readonly Checked[], version: string, machines: readonly AnyMachine[]): object {
   const rules = new Map<string, object>()
   const results = all.flatMap(one => [
-    ...one.report.findings.map(finding => violated(one, finding)),
+    ...one.report.findings.map(finding => violationResult(one, finding)),
     ...one.report.vacuous.map(what => note(one, 'vacuous', 'warning', `never reached: ${what}`)),
     ...incomplete(one),
-    ...guards(one, machines),
-    ...(one.diagnostics ?? []).map(diagnostic => diagnosed(one, diagnostic)),
+    ...oneSidedConditions(one, machines),
+    ...(one.diagnostics ?? []).map(diagnostic => diagnosticResult(one, diagnostic)),
   ])
   for (const one of all)
     for (const { name, text } of one.properties)
@@ -41,7 +41,7 @@ export function sarif(all: readonly Checked[], version: string, machines: readon
 }
 
 function incomplete(one: Checked): object[] {
-  const why = whyOpen(one)
+  const why = whyIncomplete(one)
   return why === undefined ? [] : [note(one, 'incomplete', 'warning', why)]
 }
 
@@ -51,12 +51,12 @@ const builtIn: Readonly<Record<string, string>> = {
   guard: 'a condition was always true or always false',
 }
 
-function violated(one: Checked, finding: Located): object {
+function violationResult(one: Checked, finding: LocatedFinding): object {
   const properties = new Map(one.properties.map(property => [property.name, property]))
-  const place = properties.get(finding.property) ?? one
+  const source = properties.get(finding.property) ?? one
   const { own } = finding
-  const [line = place.line, ...more] = own?.lines ?? []
-  const location = locationOf(place.file, line)
+  const [line = source.line, ...more] = own?.lines ?? []
+  const location = locationOf(source.file, line)
   const steps = finding.steps.map((step, i) => ({
     location: { ...location, message: message(`${i + firstStep(finding)}. ${step.text}`) },
     nestingLevel: 0,
@@ -72,7 +72,7 @@ function violated(one: Checked, finding: Located): object {
         : `${finding.property} is violated after ${finding.length} steps in ${one.report.model}: ${finding.text}`,
     ),
     locations: [location],
-    ...(more.length > 0 && { relatedLocations: more.map(other => locationOf(place.file, other)) }),
+    ...(more.length > 0 && { relatedLocations: more.map(other => locationOf(source.file, other)) }),
     partialFingerprints: {
       'muster/v1': `${one.report.model}/${finding.property}${own ? `/${plain(own.identity)}` : ''}`,
     },
@@ -85,11 +85,11 @@ function ruleOf({ rules, report }: Checked, property: string): string {
 }
 
 /** What reading the file found, where it found it. */
-function diagnosed({ file, report }: Checked, { severity, code, message: said, span, hint }: Diagnostic): object {
+function diagnosticResult({ file, report }: Checked, { severity, code, message: text, span, hint }: Diagnostic): object {
   return {
     ruleId: code,
     level: severity,
-    message: message(hint === undefined ? said : `${said} (${hint})`),
+    message: message(hint === undefined ? text : `${text} (${hint})`),
     locations: [locationOf(file, span.line, span.column)],
     partialFingerprints: { 'muster/v1': `${report.model}/${code}/${span.line}` },
   }
@@ -106,17 +106,17 @@ function note(one: Checked, ruleId: string, level: 'note' | 'warning', text: str
 }
 
 /** Conditions that no step of the model asked both ways. */
-function guards(one: Checked, machines: readonly AnyMachine[]): object[] {
+function oneSidedConditions(one: Checked, machines: readonly AnyMachine[]): object[] {
   return one.report.oneSided.flatMap(({ machine, site, seen }) => {
-    const place = machines.find(({ name }) => name === machine)?.sites[site]
-    if (!place || seen === 'never') return []
+    const source = machines.find(({ name }) => name === machine)?.sites[site]
+    if (!source || seen === 'never') return []
     return [
       {
         ruleId: 'guard',
         level: 'note',
-        message: message(`${one.report.model}: \`${place.text}\` was always ${seen}`),
-        locations: [locationOf(place.file, place.line, place.column)],
-        partialFingerprints: { 'muster/v1': `${one.report.model}/${machine}/${place.line}:${place.column}` },
+        message: message(`${one.report.model}: \`${source.text}\` was always ${seen}`),
+        locations: [locationOf(source.file, source.line, source.column)],
+        partialFingerprints: { 'muster/v1': `${one.report.model}/${machine}/${source.line}:${source.column}` },
       },
     ]
   })

@@ -6,7 +6,7 @@ const parser = '(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})'
 
 /** A story as a log for ShiViz: the first line is its regular expression, the second is empty, then two lines an event. */
 export function shiviz(story: Story): string {
-  const host = (place: number) => `node${story.nodes[place]}`
+  const host = (index: number) => `node${story.nodes[index]}`
   const clocks = story.nodes.map(() => new Map<string, number>())
   /** What a node knew when it sent. */
   const sent = new Map<number, ReadonlyMap<string, number>>()

@@ -2,7 +2,7 @@ import type { Simulation } from '../explore/search/simulate.ts'
 import { count, findingText, type Ink, plain } from './check-text.ts'
 
 /** What walks at random came to, for a person, within 100 columns; `again` is the command that repeats them. */
-export function simulationText(one: Simulation, cpuSeconds: number, again: string, ink: Ink = plain): string {
+export function simulationText(one: Simulation, cpuSeconds: number, command: string, ink: Ink = plain): string {
   const verdict = one.found
     ? ink.bad('violated')
     : one.limit === undefined
@@ -19,7 +19,7 @@ export function simulationText(one: Simulation, cpuSeconds: number, again: strin
     lines.push(...findingText(finding, ink))
   }
   for (const name of one.unseen) lines.push(`  never reached: sometimes ${name}`)
-  lines.push(ink.dim(`  reproduce: ${again}`))
+  lines.push(ink.dim(`  reproduce: ${command}`))
   return `${lines.join('\n')}\n`
 }
 

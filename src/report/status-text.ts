@@ -98,9 +98,9 @@ function linkRow({ node, link, address, up, mtu, udpu }: LinkStatus): readonly [
 }
 
 function satelliteRows(satellites: NonNullable<Status['satellites']>): (readonly [string, string])[] {
-  const having = new Map<number | null, string[]>()
-  for (const [id, parent] of Object.entries(satellites)) having.set(parent, [...(having.get(parent) ?? []), id])
-  return [...having].map(([parent, ids]) => [
+  const byParent = new Map<number | null, string[]>()
+  for (const [id, parent] of Object.entries(satellites)) byParent.set(parent, [...(byParent.get(parent) ?? []), id])
+  return [...byParent].map(([parent, ids]) => [
     parent === null ? 'satellites without a parent' : `satellites of node ${parent}`,
     ids.join(' '),
   ])

@@ -11,8 +11,8 @@ export function storyOfPath(space: Space, finding: Finding): Story {
   const { parts, model } = space
   space.begin()
   let state: Int32Array = space.next.slice()
-  const start = parts.locals.map((one, i) => pictureOf(one, state[i] as number))
-  const flights = new Flights(space, state)
+  const start = parts.locals.map((one, i) => snapshotOf(one, state[i] as number))
+  const inFlight = new InFlightMessages(space, state)
   const steps: StoryStep[] = []
   for (const [at, wanted] of finding.path.entries()) {
     let step: StoryStep | undefined
@@ -27,12 +27,12 @@ export function storyOfPath(space: Space, finding: Finding): Story {
       const breach = outcome?.breach === undefined ? '' : `: ${outcome.breach}`
       step = {
         kind: name,
-        ...(ofNetwork.has(name) ? {} : { at: node }),
+        ...(networkActions.has(name) ? {} : { at: node }),
         text: `${textOf(parts, state, taken)}${why}${breach}`,
         changes: changesOf(parts, state, next),
-        ...flights.follow(at, name, node, arg, next),
+        ...inFlight.follow(at, name, node, arg, next),
         pictures: parts.locals.flatMap((one, i) =>
-          next[i] === state[i] ? [] : [{ node: i, ...pictureOf(one, next[i] as number) }],
+          next[i] === state[i] ? [] : [{ node: i, ...snapshotOf(one, next[i] as number) }],
         ),
         network: networkOf(space, next),
       }
@@ -47,7 +47,7 @@ export function storyOfPath(space: Space, finding: Finding): Story {
   return { title: model.name, property, text, nodes, steps, start, ...(loop !== undefined && { loop }) }
 }
 
-const ofNetwork = new Set(['split', 'heal', 'cut', 'mend', 'tick'])
+const networkActions = new Set(['split', 'heal', 'cut', 'mend', 'tick'])
 
 /** What happened, by the kind of action; an act of the schedule is what it does. */
 function nameOf({ model }: Space, kind: number, arg: number): string {
@@ -57,7 +57,7 @@ function nameOf({ model }: Space, kind: number, arg: number): string {
   return act === 'run' ? 'operator' : (act ?? name)
 }
 
-function pictureOf(locals: Locals, local: number): NodePicture {
+function snapshotOf(locals: Locals, local: number): NodePicture {
   const { up, state } = locals.states.at(local)
   const { machines } = locals.node.stack
   const fields = machines.flatMap((machine, m) =>
@@ -76,12 +76,12 @@ function networkOf({ parts }: Space, state: Int32Array): string {
   const members = (block: number) => blocks.flatMap((of, i) => (of === block ? [id(i)] : [])).join(', ')
   const split = names.length > 1 ? names.map(block => `{${members(block)}}`).join(' ') : ''
   const links = cuts.map(link => `${id(Math.floor(link / parts.n))} ↛ ${id(link % parts.n)}`)
-  const still = paused.map(node => `${id(node)} paused`)
-  return [split, ...links, ...still].filter(one => one !== '').join(', ')
+  const pauses = paused.map(node => `${id(node)} paused`)
+  return [split, ...links, ...pauses].filter(one => one !== '').join(', ')
 }
 
 /** Which step sent each message that is under way; of equal ones the first that was sent arrives first. */
-class Flights {
+class InFlightMessages {
   readonly #space: Space
   #state: Int32Array
   readonly #sent = new Map<string, number[]>()
@@ -89,14 +89,14 @@ class Flights {
   constructor(space: Space, state: Int32Array) {
     this.#space = space
     this.#state = state
-    for (const { to, input } of this.#fresh(undefined, state)) this.#note(to, input, -1)
+    for (const { to, input } of this.#newMessages(undefined, state)) this.#recordSend(to, input, -1)
   }
 
   follow(at: number, kind: string, node: number, arg: number, next: Int32Array): Pick<StoryStep, 'takes' | 'sends'> {
     const moves = kind === 'deliver' || kind === 'deliverAndKeep' || kind === 'lose'
     const taken = moves ? this.#take(node, arg, kind === 'deliverAndKeep') : undefined
-    const sends = this.#fresh(moves && kind !== 'deliverAndKeep' ? { to: node, input: arg } : undefined, next)
-    for (const one of sends) this.#note(one.to, one.input, at)
+    const sends = this.#newMessages(moves && kind !== 'deliverAndKeep' ? { to: node, input: arg } : undefined, next)
+    for (const one of sends) this.#recordSend(one.to, one.input, at)
     const { inboxAt } = this.#space.parts
     if (['crash', 'crashWithin', 'leave'].includes(kind) && next[inboxAt + node] === 0) this.#forget(node)
     this.#state = next
@@ -114,7 +114,7 @@ class Flights {
     return { sent, from, to, name: this.#name(to, input) }
   }
 
-  #note(to: number, input: number, at: number): void {
+  #recordSend(to: number, input: number, at: number): void {
     this.#sent.set(`${to} ${input}`, [...(this.#sent.get(`${to} ${input}`) ?? []), at])
   }
   #forget(node: number): void {
@@ -127,13 +127,13 @@ class Flights {
   }
 
   /** What is under way in a state and was not before; `gone` was taken out. */
-  #fresh(gone: { to: number; input: number } | undefined, next: Int32Array): { to: number; input: number }[] {
+  #newMessages(removed: { to: number; input: number } | undefined, next: Int32Array): { to: number; input: number }[] {
     const { inboxes, inboxAt } = this.#space.parts
     return inboxes.flatMap((inbox, to) => {
       const at = inboxAt + to
       const inputs = (state: Int32Array) => inbox.contents(state[at] as number).map(letter => inbox.input(letter))
-      const before = gone === undefined && this.#state === next ? [] : inputs(this.#state)
-      if (gone?.to === to && before.includes(gone.input)) before.splice(before.indexOf(gone.input), 1)
+      const before = removed === undefined && this.#state === next ? [] : inputs(this.#state)
+      if (removed?.to === to && before.includes(removed.input)) before.splice(before.indexOf(removed.input), 1)
       return inputs(next).flatMap(input => {
         const known = before.indexOf(input)
         if (known < 0) return [{ to, input }]

@@ -7,26 +7,26 @@ import type { NodePicture, Story, StoryStep } from './story.ts'
 /** Recorded events in one order as a story; `headers` are those of the lives that the events belong to, first seen first. */
 export function storyOfTrace(title: string, headers: readonly Header[], events: readonly Event[]): Story {
   const nodes = [...new Set(headers.map(one => one.node))].sort((a, b) => a - b)
-  const place = (id: number) => nodes.indexOf(id)
+  const indexOf = (id: number) => nodes.indexOf(id)
   const pictures: NodePicture[] = nodes.map(() => ({ up: false, phase: '', fields: {} }))
   /** The fields of each node as the trace has them. */
   const values = nodes.map(() => new Map<string, Json>())
   /** By destination and content, the steps that sent it. */
-  const flights = new Map<string, number[]>()
+  const inFlight = new Map<string, number[]>()
   const hasCib = headers.some(({ machines }) => machines.some(one => one.name === 'ControllerWords'))
   const steps = events.map((recorded, i): StoryStep => {
     const event = hasCib ? withoutCib(recorded) : recorded
-    const at = place(event.node)
+    const at = indexOf(event.node)
     const { input } = event
     const before = pictures[at] as NodePicture
-    const after = pictureAfter(before, event, values[at] as Map<string, Json>)
+    const after = snapshotAfter(before, event, values[at] as Map<string, Json>)
     pictures[at] = after
-    const takes = input.kind === 'message' ? taken(flights, place(input.from), at, input.message) : undefined
+    const takes = input.kind === 'message' ? takeMessage(inFlight, indexOf(input.from), at, input.message) : undefined
     const sends = event.effects.flatMap(effect =>
-      effect.kind === 'send' ? effect.to.map(to => ({ to: place(to), name: textOf(effect.message) })) : [],
+      effect.kind === 'send' ? effect.to.map(to => ({ to: indexOf(to), name: textOf(effect.message) })) : [],
     )
     for (const { to, name } of sends)
-      flights.set(`${at} ${to} ${name}`, [...(flights.get(`${at} ${to} ${name}`) ?? []), i])
+      inFlight.set(`${at} ${to} ${name}`, [...(inFlight.get(`${at} ${to} ${name}`) ?? []), i])
     return {
       ...{ kind: kindOf(event), at, text: `node ${event.node}: ${inputText(event)}`, time: event.time },
       ...{ changes: changesOf(before, after), sends, network: '', pictures: [{ node: at, ...after }] },
@@ -63,13 +63,13 @@ function inputText({ input, effects }: Event): string {
   }
 }
 
-function taken(flights: Map<string, number[]>, from: number, to: number, message: unknown): StoryStep['takes'] {
+function takeMessage(inFlight: Map<string, number[]>, from: number, to: number, message: unknown): StoryStep['takes'] {
   const text = textOf(message)
-  const known = flights.get(`${from} ${to} ${text}`) ?? []
+  const known = inFlight.get(`${from} ${to} ${text}`) ?? []
   return { sent: known.shift() ?? -1, from, to, name: text }
 }
 
-function pictureAfter(before: NodePicture, { input, changed }: Event, values: Map<string, Json>): NodePicture {
+function snapshotAfter(before: NodePicture, { input, changed }: Event, values: Map<string, Json>): NodePicture {
   if (input.kind === 'start') values.clear()
   const fields: Record<string, string> = { ...(input.kind === 'start' ? {} : before.fields) }
   let { phase } = before

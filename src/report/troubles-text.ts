@@ -1,6 +1,6 @@
 import type { ResourcesStatus } from '../runtime/resources/status.ts'
 
-const mostNamed = 10
+const maxListed = 10
 
 /** What is wrong with a running cluster at this moment, which a verdict on its configuration does not say. Empty if nothing is. */
 export function troublesText({ quorate, notes, nodes, resources }: ResourcesStatus): string {
@@ -29,6 +29,6 @@ export function troublesText({ quorate, notes, nodes, resources }: ResourcesStat
 }
 
 function listed(what: string, names: readonly string[]): readonly string[] {
-  const more = names.length > mostNamed ? ` and ${names.length - mostNamed} more` : ''
-  return names.length === 0 ? [] : [`${what}: ${names.slice(0, mostNamed).join(', ')}${more}`]
+  const more = names.length > maxListed ? ` and ${names.length - maxListed} more` : ''
+  return names.length === 0 ? [] : [`${what}: ${names.slice(0, maxListed).join(', ')}${more}`]
 }
