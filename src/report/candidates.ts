@@ -1,48 +1,48 @@
 import { wrapped } from './check-text.ts'
 
-/** A line of a spec that took part in a history as it does in none without options. */
+/** A line of the spec that behaves in a counterexample as it does in no run without options. */
 export interface CauseLine {
   readonly file: string
   readonly line: number
-  /** A condition, as it was answered, or a function that came to hold. */
+  /** A condition with its value, or a function that became true. */
   readonly text: string
 }
 
-/** A history with two views that act, or with one that disagrees. */
+/** A counterexample: a split brain, or a partition whose members disagree. */
 export interface Surprise {
   readonly property: string
-  /** Its faults, in words. */
+  /** A description of the faults that it needs. */
   readonly needs: string
-  /** In the order of the spec. */
+  /** In source order. */
   readonly lines: readonly CauseLine[]
   readonly schedule: readonly {
     readonly text: string
     readonly views: readonly string[]
-    /** What each node would show. */
+    /** The status that each node would report. */
     readonly nodes: readonly string[]
   }[]
 }
 
-/** What was looked at, and what was found there. */
+/** The counterexamples for one cluster size and one choice of options. */
 export interface Surprises {
   readonly nodes: number
   readonly options: readonly string[]
   readonly surprises: readonly Surprise[]
-  /** Why not every history was looked at. */
+  /** The reason why the search is incomplete. */
   readonly stopped?: string
 }
 
-/** Histories with one cause: the same lines make the difference. */
+/** A group of counterexamples that are caused by the same lines of the spec. */
 export interface Cause {
   readonly property: string
   readonly lines: readonly CauseLine[]
-  /** votequorum(5) warns of this one itself. */
+  /** Whether votequorum(5) documents this risk. */
   readonly warned: boolean
-  /** A shortest one, with the fewest nodes and options. */
+  /** The cluster size and options of the shortest counterexample. */
   readonly nodes: number
   readonly options: readonly string[]
   readonly shortest: Surprise
-  /** Where else: choices of options (with this one), and numbers of nodes. */
+  /** All choices of options and all cluster sizes in which the cause occurs. */
   readonly choices: readonly (readonly string[])[]
   readonly sizes: readonly number[]
 }
@@ -53,9 +53,9 @@ interface MutableCause extends Cause {
 }
 
 /**
- * Histories by cause, what the manual does not tell of first, of that the shortest. A history belongs to a shorter one when the
- * lines that make the difference there do so here, too, and its options are among those here: what comes on top is taken for
- * an accompaniment.
+ * Groups counterexamples by cause. Undocumented causes come first, and then shorter ones. A counterexample joins the cause of a
+ * shorter one if it violates the same property and has all of that one's lines, and either includes its options or has no further
+ * lines.
  */
 export function causesOf(rows: readonly Surprises[]): readonly Cause[] {
   const all = rows.flatMap(({ nodes, options, surprises }) => surprises.map(one => ({ nodes, options, one })))
@@ -92,7 +92,7 @@ function nameOf({ file, line, text }: CauseLine): string {
   return `${file}:${line} ${text}`
 }
 
-/** votequorum(5): a fence race decides which half of a pair goes on ("two_node"); allow_downscale is incomplete and unsupported. */
+/** votequorum(5) says that a fence race decides which node survives with two_node, and that allow_downscale is unsupported. */
 function isWarned(property: string, options: readonly string[]): boolean {
   return (property === 'oneQuorate' && options.includes('two_node')) || options.includes('allow_downscale')
 }
@@ -102,7 +102,7 @@ const propertyTitles: Readonly<Record<string, string>> = {
   agreed: 'members of one partition disagree',
 }
 
-/** For whoever looks for the fault, or plays it: by cause, the lines, where else, and the steps of a shortest history. */
+/** For each cause, prints its lines, the configurations in which it occurs, and a shortest counterexample. */
 export function causesText(rows: readonly Surprises[]): string {
   const causes = causesOf(rows)
   const stopped = rows.filter(one => one.stopped !== undefined)

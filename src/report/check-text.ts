@@ -2,7 +2,7 @@ import type { Growth } from '../explore/results/growth.ts'
 import type { Finding, Report } from '../explore/results/report.ts'
 import { firstStep } from '../explore/results/rootless.ts'
 
-/** How the text is coloured; a plain one is given where colours do not belong. */
+/** The functions that colour terminal output. `plain` adds no colours. */
 export interface Ink {
   readonly good: (text: string) => string
   readonly bad: (text: string) => string
@@ -11,7 +11,7 @@ export interface Ink {
 }
 export const plain: Ink = { good: text => text, bad: text => text, dim: text => text, bold: text => text }
 
-/** What was found out about one model, for a person, within 100 columns. */
+/** The result of checking one model, as text for the terminal. */
 export function checkText(report: Report, cpuSeconds: number, ink: Ink = plain): string {
   const mark = report.verdict === 'holds' ? ink.good('holds') : ink.bad(report.verdict)
   const counts = `${count(report.distinct)} distinct, ${count(report.generated)} generated, depth ${report.depth}, ${cpuSeconds.toFixed(2)} s CPU`
@@ -65,7 +65,7 @@ export function findingText(finding: Finding, ink: Ink): string[] {
   ]
 }
 
-/** Broken at blanks to stay within 100 columns. */
+/** Wraps text at spaces to 100 columns, and indents the continuation lines. */
 export function wrapped(text: string, indent: number): string[] {
   const lines: string[] = []
   let line = ''
@@ -78,7 +78,7 @@ export function wrapped(text: string, indent: number): string[] {
   return [...lines, line]
 }
 
-/** `a, b and c`; of more than `most` how many more there are. */
+/** `a, b and c`. A list of more than `most` items ends in `and N more`. */
 export function listed(items: readonly (number | string)[], most = Number.POSITIVE_INFINITY): string {
   const [shown, last] =
     items.length > most

@@ -14,7 +14,7 @@ const model = closedOf(`${ballot}
 const report = explore(model)
 
 describe('the result of a check', () => {
-  test('is told as text, the counterexample step by step, within 100 columns', () => {
+  test('is printed as text, the counterexample step by step, within 100 columns', () => {
     const text = checkText(report, 0.25)
     expect(text.split('\n').filter(line => line.length > 100)).toEqual([])
     expect(text).toContain('Reported  violated')
@@ -24,13 +24,13 @@ describe('the result of a check', () => {
     expect(text).toContain(`replay: --path ${report.findings[0]?.path.join('/')}`)
   })
 
-  test('says of an incomplete search which limit it met and what grew', () => {
+  test('names the limit that stopped an incomplete search, and what grew', () => {
     const text = checkText(explore(model, { ...noLimits, depth: 2 }), 0)
     expect(text).toContain('stopped at the limit of depth 2. What grew most:')
     expect(text).toMatch(/\n {4}\d+ \S/)
   })
 
-  test('is JSON with one entry a model, paths as `--path` takes them', () => {
+  test('is JSON with one entry per model, and paths as `--path` takes them', () => {
     const [entry] = (checkJson([{ report, cpuSeconds: 0.12345, unmet: ['x'] }]) as { models: unknown[] }).models
     expect(entry).toMatchObject({
       ...{ model: 'Reported', verdict: 'violated', distinct: report.distinct, cpuSeconds: 0.123 },
@@ -43,7 +43,7 @@ describe('the result of a check', () => {
   })
 })
 
-test('long lines are broken at blanks, the rest indented', () => {
+test('long lines are wrapped at spaces, with indented continuation lines', () => {
   const lines = wrapped(`    1. ${'word '.repeat(60).trim()}`, 6)
   expect(lines.length).toBe(4)
   expect(lines.every(line => line.length <= 100)).toBe(true)

@@ -7,7 +7,7 @@ export function tallyText(seed: number, { runs, faults, simulated, excused }: Ta
   return `${seeds}: ${faults} faults and commands in ${Math.round(simulated / 1000)} simulated seconds${beyond}`
 }
 
-/** `command`: what runs the same simulation, without a seed. */
+/** `command` is the command line that runs the same simulation, without a seed. */
 export function counterexampleLines(
   { seed, cluster, violation, drawn, faults }: Counterexample,
   command: string,

@@ -15,7 +15,7 @@ const quiet = model('')
 const machines = asked.nodes.slice(0, 1).flatMap(node => node.stack.machines)
 
 describe('coverage', () => {
-  test('is what all models together went through', () => {
+  test('is summed over all models', () => {
     const both = coverageOf(machines, [explore(quiet), explore(asked)])
     const alone = coverageOf(machines, [explore(quiet)])
     expect(both.flatMap(missing).length).toBeLessThan(alone.flatMap(missing).length)
@@ -23,7 +23,7 @@ describe('coverage', () => {
     expect(both.flatMap(missing)).not.toContain('Peer: never received Go')
   })
 
-  test('is told within 100 columns, and in the margin of the spec', () => {
+  test('is printed within 100 columns, and in the margin of the spec', () => {
     const all = coverageOf(machines, [explore(asked)])
     expect(
       coverageText(all)
@@ -38,7 +38,7 @@ describe('coverage', () => {
   })
 })
 
-test('a property whose condition never came true said nothing', () => {
+test('a property whose condition was never true is reported', () => {
   const said = (property: string) => explore(model('operator Go at any node <= 1', property))
   const typo = said('always lost: forall n in nodes: n.round == 9 implies n.phase == Done')
   expect(typo).toMatchObject({

@@ -3,15 +3,15 @@ import type { SiteCounts } from '../explore/results/coverage.ts'
 import type { Report } from '../explore/results/report.ts'
 import { count } from './check-text.ts'
 
-/** What all models together went through of one machine. */
+/** The coverage of one machine, summed over all models. */
 export interface MachineCoverage {
   readonly machine: AnyMachine
   readonly counts: SiteCounts
-  /** Inputs that it says something about and that none of the models gave it. */
+  /** The inputs that the machine declares but received in no model. */
   readonly untaken: readonly string[]
 }
 
-/** Put together from several reports: what one model did not see another may have. */
+/** Merges the coverage of several reports. */
 export function coverageOf(machines: readonly AnyMachine[], reports: readonly Report[]): MachineCoverage[] {
   return machines.flatMap(machine => {
     const all = reports.flatMap(one => one.coverage[machine.name] ?? [])
@@ -28,13 +28,13 @@ export function coverageOf(machines: readonly AnyMachine[], reports: readonly Re
   })
 }
 
-/** Whether a site was gone through as it can be: a condition both ways, an assignment at all. An assertion should not fail. */
+/** A condition is covered if it was both true and false, an assertion if it held, and an assignment if it was executed. */
 function covered(kind: Site['kind'], i: number, { held, failed, made }: SiteCounts): boolean {
   if (kind === 'assign') return (made[i] ?? 0) > 0
   return (held[i] ?? 0) > 0 && (kind === 'assert' || (failed[i] ?? 0) > 0)
 }
 
-/** A line a machine, then each condition that went one way, each assignment never made, each input never taken. */
+/** A table with one row per machine, followed by the uncovered sites and inputs. */
 export function coverageText(all: readonly MachineCoverage[]): string {
   const lines = ['coverage of all executed steps (each distinct step counts once)']
   const width = Math.max(8, ...all.map(one => one.machine.name.length)) + 2
@@ -56,7 +56,7 @@ export function coverageText(all: readonly MachineCoverage[]): string {
   return `${lines.join('\n')}\n`
 }
 
-/** What no model went through, one line each, with its place. */
+/** One line for each uncovered site, with its position, and for each input that was never received. */
 export function missing({ machine, counts, untaken }: MachineCoverage): string[] {
   const sites = machine.sites.flatMap((site, i) => {
     if (covered(site.kind, i, counts)) return []
@@ -68,7 +68,7 @@ export function missing({ machine, counts, untaken }: MachineCoverage): string[]
   return [...sites, ...untaken.map(input => `${machine.name}: never received ${input}`)]
 }
 
-/** The text of a spec with what was gone through in its margin: `!` before a line with something that was not. */
+/** The source of a spec with coverage counts in the margin. A `!` marks a line with an uncovered site. */
 export function annotated(text: string, file: string, all: readonly MachineCoverage[]): string {
   const notes = new Map<number, { text: string; bad: boolean }[]>()
   for (const { machine, counts } of all)

@@ -1,7 +1,7 @@
 import type { Drills } from '../runtime/simulated/drill.ts'
 import { count, type Ink, plain } from './check-text.ts'
 
-/** What drills came to, for a person; a seed is a drill, so the command that repeats one names its seed. */
+/** The result of simulation runs as text. The seed determines a run, so the command that reproduces it names the seed. */
 export function drillsText(one: Drills, ink: Ink = plain): string {
   const { model, found, runs, steps, played } = one
   const minutes = count(Math.round(played / 60_000))

@@ -1,16 +1,13 @@
 import { plain, scriptJson, xml } from './escape.ts'
 import type { Story } from './story.ts'
 
-/** What the page is put together from: the viewer's program and its style. */
+/** The script and style sheet that are inlined into a page. */
 export interface ViewerParts {
   readonly script: string
   readonly style: string
 }
 
-/**
- * A story as one page that needs nothing else: a diagram of space and time to be stepped through, with the state of every
- * node at every step.
- */
+/** A story as a self-contained HTML page: an interactive space-time diagram with the state of every node at every step. */
 export function html(story: Story, parts: ViewerParts): string {
   const body = `<header>
   <h1 id="title"></h1>
@@ -43,7 +40,7 @@ export function html(story: Story, parts: ViewerParts): string {
   return page(story.title, body, parts)
 }
 
-/** It may load nothing and send nothing, which the page itself asks the browser to enforce. */
+/** The HTML skeleton. Its content security policy forbids the page to load external resources. */
 export function page(title: string, body: string, { script, style }: ViewerParts): string {
   const policy = "default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; img-src data:"
   return `<!doctype html>

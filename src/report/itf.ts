@@ -5,8 +5,8 @@ import type { Locals } from '../explore/state/locals.ts'
 import type { Space } from '../explore/world/space.ts'
 
 /**
- * A counterexample in the Informal Trace Format of Apalache and Quint (Apalache's ADR 015), which their viewers open: one
- * variable a node and machine, and `network` and `action`. Whole numbers are `#bigint`, sets `#set`, maps `#map`.
+ * A counterexample in the Informal Trace Format of Apalache and Quint (Apalache's ADR 015). The variables are `action`, `network`
+ * and one record of machine states per node. Integers are `#bigint`, sets `#set` and maps `#map`.
  */
 export function itf(space: Space, finding: Finding): object {
   const { parts, model } = space
@@ -75,7 +75,7 @@ function number(value: number): unknown {
   return { '#bigint': String(value) }
 }
 
-/** Every variant has a value there; of one without fields it is the empty tuple. */
+/** ITF requires a value for every variant. A variant without fields has the empty tuple. */
 const unit = { '#tup': [] }
 
 function itfValue(value: unknown): unknown {

@@ -4,31 +4,31 @@ import { firstStep } from '../explore/results/rootless.ts'
 import type { Severity } from '../lang/tree.ts'
 import { plain, xml } from './escape.ts'
 
-/** Where a property can be violated in several places, each finding has its own grade and lines, and what tells it from the others. */
+/** A finding of a property that can be violated in several places. `own` has its severity, its lines and a key that identifies it. */
 export interface LocatedFinding extends Finding {
   readonly own?: { readonly severity: Severity; readonly lines: readonly number[]; readonly identity: string }
 }
 
-/** One model as it was checked. */
+/** The result of checking one model. */
 export interface Checked {
   readonly report: Omit<Report, 'findings'> & { readonly findings: readonly LocatedFinding[] }
-  /** The search went on after each violation. */
+  /** Whether the search continued after each violation. */
   readonly exhaustive?: boolean
   readonly cpuSeconds: number
   readonly unmet: readonly string[]
-  /** What was not looked at in whole, and why; without it what the report says. */
+  /** Why the search is incomplete, and which properties are undecided. If absent, the report's limit decides. */
   readonly open?: { readonly why: string; readonly properties: readonly string[] }
-  /** What its properties are rules of; without it the model. */
+  /** The prefix of the SARIF rule ids. It defaults to the model's name. */
   readonly rules?: string
-  /** What reading its file found. */
+  /** The diagnostics from parsing the model's file. */
   readonly diagnostics?: readonly Diagnostic[]
-  /** Where the model stands. */
+  /** The position of the model's declaration. */
   readonly file: string
   readonly line: number
-  /** Its properties, each with its place. */
+  /** The model's properties, with their positions. */
   readonly properties: readonly {
     readonly name: string
-    /** Without it an error. */
+    /** Defaults to `error`. */
     readonly severity?: Severity
     readonly file: string
     readonly line: number
@@ -37,15 +37,15 @@ export interface Checked {
 }
 
 /**
- * The result for a CI server, in the XML that JUnit's Ant task writes: a suite a model, a case a property, and one for the
- * search itself, which fails when it was incomplete or proved nothing. What is no more than a note does not fail.
+ * The results in the XML format of Ant's JUnit task. Each model is a suite with a case for each property, and one for the search,
+ * which has an error if the search was incomplete or vacuous. A finding of severity `note` does not fail.
  */
 export function junit(all: readonly Checked[]): string {
   const suites = all.map(suite).join('')
   return `<?xml version="1.0" encoding="UTF-8"?>\n<testsuites>\n${suites}</testsuites>\n`
 }
 
-/** Why a search did not look at everything that it was to look at. */
+/** The reason why a search is incomplete, if it is. */
 export function whyIncomplete({ report, open }: Checked): string | undefined {
   if (open) return open.why
   return report.limit === undefined ? undefined : `stopped at the limit of ${report.limit}`
@@ -87,7 +87,7 @@ function propertyCase(checked: Checked, name: string, severity: Severity, findin
   return `${head}/>\n`
 }
 
-/** Of a property that nothing was found of. */
+/** The reason why a property without a finding is still undecided, if it is. */
 function whyUndecided({ report, open, exhaustive }: Checked, name: string): string | undefined {
   if (open) return open.properties.includes(name) ? 'not every history was explored' : undefined
   if (report.limit !== undefined) return 'the search is incomplete'

@@ -1,7 +1,7 @@
 import { xml } from './escape.ts'
 import { page, type ViewerParts } from './html.ts'
 
-/** An incident as it is drawn: the answers, then the events by the clock, in a lane for each node. */
+/** The view model of an incident: the diagnoses, then a timeline of events with one lane per node. */
 export interface Lanes {
   readonly title: string
   readonly answers: readonly LaneAnswer[]
@@ -9,7 +9,7 @@ export interface Lanes {
   readonly advice: readonly Cited[]
   readonly lanes: readonly string[]
   readonly rows: readonly Row[]
-  /** What was not read, or is not shown. */
+  /** Notes on input that was not read or is not shown. */
   readonly notes: readonly string[]
 }
 
@@ -26,7 +26,7 @@ export interface LaneAnswer {
     readonly role: string
     readonly time: string
     readonly inferred: boolean
-    /** Of its lines; an outage lasts from the first to the last. */
+    /** The timeline rows of this link's log lines. An outage lasts from the first to the last. */
     readonly rows: readonly number[]
   })[]
   readonly replay: { readonly heading: string; readonly rows: readonly (readonly [string, string])[] } | undefined
@@ -35,7 +35,7 @@ export interface LaneAnswer {
 
 export interface Row {
   readonly time: string
-  /** Since the row before, if that is long. */
+  /** The time since the previous row, if it is long. */
   readonly pause?: string
   readonly cards: readonly Card[]
 }
@@ -43,11 +43,11 @@ export interface Row {
 export interface Card extends Cited {
   readonly lane: number
   readonly kind: string
-  /** The links of the chains that rest on it. */
+  /** The links of causal chains that cite this event. */
   readonly steps: readonly { readonly answer: number; readonly step: number; readonly role: string }[]
 }
 
-/** Everything is in the page's text, so that it prints, and is read without its script too. */
+/** Renders an incident as static HTML, so that the page can be printed and read without its script. */
 export function lanesHtml(given: Lanes, parts: ViewerParts): string {
   const { title, answers, causes, advice, notes } = given
   const folder = commonFolder(given)
@@ -100,7 +100,7 @@ function answerHtml(
   return `<details class="answer"${i === 0 ? ' open' : ''}><summary>${content}</summary><ol>${links.join('')}</ol>${replayed}${open.join('')}</details>`
 }
 
-/** A list for each cause, which begins with its actions. A line would break within `->`. */
+/** One list per cause, each starting with its `actions` row. `->` becomes an arrow, because a line could break inside it. */
 function replayHtml({ heading, rows }: NonNullable<LaneAnswer['replay']>, folder: string): string {
   const text = (content: string) =>
     xml(content.replaceAll(` ${folder}`, ' ').replaceAll(`(${folder}`, '(').replaceAll(' -> ', ' → '))
@@ -136,7 +136,7 @@ function rowsHtml({ rows, lanes, answers }: Lanes, cite: Cite): string {
     .join('\n')
 }
 
-/** Said once, since the paths in a report are long. */
+/** The folder that all cited files share. It is printed once, because the paths in a report are long. */
 function commonFolder({ rows }: Lanes): string {
   const [first = '', ...others] = rows.flatMap(({ cards }) => cards.flatMap(({ places }) => places))
   let folder = first.slice(0, first.lastIndexOf('/') + 1)

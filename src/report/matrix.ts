@@ -2,13 +2,13 @@ import type { Severity } from '../lang/tree.ts'
 import { wrapped } from './check-text.ts'
 import { plain, scriptJson, xml } from './escape.ts'
 
-/** What each choice of options allows, by number of nodes. */
+/** The findings for each combination of votequorum options and cluster size. */
 export interface Matrix {
-  /** How many faults were tried at most. */
+  /** The maximum number of faults in the search. */
   readonly faults: number
   readonly columns: readonly { readonly name: string; readonly severity: Severity; readonly meaning: string }[]
   readonly rows: readonly MatrixRow[]
-  /** Options that the table does not have. */
+  /** The options that the table does not cover. */
   readonly leftOut: readonly string[]
 }
 
@@ -16,7 +16,7 @@ export interface MatrixRow {
   readonly nodes: number
   /** The options that are on. */
   readonly options: readonly string[]
-  /** Properties without a finding that not all histories with up to the faults of the table were looked at for. */
+  /** The properties that have no finding, but whose search was incomplete. */
   readonly undecided: readonly string[]
   readonly cpuSeconds: number
   readonly findings: readonly {
@@ -24,19 +24,19 @@ export interface MatrixRow {
     readonly severity: Severity
     readonly meaning: string
     readonly remedy?: string
-    /** The fewest that lead there, and in words. */
+    /** The minimum number of faults that leads to the finding. `needs` describes them. */
     readonly faults: number
     readonly needs: string
     readonly schedule: readonly {
       readonly text: string
       readonly views: readonly string[]
-      /** What each node would show. */
+      /** The status that each node would report. */
       readonly nodes: readonly string[]
     }[]
   }[]
 }
 
-/** The columns that any row has something in, the gravest first; `refused` is a column when something is. */
+/** The columns that have a finding in some row, most severe first, including `refused` if corosync rejects some row. */
 export function columnsOf({ columns, rows }: Matrix): readonly { name: string; severity: Severity; meaning: string }[] {
   const ranks = ['error', 'warning', 'note']
   const found = rows.flatMap(row => row.findings)
@@ -46,7 +46,7 @@ export function columnsOf({ columns, rows }: Matrix): readonly { name: string; s
   return [...all, ...met].sort((a, b) => ranks.indexOf(a.severity) - ranks.indexOf(b.severity))
 }
 
-/** What a cell shows: the fewest faults; a dot where nothing was found, a question mark if not all was looked at. */
+/** The text of a cell: the minimum number of faults, a dot if there is no finding, or a question mark if it is undecided. */
 export function cellOf(row: MatrixRow, name: string): string {
   const found = row.findings.find(one => one.property === name)
   return found ? `${found.faults}` : row.undecided.includes(name) ? '?' : '·'
@@ -58,10 +58,10 @@ const short: Readonly<Record<string, string>> = {
   last_man_standing: 'l',
   auto_tie_breaker: 'a',
 }
-/** In the last place, one of them. */
+/** The letters for the quorum device, which share the last position. */
 const devices: Readonly<Record<string, string>> = { 'qdevice: ffsplit': 'f', 'qdevice: lms': 'm' }
 
-/** Whether corosync starts with a row; what it refuses with a quorum device it refuses in clusters of every size. */
+/** Whether corosync refuses to start with this row. With a quorum device, that does not depend on the cluster size. */
 function isRefused({ findings }: MatrixRow): boolean {
   return findings.some(one => one.property === 'refused')
 }
@@ -69,10 +69,7 @@ function hasDevice({ options }: MatrixRow): boolean {
   return options.some(name => name in devices)
 }
 
-/**
- * The table as text: a line for each number of nodes and choice of options, within 100 columns. What corosync refuses with a
- * quorum device has no lines.
- */
+/** The table as text, with one line per cluster size and choice of options. Refused rows with a quorum device are omitted. */
 export function matrixText(matrix: Matrix): string {
   const columns = columnsOf(matrix)
   const letters = [...Object.entries(short), ...Object.entries(devices)].map(([name, letter]) => `${letter} ${name}`)
@@ -107,7 +104,7 @@ function key(i: number): string {
   return String.fromCharCode(65 + i)
 }
 
-/** For machines, version 1. */
+/** The table as JSON, version 2. */
 export function matrixJson(matrix: Matrix): object {
   const rows = matrix.rows.map(({ cpuSeconds, ...row }) => ({
     ...row,
@@ -116,7 +113,7 @@ export function matrixJson(matrix: Matrix): object {
   return { version: 2, ...matrix, columns: columnsOf(matrix), rows }
 }
 
-/** The table as one page that needs nothing else; a cell that is chosen is part of its address. */
+/** The table as a self-contained HTML page. The selected cell is part of its URL. */
 export function matrixHtml(
   matrix: Matrix,
   { script, style }: { readonly script: string; readonly style: string },

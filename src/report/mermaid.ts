@@ -1,7 +1,7 @@
 import { plain } from './escape.ts'
 import type { Story, StoryStep } from './story.ts'
 
-/** A story as a Mermaid sequence diagram: a participant a node, an arrow a delivery, a cross a loss, notes for the rest. */
+/** A story as a Mermaid sequence diagram. Nodes are participants, deliveries are arrows, losses are crosses, and other steps are notes. */
 export function mermaid(story: Story): string {
   const names = story.nodes.map(id => `n${id}`)
   const lines = ['sequenceDiagram', ...story.nodes.map(id => `    participant n${id} as node ${id}`)]
@@ -22,7 +22,7 @@ function lineOf({ kind, takes, at, text: what }: StoryStep, names: readonly stri
   return `note over ${names[at]}: ${text(what)}`
 }
 
-/** What Mermaid would take for syntax is written as its code. */
+/** Replaces the characters that Mermaid would parse as syntax with entity codes. */
 function text(value: string): string {
   return plain(value)
     .replace(/\s+/g, ' ')

@@ -6,7 +6,7 @@ export type Fate = 'killed' | 'survived' | 'looks equivalent' | 'undecided' | 'd
 export interface Outcome {
   readonly mutant: Mutant
   readonly fate: Fate
-  /** The model, and what it noticed. */
+  /** The model that detected the mutant, and its finding. */
   readonly by?: string
 }
 export interface NamedMutant {
@@ -15,7 +15,7 @@ export interface NamedMutant {
   readonly by: readonly string[]
 }
 
-/** A score by operator, then every mutant that nobody noticed, each with its line. */
+/** The mutation score by operator, followed by every mutant that was not killed, with its line. */
 export function mutationText(results: readonly Outcome[], named: readonly NamedMutant[], ink: Ink = plain): string {
   const fates: readonly Fate[] = ['killed', 'survived', 'looks equivalent', 'undecided']
   const count = (fate: Fate, operator?: string) =>

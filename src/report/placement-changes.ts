@@ -1,4 +1,4 @@
-/** By primitive, the nodes on which it is active, and those of them on which it is promoted. */
+/** For each primitive, the nodes on which it is active, and the subset on which it is promoted. */
 export type Placements = Readonly<
   Record<string, { readonly on: readonly string[]; readonly promoted?: readonly string[] }>
 >
@@ -6,7 +6,7 @@ export type Placements = Readonly<
 export interface PlacementChange {
   readonly what: 'Start' | 'Stop' | 'Move' | 'Migrate' | 'Promote' | 'Demote' | 'Restart' | 'Reload'
   readonly resource: string
-  /** Of a move or migration. */
+  /** The source nodes of a move or migration. */
   readonly from?: readonly string[]
   readonly nodes: readonly string[]
 }

@@ -13,7 +13,7 @@ const quorate: QuorumStatus = {
 const date = new Date(2026, 10, 1, 9, 5, 7)
 
 describe('the page', () => {
-  test('is that of corosync-quorumtool, to the blank', () => {
+  test('equals that of corosync-quorumtool, including spaces', () => {
     expect(quorumText(quorate, date).split('\n')).toEqual([
       'Quorum information',
       '------------------',
@@ -68,7 +68,7 @@ describe('the page', () => {
   })
 })
 
-test('the line has the same in the same words', () => {
+test('the one-line form uses the same labels as the page', () => {
   expect(quorumLine({ ...quorate, quorate: false, flags: [] })).toBe(
     'Quorate: No, Ring ID: 1.d, Expected votes: 3, Highest expected: 4, Total votes: 3, Quorum: 2 Activity blocked, Flags: , Members: 1:1 2:2',
   )

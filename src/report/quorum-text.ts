@@ -2,7 +2,7 @@ import { clean } from '../lang/print-diagnostic.ts'
 import type { QuorumMember, QuorumStatus } from '../runtime/groups/quorum-info.ts'
 import type { SatelliteQuorum } from '../runtime/satellites/follower.ts'
 
-/** What `corosync-quorumtool -s` prints (its labels, columns and blanks), for whatever reads that. */
+/** The output of `corosync-quorumtool -s`, with the same labels, columns and spacing, so that existing parsers can read it. */
 export function quorumText(status: QuorumStatus | SatelliteQuorum, now: Date): string {
   const { quorate } = status
   const head = [
@@ -34,7 +34,7 @@ export function quorumText(status: QuorumStatus | SatelliteQuorum, now: Date): s
   ].join('\n')
 }
 
-/** The same on one line: for a log that grows a line with every change. */
+/** The quorum status on one line, for logging each change. */
 export function quorumLine(status: QuorumStatus | SatelliteQuorum): string {
   const head = `Quorate: ${status.quorate ? 'Yes' : 'No'}, Ring ID: ${status.ring ?? 'none'}`
   if (status.provider !== 'corosync_votequorum')
@@ -50,7 +50,7 @@ function title(text: string): string[] {
   return [text, '-'.repeat(text.length)]
 }
 
-/** The device has a line of its own, as node 0, and each member a column for it, once one has registered it. */
+/** The member table. A registered quorum device adds a row, as node 0, and a column. */
 function membership({ node: self, members, device }: QuorumStatus): string[] {
   const head = ['Nodeid', 'Votes', ...(device ? ['Qdevice'] : [])]
   const rows = members.map(member => {

@@ -25,7 +25,7 @@ const model = closedOf(`${ballot}
     always nobody: no n in nodes: n.phase == Done
     sometimes never: forall n in nodes: n.phase == Done
   }`)
-/** Violated by a run that goes round for ever. */
+/** Violated by a run that ends in a cycle. */
 const lively = closedOf(`${ballot}
   model Asked {
     nodes 2 of Voting { peers: nodes }
@@ -46,7 +46,7 @@ beforeAll(() => {
   }
 })
 
-/** A tiny reader of XML, to see that what is written is well-formed: names of elements with their attributes, in order. */
+/** A minimal XML parser that checks well-formedness, and returns the elements with their attributes in order. */
 function elements(text: string): { name: string; attributes: Record<string, string> }[] {
   const found: { name: string; attributes: Record<string, string> }[] = []
   const open: string[] = []
@@ -80,7 +80,7 @@ describe('JUnit', () => {
     expect(all.filter(one => one.name === 'testcase').map(one => one.attributes.name)).toEqual(['nobody', 'search'])
   })
 
-  test('says of a property that it was not decided where the search ended at a violation of another', () => {
+  test('marks a property as undecided if the search stopped at a violation of another', () => {
     const two = { ...checked, properties: [...checked.properties, { name: 'other', text: '', file: '', line: 1 }] }
     expect(elements(junit([two])).filter(one => one.name === 'skipped')).toHaveLength(1)
     expect(elements(junit([{ ...two, open: { why: 'x', properties: [] } }])).map(one => one.name)).not.toContain(
@@ -88,7 +88,7 @@ describe('JUnit', () => {
     )
   })
 
-  test('says what was not looked at in whole beside what was found', () => {
+  test('reports undecided properties together with the findings', () => {
     const properties = ['other', 'decided'].map(name => ({ name, text: '', file: '', line: 1 }))
     const part = { ...checked, properties, open: { why: 'stopped at <dusk>', properties: ['other'] } }
     const text = junit([part])
@@ -100,14 +100,14 @@ describe('JUnit', () => {
     expect(JSON.stringify(sarif([part], '1.0.0', []))).toContain('stopped at <dusk>')
   })
 
-  test('says of an incomplete search that its properties were not decided', () => {
+  test('marks the properties of an incomplete search as undecided', () => {
     const cut = { ...checked, report: explore(model, { ...noLimits, depth: 2 }) }
     const names = elements(junit([cut])).map(one => one.name)
     expect(names).toContain('skipped')
     expect(names).toContain('error')
   })
 
-  test('is well-formed whatever a text says', () => {
+  test('is well-formed for any text', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary' }), text => {
         const finding = { property: text, text, length: 1, path: [0], steps: [{ action: 0, text, changes: [text] }] }
@@ -133,7 +133,7 @@ describe('SARIF', () => {
     })
   })
 
-  test('has no placeholder that no argument stands for', () => {
+  test('has no placeholder without an argument', () => {
     const text = '{1} quorate'
     const finding = { property: 'nobody', text, length: 1, path: [0], steps: [{ action: 0, text, changes: [text] }] }
     const [place] = checked.properties
@@ -153,7 +153,7 @@ describe('SARIF', () => {
 })
 
 describe('JSON', () => {
-  test('fits its schema, whatever came of the search', () => {
+  test('fits its schema, for every verdict', () => {
     const schema = JSON.parse(readFileSync(path.join(import.meta.dirname, 'check.schema.json'), 'utf8'))
     const validate = new Ajv({ strict: false }).compile(schema)
     const reports = [report, explore(model, { ...noLimits, depth: 2 }), explore(lively)]
@@ -167,7 +167,7 @@ describe('JSON', () => {
 })
 
 describe('ITF', () => {
-  test('fits the schema, with a state more than steps', () => {
+  test('fits the schema, with one more state than steps', () => {
     const [finding] = report.findings
     if (!finding) throw new Error('nothing was found')
     const trace = itf(new Space(model, () => {}), finding) as { states: object[]; vars: string[] }
@@ -181,7 +181,7 @@ describe('ITF', () => {
 describe('drawings', () => {
   const story = () => storyOfPath(new Space(model, () => {}), report.findings[0] as (typeof report.findings)[number])
 
-  test('know which step sent what is received', () => {
+  test('record which step sent each received message', () => {
     const { steps } = story()
     const received = steps.flatMap((step, i) => (step.takes ? [{ i, ...step.takes }] : []))
     expect(received.length).toBeGreaterThan(0)
@@ -191,7 +191,7 @@ describe('drawings', () => {
     }
   })
 
-  test('as ShiViz have a clock for each event in which a receiver knows its sender', () => {
+  test('in ShiViz format have vector clocks that order each receipt after its send', () => {
     const [parser = '', empty, ...lines] = shiviz(story()).trimEnd().split('\n')
     expect(empty).toBe('')
     const found = [...lines.join('\n').matchAll(new RegExp(parser, 'g'))]
@@ -208,7 +208,7 @@ describe('drawings', () => {
       expect(line.split(': ').slice(1).join().replaceAll(/#\d+;/g, '')).not.toMatch(/[;{}<>"]/)
   })
 
-  test('as a page hold no text that ends the page', () => {
+  test('in HTML contain no text that closes the script element', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary' }), text => {
         const page = html({ title: text, nodes: [1], steps: [], start: [], text }, { script: '', style: '' })
@@ -221,7 +221,7 @@ describe('drawings', () => {
   })
 })
 
-test('control characters and halves of pairs are written out', () => {
+test('control characters and lone surrogates are escaped', () => {
   expect(plain('a\u0000\u001b\ud800b')).toBe('a\\u0000\\u001b\\ud800b')
   expect(xml(`<"&'>`)).toBe('&lt;&quot;&amp;&apos;&gt;')
 })

@@ -18,7 +18,7 @@ const status: ResourcesStatus = {
   ],
 }
 
-test('the page is in the manner of crm_mon, to the blank', () => {
+test('the page has the layout of crm_mon, including spaces', () => {
   expect(resourcesText(status).split('\n')).toEqual([
     'Ring 1.11: partition with quorum',
     '',
@@ -34,7 +34,7 @@ test('the page is in the manner of crm_mon, to the blank', () => {
   ])
 })
 
-test('it says what is being done, why not more, what failed, and which tickets are granted', () => {
+test('the page lists pending actions, notes, failures and granted tickets', () => {
   const resources = [{ ...trial, name: 'web', on: ['alpha'], doing: ['stop on alpha'], failures: ['stop failed'] }]
   const text = resourcesText({
     ...status,
@@ -51,12 +51,12 @@ test('it says what is being done, why not more, what failed, and which tickets a
   expect(text).toMatch(/\n\nTickets:\n {2}\* shop: granted\n$/)
 })
 
-test('a line says where everything is', () => {
+test('the one-line form gives the placement of every resource', () => {
   expect(resourcesLine(status)).toBe('quorate: power on alpha, web on beta gamma, shop stopped')
   expect(resourcesLine({ ...status, quorate: false, resources: [] })).toBe('not quorate: no resources')
 })
 
-test('clones and groups are nested, with roles and marks; what agents say stays on its line', () => {
+test('clones and groups are nested, with roles and marks; agent output stays on one line', () => {
   const failure = { node: 'beta', operation: 'monitor', interval: 500, count: 2, at: null, result: 'monitor timed out' }
   const member = { ...trial, clone: 'db-clone', group: 'db', promotable: true } as const
   const text = resourcesText({

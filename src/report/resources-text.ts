@@ -11,7 +11,7 @@ const titles: Readonly<Record<NodeStatus['is'], string>> = {
   unclean: 'UNCLEAN (to be fenced)',
 }
 
-/** In the manner of crm_mon. */
+/** The cluster status in the style of crm_mon. */
 export function resourcesText(status: ResourcesStatus): string {
   const { nodes, resources, tickets, notes } = status
   const listed = [undefined, true].flatMap(satellite =>
@@ -47,7 +47,7 @@ function section(title: string, lines: readonly string[]): readonly string[] {
   return lines.length > 0 ? ['', title, ...lines] : []
 }
 
-/** A node of an earlier release reports none. */
+/** A node of an earlier release reports no attributes. */
 function attributeLine({ name, attributes = {} }: NodeStatus): readonly string[] {
   const quoted = (text: string): string => (/^[^\s"\p{C}]+$/u.test(text) ? text : JSON.stringify(text))
   const pairs = Object.entries(attributes).map(([key, value]) => `${quoted(key)}=${quoted(value)}`)
@@ -63,7 +63,7 @@ export function failedOperationText({ node, interval, count, at, result, reason 
   return `${result} on ${node}${at ? ` at ${at}` : ''} (${details.join(', ')})${reason && `: ${printable(reason)}`}`
 }
 
-/** Members follow each other, below a line for their clone and their group. */
+/** The members of a clone or group are consecutive, and are listed below a heading for it. */
 function resourceLines({ resources, nodes }: ResourcesStatus): readonly string[] {
   const label = ({ name, agent, clone, group }: ResourceStatus): string =>
     `${clone ? '  ' : ''}${group ? '  ' : ''}  * ${name} (${agent}):`
@@ -81,7 +81,7 @@ function resourceLines({ resources, nodes }: ResourcesStatus): readonly string[]
 
 function stateText(one: ResourceStatus, nodes: readonly NodeStatus[]): string {
   const { on, promoted = [], failedOn = [], doing } = one
-  // Nobody knows whether it still runs there.
+  // The resource may or may not still run on an unclean node.
   const marked = (node: string) =>
     nodes.some(({ name, is }) => name === node && is === 'unclean') ? `${node} (UNCLEAN)` : node
   const role = (title: string, those: readonly string[]): readonly string[] =>
@@ -109,7 +109,7 @@ function stateText(one: ResourceStatus, nodes: readonly NodeStatus[]): string {
   return `${roles.join(', ') || 'Stopped'}${marks.length > 0 ? ` (${marks.join(', ')})` : ''}`
 }
 
-/** One line that says where everything is: for whoever logs it. */
+/** The placement of all resources on one line, for logging. */
 export function resourcesLine({ quorate, resources }: ResourcesStatus): string {
   const all = resources.map(({ name, on }) => `${name} ${on.length === 0 ? 'stopped' : `on ${on.join(' ')}`}`)
   return `${quorate ? 'quorate' : 'not quorate'}: ${all.join(', ') || 'no resources'}`

@@ -6,7 +6,7 @@ import { type Checked, type LocatedFinding, whyIncomplete } from './junit.ts'
 
 const schema = 'https://json.schemastore.org/sarif-2.1.0.json'
 
-/** The result as SARIF 2.1.0: results lie on the lines of the specs, counterexamples are code flows. Paths are relative. */
+/** The results as SARIF 2.1.0. Locations are lines of the specs, with relative paths, and counterexamples are code flows. */
 export function sarif(all: readonly Checked[], version: string, machines: readonly AnyMachine[]): object {
   const rules = new Map<string, object>()
   const results = all.flatMap(one => [
@@ -84,7 +84,7 @@ function ruleOf({ rules, report }: Checked, property: string): string {
   return `${rules ?? report.model}/${property}`
 }
 
-/** What reading the file found, where it found it. */
+/** The result for a diagnostic from parsing the file. */
 function diagnosticResult({ file, report }: Checked, { severity, code, message: text, span, hint }: Diagnostic): object {
   return {
     ruleId: code,
@@ -105,7 +105,7 @@ function note(one: Checked, ruleId: string, level: 'note' | 'warning', text: str
   }
 }
 
-/** Conditions that no step of the model asked both ways. */
+/** Notes for the conditions that were always true or always false. */
 function oneSidedConditions(one: Checked, machines: readonly AnyMachine[]): object[] {
   return one.report.oneSided.flatMap(({ machine, site, seen }) => {
     const source = machines.find(({ name }) => name === machine)?.sites[site]

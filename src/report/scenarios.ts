@@ -1,6 +1,6 @@
 import type { ScenarioResult } from '../runtime/simulated/scenario.ts'
 
-/** What went wrong, with the parts of nodes that were looked at; and how many went as they say. */
+/** Lists the failed scenarios with the values that they inspected, then the number that passed. */
 export function scenariosText(results: readonly ScenarioResult[]): string {
   if (results.length === 0) return ''
   const failed = results.filter(one => !one.ok)
@@ -12,7 +12,7 @@ export function scenariosText(results: readonly ScenarioResult[]): string {
   return [...failureLines, `${passed} of ${results.length} scenarios pass`].map(line => `${line}\n`).join('')
 }
 
-/** The same for machines. */
+/** The results of scenarios as JSON. */
 export function scenariosJson(results: readonly ScenarioResult[]): object[] {
   return results.map(one => (one.ok ? one : { ok: one.ok, title: one.title, ...one.failure }))
 }

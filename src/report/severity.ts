@@ -7,7 +7,7 @@ interface Found {
   readonly schedule: readonly unknown[]
 }
 
-/** For sorting: the gravest first, of equal ones the one that needs the fewest steps. */
+/** A comparator that puts the most severe finding first, and breaks ties by the number of steps. */
 export function graver(a: Found, b: Found): number {
   return ranks[a.severity] - ranks[b.severity] || a.schedule.length - b.schedule.length
 }

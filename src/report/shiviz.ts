@@ -1,14 +1,14 @@
 import { plain } from './escape.ts'
 import type { Story } from './story.ts'
 
-/** How ShiViz is to read what follows: an event's text, its host and its vector clock, on two lines. */
+/** The regular expression with which ShiViz parses an event: its text on one line, its host and vector clock on the next. */
 const parser = '(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})'
 
-/** A story as a log for ShiViz: the first line is its regular expression, the second is empty, then two lines an event. */
+/** A story as a ShiViz log: the regular expression, an empty line, and then two lines per event. */
 export function shiviz(story: Story): string {
   const host = (index: number) => `node${story.nodes[index]}`
   const clocks = story.nodes.map(() => new Map<string, number>())
-  /** What a node knew when it sent. */
+  /** The vector clock of each step, which the receivers of its messages merge into their own. */
   const sent = new Map<number, ReadonlyMap<string, number>>()
   const lines: string[] = []
   for (const [i, step] of story.steps.entries()) {

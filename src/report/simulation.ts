@@ -1,7 +1,7 @@
 import type { Simulation } from '../explore/search/simulate.ts'
 import { count, findingText, type Ink, plain } from './check-text.ts'
 
-/** What walks at random came to, for a person, within 100 columns; `again` is the command that repeats them. */
+/** The result of random walks as text. `command` is the command line that reproduces them. */
 export function simulationText(one: Simulation, cpuSeconds: number, command: string, ink: Ink = plain): string {
   const verdict = one.found
     ? ink.bad('violated')

@@ -106,7 +106,7 @@ function satelliteRows(satellites: NonNullable<Status['satellites']>): (readonly
   ])
 }
 
-/** Of a process in a group with views: who is active has state. */
+/** The label for each standing of a process in a group with views. An active process holds state, so it is dirty. */
 export const processIs = { clean: 'clean', active: 'dirty', evicted: 'evicted', left: 'none' } as const
 
 function viewRows(views: ViewStatus): (readonly [string, string])[] {

@@ -6,7 +6,7 @@ import { actionKinds } from '../explore/world/actions.ts'
 import type { Space } from '../explore/world/space.ts'
 import type { NodePicture, Story, StoryStep } from './story.ts'
 
-/** A counterexample as a story: its path is gone again. */
+/** Replays the path of a counterexample and records it as a story. */
 export function storyOfPath(space: Space, finding: Finding): Story {
   const { parts, model } = space
   space.begin()
@@ -49,7 +49,7 @@ export function storyOfPath(space: Space, finding: Finding): Story {
 
 const networkActions = new Set(['split', 'heal', 'cut', 'mend', 'tick'])
 
-/** What happened, by the kind of action; an act of the schedule is what it does. */
+/** The kind of a story step. A scheduled action takes the kind of the schedule's entry. */
 function nameOf({ model }: Space, kind: number, arg: number): string {
   const name = actionKinds[kind] as string
   if (name === 'drop') return 'lose'
@@ -80,7 +80,7 @@ function networkOf({ parts }: Space, state: Int32Array): string {
   return [split, ...links, ...pauses].filter(one => one !== '').join(', ')
 }
 
-/** Which step sent each message that is under way; of equal ones the first that was sent arrives first. */
+/** Tracks which step sent each message in flight. Equal messages are assumed to arrive in the order of sending. */
 class InFlightMessages {
   readonly #space: Space
   #state: Int32Array
@@ -126,7 +126,7 @@ class InFlightMessages {
     return one.kind === 'message' ? show(one.message) : one.kind === 'signal' ? show(one.signal) : one.kind
   }
 
-  /** What is under way in a state and was not before; `gone` was taken out. */
+  /** The messages that are in flight in `next` but were not before. `removed` is the message that the step consumed. */
   #newMessages(removed: { to: number; input: number } | undefined, next: Int32Array): { to: number; input: number }[] {
     const { inboxes, inboxAt } = this.#space.parts
     return inboxes.flatMap((inbox, to) => {

@@ -4,14 +4,14 @@ import type { Json } from '../trace/values.ts'
 import { withoutCib } from '../trace/without-cib.ts'
 import type { NodePicture, Story, StoryStep } from './story.ts'
 
-/** Recorded events in one order as a story; `headers` are those of the lives that the events belong to, first seen first. */
+/** Converts an ordered list of trace events to a story. `headers` describe the process starts that recorded them. */
 export function storyOfTrace(title: string, headers: readonly Header[], events: readonly Event[]): Story {
   const nodes = [...new Set(headers.map(one => one.node))].sort((a, b) => a - b)
   const indexOf = (id: number) => nodes.indexOf(id)
   const pictures: NodePicture[] = nodes.map(() => ({ up: false, phase: '', fields: {} }))
-  /** The fields of each node as the trace has them. */
+  /** The current field values of each node, in the trace's JSON encoding. */
   const values = nodes.map(() => new Map<string, Json>())
-  /** By destination and content, the steps that sent it. */
+  /** The steps that sent each message in flight, keyed by sender, receiver and content. */
   const inFlight = new Map<string, number[]>()
   const hasCib = headers.some(({ machines }) => machines.some(one => one.name === 'ControllerWords'))
   const steps = events.map((recorded, i): StoryStep => {
@@ -96,7 +96,7 @@ function name(value: unknown): string {
   return (value as { kind?: string }).kind ?? textOf(value)
 }
 
-/** A value of a trace much as the language writes it. */
+/** Formats a trace value roughly in the syntax of the spec language. */
 function textOf(value: unknown): string {
   if (value === null || value === undefined) return 'None'
   if (Array.isArray(value)) return `[${value.map(textOf).join(', ')}]`

@@ -1,43 +1,43 @@
 /**
- * What happened, step by step, as a diagram of space and time shows it: a lane a node, messages as arrows. Made of a
- * counterexample or of a recorded run; all reports that draw are made of it.
+ * An execution as a space-time diagram, with one lane per node and an arrow per message. It is built from a counterexample or a
+ * recorded trace, and is the input of the HTML, Mermaid and ShiViz renderers.
  */
 export interface Story {
   readonly title: string
-  /** What was found; absent of a recorded run. */
+  /** The violated property. A recorded trace has none. */
   readonly property?: string
   readonly text?: string
   readonly nodes: readonly number[]
   readonly steps: readonly StoryStep[]
-  /** From this step on it goes round for ever. */
+  /** The index of the step at which the cycle of a liveness counterexample begins. */
   readonly loop?: number
-  /** What each node is before the first step. */
+  /** The state of each node before the first step. */
   readonly start: readonly NodePicture[]
 }
 
 export interface StoryStep {
-  /** What kind of thing it is, for drawing: `deliver`, `lose`, `timer`, `operator`, `crash`, `split`, … */
+  /** The kind of step, which selects how it is drawn: `deliver`, `lose`, `timer`, `operator`, `crash`, `split`, … */
   readonly kind: string
-  /** The place of the node it happens at in `nodes`; absent of what happens to the network. */
+  /** The index in `nodes` of the node that takes the step. A network event has none. */
   readonly at?: number
   readonly text: string
   readonly changes: readonly string[]
-  /** The message that is taken or lost: the step that sent it (-1: before the first), and what it is. */
+  /** The message that is received or lost. `sent` is the index of the step that sent it, or -1 if that precedes the story. */
   readonly takes?: { readonly sent: number; readonly from: number; readonly to: number; readonly name: string }
-  /** Messages that leave, each with the place of its destination. */
+  /** The messages that the step sends, each with the index of its receiver. */
   readonly sends: readonly { readonly to: number; readonly name: string }[]
-  /** The nodes that are other than before, by their place. */
+  /** The new states of the nodes that changed, with their indices. */
   readonly pictures: readonly (NodePicture & { readonly node: number })[]
-  /** The network after the step, in words; empty when it is whole. */
+  /** A description of the partitions, cut links and paused nodes after the step. It is empty if there are none. */
   readonly network: string
-  /** Milliseconds; of a recorded run. */
+  /** The timestamp in milliseconds, in a recorded trace. */
   readonly time?: number
 }
 
 export interface NodePicture {
   readonly up: boolean
-  /** Of the first machine that has phases. */
+  /** The phase of the first machine that has phases. */
   readonly phase: string
-  /** Fields by name, as the language writes their values. */
+  /** The state fields by name, formatted in the syntax of the spec language. */
   readonly fields: Readonly<Record<string, string>>
 }

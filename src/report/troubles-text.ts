@@ -2,7 +2,7 @@ import type { ResourcesStatus } from '../runtime/resources/status.ts'
 
 const maxListed = 10
 
-/** What is wrong with a running cluster at this moment, which a verdict on its configuration does not say. Empty if nothing is. */
+/** Lists the current problems of a running cluster, which a check of its configuration does not show. It is empty if there are none. */
 export function troublesText({ quorate, notes, nodes, resources }: ResourcesStatus): string {
   const unclean = nodes.flatMap(one => (one.is === 'unclean' ? one.name : []))
   const wanted = resources.filter(one => !one.disabled && !one.removed)

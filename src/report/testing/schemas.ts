@@ -1,4 +1,4 @@
-/** The parts of the SARIF 2.1.0 schema (OASIS) that what is written here uses: required members, types, closed sets of words. */
+/** The parts of the SARIF 2.1.0 schema (OASIS) that Muster's output uses: required members, types and enumerations. */
 const message = { type: 'object', required: ['text'], properties: { text: { type: 'string', minLength: 1 } } }
 const location = {
   type: 'object',
