@@ -9,7 +9,7 @@ export interface Outcome {
   /** The model that detected the mutant, and its finding. */
   readonly by?: string
 }
-export interface NamedMutant {
+interface NamedMutant {
   readonly name: string
   readonly caught: boolean
   readonly by: readonly string[]
@@ -56,7 +56,14 @@ export function mutationJson(results: readonly Outcome[], named: readonly NamedM
   return {
     version: 1,
     mutants: results.map(({ mutant: { name, operator, file, span, from, to }, fate, by }) => ({
-      ...{ name, operator, file, line: span.line, column: span.column, from, to, fate },
+      name,
+      operator,
+      file,
+      line: span.line,
+      column: span.column,
+      from,
+      to,
+      fate,
       ...(by !== undefined && { by }),
     })),
     named,

@@ -1,5 +1,5 @@
 /** For each primitive, the nodes on which it is active, and the subset on which it is promoted. */
-export type Placements = Readonly<
+type Placements = Readonly<
   Record<string, { readonly on: readonly string[]; readonly promoted?: readonly string[] }>
 >
 

@@ -5,12 +5,12 @@ export function satellitesText({ active, parents, satellites }: SatellitesReport
   const names = new Map(parents.map(({ node, name }) => [node, name ?? String(node)]))
   const nameOf = (id: number) => names.get(id) ?? String(id)
   const rows = satellites.map(({ node, name = '-', address, port, state, parent, preferred }) => [
-    ...[
-      String(node),
-      name,
-      address === undefined ? '-' : `${address.includes(':') ? `[${address}]` : address}:${port}`,
-    ],
-    ...[state, parent === undefined ? '-' : nameOf(parent), preferred.map(nameOf).join(' ') || '-'],
+    String(node),
+    name,
+    address === undefined ? '-' : `${address.includes(':') ? `[${address}]` : address}:${port}`,
+    state,
+    parent === undefined ? '-' : nameOf(parent),
+    preferred.map(nameOf).join(' ') || '-',
   ])
   const attached = satellites.filter(one => one.state === 'attached').length
   return [

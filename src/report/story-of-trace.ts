@@ -28,8 +28,14 @@ export function storyOfTrace(title: string, headers: readonly Header[], events: 
     for (const { to, name } of sends)
       inFlight.set(`${at} ${to} ${name}`, [...(inFlight.get(`${at} ${to} ${name}`) ?? []), i])
     return {
-      ...{ kind: kindOf(event), at, text: `node ${event.node}: ${inputText(event)}`, time: event.time },
-      ...{ changes: changesOf(before, after), sends, network: '', pictures: [{ node: at, ...after }] },
+      kind: kindOf(event),
+      at,
+      text: `node ${event.node}: ${inputText(event)}`,
+      time: event.time,
+      changes: changesOf(before, after),
+      sends,
+      network: '',
+      pictures: [{ node: at, ...after }],
       ...(takes && { takes }),
     }
   })
