@@ -1,6 +1,6 @@
 import type { Named, NodeId } from '../../../src/core/machine.ts'
 import { key } from '../../../src/core/value.ts'
-import { Numbers } from './numbers.ts'
+import { Numbers } from './integer-set.ts'
 
 /** What has been sent so far, by sender, receiver and content. A network may lose and repeat, but not make up. */
 export interface Sends {

@@ -2,7 +2,7 @@ import { key, same } from '../../../../src/core/value.ts'
 import { show } from '../../../../src/explore/model/difference.ts'
 import { siteOf } from '../properties.ts'
 import { type History, placeOf, type Step } from './history.ts'
-import type { Moment } from './moments.ts'
+import type { Moment } from './local-states.ts'
 import { type Cut, type Failure, fieldOf, type Observer, sayMonitor } from './observer.ts'
 import type { Order } from './order.ts'
 

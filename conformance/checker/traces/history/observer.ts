@@ -6,7 +6,7 @@ import { type Environment, evaluate } from '../../../../src/lang/interpret/evalu
 import type { TExpr } from '../../../../src/lang/typed.ts'
 import type { Claim } from './claims.ts'
 import type { History } from './history.ts'
-import { Moment } from './moments.ts'
+import { Moment } from './local-states.ts'
 import type { Specs } from './specs.ts'
 import { unsettled } from './views.ts'
 

@@ -6,7 +6,7 @@ import type { TWorld } from '../../../../src/lang/typed.ts'
 import type { Outcome, Rejection } from '../judgement.ts'
 import { Lattice, type Searched } from './cuts.ts'
 import { type History, placeOf, rejectionAt, type Step } from './history.ts'
-import { leftBehind, Moment, type Reading, read } from './moments.ts'
+import { leftBehind, Moment, type Reading, read } from './local-states.ts'
 import type { Observer } from './observer.ts'
 import type { Order } from './order.ts'
 

@@ -7,7 +7,7 @@ import type { OutsideInput } from '../../../../src/trace/events.ts'
 import { rejectionAt, type Step, sentBy, signalsOf } from '../history/history.ts'
 import type { Rejection } from '../judgement.ts'
 import type { Place } from './entries.ts'
-import type { Output, Turn } from './turns.ts'
+import type { Output, Turn } from './logged-steps.ts'
 import type { Given } from './vocabulary.ts'
 
 /** Where the lines of a step are not what the spec does. */

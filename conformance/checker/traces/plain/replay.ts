@@ -9,7 +9,7 @@ import { explained, handlerOf, outputMismatch, outputsOf, sayOutput, stateMismat
 import { type Entry, member, Problem, reading } from './entries.ts'
 import { isObject } from './mapping.ts'
 import type { Role } from './roles.ts'
-import { type Turn, turnsOf } from './turns.ts'
+import { type Turn, turnsOf } from './logged-steps.ts'
 import { named, translated } from './values.ts'
 import { givenIn } from './vocabulary.ts'
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { Numbers } from './numbers.ts'
+import { Numbers } from './integer-set.ts'
 
 test('a set of numbers has what was put into it, and nothing else', () => {
   // Few different low bits: places are taken, and the next ones looked at.

@@ -4,10 +4,10 @@ import { listed } from '../../../../src/report/check-text.ts'
 import type { Coverage, Judgement, Outcome, Rejection } from '../judgement.ts'
 import { type Claim, claimsOf, type Subject } from './claims.ts'
 import { isStart, placeOf, receivedIn, rejectionAt, type Step } from './history.ts'
-import { Moment } from './moments.ts'
+import { Moment } from './local-states.ts'
 import { Observer, Untraced } from './observer.ts'
 import type { Order } from './order.ts'
-import { judgeProgress } from './progress.ts'
+import { judgeProgress } from './liveness.ts'
 import { type Finding, judgeSafety } from './safety.ts'
 
 /** Judges every property over a history whose steps are those of the machines. */
