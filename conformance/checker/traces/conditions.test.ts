@@ -6,7 +6,7 @@ import { check } from '../../../src/lang/check.ts'
 import { evaluate } from '../../../src/lang/interpret/evaluate.ts'
 import type { World } from '../../../src/lang/interpret/frame.ts'
 import { usually } from '../../../src/testing/random.ts'
-import { compileConditions, type Run } from './conditions.ts'
+import { compileConditions, type ConditionWorld } from './conditions.ts'
 
 const base = `
 type Mark = Even(of: int) | Odd
@@ -59,7 +59,7 @@ interface Cluster {
 }
 
 let cluster: Cluster
-const world: Run & World = {
+const world: ConditionWorld & World = {
   viewField: (node, _, name) => cluster.nodes[node - 1]?.[name] as Value,
   viewState: node => cluster.nodes[node - 1] as Fields,
   viewConfig: () => null,

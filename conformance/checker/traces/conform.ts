@@ -8,12 +8,12 @@ import { decode, type Json, show } from '../../../src/trace/values.ts'
 import { kindOf, senderOf } from '../../../src/trace/written.ts'
 import { addressesOf, inWholeSeconds } from '../booth/traces.ts'
 import { type BrokenLaw, noteBroken, sayBroken } from '../broken-laws.ts'
-import { type History, mostSteps, type Step, signalsOf } from './history/history.ts'
+import { type History, maxSteps, type Step, signalsOf } from './history/history.ts'
 import { record } from './history/recorded.ts'
 import { inputs } from './inputs.ts'
 import type { Coverage, Judgement, Rejection } from './judgement.ts'
-import { beginLife, type Kept, type Life, type Opened, type Refused } from './life.ts'
-import { type LifeKey, merge, type Next } from './merge.ts'
+import { beginLife, type Kept, type Life, type Opened, type ReplayFailure } from './life.ts'
+import { type IncarnationKey, merge, type Next } from './merge.ts'
 import { type Sends, sends } from './sends.ts'
 
 /** What traces are judged by. */
@@ -30,28 +30,28 @@ export interface Laws {
     stacks: readonly Stack[],
     model: string | undefined,
     without: ReadonlySet<string>,
-  ) => RunJudge | { readonly none: string }
+  ) => PropertyChecker | { readonly none: string }
   /** Takes the place of `judgeOf` where it gives a judge: for an author's machines. */
-  readonly historyJudgeOf?: (stacks: readonly Stack[], model: string | undefined) => HistoryJudge | undefined
+  readonly historyJudgeOf?: (stacks: readonly Stack[], model: string | undefined) => HistoryChecker | undefined
 }
 
 /** Judges the properties when all steps are known. */
-export type HistoryJudge = (history: History, coverage: Coverage) => Judgement
+export type HistoryChecker = (history: History, coverage: Coverage) => Judgement
 
 /** Monitors and properties over all nodes. Gives the property that broke, in words. */
-export interface RunJudge {
+export interface PropertyChecker {
   readonly properties: readonly string[]
   readonly notes: readonly string[]
   /** Told of each node what it runs, before anything else of it. */
   readonly runs?: (node: NodeId, stack: Stack) => void
   /** Laws of monitors that could not be evaluated, while the others judged on. */
   readonly broken?: () => readonly BrokenLaw[]
-  readonly after: (node: NodeId, state: NodeState, signals: readonly Named[], time?: number) => Failed | undefined
-  readonly down: (node: NodeId, crashed: boolean) => Failed | undefined
-  readonly stateLost?: (node: NodeId) => Failed | undefined
+  readonly after: (node: NodeId, state: NodeState, signals: readonly Named[], time?: number) => Violation | undefined
+  readonly down: (node: NodeId, crashed: boolean) => Violation | undefined
+  readonly stateLost?: (node: NodeId) => Violation | undefined
 }
 
-export interface Failed {
+export interface Violation {
   readonly property: string
   readonly why: string
   readonly site?: Rejection['site']
@@ -68,7 +68,7 @@ export function conform(files: readonly string[], laws: Laws): Judgement {
   const broken: BrokenLaw[] = []
   const stacks: Stack[] = []
   for (;;) {
-    const judgement = new Run(laws, broken, stacks).judge(files)
+    const judgement = new Validation(laws, broken, stacks).judge(files)
     if ('judgement' in judgement) return judgement
     // Only on the way it turns out that nodes run different stacks: another model is about them.
     if ('machines' in judgement) stacks.push(judgement)
@@ -78,11 +78,11 @@ export function conform(files: readonly string[], laws: Laws): Judgement {
 }
 
 /** The property that could not be evaluated. */
-function brokenBy({ property, why, broken }: Failed, at: string): BrokenLaw | undefined {
+function evaluationError({ property, why, broken }: Violation, at: string): BrokenLaw | undefined {
   return broken ? { law: property, why, at } : undefined
 }
 
-class Run {
+class Validation {
   readonly #laws: Laws
   /** Left out. */
   readonly #broken: readonly BrokenLaw[]
@@ -91,9 +91,9 @@ class Run {
   readonly #sends: Sends = sends()
   readonly #inputs = inputs()
   readonly #headers = new Map<string, Opened>()
-  readonly #lives = new Map<string, Life>()
+  readonly #incarnations = new Map<string, Life>()
   /** What the last finished life of each node left. */
-  readonly #disks = new Map<NodeId, readonly Kept[]>()
+  readonly #storedStates = new Map<NodeId, readonly Kept[]>()
   readonly #losses = new Map<NodeId, number>()
   readonly #traced = new Set<NodeId>()
   /** Nodes between the first and the last event of a life. */
@@ -102,8 +102,8 @@ class Run {
   readonly #truncated = new Set<NodeId>()
   /** Of the latest header of each node: what its messages are decoded by. */
   readonly #nodes = new Map<NodeId, Node>()
-  #judge: RunJudge | undefined
-  #historyJudge: HistoryJudge | undefined
+  #checker: PropertyChecker | undefined
+  #historyChecker: HistoryChecker | undefined
   readonly #history = new Map<NodeId, Step[]>()
   readonly #notes = new Set<string>()
   #events = 0
@@ -121,19 +121,19 @@ class Run {
    * is to be judged again with it.
    */
   judge(files: readonly string[]): Judgement | BrokenLaw | Stack {
-    for (const next of merge(files, event => this.#asksFor(event))) {
+    for (const next of merge(files, event => this.#causalityTest(event))) {
       const end = this.#take(next)
       if (end) return end
     }
-    if (this.#historyJudge && this.#history.size > 0)
-      return this.#historyJudge(new Map([...this.#history].sort(([a], [b]) => a - b)), this.#coverage())
+    if (this.#historyChecker && this.#history.size > 0)
+      return this.#historyChecker(new Map([...this.#history].sort(([a], [b]) => a - b)), this.#coverage())
     const broken = this.#allBroken()
     if (broken.length === 0) return { judgement: 'accepted', ...this.#coverage() }
     return { judgement: 'undetermined', reasons: broken.map(sayBroken), diagnostics: [], ...this.#coverage([]) }
   }
 
   #allBroken(): readonly BrokenLaw[] {
-    return [...this.#broken, ...(this.#judge?.broken?.() ?? [])]
+    return [...this.#broken, ...(this.#checker?.broken?.() ?? [])]
   }
 
   #take(next: Next): Judgement | BrokenLaw | Stack | undefined {
@@ -162,65 +162,65 @@ class Run {
       const message = `incarnation ${header.incarnation} of node ${header.node} appears twice`
       return this.#undetermined([message], [problemAt(at, 'TR003', ['incarnation'], message)])
     }
-    const made = nodeOf(header, this.#laws)
-    if ('reasons' in made)
+    const result = nodeOf(header, this.#laws)
+    if ('reasons' in result)
       return this.#undetermined(
-        made.reasons.map(reason => `node ${header.node}: ${reason}`),
-        made.path ? [problemAt(at, 'TR003', made.path, made.reasons.join('; '))] : [],
+        result.reasons.map(reason => `node ${header.node}: ${reason}`),
+        result.path ? [problemAt(at, 'TR003', result.path, result.reasons.join('; '))] : [],
       )
-    this.#headers.set(name, { header, ...made })
-    this.#nodes.set(header.node, made.node)
-    const { stack } = made.node
+    this.#headers.set(name, { header, ...result })
+    this.#nodes.set(header.node, result.node)
+    const { stack } = result.node
     if (!this.#stacks.some(one => one.name === stack.name)) return stack
     if (header.resumes) this.#truncate(header.node)
-    else if (this.#headers.size === 1) this.#historyJudge = this.#laws.historyJudgeOf?.(this.#stacks, header.model)
-    if (!this.#historyJudge && !this.#judge && !this.#notes.has(noJudge)) {
+    else if (this.#headers.size === 1) this.#historyChecker = this.#laws.historyJudgeOf?.(this.#stacks, header.model)
+    if (!this.#historyChecker && !this.#checker && !this.#notes.has(noChecker)) {
       const judge = this.#laws.judgeOf(this.#stacks, header.model, new Set(this.#broken.map(one => one.law)))
-      if ('none' in judge) this.#notes.add(noJudge).add(judge.none)
-      else this.#judge = judge
+      if ('none' in judge) this.#notes.add(noChecker).add(judge.none)
+      else this.#checker = judge
     }
-    this.#judge?.runs?.(header.node, stack)
+    this.#checker?.runs?.(header.node, stack)
     return life.losses > (this.#losses.get(life.node) ?? 0) ? this.#stateLost(life, at) : undefined
   }
 
   /** Monitors need the whole history, and any message may have been sent in what is gone. */
   #truncate(node: NodeId): void {
     this.#truncated.add(node)
-    this.#judge = this.#historyJudge = undefined
+    this.#checker = this.#historyChecker = undefined
     this.#notes
-      .add(noJudge)
+      .add(noChecker)
       .add(`properties, and the origin of messages from node ${node}: its trace begins at a rotation`)
   }
 
-  #stateLost({ node, losses }: LifeKey, at: LinePlace): Judgement | undefined {
+  #stateLost({ node, losses }: IncarnationKey, at: LinePlace): Judgement | undefined {
     const message = `node ${node} restarts with lost or stale persistent state at ${at.file}:${at.line}`
     // The world of an author's model has no such fault.
-    if (this.#historyJudge) return this.#undetermined([message], [problemAt(at, 'TR003', ['incarnation'], message)])
+    if (this.#historyChecker) return this.#undetermined([message], [problemAt(at, 'TR003', ['incarnation'], message)])
     this.#losses.set(node, losses)
-    this.#disks.delete(node)
+    this.#storedStates.delete(node)
     this.#notes.add(message)
-    const failed = this.#judge?.stateLost?.(node)
+    const failed = this.#checker?.stateLost?.(node)
     return failed && this.#undetermined([`${failed.property}: ${failed.why}`], [])
   }
 
-  #close(key: LifeKey): Judgement | BrokenLaw | undefined {
-    const life = this.#lives.get(nameOf(key))
+  #close(key: IncarnationKey): Judgement | BrokenLaw | undefined {
+    const life = this.#incarnations.get(nameOf(key))
     if (!life) return undefined
     this.#up.delete(key.node)
-    this.#disks.set(key.node, life.onDisk())
+    this.#storedStates.set(key.node, life.onDisk())
     if (!life.stopped()) this.#crashes++
-    const failed = this.#judge?.down(key.node, !life.stopped())
+    const failed = this.#checker?.down(key.node, !life.stopped())
     if (!failed) return undefined
-    const broken = brokenBy(failed, `the end of node ${key.node}`)
+    const broken = evaluationError(failed, `the end of node ${key.node}`)
     return broken ?? this.#undetermined([`${failed.property}: ${failed.why}`], [])
   }
 
-  #lifeOf(next: Extract<Next, { kind: 'event' }>): Life {
+  #incarnationOf(next: Extract<Next, { kind: 'event' }>): Life {
     const name = nameOf(next.life)
-    const known = this.#lives.get(name)
+    const known = this.#incarnations.get(name)
     if (known) return known
-    const life = beginLife(this.#headers.get(name) as Opened, this.#disks.get(next.life.node), this.#inputs)
-    this.#lives.set(name, life)
+    const life = beginLife(this.#headers.get(name) as Opened, this.#storedStates.get(next.life.node), this.#inputs)
+    this.#incarnations.set(name, life)
     this.#up.add(next.life.node)
     return life
   }
@@ -228,11 +228,11 @@ class Run {
   // ---------------------------------------------------------------- events
 
   #step(next: Extract<Next, { kind: 'event' }>): Judgement | BrokenLaw | undefined {
-    const life = this.#lifeOf(next)
+    const life = this.#incarnationOf(next)
     const replayed = life.replay(next.event)
     if (!replayed.ok) return this.#rejected(next, replayed)
-    if (this.#historyJudge) {
-      if (this.#events === mostSteps) return this.#undetermined([`the run has more than ${mostSteps} events`], [])
+    if (this.#historyChecker) {
+      if (this.#events === maxSteps) return this.#undetermined([`the run has more than ${maxSteps} events`], [])
       record(this.#history, life, next.event, next.at, replayed)
     }
     const { step } = replayed
@@ -244,9 +244,9 @@ class Run {
           if (rounded) this.#sends.sent(life.self, effect.to, rounded)
         }
     if (kindOf(next.event) === 'message' && this.#isUntraced(senderOf(next.event))) this.#unverified++
-    const failed = this.#judge?.after(life.self, life.state(), step ? signalsOf(step) : [], next.event.time)
+    const failed = this.#checker?.after(life.self, life.state(), step ? signalsOf(step) : [], next.event.time)
     if (failed) {
-      const broken = brokenBy(failed, `${next.at.file}:${next.at.line}`)
+      const broken = evaluationError(failed, `${next.at.file}:${next.at.line}`)
       if (broken) return broken
       const why = `${failed.property} does not hold after this event: ${failed.why}`
       return this.#rejected(next, { ok: false, why, path: [] }, failed.site)
@@ -259,13 +259,13 @@ class Run {
    * Asks whether an event may come, now or later. Messages of nodes that have no trace here are taken as they come; what cannot be
    * read is for the replay to refuse.
    */
-  #asksFor(event: Event): () => boolean {
+  #causalityTest(event: Event): () => boolean {
     if (kindOf(event) !== 'message') return always
     const from = senderOf(event)
     let sent: (() => boolean) | undefined
     return () => {
       if (this.#isUntraced(from) || this.#truncated.has(from)) return true
-      sent ??= this.#sending(event, from)
+      sent ??= this.#sendTest(event, from)
       return sent()
     }
   }
@@ -274,18 +274,18 @@ class Run {
     return !(this.#laws.mixed ? this.#up : this.#traced).has(node)
   }
 
-  #sending(event: Event, from: NodeId): () => boolean {
+  #sendTest(event: Event, from: NodeId): () => boolean {
     const node = this.#nodes.get(event.node)
     const outside = node && this.#inputs.see(node.stack, event)
     if (!outside || 'why' in outside || outside.input.kind !== 'message') return always
-    return this.#sends.asks(from, event.node, outside.input.message)
+    return this.#sends.sendTest(from, event.node, outside.input.message)
   }
 
   // ---------------------------------------------------------------- judgements
 
   #rejected(
     next: Extract<Next, { kind: 'event' | 'stuck' }>,
-    refused: Pick<Refused, 'why' | 'path' | 'expected' | 'found' | 'explanation'> & { ok?: false },
+    refused: Pick<ReplayFailure, 'why' | 'path' | 'expected' | 'found' | 'explanation'> & { ok?: false },
     site = refused.explanation?.site,
   ): Judgement {
     const { event, life, at } = next
@@ -297,7 +297,7 @@ class Run {
       incarnation: life.incarnation,
       index: event.index,
       time: event.time,
-      input: sayInput(event),
+      input: describeInput(event),
       why: refused.why,
       ...(site && { site }),
       ...(refused.expected !== undefined && { expected: refused.expected }),
@@ -317,20 +317,20 @@ class Run {
       ...(addresses.length > 0 && { addresses: Object.fromEntries(addresses) }),
       events: this.#events,
       nodes: [...this.#traced].sort((a, b) => a - b),
-      lives: this.#lives.size,
+      lives: this.#incarnations.size,
       crashes: this.#crashes,
       unverified: this.#unverified,
-      properties: this.#judge?.properties ?? [],
-      notes: [...broken, ...[...this.#notes].filter(note => note !== noJudge), ...(this.#judge?.notes ?? [])],
+      properties: this.#checker?.properties ?? [],
+      notes: [...broken, ...[...this.#notes].filter(note => note !== noChecker), ...(this.#checker?.notes ?? [])],
     }
   }
 }
 
 const always = () => true
 
-const noJudge = 'no property checker is set up'
+const noChecker = 'no property checker is set up'
 
-const nameOf = (life: LifeKey) => `${life.node}.${life.losses}.${life.incarnation}`
+const nameOf = (life: IncarnationKey) => `${life.node}.${life.losses}.${life.incarnation}`
 
 /** The stack that a header names, configured as it says. */
 function nodeOf(
@@ -363,9 +363,9 @@ function nodeOf(
     const missing = machine.config.find(field => !field.optional && given[field.name] === undefined)
     if (missing) return { path: ['config'], reasons: [`${machine.name} is not given ${missing.name}`] }
     try {
-      const made = machine.configure(header.node, given)
-      if ('refused' in made) return { path: ['config', machine.name], reasons: made.refused }
-      contexts.push({ self: header.node, config: made.config })
+      const result = machine.configure(header.node, given)
+      if ('refused' in result) return { path: ['config', machine.name], reasons: result.refused }
+      contexts.push({ self: header.node, config: result.config })
     } catch (error) {
       if (!(error instanceof Breach)) throw error
       return { path: ['config', machine.name], reasons: [error.message] }
@@ -377,7 +377,7 @@ function nodeOf(
   return 'why' in snapshot ? { path: snapshot.path, reasons: [snapshot.why] } : { node, snapshot }
 }
 
-function sayInput({ input }: Event): string {
+function describeInput({ input }: Event): string {
   const kind = (json: Json) =>
     typeof json === 'object' && json !== null && 'kind' in json ? String(json.kind) : show(json)
   switch (input.kind) {

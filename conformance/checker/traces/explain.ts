@@ -16,7 +16,7 @@ export interface Explanation {
   readonly way: readonly { readonly site: Site; readonly held: boolean }[]
 }
 
-interface Asked {
+interface Evaluated {
   readonly machine: number
   readonly site: Site
   /** Absent for an assignment. */
@@ -30,15 +30,15 @@ interface Asked {
  * the last assignment to it, or because a guard came before any.
  */
 export function explain(node: Node, before: NodeState, outside: OutsideInput, event: Event): Explanation {
-  const asked: Asked[] = []
+  const evaluated: Evaluated[] = []
   const watch = (machine: number, site: number, held?: boolean) => {
     const at = node.stack.machines[machine]?.sites[site]
-    if (at) asked.push({ machine, site: at, ...(held !== undefined && { held }) })
+    if (at) evaluated.push({ machine, site: at, ...(held !== undefined && { held }) })
   }
   const { machine } = outside
   const step = nodeStep(node, before, outside.input, { watch, ...(machine !== undefined && { machine }) })
-  const way = asked.flatMap(({ site, held }) => (held === undefined ? [] : [{ site, held }]))
-  return { ...differing(node, before, step, event, asked), way }
+  const way = evaluated.flatMap(({ site, held }) => (held === undefined ? [] : [{ site, held }]))
+  return { ...differing(node, before, step, event, evaluated), way }
 }
 
 function differing(
@@ -46,17 +46,17 @@ function differing(
   before: NodeState,
   step: NodeStep,
   event: Event,
-  asked: readonly Asked[],
+  evaluated: readonly Evaluated[],
 ): Omit<Explanation, 'way'> {
   const effects = encodeEffects(node.stack, step.effects)
   const at = effects.findIndex((effect, i) =>
     firstDifference(effect as unknown as Json, event.effects[i] as unknown as Json),
   )
   if (at >= 0 || event.effects.length > effects.length)
-    return differingEffect(node, effects, event.effects, at >= 0 ? at : effects.length, asked)
+    return differingEffect(node, effects, event.effects, at >= 0 ? at : effects.length, evaluated)
   const changed = changedFields(node.stack, before, step.state)
   if (event.changed) {
-    const found = differingField(node, before, step, changed, event.changed, asked)
+    const found = differingField(node, before, step, changed, event.changed, evaluated)
     if (found) return found
   }
   const names = Object.keys(changed)
@@ -67,7 +67,7 @@ function differing(
         : `in the spec this step changes ${names.join(', ')}`) +
       `; the resulting state differs${event.changed ? ', although these fields match: the previous state differs from the trace' : ''}`,
     path: ['digest'],
-    ...siteOf(refusal(asked, undefined)),
+    ...siteOf(failedCondition(evaluated, undefined)),
   }
 }
 
@@ -76,39 +76,39 @@ function differingEffect(
   effects: readonly TraceEffect[],
   recorded: readonly TraceEffect[],
   at: number,
-  asked: readonly Asked[],
+  evaluated: readonly Evaluated[],
 ): Omit<Explanation, 'way'> {
-  const should = effects[at]
-  const did = recorded[at]
-  const path: JsonPath = did ? ['effects', at] : ['effects']
-  const same = should && did && should.kind === did.kind && should.machine === did.machine && what(should) === what(did)
+  const expected = effects[at]
+  const actual = recorded[at]
+  const path: JsonPath = actual ? ['effects', at] : ['effects']
+  const same = expected && actual && expected.kind === actual.kind && expected.machine === actual.machine && payloadName(expected) === payloadName(actual)
   if (same) {
-    const difference = firstDifference(should as unknown as Json, did as unknown as Json)
+    const difference = firstDifference(expected as unknown as Json, actual as unknown as Json)
     const inner = difference?.path ?? []
     return {
-      why: `${say(did)} differs from the spec in ${inner.join('.') || 'content'}`,
+      why: `${describeEffect(actual)} differs from the spec in ${inner.join('.') || 'content'}`,
       path: [...path, ...inner],
       expected: show(difference?.expected),
       found: show(difference?.found),
-      ...siteOf(last(asked, indexOf(node, should.machine))),
+      ...siteOf(lastTrueCondition(evaluated, indexOf(node, expected.machine))),
     }
   }
   // The effect that came too early, or was left out: whichever of the two lists goes on without it.
-  const leftOut = should && (!did || recorded.slice(at).every(one => !equal(one, should)))
-  if (leftOut)
+  const omitted = expected && (!actual || recorded.slice(at).every(one => !equal(one, expected)))
+  if (omitted)
     return {
-      why: `the spec expects ${say(should)} here; the trace has ${did ? say(did) : 'nothing more'}`,
+      why: `the spec expects ${describeEffect(expected)} here; the trace has ${actual ? describeEffect(actual) : 'nothing more'}`,
       path,
-      expected: say(should),
-      found: did ? say(did) : 'nothing',
-      ...siteOf(last(asked, indexOf(node, should.machine))),
+      expected: describeEffect(expected),
+      found: actual ? describeEffect(actual) : 'nothing',
+      ...siteOf(lastTrueCondition(evaluated, indexOf(node, expected.machine))),
     }
   return {
-    why: `${say(did as TraceEffect)} is not what the spec does here`,
+    why: `${describeEffect(actual as TraceEffect)} is not what the spec does here`,
     path,
-    expected: should ? say(should) : 'nothing more',
-    found: say(did as TraceEffect),
-    ...siteOf(refusal(asked, indexOf(node, (did as TraceEffect).machine))),
+    expected: expected ? describeEffect(expected) : 'nothing more',
+    found: describeEffect(actual as TraceEffect),
+    ...siteOf(failedCondition(evaluated, indexOf(node, (actual as TraceEffect).machine))),
   }
 }
 
@@ -118,26 +118,26 @@ function differingField(
   step: NodeStep,
   changed: Readonly<Record<string, Json>>,
   recorded: Readonly<Record<string, Json>>,
-  asked: readonly Asked[],
+  evaluated: readonly Evaluated[],
 ): Omit<Explanation, 'way'> | undefined {
   for (const [index, machine] of node.stack.machines.entries())
     for (const name of Object.keys(step.state[index] ?? {})) {
       const field = `${machine.name}.${name}`
       const old = () =>
-        changedFields({ ...node.stack, machines: [machine] }, [emptied], [before[index] as never])[field]
-      const should = Object.hasOwn(changed, field) ? changed[field] : undefined
-      const did = Object.hasOwn(recorded, field) ? recorded[field] : undefined
-      if (should === undefined && did === undefined) continue
-      if (should !== undefined && did !== undefined && !firstDifference(should, did)) continue
-      const assigned = asked.findLast(
+        changedFields({ ...node.stack, machines: [machine] }, [emptyState], [before[index] as never])[field]
+      const expected = Object.hasOwn(changed, field) ? changed[field] : undefined
+      const actual = Object.hasOwn(recorded, field) ? recorded[field] : undefined
+      if (expected === undefined && actual === undefined) continue
+      if (expected !== undefined && actual !== undefined && !firstDifference(expected, actual)) continue
+      const assigned = evaluated.findLast(
         one => one.machine === index && one.site.kind === 'assign' && one.site.field === name,
       )
       return {
         why: `${field} differs from the spec after this step`,
-        path: did === undefined ? ['digest'] : ['changed', field],
-        expected: show(should ?? old()),
-        found: did === undefined ? 'unchanged' : show(did),
-        ...siteOf(assigned ?? refusal(asked, index)),
+        path: actual === undefined ? ['digest'] : ['changed', field],
+        expected: show(expected ?? old()),
+        found: actual === undefined ? 'unchanged' : show(actual),
+        ...siteOf(assigned ?? failedCondition(evaluated, index)),
       }
     }
   const unknown = Object.keys(recorded).find(field => !Object.hasOwn(changed, field))
@@ -146,22 +146,22 @@ function differingField(
 }
 
 /** Compared with this every field of a state has changed. */
-const emptied = {} as never
+const emptyState = {} as never
 
-function refusal(asked: readonly Asked[], machine: number | undefined): Asked | undefined {
-  const here = asked.filter(one => machine === undefined || one.machine === machine)
+function failedCondition(evaluated: readonly Evaluated[], machine: number | undefined): Evaluated | undefined {
+  const here = evaluated.filter(one => machine === undefined || one.machine === machine)
   const refused = here.find(one => one.site.kind === 'when' && one.held === false)
   if (refused) return refused
   const other = here.findLast(one => one.held === false)
-  return other ?? (machine === undefined || here.length > 0 ? undefined : refusal(asked, undefined))
+  return other ?? (machine === undefined || here.length > 0 ? undefined : failedCondition(evaluated, undefined))
 }
 
-function last(asked: readonly Asked[], machine: number): Asked | undefined {
-  return asked.findLast(one => one.machine === machine && one.held === true) ?? asked.findLast(one => one.held === true)
+function lastTrueCondition(evaluated: readonly Evaluated[], machine: number): Evaluated | undefined {
+  return evaluated.findLast(one => one.machine === machine && one.held === true) ?? evaluated.findLast(one => one.held === true)
 }
 
-function siteOf(asked: Asked | undefined): { site: Site } | undefined {
-  return asked && { site: asked.site }
+function siteOf(evaluated: Evaluated | undefined): { site: Site } | undefined {
+  return evaluated && { site: evaluated.site }
 }
 
 function indexOf(node: Node, machine: string): number {
@@ -173,15 +173,15 @@ function equal(a: TraceEffect, b: TraceEffect): boolean {
 }
 
 /** The name of what an effect carries. */
-function what(effect: TraceEffect): unknown {
+function payloadName(effect: TraceEffect): unknown {
   if (effect.kind === 'failed') return effect.property
   const carried = effect.kind === 'send' ? effect.message : effect.kind === 'emit' ? effect.signal : effect.timer
   return typeof carried === 'object' && carried !== null && 'kind' in carried ? carried.kind : undefined
 }
 
 /** An effect in a few words. */
-export function say(effect: TraceEffect): string {
-  const name = String(what(effect))
+function describeEffect(effect: TraceEffect): string {
+  const name = String(payloadName(effect))
   switch (effect.kind) {
     case 'send':
       return `${name} sent to ${effect.to.join(', ') || 'no node'}`

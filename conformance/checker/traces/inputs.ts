@@ -20,24 +20,24 @@ export interface Inputs {
  * Messages are known for this many characters of their texts together, and for as many again. Few: what is received is mostly what
  * was sent just before, and what stays for longer is copied about by the collection of garbage.
  */
-const most = 1 << 14
+const generationSize = 1 << 14
 
 export function inputs(): Inputs {
   let latest = new Map<string, { readonly shape: RecordShape; readonly message: Named }>()
-  let before = latest
+  let previous = latest
   let size = 0
   /** No more than there are traces: each has one event that is next. */
   const seen = new Map<Event, OutsideInput | Unsuitable>()
 
   function sent(stack: Stack, text: string): Named | undefined {
-    const known = latest.get(text) ?? before.get(text)
+    const known = latest.get(text) ?? previous.get(text)
     if (!known) return undefined
     const { shape, message } = known
     // Another text of a machine may mean another thing by the same words; and what is sent is held to its ranges where it is received.
     return receives(stack).get(message.kind) === shape && misfit(shape, message) === undefined ? message : undefined
   }
 
-  function make(stack: Stack, event: Event): OutsideInput | Unsuitable {
+  function decode(stack: Stack, event: Event): OutsideInput | Unsuitable {
     const message = event instanceof WrittenEvent && event.kind === 'message' && sent(stack, event.valueText)
     return message ? { input: { kind: 'message', from: event.from, message } } : decodeInput(stack, event.input)
   }
@@ -46,20 +46,20 @@ export function inputs(): Inputs {
     note: (shape, message, text) => {
       latest.set(text, { shape, message })
       size += text.length
-      if (size <= most) return
-      before = latest
+      if (size <= generationSize) return
+      previous = latest
       latest = new Map()
       size = 0
     },
     see: (stack, event) => {
-      const made = seen.get(event) ?? make(stack, event)
-      seen.set(event, made)
-      return made
+      const result = seen.get(event) ?? decode(stack, event)
+      seen.set(event, result)
+      return result
     },
     take: (stack, event) => {
-      const made = seen.get(event)
+      const result = seen.get(event)
       seen.delete(event)
-      return made ?? make(stack, event)
+      return result ?? decode(stack, event)
     },
   }
 }
@@ -68,11 +68,11 @@ const received = new WeakMap<Stack, ReadonlyMap<string, RecordShape>>()
 
 /** What a stack takes a message of each name for: the lowest machine that receives such says it. */
 function receives(stack: Stack): ReadonlyMap<string, RecordShape> {
-  let made = received.get(stack)
-  if (!made) {
+  let result = received.get(stack)
+  if (!result) {
     const shapes = stack.machines.toReversed().flatMap(machine => machine.receives)
-    made = new Map(shapes.map(shape => [shape.name, shape]))
-    received.set(stack, made)
+    result = new Map(shapes.map(shape => [shape.name, shape]))
+    received.set(stack, result)
   }
-  return made
+  return result
 }

@@ -3,10 +3,10 @@ import type { TModel, TProgram } from '../../../src/lang/typed.ts'
 import { linkMachines, machinesOf } from '../../../src/specs/load.ts'
 import { lawsOneByOne, stepper } from '../broken-laws.ts'
 import type { Laws } from './conform.ts'
-import { judgeHistory } from './history/check.ts'
+import { checkHistory } from './history/check.ts'
 import { orderOf } from './history/order.ts'
 import { isAuthors } from './own.ts'
-import { modelFor, runJudge } from './properties.ts'
+import { modelFor, propertyChecker } from './properties.ts'
 import { readsOf } from './reads.ts'
 
 /** Judging by the machines and models of a program. A trace of another text of a machine is not judged. */
@@ -28,26 +28,26 @@ export async function lawsOf(program: TProgram, model?: string): Promise<Laws> {
       if ('none' in found || !stacks.some(stack => isAuthors(stack.machines))) return undefined
       const subject = { program, machineOf, model: found, alone: model !== undefined }
       return (history, coverage) =>
-        judgeHistory({ ...subject, history }, orderOf(history, found.world.duplicating > 0), coverage)
+        checkHistory({ ...subject, history }, orderOf(history, found.world.duplicating > 0), coverage)
     },
     judgeOf: (stacks, named, without) => {
-      const monitors: ReturnType<typeof patient>[] = []
+      const monitors: ReturnType<typeof faultTolerant>[] = []
       const monitorOf = (name: string) => {
-        const made = patient(machineOf(name), program)
+        const made = faultTolerant(machineOf(name), program)
         monitors.push(made)
         return made.machine
       }
-      const judging = without.size === 0 ? program : lessOf(program, without)
-      const judge = runJudge(stacks, { program: judging, machineOf: monitorOf, model: model ?? named })
-      return 'none' in judge ? judge : { ...judge, broken: () => monitors.flatMap(one => one.broken()) }
+      const checked = without.size === 0 ? program : withoutProperties(program, without)
+      const checker = propertyChecker(stacks, { program: checked, machineOf: monitorOf, model: model ?? named })
+      return 'none' in checker ? checker : { ...checker, broken: () => monitors.flatMap(one => one.broken()) }
     },
   }
 }
 
 /** A monitor that judges on where one of its laws breaks off. */
-function patient(machine: AnyMachine, program: TProgram) {
+function faultTolerant(machine: AnyMachine, program: TProgram) {
   const { step, broken } = stepper(lawsOneByOne(machine, program))
-  const judging: AnyMachine = {
+  const checked: AnyMachine = {
     ...machine,
     step: (context, state, input) => {
       const made = step(context, state, input)
@@ -55,21 +55,21 @@ function patient(machine: AnyMachine, program: TProgram) {
       return made
     },
   }
-  return { machine: judging, broken }
+  return { machine: checked, broken }
 }
 
 /** Models without the monitors and properties of these names; what reads a monitor goes with it. */
-function lessOf(program: TProgram, without: ReadonlySet<string>): TProgram {
-  const less = (model: TModel): TModel => {
+function withoutProperties(program: TProgram, without: ReadonlySet<string>): TProgram {
+  const reduced = (model: TModel): TModel => {
     const monitors = model.monitors.filter(one => !without.has(one.name))
-    const blind = monitors.length < model.monitors.length
+    const lostMonitor = monitors.length < model.monitors.length
     const properties = model.properties.filter(
-      one => !without.has(one.name) && !(blind && readsOf(one.condition).monitors),
+      one => !without.has(one.name) && !(lostMonitor && readsOf(one.condition).monitors),
     )
     return { ...model, monitors, properties }
   }
   const modules = [...program.modules].map(
-    ([name, module]) => [name, { ...module, models: module.models.map(less) }] as const,
+    ([name, module]) => [name, { ...module, models: module.models.map(reduced) }] as const,
   )
   return { ...program, modules: new Map(modules) }
 }

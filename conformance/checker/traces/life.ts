@@ -17,7 +17,7 @@ export interface Life {
   readonly node: Node
   readonly self: NodeId
   /** The next event of this life: what the step was, or why the spec has no such step. */
-  readonly replay: (event: Event) => Replayed | Refused
+  readonly replay: (event: Event) => Replayed | ReplayFailure
   readonly state: () => NodeState
   readonly configured: () => Node
   readonly stopped: () => boolean
@@ -37,7 +37,7 @@ export interface Replayed {
   readonly unsaved?: boolean
 }
 
-export interface Refused {
+export interface ReplayFailure {
   readonly ok: false
   readonly why: string
   /** Leads from the event to what is wrong with it. */
@@ -70,26 +70,26 @@ export function beginLife(
   let time = 0
   let stopped = false
 
-  function replay(event: Event): Replayed | Refused {
+  function replay(event: Event): Replayed | ReplayFailure {
     const disorder = outOfOrder(event)
     if (disorder) return disorder
     const kind = kindOf(event)
     if (kind === 'start') {
-      const from = comesBack((event.input as Start).kept)
+      const from = restore((event.input as Start).kept)
       if ('why' in from) return { ok: false, ...from }
       state = from.state
     }
     if (kind === 'stop' || kind === 'configure') return withoutStep(event)
     const outside = take(node.stack, event)
     if ('why' in outside) return { ok: false, ...outside }
-    const made = step(event, outside)
-    if (kind !== 'start' || !made.ok) return made
+    const result = step(event, outside)
+    if (kind !== 'start' || !result.ok) return result
     const unsaved = disk !== undefined && keptDifference(disk[0], encodeKept(node.stack, before)) !== undefined
-    return { ...made, kept: before, unsaved }
+    return { ...result, kept: before, unsaved }
   }
 
-  function outOfOrder(event: Event): Refused | undefined {
-    const no = (path: JsonPath, why: string): Refused => ({ ok: false, path, why })
+  function outOfOrder(event: Event): ReplayFailure | undefined {
+    const no = (path: JsonPath, why: string): ReplayFailure => ({ ok: false, path, why })
     if (stopped) return no(['index'], 'the node had already stopped')
     if (event.index > index) return no(['index'], `event ${index} is missing`)
     if (event.index < index) return no(['index'], `event ${event.index} is a duplicate`)
@@ -100,12 +100,12 @@ export function beginLife(
   }
 
   /** A life begins with nothing, or with what the one before it had on disk. */
-  function comesBack(kept: Kept | undefined): { readonly state: NodeState } | Unsuitable {
+  function restore(kept: Kept | undefined): { readonly state: NodeState } | Unsuitable {
     const path: JsonPath = ['input', 'kept']
     const fresh = initialState(node)
-    const brought = kept ?? encodeKept(node.stack, fresh)
-    if (disk?.every(one => keptDifference(one, brought))) {
-      const difference = keptDifference(disk[0], brought)
+    const restored = kept ?? encodeKept(node.stack, fresh)
+    if (disk?.every(one => keptDifference(one, restored))) {
+      const difference = keptDifference(disk[0], restored)
       const where = difference?.path.join('.')
       const why = `${where} was restored as ${show(difference?.found)}, but stored as ${show(difference?.expected)}`
       return { path: kept ? [...path, ...(difference?.path ?? [])] : ['input'], why }
@@ -115,41 +115,41 @@ export function beginLife(
     return 'why' in decoded ? decoded : { state: initialState(node, decoded) }
   }
 
-  function step(event: Event, outside: OutsideInput): Replayed | Refused {
+  function step(event: Event, outside: OutsideInput): Replayed | ReplayFailure {
     const { input, machine } = outside
-    const untaken = notTaken(outside)
-    if (untaken) return { ok: false, path: ['input'], why: untaken }
-    let made: NodeStep
+    const disabled = whyDisabled(outside)
+    if (disabled) return { ok: false, path: ['input'], why: disabled }
+    let result: NodeStep
     try {
-      made = nodeStep(configured, state, input, machine === undefined ? {} : { machine })
+      result = nodeStep(configured, state, input, machine === undefined ? {} : { machine })
     } catch (error) {
       if (!(error instanceof Breach)) throw error
       return { ok: false, path: ['input'], why: `runtime error in the spec at ${error.message}` }
     }
-    if (event.digest !== digest(made.state) || !agree(event, made)) {
+    if (event.digest !== digest(result.state) || !effectsMatch(event, result)) {
       const explanation = explain(configured, state, outside, event)
       const { why, path, expected, found } = explanation
       return { ok: false, why, path, explanation, ...(expected && { expected }), ...(found && { found }) }
     }
-    goOn(event, made.state)
-    return { ok: true, step: made, outside }
+    advance(event, result.state)
+    return { ok: true, step: result, outside }
   }
 
   /** Most effects are written as the recorder writes them, and so compared as texts. */
-  function agree(event: Event, { effects }: NodeStep): boolean {
+  function effectsMatch(event: Event, { effects }: NodeStep): boolean {
     const text = effectsText(node.stack, effects, note)
     if (event instanceof WrittenEvent && event.effectsText === text) return true
     return firstDifference(JSON.parse(text), event.effects as unknown as Json) === undefined
   }
 
-  function notTaken({ input, machine }: OutsideInput): string | undefined {
+  function whyDisabled({ input, machine }: OutsideInput): string | undefined {
     if (input.kind === 'timer' && machine !== undefined && !state[machine]?.armed.has(input.timer as Named))
       return `the timer ${input.timer.kind} is not armed`
     if (takers(node.stack, input).length === 0) return `${node.stack.name} has no handler for it`
     return undefined
   }
 
-  function withoutStep(event: Event): Replayed | Refused {
+  function withoutStep(event: Event): Replayed | ReplayFailure {
     const { input } = event
     if (event.effects.length > 0) return { ok: false, path: ['effects'], why: `a ${input.kind} has no effects` }
     if (event.digest !== digest(state))
@@ -159,15 +159,15 @@ export function beginLife(
         why: `the state at the ${input.kind} differs from the state after the previous event`,
       }
     if (input.kind === 'configure') {
-      const made = reconfigured(configured, input)
-      if ('why' in made) return { ok: false, ...made }
-      configured = made
+      const result = reconfigured(configured, input)
+      if ('why' in result) return { ok: false, ...result }
+      configured = result
     } else stopped = true
-    goOn(event, state)
+    advance(event, state)
     return { ok: true }
   }
 
-  function goOn(event: Event, next: NodeState): void {
+  function advance(event: Event, next: NodeState): void {
     before = state
     state = next
     index++
@@ -187,8 +187,8 @@ export function beginLife(
 }
 
 /** A machine without durable fields may come and go between starts, as `Watchdog` does. */
-function keptDifference(stored: Kept | undefined, brought: Kept): ReturnType<typeof firstDifference> {
+function keptDifference(stored: Kept | undefined, restored: Kept): ReturnType<typeof firstDifference> {
   const durable = (kept: Kept = {}) =>
     Object.fromEntries(Object.entries(kept).filter(([, fields]) => Object.keys(fields).length > 0))
-  return firstDifference(durable(stored), durable(brought))
+  return firstDifference(durable(stored), durable(restored))
 }

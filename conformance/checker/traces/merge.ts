@@ -6,15 +6,15 @@ import { joinSegments } from './segments.ts'
 
 /** What comes next in the one order of all nodes. */
 export type Next =
-  | { readonly kind: 'header'; readonly header: Header; readonly life: LifeKey; readonly at: LinePlace }
-  | { readonly kind: 'event'; readonly event: Event; readonly life: LifeKey; readonly at: LinePlace }
+  | { readonly kind: 'header'; readonly header: Header; readonly life: IncarnationKey; readonly at: LinePlace }
+  | { readonly kind: 'event'; readonly event: Event; readonly life: IncarnationKey; readonly at: LinePlace }
   /** No more events of this life will come. */
-  | { readonly kind: 'over'; readonly life: LifeKey }
+  | { readonly kind: 'over'; readonly life: IncarnationKey }
   /** Every file goes on with a message that nobody has sent. The earliest of them. */
-  | { readonly kind: 'stuck'; readonly event: Event; readonly life: LifeKey; readonly at: LinePlace }
+  | { readonly kind: 'stuck'; readonly event: Event; readonly life: IncarnationKey; readonly at: LinePlace }
   | { readonly kind: 'problem'; readonly diagnostic: Diagnostic }
 
-export interface LifeKey {
+export interface IncarnationKey {
   readonly node: NodeId
   readonly incarnation: number
   /** How often this file has shown the node to lose its persistent state, and with it the count of its incarnations. */
@@ -23,17 +23,17 @@ export interface LifeKey {
 
 interface Head {
   readonly event: Event
-  readonly life: LifeKey
+  readonly life: IncarnationKey
   readonly at: LinePlace
   /** What was sent once stays sent: asked until it is true, and never again. */
-  readonly asks: () => boolean
+  readonly wasSent: () => boolean
   sent: boolean
 }
 
 interface Source {
   readonly lines: Iterator<Line>
   /** The life that each node of this file is in. */
-  readonly lives: Map<NodeId, LifeKey>
+  readonly lives: Map<NodeId, IncarnationKey>
   /** Of the last event of each node. */
   readonly times: Map<NodeId, number>
   /** The line that was read ahead, if any. */
@@ -47,7 +47,7 @@ interface Source {
  * comes first, then that of the lowest node. Deterministic, and reads each file once; lives that are open at the same
  * time in several files are held back until the earlier one is over.
  */
-export function* merge(files: readonly string[], asksFor: (event: Event) => () => boolean): Generator<Next> {
+export function* merge(files: readonly string[], causalityTest: (event: Event) => () => boolean): Generator<Next> {
   const sources: Source[] = joinSegments(files).map(lines => ({
     lines,
     lives: new Map(),
@@ -55,7 +55,7 @@ export function* merge(files: readonly string[], asksFor: (event: Event) => () =
     ahead: [],
   }))
   for (const source of sources) {
-    yield* advance(source, asksFor)
+    yield* advance(source, causalityTest)
   }
   for (;;) {
     const free = sources.filter(({ head }) => head && !heldBack(head, sources))
@@ -67,12 +67,12 @@ export function* merge(files: readonly string[], asksFor: (event: Event) => () =
     const { event, life, at } = source.head as Head
     if (!ready) return yield { kind: 'stuck', event, life, at }
     yield { kind: 'event', event, life, at }
-    yield* advance(source, asksFor)
+    yield* advance(source, causalityTest)
   }
 }
 
 /** Reads up to the next event; headers, ends of lives and problems on the way come out at once. */
-function* advance(source: Source, asksFor: (event: Event) => () => boolean): Generator<Next> {
+function* advance(source: Source, causalityTest: (event: Event) => () => boolean): Generator<Next> {
   delete source.head
   for (;;) {
     const line = source.ahead.pop() ?? read(source)
@@ -92,9 +92,9 @@ function* advance(source: Source, asksFor: (event: Event) => () => boolean): Gen
       yield { kind: 'header', header: line.header, life, at: line.at }
     }
     if (line.kind === 'event') {
-      const life = source.lives.get(line.event.node) as LifeKey
+      const life = source.lives.get(line.event.node) as IncarnationKey
       source.times.set(life.node, line.event.time)
-      source.head = { event: line.event, life, at: line.at, asks: asksFor(line.event), sent: false }
+      source.head = { event: line.event, life, at: line.at, wasSent: causalityTest(line.event), sent: false }
       return
     }
   }
@@ -121,7 +121,7 @@ function heldBack({ life }: Head, sources: readonly Source[]): boolean {
 
 function isSent({ head }: Source): boolean {
   const one = head as Head
-  one.sent ||= one.asks()
+  one.sent ||= one.wasSent()
   return one.sent
 }
 

@@ -12,11 +12,11 @@ import { rec, same, type Value } from '../../../src/core/value.ts'
 import { show } from '../../../src/explore/model/difference.ts'
 import { crash } from '../../../src/lang/interpret/machine.ts'
 import type { TModel, TProgram, TProperty } from '../../../src/lang/typed.ts'
-import { compileConditions, type Run } from './conditions.ts'
-import type { Failed, RunJudge } from './conform.ts'
-import { acted, ofActed, type Reads, readsOf } from './reads.ts'
+import { compileConditions, type ConditionWorld } from './conditions.ts'
+import type { Violation, PropertyChecker } from './conform.ts'
+import { actorPrefix, restrictToActor, type Reads, readsOf } from './reads.ts'
 
-export interface JudgeOptions {
+export interface CheckerOptions {
   readonly program: TProgram
   readonly machineOf: (name: string) => AnyMachine
   /** The model whose monitors and properties judge; without it the one that the trace names, else one about the stack. */
@@ -27,36 +27,36 @@ export interface JudgeOptions {
  * The monitors and `always` properties of a model, over a run of its stacks. `nodes` are those that started so far and
  * `alive` those that run. What speaks of the network (`healed`, `connected`) is left out: a trace does not know it.
  */
-export function runJudge(stacks: readonly Stack[], options: JudgeOptions): RunJudge | { readonly none: string } {
+export function propertyChecker(stacks: readonly Stack[], options: CheckerOptions): PropertyChecker | { readonly none: string } {
   const model = modelFor(stacks, options)
-  return 'none' in model ? model : new Properties(stacks, model, options).judge()
+  return 'none' in model ? model : new Properties(stacks, model, options).checker()
 }
 
 /** By default the first model about just these stacks that is not there to show a violation. */
 export function modelFor(
   stacks: readonly Stack[],
-  { program, model: wanted }: JudgeOptions,
+  { program, model: wanted }: CheckerOptions,
 ): TModel | { readonly none: string } {
   const models = [...program.modules.values()].flatMap(module => module.models)
   const ran = new Set(stacks.map(one => one.name))
-  const about = (model: TModel) => new Set(model.groups.map(group => group.stack.name))
+  const stacksOf = (model: TModel) => new Set(model.groups.map(group => group.stack.name))
   const names = [...ran].join(' and ')
   if (wanted !== undefined) {
     const named = models.find(model => model.name === wanted)
     if (!named) return { none: `unknown model ${wanted}: no property was checked` }
-    const stranger = [...ran].find(one => !about(named).has(one))
-    if (stranger === undefined) return named
-    return { none: `model ${wanted} does not include ${stranger}: no property was checked` }
+    const missing = [...ran].find(one => !stacksOf(named).has(one))
+    if (missing === undefined) return named
+    return { none: `model ${wanted} does not include ${missing}: no property was checked` }
   }
-  const isAbout = (model: TModel) => {
-    const its = about(model)
+  const matches = (model: TModel) => {
+    const its = stacksOf(model)
     return its.size === ran.size && [...ran].every(one => its.has(one))
   }
-  const found = models.find(model => isAbout(model) && model.expect.violated.length === 0)
+  const found = models.find(model => matches(model) && model.expect.violated.length === 0)
   return found ?? { none: `no model includes ${names}${ran.size > 1 ? ' together' : ''}: no property was checked` }
 }
 
-interface Watched {
+interface Invariant {
   readonly property: TProperty
   readonly site: Site
   readonly monitors: boolean
@@ -76,32 +76,32 @@ interface MachineFields {
 }
 
 /** Where the machines of a stack lie in the state of its nodes, by name; and those that properties read, by place. */
-interface Places {
+interface StackLayout {
   readonly of: ReadonlyMap<string, number>
-  readonly read: readonly (MachineFields & { readonly place: number })[]
+  readonly read: readonly (MachineFields & { readonly position: number })[]
 }
 
 class Properties {
   readonly #model: TModel
   readonly #monitors: { readonly machine: AnyMachine; readonly context: Context<unknown>; state: MachineState }[]
-  readonly #watched: readonly Watched[]
+  readonly #invariants: readonly Invariant[]
   /** Of all fields that properties read, whether the last step changed it. */
   readonly #changed: boolean[] = []
   readonly #fields: readonly MachineFields[]
   readonly #severalStacks: boolean
   /** Of each node's last state. Stacks of one name differ: only a node with a device has the machine `Watchdog`. */
-  readonly #places = new Map<NodeId, Places>()
+  readonly #layouts = new Map<NodeId, StackLayout>()
   /** The stack that each node runs, or is about to start. */
-  readonly #runs = new Map<NodeId, Stack>()
-  readonly #leftOut: readonly string[]
+  readonly #stacks = new Map<NodeId, Stack>()
+  readonly #skipped: readonly string[]
   readonly #states = new Map<NodeId, NodeState>()
   readonly #up = new Set<NodeId>()
   #nodes: readonly NodeId[] = []
   #alive: readonly NodeId[] = []
   /** The node whose step it was. */
-  #acted: NodeId = 0
+  #actor: NodeId = 0
 
-  constructor(stacks: readonly Stack[], model: TModel, { program, machineOf }: JudgeOptions) {
+  constructor(stacks: readonly Stack[], model: TModel, { program, machineOf }: CheckerOptions) {
     this.#model = model
     this.#monitors = model.monitors.map(({ name }) => {
       const machine = machineOf(name)
@@ -112,21 +112,21 @@ class Properties {
     })
     const always = model.properties.filter(property => property.temporal === 'always')
     const all = always.map(property => ({ property, reads: readsOf(property.condition) }))
-    const judged = all.filter(({ reads }) => !reads.network && !reads.config)
-    const fields = fieldsOf(judged.map(({ reads }) => reads))
+    const checkable = all.filter(({ reads }) => !reads.network && !reads.config)
+    const fields = fieldsOf(checkable.map(({ reads }) => reads))
     this.#fields = fields
     this.#severalStacks = stacks.length > 1
-    const parts = judged.map(({ property, reads }) =>
-      reads.monitors ? [property.condition] : ofActed(property.condition),
+    const parts = checkable.map(({ property, reads }) =>
+      reads.monitors ? [property.condition] : restrictToActor(property.condition),
     )
     const compiled = compileConditions(
       program,
-      judged.flatMap(({ property: { condition, file } }, i) =>
+      checkable.flatMap(({ property: { condition, file } }, i) =>
         [condition, ...(parts[i] ?? [])].map(one => ({ condition: one, file })),
       ),
       this.#world(),
     )
-    this.#watched = judged.map(({ property, reads }, i) => ({
+    this.#invariants = checkable.map(({ property, reads }, i) => ({
       property,
       site: siteOf(property),
       monitors: reads.monitors,
@@ -136,7 +136,7 @@ class Properties {
         names.flatMap((name, i) => (reads.fields.get(machine)?.has(name) ? [first + i] : [])),
       ),
     }))
-    this.#leftOut = [
+    this.#skipped = [
       ...all
         .filter(({ reads }) => reads.network)
         .map(({ property }) => `${property.name} refers to the network, which traces do not record`),
@@ -149,7 +149,7 @@ class Properties {
     ]
   }
 
-  #world(): Run {
+  #world(): ConditionWorld {
     return {
       viewState: (node, machine) => this.#machine(node, machine),
       viewUp: node => this.#up.has(node),
@@ -165,53 +165,53 @@ class Properties {
     }
   }
 
-  judge(): RunJudge {
+  checker(): PropertyChecker {
     const timed = this.#monitors.some(({ machine }) => machine.hears.some(shape => shape.name === 'RecordedAt'))
     return {
       properties: [
         ...this.#model.monitors.map(monitor => monitor.name),
-        ...this.#watched.map(({ property }) => property.name),
+        ...this.#invariants.map(({ property }) => property.name),
       ],
-      notes: this.#leftOut.map(note => `${this.#model.name}: ${note}`),
-      runs: (node, stack) => void this.#runs.set(node, stack),
+      notes: this.#skipped.map(note => `${this.#model.name}: ${note}`),
+      runs: (node, stack) => void this.#stacks.set(node, stack),
       after: (node, state, signals, time = 0) =>
         this.#after(node, state, timed ? [rec({ kind: 'RecordedAt', time: Math.floor(time) }), ...signals] : signals),
       down: (node, crashed) => this.#down(node, crashed),
-      stateLost: node => this.#tell(rec({ kind: 'StateLost' }), node),
+      stateLost: node => this.#notifyMonitors(rec({ kind: 'StateLost' }), node),
     }
   }
 
-  #after(node: NodeId, state: NodeState, signals: readonly Named[]): Failed | undefined {
+  #after(node: NodeId, state: NodeState, signals: readonly Named[]): Violation | undefined {
     const before = this.#states.get(node)
-    const rose = !this.#up.has(node)
+    const started = !this.#up.has(node)
     this.#states.set(node, state)
-    if (rose) {
-      const stack = this.#runs.get(node)
-      if (stack) this.#places.set(node, placesIn(stack, this.#fields))
+    if (started) {
+      const stack = this.#stacks.get(node)
+      if (stack) this.#layouts.set(node, layoutIn(stack, this.#fields))
       this.#up.add(node)
       this.#regroup()
     }
     for (const signal of signals) {
-      const failed = this.#tell(signal, node)
+      const failed = this.#notifyMonitors(signal, node)
       if (failed) return failed
     }
-    if (rose || !before) return this.#judgeAll()
-    this.#acted = node
-    this.#compare(node, before, state)
-    const heard = signals.length > 0
-    for (const one of this.#watched) {
-      if (!(heard && one.monitors) && !one.fields.some(field => this.#changed[field])) continue
-      const failed = this.#ask(one, one.afterStep)
+    if (started || !before) return this.#checkAll()
+    this.#actor = node
+    this.#markChanged(node, before, state)
+    const emitted = signals.length > 0
+    for (const one of this.#invariants) {
+      if (!(emitted && one.monitors) && !one.fields.some(field => this.#changed[field])) continue
+      const failed = this.#evaluate(one, one.afterStep)
       if (failed) return failed
     }
     return undefined
   }
 
   /** Which fields are others than before. */
-  #compare(node: NodeId, before: NodeState, after: NodeState): void {
+  #markChanged(node: NodeId, before: NodeState, after: NodeState): void {
     if (this.#severalStacks) this.#changed.fill(false)
-    for (const { place, names, first } of this.#placesOf(node).read) {
-      const [old, now] = [before[place], after[place]] as unknown as [Fields, Fields]
+    for (const { position, names, first } of this.#layoutOf(node).read) {
+      const [old, now] = [before[position], after[position]] as unknown as [Fields, Fields]
       const touched = old !== now
       for (let i = 0; i < names.length; i++) {
         const name = names[i] as string
@@ -220,11 +220,11 @@ class Properties {
     }
   }
 
-  #down(node: NodeId, crashed: boolean): Failed | undefined {
+  #down(node: NodeId, crashed: boolean): Violation | undefined {
     this.#up.delete(node)
     this.#regroup()
-    const failed = crashed ? this.#tell(rec({ kind: crash.name }), node) : undefined
-    return failed ?? this.#judgeAll()
+    const failed = crashed ? this.#notifyMonitors(rec({ kind: crash.name }), node) : undefined
+    return failed ?? this.#checkAll()
   }
 
   #regroup(): void {
@@ -232,7 +232,7 @@ class Properties {
     this.#alive = this.#nodes.filter(node => this.#up.has(node))
   }
 
-  #tell(signal: Named, at: NodeId): Failed | undefined {
+  #notifyMonitors(signal: Named, at: NodeId): Violation | undefined {
     for (const monitor of this.#monitors) {
       const { machine, context } = monitor
       if (!machine.hears.some(shape => shape.name === signal.kind)) continue
@@ -250,15 +250,15 @@ class Properties {
     return undefined
   }
 
-  #judgeAll(): Failed | undefined {
-    for (const one of this.#watched) {
-      const failed = this.#ask(one, [one.holds])
+  #checkAll(): Violation | undefined {
+    for (const one of this.#invariants) {
+      const failed = this.#evaluate(one, [one.holds])
       if (failed) return failed
     }
     return undefined
   }
 
-  #ask({ property, site }: Watched, conditions: readonly (() => unknown)[]): Failed | undefined {
+  #evaluate({ property, site }: Invariant, conditions: readonly (() => unknown)[]): Violation | undefined {
     try {
       for (const holds of conditions) if (holds() !== true) return { property: property.name, why: property.text, site }
     } catch (error) {
@@ -268,23 +268,23 @@ class Properties {
     return undefined
   }
 
-  #placesOf(node: NodeId): Places {
-    const places = this.#places.get(node)
-    if (!places) throw new TypeError(`the stack of node ${node} is unknown`)
-    return places
+  #layoutOf(node: NodeId): StackLayout {
+    const layout = this.#layouts.get(node)
+    if (!layout) throw new TypeError(`the stack of node ${node} is unknown`)
+    return layout
   }
 
   #machine(node: NodeId, machine: string): Readonly<Record<string, Value>> {
-    const place = this.#places.get(node)?.of.get(machine) ?? -1
-    const state = this.#states.get(node)?.[place] as unknown as Record<string, Value> | undefined
+    const position = this.#layouts.get(node)?.of.get(machine) ?? -1
+    const state = this.#states.get(node)?.[position] as unknown as Record<string, Value> | undefined
     if (!state) throw new Breach(this.#model.file, `node ${node} has not started`)
     return state
   }
 
   #group(name: string): readonly NodeId[] {
-    if (name.startsWith(acted)) {
-      const group = this.#group(name.slice(acted.length))
-      return group.includes(this.#acted) ? [this.#acted] : []
+    if (name.startsWith(actorPrefix)) {
+      const group = this.#group(name.slice(actorPrefix.length))
+      return group.includes(this.#actor) ? [this.#actor] : []
     }
     if (name === 'nodes') return this.#nodes
     if (name === 'alive') return this.#alive
@@ -293,7 +293,7 @@ class Properties {
     if (!group) return []
     // A run has other nodes than the model, and maybe more of them: what a node runs tells its group, where that is one of one.
     if (groups.length > 1 && groups.filter(one => one.stack.name === group.stack.name).length === 1)
-      return this.#nodes.filter(node => this.#runs.get(node)?.name === group.stack.name)
+      return this.#nodes.filter(node => this.#stacks.get(node)?.name === group.stack.name)
     return this.#nodes.filter(node => node >= group.first && node < group.first + group.count)
   }
 }
@@ -310,11 +310,11 @@ function fieldsOf(reads: readonly Reads[]): MachineFields[] {
   })
 }
 
-function placesIn({ machines }: Stack, fields: readonly MachineFields[]): Places {
-  const of = new Map(machines.map(({ name }, place) => [name, place]))
+function layoutIn({ machines }: Stack, fields: readonly MachineFields[]): StackLayout {
+  const of = new Map(machines.map(({ name }, position) => [name, position]))
   const read = fields.flatMap(one => {
-    const place = of.get(one.machine)
-    return place === undefined ? [] : [{ ...one, place }]
+    const position = of.get(one.machine)
+    return position === undefined ? [] : [{ ...one, position }]
   })
   return { of, read }
 }
@@ -332,7 +332,7 @@ function failedAssertion(
   signal: Named,
   at: NodeId,
   state: MachineState,
-): Failed {
+): Violation {
   // The first field that the assertion names is what it is about.
   const field = site?.text.match(/\w+/g)?.find(word => machine.state.some(one => one.name === word))
   const value =

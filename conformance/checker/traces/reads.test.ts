@@ -4,7 +4,7 @@ import type { NodeId } from '../../../src/core/machine.ts'
 import { check } from '../../../src/lang/check.ts'
 import { type Environment, evaluate } from '../../../src/lang/interpret/evaluate.ts'
 import type { TProperty } from '../../../src/lang/typed.ts'
-import { acted, ofActed } from './reads.ts'
+import { actorPrefix, restrictToActor } from './reads.ts'
 
 const text = `
 machine M {
@@ -38,7 +38,7 @@ const groups: Readonly<Record<string, readonly NodeId[]>> = {
 
 function holds({ condition, file }: Pick<TProperty, 'condition' | 'file'>, nodes: Cluster, by: NodeId): boolean {
   const group = (name: string): readonly NodeId[] =>
-    name.startsWith(acted) ? group(name.slice(acted.length)).filter(one => one === by) : (groups[name] ?? [])
+    name.startsWith(actorPrefix) ? group(name.slice(actorPrefix.length)).filter(one => one === by) : (groups[name] ?? [])
   const environment = {
     ...{ program, group, viewField: (node: NodeId, _: string, name: 'x' | 'y') => nodes[node - 1]?.[name] },
   } as unknown as Environment
@@ -55,7 +55,7 @@ test('what held before a step of one node holds after it when it does of the cho
       const after = before.map((one, i) => (i === by - 1 ? now : one))
       for (const one of properties) {
         if (!holds(one, before, by)) continue
-        const parts = ofActed(one.condition).every(condition => holds({ condition, file: one.file }, after, by))
+        const parts = restrictToActor(one.condition).every(condition => holds({ condition, file: one.file }, after, by))
         const whole = holds(one, after, by)
         expect(parts, one.name).toBe(whole)
         if (!whole) broken.add(one.name)
@@ -67,7 +67,7 @@ test('what held before a step of one node holds after it when it does of the cho
 })
 
 test('only what looks at the nodes of each choice alone is asked of less', () => {
-  const asked = Object.fromEntries(properties.map(({ name, condition }) => [name, ofActed(condition)]))
+  const asked = Object.fromEntries(properties.map(({ name, condition }) => [name, restrictToActor(condition)]))
   for (const [name, count] of Object.entries({ pairs: 2, groups: 2, singles: 1, never: 2 })) {
     expect(asked[name], name).toHaveLength(count)
     expect(asked[name], name).not.toContain(of(name).condition)

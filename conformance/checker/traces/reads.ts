@@ -39,14 +39,14 @@ export function readsOf(condition: TExpr): Reads {
 }
 
 /** In front of a group's name: of its nodes, the one whose step it was. */
-export const acted = 'acted '
+export const actorPrefix = 'acted '
 
 /**
  * What is left to ask of a condition that held before a step of one node. One that speaks of all choices of nodes, and of each choice
  * looks at these nodes alone, is asked of the choices with that node; any other as it is.
  */
-export function ofActed(condition: TExpr): readonly TExpr[] {
-  if (condition.kind !== 'quantified' || condition.quantifier === 'exists' || looksAround(condition.body))
+export function restrictToActor(condition: TExpr): readonly TExpr[] {
+  if (condition.kind !== 'quantified' || condition.quantifier === 'exists' || reachesOtherNodes(condition.body))
     return [condition]
   const { ranges } = condition
   if (ranges.some(({ source, slots }) => source.kind !== 'group' || slots.length !== 1)) return [condition]
@@ -55,20 +55,20 @@ export function ofActed(condition: TExpr): readonly TExpr[] {
     ranges: ranges.map((range, j) => {
       const { source } = range
       if (i !== j || source.kind !== 'group') return range
-      return { ...range, source: { ...source, group: `${acted}${source.group}` } }
+      return { ...range, source: { ...source, group: `${actorPrefix}${source.group}` } }
     }),
   }))
 }
 
 /** Whether there is anything in it, function bodies included, by which one comes to other nodes. */
-export function looksAround(body: TExpr): boolean {
+export function reachesOtherNodes(body: TExpr): boolean {
   const seen = new Set<object>()
-  function around(part: unknown): boolean {
+  function reaches(part: unknown): boolean {
     if (typeof part !== 'object' || part === null || seen.has(part)) return false
     seen.add(part)
     const { kind } = part as { readonly kind?: string }
     if (kind === 'group' || kind === 'viewOf') return true
-    return Object.entries(part).some(([name, inner]) => name !== 'type' && name !== 'shape' && around(inner))
+    return Object.entries(part).some(([name, inner]) => name !== 'type' && name !== 'shape' && reaches(inner))
   }
-  return around(body)
+  return reaches(body)
 }

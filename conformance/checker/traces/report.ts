@@ -39,7 +39,7 @@ function ofModel({ model, order, outcomes = [] }: Judgement): string[] {
 }
 
 /** A step asks up to some thirty conditions; all of them are in the JSON. */
-const shortWay = 8
+const maxConditionsShown = 8
 
 function rejected(one: Rejection): string[] {
   const lines = [
@@ -56,7 +56,7 @@ function rejected(one: Rejection): string[] {
       kind === 'assign' ? 'assignment' : kind === 'assert' ? 'property' : kind === 'when' ? 'guard' : 'condition'
     lines.push(`  ${guard} ${file}:${line}:${column}: ${text}${reason ? ` — ${reason}` : ''}`)
   }
-  const shown = one.way.slice(-shortWay)
+  const shown = one.way.slice(-maxConditionsShown)
   if (shown.length > 0) lines.push(`  the ${shown.length < one.way.length ? 'last ' : ''}conditions evaluated:`)
   for (const { site, held } of shown)
     lines.push(`    ${site.file}:${site.line} ${held ? 'held  ' : 'failed'} ${site.text}`)

@@ -64,10 +64,10 @@ describe('an invariant', () => {
   function* clashes(rest: string[], lit: boolean[], mail: number[], clash: boolean): Generator<boolean> {
     if (rest.every(acts => acts === '')) yield clash
     for (const [i, acts] of rest.entries()) {
-      const [act] = acts
-      if (!act || (act === 'r' && mail[i] === 0)) continue
-      const now = act === 't' ? lit.with(i, !lit[i]) : lit
-      const left = mail.map((count, j) => count + Number(act === 's' && j !== i) - Number(act === 'r' && j === i))
+      const [action] = acts
+      if (!action || (action === 'r' && mail[i] === 0)) continue
+      const now = action === 't' ? lit.with(i, !lit[i]) : lit
+      const left = mail.map((count, j) => count + Number(action === 's' && j !== i) - Number(action === 'r' && j === i))
       yield* clashes(rest.with(i, acts.slice(1)), now, left, clash || now.every(Boolean))
     }
   }

@@ -3,15 +3,15 @@ import { show } from '../../../../src/explore/model/difference.ts'
 import { listed } from '../../../../src/report/check-text.ts'
 import type { Coverage, Judgement, Outcome, Rejection } from '../judgement.ts'
 import { type Claim, claimsOf, type Subject } from './claims.ts'
-import { isStart, placeOf, receivedIn, rejectionAt, type Step } from './history.ts'
-import { Moment } from './local-states.ts'
+import { isStart, locationOf, receivedIn, rejectionAt, type Step } from './history.ts'
+import { LocalState } from './local-states.ts'
 import { Observer, Untraced } from './observer.ts'
 import type { Order } from './order.ts'
-import { judgeProgress } from './liveness.ts'
-import { type Finding, judgeSafety } from './safety.ts'
+import { checkLiveness } from './liveness.ts'
+import { type Finding, checkSafety } from './safety.ts'
 
 /** Judges every property over a history whose steps are those of the machines. */
-export function judgeHistory(subject: Subject, order: Order, before: Coverage): Judgement {
+export function checkHistory(subject: Subject, order: Order, before: Coverage): Judgement {
   const [stuck] = order.stuck
   if (stuck) return { judgement: 'rejected', rejection: neverSent(stuck), ...before, events: order.steps.length }
   const found = claimsOf(subject).map(claim => ({ claim, ...findingOf(claim, subject, order) }))
@@ -45,45 +45,45 @@ function stepsBefore({ file, line }: Rejection, { steps }: Order): number {
 }
 
 function findingOf(claim: Claim, subject: Subject, order: Order): Finding {
-  const { property, obstacle, excuse, name } = claim
+  const { property, obstacle, notBinding, name } = claim
   if (obstacle) return { outcome: 'not judged', detail: obstacle }
   const liveness = property && property.temporal !== 'always'
   try {
     const observer = new Observer(claim, subject)
-    if (liveness) return judgeProgress(property, observer, subject.history, order)
-    return judgeSafety(observer, subject.history, order)
+    if (liveness) return checkLiveness(property, observer, subject.history, order)
+    return checkSafety(observer, subject.history, order)
   } catch (error) {
     if (error instanceof Untraced) return { outcome: 'not judged', detail: error.message }
     if (!(error instanceof Breach)) throw error
     const detail = `${name} could not be evaluated: ${error.message}`
-    return { outcome: excuse || liveness ? 'not judged' : 'undetermined', detail }
+    return { outcome: notBinding || liveness ? 'not judged' : 'undetermined', detail }
   }
 }
 
 function notesOn({ model: { name, world } }: Subject, { notes, repeated: [copy] }: Order): string[] {
   const all = [...notes]
   if (copy && world.duplicating === 0)
-    all.push(`the network: the message of ${placeOf(copy)} is duplicated, which ${name} does not allow`)
+    all.push(`the network: the message of ${locationOf(copy)} is duplicated, which ${name} does not allow`)
   if (world.clocks) all.push('the timing of timers and messages')
   return all
 }
 
 /** A step is recorded before its signals reach the application. Monitors hear them, although a kill may have come between. */
 function unconfirmedSignals({ model, history }: Subject): string[] {
-  const heard = new Set(model.monitors.flatMap(one => one.handlers.map(({ shape }) => shape?.name)))
+  const monitored = new Set(model.monitors.flatMap(one => one.handlers.map(({ shape }) => shape?.name)))
   const notes: string[] = []
   for (const [node, steps] of history) {
-    const lastStart = heard.size === 0 ? 0 : steps.findLastIndex(isStart)
+    const lastStart = monitored.size === 0 ? 0 : steps.findLastIndex(isStart)
     for (
-      let moment = lastStart > 0 ? new Moment({ steps }) : undefined;
-      moment && moment.at < lastStart;
-      moment = moment.next
+      let local = lastStart > 0 ? new LocalState({ steps }) : undefined;
+      local && local.at < lastStart;
+      local = local.next
     ) {
-      if (typeof moment.step.act === 'string' || !isStart(steps[moment.at + 1] as Step)) continue
-      const signals = moment.signals.filter(one => heard.has(one.kind)).map(one => show(one))
+      if (typeof local.step.action === 'string' || !isStart(steps[local.at + 1] as Step)) continue
+      const signals = local.signals.filter(one => monitored.has(one.kind)).map(one => show(one))
       if (signals.length > 0)
         notes.push(
-          `whether the application of node ${node} received ${listed(signals, 4)} of ${placeOf(moment.step)}, the last step before a crash`,
+          `whether the application of node ${node} received ${listed(signals, 4)} of ${locationOf(local.step)}, the last step before a crash`,
         )
     }
   }

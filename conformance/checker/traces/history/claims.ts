@@ -4,8 +4,8 @@ import { close, readsOf } from '../../../../src/explore/model/close.ts'
 import type { FieldRead } from '../../../../src/explore/model/closed.ts'
 import type { TExpr, TGroup, TMachine, TModel, TProperty, TWorld } from '../../../../src/lang/typed.ts'
 import { modelsOf } from '../../../../src/specs/load.ts'
-import { looksAround } from '../reads.ts'
-import { absentFrom, type Groups, groupOf, groupsOf, showsFault } from './groups.ts'
+import { reachesOtherNodes } from '../reads.ts'
+import { absentFrom, type Groups, groupOf, groupsOf, expectsViolation } from './groups.ts'
 import { type History, receivedIn } from './history.ts'
 import type { Specs } from './specs.ts'
 
@@ -24,9 +24,9 @@ export interface Claim {
   /** Why it cannot be judged at all. */
   readonly obstacle: string | undefined
   /** Why a violation would say nothing against the run. */
-  readonly excuse: string | undefined
+  readonly notBinding: string | undefined
   /** Why a violation would not be certain. */
-  readonly doubt: string | undefined
+  readonly uncertainty: string | undefined
 }
 
 export interface Subject extends Specs {
@@ -35,7 +35,7 @@ export interface Subject extends Specs {
   /** Other models about the same stacks are left out. */
   readonly alone: boolean
   /** The names of the nodes' groups, where the traces tell them. */
-  readonly told?: ReadonlyMap<NodeId, string>
+  readonly groupNames?: ReadonlyMap<NodeId, string>
 }
 
 /** All that the model of a run claims, and then what other models about its stacks claim besides. */
@@ -44,13 +44,13 @@ export function claimsOf(subject: Subject): Claim[] {
   const stacks = ({ groups }: TModel) => [...new Set(groups.map(group => group.stack.name))].sort().join()
   const others = [...modelsOf(program).values()]
     .filter(one => !alone && one !== model && stacks(one) === stacks(model))
-    .map(one => ({ one, excuse: excuseOf(one, subject) }))
-    .sort((a, b) => Number(a.excuse !== undefined) - Number(b.excuse !== undefined))
+    .map(one => ({ one, notBinding: whyNotBinding(one, subject) }))
+    .sort((a, b) => Number(a.notBinding !== undefined) - Number(b.notBinding !== undefined))
   const senders = new Set([...history.values()].flat().flatMap(step => receivedIn(step)?.from ?? []))
-  const unheard = [...senders].filter(node => !history.has(node)).sort((a, b) => a - b)
+  const untraced = [...senders].filter(node => !history.has(node)).sort((a, b) => a - b)
   const claims = new Map<string, Claim>()
-  for (const { one, excuse } of [{ one: model, excuse: undefined }, ...others])
-    for (const claim of claimsIn(settingOf(one, subject, unheard), excuse)) {
+  for (const { one, notBinding } of [{ one: model, notBinding: undefined }, ...others])
+    for (const claim of claimsIn(settingOf(one, subject, untraced), notBinding)) {
       const { name, property } = claim
       const id = `${name} ${property?.temporal} ${property?.text} ${property?.goal?.span.start}`
       if (!claims.has(id)) claims.set(id, claim)
@@ -59,18 +59,18 @@ export function claimsOf(subject: Subject): Claim[] {
 }
 
 /** Another model binds a run if it has the same nodes, and its world can do every kind of thing that the run's can. */
-function excuseOf(other: TModel, { model, program, machineOf }: Subject): string | undefined {
-  if (showsFault(other)) return `${other.name} expects a violation`
+function whyNotBinding(other: TModel, { model, program, machineOf }: Subject): string | undefined {
+  if (expectsViolation(other)) return `${other.name} expects a violation`
   const configs = (one: TModel) => close(one, program, machineOf).nodes.flatMap(node => node.contexts)
   const [ours, theirs] = [configs(model), configs(other)]
   if (ours.length !== theirs.length || ours.some((one, i) => !same(one, theirs[i])))
     return `${other.name} differs from ${model.name} in its nodes or configurations`
-  const allowed = libertiesOf(other.world)
-  const covers = libertiesOf(model.world).every(one => allowed.includes(one))
+  const allowed = behavioursOf(other.world)
+  const covers = behavioursOf(model.world).every(one => allowed.includes(one))
   return covers ? undefined : `the world of ${other.name} allows less than that of ${model.name}`
 }
 
-function libertiesOf({ faults, lossy, duplicating, timersEarly, transport, clocks, operators }: TWorld): string[] {
+function behavioursOf({ faults, lossy, duplicating, timersEarly, transport, clocks, operators }: TWorld): string[] {
   const budgets = Object.entries({ ...faults, lossy, duplicating, timersEarly }).concat(
     operators.map(one => [one.signal.name, one.most]),
   )
@@ -88,29 +88,29 @@ interface Setting {
   readonly incomplete: string | undefined
 }
 
-function settingOf(model: TModel, { history, told }: Subject, unheard: readonly NodeId[]): Setting {
+function settingOf(model: TModel, { history, groupNames }: Subject, untraced: readonly NodeId[]): Setting {
   const firsts = [...history.values()].flatMap(steps => steps[0] ?? [])
   const members = new Map(
     firsts.map(({ node: { self, stack } }) => {
       const runs = (group: TGroup) => group.stack.name === stack.name
-      return [self, model.groups.find(one => runs(one) && one.name === told?.get(self)) ?? groupOf(model, self, runs)]
+      return [self, model.groups.find(one => runs(one) && one.name === groupNames?.get(self)) ?? groupOf(model, self, runs)]
     }),
   )
   const lacking = (nodes: readonly NodeId[]) =>
     nodes.length > 0 ? `it needs all nodes, and there is no trace of node ${nodes.slice(0, 8).join(', ')}` : undefined
   const resumed = firsts.find(step => step.incarnation > 0)
   return {
-    ...{ model, groups: groupsOf(model, members), partial: lacking(unheard) },
+    ...{ model, groups: groupsOf(model, members), partial: lacking(untraced) },
     incomplete:
       lacking(absentFrom(model, members).map(([node]) => node)) ??
       (resumed && `node ${resumed.node.self} ran before its trace begins`),
   }
 }
 
-function claimsIn(setting: Setting, excuse: string | undefined): Claim[] {
+function claimsIn(setting: Setting, notBinding: string | undefined): Claim[] {
   const { monitors, properties } = setting.model
   return [...monitors.map(one => ofMonitor(one, setting)), ...properties.map(one => ofProperty(one, setting))].map(
-    claim => ({ ...claim, excuse }),
+    claim => ({ ...claim, notBinding }),
   )
 }
 
@@ -118,7 +118,7 @@ function ofMonitor({ name, handlers }: TMachine, { model, groups, partial, incom
   const tick = model.world.running?.tells?.name
   const timed = tick !== undefined && handlers.some(one => one.shape?.name === tick)
   return {
-    ...{ name, model, groups, fields: [], monitors: [name], local: false, excuse: undefined, doubt: incomplete },
+    ...{ name, model, groups, fields: [], monitors: [name], local: false, notBinding: undefined, uncertainty: incomplete },
     obstacle: timed ? `it handles ${tick}, which only a simulation emits` : partial,
   }
 }
@@ -143,17 +143,17 @@ function ofProperty(property: TProperty, { model, groups, partial, incomplete }:
       local: over?.length === 1 && !model.world.views,
     },
     obstacle: network ?? (over ? empty && `no node of ${empty} has a trace here` : partial),
-    excuse: undefined,
-    doubt: over ? undefined : incomplete,
+    notBinding: undefined,
+    uncertainty: over ? undefined : incomplete,
   }
 }
 
 /** The groups of a condition that speaks of all choices of nodes, and of those chosen alone: a part of the nodes can break it. */
 function universalOver(condition: TExpr): string[] | undefined {
-  if (!looksAround(condition)) return []
+  if (!reachesOtherNodes(condition)) return []
   if (condition.kind !== 'quantified' || condition.quantifier === 'exists') return undefined
   const { ranges, body, quantifier } = condition
-  if (ranges.some(({ source }) => source.kind !== 'group' && looksAround(source))) return undefined
-  const inner = quantifier === 'no' && looksAround(body) ? undefined : universalOver(body)
+  if (ranges.some(({ source }) => source.kind !== 'group' && reachesOtherNodes(source))) return undefined
+  const inner = quantifier === 'no' && reachesOtherNodes(body) ? undefined : universalOver(body)
   return inner && [...ranges.flatMap(({ source }) => (source.kind === 'group' ? [source.group] : [])), ...inner]
 }

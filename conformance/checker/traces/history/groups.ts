@@ -30,6 +30,6 @@ export function absentFrom(model: TModel, members: ReadonlyMap<NodeId, TGroup | 
 }
 
 /** A model that is there to show a fault promises nothing of a run. */
-export function showsFault({ expect }: TModel): boolean {
+export function expectsViolation({ expect }: TModel): boolean {
   return expect.verdict === 'violated' || expect.violated.length > 0
 }

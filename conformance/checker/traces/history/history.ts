@@ -17,21 +17,21 @@ export interface Step {
   readonly time: number | undefined
   /** As it was configured then. */
   readonly node: Node
-  readonly act: OutsideInput | 'stop' | 'crash'
+  readonly action: OutsideInput | 'stop' | 'crash'
   /** Of a start: what was on disk. */
   readonly kept?: NodeState | undefined
   /** A `letter` for each message and receiver. */
-  readonly posts: readonly string[]
+  readonly sentKeys: readonly string[]
 }
 
 /** The steps of each node, in its own order. The first is a start. */
 export type History = ReadonlyMap<NodeId, readonly Step[]>
 
 /** A history is held in memory, and so has no more steps than this. */
-export const mostSteps = 1_000_000
+export const maxSteps = 1_000_000
 
 /** Equal for equal messages between the same nodes. */
-export function letter(from: NodeId, to: NodeId, message: Named): string {
+export function messageKey(from: NodeId, to: NodeId, message: Named): string {
   return `${from} ${to} ${key(message)}`
 }
 
@@ -41,8 +41,8 @@ export function sentBy({ effects }: NodeStep): { readonly to: NodeId; readonly m
   )
 }
 
-export function postsOf(from: NodeId, step: NodeStep): string[] {
-  return sentBy(step).map(({ to, message }) => letter(from, to, message))
+export function sentKeysOf(from: NodeId, step: NodeStep): string[] {
+  return sentBy(step).map(({ to, message }) => messageKey(from, to, message))
 }
 
 /** What the machines of a node said, to each other too. */
@@ -52,26 +52,26 @@ export function signalsOf({ parts }: NodeStep): readonly Named[] {
   return signals
 }
 
-export function receivedIn({ act }: Step): { readonly from: NodeId; readonly message: Named } | undefined {
-  return typeof act === 'object' && act.input.kind === 'message' ? act.input : undefined
+export function receivedIn({ action }: Step): { readonly from: NodeId; readonly message: Named } | undefined {
+  return typeof action === 'object' && action.input.kind === 'message' ? action.input : undefined
 }
 
-export function isStart({ act }: Step): boolean {
-  return typeof act === 'object' && act.input.kind === 'start'
+export function isStart({ action }: Step): boolean {
+  return typeof action === 'object' && action.input.kind === 'start'
 }
 
-export function placeOf({ file, line }: { readonly file: string; readonly line: number }): string {
+export function locationOf({ file, line }: { readonly file: string; readonly line: number }): string {
   return `${file}:${line}`
 }
 
 export function rejectionAt(step: Step, more: Pick<Rejection, 'why'> & Partial<Rejection>): Rejection {
   const { file, line, incarnation, index, time = 0 } = step
-  return { file, line, column: 1, node: step.node.self, incarnation, index, time, input: say(step), way: [], ...more }
+  return { file, line, column: 1, node: step.node.self, incarnation, index, time, input: describeInput(step), way: [], ...more }
 }
 
-function say({ act }: Step): string {
-  if (typeof act === 'string') return act
-  const { input } = act
+function describeInput({ action }: Step): string {
+  if (typeof action === 'string') return action
+  const { input } = action
   if (input.kind === 'message') return `${input.message.kind} from ${input.from}`
   if (input.kind === 'signal') return `the signal ${input.signal.kind}`
   return input.kind === 'timer' ? `the timer ${input.timer.kind}` : 'start'

@@ -2,33 +2,33 @@ import type { Obligation } from '../../../../src/explore/model/closed.ts'
 import { obligationsOf } from '../../../../src/explore/model/obligations.ts'
 import type { TProperty } from '../../../../src/lang/typed.ts'
 import { Lattice } from './cuts.ts'
-import { type History, placeOf, type Step } from './history.ts'
-import { leftBehind, read } from './local-states.ts'
+import { type History, locationOf, type Step } from './history.ts'
+import { leftBehind, interpret } from './local-states.ts'
 import type { Observer } from './observer.ts'
 import type { Order } from './order.ts'
 import type { Finding } from './safety.ts'
 
 /** A finite run violates no `sometimes`, `eventually` or `leadsTo`. This says what came true in it, and what was open at its end. */
-export function judgeProgress(property: TProperty, observer: Observer, history: History, order: Order): Finding {
+export function checkLiveness(property: TProperty, observer: Observer, history: History, order: Order): Finding {
   // Stops behind the last step of the run end it: they fulfil nothing.
-  const last = order.steps.findLastIndex(step => step.act !== 'stop')
-  const ends = order.steps.slice(0, order.by === 'messages' ? 0 : last).filter(step => step.act === 'stop')
+  const last = order.steps.findLastIndex(step => step.action !== 'stop')
+  const ends = order.steps.slice(0, order.by === 'messages' ? 0 : last).filter(step => step.action === 'stop')
   const gone = new Set(ends.filter(step => history.get(step.node.self)?.at(-1) === step).map(step => step.node.self))
   for (const node of leftBehind(history, observer.claim.model.world)) gone.add(node)
   function* states(): Generator<Step> {
-    for (const { cut, step } of new Lattice(observer, read(history, { gone }), order).path()) {
-      observer.look(cut)
+    for (const { cut, step } of new Lattice(observer, interpret(history, { gone }), order).path()) {
+      observer.select(cut)
       if (observer.settled(cut)) yield step
     }
   }
   if (property.temporal !== 'sometimes') return follow(property, observer, states())
   for (const step of states())
-    if (observer.holds(property.condition, property.file)) return { outcome: 'seen', detail: `at ${placeOf(step)}` }
+    if (observer.holds(property.condition, property.file)) return { outcome: 'seen', detail: `at ${locationOf(step)}` }
   return { outcome: 'not seen', detail: 'in this run' }
 }
 
 /** Each open goal is asked in each state. */
-const mostOpen = 1_000
+const maxOpenGoals = 1_000
 
 function follow(property: TProperty, observer: Observer, states: Iterable<Step>): Finding {
   const due = dueIn(property, observer)
@@ -45,18 +45,18 @@ function follow(property: TProperty, observer: Observer, states: Iterable<Step>)
       open.delete(key)
       lastMet = step
     }
-    if (open.size > mostOpen)
-      return { outcome: 'not judged', detail: `more than ${mostOpen} of its goals are open at ${placeOf(step)}` }
+    if (open.size > maxOpenGoals)
+      return { outcome: 'not judged', detail: `more than ${maxOpenGoals} of its goals are open at ${locationOf(step)}` }
   }
   const waiting = [...open.values()].map(
-    ({ obligation: { instance }, since }) => `${instance && `for ${instance} `}since ${placeOf(since)}`,
+    ({ obligation: { instance }, since }) => `${instance && `for ${instance} `}since ${locationOf(since)}`,
   )
   const more = waiting.length > 3 ? `; and ${waiting.length - 3} more` : ''
   if (waiting.length > 0) return { outcome: 'open', detail: `at the end, ${waiting.slice(0, 3).join('; ')}${more}` }
   if (!lastMet) return { outcome: 'not triggered', detail: 'in this run' }
   return {
     outcome: 'met',
-    detail: `${property.temporal === 'eventually' ? '' : 'so far, last '}at ${placeOf(lastMet)}`,
+    detail: `${property.temporal === 'eventually' ? '' : 'so far, last '}at ${locationOf(lastMet)}`,
   }
 }
 

@@ -6,13 +6,13 @@ import { type Environment, evaluate } from '../../../../src/lang/interpret/evalu
 import type { TExpr } from '../../../../src/lang/typed.ts'
 import type { Claim } from './claims.ts'
 import type { History } from './history.ts'
-import { Moment } from './local-states.ts'
+import { LocalState } from './local-states.ts'
 import type { Specs } from './specs.ts'
 import { unsettled } from './views.ts'
 
 /** A global state of a run: how far each node is, and what the monitors made of the way there. */
 export interface Cut {
-  readonly moments: readonly Moment[]
+  readonly locals: readonly LocalState[]
   readonly monitors: readonly MachineState[]
   /** The first assertion of a monitor that failed on the way. */
   readonly failed?: Failure | undefined
@@ -34,8 +34,8 @@ export class Observer {
   readonly view: View
   readonly environment: Environment
   readonly #monitors: readonly { readonly machine: AnyMachine; readonly context: { self: 0; config: unknown } }[]
-  #cut: Cut = { moments: [], monitors: [] }
-  #places = new Map<NodeId, number>()
+  #cut: Cut = { locals: [], monitors: [] }
+  #nodeIndexes = new Map<NodeId, number>()
 
   constructor(claim: Claim, { program, machineOf }: Specs) {
     this.claim = claim
@@ -48,8 +48,8 @@ export class Observer {
     this.view = {
       field: (node, machine, name) => fieldOf(this.#at(node, machine), machine, name),
       config: (node, machine) => {
-        const moment = this.#at(node, machine)
-        return moment.step.node.contexts[placeIn(moment, machine)]?.config
+        const local = this.#at(node, machine)
+        return local.step.node.contexts[machineIndex(local, machine)]?.config
       },
       up: node => this.#at(node).up,
       monitorField: (monitor, name) => (this.#cut.monitors[claim.monitors.indexOf(monitor)] as unknown as Fields)[name],
@@ -60,30 +60,30 @@ export class Observer {
 
   /** As in a model, all nodes have started in the first state. */
   first(history: History): Cut {
-    this.#places = new Map([...history.keys()].map((node, i) => [node, i]))
+    this.#nodeIndexes = new Map([...history.keys()].map((node, i) => [node, i]))
     const { world } = this.claim.model
-    const moments = [...history.values()].map(steps => new Moment({ steps, world }))
+    const locals = [...history.values()].map(steps => new LocalState({ steps, world }))
     const monitors = this.#monitors.map(({ machine, context }) => machine.initial(context))
-    return moments.reduce<Cut>((cut, moment) => this.#heard(cut, moment), { moments, monitors })
+    return locals.reduce<Cut>((cut, local) => this.#stepMonitors(cut, local), { locals, monitors })
   }
 
   /** After the next step of the node at this place. */
-  after(cut: Cut, place: number): Cut {
-    const next = cut.moments[place]?.next as Moment
-    return this.#heard({ moments: cut.moments.with(place, next), monitors: cut.monitors }, next)
+  after(cut: Cut, nodeIndex: number): Cut {
+    const next = cut.locals[nodeIndex]?.next as LocalState
+    return this.#stepMonitors({ locals: cut.locals.with(nodeIndex, next), monitors: cut.monitors }, next)
   }
 
-  hears({ signals }: Moment): boolean {
+  isMonitored({ signals }: LocalState): boolean {
     return signals.some(({ kind }) => this.#monitors.some(({ machine }) => hasHandler(machine, kind)))
   }
 
   /** Whether the model has a state for this cut. */
-  settled({ moments }: Cut): boolean {
-    return !this.claim.model.world.views || unsettled(moments).length === 0
+  settled({ locals }: Cut): boolean {
+    return !this.claim.model.world.views || unsettled(locals).length === 0
   }
 
   /** From now on the view shows this cut. */
-  look(cut: Cut): void {
+  select(cut: Cut): void {
     this.#cut = cut
   }
 
@@ -91,11 +91,11 @@ export class Observer {
     return evaluate(condition, this.environment, file) === true
   }
 
-  #heard(cut: Cut, moment: Moment): Cut {
-    if (!this.hears(moment)) return cut
-    const [monitors, at] = [[...cut.monitors], moment.step.node.self]
+  #stepMonitors(cut: Cut, local: LocalState): Cut {
+    if (!this.isMonitored(local)) return cut
+    const [monitors, at] = [[...cut.monitors], local.step.node.self]
     let { failed } = cut
-    for (const signal of moment.signals)
+    for (const signal of local.signals)
       for (const [i, { machine, context }] of this.#monitors.entries()) {
         if (!hasHandler(machine, signal.kind)) continue
         const { state, effects } = machine.step(context, monitors[i], { kind: 'signal', signal, at })
@@ -104,19 +104,19 @@ export class Observer {
           failed ??= {
             ...{ property: refused.property, site: machine.sites[refused.site] },
             why: `the monitor ${machine.name} rejects ${show(signal)} at node ${at}`,
-            seen: sayMonitor(machine.name, monitors[i] as MachineState),
+            seen: formatMonitor(machine.name, monitors[i] as MachineState),
           }
         monitors[i] = state
       }
-    return { moments: cut.moments, monitors, failed }
+    return { locals: cut.locals, monitors, failed }
   }
 
-  #at(node: NodeId, machine?: string): Moment {
-    const moment = this.#cut.moments[this.#places.get(node) ?? -1]
-    if (!moment) throw new Untraced(`it reads node ${node}, which has no trace here`)
-    if (machine !== undefined && placeIn(moment, machine) < 0)
+  #at(node: NodeId, machine?: string): LocalState {
+    const local = this.#cut.locals[this.#nodeIndexes.get(node) ?? -1]
+    if (!local) throw new Untraced(`it reads node ${node}, which has no trace here`)
+    if (machine !== undefined && machineIndex(local, machine) < 0)
       throw new Untraced(`it reads ${machine} at node ${node}, which runs other machines`)
-    return moment
+    return local
   }
 }
 
@@ -127,15 +127,15 @@ function hasHandler(machine: AnyMachine, signal: string): boolean {
   return machine.hears.some(shape => shape.name === signal)
 }
 
-function placeIn({ step }: Moment, machine: string): number {
+function machineIndex({ step }: LocalState, machine: string): number {
   return step.node.stack.machines.findIndex(one => one.name === machine)
 }
 
-export function fieldOf(moment: Moment, machine: string, name: string): unknown {
-  return (moment.state[placeIn(moment, machine)] as unknown as Fields | undefined)?.[name]
+export function fieldOf(local: LocalState, machine: string, name: string): unknown {
+  return (local.state[machineIndex(local, machine)] as unknown as Fields | undefined)?.[name]
 }
 
-export function sayMonitor(name: string, { armed: _, ...fields }: MachineState): string {
+export function formatMonitor(name: string, { armed: _, ...fields }: MachineState): string {
   return Object.entries(fields)
     .map(([field, value]) => `${name}.${field} = ${show(value)}`)
     .join(', ')

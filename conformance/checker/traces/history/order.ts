@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../../src/core/machine.ts'
-import { type History, letter, placeOf, receivedIn, type Step } from './history.ts'
+import { type History, messageKey, locationOf, receivedIn, type Step } from './history.ts'
 
 /** What is known of the order of the steps of different nodes. */
 export interface Order {
@@ -22,12 +22,12 @@ const stamps = { lines: (step: Step) => step.line, times: (step: Step) => step.t
 /** Times, or the lines of a shared file, are believed unless a message would arrive before it is sent. */
 export function orderOf(history: History, duplicating: boolean): Order {
   const notes: string[] = []
-  const spare = surplusOf(history)
+  const surplus = surplusOf(history)
   for (const by of evidenceIn(history)) {
-    const order = merged(history, by, one => duplicating || (spare.get(one) ?? 0) < 0)
+    const order = merged(history, by, one => duplicating || (surplus.get(one) ?? 0) < 0)
     const [early] = order.stuck
     if (!early) return { ...order, notes }
-    notes.push(`the order of the ${by}: in that order the message of ${placeOf(early)} arrives before it is sent`)
+    notes.push(`the order of the ${by}: in that order the message of ${locationOf(early)} arrives before it is sent`)
   }
   const order = merged(history, 'messages', () => true)
   return { ...order, notes: order.stuck.length > 0 ? [] : notes }
@@ -38,18 +38,18 @@ function evidenceIn(history: History): Order['by'][] {
   const rising = (steps: readonly Step[]) =>
     steps.every(({ time }, i) => (time ?? Number.NaN) >= (steps[i - 1]?.time ?? -Infinity))
   const times = [...history.values()].every(rising)
-  const turns = all.filter((step, i) => step.node.self !== all[i - 1]?.node.self).length
+  const switches = all.filter((step, i) => step.node.self !== all[i - 1]?.node.self).length
   // One block of lines for each node: files were joined, and not written together.
-  const lines = all.every(step => step.file === all[0]?.file) && turns > history.size
+  const lines = all.every(step => step.file === all[0]?.file) && switches > history.size
   if (times && lines) return rising(all) ? ['lines', 'times'] : ['times', 'lines']
   if (times) return ['times']
   return lines ? ['lines'] : []
 }
 
 /** The letter that a step takes, if its sender has a trace. */
-export function awaitedBy(step: Step, history: History): string | undefined {
+export function receivedKeyOf(step: Step, history: History): string | undefined {
   const got = receivedIn(step)
-  return got && history.has(got.from) ? letter(got.from, step.node.self, got.message) : undefined
+  return got && history.has(got.from) ? messageKey(got.from, step.node.self, got.message) : undefined
 }
 
 /** How much more often each letter was sent than received. */
@@ -57,15 +57,15 @@ function surplusOf(history: History): Map<string, number> {
   const surplus = new Map<string, number>()
   const count = (one: string, by: number) => surplus.set(one, (surplus.get(one) ?? 0) + by)
   for (const step of [...history.values()].flat()) {
-    for (const one of step.posts) count(one, 1)
-    const awaited = awaitedBy(step, history)
+    for (const one of step.sentKeys) count(one, 1)
+    const awaited = receivedKeyOf(step, history)
     if (awaited !== undefined) count(awaited, -1)
   }
   return surplus
 }
 
 /** Of equal messages the nth to arrive is the nth that was sent. It is taken for a copy only when nothing else can go on. */
-function merged(history: History, by: Order['by'], mayRepeat: (letter: string) => boolean): Omit<Order, 'notes'> {
+function merged(history: History, by: Order['by'], mayRepeat: (messageKey: string) => boolean): Omit<Order, 'notes'> {
   const stamp = stamps[by]
   const sent = new Map<string, { readonly by: Step[]; taken: number }>()
   const heads = new Map<NodeId, { readonly step: Step; readonly at: number; readonly awaited: string }>()
@@ -75,7 +75,7 @@ function merged(history: History, by: Order['by'], mayRepeat: (letter: string) =
     // To the end of the map, so that nodes take turns.
     heads.delete(node)
     const step = history.get(node)?.[at]
-    if (step) heads.set(node, { step, at, awaited: awaitedBy(step, history) ?? '' })
+    if (step) heads.set(node, { step, at, awaited: receivedKeyOf(step, history) ?? '' })
   }
 
   function take(step: Step, awaited: string): void {
@@ -85,21 +85,21 @@ function merged(history: History, by: Order['by'], mayRepeat: (letter: string) =
       else made.repeated.push(step)
       made.causes.set(step, known.by[known.taken - 1] as Step)
     }
-    for (const one of step.posts) {
+    for (const one of step.sentKeys) {
       if (!sent.has(one)) sent.set(one, { by: [], taken: 0 })
       sent.get(one)?.by.push(step)
     }
     made.steps.push(step)
   }
 
-  const underWay = (one: string) => (sent.get(one)?.taken ?? 0) < (sent.get(one)?.by.length ?? 0)
+  const inFlight = (one: string) => (sent.get(one)?.taken ?? 0) < (sent.get(one)?.by.length ?? 0)
   for (const node of history.keys()) moveTo(node, 0)
   for (;;) {
     const all = [...heads.values()]
     const least = Math.min(...all.map(({ step }) => stamp(step)))
     const first = all.filter(({ step }) => stamp(step) === least)
     const next =
-      first.find(({ awaited }) => awaited === '' || underWay(awaited)) ??
+      first.find(({ awaited }) => awaited === '' || inFlight(awaited)) ??
       first.find(({ awaited }) => sent.has(awaited) && mayRepeat(awaited))
     if (!next) return { ...made, stuck: first.map(({ step }) => step) }
     take(next.step, next.awaited)

@@ -2,7 +2,7 @@ import type { NodeId } from '../../../../src/core/machine.ts'
 import type { Event } from '../../../../src/trace/format.ts'
 import type { LinePlace } from '../../../../src/trace/read.ts'
 import type { Life, Replayed } from '../life.ts'
-import { postsOf, type Step } from './history.ts'
+import { sentKeysOf, type Step } from './history.ts'
 
 /** Adds an event of a generated node to a history, after its life has replayed it. */
 export function record(
@@ -20,6 +20,6 @@ export function record(
   if (unsaved) steps.pop()
   steps.push({
     ...{ file: at.file, line: at.line, incarnation: life.header.incarnation, index: event.index, time: event.time },
-    ...{ node: life.configured(), act: outside ?? 'stop', kept, posts: step ? postsOf(life.self, step) : [] },
+    ...{ node: life.configured(), action: outside ?? 'stop', kept, sentKeys: step ? sentKeysOf(life.self, step) : [] },
   })
 }

@@ -5,7 +5,7 @@ import type { TWorld } from '../../../../src/lang/typed.ts'
 import type { Step } from './history.ts'
 
 /** How far a node is in its view. One step of a model with `views` is many steps of a run, and claims hold only between them. */
-export interface Seat {
+export interface ViewProgress {
   readonly view: (Named & { readonly members: SortedSet<NodeId> }) | undefined
   /** In this view. */
   readonly delivered: number
@@ -14,42 +14,42 @@ export interface Seat {
   readonly awaitsTurn: boolean
 }
 
-export const noSeat: Seat = { view: undefined, delivered: 0, pending: 0, awaitsTurn: false }
+export const noProgress: ViewProgress = { view: undefined, delivered: 0, pending: 0, awaitsTurn: false }
 
-export function seatAfter(
-  before: Seat,
-  { act, node }: Step,
-  said: readonly Named[],
+export function progressAfter(
+  before: ViewProgress,
+  { action, node }: Step,
+  emitted: readonly Named[],
   views: NonNullable<TWorld['views']>,
-): Seat {
-  const seat = { ...before, pending: before.pending + said.filter(one => one.kind === views.multicast.name).length }
-  if (typeof act === 'string' || act.input.kind !== 'signal') return seat
-  const { signal } = act.input
+): ViewProgress {
+  const progress = { ...before, pending: before.pending + emitted.filter(one => one.kind === views.multicast.name).length }
+  if (typeof action === 'string' || action.input.kind !== 'signal') return progress
+  const { signal } = action.input
   if (signal.kind === views.installed.name) {
     const awaitsTurn = views.turns !== undefined && hears(node.stack, views.turns.name)
-    return { ...seat, view: signal as NonNullable<Seat['view']>, delivered: 0, awaitsTurn }
+    return { ...progress, view: signal as NonNullable<ViewProgress['view']>, delivered: 0, awaitsTurn }
   }
-  if (signal.kind === views.turns?.name) return { ...seat, awaitsTurn: false }
-  if (signal.kind !== views.deliver.name) return seat
+  if (signal.kind === views.turns?.name) return { ...progress, awaitsTurn: false }
+  if (signal.kind !== views.deliver.name) return progress
   const own = 'from' in signal && signal.from === node.self
-  return { ...seat, delivered: seat.delivered + 1, pending: seat.pending - Number(own) }
+  return { ...progress, delivered: progress.delivered + 1, pending: progress.pending - Number(own) }
 }
 
-interface Seated {
+interface Member {
   readonly step: Step
   readonly up: boolean
-  readonly seat: Seat
+  readonly progress: ViewProgress
 }
 
 /** Of the nodes that are up, those whose view some traced member has not installed, or not heard to its end. */
-export function unsettled(all: readonly Seated[]): NodeId[] {
-  const settled = ({ view, delivered, pending, awaitsTurn }: Seat) =>
+export function unsettled(all: readonly Member[]): NodeId[] {
+  const settled = ({ view, delivered, pending, awaitsTurn }: ViewProgress) =>
     view !== undefined &&
     pending <= 0 &&
     !awaitsTurn &&
     all.every(
-      ({ step, up, seat }) =>
-        !view.members.has(step.node.self) || (up && same(seat.view, view) && seat.delivered === delivered),
+      ({ step, up, progress }) =>
+        !view.members.has(step.node.self) || (up && same(progress.view, view) && progress.delivered === delivered),
     )
-  return all.filter(one => one.up && !settled(one.seat)).map(one => one.step.node.self)
+  return all.filter(one => one.up && !settled(one.progress)).map(one => one.step.node.self)
 }

@@ -7,8 +7,8 @@ import type { OutsideInput } from '../../../../src/trace/events.ts'
 import { rejectionAt, type Step, sentBy, signalsOf } from '../history/history.ts'
 import type { Rejection } from '../judgement.ts'
 import type { Place } from './entries.ts'
-import type { Output, Turn } from './logged-steps.ts'
-import type { Given } from './vocabulary.ts'
+import type { Output, LoggedStep } from './logged-steps.ts'
+import type { LoggedField } from './vocabulary.ts'
 
 /** Where the lines of a step are not what the spec does. */
 export interface Mismatch {
@@ -16,14 +16,14 @@ export interface Mismatch {
   readonly why: string
   readonly expected: string
   readonly found: string
-  readonly field?: Given
+  readonly field?: LoggedField
 }
 
-export function sayOutput({ message, to }: Output): string {
+export function formatOutput({ message, to }: Output): string {
   return to === undefined ? `emit ${show(message)}` : `send ${show(message)} to ${to}`
 }
 
-const sayAll = (outputs: readonly Output[]) => outputs.slice(0, 8).map(sayOutput).join(', ') || 'nothing'
+const formatOutputs = (outputs: readonly Output[]) => outputs.slice(0, 8).map(formatOutput).join(', ') || 'nothing'
 const nameOf = ({ message, to }: Output) => `${to} ${key(message)}`
 
 /** What a step sends, and of what it emits the kinds that the program writes down. */
@@ -44,7 +44,7 @@ export function without<T extends Output>(all: readonly T[], others: readonly Ou
 
 /** Outputs may come in any order, but over `streams` the messages to one node may not. */
 export function outputMismatch(
-  { entry, outputs, last }: Turn,
+  { entry, outputs, last }: LoggedStep,
   due: readonly Output[],
   streams: boolean,
 ): Mismatch | undefined {
@@ -52,29 +52,29 @@ export function outputMismatch(
   if (extra) {
     const meant = missing.filter(one => one.message.kind === extra.message.kind)
     const expected =
-      missing.length === 0 && due.length > 0 ? `only ${sayAll(due)}` : sayAll(meant.length > 0 ? meant : missing)
+      missing.length === 0 && due.length > 0 ? `only ${formatOutputs(due)}` : formatOutputs(meant.length > 0 ? meant : missing)
     return {
       place: extra.entry,
       why: 'the program has an effect that the spec does not have',
       expected,
-      found: sayOutput(extra),
+      found: formatOutput(extra),
     }
   }
   if (missing.length > 0 && !last) {
-    const found = outputs.length > 0 ? `only ${sayAll(outputs)}` : 'nothing'
-    return { place: entry, why: 'the program omits an effect of the spec', expected: sayAll(missing), found }
+    const found = outputs.length > 0 ? `only ${formatOutputs(outputs)}` : 'nothing'
+    return { place: entry, why: 'the program omits an effect of the spec', expected: formatOutputs(missing), found }
   }
   for (const to of new Set(streams ? outputs.flatMap(one => one.to ?? []) : [])) {
     const [should, did] = [due.filter(one => one.to === to), outputs.filter(one => one.to === to)]
     const early = did.find((one, i) => !same(one.message, should[i]?.message))
     if (early)
-      return { place: early.entry, why: 'a connection delivers in order', expected: sayAll(should), found: sayAll(did) }
+      return { place: early.entry, why: 'a connection delivers in order', expected: formatOutputs(should), found: formatOutputs(did) }
   }
   return undefined
 }
 
-export function stateMismatch(told: Turn['state'], state: NodeState): Mismatch | undefined {
-  for (const one of told) {
+export function stateMismatch(logged: LoggedStep['state'], state: NodeState): Mismatch | undefined {
+  for (const one of logged) {
     const { name } = one.field
     const value = (state[one.machine] as unknown as Record<string, unknown>)[name]
     if (same(value, one.value)) continue
@@ -86,33 +86,33 @@ export function stateMismatch(told: Turn['state'], state: NodeState): Mismatch |
 
 /** Takes the step again, watched, to name the line of the spec: the assignment, the guard that refused, or else the handler. */
 export function explained(mismatch: Mismatch, step: Step, before: NodeState, texts: readonly TMachine[]): Rejection {
-  const { place, field, ...words } = mismatch
-  const { node, act } = step
-  const asked: { readonly machine: number; readonly site: Site; readonly held: boolean | undefined }[] = []
+  const { place, field, ...details } = mismatch
+  const { node, action } = step
+  const evaluated: { readonly machine: number; readonly site: Site; readonly held: boolean | undefined }[] = []
   const watch = (machine: number, site: number, held?: boolean) =>
-    void asked.push({ machine, site: node.stack.machines[machine]?.sites[site] as Site, held })
-  if (typeof act === 'object') nodeStep(node, before, act.input, { watch, machine: act.machine })
+    void evaluated.push({ machine, site: node.stack.machines[machine]?.sites[site] as Site, held })
+  if (typeof action === 'object') nodeStep(node, before, action.input, { watch, machine: action.machine })
   const decisive =
-    asked.findLast(one => field && one.machine === field.machine && one.site.field === field.field.name) ??
-    asked.find(one => one.site.kind === 'when' && one.held === false)
-  const way = asked.flatMap(({ site, held }) => (held === undefined ? [] : [{ site, held }]))
+    evaluated.findLast(one => field && one.machine === field.machine && one.site.field === field.field.name) ??
+    evaluated.find(one => one.site.kind === 'when' && one.held === false)
+  const way = evaluated.flatMap(({ site, held }) => (held === undefined ? [] : [{ site, held }]))
   return rejectionAt(step, {
-    ...{ ...words, file: place.file, line: place.line, way },
+    ...{ ...details, file: place.file, line: place.line, way },
     ...(decisive && { site: decisive.site }),
-    ...(typeof act === 'object' && handlerOf(step, act, before, texts)),
+    ...(typeof action === 'object' && handlerOf(step, action, before, texts)),
   })
 }
 
 /** Where the spec says what to do with an input. */
 export function handlerOf(
   { node }: Step,
-  act: OutsideInput,
+  action: OutsideInput,
   before: NodeState,
   texts: readonly TMachine[],
 ): Pick<Rejection, 'handler'> {
-  const { input, machine = takers(node.stack, input)[0] ?? 0 } = act
+  const { input, machine = takers(node.stack, input)[0] ?? 0 } = action
   const { file, span, handlers, ignores, name: owner } = texts[machine] as TMachine
-  const [name, phase] = [inputName(act), before[machine]?.phase]
+  const [name, phase] = [inputName(action), before[machine]?.phase]
   const found = [...handlers, ...ignores].find(
     one => (one.shape?.name ?? one.input) === name && (phase === undefined || one.phases.includes(phase)),
   )

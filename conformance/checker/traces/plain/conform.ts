@@ -2,9 +2,9 @@ import type { NodeId } from '../../../../src/core/machine.ts'
 import { isLibrary } from '../../../../src/lang/library.ts'
 import type { TModel } from '../../../../src/lang/typed.ts'
 import { machinesOf, modelsOf } from '../../../../src/specs/load.ts'
-import { type History, isStart, placeOf, receivedIn, type Step } from '../history/history.ts'
-import { judgeHistory, neverSent } from '../history/check.ts'
-import { awaitedBy, type Order, orderOf } from '../history/order.ts'
+import { type History, isStart, locationOf, receivedIn, type Step } from '../history/history.ts'
+import { checkHistory, neverSent } from '../history/check.ts'
+import { receivedKeyOf, type Order, orderOf } from '../history/order.ts'
 import type { Specs } from '../history/specs.ts'
 import type { Coverage, Judgement } from '../judgement.ts'
 import { type Entry, member, Problem, reading } from './entries.ts'
@@ -26,17 +26,17 @@ export interface PlainOptions extends Specs {
  */
 export function conformPlain(files: readonly string[], options: PlainOptions): Judgement {
   try {
-    const spoken = spokenIn(options)
-    const lines = readLines(files, options.mapping ?? noMapping, spoken)
+    const specNames = specNamesIn(options)
+    const lines = readLines(files, options.mapping ?? noMapping, specNames)
     const [model, ...others] = modelsFor(lines, options)
-    const by = (one: TModel) => judgeBy(one, lines, options, spoken)
+    const by = (one: TModel) => checkAgainst(one, lines, options, specNames)
     const judgement = by(model)
     if (judgement.judgement !== 'rejected' || judgement.outcomes) return judgement
     // The model was a guess, and another may configure the nodes as they ran.
     const other = others.slice(0, 8).find(one => by(one).outcomes)
     if (!other) return judgement
     const { rejection, ...rest } = judgement
-    const why = `${placeOf(rejection)} is not a step of ${model.name}, but all steps match ${other.name}: select the model with --model`
+    const why = `${locationOf(rejection)} is not a step of ${model.name}, but all steps match ${other.name}: select the model with --model`
     return { ...rest, judgement: 'undetermined', reasons: [why], diagnostics: [] }
   } catch (error) {
     if (!(error instanceof Problem)) throw error
@@ -44,7 +44,7 @@ export function conformPlain(files: readonly string[], options: PlainOptions): J
   }
 }
 
-function spokenIn({ program }: Specs): Set<string> {
+function specNamesIn({ program }: Specs): Set<string> {
   const shapes = [...machinesOf(program).values()].flatMap(({ sends, emits, handlers, ignores }) => [
     ...[...sends, ...emits],
     ...[...handlers, ...ignores].flatMap(one => one.shape ?? []),
@@ -70,11 +70,11 @@ function modelsFor(lines: Lines, options: PlainOptions): [TModel, ...TModel[]] {
   )
 }
 
-function judgeBy(model: TModel, lines: Lines, options: PlainOptions, spoken: ReadonlySet<string>): Judgement {
+function checkAgainst(model: TModel, lines: Lines, options: PlainOptions, specNames: ReadonlySet<string>): Judgement {
   const roles = [...rolesIn(model, samplesOf(lines), options)]
   const streams = model.world.transport === 'stream'
   const replays = new Map(
-    roles.map(([node, role]) => [node, replay(lines.entries.get(node) ?? [], role, streams, spoken)]),
+    roles.map(([node, role]) => [node, replay(lines.entries.get(node) ?? [], role, streams, specNames)]),
   )
   const history = new Map([...replays].map(([node, { steps }]) => [node, steps]))
   const order = orderOf(history, model.world.duplicating > 0)
@@ -82,18 +82,18 @@ function judgeBy(model: TModel, lines: Lines, options: PlainOptions, spoken: Rea
   for (const [i, step] of order.steps.entries()) {
     const { rejection, steps } = replays.get(step.node.self) as Replayed
     if (rejection && steps.at(-1) === step)
-      return { judgement: 'rejected', rejection, ...covered(order.steps.slice(0, i)), notes: spread(steps) }
+      return { judgement: 'rejected', rejection, ...covered(order.steps.slice(0, i)), notes: multipleFilesNote(steps) }
   }
   const coverage = { ...covered(order.steps), notes: notesOn(lines, [...replays.values()]) }
   const [problem] = [...replays.values()].flatMap(one => one.problem ?? [])
   if (problem) return unreadable(problem, covered(order.steps))
   if (order.stuck.length > 0) return unsent(order, history, lines, coverage)
-  const told = new Map(roles.map(([node, { group }]) => [node, group.name]))
-  return judgeHistory({ ...options, history, model, told, alone: options.model !== undefined }, order, coverage)
+  const groupNames = new Map(roles.map(([node, { group }]) => [node, group.name]))
+  return checkHistory({ ...options, history, model, groupNames, alone: options.model !== undefined }, order, coverage)
 }
 
 /** The files of two runs, given together, look like a node that forgot its state. */
-function spread(steps: readonly Step[]): string[] {
+function multipleFilesNote(steps: readonly Step[]): string[] {
   const files = [...new Set(steps.map(step => step.file))]
   return files.length > 1
     ? [`whether ${files.join(', ')} belong to one run, in this order: all have lines of this node`]
@@ -104,17 +104,17 @@ function spread(steps: readonly Step[]): string[] {
 function unsent({ stuck }: Order, history: History, { torn }: Lines, coverage: Coverage): Judgement {
   const senderOf = (step: Step) => receivedIn(step)?.from as NodeId
   const waits = (node: NodeId) => stuck.some(step => step.node.self === node)
-  const posted = new Set([...history.values()].flat().flatMap(one => one.posts))
+  const posted = new Set([...history.values()].flat().flatMap(one => one.sentKeys))
   const step =
     stuck.find(one => !waits(senderOf(one))) ??
-    stuck.find(one => !posted.has(awaitedBy(one, history) ?? '')) ??
+    stuck.find(one => !posted.has(receivedKeyOf(one, history) ?? '')) ??
     (stuck[0] as Step)
   const sender = senderOf(step)
   const last = history.get(sender)?.at(-1) as Step
-  const open = !waits(sender) && last.act !== 'stop' && last.file !== step.file
+  const open = !waits(sender) && last.action !== 'stop' && last.file !== step.file
   if (!open && !torn.some(one => one.file === last.file))
     return { judgement: 'rejected', rejection: neverSent(step), ...coverage }
-  const why = `${placeOf(step)}: ${neverSent(step).why}, or lines of ${last.file} were lost: flush each line, and end with "stop"`
+  const why = `${locationOf(step)}: ${neverSent(step).why}, or lines of ${last.file} were lost: flush each line, and end with "stop"`
   return { judgement: 'undetermined', reasons: [why], diagnostics: [], ...coverage }
 }
 
@@ -128,7 +128,7 @@ function coverageOf(history: History, steps: readonly Step[]): Coverage {
   let [crashes, unverified] = [0, 0]
   for (const step of steps) {
     const { self } = step.node
-    if (step.act === 'crash' || (isStart(step) && typeof latest.get(self)?.act === 'object')) crashes++
+    if (step.action === 'crash' || (isStart(step) && typeof latest.get(self)?.action === 'object')) crashes++
     if (!history.has(receivedIn(step)?.from ?? self)) unverified++
     latest.set(self, step)
   }
@@ -143,7 +143,7 @@ function notesOn({ torn, skipped, entries }: Lines, replays: readonly Replayed[]
       : []
   return [
     ...list('lines that are not events', skipped > 0 ? [skipped] : []),
-    ...list('truncated lines', torn.map(placeOf)),
+    ...list('truncated lines', torn.map(locationOf)),
     ...list(
       'steps that a crash may have interrupted',
       replays.flatMap(one => one.unfinished),

@@ -54,7 +54,7 @@ function wordIn(json: unknown): string | undefined {
 }
 
 /** The entry that an object is; nothing for other lines of a log. `spoken` has the folded names of the specs. */
-export function entryOf(json: Members, place: Place, mapping: Mapping, spoken: ReadonlySet<string>): Entry | undefined {
+export function entryOf(json: Members, place: Place, mapping: Mapping, specNames: ReadonlySet<string>): Entry | undefined {
   const get = (key: string) => member({ json, mapping }, key)
   const word = wordIn(get('event'))
   if (word === undefined || mapping.events.get(word) === null) return undefined
@@ -63,15 +63,15 @@ export function entryOf(json: Members, place: Place, mapping: Mapping, spoken: R
   const hasName = event !== 'start' && event !== 'state' && event !== 'stop' && event !== 'crash'
   const name = hasName ? (implied ?? translated(mapping, wordIn(get('name')) ?? '')) : ''
   // A line that names something of the spec is meant for us: to skip it would blame the program for a later one.
-  if (name === null || ((!event || get('node') === undefined) && !spoken.has(folded(name)))) return undefined
+  if (name === null || ((!event || get('node') === undefined) && !specNames.has(folded(name)))) return undefined
   if (!event) throw new Unreadable(`unknown event ${show(word)}; ${choices(word, eventKinds)}`)
   if (hasName && name === '') throw new Unreadable(`"${event}" needs a "${mapping.keys.get('name') ?? 'name'}"`)
-  if (!isShallow(json, deepest)) throw new Unreadable(`values are nested more than ${deepest} deep`)
+  if (!isShallow(json, maxDepth)) throw new Unreadable(`values are nested more than ${maxDepth} deep`)
   const [node, time] = [nodeIn(get('node'), mapping, 'node'), timeIn(get('time'))]
   return { file: place.file, line: place.line, node, event, name, time, json, mapping }
 }
 
-const deepest = 100
+const maxDepth = 100
 
 function isShallow(json: unknown, levels: number): boolean {
   if (typeof json !== 'object' || json === null) return true

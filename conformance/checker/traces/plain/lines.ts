@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../../src/core/machine.ts'
 import type { Header } from '../../../../src/trace/format.ts'
 import { rawLines, readTrace } from '../../../../src/trace/read.ts'
-import { mostSteps } from '../history/history.ts'
+import { maxSteps } from '../history/history.ts'
 import { type Entry, entryOf, type Place, Problem, reading } from './entries.ts'
 import { plainLinesOf } from './generated.ts'
 import { isObject, type Mapping, type Members, noMapping } from './mapping.ts'
@@ -16,7 +16,7 @@ export interface Lines {
   readonly skipped: number
 }
 
-const most = { lines: mostSteps, characters: 2 ** 28, nodes: 256 }
+const limits = { lines: maxSteps, characters: 2 ** 28, nodes: 256 }
 
 export function headerOf(file: string): Header | undefined {
   const [first] = readTrace(file)
@@ -24,8 +24,8 @@ export function headerOf(file: string): Header | undefined {
 }
 
 /** Throws a `Problem` at the first line that is meant as an event and is none. */
-export function readLines(files: readonly string[], mapping: Mapping, spoken: ReadonlySet<string>): Lines {
-  const reader = new Reader(mapping, spoken)
+export function readLines(files: readonly string[], mapping: Mapping, specNames: ReadonlySet<string>): Lines {
+  const reader = new Reader(mapping, specNames)
   for (const file of new Set(files)) reader.read(file)
   const { entries, torn, skipped } = reader
   return { entries: new Map([...entries].sort(([a], [b]) => a - b)), torn, skipped }
@@ -36,13 +36,13 @@ class Reader {
   readonly torn: Place[] = []
   skipped = 0
   readonly #mapping: Mapping
-  readonly #spoken: ReadonlySet<string>
+  readonly #specNames: ReadonlySet<string>
   #lines = 0
   #characters = 0
 
-  constructor(mapping: Mapping, spoken: ReadonlySet<string>) {
+  constructor(mapping: Mapping, specNames: ReadonlySet<string>) {
     this.#mapping = mapping
-    this.#spoken = spoken
+    this.#specNames = specNames
   }
 
   read(file: string): void {
@@ -64,19 +64,19 @@ class Reader {
       this.#characters += line.at.text.length
       reading(line.at, () => {
         for (const json of plainLinesOf(line.event, headers.get(line.event.node) as Header))
-          this.#add({ ...(entryOf(json, line.at, noMapping, this.#spoken) as Entry), generated: true })
+          this.#add({ ...(entryOf(json, line.at, noMapping, this.#specNames) as Entry), generated: true })
       })
     }
   }
 
   #plain(file: string): void {
-    const damage = new Damage()
+    const damage = new DamagedLines()
     const marks = ['node', 'event'].map(key => `"${this.#key(key).split('.').at(-1)}"`)
     for (const raw of rawLines(file)) {
       if ('severity' in raw) throw new Problem({ file, line: raw.span.line }, raw.message, raw.code)
       const [{ text }, place] = [raw, { file, line: raw.line }]
       const { json, before } = objectIn(text)
-      const entry = json && reading(place, () => entryOf(json, place, this.#mapping, this.#spoken))
+      const entry = json && reading(place, () => entryOf(json, place, this.#mapping, this.#specNames))
       if (before.includes('{') && marks.some(mark => before.includes(mark))) {
         this.torn.push(place)
         damage.found(place, this.#writerOf(before.split(marks[0] as string, 2)[1] ?? ''))
@@ -101,16 +101,16 @@ class Reader {
   #add(entry: Entry): void {
     if (!this.entries.has(entry.node)) this.entries.set(entry.node, [])
     this.entries.get(entry.node)?.push(entry)
-    if (++this.#lines > most.lines || this.#characters > most.characters || this.entries.size > most.nodes)
+    if (++this.#lines > limits.lines || this.#characters > limits.characters || this.entries.size > limits.nodes)
       throw new Problem(
         entry,
-        `a run has at most ${most.lines} lines, ${most.characters >> 20} MiB and ${most.nodes} nodes`,
+        `a run has at most ${limits.lines} lines, ${limits.characters >> 20} MiB and ${limits.nodes} nodes`,
       )
   }
 }
 
 /** A damaged line is a torn one if its writer goes on with a start, or not at all. */
-class Damage {
+class DamagedLines {
   readonly #nodes = new Set<NodeId>()
   /** By node: the damaged line that may be its last, and how many nodes may have written that. */
   readonly #open = new Map<NodeId, { readonly place: Place; writers: number }>()

@@ -3,7 +3,7 @@ import { rec } from '../../../../src/core/value.ts'
 import type { Step } from '../history/history.ts'
 import { type Entry, member, Problem, reading } from './entries.ts'
 import { folded, named, namedIn, nodeIn } from './values.ts'
-import { type Given, givenIn, meanings, unambiguous, type Vocabulary } from './vocabulary.ts'
+import { type LoggedField, loggedFields, lookUp, unambiguous, type Vocabulary } from './vocabulary.ts'
 
 /** A message to one node, or without `to` a signal. */
 export interface Output {
@@ -12,12 +12,12 @@ export interface Output {
 }
 
 /** The lines of one step: an input, and what its node wrote before its next input. */
-export interface Turn {
+export interface LoggedStep {
   readonly entry: Entry
-  readonly act: Step['act']
+  readonly action: Step['act']
   readonly outputs: readonly (Output & { readonly entry: Entry })[]
   /** Of each field the last word. */
-  readonly state: readonly (Given & { readonly entry: Entry })[]
+  readonly state: readonly (LoggedField & { readonly entry: Entry })[]
   /** The node may have died before the step was over. */
   readonly last: boolean
 }
@@ -26,7 +26,7 @@ const follows = (entry: Entry | undefined) =>
   entry?.event === 'send' || entry?.event === 'emit' || entry?.event === 'state'
 
 /** The steps in the lines of one node. `spoken` has the folded names of all specs. */
-export function* turnsOf(entries: readonly Entry[], words: Vocabulary, spoken: ReadonlySet<string>): Generator<Turn> {
+export function* loggedStepsOf(entries: readonly Entry[], vocabulary: Vocabulary, specNames: ReadonlySet<string>): Generator<LoggedStep> {
   let running = false
   for (let from = 0, to = 1; from < entries.length; from = to++) {
     const entry = entries[from] as Entry
@@ -35,37 +35,37 @@ export function* turnsOf(entries: readonly Entry[], words: Vocabulary, spoken: R
     running = entry.event !== 'stop' && entry.event !== 'crash'
     while (running && follows(entries[to])) to++
     const lines = entries.slice(from, to)
-    const act = reading(entry, () => actOf(entry, words))
+    const action = reading(entry, () => actionOf(entry, vocabulary))
     const outputs = lines.flatMap(one =>
-      reading(one, () => outputsOf(one, words, spoken)).map(made => ({ ...made, entry: one })),
+      reading(one, () => outputsOf(one, vocabulary, specNames)).map(made => ({ ...made, entry: one })),
     )
-    const told = lines.flatMap(one =>
-      reading(one, () => givenIn(one, 'state', words)).map(made => ({ ...made, entry: one })),
+    const logged = lines.flatMap(one =>
+      reading(one, () => loggedFields(one, 'state', vocabulary)).map(made => ({ ...made, entry: one })),
     )
-    const state = [...new Map(told.map(one => [one.field, one])).values()]
+    const state = [...new Map(logged.map(one => [one.field, one])).values()]
     const next = entries[to]?.event ?? 'crash'
-    yield { entry, act, outputs, state, last: next === 'start' || next === 'crash' }
+    yield { entry, action, outputs, state, last: next === 'start' || next === 'crash' }
   }
 }
 
-function actOf(entry: Entry, words: Vocabulary): Step['act'] {
+function actionOf(entry: Entry, vocabulary: Vocabulary): Step['act'] {
   const { event, name, mapping } = entry
   if (event === 'stop' || event === 'crash') return event
   if (event !== 'receive' && event !== 'signal' && event !== 'timer') return { input: { kind: 'start' } }
-  const all = meanings(words[event], name, `${words.stack.name} handles no ${event === 'receive' ? 'message' : event}`)
-  const value = namedIn(all[0].thing, member(entry, 'fields'), mapping)
+  const all = lookUp(vocabulary[event], name, `${vocabulary.stack.name} handles no ${event === 'receive' ? 'message' : event}`)
+  const value = namedIn(all[0].item, member(entry, 'fields'), mapping)
   if (event === 'signal') return { input: { kind: 'signal', signal: value } }
   if (event === 'timer')
-    return { input: { kind: 'timer', timer: value }, machine: unambiguous(all, words.stack).machine }
+    return { input: { kind: 'timer', timer: value }, machine: unambiguous(all, vocabulary.stack).machine }
   return { input: { kind: 'message', message: value, from: nodeIn(member(entry, 'from'), mapping, 'from') } }
 }
 
-function outputsOf(entry: Entry, words: Vocabulary, spoken: ReadonlySet<string>): Output[] {
+function outputsOf(entry: Entry, vocabulary: Vocabulary, specNames: ReadonlySet<string>): Output[] {
   const { event, name, mapping } = entry
   if (event !== 'send' && event !== 'emit') return []
   // What only other machines say is a wrong output; what no machine says may be a wrong name.
-  const foreign = !named(words[event], name) && spoken.has(folded(name))
-  const shape = () => meanings(words[event], name, `${words.stack.name} ${event}s no`)[0].thing
+  const foreign = !named(vocabulary[event], name) && specNames.has(folded(name))
+  const shape = () => lookUp(vocabulary[event], name, `${vocabulary.stack.name} ${event}s no`)[0].item
   const message = foreign ? rec({ kind: name }) : namedIn(shape(), member(entry, 'fields'), mapping)
   if (event === 'emit') return [{ message }]
   return [member(entry, 'to')].flat().map(to => ({ message, to: nodeIn(to, mapping, 'to') }))

@@ -3,15 +3,15 @@ import { armed, initialState, type Node, type NodeState, type NodeStep, nodeStep
 import { same } from '../../../../src/core/value.ts'
 import { show } from '../../../../src/explore/model/difference.ts'
 import type { OutsideInput } from '../../../../src/trace/events.ts'
-import { placeOf, postsOf, rejectionAt, type Step } from '../history/history.ts'
+import { locationOf, sentKeysOf, rejectionAt, type Step } from '../history/history.ts'
 import type { Rejection } from '../judgement.ts'
-import { explained, handlerOf, outputMismatch, outputsOf, sayOutput, stateMismatch, without } from './compare.ts'
+import { explained, handlerOf, outputMismatch, outputsOf, formatOutput, stateMismatch, without } from './compare.ts'
 import { type Entry, member, Problem, reading } from './entries.ts'
 import { isObject } from './mapping.ts'
 import type { Role } from './roles.ts'
-import { type Turn, turnsOf } from './logged-steps.ts'
+import { type LoggedStep, loggedStepsOf } from './logged-steps.ts'
 import { named, translated } from './values.ts'
-import { givenIn } from './vocabulary.ts'
+import { loggedFields } from './vocabulary.ts'
 
 /** The lines of one node, put through its machines. */
 export interface Replayed {
@@ -37,12 +37,12 @@ interface Candidate {
   readonly rejection?: Rejection
 }
 
-const mostCandidates = 64
+const maxCandidates = 64
 
-export function replay(entries: readonly Entry[], role: Role, streams: boolean, spoken: ReadonlySet<string>): Replayed {
+export function replay(entries: readonly Entry[], role: Role, streams: boolean, specNames: ReadonlySet<string>): Replayed {
   const node = new Replay(entries, role, streams)
   try {
-    for (const turn of turnsOf(entries, role.words, spoken)) if (!node.take(turn)) break
+    for (const loggedStep of loggedStepsOf(entries, role.vocabulary, specNames)) if (!node.take(loggedStep)) break
     return node.result()
   } catch (error) {
     if (!(error instanceof Problem)) throw error
@@ -65,13 +65,13 @@ class Replay {
     this.#role = role
     this.#streams = streams
     this.#logged = new Set(
-      entries.filter(one => one.event === 'emit').map(one => named(role.words.emit, one.name)?.thing.name),
+      entries.filter(one => one.event === 'emit').map(one => named(role.vocabulary.emit, one.name)?.item.name),
     )
   }
 
   /** False when the spec has no such step. */
-  take(turn: Turn): boolean {
-    const { entry, act } = turn
+  take(loggedStep: LoggedStep): boolean {
+    const { entry, action } = loggedStep
     if (entry.event === 'start') {
       this.#node = reading(entry, () => this.#role.configured(entry))
       this.#incarnation++
@@ -85,14 +85,14 @@ class Replay {
       incarnation: this.#incarnation,
       index: this.#index++,
       node: this.#node as Node,
-      act,
-      posts: [],
+      action,
+      sentKeys: [],
     }
     const next = this.#candidates.flatMap(one =>
-      entry.event === 'start' ? this.#start(one, turn, step) : this.#step(one, turn, step),
+      entry.event === 'start' ? this.#start(one, loggedStep, step) : this.#step(one, loggedStep, step),
     )
     const left = distinct(next.filter(one => !one.rejection))
-    if (left.length > mostCandidates)
+    if (left.length > maxCandidates)
       throw new Problem(
         entry,
         'after this many crashes the persistent state is ambiguous: log "state" after each start',
@@ -114,17 +114,17 @@ class Replay {
   }
 
   /** In the first life `kept` is taken as it is; later it has to be what was saved. */
-  #start(from: Candidate, turn: Turn, step: Step): Candidate[] {
-    const { entry } = turn
-    const told = reading(entry, () => givenIn(entry, 'kept', this.#role.words)).map(one => ({ ...one, entry }))
+  #start(from: Candidate, loggedStep: LoggedStep, step: Step): Candidate[] {
+    const { entry } = loggedStep
+    const logged = reading(entry, () => loggedFields(entry, 'kept', this.#role.vocabulary)).map(one => ({ ...one, entry }))
     const onDisk = (machine: number) =>
-      told.filter(one => one.machine === machine).map(one => [one.field.name, one.value])
+      logged.filter(one => one.machine === machine).map(one => [one.field.name, one.value])
     const kept = from.chain
       ? from.state
       : initialState(step.node).map((one, i) => ({ ...one, ...Object.fromEntries(onDisk(i)) }))
     const state = initialState(step.node, kept)
-    const lost = stateMismatch(told, state)
-    if (!lost) return this.#step({ ...from, state }, turn, { ...step, kept })
+    const lost = stateMismatch(logged, state)
+    if (!lost) return this.#step({ ...from, state }, loggedStep, { ...step, kept })
     const rejection = rejectionAt(step, {
       why: 'it restarts with state that it did not store',
       expected: lost.expected,
@@ -133,31 +133,31 @@ class Replay {
     return [{ state, chain: { step, before: from.chain }, rejection }]
   }
 
-  #step(from: Candidate, turn: Turn, bare: Step): Candidate[] {
+  #step(from: Candidate, loggedStep: LoggedStep, bare: Step): Candidate[] {
     const texts = this.#role.group.stack.machines
     const unmoved = { state: from.state, chain: { step: bare, before: from.chain } }
-    if (typeof bare.act === 'string') {
-      const wrong = stateMismatch(turn.state, from.state)
+    if (typeof bare.action === 'string') {
+      const wrong = stateMismatch(loggedStep.state, from.state)
       return [wrong ? { ...unmoved, rejection: explained(wrong, bare, from.state, texts) } : unmoved]
     }
-    const taken = stepOf(bare.node, from.state, bare.act, turn.entry)
+    const taken = stepOf(bare.node, from.state, bare.action, loggedStep.entry)
     if ('why' in taken)
       return [
-        { ...unmoved, rejection: rejectionAt(bare, { ...taken, ...handlerOf(bare, bare.act, from.state, texts) }) },
+        { ...unmoved, rejection: rejectionAt(bare, { ...taken, ...handlerOf(bare, bare.action, from.state, texts) }) },
       ]
-    const { made, act } = taken
-    const step = { ...bare, act, posts: postsOf(bare.node.self, made) }
+    const { made, action } = taken
+    const step = { ...bare, action, sentKeys: sentKeysOf(bare.node.self, made) }
     const due = outputsOf(made, signal => this.#logged.has(signal))
-    const wrong = outputMismatch(turn, due, this.#streams) ?? stateMismatch(turn.state, made.state)
+    const wrong = outputMismatch(loggedStep, due, this.#streams) ?? stateMismatch(loggedStep.state, made.state)
     if (wrong) return [{ ...unmoved, rejection: explained(wrong, step, from.state, texts) }]
     for (const { effect } of made.effects)
       if (effect.kind === 'emit' && !this.#logged.has(effect.signal.kind)) this.#unlogged.add(effect.signal.kind)
     const after = { state: made.state, chain: { step, before: from.chain } }
-    if (!turn.last) return [after]
-    const [missing] = without(due, turn.outputs)
-    if (missing) this.#unfinished.add(`${placeOf(step)} lacks "${sayOutput(missing)}"`)
+    if (!loggedStep.last) return [after]
+    const [missing] = without(due, loggedStep.outputs)
+    if (missing) this.#unfinished.add(`${locationOf(step)} lacks "${formatOutput(missing)}"`)
     // What a step saves is on disk before anything leaves. A generated node records the whole step first.
-    if (turn.outputs.length > 0 && !turn.entry.generated) return [after]
+    if (loggedStep.outputs.length > 0 && !loggedStep.entry.generated) return [after]
     return [after, from.chain ? from : { ...after, state: from.state }]
   }
 }
@@ -171,10 +171,10 @@ function distinct(all: readonly Candidate[]): Candidate[] {
 function stepOf(
   node: Node,
   state: NodeState,
-  act: OutsideInput,
+  action: OutsideInput,
   entry: Entry,
-): { readonly made: NodeStep; readonly act: OutsideInput } | Pick<Rejection, 'why' | 'expected' | 'found'> {
-  const { input, machine } = act
+): { readonly made: NodeStep; readonly action: OutsideInput } | Pick<Rejection, 'why' | 'expected' | 'found'> {
+  const { input, machine } = action
   if (input.kind === 'timer' && !state[machine ?? 0]?.armed.has(input.timer)) {
     const running = armed(state)
       .map(one => show(one.timer))
@@ -190,7 +190,7 @@ function stepOf(
   }
   try {
     const made = nodeStep(node, state, input, { machine, left: ask })
-    return { made, act: input.kind === 'start' ? act : { ...act, input: { ...input, left } } }
+    return { made, action: input.kind === 'start' ? action : { ...action, input: { ...input, left } } }
   } catch (error) {
     if (!(error instanceof Breach)) throw error
     return { why: `runtime error in the spec at ${error.message}` }
@@ -199,11 +199,11 @@ function stepOf(
 
 function leftIn(entry: Entry, { kind }: Named): number {
   const json = member(entry, 'left')
-  const told = Object.entries(isObject(json) ? json : {}).map(([word, ms]) => ({
+  const logged = Object.entries(isObject(json) ? json : {}).map(([word, ms]) => ({
     name: translated(entry.mapping, word) ?? '',
     ms,
   }))
-  const ms = named(told, kind)?.ms
+  const ms = named(logged, kind)?.ms
   if (Number.isFinite(ms)) return Math.floor(ms as number)
   throw new Problem(entry, `the spec reads left(${kind}) in this step: log "left": {"${kind}": milliseconds}`)
 }

@@ -7,22 +7,22 @@ import { isObject } from './mapping.ts'
 import { named, required, translated, Unreadable, valueIn } from './values.ts'
 
 /** Something of one machine of a stack, under one of its names: `term` or `Raft.term`. */
-export interface Owned<T> {
+export interface MachineItem<T> {
   readonly name: string
   readonly machine: number
-  readonly thing: T
+  readonly item: T
 }
 
 /** What lines can name of a stack, by their event or key. */
 export type Vocabulary = Readonly<
-  Record<'receive' | 'signal' | 'timer' | 'send' | 'emit', readonly Owned<RecordShape>[]> &
-    Record<'state' | 'config' | 'kept', readonly Owned<Field>[]>
+  Record<'receive' | 'signal' | 'timer' | 'send' | 'emit', readonly MachineItem<RecordShape>[]> &
+    Record<'state' | 'config' | 'kept', readonly MachineItem<Field>[]>
 > & { readonly stack: Stack }
 
 export function vocabularyOf(stack: Stack): Vocabulary {
-  const owned = <T extends { readonly name: string }>(of: (machine: AnyMachine) => readonly T[]): Owned<T>[] =>
+  const owned = <T extends { readonly name: string }>(of: (machine: AnyMachine) => readonly T[]): MachineItem<T>[] =>
     stack.machines.flatMap((one, machine) =>
-      of(one).flatMap(thing => [thing.name, `${one.name}.${thing.name}`].map(name => ({ name, machine, thing }))),
+      of(one).flatMap(item => [item.name, `${one.name}.${item.name}`].map(name => ({ name, machine, item }))),
     )
   return {
     ...{ stack, receive: owned(one => one.receives), signal: owned(one => one.hears), timer: owned(one => one.timers) },
@@ -38,7 +38,7 @@ function phaseOf({ phases }: AnyMachine): Field[] {
 }
 
 /** Everything of this name: at least one. */
-export function meanings<T>(known: readonly Owned<T>[], name: string, lack: string): [Owned<T>, ...Owned<T>[]] {
+export function lookUp<T>(known: readonly MachineItem<T>[], name: string, lack: string): [MachineItem<T>, ...MachineItem<T>[]] {
   const first =
     named(known, name) ??
     required(
@@ -49,20 +49,20 @@ export function meanings<T>(known: readonly Owned<T>[], name: string, lack: stri
   return [first, ...known.filter(one => one !== first && one.name === first.name)]
 }
 
-export function unambiguous<T>(all: readonly [Owned<T>, ...Owned<T>[]], { machines }: Stack): Owned<T> {
+export function unambiguous<T>(all: readonly [MachineItem<T>, ...MachineItem<T>[]], { machines }: Stack): MachineItem<T> {
   if (all.length === 1) return all[0]
   const names = all.map(({ machine, name }) => `${machines[machine]?.name}.${name}`)
   throw new Unreadable(`several machines have ${all[0].name}: write ${names.join(' or ')}`)
 }
 
-export interface Given {
+export interface LoggedField {
   readonly machine: number
   readonly field: Field
   readonly value: Value
 }
 
 /** The fields that a line has under this key. A configuration goes to each machine that has one of its name. */
-export function givenIn(entry: Entry, key: 'state' | 'config' | 'kept', words: Vocabulary): Given[] {
+export function loggedFields(entry: Entry, key: 'state' | 'config' | 'kept', vocabulary: Vocabulary): LoggedField[] {
   const json = member(entry, key) ?? {}
   if (!isObject(json)) throw new Unreadable(`${key}: expected an object`)
   // The line itself has other members too; and a generated node may have run an earlier text.
@@ -70,14 +70,14 @@ export function givenIn(entry: Entry, key: 'state' | 'config' | 'kept', words: V
   if (json === entry.json && entry.event !== (key === 'state' ? 'state' : 'start')) return []
   return Object.entries(json).flatMap(([word, value]) => {
     const name = translated(entry.mapping, word, key)
-    if (name === null || (lenient && !named(words[key], name))) return []
-    const all = meanings(
-      words[key],
+    if (name === null || (lenient && !named(vocabulary[key], name))) return []
+    const all = lookUp(
+      vocabulary[key],
       name,
-      `the ${key === 'kept' ? 'durable state' : key} of ${words.stack.name} has no`,
+      `the ${key === 'kept' ? 'durable state' : key} of ${vocabulary.stack.name} has no`,
     )
-    return (key === 'config' ? all : [unambiguous(all, words.stack)]).map(({ machine, thing }) => {
-      return { machine, field: thing, value: valueIn(thing.shape, value, entry.mapping, `${key}.${word}`) }
+    return (key === 'config' ? all : [unambiguous(all, vocabulary.stack)]).map(({ machine, item }) => {
+      return { machine, field: item, value: valueIn(item.shape, value, entry.mapping, `${key}.${word}`) }
     })
   })
 }
