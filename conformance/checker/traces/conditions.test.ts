@@ -94,7 +94,7 @@ const clusters = fc.record({
   alive: fc.subarray([1, 2, 3, 4]),
 })
 
-test('compiled conditions rule as interpreted ones, breaches and their places included', () => {
+test('compiled conditions agree with interpreted ones, including runtime errors and their locations', () => {
   const compiled = compileConditions(program, properties, world)
   const seen = new Map<string, Set<unknown>>(properties.map(({ name }) => [name, new Set()]))
   fc.assert(

@@ -5,20 +5,19 @@ import { emitConditions } from '../../../src/emit/module.ts'
 import type { World } from '../../../src/lang/interpret/frame.ts'
 import type { TExpr, TProgram } from '../../../src/lang/typed.ts'
 
-/** A condition of a spec's text, and the file that it stands in. */
 export interface SourceCondition {
   readonly condition: TExpr
   readonly file: string
 }
 
-/** What compiled conditions ask of a run: machines are told with all of their fields. */
+/** The interface through which compiled conditions read a run. It returns a machine's whole state at once. */
 export interface ConditionWorld extends Omit<World, 'viewField' | 'viewConfig'> {
   readonly viewState: (node: NodeId, machine: string) => Readonly<Record<string, Value>>
 }
 
 /**
- * Conditions over views, compiled to JavaScript by the generator of the reducers: asked at every event, they take a tenth of what the
- * interpreter needs. None may look at configurations. In the order given.
+ * Compiles conditions to JavaScript, and returns them in the given order. They are evaluated at every event, and take a tenth of the
+ * interpreter's time. They must not read configurations.
  */
 export function compileConditions(program: TProgram, all: readonly SourceCondition[], world: ConditionWorld): (() => unknown)[] {
   const module = (file: string) => [...program.modules.values()].find(one => one.file === file)?.name ?? ''

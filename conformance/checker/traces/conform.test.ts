@@ -31,7 +31,7 @@ beforeAll(async () => {
 afterAll(() => rmSync(folder, { recursive: true }))
 
 let count = 0
-/** Judges these traces, one file a node. */
+/** Checks these traces, with one file for each node. */
 function judge(lines: Lines, mixed = false) {
   const place = path.join(folder, String(count++))
   const files = [...lines].map(([node, text]) => {
@@ -59,7 +59,7 @@ function tampered(
   return { lines: new Map(run).set(node, own), at: at + 1 }
 }
 
-describe('judging a recorded run', () => {
+describe('validating a recorded run', () => {
   it('accepts what was recorded, a crash and a restart included', () => {
     const judgement = judge(run)
     expect(judgement).toMatchObject({ judgement: 'accepted', nodes: [1, 2, 3], lives: 4, crashes: 1, unverified: 0 })
@@ -81,7 +81,7 @@ describe('judging a recorded run', () => {
     ])
   })
 
-  it('accepts the same events in one file, and in a file for each life', () => {
+  it('accepts the same events in one file, and in a file for each incarnation', () => {
     const timed = [...run.values()].flatMap(lines =>
       lines.map((line, i) => ({
         line,
@@ -124,16 +124,16 @@ describe('judging a recorded run', () => {
     })
   })
 
-  it('accepts a life that a crash cut off in the middle of a line', () => {
+  it('accepts an incarnation that a crash cut off in the middle of a line', () => {
     const torn = [...(run.get(3) as string[])]
     const second = torn.findLastIndex(line => line.includes('"muster"'))
     const last = torn.splice(second).slice(0, 1)
     torn.push((torn.pop() as string).slice(0, 50), ...last)
-    // What the cut-off event sent has reached the others, so only this node's trace is judged.
+    // What the cut-off event sent has reached the others, so only this node's trace is checked.
     expect(judge(new Map([[3, torn]]))).toMatchObject({ judgement: 'accepted', crashes: 1, lives: 1 })
   })
 
-  it('takes the messages of nodes without a trace as they come', () => {
+  it('accepts messages from untraced nodes unverified', () => {
     const judgement = judge(new Map([...run].filter(([node]) => node !== 2)))
     expect(judgement.judgement).toBe('accepted')
     expect(judgement.unverified).toBeGreaterThan(10)
@@ -155,7 +155,7 @@ describe('judging a recorded run', () => {
   })
 
   it('rejects an effect that a guard stops, and names the guard', () => {
-    // A stranger's token: the spec drops it and changes little; the trace says it was passed on.
+    // A token from a non-member: the spec drops it and changes little; the trace says it was passed on.
     const token = tampered(
       2,
       e =>
@@ -288,7 +288,7 @@ describe('judging a recorded run', () => {
     expect(judgement.judgement === 'rejected' && judgement.rejection.why).toContain(why)
   })
 
-  it('rejects a node that comes back without what it had on disk', () => {
+  it('rejects a node that restarts without its persistent state', () => {
     const { lines, at } = tampered(
       3,
       e => e.input.kept !== undefined,
@@ -310,7 +310,7 @@ describe('judging a recorded run', () => {
     expect(judge(forgot.lines)).toMatchObject({ judgement: 'rejected', rejection: { node: 3, line: forgot.at } })
   })
 
-  it('is undetermined about another text of a machine, and about what is no trace', () => {
+  it('is undetermined about another version of a machine, and about a file that is not a trace', () => {
     const own = (run.get(1) as string[]).map(line => line.replace(/"hash":"[0-9a-f]+"/, '"hash":"1234"'))
     const other = judge(new Map([[1, own]]))
     expect(other).toMatchObject({
@@ -337,8 +337,8 @@ describe('judging a recorded run', () => {
     })
   })
 
-  it('judges alike whether lines are as the recorder writes them or not, forged ones included', () => {
-    // With a space behind it a line is parsed, validated and decoded in whole, and its places are the same.
+  it('gives the same verdict whether lines are as the recorder writes them or not, forged ones included', () => {
+    // A trailing space forces a full parse and validation of the line, without moving its columns.
     const spaced = (lines: Lines) => new Map([...lines].map(([node, own]) => [node, own.map(line => `${line} `)]))
     const both = (lines: Lines) => {
       const [whole, other] = [judge(lines), judge(spaced(lines))]
@@ -365,7 +365,7 @@ describe('judging a recorded run', () => {
     for (const count of Object.values(seen)) expect(count).toBeGreaterThan(0)
   })
 
-  it('judges the properties of the model over all nodes', () => {
+  it('checks the properties of the model over all nodes', () => {
     const model = { ...laws, judgeOf: () => onlyOnce }
     let installed = 0
     const onlyOnce = {

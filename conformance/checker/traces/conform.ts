@@ -1,3 +1,8 @@
+/*
+ * Trace validation for nodes that run generated reducers. `merge` puts the events of all files in a causal order, `life` replays each
+ * incarnation of a node, and `properties` checks monitors and invariants along that order. For a user's own machines, `history/` checks
+ * the properties in all orders that the traces allow. `plain/` validates the traces of other implementations.
+ */
 import type { Diagnostic } from '../../../src/core/diagnostic.ts'
 import { type AnyMachine, Breach, type Context, type Named, type NodeId } from '../../../src/core/machine.ts'
 import type { Node, NodeState, Stack } from '../../../src/core/stack.ts'
@@ -16,35 +21,32 @@ import { beginLife, type Kept, type Life, type Opened, type ReplayFailure } from
 import { type IncarnationKey, merge, type Next } from './merge.ts'
 import { type Sends, sends } from './sends.ts'
 
-/** What traces are judged by. */
+/** The reducers and properties that traces are checked against. */
 export interface Laws {
-  /** Whenever a node's trace shows it down, it may have run corosync. Its messages of those times are taken as they come. */
+  /** A node may have run corosync while its trace shows it down, so its messages from those periods are not verified. */
   readonly mixed?: boolean
-  /** The reducer of this name from the text with this hash; `undefined` when it is not here, with what is here instead. */
+  /** Returns the reducer with this name and source hash, or the reason why it is unavailable. */
   readonly machineOf: (name: string, hash: string) => AnyMachine | { readonly missing: string }
-  /**
-   * Judges a run of these stacks as a whole; made when the first header says what ran and which model it knows. Monitors and
-   * properties of the names in `without` do not judge.
-   */
+  /** Creates the checker for a run of these stacks. It skips the monitors and properties named in `without`. */
   readonly judgeOf: (
     stacks: readonly Stack[],
     model: string | undefined,
     without: ReadonlySet<string>,
   ) => PropertyChecker | { readonly none: string }
-  /** Takes the place of `judgeOf` where it gives a judge: for an author's machines. */
+  /** Returns a checker for a user's own machines, which then replaces that of `judgeOf`. */
   readonly historyJudgeOf?: (stacks: readonly Stack[], model: string | undefined) => HistoryChecker | undefined
 }
 
-/** Judges the properties when all steps are known. */
+/** Checks the properties once all steps are known. */
 export type HistoryChecker = (history: History, coverage: Coverage) => Judgement
 
-/** Monitors and properties over all nodes. Gives the property that broke, in words. */
+/** Checks monitors and invariants over all nodes, event by event. */
 export interface PropertyChecker {
   readonly properties: readonly string[]
   readonly notes: readonly string[]
-  /** Told of each node what it runs, before anything else of it. */
+  /** Registers the stack of a node. It is called before the node's first event. */
   readonly runs?: (node: NodeId, stack: Stack) => void
-  /** Laws of monitors that could not be evaluated, while the others judged on. */
+  /** The assertions of monitors that raised a runtime error. The others were still checked. */
   readonly broken?: () => readonly BrokenLaw[]
   readonly after: (node: NodeId, state: NodeState, signals: readonly Named[], time?: number) => Violation | undefined
   readonly down: (node: NodeId, crashed: boolean) => Violation | undefined
@@ -55,14 +57,14 @@ export interface Violation {
   readonly property: string
   readonly why: string
   readonly site?: Rejection['site']
-  /** It could not be evaluated, and why: that is a fault of Muster. */
+  /** The property raised a runtime error, which `why` describes. That is a bug in Muster. */
   readonly broken?: boolean
 }
 
 /**
- * Judges the traces of one run: each node's inputs go through its reducers, effects and states must be those recorded,
- * every received message must have been sent, and the monitors and properties of the model must hold in the causal
- * order of all nodes. One pass; time and memory grow with the events, memory by 16 to 32 bytes for each message sent.
+ * Validates the traces of one run. Each node's inputs are replayed through its reducers, and must yield the recorded effects and states.
+ * Every received message must have been sent, and the model's monitors and invariants must hold in the merged order. A pass takes linear
+ * time, and 16 to 32 bytes for each message sent.
  */
 export function conform(files: readonly string[], laws: Laws): Judgement {
   const broken: BrokenLaw[] = []
@@ -70,37 +72,36 @@ export function conform(files: readonly string[], laws: Laws): Judgement {
   for (;;) {
     const judgement = new Validation(laws, broken, stacks).judge(files)
     if ('judgement' in judgement) return judgement
-    // Only on the way it turns out that nodes run different stacks: another model is about them.
+    // The pass found a new stack. Restart with it, since the set of stacks selects the model.
     if ('machines' in judgement) stacks.push(judgement)
-    // What cannot be evaluated rejects nothing, and must not keep the others from judging.
+    // A property raised a runtime error. That rejects nothing: restart without it.
     else broken.push(judgement)
   }
 }
 
-/** The property that could not be evaluated. */
 function evaluationError({ property, why, broken }: Violation, at: string): BrokenLaw | undefined {
   return broken ? { law: property, why, at } : undefined
 }
 
 class Validation {
   readonly #laws: Laws
-  /** Left out. */
+  /** The properties that this pass skips. */
   readonly #broken: readonly BrokenLaw[]
-  /** What some nodes run, the first first; empty before that is known. */
+  /** The stacks that earlier passes found, in order of appearance. */
   readonly #stacks: readonly Stack[]
   readonly #sends: Sends = sends()
   readonly #inputs = inputs()
   readonly #headers = new Map<string, Opened>()
   readonly #incarnations = new Map<string, Life>()
-  /** What the last finished life of each node left. */
+  /** The persistent states that each node's last finished incarnation may have left. */
   readonly #storedStates = new Map<NodeId, readonly Kept[]>()
   readonly #losses = new Map<NodeId, number>()
   readonly #traced = new Set<NodeId>()
-  /** Nodes between the first and the last event of a life. */
+  /** The nodes that are between the first and the last event of an incarnation. */
   readonly #up = new Set<NodeId>()
   /** Nodes whose trace has lost its beginning by rotation. */
   readonly #truncated = new Set<NodeId>()
-  /** Of the latest header of each node: what its messages are decoded by. */
+  /** Each node as its latest header describes it, for decoding its messages. */
   readonly #nodes = new Map<NodeId, Node>()
   #checker: PropertyChecker | undefined
   #historyChecker: HistoryChecker | undefined
@@ -116,10 +117,7 @@ class Validation {
     this.#stacks = stacks
   }
 
-  /**
-   * A property that cannot be evaluated ends it: it is to be judged again without; and so does a stack that was not known before: it
-   * is to be judged again with it.
-   */
+  /** Runs one pass. It ends early with a property that raised a runtime error, or with a new stack. */
   judge(files: readonly string[]): Judgement | BrokenLaw | Stack {
     for (const next of merge(files, event => this.#causalityTest(event))) {
       const end = this.#take(next)
@@ -153,7 +151,7 @@ class Validation {
     }
   }
 
-  // ---------------------------------------------------------------- lives
+  // ---------------------------------------------------------------- incarnations
 
   #open({ header, life, at }: Extract<Next, { kind: 'header' }>): Judgement | Stack | undefined {
     this.#traced.add(header.node)
@@ -183,7 +181,7 @@ class Validation {
     return life.losses > (this.#losses.get(life.node) ?? 0) ? this.#stateLost(life, at) : undefined
   }
 
-  /** Monitors need the whole history, and any message may have been sent in what is gone. */
+  /** Stops checking properties: monitors need the whole history. Any message may have been sent in the lost part. */
   #truncate(node: NodeId): void {
     this.#truncated.add(node)
     this.#checker = this.#historyChecker = undefined
@@ -194,7 +192,7 @@ class Validation {
 
   #stateLost({ node, losses }: IncarnationKey, at: LinePlace): Judgement | undefined {
     const message = `node ${node} restarts with lost or stale persistent state at ${at.file}:${at.line}`
-    // The world of an author's model has no such fault.
+    // The model of a user's own machines has no such fault.
     if (this.#historyChecker) return this.#undetermined([message], [problemAt(at, 'TR003', ['incarnation'], message)])
     this.#losses.set(node, losses)
     this.#storedStates.delete(node)
@@ -256,8 +254,8 @@ class Validation {
   }
 
   /**
-   * Asks whether an event may come, now or later. Messages of nodes that have no trace here are taken as they come; what cannot be
-   * read is for the replay to refuse.
+   * Returns a test of whether the event is causally enabled: a received message must have been sent. Messages from untraced nodes pass,
+   * and so do undecodable ones, which the replay rejects.
    */
   #causalityTest(event: Event): () => boolean {
     if (kindOf(event) !== 'message') return always
@@ -332,7 +330,7 @@ const noChecker = 'no property checker is set up'
 
 const nameOf = (life: IncarnationKey) => `${life.node}.${life.losses}.${life.incarnation}`
 
-/** The stack that a header names, configured as it says. */
+/** Builds and configures the stack that a header describes. */
 function nodeOf(
   header: Header,
   laws: Laws,

@@ -1,13 +1,13 @@
 import type { Json, JsonPath } from '../../../src/trace/values.ts'
 
-/** The first place where two JSON values differ; `undefined` in it is "nothing there". */
+/** The first difference between two JSON values. `undefined` stands for a missing value. */
 export interface Difference {
   readonly path: JsonPath
   readonly expected: Json | undefined
   readonly found: Json | undefined
 }
 
-/** Objects are equal when they have equal members, in any order. The nesting is that of the expected value. */
+/** Compares objects regardless of the order of their members. The recursion is no deeper than the expected value. */
 export function firstDifference(expected: Json | undefined, found: Json | undefined): Difference | undefined {
   if (expected === found) return undefined
   const [a, b] = [expected, found]

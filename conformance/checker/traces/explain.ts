@@ -5,10 +5,10 @@ import type { Event, TraceEffect } from '../../../src/trace/format.ts'
 import { type Json, type JsonPath, show } from '../../../src/trace/values.ts'
 import { firstDifference } from './difference.ts'
 
-/** Why a step that the trace has is not the step that the spec takes, with the line of the spec that decided. */
+/** The difference between a recorded step and the spec's step, with the line of the spec that decided it. */
 export interface Explanation {
   readonly why: string
-  /** Leads from the event to the part that differs. */
+  /** The path from the event to the part that differs. */
   readonly path: JsonPath
   readonly site?: Site
   readonly expected?: string
@@ -24,10 +24,9 @@ interface Evaluated {
 }
 
 /**
- * Takes the step again with the reducers watched, and finds the first thing in which the recorded step differs: an
- * effect, else a field of the state. An effect that the spec does not cause was stopped by a condition: the first
- * guard (`when`) that did not hold in the machine concerned, else the last `if`. A field has another value because of
- * the last assignment to it, or because a guard came before any.
+ * Repeats the step with instrumented reducers, and finds the first difference from the recorded step: in the effects, or else in the
+ * state. An effect that the spec lacks is attributed to the first false guard (`when`) of its machine, or else to the last false `if`. A
+ * differing field is attributed to its last assignment, or else to such a condition.
  */
 export function explain(node: Node, before: NodeState, outside: OutsideInput, event: Event): Explanation {
   const evaluated: Evaluated[] = []
@@ -93,7 +92,7 @@ function differingEffect(
       ...siteOf(lastTrueCondition(evaluated, indexOf(node, expected.machine))),
     }
   }
-  // The effect that came too early, or was left out: whichever of the two lists goes on without it.
+  // The expected effect was omitted if it does not occur later in the trace. Otherwise the recorded one is premature or extra.
   const omitted = expected && (!actual || recorded.slice(at).every(one => !equal(one, expected)))
   if (omitted)
     return {
@@ -145,7 +144,7 @@ function differingField(
   return { why: `${node.stack.name} has no field ${show(unknown)}`, path: ['changed', unknown] }
 }
 
-/** Compared with this every field of a state has changed. */
+/** Every field of a state counts as changed when it is compared with this one. */
 const emptyState = {} as never
 
 function failedCondition(evaluated: readonly Evaluated[], machine: number | undefined): Evaluated | undefined {
@@ -172,14 +171,13 @@ function equal(a: TraceEffect, b: TraceEffect): boolean {
   return firstDifference(a as unknown as Json, b as unknown as Json) === undefined
 }
 
-/** The name of what an effect carries. */
+/** The name of an effect's message, signal, timer or assertion. */
 function payloadName(effect: TraceEffect): unknown {
   if (effect.kind === 'failed') return effect.property
   const carried = effect.kind === 'send' ? effect.message : effect.kind === 'emit' ? effect.signal : effect.timer
   return typeof carried === 'object' && carried !== null && 'kind' in carried ? carried.kind : undefined
 }
 
-/** An effect in a few words. */
 function describeEffect(effect: TraceEffect): string {
   const name = String(payloadName(effect))
   switch (effect.kind) {

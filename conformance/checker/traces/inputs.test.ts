@@ -29,7 +29,7 @@ function received(text: string): WrittenEvent {
   return WrittenEvent.of(Buffer.from(line), 0, line.length) as WrittenEvent
 }
 
-test('a message that was sent lately is the same when it is received, and any other is made of its text', () => {
+test('a recently sent message comes from the cache, and any other is decoded', () => {
   const { note, take } = inputs()
   const [sent, other] = [message(3), message(4)]
   note(shape, sent, textOf(shape, sent))
@@ -39,7 +39,7 @@ test('a message that was sent lately is the same when it is received, and any ot
   expect(made).toEqual({ input: { kind: 'message', from: 2, message: other } })
 })
 
-test('what was sent a long time ago is made of its text again', () => {
+test('a message that was sent long ago is decoded again', () => {
   const { note, take } = inputs()
   const old = message(3)
   note(shape, old, textOf(shape, old))
@@ -49,7 +49,7 @@ test('what was sent a long time ago is made of its text again', () => {
   expect(found).toEqual({ input: { kind: 'message', from: 2, message: old } })
 })
 
-test('a message that was sent is refused where it is out of its range, or where its words mean another thing', () => {
+test('a message that was sent is refused if it is out of range, or if the receiver gives it another type', () => {
   const { note, see, take } = inputs()
   const wide = message(9)
   note(shape, wide, textOf(shape, wide))

@@ -6,19 +6,19 @@ import { decodeInput, type OutsideInput, type Unsuitable } from '../../../src/tr
 import type { Event } from '../../../src/trace/format.ts'
 import { WrittenEvent } from '../../../src/trace/written.ts'
 
-/** The inputs of events. Whoever receives a message that was sent lately need not make it of its text again. */
+/** Decodes the inputs of events. Recently sent messages are cached by their text, so their receipt needs no decoding. */
 export interface Inputs {
-  /** Notes a message that was sent, and the text of it. */
+  /** Caches a sent message under its text. */
   readonly note: (shape: RecordShape, message: Named, text: string) => void
-  /** Of an event that may be asked for again. */
+  /** Decodes an event's input, and retains the result for `take`. */
   readonly see: (stack: Stack, event: Event) => OutsideInput | Unsuitable
-  /** Of an event that was seen or not, for the last time. */
+  /** Returns an event's input, and drops any retained result. */
   readonly take: (stack: Stack, event: Event) => OutsideInput | Unsuitable
 }
 
 /**
- * Messages are known for this many characters of their texts together, and for as many again. Few: what is received is mostly what
- * was sent just before, and what stays for longer is copied about by the collection of garbage.
+ * The size of each of the cache's two generations, in characters. It is small because most messages are received soon after they are
+ * sent, and the garbage collector copies objects that live longer.
  */
 const generationSize = 1 << 14
 
@@ -26,14 +26,14 @@ export function inputs(): Inputs {
   let latest = new Map<string, { readonly shape: RecordShape; readonly message: Named }>()
   let previous = latest
   let size = 0
-  /** No more than there are traces: each has one event that is next. */
+  /** Holds at most one event for each trace: its next one. */
   const seen = new Map<Event, OutsideInput | Unsuitable>()
 
   function sent(stack: Stack, text: string): Named | undefined {
     const known = latest.get(text) ?? previous.get(text)
     if (!known) return undefined
     const { shape, message } = known
-    // Another text of a machine may mean another thing by the same words; and what is sent is held to its ranges where it is received.
+    // Another version of a machine may give the same text another type, and the receiver must check the ranges of values.
     return receives(stack).get(message.kind) === shape && misfit(shape, message) === undefined ? message : undefined
   }
 
@@ -66,7 +66,7 @@ export function inputs(): Inputs {
 
 const received = new WeakMap<Stack, ReadonlyMap<string, RecordShape>>()
 
-/** What a stack takes a message of each name for: the lowest machine that receives such says it. */
+/** The type of each message that a stack receives, by name. The lowest machine that receives the name decides. */
 function receives(stack: Stack): ReadonlyMap<string, RecordShape> {
   let result = received.get(stack)
   if (!result) {

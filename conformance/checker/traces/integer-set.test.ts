@@ -2,8 +2,8 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { IntegerSet } from './integer-set.ts'
 
-test('a set of numbers has what was put into it, and nothing else', () => {
-  // Few different low bits: places are taken, and the next ones looked at.
+test('a set of numbers contains exactly the numbers that were added', () => {
+  // The low bits take few values, which forces collisions and probing.
   const near = fc.integer({ min: 0, max: 300 }).map(n => (n % 5) * 2 ** 32 + (n >> 3))
   const any = fc.oneof(near, fc.maxSafeNat(), fc.constantFrom(0, Number.MAX_SAFE_INTEGER))
   fc.assert(

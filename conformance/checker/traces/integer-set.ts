@@ -1,6 +1,6 @@
-/** A set of whole numbers from 0 to 2^53 - 1 that grows: eight bytes a place, of which a quarter to a half are taken. */
+/** A hash set of integers from 0 to 2^53 - 1, with linear probing. A slot takes eight bytes; the load factor is at most a half. */
 export class IntegerSet {
-  /** Each number and one more, since 0 is an empty place. */
+  /** A slot holds its number plus 1, since 0 marks an empty slot. */
   #slots = new Float64Array(64)
   #size = 0
 
@@ -16,7 +16,7 @@ export class IntegerSet {
     if (2 * this.#size >= this.#slots.length) this.#grow()
   }
 
-  /** Where this is, or the empty place where it belongs. */
+  /** Returns the slot that holds the entry, or the empty slot where it belongs. */
   #slotOf(entry: number): number {
     const slots = this.#slots
     const mask = slots.length - 1

@@ -2,41 +2,41 @@ import type { Diagnostic } from '../../../src/core/diagnostic.ts'
 import type { NodeId, Site } from '../../../src/core/machine.ts'
 import type { Temporal } from '../../../src/lang/tree.ts'
 
-/** What is said of a recorded run. Exit codes: 0, 1, 2. */
+/** The verdict on a recorded run. */
 export type Judgement =
-  /** Every event is one that the spec takes, with just these effects, and every property held throughout. */
+  /** Every event is a step of the spec with exactly the recorded effects, and every property held throughout. */
   | ({ readonly judgement: 'accepted' } & Coverage)
   | ({ readonly judgement: 'rejected'; readonly rejection: Rejection } & Coverage)
-  /** Nothing can be said: the file is no trace, or of a spec that is not here, or a law broke off, by a fault of Muster. */
+  /** There is no verdict: for example, a file is not a trace, its spec is unavailable, or a property raised a runtime error. */
   | ({
       readonly judgement: 'undetermined'
       readonly reasons: readonly string[]
       readonly diagnostics: readonly Diagnostic[]
     } & Coverage)
 
-/** How far the judging went. */
+/** The extent of the check. */
 export interface Coverage {
-  /** In the merged order of all nodes, before the rejection if there is one: the longest accepted prefix. */
+  /** The length of the longest accepted prefix of the merged order. */
   readonly events: number
   readonly nodes: readonly NodeId[]
-  /** Of booth members, by id. */
+  /** The addresses of booth members, by id. */
   readonly addresses?: Readonly<Record<string, string>>
   readonly lives: number
   readonly crashes: number
-  /** Messages that were received from nodes whose trace is not here: taken as they are. */
+  /** The number of messages received from untraced nodes, whose sending cannot be verified. */
   readonly unverified: number
   readonly properties: readonly string[]
-  /** What was not judged, and why. */
+  /** The checks that were skipped, with reasons. */
   readonly notes: readonly string[]
-  /** The rest is for an author's machines, whose runs are judged as a whole. */
+  /** This and the following fields are set for a user's own machines, whose runs are checked as a whole. */
   readonly model?: string
-  /** What told the order of the steps of different nodes. */
+  /** The evidence by which the steps of different nodes were ordered. */
   readonly order?: 'lines' | 'times' | 'messages'
   /** Absent when a step was not the spec's. */
   readonly outcomes?: readonly Outcome[]
 }
 
-/** What a run says of one property, or of the assertions of one monitor. */
+/** The result for one property, or for the assertions of one monitor. */
 export interface Outcome {
   readonly name: string
   readonly kind: Temporal | 'monitor'
@@ -46,7 +46,7 @@ export interface Outcome {
     | ('seen' | 'not seen')
     | ('met' | 'open' | 'not triggered')
     | 'not judged'
-  /** Where, or why; may be empty. */
+  /** A location or a reason. It may be empty. */
   readonly detail: string
 }
 
@@ -58,19 +58,19 @@ export interface Rejection {
   readonly column: number
   readonly node: NodeId
   readonly incarnation: number
-  /** Of the event within its life. */
+  /** The index of the event within its incarnation. */
   readonly index: number
   readonly time: number
-  /** The input, in one line of words. */
+  /** A one-line description of the input. */
   readonly input: string
   readonly why: string
-  /** The guard that refused, the condition that went the other way, or the assignment that gave another value. */
+  /** The guard, condition or assignment of the spec that explains the difference. */
   readonly site?: Site
-  /** Of a plain trace: where the spec takes the input. */
+  /** For a plain trace: the spec's handler of the input. */
   readonly handler?: Omit<Site, 'kind'>
   readonly expected?: string
   readonly found?: string
-  /** Every condition that the step asked, in order, with its answer. */
+  /** Every condition that the step evaluated, in order, with its result. */
   readonly way: readonly { readonly site: Site; readonly held: boolean }[]
 }
 

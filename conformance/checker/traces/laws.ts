@@ -9,7 +9,7 @@ import { isAuthors } from './own.ts'
 import { modelFor, propertyChecker } from './properties.ts'
 import { readsOf } from './reads.ts'
 
-/** Judging by the machines and models of a program. A trace of another text of a machine is not judged. */
+/** Links the machines and models of a program. A trace of another version of a machine is not checked. */
 export async function lawsOf(program: TProgram, model?: string): Promise<Laws> {
   const machineOf = await linkMachines(program)
   const known = machinesOf(program)
@@ -44,7 +44,7 @@ export async function lawsOf(program: TProgram, model?: string): Promise<Laws> {
   }
 }
 
-/** A monitor that judges on where one of its laws breaks off. */
+/** Wraps a monitor so that a runtime error in one assertion does not stop the others from being checked. */
 function faultTolerant(machine: AnyMachine, program: TProgram) {
   const { step, broken } = stepper(lawsOneByOne(machine, program))
   const checked: AnyMachine = {
@@ -58,7 +58,7 @@ function faultTolerant(machine: AnyMachine, program: TProgram) {
   return { machine: checked, broken }
 }
 
-/** Models without the monitors and properties of these names; what reads a monitor goes with it. */
+/** Removes the named monitors and properties. If a model loses a monitor, it also loses the properties that read any monitor. */
 function withoutProperties(program: TProgram, without: ReadonlySet<string>): TProgram {
   const reduced = (model: TModel): TModel => {
     const monitors = model.monitors.filter(one => !without.has(one.name))

@@ -11,17 +11,17 @@ import { firstDifference } from './difference.ts'
 import { type Explanation, explain } from './explain.ts'
 import type { Inputs } from './inputs.ts'
 
-/** One life of a node, replayed event by event through the reducers. */
+/** One incarnation of a node, from a process start to its stop or crash, replayed through the reducers. */
 export interface Life {
   readonly header: Header
   readonly node: Node
   readonly self: NodeId
-  /** The next event of this life: what the step was, or why the spec has no such step. */
+  /** Replays the next event. Returns the step, or the reason why the spec has no such step. */
   readonly replay: (event: Event) => Replayed | ReplayFailure
   readonly state: () => NodeState
   readonly configured: () => Node
   readonly stopped: () => boolean
-  /** What may be on this node's disk now: after the last step, or (a crash came before the write) before it. */
+  /** The possible persistent states: that after the last step, and that before it if a crash may have preceded the write. */
   readonly onDisk: () => readonly Kept[]
 }
 
@@ -32,7 +32,7 @@ export interface Replayed {
   /** Absent for `stop` and `configure`. */
   readonly step?: NodeStep
   readonly outside?: OutsideInput
-  /** Of a start: the state before it, and whether that shows the last step of the life before not to have reached the disk. */
+  /** For a start: the restored state, and whether it shows that the previous incarnation's last step was not stored. */
   readonly kept?: NodeState
   readonly unsaved?: boolean
 }
@@ -40,7 +40,7 @@ export interface Replayed {
 export interface ReplayFailure {
   readonly ok: false
   readonly why: string
-  /** Leads from the event to what is wrong with it. */
+  /** The path from the event to its faulty part. */
   readonly path: JsonPath
   readonly explanation?: Explanation
   readonly expected?: string
@@ -49,14 +49,14 @@ export interface ReplayFailure {
 
 type Start = Extract<TraceInput, { kind: 'start' }>
 
-/** A header, and what it says. `snapshot`: the state from which it resumes. */
+/** A decoded header. `snapshot` is the state from which a rotated file resumes. */
 export interface Opened {
   readonly header: Header
   readonly node: Node
   readonly snapshot?: NodeState
 }
 
-/** `disk` is what the life before may have left; absent when there was none in the trace. What it sends is noted among the inputs. */
+/** `disk` lists the states that the previous incarnation may have stored, if it was traced. Sent messages are cached in the inputs. */
 export function beginLife(
   { header, node, snapshot }: Opened,
   disk: readonly Kept[] | undefined,
@@ -99,7 +99,7 @@ export function beginLife(
     return undefined
   }
 
-  /** A life begins with nothing, or with what the one before it had on disk. */
+  /** Restores the persistent state, which must be one that the previous incarnation may have stored. */
   function restore(kept: Kept | undefined): { readonly state: NodeState } | Unsuitable {
     const path: JsonPath = ['input', 'kept']
     const fresh = initialState(node)
@@ -135,7 +135,7 @@ export function beginLife(
     return { ok: true, step: result, outside }
   }
 
-  /** Most effects are written as the recorder writes them, and so compared as texts. */
+  /** Compares the effects as text first, which succeeds for most lines that the recorder wrote. */
   function effectsMatch(event: Event, { effects }: NodeStep): boolean {
     const text = effectsText(node.stack, effects, note)
     if (event instanceof WrittenEvent && event.effectsText === text) return true

@@ -4,20 +4,20 @@ import type { Event, Header } from '../../../src/trace/format.ts'
 import type { Line, LinePlace } from '../../../src/trace/read.ts'
 import { joinSegments } from './segments.ts'
 
-/** What comes next in the one order of all nodes. */
+/** The next item in the merged order of all nodes. */
 export type Next =
   | { readonly kind: 'header'; readonly header: Header; readonly life: IncarnationKey; readonly at: LinePlace }
   | { readonly kind: 'event'; readonly event: Event; readonly life: IncarnationKey; readonly at: LinePlace }
-  /** No more events of this life will come. */
+  /** The incarnation has no more events. */
   | { readonly kind: 'over'; readonly life: IncarnationKey }
-  /** Every file goes on with a message that nobody has sent. The earliest of them. */
+  /** Every file continues with the receipt of a message that was not sent. This is the earliest of those events. */
   | { readonly kind: 'stuck'; readonly event: Event; readonly life: IncarnationKey; readonly at: LinePlace }
   | { readonly kind: 'problem'; readonly diagnostic: Diagnostic }
 
 export interface IncarnationKey {
   readonly node: NodeId
   readonly incarnation: number
-  /** How often this file has shown the node to lose its persistent state, and with it the count of its incarnations. */
+  /** How often the node has lost its persistent state in this file, which resets its incarnation number. */
   readonly losses: number
 }
 
@@ -25,16 +25,16 @@ interface Head {
   readonly event: Event
   readonly life: IncarnationKey
   readonly at: LinePlace
-  /** What was sent once stays sent: asked until it is true, and never again. */
+  /** Tests whether the event's message has been sent. `sent` caches a positive result. */
   readonly wasSent: () => boolean
   sent: boolean
 }
 
 interface Source {
   readonly lines: Iterator<Line>
-  /** The life that each node of this file is in. */
+  /** The current incarnation of each node in this file. */
   readonly lives: Map<NodeId, IncarnationKey>
-  /** Of the last event of each node. */
+  /** The time of each node's last event. */
   readonly times: Map<NodeId, number>
   /** The line that was read ahead, if any. */
   readonly ahead: Line[]
@@ -42,10 +42,9 @@ interface Source {
 }
 
 /**
- * The events of several files in one order: lines of one file stay in their order, a message comes after its sending
- * (what `asksFor` gives answers for what has come out so far), and among those that may come next the one with the lowest time
- * comes first, then that of the lowest node. Deterministic, and reads each file once; lives that are open at the same
- * time in several files are held back until the earlier one is over.
+ * Merges the events of several files into one causal order. The lines of a file keep their order, and a message is received after it was
+ * sent, which `causalityTest` decides from the events yielded so far. Among the enabled events, the lowest time comes first, then the
+ * lowest node id. An incarnation waits until the node's earlier ones in other files have ended. Each file is read once.
  */
 export function* merge(files: readonly string[], causalityTest: (event: Event) => () => boolean): Generator<Next> {
   const sources: Source[] = joinSegments(files).map(lines => ({
@@ -61,7 +60,7 @@ export function* merge(files: readonly string[], causalityTest: (event: Event) =
     const free = sources.filter(({ head }) => head && !heldBack(head, sources))
     if (free.length === 0) return
     const first = free.reduce(earlier)
-    // Others are asked only where it is not this one: most have yet to be sent what the first is about to bring about.
+    // Test the others only if the earliest is not enabled: most of them wait for a message that it is about to send.
     const ready = isSent(first) ? first : free.filter(isSent).reduce<Source | undefined>(earlier, undefined)
     const source = ready ?? first
     const { event, life, at } = source.head as Head
@@ -71,7 +70,7 @@ export function* merge(files: readonly string[], causalityTest: (event: Event) =
   }
 }
 
-/** Reads up to the next event; headers, ends of lives and problems on the way come out at once. */
+/** Reads up to the next event, and yields the headers, ends of incarnations and problems before it. */
 function* advance(source: Source, causalityTest: (event: Event) => () => boolean): Generator<Next> {
   delete source.head
   for (;;) {
@@ -112,7 +111,7 @@ function startsLater(source: Source, node: NodeId): boolean {
   return line?.kind === 'event' && line.event.node === node && line.event.time > (source.times.get(node) ?? 0)
 }
 
-/** An earlier life of the same node is still open in another file. */
+/** Whether an earlier incarnation of the same node is still open in another file. */
 function heldBack({ life }: Head, sources: readonly Source[]): boolean {
   for (const { head } of sources)
     if (head && head.life.node === life.node && head.life.incarnation < life.incarnation) return true
@@ -125,7 +124,7 @@ function isSent({ head }: Source): boolean {
   return one.sent
 }
 
-/** The one whose head has the lower time, or the lower node, or that is the first of them. */
+/** Returns the source whose next event has the lower time, then the lower node id. `best` wins a tie. */
 function earlier(best: Source | undefined, one: Source): Source {
   if (!best) return one
   const [a, b] = [(best.head as Head).event, (one.head as Head).event]

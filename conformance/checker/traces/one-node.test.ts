@@ -8,7 +8,7 @@ import { boots, rehearse, stops } from '../../suites/traces/rehearse.ts'
 import { conform } from './conform.ts'
 import { lawsOf } from './laws.ts'
 
-// It has all the votes that it takes before it is in any view.
+// The node has enough votes for quorum before it installs any view.
 it('accepts a cluster of one node', async () => {
   const { program } = await loadSpecs()
   if (!program) throw new Error('the shipped specs have errors')

@@ -3,7 +3,7 @@ import path from 'node:path'
 import { machines as generated } from '../../../gen/index.ts'
 import { shippedFolder } from '../../../src/specs/load.ts'
 
-/** Whether a stack has a machine that is none of those that Muster's own nodes run. */
+/** Whether a stack contains a user's own machine, that is, one that Muster's daemons do not run. */
 export function isAuthors(machines: readonly { readonly name: string; readonly module: string }[]): boolean {
   const shipped = (module: string) =>
     !module.startsWith('models/') && existsSync(path.join(shippedFolder(), `${module}.mu`))

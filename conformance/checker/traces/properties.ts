@@ -19,20 +19,20 @@ import { actorPrefix, restrictToActor, type Reads, readsOf } from './reads.ts'
 export interface CheckerOptions {
   readonly program: TProgram
   readonly machineOf: (name: string) => AnyMachine
-  /** The model whose monitors and properties judge; without it the one that the trace names, else one about the stack. */
+  /** The model to check against. By default it is chosen by the stacks. */
   readonly model?: string | undefined
 }
 
 /**
- * The monitors and `always` properties of a model, over a run of its stacks. `nodes` are those that started so far and
- * `alive` those that run. What speaks of the network (`healed`, `connected`) is left out: a trace does not know it.
+ * Checks the monitors and `always` properties of a model. `nodes` are the nodes that have started so far, and `alive` those that are
+ * running. Properties that read the network (`healed`, `connected`) or configurations are skipped.
  */
 export function propertyChecker(stacks: readonly Stack[], options: CheckerOptions): PropertyChecker | { readonly none: string } {
   const model = modelFor(stacks, options)
   return 'none' in model ? model : new Properties(stacks, model, options).checker()
 }
 
-/** By default the first model about just these stacks that is not there to show a violation. */
+/** Returns the named model, or else the first one that has exactly these stacks and expects no violation. */
 export function modelFor(
   stacks: readonly Stack[],
   { program, model: wanted }: CheckerOptions,
@@ -60,22 +60,22 @@ interface Invariant {
   readonly property: TProperty
   readonly site: Site
   readonly monitors: boolean
-  /** What it reads of a node: places among all fields that properties read. */
+  /** The fields that it reads, as indexes into the list of all fields that invariants read. */
   readonly fields: readonly number[]
   readonly holds: () => unknown
-  /** What is left to ask of it after a step of one node; all of it, where that does not follow from the text. */
+  /** The conditions to recheck after a step of one node: see `restrictToActor`. */
   readonly afterStep: readonly (() => unknown)[]
 }
 
-/** What properties read of a machine. */
+/** The fields of one machine that invariants read. */
 interface MachineFields {
   readonly machine: string
   readonly names: readonly string[]
-  /** Of the first of them, among all. */
+  /** The index of the first of them in the list of all such fields. */
   readonly first: number
 }
 
-/** Where the machines of a stack lie in the state of its nodes, by name; and those that properties read, by place. */
+/** The position of each machine in a node's state, and the machines that invariants read. */
 interface StackLayout {
   readonly of: ReadonlyMap<string, number>
   readonly read: readonly (MachineFields & { readonly position: number })[]
@@ -85,11 +85,11 @@ class Properties {
   readonly #model: TModel
   readonly #monitors: { readonly machine: AnyMachine; readonly context: Context<unknown>; state: MachineState }[]
   readonly #invariants: readonly Invariant[]
-  /** Of all fields that properties read, whether the last step changed it. */
+  /** For each field that invariants read, whether the last step changed it. */
   readonly #changed: boolean[] = []
   readonly #fields: readonly MachineFields[]
   readonly #severalStacks: boolean
-  /** Of each node's last state. Stacks of one name differ: only a node with a device has the machine `Watchdog`. */
+  /** The layout of each node's state. Stacks of one name can differ: only a node with a watchdog device runs `Watchdog`. */
   readonly #layouts = new Map<NodeId, StackLayout>()
   /** The stack that each node runs, or is about to start. */
   readonly #stacks = new Map<NodeId, Stack>()
@@ -98,7 +98,7 @@ class Properties {
   readonly #up = new Set<NodeId>()
   #nodes: readonly NodeId[] = []
   #alive: readonly NodeId[] = []
-  /** The node whose step it was. */
+  /** The node that took the last step. */
   #actor: NodeId = 0
 
   constructor(stacks: readonly Stack[], model: TModel, { program, machineOf }: CheckerOptions) {
@@ -207,7 +207,6 @@ class Properties {
     return undefined
   }
 
-  /** Which fields are others than before. */
   #markChanged(node: NodeId, before: NodeState, after: NodeState): void {
     if (this.#severalStacks) this.#changed.fill(false)
     for (const { position, names, first } of this.#layoutOf(node).read) {
@@ -291,7 +290,7 @@ class Properties {
     const { groups } = this.#model
     const group = groups.find(one => one.name === name)
     if (!group) return []
-    // A run has other nodes than the model, and maybe more of them: what a node runs tells its group, where that is one of one.
+    // A run's node ids may differ from the model's. If only one group runs a stack, that stack identifies its members.
     if (groups.length > 1 && groups.filter(one => one.stack.name === group.stack.name).length === 1)
       return this.#nodes.filter(node => this.#stacks.get(node)?.name === group.stack.name)
     return this.#nodes.filter(node => node >= group.first && node < group.first + group.count)
@@ -333,7 +332,7 @@ function failedAssertion(
   at: NodeId,
   state: MachineState,
 ): Violation {
-  // The first field that the assertion names is what it is about.
+  // Show the value of the first field that the assertion mentions.
   const field = site?.text.match(/\w+/g)?.find(word => machine.state.some(one => one.name === word))
   const value =
     field === undefined ? '' : `, with ${field} = ${show((state as unknown as Fields)[field]).slice(0, 600)}`

@@ -45,7 +45,7 @@ function holds({ condition, file }: Pick<TProperty, 'condition' | 'file'>, nodes
   return evaluate(condition, environment, file) === true
 }
 
-test('what held before a step of one node holds after it when it does of the choices with that node', () => {
+test('after a step of one node, rechecking the tuples with that node equals rechecking the whole condition', () => {
   const value = fc.integer({ min: 0, max: 3 })
   const node = fc.record({ x: value, y: value })
   const cluster = fc.tuple(node, node, node, node)
@@ -66,7 +66,7 @@ test('what held before a step of one node holds after it when it does of the cho
   expect([...broken].sort()).toEqual(properties.map(one => one.name).sort())
 })
 
-test('only what looks at the nodes of each choice alone is asked of less', () => {
+test('only a condition that reads just its bound nodes is restricted', () => {
   const asked = Object.fromEntries(properties.map(({ name, condition }) => [name, restrictToActor(condition)]))
   for (const [name, count] of Object.entries({ pairs: 2, groups: 2, singles: 1, never: 2 })) {
     expect(asked[name], name).toHaveLength(count)

@@ -1,17 +1,17 @@
 import type { TExpr } from '../../../src/lang/typed.ts'
 
-/** What a property looks at, directly or through functions. */
+/** The read set of a property, including the functions that it calls. */
 export interface Reads {
-  /** By machine. */
+  /** The names of the fields, by machine. */
   readonly fields: ReadonlyMap<string, ReadonlySet<string>>
   readonly monitors: boolean
-  /** `healed`, `connected`. */
+  /** It reads `healed` or `connected`. */
   readonly network: boolean
-  /** What a node is configured with, itself or through a function of a machine. */
+  /** It reads a node's configuration, directly or through a function of a machine. */
   readonly config: boolean
 }
 
-/** Collects over the whole tree, function bodies included: more than is read in any one evaluation, never less. */
+/** Over-approximates the read set by visiting the whole syntax tree, including function bodies. */
 export function readsOf(condition: TExpr): Reads {
   const fields = new Map<string, Set<string>>()
   let monitors = false
@@ -38,12 +38,12 @@ export function readsOf(condition: TExpr): Reads {
   return { fields, monitors, network, config }
 }
 
-/** In front of a group's name: of its nodes, the one whose step it was. */
+/** This prefix restricts a group to the actor: the node that took the last step. */
 export const actorPrefix = 'acted '
 
 /**
- * What is left to ask of a condition that held before a step of one node. One that speaks of all choices of nodes, and of each choice
- * looks at these nodes alone, is asked of the choices with that node; any other as it is.
+ * Returns the conditions to recheck after one node's step, given that `condition` held before it. A universal quantifier whose body reads
+ * only the bound nodes is restricted to the tuples that contain the actor. Any other condition is returned unchanged.
  */
 export function restrictToActor(condition: TExpr): readonly TExpr[] {
   if (condition.kind !== 'quantified' || condition.quantifier === 'exists' || reachesOtherNodes(condition.body))
@@ -60,7 +60,7 @@ export function restrictToActor(condition: TExpr): readonly TExpr[] {
   }))
 }
 
-/** Whether there is anything in it, function bodies included, by which one comes to other nodes. */
+/** Whether an expression, or a function that it calls, can reach nodes other than those already bound. */
 export function reachesOtherNodes(body: TExpr): boolean {
   const seen = new Set<object>()
   function reaches(part: unknown): boolean {

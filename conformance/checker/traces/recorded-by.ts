@@ -3,7 +3,7 @@ import { earlierSpecs } from '../../../src/specs/earlier.ts'
 import { machinesOf } from '../../../src/specs/load.ts'
 import { readTrace } from '../../../src/trace/read.ts'
 
-/** The specs to judge a run by: those of the earlier release that recorded it, else the shipped ones. */
+/** Returns the specs of the earlier release that recorded a run, or else the shipped ones. */
 export async function recordedBy(files: readonly string[], shipped: TProgram): Promise<TProgram> {
   const known = machinesOf(shipped)
   for (const file of files) {

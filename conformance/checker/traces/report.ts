@@ -1,7 +1,7 @@
 import pc from 'picocolors'
 import type { Judgement, Rejection } from './judgement.ts'
 
-/** A judgement in words, as the command prints it. */
+/** Formats a verdict as the command prints it. */
 export function report(judgement: Judgement): string {
   const { events, nodes, lives, crashes, unverified, properties, notes, outcomes = [] } = judgement
   const lines: string[] = []
@@ -38,7 +38,7 @@ function ofModel({ model, order, outcomes = [] }: Judgement): string[] {
   return [`  model ${model}${order ? `, in the order of the ${order}` : ''}`, ...each]
 }
 
-/** A step asks up to some thirty conditions; all of them are in the JSON. */
+/** A step evaluates up to about thirty conditions. The JSON output lists them all. */
 const maxConditionsShown = 8
 
 function rejected(one: Rejection): string[] {

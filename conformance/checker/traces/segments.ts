@@ -4,7 +4,7 @@ import { type Line, problemAt, readTrace } from '../../../src/trace/read.ts'
 interface Segment {
   readonly lines: Iterable<Line>
   readonly header: Header | undefined
-  /** Of its first event. */
+  /** The time of its first event. */
   readonly time: number
 }
 
@@ -37,7 +37,7 @@ function open(file: string): Segment {
   }
 }
 
-/** Without the headers that only repeat where the file before has got to. */
+/** Concatenates rotated files, and drops each header that only resumes the previous file. */
 function* joined(chain: readonly Segment[]): Generator<Line> {
   let incarnation: number | undefined
   let next = 0

@@ -2,18 +2,18 @@ import type { Named, NodeId } from '../../../src/core/machine.ts'
 import { key } from '../../../src/core/value.ts'
 import { IntegerSet } from './integer-set.ts'
 
-/** What has been sent so far, by sender, receiver and content. A network may lose and repeat, but not make up. */
+/** The set of messages sent so far, by sender, receiver and content. A network may lose and duplicate messages, but not invent them. */
 export interface Sends {
   readonly sent: (from: NodeId, to: Iterable<NodeId>, message: Named) => void
-  /** Asks whether such a message was sent, as often as one likes. */
+  /** Returns a test of whether the message has been sent, which is cheap to repeat. */
   readonly sendTest: (from: NodeId, to: NodeId, message: Named) => () => boolean
 }
 
-/** Holds one number (53 bits of a hash) for each message and receiver, since runs are long and messages are not small. */
+/** Stores only a 53-bit hash for each message and receiver, since runs are long and messages are large. */
 export function sends(): Sends {
   const byLink = new Map<number, IntegerSet>()
   const link = (from: NodeId, to: NodeId): IntegerSet => {
-    // Two ids of 32 bits do not fit one number; the hash of the message takes part of the pair in.
+    // Two 32-bit ids do not fit in one number. Links may share a set, since the hash includes the receiver.
     const name = from * 0x10_0000 + (to % 0x10_0000)
     let seen = byLink.get(name)
     if (!seen) {
@@ -24,7 +24,7 @@ export function sends(): Sends {
   }
   return {
     sent: (from, to, message) => {
-      // What it says takes long to hash; for whom it is does not.
+      // Hashing the content is slow, so it is done once for all receivers.
       const content = hash(key(message))
       for (const one of to) link(from, one).add(forNode(content, one))
     },

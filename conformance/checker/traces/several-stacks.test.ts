@@ -73,7 +73,7 @@ model Both {
 }
 
 describe('a run of nodes with different stacks', () => {
-  test.each(['one', 'each'] as const)('is judged by the model that is about all of them (%s file)', async files => {
+  test.each(['one', 'each'] as const)('is checked against the model that includes all of them (%s file)', async files => {
     expect(await judge(100, files)).toMatchObject({
       judgement: 'accepted',
       nodes: [3, 7, 9],
@@ -84,7 +84,7 @@ describe('a run of nodes with different stacks', () => {
       rejection: { node: 7, why: expect.stringMatching(/^few does not hold/) },
     })
   })
-  test('is not judged by a model that knows only some, and that is said', async () => {
+  test('is not checked against a model that includes only some, with a note', async () => {
     expect(await judge(100, 'each', 'Alone')).toMatchObject({
       judgement: 'accepted',
       properties: [],

@@ -105,7 +105,7 @@ describe('an invariant', () => {
     }
   })
 
-  test('is not mended by a stop where the model has no crashes', async () => {
+  test('stays violated after a stop where the model has no crashes', async () => {
     const calm = { ...(await lamps(exclusive, 'model Calm of Room { world { crashes <= 0 } }')), model: 'Calm' }
     const lines = [...both('start'), toggle(1), line(1, 'stop'), toggle(2), line(2, 'stop')]
     expect(judged([lines], calm)).toMatchObject({ reasons: [expect.stringContaining('Calm has no crashes')] })
@@ -142,7 +142,7 @@ describe('every property', async () => {
     'model Calm of Room { world { crashes <= 0 } always still: 1.count == 0 }',
   )
 
-  test('gets its word, and nodes that start late or stop at the end break none', () => {
+  test('gets an outcome, and late starts or final stops violate none', () => {
     const judgement = judged([[line(1, 'start'), toggle(1), line(2, 'start'), ...both('stop')]], specs)
     expect(judgement.judgement).toBe('accepted')
     expect(outcomes(judgement)).toEqual({
@@ -175,7 +175,7 @@ describe('every property', async () => {
     expect(judged(run, { ...two, model: 'Room' }).judgement).toBe('accepted')
   })
 
-  test('is judged in the traces of generated nodes, alone or beside a program', async () => {
+  test('is checked in the traces of generated nodes, alone or beside a program', async () => {
     const { nodes } = close(modelsOf(specs.program).get('Room') as TModel, specs.program, specs.machineOf)
     const files: [string[], string[]] = [[], []]
     const sim = createSim({
@@ -197,7 +197,7 @@ describe('every property', async () => {
   })
 })
 
-test('with views, an invariant is judged when all members have heard everything', async () => {
+test('with views, an invariant is checked once all members have delivered every message', async () => {
   const specs = await specsOf(`
 type Ring = { rep: Node, seq: int }
 signal Regular(ring: Ring, members: set<Node>)

@@ -10,7 +10,7 @@ import type { Order } from './order.ts'
 import { checkLiveness } from './liveness.ts'
 import { type Finding, checkSafety } from './safety.ts'
 
-/** Judges every property over a history whose steps are those of the machines. */
+/** Checks every property against a history whose steps have already been validated. */
 export function checkHistory(subject: Subject, order: Order, before: Coverage): Judgement {
   const [stuck] = order.stuck
   if (stuck) return { judgement: 'rejected', rejection: neverSent(stuck), ...before, events: order.steps.length }
@@ -68,7 +68,7 @@ function notesOn({ model: { name, world } }: Subject, { notes, repeated: [copy] 
   return all
 }
 
-/** A step is recorded before its signals reach the application. Monitors hear them, although a kill may have come between. */
+/** A step is recorded before its signals reach the application. Monitors receive them even if a crash came in between. */
 function unconfirmedSignals({ model, history }: Subject): string[] {
   const monitored = new Set(model.monitors.flatMap(one => one.handlers.map(({ shape }) => shape?.name)))
   const notes: string[] = []

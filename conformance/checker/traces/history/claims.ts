@@ -9,7 +9,7 @@ import { absentFrom, type Groups, groupOf, groupsOf, expectsViolation } from './
 import { type History, receivedIn } from './history.ts'
 import type { Specs } from './specs.ts'
 
-/** A property, or the assertions of a monitor, with what a run can say of it. */
+/** A property, or the assertions of a monitor, with the limits on checking it against one run. */
 export interface Claim {
   readonly name: string
   readonly model: TModel
@@ -17,15 +17,15 @@ export interface Claim {
   readonly property?: TProperty
   readonly groups: Groups
   readonly fields: readonly FieldRead[]
-  /** Those that have to follow the run for it. */
+  /** The monitors that must run in order to check it. */
   readonly monitors: readonly string[]
-  /** It speaks of each node alone, so the order between nodes does not matter. */
+  /** It constrains each node separately, so the interleaving does not matter. */
   readonly local: boolean
-  /** Why it cannot be judged at all. */
+  /** The reason why it cannot be checked at all. */
   readonly obstacle: string | undefined
-  /** Why a violation would say nothing against the run. */
+  /** The reason why its model does not apply to the run, so that a violation rejects nothing. */
   readonly notBinding: string | undefined
-  /** Why a violation would not be certain. */
+  /** The reason why a violation would be uncertain. */
   readonly uncertainty: string | undefined
 }
 
@@ -34,11 +34,11 @@ export interface Subject extends Specs {
   readonly model: TModel
   /** Other models about the same stacks are left out. */
   readonly alone: boolean
-  /** The names of the nodes' groups, where the traces tell them. */
+  /** The name of each node's group, if the traces determine it. */
   readonly groupNames?: ReadonlyMap<NodeId, string>
 }
 
-/** All that the model of a run claims, and then what other models about its stacks claim besides. */
+/** Returns the claims of the run's model, then the further claims of other models with the same stacks. */
 export function claimsOf(subject: Subject): Claim[] {
   const { model, program, history, alone } = subject
   const stacks = ({ groups }: TModel) => [...new Set(groups.map(group => group.stack.name))].sort().join()
@@ -58,7 +58,7 @@ export function claimsOf(subject: Subject): Claim[] {
   return [...claims.values()]
 }
 
-/** Another model binds a run if it has the same nodes, and its world can do every kind of thing that the run's can. */
+/** Another model applies to a run if it has the same nodes and allows every kind of behaviour that the run's model allows. */
 function whyNotBinding(other: TModel, { model, program, machineOf }: Subject): string | undefined {
   if (expectsViolation(other)) return `${other.name} expects a violation`
   const configs = (one: TModel) => close(one, program, machineOf).nodes.flatMap(node => node.contexts)
@@ -83,7 +83,7 @@ function behavioursOf({ faults, lossy, duplicating, timersEarly, transport, cloc
 interface Setting {
   readonly model: TModel
   readonly groups: Groups
-  /** Why what needs the whole run cannot be judged, or not with certainty. */
+  /** Why claims about the whole run cannot be checked (`partial`), or not with certainty (`incomplete`). */
   readonly partial: string | undefined
   readonly incomplete: string | undefined
 }
@@ -148,7 +148,10 @@ function ofProperty(property: TProperty, { model, groups, partial, incomplete }:
   }
 }
 
-/** The groups of a condition that speaks of all choices of nodes, and of those chosen alone: a part of the nodes can break it. */
+/**
+ * Returns the groups over which a condition quantifies universally, if it reads only the bound nodes. A subset of the nodes then suffices
+ * to violate it.
+ */
 function universalOver(condition: TExpr): string[] | undefined {
   if (!reachesOtherNodes(condition)) return []
   if (condition.kind !== 'quantified' || condition.quantifier === 'exists') return undefined

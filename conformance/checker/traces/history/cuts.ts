@@ -6,22 +6,22 @@ import type { LocalState } from './local-states.ts'
 import { type Cut, type Failure, fieldOf, type Observer, formatMonitor } from './observer.ts'
 import type { Order } from './order.ts'
 
-/** What became of an invariant or a monitor in the orders that a run may have had. */
+/** The result for an invariant or a monitor over the interleavings that the traces allow. */
 export interface SearchResult {
-  /** In some order. */
+  /** A violation that occurs in some interleaving. */
   readonly violation: (Failure & { readonly step: Step }) | undefined
-  /** Some order has none. */
+  /** Some interleaving has no violation. */
   readonly avoidable: boolean
-  /** No order was left out. */
+  /** No interleaving was skipped. */
   readonly complete: boolean
-  /** In some cut a node was up, and all views had settled. */
+  /** The claim was evaluated in a cut in which a node was up. */
   readonly evaluated: boolean
 }
 
-/** So many cuts are tried beyond a few for each step; then one order is followed. */
+/** The budget of the search. Once it is spent, only one interleaving is followed. */
 const cutBudget = { inAll: 200_000, perStep: 8 }
 
-/** The consistent cuts of a run, but for those that a claim cannot tell apart. */
+/** The lattice of consistent cuts of a run, reduced by the steps that are invisible to the claim. */
 export class Lattice {
   readonly #observer: Observer
   readonly #history: History
@@ -50,7 +50,7 @@ export class Lattice {
     }
   }
 
-  /** Level by level, as Cooper and Marzullo detect "possibly" and "definitely": no order goes on behind a violation. */
+  /** Searches level by level, as Cooper and Marzullo detect "possibly" and "definitely". A violating cut is not expanded. */
   search(): SearchResult {
     const { local } = this.#observer.claim
     let violation: SearchResult['violation']
@@ -72,7 +72,7 @@ export class Lattice {
     return { violation, avoidable: false, complete, evaluated: this.#evaluated }
   }
 
-  /** The places of the nodes whose next step may come now. */
+  /** The indexes of the nodes whose next step is enabled. */
   #enabled({ locals }: Cut): number[] {
     const { stamp, causes } = this.#order
     let least = Infinity
@@ -87,7 +87,7 @@ export class Lattice {
     return enabled
   }
 
-  /** Steps that the claim does not see are taken at once: they disable nothing. */
+  /** Takes all enabled steps that are invisible to the claim. That is sound because no step disables another. */
   #skipInvisible(from: Cut): Cut {
     for (let cut = from; ; ) {
       const nodeIndex = this.#enabled(cut).find(one => !this.#isVisible(cut.locals[one] as LocalState))

@@ -8,7 +8,7 @@ export function idsIn({ first, count }: TGroup): NodeId[] {
   return Array.from({ length: count }, (_, i) => first + i)
 }
 
-/** A run may have other ids than its model, and more of them. Of the groups that fit a node: the one with its id, else the last. */
+/** Returns the fitting group that contains the node's id, or else the last fitting one: a run's ids may differ from the model's. */
 export function groupOf(model: TModel, node: NodeId, fits: (group: TGroup) => boolean): TGroup | undefined {
   const fitting = model.groups.filter(fits)
   return fitting.find(group => idsIn(group).includes(node)) ?? fitting.at(-1)
@@ -29,7 +29,7 @@ export function absentFrom(model: TModel, members: ReadonlyMap<NodeId, TGroup | 
   })
 }
 
-/** A model that is there to show a fault promises nothing of a run. */
+/** The properties of a model that expects a violation do not apply to runs. */
 export function expectsViolation({ expect }: TModel): boolean {
   return expect.verdict === 'violated' || expect.violated.length > 0
 }

@@ -4,33 +4,30 @@ import { key } from '../../../../src/core/value.ts'
 import type { OutsideInput } from '../../../../src/trace/events.ts'
 import type { Rejection } from '../judgement.ts'
 
-/**
- * One thing that a node did. A step has its input and not the state after it: states may grow with the run, and the machines
- * can make them again.
- */
+/** One step of a node. It holds the input but not the resulting state, since states may grow with the run and can be recomputed. */
 export interface Step {
   readonly file: string
   readonly line: number
   readonly incarnation: number
-  /** Within its life. */
+  /** The index within its incarnation. */
   readonly index: number
   readonly time: number | undefined
-  /** As it was configured then. */
+  /** The node with its configuration at this step. */
   readonly node: Node
   readonly action: OutsideInput | 'stop' | 'crash'
-  /** Of a start: what was on disk. */
+  /** For a start: the restored persistent state. */
   readonly kept?: NodeState | undefined
-  /** A `letter` for each message and receiver. */
+  /** A `messageKey` for each sent message and receiver. */
   readonly sentKeys: readonly string[]
 }
 
 /** The steps of each node, in its own order. The first is a start. */
 export type History = ReadonlyMap<NodeId, readonly Step[]>
 
-/** A history is held in memory, and so has no more steps than this. */
+/** The limit on the length of a history, which is held in memory. */
 export const maxSteps = 1_000_000
 
-/** Equal for equal messages between the same nodes. */
+/** Identifies a message by its sender, receiver and content. */
 export function messageKey(from: NodeId, to: NodeId, message: Named): string {
   return `${from} ${to} ${key(message)}`
 }
@@ -45,7 +42,7 @@ export function sentKeysOf(from: NodeId, step: NodeStep): string[] {
   return sentBy(step).map(({ to, message }) => messageKey(from, to, message))
 }
 
-/** What the machines of a node said, to each other too. */
+/** The signals that a node's machines emitted, including those between machines. */
 export function signalsOf({ parts }: NodeStep): readonly Named[] {
   const signals: Named[] = []
   for (const part of parts) for (const effect of part.effects) if (effect.kind === 'emit') signals.push(effect.signal)

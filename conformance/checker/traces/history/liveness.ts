@@ -8,9 +8,9 @@ import type { Observer } from './observer.ts'
 import type { Order } from './order.ts'
 import type { Finding } from './safety.ts'
 
-/** A finite run violates no `sometimes`, `eventually` or `leadsTo`. This says what came true in it, and what was open at its end. */
+/** A finite run cannot violate `sometimes`, `eventually` or `leadsTo`. Reports which goals were met, and which were open at its end. */
 export function checkLiveness(property: TProperty, observer: Observer, history: History, order: Order): Finding {
-  // Stops behind the last step of the run end it: they fulfil nothing.
+  // Stops after the last other step only end the run, and must not satisfy a goal.
   const last = order.steps.findLastIndex(step => step.action !== 'stop')
   const ends = order.steps.slice(0, order.by === 'messages' ? 0 : last).filter(step => step.action === 'stop')
   const gone = new Set(ends.filter(step => history.get(step.node.self)?.at(-1) === step).map(step => step.node.self))
@@ -27,7 +27,7 @@ export function checkLiveness(property: TProperty, observer: Observer, history: 
   return { outcome: 'not seen', detail: 'in this run' }
 }
 
-/** Each open goal is asked in each state. */
+/** The limit exists because each open goal is evaluated in each state. */
 const maxOpenGoals = 1_000
 
 function follow(property: TProperty, observer: Observer, states: Iterable<Step>): Finding {
@@ -60,7 +60,7 @@ function follow(property: TProperty, observer: Observer, states: Iterable<Step>)
   }
 }
 
-/** The goals that the present state asks for. */
+/** Returns a function that lists the obligations that the current state triggers. */
 function dueIn(property: TProperty, observer: Observer): () => readonly Obligation[] {
   const { each, condition, goal, file } = property
   if (each) {

@@ -5,9 +5,9 @@ import type { TWorld } from '../../../../src/lang/typed.ts'
 import { type History, isStart, type Step, signalsOf } from './history.ts'
 import { noProgress, type ViewProgress, progressAfter, unsettled } from './views.ts'
 
-/** A trace does not say when a node died, nor whether a stop is a fault or the end of the run. A reading decides both. */
+/** A trace shows neither when a node crashed, nor whether a stop is a fault or the end of the run. An interpretation decides both. */
 export interface Interpretation {
-  /** Down from the end of their traces on. The others stay as they were last seen. */
+  /** The nodes that are down once their traces end. The others remain in their last state. */
   readonly gone: ReadonlySet<NodeId>
   /** A crash came just before the restart, and not just after the last step. */
   readonly late?: boolean
@@ -18,10 +18,10 @@ interface NodeSteps {
   readonly world?: TWorld
 }
 
-/** A node after one of its steps. It knows the next and not the one before, so that the past is freed. */
+/** The state of a node after one of its steps. It links only to its successor, so that earlier states can be freed. */
 export class LocalState {
   readonly step: Step
-  /** Among the steps of its node. */
+  /** The index among the steps of its node. */
   readonly at: number
   readonly up: boolean
   readonly state: NodeState
@@ -56,7 +56,7 @@ export class LocalState {
   }
 }
 
-/** Nodes whose traces end in a view that the others have left. As last seen, they would keep all from settling. */
+/** Returns the nodes whose traces end in an unsettled view. Left in their last state, they would keep every cut from settling. */
 export function leftBehind(history: History, world: TWorld): NodeId[] {
   if (!world.views) return []
   const lasts = [...interpret(history, { gone: new Set() }).values()].map(steps => {
@@ -67,7 +67,7 @@ export function leftBehind(history: History, world: TWorld): NodeId[] {
   return unsettled(lasts)
 }
 
-/** The history with a crash or a stop wherever a node goes down by this reading, and nowhere else. */
+/** Returns the history with a crash or a stop exactly where a node goes down under this interpretation. */
 export function interpret(history: History, { gone, late }: Interpretation): History {
   const crashAt = (step: Step): Step => ({ ...step, action: 'crash', sentKeys: [] })
   const withEnd = (step: Step, next: Step | undefined): Step[] => {

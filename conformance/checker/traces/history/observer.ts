@@ -10,11 +10,11 @@ import { LocalState } from './local-states.ts'
 import type { Specs } from './specs.ts'
 import { unsettled } from './views.ts'
 
-/** A global state of a run: how far each node is, and what the monitors made of the way there. */
+/** A global state of a run: the local state of each node, and the states of the monitors along the path to it. */
 export interface Cut {
   readonly locals: readonly LocalState[]
   readonly monitors: readonly MachineState[]
-  /** The first assertion of a monitor that failed on the way. */
+  /** The first assertion of a monitor that failed on that path. */
   readonly failed?: Failure | undefined
 }
 
@@ -22,13 +22,13 @@ export interface Failure {
   readonly property: string
   readonly why: string
   readonly site: Site | undefined
-  /** The values that it looked at. */
+  /** The values that the property read. */
   readonly seen: string
 }
 
 type Fields = Readonly<Record<string, unknown>>
 
-/** Looks at the cuts of a run for one claim, as the explorer looks at states. */
+/** Evaluates one claim on the cuts of a run, as the model checker does on states. */
 export class Observer {
   readonly claim: Claim
   readonly view: View
@@ -67,7 +67,7 @@ export class Observer {
     return locals.reduce<Cut>((cut, local) => this.#stepMonitors(cut, local), { locals, monitors })
   }
 
-  /** After the next step of the node at this place. */
+  /** Returns the cut after the next step of the node with this index. */
   after(cut: Cut, nodeIndex: number): Cut {
     const next = cut.locals[nodeIndex]?.next as LocalState
     return this.#stepMonitors({ locals: cut.locals.with(nodeIndex, next), monitors: cut.monitors }, next)
@@ -82,7 +82,7 @@ export class Observer {
     return !this.claim.model.world.views || unsettled(locals).length === 0
   }
 
-  /** From now on the view shows this cut. */
+  /** Selects the cut that `view` and `holds` read. */
   select(cut: Cut): void {
     this.#cut = cut
   }

@@ -1,16 +1,16 @@
 import type { NodeId } from '../../../../src/core/machine.ts'
 import { type History, messageKey, locationOf, receivedIn, type Step } from './history.ts'
 
-/** What is known of the order of the steps of different nodes. */
+/** The partial order of the steps of different nodes. */
 export interface Order {
   readonly by: 'lines' | 'times' | 'messages'
-  /** A step with a lower stamp came earlier. Equal stamps say nothing. */
+  /** A step with a lower stamp came earlier. Steps with equal stamps are unordered. */
   readonly stamp: (step: Step) => number
-  /** Of a step that receives, the one that sent. */
+  /** Maps each receiving step to the step that sent its message. */
   readonly causes: ReadonlyMap<Step, Step>
-  /** One order that fits. */
+  /** One linearisation of the order. */
   readonly steps: readonly Step[]
-  /** Where it ends too early: steps that receive what has not been sent. */
+  /** If the linearisation is incomplete: the next steps, which receive messages that have not been sent. */
   readonly stuck: readonly Step[]
   /** Steps that receive a message more often than it was sent. */
   readonly repeated: readonly Step[]
@@ -19,7 +19,7 @@ export interface Order {
 
 const stamps = { lines: (step: Step) => step.line, times: (step: Step) => step.time ?? 0, messages: () => 0 }
 
-/** Times, or the lines of a shared file, are believed unless a message would arrive before it is sent. */
+/** Orders steps by their timestamps, or by their lines in a shared file, unless a message would then arrive before it is sent. */
 export function orderOf(history: History, duplicating: boolean): Order {
   const notes: string[] = []
   const surplus = surplusOf(history)
@@ -39,20 +39,20 @@ function evidenceIn(history: History): Order['by'][] {
     steps.every(({ time }, i) => (time ?? Number.NaN) >= (steps[i - 1]?.time ?? -Infinity))
   const times = [...history.values()].every(rising)
   const switches = all.filter((step, i) => step.node.self !== all[i - 1]?.node.self).length
-  // One block of lines for each node: files were joined, and not written together.
+  // If each node's lines form one block, the file is a concatenation, and its line order means nothing.
   const lines = all.every(step => step.file === all[0]?.file) && switches > history.size
   if (times && lines) return rising(all) ? ['lines', 'times'] : ['times', 'lines']
   if (times) return ['times']
   return lines ? ['lines'] : []
 }
 
-/** The letter that a step takes, if its sender has a trace. */
+/** The key of the message that a step receives, if its sender has a trace. */
 export function receivedKeyOf(step: Step, history: History): string | undefined {
   const got = receivedIn(step)
   return got && history.has(got.from) ? messageKey(got.from, step.node.self, got.message) : undefined
 }
 
-/** How much more often each letter was sent than received. */
+/** For each message key, the number of sends minus the number of receipts. */
 function surplusOf(history: History): Map<string, number> {
   const surplus = new Map<string, number>()
   const count = (one: string, by: number) => surplus.set(one, (surplus.get(one) ?? 0) + by)
@@ -64,7 +64,7 @@ function surplusOf(history: History): Map<string, number> {
   return surplus
 }
 
-/** Of equal messages the nth to arrive is the nth that was sent. It is taken for a copy only when nothing else can go on. */
+/** Matches the nth receipt of equal messages with the nth send. A receipt counts as a duplicate only if no other step is enabled. */
 function merged(history: History, by: Order['by'], mayRepeat: (messageKey: string) => boolean): Omit<Order, 'notes'> {
   const stamp = stamps[by]
   const sent = new Map<string, { readonly by: Step[]; taken: number }>()
@@ -72,7 +72,7 @@ function merged(history: History, by: Order['by'], mayRepeat: (messageKey: strin
   const made = { by, stamp, causes: new Map<Step, Step>(), steps: [] as Step[], repeated: [] as Step[] }
 
   function moveTo(node: NodeId, at: number): void {
-    // To the end of the map, so that nodes take turns.
+    // Move the node to the end of the map, so that nodes are served round-robin.
     heads.delete(node)
     const step = history.get(node)?.[at]
     if (step) heads.set(node, { step, at, awaited: receivedKeyOf(step, history) ?? '' })

@@ -4,7 +4,7 @@ import type { LinePlace } from '../../../../src/trace/read.ts'
 import type { Life, Replayed } from '../life.ts'
 import { sentKeysOf, type Step } from './history.ts'
 
-/** Adds an event of a generated node to a history, after its life has replayed it. */
+/** Adds an event of a generated node to a history, after it has been replayed. */
 export function record(
   history: Map<NodeId, Step[]>,
   life: Life,
@@ -16,7 +16,7 @@ export function record(
   if (!outside && !life.stopped()) return
   const steps = history.get(life.self) ?? []
   history.set(life.self, steps)
-  // A step is recorded, saved, and only then acted on: one that did not reach the disk has not happened.
+  // A step is recorded, then stored, and only then takes effect. If it was not stored, it did not happen.
   if (unsaved) steps.pop()
   steps.push({
     ...{ file: at.file, line: at.line, incarnation: life.header.incarnation, index: event.index, time: event.time },

@@ -12,7 +12,7 @@ import type { Order } from './order.ts'
 
 export type Finding = Pick<Outcome, 'outcome' | 'detail'> & { readonly rejection?: Rejection }
 
-/** An invariant or a monitor is violated only if it is in every order and by every reading that the traces allow. */
+/** An invariant or a monitor counts as violated only if it fails in every interleaving and interpretation that the traces allow. */
 export function checkSafety(observer: Observer, history: History, order: Order): Finding {
   const { model, notBinding, uncertainty, property: claimed } = observer.claim
   const behind = claimed ? leftBehind(history, model.world) : []
@@ -23,7 +23,7 @@ export function checkSafety(observer: Observer, history: History, order: Order):
   if (!violation) return held(first, uncertainty && `as far as the traces show, but ${uncertainty}`)
   const fails = `${violation.property} fails at ${locationOf(violation.step)}`
   let unsure = uncertainty ?? (model.begins && `the model claims it only from ${model.begins.name} on`) ?? orderUncertainty(first)
-  // Elsewhere nothing says that a node which has ended no longer counts: what it decided may well stand.
+  // A terminated node is discounted only if the model has crashes or the property reads `up`. Otherwise its decisions still stand.
   const crashesCount = crashesIn(model.world) || (claimed !== undefined && readsOf(claimed.condition).up)
   for (const { interpretation, description, certain } of interpretationsOf(history, order, model.world, violation.step)) {
     if (unsure && !(certain && crashesCount)) break
@@ -64,7 +64,7 @@ interface Alternative {
   readonly certain: boolean
 }
 
-/** Other ways to understand where lives ended. */
+/** Yields the other interpretations of where incarnations ended. */
 function* interpretationsOf(history: History, order: Order, world: TWorld, failing: Step): Generator<Alternative> {
   const lasts = [...history.values()].flatMap(steps => steps.at(-1) ?? [])
   const nodes = (which: (last: Step) => boolean) => lasts.filter(which).map(last => last.node.self)
@@ -91,7 +91,7 @@ function eachAndAll(nodes: readonly NodeId[]): (readonly NodeId[])[] {
   return [...nodes.slice(0, 16).map(node => [node]), ...(nodes.length > 1 ? [nodes] : [])]
 }
 
-/** By when a node would have taken another step, had it lived: the time of the first of its timers. */
+/** The deadline of the first timer that is armed at the end of a trace. A running node would have taken a step by then. */
 function nextTimerDeadline(steps: readonly Step[]): number {
   const times = new Map<string, number>()
   for (let local = new LocalState({ steps }); ; local = local.next) {

@@ -4,12 +4,12 @@ import { type SortedSet, same } from '../../../../src/core/value.ts'
 import type { TWorld } from '../../../../src/lang/typed.ts'
 import type { Step } from './history.ts'
 
-/** How far a node is in its view. One step of a model with `views` is many steps of a run, and claims hold only between them. */
+/** A node's progress in its view. One step of a model with `views` spans many steps of a run, and claims hold only between such steps. */
 export interface ViewProgress {
   readonly view: (Named & { readonly members: SortedSet<NodeId> }) | undefined
-  /** In this view. */
+  /** The number of messages delivered in this view. */
   readonly delivered: number
-  /** Its own multicasts that have not come back. */
+  /** The number of its own multicasts that have not been delivered to it yet. */
   readonly pending: number
   readonly awaitsTurn: boolean
 }
@@ -41,7 +41,7 @@ interface Member {
   readonly progress: ViewProgress
 }
 
-/** Of the nodes that are up, those whose view some traced member has not installed, or not heard to its end. */
+/** Returns the running nodes that have work pending, or whose view and deliveries differ from those of a traced member. */
 export function unsettled(all: readonly Member[]): NodeId[] {
   const settled = ({ view, delivered, pending, awaitsTurn }: ViewProgress) =>
     view !== undefined &&

@@ -10,7 +10,7 @@ import type { Place } from './entries.ts'
 import type { Output, LoggedStep } from './logged-steps.ts'
 import type { LoggedField } from './vocabulary.ts'
 
-/** Where the lines of a step are not what the spec does. */
+/** A difference between a logged step and the spec's step. */
 export interface Mismatch {
   readonly place: Place
   readonly why: string
@@ -26,7 +26,7 @@ export function formatOutput({ message, to }: Output): string {
 const formatOutputs = (outputs: readonly Output[]) => outputs.slice(0, 8).map(formatOutput).join(', ') || 'nothing'
 const nameOf = ({ message, to }: Output) => `${to} ${key(message)}`
 
-/** What a step sends, and of what it emits the kinds that the program writes down. */
+/** The messages that a step sends, and its signals of the kinds that the program logs. */
 export function outputsOf(step: NodeStep, logged: (signal: string) => boolean): Output[] {
   return [...sentBy(step), ...signalsOf(step).flatMap(message => (logged(message.kind) ? [{ message }] : []))]
 }
@@ -84,7 +84,7 @@ export function stateMismatch(logged: LoggedStep['state'], state: NodeState): Mi
   return undefined
 }
 
-/** Takes the step again, watched, to name the line of the spec: the assignment, the guard that refused, or else the handler. */
+/** Repeats the step with instrumentation, to find the deciding line of the spec: an assignment, a false guard, or the handler. */
 export function explained(mismatch: Mismatch, step: Step, before: NodeState, texts: readonly TMachine[]): Rejection {
   const { place, field, ...details } = mismatch
   const { node, action } = step
@@ -103,7 +103,7 @@ export function explained(mismatch: Mismatch, step: Step, before: NodeState, tex
   })
 }
 
-/** Where the spec says what to do with an input. */
+/** Locates the spec's handler of an input. */
 export function handlerOf(
   { node }: Step,
   action: OutsideInput,

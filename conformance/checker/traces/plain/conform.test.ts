@@ -108,7 +108,7 @@ describe('a crash', () => {
     expect([0, 1].map(token => verdict([...asked, grant(2, 1), ...back(token)]))).toEqual(['rejected', 'accepted'])
   })
 
-  test('may tear a line anywhere, and the next life may go on in that line', () => {
+  test('may tear a line anywhere, and the next incarnation may continue in that line', () => {
     const text = JSON.stringify(grant(2, 1))
     for (let end = 1; end <= text.length; end++)
       expect(verdict([...asked, text.slice(0, end) + JSON.stringify(line(1, 'start')), state({ lastToken: 1 })])).toBe(
@@ -134,7 +134,7 @@ describe('a mapping', () => {
     expect([1, 2].map(token => judged([run(token)], { ...specs, mapping }).judgement)).toEqual(['accepted', 'rejected'])
   })
 
-  test('that is wrong is refused with the place', () => {
+  test('that is wrong is refused with a line and column', () => {
     expect(parseMapping('{\n"nodes": {"a": 0}}', 'map')).toMatch(/^map:2:\d+: expected a node id/)
     expect(parseMapping('{"name": {}}', 'map')).toContain('did you mean names?')
     const sections = fc.dictionary(fc.constantFrom('keys', 'events', 'nodes', 'names', 'model'), fc.jsonValue())

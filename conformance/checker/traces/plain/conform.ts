@@ -16,13 +16,13 @@ import { folded, required } from './values.ts'
 
 export interface PlainOptions extends Specs {
   readonly mapping?: Mapping | undefined
-  /** Judges by this model, and by no other. */
+  /** Checks against this model alone. */
   readonly model?: string | undefined
 }
 
 /**
- * Judges the plain traces of one run. The machines are deterministic, so the inputs of a node tell its whole state and all that it
- * has to send: no step is searched for.
+ * Validates the plain traces of one run: JSON lines that any implementation can log. The machines are deterministic, so a node's inputs
+ * determine its state and outputs, and no search is needed.
  */
 export function conformPlain(files: readonly string[], options: PlainOptions): Judgement {
   try {
@@ -100,7 +100,7 @@ function multipleFilesNote(steps: readonly Step[]): string[] {
     : []
 }
 
-/** A message that nobody sent is a fault, unless the end of its sender's trace may be missing. */
+/** The receipt of a message that was never sent rejects the run, unless the end of the sender's trace may be missing. */
 function unsent({ stuck }: Order, history: History, { torn }: Lines, coverage: Coverage): Judgement {
   const senderOf = (step: Step) => receivedIn(step)?.from as NodeId
   const waits = (node: NodeId) => stuck.some(step => step.node.self === node)

@@ -8,20 +8,20 @@ export interface Place {
   readonly line: number
 }
 
-/** One line of a plain trace. Its values are read when it is known what its node runs. */
+/** One line of a plain trace. Its values are decoded later, once the node's stack is known. */
 export interface Entry extends Place {
   readonly node: NodeId
   readonly event: EventKind
-  /** In the spec's words; empty for events without one. */
+  /** The spec's name for the message, signal or timer. It is empty for other events. */
   readonly name: string
   readonly time: number | undefined
   readonly json: Members
   readonly mapping: Mapping
-  /** It was made of an event of a generated node. */
+  /** The entry was converted from an event of a generated node. */
   readonly generated?: true
 }
 
-/** A line that cannot be understood, with its place. */
+/** A line that cannot be decoded, with its file and line number. */
 export class Problem extends Error {
   readonly place: Place
   readonly code: string
@@ -53,7 +53,7 @@ function wordIn(json: unknown): string | undefined {
   return typeof json === 'string' || typeof json === 'number' ? String(json) : undefined
 }
 
-/** The entry that an object is; nothing for other lines of a log. `spoken` has the folded names of the specs. */
+/** Returns `undefined` for a line that is not an event. `specNames` holds the folded names of the specs' messages and signals. */
 export function entryOf(json: Members, place: Place, mapping: Mapping, specNames: ReadonlySet<string>): Entry | undefined {
   const get = (key: string) => member({ json, mapping }, key)
   const word = wordIn(get('event'))
@@ -62,7 +62,7 @@ export function entryOf(json: Members, place: Place, mapping: Mapping, specNames
   const event = eventKinds.find(one => one === kind)
   const hasName = event !== 'start' && event !== 'state' && event !== 'stop' && event !== 'crash'
   const name = hasName ? (implied ?? translated(mapping, wordIn(get('name')) ?? '')) : ''
-  // A line that names something of the spec is meant for us: to skip it would blame the program for a later one.
+  // A line with a name from the spec is meant as an event. Skipping it would cause a false rejection of a later line.
   if (name === null || ((!event || get('node') === undefined) && !specNames.has(folded(name)))) return undefined
   if (!event) throw new Unreadable(`unknown event ${show(word)}; ${choices(word, eventKinds)}`)
   if (hasName && name === '') throw new Unreadable(`"${event}" needs a "${mapping.keys.get('name') ?? 'name'}"`)

@@ -3,7 +3,7 @@ import type { Json } from '../../../../src/trace/values.ts'
 import type { Members } from './mapping.ts'
 import { Unreadable } from './values.ts'
 
-/** An event of a generated node as plain lines, so that it can be judged beside other programs, or by a spec that has changed. */
+/** Converts an event of a generated node to plain lines, so that it can be checked beside other programs, or against a changed spec. */
 export function plainLinesOf({ node, time, input, effects }: Event, header: Header): Members[] {
   const outputs = effects.flatMap((effect): Members[] => {
     if (effect.kind === 'send') return [{ event: 'send', ...carried(effect.message), to: effect.to }]

@@ -12,7 +12,7 @@ export interface Lines {
   readonly entries: ReadonlyMap<NodeId, readonly Entry[]>
   /** Lines that a crash cut off. */
   readonly torn: readonly Place[]
-  /** How many lines are no events. */
+  /** The number of lines that are not events. */
   readonly skipped: number
 }
 
@@ -23,7 +23,7 @@ export function headerOf(file: string): Header | undefined {
   return first?.kind === 'header' ? first.header : undefined
 }
 
-/** Throws a `Problem` at the first line that is meant as an event and is none. */
+/** Throws a `Problem` at the first malformed event. */
 export function readLines(files: readonly string[], mapping: Mapping, specNames: ReadonlySet<string>): Lines {
   const reader = new Reader(mapping, specNames)
   for (const file of new Set(files)) reader.read(file)
@@ -88,7 +88,7 @@ class Reader {
     }
   }
 
-  /** Of a damaged line, by what follows the key of the node. */
+  /** Finds the node that wrote a damaged line, from the text after the node's key. */
   #writerOf(rest: string): NodeId | undefined {
     const [, text, number] = /^\s*:\s*(?:"([^"]*)"|(\d+)\D)/.exec(rest) ?? []
     return this.#mapping.nodes.get(text ?? number ?? '') ?? (Number(text ?? number) || undefined)
@@ -109,7 +109,7 @@ class Reader {
   }
 }
 
-/** A damaged line is a torn one if its writer goes on with a start, or not at all. */
+/** Accepts a damaged line as a torn write only if its writer's next event, if any, is a start or a crash. */
 class DamagedLines {
   readonly #nodes = new Set<NodeId>()
   /** By node: the damaged line that may be its last, and how many nodes may have written that. */
@@ -130,7 +130,7 @@ class DamagedLines {
   }
 }
 
-/** The object that a line ends with, and what stands before it: a logger's prefix, or a torn line. */
+/** Returns the JSON object at the end of a line, and the text before it: a logger's prefix, or a torn line. */
 function objectIn(text: string): { readonly json?: Members; readonly before: string } {
   let tries = text.trimEnd().endsWith('}') ? 16 : 0
   for (let at = text.indexOf('{'); at >= 0 && tries-- > 0; at = text.indexOf('{', at + 1)) {

@@ -16,16 +16,16 @@ export interface LoggedStep {
   readonly entry: Entry
   readonly action: Step['act']
   readonly outputs: readonly (Output & { readonly entry: Entry })[]
-  /** Of each field the last word. */
+  /** The last logged value of each field. */
   readonly state: readonly (LoggedField & { readonly entry: Entry })[]
-  /** The node may have died before the step was over. */
+  /** The node may have crashed before it completed the step. */
   readonly last: boolean
 }
 
 const follows = (entry: Entry | undefined) =>
   entry?.event === 'send' || entry?.event === 'emit' || entry?.event === 'state'
 
-/** The steps in the lines of one node. `spoken` has the folded names of all specs. */
+/** Groups the lines of one node into steps. `specNames` holds the folded names of the messages and signals of all specs. */
 export function* loggedStepsOf(entries: readonly Entry[], vocabulary: Vocabulary, specNames: ReadonlySet<string>): Generator<LoggedStep> {
   let running = false
   for (let from = 0, to = 1; from < entries.length; from = to++) {
@@ -63,7 +63,7 @@ function actionOf(entry: Entry, vocabulary: Vocabulary): Step['act'] {
 function outputsOf(entry: Entry, vocabulary: Vocabulary, specNames: ReadonlySet<string>): Output[] {
   const { event, name, mapping } = entry
   if (event !== 'send' && event !== 'emit') return []
-  // What only other machines say is a wrong output; what no machine says may be a wrong name.
+  // A name that belongs to another machine is a wrong output. A name that no machine has may be a misspelling.
   const foreign = !named(vocabulary[event], name) && specNames.has(folded(name))
   const shape = () => lookUp(vocabulary[event], name, `${vocabulary.stack.name} ${event}s no`)[0].item
   const message = foreign ? rec({ kind: name }) : namedIn(shape(), member(entry, 'fields'), mapping)

@@ -11,12 +11,12 @@ export const keyNames = [
   ...['left', 'model', 'group', 'config', 'kept'],
 ] as const as readonly string[]
 
-/** From the words of a program to those of its spec. `null` is for what the spec does not have. */
+/** Translates a program's names to those of its spec. `null` marks a name that has no counterpart. */
 export interface Mapping {
   readonly model?: string | undefined
-  /** Where a line has each key: names with dots between them, or nothing for the line itself. */
+  /** The dotted path of each key within a line. An empty path is the line itself. */
   readonly keys: ReadonlyMap<string, string>
-  /** To an event, or to an event and a name: `emit Leading`. */
+  /** Maps to an event, or to an event and a name: `emit Leading`. */
   readonly events: ReadonlyMap<string, string | null>
   readonly nodes: ReadonlyMap<string, NodeId>
   /** Messages, signals, timers, phases, cases and fields; `Ask.n` is `n` in `Ask` alone. */
@@ -35,7 +35,7 @@ export function isNodeId(json: unknown): json is NodeId {
   return Number.isInteger(json) && (json as number) >= 1 && (json as number) <= 0xffff_ffff
 }
 
-/** What to say after an unknown word. */
+/** The hint that follows the report of an unknown name. */
 export function choices(word: string, known: readonly string[]): string {
   const near = nearest(word, known)
   if (near !== undefined) return `did you mean ${near}?`
@@ -52,7 +52,7 @@ const sections: Readonly<Record<string, readonly [expected: string, fits: (json:
   names: ['a name of the spec, or null', json => json === null || typeof json === 'string'],
 }
 
-/** The mapping in a JSON text, or what is wrong with it and where. */
+/** Parses a mapping, or returns an error message with its line and column. */
 export function parseMapping(text: string, file: string): Mapping | string {
   const at = (offset: number, why: string) => {
     const lines = text.slice(0, offset).split('\n')

@@ -13,13 +13,13 @@ import { type LoggedStep, loggedStepsOf } from './logged-steps.ts'
 import { named, translated } from './values.ts'
 import { loggedFields } from './vocabulary.ts'
 
-/** The lines of one node, put through its machines. */
+/** The result of replaying one node's lines through its machines. */
 export interface Replayed {
-  /** With a rejection, the last is the one that is rejected. */
+  /** If there is a rejection, the last step is the rejected one. */
   readonly steps: readonly Step[]
   readonly rejection?: Rejection
   readonly problem?: Problem
-  /** Last steps of lives that lack outputs, in words. */
+  /** Describes the last steps of incarnations that lack some of their outputs. */
   readonly unfinished: readonly string[]
   /** Signals that the spec emitted, of kinds that no line has. */
   readonly unlogged: ReadonlySet<string>
@@ -30,7 +30,7 @@ interface Chain {
   readonly before: Chain | undefined
 }
 
-/** One way in which the node may have come here. There are several when it is not known whether a last step reached the disk. */
+/** One possible execution of the node so far. There are several if it is unknown whether a step before a crash was stored. */
 interface Candidate {
   readonly state: NodeState
   readonly chain?: Chain
@@ -113,7 +113,7 @@ class Replay {
     }
   }
 
-  /** In the first life `kept` is taken as it is; later it has to be what was saved. */
+  /** The first incarnation may restore any `kept` state. Later ones must restore the state that was stored. */
   #start(from: Candidate, loggedStep: LoggedStep, step: Step): Candidate[] {
     const { entry } = loggedStep
     const logged = reading(entry, () => loggedFields(entry, 'kept', this.#role.vocabulary)).map(one => ({ ...one, entry }))
@@ -156,7 +156,7 @@ class Replay {
     if (!loggedStep.last) return [after]
     const [missing] = without(due, loggedStep.outputs)
     if (missing) this.#unfinished.add(`${locationOf(step)} lacks "${formatOutput(missing)}"`)
-    // What a step saves is on disk before anything leaves. A generated node records the whole step first.
+    // A step is stored before its outputs leave, so an output proves the write. A generated node, however, records the whole step first.
     if (loggedStep.outputs.length > 0 && !loggedStep.entry.generated) return [after]
     return [after, from.chain ? from : { ...after, state: from.state }]
   }
@@ -167,7 +167,7 @@ function distinct(all: readonly Candidate[]): Candidate[] {
   return all.filter((one, i) => all.findIndex(other => alike(one, other)) === i)
 }
 
-/** The step of the machines, with an input that has what they asked of the clock; or why there is none. */
+/** Takes the step and adds the `left()` values that it read to the input, or returns the reason why the step is impossible. */
 function stepOf(
   node: Node,
   state: NodeState,

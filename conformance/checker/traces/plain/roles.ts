@@ -11,20 +11,20 @@ import type { Lines } from './lines.ts'
 import { named, required, Unreadable } from './values.ts'
 import { loggedFields, type Vocabulary, vocabularyOf } from './vocabulary.ts'
 
-/** What a traced node is in a model. */
+/** The role of a traced node in a model. */
 export interface Role {
   readonly group: TGroup
   readonly vocabulary: Vocabulary
-  /** The node as the model configures it, with what a start line says instead. */
+  /** Configures the node as the model does, with the overrides of a start line. */
   readonly configured: (start: Entry) => Node
 }
 
-/** By node, one line for each thing that it names. */
+/** For each node, one line for each distinct pair of event and name. */
 type Samples = ReadonlyMap<NodeId, readonly Entry[]>
 
 export function samplesOf({ entries }: Lines): Samples {
   const sample = (all: readonly Entry[]) => [...new Map(all.map(one => [`${one.event} ${one.name}`, one])).values()]
-  // No spec has more names; the replay tells of the first that is unknown.
+  // No spec has this many names, and the replay reports the first unknown one.
   return new Map([...entries].map(([node, all]) => [node, sample(all).slice(0, 500)]))
 }
 

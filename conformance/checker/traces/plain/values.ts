@@ -4,7 +4,7 @@ import { List, mapOf, rec, setOf, type Value } from '../../../../src/core/value.
 import { decode, show } from '../../../../src/trace/values.ts'
 import { choices, isNodeId, isObject, type Mapping } from './mapping.ts'
 
-/** A line cannot be understood. That says nothing against the program. */
+/** A line cannot be decoded. The verdict is then undetermined, not a rejection. */
 export class Unreadable extends Error {}
 
 /** `voted_for`, `VotedFor` and `votedFor` are one name. */
@@ -12,7 +12,7 @@ export function folded(name: string): string {
   return name.replace(/[-_]/g, '').toLowerCase()
 }
 
-/** The spec's name for a word of the program; `null` where it has none on purpose. */
+/** Translates a name of the program to the spec's name, or to `null` if the mapping ignores it. */
 export function translated({ names }: Mapping, word: string, within?: string): string | null {
   const scoped = within === undefined ? undefined : names.get(`${within}.${word}`)
   const name = scoped === undefined ? names.get(word) : scoped
@@ -23,7 +23,7 @@ export function named<T extends { readonly name: string }>(known: readonly T[], 
   return known.find(one => one.name === name) ?? known.find(one => folded(one.name) === folded(name))
 }
 
-/** `lack` says who has no such thing: "Clients has no timer". */
+/** `lack` begins the error message: "Clients has no timer". */
 export function required<T extends { readonly name: string }>(known: readonly T[], name: string, lack: string): T {
   const found = named(known, name)
   if (found) return found
@@ -47,8 +47,8 @@ function unfit(path: string, expected: string, json: unknown): Unreadable {
 }
 
 /**
- * A value as programs write it: sets in any order, maps as objects, `null` for what is empty, and records with more members than
- * the spec has. Ranges are not checked here, since a number beyond its range is a wrong value and not a wrong line.
+ * Decodes a value leniently: sets in any order, maps as objects, `null` for empty collections, and records with extra members. Ranges are
+ * not checked here, since a number out of range is a wrong value and not a malformed line.
  */
 export function valueIn(shape: Shape, json: unknown, mapping: Mapping, path: string): Value {
   switch (shape.kind) {
@@ -108,7 +108,7 @@ const anyInt: Shape = { kind: 'int' }
 function itemsIn({ kind, of }: { kind: string; of: Shape }, json: unknown, path: string): readonly unknown[] {
   if (json === null || Array.isArray(json)) return json ?? []
   if (kind !== 'set' || !isObject(json)) throw unfit(path, 'an array', json)
-  // The sets of Go are maps.
+  // Go represents sets as maps.
   return pairsIn(of, json, path).flatMap(([item, present]) => (present === false ? [] : [item]))
 }
 
@@ -119,7 +119,7 @@ function pairsIn(key: Shape, json: unknown, path: string): readonly (readonly un
   throw unfit(path, 'an object, or an array of pairs', json)
 }
 
-/** The keys of JSON objects are texts, whatever they were. */
+/** Restores the type of a map's key, which JSON turns into a string. */
 function keyIn({ kind }: Shape, word: string): unknown {
   if (kind === 'bool' && /^(true|false)$/.test(word)) return word === 'true'
   return (kind === 'int' || kind === 'duration') && /^-?\d+$/.test(word) ? Number(word) : word

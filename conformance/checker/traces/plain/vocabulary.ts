@@ -6,14 +6,14 @@ import { type Entry, member } from './entries.ts'
 import { isObject } from './mapping.ts'
 import { named, required, translated, Unreadable, valueIn } from './values.ts'
 
-/** Something of one machine of a stack, under one of its names: `term` or `Raft.term`. */
+/** A message, signal, timer or field of one machine, under one of its names: `term` or `Raft.term`. */
 export interface MachineItem<T> {
   readonly name: string
   readonly machine: number
   readonly item: T
 }
 
-/** What lines can name of a stack, by their event or key. */
+/** The items of a stack that lines can name, by event or key. */
 export type Vocabulary = Readonly<
   Record<'receive' | 'signal' | 'timer' | 'send' | 'emit', readonly MachineItem<RecordShape>[]> &
     Record<'state' | 'config' | 'kept', readonly MachineItem<Field>[]>
@@ -37,7 +37,7 @@ function phaseOf({ phases }: AnyMachine): Field[] {
   return phases.length > 0 ? [{ name: 'phase', shape }] : []
 }
 
-/** Everything of this name: at least one. */
+/** Returns all items with this name, and throws if there is none. */
 export function lookUp<T>(known: readonly MachineItem<T>[], name: string, lack: string): [MachineItem<T>, ...MachineItem<T>[]] {
   const first =
     named(known, name) ??
@@ -65,7 +65,7 @@ export interface LoggedField {
 export function loggedFields(entry: Entry, key: 'state' | 'config' | 'kept', vocabulary: Vocabulary): LoggedField[] {
   const json = member(entry, key) ?? {}
   if (!isObject(json)) throw new Unreadable(`${key}: expected an object`)
-  // The line itself has other members too; and a generated node may have run an earlier text.
+  // Ignore unknown names if the fields share the line with other keys, or if a generated node may have run an earlier spec.
   const lenient = json === entry.json || entry.generated
   if (json === entry.json && entry.event !== (key === 'state' ? 'state' : 'start')) return []
   return Object.entries(json).flatMap(([word, value]) => {

@@ -15,7 +15,7 @@ export async function specsOf(text: string): Promise<Specs> {
 
 export type File = readonly (object | string)[]
 
-/** Of files with these lines, which the judgement calls a, b, c. */
+/** Writes the lines to temporary files and checks them. The verdict names the files a, b, c. */
 export function judged(files: readonly File[], judge: PlainOptions | ((files: string[]) => Judgement)): Judgement {
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-plain-'))
   try {
