@@ -19,7 +19,7 @@ export function checkHistory(subject: Subject, order: Order, before: Coverage): 
     return { name, kind: property?.temporal ?? 'monitor', model: model.name, outcome, detail }
   })
   const coverage = {
-    ...{ ...before, model: subject.model.name, order: order.by, outcomes },
+    ...before, model: subject.model.name, order: order.by, outcomes,
     properties: outcomes.filter(one => one.outcome === 'held' || one.outcome === 'violated').map(one => one.name),
     notes: [...before.notes, ...notesOn(subject, order), ...unconfirmedSignals(subject)],
   }
@@ -36,7 +36,7 @@ export function neverSent(step: Step): Rejection {
   const got = receivedIn(step)
   return rejectionAt(step, {
     why: `node ${got?.from} has sent no such message to node ${step.node.self}`,
-    ...{ expected: `a message that node ${got?.from} sent before`, found: show(got?.message) },
+    expected: `a message that node ${got?.from} sent before`, found: show(got?.message),
   })
 }
 

@@ -100,7 +100,7 @@ function settingOf(model: TModel, { history, groupNames }: Subject, untraced: re
     nodes.length > 0 ? `it needs all nodes, and there is no trace of node ${nodes.slice(0, 8).join(', ')}` : undefined
   const resumed = firsts.find(step => step.incarnation > 0)
   return {
-    ...{ model, groups: groupsOf(model, members), partial: lacking(untraced) },
+    model, groups: groupsOf(model, members), partial: lacking(untraced),
     incomplete:
       lacking(absentFrom(model, members).map(([node]) => node)) ??
       (resumed && `node ${resumed.node.self} ran before its trace begins`),
@@ -118,7 +118,7 @@ function ofMonitor({ name, handlers }: TMachine, { model, groups, partial, incom
   const tick = model.world.running?.tells?.name
   const timed = tick !== undefined && handlers.some(one => one.shape?.name === tick)
   return {
-    ...{ name, model, groups, fields: [], monitors: [name], local: false, notBinding: undefined, uncertainty: incomplete },
+    name, model, groups, fields: [], monitors: [name], local: false, notBinding: undefined, uncertainty: incomplete,
     obstacle: timed ? `it handles ${tick}, which only a simulation emits` : partial,
   }
 }
@@ -133,15 +133,13 @@ function ofProperty(property: TProperty, { model, groups, partial, incomplete }:
     ? 'it refers to the network or to pauses, which traces do not record'
     : undefined
   return {
-    ...{
-      name,
+    name,
       model,
       property,
       groups,
       monitors,
       fields: reads.flatMap(one => one.fields),
       local: over?.length === 1 && !model.world.views,
-    },
     obstacle: network ?? (over ? empty && `no node of ${empty} has a trace here` : partial),
     notBinding: undefined,
     uncertainty: over ? undefined : incomplete,

@@ -19,7 +19,7 @@ export function record(
   // A step is recorded, then stored, and only then takes effect. If it was not stored, it did not happen.
   if (unsaved) steps.pop()
   steps.push({
-    ...{ file: at.file, line: at.line, incarnation: life.header.incarnation, index: event.index, time: event.time },
-    ...{ node: life.configured(), action: outside ?? 'stop', kept, sentKeys: step ? sentKeysOf(life.self, step) : [] },
+    file: at.file, line: at.line, incarnation: life.header.incarnation, index: event.index, time: event.time,
+    node: life.configured(), action: outside ?? 'stop', kept, sentKeys: step ? sentKeysOf(life.self, step) : [],
   })
 }

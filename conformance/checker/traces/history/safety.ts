@@ -74,7 +74,7 @@ function* interpretationsOf(history: History, order: Order, world: TWorld, faili
   )
   const silent = nodes(last => typeof last.action === 'object' && last !== failing && !down.includes(last.node.self))
   const without = (gone: readonly NodeId[], certain: boolean): Alternative => ({
-    ...{ interpretation: { gone: new Set(gone) }, certain },
+    interpretation: { gone: new Set(gone) }, certain,
     description: `with node ${gone.join(', ')} down after its last line`,
   })
   for (const gone of eachAndAll(down)) yield without(gone, true)

@@ -97,7 +97,7 @@ export function explained(mismatch: Mismatch, step: Step, before: NodeState, tex
     evaluated.find(one => one.site.kind === 'when' && one.held === false)
   const way = evaluated.flatMap(({ site, held }) => (held === undefined ? [] : [{ site, held }]))
   return rejectionAt(step, {
-    ...{ ...details, file: place.file, line: place.line, way },
+    ...details, file: place.file, line: place.line, way,
     ...(decisive && { site: decisive.site }),
     ...(typeof action === 'object' && handlerOf(step, action, before, texts)),
   })

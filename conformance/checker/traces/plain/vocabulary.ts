@@ -25,8 +25,8 @@ export function vocabularyOf(stack: Stack): Vocabulary {
       of(one).flatMap(item => [item.name, `${one.name}.${item.name}`].map(name => ({ name, machine, item }))),
     )
   return {
-    ...{ stack, receive: owned(one => one.receives), signal: owned(one => one.hears), timer: owned(one => one.timers) },
-    ...{ send: owned(one => one.sends), emit: owned(one => one.emits), config: owned(one => one.config) },
+    stack, receive: owned(one => one.receives), signal: owned(one => one.hears), timer: owned(one => one.timers),
+    send: owned(one => one.sends), emit: owned(one => one.emits), config: owned(one => one.config),
     state: owned<Field>(one => [...phaseOf(one), ...one.state]),
     kept: owned(one => one.state.filter(field => field.durable)),
   }
