@@ -11,8 +11,8 @@ import type { TProgram } from '../../../src/lang/typed.ts'
 import { linkMachines, machinesOf } from '../../../src/specs/load.ts'
 import { type Laws, lawsOneByOne, noteBroken, sayBroken, stepper } from '../broken-laws.ts'
 import type { KnetStory } from './knet/story.ts'
-import { ears, type Heard } from './listen.ts'
-import { sayHeard, sayWay, sender, subjectOf } from './say.ts'
+import { ears, type Heard } from './signals.ts'
+import { sayHeard, sayWay, sender, subjectOf } from './describe.ts'
 
 /** What is said of a capture. Exit codes: 0, 1, 2. */
 export type CaptureJudgement =

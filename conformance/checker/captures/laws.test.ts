@@ -5,7 +5,7 @@ import { rec } from '../../../src/core/value.ts'
 import type { CommitToken, OrfToken } from '../../../src/formats/totem/packet.ts'
 import { loadSpecs, packageRoot, readSources } from '../../../src/specs/load.ts'
 import { judgeCapture, type WireLaws, wireLawsOf } from './judge.ts'
-import { ears } from './listen.ts'
+import { ears } from './signals.ts'
 import * as r from './testing/ring.ts'
 import { captured, capturedTwice, commit, formed, join, passedOn, plain, type Sent, token } from './testing/ring.ts'
 

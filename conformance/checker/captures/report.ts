@@ -1,6 +1,6 @@
 import pc from 'picocolors'
 import type { CaptureJudgement } from './judge.ts'
-import { tellKnet } from './knet/tell.ts'
+import { tellKnet } from './knet/report.ts'
 
 /** A judgement of one capture in words, as the command prints it. */
 export function reportCapture(one: CaptureJudgement & { readonly file: string }): string {

@@ -1,6 +1,6 @@
 import type { AnyMachine, NodeId } from '../../../src/core/machine.ts'
 import type { CaptureFault, Datagram } from '../../../src/formats/pcap.ts'
-import { type Caught, catcher } from '../captures/catch.ts'
+import { type Caught, catcher } from '../captures/decode.ts'
 import { type Explainer, type Explanation, explainer, type Stop } from './node.ts'
 import type { Came, Maker } from './shadow.ts'
 

@@ -1,7 +1,7 @@
 import type { CommitToken, EvsState, Join } from '../../../gen/evs.ts'
 import type { AnyMachine, Named, NodeId } from '../../../src/core/machine.ts'
-import type { RingDatagram } from '../captures/catch.ts'
-import { begunInRing } from './begin.ts'
+import type { RingDatagram } from '../captures/decode.ts'
+import { begunInRing } from './from-commit-token.ts'
 import { onOwnRing, withOwnMessages } from './own-ring.ts'
 import { explained, fits, lives, type Scene, type Seen, tidied, wouldSay } from './search.ts'
 import {

@@ -2,7 +2,7 @@ import type { Join, Token } from '../../../gen/evs.ts'
 import type { Body, Mcasted } from '../../../gen/types.ts'
 import type { Named, NodeId } from '../../../src/core/machine.ts'
 import { same } from '../../../src/core/value.ts'
-import type { RingDatagram } from '../captures/catch.ts'
+import type { RingDatagram } from '../captures/decode.ts'
 import {
   type Came,
   hiding,

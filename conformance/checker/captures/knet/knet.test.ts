@@ -6,11 +6,11 @@ import { split } from '../../../../src/formats/knet/fragments.ts'
 import { encodeFrame, type Frame, pingTime } from '../../../../src/formats/knet/frame.ts'
 import type { Datagram } from '../../../../src/formats/pcap.ts'
 import { encodePacket } from '../../../../src/formats/totem/encode-packet.ts'
-import type { RingDatagram } from '../catch.ts'
+import type { RingDatagram } from '../decode.ts'
 import { formed, type Sent, token } from '../testing/ring.ts'
 import { storyteller } from './story.ts'
 import { survey } from './survey.ts'
-import { tellKnet } from './tell.ts'
+import { tellKnet } from './report.ts'
 import { type Unread, unwrap } from './unwrap.ts'
 
 const keys = [Buffer.alloc(128, 1), Buffer.alloc(256, 2)]

@@ -1,8 +1,8 @@
 import type { NodeId } from '../../../../src/core/machine.ts'
 import type { CaptureFault, Datagram, Endpoint } from '../../../../src/formats/pcap.ts'
 import { decodePacket } from '../../../../src/formats/totem/decode-packet.ts'
-import { begins } from '../catch.ts'
-import { clearFrame, isSigned, opener } from './opener.ts'
+import { begins } from '../decode.ts'
+import { clearFrame, isSigned, opener } from './decrypt.ts'
 
 /** What has to be known of a capture of knet before it is read. */
 export interface Survey {

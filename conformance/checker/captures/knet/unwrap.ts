@@ -3,8 +3,8 @@ import { decompress } from '../../../../src/formats/knet/compression.ts'
 import { type Reassembly, reassembly } from '../../../../src/formats/knet/fragments.ts'
 import type { Data } from '../../../../src/formats/knet/frame.ts'
 import type { CaptureFault, Datagram } from '../../../../src/formats/pcap.ts'
-import type { RingDatagram } from '../catch.ts'
-import { clearFrame, isSigned, notEncrypted, type Opened, opener } from './opener.ts'
+import type { RingDatagram } from '../decode.ts'
+import { clearFrame, isSigned, notEncrypted, type Opened, opener } from './decrypt.ts'
 import { type Survey, socketOf } from './survey.ts'
 
 /** Why a datagram or message of knet gives Totem nothing. */

@@ -1,7 +1,7 @@
 import type { Named, NodeId } from '../../../src/core/machine.ts'
 import type { Datagram, Endpoint } from '../../../src/formats/pcap.ts'
 import { ringName } from '../../../src/runtime/ring/ring-name.ts'
-import type { Heard } from './listen.ts'
+import type { Heard } from './signals.ts'
 
 // biome-ignore lint/suspicious/noExplicitAny: signals of the spec, whose shapes the codec has checked by name
 type Any = any

@@ -1,7 +1,7 @@
 import type { AnyMachine, Named, NodeId } from '../../../src/core/machine.ts'
 import { rec } from '../../../src/core/value.ts'
 import type { Datagram } from '../../../src/formats/pcap.ts'
-import { type Catcher, catcher } from './catch.ts'
+import { type Catcher, catcher } from './decode.ts'
 
 /** A datagram as the laws hear it: who sent what, or what came to whom. */
 export interface Heard {
