@@ -5,44 +5,44 @@ import type { CaptureFault, Datagram } from '../../../src/formats/pcap.ts'
 import { decodeDatagram, type Datagram as Message } from '../../../src/runtime/tickets/wire.ts'
 import type { CaptureJudgement } from '../captures/judge.ts'
 
-interface Heard {
+interface BoothPacket {
   readonly datagram: Datagram
   readonly message: Message
 }
 
 /** Whether a capture has something of booth in it: it is then judged by the laws of tickets. */
-export function boothIn(datagrams: Iterable<Datagram | CaptureFault>): readonly Heard[] {
-  const heard: Heard[] = []
+export function boothIn(datagrams: Iterable<Datagram | CaptureFault>): readonly BoothPacket[] {
+  const packets: BoothPacket[] = []
   for (const datagram of datagrams) {
     if ('error' in datagram) break
     const read = decodeDatagram(datagram.payload)
-    if (!('refused' in read)) heard.push({ datagram, message: read.message })
+    if (!('refused' in read)) packets.push({ datagram, message: read.message })
   }
-  return heard
+  return packets
 }
 
 /** Up to the first datagram with which a ticket has a second owner. Without `conf`, the members and leases are inferred. */
-export function judgeTickets(all: readonly Heard[], laws: AnyMachine, conf?: BoothConf): CaptureJudgement {
+export function judgeTickets(all: readonly BoothPacket[], laws: AnyMachine, conf?: BoothConf): CaptureJudgement {
   const made = laws.configure(0, {})
   if ('refused' in made) throw new TypeError(`the monitor ${laws.name} has a configuration`)
   const context = { self: 0, config: made.config }
-  const heard = all.filter(({ message }) => !conf || isConfigured(message, conf))
-  const members = new Set<NodeId>(heard.map(one => one.message.from))
+  const packets = all.filter(({ message }) => !conf || isConfigured(message, conf))
+  const members = new Set<NodeId>(packets.map(one => one.message.from))
   const addresses: Record<NodeId, string> = Object.fromEntries(
-    conf?.members.map(one => [one.id, one.address]) ?? heard.map(one => [one.message.from, one.datagram.from.address]),
+    conf?.members.map(one => [one.id, one.address]) ?? packets.map(one => [one.message.from, one.datagram.from.address]),
   )
-  const leases = conf ? new Map(conf.tickets.map(one => [one.name, one.manual ? 0 : one.expire])) : leasesIn(heard)
-  const foreign = all.length - heard.length
+  const leases = conf ? new Map(conf.tickets.map(one => [one.name, one.manual ? 0 : one.expire])) : leasesIn(packets)
+  const foreign = all.length - packets.length
   const notes = foreign > 0 ? [`${foreign} datagrams whose sender or ticket is not in ${conf?.file}`] : []
-  const begin = heard[0]?.datagram.time ?? 0
+  const begin = packets[0]?.datagram.time ?? 0
   const states = new Map<string, ReturnType<AnyMachine['initial']>>()
   const coverage = (datagrams: number) => ({
     ...{ datagrams, nodes: [...members].sort((a, b) => a - b), laws: laws.name, notes, addresses },
   })
-  if (heard.length === 0)
+  if (packets.length === 0)
     return { judgement: 'undetermined', reasons: ['it contains no traffic of these booth members'], ...coverage(0) }
 
-  for (const [i, { datagram, message }] of heard.entries()) {
+  for (const [i, { datagram, message }] of packets.entries()) {
     const { ticket, from, leader } = message
     const after = datagram.time - begin
     const step = (signal: object) => {
@@ -65,7 +65,7 @@ export function judgeTickets(all: readonly Heard[], laws: AnyMachine, conf?: Boo
     }
     return { judgement: 'rejected', rejection, ...coverage(i) }
   }
-  return { judgement: 'accepted', ...coverage(heard.length) }
+  return { judgement: 'accepted', ...coverage(packets.length) }
 }
 
 function isConfigured({ from, ticket }: Message, { members, tickets }: BoothConf): boolean {
@@ -73,10 +73,10 @@ function isConfigured({ from, ticket }: Message, { members, tickets }: BoothConf
 }
 
 /** Whole seconds are small numbers. A lease of more than 16 minutes is taken for a shorter one, which rejects nothing wrongly. */
-function leasesIn(heard: readonly Heard[]): ReadonlyMap<string, number> {
-  const unit = heard.every(one => one.message.validFor < 1000) ? 1000 : 1
+function leasesIn(packets: readonly BoothPacket[]): ReadonlyMap<string, number> {
+  const unit = packets.every(one => one.message.validFor < 1000) ? 1000 : 1
   const leases = new Map<string, number>()
-  for (const { message } of heard)
+  for (const { message } of packets)
     leases.set(message.ticket, Math.max(leases.get(message.ticket) ?? 0, message.validFor * unit))
   return leases
 }

@@ -9,7 +9,7 @@ export interface RingDatagram extends Datagram {
 }
 
 /** A datagram of corosync, decoded. */
-export interface Caught {
+export interface Decoded {
   readonly message: Named
   /** Who sent it; unknown of a multicast from an address of which no node has spoken for itself yet. */
   readonly sender: NodeId | undefined
@@ -22,8 +22,8 @@ export interface Caught {
 }
 
 /** What was met so far, beside what was caught. */
-export interface Catcher {
-  readonly take: (datagram: RingDatagram) => Caught | undefined
+export interface Decoder {
+  readonly take: (datagram: RingDatagram) => Decoded | undefined
   readonly tally: {
     /** Datagrams of corosync that were decoded. */
     read: number
@@ -32,39 +32,39 @@ export interface Catcher {
     /** Datagrams of other programs, or encrypted ones. */
     others: number
     /** Multicasts from an address of which no node has spoken for itself yet. */
-    unplaced: number
+    unknownSender: number
   }
 }
 
 /** Of a datagram that is caught on both ends of its way, the first copy waits so long for the second. */
-const mostUnderWay = 4_096
+const maxInFlight = 4_096
 /** A multicast goes to each member in a datagram of its own: it is decoded once. */
-const mostDecoded = 64
+const maxCached = 64
 
 /**
  * Decodes datagrams into the messages of `spec/evs.mu`, in the order of the capture. Which node has which address
  * is learned from what nodes say of themselves. A capture on a router or bridge shows a datagram twice, coming in and
  * going out: the second is its arrival. Memory is bounded, but for an entry for each address.
  */
-export function catcher(evs: AnyMachine): Catcher {
+export function decoder(evs: AnyMachine): Decoder {
   const codec = evsCodec(evs)
   const nodeOf = new Map<string, NodeId>()
-  const underWay = new Map<string, number>()
+  const inFlight = new Map<string, number>()
   const decoded = new Map<string, ReturnType<Codec['decode']>>()
-  const tally = { read: 0, unread: new Map<string, number>(), others: 0, unplaced: 0 }
+  const tally = { read: 0, unread: new Map<string, number>(), others: 0, unknownSender: 0 }
 
   /** Whether this is the second sight of a datagram; which of the two comes first, the clocks of two cards may decide. */
   function arrives({ direction, from, to, sender, receiver }: RingDatagram, bytes: string): boolean {
     if (direction !== 'in' && direction !== 'out') return false
     const ends =
       receiver === undefined ? `${from.address}:${from.port} ${to.address}:${to.port}` : `${sender} ${receiver}`
-    const way = `${ends} ${bytes}`
+    const id = `${ends} ${bytes}`
     // Above 0 so many came in and have not gone out, below 0 the other way round.
-    const before = underWay.get(way) ?? 0
+    const before = inFlight.get(id) ?? 0
     const after = before + (direction === 'in' ? 1 : -1)
-    underWay.delete(way)
-    if (after !== 0) underWay.set(way, after)
-    if (underWay.size > mostUnderWay) underWay.delete(underWay.keys().next().value as string)
+    inFlight.delete(id)
+    if (after !== 0) inFlight.set(id, after)
+    if (inFlight.size > maxInFlight) inFlight.delete(inFlight.keys().next().value as string)
     return Math.abs(after) < Math.abs(before)
   }
 
@@ -73,13 +73,13 @@ export function catcher(evs: AnyMachine): Catcher {
     if (known) return known
     const made = codec.decode(payload)
     decoded.set(bytes, made)
-    if (decoded.size > mostDecoded) decoded.delete(decoded.keys().next().value as string)
+    if (decoded.size > maxCached) decoded.delete(decoded.keys().next().value as string)
     return made
   }
 
-  function take(datagram: RingDatagram): Caught | undefined {
+  function take(datagram: RingDatagram): Decoded | undefined {
     const { payload, from, to } = datagram
-    if (!begins(payload)) {
+    if (!hasTotemMagic(payload)) {
       tally.others++
       return undefined
     }
@@ -93,7 +93,7 @@ export function catcher(evs: AnyMachine): Catcher {
     const arrived = arrives(datagram, bytes)
     if (found.from !== undefined && !arrived) nodeOf.set(from.address, found.from)
     const sender = found.from ?? datagram.sender ?? nodeOf.get(from.address)
-    if (sender === undefined && !arrived) tally.unplaced++
+    if (sender === undefined && !arrived) tally.unknownSender++
     return {
       message: found.message,
       sender,
@@ -107,6 +107,6 @@ export function catcher(evs: AnyMachine): Catcher {
 }
 
 /** The magic of totemsrp, in either byte order. */
-export function begins([first, second]: Uint8Array): boolean {
+export function hasTotemMagic([first, second]: Uint8Array): boolean {
   return (first === 0x70 && second === 0xc0) || (first === 0xc0 && second === 0x70)
 }

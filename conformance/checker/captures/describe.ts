@@ -1,48 +1,48 @@
 import type { Named, NodeId } from '../../../src/core/machine.ts'
 import type { Datagram, Endpoint } from '../../../src/formats/pcap.ts'
 import { ringName } from '../../../src/runtime/ring/ring-name.ts'
-import type { Heard } from './signals.ts'
+import type { WireEvent } from './signals.ts'
 
 // biome-ignore lint/suspicious/noExplicitAny: signals of the spec, whose shapes the codec has checked by name
 type Any = any
 
 /** Who sent it; unknown of what is only seen to arrive. */
-export function sender({ signal, at }: Heard): NodeId | undefined {
+export function sender({ signal, at }: WireEvent): NodeId | undefined {
   return signal.kind.endsWith('Arrived') ? undefined : at
 }
 
-export function sayWay({ from, to }: Datagram): string {
-  return `${sayEnd(from)} to ${sayEnd(to)}`
+export function describeEndpoints({ from, to }: Datagram): string {
+  return `${describeEndpoint(from)} to ${describeEndpoint(to)}`
 }
 
-function sayEnd({ address, port }: Endpoint): string {
+function describeEndpoint({ address, port }: Endpoint): string {
   return address.includes(':') ? `[${address}]:${port}` : `${address}:${port}`
 }
 
 /** What a datagram is about: a ring, or what one node says of membership. */
-export function subjectOf({ signal, at }: Heard): string {
+export function subjectOf({ signal, at }: WireEvent): string {
   const { kind, token, of, ring } = signal as Any
   const about = ring ?? token?.ring ?? of?.ring
   return about ? ringName(about) : `${kind} ${at}`
 }
 
 /** A datagram in one line: who, what, and the fields that laws are about. */
-export function sayHeard({ signal, at, datagram }: Heard): string {
+export function describeEvent({ signal, at, datagram }: WireEvent): string {
   const one = signal as Any
   const dest = one.dest ? ` to ${one.dest}` : ''
   switch (signal.kind) {
     case 'TokenSent':
-      return `node ${at} sends${dest} ${sayToken(one.token)}`
+      return `node ${at} sends${dest} ${describeToken(one.token)}`
     case 'TokenArrived':
-      return `node ${at} receives ${sayToken(one.token)}`
+      return `node ${at} receives ${describeToken(one.token)}`
     case 'McastSent':
-      return `node ${at} sends to ${datagram.to.address} ${sayMcast(one.of)}`
+      return `node ${at} sends to ${datagram.to.address} ${describeMcast(one.of)}`
     case 'McastArrived':
-      return `node ${at} receives ${sayMcast(one.of)}`
+      return `node ${at} receives ${describeMcast(one.of)}`
     case 'JoinSent':
-      return `node ${at} sends ${sayJoin(one.join)}`
+      return `node ${at} sends ${describeJoin(one.join)}`
     case 'CommitTokenSent':
-      return `node ${at} sends${dest} ${sayCommit(one.token)}`
+      return `node ${at} sends${dest} ${describeCommit(one.token)}`
     case 'MergeDetectSent':
       return `node ${at} sends merge detect of ring ${ringName(one.ring)}`
     default:
@@ -50,27 +50,27 @@ export function sayHeard({ signal, at, datagram }: Heard): string {
   }
 }
 
-function sayToken({ ring, seq, hop, aru, moreOld }: Any): string {
+function describeToken({ ring, seq, hop, aru, moreOld }: Any): string {
   return `the token of ring ${ringName(ring)}, hop ${hop}, seq ${seq}, aru ${aru}${moreOld ? ', retransmit flag set' : ''}`
 }
 
-function sayMcast({ ring, seq, from, body }: Any): string {
+function describeMcast({ ring, seq, from, body }: Any): string {
   const what = body.kind === 'Old' ? `seq ${body.of.seq} of ring ${ringName(body.of.ring)} as seq` : 'seq'
   return `${what} ${seq} of ring ${ringName(ring)}, originated by ${from}`
 }
 
 /** What a node was seen to send, or would send, in one line. */
-export function sayMessage(message: Named): string {
+export function describeMessage(message: Named): string {
   const one = message as Any
   switch (message.kind) {
     case 'Token':
-      return `${sayToken(one)}, backlog ${one.backlog}, fcc ${one.fcc}, ${one.missing.size} retransmit requests`
+      return `${describeToken(one)}, backlog ${one.backlog}, fcc ${one.fcc}, ${one.missing.size} retransmit requests`
     case 'Mcast':
-      return sayMcast(one.of)
+      return describeMcast(one.of)
     case 'Join':
-      return sayJoin(one)
+      return describeJoin(one)
     case 'CommitToken':
-      return sayCommit(one)
+      return describeCommit(one)
     case 'MergeDetect':
       return `merge detect of ring ${ringName(one.ring)}`
     default:
@@ -78,14 +78,14 @@ export function sayMessage(message: Named): string {
   }
 }
 
-function sayJoin({ leaving, ringSeq, proc, failed }: Any): string {
-  return `${leaving ? 'a leave message' : 'a join'}, ring sequence ${ringSeq}, ${sayNodes(proc)} without ${sayNodes(failed)}`
+function describeJoin({ leaving, ringSeq, proc, failed }: Any): string {
+  return `${leaving ? 'a leave message' : 'a join'}, ring sequence ${ringSeq}, ${describeNodes(proc)} without ${describeNodes(failed)}`
 }
 
-function sayCommit({ ring, hop, index, members }: Any): string {
+function describeCommit({ ring, hop, index, members }: Any): string {
   return `the commit token of ring ${ringName(ring)}, hop ${hop}, ${index} of ${members.size} entries`
 }
 
-export function sayNodes(nodes: Iterable<NodeId>): string {
+export function describeNodes(nodes: Iterable<NodeId>): string {
   return `{${[...nodes].join(', ')}}`
 }

@@ -1,7 +1,7 @@
 import { type CaptureFault, emptyTally, readCapture } from '../../../src/formats/pcap.ts'
 import type { RingDatagram } from './decode.ts'
 import { type CaptureJudgement, judgeCapture, type WireLaws } from './judge.ts'
-import { judgeKnet } from './knet/check.ts'
+import { checkKnet } from './knet/check.ts'
 import { survey } from './knet/survey.ts'
 import { type Unwrapping, unwrap } from './knet/unwrap.ts'
 import { isMerged } from './merged.ts'
@@ -13,9 +13,9 @@ export function judgeFile(file: Uint8Array, laws: WireLaws, keys: readonly Uint8
   const packets = emptyTally()
   const knet = survey(readCapture(file), keys)
   const datagrams = readCapture(file, packets)
-  const judged = knet ? judgeKnet(datagrams, knet, keys, laws) : judgeCapture(datagrams, laws)
-  if (judged.judgement === 'rejected' && isMerged(readRing(file, keys, 'keep'))) return outOfOrder(judged)
-  return packets.cutOff > 0 ? caughtInPart(judged, packets.cutOff) : judged
+  const verdict = knet ? checkKnet(datagrams, knet, keys, laws) : judgeCapture(datagrams, laws)
+  if (verdict.judgement === 'rejected' && isMerged(readRing(file, keys, 'keep'))) return outOfOrder(verdict)
+  return packets.cutOff > 0 ? withTruncation(verdict, packets.cutOff) : verdict
 }
 
 /** The messages of Totem in a capture, whichever transport carried them, and the datagrams of other programs. */
@@ -36,15 +36,15 @@ function outOfOrder({ datagrams, nodes, laws, notes }: CaptureJudgement): Captur
 }
 
 /** Where more was cut off than judged, that the rest breaks no law says little. */
-function caughtInPart(judged: CaptureJudgement, cutOff: number): CaptureJudgement {
-  const cure = 'use "tcpdump -s 0" to capture whole packets'
-  if (judged.judgement === 'rejected' || (judged.judgement === 'accepted' && cutOff <= judged.datagrams))
-    return { ...judged, notes: [...judged.notes, `truncated packets (${cure}): ${cutOff}`] }
-  const { datagrams, nodes, laws, notes } = judged
+function withTruncation(verdict: CaptureJudgement, cutOff: number): CaptureJudgement {
+  const remedy = 'use "tcpdump -s 0" to capture whole packets'
+  if (verdict.judgement === 'rejected' || (verdict.judgement === 'accepted' && cutOff <= verdict.datagrams))
+    return { ...verdict, notes: [...verdict.notes, `truncated packets (${remedy}): ${cutOff}`] }
+  const { datagrams, nodes, laws, notes } = verdict
   const reasons = [
-    `${cutOff} packets are truncated; ${cure}`,
-    ...(judged.judgement === 'undetermined'
-      ? judged.reasons
+    `${cutOff} packets are truncated; ${remedy}`,
+    ...(verdict.judgement === 'undetermined'
+      ? verdict.reasons
       : [`the ${datagrams} complete datagrams violate no property`]),
   ]
   return { judgement: 'undetermined', reasons, datagrams, nodes, laws, notes }

@@ -11,8 +11,8 @@ import type { TProgram } from '../../../src/lang/typed.ts'
 import { linkMachines, machinesOf } from '../../../src/specs/load.ts'
 import { type Laws, lawsOneByOne, noteBroken, sayBroken, stepper } from '../broken-laws.ts'
 import type { KnetStory } from './knet/story.ts'
-import { ears, type Heard } from './signals.ts'
-import { sayHeard, sayWay, sender, subjectOf } from './describe.ts'
+import { signalSource, type WireEvent } from './signals.ts'
+import { describeEvent, describeEndpoints, sender, subjectOf } from './describe.ts'
 
 /** What is said of a capture. Exit codes: 0, 1, 2. */
 export type CaptureJudgement =
@@ -73,8 +73,8 @@ export async function wireLawsOf(program: TProgram): Promise<WireLaws | undefine
 export const nothingToRead = 'it contains no readable corosync traffic'
 
 /** Datagrams kept to tell what led to a rejection, and how many of them are told. */
-const mostKept = 512
-const mostTold = 6
+const maxRecent = 512
+const maxReported = 6
 
 /**
  * Holds the datagrams of one capture against the laws, up to the first that breaks one. One pass: time grows with the
@@ -87,16 +87,16 @@ export function judgeCapture(
 ): CaptureJudgement {
   const context = contextOf(laws)
   const { step, broken } = stepper(laws)
-  const { hear, tally } = ears(evs)
+  const { toEvent, tally } = signalSource(evs)
   const nodes = new Set<NodeId>()
-  const kept: Heard[] = []
+  const recent: WireEvent[] = []
   let state: MachineState = laws.initial(context)
-  let judged = 0
+  let checked = 0
   let begin = since
   let missing: readonly string[] = []
 
   const coverage = (more = broken().map(noteBroken)): CaptureCoverage => ({
-    datagrams: judged,
+    datagrams: checked,
     nodes: [...nodes].sort((a, b) => a - b),
     laws: laws.name,
     notes: [
@@ -104,30 +104,30 @@ export function judgeCapture(
       ...missing,
       ...[...tally.unread].map(([reason, count]) => `malformed corosync packets (${reason}): ${count}`),
       ...(tally.others > 0 ? [`encrypted or non-corosync packets: ${tally.others}`] : []),
-      ...(tally.unplaced > 0 ? [`multicasts with an unknown sender: ${tally.unplaced}`] : []),
+      ...(tally.unknownSender > 0 ? [`multicasts with an unknown sender: ${tally.unknownSender}`] : []),
     ],
   })
 
   for (const datagram of datagrams) {
     if ('error' in datagram) {
-      if (!datagram.cutOff) return { judgement: 'undetermined', reasons: [sayDamage(datagram, judged)], ...coverage() }
+      if (!datagram.cutOff) return { judgement: 'undetermined', reasons: [describeDamage(datagram, checked)], ...coverage() }
       missing = [`the rest: the file is ${datagram.error}, at offset ${datagram.offset}`]
       break
     }
     begin ??= datagram.time
-    const heard = hear(datagram)
-    if (!heard) continue
-    const breaks = take(heard)
-    if (breaks) return { judgement: 'rejected', rejection: rejectionOf(heard, breaks, kept, begin), ...coverage() }
-    judged++
-    nodes.add(heard.at)
-    kept[judged % mostKept] = heard
+    const event = toEvent(datagram)
+    if (!event) continue
+    const violation = take(event)
+    if (violation) return { judgement: 'rejected', rejection: rejectionOf(event, violation, recent, begin), ...coverage() }
+    checked++
+    nodes.add(event.at)
+    recent[checked % maxRecent] = event
   }
   if (broken().length > 0) return { judgement: 'undetermined', reasons: broken().map(sayBroken), ...coverage([]) }
   if (tally.read > 0) return { judgement: 'accepted', ...coverage() }
   return { judgement: 'undetermined', reasons: [nothingToRead], ...coverage() }
 
-  function take({ signal, at, datagram }: Heard): Broken | undefined {
+  function take({ signal, at, datagram }: WireEvent): Violation | undefined {
     const next = step(context, state, { kind: 'signal', signal, at }, () => `packet ${datagram.index}`)
     // What the laws know nothing of is a packet that was not captured.
     if (next instanceof Breach) return undefined
@@ -141,13 +141,13 @@ export function judgeCapture(
   }
 }
 
-interface Broken {
+interface Violation {
   readonly law: string
   readonly site?: Site
 }
 
-function sayDamage({ error, offset }: CaptureFault, judged: number): string {
-  const before = judged > 0 ? `; before it, ${judged} datagrams violate no property` : ''
+function describeDamage({ error, offset }: CaptureFault, checked: number): string {
+  const before = checked > 0 ? `; before it, ${checked} datagrams violate no property` : ''
   return `the file is damaged at offset ${offset}: ${error}${before}`
 }
 
@@ -158,26 +158,26 @@ function contextOf(laws: AnyMachine): Context<unknown> {
 }
 
 /** Led there have the datagrams about the same ring, and those of the same node's joins; copies are told once. */
-function rejectionOf(heard: Heard, broken: Broken, kept: readonly Heard[], begin: number): CaptureRejection {
-  const { index, time } = heard.datagram
-  const subject = subjectOf(heard)
-  const related = kept
+function rejectionOf(event: WireEvent, broken: Violation, recent: readonly WireEvent[], begin: number): CaptureRejection {
+  const { index, time } = event.datagram
+  const subject = subjectOf(event)
+  const related = recent
     .filter(one => one && subjectOf(one) === subject)
     .sort((a, b) => a.datagram.index - b.datagram.index)
   const led: { packet: number; after: number; what: string }[] = []
   for (const one of related) {
-    const what = sayHeard(one)
+    const what = describeEvent(one)
     if (led.at(-1)?.what !== what) led.push({ packet: one.datagram.index, after: one.datagram.time - begin, what })
   }
   return {
     packet: index,
     time,
     after: time - begin,
-    node: sender(heard),
-    way: sayWay(heard.datagram),
-    kind: heard.signal.kind.replace(/(Sent|Arrived)$/, ''),
-    what: sayHeard(heard),
+    node: sender(event),
+    way: describeEndpoints(event.datagram),
+    kind: event.signal.kind.replace(/(Sent|Arrived)$/, ''),
+    what: describeEvent(event),
     ...broken,
-    led: led.slice(-mostTold),
+    led: led.slice(-maxReported),
   }
 }

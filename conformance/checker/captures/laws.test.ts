@@ -5,7 +5,7 @@ import { rec } from '../../../src/core/value.ts'
 import type { CommitToken, OrfToken } from '../../../src/formats/totem/packet.ts'
 import { loadSpecs, packageRoot, readSources } from '../../../src/specs/load.ts'
 import { judgeCapture, type WireLaws, wireLawsOf } from './judge.ts'
-import { ears } from './signals.ts'
+import { signalSource } from './signals.ts'
 import * as r from './testing/ring.ts'
 import { captured, capturedTwice, commit, formed, join, passedOn, plain, type Sent, token } from './testing/ring.ts'
 
@@ -98,25 +98,25 @@ describe('the laws of the wire', () => {
   test('a router shows each packet twice, and the second is its arrival', () => {
     const twice = capturedTwice(r.wholeRun)
     expect(judgeCapture(twice, laws).judgement).toBe('accepted')
-    const { hear } = ears(laws.evs)
-    const arrived = twice.flatMap(one => hear(one)?.signal.kind ?? []).filter(kind => kind.endsWith('Arrived'))
+    const { toEvent } = signalSource(laws.evs)
+    const arrived = twice.flatMap(one => toEvent(one)?.signal.kind ?? []).filter(kind => kind.endsWith('Arrived'))
     const ofTokens = r.wholeRun.filter(({ packet }) => packet.kind === 'OrfToken').length
     const ofMessages = r.wholeRun.filter(({ packet }) => packet.kind === 'Mcast').length
     expect(arrived.length).toBe(ofTokens + ofMessages)
   })
   test('what arrives is what was sent', () => {
     const monitor = listener()
-    for (const one of captured(formed)) monitor.heard(one)
-    const other = ears(laws.evs).hear(captured([token(12, 5)])[0] as never)?.signal as Named & { token: OrfToken }
+    for (const one of captured(formed)) monitor.event(one)
+    const other = signalSource(laws.evs).toEvent(captured([token(12, 5)])[0] as never)?.signal as Named & { token: OrfToken }
     expect(monitor.take(rec({ kind: 'TokenArrived', token: other.token }) as Named, 2)).toEqual(['arrivesAsSent'])
   })
   test('a ring that goes on for long takes no more room than one that does not', () => {
     const monitor = listener()
-    for (const one of captured(formed)) monitor.heard(one)
+    for (const one of captured(formed)) monitor.event(one)
     const sizes: number[] = []
     for (let hop = 13; hop < 6_000; hop++) {
       const [maker, next] = [token(hop, 0).by, token(hop, 0).to]
-      const failed = captured([plain(maker, hop - 12, next), token(hop, hop - 12)]).flatMap(one => monitor.heard(one))
+      const failed = captured([plain(maker, hop - 12, next), token(hop, hop - 12)]).flatMap(one => monitor.event(one))
       expect(failed).toEqual([])
       const [watched] = monitor.rings()
       sizes.push((watched?.mcasts.size ?? 0) + (watched?.tokens.size ?? 0))
@@ -125,9 +125,9 @@ describe('the laws of the wire', () => {
   })
   test('a ring that all have left is forgotten', () => {
     const monitor = listener()
-    for (const one of captured(r.wholeRun)) monitor.heard(one)
+    for (const one of captured(r.wholeRun)) monitor.event(one)
     expect(monitor.rings().length).toBe(1)
-    for (const one of captured([join(1, 5, 2), join(2, 5, 1)])) monitor.heard(one)
+    for (const one of captured([join(1, 5, 2), join(2, 5, 1)])) monitor.event(one)
     expect(monitor.rings().length).toBe(0)
   })
 })
@@ -137,7 +137,7 @@ function listener() {
   const made = laws.laws.configure(0, {})
   if ('refused' in made) throw new Error('refused')
   const context = { self: 0, config: made.config }
-  const { hear } = ears(laws.evs)
+  const { toEvent } = signalSource(laws.evs)
   let state: MachineState = laws.laws.initial(context)
   const take = (signal: Named, at: number) => {
     const step = laws.laws.step(context, state, { kind: 'signal', signal, at })
@@ -146,9 +146,9 @@ function listener() {
   }
   return {
     take,
-    heard: (datagram: Parameters<typeof hear>[0]) => {
-      const heard = hear(datagram)
-      return heard ? take(heard.signal, heard.at) : []
+    event: (datagram: Parameters<typeof toEvent>[0]) => {
+      const event = toEvent(datagram)
+      return event ? take(event.signal, event.at) : []
     },
     rings: () => {
       const { rings } = state as unknown as {

@@ -3,33 +3,33 @@ import type { CaptureFault, Datagram, Direction } from '../../../src/formats/pca
 import { decodePacket } from '../../../src/formats/totem/decode-packet.ts'
 
 /** Tokens and messages between two addresses, either way. */
-interface Between {
+interface PairCounts {
   datagrams: number
   /** Those that were seen a second time as one machine does not see them. */
   twice: number
 }
 
 /** How a datagram was first seen, and how far its ring was then. */
-interface Sight {
+interface FirstSighting {
   readonly direction: Direction | undefined
-  readonly top: number
+  readonly highestHop: number
   twice: boolean
 }
 
 /** So many datagrams are remembered, to know them again; of later ones nothing is. */
-const mostKnown = 2 ** 20
+const maxRemembered = 2 ** 20
 /** Of fewer between two addresses nothing is concluded. */
-const least = 4
+const minDatagrams = 4
 
 /**
  * Whether captures of several machines were put together: what one of them sent to another is there twice. A router shows each datagram
  * twice as well, but first as it comes in, and then as it goes out, before the ring goes on. Of what is sent again there is much less.
  */
 export function isMerged(datagrams: Iterable<Datagram | CaptureFault>): boolean {
-  const known = new Map<string, Sight>()
-  const pairs = new Map<string, Between>()
+  const known = new Map<string, FirstSighting>()
+  const pairs = new Map<string, PairCounts>()
   /** The highest hop of each ring's token. */
-  const tops = new Map<string, number>()
+  const highestHops = new Map<string, number>()
   for (const datagram of datagrams) {
     if ('error' in datagram) break
     const { payload, from, to, direction } = datagram
@@ -40,20 +40,20 @@ export function isMerged(datagrams: Iterable<Datagram | CaptureFault>): boolean 
     if (packet.kind !== 'OrfToken' && packet.kind !== 'Mcast' && packet.kind !== 'EncapsulatedMcast') continue
     const id = `${from.address} ${to.address} ${createHash('sha1').update(payload).digest('base64')}`
     const before = known.get(id)
-    if (!before && known.size >= mostKnown) continue
+    if (!before && known.size >= maxRemembered) continue
     const ring = `${packet.ring.rep}.${packet.ring.seq}`
-    const top = Math.max(tops.get(ring) ?? -1, packet.kind === 'OrfToken' ? packet.tokenSeq : -1)
-    tops.set(ring, top)
+    const highestHop = Math.max(highestHops.get(ring) ?? -1, packet.kind === 'OrfToken' ? packet.tokenSeq : -1)
+    highestHops.set(ring, highestHop)
     const ends = [from.address, to.address].sort().join(' ')
     const between = pairs.get(ends) ?? { datagrams: 0, twice: 0 }
     pairs.set(ends, between)
     if (!before) {
       between.datagrams++
-      known.set(id, { direction, top, twice: false })
-    } else if (!before.twice && !(before.direction === 'in' && direction === 'out' && before.top === top)) {
+      known.set(id, { direction, highestHop, twice: false })
+    } else if (!before.twice && !(before.direction === 'in' && direction === 'out' && before.highestHop === highestHop)) {
       before.twice = true
       between.twice++
     }
   }
-  return [...pairs.values()].some(({ datagrams: all, twice }) => all >= least && twice * 2 > all)
+  return [...pairs.values()].some(({ datagrams: all, twice }) => all >= minDatagrams && twice * 2 > all)
 }

@@ -1,6 +1,6 @@
 import pc from 'picocolors'
 import type { CaptureJudgement } from './judge.ts'
-import { tellKnet } from './knet/report.ts'
+import { reportKnet } from './knet/report.ts'
 
 /** A judgement of one capture in words, as the command prints it. */
 export function reportCapture(one: CaptureJudgement & { readonly file: string }): string {
@@ -34,7 +34,7 @@ export function reportCapture(one: CaptureJudgement & { readonly file: string })
         .sort()
         .join(', ')}`,
     )
-  if (one.knet) lines.push(...tellKnet(one.knet).map(line => `  ${line}`))
+  if (one.knet) lines.push(...reportKnet(one.knet).map(line => `  ${line}`))
   lines.push(`  checked against: ${laws}`)
   for (const note of notes) lines.push(`  not checked: ${note}`)
   return `${lines.join('\n')}\n`

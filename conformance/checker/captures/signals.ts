@@ -1,32 +1,32 @@
 import type { AnyMachine, Named, NodeId } from '../../../src/core/machine.ts'
 import { rec } from '../../../src/core/value.ts'
 import type { Datagram } from '../../../src/formats/pcap.ts'
-import { type Catcher, catcher } from './decode.ts'
+import { type Decoder, decoder } from './decode.ts'
 
 /** A datagram as the laws hear it: who sent what, or what came to whom. */
-export interface Heard {
+export interface WireEvent {
   readonly signal: Named
   /** Who sent it; of what arrived, who took it. */
   readonly at: NodeId
   readonly datagram: Datagram
 }
 
-export interface Ears {
-  readonly hear: (datagram: Datagram) => Heard | undefined
-  readonly tally: Catcher['tally']
+export interface SignalSource {
+  readonly toEvent: (datagram: Datagram) => WireEvent | undefined
+  readonly tally: Decoder['tally']
 }
 
 /** Datagrams as signals of `spec/wire-laws.mu`. Memory is bounded, but for an entry or two for each address. */
-export function ears(evs: AnyMachine): Ears {
-  const { take, tally } = catcher(evs)
+export function signalSource(evs: AnyMachine): SignalSource {
+  const { take, tally } = decoder(evs)
   const paths = new Map<string, number>()
 
-  function hear(datagram: Datagram): Heard | undefined {
-    const caught = take(datagram)
-    if (!caught) return undefined
-    const { sender, receiver, arrived } = caught
+  function toEvent(datagram: Datagram): WireEvent | undefined {
+    const packet = take(datagram)
+    if (!packet) return undefined
+    const { sender, receiver, arrived } = packet
     const { to } = datagram
-    const message = caught.message as Named & { readonly of: Named & { readonly from: NodeId } }
+    const message = packet.message as Named & { readonly of: Named & { readonly from: NodeId } }
     if (arrived) {
       const signal = arrival(message)
       return signal && receiver !== undefined ? { signal, at: receiver, datagram } : undefined
@@ -36,7 +36,7 @@ export function ears(evs: AnyMachine): Ears {
     if (sender !== undefined) return { signal: sending(message, receiver ?? null, path), at: sender, datagram }
     return { signal: arrival(message) as Named, at: message.of.from, datagram }
   }
-  return { hear, tally }
+  return { toEvent, tally }
 }
 
 // biome-ignore lint/suspicious/noExplicitAny: the codec has checked the shapes by name

@@ -8,10 +8,10 @@ import type { OrfToken } from '../../../src/formats/totem/packet.ts'
 import { thorough, usually } from '../../../src/testing/random.ts'
 import { type CaptureExplanation, explainCapture } from './explain.ts'
 import { explanationJson, reportExplanation, totals } from './report.ts'
-import { captureOf, type Drawn } from './testing/run.ts'
+import { captureOf, type RunOptions } from './testing/run.ts'
 
 const explained = (datagrams: Iterable<Datagram>) => explainCapture(() => datagrams, Evs)
-const calm: Drawn = { seed: 1, nodes: 3, steps: 600, lost: 0, tokensLost: 0 }
+const calm: RunOptions = { seed: 1, nodes: 3, steps: 600, lost: 0, tokensLost: 0 }
 /** The first in the capture comes first. */
 const stopsOf = ({ nodes }: CaptureExplanation) =>
   nodes.flatMap(({ stops }) => stops).sort((a, b) => a.seen.datagram.index - b.seen.datagram.index)

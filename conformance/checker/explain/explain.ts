@@ -1,8 +1,8 @@
 import type { AnyMachine, NodeId } from '../../../src/core/machine.ts'
 import type { CaptureFault, Datagram } from '../../../src/formats/pcap.ts'
-import { type Caught, catcher } from '../captures/decode.ts'
+import { type Decoded, decoder } from '../captures/decode.ts'
 import { type Explainer, type Explanation, explainer, type Stop } from './node.ts'
-import type { Came, Maker } from './shadow.ts'
+import type { Arrival, Implementation } from './shadow.ts'
 
 /** How far the nodes of a capture do what the machine of the spec does. */
 export interface CaptureExplanation {
@@ -18,11 +18,11 @@ export interface CaptureExplanation {
 }
 
 /** Nodes that are followed; of more than a ring can have there is no need. */
-const mostNodes = 384
+const maxNodes = 384
 /** Of what came to an address before its node has spoken, so much is kept. */
-const mostEarly = 64
+const maxEarly = 64
 /** So many datagrams tell whether the capture shows them twice, as they come in and as they go out. */
-const mostHeld = 256
+const maxHeld = 256
 
 /**
  * Explains one capture, whoever made its nodes: where one cannot be followed as a corosync, it may be one of Muster. The capture is read
@@ -43,7 +43,7 @@ export function explainCapture(
   if (ended) return first
   const other = new Map(second.nodes.map(one => [one.node, one]))
   const nodes = first.nodes.map(one => further(one, other.get(one.node) ?? one))
-  return { ...first, judgement: judged(nodes), nodes }
+  return { ...first, judgement: verdictOf(nodes), nodes }
 }
 
 function further(one: Explanation, other: Explanation): Explanation {
@@ -56,17 +56,17 @@ function further(one: Explanation, other: Explanation): Explanation {
  * only, and with what came to each of them lately.
  */
 function explainAs(
-  maker: Maker,
+  implementation: Implementation,
   datagrams: Iterable<Datagram | CaptureFault>,
   evs: AnyMachine,
   enough: (stop: Stop) => boolean,
 ): CaptureExplanation {
-  const { take, tally } = catcher(evs)
+  const { take, tally } = decoder(evs)
   const nodes = new Map<NodeId, Explainer>()
-  const held: Caught[] = []
+  const held: Decoded[] = []
   const addresses = new Map<string, NodeId>()
   /** What came to addresses of which nobody has spoken yet. */
-  const strangers = new Map<string, Came[]>()
+  const unassigned = new Map<string, Arrival[]>()
   let begin: number | undefined
   let ended = false
   let twice: boolean | undefined
@@ -79,52 +79,52 @@ function explainAs(
       break
     }
     begin ??= datagram.time
-    const caught = take(datagram)
-    if (!caught) continue
+    const packet = take(datagram)
+    if (!packet) continue
     if (ended) break
     if (twice !== undefined) {
-      hear(caught, twice)
+      dispatch(packet, twice)
       continue
     }
-    held.push(caught)
-    if (caught.arrived || held.length >= mostHeld) release(caught.arrived)
+    held.push(packet)
+    if (packet.arrived || held.length >= maxHeld) release(packet.arrived)
   }
   if (twice === undefined) release(false)
 
-  function release(arrivalsShow: boolean): void {
-    twice = arrivalsShow
-    for (const one of held) hear(one, arrivalsShow)
+  function release(showsArrivals: boolean): void {
+    twice = showsArrivals
+    for (const one of held) dispatch(one, showsArrivals)
     held.length = 0
   }
 
-  function hear({ message, sender, receiver, arrived, datagram }: Caught, arrivalsShow: boolean): void {
+  function dispatch({ message, sender, receiver, arrived, datagram }: Decoded, showsArrivals: boolean): void {
     if (sender !== undefined && !arrived && !addresses.has(datagram.from.address))
       introduce(sender, datagram.from.address)
     if (!arrived && sender !== undefined) nodeOf(sender)?.sends(message, receiver, datagram)
     // What is not seen to arrive is taken to arrive at once; the explanation may drop it.
-    if (arrived !== arrivalsShow) return
-    const came = { message, from: sender ?? 0, via: datagram.receiver === undefined ? undefined : datagram.to.address }
+    if (arrived !== showsArrivals) return
+    const arrival = { message, from: sender ?? 0, via: datagram.receiver === undefined ? undefined : datagram.to.address }
     const known = datagram.receiver ?? addresses.get(datagram.to.address)
-    if (known !== undefined) nodeOf(known)?.comes(came)
+    if (known !== undefined) nodeOf(known)?.receives(arrival)
     else {
-      const early = strangers.get(datagram.to.address) ?? []
-      early.push(came)
-      if (early.length > mostEarly) early.shift()
-      if (strangers.size < mostNodes || early.length > 1) strangers.set(datagram.to.address, early)
+      const early = unassigned.get(datagram.to.address) ?? []
+      early.push(arrival)
+      if (early.length > maxEarly) early.shift()
+      if (unassigned.size < maxNodes || early.length > 1) unassigned.set(datagram.to.address, early)
     }
   }
 
   /** What came to an address is known to be for a node once that node has spoken. */
   function introduce(node: NodeId, address: string): void {
     addresses.set(address, node)
-    for (const one of strangers.get(address) ?? []) nodeOf(node)?.comes(one)
-    strangers.delete(address)
+    for (const one of unassigned.get(address) ?? []) nodeOf(node)?.receives(one)
+    unassigned.delete(address)
   }
 
   function nodeOf(id: NodeId): Explainer | undefined {
     const known = nodes.get(id)
-    if (known || nodes.size >= mostNodes) return known
-    const made = explainer(evs, id, maker, stop => {
+    if (known || nodes.size >= maxNodes) return known
+    const made = explainer(evs, id, implementation, stop => {
       ended ||= enough(stop)
     })
     nodes.set(id, made)
@@ -132,11 +132,11 @@ function explainAs(
   }
 
   const all = [...nodes.entries()].sort(([a], [b]) => a - b).map(([, one]) => one.end())
-  if (tally.unplaced > 0) notes.push(`multicasts with an unknown sender: ${tally.unplaced}`)
-  return { judgement: judged(all), begin: begin ?? 0, nodes: all, datagrams: tally.read, notes }
+  if (tally.unknownSender > 0) notes.push(`multicasts with an unknown sender: ${tally.unknownSender}`)
+  return { judgement: verdictOf(all), begin: begin ?? 0, nodes: all, datagrams: tally.read, notes }
 }
 
-function judged(nodes: readonly Explanation[]): CaptureExplanation['judgement'] {
+function verdictOf(nodes: readonly Explanation[]): CaptureExplanation['judgement'] {
   if (nodes.every(node => node.explained === 0)) return 'undetermined'
   return nodes.some(node => node.stopped > 0) ? 'partly explained' : 'explained'
 }

@@ -2,14 +2,14 @@ import type { CommitToken, Entry, EvsState } from '../../../gen/evs.ts'
 import type { Named, NodeId } from '../../../src/core/machine.ts'
 import { alter } from '../../../src/core/ops.ts'
 import { rec, same, setOf } from '../../../src/core/value.ts'
-import { type Shadow, step, type Thought, thoughtOf } from './shadow.ts'
+import { type Shadow, step, type Hypothesis, hypothesisOf } from './shadow.ts'
 
 /**
  * A shadow of a node whose beginning was not seen: it begins where the node sends a commit token on its second way round, which
  * tells what each member brings from its old ring. Only where nothing of that is owed to anybody: what the messages were, no
  * packet tells. `undefined` of any other token.
  */
-export function begunInRing(shadow: Shadow, sent: CommitToken, taken: number): Thought | undefined {
+export function fromCommitToken(shadow: Shadow, sent: CommitToken, taken: number): Hypothesis | undefined {
   const members = [...sent.members]
   const entries = [...sent.entries]
   const place = members.indexOf(shadow.self)
@@ -23,7 +23,7 @@ export function begunInRing(shadow: Shadow, sent: CommitToken, taken: number): T
     message: alter(sent, { hop: sent.hop - 1 }) as unknown as Named,
     from: members[(place || members.length) - 1] as NodeId,
   } as const
-  return step(shadow, { ...thoughtOf(committed(shadow, sent, mine, mates), false), taken }, input, taken)
+  return step(shadow, { ...hypothesisOf(committed(shadow, sent, mine, mates), false), taken }, input, taken)
 }
 
 function committed({ machine, context }: Shadow, sent: CommitToken, mine: Entry, mates: readonly NodeId[]): EvsState {

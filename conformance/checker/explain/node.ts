@@ -1,32 +1,32 @@
 import type { CommitToken, EvsState, Join } from '../../../gen/evs.ts'
 import type { AnyMachine, Named, NodeId } from '../../../src/core/machine.ts'
 import type { RingDatagram } from '../captures/decode.ts'
-import { begunInRing } from './from-commit-token.ts'
+import { fromCommitToken } from './from-commit-token.ts'
 import { onOwnRing, withOwnMessages } from './own-ring.ts'
-import { explained, fits, lives, type Scene, type Seen, tidied, wouldSay } from './search.ts'
+import { explanations, fits, startHypotheses, type SearchContext, type Observed, drained, nextOutgoing } from './search.ts'
 import {
-  alike,
-  type Came,
+  sameHypothesis,
+  type Arrival,
   type Hidden,
   type HiddenKind,
   hiddenKinds,
-  hiding,
-  type Maker,
-  type Said,
+  withHiddenStep,
+  type Implementation,
+  type Outgoing,
   type Shadow,
   shadowOf,
-  type Thought,
-  thoughtOf,
+  type Hypothesis,
+  hypothesisOf,
 } from './shadow.ts'
 
 /** Where the machine cannot have sent what its node was seen to send. */
 export interface Stop {
   readonly node: NodeId
-  readonly seen: Seen
+  readonly seen: Observed
   /** What the likeliest way there has come to. */
   readonly state: EvsState
   /** What the machine would have sent next, taking what had come to it; nothing when it would have waited. */
-  readonly instead: Said | undefined
+  readonly instead: Outgoing | undefined
 }
 
 /** What became of one node of a capture. */
@@ -43,7 +43,7 @@ export interface Explanation {
 }
 
 export interface Explainer {
-  readonly comes: (came: Came) => void
+  readonly receives: (arrival: Arrival) => void
   readonly sends: (message: Named, to: NodeId | undefined, datagram: RingDatagram) => void
   /** No more comes: explains what still waits for what follows it. */
   readonly end: () => Explanation
@@ -52,27 +52,27 @@ export interface Explainer {
 /** What a node sends is explained once its next packet that is no multicast, or so many packets, were seen. */
 const lookahead = 64
 /** So far back other ways are looked for when the likeliest led nowhere. */
-const mostFrames = 48
+const maxFrames = 48
 /** Of what came to a node at least so much is kept: a node that is dead takes nothing, and no socket holds more. */
-const mostCame = 4_096
+const minArrivalsKept = 4_096
 /** Steps of the reducer for one packet, and for one that needs another look at those before it. */
-const mostSteps = 2_000
-const mostRetried = 160_000
+const maxSteps = 2_000
+const maxRetrySteps = 160_000
 const perPacket = 40
 /** Places told of where a node could not be followed. */
-const mostStops = 16
+const maxStops = 16
 /** Packets before the one that cannot be explained, from which on another way is looked for. */
-const lookedBack = [1, 3, 8, 20, mostFrames]
+const backtrackDepths = [1, 3, 8, 20, maxFrames]
 /** Ways that are kept, as a rule and in another look. */
-const ways = 2
-const moreWays = 24
+const beamWidth = 2
+const wideBeamWidth = 24
 
-const overKnet = ({ datagram }: Seen) => datagram.sender !== undefined
-const blankOf = (by: Shadow) => thoughtOf(by.machine.initial(by.context) as EvsState, true)
+const overKnet = ({ datagram }: Observed) => datagram.sender !== undefined
+const blankOf = (by: Shadow) => hypothesisOf(by.machine.initial(by.context) as EvsState, true)
 
 interface Frame {
-  readonly thoughts: readonly Thought[]
-  readonly seen: Seen
+  readonly hypotheses: readonly Hypothesis[]
+  readonly seen: Observed
 }
 
 /**
@@ -80,34 +80,34 @@ interface Frame {
  * having taken what came to the node or lost it. Memory is bounded. Where a packet cannot be explained, the shadow begins anew as
  * soon as a packet tells enough of the node's state.
  */
-export function explainer(machine: AnyMachine, node: NodeId, maker: Maker, onStop: (stop: Stop) => void): Explainer {
-  const shadow = shadowOf(machine, node, maker)
-  const came: Came[] = []
-  let lost = 0
-  let thoughts: readonly Thought[] = []
+export function explainer(machine: AnyMachine, node: NodeId, implementation: Implementation, onStop: (stop: Stop) => void): Explainer {
+  const shadow = shadowOf(machine, node, implementation)
+  const arrivals: Arrival[] = []
+  let discarded = 0
+  let hypotheses: readonly Hypothesis[] = []
   let frames: Frame[] = []
   /** Seen and not yet explained. */
-  const waiting: Seen[] = []
+  const waiting: Observed[] = []
   let first = true
   /** The node is taken to have begun on a ring of its own. Until it passes on a token, that may prove wrong. */
   let guessed = false
-  let last: { readonly message: Named; readonly seen: Seen; readonly to: Set<NodeId | string> } | undefined
+  let last: { readonly message: Named; readonly seen: Observed; readonly to: Set<NodeId | string> } | undefined
   const stops: Stop[] = []
   let stopped = 0
   const hidden = new Map<HiddenKind, number>()
   const count = { packets: 0, explained: 0, unshadowed: 0 }
 
-  const cameAt = (place: number): Came | undefined => came[place - lost]
+  const arrivalAt = (position: number): Arrival | undefined => arrivals[position - discarded]
   /** What is known around the first of these packets; the reducer may take so many steps over it. */
-  const around = (by: Shadow, ahead: readonly Seen[], before: Seen | undefined, most: number): Scene => ({
-    ...{ shadow: by, came: cameAt, oldest: lost, ahead, before, until: by.steps + most },
+  const contextFor = (by: Shadow, ahead: readonly Observed[], before: Observed | undefined, stepLimit: number): SearchContext => ({
+    ...{ shadow: by, arrivalAt, oldest: discarded, ahead, before, until: by.steps + stepLimit },
   })
 
-  function comes(one: Came): void {
-    came.push(one)
-    if (came.length < 2 * mostCame) return
-    came.splice(0, mostCame)
-    lost += mostCame
+  function receives(one: Arrival): void {
+    arrivals.push(one)
+    if (arrivals.length < 2 * minArrivalsKept) return
+    arrivals.splice(0, minArrivalsKept)
+    discarded += minArrivalsKept
   }
 
   function sends(message: Named, to: NodeId | undefined, datagram: RingDatagram): void {
@@ -120,36 +120,36 @@ export function explainer(machine: AnyMachine, node: NodeId, maker: Maker, onSto
       return
     }
     const unicast = message.kind === 'Token' || message.kind === 'CommitToken'
-    const seen: Seen = { message, to: unicast ? to : undefined, datagram, copies: 1, came: lost + came.length }
+    const seen: Observed = { message, to: unicast ? to : undefined, datagram, copies: 1, arrivalCount: discarded + arrivals.length }
     last = { message, seen, to: new Set([address]) }
     waiting.push(seen)
-    while (waiting.length > 1 && (waiting.length >= lookahead || !only())) explainFirst()
+    while (waiting.length > 1 && (waiting.length >= lookahead || !onlyMulticasts())) explainFirst()
   }
 
   /** Whether nothing but multicasts waits: how many there are is not known yet. */
-  function only(): boolean {
+  function onlyMulticasts(): boolean {
     return waiting.every(({ message }) => message.kind === 'Mcast')
   }
 
   function explainFirst(): boolean {
     const seen = waiting[0]
     if (!seen) return false
-    if (!shadow || thoughts.length === 0) begin(seen)
+    if (!shadow || hypotheses.length === 0) begin(seen)
     else follow(shadow, seen)
     waiting.shift()
     first = false
     return true
   }
 
-  function follow(by: Shadow, seen: Seen): void {
+  function follow(by: Shadow, seen: Observed): void {
     const found =
-      next(by, thoughts, waiting, frames.at(-1)?.seen, mostSteps, ways, by.steps > allowed() ? 1 : 4) ??
-      alone(by, thoughts[0] as Thought, seen) ??
-      again(by)
+      next(by, hypotheses, waiting, frames.at(-1)?.seen, maxSteps, beamWidth, by.steps > allowed() ? 1 : 4) ??
+      alone(by, hypotheses[0] as Hypothesis, seen) ??
+      backtrack(by)
     if (!found && guessed) {
       count.unshadowed += count.explained
       count.explained = 0
-      thoughts = []
+      hypotheses = []
       guessed = false
       forget()
       begin(seen)
@@ -158,36 +158,36 @@ export function explainer(machine: AnyMachine, node: NodeId, maker: Maker, onSto
     if (!found) {
       stopped++
       const stop = { node, seen, ...instead(by) }
-      if (stops.length < mostStops) stops.push(stop)
+      if (stops.length < maxStops) stops.push(stop)
       onStop(stop)
       forget()
       begin(seen)
       return
     }
     if (seen.message.kind === 'Token') guessed = false
-    frames.push({ thoughts, seen })
-    if (frames.length > mostFrames) frames.shift()
-    thoughts = found
+    frames.push({ hypotheses, seen })
+    if (frames.length > maxFrames) frames.shift()
+    hypotheses = found
     count.explained += seen.copies
   }
 
-  function alone(by: Shadow, before: Thought, seen: Seen): readonly Thought[] | undefined {
+  function alone(by: Shadow, before: Hypothesis, seen: Observed): readonly Hypothesis[] | undefined {
     if (!overKnet(seen) || by.steps > allowed()) return undefined
-    const from = onOwnRing(by, hiding(before, 'alone', 0) as Thought, seen.message, seen.came)
-    return from.length > 0 ? next(by, from, waiting, undefined, mostSteps, moreWays, 2) : undefined
+    const from = onOwnRing(by, withHiddenStep(before, 'alone', 0) as Hypothesis, seen.message, seen.arrivalCount)
+    return from.length > 0 ? next(by, from, waiting, undefined, maxSteps, wideBeamWidth, 2) : undefined
   }
 
   /** Another way through the packets before this one: a dearer explanation of one of them may lead further. */
-  function again(by: Shadow): readonly Thought[] | undefined {
+  function backtrack(by: Shadow): readonly Hypothesis[] | undefined {
     if (by.steps > allowed()) return undefined
-    const until = by.steps + mostRetried
-    for (const back of lookedBack) {
+    const until = by.steps + maxRetrySteps
+    for (const back of backtrackDepths) {
       const at = Math.max(0, frames.length - back)
       const behind = [...frames.slice(at).map(frame => frame.seen), ...waiting]
-      let all: readonly Thought[] | undefined = frames[at]?.thoughts
+      let all: readonly Hypothesis[] | undefined = frames[at]?.hypotheses
       for (let i = 0; all && i <= frames.length - at; i++) {
-        const most = Math.min(8 * mostSteps, until - by.steps)
-        all = next(by, all, behind.slice(i, i + lookahead), behind[i - 1], most, moreWays, 6, 2)
+        const stepLimit = Math.min(8 * maxSteps, until - by.steps)
+        all = next(by, all, behind.slice(i, i + lookahead), behind[i - 1], stepLimit, wideBeamWidth, 6, 2)
       }
       if (all) return all
       if (at === 0) return undefined
@@ -196,75 +196,75 @@ export function explainer(machine: AnyMachine, node: NodeId, maker: Maker, onSto
   }
 
   /** Steps that all looks together may have taken by now: what is hostile is not looked at as closely any more. */
-  const allowed = () => mostRetried * 2 + count.packets * perPacket
+  const allowed = () => maxRetrySteps * 2 + count.packets * perPacket
 
   function next(
     by: Shadow,
-    from: readonly Thought[],
-    ahead: readonly Seen[],
-    before: Seen | undefined,
-    most: number,
-    wide: number,
-    deepest: number,
+    from: readonly Hypothesis[],
+    ahead: readonly Observed[],
+    before: Observed | undefined,
+    stepLimit: number,
+    width: number,
+    maxCost: number,
     slack = 0,
-  ): readonly Thought[] | undefined {
-    if (most <= 0) return undefined
-    const seen = ahead[0] as Seen
+  ): readonly Hypothesis[] | undefined {
+    if (stepLimit <= 0) return undefined
+    const seen = ahead[0] as Observed
     const least = Math.min(...from.map(({ cost }) => cost))
-    const found: Thought[] = []
-    let enough = deepest
-    for (let budget = 0; budget <= enough && found.length < wide; budget++) {
-      const scene = around(by, ahead, before, most)
+    const found: Hypothesis[] = []
+    let enough = maxCost
+    for (let budget = 0; budget <= enough && found.length < width; budget++) {
+      const search = contextFor(by, ahead, before, stepLimit)
       for (const one of from) {
         const left = budget - (one.cost - least)
         if (left < 0) continue
-        for (const way of explained(scene, overKnet(seen) ? withOwnMessages(by, one, seen.message) : one, left)) {
-          if (found.length === 0) enough = Math.min(deepest, budget + slack)
-          if (!found.some(other => alike(other, way))) found.push(way)
-          if (found.length >= wide) break
+        for (const candidate of explanations(search, overKnet(seen) ? withOwnMessages(by, one, seen.message) : one, left)) {
+          if (found.length === 0) enough = Math.min(maxCost, budget + slack)
+          if (!found.some(other => sameHypothesis(other, candidate))) found.push(candidate)
+          if (found.length >= width) break
         }
       }
     }
     if (found.length === 0) return undefined
-    return found.map(one => tidied(around(by, ahead, before, 0), one))
+    return found.map(one => drained(contextFor(by, ahead, before, 0), one))
   }
 
   function instead(by: Shadow): Pick<Stop, 'state' | 'instead'> {
-    const [best] = thoughts as readonly [Thought, ...Thought[]]
-    const scene = around(by, waiting, undefined, mostSteps)
-    return { state: best.state, instead: wouldSay(scene, best) }
+    const [best] = hypotheses as readonly [Hypothesis, ...Hypothesis[]]
+    const search = contextFor(by, waiting, undefined, maxSteps)
+    return { state: best.state, instead: nextOutgoing(search, best) }
   }
 
-  function begin(seen: Seen): void {
+  function begin(seen: Observed): void {
     const found = (shadow ? beginnings(shadow, seen) : []).flatMap(one => {
-      const [said, ...rest] = one.said
-      return said && fits(said, seen) ? [{ ...one, said: rest }] : []
+      const [outgoing, ...rest] = one.outgoing
+      return outgoing && fits(outgoing, seen) ? [{ ...one, outgoing: rest }] : []
     })
     const guess = shadow && first && found.length === 0 ? alone(shadow, blankOf(shadow), seen) : undefined
     guessed = guess !== undefined
-    thoughts = guess ?? found
-    if (thoughts.length > 0) count.explained += seen.copies
+    hypotheses = guess ?? found
+    if (hypotheses.length > 0) count.explained += seen.copies
     else count.unshadowed += seen.copies
   }
 
-  function beginnings(by: Shadow, { message, came: upTo }: Seen): Thought[] {
+  function beginnings(by: Shadow, { message, arrivalCount: upTo }: Observed): Hypothesis[] {
     if (first && message.kind === 'Join') {
       const { proc, failed, ringSeq, leaving } = message as unknown as Join
       if (proc.size !== 1 || failed.size > 0 || leaving || ringSeq < 1) return []
-      return [...lives(by, blankOf(by), upTo, ringSeq - 1)]
+      return [...startHypotheses(by, blankOf(by), upTo, ringSeq - 1)]
     }
     if (message.kind !== 'CommitToken') return []
-    const one = begunInRing(by, message as unknown as CommitToken, upTo)
+    const one = fromCommitToken(by, message as unknown as CommitToken, upTo)
     return one ? [one] : []
   }
 
   function forget(): void {
-    tally(thoughts[0])
-    thoughts = []
+    tally(hypotheses[0])
+    hypotheses = []
     frames = []
   }
 
-  function tally(best: Thought | undefined): void {
+  function tally(best: Hypothesis | undefined): void {
     for (const kind of hiddenKinds) {
       const times = best?.hidden[kind] ?? 0
       if (times > 0) hidden.set(kind, (hidden.get(kind) ?? 0) + times)
@@ -273,10 +273,10 @@ export function explainer(machine: AnyMachine, node: NodeId, maker: Maker, onSto
 
   function end(): Explanation {
     while (explainFirst());
-    tally(thoughts[0])
+    tally(hypotheses[0])
     const { packets, explained: done, unshadowed } = count
     return { node, packets, explained: done, unshadowed, hidden: Object.fromEntries(hidden), stopped, stops }
   }
 
-  return { comes, sends, end }
+  return { receives, sends, end }
 }

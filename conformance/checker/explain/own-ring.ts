@@ -1,35 +1,35 @@
 import type { CommitToken, Join, MergeDetect } from '../../../gen/evs.ts'
 import type { Named } from '../../../src/core/machine.ts'
 import { same } from '../../../src/core/value.ts'
-import { type Shadow, started, step, type Thought } from './shadow.ts'
+import { type Shadow, started, step, type Hypothesis } from './shadow.ts'
 
 /** A node starts one number above the ring it had stored, and the ring that it then forms is four above that. */
 const fromStored = 5
 /** Steps until the token of a ring of one node rests, and more. */
-const mostSteps = 200
+const maxSteps = 200
 /** Of what came to a node while it was alone, knet may have let the last few through. */
-const mostEarly = 12
+const maxEarly = 12
 
 /**
  * knet sends nothing while no link is up, so a node that starts or is cut off forms a ring of its own unseen. These are its states on
  * that ring, if `sent` can be its first packet from there; `came` messages have come to it by then.
  */
-export function onOwnRing(shadow: Shadow, before: Thought, sent: Named, came: number): Thought[] {
+export function onOwnRing(shadow: Shadow, before: Hypothesis, sent: Named, arrivalCount: number): Hypothesis[] {
   const seq = ownSeq(shadow, sent)
   if (seq < fromStored || seq <= before.state.stored) return []
-  let here = started(shadow, before, seq - fromStored, came)
-  for (let i = 0; here?.own[0] && i < mostSteps; i++) {
-    const input = { kind: 'message', message: here.own[0].message, from: shadow.self } as const
-    here = step(shadow, { ...here, own: here.own.slice(1) }, input, came)
+  let current = started(shadow, before, seq - fromStored, arrivalCount)
+  for (let i = 0; current?.loopback[0] && i < maxSteps; i++) {
+    const input = { kind: 'message', message: current.loopback[0].message, from: shadow.self } as const
+    current = step(shadow, { ...current, loopback: current.loopback.slice(1) }, input, arrivalCount)
   }
-  if (!here) return []
-  const alone = { ...here, said: [], mute: 0, counted: false }
-  const length = Math.min(mostEarly, came - before.taken) + 1
-  return Array.from({ length }, (_, early) => ({ ...alone, taken: came - early }))
+  if (!current) return []
+  const alone = { ...current, outgoing: [], uncaptured: 0, ordinalKnown: false }
+  const length = Math.min(maxEarly, arrivalCount - before.taken) + 1
+  return Array.from({ length }, (_, early) => ({ ...alone, taken: arrivalCount - early }))
 }
 
 /** How many messages a node sent on its own ring, only its entry in the next commit token tells. */
-export function withOwnMessages({ self }: Shadow, before: Thought, sent: Named): Thought {
+export function withOwnMessages({ self }: Shadow, before: Hypothesis, sent: Named): Hypothesis {
   const { state } = before
   if (sent.kind !== 'CommitToken' || state.members.size !== 1 || state.phase === 'Recovery') return before
   const { members, entries } = sent as unknown as CommitToken
@@ -37,7 +37,7 @@ export function withOwnMessages({ self }: Shadow, before: Thought, sent: Named):
   if (!mine || !same(mine.oldRing, state.oldRing) || mine.aru <= state.aru) return before
   const { aru } = mine
   const counts = { aru, high: aru, delivered: aru, released: aru, oldAru: aru, oldHigh: aru }
-  return { ...before, counted: false, state: { ...state, ...counts } }
+  return { ...before, ordinalKnown: false, state: { ...state, ...counts } }
 }
 
 /** 0 if the packet names no ring that could be the sender's own. */

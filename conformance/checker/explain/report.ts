@@ -3,13 +3,13 @@ import type { EvsState } from '../../../gen/evs.ts'
 import { key, same } from '../../../src/core/value.ts'
 import { ringName } from '../../../src/runtime/ring/ring-name.ts'
 import { seconds } from '../captures/report.ts'
-import { sayMessage, sayNodes, sayWay } from '../captures/describe.ts'
+import { describeMessage, describeNodes, describeEndpoints } from '../captures/describe.ts'
 import type { CaptureExplanation } from './explain.ts'
 import type { Explanation, Stop } from './node.ts'
-import { type Hidden, type HiddenKind, hiddenKinds, type Said } from './shadow.ts'
+import { type Hidden, type HiddenKind, hiddenKinds, type Outgoing } from './shadow.ts'
 
 /** What hidden steps of each kind are, in the plural. */
-const words: Readonly<Record<HiddenKind, string>> = {
+const labels: Readonly<Record<HiddenKind, string>> = {
   timer: 'timers that fired',
   queued: 'messages queued',
   woken: 'token hold cancels',
@@ -31,11 +31,11 @@ export function reportExplanation({ file, ...one }: CaptureExplanation & { reado
   const stopped = one.nodes.filter(node => node.stopped > 0)
   const verdict = one.judgement === 'explained' ? pc.green('explained') : pc.yellow(one.judgement)
   const lines = [`${verdict}: ${file}: ${explained} of ${packets} packets that ${one.nodes.length} nodes sent`]
-  for (const node of one.nodes) lines.push(...sayNode(node))
-  for (const node of stopped) for (const stop of node.stops) lines.push(...sayStop(stop, one.begin))
+  for (const node of one.nodes) lines.push(...describeNode(node))
+  for (const node of stopped) for (const stop of node.stops) lines.push(...describeStop(stop, one.begin))
   lines.push('  explained by: machine Evs, with the fewest hidden steps that produce these packets')
   for (const note of one.notes) lines.push(`  not explained: ${note}`)
-  return `${lines.flatMap(line => folded(line)).join('\n')}\n`
+  return `${lines.flatMap(line => wrapped(line)).join('\n')}\n`
 }
 
 /** Over all nodes. */
@@ -51,37 +51,37 @@ export function explanationJson({ judgement, begin, nodes, datagrams, notes }: C
       packet: seen.datagram.index,
       time: seen.datagram.time,
       after: seen.datagram.time - begin,
-      way: sayWay(seen.datagram),
-      what: sayMessage(seen.message),
-      instead: instead && sayMessage(instead.message),
-      state: sayState(state),
+      way: describeEndpoints(seen.datagram),
+      what: describeMessage(seen.message),
+      instead: instead && describeMessage(instead.message),
+      state: describeState(state),
     }))
   return { judgement, datagrams, nodes: nodes.map(node => ({ ...node, stops: stopsOf(node) })), notes }
 }
 
-function sayNode({ node, explained, packets, unshadowed, hidden }: Explanation): string[] {
+function describeNode({ node, explained, packets, unshadowed, hidden }: Explanation): string[] {
   const beside = unshadowed > 0 ? `, ${unshadowed} while its state was not known` : ''
-  const counts = sayHidden(hidden)
+  const counts = describeHidden(hidden)
   return [`  node ${node}: ${explained} of ${packets} packets${beside}`, ...(counts ? [`    hidden: ${counts}`] : [])]
 }
 
-function sayHidden(hidden: Hidden): string {
-  return hiddenKinds.flatMap(kind => (hidden[kind] ? [`${hidden[kind]} ${words[kind]}`] : [])).join(', ')
+function describeHidden(hidden: Hidden): string {
+  return hiddenKinds.flatMap(kind => (hidden[kind] ? [`${hidden[kind]} ${labels[kind]}`] : [])).join(', ')
 }
 
-function sayStop({ node, seen, state, instead }: Stop, begin: number): string[] {
+function describeStop({ node, seen, state, instead }: Stop, begin: number): string[] {
   const { index, time } = seen.datagram
   return [
-    `  packet ${index}, ${seconds(time - begin)}: not explained, ${sayWay(seen.datagram)}`,
-    `    node ${node} sends ${sayMessage(seen.message)}`,
-    `    the spec would ${sayInstead(seen, instead)}`,
-    `    its state: ${sayState(state)}`,
+    `  packet ${index}, ${seconds(time - begin)}: not explained, ${describeEndpoints(seen.datagram)}`,
+    `    node ${node} sends ${describeMessage(seen.message)}`,
+    `    the spec would ${describeInstead(seen, instead)}`,
+    `    its state: ${describeState(state)}`,
   ]
 }
 
-function sayInstead({ message }: Stop['seen'], instead: Said | undefined): string {
+function describeInstead({ message }: Stop['seen'], instead: Outgoing | undefined): string {
   if (!instead) return 'send nothing'
-  if (instead.message.kind !== message.kind) return `send ${sayMessage(instead.message)}`
+  if (instead.message.kind !== message.kind) return `send ${describeMessage(instead.message)}`
   const other = differing(instead.message, message)
   return other.length > 0 ? `send it with ${other.join(', ')}` : `send it to node ${instead.to}`
 }
@@ -97,23 +97,23 @@ function differing(should: object, did: object): string[] {
   })
 }
 
-const mostBrief = 60
+const maxBriefLength = 60
 function brief(value: unknown): string {
   const text = key(value)
-  return text.length > mostBrief ? `${text.slice(0, mostBrief)}…` : text
+  return text.length > maxBriefLength ? `${text.slice(0, maxBriefLength)}…` : text
 }
 
-function sayState(state: EvsState): string {
+function describeState(state: EvsState): string {
   const { phase, ring, members, proc, failed, aru, high, delivered, armed } = state
   return [
-    `${phase}, ring ${ringName(ring)}, installed ${sayNodes(members)}, candidates ${sayNodes(proc)} without ${sayNodes(failed)}`,
+    `${phase}, ring ${ringName(ring)}, installed ${describeNodes(members)}, candidates ${describeNodes(proc)} without ${describeNodes(failed)}`,
     `aru ${aru}, high ${high}, delivered ${delivered}, timers ${[...armed].map(timer => timer.kind).join(', ') || 'none'}`,
   ].join(', ')
 }
 
 const columns = 100
 /** A line that is too long goes on under its beginning. */
-function folded(line: string): string[] {
+function wrapped(line: string): string[] {
   const indent = ' '.repeat((/^ */.exec(line)?.[0].length ?? 0) + 2)
   const lines: string[] = []
   let rest = line

@@ -4,24 +4,24 @@ import type { Named, NodeId } from '../../../src/core/machine.ts'
 import { same } from '../../../src/core/value.ts'
 import type { RingDatagram } from '../captures/decode.ts'
 import {
-  type Came,
-  hiding,
+  type Arrival,
+  withHiddenStep,
   leaving,
-  lineOf,
+  sendQueueOf,
   queueing,
-  type Said,
+  type Outgoing,
   type Shadow,
-  sameLines,
+  withQueuesOf,
   started,
   step,
   synchronised,
-  type Thought,
+  type Hypothesis,
   unknownBody,
-  withLine,
+  withSendQueue,
 } from './shadow.ts'
 
 /** A message that a node was seen to send. */
-export interface Seen {
+export interface Observed {
   readonly message: Named
   /** As far as it is known whose address that is; a multicast has several. */
   readonly to: NodeId | undefined
@@ -29,25 +29,25 @@ export interface Seen {
   readonly datagram: RingDatagram
   copies: number
   /** How many messages had come to the node by then. */
-  readonly came: number
+  readonly arrivalCount: number
 }
 
 /** What is known around a packet that is to be explained. */
-export interface Scene {
+export interface SearchContext {
   readonly shadow: Shadow
   /** What came to the node, by its place among all that came; the first ones are forgotten. */
-  readonly came: (place: number) => Came | undefined
+  readonly arrivalAt: (position: number) => Arrival | undefined
   readonly oldest: number
   /** What the node was seen to send: this, and what comes right behind it. */
-  readonly ahead: readonly Seen[]
+  readonly ahead: readonly Observed[]
   /** What it was seen to send before. */
-  readonly before: Seen | undefined
+  readonly before: Observed | undefined
   /** The reducer takes no more steps than this. */
   readonly until: number
 }
 
 /** What hidden steps cost. The cheapest explanation is taken first. */
-const prices = {
+const costs = {
   timer: 1,
   woken: 1,
   early: 1,
@@ -61,48 +61,48 @@ const prices = {
   burst: 3,
 }
 /** So much may wait for a node to take it. */
-const mostWaiting = 24
+const maxBacklog = 24
 /** As much a node says in a row that is not seen. */
-const mostMute = 100
+const maxUncaptured = 100
 /** So many messages are dropped, or left over, where several are dropped together. */
-const mostBurst = 16
+const maxBurst = 16
 /** So far the node takes what came without saying anything, and in so many states on the way something hidden is looked for. */
-const mostTaken = 400
-const mostLooks = 48
+const maxPathLength = 400
+const maxBranchPoints = 48
 /** As many of its own messages a node takes in a row, most of them the token of a ring of its own. */
-const mostOwn = 100
+const maxLoopbacks = 100
 
 /** The ways in which this thought leads to the packet seen, with hidden steps of no more than this price. */
-export function* explained(scene: Scene, from: Thought, budget: number): Generator<Thought> {
-  if (scene.shadow.steps > scene.until) return
-  if (budget >= prices.doubled && twice(scene)) yield hiding(from, 'doubled', prices.doubled) as Thought
-  const path = from.said.length > 0 ? [from] : advanced(scene, from)
-  if (budget >= prices.restart) yield* restarted(scene, path, budget)
-  if (from.said.length > 0) {
-    yield* compared(scene, from, budget)
+export function* explanations(search: SearchContext, from: Hypothesis, budget: number): Generator<Hypothesis> {
+  if (search.shadow.steps > search.until) return
+  if (budget >= costs.doubled && isRepeat(search)) yield withHiddenStep(from, 'doubled', costs.doubled) as Hypothesis
+  const path = from.outgoing.length > 0 ? [from] : advanced(search, from)
+  if (budget >= costs.restart) yield* restarted(search, path, budget)
+  if (from.outgoing.length > 0) {
+    yield* compared(search, from, budget)
     return
   }
-  const end = path[path.length - 1] as Thought
-  if (end.said.length > 0) yield* compared(scene, end, budget)
+  const end = path[path.length - 1] as Hypothesis
+  if (end.outgoing.length > 0) yield* compared(search, end, budget)
   if (budget <= 0) return
   // A node that was paused drops what came meanwhile (totemsrp's pause timer), a full socket what comes next.
-  if (budget >= prices.burst)
-    for (const some of bursts(upTo(scene) - from.taken)) {
-      const next = hiding({ ...from, taken: from.taken + some }, 'dropped', prices.burst, some)
-      if (next) yield* explained(scene, next, budget - prices.burst)
+  if (budget >= costs.burst)
+    for (const some of bursts(upTo(search) - from.taken)) {
+      const next = withHiddenStep({ ...from, taken: from.taken + some }, 'dropped', costs.burst, some)
+      if (next) yield* explanations(search, next, budget - costs.burst)
     }
   for (let i = path.length - 1; i >= 0; i--) {
-    if (i >= mostLooks && i < path.length - mostLooks) continue
-    const here = path[i] as Thought
-    if (here.said.length > 0) continue
-    for (const next of choices(scene, here, budget, i === 0))
-      yield* explained(scene, next, budget - (next.cost - here.cost))
+    if (i >= maxBranchPoints && i < path.length - maxBranchPoints) continue
+    const current = path[i] as Hypothesis
+    if (current.outgoing.length > 0) continue
+    for (const next of hiddenSteps(search, current, budget, i === 0))
+      yield* explanations(search, next, budget - (next.cost - current.cost))
   }
 }
 
 /** After its interface went and came, corosync sends what is for all to each several times. */
-function twice({ ahead, before }: Scene): boolean {
-  const seen = ahead[0] as Seen
+function isRepeat({ ahead, before }: SearchContext): boolean {
+  const seen = ahead[0] as Observed
   return seen.to === undefined && same(seen.message, before?.message)
 }
 
@@ -110,206 +110,206 @@ function twice({ ahead, before }: Scene): boolean {
  * A node may end anywhere on its path. It begins with a join of its own, and one ring further than the last that it had stored: that may
  * be a ring of which nobody saw anything, as one of its own.
  */
-function* restarted(scene: Scene, path: readonly Thought[], budget: number): Generator<Thought> {
-  const seen = scene.ahead[0] as Seen
+function* restarted(search: SearchContext, path: readonly Hypothesis[], budget: number): Generator<Hypothesis> {
+  const seen = search.ahead[0] as Observed
   if (seen.message.kind !== 'Join') return
   const { leaving: leaves, proc, ringSeq } = seen.message as unknown as Join
   if (leaves || proc.size !== 1) return
-  const most = (path[0] as Thought).cost + budget
-  const from = path.find(({ state }) => state.stored + 1 === ringSeq) ?? cutOff(scene, path, ringSeq - 1)
+  const most = (path[0] as Hypothesis).cost + budget
+  const from = path.find(({ state }) => state.stored + 1 === ringSeq) ?? cutOff(search, path, ringSeq - 1)
   if (!from) return
-  for (const life of lives(scene.shadow, from, seen.came, from.state.stored)) {
-    const one = hiding(life, 'restart', prices.restart)
-    if (one && one.cost <= most) yield* compared(scene, one, most - one.cost)
+  for (const start of startHypotheses(search.shadow, from, seen.arrivalCount, from.state.stored)) {
+    const one = withHiddenStep(start, 'restart', costs.restart)
+    if (one && one.cost <= most) yield* compared(search, one, most - one.cost)
   }
 }
 
 /** So many steps it takes a node to be on a ring of its own, and more. */
-const mostAlone = 32
+const maxIsolatedSteps = 32
 
 /**
  * A node that was cut off somewhere on its path: nobody sees what it says, and in the end it stores the ring that it forms of itself. What
  * number that has depends on the highest that it had heard of.
  */
-function cutOff(scene: Scene, path: readonly Thought[], stored: number): Thought | undefined {
+function cutOff(search: SearchContext, path: readonly Hypothesis[], stored: number): Hypothesis | undefined {
   const tried = new Set<number>()
   for (const from of path.toReversed()) {
     const { heardSeq } = from.state
     if (tried.has(heardSeq)) continue
     tried.add(heardSeq)
-    const found = alone(scene, from, stored)
+    const found = alone(search, from, stored)
     if (found) return found
   }
   return undefined
 }
 
-function alone(scene: Scene, from: Thought, stored: number): Thought | undefined {
-  let here = from
+function alone(search: SearchContext, from: Hypothesis, stored: number): Hypothesis | undefined {
+  let current = from
   let unseen = 0
-  for (let i = 0; i < mostAlone && here.state.stored < stored; i++) {
-    if (scene.shadow.steps > scene.until) return undefined
-    unseen += here.said.length
-    const quiet = { ...here, said: [] }
-    const timer = [...here.state.armed].find(({ kind }) => kind === 'tokenLost' || kind === 'consensusLost')
-    const next = takesOwn(scene, quiet) ?? (timer && step(scene.shadow, quiet, { kind: 'timer', timer }, upTo(scene)))
+  for (let i = 0; i < maxIsolatedSteps && current.state.stored < stored; i++) {
+    if (search.shadow.steps > search.until) return undefined
+    unseen += current.outgoing.length
+    const quiet = { ...current, outgoing: [] }
+    const timer = [...current.state.armed].find(({ kind }) => kind === 'tokenLost' || kind === 'consensusLost')
+    const next = deliverLoopback(search, quiet) ?? (timer && step(search.shadow, quiet, { kind: 'timer', timer }, upTo(search)))
     if (!next) return undefined
-    here = next
+    current = next
   }
-  return here.state.stored === stored ? hiding(here, 'unseen', prices.unseen, unseen) : undefined
+  return current.state.stored === stored ? withHiddenStep(current, 'unseen', costs.unseen, unseen) : undefined
 }
 
 /** What is said and not seen was lost before it was caught; and so, for no more, is all that follows it, as far as need be. */
-function* compared(scene: Scene, thought: Thought, budget: number): Generator<Thought> {
-  const first = thought.said[0]
+function* compared(search: SearchContext, hypothesis: Hypothesis, budget: number): Generator<Hypothesis> {
+  const first = hypothesis.outgoing[0]
   if (!first) return
-  const rest = thought.said.slice(1)
-  if (fits(first, scene.ahead[0] as Seen)) yield { ...thought, said: rest, mute: 0 }
-  const price = thought.mute > 0 ? 0 : prices.unseen
-  if (budget < price || thought.mute >= mostMute) return
-  const next = hiding({ ...thought, said: rest, mute: thought.mute + 1 }, 'unseen', price)
-  if (next) yield* explained(scene, next, budget - price)
+  const rest = hypothesis.outgoing.slice(1)
+  if (fits(first, search.ahead[0] as Observed)) yield { ...hypothesis, outgoing: rest, uncaptured: 0 }
+  const stepCost = hypothesis.uncaptured > 0 ? 0 : costs.unseen
+  if (budget < stepCost || hypothesis.uncaptured >= maxUncaptured) return
+  const next = withHiddenStep({ ...hypothesis, outgoing: rest, uncaptured: hypothesis.uncaptured + 1 }, 'unseen', stepCost)
+  if (next) yield* explanations(search, next, budget - stepCost)
 }
 
 /** What the machine would send next, taking what had come to it and nothing hidden; `undefined` when it would wait. */
-export function wouldSay(scene: Scene, from: Thought): Said | undefined {
-  return advanced(scene, from).at(-1)?.said[0]
+export function nextOutgoing(search: SearchContext, from: Hypothesis): Outgoing | undefined {
+  return advanced(search, from).at(-1)?.outgoing[0]
 }
 
 /** What waits longer than the last few is taken where it changes nothing: a node does not let it lie. */
-export function tidied(scene: Scene, from: Thought): Thought {
-  let here = from
-  while (here.said.length === 0 && here.own.length + upTo(scene) - here.taken > mostWaiting) {
-    const next = ownFirst(scene, here) ? takesOwn(scene, here) : takesNext(scene, here)
-    if (next?.state !== here.state || next.said.length > 0) break
-    here = next
+export function drained(search: SearchContext, from: Hypothesis): Hypothesis {
+  let current = from
+  while (current.outgoing.length === 0 && current.loopback.length + upTo(search) - current.taken > maxBacklog) {
+    const next = loopbackFirst(search, current) ? deliverLoopback(search, current) : deliverNext(search, current)
+    if (next?.state !== current.state || next.outgoing.length > 0) break
+    current = next
   }
-  return here
+  return current
 }
 
-export function fits(said: Said, seen: Seen): boolean {
-  if (said.message.kind !== seen.message.kind) return false
-  if (said.to !== undefined && seen.to !== undefined && said.to !== seen.to) return false
-  return same(said.message, seen.message)
+export function fits(outgoing: Outgoing, seen: Observed): boolean {
+  if (outgoing.message.kind !== seen.message.kind) return false
+  if (outgoing.to !== undefined && seen.to !== undefined && outgoing.to !== seen.to) return false
+  return same(outgoing.message, seen.message)
 }
 
 /**
  * Takes what came to the node and what it sent to itself, in the order of time, until it sends something or nothing is left: the
  * states on the way, in which something hidden may have come in between.
  */
-function advanced(scene: Scene, from: Thought): Thought[] {
+function advanced(search: SearchContext, from: Hypothesis): Hypothesis[] {
   const path = [from]
-  let here = from
-  let own = 0
-  while (here.said.length === 0 && path.length <= mostTaken && scene.shadow.steps <= scene.until) {
-    const own1st = ownFirst(scene, here)
-    own = own1st ? own + 1 : 0
-    const next = own1st && own <= mostOwn ? takesOwn(scene, here) : takesNext(scene, here)
+  let current = from
+  let loopback = 0
+  while (current.outgoing.length === 0 && path.length <= maxPathLength && search.shadow.steps <= search.until) {
+    const isLoopback = loopbackFirst(search, current)
+    loopback = isLoopback ? loopback + 1 : 0
+    const next = isLoopback && loopback <= maxLoopbacks ? deliverLoopback(search, current) : deliverNext(search, current)
     if (!next) break
-    here = next
-    path.push(here)
+    current = next
+    path.push(current)
   }
   return path
 }
 
-function ownFirst(scene: Scene, here: Thought): boolean {
-  const [first] = here.own
-  return first !== undefined && (first.after <= here.taken || here.taken >= upTo(scene))
+function loopbackFirst(search: SearchContext, current: Hypothesis): boolean {
+  const [first] = current.loopback
+  return first !== undefined && (first.after <= current.taken || current.taken >= upTo(search))
 }
 
-const upTo = ({ ahead }: Scene) => (ahead[0] as Seen).came
+const upTo = ({ ahead }: SearchContext) => (ahead[0] as Observed).arrivalCount
 
 /** The next that it sent to itself; `undefined` without one. */
-function takesOwn(scene: Scene, here: Thought): Thought | undefined {
-  const first = here.own[0]
+function deliverLoopback(search: SearchContext, current: Hypothesis): Hypothesis | undefined {
+  const first = current.loopback[0]
   if (!first) return undefined
-  const after = Math.max(first.after, here.taken)
-  return takes(scene, { ...here, own: here.own.slice(1) }, { message: first.message, from: scene.shadow.self }, after)
+  const after = Math.max(first.after, current.taken)
+  return deliver(search, { ...current, loopback: current.loopback.slice(1) }, { message: first.message, from: search.shadow.self }, after)
 }
 
 /** The next that came to it by now; `undefined` without one. */
-function takesNext(scene: Scene, here: Thought): Thought | undefined {
-  if (here.taken >= upTo(scene)) return undefined
-  const place = Math.max(here.taken, scene.oldest)
-  const came = scene.came(place)
-  const next = { ...here, taken: place + 1 }
-  if (here.preferred.includes(place)) return { ...next, preferred: here.preferred.filter(one => one > place) }
-  return came ? takes(scene, next, came, upTo(scene)) : next
+function deliverNext(search: SearchContext, current: Hypothesis): Hypothesis | undefined {
+  if (current.taken >= upTo(search)) return undefined
+  const position = Math.max(current.taken, search.oldest)
+  const arrival = search.arrivalAt(position)
+  const next = { ...current, taken: position + 1 }
+  if (current.takenEarly.includes(position)) return { ...next, takenEarly: current.takenEarly.filter(one => one > position) }
+  return arrival ? deliver(search, next, arrival, upTo(search)) : next
 }
 
 /** Reads the other links before that of the next message, until the node sends something; `undefined` if nothing waits there. */
-function takesOtherLinks(scene: Scene, from: Thought): Thought | undefined {
-  const via = scene.came(from.taken)?.via
-  const end = Math.min(upTo(scene), from.taken + mostLooks)
-  let here: Thought | undefined = from
-  for (let place = from.taken + 1; via && here?.said.length === 0 && place < end; place++) {
-    const came = scene.came(place)
-    if (came && came.via !== via && !here.preferred.includes(place))
-      here = takes(scene, { ...here, preferred: [...here.preferred, place] }, came, upTo(scene))
+function deliverOtherLinks(search: SearchContext, from: Hypothesis): Hypothesis | undefined {
+  const via = search.arrivalAt(from.taken)?.via
+  const end = Math.min(upTo(search), from.taken + maxBranchPoints)
+  let current: Hypothesis | undefined = from
+  for (let position = from.taken + 1; via && current?.outgoing.length === 0 && position < end; position++) {
+    const arrival = search.arrivalAt(position)
+    if (arrival && arrival.via !== via && !current.takenEarly.includes(position))
+      current = deliver(search, { ...current, takenEarly: [...current.takenEarly, position] }, arrival, upTo(search))
   }
-  return here === from ? undefined : here
+  return current === from ? undefined : current
 }
 
-function takes(scene: Scene, here: Thought, { message, from }: Omit<Came, 'via'>, after: number): Thought | undefined {
-  if (message.kind === 'Token') return visited(scene, here, message as unknown as Token, from, after)
-  return step(scene.shadow, here, { kind: 'message', message, from }, after)
+function deliver(search: SearchContext, current: Hypothesis, { message, from }: Omit<Arrival, 'via'>, after: number): Hypothesis | undefined {
+  if (message.kind === 'Token') return deliverToken(search, current, message as unknown as Token, from, after)
+  return step(search.shadow, current, { kind: 'message', message, from }, after)
 }
 
 /**
  * The token finds as many messages waiting as its count of them says later, and the first of them are those that are seen to be
  * sent now. They were queued before, one by one.
  */
-function visited(scene: Scene, here: Thought, token: Token, from: NodeId, after: number): Thought | undefined {
-  const { shadow } = scene
-  const { state } = here
+function deliverToken(search: SearchContext, current: Hypothesis, token: Token, from: NodeId, after: number): Hypothesis | undefined {
+  const { shadow } = search
+  const { state } = current
   const input = { kind: 'message', message: token as unknown as Named, from } as const
   // Who misses many messages takes long over them: the limit on steps is one on work.
   const missing = Math.max(0, token.seq - state.aru)
-  shadow.steps += missing < mostMissing ? (missing * missing) >> 12 : 0
-  if (shadow.steps > scene.until) return undefined
-  const firsts = upcoming(scene, here, token)
-  let ready = here
-  if (firsts.length > 0 && !here.counted)
-    ready = { ...here, counted: true, state: { ...state, sentEver: (firsts[0] as Mcasted).ordinal } }
+  shadow.steps += missing < maxMissing ? (missing * missing) >> 12 : 0
+  if (shadow.steps > search.until) return undefined
+  const firsts = upcoming(search, current, token)
+  let ready = current
+  if (firsts.length > 0 && !current.ordinalKnown)
+    ready = { ...current, ordinalKnown: true, state: { ...state, sentEver: (firsts[0] as Mcasted).ordinal } }
   if (state.phase !== 'Operational') return step(shadow, ready, input, after)
   const bodies = firsts.map(({ body }) => body)
-  const left = lineOf(state).size
+  const left = sendQueueOf(state).size
   const tried = visit(shadow, ready, input, bodies, bodies.length, after)
-  const wanted = backlogSeen(scene)
-  const got = tried && backlogSaid(tried)
+  const wanted = backlogObserved(search)
+  const got = tried && backlogPredicted(tried)
   if (wanted === undefined || got === undefined || wanted === got) return tried
   const waits = bodies.length + wanted - got
-  if (waits < bodies.length || waits > mostQueued) return tried
+  if (waits < bodies.length || waits > maxQueued) return tried
   if (waits >= left) return visit(shadow, ready, input, bodies, waits, after) ?? tried
   // Fewer wait than before without being sent: it is the other line that counts now.
   const done = state.waiting
-    ? hiding(step(shadow, ready, synchronised(state), after), 'synchronised', 0)
-    : hiding(ready, 'withdrawn', prices.withdrawn)
+    ? withHiddenStep(step(shadow, ready, synchronised(state), after), 'synchronised', 0)
+    : withHiddenStep(ready, 'withdrawn', costs.withdrawn)
   return (done && visit(shadow, done, input, bodies, waits, after)) ?? tried
 }
 
 /** The machine takes no token that is further ahead. */
-const mostMissing = 16_384
+const maxMissing = 16_384
 
 /** More than this no node lets wait: upstream's queue has no more places. */
-const mostQueued = 1_024
+const maxQueued = 1_024
 
 function visit(
   shadow: Shadow,
-  before: Thought,
+  before: Hypothesis,
   input: Parameters<typeof step>[2],
   bodies: readonly Body[],
   waits: number,
   after: number,
-): Thought | undefined {
+): Hypothesis | undefined {
   const others = Array<Body>(Math.max(0, waits - bodies.length)).fill(unknownBody)
-  const state = withLine(before.state, [...bodies, ...others])
-  const more = Math.max(0, waits - lineOf(before.state).size)
+  const state = withSendQueue(before.state, [...bodies, ...others])
+  const more = Math.max(0, waits - sendQueueOf(before.state).size)
   const ready = { ...before, state }
-  return step(shadow, (more > 0 ? hiding(ready, 'queued', 0, more) : ready) as Thought, input, after)
+  return step(shadow, (more > 0 ? withHiddenStep(ready, 'queued', 0, more) : ready) as Hypothesis, input, after)
 }
 
 /** The node's own new messages that are seen from here on, one behind the other, up to its next other packet. */
-function upcoming({ ahead, shadow }: Scene, { state }: Thought, token: Token): Mcasted[] {
+function upcoming({ ahead, shadow }: SearchContext, { state }: Hypothesis, token: Token): Mcasted[] {
   const found: Mcasted[] = []
   for (const { message } of ahead) {
     if (message.kind !== 'Mcast') break
@@ -325,66 +325,66 @@ function upcoming({ ahead, shadow }: Scene, { state }: Thought, token: Token): M
   return found
 }
 
-function backlogSeen({ ahead }: Scene): number | undefined {
+function backlogObserved({ ahead }: SearchContext): number | undefined {
   const next = ahead.find(({ message }) => message.kind !== 'Mcast')?.message
   return next?.kind === 'Token' ? (next as unknown as Token).backlog : undefined
 }
 
-function backlogSaid({ said, state }: Thought): number | undefined {
-  const last = said[said.length - 1]?.message
+function backlogPredicted({ outgoing, state }: Hypothesis): number | undefined {
+  const last = outgoing[outgoing.length - 1]?.message
   if (last?.kind === 'Token') return (last as unknown as Token).backlog
   return state.saved.kind === 'Ringing' ? state.saved.token.backlog : undefined
 }
 
 /** What may happen here that no packet shows, each at its price. */
-function* choices(scene: Scene, here: Thought, budget: number, first: boolean): Generator<Thought> {
-  const { shadow, ahead } = scene
-  const seen = ahead[0] as Seen
-  const { state } = here
-  const now = seen.came
-  const made: (Thought | undefined)[] = []
-  if (here.own.length > 0 && here.taken < seen.came) {
-    const next = ownFirst(scene, here) ? takesNext(scene, here) : takesOwn(scene, here)
-    made.push(hiding(next, 'overtaken', prices.overtaken))
+function* hiddenSteps(search: SearchContext, current: Hypothesis, budget: number, first: boolean): Generator<Hypothesis> {
+  const { shadow, ahead } = search
+  const seen = ahead[0] as Observed
+  const { state } = current
+  const now = seen.arrivalCount
+  const made: (Hypothesis | undefined)[] = []
+  if (current.loopback.length > 0 && current.taken < seen.arrivalCount) {
+    const next = loopbackFirst(search, current) ? deliverNext(search, current) : deliverLoopback(search, current)
+    made.push(withHiddenStep(next, 'overtaken', costs.overtaken))
   }
-  made.push(hiding(takesOtherLinks(scene, here), 'overtaken', prices.overtaken))
+  made.push(withHiddenStep(deliverOtherLinks(search, current), 'overtaken', costs.overtaken))
   // What a node sends to itself it takes soon: nothing else is looked for in between.
-  if (here.own.length > 0 && !first) {
+  if (current.loopback.length > 0 && !first) {
     yield* made.filter(one => one !== undefined)
     return
   }
   for (const timer of state.armed)
-    made.push(hiding(step(shadow, here, { kind: 'timer', timer }, now), 'timer', prices.timer))
+    made.push(withHiddenStep(step(shadow, current, { kind: 'timer', timer }, now), 'timer', costs.timer))
   if (seen.message.kind === 'HoldCancel' && state.held) {
     // What woke the ring need not be a message: the line stays as it was, and the token will count it.
-    const next = step(shadow, here, queueing(state, unknownBody), now)
-    made.push(hiding(next && { ...next, state: sameLines(next.state, state) }, 'woken', prices.woken))
+    const next = step(shadow, current, queueing(state, unknownBody), now)
+    made.push(withHiddenStep(next && { ...next, state: withQueuesOf(next.state, state) }, 'woken', costs.woken))
   }
   if (seen.message.kind === 'Join') {
     const { leaving: leaves } = seen.message as unknown as Join
-    if (leaves) made.push(hiding(step(shadow, here, leaving, now), 'leave', prices.leave))
+    if (leaves) made.push(withHiddenStep(step(shadow, current, leaving, now), 'leave', costs.leave))
   }
-  if (budget >= prices.dropped && here.taken < seen.came) {
-    made.push(hiding({ ...here, taken: here.taken + 1 }, 'dropped', prices.dropped))
+  if (budget >= costs.dropped && current.taken < seen.arrivalCount) {
+    made.push(withHiddenStep({ ...current, taken: current.taken + 1 }, 'dropped', costs.dropped))
   }
-  for (const one of made) if (one && one.cost - here.cost <= budget) yield one
+  for (const one of made) if (one && one.cost - current.cost <= budget) yield one
 }
 
 /** How many of these are dropped together: the first few, or all but the last few. */
 function bursts(left: number): number[] {
-  const counts = Array.from({ length: Math.min(mostBurst, left - 1) }, (_, i) => left - i)
-  const few = Array.from({ length: mostBurst }, (_, i) => i + 2)
-  return [...counts, ...few.filter(some => some < left - mostBurst)]
+  const counts = Array.from({ length: Math.min(maxBurst, left - 1) }, (_, i) => left - i)
+  const few = Array.from({ length: maxBurst }, (_, i) => i + 2)
+  return [...counts, ...few.filter(some => some < left - maxBurst)]
 }
 
 /** So many messages may lie in the socket of a node that starts, from before its first packet. */
-const mostEarly = 24
+const maxEarly = 24
 
 /** The beginnings of a node: its socket is open before it says anything, and what came by then it may still read. */
-export function* lives(shadow: Shadow, before: Thought, came: number, stored: number): Generator<Thought> {
-  for (let early = 0; early <= Math.min(mostEarly, came); early++) {
-    const life = started(shadow, { ...before, taken: came - early }, stored, came)
-    const one = early === 0 ? life : hiding(life, 'early', prices.early, early)
+export function* startHypotheses(shadow: Shadow, before: Hypothesis, arrivalCount: number, stored: number): Generator<Hypothesis> {
+  for (let early = 0; early <= Math.min(maxEarly, arrivalCount); early++) {
+    const start = started(shadow, { ...before, taken: arrivalCount - early }, stored, arrivalCount)
+    const one = early === 0 ? start : withHiddenStep(start, 'early', costs.early, early)
     if (one) yield one
   }
 }

@@ -30,19 +30,19 @@ export type HiddenKind = (typeof hiddenKinds)[number]
 export type Hidden = Readonly<Partial<Record<HiddenKind, number>>>
 
 /** Something that the shadow sends: to one node, or (`undefined`) to all of the nodelist. */
-export interface Said {
+export interface Outgoing {
   readonly message: Named
   readonly to: NodeId | undefined
 }
 
 /** What a node sent to itself, and how many messages had come to it by then. */
-export interface Own {
+export interface Loopback {
   readonly message: Named
   readonly after: number
 }
 
 /** What came to a node. */
-export interface Came {
+export interface Arrival {
   readonly message: Named
   readonly from: NodeId
   /** Over knet, the address that it came to. A node has a socket for each link, and reads them in any order. */
@@ -50,20 +50,20 @@ export interface Came {
 }
 
 /** One way in which a node may have come to where it is: the state of its machine, and what is under way. */
-export interface Thought {
+export interface Hypothesis {
   readonly state: EvsState
   /** How many of the messages that came to it were taken, or lost. */
   readonly taken: number
   /** The places of later ones that were taken before them, from another link. */
-  readonly preferred: readonly number[]
+  readonly takenEarly: readonly number[]
   /** What it sent to itself and has not taken yet: that never is on the wire. */
-  readonly own: readonly Own[]
+  readonly loopback: readonly Loopback[]
   /** What it has sent and nobody saw yet. */
-  readonly said: readonly Said[]
+  readonly outgoing: readonly Outgoing[]
   /** So much of what it sent last was not seen. */
-  readonly mute: number
+  readonly uncaptured: number
   /** The shadow knows how many messages its node had sent before. */
-  readonly counted: boolean
+  readonly ordinalKnown: boolean
   /** What the hidden steps on the way here cost, by how unlikely they are. */
   readonly cost: number
   readonly hidden: Hidden
@@ -79,45 +79,45 @@ export interface Shadow {
 }
 
 /** Whose node it is: corosync answers joins that Muster passes over, as they tell nothing new. */
-export type Maker = 'corosync' | 'Muster'
+export type Implementation = 'corosync' | 'Muster'
 
 /** `undefined` when a node of this number cannot be. */
-export function shadowOf(machine: AnyMachine, self: NodeId, maker: Maker): Shadow | undefined {
+export function shadowOf(machine: AnyMachine, self: NodeId, implementation: Implementation): Shadow | undefined {
   // Whom a multicast goes to is not compared: one stands for all the others of the nodelist.
   const peers = setOf([self, self === 1 ? 2 : 1])
-  const made = machine.configure(self, { peers, answersStaleJoins: maker === 'corosync' })
+  const made = machine.configure(self, { peers, answersStaleJoins: implementation === 'corosync' })
   return 'refused' in made ? undefined : { self, machine, context: { self, config: made.config }, steps: 0 }
 }
 
-export function thoughtOf(state: EvsState, counted: boolean): Thought {
-  return { state, taken: 0, preferred: [], own: [], said: [], mute: 0, counted, cost: 0, hidden: {} }
+export function hypothesisOf(state: EvsState, ordinalKnown: boolean): Hypothesis {
+  return { state, taken: 0, takenEarly: [], loopback: [], outgoing: [], uncaptured: 0, ordinalKnown, cost: 0, hidden: {} }
 }
 
 /** A node that starts, with what it had on disk. What came to its socket before is lost. */
-export function started(shadow: Shadow, before: Thought, stored: number, after: number): Thought | undefined {
+export function started(shadow: Shadow, before: Hypothesis, stored: number, after: number): Hypothesis | undefined {
   const first = shadow.machine.initial(shadow.context) as EvsState
-  const blank = { ...before, own: [], said: [], counted: true, state: { ...first, stored } }
+  const blank = { ...before, loopback: [], outgoing: [], ordinalKnown: true, state: { ...first, stored } }
   return step(shadow, blank, { kind: 'start' }, after)
 }
 
 /** One step of the reducer, when so many messages had come. `undefined` where the spec breaks off: no node went there. */
-export function step(shadow: Shadow, before: Thought, input: Input, after: number): Thought | undefined {
+export function step(shadow: Shadow, before: Hypothesis, input: Input, after: number): Hypothesis | undefined {
   const { machine, context, self } = shadow
   shadow.steps++
   try {
     const { state, effects } = (machine.quick ?? machine.step)(context, before.state, input)
-    const own: Own[] = []
-    const said: Said[] = []
+    const loopback: Loopback[] = []
+    const outgoing: Outgoing[] = []
     for (const effect of effects) {
       if (effect.kind !== 'send') continue
       const { message, to } = effect
-      if (to.has(self)) own.push({ message, after })
-      if (to.size > 1) said.push({ message, to: undefined })
-      else if (!to.has(self)) said.push({ message, to: message.kind === 'Join' ? undefined : (to.items[0] as NodeId) })
+      if (to.has(self)) loopback.push({ message, after })
+      if (to.size > 1) outgoing.push({ message, to: undefined })
+      else if (!to.has(self)) outgoing.push({ message, to: message.kind === 'Join' ? undefined : (to.items[0] as NodeId) })
     }
     // A step that wrote what was there already led nowhere.
-    if (own.length === 0 && said.length === 0) return same(state, before.state) ? before : { ...before, state }
-    return { ...before, state, own: behind(before.own, own), said: behind(before.said, said) }
+    if (loopback.length === 0 && outgoing.length === 0) return same(state, before.state) ? before : { ...before, state }
+    return { ...before, state, loopback: appended(before.loopback, loopback), outgoing: appended(before.outgoing, outgoing) }
   } catch (error) {
     if (error instanceof Breach) return undefined
     throw error
@@ -125,32 +125,32 @@ export function step(shadow: Shadow, before: Thought, input: Input, after: numbe
 }
 
 /** The search spends much of its time here. */
-function behind<T>(old: readonly T[], more: readonly T[]): readonly T[] {
+function appended<T>(old: readonly T[], more: readonly T[]): readonly T[] {
   if (more.length === 0) return old
   return old.length === 0 ? more : old.concat(more)
 }
 
 /** Takes this step at this price. */
-export function hiding(thought: Thought | undefined, kind: HiddenKind, price: number, times = 1): Thought | undefined {
-  if (!thought) return undefined
-  const hidden = { ...thought.hidden, [kind]: (thought.hidden[kind] ?? 0) + times }
-  return { ...thought, hidden, cost: thought.cost + price }
+export function withHiddenStep(hypothesis: Hypothesis | undefined, kind: HiddenKind, stepCost: number, times = 1): Hypothesis | undefined {
+  if (!hypothesis) return undefined
+  const hidden = { ...hypothesis.hidden, [kind]: (hypothesis.hidden[kind] ?? 0) + times }
+  return { ...hypothesis, hidden, cost: hypothesis.cost + stepCost }
 }
 
 /** The messages that wait for the token, as the machine has them: in one of two lines. */
-export function lineOf(state: EvsState): List<Body> {
+export function sendQueueOf(state: EvsState): List<Body> {
   return state.waiting ? state.urgent : state.queue
 }
 
 /** What applications have queued is known only when it is sent. */
-export function withLine(state: EvsState, bodies: readonly Body[]): EvsState {
-  if (bodies.length === 0 && lineOf(state).size === 0) return state
-  const line = new List(bodies)
-  return state.waiting ? { ...state, urgent: line } : { ...state, queue: line }
+export function withSendQueue(state: EvsState, bodies: readonly Body[]): EvsState {
+  if (bodies.length === 0 && sendQueueOf(state).size === 0) return state
+  const messages = new List(bodies)
+  return state.waiting ? { ...state, urgent: messages } : { ...state, queue: messages }
 }
 
 /** What waits in both lines is as it was. */
-export function sameLines(state: EvsState, { urgent, queue }: EvsState): EvsState {
+export function withQueuesOf(state: EvsState, { urgent, queue }: EvsState): EvsState {
   return { ...state, urgent, queue }
 }
 
@@ -173,14 +173,14 @@ export function synchronised(state: EvsState): Input {
 export const leaving: Input = { kind: 'signal', signal: rec({ kind: 'Leave' }) as unknown as Named }
 
 /** Whether two ways led to the same. What runs is compared as the machine has it, timers included. */
-export function alike(a: Thought, b: Thought): boolean {
+export function sameHypothesis(a: Hypothesis, b: Hypothesis): boolean {
   return (
     a.taken === b.taken &&
-    a.preferred.join() === b.preferred.join() &&
+    a.takenEarly.join() === b.takenEarly.join() &&
     same(a.state, b.state) &&
-    a.own.length === b.own.length &&
-    a.own.every(({ message, after }, i) => after === b.own[i]?.after && same(message, b.own[i]?.message)) &&
-    a.said.length === b.said.length &&
-    a.said.every(({ message, to }, i) => to === b.said[i]?.to && same(message, b.said[i]?.message))
+    a.loopback.length === b.loopback.length &&
+    a.loopback.every(({ message, after }, i) => after === b.loopback[i]?.after && same(message, b.loopback[i]?.message)) &&
+    a.outgoing.length === b.outgoing.length &&
+    a.outgoing.every(({ message, to }, i) => to === b.outgoing[i]?.to && same(message, b.outgoing[i]?.message))
   )
 }

@@ -18,7 +18,7 @@ export function differences(logged: LoggedTransition, log: TransitionLog, decisi
   const { line, planned, initiated, completed, gaps } = logged
   const names = actionsIn(decision)
   const [steps, actions] = [stepsIn(decision), new Set(names.values())]
-  const unforeseen = (theirs: ReadonlyMap<string, number>, ours: ReadonlySet<string>, did: string) =>
+  const unexpected = (theirs: ReadonlyMap<string, number>, ours: ReadonlySet<string>, did: string) =>
     [...theirs].flatMap(([one, at]) =>
       ours.has(one)
         ? []
@@ -30,15 +30,15 @@ export function differences(logged: LoggedTransition, log: TransitionLog, decisi
     )
   // If Pacemaker counted as many actions as there are here, it is the log that lacks some.
   const fewer = completed !== undefined && completed < decision.synapses.size
-  const tellsActions = completed === 0 || (completed !== undefined && log.initiates)
+  const logsActions = completed === 0 || (completed !== undefined && log.initiates)
   const all = [
-    ...unforeseen(planned, steps, 'plans'),
+    ...unexpected(planned, steps, 'plans'),
     ...(log.plans ? lacking(steps, planned, 'plans', !gaps && (completed === undefined || fewer)) : []),
-    ...unforeseen(initiated, actions, 'initiates'),
-    ...(tellsActions ? lacking(actions, initiated, 'initiates', fewer && (!gaps || completed === 0)) : []),
+    ...unexpected(initiated, actions, 'initiates'),
+    ...(logsActions ? lacking(actions, initiated, 'initiates', fewer && (!gaps || completed === 0)) : []),
     ...tooEarly(initiated, names, decision),
   ]
-  if (all.length > 0 || log.plans || initiated.size > 0 || tellsActions) return all
+  if (all.length > 0 || log.plans || initiated.size > 0 || logsActions) return all
   return [{ line, text: 'the log has neither scheduled nor executed actions', certain: false }]
 }
 

@@ -3,7 +3,7 @@ import { shellWord } from '../../../src/core/shell.ts'
 import { clean } from '../../../src/lang/print-diagnostic.ts'
 import type { JudgedSeries, JudgedTransition } from './judge.ts'
 
-const mostShown = 8
+const maxShown = 8
 
 /** Each transition that did something, or differs; then the judgement. */
 export function reportSeries({ judgement, transitions, notes }: JudgedSeries): string {
@@ -42,7 +42,7 @@ function transitionLines({
       `${head}: ${judgement}`,
       ...first(
         differences.map(one => `${file}:${one.line}: ${one.text}`),
-        mostShown,
+        maxShown,
       ).map(line => `  ${line}`),
     ]
   return [

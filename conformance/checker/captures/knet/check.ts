@@ -1,45 +1,45 @@
 import type { CaptureFault, Datagram } from '../../../../src/formats/pcap.ts'
 import { type CaptureJudgement, judgeCapture, nothingToRead, type WireLaws } from '../judge.ts'
-import { storyteller } from './story.ts'
+import { timelineRecorder } from './story.ts'
 import type { Survey } from './survey.ts'
 import { type Unread, unwrap } from './unwrap.ts'
 
 const keyFile = 'the key is /etc/corosync/authkey on any node, unless corosync.conf names a keyfile'
 
 /** Judges the ring in a capture of knet, and tells of its links. The story goes on behind a rejection. */
-export function judgeKnet(
+export function checkKnet(
   datagrams: Iterable<Datagram | CaptureFault>,
   survey: Survey,
   keys: readonly Uint8Array[],
   laws: WireLaws,
 ): CaptureJudgement {
-  const teller = storyteller(survey)
+  const recorder = timelineRecorder(survey)
   const unread = { sealed: 0, damaged: 0, 'other channel': 0 }
-  const witness = { frame: teller.frame, unread: (why: Unread) => void unread[why]++ }
-  const messages = unwrap(datagrams, { survey, keys, copies: 'drop', witness })
+  const listener = { frame: recorder.frame, unread: (why: Unread) => void unread[why]++ }
+  const messages = unwrap(datagrams, { survey, keys, copies: 'drop', listener })
   const next = () => {
     const one = messages.next()
-    if (!one.done && !('error' in one.value)) teller.message(one.value)
+    if (!one.done && !('error' in one.value)) recorder.message(one.value)
     return one
   }
   // An iterator without `return` stays open when the judge stops early.
-  const judged = judgeCapture({ [Symbol.iterator]: () => ({ next }) }, laws, survey.begin)
+  const verdict = judgeCapture({ [Symbol.iterator]: () => ({ next }) }, laws, survey.begin)
   while (!next().done);
-  const knet = teller.end()
-  if (knet.frames === 0) return undetermined({ ...judged, notes: [] }, sayLocked(survey, keys))
-  const told = { ...judged, knet, notes: [...judged.notes, ...notesOf(unread)] }
-  if (judged.judgement !== 'rejected' && unread.sealed > knet.frames)
-    return undetermined(told, `most of it cannot be decrypted; ${keyFile}`)
-  if (judged.judgement === 'undetermined' && judged.reasons[0] === nothingToRead)
-    return undetermined(told, 'this is knet traffic without Totem messages')
-  return told
+  const knet = recorder.end()
+  if (knet.frames === 0) return undetermined({ ...verdict, notes: [] }, describeMissingKey(survey, keys))
+  const annotated = { ...verdict, knet, notes: [...verdict.notes, ...notesOf(unread)] }
+  if (verdict.judgement !== 'rejected' && unread.sealed > knet.frames)
+    return undetermined(annotated, `most of it cannot be decrypted; ${keyFile}`)
+  if (verdict.judgement === 'undetermined' && verdict.reasons[0] === nothingToRead)
+    return undetermined(annotated, 'this is knet traffic without Totem messages')
+  return annotated
 }
 
-function undetermined(judged: CaptureJudgement, reason: string): CaptureJudgement {
-  return { ...judged, judgement: 'undetermined', reasons: [reason] }
+function undetermined(verdict: CaptureJudgement, reason: string): CaptureJudgement {
+  return { ...verdict, judgement: 'undetermined', reasons: [reason] }
 }
 
-function sayLocked({ signed }: Survey, keys: readonly Uint8Array[]): string {
+function describeMissingKey({ signed }: Survey, keys: readonly Uint8Array[]): string {
   const found = signed ? 'this is knet, signed' : 'this looks like knet, encrypted'
   return `${found}${keys.length === 0 ? ': pass --authkey FILE' : ', but not with any of the given keys'}; ${keyFile}`
 }

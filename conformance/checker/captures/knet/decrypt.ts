@@ -1,7 +1,7 @@
 import { CIPHERS, HASH_LENGTH, HASHES, openFrame, type Sealer, sealer } from '../../../../src/formats/knet/crypto.ts'
 import { decodeFrame, type Frame, PING_LENGTH } from '../../../../src/formats/knet/frame.ts'
 
-export interface Opened {
+export interface DecryptedFrame {
   readonly frame: Frame
   /** Cipher and hash, as in `aes256/sha256`; with the number of the key if there are several. */
   readonly crypto: string
@@ -10,7 +10,7 @@ export interface Opened {
 export const notEncrypted = 'not encrypted'
 
 /** Opens datagrams with these keys. None names its cipher, hash or key, so all are tried, beginning with the last that fitted. */
-export function opener(keys: readonly Uint8Array[]): (datagram: Uint8Array) => Opened | undefined {
+export function decrypter(keys: readonly Uint8Array[]): (datagram: Uint8Array) => DecryptedFrame | undefined {
   const signatures = keys.flatMap((key, i) =>
     HASHES.filter(hash => hash !== 'none').map(hash => ({
       verify: sealer({ cipher: 'none', hash }, key).open,
@@ -43,7 +43,7 @@ export function isSigned({ kind }: Frame, { length }: Uint8Array): boolean | und
   return HASHES.some(hash => hash !== 'none' && length === PING_LENGTH + HASH_LENGTH[hash])
 }
 
-function trial(one: Sealer, key: string): (datagram: Uint8Array) => Opened | undefined {
+function trial(one: Sealer, key: string): (datagram: Uint8Array) => DecryptedFrame | undefined {
   const crypto = `${one.cipher}/${one.hash}${key}`
   return datagram => {
     const frame = one.cipher === 'none' && !clearFrame(datagram) ? undefined : openFrame([one], datagram)

@@ -8,9 +8,9 @@ import type { Datagram } from '../../../../src/formats/pcap.ts'
 import { encodePacket } from '../../../../src/formats/totem/encode-packet.ts'
 import type { RingDatagram } from '../decode.ts'
 import { formed, type Sent, token } from '../testing/ring.ts'
-import { storyteller } from './story.ts'
+import { timelineRecorder } from './story.ts'
 import { survey } from './survey.ts'
-import { tellKnet } from './report.ts'
+import { reportKnet } from './report.ts'
 import { type Unread, unwrap } from './unwrap.ts'
 
 const keys = [Buffer.alloc(128, 1), Buffer.alloc(256, 2)]
@@ -35,13 +35,13 @@ function carried({ by, to, packet }: Sent, seq: number, link = 0, second = 0): D
 function read(all: readonly Datagram[], given = keys) {
   const found = survey(all, given)
   if (!found) throw new Error('no knet')
-  const teller = storyteller(found)
+  const teller = timelineRecorder(found)
   const unread: Unread[] = []
-  const witness = { frame: teller.frame, unread: (why: Unread) => void unread.push(why) }
-  const messages = [...unwrap(all, { survey: found, keys: given, copies: 'drop', witness })] as RingDatagram[]
+  const listener = { frame: teller.frame, unread: (why: Unread) => void unread.push(why) }
+  const messages = [...unwrap(all, { survey: found, keys: given, copies: 'drop', listener })] as RingDatagram[]
   messages.forEach(teller.message)
   const ring = messages.map(({ sender, receiver, payload }) => `${sender} ${receiver} ${payload.join()}`)
-  return { ring, unread, told: tellKnet(teller.end()).map(line => line.trim()) }
+  return { ring, unread, told: reportKnet(teller.end()).map(line => line.trim()) }
 }
 
 const hello = [0, 1].flatMap(link => [...pinged(1, 2, link, 0), ...pinged(1, 3, link, 0)])

@@ -26,9 +26,9 @@ interface Move {
 }
 
 /** One link as one of its ends sees it. */
-interface Way extends Pick<Outage, 'link' | 'node' | 'peer'> {
+interface LinkState extends Pick<Outage, 'link' | 'node' | 'peer'> {
   /** All ways from this node to this peer. */
-  readonly siblings: Way[]
+  readonly siblings: LinkState[]
   /** The last ping: its own stamp, its time, and the time since the one before. */
   stamp?: Uint8Array
   pinged: number
@@ -43,88 +43,88 @@ interface Way extends Pick<Outage, 'link' | 'node' | 'peer'> {
 }
 
 /** By default a link is down after two intervals without a pong; a third ping shows that they have passed. */
-const leastPings = 3
-const mostWays = 16_384
-const mostSiblings = 8
-export const mostOutages = 4_096
+const minPings = 3
+const maxLinkStates = 16_384
+const maxLinks = 8
+export const maxOutages = 4_096
 
 /** Follows the pings of a capture. `after` is the time of a datagram since the first. */
 export function outageFinder({ nodes }: Survey) {
-  const ways = new Map<string, Way>()
-  const pairs = new Map<string, Way[]>()
+  const states = new Map<string, LinkState>()
+  const pairs = new Map<string, LinkState[]>()
   const found: Outage[] = []
   const pongs = { all: 0, matched: 0 }
 
-  function begin({ node, link }: Ping, { from, to }: Datagram): Way | undefined {
+  function begin({ node, link }: Ping, { from, to }: Datagram): LinkState | undefined {
     const peer = nodes.get(socketOf(to)) ?? to.address
     const siblings = pairs.get(`${node} ${peer}`) ?? []
-    if (ways.size >= mostWays || siblings.length >= mostSiblings) return undefined
-    const way = { link, node, peer, siblings, pinged: 0, interval: 0, open: 0, since: 0, elsewhere: 0, inUse: false }
-    siblings.push(way)
+    if (states.size >= maxLinkStates || siblings.length >= maxLinks) return undefined
+    const state = { link, node, peer, siblings, pinged: 0, interval: 0, open: 0, since: 0, elsewhere: 0, inUse: false }
+    siblings.push(state)
     pairs.set(`${node} ${peer}`, siblings)
-    ways.set(between(from, to), way)
-    return way
+    states.set(between(from, to), state)
+    return state
   }
 
-  function answer(way: Way | undefined, after: number): void {
+  function answer(state: LinkState | undefined, after: number): void {
     pongs.all++
-    if (!way) return
+    if (!state) return
     pongs.matched++
-    if (found.length < mostOutages) found.push(...outageOf(way, after, true))
-    Object.assign(way, { answered: after, open: 0, elsewhere: 0, moved: undefined })
+    if (found.length < maxOutages) found.push(...outageOf(state, after, true))
+    Object.assign(state, { answered: after, open: 0, elsewhere: 0, moved: undefined })
   }
 
   function take(frame: Frame, datagram: Datagram, after: number): void {
     const { from, to } = datagram
-    if (frame.kind === 'pong') answer(ways.get(between(to, from)), after)
+    if (frame.kind === 'pong') answer(states.get(between(to, from)), after)
     const pings = frame.kind === 'ping' && frame.timed
-    const way = ways.get(between(from, to)) ?? (pings ? begin(frame, datagram) : undefined)
-    if (way && pings) ping(way, frame, after)
-    if (way && frame.kind === 'data') use(way, after)
+    const state = states.get(between(from, to)) ?? (pings ? begin(frame, datagram) : undefined)
+    if (state && pings) ping(state, frame, after)
+    if (state && frame.kind === 'data') use(state, after)
   }
 
   function end(): Outage[] {
     // A capture of one direction has pings and pongs, but never those that belong together.
     if (pongs.all > 0 && pongs.matched === 0) return []
-    const open = [...ways.values()].flatMap(way =>
-      outageOf(way, Math.max(...way.siblings.map(one => one.pinged)), false),
+    const open = [...states.values()].flatMap(state =>
+      outageOf(state, Math.max(...state.siblings.map(one => one.pinged)), false),
     )
-    return [...found, ...open].sort((a, b) => a.from - b.from).slice(0, mostOutages)
+    return [...found, ...open].sort((a, b) => a.from - b.from).slice(0, maxOutages)
   }
   return { take, end }
 }
 
 const between = (from: Endpoint, to: Endpoint) => `${socketOf(from)} ${socketOf(to)}`
 
-function ping(way: Way, { time }: Ping, after: number): void {
+function ping(state: LinkState, { time }: Ping, after: number): void {
   // A router shows each ping twice.
-  if (way.stamp && Buffer.compare(way.stamp, time) === 0) return
-  if (way.stamp && !isSilent(way, after)) way.interval = after - way.pinged
-  if (way.open++ === 0) way.since = isSilent(way, after) ? way.pinged + way.interval : after
-  way.stamp = time
-  way.pinged = after
-  for (const other of way.siblings) if (other !== way) other.elsewhere++
+  if (state.stamp && Buffer.compare(state.stamp, time) === 0) return
+  if (state.stamp && !isSilent(state, after)) state.interval = after - state.pinged
+  if (state.open++ === 0) state.since = isSilent(state, after) ? state.pinged + state.interval : after
+  state.stamp = time
+  state.pinged = after
+  for (const other of state.siblings) if (other !== state) other.elsewhere++
 }
 
-function use(way: Way, after: number): void {
-  for (const other of way.siblings) {
-    if (other.inUse) other.moved = { after, link: way.link }
-    other.inUse = other === way
+function use(state: LinkState, after: number): void {
+  for (const other of state.siblings) {
+    if (other.inUse) other.moved = { after, link: state.link }
+    other.inUse = other === state
   }
-  way.moved = undefined
+  state.moved = undefined
 }
 
 /** Where an interface is down, or the cut lies before the sniffer, the pings are missing too. Those on other links show that the node lives. */
-function isSilent({ elsewhere, siblings, interval, answered }: Way, now: number): boolean {
-  const lives = elsewhere >= leastPings * Math.max(1, siblings.length - 1)
-  return lives && interval > 0 && now - (answered ?? now) > leastPings * interval
+function isSilent({ elsewhere, siblings, interval, answered }: LinkState, now: number): boolean {
+  const alive = elsewhere >= minPings * Math.max(1, siblings.length - 1)
+  return alive && interval > 0 && now - (answered ?? now) > minPings * interval
 }
 
-function outageOf(way: Way, until: number, ended: boolean): Outage[] {
-  if (way.open < leastPings && !isSilent(way, until)) return []
-  const { link, node, peer, answered } = way
-  const from = way.open > 0 ? way.since : way.pinged + way.interval
+function outageOf(state: LinkState, until: number, ended: boolean): Outage[] {
+  if (state.open < minPings && !isSilent(state, until)) return []
+  const { link, node, peer, answered } = state
+  const from = state.open > 0 ? state.since : state.pinged + state.interval
   // A link fails between two pings, and messages may miss it before the second does.
-  const moved = way.moved && { ...way.moved, after: Math.max(from, way.moved.after) }
+  const moved = state.moved && { ...state.moved, after: Math.max(from, state.moved.after) }
   return [{ link, node, peer, answered, from, until, ended, moved }]
 }

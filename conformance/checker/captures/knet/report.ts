@@ -6,10 +6,10 @@ interface Event {
   readonly lines: readonly string[]
 }
 
-const mostTold = 60
+const maxReported = 60
 
 /** The links and rings of a capture in words, in the order of time. */
-export function tellKnet(story: KnetStory): string[] {
+export function reportKnet(story: KnetStory): string[] {
   const { links, crypto, compression, begin } = story
   const setup = [
     ...(links.length > 0 ? [named('link', links)] : []),
@@ -21,9 +21,9 @@ export function tellKnet(story: KnetStory): string[] {
     `knet: ${setup.join(', ')}`,
     ...(events.length > 0 ? [`timeline from ${new Date(begin / 1000).toJSON()}:`] : []),
     ...events
-      .slice(0, mostTold)
+      .slice(0, maxReported)
       .flatMap(({ after, lines }) => lines.map((line, i) => `${(i === 0 ? at(after) : '').padStart(10)}  ${line}`)),
-    ...(events.length > mostTold ? [`and ${events.length - mostTold} more events, which --json lists`] : []),
+    ...(events.length > maxReported ? [`and ${events.length - maxReported} more events, which --json lists`] : []),
     ...(story.truncated ? ['there were more rings or outages than can be listed'] : []),
   ]
 }
@@ -37,20 +37,20 @@ function eventsOf(story: KnetStory): Event[] {
       members ? [event(from, `ring ${ring} forms with ${named('node', members)}`)] : [],
     ),
     ...leaves.map(({ node, after }) => event(after, `node ${node} sends a leave message`)),
-    ...failures.map(one => event(one.from, sayFailure(one), ...sayMoves(one.outages), ...sayEffect(one, story))),
+    ...failures.map(one => event(one.from, describeFailure(one), ...describeMoves(one.outages), ...describeEffect(one, story))),
     ...failures
       .filter(one => one.ended)
       .map(one => event(one.until, `link ${one.link} is up, after ${span(one.until - one.from)}`)),
   ]
 }
 
-function sayFailure({ link, outages, ended }: LinkFailure): string {
+function describeFailure({ link, outages, ended }: LinkFailure): string {
   const what = outages.some(one => one.answered !== undefined) ? 'goes down' : 'is down'
-  return `link ${link} ${what}${ended ? '' : ' and stays down'}: ${sayViews(outages)}`
+  return `link ${link} ${what}${ended ? '' : ' and stays down'}: ${describeViews(outages)}`
 }
 
 /** Nodes that miss the same peers are named together. */
-function sayViews(outages: readonly Outage[]): string {
+function describeViews(outages: readonly Outage[]): string {
   const byPeers = new Map<string, number[]>()
   for (const node of sorted(outages.map(one => one.node))) {
     const peers = listed(outages.filter(one => one.node === node).map(one => one.peer))
@@ -63,7 +63,7 @@ function sayViews(outages: readonly Outage[]): string {
   return views.join('; ')
 }
 
-function sayMoves(outages: readonly Outage[]): string[] {
+function describeMoves(outages: readonly Outage[]): string[] {
   const moves = outages.flatMap(({ node, moved }) => (moved ? [{ node, ...moved }] : []))
   if (moves.length === 0) return []
   const [nodes, links] = [moves.map(one => one.node), moves.map(one => one.link)]
@@ -72,7 +72,7 @@ function sayMoves(outages: readonly Outage[]): string[] {
   ]
 }
 
-function sayEffect({ kept, formed, from, until }: LinkFailure, { rings }: KnetStory): string[] {
+function describeEffect({ kept, formed, from, until }: LinkFailure, { rings }: KnetStory): string[] {
   if (kept !== undefined) return [`ring ${kept} continues: no membership change`]
   if (formed.length > 0) return [`the membership changes meanwhile: ${named('ring', formed)}`]
   const before = rings.findLast(one => one.from <= from && one.until < until)

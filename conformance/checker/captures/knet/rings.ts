@@ -19,7 +19,7 @@ export interface Leave {
   readonly after: number
 }
 
-export const mostRings = 4_096
+export const maxRings = 4_096
 
 /** Follows the memberships of a capture. A ring of one node sends no token over the wire, and is not found. */
 export function ringFinder() {
@@ -32,14 +32,14 @@ export function ringFinder() {
 
   function join({ header }: Join, node: NodeId, after: number): void {
     if (header.nodeid !== 0) gathering.set(node, gathering.get(node) ?? after)
-    else if (!gone.has(node) && leaves.length < mostRings) {
+    else if (!gone.has(node) && leaves.length < maxRings) {
       gone.add(node)
       leaves.push({ node, after })
     }
   }
 
   function commit({ ring, addr }: CommitToken, after: number): void {
-    if (committed.has(ringName(ring)) || committed.size >= mostRings) return
+    if (committed.has(ringName(ring)) || committed.size >= maxRings) return
     const gathered = Math.min(...addr.map(node => gathering.get(node) ?? after))
     committed.set(ringName(ring), { members: [...addr].sort((a, b) => a - b), gathered })
     for (const node of addr) {
@@ -50,7 +50,7 @@ export function ringFinder() {
 
   function token({ ring, tokenSeq: hop }: OrfToken, node: NodeId, after: number): void {
     const known = rings.get(ringName(ring))
-    if (known ? hop <= known.hop : rings.size >= mostRings) return
+    if (known ? hop <= known.hop : rings.size >= maxRings) return
     gathering.delete(node)
     rings.set(ringName(ring), { from: known?.from ?? after, until: after, hop })
   }

@@ -1,9 +1,9 @@
 import { MODELS } from '../../../../src/formats/knet/compression.ts'
 import type { Datagram } from '../../../../src/formats/pcap.ts'
 import type { RingDatagram } from '../decode.ts'
-import type { Opened } from './decrypt.ts'
-import { mostOutages, type Outage, outageFinder } from './outages.ts'
-import { type Leave, mostRings, type RingSeen, ringFinder } from './rings.ts'
+import type { DecryptedFrame } from './decrypt.ts'
+import { maxOutages, type Outage, outageFinder } from './outages.ts'
+import { type Leave, maxRings, type RingSeen, ringFinder } from './rings.ts'
 import type { Survey } from './survey.ts'
 
 /** What a capture shows of knet. Times are microseconds since `begin`, which is in microseconds since 1970. */
@@ -32,9 +32,9 @@ export interface LinkFailure extends Pick<Outage, 'link' | 'from' | 'until' | 'e
 
 /** In microseconds: nodes ping at different moments, and an idle token rests. */
 const slack = 2e6
-const mostFormed = 8
+const maxFormed = 8
 
-export function storyteller(survey: Survey) {
+export function timelineRecorder(survey: Survey) {
   const { begin } = survey
   const [outages, rings] = [outageFinder(survey), ringFinder()]
   const links = new Set<number>()
@@ -42,7 +42,7 @@ export function storyteller(survey: Survey) {
   const cryptos = new Map<string, number>()
   let frames = 0
 
-  function take({ frame, crypto }: Opened, datagram: Datagram): void {
+  function take({ frame, crypto }: DecryptedFrame, datagram: Datagram): void {
     frames++
     if (!cryptos.has(crypto)) cryptos.set(crypto, datagram.time - begin)
     if (frame.kind === 'data') models.add(frame.compression)
@@ -64,7 +64,7 @@ export function storyteller(survey: Survey) {
       compression: MODELS.filter((name, i) => name !== 'none' && models.has(i)),
       ...totem,
       failures: grouped(lost).map(group => failureOf(group, totem.rings)),
-      truncated: lost.length >= mostOutages || totem.rings.length >= mostRings,
+      truncated: lost.length >= maxOutages || totem.rings.length >= maxRings,
     }
   }
   return { frame: take, message, end }
@@ -102,6 +102,6 @@ function failureOf(outages: Group, rings: readonly RingSeen[]): LinkFailure {
     ended,
     outages,
     kept: kept?.ring,
-    formed: during.slice(0, mostFormed).map(one => one.ring),
+    formed: during.slice(0, maxFormed).map(one => one.ring),
   }
 }

@@ -4,15 +4,15 @@ import { type Reassembly, reassembly } from '../../../../src/formats/knet/fragme
 import type { Data } from '../../../../src/formats/knet/frame.ts'
 import type { CaptureFault, Datagram } from '../../../../src/formats/pcap.ts'
 import type { RingDatagram } from '../decode.ts'
-import { clearFrame, isSigned, notEncrypted, type Opened, opener } from './decrypt.ts'
+import { clearFrame, isSigned, notEncrypted, type DecryptedFrame, decrypter } from './decrypt.ts'
 import { type Survey, socketOf } from './survey.ts'
 
 /** Why a datagram or message of knet gives Totem nothing. */
 export type Unread = 'sealed' | 'damaged' | 'other channel'
 
 /** Is told of what lies below Totem. */
-export interface Witness {
-  readonly frame: (opened: Opened, datagram: Datagram) => void
+export interface FrameListener {
+  readonly frame: (decrypted: DecryptedFrame, datagram: Datagram) => void
   readonly unread: (why: Unread) => void
 }
 
@@ -20,12 +20,12 @@ export interface Unwrapping {
   readonly survey: Survey
   readonly keys: readonly Uint8Array[]
   readonly copies: 'drop' | 'keep'
-  readonly witness?: Witness
+  readonly listener?: FrameListener
 }
 
 /** Pairs of sockets with fragments under way, and messages remembered to know their copies. */
-const mostWays = 1_024
-const mostRemembered = 32_768
+const maxFlows = 1_024
+const maxRemembered = 32_768
 /** In microseconds. An equal message with the same number after that is a new one. */
 const longestDelay = 5e6
 
@@ -35,37 +35,37 @@ const longestDelay = 5e6
  */
 export function* unwrap(
   datagrams: Iterable<Datagram | CaptureFault>,
-  how: Unwrapping,
+  options: Unwrapping,
 ): Generator<RingDatagram | CaptureFault> {
-  const { survey, witness } = how
-  const open = frames(how)
-  const messageOf = messages(how)
+  const { survey, listener } = options
+  const open = frames(options)
+  const messageOf = messages(options)
   for (const datagram of datagrams) {
     if (
       'error' in datagram ||
-      !(survey.nodes.has(socketOf(datagram.from)) || survey.sealedPorts.has(datagram.to.port))
+      !(survey.nodes.has(socketOf(datagram.from)) || survey.encryptedPorts.has(datagram.to.port))
     ) {
       yield datagram
       continue
     }
-    const opened = open(datagram)
-    if (opened) witness?.frame(opened, datagram)
-    else witness?.unread('sealed')
-    const message = opened?.frame.kind === 'data' ? messageOf(opened.frame, datagram) : undefined
-    if (typeof message === 'string') witness?.unread(message)
+    const decrypted = open(datagram)
+    if (decrypted) listener?.frame(decrypted, datagram)
+    else listener?.unread('sealed')
+    const message = decrypted?.frame.kind === 'data' ? messageOf(decrypted.frame, datagram) : undefined
+    if (typeof message === 'string') listener?.unread(message)
     else if (message) yield message
   }
 }
 
 /** A signed frame whose key is missing is not read: its signature would pass for payload. */
-function frames({ survey, keys }: Unwrapping): (datagram: Datagram) => Opened | undefined {
-  const open = opener(keys)
+function frames({ survey, keys }: Unwrapping): (datagram: Datagram) => DecryptedFrame | undefined {
+  const open = decrypter(keys)
   const signs = new Map<number, boolean>()
   return ({ payload }) => {
-    const opened = open(payload)
-    if (opened) signs.set(opened.frame.node, false)
-    const frame = opened ? undefined : clearFrame(payload)
-    if (!frame) return opened
+    const decrypted = open(payload)
+    if (decrypted) signs.set(decrypted.frame.node, false)
+    const frame = decrypted ? undefined : clearFrame(payload)
+    if (!frame) return decrypted
     const signed = isSigned(frame, payload) ?? signs.get(frame.node) ?? survey.signed
     signs.set(frame.node, signed)
     return signed ? undefined : { frame, crypto: notEncrypted }
@@ -99,14 +99,14 @@ function messages({
 
 /** All fragments of a message take one link. Those that were left over long ago must not complete a later message. */
 function fragments(): (frame: Data, datagram: Datagram) => Uint8Array | undefined {
-  const ways = new Map<string, { readonly parts: Reassembly; readonly time: number }>()
+  const flows = new Map<string, { readonly parts: Reassembly; readonly time: number }>()
   return (frame, { from, to, direction, time, interface: card }) => {
-    const way = `${socketOf(from)} ${socketOf(to)} ${direction} ${card}`
-    const known = ways.get(way)
+    const flow = `${socketOf(from)} ${socketOf(to)} ${direction} ${card}`
+    const known = flows.get(flow)
     if (frame.fragments === 1) return known ? known.parts.add(frame) : frame.payload
     const parts = known && time - known.time < longestDelay ? known.parts : reassembly()
-    ways.set(way, { parts, time })
-    if (ways.size > mostWays) ways.delete(ways.keys().next().value as string)
+    flows.set(flow, { parts, time })
+    if (flows.size > maxFlows) flows.delete(flows.keys().next().value as string)
     return parts.add(frame)
   }
 }
@@ -115,7 +115,7 @@ function copyFinder(): (name: string, time: number) => boolean {
   let [older, newer] = [new Map<string, number>(), new Map<string, number>()]
   return (name, time) => {
     const before = newer.get(name) ?? older.get(name)
-    if (newer.size >= mostRemembered) [older, newer] = [newer, new Map()]
+    if (newer.size >= maxRemembered) [older, newer] = [newer, new Map()]
     newer.set(name, time)
     return before !== undefined && time - before < longestDelay
   }

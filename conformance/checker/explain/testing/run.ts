@@ -7,7 +7,7 @@ import type { Datagram } from '../../../../src/formats/pcap.ts'
 import { evsCodec } from '../../../../src/runtime/ring/codec.ts'
 import { queueing, synchronised } from '../shadow.ts'
 
-export interface Drawn {
+export interface RunOptions {
   readonly seed: number
   readonly nodes: number
   readonly steps: number
@@ -44,7 +44,7 @@ export function captureOf({
   killed = 0,
   ours = false,
   cutOff = false,
-}: Drawn): Datagram[] {
+}: RunOptions): Datagram[] {
   const draw = random(seed)
   const codec = evsCodec(Evs)
   const ids = Array.from({ length: nodes }, (_, i) => i + 1)
