@@ -2,7 +2,7 @@ import type { AnyMachine, Named, NodeId } from '../../../src/core/machine.ts'
 import type { Datagram } from '../../../src/formats/pcap.ts'
 import { type Codec, evsCodec } from '../../../src/runtime/ring/codec.ts'
 
-/** A message of Totem. Over knet, where a node has an address on each link, the frames have told whose the addresses are. */
+/** A Totem message. Over knet, where a node has an address on each link, the frames identify the sender and the receiver. */
 export interface RingDatagram extends Datagram {
   readonly sender?: NodeId
   readonly receiver?: NodeId | undefined
@@ -11,17 +11,17 @@ export interface RingDatagram extends Datagram {
 /** A datagram of corosync, decoded. */
 export interface Decoded {
   readonly message: Named
-  /** Who sent it; unknown of a multicast from an address of which no node has spoken for itself yet. */
+  /** It is unknown for a multicast from an address that no packet has yet linked to a node. */
   readonly sender: NodeId | undefined
   readonly receiver: NodeId | undefined
-  /** It was seen on its way before: now it comes to whom it was sent. */
+  /** The datagram was captured before, so this copy is its arrival at the receiver. */
   readonly arrived: boolean
   readonly datagram: RingDatagram
-  /** Its payload: equal for the copies of one message, and for what is sent again. */
+  /** The payload, which is equal for copies and retransmissions of a message. */
   readonly bytes: string
 }
 
-/** What was met so far, beside what was caught. */
+/** Decodes datagrams one by one, and counts them by result. */
 export interface Decoder {
   readonly take: (datagram: RingDatagram) => Decoded | undefined
   readonly tally: {
@@ -31,20 +31,20 @@ export interface Decoder {
     readonly unread: Map<string, number>
     /** Datagrams of other programs, or encrypted ones. */
     others: number
-    /** Multicasts from an address of which no node has spoken for itself yet. */
+    /** Multicasts from an address that no packet has yet linked to a node. */
     unknownSender: number
   }
 }
 
-/** Of a datagram that is caught on both ends of its way, the first copy waits so long for the second. */
+/** The number of datagrams whose first copy is remembered until the second is captured. */
 const maxInFlight = 4_096
 /** A multicast goes to each member in a datagram of its own: it is decoded once. */
 const maxCached = 64
 
 /**
- * Decodes datagrams into the messages of `spec/evs.mu`, in the order of the capture. Which node has which address
- * is learned from what nodes say of themselves. A capture on a router or bridge shows a datagram twice, coming in and
- * going out: the second is its arrival. Memory is bounded, but for an entry for each address.
+ * Decodes datagrams into the messages of `spec/evs.mu`, in the order of the capture. It learns the address of each node from packets that
+ * name their sender. A capture on a router or bridge shows a datagram twice, inbound and outbound; the second copy counts as its arrival.
+ * Memory is bounded, except for an entry for each address.
  */
 export function decoder(evs: AnyMachine): Decoder {
   const codec = evsCodec(evs)
@@ -53,13 +53,13 @@ export function decoder(evs: AnyMachine): Decoder {
   const decoded = new Map<string, ReturnType<Codec['decode']>>()
   const tally = { read: 0, unread: new Map<string, number>(), others: 0, unknownSender: 0 }
 
-  /** Whether this is the second sight of a datagram; which of the two comes first, the clocks of two cards may decide. */
+  /** Whether this is the second copy of a datagram. Either direction may come first, since two interfaces stamp them. */
   function arrives({ direction, from, to, sender, receiver }: RingDatagram, bytes: string): boolean {
     if (direction !== 'in' && direction !== 'out') return false
     const ends =
       receiver === undefined ? `${from.address}:${from.port} ${to.address}:${to.port}` : `${sender} ${receiver}`
     const id = `${ends} ${bytes}`
-    // Above 0 so many came in and have not gone out, below 0 the other way round.
+    // The number of inbound copies minus the number of outbound ones.
     const before = inFlight.get(id) ?? 0
     const after = before + (direction === 'in' ? 1 : -1)
     inFlight.delete(id)

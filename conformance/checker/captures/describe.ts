@@ -6,7 +6,7 @@ import type { WireEvent } from './signals.ts'
 // biome-ignore lint/suspicious/noExplicitAny: signals of the spec, whose shapes the codec has checked by name
 type Any = any
 
-/** Who sent it; unknown of what is only seen to arrive. */
+/** The sender, which is unknown for an arrival. */
 export function sender({ signal, at }: WireEvent): NodeId | undefined {
   return signal.kind.endsWith('Arrived') ? undefined : at
 }
@@ -19,14 +19,14 @@ function describeEndpoint({ address, port }: Endpoint): string {
   return address.includes(':') ? `[${address}]:${port}` : `${address}:${port}`
 }
 
-/** What a datagram is about: a ring, or what one node says of membership. */
+/** A key that groups related datagrams: their ring, or for joins their sender. */
 export function subjectOf({ signal, at }: WireEvent): string {
   const { kind, token, of, ring } = signal as Any
   const about = ring ?? token?.ring ?? of?.ring
   return about ? ringName(about) : `${kind} ${at}`
 }
 
-/** A datagram in one line: who, what, and the fields that laws are about. */
+/** Describes an event in one line, with the fields that the monitor checks. */
 export function describeEvent({ signal, at, datagram }: WireEvent): string {
   const one = signal as Any
   const dest = one.dest ? ` to ${one.dest}` : ''
@@ -59,7 +59,7 @@ function describeMcast({ ring, seq, from, body }: Any): string {
   return `${what} ${seq} of ring ${ringName(ring)}, originated by ${from}`
 }
 
-/** What a node was seen to send, or would send, in one line. */
+/** Describes an observed or predicted message in one line. */
 export function describeMessage(message: Named): string {
   const one = message as Any
   switch (message.kind) {

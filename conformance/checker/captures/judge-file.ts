@@ -6,9 +6,7 @@ import { survey } from './knet/survey.ts'
 import { type Unwrapping, unwrap } from './knet/unwrap.ts'
 import { isMerged } from './merged.ts'
 
-/**
- * Judges a capture as it lies in its file. Where the way in which it was caught allows no judgement, the cause is told, with the cure.
- */
+/** Checks a capture file. If the way in which it was captured prevents a verdict, the result gives the cause and a remedy. */
 export function judgeFile(file: Uint8Array, laws: WireLaws, keys: readonly Uint8Array[] = []): CaptureJudgement {
   const packets = emptyTally()
   const knet = survey(readCapture(file), keys)
@@ -28,14 +26,14 @@ export function readRing(
   return knet ? unwrap(readCapture(file), { survey: knet, keys, copies }) : readCapture(file)
 }
 
-/** Laws take the order of the file for the order of events: what broke one here may only have come from another clock. */
+/** The monitor trusts the order of the file, so a violation in a merged capture may be an effect of clock skew. */
 function outOfOrder({ datagrams, nodes, laws, notes }: CaptureJudgement): CaptureJudgement {
   const cause = 'this file merges captures of several hosts in an inconsistent order'
   const reasons = [`${cause}: check each host's capture separately`]
   return { judgement: 'undetermined', merged: true, reasons, datagrams, nodes, laws, notes }
 }
 
-/** Where more was cut off than judged, that the rest breaks no law says little. */
+/** Acceptance means little if more packets were truncated than checked, so the verdict is then undetermined. */
 function withTruncation(verdict: CaptureJudgement, cutOff: number): CaptureJudgement {
   const remedy = 'use "tcpdump -s 0" to capture whole packets'
   if (verdict.judgement === 'rejected' || (verdict.judgement === 'accepted' && cutOff <= verdict.datagrams))

@@ -1,3 +1,7 @@
+/*
+ * Checks a packet capture of Totem against the monitor in `spec/wire-laws.mu`. `decode` turns datagrams into messages, and `signals`
+ * turns those into the monitor's inputs. `knet/` extracts the messages from knet frames. `judge-file` combines them for one file.
+ */
 import {
   type AnyMachine,
   Breach,
@@ -14,39 +18,39 @@ import type { KnetStory } from './knet/story.ts'
 import { signalSource, type WireEvent } from './signals.ts'
 import { describeEvent, describeEndpoints, sender, subjectOf } from './describe.ts'
 
-/** What is said of a capture. Exit codes: 0, 1, 2. */
+/** The verdict on a capture. */
 export type CaptureJudgement =
-  /** No datagram breaks a law. That the nodes did all that they should, a capture cannot tell. */
+  /** No datagram violates a property. A capture cannot show that the nodes sent everything that they should. */
   | ({ readonly judgement: 'accepted' } & CaptureCoverage)
   | ({ readonly judgement: 'rejected'; readonly rejection: CaptureRejection } & CaptureCoverage)
-  /** Nothing can be said: the file is damaged, nothing of corosync in it can be read, or a law broke off, by a fault of Muster. */
+  /** There is no verdict: for example, the file is damaged, has no readable Totem traffic, or a property raised a runtime error. */
   | ({
       readonly judgement: 'undetermined'
       readonly reasons: readonly string[]
-      /** Captures of several machines, in an order that says nothing. */
+      /** The file merges the captures of several hosts, so its order is unreliable. */
       readonly merged?: true
     } & CaptureCoverage)
 
 export interface CaptureCoverage {
-  /** Datagrams that the laws were held against, before the rejection if there is one. */
+  /** The number of datagrams that were accepted. */
   readonly datagrams: number
   readonly nodes: readonly NodeId[]
   readonly laws: string
-  /** What was not judged, and why. */
+  /** The checks that were skipped, with reasons. */
   readonly notes: readonly string[]
   readonly knet?: KnetStory
-  /** Of booth members, by id. */
+  /** The addresses of booth members, by id. */
   readonly addresses?: Readonly<Record<NodeId, string>>
 }
 
 /** One datagram that no run of the protocol has after those before it. */
 export interface CaptureRejection {
-  /** Its place in the file, from 0, and microseconds since 1970. */
+  /** Its index in the file, from 0. `time` is in microseconds since 1970. */
   readonly packet: number
   readonly time: number
   /** Since the first datagram, in microseconds. */
   readonly after: number
-  /** Who is meant to have sent it, as far as that is known, and between which addresses it went. */
+  /** The sender, if it is known. `way` gives the source and destination addresses. */
   readonly node: NodeId | undefined
   readonly way: string
   readonly kind: string
@@ -56,13 +60,13 @@ export interface CaptureRejection {
   readonly led: readonly { readonly packet: number; readonly after: number; readonly what: string }[]
 }
 
-/** The monitor that judges, and the machine whose messages it hears of. */
+/** The monitor, and the machine that defines the messages. */
 export interface WireLaws {
   readonly laws: Laws
   readonly evs: AnyMachine
 }
 
-/** `undefined` when these specs have no laws of the wire. */
+/** Returns `undefined` if the specs lack `WireLaws` or `Evs`. */
 export async function wireLawsOf(program: TProgram): Promise<WireLaws | undefined> {
   const known = machinesOf(program)
   if (!known.has('WireLaws') || !known.has('Evs')) return undefined
@@ -72,13 +76,13 @@ export async function wireLawsOf(program: TProgram): Promise<WireLaws | undefine
 
 export const nothingToRead = 'it contains no readable corosync traffic'
 
-/** Datagrams kept to tell what led to a rejection, and how many of them are told. */
+/** How many datagrams are retained as context for a rejection, and how many of them are reported. */
 const maxRecent = 512
 const maxReported = 6
 
 /**
- * Holds the datagrams of one capture against the laws, up to the first that breaks one. One pass: time grows with the
- * datagrams, memory with the nodes only. Times count from `since`, or from the first datagram.
+ * Checks the datagrams of one capture up to the first violation, in one pass. Memory grows only with the number of nodes. Times count
+ * from `since`, or from the first datagram.
  */
 export function judgeCapture(
   datagrams: Iterable<Datagram | CaptureFault>,
@@ -129,7 +133,7 @@ export function judgeCapture(
 
   function take({ signal, at, datagram }: WireEvent): Violation | undefined {
     const next = step(context, state, { kind: 'signal', signal, at }, () => `packet ${datagram.index}`)
-    // What the laws know nothing of is a packet that was not captured.
+    // After a runtime error in the monitor, the packet is treated as if it had not been captured.
     if (next instanceof Breach) return undefined
     state = next.state
     for (const effect of next.effects)
@@ -157,7 +161,7 @@ function contextOf(laws: AnyMachine): Context<unknown> {
   return { self: 0, config: made.config }
 }
 
-/** Led there have the datagrams about the same ring, and those of the same node's joins; copies are told once. */
+/** The context is the recent datagrams with the same subject (see `subjectOf`). Consecutive copies are listed once. */
 function rejectionOf(event: WireEvent, broken: Violation, recent: readonly WireEvent[], begin: number): CaptureRejection {
   const { index, time } = event.datagram
   const subject = subjectOf(event)

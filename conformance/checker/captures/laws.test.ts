@@ -19,27 +19,27 @@ const nodeid = (id: number) => ({ header: { nodeid: id, targetNodeid: 0 } })
 const entries = (hop: number) => (commit(hop).packet as CommitToken).membList
 const to = (node: number, sent: Sent): Sent => ({ ...sent, to: node })
 
-/** What went before, and the packet that breaks the law. */
+/** The preceding packets, and the packet that violates the property. */
 const broken: readonly (readonly [law: string, before: readonly Sent[], last: Sent])[] = [
   ['leftForGood', [...formed, ...r.visits, join(2, 5, 1)], token(16, 4)],
   ['leftForGood', [...formed, ...r.visits, join(2, 5, 1)], plain(3, 3, 1, {}, 2)],
   ['leftForGood', [...formed, join(1, 5, 2)], r.mergeDetect(1, 2)],
   ['leftForGood', [...formed, join(1, 5, 2)], commit(1)],
   ['holdsToken', formed, token(13, 0, nodeid(3))],
-  // Without the commit token the hop before tells whose turn it is.
+  // Without the commit token the previous hop determines the next sender.
   ['holdsToken', [...r.joins, token(20, 9)], token(21, 9, nodeid(2))],
   ['startedByRep', r.joins, token(0, 0, nodeid(2))],
   ['passedToNext', formed, to(1, token(13, 0))],
   ['oneToken', formed, token(12, 0, { backlog: 1 })],
   ['hopsRise', formed, token(9, 0)],
   ['seqNeverFalls', [...formed, ...r.visits], token(17, 3)],
-  // Of one that was not seen the first time.
+  // The original transmission was not captured.
   ['seqNeverFalls', [...r.joins, token(20, 4), token(22, 6)], token(21, 7)],
   ['aruBelowSeq', formed, token(13, 0, { aru: 1 })],
   ['countsOwn', [...formed, plain(2, 1, 1), plain(2, 2, 1)], token(13, 1)],
   ['numberedByHolder', [...formed, plain(1, 1, 2)], token(13, 1)],
   ['numberedByHolder', [...formed, token(13, 1)], plain(1, 1, 2)],
-  // Sent again by another; what counts is who made it.
+  // Another node retransmits it, but the originator counts.
   ['numberedByHolder', [...formed, plain(3, 1, 2, {}, 1)], token(13, 1)],
   ['recoveredFirst', [...r.joins, ...r.commits, token(0, 0), plain(2, 1, 1)], token(1, 1)],
   ['recoveredFirst', [...r.joins, ...r.commits, token(0, 0), token(1, 1)], plain(2, 1, 1)],
@@ -73,11 +73,11 @@ const broken: readonly (readonly [law: string, before: readonly Sent[], last: Se
 ]
 
 describe('the laws of the wire', () => {
-  test('take a ring from its joins to a leave', () => {
+  test('accept a ring from its joins to a leave', () => {
     const { judgement, datagrams, nodes, notes } = judgeCapture(captured(r.wholeRun), laws)
     expect([judgement, datagrams, nodes, notes]).toEqual(['accepted', r.wholeRun.length, [1, 2, 3], []])
   })
-  test('take it whatever is missing from it', () => {
+  test('accept it whichever packets are missing', () => {
     for (let from = 0; from < r.wholeRun.length; from++)
       for (const count of [1, 2, 5, 20]) {
         const some = r.wholeRun.filter((_, i) => i < from || i >= from + count)
@@ -110,7 +110,7 @@ describe('the laws of the wire', () => {
     const other = signalSource(laws.evs).toEvent(captured([token(12, 5)])[0] as never)?.signal as Named & { token: OrfToken }
     expect(monitor.take(rec({ kind: 'TokenArrived', token: other.token }) as Named, 2)).toEqual(['arrivesAsSent'])
   })
-  test('a ring that goes on for long takes no more room than one that does not', () => {
+  test('a long-lived ring takes no more memory than a short-lived one', () => {
     const monitor = listener()
     for (const one of captured(formed)) monitor.event(one)
     const sizes: number[] = []

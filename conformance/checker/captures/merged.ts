@@ -2,28 +2,28 @@ import { createHash } from 'node:crypto'
 import type { CaptureFault, Datagram, Direction } from '../../../src/formats/pcap.ts'
 import { decodePacket } from '../../../src/formats/totem/decode-packet.ts'
 
-/** Tokens and messages between two addresses, either way. */
+/** Counts the tokens and multicasts between two addresses, in both directions. */
 interface PairCounts {
   datagrams: number
-  /** Those that were seen a second time as one machine does not see them. */
+  /** The datagrams that appear again in a way that a capture on a single host would not show. */
   twice: number
 }
 
-/** How a datagram was first seen, and how far its ring was then. */
+/** The direction in which a datagram was first captured, and the highest token hop of its ring at that time. */
 interface FirstSighting {
   readonly direction: Direction | undefined
   readonly highestHop: number
   twice: boolean
 }
 
-/** So many datagrams are remembered, to know them again; of later ones nothing is. */
+/** The limit on remembered datagrams. Later ones are ignored. */
 const maxRemembered = 2 ** 20
-/** Of fewer between two addresses nothing is concluded. */
+/** A pair of addresses with fewer datagrams is inconclusive. */
 const minDatagrams = 4
 
 /**
- * Whether captures of several machines were put together: what one of them sent to another is there twice. A router shows each datagram
- * twice as well, but first as it comes in, and then as it goes out, before the ring goes on. Of what is sent again there is much less.
+ * Whether a file merges the captures of several hosts, so that most datagrams between two of them appear twice. A router also shows each
+ * datagram twice, but inbound and then outbound, before the token advances. Retransmissions are too rare to matter.
  */
 export function isMerged(datagrams: Iterable<Datagram | CaptureFault>): boolean {
   const known = new Map<string, FirstSighting>()
@@ -36,7 +36,7 @@ export function isMerged(datagrams: Iterable<Datagram | CaptureFault>): boolean 
     const read = decodePacket(payload)
     if ('refused' in read) continue
     const { packet } = read
-    // Other kinds are often sent again as they were.
+    // Other kinds of packet are often repeated unchanged.
     if (packet.kind !== 'OrfToken' && packet.kind !== 'Mcast' && packet.kind !== 'EncapsulatedMcast') continue
     const id = `${from.address} ${to.address} ${createHash('sha1').update(payload).digest('base64')}`
     const before = known.get(id)

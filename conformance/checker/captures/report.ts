@@ -2,7 +2,7 @@ import pc from 'picocolors'
 import type { CaptureJudgement } from './judge.ts'
 import { reportKnet } from './knet/report.ts'
 
-/** A judgement of one capture in words, as the command prints it. */
+/** Formats the verdict on one capture as the command prints it. */
 export function reportCapture(one: CaptureJudgement & { readonly file: string }): string {
   const { file, datagrams, nodes, laws, notes, addresses } = one
   const extent = `${datagrams} datagrams of ${nodes.length} node${nodes.length === 1 ? '' : 's'}`

@@ -3,10 +3,10 @@ import { rec } from '../../../src/core/value.ts'
 import type { Datagram } from '../../../src/formats/pcap.ts'
 import { type Decoder, decoder } from './decode.ts'
 
-/** A datagram as the laws hear it: who sent what, or what came to whom. */
+/** A datagram as an input of the monitor: the sending or the arrival of a message. */
 export interface WireEvent {
   readonly signal: Named
-  /** Who sent it; of what arrived, who took it. */
+  /** The sender, or for an arrival the receiver. */
   readonly at: NodeId
   readonly datagram: Datagram
 }
@@ -16,7 +16,7 @@ export interface SignalSource {
   readonly tally: Decoder['tally']
 }
 
-/** Datagrams as signals of `spec/wire-laws.mu`. Memory is bounded, but for an entry or two for each address. */
+/** Converts datagrams to signals of `spec/wire-laws.mu`. Memory is bounded, except for an entry or two for each address. */
 export function signalSource(evs: AnyMachine): SignalSource {
   const { take, tally } = decoder(evs)
   const paths = new Map<string, number>()
@@ -57,7 +57,7 @@ function sending(message: Any, dest: NodeId | null, path: number): Named {
   }
 }
 
-/** Nothing is to be learned from the arrival of other messages. */
+/** The monitor has no use for the arrival of other messages. */
 function arrival(message: Any): Named | undefined {
   if (message.kind === 'Token') return rec({ kind: 'TokenArrived', token: message }) as Named
   if (message.kind === 'Mcast') return rec({ kind: 'McastArrived', of: message.of }) as Named

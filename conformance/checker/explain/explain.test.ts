@@ -29,7 +29,7 @@ function withToken(all: readonly Datagram[], nth: number, change: (token: OrfTok
 }
 
 describe('the explanation of captures', () => {
-  test('whatever rings of this very machine do is explained to the last packet', () => {
+  test('every simulated ring of the same machine is explained to the last packet', () => {
     const runs = fc.record({
       seed: fc.nat(),
       nodes: fc.integer({ min: 2, max: 4 }),
@@ -64,7 +64,7 @@ describe('the explanation of captures', () => {
       expect(explained(captureOf(run).slice(0, 158)).judgement).toBe('explained')
     },
   )
-  test('hidden steps are told: timers, messages queued, and what did not arrive', () => {
+  test('hidden steps are reported: timers, queued messages and losses', () => {
     const { nodes } = explained(captureOf({ ...calm, lost: 5, tokensLost: 5 }))
     const all = nodes.map(({ hidden }) => hidden)
     expect(all.some(({ timer }) => (timer ?? 0) > 0)).toBe(true)
@@ -86,7 +86,7 @@ describe('the explanation of captures', () => {
     const all = captureOf({ ...calm, steps: 250 })
     for (const nth of thorough ? [11, 20] : [11]) {
       const { changed, at } = withToken(all, nth, change)
-      // What comes later would only be searched in vain.
+      // Later packets would only prolong the search.
       const explanation = explained(changed.filter(({ index }) => index <= at + 6))
       const [stop] = stopsOf(explanation)
       expect(stop?.seen.datagram.index).toBe(at)
@@ -111,7 +111,7 @@ describe('the explanation of captures', () => {
     const { judgement, nodes } = explained(all.slice(first))
     expect([judgement, nodes.every(node => node.explained > 0)]).toEqual(['explained', true])
   })
-  test('what is hostile is neither a crash nor endless work', () => {
+  test('hostile input causes neither a crash nor unbounded work', () => {
     const all = captureOf({ ...calm, steps: 60 })
     const anything = fc.array(fc.tuple(fc.nat(all.length - 1), fc.nat(80), fc.integer({ min: 0, max: 255 })), {
       minLength: 1,

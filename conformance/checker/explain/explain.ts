@@ -1,12 +1,17 @@
+/*
+ * Validates a packet capture against the Totem reducer (`Evs`), although timers, application messages and losses are not captured. Each
+ * node has a shadow: a copy of the reducer that receives the node's captured arrivals. A packet is explained if some sequence of hidden
+ * steps makes the shadow send it too. Read `shadow` (hypotheses and steps), `search` (one packet), then `node` (one node).
+ */
 import type { AnyMachine, NodeId } from '../../../src/core/machine.ts'
 import type { CaptureFault, Datagram } from '../../../src/formats/pcap.ts'
 import { type Decoded, decoder } from '../captures/decode.ts'
 import { type Explainer, type Explanation, explainer, type Stop } from './node.ts'
 import type { Arrival, Implementation } from './shadow.ts'
 
-/** How far the nodes of a capture do what the machine of the spec does. */
+/** The extent to which the nodes of a capture behave as the spec's machine does. */
 export interface CaptureExplanation {
-  /** `partly`: some node sent what its machine would not; `undetermined`: there was nothing of which the state could be known. */
+  /** `partly explained`: a node sent a packet that its shadow cannot send. `undetermined`: no packet was explained. */
   readonly judgement: 'explained' | 'partly explained' | 'undetermined'
   /** When the first datagram came, in microseconds since 1970. */
   readonly begin: number
@@ -17,16 +22,16 @@ export interface CaptureExplanation {
   readonly notes: readonly string[]
 }
 
-/** Nodes that are followed; of more than a ring can have there is no need. */
+/** The maximum size of a ring. */
 const maxNodes = 384
-/** Of what came to an address before its node has spoken, so much is kept. */
+/** The number of arrivals that are retained for an address whose node is still unknown. */
 const maxEarly = 64
-/** So many datagrams tell whether the capture shows them twice, as they come in and as they go out. */
+/** The number of datagrams that are buffered to detect whether the capture shows each twice, inbound and outbound. */
 const maxHeld = 256
 
 /**
- * Explains one capture, whoever made its nodes: where one cannot be followed as a corosync, it may be one of Muster. The capture is read
- * once more for that.
+ * Explains the nodes as corosync nodes. If that fails for any, a second pass tries them as Muster nodes, and each node gets the better of
+ * its two results.
  */
 export function explainCapture(
   read: () => Iterable<Datagram | CaptureFault>,
@@ -51,10 +56,7 @@ function further(one: Explanation, other: Explanation): Explanation {
   return better > 0 ? other : one
 }
 
-/**
- * Explains the nodes as those of one maker, as far as it can be, or to the first place that is `enough`. Memory grows with the nodes
- * only, and with what came to each of them lately.
- */
+/** Explains all nodes as one implementation, until `enough` accepts a stop. Memory is bounded for each node. */
 function explainAs(
   implementation: Implementation,
   datagrams: Iterable<Datagram | CaptureFault>,
@@ -65,7 +67,7 @@ function explainAs(
   const nodes = new Map<NodeId, Explainer>()
   const held: Decoded[] = []
   const addresses = new Map<string, NodeId>()
-  /** What came to addresses of which nobody has spoken yet. */
+  /** The arrivals at addresses whose node is still unknown. */
   const unassigned = new Map<string, Arrival[]>()
   let begin: number | undefined
   let ended = false
@@ -101,7 +103,7 @@ function explainAs(
     if (sender !== undefined && !arrived && !addresses.has(datagram.from.address))
       introduce(sender, datagram.from.address)
     if (!arrived && sender !== undefined) nodeOf(sender)?.sends(message, receiver, datagram)
-    // What is not seen to arrive is taken to arrive at once; the explanation may drop it.
+    // If the capture shows no arrivals, a message is assumed to arrive when it is sent. The search may still drop it.
     if (arrived !== showsArrivals) return
     const arrival = { message, from: sender ?? 0, via: datagram.receiver === undefined ? undefined : datagram.to.address }
     const known = datagram.receiver ?? addresses.get(datagram.to.address)
@@ -114,7 +116,7 @@ function explainAs(
     }
   }
 
-  /** What came to an address is known to be for a node once that node has spoken. */
+  /** Assigns an address to a node, and passes on the arrivals that were retained for it. */
   function introduce(node: NodeId, address: string): void {
     addresses.set(address, node)
     for (const one of unassigned.get(address) ?? []) nodeOf(node)?.receives(one)

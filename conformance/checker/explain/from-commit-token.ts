@@ -5,9 +5,9 @@ import { rec, same, setOf } from '../../../src/core/value.ts'
 import { type Shadow, step, type Hypothesis, hypothesisOf } from './shadow.ts'
 
 /**
- * A shadow of a node whose beginning was not seen: it begins where the node sends a commit token on its second way round, which
- * tells what each member brings from its old ring. Only where nothing of that is owed to anybody: what the messages were, no
- * packet tells. `undefined` of any other token.
+ * Reconstructs the state of a node whose start was not captured, from a commit token that it sends in the second rotation. That token
+ * holds each member's state on its old ring. Returns `undefined` for other tokens, and if the node's old ring has messages to recover,
+ * since their contents are unknown.
  */
 export function fromCommitToken(shadow: Shadow, sent: CommitToken, taken: number): Hypothesis | undefined {
   const members = [...sent.members]

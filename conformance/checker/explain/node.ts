@@ -19,25 +19,25 @@ import {
   hypothesisOf,
 } from './shadow.ts'
 
-/** Where the machine cannot have sent what its node was seen to send. */
+/** A captured packet that the shadow cannot send. */
 export interface Stop {
   readonly node: NodeId
   readonly seen: Observed
-  /** What the likeliest way there has come to. */
+  /** The state of the most likely hypothesis before the packet. */
   readonly state: EvsState
-  /** What the machine would have sent next, taking what had come to it; nothing when it would have waited. */
+  /** The message that the machine would have sent without hidden steps, or `undefined` if it would have waited. */
   readonly instead: Outgoing | undefined
 }
 
-/** What became of one node of a capture. */
+/** The result for one node of a capture. */
 export interface Explanation {
   readonly node: NodeId
-  /** Of the packets it sent: all, those its shadow sends too, and those before there was a shadow. */
+  /** The numbers of packets that it sent: in all, explained, and while its state was unknown. */
   readonly packets: number
   readonly explained: number
   readonly unshadowed: number
   readonly hidden: Hidden
-  /** How often it could not be gone on, and the first of these places. */
+  /** The number of packets that could not be explained. `stops` lists the first of them. */
   readonly stopped: number
   readonly stops: readonly Stop[]
 }
@@ -45,25 +45,25 @@ export interface Explanation {
 export interface Explainer {
   readonly receives: (arrival: Arrival) => void
   readonly sends: (message: Named, to: NodeId | undefined, datagram: RingDatagram) => void
-  /** No more comes: explains what still waits for what follows it. */
+  /** Explains the packets that still wait for lookahead, and returns the result. */
   readonly end: () => Explanation
 }
 
-/** What a node sends is explained once its next packet that is no multicast, or so many packets, were seen. */
+/** Packets wait until the lookahead contains one that is not a multicast, or has this length. */
 const lookahead = 64
-/** So far back other ways are looked for when the likeliest led nowhere. */
+/** The number of packets over which the search can backtrack. */
 const maxFrames = 48
-/** Of what came to a node at least so much is kept: a node that is dead takes nothing, and no socket holds more. */
+/** At least this many arrivals are retained. A dead node processes none, and no socket buffers more. */
 const minArrivalsKept = 4_096
-/** Steps of the reducer for one packet, and for one that needs another look at those before it. */
+/** Limits on the reducer steps for one packet, and for one attempt at backtracking. */
 const maxSteps = 2_000
 const maxRetrySteps = 160_000
 const perPacket = 40
-/** Places told of where a node could not be followed. */
+/** The number of stops that are reported for a node. */
 const maxStops = 16
-/** Packets before the one that cannot be explained, from which on another way is looked for. */
+/** The numbers of packets by which the search backtracks, in turn. */
 const backtrackDepths = [1, 3, 8, 20, maxFrames]
-/** Ways that are kept, as a rule and in another look. */
+/** The number of hypotheses that are retained: normally, and when backtracking. */
 const beamWidth = 2
 const wideBeamWidth = 24
 
@@ -76,9 +76,8 @@ interface Frame {
 }
 
 /**
- * Follows one node through a capture: its shadow is the machine of the spec, and a packet is explained when the shadow sends it too,
- * having taken what came to the node or lost it. Memory is bounded. Where a packet cannot be explained, the shadow begins anew as
- * soon as a packet tells enough of the node's state.
+ * Follows one node through a capture by a beam search over hypotheses, in bounded memory. After a packet that cannot be explained, the
+ * shadow starts again at the next packet that reveals enough of the node's state.
  */
 export function explainer(machine: AnyMachine, node: NodeId, implementation: Implementation, onStop: (stop: Stop) => void): Explainer {
   const shadow = shadowOf(machine, node, implementation)
@@ -86,10 +85,10 @@ export function explainer(machine: AnyMachine, node: NodeId, implementation: Imp
   let discarded = 0
   let hypotheses: readonly Hypothesis[] = []
   let frames: Frame[] = []
-  /** Seen and not yet explained. */
+  /** The observed packets that have yet to be explained. */
   const waiting: Observed[] = []
   let first = true
-  /** The node is taken to have begun on a ring of its own. Until it passes on a token, that may prove wrong. */
+  /** The node is assumed to have started on a single-node ring. The guess can be withdrawn until the node forwards a token. */
   let guessed = false
   let last: { readonly message: Named; readonly seen: Observed; readonly to: Set<NodeId | string> } | undefined
   const stops: Stop[] = []
@@ -98,7 +97,7 @@ export function explainer(machine: AnyMachine, node: NodeId, implementation: Imp
   const count = { packets: 0, explained: 0, unshadowed: 0 }
 
   const arrivalAt = (position: number): Arrival | undefined => arrivals[position - discarded]
-  /** What is known around the first of these packets; the reducer may take so many steps over it. */
+  /** The context of the first packet in `ahead`. */
   const contextFor = (by: Shadow, ahead: readonly Observed[], before: Observed | undefined, stepLimit: number): SearchContext => ({
     ...{ shadow: by, arrivalAt, oldest: discarded, ahead, before, until: by.steps + stepLimit },
   })
@@ -126,7 +125,7 @@ export function explainer(machine: AnyMachine, node: NodeId, implementation: Imp
     while (waiting.length > 1 && (waiting.length >= lookahead || !onlyMulticasts())) explainFirst()
   }
 
-  /** Whether nothing but multicasts waits: how many there are is not known yet. */
+  /** Whether only multicasts are waiting, so that the end of the token visit has not been captured yet. */
   function onlyMulticasts(): boolean {
     return waiting.every(({ message }) => message.kind === 'Mcast')
   }
@@ -177,7 +176,7 @@ export function explainer(machine: AnyMachine, node: NodeId, implementation: Imp
     return from.length > 0 ? next(by, from, waiting, undefined, maxSteps, wideBeamWidth, 2) : undefined
   }
 
-  /** Another way through the packets before this one: a dearer explanation of one of them may lead further. */
+  /** Searches the preceding packets again with a wider beam: a costlier explanation of one of them may explain this packet too. */
   function backtrack(by: Shadow): readonly Hypothesis[] | undefined {
     if (by.steps > allowed()) return undefined
     const until = by.steps + maxRetrySteps
@@ -195,7 +194,7 @@ export function explainer(machine: AnyMachine, node: NodeId, implementation: Imp
     return undefined
   }
 
-  /** Steps that all looks together may have taken by now: what is hostile is not looked at as closely any more. */
+  /** The total number of steps allowed so far. Beyond it the search is shallower, which bounds the work on hostile input. */
   const allowed = () => maxRetrySteps * 2 + count.packets * perPacket
 
   function next(

@@ -5,14 +5,14 @@ import { type Shadow, started, step, type Hypothesis } from './shadow.ts'
 
 /** A node starts one number above the ring it had stored, and the ring that it then forms is four above that. */
 const fromStored = 5
-/** Steps until the token of a ring of one node rests, and more. */
+/** An upper bound on the steps until the token of a single-node ring is held. */
 const maxSteps = 200
-/** Of what came to a node while it was alone, knet may have let the last few through. */
+/** knet may have let through this many of the last messages that arrived while the node was alone. */
 const maxEarly = 12
 
 /**
- * knet sends nothing while no link is up, so a node that starts or is cut off forms a ring of its own unseen. These are its states on
- * that ring, if `sent` can be its first packet from there; `came` messages have come to it by then.
+ * knet sends nothing while no link is up, so a starting or isolated node forms a single-node ring that is not captured. Returns its
+ * possible states on that ring, if `sent` can be its first packet from there.
  */
 export function onOwnRing(shadow: Shadow, before: Hypothesis, sent: Named, arrivalCount: number): Hypothesis[] {
   const seq = ownSeq(shadow, sent)
@@ -28,7 +28,7 @@ export function onOwnRing(shadow: Shadow, before: Hypothesis, sent: Named, arriv
   return Array.from({ length }, (_, early) => ({ ...alone, taken: arrivalCount - early }))
 }
 
-/** How many messages a node sent on its own ring, only its entry in the next commit token tells. */
+/** Takes the number of messages that a node sent on its single-node ring from its entry in the next commit token. */
 export function withOwnMessages({ self }: Shadow, before: Hypothesis, sent: Named): Hypothesis {
   const { state } = before
   if (sent.kind !== 'CommitToken' || state.members.size !== 1 || state.phase === 'Recovery') return before

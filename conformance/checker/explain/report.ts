@@ -8,7 +8,7 @@ import type { CaptureExplanation } from './explain.ts'
 import type { Explanation, Stop } from './node.ts'
 import { type Hidden, type HiddenKind, hiddenKinds, type Outgoing } from './shadow.ts'
 
-/** What hidden steps of each kind are, in the plural. */
+/** The label of each kind of hidden step, in the plural. */
 const labels: Readonly<Record<HiddenKind, string>> = {
   timer: 'timers that fired',
   queued: 'messages queued',
@@ -25,7 +25,7 @@ const labels: Readonly<Record<HiddenKind, string>> = {
   alone: 'single-node rings while no link was up',
 }
 
-/** How far a capture is explained, in words and 100 columns. */
+/** Formats an explanation in 100 columns. */
 export function reportExplanation({ file, ...one }: CaptureExplanation & { readonly file: string }): string {
   const { explained, packets } = totals(one)
   const stopped = one.nodes.filter(node => node.stopped > 0)
@@ -38,13 +38,12 @@ export function reportExplanation({ file, ...one }: CaptureExplanation & { reado
   return `${lines.flatMap(line => wrapped(line)).join('\n')}\n`
 }
 
-/** Over all nodes. */
 export function totals({ nodes }: Pick<CaptureExplanation, 'nodes'>): { explained: number; packets: number } {
   const sum = (of: (node: Explanation) => number) => nodes.reduce((all, node) => all + of(node), 0)
   return { explained: sum(node => node.explained), packets: sum(node => node.packets) }
 }
 
-/** The same for programs: without bytes, and what is sent and would be sent in words. */
+/** The JSON form of an explanation, in which messages and states are described as text. */
 export function explanationJson({ judgement, begin, nodes, datagrams, notes }: CaptureExplanation) {
   const stopsOf = ({ stops }: Explanation) =>
     stops.map(({ seen, state, instead }) => ({
@@ -86,7 +85,7 @@ function describeInstead({ message }: Stop['seen'], instead: Outgoing | undefine
   return other.length > 0 ? `send it with ${other.join(', ')}` : `send it to node ${instead.to}`
 }
 
-/** The fields that differ, of what is within a message too. */
+/** Lists the fields that differ, including those of a nested multicast. */
 function differing(should: object, did: object): string[] {
   const [a, b] = [should, did] as readonly Readonly<Record<string, unknown>>[]
   return Object.keys(a ?? {}).flatMap(name => {
@@ -112,7 +111,7 @@ function describeState(state: EvsState): string {
 }
 
 const columns = 100
-/** A line that is too long goes on under its beginning. */
+/** Wraps a long line with a hanging indent. */
 function wrapped(line: string): string[] {
   const indent = ' '.repeat((/^ */.exec(line)?.[0].length ?? 0) + 2)
   const lines: string[] = []

@@ -23,30 +23,30 @@ import {
 /** A message that a node was seen to send. */
 export interface Observed {
   readonly message: Named
-  /** As far as it is known whose address that is; a multicast has several. */
+  /** The receiver of a token, if its address is known. It is `undefined` for a multicast. */
   readonly to: NodeId | undefined
   /** Its first copy, and how many copies there are. */
   readonly datagram: RingDatagram
   copies: number
-  /** How many messages had come to the node by then. */
+  /** The number of messages that had arrived at the node by then. */
   readonly arrivalCount: number
 }
 
-/** What is known around a packet that is to be explained. */
+/** The context of the packet that is to be explained. */
 export interface SearchContext {
   readonly shadow: Shadow
-  /** What came to the node, by its place among all that came; the first ones are forgotten. */
+  /** The node's arrivals by position. Those before `oldest` have been discarded. */
   readonly arrivalAt: (position: number) => Arrival | undefined
   readonly oldest: number
-  /** What the node was seen to send: this, and what comes right behind it. */
+  /** The packet to explain, followed by the node's next packets. */
   readonly ahead: readonly Observed[]
-  /** What it was seen to send before. */
+  /** The node's previous packet. */
   readonly before: Observed | undefined
-  /** The reducer takes no more steps than this. */
+  /** The search ends when the shadow's step count exceeds this. */
   readonly until: number
 }
 
-/** What hidden steps cost. The cheapest explanation is taken first. */
+/** The cost of each kind of hidden step. Cheaper explanations are tried first. */
 const costs = {
   timer: 1,
   woken: 1,
@@ -60,19 +60,19 @@ const costs = {
   restart: 3,
   burst: 3,
 }
-/** So much may wait for a node to take it. */
+/** The number of unprocessed messages above which `drained` delivers some. */
 const maxBacklog = 24
-/** As much a node says in a row that is not seen. */
+/** The limit on consecutive messages that are sent but not captured. */
 const maxUncaptured = 100
-/** So many messages are dropped, or left over, where several are dropped together. */
+/** A burst loss drops at most this many messages, or all but at most this many. */
 const maxBurst = 16
-/** So far the node takes what came without saying anything, and in so many states on the way something hidden is looked for. */
+/** Limits on the deliveries without output, and on the states at each end of that path in which hidden steps are tried. */
 const maxPathLength = 400
 const maxBranchPoints = 48
-/** As many of its own messages a node takes in a row, most of them the token of a ring of its own. */
+/** The limit on consecutive loopback deliveries, most of which are the token of a single-node ring. */
 const maxLoopbacks = 100
 
-/** The ways in which this thought leads to the packet seen, with hidden steps of no more than this price. */
+/** Yields the successors of a hypothesis that send the observed packet, with hidden steps that cost at most `budget`. */
 export function* explanations(search: SearchContext, from: Hypothesis, budget: number): Generator<Hypothesis> {
   if (search.shadow.steps > search.until) return
   if (budget >= costs.doubled && isRepeat(search)) yield withHiddenStep(from, 'doubled', costs.doubled) as Hypothesis
@@ -85,7 +85,7 @@ export function* explanations(search: SearchContext, from: Hypothesis, budget: n
   const end = path[path.length - 1] as Hypothesis
   if (end.outgoing.length > 0) yield* compared(search, end, budget)
   if (budget <= 0) return
-  // A node that was paused drops what came meanwhile (totemsrp's pause timer), a full socket what comes next.
+  // Burst loss: a paused node drops the messages that arrived meanwhile (totemsrp's pause timer), and a full socket drops new ones.
   if (budget >= costs.burst)
     for (const some of bursts(upTo(search) - from.taken)) {
       const next = withHiddenStep({ ...from, taken: from.taken + some }, 'dropped', costs.burst, some)
@@ -100,15 +100,15 @@ export function* explanations(search: SearchContext, from: Hypothesis, budget: n
   }
 }
 
-/** After its interface went and came, corosync sends what is for all to each several times. */
+/** After its interface has gone down and up, corosync sends each multicast several times to each node. */
 function isRepeat({ ahead, before }: SearchContext): boolean {
   const seen = ahead[0] as Observed
   return seen.to === undefined && same(seen.message, before?.message)
 }
 
 /**
- * A node may end anywhere on its path. It begins with a join of its own, and one ring further than the last that it had stored: that may
- * be a ring of which nobody saw anything, as one of its own.
+ * Explains a join by a restart anywhere on the path. A node starts with a join that lists only itself, and whose ring sequence number is
+ * one above the stored one. The stored ring may be a single-node ring that was never captured.
  */
 function* restarted(search: SearchContext, path: readonly Hypothesis[], budget: number): Generator<Hypothesis> {
   const seen = search.ahead[0] as Observed
@@ -124,12 +124,12 @@ function* restarted(search: SearchContext, path: readonly Hypothesis[], budget: 
   }
 }
 
-/** So many steps it takes a node to be on a ring of its own, and more. */
+/** An upper bound on the steps in which an isolated node forms a single-node ring. */
 const maxIsolatedSteps = 32
 
 /**
- * A node that was cut off somewhere on its path: nobody sees what it says, and in the end it stores the ring that it forms of itself. What
- * number that has depends on the highest that it had heard of.
+ * Assumes that the node was isolated somewhere on the path, and stored a single-node ring. The number of that ring depends on the highest
+ * one that the node had received, so each such value is tried once.
  */
 function cutOff(search: SearchContext, path: readonly Hypothesis[], stored: number): Hypothesis | undefined {
   const tried = new Set<number>()
@@ -158,7 +158,7 @@ function alone(search: SearchContext, from: Hypothesis, stored: number): Hypothe
   return current.state.stored === stored ? withHiddenStep(current, 'unseen', costs.unseen, unseen) : undefined
 }
 
-/** What is said and not seen was lost before it was caught; and so, for no more, is all that follows it, as far as need be. */
+/** Matches the first outgoing message with the packet, or assumes that it was not captured. A run of such losses is charged once. */
 function* compared(search: SearchContext, hypothesis: Hypothesis, budget: number): Generator<Hypothesis> {
   const first = hypothesis.outgoing[0]
   if (!first) return
@@ -170,12 +170,12 @@ function* compared(search: SearchContext, hypothesis: Hypothesis, budget: number
   if (next) yield* explanations(search, next, budget - stepCost)
 }
 
-/** What the machine would send next, taking what had come to it and nothing hidden; `undefined` when it would wait. */
+/** The next message that the machine would send without hidden steps, or `undefined` if it would wait. */
 export function nextOutgoing(search: SearchContext, from: Hypothesis): Outgoing | undefined {
   return advanced(search, from).at(-1)?.outgoing[0]
 }
 
-/** What waits longer than the last few is taken where it changes nothing: a node does not let it lie. */
+/** Delivers the oldest messages of a long backlog, as long as they have no effect. */
 export function drained(search: SearchContext, from: Hypothesis): Hypothesis {
   let current = from
   while (current.outgoing.length === 0 && current.loopback.length + upTo(search) - current.taken > maxBacklog) {
@@ -193,8 +193,8 @@ export function fits(outgoing: Outgoing, seen: Observed): boolean {
 }
 
 /**
- * Takes what came to the node and what it sent to itself, in the order of time, until it sends something or nothing is left: the
- * states on the way, in which something hidden may have come in between.
+ * Delivers arrivals and loopback messages in order, until the node sends a message or none is left. Returns all states of that path,
+ * since a hidden step may occur in any of them.
  */
 function advanced(search: SearchContext, from: Hypothesis): Hypothesis[] {
   const path = [from]
@@ -218,7 +218,7 @@ function loopbackFirst(search: SearchContext, current: Hypothesis): boolean {
 
 const upTo = ({ ahead }: SearchContext) => (ahead[0] as Observed).arrivalCount
 
-/** The next that it sent to itself; `undefined` without one. */
+/** Delivers the next loopback message, if there is one. */
 function deliverLoopback(search: SearchContext, current: Hypothesis): Hypothesis | undefined {
   const first = current.loopback[0]
   if (!first) return undefined
@@ -226,7 +226,7 @@ function deliverLoopback(search: SearchContext, current: Hypothesis): Hypothesis
   return deliver(search, { ...current, loopback: current.loopback.slice(1) }, { message: first.message, from: search.shadow.self }, after)
 }
 
-/** The next that came to it by now; `undefined` without one. */
+/** Delivers the next arrival, if one precedes the observed packet. */
 function deliverNext(search: SearchContext, current: Hypothesis): Hypothesis | undefined {
   if (current.taken >= upTo(search)) return undefined
   const position = Math.max(current.taken, search.oldest)
@@ -255,14 +255,14 @@ function deliver(search: SearchContext, current: Hypothesis, { message, from }: 
 }
 
 /**
- * The token finds as many messages waiting as its count of them says later, and the first of them are those that are seen to be
- * sent now. They were queued before, one by one.
+ * Delivers a token, after inferring the send queue. Its first messages are the multicasts that the node is observed to send next, and its
+ * length follows from the backlog field of the token that the node forwards.
  */
 function deliverToken(search: SearchContext, current: Hypothesis, token: Token, from: NodeId, after: number): Hypothesis | undefined {
   const { shadow } = search
   const { state } = current
   const input = { kind: 'message', message: token as unknown as Named, from } as const
-  // Who misses many messages takes long over them: the limit on steps is one on work.
+  // A step is slow if many messages are missing, so it counts as several against the limit.
   const missing = Math.max(0, token.seq - state.aru)
   shadow.steps += missing < maxMissing ? (missing * missing) >> 12 : 0
   if (shadow.steps > search.until) return undefined
@@ -280,17 +280,17 @@ function deliverToken(search: SearchContext, current: Hypothesis, token: Token, 
   const waits = bodies.length + wanted - got
   if (waits < bodies.length || waits > maxQueued) return tried
   if (waits >= left) return visit(shadow, ready, input, bodies, waits, after) ?? tried
-  // Fewer wait than before without being sent: it is the other line that counts now.
+  // The queue shrank without sending: either the other queue became active, or messages were withdrawn.
   const done = state.waiting
     ? withHiddenStep(step(shadow, ready, synchronised(state), after), 'synchronised', 0)
     : withHiddenStep(ready, 'withdrawn', costs.withdrawn)
   return (done && visit(shadow, done, input, bodies, waits, after)) ?? tried
 }
 
-/** The machine takes no token that is further ahead. */
+/** The machine ignores a token that is further ahead. */
 const maxMissing = 16_384
 
-/** More than this no node lets wait: upstream's queue has no more places. */
+/** The capacity of corosync's send queue. */
 const maxQueued = 1_024
 
 function visit(
@@ -308,7 +308,7 @@ function visit(
   return step(shadow, (more > 0 ? withHiddenStep(ready, 'queued', 0, more) : ready) as Hypothesis, input, after)
 }
 
-/** The node's own new messages that are seen from here on, one behind the other, up to its next other packet. */
+/** The new multicasts that the node originates from this packet on, up to its next packet of another kind. */
 function upcoming({ ahead, shadow }: SearchContext, { state }: Hypothesis, token: Token): Mcasted[] {
   const found: Mcasted[] = []
   for (const { message } of ahead) {
@@ -336,7 +336,7 @@ function backlogPredicted({ outgoing, state }: Hypothesis): number | undefined {
   return state.saved.kind === 'Ringing' ? state.saved.token.backlog : undefined
 }
 
-/** What may happen here that no packet shows, each at its price. */
+/** Yields the result of each hidden step that is possible in this state and within the budget. */
 function* hiddenSteps(search: SearchContext, current: Hypothesis, budget: number, first: boolean): Generator<Hypothesis> {
   const { shadow, ahead } = search
   const seen = ahead[0] as Observed
@@ -348,7 +348,7 @@ function* hiddenSteps(search: SearchContext, current: Hypothesis, budget: number
     made.push(withHiddenStep(next, 'overtaken', costs.overtaken))
   }
   made.push(withHiddenStep(deliverOtherLinks(search, current), 'overtaken', costs.overtaken))
-  // What a node sends to itself it takes soon: nothing else is looked for in between.
+  // A node processes its loopback messages promptly, so no other hidden step is tried before them.
   if (current.loopback.length > 0 && !first) {
     yield* made.filter(one => one !== undefined)
     return
@@ -356,7 +356,7 @@ function* hiddenSteps(search: SearchContext, current: Hypothesis, budget: number
   for (const timer of state.armed)
     made.push(withHiddenStep(step(shadow, current, { kind: 'timer', timer }, now), 'timer', costs.timer))
   if (seen.message.kind === 'HoldCancel' && state.held) {
-    // What woke the ring need not be a message: the line stays as it was, and the token will count it.
+    // The wake-up need not be a message, so the queues stay unchanged. The next token shows their length.
     const next = step(shadow, current, queueing(state, unknownBody), now)
     made.push(withHiddenStep(next && { ...next, state: withQueuesOf(next.state, state) }, 'woken', costs.woken))
   }
@@ -370,17 +370,17 @@ function* hiddenSteps(search: SearchContext, current: Hypothesis, budget: number
   for (const one of made) if (one && one.cost - current.cost <= budget) yield one
 }
 
-/** How many of these are dropped together: the first few, or all but the last few. */
+/** The sizes of burst loss to try: a few messages, or all but a few. */
 function bursts(left: number): number[] {
   const counts = Array.from({ length: Math.min(maxBurst, left - 1) }, (_, i) => left - i)
   const few = Array.from({ length: maxBurst }, (_, i) => i + 2)
   return [...counts, ...few.filter(some => some < left - maxBurst)]
 }
 
-/** So many messages may lie in the socket of a node that starts, from before its first packet. */
+/** The limit on messages that wait in a starting node's socket before it sends its first packet. */
 const maxEarly = 24
 
-/** The beginnings of a node: its socket is open before it says anything, and what came by then it may still read. */
+/** Yields the possible starts of a node. Its socket opens before it sends anything, so it may still read some earlier arrivals. */
 export function* startHypotheses(shadow: Shadow, before: Hypothesis, arrivalCount: number, stored: number): Generator<Hypothesis> {
   for (let early = 0; early <= Math.min(maxEarly, arrivalCount); early++) {
     const start = started(shadow, { ...before, taken: arrivalCount - early }, stored, arrivalCount)

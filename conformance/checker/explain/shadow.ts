@@ -10,7 +10,7 @@ import {
 } from '../../../src/core/machine.ts'
 import { List, rec, same, setOf } from '../../../src/core/value.ts'
 
-/** What a capture cannot show: why a node did what it did. In the order in which reports name them. */
+/** The kinds of step that a capture does not show, in the order in which reports list them. */
 export const hiddenKinds = [
   'timer',
   'queued',
@@ -29,61 +29,61 @@ export const hiddenKinds = [
 export type HiddenKind = (typeof hiddenKinds)[number]
 export type Hidden = Readonly<Partial<Record<HiddenKind, number>>>
 
-/** Something that the shadow sends: to one node, or (`undefined`) to all of the nodelist. */
+/** A message that the shadow sends, to one node or (`undefined`) to the whole nodelist. */
 export interface Outgoing {
   readonly message: Named
   readonly to: NodeId | undefined
 }
 
-/** What a node sent to itself, and how many messages had come to it by then. */
+/** A message that a node sent to itself, and the number of arrivals before it. */
 export interface Loopback {
   readonly message: Named
   readonly after: number
 }
 
-/** What came to a node. */
+/** A message that arrived at a node. */
 export interface Arrival {
   readonly message: Named
   readonly from: NodeId
-  /** Over knet, the address that it came to. A node has a socket for each link, and reads them in any order. */
+  /** Over knet, the destination address. A node has a socket for each link, and reads them in any order. */
   readonly via: string | undefined
 }
 
-/** One way in which a node may have come to where it is: the state of its machine, and what is under way. */
+/** A possible state of a node, consistent with the capture so far: its machine's state and its pending messages. */
 export interface Hypothesis {
   readonly state: EvsState
-  /** How many of the messages that came to it were taken, or lost. */
+  /** The number of arrivals that were processed or dropped. */
   readonly taken: number
-  /** The places of later ones that were taken before them, from another link. */
+  /** The positions of later arrivals that were processed early, because they came on another link. */
   readonly takenEarly: readonly number[]
-  /** What it sent to itself and has not taken yet: that never is on the wire. */
+  /** Unprocessed messages to itself, which never appear on the wire. */
   readonly loopback: readonly Loopback[]
-  /** What it has sent and nobody saw yet. */
+  /** Sent messages that have not yet been matched with captured packets. */
   readonly outgoing: readonly Outgoing[]
-  /** So much of what it sent last was not seen. */
+  /** The number of consecutive messages, up to the latest, that were sent but not captured. */
   readonly uncaptured: number
-  /** The shadow knows how many messages its node had sent before. */
+  /** Whether `sentEver` in the state is the node's true count of sent messages. */
   readonly ordinalKnown: boolean
-  /** What the hidden steps on the way here cost, by how unlikely they are. */
+  /** The total cost of the hidden steps so far. Less likely steps cost more. */
   readonly cost: number
   readonly hidden: Hidden
 }
 
-/** The machine of one node, run on what it may have met. */
+/** The reducer that simulates one node. */
 export interface Shadow {
   readonly self: NodeId
   readonly machine: AnyMachine
   readonly context: Context<unknown>
-  /** The reducer's steps that were taken, for a limit on them. */
+  /** The number of reducer steps so far, by which the search is limited. */
   steps: number
 }
 
-/** Whose node it is: corosync answers joins that Muster passes over, as they tell nothing new. */
+/** The two differ in that corosync answers stale joins, which Muster ignores. */
 export type Implementation = 'corosync' | 'Muster'
 
-/** `undefined` when a node of this number cannot be. */
+/** Returns `undefined` if the spec rejects this node id. */
 export function shadowOf(machine: AnyMachine, self: NodeId, implementation: Implementation): Shadow | undefined {
-  // Whom a multicast goes to is not compared: one stands for all the others of the nodelist.
+  // The receivers of a multicast are not compared, so one peer stands for the rest of the nodelist.
   const peers = setOf([self, self === 1 ? 2 : 1])
   const made = machine.configure(self, { peers, answersStaleJoins: implementation === 'corosync' })
   return 'refused' in made ? undefined : { self, machine, context: { self, config: made.config }, steps: 0 }
@@ -93,14 +93,14 @@ export function hypothesisOf(state: EvsState, ordinalKnown: boolean): Hypothesis
   return { state, taken: 0, takenEarly: [], loopback: [], outgoing: [], uncaptured: 0, ordinalKnown, cost: 0, hidden: {} }
 }
 
-/** A node that starts, with what it had on disk. What came to its socket before is lost. */
+/** Starts the node with this stored ring sequence number, and discards its pending messages. */
 export function started(shadow: Shadow, before: Hypothesis, stored: number, after: number): Hypothesis | undefined {
   const first = shadow.machine.initial(shadow.context) as EvsState
   const blank = { ...before, loopback: [], outgoing: [], ordinalKnown: true, state: { ...first, stored } }
   return step(shadow, blank, { kind: 'start' }, after)
 }
 
-/** One step of the reducer, when so many messages had come. `undefined` where the spec breaks off: no node went there. */
+/** Takes one reducer step, after `after` arrivals. Returns `undefined` on a runtime error in the spec, which refutes the hypothesis. */
 export function step(shadow: Shadow, before: Hypothesis, input: Input, after: number): Hypothesis | undefined {
   const { machine, context, self } = shadow
   shadow.steps++
@@ -115,7 +115,7 @@ export function step(shadow: Shadow, before: Hypothesis, input: Input, after: nu
       if (to.size > 1) outgoing.push({ message, to: undefined })
       else if (!to.has(self)) outgoing.push({ message, to: message.kind === 'Join' ? undefined : (to.items[0] as NodeId) })
     }
-    // A step that wrote what was there already led nowhere.
+    // Return the same object if nothing changed, so that callers can compare by identity.
     if (loopback.length === 0 && outgoing.length === 0) return same(state, before.state) ? before : { ...before, state }
     return { ...before, state, loopback: appended(before.loopback, loopback), outgoing: appended(before.outgoing, outgoing) }
   } catch (error) {
@@ -130,31 +130,31 @@ function appended<T>(old: readonly T[], more: readonly T[]): readonly T[] {
   return old.length === 0 ? more : old.concat(more)
 }
 
-/** Takes this step at this price. */
+/** Records a hidden step and adds its cost. */
 export function withHiddenStep(hypothesis: Hypothesis | undefined, kind: HiddenKind, stepCost: number, times = 1): Hypothesis | undefined {
   if (!hypothesis) return undefined
   const hidden = { ...hypothesis.hidden, [kind]: (hypothesis.hidden[kind] ?? 0) + times }
   return { ...hypothesis, hidden, cost: hypothesis.cost + stepCost }
 }
 
-/** The messages that wait for the token, as the machine has them: in one of two lines. */
+/** The active one of the two queues of messages that wait for the token. */
 export function sendQueueOf(state: EvsState): List<Body> {
   return state.waiting ? state.urgent : state.queue
 }
 
-/** What applications have queued is known only when it is sent. */
+/** Replaces the active queue, whose contents become known only when they are sent. */
 export function withSendQueue(state: EvsState, bodies: readonly Body[]): EvsState {
   if (bodies.length === 0 && sendQueueOf(state).size === 0) return state
   const messages = new List(bodies)
   return state.waiting ? { ...state, urgent: messages } : { ...state, queue: messages }
 }
 
-/** What waits in both lines is as it was. */
+/** Copies both queues from another state. */
 export function withQueuesOf(state: EvsState, { urgent, queue }: EvsState): EvsState {
   return { ...state, urgent, queue }
 }
 
-/** A message that is queued and not sent yet: what it says, no packet has told. */
+/** A placeholder for a queued message whose content no packet has shown yet. */
 export const unknownBody = rec({
   kind: 'Packet',
   pieces: new List<string>([]),
@@ -172,7 +172,7 @@ export function synchronised(state: EvsState): Input {
 
 export const leaving: Input = { kind: 'signal', signal: rec({ kind: 'Leave' }) as unknown as Named }
 
-/** Whether two ways led to the same. What runs is compared as the machine has it, timers included. */
+/** Whether two hypotheses have the same state, including timers, and the same pending messages. Costs are ignored. */
 export function sameHypothesis(a: Hypothesis, b: Hypothesis): boolean {
   return (
     a.taken === b.taken &&

@@ -6,7 +6,7 @@ import { type Unread, unwrap } from './unwrap.ts'
 
 const keyFile = 'the key is /etc/corosync/authkey on any node, unless corosync.conf names a keyfile'
 
-/** Judges the ring in a capture of knet, and tells of its links. The story goes on behind a rejection. */
+/** Checks the Totem messages of a knet capture, and adds a timeline of links and rings, which continues past a rejection. */
 export function checkKnet(
   datagrams: Iterable<Datagram | CaptureFault>,
   survey: Survey,
@@ -22,7 +22,7 @@ export function checkKnet(
     if (!one.done && !('error' in one.value)) recorder.message(one.value)
     return one
   }
-  // An iterator without `return` stays open when the judge stops early.
+  // An iterator without `return` stays open when the check stops early.
   const verdict = judgeCapture({ [Symbol.iterator]: () => ({ next }) }, laws, survey.begin)
   while (!next().done);
   const knet = recorder.end()

@@ -9,7 +9,7 @@ export interface DecryptedFrame {
 
 export const notEncrypted = 'not encrypted'
 
-/** Opens datagrams with these keys. None names its cipher, hash or key, so all are tried, beginning with the last that fitted. */
+/** Authenticates and decrypts datagrams. A datagram does not name its cipher, hash or key, so all are tried, the last match first. */
 export function decrypter(keys: readonly Uint8Array[]): (datagram: Uint8Array) => DecryptedFrame | undefined {
   const signatures = keys.flatMap((key, i) =>
     HASHES.filter(hash => hash !== 'none').map(hash => ({

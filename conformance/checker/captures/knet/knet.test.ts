@@ -71,7 +71,7 @@ describe('the messages in a capture of knet', () => {
     expect(read([...hello, ...twice]).ring).toEqual(expected)
   })
 
-  test('are there but for one when a datagram is damaged', () => {
+  test('are all found but one when a datagram is damaged', () => {
     const place = fc.integer({ min: hello.length, max: oneLink.length - 1 })
     fc.assert(
       fc.property(place, fc.nat(30), fc.nat(255), (hit, at, byte) => {
@@ -88,7 +88,7 @@ describe('the messages in a capture of knet', () => {
   })
 })
 
-describe('the story', () => {
+describe('the timeline', () => {
   /** Ten seconds, of which the third to the seventh have only so many of the ping and pong on link 0. */
   function during(left: number, ring: (second: number) => Datagram[]): string[] {
     const seconds = Array.from({ length: 10 }, (_, second) => [
@@ -112,7 +112,7 @@ describe('the story', () => {
     ])
   })
 
-  test('tells of a new ring, of a token that stops, and nothing of links that work', () => {
+  test('reports a new ring and a token that stops, but no working links', () => {
     const gathers = (second: number) => (second === 6 ? formed.flatMap((one, i) => carried(one, i, 1, second)) : [])
     expect(during(1, gathers)).toContain('the membership changes meanwhile: ring 1.5')
     expect(during(1, second => (second < 3 ? failover(second) : []))).toContain(

@@ -7,13 +7,13 @@ import { type Survey, socketOf } from './survey.ts'
 export interface Outage {
   readonly link: number
   readonly node: NodeId
-  /** Its address, if it says nothing in the whole capture. */
+  /** The peer's id, or its address if it sends nothing in the whole capture. */
   readonly peer: NodeId | string
-  /** Of the last pong before; absent if there was none. */
+  /** The time of the last pong before the outage, if there was one. */
   readonly answered?: number | undefined
   /** When the first ping without an answer was sent, or was due. */
   readonly from: number
-  /** Of the next pong if it `ended`, else of the last ping to that peer. */
+  /** The time of the next pong if the outage `ended`, or else of the last ping to that peer. */
   readonly until: number
   readonly ended: boolean
   /** When the node stopped using this link for its messages, and which one it took. */
@@ -27,7 +27,7 @@ interface Move {
 
 /** One link as one of its ends sees it. */
 interface LinkState extends Pick<Outage, 'link' | 'node' | 'peer'> {
-  /** All ways from this node to this peer. */
+  /** All links from this node to this peer, including this one. */
   readonly siblings: LinkState[]
   /** The last ping: its own stamp, its time, and the time since the one before. */
   stamp?: Uint8Array
@@ -114,7 +114,7 @@ function use(state: LinkState, after: number): void {
   state.moved = undefined
 }
 
-/** Where an interface is down, or the cut lies before the sniffer, the pings are missing too. Those on other links show that the node lives. */
+/** Detects an outage whose pings are missing too, as when an interface is down. Pings on other links show that the node is alive. */
 function isSilent({ elsewhere, siblings, interval, answered }: LinkState, now: number): boolean {
   const alive = elsewhere >= minPings * Math.max(1, siblings.length - 1)
   return alive && interval > 0 && now - (answered ?? now) > minPings * interval

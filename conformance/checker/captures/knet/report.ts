@@ -8,7 +8,7 @@ interface Event {
 
 const maxReported = 60
 
-/** The links and rings of a capture in words, in the order of time. */
+/** Formats the link and ring events of a capture in chronological order. */
 export function reportKnet(story: KnetStory): string[] {
   const { links, crypto, compression, begin } = story
   const setup = [
@@ -82,7 +82,7 @@ function describeEffect({ kept, formed, from, until }: LinkFailure, { rings }: K
 const span = (microseconds: number) => `${(microseconds / 1e6).toFixed(1)} s`
 const at = (microseconds: number) => `+${span(microseconds)}`
 
-/** Each once; numbers ascending, names as they come. */
+/** Removes duplicates, and returns the numbers in ascending order before the names. */
 function sorted<T extends number | string>(all: readonly T[]): T[] {
   const once = [...new Set(all)]
   const numbers = once.filter(one => typeof one === 'number').sort((a, b) => Number(a) - Number(b))

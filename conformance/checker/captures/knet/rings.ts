@@ -6,10 +6,10 @@ import { ringName } from '../../../../src/runtime/ring/ring-name.ts'
 /** A ring whose token was seen. Times are microseconds since the first datagram. */
 export interface RingSeen {
   readonly ring: string
-  /** These two are absent if the capture does not show how it was formed. `gathered`: the first join of a member. */
+  /** These two are absent if the capture does not show the ring's formation. `gathered` is the time of a member's first join. */
   readonly members?: readonly NodeId[]
   readonly gathered?: number
-  /** Its first token, and the last one that was not a retransmission. */
+  /** The times of its first token, and of the last one that was not a retransmission. */
   readonly from: number
   readonly until: number
 }

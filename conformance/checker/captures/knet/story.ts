@@ -6,12 +6,12 @@ import { maxOutages, type Outage, outageFinder } from './outages.ts'
 import { type Leave, maxRings, type RingSeen, ringFinder } from './rings.ts'
 import type { Survey } from './survey.ts'
 
-/** What a capture shows of knet. Times are microseconds since `begin`, which is in microseconds since 1970. */
+/** The timeline of a knet capture. Times are microseconds since `begin`, which is in microseconds since 1970. */
 export interface KnetStory {
   readonly begin: number
   readonly frames: number
   readonly links: readonly number[]
-  /** Each with its first use. */
+  /** Each combination of cipher, hash and key, with the time of its first use. */
   readonly crypto: readonly { readonly name: string; readonly after: number }[]
   readonly compression: readonly string[]
   readonly rings: readonly RingSeen[]

@@ -4,11 +4,11 @@ import { decodePacket } from '../../../../src/formats/totem/decode-packet.ts'
 import { hasTotemMagic } from '../decode.ts'
 import { clearFrame, isSigned, decrypter } from './decrypt.ts'
 
-/** What has to be known of a capture of knet before it is read. */
+/** The facts that a first pass over a knet capture collects for the second. */
 export interface Survey {
   /** The time of the first datagram. */
   readonly begin: number
-  /** By `socketOf`. A frame names its sender only, and a receiver may speak much later. */
+  /** Node ids by `socketOf`. A frame names only its sender, and its receiver may not send until much later. */
   readonly nodes: ReadonlyMap<string, NodeId>
   /** The first ping in the clear has a signature. */
   readonly signed: boolean
@@ -18,7 +18,7 @@ export interface Survey {
 
 /** The ports of the eight links, unless the configuration names others. */
 const usual = { first: 5405, last: 5412 }
-/** So many datagrams as long as a ping have to look encrypted, on a usual port and on another. */
+/** How many datagrams of at least a ping's length must look encrypted, on a default port and on any other. */
 const minEncrypted = { usual: 4, other: 32 }
 const shortestPing = 64
 /** 384 nodes on eight links. */

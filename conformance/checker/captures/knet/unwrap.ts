@@ -7,10 +7,10 @@ import type { RingDatagram } from '../decode.ts'
 import { clearFrame, isSigned, notEncrypted, type DecryptedFrame, decrypter } from './decrypt.ts'
 import { type Survey, socketOf } from './survey.ts'
 
-/** Why a datagram or message of knet gives Totem nothing. */
+/** Why a knet packet yields no Totem message. `sealed` means that no key decrypts or authenticates it. */
 export type Unread = 'sealed' | 'damaged' | 'other channel'
 
-/** Is told of what lies below Totem. */
+/** Receives the knet frames, and the reasons for unreadable packets. */
 export interface FrameListener {
   readonly frame: (decrypted: DecryptedFrame, datagram: Datagram) => void
   readonly unread: (why: Unread) => void
@@ -23,15 +23,15 @@ export interface Unwrapping {
   readonly listener?: FrameListener
 }
 
-/** Pairs of sockets with fragments under way, and messages remembered to know their copies. */
+/** Limits on the flows with incomplete fragments, and on the messages remembered to detect duplicates. */
 const maxFlows = 1_024
 const maxRemembered = 32_768
 /** In microseconds. An equal message with the same number after that is a new one. */
 const longestDelay = 5e6
 
 /**
- * The messages of Totem in a capture of knet, as if each had been one datagram: with the time, place and addresses of its last fragment.
- * Datagrams of other programs pass unchanged. Memory is bounded.
+ * Yields each Totem message of a knet capture as one datagram, with the time, index and addresses of its last fragment. Datagrams of
+ * other programs pass unchanged. Memory is bounded.
  */
 export function* unwrap(
   datagrams: Iterable<Datagram | CaptureFault>,
@@ -83,7 +83,7 @@ function messages({
     const packed = join(frame, datagram)
     if (!packed) return undefined
     const receiver = survey.nodes.get(socketOf(datagram.to))
-    // The content belongs to the name, as a node that restarts uses its numbers again.
+    // The key includes the content, because a restarted node reuses sequence numbers.
     const name = `${frame.node} ${receiver ?? datagram.to.address} ${datagram.direction} ${frame.seq} ${crc32(packed)}`
     if (copies === 'drop' && isCopy(name, datagram.time)) return undefined
     const plain = decompress(frame.compression, packed)

@@ -36,7 +36,7 @@ export function join(by: number, ringSeq: number, to: number, more: Partial<Join
   return { by, to, packet: { ...packet, ...more } }
 }
 
-/** In its place by hop: from 1 to 6. */
+/** The commit token at a hop from 1 to 6. */
 export function commit(hop: number, more: Partial<CommitToken> = {}): Sent {
   const membList = members.map((id, i) =>
     i < hop
@@ -92,7 +92,7 @@ export const commits = [1, 2, 3, 4, 5, 6].map(hop => commit(hop))
 export const recovery = Array.from({ length: 13 }, (_, hop) =>
   token(hop, 0, hop < 3 ? { aru: 0xffff_ffff, aruAddr: 1 } : {}),
 )
-/** Two visits with messages of the ring's own, one that is sent again by another, and a visit without. */
+/** Token visits with new multicasts, one with a retransmission by another node, and one with neither. */
 export const visits = [
   ...[plain(2, 1, 1), plain(2, 1, 3), plain(2, 2, 1, { fragmented: 1 }), plain(2, 2, 3, { fragmented: 1 })],
   token(13, 2),
@@ -115,7 +115,7 @@ export const wholeRun = [
 
 const endpoint = (node: number) => ({ address: `10.0.0.${node}`, port: 5405 })
 
-/** As a capture on the wire would have it, one packet a millisecond. */
+/** Captures each packet once, a millisecond apart. */
 export function captured(all: readonly Sent[]): Datagram[] {
   return all.map(({ by, to, packet }, index) => ({
     time: 1_000_000 + 1_000 * index,
@@ -126,7 +126,7 @@ export function captured(all: readonly Sent[]): Datagram[] {
   }))
 }
 
-/** As a router has it: each packet comes in and goes out. */
+/** Captures each packet inbound and outbound, as on a router. */
 export function capturedTwice(all: readonly Sent[]): Datagram[] {
   return captured(all).flatMap((one, i) => [
     { ...one, direction: 'in' as const, index: 2 * i },

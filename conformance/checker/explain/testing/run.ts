@@ -11,14 +11,14 @@ export interface RunOptions {
   readonly seed: number
   readonly nodes: number
   readonly steps: number
-  /** Of a hundred datagrams so many do not arrive, and of a hundred silences so many end by the loss of the token. */
+  /** The percentage of datagrams that are lost, and the chance in percent that an idle node may lose the token. */
   readonly lost: number
   readonly tokensLost: number
-  /** Of a thousand steps so many are the death of a node, which is back a little later. */
+  /** The number of steps in a thousand that kill a node, which restarts soon afterwards. */
   readonly killed?: number
-  /** The nodes are those of Muster, and not like corosync. */
+  /** The nodes behave as Muster does, not as corosync. */
   readonly ours?: boolean
-  /** Who dies was cut off before, and ended on a ring of its own. */
+  /** A node is isolated before it is killed, and so ends on a single-node ring. */
   readonly cutOff?: boolean
 }
 
@@ -26,15 +26,15 @@ interface Running {
   readonly context: Context<EvsConfig>
   state: EvsState
   readonly inbox: { readonly message: Named; readonly from: NodeId }[]
-  /** The step at which it is back; it is there from then on. */
+  /** The step at which the node restarts. */
   back: number
-  /** Nobody hears it. */
+  /** Its messages reach no other node. */
   alone: boolean
 }
 
 const endpoint = (node: NodeId) => ({ address: `10.0.0.${node}`, port: 5405 })
 
-/** A ring of these machines as a router has it, each datagram as it comes in and, unless it is lost, as it goes out. */
+/** Simulates a ring, and captures it as a router would: each datagram inbound and, unless it is lost, outbound. */
 export function captureOf({
   seed,
   nodes,
@@ -74,7 +74,7 @@ export function captureOf({
     datagrams.push({ time: index, index, direction, from: endpoint(from), to: endpoint(to), payload })
   }
 
-  /** Nothing is under way: an application speaks, or a timer fires. */
+  /** No message is in flight, so an application sends one or a timer fires. */
   function wake(self: NodeId, one: Running): void {
     const { state } = one
     const timers = [...state.armed].filter(({ kind }) => kind !== 'tokenLost' || draw.chance(tokensLost / 100))
@@ -95,7 +95,7 @@ export function captureOf({
     one.alone = false
   }
 
-  /** It forgets all but what is on its disk, and what comes until it is back. */
+  /** The node loses its volatile state, and the messages that arrive before it restarts. */
   function die(one: Running, now: number): void {
     const { stored } = one.state
     one.state = { ...(Evs.initial(one.context) as EvsState), stored }
