@@ -17,7 +17,7 @@ function renewal(owner: number, seconds: number) {
   ].map((one, index) => ({ ...ends, index, time: seconds * 1e6, payload: encodeDatagram({ ...common, ...one }) }))
 }
 
-test('a second owner is named while the lease of the first goes on, and not after it', () => {
+test('a second owner is named while the lease of the first is valid, and not after it', () => {
   if (!laws) throw new Error('gen/ is empty')
   const judged = (seconds: number) => judgeTickets(boothIn([...renewal(1, 0), ...renewal(2, seconds)]), laws)
   expect(judged(5)).toMatchObject({ judgement: 'rejected', rejection: { law: 'oneOwner', node: 2 } })

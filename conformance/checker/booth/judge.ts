@@ -10,7 +10,7 @@ interface BoothPacket {
   readonly message: Message
 }
 
-/** Whether a capture has something of booth in it: it is then judged by the laws of tickets. */
+/** Decodes the booth packets of a capture. If there are any, the capture is checked against the ticket monitor. */
 export function boothIn(datagrams: Iterable<Datagram | CaptureFault>): readonly BoothPacket[] {
   const packets: BoothPacket[] = []
   for (const datagram of datagrams) {
@@ -21,7 +21,7 @@ export function boothIn(datagrams: Iterable<Datagram | CaptureFault>): readonly 
   return packets
 }
 
-/** Up to the first datagram with which a ticket has a second owner. Without `conf`, the members and leases are inferred. */
+/** Checks that no ticket has two owners at once. Without `conf`, the members and leases are inferred from the packets. */
 export function judgeTickets(all: readonly BoothPacket[], laws: AnyMachine, conf?: BoothConf): CaptureJudgement {
   const made = laws.configure(0, {})
   if ('refused' in made) throw new TypeError(`the monitor ${laws.name} has a configuration`)
@@ -72,7 +72,7 @@ function isConfigured({ from, ticket }: Message, { members, tickets }: BoothConf
   return members.some(one => one.id === from) && tickets.some(one => one.name === ticket)
 }
 
-/** Whole seconds are small numbers. A lease of more than 16 minutes is taken for a shorter one, which rejects nothing wrongly. */
+/** Infers each lease. If all values are below 1000 they are seconds; a longer lease is underestimated, which rejects nothing wrongly. */
 function leasesIn(packets: readonly BoothPacket[]): ReadonlyMap<string, number> {
   const unit = packets.every(one => one.message.validFor < 1000) ? 1000 : 1
   const leases = new Map<string, number>()

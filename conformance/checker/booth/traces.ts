@@ -9,7 +9,7 @@ function isMember({ name, machines }: Stack): boolean {
   )
 }
 
-/** A booth.conf without fractions of a second makes the wire carry whole seconds: what such a receiver records of this message. */
+/** Rounds a message as its receiver records it if booth.conf has no fractions of a second: the wire then carries whole seconds. */
 export function inWholeSeconds({ stack }: Node, message: Named): Named | undefined {
   if (!isMember(stack) || !('validFor' in message) || typeof message.validFor !== 'number') return undefined
   return rec({ ...message, validFor: Math.floor(message.validFor / 1000) * 1000 })

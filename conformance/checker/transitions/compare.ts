@@ -9,11 +9,11 @@ import { stepsOf } from '../../../src/policy/simulation/transition-summary.ts'
 export interface Difference {
   readonly line: number
   readonly text: string
-  /** False where lines that the log lacks would explain it. */
+  /** False if missing log lines could explain the difference. */
   readonly certain: boolean
 }
 
-/** Where a logged transition is not the one that the policy engine makes of its input. */
+/** Lists the differences between a logged transition and the one that the policy engine computes from its input. */
 export function differences(logged: LoggedTransition, log: TransitionLog, decision: Decision): readonly Difference[] {
   const { line, planned, initiated, completed, gaps } = logged
   const names = actionsIn(decision)
@@ -55,7 +55,7 @@ function stepsIn(decision: Decision): ReadonlySet<string> {
   ])
 }
 
-/** Those that the controller logs, by their numbers. */
+/** The names of the actions that the controller logs, by id. */
 function actionsIn({ work, input, synapses }: Decision): ReadonlyMap<number, string> {
   const names = new Map<number, string>()
   for (const { action: id } of synapses.items) {
@@ -69,7 +69,7 @@ function actionsIn({ work, input, synapses }: Decision): ReadonlyMap<number, str
   return names
 }
 
-/** Actions that were begun before one that they wait for, directly or through others. */
+/** Finds the actions that were initiated before one of their direct or transitive prerequisites. */
 function tooEarly(
   initiated: ReadonlyMap<string, number>,
   names: ReadonlyMap<number, string>,
@@ -83,7 +83,7 @@ function tooEarly(
   })
   const waiting = new Map<number, number[]>(synapses.items.map(({ action }) => [action, []]))
   for (const { action, inputs } of synapses.items) for (const one of inputs.items) waiting.get(one)?.push(action)
-  // From the last to the first, so that each action learns of the latest that it waits for.
+  // Visit the latest first, so that each action is marked with its latest prerequisite.
   const latest = new Map<number, (typeof begun)[number]>()
   for (const one of begun.sort((a, b) => b.line - a.line)) {
     const reached = [one.id]

@@ -1,3 +1,7 @@
+/*
+ * Checks the transitions in Pacemaker's logs: the policy engine recomputes each from its `pe-input` file, and `compare` finds the
+ * differences in the planned actions, the initiated actions and their order.
+ */
 import { readNumber } from '../../../src/formats/cib/readings.ts'
 import { childrenOf, type Element, within } from '../../../src/formats/cib/xml.ts'
 import { inputName } from '../../../src/formats/input/series.ts'
@@ -10,7 +14,7 @@ type Judgement = 'accepted' | 'rejected' | 'undetermined'
 export interface JudgedTransition {
   readonly number: number
   readonly input: string
-  /** Where the log says that it was calculated. */
+  /** The log file and line that report its calculation. */
   readonly file: string
   readonly line: number
   readonly judgement: Judgement
@@ -24,7 +28,7 @@ export interface JudgedTransition {
 export interface JudgedSeries {
   readonly judgement: Judgement
   readonly transitions: readonly JudgedTransition[]
-  /** What was not judged. */
+  /** The checks that were skipped, with reasons. */
   readonly notes: readonly string[]
 }
 
@@ -36,7 +40,7 @@ export interface Replayable {
   readonly run: () => { readonly decision: Decision; readonly differences: readonly Difference[] }
 }
 
-/** Holds the transitions that a log tells of one input against what the policy engine makes of that input. */
+/** Compares the logged transitions of one input with the policy engine's result for that input. */
 export function judgeInput(input: string, root: Element, log: TransitionLog): readonly JudgedTransition[] {
   return replaysOf(input, root, log).map(({ logged: one, inTime, run }) => {
     const found = run().differences
@@ -60,7 +64,7 @@ export function replaysOf(input: string, root: Element, log: TransitionLog): rea
   const saved = readNumber(root.attributes['execution-date'] ?? '')
   const name = inputName(input)
   const named = log.transitions.filter(one => one.input === name && mayBeOf(one.host, root))
-  // Numbers of files are used again, after some thousands.
+  // The numbers of input files wrap around after some thousands.
   const firsts = named.filter(one => !one.repeats)
   const first = firsts.findLast(one => isAt(one, saved)) ?? firsts.at(-1)
   if (!first) return []
@@ -83,7 +87,7 @@ function isMasked({ attributes, children }: Element): boolean {
   return /^\*{4,}$/.test(attributes.value ?? '') || children.some(isMasked)
 }
 
-/** A simulation forgives a changed secret, since it may have been masked. The daemon does not. */
+/** Removes the secure digests. A simulation uses them to ignore a changed secret, which may have been masked; the daemon does not. */
 function withSecrets(element: Element): Element {
   const { 'op-secure-digest': _, ...attributes } = element.attributes
   return element.name === 'configuration'
@@ -95,7 +99,7 @@ function writtenAt({ attributes }: Element): number {
   return Date.parse(`${attributes['cib-last-written']} UTC`) / 1000 || 0
 }
 
-/** Each node numbers its own inputs, which it saves while it is the coordinator. */
+/** Each node numbers its own inputs, which it saves while it is the DC. */
 function mayBeOf(host: string | undefined, root: Element): boolean {
   const nodes = childrenOf(within(root, 'configuration', 'nodes'), 'node').filter(
     one => one.attributes.uname?.split('.')[0] === host?.split('.')[0],
@@ -103,7 +107,7 @@ function mayBeOf(host: string | undefined, root: Element): boolean {
   return nodes.length === 0 || nodes.some(one => one.attributes.id === root.attributes['dc-uuid'])
 }
 
-/** A log names no time zone, but zones differ by whole quarters of an hour. Deciding takes some seconds. */
+/** A log has no time zone, but zones differ by multiples of 15 minutes. The scheduler may take some seconds. */
 function isAt({ at }: LoggedTransition, saved: number | null): boolean {
   return at === undefined || saved === null || (((at - saved + 2) % 900) + 900) % 900 < 60
 }

@@ -5,7 +5,7 @@ import type { JudgedSeries, JudgedTransition } from './judge.ts'
 
 const maxShown = 8
 
-/** Each transition that did something, or differs; then the judgement. */
+/** Lists each transition that has actions or differences, and then the verdict. */
 export function reportSeries({ judgement, transitions, notes }: JudgedSeries): string {
   const accepted = transitions.filter(one => one.judgement === 'accepted')
   const idle = new Set(accepted.filter(one => one.planned.length + one.initiated.length === 0))
