@@ -37,7 +37,7 @@ export function judgeTickets(all: readonly BoothPacket[], laws: AnyMachine, conf
   const begin = packets[0]?.datagram.time ?? 0
   const states = new Map<string, ReturnType<AnyMachine['initial']>>()
   const coverage = (datagrams: number) => ({
-    ...{ datagrams, nodes: [...members].sort((a, b) => a - b), laws: laws.name, notes, addresses },
+    datagrams, nodes: [...members].sort((a, b) => a - b), laws: laws.name, notes, addresses,
   })
   if (packets.length === 0)
     return { judgement: 'undetermined', reasons: ['it contains no traffic of these booth members'], ...coverage(0) }
@@ -58,10 +58,10 @@ export function judgeTickets(all: readonly BoothPacket[], laws: AnyMachine, conf
     if (!broken) continue
     const site = laws.sites[broken.site]
     const rejection = {
-      ...{ packet: datagram.index, time: datagram.time, after, node: leader, kind: 'Heartbeat acknowledged', led: [] },
+      packet: datagram.index, time: datagram.time, after, node: leader, kind: 'Heartbeat acknowledged', led: [],
       way: `${datagram.from.address} to ${datagram.to.address}`,
       what: `the ticket ${ticket} has two owners: ${addresses[leader] ?? datagram.to.address} owns it now, and the lease of another site is still valid`,
-      ...{ law: broken.property, ...(site && { site }) },
+      law: broken.property, ...(site && { site }),
     }
     return { judgement: 'rejected', rejection, ...coverage(i) }
   }

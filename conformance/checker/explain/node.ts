@@ -99,7 +99,7 @@ export function explainer(machine: AnyMachine, node: NodeId, implementation: Imp
   const arrivalAt = (position: number): Arrival | undefined => arrivals[position - discarded]
   /** The context of the first packet in `ahead`. */
   const contextFor = (by: Shadow, ahead: readonly Observed[], before: Observed | undefined, stepLimit: number): SearchContext => ({
-    ...{ shadow: by, arrivalAt, oldest: discarded, ahead, before, until: by.steps + stepLimit },
+    shadow: by, arrivalAt, oldest: discarded, ahead, before, until: by.steps + stepLimit,
   })
 
   function receives(one: Arrival): void {

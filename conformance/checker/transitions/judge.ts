@@ -47,14 +47,12 @@ export function judgeInput(input: string, root: Element, log: TransitionLog): re
     const doubt = { line: one.line, text: `${input} was saved at another time: it may have been overwritten since` }
     const all = found.length === 0 || inTime ? found : [doubt, ...found].map(each => ({ ...each, certain: false }))
     return {
-      ...{ number: one.number, input, file: one.file, line: one.line },
+      number: one.number, input, file: one.file, line: one.line,
       judgement: worstOf(all.map(({ certain }) => (certain ? 'rejected' : 'undetermined'))),
-      ...{
-        planned: [...one.planned.keys()],
+      planned: [...one.planned.keys()],
         initiated: [...one.initiated.keys()],
         completed: one.completed !== undefined,
         differences: all,
-      },
     }
   })
 }
