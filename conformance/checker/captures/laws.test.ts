@@ -106,17 +106,17 @@ describe('the laws of the wire', () => {
   })
   test('what arrives is what was sent', () => {
     const monitor = listener()
-    for (const one of captured(formed)) monitor.event(one)
+    for (const one of captured(formed)) monitor.feed(one)
     const other = signalSource(laws.evs).toEvent(captured([token(12, 5)])[0] as never)?.signal as Named & { token: OrfToken }
     expect(monitor.take(rec({ kind: 'TokenArrived', token: other.token }) as Named, 2)).toEqual(['arrivesAsSent'])
   })
   test('a long-lived ring takes no more memory than a short-lived one', () => {
     const monitor = listener()
-    for (const one of captured(formed)) monitor.event(one)
+    for (const one of captured(formed)) monitor.feed(one)
     const sizes: number[] = []
     for (let hop = 13; hop < 6_000; hop++) {
       const [maker, next] = [token(hop, 0).by, token(hop, 0).to]
-      const failed = captured([plain(maker, hop - 12, next), token(hop, hop - 12)]).flatMap(one => monitor.event(one))
+      const failed = captured([plain(maker, hop - 12, next), token(hop, hop - 12)]).flatMap(one => monitor.feed(one))
       expect(failed).toEqual([])
       const [watched] = monitor.rings()
       sizes.push((watched?.mcasts.size ?? 0) + (watched?.tokens.size ?? 0))
@@ -125,9 +125,9 @@ describe('the laws of the wire', () => {
   })
   test('a ring that all have left is forgotten', () => {
     const monitor = listener()
-    for (const one of captured(r.wholeRun)) monitor.event(one)
+    for (const one of captured(r.wholeRun)) monitor.feed(one)
     expect(monitor.rings().length).toBe(1)
-    for (const one of captured([join(1, 5, 2), join(2, 5, 1)])) monitor.event(one)
+    for (const one of captured([join(1, 5, 2), join(2, 5, 1)])) monitor.feed(one)
     expect(monitor.rings().length).toBe(0)
   })
 })
@@ -146,7 +146,7 @@ function listener() {
   }
   return {
     take,
-    event: (datagram: Parameters<typeof toEvent>[0]) => {
+    feed: (datagram: Parameters<typeof toEvent>[0]) => {
       const event = toEvent(datagram)
       return event ? take(event.signal, event.at) : []
     },

@@ -3,7 +3,7 @@ import type { AnyMachine, Named, NodeId } from '../../../src/core/machine.ts'
 import type { RingDatagram } from '../captures/decode.ts'
 import { fromCommitToken } from './from-commit-token.ts'
 import { onOwnRing, withOwnMessages } from './own-ring.ts'
-import { explanations, fits, startHypotheses, type SearchContext, type Observed, drained, nextOutgoing } from './search.ts'
+import { explanations, fits, startHypotheses, type SearchContext, drained, nextOutgoing } from './search.ts'
 import {
   sameHypothesis,
   type Arrival,
@@ -12,6 +12,7 @@ import {
   hiddenKinds,
   withHiddenStep,
   type Implementation,
+  type Observed,
   type Outgoing,
   type Shadow,
   shadowOf,
@@ -213,11 +214,11 @@ export function explainer(machine: AnyMachine, node: NodeId, implementation: Imp
     const found: Hypothesis[] = []
     let enough = maxCost
     for (let budget = 0; budget <= enough && found.length < width; budget++) {
-      const search = contextFor(by, ahead, before, stepLimit)
+      const ctx = contextFor(by, ahead, before, stepLimit)
       for (const one of from) {
         const left = budget - (one.cost - least)
         if (left < 0) continue
-        for (const candidate of explanations(search, overKnet(seen) ? withOwnMessages(by, one, seen.message) : one, left)) {
+        for (const candidate of explanations(ctx, overKnet(seen) ? withOwnMessages(by, one, seen.message) : one, left)) {
           if (found.length === 0) enough = Math.min(maxCost, budget + slack)
           if (!found.some(other => sameHypothesis(other, candidate))) found.push(candidate)
           if (found.length >= width) break
@@ -230,8 +231,8 @@ export function explainer(machine: AnyMachine, node: NodeId, implementation: Imp
 
   function instead(by: Shadow): Pick<Stop, 'state' | 'instead'> {
     const [best] = hypotheses as readonly [Hypothesis, ...Hypothesis[]]
-    const search = contextFor(by, waiting, undefined, maxSteps)
-    return { state: best.state, instead: nextOutgoing(search, best) }
+    const ctx = contextFor(by, waiting, undefined, maxSteps)
+    return { state: best.state, instead: nextOutgoing(ctx, best) }
   }
 
   function begin(seen: Observed): void {

@@ -2,13 +2,13 @@ import type { Join, Token } from '../../../gen/evs.ts'
 import type { Body, Mcasted } from '../../../gen/types.ts'
 import type { Named, NodeId } from '../../../src/core/machine.ts'
 import { same } from '../../../src/core/value.ts'
-import type { RingDatagram } from '../captures/decode.ts'
 import {
   type Arrival,
   withHiddenStep,
   leaving,
   sendQueueOf,
   queueing,
+  type Observed,
   type Outgoing,
   type Shadow,
   withQueuesOf,
@@ -19,18 +19,6 @@ import {
   unknownBody,
   withSendQueue,
 } from './shadow.ts'
-
-/** A message that a node was seen to send. */
-export interface Observed {
-  readonly message: Named
-  /** The receiver of a token, if its address is known. It is `undefined` for a multicast. */
-  readonly to: NodeId | undefined
-  /** Its first copy, and how many copies there are. */
-  readonly datagram: RingDatagram
-  copies: number
-  /** The number of messages that had arrived at the node by then. */
-  readonly arrivalCount: number
-}
 
 /** The context of the packet that is to be explained. */
 export interface SearchContext {
@@ -73,30 +61,30 @@ const maxBranchPoints = 48
 const maxLoopbacks = 100
 
 /** Yields the successors of a hypothesis that send the observed packet, with hidden steps that cost at most `budget`. */
-export function* explanations(search: SearchContext, from: Hypothesis, budget: number): Generator<Hypothesis> {
-  if (search.shadow.steps > search.until) return
-  if (budget >= costs.doubled && isRepeat(search)) yield withHiddenStep(from, 'doubled', costs.doubled) as Hypothesis
-  const path = from.outgoing.length > 0 ? [from] : advanced(search, from)
-  if (budget >= costs.restart) yield* restarted(search, path, budget)
+export function* explanations(ctx: SearchContext, from: Hypothesis, budget: number): Generator<Hypothesis> {
+  if (ctx.shadow.steps > ctx.until) return
+  if (budget >= costs.doubled && isRepeat(ctx)) yield withHiddenStep(from, 'doubled', costs.doubled) as Hypothesis
+  const path = from.outgoing.length > 0 ? [from] : advanced(ctx, from)
+  if (budget >= costs.restart) yield* restarted(ctx, path, budget)
   if (from.outgoing.length > 0) {
-    yield* compared(search, from, budget)
+    yield* compared(ctx, from, budget)
     return
   }
   const end = path[path.length - 1] as Hypothesis
-  if (end.outgoing.length > 0) yield* compared(search, end, budget)
+  if (end.outgoing.length > 0) yield* compared(ctx, end, budget)
   if (budget <= 0) return
   // Burst loss: a paused node drops the messages that arrived meanwhile (totemsrp's pause timer), and a full socket drops new ones.
   if (budget >= costs.burst)
-    for (const some of bursts(upTo(search) - from.taken)) {
+    for (const some of bursts(upTo(ctx) - from.taken)) {
       const next = withHiddenStep({ ...from, taken: from.taken + some }, 'dropped', costs.burst, some)
-      if (next) yield* explanations(search, next, budget - costs.burst)
+      if (next) yield* explanations(ctx, next, budget - costs.burst)
     }
   for (let i = path.length - 1; i >= 0; i--) {
     if (i >= maxBranchPoints && i < path.length - maxBranchPoints) continue
-    const current = path[i] as Hypothesis
-    if (current.outgoing.length > 0) continue
-    for (const next of hiddenSteps(search, current, budget, i === 0))
-      yield* explanations(search, next, budget - (next.cost - current.cost))
+    const here = path[i] as Hypothesis
+    if (here.outgoing.length > 0) continue
+    for (const next of hiddenSteps(ctx, here, budget, i === 0))
+      yield* explanations(ctx, next, budget - (next.cost - here.cost))
   }
 }
 
@@ -110,17 +98,17 @@ function isRepeat({ ahead, before }: SearchContext): boolean {
  * Explains a join by a restart anywhere on the path. A node starts with a join that lists only itself, and whose ring sequence number is
  * one above the stored one. The stored ring may be a single-node ring that was never captured.
  */
-function* restarted(search: SearchContext, path: readonly Hypothesis[], budget: number): Generator<Hypothesis> {
-  const seen = search.ahead[0] as Observed
+function* restarted(ctx: SearchContext, path: readonly Hypothesis[], budget: number): Generator<Hypothesis> {
+  const seen = ctx.ahead[0] as Observed
   if (seen.message.kind !== 'Join') return
   const { leaving: leaves, proc, ringSeq } = seen.message as unknown as Join
   if (leaves || proc.size !== 1) return
   const most = (path[0] as Hypothesis).cost + budget
-  const from = path.find(({ state }) => state.stored + 1 === ringSeq) ?? cutOff(search, path, ringSeq - 1)
+  const from = path.find(({ state }) => state.stored + 1 === ringSeq) ?? cutOff(ctx, path, ringSeq - 1)
   if (!from) return
-  for (const start of startHypotheses(search.shadow, from, seen.arrivalCount, from.state.stored)) {
+  for (const start of startHypotheses(ctx.shadow, from, seen.arrivalCount, from.state.stored)) {
     const one = withHiddenStep(start, 'restart', costs.restart)
-    if (one && one.cost <= most) yield* compared(search, one, most - one.cost)
+    if (one && one.cost <= most) yield* compared(ctx, one, most - one.cost)
   }
 }
 
@@ -131,59 +119,59 @@ const maxIsolatedSteps = 32
  * Assumes that the node was isolated somewhere on the path, and stored a single-node ring. The number of that ring depends on the highest
  * one that the node had received, so each such value is tried once.
  */
-function cutOff(search: SearchContext, path: readonly Hypothesis[], stored: number): Hypothesis | undefined {
+function cutOff(ctx: SearchContext, path: readonly Hypothesis[], stored: number): Hypothesis | undefined {
   const tried = new Set<number>()
   for (const from of path.toReversed()) {
     const { heardSeq } = from.state
     if (tried.has(heardSeq)) continue
     tried.add(heardSeq)
-    const found = alone(search, from, stored)
+    const found = alone(ctx, from, stored)
     if (found) return found
   }
   return undefined
 }
 
-function alone(search: SearchContext, from: Hypothesis, stored: number): Hypothesis | undefined {
-  let current = from
+function alone(ctx: SearchContext, from: Hypothesis, stored: number): Hypothesis | undefined {
+  let here = from
   let unseen = 0
-  for (let i = 0; i < maxIsolatedSteps && current.state.stored < stored; i++) {
-    if (search.shadow.steps > search.until) return undefined
-    unseen += current.outgoing.length
-    const quiet = { ...current, outgoing: [] }
-    const timer = [...current.state.armed].find(({ kind }) => kind === 'tokenLost' || kind === 'consensusLost')
-    const next = deliverLoopback(search, quiet) ?? (timer && step(search.shadow, quiet, { kind: 'timer', timer }, upTo(search)))
+  for (let i = 0; i < maxIsolatedSteps && here.state.stored < stored; i++) {
+    if (ctx.shadow.steps > ctx.until) return undefined
+    unseen += here.outgoing.length
+    const quiet = { ...here, outgoing: [] }
+    const timer = [...here.state.armed].find(({ kind }) => kind === 'tokenLost' || kind === 'consensusLost')
+    const next = deliverLoopback(ctx, quiet) ?? (timer && step(ctx.shadow, quiet, { kind: 'timer', timer }, upTo(ctx)))
     if (!next) return undefined
-    current = next
+    here = next
   }
-  return current.state.stored === stored ? withHiddenStep(current, 'unseen', costs.unseen, unseen) : undefined
+  return here.state.stored === stored ? withHiddenStep(here, 'unseen', costs.unseen, unseen) : undefined
 }
 
 /** Matches the first outgoing message with the packet, or assumes that it was not captured. A run of such losses is charged once. */
-function* compared(search: SearchContext, hypothesis: Hypothesis, budget: number): Generator<Hypothesis> {
+function* compared(ctx: SearchContext, hypothesis: Hypothesis, budget: number): Generator<Hypothesis> {
   const first = hypothesis.outgoing[0]
   if (!first) return
   const rest = hypothesis.outgoing.slice(1)
-  if (fits(first, search.ahead[0] as Observed)) yield { ...hypothesis, outgoing: rest, uncaptured: 0 }
+  if (fits(first, ctx.ahead[0] as Observed)) yield { ...hypothesis, outgoing: rest, uncaptured: 0 }
   const stepCost = hypothesis.uncaptured > 0 ? 0 : costs.unseen
   if (budget < stepCost || hypothesis.uncaptured >= maxUncaptured) return
   const next = withHiddenStep({ ...hypothesis, outgoing: rest, uncaptured: hypothesis.uncaptured + 1 }, 'unseen', stepCost)
-  if (next) yield* explanations(search, next, budget - stepCost)
+  if (next) yield* explanations(ctx, next, budget - stepCost)
 }
 
 /** The next message that the machine would send without hidden steps, or `undefined` if it would wait. */
-export function nextOutgoing(search: SearchContext, from: Hypothesis): Outgoing | undefined {
-  return advanced(search, from).at(-1)?.outgoing[0]
+export function nextOutgoing(ctx: SearchContext, from: Hypothesis): Outgoing | undefined {
+  return advanced(ctx, from).at(-1)?.outgoing[0]
 }
 
 /** Delivers the oldest messages of a long backlog, as long as they have no effect. */
-export function drained(search: SearchContext, from: Hypothesis): Hypothesis {
-  let current = from
-  while (current.outgoing.length === 0 && current.loopback.length + upTo(search) - current.taken > maxBacklog) {
-    const next = loopbackFirst(search, current) ? deliverLoopback(search, current) : deliverNext(search, current)
-    if (next?.state !== current.state || next.outgoing.length > 0) break
-    current = next
+export function drained(ctx: SearchContext, from: Hypothesis): Hypothesis {
+  let here = from
+  while (here.outgoing.length === 0 && here.loopback.length + upTo(ctx) - here.taken > maxBacklog) {
+    const next = loopbackFirst(ctx, here) ? deliverLoopback(ctx, here) : deliverNext(ctx, here)
+    if (next?.state !== here.state || next.outgoing.length > 0) break
+    here = next
   }
-  return current
+  return here
 }
 
 export function fits(outgoing: Outgoing, seen: Observed): boolean {
@@ -196,85 +184,85 @@ export function fits(outgoing: Outgoing, seen: Observed): boolean {
  * Delivers arrivals and loopback messages in order, until the node sends a message or none is left. Returns all states of that path,
  * since a hidden step may occur in any of them.
  */
-function advanced(search: SearchContext, from: Hypothesis): Hypothesis[] {
+function advanced(ctx: SearchContext, from: Hypothesis): Hypothesis[] {
   const path = [from]
-  let current = from
+  let here = from
   let loopback = 0
-  while (current.outgoing.length === 0 && path.length <= maxPathLength && search.shadow.steps <= search.until) {
-    const isLoopback = loopbackFirst(search, current)
+  while (here.outgoing.length === 0 && path.length <= maxPathLength && ctx.shadow.steps <= ctx.until) {
+    const isLoopback = loopbackFirst(ctx, here)
     loopback = isLoopback ? loopback + 1 : 0
-    const next = isLoopback && loopback <= maxLoopbacks ? deliverLoopback(search, current) : deliverNext(search, current)
+    const next = isLoopback && loopback <= maxLoopbacks ? deliverLoopback(ctx, here) : deliverNext(ctx, here)
     if (!next) break
-    current = next
-    path.push(current)
+    here = next
+    path.push(here)
   }
   return path
 }
 
-function loopbackFirst(search: SearchContext, current: Hypothesis): boolean {
-  const [first] = current.loopback
-  return first !== undefined && (first.after <= current.taken || current.taken >= upTo(search))
+function loopbackFirst(ctx: SearchContext, here: Hypothesis): boolean {
+  const [first] = here.loopback
+  return first !== undefined && (first.after <= here.taken || here.taken >= upTo(ctx))
 }
 
 const upTo = ({ ahead }: SearchContext) => (ahead[0] as Observed).arrivalCount
 
 /** Delivers the next loopback message, if there is one. */
-function deliverLoopback(search: SearchContext, current: Hypothesis): Hypothesis | undefined {
-  const first = current.loopback[0]
+function deliverLoopback(ctx: SearchContext, here: Hypothesis): Hypothesis | undefined {
+  const first = here.loopback[0]
   if (!first) return undefined
-  const after = Math.max(first.after, current.taken)
-  return deliver(search, { ...current, loopback: current.loopback.slice(1) }, { message: first.message, from: search.shadow.self }, after)
+  const after = Math.max(first.after, here.taken)
+  return deliver(ctx, { ...here, loopback: here.loopback.slice(1) }, { message: first.message, from: ctx.shadow.self }, after)
 }
 
 /** Delivers the next arrival, if one precedes the observed packet. */
-function deliverNext(search: SearchContext, current: Hypothesis): Hypothesis | undefined {
-  if (current.taken >= upTo(search)) return undefined
-  const position = Math.max(current.taken, search.oldest)
-  const arrival = search.arrivalAt(position)
-  const next = { ...current, taken: position + 1 }
-  if (current.takenEarly.includes(position)) return { ...next, takenEarly: current.takenEarly.filter(one => one > position) }
-  return arrival ? deliver(search, next, arrival, upTo(search)) : next
+function deliverNext(ctx: SearchContext, here: Hypothesis): Hypothesis | undefined {
+  if (here.taken >= upTo(ctx)) return undefined
+  const position = Math.max(here.taken, ctx.oldest)
+  const arrival = ctx.arrivalAt(position)
+  const next = { ...here, taken: position + 1 }
+  if (here.takenEarly.includes(position)) return { ...next, takenEarly: here.takenEarly.filter(one => one > position) }
+  return arrival ? deliver(ctx, next, arrival, upTo(ctx)) : next
 }
 
 /** Reads the other links before that of the next message, until the node sends something; `undefined` if nothing waits there. */
-function deliverOtherLinks(search: SearchContext, from: Hypothesis): Hypothesis | undefined {
-  const via = search.arrivalAt(from.taken)?.via
-  const end = Math.min(upTo(search), from.taken + maxBranchPoints)
-  let current: Hypothesis | undefined = from
-  for (let position = from.taken + 1; via && current?.outgoing.length === 0 && position < end; position++) {
-    const arrival = search.arrivalAt(position)
-    if (arrival && arrival.via !== via && !current.takenEarly.includes(position))
-      current = deliver(search, { ...current, takenEarly: [...current.takenEarly, position] }, arrival, upTo(search))
+function deliverOtherLinks(ctx: SearchContext, from: Hypothesis): Hypothesis | undefined {
+  const via = ctx.arrivalAt(from.taken)?.via
+  const end = Math.min(upTo(ctx), from.taken + maxBranchPoints)
+  let here: Hypothesis | undefined = from
+  for (let position = from.taken + 1; via && here?.outgoing.length === 0 && position < end; position++) {
+    const arrival = ctx.arrivalAt(position)
+    if (arrival && arrival.via !== via && !here.takenEarly.includes(position))
+      here = deliver(ctx, { ...here, takenEarly: [...here.takenEarly, position] }, arrival, upTo(ctx))
   }
-  return current === from ? undefined : current
+  return here === from ? undefined : here
 }
 
-function deliver(search: SearchContext, current: Hypothesis, { message, from }: Omit<Arrival, 'via'>, after: number): Hypothesis | undefined {
-  if (message.kind === 'Token') return deliverToken(search, current, message as unknown as Token, from, after)
-  return step(search.shadow, current, { kind: 'message', message, from }, after)
+function deliver(ctx: SearchContext, here: Hypothesis, { message, from }: Omit<Arrival, 'via'>, after: number): Hypothesis | undefined {
+  if (message.kind === 'Token') return deliverToken(ctx, here, message as unknown as Token, from, after)
+  return step(ctx.shadow, here, { kind: 'message', message, from }, after)
 }
 
 /**
  * Delivers a token, after inferring the send queue. Its first messages are the multicasts that the node is observed to send next, and its
  * length follows from the backlog field of the token that the node forwards.
  */
-function deliverToken(search: SearchContext, current: Hypothesis, token: Token, from: NodeId, after: number): Hypothesis | undefined {
-  const { shadow } = search
-  const { state } = current
+function deliverToken(ctx: SearchContext, here: Hypothesis, token: Token, from: NodeId, after: number): Hypothesis | undefined {
+  const { shadow } = ctx
+  const { state } = here
   const input = { kind: 'message', message: token as unknown as Named, from } as const
   // A step is slow if many messages are missing, so it counts as several against the limit.
   const missing = Math.max(0, token.seq - state.aru)
   shadow.steps += missing < maxMissing ? (missing * missing) >> 12 : 0
-  if (shadow.steps > search.until) return undefined
-  const firsts = upcoming(search, current, token)
-  let ready = current
-  if (firsts.length > 0 && !current.ordinalKnown)
-    ready = { ...current, ordinalKnown: true, state: { ...state, sentEver: (firsts[0] as Mcasted).ordinal } }
+  if (shadow.steps > ctx.until) return undefined
+  const firsts = upcoming(ctx, here, token)
+  let ready = here
+  if (firsts.length > 0 && !here.ordinalKnown)
+    ready = { ...here, ordinalKnown: true, state: { ...state, sentEver: (firsts[0] as Mcasted).ordinal } }
   if (state.phase !== 'Operational') return step(shadow, ready, input, after)
   const bodies = firsts.map(({ body }) => body)
   const left = sendQueueOf(state).size
   const tried = visit(shadow, ready, input, bodies, bodies.length, after)
-  const wanted = backlogObserved(search)
+  const wanted = backlogObserved(ctx)
   const got = tried && backlogPredicted(tried)
   if (wanted === undefined || got === undefined || wanted === got) return tried
   const waits = bodies.length + wanted - got
@@ -337,37 +325,37 @@ function backlogPredicted({ outgoing, state }: Hypothesis): number | undefined {
 }
 
 /** Yields the result of each hidden step that is possible in this state and within the budget. */
-function* hiddenSteps(search: SearchContext, current: Hypothesis, budget: number, first: boolean): Generator<Hypothesis> {
-  const { shadow, ahead } = search
+function* hiddenSteps(ctx: SearchContext, here: Hypothesis, budget: number, first: boolean): Generator<Hypothesis> {
+  const { shadow, ahead } = ctx
   const seen = ahead[0] as Observed
-  const { state } = current
+  const { state } = here
   const now = seen.arrivalCount
   const made: (Hypothesis | undefined)[] = []
-  if (current.loopback.length > 0 && current.taken < seen.arrivalCount) {
-    const next = loopbackFirst(search, current) ? deliverNext(search, current) : deliverLoopback(search, current)
+  if (here.loopback.length > 0 && here.taken < seen.arrivalCount) {
+    const next = loopbackFirst(ctx, here) ? deliverNext(ctx, here) : deliverLoopback(ctx, here)
     made.push(withHiddenStep(next, 'overtaken', costs.overtaken))
   }
-  made.push(withHiddenStep(deliverOtherLinks(search, current), 'overtaken', costs.overtaken))
+  made.push(withHiddenStep(deliverOtherLinks(ctx, here), 'overtaken', costs.overtaken))
   // A node processes its loopback messages promptly, so no other hidden step is tried before them.
-  if (current.loopback.length > 0 && !first) {
+  if (here.loopback.length > 0 && !first) {
     yield* made.filter(one => one !== undefined)
     return
   }
   for (const timer of state.armed)
-    made.push(withHiddenStep(step(shadow, current, { kind: 'timer', timer }, now), 'timer', costs.timer))
+    made.push(withHiddenStep(step(shadow, here, { kind: 'timer', timer }, now), 'timer', costs.timer))
   if (seen.message.kind === 'HoldCancel' && state.held) {
     // The wake-up need not be a message, so the queues stay unchanged. The next token shows their length.
-    const next = step(shadow, current, queueing(state, unknownBody), now)
+    const next = step(shadow, here, queueing(state, unknownBody), now)
     made.push(withHiddenStep(next && { ...next, state: withQueuesOf(next.state, state) }, 'woken', costs.woken))
   }
   if (seen.message.kind === 'Join') {
     const { leaving: leaves } = seen.message as unknown as Join
-    if (leaves) made.push(withHiddenStep(step(shadow, current, leaving, now), 'leave', costs.leave))
+    if (leaves) made.push(withHiddenStep(step(shadow, here, leaving, now), 'leave', costs.leave))
   }
-  if (budget >= costs.dropped && current.taken < seen.arrivalCount) {
-    made.push(withHiddenStep({ ...current, taken: current.taken + 1 }, 'dropped', costs.dropped))
+  if (budget >= costs.dropped && here.taken < seen.arrivalCount) {
+    made.push(withHiddenStep({ ...here, taken: here.taken + 1 }, 'dropped', costs.dropped))
   }
-  for (const one of made) if (one && one.cost - current.cost <= budget) yield one
+  for (const one of made) if (one && one.cost - here.cost <= budget) yield one
 }
 
 /** The sizes of burst loss to try: a few messages, or all but a few. */

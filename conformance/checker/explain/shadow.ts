@@ -9,6 +9,7 @@ import {
   type NodeId,
 } from '../../../src/core/machine.ts'
 import { List, rec, same, setOf } from '../../../src/core/value.ts'
+import type { RingDatagram } from '../captures/decode.ts'
 
 /** The kinds of step that a capture does not show, in the order in which reports list them. */
 export const hiddenKinds = [
@@ -47,6 +48,18 @@ export interface Arrival {
   readonly from: NodeId
   /** Over knet, the destination address. A node has a socket for each link, and reads them in any order. */
   readonly via: string | undefined
+}
+
+/** A message that a node was seen to send. */
+export interface Observed {
+  readonly message: Named
+  /** The receiver of a token, if its address is known. It is `undefined` for a multicast. */
+  readonly to: NodeId | undefined
+  /** Its first copy, and how many copies there are. */
+  readonly datagram: RingDatagram
+  copies: number
+  /** The number of messages that had arrived at the node by then. */
+  readonly arrivalCount: number
 }
 
 /** A possible state of a node, consistent with the capture so far: its machine's state and its pending messages. */
