@@ -1,5 +1,5 @@
 /*
- * Trace validation for nodes that run generated reducers. `merge` puts the events of all files in a causal order, `life` replays each
+ * Trace validation for nodes that run generated reducers. `merge` puts the events of all files in causal order, `incarnation` replays each
  * incarnation of a node, and `properties` checks monitors and invariants along that order. For a user's own machines, `history/` checks
  * the properties in all orders that the traces allow. `plain/` validates the traces of other implementations.
  */
