@@ -1296,7 +1296,7 @@ function onAskStatus(x: TicketWork, peer: NodeId): void {
 /** spec/ticket.mu:491 */
 function onMyIndex(
   x: TicketWork,
-  { leader: owner, term: theirs, validFor, vacant: unowned, lastOwned: theirOwned }: MyIndex,
+  { leader: owner, term: theirs, validFor, vacant: free2, lastOwned: theirOwned }: MyIndex,
   peer: NodeId,
 ): void {
   const { config, self, state } = x
@@ -1308,7 +1308,7 @@ function onMyIndex(
   }
   if (x.asked(
     226,
-    strict(x) && (unowned || owner === self) && state.phase === 'Init' && state.committed < 0 && isSite(x),
+    strict(x) && (free2 || owner === self) && state.phase === 'Init' && state.committed < 0 && isSite(x),
   )) {
     state.vacant = x.wrote(227, true)
     skipTo(x, theirs)
@@ -2849,7 +2849,7 @@ const sites: readonly Site[] = [
   /* 223 */ { kind: 'if', file, line: 485, column: 8, text: 'strict() and config.assisted and phase == Leader and asked != Some(OfHeartbeat) and peer in config.sites' },
   /* 224 */ { kind: 'when', file, line: 492, column: 10, text: 'not isSilent()', reason: 'another partition may act for this site' },
   /* 225 */ { kind: 'if', file, line: 494, column: 8, text: 'strict() and isSite() and isIdle() and theirOwned ?? -1 > lastOwned' },
-  /* 226 */ { kind: 'if', file, line: 500, column: 8, text: 'strict() and (unowned or owner == Some(self)) and phase == Init and committed < 0 and isSite()' },
+  /* 226 */ { kind: 'if', file, line: 500, column: 8, text: 'strict() and (free or owner == Some(self)) and phase == Init and committed < 0 and isSite()' },
   /* 227 */ { kind: 'assign', file, line: 501, column: 7, text: 'vacant := true', field: 'vacant' },
   /* 228 */ { kind: 'when', file, line: 505, column: 10, text: 'validFor > 0s and not isOver(theirs)', reason: 'it knows nothing of an owner' },
   /* 229 */ { kind: 'when', file, line: 506, column: 10, text: 'not armed(expires)', reason: 'there is a lease here' },
@@ -3059,7 +3059,7 @@ export const Ticket: Machine<TicketConfig, TicketState, {
   kind: 'machine',
   name: 'Ticket',
   module: 'ticket',
-  hash: '59a00cbe0ff532f9bee31bb19485d956f67819a502df76223bd3ac567a345d67',
+  hash: '5d0410bd468d8bad4fd5384d29d3ecd55c8b1b1208eb802263c25f18d45fd32c',
   config: settings.fields,
   phases: ['Init', 'Follower', 'Candidate', 'Leader'],
   state: rules.state,

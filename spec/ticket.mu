@@ -488,7 +488,7 @@ machine Ticket {
   }
   ignore AskStatus in Candidate because "an election will tell"
 
-  on MyIndex(leader: owner, term: theirs, validFor, vacant: unowned, lastOwned: theirOwned) from peer in Init, Follower {
+  on MyIndex(leader: owner, term: theirs, validFor, vacant: free, lastOwned: theirOwned) from peer in Init, Follower {
     when not isSilent() else "another partition may act for this site"
     // The owner of a grant that this site has missed is gone, so no heartbeat will report that grant.
     if strict() and isSite() and isIdle() and theirOwned ?? -1 > lastOwned {
@@ -497,7 +497,7 @@ machine Ticket {
       arm again
     }
     // A member without stored state learns here that an election is due.
-    if strict() and (unowned or owner == Some(self)) and phase == Init and committed < 0 and isSite() {
+    if strict() and (free or owner == Some(self)) and phase == Init and committed < 0 and isSite() {
       vacant := true
       skipTo(theirs)
       arm again
